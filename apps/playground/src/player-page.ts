@@ -9,14 +9,11 @@ import { serveApp } from "./http/serve-app.ts";
 /** The folder of the built web page. */
 export const playerFolder = fileURLToPath(new URL("../../../dist/site", import.meta.url));
 
-/**
- * Serves the web page alongside a cluster's API. `api` is the API's URL relative to the page, and
- * `opens` selects the initial view.
- */
-export function servePlayer(api: string, opens: "live" | "simulation"): RequestHandler[] {
+/** Serves the web page alongside a cluster's API. `apiUrl` is relative to the page. */
+export function servePlayer(apiUrl: string, initialView: "live" | "simulation"): RequestHandler[] {
   const html = readFileSync(join(playerFolder, "index.html"), "utf8").replace(
     "<html ",
-    `<html data-api="${api}" data-opens="${opens}" `,
+    `<html data-api="${apiUrl}" data-opens="${initialView}" `,
   );
   return [
     (request, response, next) => {
@@ -47,7 +44,7 @@ export async function startRecordingPage(text: string, port: number): Promise<Re
   });
   app.use(express.static(playerFolder, { cacheControl: false }));
   app.use(handleError);
-  const served = await serveApp(app, "127.0.0.1", port);
-  const url = `http://127.0.0.1:${served.port}/#file=recording.jsonl`;
-  return { url, [Symbol.asyncDispose]: served.stop };
+  const server = await serveApp(app, "127.0.0.1", port);
+  const url = `http://127.0.0.1:${server.port}/#file=recording.jsonl`;
+  return { url, [Symbol.asyncDispose]: server.stop };
 }

@@ -54,11 +54,11 @@ export async function startPlayground(options: PlaygroundOptions): Promise<Playg
     response.status(404).type("text").send("not found\n");
   });
   app.use(handleError);
-  const served = await serveApp(app, host, port);
+  const server = await serveApp(app, host, port);
   const stop = () => {
     api.close();
-    return served.stop();
+    return server.stop();
   };
-  const shown = host.includes(":") ? `[${host}]` : host;
-  return { url: `http://${shown}:${served.port}/`, stop, [Symbol.asyncDispose]: stop };
+  const urlHost = host.includes(":") ? `[${host}]` : host;
+  return { url: `http://${urlHost}:${server.port}/`, stop, [Symbol.asyncDispose]: stop };
 }

@@ -1,4 +1,4 @@
-/** An invalid request, answered with 400. The message says what would be valid. */
+/** Thrown for an invalid request (HTTP 400). The message describes the valid input. */
 export class BadRequestError extends Error {
   override readonly name = "BadRequestError";
 }

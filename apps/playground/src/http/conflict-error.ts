@@ -1,4 +1,4 @@
-/** A request that conflicts with the lab's current state, answered with 409. */
+/** Thrown when a request conflicts with the lab's current state (HTTP 409). */
 export class ConflictError extends Error {
   override readonly name = "ConflictError";
 }

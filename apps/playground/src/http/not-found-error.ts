@@ -1,4 +1,4 @@
-/** A request for something that does not exist, answered with 404. */
+/** Thrown when the requested resource does not exist (HTTP 404). */
 export class NotFoundError extends Error {
   override readonly name = "NotFoundError";
 }

@@ -3,7 +3,7 @@ import type { AddressInfo } from "node:net";
 import type { Express } from "express";
 
 /** A listening HTTP server. */
-export interface ServedApp {
+export interface ListeningServer {
   readonly port: number;
   /** Stops listening and closes all connections. */
   stop(): Promise<void>;
@@ -13,10 +13,10 @@ export interface ServedApp {
  * Starts an HTTP server for `app`. Port 0 picks a free port. Rejects with Node's error (such as
  * EADDRINUSE) if it cannot listen.
  */
-export async function serveApp(app: Express, host: string, port: number): Promise<ServedApp> {
+export async function serveApp(app: Express, host: string, port: number): Promise<ListeningServer> {
   const server = createServer(app);
   await new Promise<void>((resolve, reject) => {
-    // The listener stays, so that a later accept error (such as EMFILE) is not fatal.
+    // Keep this listener attached, so that a later accept error (such as EMFILE) is not fatal.
     server.on("error", reject);
     server.listen(port, host, resolve);
   });

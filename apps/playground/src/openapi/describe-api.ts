@@ -21,7 +21,7 @@ interface OperationSpec {
   /** The error statuses that the operation can return. */
   readonly errorStatuses?: readonly (400 | 404 | 409)[];
   /** Descriptions of the path parameters. */
-  readonly names?: Readonly<Record<string, string>>;
+  readonly pathParams?: Readonly<Record<string, string>>;
 }
 
 const errorDescriptions = {
@@ -32,9 +32,9 @@ const errorDescriptions = {
 
 function jsonOperation(
   summary: string,
-  { reply, body, status = 200, errorStatuses = [], names }: OperationSpec,
+  { reply, body, status = 200, errorStatuses = [], pathParams }: OperationSpec,
 ): Operation {
-  const parameters = Object.entries(names ?? {}).map(([name, description]) => {
+  const parameters = Object.entries(pathParams ?? {}).map(([name, description]) => {
     return { name, in: "path", required: true, description, schema: { type: "string" } };
   });
   const errors = errorStatuses.map((code) => {
@@ -110,7 +110,7 @@ const paths: Paths = {
   "/api/nodes/{name}/{action}": {
     post: jsonOperation("Controls a node or an etcd member.", {
       reply: snapshot,
-      names: {
+      pathParams: {
         ...node,
         action:
           "kill, stop, start, restart, pause or resume; for a member of etcd also lead, wipe (erase its disk) or join (start with --initial-cluster-state=existing).",
@@ -122,7 +122,7 @@ const paths: Paths = {
     patch: jsonOperation("Changes a node's simulation-only settings.", {
       reply: snapshot,
       body: { type: "object", description: "Some of the node's `knobs` in a snapshot." },
-      names: node,
+      pathParams: node,
       errorStatuses: [400, 404],
     }),
   },
@@ -152,7 +152,7 @@ const paths: Paths = {
   "/api/faults/{id}": {
     delete: jsonOperation("Undoes a fault.", {
       reply: listOf(ref("Fault")),
-      names: { id: "Its id, such as fault-1." },
+      pathParams: { id: "Its id, such as fault-1." },
       errorStatuses: [404],
     }),
   },
@@ -164,7 +164,7 @@ const paths: Paths = {
   "/api/etcd/{action}": {
     post: jsonOperation("Stops or starts the cluster's own etcd.", {
       reply: snapshot,
-      names: { action: "stop or start." },
+      pathParams: { action: "stop or start." },
       errorStatuses: [404, 409],
     }),
   },
@@ -205,7 +205,7 @@ const paths: Paths = {
   "/api/etcd/leases/{id}": {
     delete: jsonOperation("Expires a lease immediately.", {
       reply: listOf(ref("Lease")),
-      names: { id: "In hexadecimal, as etcdctl prints it." },
+      pathParams: { id: "In hexadecimal, as etcdctl prints it." },
       errorStatuses: [400, 404],
     }),
   },
@@ -290,13 +290,13 @@ const paths: Paths = {
       "The traffic on a program's link, which shows whether the program uses it.",
       {
         reply: ref("LinkTraffic"),
-        names: { name: "The program's name." },
+        pathParams: { name: "The program's name." },
         errorStatuses: [404],
       },
     ),
     delete: jsonOperation("Closes a program's etcd addresses.", {
       reply: listOf(ref("Program")),
-      names: { name: "The program's name." },
+      pathParams: { name: "The program's name." },
       errorStatuses: [404],
     }),
   },
@@ -333,10 +333,10 @@ export function describeApi() {
     security: [],
     paths: Object.fromEntries(
       Object.entries(paths).map(([path, operations]) => {
-        const named = Object.entries(operations).map(([method, operation]) => {
+        const withIds = Object.entries(operations).map(([method, operation]) => {
           return [method, { operationId: toOperationId(method, path), ...operation }] as const;
         });
-        return [path, Object.fromEntries(named)] as const;
+        return [path, Object.fromEntries(withIds)] as const;
       }),
     ),
     components: { schemas },

@@ -24,7 +24,7 @@ const actionTimeoutMs = 60_000;
 /** The request body limit, in Express's notation. */
 const maxBody = "16kb";
 /** The maximum number of concurrent event streams. */
-const maxWatchers = 100;
+const maxEventStreams = 100;
 
 /** The node actions, keyed by the last path segment. */
 const actions: { readonly [action: string]: (process: ClusterProcess) => Promise<unknown> } = {
@@ -44,7 +44,7 @@ export interface Api {
 }
 
 /**
- * Creates the HTTP API. `openapi/describe-api.ts` documents every route; these are defined here:
+ * Creates the HTTP API. See `openapi/describe-api.ts` for all routes. This file defines:
  *
  *     GET   /snapshot            the cluster's current state
  *     GET   /timeline            all events; ?format=jsonl returns a timeline file, and
@@ -55,8 +55,8 @@ export interface Api {
  *     PATCH /nodes/NAME/knobs    changes a node's simulation-only settings
  */
 export function createApi(cluster: Cluster, clock: Clock, network?: LabNetwork): Api {
-  const watchers = new Set<Response>();
-  const measureFor = shareDryRuns(cluster, clock);
+  const eventStreams = new Set<Response>();
+  const measureWhileOpen = shareDryRuns(cluster, clock);
   const router = express.Router();
   router.get("/snapshot", (_request, response) => {
     response.json(cluster.snapshot());
@@ -72,28 +72,28 @@ export function createApi(cluster: Cluster, clock: Clock, network?: LabNetwork):
     response.json(cluster.invariants());
   });
   router.get("/events", (request, response) => {
-    if (watchers.size >= maxWatchers)
+    if (eventStreams.size >= maxEventStreams)
       response
         .status(503)
         .json({ error: "too many clients are connected to the event stream; close one and retry" });
     else {
       streamEvents(cluster, clock, response);
-      watchers.add(response);
-      response.on("close", () => watchers.delete(response));
-      if (request.query["measure"] === "service") measureFor(response);
+      eventStreams.add(response);
+      response.on("close", () => eventStreams.delete(response));
+      if (request.query["measure"] === "service") measureWhileOpen(response);
     }
   });
   router.post("/nodes/:name/:action", async (request, response) => {
     const { name, action } = request.params;
-    const act = Object.hasOwn(actions, action) ? actions[action] : undefined;
-    const member = cluster.etcd.members.find((one) => one.name === name);
+    const handler = Object.hasOwn(actions, action) ? actions[action] : undefined;
+    const member = cluster.etcd.members.find((candidate) => candidate.name === name);
     const process = member === undefined ? findNode(cluster, name) : cluster.process(name);
     const isMemberAction = member !== undefined && Object.hasOwn(memberActions, action);
-    if (isMemberAction) await actOnMember(member, action);
-    else if (act === undefined) throw new NotFoundError(`unknown action ${action}`);
+    if (isMemberAction) await runMemberAction(member, action);
+    else if (handler === undefined) throw new NotFoundError(`unknown action ${action}`);
     else {
       const message = `${action} of ${name} is still in progress; check that the node and the clock are not paused`;
-      await withTimeout(act(process), { clock, timeoutMs: actionTimeoutMs, message });
+      await withTimeout(handler(process), { clock, timeoutMs: actionTimeoutMs, message });
     }
     response.json(cluster.snapshot());
   });
@@ -112,26 +112,29 @@ export function createApi(cluster: Cluster, clock: Clock, network?: LabNetwork):
   return {
     router,
     close: () => {
-      for (const watcher of watchers) watcher.end();
+      for (const stream of eventStreams) stream.end();
     },
   };
 }
 
-/** Runs one dry-run workload for all streams that ask for it, until the last of them closes. */
+/**
+ * Returns a function that keeps the dry-run workload (see `startDryRuns`) running while a response
+ * is open. All event streams share one workload.
+ */
 function shareDryRuns(cluster: Cluster, clock: Clock): (response: Response) => void {
-  let users = 0;
+  let subscribers = 0;
   let stop = () => {};
   return (response) => {
-    if (++users === 1) stop = startDryRuns(cluster, clock);
+    if (++subscribers === 1) stop = startDryRuns(cluster, clock);
     response.on("close", () => {
-      if (--users === 0) stop();
+      if (--subscribers === 0) stop();
     });
   };
 }
 
 type EtcdMember = Cluster["etcd"]["members"][number];
 
-/** The actions that only an etcd member has, or that it may refuse. */
+/** Actions on etcd members. Their errors are reported as HTTP 409. */
 const memberActions: { readonly [action: string]: (member: EtcdMember) => Promise<void> } = {
   lead: (member) => member.moveLeader(),
   start: (member) => member.start(),
@@ -140,7 +143,7 @@ const memberActions: { readonly [action: string]: (member: EtcdMember) => Promis
     member.wipe?.() ?? Promise.reject(new Error("a simulated member cannot be wiped")),
 };
 
-async function actOnMember(member: EtcdMember, action: string): Promise<void> {
+async function runMemberAction(member: EtcdMember, action: string): Promise<void> {
   await memberActions[action]?.(member).catch((error: Error) => {
     throw new ConflictError(error.message);
   });
@@ -149,7 +152,9 @@ async function actOnMember(member: EtcdMember, action: string): Promise<void> {
 function findNode(cluster: Cluster, name: string): ClusterNode {
   const node = cluster.nodes.find((candidate) => candidate.name === name);
   if (node === undefined) {
-    const names = [...cluster.nodes, ...cluster.etcd.members].map((one) => one.name).join(", ");
+    const names = [...cluster.nodes, ...cluster.etcd.members]
+      .map((target) => target.name)
+      .join(", ");
     throw new NotFoundError(`unknown node ${name}; there are ${names}`);
   }
   return node;

@@ -7,7 +7,7 @@ import { ConflictError } from "../http/conflict-error.ts";
 import { withTimeout } from "../http/with-timeout.ts";
 
 /** How long a request waits for a payment's result, in real time. */
-const paymentLimitMs = 20_000;
+const paymentTimeoutMs = 20_000;
 
 /**
  * Routes for the lab's chain and channels. They return 409 if the lab has no chain.
@@ -26,31 +26,35 @@ export function chainRoutes(
 ): Router {
   const router = express.Router();
   const json = express.json({ limit: "1kb" });
-  const lab = (): LabNetwork => {
+  const requireNetwork = (): LabNetwork => {
     if (network !== undefined) return network;
     throw new ConflictError("this lab has no chain; start it with --peer, or with --peers bob");
   };
   router.get("/chain", (_request, response) => {
-    response.json(lab().tip);
+    response.json(requireNetwork().tip);
   });
   router.post("/chain/mine", json, async (request, response) => {
     const { blocks = 1 } = (request.body ?? {}) as { readonly blocks?: unknown };
-    response.json(await asBadRequest(() => lab().mineInTurns(requireInteger("blocks", blocks))));
+    response.json(
+      await asBadRequest(() => requireNetwork().mineInTurns(requireInteger("blocks", blocks))),
+    );
   });
   router.post("/chain/fund", json, async (request, response) => {
     const { to, satoshis } = (request.body ?? {}) as Record<string, unknown>;
     const amount = requireInteger("satoshis", satoshis);
-    response.json({ txid: await asBadRequest(() => lab().fund(requireName("to", to), amount)) });
+    response.json({
+      txid: await asBadRequest(() => requireNetwork().fund(requireName("to", to), amount)),
+    });
   });
   router.post("/channels", json, async (request, response) => {
     const body = (request.body ?? {}) as Record<string, unknown>;
-    const order = {
+    const params = {
       from: requireName("from", body["from"]),
       to: requireName("to", body["to"]),
       capacity: requireInteger("capacity", body["capacity"]),
       pushed: requireInteger("pushed", body["pushed"] ?? 0),
     };
-    const channel = await asBadRequest(() => lab().openChannel(order));
+    const channel = await asBadRequest(() => requireNetwork().openChannel(params));
     const { txid, index } = channel.terms.point;
     response.status(201).json({ channelPoint: `${txid}:${index}`, id: channel.id });
   });
@@ -60,15 +64,15 @@ export function chainRoutes(
   });
   router.post("/payments", json, async (request, response) => {
     const { from, to, satoshis } = (request.body ?? {}) as Record<string, unknown>;
-    const order = {
+    const params = {
       from: requireName("from", from),
       to: requireName("to", to),
       satoshis: requireInteger("satoshis", satoshis),
     };
-    if (order.satoshis === 0) throw new BadRequestError("satoshis must be 1 or more");
-    const paying = asBadRequest(() => new ScenarioNetwork(cluster, lab()).pay(order));
+    if (params.satoshis === 0) throw new BadRequestError("satoshis must be 1 or more");
+    const payment = asBadRequest(() => new ScenarioNetwork(cluster, requireNetwork()).pay(params));
     const message = "the payment has no result yet; the timeline will show it";
-    response.json(await withTimeout(paying, { clock, timeoutMs: paymentLimitMs, message }));
+    response.json(await withTimeout(payment, { clock, timeoutMs: paymentTimeoutMs, message }));
   });
   return router;
 }

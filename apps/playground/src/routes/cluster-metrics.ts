@@ -18,8 +18,8 @@ export function collectMetrics(cluster: Cluster): () => string {
     const { nodes, leader, isEtcdRunning, faults, time } = cluster.snapshot();
     const byNode = (value: (node: (typeof nodes)[number]) => number | null): readonly Sample[] =>
       nodes.flatMap((node) => {
-        const known = value(node);
-        return known === null ? [] : [{ labels: { node: node.name }, value: known }];
+        const sample = value(node);
+        return sample === null ? [] : [{ labels: { node: node.name }, value: sample }];
       });
     const families: readonly MetricFamily[] = [
       singleMetric("gauge", "has_leader", "Whether a node leads.", leader === null ? 0 : 1),
@@ -60,7 +60,9 @@ export function collectMetrics(cluster: Cluster): () => string {
       singleMetric("counter", "failover_seconds_total", "Total failover time.", failoverMs / 1000),
       singleMetric("counter", "violations_total", "Invariant violations.", counts.violation),
     ];
-    return renderMetrics(families.map((one) => ({ ...one, name: `leaderlab_${one.name}` })));
+    return renderMetrics(
+      families.map((family) => ({ ...family, name: `leaderlab_${family.name}` })),
+    );
   };
 }
 

@@ -4,9 +4,12 @@ import type { Response } from "express";
 
 /** How often to send a snapshot when nothing changes, so that lease countdowns stay current. */
 const refreshMs = 500;
-/** A client that is still this far behind at a refresh is disconnected. Browsers reconnect. */
+/**
+ * A client whose write buffer exceeds this size at a periodic snapshot is disconnected. Browsers
+ * reconnect automatically.
+ */
 const maxBacklogBytes = 1024 * 1024;
-/** A client that falls this far behind is disconnected without waiting for a refresh. */
+/** A client whose write buffer exceeds this size is disconnected immediately. */
 const maxBurstBytes = 16 * 1024 * 1024;
 /** The number of past events that a new client receives. */
 const maxReplayed = 2000;
@@ -26,9 +29,9 @@ export function streamEvents(cluster: Cluster, clock: Clock, response: Response)
   };
   for (const event of cluster.timeline.events.slice(-maxReplayed)) send("timeline", event);
   sendSnapshot();
-  const stopTimeline = cluster.timeline.onEvent((event) => send("timeline", event));
+  const unsubscribeTimeline = cluster.timeline.onEvent((event) => send("timeline", event));
   // A burst of changes results in one snapshot.
-  const stopChanges = cluster.onChange(() => {
+  const unsubscribeChanges = cluster.onChange(() => {
     pendingSnapshot ??= setImmediate(sendSnapshot);
   });
   const timer = clock.setTimer(refreshMs, () => {
@@ -39,7 +42,7 @@ export function streamEvents(cluster: Cluster, clock: Clock, response: Response)
   response.on("close", () => {
     timer.cancel();
     clearImmediate(pendingSnapshot);
-    stopTimeline();
-    stopChanges();
+    unsubscribeTimeline();
+    unsubscribeChanges();
   });
 }

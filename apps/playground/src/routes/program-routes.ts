@@ -12,11 +12,12 @@ import { NotFoundError } from "../http/not-found-error.ts";
  *     DELETE /programs/NAME       closes the program's endpoints
  */
 export function programRoutes(cluster: Cluster): Router {
-  const open = new Map<string, ProgramLink>();
+  const links = new Map<string, ProgramLink>();
   const router = express.Router();
-  const all = () => [...open.values()].map(({ name, endpoints }) => ({ name, endpoints }));
+  const listPrograms = () =>
+    [...links.values()].map(({ name, endpoints }) => ({ name, endpoints }));
   const findLink = (name: string) => {
-    const link = open.get(name);
+    const link = links.get(name);
     if (link === undefined) throw new NotFoundError(`there is no program named ${name}`);
     return link;
   };
@@ -24,20 +25,20 @@ export function programRoutes(cluster: Cluster): Router {
     response.json(findLink(request.params.name).stats?.());
   });
   router.get("/programs", (_request, response) => {
-    response.json(all());
+    response.json(listPrograms());
   });
   router.post("/programs", express.json({ limit: "1kb" }), async (request, response) => {
     const { name } = (request.body ?? {}) as { readonly name?: unknown };
     if (typeof name !== "string") throw new BadRequestError("name is missing; expected a string");
     const link = await cluster.openProgramLink(name);
-    open.set(name, link);
+    links.set(name, link);
     response.status(201).json({ name, endpoints: link.endpoints });
   });
   router.delete("/programs/:name", async (request, response) => {
     const link = findLink(request.params.name);
-    open.delete(link.name);
+    links.delete(link.name);
     await link.close();
-    response.json(all());
+    response.json(listPrograms());
   });
   return router;
 }

@@ -9,7 +9,7 @@ const maxKeys = 1000;
 /** Body limits for a value and for a dump, in Express's notation. */
 const maxValue = "2mb";
 const maxDump = "256mb";
-/** Each pending load holds its dump in memory. */
+/** The limit on concurrent dump uploads, each of which is held in memory. */
 const maxPendingLoads = 8;
 
 /**
@@ -49,7 +49,9 @@ export function storeRoutes({ etcd }: Cluster): Router {
   });
   router.delete("/etcd/leases/:id", (request, response) => {
     const { id } = request.params;
-    const lease = etcd.store.leases().find((one) => one.id.toString(16) === id.toLowerCase());
+    const lease = etcd.store
+      .leases()
+      .find((candidate) => candidate.id.toString(16) === id.toLowerCase());
     if (lease === undefined) throw new NotFoundError(`etcd has no lease ${id}`);
     etcd.store.expireLease(lease.id);
     response.json(listLeases(etcd));
@@ -61,7 +63,9 @@ export function storeRoutes({ etcd }: Cluster): Router {
   return router;
 }
 
-/** Handles loads one at a time, so that each response describes the dump that it loaded. */
+/**
+ * Loads uploaded dumps one at a time, so that each response reflects the dump from its own request.
+ */
 function loadDump(etcd: Cluster["etcd"]): RequestHandler[] {
   let pending = 0;
   let last: Promise<unknown> = Promise.resolve();

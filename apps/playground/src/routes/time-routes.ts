@@ -38,13 +38,13 @@ export function timeRoutes(cluster: Cluster): Router {
   router.post("/time", express.json({ limit: "1kb" }), async (request, response) => {
     const body = (request.body ?? {}) as TimeBody;
     const { action } = body;
-    const act =
+    const handler =
       typeof action === "string" && Object.hasOwn(actions, action) ? actions[action] : undefined;
-    if (act === undefined) {
+    if (handler === undefined) {
       const known = Object.keys(actions).join(", ");
       throw new BadRequestError(`action is ${JSON.stringify(action)}; expected one of ${known}`);
     }
-    await act(cluster.time, body);
+    await handler(cluster.time, body);
     response.json(getStatus());
   });
   return router;

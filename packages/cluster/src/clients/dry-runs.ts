@@ -5,18 +5,18 @@ import { type InvoiceWorkload, invoiceEvent, startInvoiceWorkload } from "./invo
 const timeoutMs = 3000;
 
 /**
- * Measures availability without filling the user's wallet with invoices. It looks up an invoice
- * once per second of `realClock`, except while the cluster's clock is paused. Returns a function
- * that stops it.
+ * Measures availability with "dry runs": invoice lookups, which reach the database without adding
+ * invoices to the user's wallet. One runs every second of `realClock`, except while the cluster's
+ * clock is paused. Returns a function that stops the measurement.
  */
 export function startDryRuns(cluster: Cluster, realClock: Clock): () => void {
   const { timeline, time, nodes, proxy } = cluster;
   let workload: InvoiceWorkload | undefined;
-  /** Returns the serving node. If there are two, it picks the one elected last. */
+  /** Returns the serving node. In a split brain, returns the most recently elected node. */
   const leader = () =>
     nodes
       .filter(({ state }) => state === "SERVER_ACTIVE")
-      .toSorted((one, other) => other.keyRevision - one.keyRevision)[0];
+      .toSorted((a, b) => b.keyRevision - a.keyRevision)[0];
   const start = () => {
     const started = startInvoiceWorkload({
       clock: realClock,
@@ -36,12 +36,12 @@ export function startDryRuns(cluster: Cluster, realClock: Clock): () => void {
     workload = undefined;
     timeline.append({ kind: "invoicesPaused" });
   };
-  const follow = () => {
+  const syncWithCluster = () => {
     if (time.speed === 0) pause();
     else if (workload === undefined && leader() !== undefined) start();
   };
-  const unsubscribe = timeline.onEvent(follow);
-  follow();
+  const unsubscribe = timeline.onEvent(syncWithCluster);
+  syncWithCluster();
   return () => {
     unsubscribe();
     pause();

@@ -9,11 +9,11 @@ import {
   toBytes,
   withDeadline,
 } from "@leaderlab/election";
-import type { ConnectEtcd, ObserverClient } from "../runtimes/cluster-runtime.ts";
+import type { ClosableEtcdClient, ConnectEtcd } from "../runtimes/cluster-runtime.ts";
 import { parseSpan } from "../time/parse-span.ts";
 import type { Timeline } from "../timeline/timeline.ts";
 import type { EtcdRequest } from "./etcd-request.ts";
-import { getValue, type KeyAnswer, putValue } from "./etcd-values.ts";
+import { getValue, putValue, type ResponseDetails } from "./etcd-values.ts";
 
 export interface EtcdProgramDeps {
   readonly name: string;
@@ -23,12 +23,12 @@ export interface EtcdProgramDeps {
   /** The names of the etcd members. Requests go to the first by default. */
   readonly members: readonly string[];
   /** Returns the next request ID, which is unique across all programs. */
-  readonly nextCall: () => number;
+  readonly nextRequestId: () => number;
 }
 
 /**
- * Effectively unlimited. As in Go's client, only the request deadline limits the wait for a
- * connection.
+ * The dial timeout is effectively unlimited. As in Go's client, only the request deadline limits
+ * the wait for a connection.
  */
 const dialTimeoutMs = 3_600_000;
 
@@ -41,14 +41,14 @@ const retryMs = 100;
 
 /**
  * A scripted etcd client with one connection per member. Its requests and responses are recorded on
- * the timeline. Unlike Go's client, it retries only when told to.
+ * the timeline. Unlike Go's client, it retries only if the request sets `attempts`.
  */
 export class EtcdProgram {
   readonly name: string;
   readonly #deps: EtcdProgramDeps & { readonly clock: HostClock };
   /** The fencing condition for each lock that the client has acquired. */
   readonly #fences = new Map<string, Compare>();
-  readonly #connections = new Map<string, ObserverClient>();
+  readonly #connections = new Map<string, ClosableEtcdClient>();
   readonly #sessions = new Set<Session>();
   readonly #killed = new AbortController();
 
@@ -77,7 +77,7 @@ export class EtcdProgram {
 
   /** Shuts the client down without recording an event. */
   close(): void {
-    this.#killed.abort(new Error(`${this.name} has ended`));
+    this.#killed.abort(new Error(`${this.name} was closed`));
     for (const session of this.#sessions) void session.orphan();
     for (const connection of this.#connections.values()) connection.close();
   }
@@ -86,7 +86,7 @@ export class EtcdProgram {
    * Sends a request until it succeeds or runs out of attempts. The promise never rejects, but an
    * unknown member throws synchronously.
    */
-  ask(request: EtcdRequest): Promise<void> {
+  send(request: EtcdRequest): Promise<void> {
     const { members, clock } = this.#deps;
     if (clock.isPaused) throw new Error(`${this.name} is paused: resume it first`);
     const targets = [request.at ?? members[0] ?? ""].flat();
@@ -94,31 +94,31 @@ export class EtcdProgram {
     if (unknown !== undefined) {
       throw new Error(`there is no ${unknown}; etcd has ${members.join(", ")}`);
     }
-    return this.#tryAll(request, targets);
+    return this.#sendWithRetries(request, targets);
   }
 
-  async #tryAll(request: EtcdRequest, members: readonly string[]): Promise<void> {
+  async #sendWithRetries(request: EtcdRequest, members: readonly string[]): Promise<void> {
     const { signal } = this.#killed;
     const { attempts = 1 } = request;
     for (let attempt = 0; attempt < attempts && !signal.aborted; attempt++) {
       const member = members[attempt % members.length] as string;
-      if (await this.#tryOnce(request, member)) return;
+      if (await this.#sendOnce(request, member)) return;
       await this.#deps.clock.sleep(retryMs, signal).catch(() => {});
     }
   }
 
   /** Makes one attempt. Returns true if no retry is needed. */
-  async #tryOnce(request: EtcdRequest, member: string): Promise<boolean> {
-    const { clock, timeline, nextCall } = this.#deps;
+  async #sendOnce(request: EtcdRequest, member: string): Promise<boolean> {
+    const { clock, timeline, nextRequestId } = this.#deps;
     const { signal } = this.#killed;
     const startMs = clock.now();
-    const call = { client: this.name, member, call: nextCall(), ...describe(request) };
+    const call = { client: this.name, member, call: nextRequestId(), ...describe(request) };
     timeline.append({ kind: "etcdAsked", ...call });
     const recordResponse = (
-      answer: KeyAnswer & { readonly code: StatusCode; readonly message?: string },
+      response: ResponseDetails & { readonly code: StatusCode; readonly message?: string },
     ) => {
       const tookMs = Math.round(clock.now() - startMs);
-      if (!signal.aborted) timeline.append({ kind: "etcdAnswered", ...call, ...answer, tookMs });
+      if (!signal.aborted) timeline.append({ kind: "etcdAnswered", ...call, ...response, tookMs });
     };
     try {
       recordResponse({ code: "OK", ...(await this.#run(request, member)) });
@@ -130,11 +130,11 @@ export class EtcdProgram {
     }
   }
 
-  #run(request: EtcdRequest, member: string): Promise<KeyAnswer> {
+  #run(request: EtcdRequest, member: string): Promise<ResponseDetails> {
     if ("watch" in request) return this.#watch(request, member);
     const client = this.#connection(member);
     const { deadline = "lock" in request ? defaultLockDeadline : defaultDeadline } = request;
-    const run = (signal: AbortSignal): Promise<KeyAnswer> => {
+    const run = (signal: AbortSignal): Promise<ResponseDetails> => {
       if ("put" in request) return putValue(client, request, signal, this.#fence(request.fencedBy));
       if ("get" in request) return getValue(client, request, signal);
       return this.#lock(request, client, signal);
@@ -153,7 +153,7 @@ export class EtcdProgram {
   async #watch(
     { watch: key, requireLeader = false }: Extract<EtcdRequest, { watch: string }>,
     member: string,
-  ): Promise<KeyAnswer> {
+  ): Promise<ResponseDetails> {
     const { timeline } = this.#deps;
     const client = this.#connection(member, requireLeader);
     for await (const { events } of client.watch({ key: toBytes(key) }, 0, this.#killed.signal)) {
@@ -168,9 +168,9 @@ export class EtcdProgram {
   /** Holds a lock for as long as its lease is renewed. */
   async #lock(
     { lock: key, ttl }: Extract<EtcdRequest, { lock: string }>,
-    client: ObserverClient,
+    client: ClosableEtcdClient,
     signal: AbortSignal,
-  ): Promise<KeyAnswer> {
+  ): Promise<ResponseDetails> {
     const { clock, timeline } = this.#deps;
     const ttlSeconds = Math.round((parseSpan(ttl) ?? 0) / 1000);
     const session = await openSession(client, { clock, ttlSeconds, signal });
@@ -189,10 +189,10 @@ export class EtcdProgram {
     return {};
   }
 
-  #connection(member: string, requireLeader = false): ObserverClient {
+  #connection(member: string, requireLeader = false): ClosableEtcdClient {
     const name = `${member}${requireLeader ? " with a leader" : ""}`;
-    const known = this.#connections.get(name);
-    if (known !== undefined) return known;
+    const cached = this.#connections.get(name);
+    if (cached !== undefined) return cached;
     const connection = this.#deps.connect(this.name, { member, requireLeader, dialTimeoutMs });
     this.#connections.set(name, connection);
     return connection;

@@ -3,7 +3,7 @@ import { test } from "node:test";
 import { startCluster } from "../cluster/cluster.ts";
 import type { Cluster } from "../cluster/running-cluster.ts";
 import type { ScenarioRun } from "../scenarios/scenario-run.ts";
-import { eventsOf, runUntil, withoutLnd } from "../scenarios/testing/run-until.ts";
+import { filterEvents, runUntil, withoutLnd } from "../scenarios/testing/run-until.ts";
 import type { TimelineEvent } from "../timeline/timeline-event.ts";
 import { EtcdPrograms } from "./etcd-programs.ts";
 
@@ -25,14 +25,14 @@ for (const members of [1, 3]) {
   test(`a client writes, compares and reads keys of an etcd of ${members}, in a few milliseconds`, async () => {
     await using cluster = await startEtcd(members);
     const programs = new EtcdPrograms(cluster);
-    programs.ask({ put: "stock", value: "10" });
+    programs.send({ put: "stock", value: "10" });
     const [written] = await answersAfter(cluster, 50);
     assert.equal(written?.code, "OK");
     assert.ok((written?.tookMs ?? 50) < 10, `${written?.tookMs}`);
-    programs.ask({ put: "stock", value: "9", expects: "10" });
+    programs.send({ put: "stock", value: "9", expects: "10" });
     await cluster.time.advance(50);
-    programs.ask({ put: "stock", value: "7", expects: "10" });
-    programs.ask({ get: "none" });
+    programs.send({ put: "stock", value: "7", expects: "10" });
+    programs.send({ get: "none" });
     const [refused, missing] = await answersAfter(cluster, 50);
     assert.equal(missing?.value, null);
     assert.equal(refused?.found, "9");
@@ -44,21 +44,21 @@ test("a client asks the next member when one does not answer in time, and a kill
   const programs = new EtcdPrograms(cluster);
   cluster.etcd.member("etcd-2").pause();
   const at = ["etcd-2", "etcd-1"];
-  programs.ask({ put: "a", value: "1", at, deadline: "2s", attempts: 2 });
+  programs.send({ put: "a", value: "1", at, deadline: "2s", attempts: 2 });
   const answers = await answersAfter(cluster, 5000);
   assert.deepEqual(
     answers.map(({ member, code }) => `${member} ${code}`),
     ["etcd-2 DEADLINE_EXCEEDED", "etcd-1 OK"],
   );
-  programs.ask({ put: "a", value: "2", at: "etcd-2" });
+  programs.send({ put: "a", value: "2", at: "etcd-2" });
   assert.equal(programs.kill("app"), true);
   assert.deepEqual(await answersAfter(cluster, 60_000), []);
   assert.equal(programs.kill("app"), false);
-  assert.throws(() => programs.ask({ get: "a", at: "etcd-9" }), /there is no etcd-9; etcd has/);
+  assert.throws(() => programs.send({ get: "a", at: "etcd-9" }), /there is no etcd-9; etcd has/);
 });
 
 const answersOf = (run: ScenarioRun) =>
-  eventsOf(run, "etcdAnswered").map(({ client, call, code, tookMs, message }) =>
+  filterEvents(run, "etcdAnswered").map(({ client, call, code, tookMs, message }) =>
     [
       client,
       call,
@@ -85,8 +85,8 @@ test("a request is tried once for 30 s, or as often as it says, 100 ms apart", a
     ...["app 1 INTERNAL", "app 2 INTERNAL", "app 3 INTERNAL"],
     ...["app 4 UNKNOWN app never held the lock gate", "app 5 OK", "app 6 DEADLINE_EXCEEDED 30000"],
   ]);
-  const asked = eventsOf(run, "etcdAsked");
-  assert.equal(Number(asked[1]?.atMs) - Number(eventsOf(run, "etcdAnswered")[0]?.atMs), 100);
+  const asked = filterEvents(run, "etcdAsked");
+  assert.equal(Number(asked[1]?.atMs) - Number(filterEvents(run, "etcdAnswered")[0]?.atMs), 100);
   assert.deepEqual(
     asked.filter(({ serializable }) => serializable !== undefined).map(({ call }) => call),
     [5],
@@ -103,7 +103,7 @@ test("of two writes that expect the same value one wins, and a watch sees only t
     { after: "20ms", ...write("b") },
   ];
   const run = await runUntil(5000, { ...withoutLnd, steps });
-  const last = eventsOf(run, "etcdAnswered").slice(1);
+  const last = filterEvents(run, "etcdAnswered").slice(1);
   assert.deepEqual(
     last.map(({ client, found, isFencedOff }) => [client, found, isFencedOff]),
     [
@@ -112,7 +112,7 @@ test("of two writes that expect the same value one wins, and a watch sees only t
     ],
   );
   assert.deepEqual(
-    eventsOf(run, "changeSeen").map(({ value }) => value),
+    filterEvents(run, "changeSeen").map(({ value }) => value),
     ["0", "b"],
   );
 });
@@ -139,5 +139,5 @@ test("a lock passes on when its holder is killed or frozen, and a write fenced b
     ),
     ["clientKilled a", "clientPaused b", "clientResumed b", "lockLost b"],
   );
-  assert.equal(eventsOf(run, "etcdAnswered").at(-1)?.isFencedOff, true);
+  assert.equal(filterEvents(run, "etcdAnswered").at(-1)?.isFencedOff, true);
 });

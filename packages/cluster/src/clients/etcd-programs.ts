@@ -8,24 +8,24 @@ const defaultName = "app";
 export class EtcdPrograms {
   readonly #cluster: Cluster;
   readonly #running = new Map<string, EtcdProgram>();
-  #calls = 0;
+  #requestCount = 0;
 
   constructor(cluster: Cluster) {
     this.#cluster = cluster;
   }
 
   /** Sends a request without waiting for the response. Throws if the member does not exist. */
-  ask(request: EtcdRequest): void {
-    void this.#program(request.by ?? defaultName).ask(request);
+  send(request: EtcdRequest): void {
+    void this.#getOrCreate(request.by ?? defaultName).send(request);
   }
 
-  /** Kills a client. Returns false if there is none with this name. */
+  /** Kills a client. Returns false if no client has this name. */
   kill(name: string): boolean {
     this.#running.get(name)?.kill();
     return this.#running.delete(name);
   }
 
-  /** Pauses or resumes a client. Returns false if there is none with this name. */
+  /** Pauses or resumes a client. Returns false if no client has this name. */
   setPaused(name: string, isPaused: boolean): boolean {
     this.#running.get(name)?.setPaused(isPaused);
     return this.#running.has(name);
@@ -37,13 +37,14 @@ export class EtcdPrograms {
     this.#running.clear();
   }
 
-  #program(name: string): EtcdProgram {
-    const known = this.#running.get(name);
-    if (known !== undefined) return known;
+  #getOrCreate(name: string): EtcdProgram {
+    const existing = this.#running.get(name);
+    if (existing !== undefined) return existing;
     const { clock, timeline, etcd, connectEtcd: connect } = this.#cluster;
-    const members = etcd.members.length === 0 ? ["etcd"] : etcd.members.map((one) => one.name);
-    const nextCall = () => ++this.#calls;
-    const program = new EtcdProgram({ name, clock, timeline, connect, members, nextCall });
+    const members =
+      etcd.members.length === 0 ? ["etcd"] : etcd.members.map((member) => member.name);
+    const nextRequestId = () => ++this.#requestCount;
+    const program = new EtcdProgram({ name, clock, timeline, connect, members, nextRequestId });
     this.#running.set(name, program);
     return program;
   }

@@ -5,7 +5,7 @@ const key = z.string().min(1).max(1000);
 const member = z.string().min(1);
 
 /** The fields common to all requests. */
-const shared = {
+const commonFields = {
   by: z
     .string()
     .regex(/^[a-z][a-z0-9-]{0,30}$/, { error: "may only contain a-z, 0-9 and -" })
@@ -42,7 +42,7 @@ export const etcdRequestSchema = z.union([
         "a lock that this client took: writes only if etcd still has its key, with the same revision",
       ),
     deadline,
-    ...shared,
+    ...commonFields,
   }),
   z.strictObject({
     get: key,
@@ -51,7 +51,7 @@ export const etcdRequestSchema = z.union([
       .exactOptional()
       .describe("true: the member serves the read from its local data, without a quorum"),
     deadline,
-    ...shared,
+    ...commonFields,
   }),
   z.strictObject({
     watch: key,
@@ -59,13 +59,13 @@ export const etcdRequestSchema = z.union([
       .boolean()
       .exactOptional()
       .describe("true: the watch ends when its member has no leader (WithRequireLeader in Go)"),
-    ...shared,
+    ...commonFields,
   }),
   z.strictObject({
     lock: key,
     ttl: spanSchema.describe("the TTL of the lock's lease, in whole seconds"),
     deadline,
-    ...shared,
+    ...commonFields,
   }),
 ]);
 

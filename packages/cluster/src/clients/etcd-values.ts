@@ -1,12 +1,12 @@
 import { type Compare, type EtcdClient, toBytes } from "@leaderlab/election";
 
 /** The details of a response, apart from its status code. */
-export interface KeyAnswer {
-  /** A key's value; null when there is no such key. */
+export interface ResponseDetails {
+  /** The key's value, or null if the key does not exist. */
   readonly value?: string | null;
   /** The key's actual value, if it did not match the expected one. */
   readonly found?: string | null;
-  /** Nothing was written, because the client had lost its lock. */
+  /** Set if the write was rejected by fencing, because the client had lost its lock. */
   readonly isFencedOff?: true;
 }
 
@@ -15,17 +15,17 @@ export async function getValue(
   client: EtcdClient,
   { get: key, serializable = false }: { readonly get: string; readonly serializable?: boolean },
   signal: AbortSignal,
-): Promise<KeyAnswer> {
+): Promise<ResponseDetails> {
   return { value: (await read(client, { key, serializable }, signal)).value };
 }
 
-/** Writes a key, if it has the expected value and the fence holds. */
+/** Writes a key, provided that it has the expected value and all `fence` comparisons succeed. */
 export async function putValue(
   client: EtcdClient,
   write: { readonly put: string; readonly value: string; readonly expects?: string },
   signal: AbortSignal,
   fence: readonly Compare[],
-): Promise<KeyAnswer> {
+): Promise<ResponseDetails> {
   const { put, value, expects } = write;
   const key = toBytes(put);
   const success = [{ kind: "put", request: { key, value: toBytes(value) } } as const];

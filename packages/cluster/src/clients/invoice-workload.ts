@@ -21,14 +21,17 @@ export interface InvoiceWorkloadParts {
    * stores nothing. Default: false.
    */
   readonly isDryRun?: boolean;
-  /** Called with the result of each attempt, and with its duration if it timed out or took longer than a period. */
+  /**
+   * Called with the result of each attempt. `hungMs` is the attempt's duration, and is set only if
+   * it timed out or took longer than `periodMs`.
+   */
   readonly onResult?: (result: AcknowledgedInvoice | FailedInvoice, hungMs?: number) => void;
 }
 
-/** Where invoices can be added: a node, or a proxy. */
+/** A node or proxy that accepts AddInvoice calls. */
 export type InvoiceTarget = Pick<ClusterNode, "name" | "adminMacaroon" | "connect">;
 
-/** An acknowledged write: every later leader must have it. */
+/** An invoice that a node acknowledged. It must survive every later failover. */
 export interface AcknowledgedInvoice {
   readonly node: string;
   /** The payment hash in hexadecimal. */
@@ -36,9 +39,9 @@ export interface AcknowledgedInvoice {
   readonly atMs: number;
 }
 
-/** An attempt that failed, as far as the client knows. */
+/** An attempt for which the client got an error. The invoice may still have been stored. */
 export interface FailedInvoice {
-  /** Null when there was no target. */
+  /** The node that was called, or null if there was no target. */
   readonly node: string | null;
   readonly reason: string;
   readonly atMs: number;
@@ -60,7 +63,10 @@ export interface InvoiceWorkload {
 /** The client stops after recording this many invoices. */
 const maxInvoices = 100_000;
 
-/** Adds an invoice every period, one at a time, over the link `client:NAME`, or `client:proxy`. */
+/**
+ * Starts a client that adds one invoice every `periodMs`, waiting for each response before sending
+ * the next request. It connects over the link `client:NAME` or `client:proxy`.
+ */
 export function startInvoiceWorkload(options: InvoiceWorkloadParts): InvoiceWorkload {
   const workload = new PeriodicInvoices(options);
   void workload.run();
@@ -77,7 +83,7 @@ class PeriodicInvoices implements InvoiceWorkload {
     this.#options = options;
   }
 
-  /** Runs until it is stopped; never rejects. */
+  /** Runs until `stop` is called. Never rejects. */
   async run(): Promise<void> {
     const { clock, periodMs = 1000, timeoutMs = 5000, isDryRun, onResult } = this.#options;
     const { signal } = this.#stopping;
@@ -86,7 +92,7 @@ class PeriodicInvoices implements InvoiceWorkload {
       const sentMs = clock.now();
       const result = await this.#attempt(timeoutMs);
       const tookMs = result.atMs - sentMs;
-      if (!isDryRun) this.#remember(result);
+      if (!isDryRun) this.#record(result);
       onResult?.(result, tookMs >= Math.min(periodMs, timeoutMs) ? tookMs : undefined);
       dueMs = Math.max(dueMs + periodMs, clock.now());
       await clock.sleep(dueMs - clock.now(), signal).catch(() => {});
@@ -121,13 +127,13 @@ class PeriodicInvoices implements InvoiceWorkload {
     let client: RpcClient | undefined;
     try {
       client = node.connect();
-      const settings = { metadata: { macaroon: node.adminMacaroon }, signal: timeout.signal };
+      const callOptions = { metadata: { macaroon: node.adminMacaroon }, signal: timeout.signal };
       if (isDryRun) {
-        await hasInvoice(client, Buffer.alloc(32, 1), settings);
+        await hasInvoice(client, Buffer.alloc(32, 1), callOptions);
         return { node: node.name, hash: "", atMs: clock.now() };
       }
       const { AddInvoice } = lnd.lightning.methods;
-      const { r_hash } = await client.unary(AddInvoice, { value: "1000" }, settings);
+      const { r_hash } = await client.unary(AddInvoice, { value: "1000" }, callOptions);
       return { node: node.name, hash: Buffer.from(r_hash).toString("hex"), atMs: clock.now() };
     } catch (error) {
       const reason = error instanceof Error ? error.message : String(error);
@@ -138,7 +144,7 @@ class PeriodicInvoices implements InvoiceWorkload {
     }
   }
 
-  #remember(result: AcknowledgedInvoice | FailedInvoice): void {
+  #record(result: AcknowledgedInvoice | FailedInvoice): void {
     if ("reason" in result) this.failed.push(result);
     else this.acknowledged.push(result);
   }
@@ -148,10 +154,10 @@ class PeriodicInvoices implements InvoiceWorkload {
 async function hasInvoice(
   client: RpcClient,
   r_hash: Buffer,
-  settings: Parameters<RpcClient["unary"]>[2],
+  callOptions: Parameters<RpcClient["unary"]>[2],
 ): Promise<boolean> {
   try {
-    await client.unary(lnd.lightning.methods.LookupInvoice, { r_hash }, settings);
+    await client.unary(lnd.lightning.methods.LookupInvoice, { r_hash }, callOptions);
     return true;
   } catch (error) {
     if (error instanceof RpcError && error.code === "NOT_FOUND") return false;

@@ -7,18 +7,18 @@ import { CrashLoop } from "./crash-loop.ts";
 import { probeState, type StatePredicate } from "./probe-state.ts";
 import { ProbeWorker } from "./probe-worker.ts";
 
-/** The nodes to probe, and what the probe accepts. */
+/** Options for `startLivenessProbes`. */
 export interface LivenessProbesOptions {
   readonly nodes: readonly ClusterNode[];
   readonly clock: Clock;
   readonly timeline: Timeline;
   readonly accepts: StatePredicate;
-  /** The probe's timings. Default: those of Kubernetes. */
+  /** The probe's timings. Default: the Kubernetes defaults. */
   readonly settings?: Partial<ProbeSettings>;
 }
 
 /** The minimum time from a container's exit until its replacement starts. */
-const startMs = 1000;
+const minRestartDelayMs = 1000;
 
 /**
  * Runs a Kubernetes-style liveness probe for each node. After enough consecutive failures, the node
@@ -28,7 +28,7 @@ export function startLivenessProbes(options: LivenessProbesOptions): () => void 
   const { nodes, clock, timeline, accepts } = options;
   const timings = { initialDelayMs: 0, ...defaultProbe, ...options.settings };
   const stopping = new AbortController();
-  const started = new Map(nodes.map(({ name }) => [name, clock.now()] as const));
+  const startTimes = new Map(nodes.map(({ name }) => [name, clock.now()] as const));
   const restarts = new Set<Timer>();
   const workers = new Map(
     nodes.map((node, index) => {
@@ -39,7 +39,7 @@ export function startLivenessProbes(options: LivenessProbesOptions): () => void 
         answer: async () => ({
           isSuccess: await probeState(node, { clock, accepts, stopping, ...timings }),
         }),
-        startedMs: () => started.get(node.name),
+        startedMs: () => startTimes.get(node.name),
         hasTurn: () => true,
         turn(isSuccess) {
           if (!isSuccess) void node.stop().catch(ignoreStateError);
@@ -49,14 +49,14 @@ export function startLivenessProbes(options: LivenessProbesOptions): () => void 
       return [node.name, worker] as const;
     }),
   );
-  const loops = new Map(nodes.map(({ name }) => [name, new CrashLoop()] as const));
+  const backoffs = new Map(nodes.map(({ name }) => [name, new CrashLoop()] as const));
   const unsubscribe = timeline.onEvent((event) => {
-    if (event.kind === "nodeStarted") started.set(event.node, clock.now());
+    if (event.kind === "nodeStarted") startTimes.set(event.node, clock.now());
     if (event.kind !== "exited") return;
-    started.delete(event.node);
+    startTimes.delete(event.node);
     workers.get(event.node)?.renew();
-    const waitMs = loops.get(event.node)?.waitAfterEnd(clock.now()) ?? 0;
-    const restart = clock.setTimer(Math.max(startMs, waitMs), () => {
+    const waitMs = backoffs.get(event.node)?.waitAfterEnd(clock.now()) ?? 0;
+    const restart = clock.setTimer(Math.max(minRestartDelayMs, waitMs), () => {
       restarts.delete(restart);
       const node = nodes.find(({ name }) => name === event.node);
       void node?.start().catch(ignoreStateError);
@@ -71,7 +71,10 @@ export function startLivenessProbes(options: LivenessProbesOptions): () => void 
   };
 }
 
-/** Ignores races with other callers, and a port that another program took while the node was down. */
+/**
+ * Ignores the errors that occur if another caller started or stopped the node first, or if another
+ * program took the node's port while it was down.
+ */
 function ignoreStateError(error: unknown): void {
   if (!(error instanceof NodeStateError || error instanceof ListenError)) throw error;
 }

@@ -1,10 +1,12 @@
 import type { Clock, Timer } from "@leaderlab/clock";
 import type { ProbeSettings } from "@leaderlab/lnd-timing";
 
-/** The result of one call of a probe. */
+/** The result of one probe attempt. */
 export interface ProbeAnswer {
   readonly isSuccess: boolean;
-  /** How long the call takes. With Infinity, it hangs until the probe's timeout. */
+  /**
+   * How long the attempt takes, in milliseconds. Infinity means that it hangs until the timeout.
+   */
   readonly durationMs: number;
 }
 
@@ -18,30 +20,35 @@ export interface ProbeWorkerParts {
     readonly graceMs?: number;
   };
   /**
-   * Runs the probe once. A returned promise must enforce the timeout itself and must not reject.
+   * Runs the probe once and returns its result. An asynchronous probe must enforce its own timeout
+   * and must not reject.
    */
   answer(): ProbeAnswer | Promise<{ readonly isSuccess: boolean }>;
   /** Returns when the current container started, or undefined if none is running. */
   startedMs(): number | undefined;
   /**
-   * Returns true if this probe is enabled. A startup probe runs only until it passes, and the
-   * others only afterwards.
+   * Returns true if the probe should run now. A startup probe runs only until it passes. Readiness
+   * and liveness probes run only after that.
    */
   hasTurn(): boolean;
-  /** Called when consecutive results reach the success or failure threshold. */
+  /**
+   * Called with the probe's new status when consecutive results reach the success or failure
+   * threshold.
+   */
   turn(isSuccess: boolean): void;
 }
 
 /**
- * Runs one probe every period. Its ticks stay regular across restarts of the container, a slow call skips ticks, and
- * liveness and startup probes pause after a failure until there is a new container. Mirrors: kubelet's prober worker.
+ * Runs a probe periodically, like the kubelet's prober worker. The schedule is not reset when the
+ * container restarts, and a slow attempt skips ticks. After reaching the failure threshold,
+ * liveness and startup probes are suspended until a new container starts.
  */
 export class ProbeWorker {
   readonly #options: ProbeWorkerParts;
   readonly #successThreshold: number;
   #timer: Timer | undefined;
   #isOnHold = false;
-  #last: boolean | undefined;
+  #lastResult: boolean | undefined;
   #consecutive = 0;
   #generation = 0;
   #isStopped = false;
@@ -54,7 +61,7 @@ export class ProbeWorker {
 
   /** Starts probing after `delayMs`. */
   start(delayMs: number): void {
-    this.#wait(this.#options.clock.now() + delayMs);
+    this.#scheduleTick(this.#options.clock.now() + delayMs);
   }
 
   stop(): void {
@@ -67,11 +74,11 @@ export class ProbeWorker {
   renew(): void {
     this.#generation += 1;
     this.#isOnHold = false;
-    this.#last = undefined;
+    this.#lastResult = undefined;
     this.#consecutive = 0;
   }
 
-  #wait(dueMs: number): void {
+  #scheduleTick(dueMs: number): void {
     const { clock } = this.#options;
     this.#timer = clock.setTimer(dueMs - clock.now(), () => this.#tick(dueMs));
   }
@@ -81,25 +88,25 @@ export class ProbeWorker {
     const { clock, timings } = this.#options;
     const { initialDelayMs, timeoutMs, periodMs } = timings;
     const next = (tookMs: number): void => {
-      this.#wait(dueMs + Math.max(1, Math.ceil(tookMs / periodMs)) * periodMs);
+      this.#scheduleTick(dueMs + Math.max(1, Math.ceil(tookMs / periodMs)) * periodMs);
     };
     const startedMs = this.#options.startedMs();
-    const isEarly = startedMs === undefined || clock.now() - startedMs < initialDelayMs;
-    if (isEarly || this.#isOnHold || !this.#options.hasTurn()) {
+    const isInInitialDelay = startedMs === undefined || clock.now() - startedMs < initialDelayMs;
+    if (isInInitialDelay || this.#isOnHold || !this.#options.hasTurn()) {
       next(0);
       return;
     }
     const generation = this.#generation;
-    const answered = this.#options.answer();
-    if (answered instanceof Promise) {
-      void answered.then(({ isSuccess }) => {
+    const result = this.#options.answer();
+    if (result instanceof Promise) {
+      void result.then(({ isSuccess }) => {
         if (this.#isStopped) return;
         if (generation === this.#generation) this.#recordResult(isSuccess);
         next(clock.now() - dueMs);
       });
       return;
     }
-    const { isSuccess, durationMs } = answered;
+    const { isSuccess, durationMs } = result;
     const tookMs = Math.min(durationMs, timeoutMs);
     clock.setTimer(tookMs, () => {
       if (generation === this.#generation) this.#recordResult(isSuccess && durationMs < timeoutMs);
@@ -109,10 +116,10 @@ export class ProbeWorker {
 
   #recordResult(isSuccess: boolean): void {
     const { role, timings, clock } = this.#options;
-    const aliveMs = clock.now() - (this.#options.startedMs() ?? 0);
-    if (!isSuccess && this.#last === undefined && aliveMs < (timings.graceMs ?? 0)) return;
-    this.#consecutive = isSuccess === this.#last ? this.#consecutive + 1 : 1;
-    this.#last = isSuccess;
+    const uptimeMs = clock.now() - (this.#options.startedMs() ?? 0);
+    if (!isSuccess && this.#lastResult === undefined && uptimeMs < (timings.graceMs ?? 0)) return;
+    this.#consecutive = isSuccess === this.#lastResult ? this.#consecutive + 1 : 1;
+    this.#lastResult = isSuccess;
     const threshold = isSuccess ? this.#successThreshold : timings.failureThreshold;
     if (this.#consecutive < threshold) return;
     if (!isSuccess && role !== "readiness") {

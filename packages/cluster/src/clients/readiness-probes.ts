@@ -8,7 +8,7 @@ import { ProbeWorker } from "./probe-worker.ts";
 export interface ReadinessProbesParts {
   readonly nodes: readonly ClusterNode[];
   readonly clock: Clock;
-  /** The probe's timings. Default: those of Kubernetes. */
+  /** The probe's timings. Default: the Kubernetes defaults. */
   readonly settings?: Partial<ProbeSettings>;
   /** The states that make a node ready. Default: SERVER_ACTIVE. */
   readonly accepts?: StatePredicate;

@@ -7,7 +7,7 @@ import type { TimelineEvent } from "../timeline/timeline-event.ts";
 /** How long to wait for a node's election key before starting the next node anyway. */
 const campaignTimeoutMs = 1000;
 
-/** The node to wait for, and its timeline. */
+/** Options for `awaitCampaign`. */
 export interface AwaitCampaignOptions {
   readonly name: string;
   readonly database: DatabaseChoice;
@@ -19,9 +19,9 @@ export interface AwaitCampaignOptions {
 
 /**
  * Waits until a newly started node has created its election key, so that nodes queue in start
- * order. Without an election, waits until the wallet is unlocked, so that the next node finds it.
- * Also resolves if the node exits or the wait times out, because a node that cannot reach etcd
- * blocks forever.
+ * order. Without an election, waits until the node has unlocked the wallet, so that the next node
+ * does not create another. Also resolves if the node exits or the wait times out, because a node
+ * that cannot reach etcd blocks forever.
  */
 export function awaitCampaign(options: AwaitCampaignOptions): Promise<void> {
   const { name, database, timeline, afterSeq, clock } = options;
@@ -32,10 +32,10 @@ export function awaitCampaign(options: AwaitCampaignOptions): Promise<void> {
     return event.kind === "state" && event.state === "UNLOCKED";
   };
   const timeout = new AbortController();
-  const limitMs = hasElection(database) ? campaignTimeoutMs : 10 * campaignTimeoutMs;
-  const timer = clock.setTimer(limitMs, () => timeout.abort());
-  const arrived = awaitEvent(timeline, predicate, { afterSeq, signal: timeout.signal });
-  return arrived.then(
+  const timeoutMs = hasElection(database) ? campaignTimeoutMs : 10 * campaignTimeoutMs;
+  const timer = clock.setTimer(timeoutMs, () => timeout.abort());
+  const pendingEvent = awaitEvent(timeline, predicate, { afterSeq, signal: timeout.signal });
+  return pendingEvent.then(
     () => timer.cancel(),
     () => {},
   );

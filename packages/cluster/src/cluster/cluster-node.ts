@@ -41,7 +41,10 @@ export class ClusterNode {
   #isElected = false;
   #overrides: OverrideSettings;
   #isResigning = false;
-  /** The lease that this leader lost, until its next write is recorded as a `deposedWrite`. */
+  /**
+   * Set when this node's lease expires. The node's next write is then recorded as a `deposedWrite`
+   * event, which clears this field.
+   */
   #lostLease: string | undefined;
   /** Pending while a process is being started or killed. Other actions wait for it. */
   #transition: Promise<unknown> | undefined;

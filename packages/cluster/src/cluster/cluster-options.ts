@@ -1,12 +1,12 @@
 import type { Clock, Random } from "@leaderlab/clock";
 import type { OptionTable } from "@leaderlab/options";
 import type { PostgresOptions } from "../database/start-database.ts";
-import type { NetworkSpeed } from "../runtimes/memory/memory-network.ts";
+import type { NetworkLatency } from "../runtimes/memory/memory-network.ts";
 import type { EtcdEndpoint } from "../runtimes/node-flags.ts";
-import type { AnyClusterOptions } from "./start-cluster.ts";
+import type { CommonClusterOptions } from "./start-cluster.ts";
 
 /** Options for a cluster that runs on real sockets on 127.0.0.1. */
-export interface SocketsClusterOptions extends AnyClusterOptions {
+export interface SocketsClusterOptions extends CommonClusterOptions {
   readonly runtime?: "sockets";
   /** @deprecated Use `runtime`. */
   readonly fabric?: "sockets";
@@ -29,14 +29,14 @@ export interface SocketsClusterOptions extends AnyClusterOptions {
   /** The built-in etcd's port. Default: 0, which picks a free port. */
   readonly etcdPort?: number;
   /**
-   * The first node's gRPC port; the other nodes use the following ones, and likewise for
-   * `restPort`. Default: 0, which picks free ports.
+   * The first node's gRPC port. The other nodes use consecutive ports. `restPort` works the same
+   * way. Default: 0, which picks free ports.
    */
   readonly rpcPort?: number;
   readonly restPort?: number;
   /**
-   * Stores the nodes' state in Postgres and uses etcd only for the election. Default: etcd does
-   * both.
+   * Stores the nodes' state in Postgres and uses etcd only for the election. By default, etcd also
+   * stores the state.
    */
   readonly postgres?: PostgresOptions;
 }
@@ -45,7 +45,7 @@ export interface SocketsClusterOptions extends AnyClusterOptions {
  * Options for a simulated cluster. The same seed, options and calls produce a byte-identical
  * timeline.
  */
-export interface MemoryClusterOptions extends AnyClusterOptions {
+export interface MemoryClusterOptions extends CommonClusterOptions {
   /** Must be "memory" when passed to `startCluster`, which otherwise uses sockets. */
   readonly runtime?: "memory";
   /** @deprecated Use `runtime`. */
@@ -53,13 +53,13 @@ export interface MemoryClusterOptions extends AnyClusterOptions {
   /** The random seed, a non-negative integer. */
   readonly seed: number;
   /** The network's baseline latency and jitter. */
-  readonly network?: NetworkSpeed;
+  readonly network?: NetworkLatency;
 }
 
-type EveryClusterOption = Omit<SocketsClusterOptions, "runtime" | "fabric"> & MemoryClusterOptions;
+type AllClusterOptions = Omit<SocketsClusterOptions, "runtime" | "fabric"> & MemoryClusterOptions;
 
 /** The option names that `startCluster` accepts, for both runtimes. */
-export const clusterOptionTable: OptionTable<EveryClusterOption> = {
+export const clusterOptionTable: OptionTable<AllClusterOptions> = {
   runtime: true,
   fabric: true,
   clock: true,

@@ -36,7 +36,7 @@ export class ClusterPeers {
       (event) =>
         event.kind === "exited" || (event.kind === "state" && event.state === "SERVER_ACTIVE"),
     );
-    if (last.kind === "exited") throw new Error(`${name} ended: ${last.message ?? last.code}`);
+    if (last.kind === "exited") throw new Error(`${name} exited: ${last.message ?? last.code}`);
     return node;
   }
 }

@@ -3,15 +3,15 @@ import type { ManagedMember } from "../runtimes/cluster-runtime.ts";
 /** A process that can be killed, stopped, paused and restarted: an lnd node or an etcd member. */
 export interface ClusterProcess {
   readonly name: string;
-  /** Like `kill -9`. */
+  /** Kills the process, like SIGKILL. */
   kill(): Promise<unknown>;
-  /** Like SIGTERM. */
+  /** Stops the process gracefully, like SIGTERM. */
   stop(): Promise<unknown>;
   start(): Promise<unknown>;
   restart(): Promise<unknown>;
-  /** Like SIGSTOP. */
+  /** Pauses the process, like SIGSTOP. */
   pause(): Promise<unknown>;
-  /** Like SIGCONT. */
+  /** Resumes the process, like SIGCONT. */
   resume(): Promise<unknown>;
 }
 

@@ -23,6 +23,7 @@ export interface ClusterProxyDeps {
 export interface ProxySnapshot {
   /** The node that receives traffic, or null if clients are being refused. */
   readonly leader: string | null;
+  /** The reason for the current routing decision. */
   readonly why: string;
   /** Whether the proxy watches the election in etcd, in addition to polling the nodes. */
   readonly looksIntoEtcd: boolean;

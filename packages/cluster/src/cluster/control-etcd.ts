@@ -8,22 +8,21 @@ import type { Cluster } from "./running-cluster.ts";
 import { startClusterOn } from "./start-cluster.ts";
 
 /**
- * Starts an etcd that was configured on the command line inside a cluster with no nodes, so that
- * its clock, links, faults and members can be controlled through the `Cluster` interface. Rejects
- * if that etcd fails to start.
+ * Starts a standalone etcd and wraps it in a `Cluster` that has no lnd nodes. This gives `leaderlab
+ * etcd` the cluster's controls for time, links, faults and members. Rejects if etcd fails to start.
  */
-export async function controlEtcd(givenEtcd: ControllableEtcd, random: Random): Promise<Cluster> {
+export async function controlEtcd(customEtcd: ControllableEtcd, random: Random): Promise<Cluster> {
   const folder = createRunFolder("etcd");
   const runtime = new SocketsRuntime({
     clock: createScaledClock(createRealClock()),
     random,
     folder,
-    givenEtcd,
+    customEtcd,
     onClose: () => rmSync(folder, { recursive: true, force: true }),
   });
   try {
-    const options = { nodes: 0, etcdMembers: givenEtcd.members };
-    return await startClusterOn(runtime, options, { followsElection: false });
+    const options = { nodes: 0, etcdMembers: customEtcd.members };
+    return await startClusterOn(runtime, options, { watchesElection: false });
   } catch (error) {
     await runtime.close();
     throw error;

@@ -9,7 +9,9 @@ import {
   untilAvailable,
 } from "@leaderlab/election";
 
-/** A key under the election prefix. Any client can write one, so nothing about it is trusted. */
+/**
+ * A key under the election prefix. Any client can write such a key, so its contents are untrusted.
+ */
 export interface ElectionKey {
   /** The last segment of the key. For a contender, this is its lease ID in hexadecimal. */
   readonly lease: string;
@@ -60,7 +62,7 @@ export class ElectionQueue {
         await this.#listAndWatch(client, signal);
       } catch (error) {
         const isCompacted = error instanceof EtcdClientError && error.code === "OUT_OF_RANGE";
-        // Otherwise etcd denied access, which the nodes report as well.
+        // Any other error means that etcd denied access. The nodes report that error themselves.
         if (!isCompacted && !signal.aborted) return;
       }
     }

@@ -8,7 +8,7 @@ import type { Timeline } from "../timeline/timeline.ts";
  * external etcd they reject with a FaultError.
  */
 export interface EtcdProcess {
-  /** Whether etcd is running. Always true for an external one. */
+  /** Whether etcd is running. Always true for an external etcd. */
   readonly isRunning: boolean;
   /** Stops etcd abruptly, like a crash, and keeps its data. Does nothing if it is already stopped. */
   stop(): Promise<void>;
@@ -21,7 +21,7 @@ export interface EtcdProcess {
    * Rejects with a FaultError, and changes nothing, if the dump is invalid or cannot be loaded here.
    */
   load(dump: string): Promise<void>;
-  /** The members, if there are several. Each can be killed, started, paused or made the leader. */
+  /** The members of a multi-member etcd. Each can be killed, started, paused or made the leader. */
   readonly members: readonly ManagedMember[];
   /** Returns the member with this name. Throws a FaultError if there is none. */
   member(name: string): ManagedMember;
@@ -36,19 +36,19 @@ export function createEtcdProcess(
   let isRunning = true;
   const serialize = createSerializer();
 
-  const own = (): ManagedEtcd => {
+  const requireManaged = (): ManagedEtcd => {
     if (etcd !== undefined) return etcd;
     throw new FaultError("this cluster uses an external etcd: stop and start it there");
   };
   const stop = async () => {
-    const process = own();
+    const process = requireManaged();
     if (!isRunning) return;
     isRunning = false;
     timeline.append({ kind: "etcdStopped", endpoint: process.endpoint.address });
     await process.stop();
   };
   const start = async () => {
-    const process = own();
+    const process = requireManaged();
     if (isRunning) return;
     await process.start();
     isRunning = true;
@@ -56,7 +56,7 @@ export function createEtcdProcess(
   };
   return {
     get store() {
-      const { store } = own();
+      const { store } = requireManaged();
       if (store !== undefined) return store;
       throw new FaultError(
         isRunning
@@ -66,11 +66,11 @@ export function createEtcdProcess(
     },
     load: (dump) =>
       serialize(async () => {
-        const process = own();
-        if (process.startNextWith === undefined) {
+        const process = requireManaged();
+        if (process.loadOnNextStart === undefined) {
           throw new FaultError("loading a dump requires an etcd on real sockets");
         }
-        process.startNextWith(dump);
+        process.loadOnNextStart(dump);
         await stop();
         await start();
         onLoaded();

@@ -11,7 +11,7 @@ export interface FaultTargetsDeps {
   /** Undefined when etcd is external. */
   readonly etcd: ManagedEtcd | undefined;
   /** Aborts when the cluster begins to stop. */
-  readonly ending: AbortSignal;
+  readonly stopSignal: AbortSignal;
 }
 
 /** Connects the fault kinds to a cluster's nodes, links and etcd. */
@@ -21,7 +21,7 @@ export function createFaultTargets(deps: FaultTargetsDeps): FaultTargets {
     fabric: runtime.kind,
     addToxic: (applied) => runtime.addToxic(applied),
     async pauseNode(name) {
-      const member = process.members.find((one) => one.name === name);
+      const member = process.members.find((candidate) => candidate.name === name);
       if (member !== undefined) {
         member.pause();
         return () => member.resume();
@@ -42,14 +42,14 @@ export function createFaultTargets(deps: FaultTargetsDeps): FaultTargets {
     },
     async stopEtcd(stopMs, name) {
       const { clock } = runtime;
-      const endedMs = clock.now() + stopMs;
-      const stopped = name === undefined ? process : process.member(name);
-      await ("kill" in stopped ? stopped.kill() : stopped.stop());
+      const exitAtMs = clock.now() + stopMs;
+      const target = name === undefined ? process : process.member(name);
+      await ("kill" in target ? target.kill() : target.stop());
       return async () => {
-        const leftMs = endedMs - clock.now();
+        const remainingMs = exitAtMs - clock.now();
         // Skip the rest of the shutdown delay if the cluster is stopping.
-        if (leftMs > 0) await clock.sleep(leftMs, deps.ending).catch(() => {});
-        await stopped.start();
+        if (remainingMs > 0) await clock.sleep(remainingMs, deps.stopSignal).catch(() => {});
+        await target.start();
       };
     },
     isEtcdRunning: (name) => (name === undefined ? process : process.member(name)).isRunning,

@@ -23,9 +23,9 @@ export function recordedTimeControl(
     const { speed } = time;
     if (speed !== before) timeline.append({ kind: "timeChanged", speed });
   };
-  const recordAdvance = async (move: () => Promise<void>) => {
+  const recordAdvance = async (advanceClock: () => Promise<void>) => {
     const fromMs = clock.now();
-    await move();
+    await advanceClock();
     timeline.append({ kind: "timeAdvanced", ms: Math.round(clock.now() - fromMs) });
   };
   return {
@@ -40,11 +40,11 @@ export function recordedTimeControl(
     resume: () => recordSpeed(() => time.resume()),
     step: () =>
       recordAdvance(async () => {
-        let hasHappened = false;
-        const stop = timeline.onEvent(() => {
-          hasHappened = true;
+        let sawEvent = false;
+        const unsubscribe = timeline.onEvent(() => {
+          sawEvent = true;
         });
-        await time.step(() => hasHappened).finally(stop);
+        await time.step(() => sawEvent).finally(unsubscribe);
       }),
     advance: (ms) => recordAdvance(() => time.advance(ms)),
   };

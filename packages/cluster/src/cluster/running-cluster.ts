@@ -6,7 +6,7 @@ import { createFaultBoard, type FaultBoard } from "../faults/fault-board.ts";
 import { FaultError } from "../faults/fault-kind.ts";
 import type { FaultSpec } from "../faults/fault-table.ts";
 import { type ClusterLink, linkShorthand } from "../faults/link-shorthand.ts";
-import { followInvariants, type InvariantReport } from "../invariants/invariant-report.ts";
+import { type InvariantReport, trackInvariants } from "../invariants/invariant-report.ts";
 import { observeWindows } from "../invariants/windows.ts";
 import type { ClusterRuntime, ConnectEtcd, ManagedEtcd } from "../runtimes/cluster-runtime.ts";
 import { type DatabaseChoice, type EtcdEndpoint, withoutPassword } from "../runtimes/node-flags.ts";
@@ -27,7 +27,7 @@ import { recordedTimeControl } from "./recorded-time-control.ts";
 import { type ClusterSnapshot, describeCluster } from "./snapshot.ts";
 import { stopCluster } from "./stop-cluster.ts";
 
-/** A snapshot lists at most this many election keys in addition to one per node. */
+/** A snapshot lists one election key per node, plus at most this many other keys. */
 const maxExtraKeys = 1000;
 
 /** A running cluster. */
@@ -46,7 +46,10 @@ export interface Cluster extends AsyncDisposable {
   process(name: string): ClusterProcess;
   /** Returns the cluster's current state. */
   snapshot(): ClusterSnapshot;
-  /** Returns the status of each invariant, and the windows so far. */
+  /**
+   * Returns the status of each invariant, and the periods of split brain or downtime so far (see
+   * `WindowName`).
+   */
   invariants(): InvariantReport;
   /**
    * Calls `listener` whenever the snapshot changes, other than by time passing. Returns a function
@@ -59,7 +62,7 @@ export interface Cluster extends AsyncDisposable {
   readonly time: TimeControl;
   /** Controls the cluster's built-in etcd. */
   readonly etcd: EtcdProcess;
-  /** The proxy in front of the nodes; undefined without one. */
+  /** The proxy in front of the nodes, or undefined if the cluster has no proxy. */
   readonly proxy: ClusterProxy | undefined;
   /**
    * Creates an etcd client for your own program, connected to one member (`etcd-2`, or `etcd` if
@@ -68,7 +71,10 @@ export interface Cluster extends AsyncDisposable {
   readonly connectEtcd: ConnectEtcd;
   /** The active faults, in the order in which they were injected. */
   readonly faults: readonly ActiveFault[];
-  /** Injects a fault until it is undone. Rejects with a FaultError that says what is wrong with the spec. */
+  /**
+   * Injects a fault, which stays active until it is undone. Rejects with a FaultError if the spec
+   * is invalid.
+   */
   inject(spec: FaultSpec, options?: InjectOptions): Promise<ActiveFault>;
   /**
    * Returns a link with a method for each kind of link fault.
@@ -108,7 +114,7 @@ export interface RunningClusterDeps {
   readonly electionPrefix: string;
   readonly sessionTtlSeconds: number;
   /** Whether to watch the election keys with an etcd client. */
-  readonly followsElection: boolean;
+  readonly watchesElection: boolean;
   /** How often each invariant has been exercised. */
   readonly checks: InvariantChecks;
 }
@@ -127,7 +133,7 @@ export class RunningCluster implements Cluster {
   readonly etcd: EtcdProcess;
   readonly time: TimeControl;
   readonly invariants: () => InvariantReport;
-  readonly #registry: FaultBoard;
+  readonly #faultRegistry: FaultBoard;
   readonly #runtime: ClusterRuntime;
   readonly #etcd: ManagedEtcd | undefined;
   readonly #postgres: EmbeddedPostgres | undefined;
@@ -136,7 +142,7 @@ export class RunningCluster implements Cluster {
   readonly #endpoints: readonly EtcdEndpoint[];
   #proxy: ClusterProxy | undefined;
   /** The link names of external programs. */
-  #programs: string[] = [];
+  #programLinkNames: string[] = [];
   readonly #queue: ElectionQueue;
   readonly #checks: InvariantChecks;
   /**
@@ -146,7 +152,7 @@ export class RunningCluster implements Cluster {
   readonly #holders = new Map<string, string>();
   readonly #listeners = new Set<() => void>();
   /** Aborts when `stop` begins. */
-  readonly #ending = new AbortController();
+  readonly #stopController = new AbortController();
   #stopping: Promise<void> | undefined;
   readonly #observing: Promise<void>;
 
@@ -179,29 +185,29 @@ export class RunningCluster implements Cluster {
       etcd: deps.etcd,
       process: this.etcd,
       node: (name) => this.node(name),
-      ending: this.#ending.signal,
+      stopSignal: this.#stopController.signal,
     });
-    this.#registry = createFaultBoard({
+    this.#faultRegistry = createFaultBoard({
       targets,
       clock: runtime.clock,
       countsHits: true,
       onChange: ({ kind, fault: { id: fault, spec } }) =>
         timeline.append(kind === "faultInjected" ? { kind, fault, spec } : { kind, fault }),
     });
-    this.#observing = this.#observeQueue(deps.followsElection ? endpoints[0] : undefined);
-    runtime.onStandstill?.((durationMs) =>
+    this.#observing = this.#observeQueue(deps.watchesElection ? endpoints[0] : undefined);
+    runtime.onSuspension?.((durationMs) =>
       timeline.append({ kind: "stoodStill", durationMs: Math.round(durationMs) }),
     );
     measureFailovers(timeline, runtime.clock);
     const windows = observeWindows(timeline, runtime.clock);
-    this.invariants = followInvariants(timeline, windows, () => ({
-      isObserved: deps.etcd !== undefined,
+    this.invariants = trackInvariants(timeline, windows, () => ({
+      isEtcdObserved: deps.etcd !== undefined,
       hasProxy: this.#proxy !== undefined,
       counts: this.#checks,
     }));
     timeline.onEvent((event) => {
       if (event.kind === "campaigning") this.#holders.set(event.lease, event.node);
-      this.#changed();
+      this.#notifyListeners();
     });
   }
 
@@ -224,7 +230,7 @@ export class RunningCluster implements Cluster {
   }
 
   get faults(): readonly ActiveFault[] {
-    return this.#registry.faults;
+    return this.#faultRegistry.faults;
   }
 
   readonly connectEtcd: ConnectEtcd = (client, { member, ...options }) => {
@@ -235,7 +241,7 @@ export class RunningCluster implements Cluster {
   };
 
   inject(spec: FaultSpec, options?: InjectOptions): Promise<ActiveFault> {
-    return this.#registry.inject(spec, options);
+    return this.#faultRegistry.inject(spec, options);
   }
 
   link(from: string, to: string): ClusterLink {
@@ -246,11 +252,11 @@ export class RunningCluster implements Cluster {
     const opened = await this.#runtime.openProgramLink?.(name, this.#endpoints);
     if (opened === undefined)
       throw new FaultError("a simulated cluster has no network addresses; use the sockets runtime");
-    this.#programs.push(`${name}:etcd`);
+    this.#programLinkNames.push(`${name}:etcd`);
     return {
       ...opened,
       close: async () => {
-        this.#programs = this.#programs.filter((link) => link !== `${name}:etcd`);
+        this.#programLinkNames = this.#programLinkNames.filter((link) => link !== `${name}:etcd`);
         await opened.close();
       },
     };
@@ -268,7 +274,7 @@ export class RunningCluster implements Cluster {
   }
 
   process(name: string): ClusterProcess {
-    const member = this.etcd.members.find((one) => one.name === name);
+    const member = this.etcd.members.find((candidate) => candidate.name === name);
     return member === undefined ? this.node(name) : toClusterProcess(member);
   }
 
@@ -287,7 +293,7 @@ export class RunningCluster implements Cluster {
       time: this.time,
       isEtcdRunning: this.etcd.isRunning,
       members: this.etcd.members,
-      programs: this.#programs,
+      programs: this.#programLinkNames,
       isOwnEtcd: etcd !== undefined,
       electionPrefix: this.#electionPrefix,
       proxy: this.#proxy?.snapshot ?? null,
@@ -300,12 +306,12 @@ export class RunningCluster implements Cluster {
     return () => this.#listeners.delete(listener);
   }
 
-  #changed(): void {
+  #notifyListeners(): void {
     for (const listener of this.#listeners) listener();
   }
 
   stop(): Promise<void> {
-    this.#ending.abort();
+    this.#stopController.abort();
     this.#stopping ??= stopCluster({
       runtime: this.#runtime,
       nodes: [...this.nodes, ...this.peers.nodes],
@@ -313,7 +319,7 @@ export class RunningCluster implements Cluster {
       etcd: this.#etcd,
       postgres: this.#postgres,
       proxy: this.#proxy,
-      undoFaults: () => this.#registry.undoAll(),
+      undoFaults: () => this.#faultRegistry.undoAll(),
       stopWatching: () => {
         this.#queue.stop();
         return this.#observing;
@@ -333,7 +339,10 @@ export class RunningCluster implements Cluster {
     client.close();
   }
 
-  /** A key that disappears without its holder resigning is recorded as an expired lease. */
+  /**
+   * Records a key change on the timeline. A deletion counts as a lease expiry unless the holder
+   * resigned.
+   */
   #recordKeyChange(change: "added" | "updated" | "removed", { lease, id }: ElectionKey): void {
     const node = this.#holders.get(lease) ?? id;
     if (change === "added") this.timeline.append({ kind: "queued", node, lease });
@@ -342,7 +351,7 @@ export class RunningCluster implements Cluster {
         this.timeline.append({ kind: "leaseExpired", node, lease });
       this.#holders.delete(lease);
     }
-    this.#changed();
+    this.#notifyListeners();
   }
 
   /**

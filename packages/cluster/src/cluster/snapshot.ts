@@ -14,10 +14,10 @@ import type { ElectionKey } from "./election-queue.ts";
 export interface NodeSnapshot {
   readonly name: string;
   readonly status: NodeStatus;
-  /** null when no process is running. */
+  /** The wallet state, or null if the process is not running. */
   readonly state: WalletState | null;
   readonly isLeader: boolean;
-  /** The lease of its election key, in hexadecimal; null before the first campaign. */
+  /** The hex-encoded lease ID of the node's election key, or null before its first campaign. */
   readonly lease: string | null;
   /** The lease's remaining TTL in milliseconds, or null if the lease is gone. */
   readonly leaseRemainingMs: number | null;
@@ -66,14 +66,14 @@ export interface ClusterSnapshot {
   /** The time of the snapshot, in Unix milliseconds. */
   readonly unixMs: number;
   /**
-   * The election keys, oldest first. The first one is the leader's, and each of the others waits
-   * for its predecessor.
+   * The election keys, oldest first. The first key belongs to the leader. Every other contender
+   * waits for the key ahead of its own to be deleted.
    */
   readonly queue: readonly QueuedKey[];
   /** The election's key prefix, including the namespace. */
   readonly electionPrefix: string;
   readonly etcdEndpoints: readonly string[];
-  /** The address of the nodes' Postgres, without the password; null when their state is in etcd. */
+  /** The DSN of the nodes' Postgres, without the password. Null if their state is in etcd. */
   readonly postgres: string | null;
   readonly sessionTtlSeconds: number;
   readonly leader: string | null;
@@ -82,16 +82,19 @@ export interface ClusterSnapshot {
   /** The links that faults can target. The wildcard `*:etcd` is not listed. */
   readonly links: readonly string[];
   readonly time: { readonly mode: TimeMode; readonly speed: number };
-  /** The proxy in front of the nodes; null if there is no proxy. */
+  /** The proxy in front of the nodes, or null if there is no proxy. */
   readonly proxy: ProxySnapshot | null;
-  /** Always true for an external etcd. */
+  /** Whether etcd is running. Always true for an external etcd. */
   readonly isEtcdRunning: boolean;
-  /** The members of the lab's etcd; empty when there is only one. */
+  /** The members of the lab's etcd. Empty for a single-member etcd. */
   readonly members: readonly MemberSnapshot[];
-  /** Whether etcd is the built-in one. Only then can etcd and the clock be controlled. */
+  /**
+   * True for the built-in etcd, false for an external one. Controlling etcd and the clock requires
+   * the built-in etcd.
+   */
   readonly isOwnEtcd: boolean;
   readonly nodes: readonly NodeSnapshot[];
-  /** The last event that this snapshot includes. */
+  /** The sequence number of the last event that this snapshot includes. */
   readonly seq: number;
 }
 
@@ -186,7 +189,7 @@ export function describeActive({ id, spec, remainingMs }: ActiveFault): FaultSna
 
 function describeNode(node: ClusterNode, remainingMs: LeaseLookup): NodeSnapshot {
   const { leaseId } = node;
-  const leftMs =
+  const ttlMs =
     leaseId !== undefined && remainingMs !== undefined
       ? remainingMs(leaseId)
       : node.leaseRemainingMs;
@@ -196,7 +199,7 @@ function describeNode(node: ClusterNode, remainingMs: LeaseLookup): NodeSnapshot
     state: node.state ?? null,
     isLeader: node.isElected,
     lease: leaseId?.toString(16) ?? null,
-    leaseRemainingMs: roundOrNull(leftMs),
+    leaseRemainingMs: roundOrNull(ttlMs),
     rpcAddress: node.rpcAddress,
     restAddress: node.restAddress,
     tlsCertPath: node.tlsCertPath,

@@ -6,7 +6,7 @@ import { checkInvariants } from "../invariants/check-invariants.ts";
 import type { PlantedBug } from "../invariants/planted-bug.ts";
 import type {
   ClusterRuntime,
-  HistoryUse,
+  HistoryRetention,
   HostOptions,
   ManagedMember,
 } from "../runtimes/cluster-runtime.ts";
@@ -21,7 +21,7 @@ import { type Cluster, RunningCluster } from "./running-cluster.ts";
 import { listEndpoints, recordEndpoints, startManagedEtcd } from "./start-managed-etcd.ts";
 
 /** Options that apply to both runtimes. */
-export interface AnyClusterOptions {
+export interface CommonClusterOptions {
   /** The number of lnd nodes. Default: 3. */
   readonly nodes?: number;
   /**
@@ -67,8 +67,8 @@ export interface RuntimeSettings {
   /** Opens a database other than etcd for the nodes' state. */
   readonly openDatabase?: ((timeline: Timeline) => Promise<StartedDatabase>) | undefined;
   /** Whether to watch the election keys. Default: true. */
-  readonly followsElection?: boolean;
-  /** For tests only: an intentional bug. */
+  readonly watchesElection?: boolean;
+  /** Wraps etcd's state machine. Tests use this to inject a deliberate bug. */
   readonly wrapEtcd?: PlantedBug["wrapEtcd"];
 }
 
@@ -77,10 +77,10 @@ export interface RuntimeSettings {
  */
 export async function startClusterOn(
   runtime: ClusterRuntime,
-  options: AnyClusterOptions,
+  options: CommonClusterOptions,
   settings: RuntimeSettings = {},
 ): Promise<Cluster> {
-  const { etcd: given, openDatabase = useEtcdAsDatabase, followsElection = true } = settings;
+  const { etcd: external, openDatabase = useEtcdAsDatabase, watchesElection = true } = settings;
   const timeline = createTimeline(runtime.clock);
   const { sessionTtlSeconds = defaultSessionTtlSeconds } = options;
   const prefix = `${options.namespace ?? ""}${options.electionPrefix ?? defaultElectionPrefix}`;
@@ -91,17 +91,17 @@ export async function startClusterOn(
     options.onEtcdCore?.(core);
     return checker(settings.wrapEtcd?.(core) ?? core);
   };
-  const use = describeHistoryUse(() => nodes, sessionTtlSeconds);
-  const start = { runtime, timeline, use, wrapCore, members: options.etcdMembers ?? 1 };
-  const etcd = given === undefined ? await startManagedEtcd(start) : undefined;
-  const endpoints = given ?? listEndpoints(etcd);
-  recordEndpoints(timeline, given ?? endpoints.slice(0, 1));
+  const retention = createHistoryRetention(() => nodes, sessionTtlSeconds);
+  const start = { runtime, timeline, retention, wrapCore, members: options.etcdMembers ?? 1 };
+  const etcd = external === undefined ? await startManagedEtcd(start) : undefined;
+  const endpoints = external ?? listEndpoints(etcd);
+  recordEndpoints(timeline, external ?? endpoints.slice(0, 1));
   let started: StartedDatabase | undefined;
   let cluster: RunningCluster | undefined;
   try {
     started = await openDatabase(timeline);
     const { database } = started;
-    const { createLightning = privateNetwork } = options;
+    const { createLightning = createPrivateNetwork } = options;
     const lightning = options.lightning ?? (await createLightning(runtime.clock));
     const shared = { endpoints, members: etcd?.members ?? [], timeline, lightning };
     nodes = Array.from({ length: options.nodes ?? 3 }, (_value, index) =>
@@ -120,14 +120,14 @@ export async function startClusterOn(
       lightning,
       electionPrefix: prefix,
       sessionTtlSeconds,
-      followsElection,
+      watchesElection,
       checks,
     });
     if (options.proxy !== undefined) await cluster.openProxy(options.proxy);
     if (options.startsNodes !== false) await startInOrder(cluster, database);
     return cluster;
   } catch (error) {
-    // The startup error is the one to report, whatever happens during cleanup.
+    // Ignore cleanup errors, so that they do not hide the startup error.
     await Promise.allSettled(
       cluster ? [cluster.stop()] : [started?.postgres?.stop(), etcd?.close()],
     );
@@ -138,7 +138,7 @@ export async function startClusterOn(
 /** Creates the factory for peers. `context.index` is the index of the first peer. */
 function createPeers(
   runtime: ClusterRuntime,
-  options: AnyClusterOptions,
+  options: CommonClusterOptions,
   context: Omit<NodeContext, "name" | "database">,
 ): ClusterPeers {
   const peers: ClusterPeers = new ClusterPeers({
@@ -165,13 +165,16 @@ async function startInOrder(cluster: Cluster, database: DatabaseChoice): Promise
   }
 }
 
-function describeHistoryUse(nodes: () => readonly ClusterNode[], ttlSeconds: number): HistoryUse {
+function createHistoryRetention(
+  nodes: () => readonly ClusterNode[],
+  ttlSeconds: number,
+): HistoryRetention {
   return {
     keyRevisions: () =>
       nodes()
         .filter(({ isUp }) => isUp)
         .flatMap(({ keyRevision }) => keyRevision || []),
-    cutOffMs: 120_000 + 10_000 * ttlSeconds,
+    retentionMs: 120_000 + 10_000 * ttlSeconds,
   };
 }
 
@@ -183,15 +186,18 @@ function forwardLeaseExpiries(timeline: Timeline, nodes: readonly ClusterNode[])
   });
 }
 
-const privateNetwork = async () => createLightningNetwork();
+const createPrivateNetwork = async () => createLightningNetwork();
 
 const useEtcdAsDatabase = async (): Promise<StartedDatabase> => ({
   database: { backend: "etcd" },
   postgres: undefined,
 });
 
-/** Gives a peer its own etcd namespace, and none of the cluster's flags. */
-function peerOptions({ namespace = "" }: AnyClusterOptions, name: string): AnyClusterOptions {
+/**
+ * Returns the options for a peer, which gets a separate etcd namespace and none of the cluster's
+ * flags.
+ */
+function peerOptions({ namespace = "" }: CommonClusterOptions, name: string): CommonClusterOptions {
   return { namespace: `${namespace}${name}` };
 }
 
@@ -209,7 +215,7 @@ interface NodeContext {
 
 function createNode(
   runtime: ClusterRuntime,
-  options: AnyClusterOptions,
+  options: CommonClusterOptions,
   { name, index, endpoints, members, database, timeline, lightning }: NodeContext,
 ): ClusterNode {
   const etcd = endpoints[index % endpoints.length];

@@ -1,5 +1,5 @@
 import type { Etcd } from "@leaderlab/etcd-core";
-import type { ClusterRuntime, HistoryUse, ManagedEtcd } from "../runtimes/cluster-runtime.ts";
+import type { ClusterRuntime, HistoryRetention, ManagedEtcd } from "../runtimes/cluster-runtime.ts";
 import { recordMembers } from "../runtimes/members/record-members.ts";
 import type { EtcdEndpoint } from "../runtimes/node-flags.ts";
 import type { Timeline } from "../timeline/timeline.ts";
@@ -7,7 +7,7 @@ import type { Timeline } from "../timeline/timeline.ts";
 export interface StartEtcdOptions {
   readonly runtime: ClusterRuntime;
   readonly timeline: Timeline;
-  readonly use: HistoryUse;
+  readonly retention: HistoryRetention;
   readonly wrapCore: (core: Etcd) => Etcd;
   readonly members: number;
 }
@@ -17,13 +17,13 @@ const maxMembers = 7;
 
 /** Starts the cluster's built-in etcd. Throws a RangeError unless it has 1 to 7 members. */
 export async function startManagedEtcd(options: StartEtcdOptions): Promise<ManagedEtcd> {
-  const { runtime, timeline, use, wrapCore, members: count } = options;
+  const { runtime, timeline, retention, wrapCore, members: count } = options;
   if (!Number.isInteger(count) || count < 1 || count > maxMembers) {
     throw new RangeError(`etcdMembers must be an integer from 1 to ${maxMembers}, not ${count}`);
   }
-  if (count === 1) return runtime.startEtcd(wrapCore, use);
+  if (count === 1) return runtime.startEtcd(wrapCore, retention);
   const onChange = recordMembers(timeline);
-  const etcd = await runtime.startEtcd(wrapCore, use, { count, onChange });
+  const etcd = await runtime.startEtcd(wrapCore, retention, { count, onChange });
   for (const member of etcd.members ?? []) onChange(member);
   return etcd;
 }

@@ -14,17 +14,17 @@ export async function startMemoryCluster(options: MemoryClusterOptions): Promise
   return startMemoryClusterWith(options);
 }
 
-/** Like `startMemoryCluster`, with an intentional bug; for tests only. */
+/** Like `startMemoryCluster`, but lets tests inject a deliberate bug. */
 export async function startMemoryClusterWith(
   options: MemoryClusterOptions,
-  planted?: PlantedBug,
+  plantedBug?: PlantedBug,
 ): Promise<Cluster> {
   const { seed } = options;
   if (!Number.isSafeInteger(seed) || seed < 0) {
     throw new RangeError(`startCluster: the seed must be a non-negative integer, not ${seed}`);
   }
-  const wrapConnection = planted?.wrapConnection;
+  const wrapConnection = plantedBug?.wrapConnection;
   const runtimeOptions = { ...options, ...(wrapConnection && { wrapConnection }) };
   const runtime = new MemoryRuntime(runtimeOptions);
-  return startClusterOn(runtime, options, { wrapEtcd: planted?.wrapEtcd });
+  return startClusterOn(runtime, options, { wrapEtcd: plantedBug?.wrapEtcd });
 }

@@ -31,11 +31,11 @@ export async function stopCluster(deps: StopClusterDeps): Promise<void> {
       errors.push(error);
     }
   };
-  runtime.finishEarly?.();
+  runtime.prepareShutdown?.();
   await deps.undoFaults().catch(ignore);
   const watchEnded = deps.stopWatching();
   if (proxy !== undefined) await attempt(() => runtime.finish(proxy.stop()));
-  await revive(deps);
+  await restartAndResumeAll(deps);
   await attempt(() => stopNodes(runtime, nodes));
   for (const node of nodes) if (node.isUp) await attempt(() => node.kill());
   await attempt(() => runtime.finish(watchEnded));
@@ -50,7 +50,7 @@ export async function stopCluster(deps: StopClusterDeps): Promise<void> {
  * Restarts and resumes whatever is down, because a node that cannot reach etcd hangs in its
  * shutdown. This is best effort: a removed member cannot be restarted, for example.
  */
-async function revive({ process, nodes }: StopClusterDeps): Promise<void> {
+async function restartAndResumeAll({ process, nodes }: StopClusterDeps): Promise<void> {
   await process.start().catch(ignore);
   for (const member of process.members) {
     if (member.isPaused) member.resume();

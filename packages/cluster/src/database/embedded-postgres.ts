@@ -2,13 +2,13 @@ import type { AddressInfo } from "node:net";
 
 /** An in-process, in-memory Postgres. */
 export interface EmbeddedPostgres {
-  /** For `--db.postgres.dsn`. */
+  /** The connection string to pass as `--db.postgres.dsn`. */
   readonly dsn: string;
-  /** Closes its port. The data is lost. */
+  /** Stops the server and discards its data. */
   stop(): Promise<void>;
 }
 
-/** The optional npm packages that provide it. Users install them only if they need Postgres. */
+/** The optional npm packages that provide the embedded Postgres. Users install them on demand. */
 export const pglitePackages = [
   "@electric-sql/pglite@0.5.14",
   "@electric-sql/pglite-socket@0.2.17",
@@ -41,9 +41,9 @@ export async function startEmbeddedPostgres(port = 0): Promise<EmbeddedPostgres>
     await db.close();
     throw error;
   }
-  const { port: chosen } = await listening;
+  const { port: boundPort } = await listening;
   return {
-    dsn: `postgres://postgres@127.0.0.1:${chosen}/postgres?sslmode=disable`,
+    dsn: `postgres://postgres@127.0.0.1:${boundPort}/postgres?sslmode=disable`,
     async stop() {
       await server.stop();
       await db.close();

@@ -9,8 +9,8 @@ export interface PostgresOptions {
   /** The embedded server's port. Default: 0, which picks a free port. */
   readonly port?: number;
   /**
-   * Whether the nodes elect a leader. Without an election all nodes run at once, which lnd does not
-   * prevent either. Default: true.
+   * Whether the nodes elect a leader. Without an election, all nodes run at once on the same
+   * database, as real lnd nodes would. Default: true.
    */
   readonly hasElection?: boolean;
 }
@@ -30,9 +30,9 @@ export async function startDatabase(
   options: PostgresOptions,
   timeline: Timeline,
 ): Promise<StartedDatabase> {
-  const { dsn: given, port, hasElection = true } = options;
-  const postgres = given === undefined ? await startEmbeddedPostgres(port) : undefined;
-  const dsn = given ?? postgres?.dsn ?? "";
+  const { dsn: externalDsn, port, hasElection = true } = options;
+  const postgres = externalDsn === undefined ? await startEmbeddedPostgres(port) : undefined;
+  const dsn = externalDsn ?? postgres?.dsn ?? "";
   timeline.append({ kind: "postgresStarted", dsn: withoutPassword(dsn) });
   return { database: { backend: "postgres", dsn, hasElection }, postgres };
 }

@@ -40,7 +40,7 @@ export interface FaultBoardOptions {
   readonly targets: FaultTargets;
   /** The cluster's clock. */
   readonly clock: Clock;
-  /** Called when a fault has begun, and when it has been undone. */
+  /** Called after a fault is injected, and again after it is undone. */
   readonly onChange: (change: FaultChange) => void;
   /** Whether to measure `ActiveFault.hits`. Default: false. */
   readonly countsHits?: boolean;
@@ -67,12 +67,12 @@ export function createFaultBoard(
   const targets = upgradeTargets(options.targets);
   const active = new Map<string, ActiveFault>();
   let injected = 0;
-  const begin = (spec: FaultSpec, undo: Undo, forMs?: number, meter?: FaultMeter): ActiveFault => {
+  const track = (spec: FaultSpec, undo: Undo, forMs?: number, meter?: FaultMeter): ActiveFault => {
     injected += 1;
     const id = `fault-${injected}`;
     let undone: Promise<void> | undefined;
-    const untilMs = forMs === undefined ? undefined : clock.now() + forMs;
-    const end = async () => {
+    const expiresAtMs = forMs === undefined ? undefined : clock.now() + forMs;
+    const deactivate = async () => {
       timer?.cancel();
       active.delete(id);
       meter?.stop();
@@ -83,18 +83,18 @@ export function createFaultBoard(
       id,
       spec,
       get remainingMs() {
-        return untilMs === undefined ? undefined : Math.max(0, untilMs - clock.now());
+        return expiresAtMs === undefined ? undefined : Math.max(0, expiresAtMs - clock.now());
       },
       get hits() {
         return meter?.hits;
       },
       undo: () => {
-        undone ??= end();
+        undone ??= deactivate();
         return undone;
       },
       [Symbol.asyncDispose]: () => fault.undo(),
     };
-    // A failure of an automatic undo is reported to the next caller that undoes the fault.
+    // If the automatic undo fails, a later explicit `undo` rejects with the same error.
     const timer =
       forMs === undefined
         ? undefined
@@ -107,8 +107,8 @@ export function createFaultBoard(
     get faults() {
       return [...active.values()];
     },
-    async inject(given, { forMs } = {}) {
-      const spec = parseFaultSpec(given);
+    async inject(input, { forMs } = {}) {
+      const spec = parseFaultSpec(input);
       checkInjection(spec, forMs, targets.fabric);
       if (active.size >= maxFaults) {
         throw new FaultError(`${maxFaults} faults are already active; undo some first`);
@@ -116,7 +116,7 @@ export function createFaultBoard(
       const meter =
         "countsHits" in options && options.countsHits ? new FaultMeter(spec, clock) : undefined;
       const undo = await faultKind(spec.kind).start(spec, meter?.wrap(targets) ?? targets);
-      return begin(spec, undo, forMs, meter);
+      return track(spec, undo, forMs, meter);
     },
     async undoAll() {
       const errors: unknown[] = [];
@@ -144,8 +144,8 @@ function checkInjection(spec: FaultSpec, forMs: unknown, runtime: RuntimeKind): 
 }
 
 /** Adapts targets that still use `poison`, the old name of `addToxic`. */
-function upgradeTargets(given: FaultTargets | LegacyFaultTargets): FaultTargets {
-  if (!("poison" in given)) return given;
-  const addToxic: FaultTargets["addToxic"] = (applied) => given.poison(applied);
-  return Object.assign(Object.create(given), { addToxic });
+function upgradeTargets(input: FaultTargets | LegacyFaultTargets): FaultTargets {
+  if (!("poison" in input)) return input;
+  const addToxic: FaultTargets["addToxic"] = (applied) => input.poison(applied);
+  return Object.assign(Object.create(input), { addToxic });
 }

@@ -6,8 +6,9 @@ export interface FaultField {
   readonly name: string;
   readonly type: "string" | "number";
   readonly isRequired: boolean;
+  /** A description of the field. */
   readonly meaning: string;
-  /** The allowed values, if it is a short list. */
+  /** The allowed values, if the field is an enumeration. */
   readonly choices?: readonly string[];
 }
 

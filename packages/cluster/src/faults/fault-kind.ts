@@ -5,10 +5,10 @@ import type { Direction, Toxic } from "./toxic.ts";
 /** The runtime of a cluster: real sockets, or an in-memory simulation on a virtual clock. */
 export type RuntimeKind = "sockets" | "memory";
 
-/** Reverts a fault; called once. */
+/** Reverts a fault. It is called at most once. */
 export type Undo = () => void | Promise<void>;
 
-/** A fault inside etcd, like `EtcdServer.injectFault` of etcd-server. */
+/** A fault that makes etcd reject or delay requests. See `EtcdServer.injectFault`. */
 export interface RpcFault {
   readonly method: string;
   readonly code?: string;
@@ -16,7 +16,10 @@ export interface RpcFault {
   readonly delayMs?: number;
   readonly rate?: number;
   readonly count?: number;
-  /** Receives a function that returns the number of affected requests, once per etcd process. */
+  /**
+   * Registers a function that returns the number of affected requests. Called once per etcd
+   * process.
+   */
   readonly addHitCounter?: (count: () => number) => void;
 }
 
@@ -32,6 +35,7 @@ export interface AppliedToxic {
  * FaultError if the cluster lacks the target or does not support the operation.
  */
 export interface FaultTargets {
+  /** The cluster's runtime. */
   readonly fabric: RuntimeKind;
   /** Adds a toxic to every matching link, including open connections. */
   addToxic(applied: AppliedToxic): Undo | Promise<Undo>;
@@ -43,7 +47,7 @@ export interface FaultTargets {
   stopEtcd(stopMs: number, member?: string): Undo | Promise<Undo>;
   /** Returns true if etcd, or the given member, is running. */
   isEtcdRunning?(member?: string): boolean;
-  /** Makes etcd reject or delay requests. */
+  /** Injects an RPC fault, which makes etcd reject or delay requests. */
   strikeRpc(fault: RpcFault): Undo | Promise<Undo>;
 }
 
@@ -61,7 +65,7 @@ export interface FaultKind<Schema extends z.ZodType = z.ZodType> {
   readonly schema: Schema;
   /** The type of target. */
   readonly on: "link" | "node" | "etcd";
-  /** The runtimes that support it. */
+  /** The runtimes that support this kind of fault. ("Fabric" is the former name for a runtime.) */
   readonly fabrics: readonly RuntimeKind[];
   /** A one-sentence summary without a trailing period, for help texts and menus. */
   readonly summary: string;

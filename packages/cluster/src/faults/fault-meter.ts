@@ -11,7 +11,7 @@ export class FaultMeter {
   readonly #spec: FaultSpec;
   readonly #clock: Clock;
   /** Counters that are kept elsewhere, such as inside etcd. */
-  readonly #sources: (() => number)[] = [];
+  readonly #externalCounters: (() => number)[] = [];
   #hits = 0;
   #endMs: number | undefined;
 
@@ -21,7 +21,7 @@ export class FaultMeter {
   }
 
   get hits(): number {
-    return this.#sources.reduce((sum, count) => sum + count(), this.#hits);
+    return this.#externalCounters.reduce((sum, count) => sum + count(), this.#hits);
   }
 
   /** Wraps `targets` so that whatever the fault does through them is counted. */
@@ -30,17 +30,20 @@ export class FaultMeter {
       fabric: targets.fabric,
       addToxic: (applied) =>
         targets.addToxic({ ...applied, toxic: this.#wrapToxic(applied.toxic) }),
-      pauseNode: (node) => this.#hitOnceTimePasses(targets.pauseNode(node)),
+      pauseNode: (node) => this.#countHitAfterTimeAdvances(targets.pauseNode(node)),
       driftClock: (node, partsPerMillion, skewMs = 0) => {
         const undo = targets.driftClock(node, partsPerMillion, skewMs);
-        return partsPerMillion === 0 && skewMs === 0 ? undo : this.#hitOnceTimePasses(undo);
+        return partsPerMillion === 0 && skewMs === 0 ? undo : this.#countHitAfterTimeAdvances(undo);
       },
       stopEtcd: (stopMs, member) => {
-        if (targets.isEtcdRunning?.(member) !== false) this.#hit();
+        if (targets.isEtcdRunning?.(member) !== false) this.#recordHit();
         return targets.stopEtcd(stopMs, member);
       },
       strikeRpc: (fault) =>
-        targets.strikeRpc({ ...fault, addHitCounter: (count) => this.#sources.push(count) }),
+        targets.strikeRpc({
+          ...fault,
+          addHitCounter: (count) => this.#externalCounters.push(count),
+        }),
     };
   }
 
@@ -49,14 +52,17 @@ export class FaultMeter {
     this.#endMs = this.#clock.now();
   }
 
-  readonly #hit = (): void => {
+  readonly #recordHit = (): void => {
     this.#hits += 1;
   };
 
-  /** A pause or a clock drift has an effect only if it lasts for some time. */
-  #hitOnceTimePasses(undo: Undo | Promise<Undo>): Undo | Promise<Undo> {
+  /**
+   * Counts a hit once the clock has advanced, since a pause or drift of zero duration has no
+   * effect.
+   */
+  #countHitAfterTimeAdvances(undo: Undo | Promise<Undo>): Undo | Promise<Undo> {
     const startMs = this.#clock.now();
-    this.#sources.push(() => Number((this.#endMs ?? this.#clock.now()) > startMs));
+    this.#externalCounters.push(() => Number((this.#endMs ?? this.#clock.now()) > startMs));
     return undo;
   }
 
@@ -64,13 +70,13 @@ export class FaultMeter {
     const { openJudge, changeBytes } = toxic;
     return {
       ...toxic,
-      onHit: this.#hit,
+      onHit: this.#recordHit,
       ...(openJudge && {
         openJudge: (random) => {
           const judge = openJudge(random);
           return (chunk) => {
             const verdict = judge(chunk);
-            if (this.#isHit(verdict)) this.#hit();
+            if (this.#isHit(verdict)) this.#recordHit();
             return verdict;
           };
         },
@@ -78,7 +84,7 @@ export class FaultMeter {
       ...(changeBytes && {
         changeBytes: (bytes, random) => {
           const changed = changeBytes(bytes, random);
-          if (changed !== bytes) this.#hit();
+          if (changed !== bytes) this.#recordHit();
           return changed;
         },
       }),

@@ -40,7 +40,10 @@ export const faultKinds = {
   rpcDelay,
 };
 
-/** The name of a kind of fault, the same in the API, in REST, on the command line, in timelines and scenarios. */
+/**
+ * The name of a fault kind. The API, the command line, timelines and scenarios all use the same
+ * names.
+ */
 export type FaultName = keyof typeof faultKinds;
 
 /** One fault, as plain JSON. */
@@ -48,7 +51,7 @@ export type FaultSpec = {
   [Name in FaultName]: z.infer<(typeof faultKinds)[Name]["schema"]>;
 }[FaultName];
 
-/** Every kind's name, in the order of the table. */
+/** The names of all fault kinds, in the order of `faultKinds`. */
 export const faultNames = Object.keys(faultKinds) as readonly FaultName[];
 
 /** The schema of any fault, for scenarios. `parseFaultSpec` gives better error messages. */

@@ -1,7 +1,7 @@
 import * as z from "zod";
 import { parseLinkName } from "./link-name.ts";
 
-/** The longest delay, in milliseconds: a day. */
+/** The maximum delay: one day, in milliseconds. */
 const maxMs = 86_400_000;
 
 /** The `link` field of link faults. */

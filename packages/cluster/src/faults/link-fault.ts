@@ -48,12 +48,12 @@ export function defineLinkFault<const Kind extends string, Fields extends z.ZodR
     fabrics: definition.runtimes ?? allRuntimes,
     summary: definition.summary,
     toxic: (spec) => definition.toxic(spec),
-    describe(given) {
-      const spec = asLinkSpec(given);
+    describe(input) {
+      const spec = asLinkSpec(input);
       return `${spec.link}${directionLabels[spec.direction ?? "both"]} ${definition.describeEffect(spec)}`;
     },
-    start(given, targets) {
-      const spec = asLinkSpec(given);
+    start(input, targets) {
+      const spec = asLinkSpec(input);
       const link = parseLinkName(spec.link);
       if (link === undefined) throw new FaultError(`link "${spec.link}" is not FROM:TO`);
       const { direction = "both" } = spec;

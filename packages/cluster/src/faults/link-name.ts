@@ -1,8 +1,8 @@
 /** The two ends of a link: `lnd-1:etcd` is the link from lnd-1 to etcd. */
 export interface LinkName {
-  /** A node, `client`, `proxy`, or `*` for any of them. */
+  /** The client side: a node's name, `client`, `proxy`, or the wildcard `*`. */
   readonly from: string;
-  /** `etcd` or a node. */
+  /** The server side: `etcd` or a node's name. */
   readonly to: string;
 }
 

@@ -3,15 +3,15 @@ import type { ActiveFault, InjectOptions } from "./active-fault.ts";
 import { type FaultName, type FaultSpec, faultKinds, faultNames } from "./fault-table.ts";
 import { formatLinkName } from "./link-name.ts";
 
-type SpecOf<Name extends FaultName> = z.infer<(typeof faultKinds)[Name]["schema"]>;
+type SpecForKind<Name extends FaultName> = z.infer<(typeof faultKinds)[Name]["schema"]>;
 
 /** The kinds of faults that affect links. */
 export type LinkFaultName = {
-  [Name in FaultName]: SpecOf<Name> extends { link: string } ? Name : never;
+  [Name in FaultName]: SpecForKind<Name> extends { link: string } ? Name : never;
 }[FaultName];
 
 /** The fields of a link fault, without `kind` and `link`. */
-export type LinkFaultFields<Name extends LinkFaultName> = Omit<SpecOf<Name>, "kind" | "link">;
+export type LinkFaultFields<Name extends LinkFaultName> = Omit<SpecForKind<Name>, "kind" | "link">;
 
 /**
  * Injects one kind of fault on the link. The argument is optional if the kind has no required

@@ -6,38 +6,38 @@ import { type FaultSpec, faultKind } from "./fault-table.ts";
  * Parses a fault from JSON. Throws a FaultError that names each invalid field and its allowed
  * values.
  */
-export function parseFaultSpec(given: unknown): FaultSpec {
-  if (typeof given !== "object" || given === null || Array.isArray(given)) {
+export function parseFaultSpec(input: unknown): FaultSpec {
+  if (typeof input !== "object" || input === null || Array.isArray(input)) {
     throw new FaultError(
       'a fault is an object, such as {"kind": "blackhole", "link": "lnd-1:etcd"}',
     );
   }
-  const { kind } = given as { readonly kind?: unknown };
+  const { kind } = input as { readonly kind?: unknown };
   const { schema } = faultKind(kind);
-  const read = schema.safeParse(given);
-  if (read.success) return read.data as FaultSpec;
+  const parsed = schema.safeParse(input);
+  if (parsed.success) return parsed.data as FaultSpec;
   const shape = (schema as z.ZodObject).shape as Readonly<Record<string, z.ZodType>>;
-  const problems = read.error.issues.map((issue) => explain(issue, given, shape));
+  const problems = parsed.error.issues.map((issue) => formatIssue(issue, input, shape));
   throw new FaultError(`${String(kind)}: ${problems.join("; ")}`);
 }
 
 type Issue = z.core.$ZodIssue;
 type Shape = Readonly<Record<string, z.ZodType>>;
 
-function explain(issue: Issue, given: object, shape: Shape): string {
+function formatIssue(issue: Issue, input: object, shape: Shape): string {
   if (issue.code === "unrecognized_keys") {
     const fields = Object.keys(shape).join(", ");
     return `unknown field ${issue.keys.join(", ")}; the fields are ${fields}`;
   }
   const field = issue.path.map(String).join(".");
-  const value = (given as Readonly<Record<string, unknown>>)[field];
+  const value = (input as Readonly<Record<string, unknown>>)[field];
   const description = shape[field]?.description;
   const actual = value === undefined ? "is missing" : `is ${JSON.stringify(value)}`;
-  return `${field} ${actual}; ${allowed(issue)}${description === undefined ? "" : ` (${description})`}`;
+  return `${field} ${actual}; ${describeExpected(issue)}${description === undefined ? "" : ` (${description})`}`;
 }
 
 /** Describes the allowed values of a field. */
-function allowed(issue: Issue): string {
+function describeExpected(issue: Issue): string {
   switch (issue.code) {
     case "invalid_type":
       return `expected a ${issue.expected === "int" ? "whole number" : issue.expected}`;

@@ -11,7 +11,7 @@ export type ChunkContent =
 /** A unit of data in transit on a connection: a run of bytes, or one message. */
 export interface LinkChunk {
   readonly direction: Direction;
-  /** Its size on the wire. */
+  /** The chunk's size on the wire, in bytes. */
   readonly byteLength: number;
   /** The current time on the link's clock, in milliseconds. */
   readonly nowMs: number;
@@ -25,7 +25,9 @@ export interface LinkChunk {
  */
 export type Verdict = "pass" | { readonly delayMs: number } | "hold" | "lose" | "reset";
 
-/** Decides the fate of each chunk of one connection, in order and in both directions. */
+/**
+ * Returns the verdict on each chunk of one connection. It is called in order, for both directions.
+ */
 export type Judge = (chunk: LinkChunk) => Verdict;
 
 /**

@@ -58,14 +58,14 @@ export class ElectionChecker {
   #waiting: { readonly key: string; readonly sinceMs: number; isReported: boolean } | undefined;
   /** The first key in the queue, once its holder has been elected. */
   #leaderKey: string | undefined;
-  #faults = 0;
+  #activeFaults = 0;
   #hasEtcdRestarted = false;
   /** Until this time, a node may still be in its reconnect backoff after an etcd restart. */
   #reconnectedByMs = Number.NEGATIVE_INFINITY;
 
   constructor(options: ElectionCheckerOptions) {
     this.#options = options;
-    options.timeline.onEvent((event) => this.#receive(event));
+    options.timeline.onEvent((event) => this.#handleEvent(event));
   }
 
   /** Checks for an overdue election. Must be called whenever etcd's clock advances. */
@@ -78,15 +78,15 @@ export class ElectionChecker {
     const first = oldest();
     if (first !== undefined && first.key === this.#leaderKey) return;
     const holder = nodes().find(({ leaseId }) => leaseId !== undefined && leaseId === first?.lease);
-    const isDue =
+    const shouldBeElected =
       first !== undefined &&
       holder?.status === "running" &&
       !holder.isElected &&
       !holder.isPaused &&
-      this.#faults === 0 &&
+      this.#activeFaults === 0 &&
       this.#options.isBlocked?.() !== true;
     if (holder?.isElected === true) this.#leaderKey = first?.key;
-    if (!isDue) {
+    if (!shouldBeElected) {
       this.#waiting = undefined;
       return;
     }
@@ -103,9 +103,9 @@ export class ElectionChecker {
     });
   }
 
-  #receive(event: TimelineEvent): void {
-    if (event.kind === "faultInjected") this.#faults += 1;
-    if (event.kind === "faultUndone") this.#faults -= 1;
+  #handleEvent(event: TimelineEvent): void {
+    if (event.kind === "faultInjected") this.#activeFaults += 1;
+    if (event.kind === "faultUndone") this.#activeFaults -= 1;
     if (event.kind === "etcdStarted" || event.kind === "memberStarted")
       this.#hasEtcdRestarted = true;
     if (disruptions.has(event.kind)) this.#waiting = undefined;

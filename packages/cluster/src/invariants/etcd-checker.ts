@@ -34,8 +34,8 @@ export interface EtcdCheckerOptions {
 /** How early a lease may expire without being reported, to allow for timer rounding. */
 const toleranceMs = 2;
 /**
- * A lease that is overdue by more than this was missed. etcd checks for expired leases every 500
- * ms.
+ * A lease that is overdue by more than this should have been revoked, since etcd checks for expired
+ * leases every 500 ms.
  */
 const overdueMs = 5000;
 
@@ -69,9 +69,9 @@ export class EtcdChecker {
 
   /** Wraps the state machine of a newly started etcd process. */
   wrapCore(core: Etcd): Etcd {
-    const truth = this.#watchKeys(core);
-    const isFirst = this.#lastShutdown === undefined;
-    let isFresh = true;
+    const keyWatch = this.#watchKeys(core);
+    const isFirstProcess = this.#lastShutdown === undefined;
+    let isFirstImport = true;
     return new ObservedEtcd(core, {
       advance: (nowMs) => {
         this.#nowMs = nowMs;
@@ -79,11 +79,11 @@ export class EtcdChecker {
         try {
           core.advance(nowMs);
         } finally {
-          this.#afterRequest(core, truth.isOpen);
+          this.#afterRequest(core, keyWatch.isOpen);
         }
       },
-      during: (cause, work) => {
-        truth.open("new");
+      withCause: (cause, work) => {
+        keyWatch.open("reset");
         this.#cause = cause;
         try {
           return work();
@@ -97,16 +97,16 @@ export class EtcdChecker {
         this.#lastShutdown = { revision: core.revision, hash: core.hashKv(0).hash };
       },
       restore: (state) => {
-        truth.close();
-        const isRestart = isFresh && !isFirst;
+        keyWatch.close();
+        const isRestart = isFirstImport && !isFirstProcess;
         core.importState(state);
-        const isSame = isRestart && this.#compare(core);
-        isFresh = false;
-        this.#restore(core, state, isRestart);
-        truth.open(isSame ? "same" : "new");
+        const isStateIntact = isRestart && this.#checkDurability(core);
+        isFirstImport = false;
+        this.#resetExpiries(core, state, isRestart);
+        keyWatch.open(isStateIntact ? "keep" : "reset");
       },
       openStream: (outbox) => {
-        truth.open("new");
+        keyWatch.open("reset");
         return this.#openStream(core, outbox);
       },
     });
@@ -123,7 +123,7 @@ export class EtcdChecker {
    */
   #afterRequest(core: Etcd, isRestored: boolean): void {
     this.#cause = undefined;
-    this.#watches.settle(this.#nowMs);
+    this.#watches.verify(this.#nowMs);
     if (isRestored) this.#checkOldest(core);
     this.#options.onChecked?.(this.#nowMs);
   }
@@ -138,14 +138,14 @@ export class EtcdChecker {
         return stream !== undefined;
       },
       /**
-       * Opens the watch unless it is already open. With "same", the recorded key history is kept.
+       * Opens the watch unless it is already open. Pass "keep" to retain the recorded key history.
        */
-      open: (process: "same" | "new") => {
+      open: (history: "keep" | "reset") => {
         if (stream !== undefined) return;
         const { kvs } = core.range({ key: prefix, rangeEnd });
-        if (process === "same") this.keys.resume(kvs);
+        if (history === "keep") this.keys.resume(kvs);
         else this.keys.reset(kvs, core.revision);
-        this.#watches.forget();
+        this.#watches.clear();
         stream = core.openWatchStream({
           push: (response) => {
             for (const { type, kv } of response.events) {
@@ -179,9 +179,9 @@ export class EtcdChecker {
 
   #expectExpiry(lease: LeaseId, ttlMs: number): void {
     const dueMs = this.#nowMs + ttlMs;
-    const known = this.#leases.get(lease);
-    if (known === undefined) this.#leases.set(lease, { dueMs });
-    else known.dueMs = dueMs;
+    const existing = this.#leases.get(lease);
+    if (existing === undefined) this.#leases.set(lease, { dueMs });
+    else existing.dueMs = dueMs;
   }
 
   #checkDeletion(key: string): void {
@@ -207,18 +207,19 @@ export class EtcdChecker {
     if (oldest === undefined) return;
     if (oldest !== this.#lastOldest) this.#options.onExercised?.("leaderKeyHasLease");
     this.#lastOldest = oldest;
-    const leftMs = core.leaseRemainingMs(oldest.lease);
-    if (leftMs !== undefined && leftMs > -overdueMs) return;
-    const how = leftMs === undefined ? "is gone" : `expired ${Math.round(-leftMs)} ms ago`;
+    const remainingMs = core.leaseRemainingMs(oldest.lease);
+    if (remainingMs !== undefined && remainingMs > -overdueMs) return;
+    const leaseStatus =
+      remainingMs === undefined ? "is gone" : `expired ${Math.round(-remainingMs)} ms ago`;
     this.#reportOnce(
       `${oldest.key} ${oldest.createRevision}`,
       "leaderKeyHasLease",
-      `${describe(oldest)} leads the queue although its lease ${how}`,
+      `${describe(oldest)} leads the queue although its lease ${leaseStatus}`,
     );
   }
 
   /** Returns true if the restarted etcd has every write that it acknowledged before it stopped. */
-  #compare(core: Etcd): boolean {
+  #checkDurability(core: Etcd): boolean {
     const previous = this.#lastShutdown;
     if (previous === undefined) return false;
     // An empty store, which is at revision 1, has no writes to lose.
@@ -237,7 +238,7 @@ export class EtcdChecker {
    * Resets the expected expiry times: to the full TTL after a restart, or to the remaining TTL
    * after loading a dump.
    */
-  #restore(core: Etcd, state: EtcdState, isRestart: boolean): void {
+  #resetExpiries(core: Etcd, state: EtcdState, isRestart: boolean): void {
     this.#leases.clear();
     for (const { id, grantedTtlSeconds, remainingMs } of state.leases) {
       if (core.leaseRemainingMs(id) === undefined) continue;
@@ -246,29 +247,29 @@ export class EtcdChecker {
   }
 
   #openStream(core: Etcd, outbox: Outbox): WatchStream {
-    const watched = this.#watches.open(`${this.#options.prefix}/`);
+    const tracker = this.#watches.open(`${this.#options.prefix}/`);
     const push = (response: WatchResponse) => {
       const acceptsMore = outbox.push(response);
-      watched.onResponse(response, acceptsMore);
+      tracker.onResponse(response, acceptsMore);
       return acceptsMore;
     };
     const stream = core.openWatchStream({ push });
     return {
       create: (request) => {
-        watched.onCreate(request, core.revision);
+        tracker.onCreate(request, core.revision);
         stream.create(request);
       },
       cancel: (id) => {
-        watched.onCancel(id);
+        tracker.onCancel(id);
         stream.cancel(id);
       },
       requestProgress: () => stream.requestProgress(),
       resume: () => {
-        watched.onResume();
+        tracker.onResume();
         stream.resume();
       },
       close: () => {
-        watched.close();
+        tracker.close();
         stream.close();
       },
     };

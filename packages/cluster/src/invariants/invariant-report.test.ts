@@ -5,13 +5,13 @@ import { startInvoiceWorkload } from "../clients/invoice-workload.ts";
 import { startCluster } from "../cluster/cluster.ts";
 import type { Cluster } from "../cluster/running-cluster.ts";
 import { createTimeline } from "../timeline/timeline.ts";
-import { followInvariants } from "./invariant-report.ts";
+import { trackInvariants } from "./invariant-report.ts";
 import { observeWindows } from "./windows.ts";
 
-function followed(checks = { isObserved: true, hasProxy: true, counts: {} }) {
+function followed(checks = { isEtcdObserved: true, hasProxy: true, counts: {} }) {
   const clock = createVirtualClock();
   const timeline = createTimeline(clock);
-  const report = followInvariants(timeline, observeWindows(timeline, clock), () => checks);
+  const report = trackInvariants(timeline, observeWindows(timeline, clock), () => checks);
   return { timeline, report };
 }
 
@@ -97,7 +97,7 @@ test("an invariant holds only once something has exercised it", async () => {
 
 test("with an external etcd, the report is inconclusive and says why", () => {
   const { verdict, missing } = followed({
-    isObserved: false,
+    isEtcdObserved: false,
     hasProxy: false,
     counts: {},
   }).report();

@@ -27,13 +27,14 @@ export interface InvariantStatus {
   readonly holds: boolean | null;
   /** How many times something happened that could have violated it. */
   readonly checks?: number;
-  /** If `holds` is null, why, and what would exercise the invariant. */
+  /** If `holds` is null, explains why the invariant was not exercised and how to exercise it. */
   readonly missing?: string;
   readonly violations: readonly ReportedViolation[];
 }
 
 /**
- * Statistics for one kind of window, as plain JSON. Durations are in milliseconds of cluster time.
+ * Statistics for one kind of window, such as a period without a leader (see `WindowName`).
+ * Durations are in milliseconds of cluster time.
  */
 export interface WindowSummary {
   readonly window: WindowName;
@@ -53,7 +54,7 @@ export interface InvariantReport {
   readonly windows: readonly WindowSummary[];
   /** `fail` after any violation, and `inconclusive` until an invariant has been exercised. */
   readonly verdict?: RunVerdict;
-  /** For an inconclusive verdict, what is missing and how to supply it. */
+  /** For an inconclusive verdict, the evidence that is missing and how to obtain it. */
   readonly missing?: readonly string[];
 }
 
@@ -63,7 +64,7 @@ const maxKept = 100;
 /** Which checks run in a cluster. */
 export interface EnabledChecks {
   /** Whether etcd is observed, which is impossible with an external one. */
-  readonly isObserved: boolean;
+  readonly isEtcdObserved: boolean;
   readonly hasProxy: boolean;
   readonly counts: Readonly<InvariantChecks>;
 }
@@ -73,7 +74,7 @@ const onlyInSimulations = "it is only checked at the end of a simulation; run `l
 const noElection = "no node has been elected yet; start one";
 
 /** Why an invariant has not been exercised, and what would exercise it. */
-const unexercised: Readonly<Record<InvariantName, string>> = {
+const unexercisedHints: Readonly<Record<InvariantName, string>> = {
   leaderKeyHasLease: "no election key has been created yet; start a node",
   leaseKept: "no election key has expired yet; kill a node and wait for its TTL",
   ownKeyOnly: "no election key has been deleted yet; stop the leader",
@@ -87,17 +88,17 @@ const unexercised: Readonly<Record<InvariantName, string>> = {
   watchComplete: "no watcher has received a change yet; stop the leader",
 };
 
-function explainMissing(name: InvariantName, { isObserved, hasProxy }: EnabledChecks): string {
-  if (unexercised[name] === onlyInSimulations) return onlyInSimulations;
+function explainMissing(name: InvariantName, { isEtcdObserved, hasProxy }: EnabledChecks): string {
+  if (unexercisedHints[name] === onlyInSimulations) return onlyInSimulations;
   if (name === "proxyReachesLeader") {
-    return hasProxy ? unexercised[name] : "this cluster has no proxy; start it with one";
+    return hasProxy ? unexercisedHints[name] : "this cluster has no proxy; start it with one";
   }
-  return isObserved ? unexercised[name] : externalEtcd;
+  return isEtcdObserved ? unexercisedHints[name] : externalEtcd;
 }
 
 /** Returns the verdict on a cluster's invariants. */
-function judge(invariants: readonly InvariantStatus[], { isObserved }: EnabledChecks) {
-  const advice = isObserved
+function computeVerdict(invariants: readonly InvariantStatus[], { isEtcdObserved }: EnabledChecks) {
+  const advice = isEtcdObserved
     ? "start a node and let it be elected"
     : "most of them cannot be checked with an external etcd, so use the built-in one";
   const isExercised = invariants.some(({ holds }) => holds !== null);
@@ -107,7 +108,7 @@ function judge(invariants: readonly InvariantStatus[], { isObserved }: EnabledCh
 }
 
 /** Subscribes to a timeline, and returns a function that builds the current report. */
-export function followInvariants(
+export function trackInvariants(
   timeline: Timeline,
   windows: WindowObserver,
   getChecks: () => EnabledChecks,
@@ -117,8 +118,9 @@ export function followInvariants(
   timeline.onEvent((event) => {
     if (event.kind === "violation") {
       const { invariant, seq, atMs, message } = event;
-      const known = violations.get(invariant) ?? [];
-      if (known.length < maxKept) violations.set(invariant, [...known, { seq, atMs, message }]);
+      const recorded = violations.get(invariant) ?? [];
+      if (recorded.length < maxKept)
+        violations.set(invariant, [...recorded, { seq, atMs, message }]);
     } else if (event.kind === "windowClosed") {
       const { window, nodes, durationMs } = event;
       const { count, totalMs, longestMs, closed } =
@@ -133,18 +135,18 @@ export function followInvariants(
     }
   });
   const getStatus = (name: InvariantName, enabled: EnabledChecks): InvariantStatus => {
-    const known = violations.get(name) ?? [];
+    const recorded = violations.get(name) ?? [];
     const checks = enabled.counts[name] ?? 0;
-    const holds = known.length > 0 ? false : checks > 0 ? true : null;
+    const holds = recorded.length > 0 ? false : checks > 0 ? true : null;
     const missing = holds === null && { missing: explainMissing(name, enabled) };
-    return { name, says: invariantTable[name], holds, violations: known, checks, ...missing };
+    return { name, says: invariantTable[name], holds, violations: recorded, checks, ...missing };
   };
   return () => {
     const open = windows.open();
     const enabled = getChecks();
     const invariants = invariantNames.map((name) => getStatus(name, enabled));
     return {
-      ...judge(invariants, enabled),
+      ...computeVerdict(invariants, enabled),
       invariants,
       windows: windowNames.map((name) => ({
         ...(closedWindows.get(name) ?? emptySummary(name)),

@@ -76,7 +76,7 @@ export class KeyLog {
     return this.#oldest;
   }
 
-  /** Whether the very first key has no lease. Contenders wait for it all the same. */
+  /** Whether the oldest key has no lease. Such a key never expires, so it blocks the election. */
   get isBlocked(): boolean {
     const [first] = this.#keys.values();
     return first?.lease === 0n;
@@ -100,8 +100,8 @@ export class KeyLog {
   }
 
   #set({ key, value, lease, createRevision }: KeyValue): void {
-    const known = this.#keys.get(key);
-    if (known?.createRevision !== createRevision) this.#keys.delete(key);
+    const existing = this.#keys.get(key);
+    if (existing?.createRevision !== createRevision) this.#keys.delete(key);
     this.#keys.set(key, { key, value, lease, createRevision });
   }
 }

@@ -18,7 +18,7 @@ export interface CoreObserver {
   /** Advances the core's time. */
   advance(nowMs: number): void;
   /** Runs `work`, which may change keys for the given reason. */
-  during<T>(cause: ChangeCause, work: () => T): T;
+  withCause<T>(cause: ChangeCause, work: () => T): T;
   /** Called when a lease is granted or renewed. */
   onLeaseRenewed(lease: LeaseId, ttlSeconds: number): void;
   onLeaseRevoked(lease: LeaseId): void;
@@ -44,19 +44,19 @@ export class ObservedEtcd extends EtcdDecorator {
   }
 
   override put(request: PutRequest) {
-    return this.#observer.during("client", () => this.core.put(request));
+    return this.#observer.withCause("client", () => this.core.put(request));
   }
 
   override deleteRange(request: DeleteRangeRequest) {
-    return this.#observer.during("client", () => this.core.deleteRange(request));
+    return this.#observer.withCause("client", () => this.core.deleteRange(request));
   }
 
   override txn(request: TxnRequest) {
-    return this.#observer.during("client", () => this.core.txn(request));
+    return this.#observer.withCause("client", () => this.core.txn(request));
   }
 
   override leaseRevoke(id: LeaseId) {
-    this.#observer.during("revocation", () => this.core.leaseRevoke(id));
+    this.#observer.withCause("revocation", () => this.core.leaseRevoke(id));
     this.#observer.onLeaseRevoked(id);
   }
 

@@ -78,7 +78,7 @@ function watched() {
       respond({ events: revisions.map((at) => ({ type, kv: record("p/a", at) })) }),
     /** What is newly reported at this time. */
     reportsAt(nowMs: number) {
-      checker.settle(nowMs);
+      checker.verify(nowMs);
       return reports.splice(0);
     },
   };
@@ -186,7 +186,7 @@ test("a watcher that has ended must receive nothing, however it ended", () => {
     ({ stream }) => stream.onCancel(0n),
     ({ stream }) => stream.close(),
     ({ respond }) => respond({ canceled: true }),
-    ({ checker }) => checker.forget(),
+    ({ checker }) => checker.clear(),
   ];
   for (const end of endings) {
     const one = watched();

@@ -12,7 +12,7 @@ interface TrackedWatcher {
 }
 
 /** Hooks through which the checker observes one watch stream. */
-export interface WatchedStream {
+export interface StreamTracker {
   /** Called when a watch is requested, with etcd's current revision. */
   onCreate(request: WatchCreateRequest, revision: number): void;
   /**
@@ -27,7 +27,7 @@ export interface WatchedStream {
 
 interface Stream {
   readonly watchers: Map<bigint, TrackedWatcher>;
-  isBehind: boolean;
+  hasBackpressure: boolean;
 }
 
 /**
@@ -41,12 +41,12 @@ export class WatchChecker {
   readonly #onCompared: () => void;
   readonly #streams = new Set<Stream>();
   /**
-   * Responses sent during the current request. They are compared afterwards, because the key log
-   * may learn of the same changes later.
+   * Responses sent during the current request. They are compared after the request finishes,
+   * because a change may reach a watcher before it reaches the key log.
    */
-  #sent: { readonly watched: TrackedWatcher; readonly response: WatchResponse }[] = [];
+  #sent: { readonly watcher: TrackedWatcher; readonly response: WatchResponse }[] = [];
   /** Watchers with undelivered events. */
-  readonly #waiting = new Set<{ readonly stream: Stream; readonly watched: TrackedWatcher }>();
+  readonly #waiting = new Set<{ readonly stream: Stream; readonly watcher: TrackedWatcher }>();
 
   constructor(log: KeyLog, report: (message: string) => void, onCompared = () => {}) {
     this.#onCompared = onCompared;
@@ -56,15 +56,15 @@ export class WatchChecker {
   }
 
   /** Discards all streams, as when etcd restarts. */
-  forget(): void {
+  clear(): void {
     this.#streams.clear();
     this.#waiting.clear();
     this.#sent = [];
   }
 
   /** Starts tracking a new stream. `prefix` is the election's key prefix. */
-  open(prefix: string): WatchedStream {
-    const stream: Stream = { watchers: new Map(), isBehind: false };
+  open(prefix: string): StreamTracker {
+    const stream: Stream = { watchers: new Map(), hasBackpressure: false };
     this.#streams.add(stream);
     let requested: TrackedWatcher | undefined;
     return {
@@ -73,21 +73,21 @@ export class WatchChecker {
       },
       onResponse: (response, acceptsMore) => {
         const { watchId, created, canceled } = response;
-        stream.isBehind = !acceptsMore;
+        stream.hasBackpressure = !acceptsMore;
         if (created && !canceled && requested !== undefined) {
           stream.watchers.set(watchId, requested);
-          if (requested.expected.length > 0) this.#waiting.add({ stream, watched: requested });
+          if (requested.expected.length > 0) this.#waiting.add({ stream, watcher: requested });
         }
         if (created) requested = undefined;
-        const watched = stream.watchers.get(watchId);
-        if (watched !== undefined && response.events.length > 0) {
-          this.#sent.push({ watched, response });
+        const watcher = stream.watchers.get(watchId);
+        if (watcher !== undefined && response.events.length > 0) {
+          this.#sent.push({ watcher, response });
         }
         if (canceled) stream.watchers.delete(watchId);
       },
       onCancel: (watchId) => stream.watchers.delete(watchId),
       onResume: () => {
-        stream.isBehind = false;
+        stream.hasBackpressure = false;
       },
       close: () => {
         stream.watchers.clear();
@@ -97,21 +97,21 @@ export class WatchChecker {
   }
 
   /** Compares the delivered events with the expected ones. Called after each request. */
-  settle(nowMs: number): void {
+  verify(nowMs: number): void {
     if (this.#sent.length > 0) {
-      for (const { watched, response } of this.#sent) this.#compare(watched, response);
+      for (const { watcher, response } of this.#sent) this.#compare(watcher, response);
       this.#sent = [];
     }
     if (this.#waiting.size === 0) return;
     for (const waiting of this.#waiting) {
-      const { stream, watched } = waiting;
-      const [first] = watched.expected;
-      if (first === undefined || ![...stream.watchers.values()].includes(watched)) {
+      const { stream, watcher } = waiting;
+      const [first] = watcher.expected;
+      if (first === undefined || ![...stream.watchers.values()].includes(watcher)) {
         this.#waiting.delete(waiting);
-      } else if (!stream.isBehind && nowMs - first.atMs > deliveryTimeoutMs) {
+      } else if (!stream.hasBackpressure && nowMs - first.atMs > deliveryTimeoutMs) {
         this.#waiting.delete(waiting);
         this.#report(
-          `a watcher of ${watched.range.key} did not receive revision ${first.revision}`,
+          `a watcher of ${watcher.range.key} did not receive revision ${first.revision}`,
         );
       }
     }
@@ -133,10 +133,10 @@ export class WatchChecker {
 
   #expect(change: KeyChange): void {
     for (const stream of this.#streams) {
-      for (const watched of stream.watchers.values()) {
-        if (!covers(watched.range, change.key) || change.revision < watched.fromRevision) continue;
-        watched.expected.push(change);
-        this.#waiting.add({ stream, watched });
+      for (const watcher of stream.watchers.values()) {
+        if (!covers(watcher.range, change.key) || change.revision < watcher.fromRevision) continue;
+        watcher.expected.push(change);
+        this.#waiting.add({ stream, watcher });
       }
     }
   }
@@ -146,9 +146,9 @@ export class WatchChecker {
       this.#onCompared();
       const next = expected.shift();
       if (next !== undefined && next.revision === kv.modRevision && next.type === type) continue;
-      const instead = next === undefined ? "nothing" : `revision ${next.revision}`;
+      const expectedText = next === undefined ? "nothing" : `revision ${next.revision}`;
       this.#report(
-        `a watcher of ${range.key} received revision ${kv.modRevision}, but ${instead} was expected`,
+        `a watcher of ${range.key} received revision ${kv.modRevision}, but ${expectedText} was expected`,
       );
       expected.length = 0;
       return;
@@ -156,7 +156,7 @@ export class WatchChecker {
   }
 }
 
-function covers({ key, rangeEnd }: TrackedWatcher["range"], found: string): boolean {
-  if (rangeEnd === "") return found === key;
-  return found >= key && (rangeEnd === "\0" || found < rangeEnd);
+function covers({ key, rangeEnd }: TrackedWatcher["range"], candidate: string): boolean {
+  if (rangeEnd === "") return candidate === key;
+  return candidate >= key && (rangeEnd === "\0" || candidate < rangeEnd);
 }

@@ -9,7 +9,10 @@ interface OpenWindow {
   readonly sinceMs: number;
 }
 
-/** Tracks the windows (see `WindowName`) of a cluster. */
+/**
+ * Tracks a cluster's windows: periods with two leaders, no leader, or a leader without an election
+ * key. See `WindowName`.
+ */
 export interface WindowObserver {
   /** Returns the open windows, with their duration so far. */
   open(): readonly ClosedWindow[];
@@ -34,32 +37,32 @@ export function observeWindows(timeline: Timeline, clock: Clock): WindowObserver
   const serving = new ServingNodes(processes);
   let hasServed = false;
   /** The node that the current event is about. */
-  let changed = "";
+  let changedNode = "";
   const setWindow = (
     key: string,
     window: WindowName,
     nodes: readonly string[],
-    isOpen: boolean,
+    isActive: boolean,
   ) => {
-    const known = open.get(key);
-    if (isOpen && known === undefined) {
+    const existing = open.get(key);
+    if (isActive && existing === undefined) {
       open.set(key, { window, nodes: new Set(nodes), sinceMs: clock.now() });
       timeline.append({ kind: "windowOpened", window, nodes: [...nodes] });
-    } else if (isOpen) {
+    } else if (isActive) {
       // Only the node that just changed can have joined the window.
-      if (nodes.includes(changed)) known?.nodes.add(changed);
-    } else if (known !== undefined) {
+      if (nodes.includes(changedNode)) existing?.nodes.add(changedNode);
+    } else if (existing !== undefined) {
       open.delete(key);
-      timeline.append({ kind: "windowClosed", ...closeNow(known) });
+      timeline.append({ kind: "windowClosed", ...toClosedWindow(existing) });
     }
   };
-  const closeNow = ({ window, nodes, sinceMs }: OpenWindow): ClosedWindow => {
+  const toClosedWindow = ({ window, nodes, sinceMs }: OpenWindow): ClosedWindow => {
     return { window, nodes: [...nodes], durationMs: Math.round(clock.now() - sinceMs) };
   };
   const stop = timeline.onEvent((event) => {
     if (!applyEvent(event, processes)) return;
     const { node } = event;
-    changed = node;
+    changedNode = node;
     const process = processes.get(node);
     serving.update(node, process?.isServing === true && !process.isPaused);
     const { names } = serving;
@@ -69,7 +72,7 @@ export function observeWindows(timeline: Timeline, clock: Clock): WindowObserver
     const hasNoKey = process?.isElected === true && !process.hasKey;
     setWindow(`leader ${node}`, "leaderWithoutKey", [node], hasNoKey);
   });
-  return { open: () => [...open.values()].map(closeNow), stop };
+  return { open: () => [...open.values()].map(toClosedWindow), stop };
 }
 
 /** The nodes that are currently serving, in order of first appearance. */
@@ -82,12 +85,12 @@ class ServingNodes {
   }
 
   update(name: string, isServing: boolean): void {
-    const at = this.names.indexOf(name);
-    if (at >= 0 === isServing) return;
+    const index = this.names.indexOf(name);
+    if (index >= 0 === isServing) return;
     if (isServing) {
       const next = this.names.findIndex((other) => this.#order(other) > this.#order(name));
       this.names.splice(next < 0 ? this.names.length : next, 0, name);
-    } else this.names.splice(at, 1);
+    } else this.names.splice(index, 1);
   }
 
   #order(name: string): number {
@@ -101,7 +104,7 @@ function applyEvent(
   processes: Map<string, ProcessState>,
 ): event is TimelineEvent & { readonly node: string } {
   if (!("node" in event)) return false;
-  // These two also name the values of foreign keys, which are not nodes.
+  // For a key written by an external client, `node` holds the key's value instead of a node name.
   if ((event.kind === "queued" || event.kind === "leaseExpired") && !processes.has(event.node))
     return false;
   const process = processes.get(event.node) ?? newProcessState(processes.size);

@@ -45,7 +45,7 @@ export interface Peer extends AsyncDisposable {
 }
 
 /** The grace period before a stopping peer is killed. */
-const stopLimitMs = 1000;
+const stopTimeoutMs = 1000;
 
 /**
  * Starts a standalone node with its own wallet and database, and waits until it is serving. Rejects
@@ -71,10 +71,10 @@ export async function startPeer(options: PeerOptions): Promise<Peer> {
     lightning,
     machine: scratchMachine,
     log: silentLog,
-    describeEnd: (message) => `${name} ended: ${message}`,
+    describeEnd: (message) => `${name} exited: ${message}`,
   });
   const stop = async () => {
-    const timer = clock.setTimer(stopLimitMs, () => void node.kill());
+    const timer = clock.setTimer(stopTimeoutMs, () => void node.kill());
     // A graceful stop would not finish on a paused or slow clock.
     await ("speed" in clock && Number(clock.speed) < 1 ? node.kill() : node.stop());
     timer.cancel();

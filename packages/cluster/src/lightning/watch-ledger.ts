@@ -10,7 +10,7 @@ type Recorder = Pick<Cluster, "timeline" | "clock">;
 type NameResolver = (identity: string) => string;
 
 /** A payment counts as failed if the payer does not retry within this time. */
-const retryMs = 500;
+const retryWindowMs = 500;
 
 /** Starts recording channels, balances, payments, routes and blocks on the timeline. */
 export async function watchLedger(
@@ -91,14 +91,17 @@ function getBalances(channel: Channel, resolveName: NameResolver): ChannelBalanc
   };
 }
 
-/** Groups the ledger's payment attempts into payments, and records those on the timeline. */
+/**
+ * Returns a callback that groups the ledger's payment attempts into payments and records each
+ * payment on the timeline.
+ */
 function recordPayments(
   { timeline, clock }: Recorder,
   resolveName: NameResolver,
 ): (change: AttemptChange) => void {
   /**
-   * The in-flight payments, including those of scenario steps, which record their own start and
-   * end.
+   * The in-flight payments. This includes payments made by scenario steps, which append their own
+   * `paymentSent` and `paymentEnded` events.
    */
   const inFlightPayments = new Set<string>();
   const tracked = new Map<string, { attempts: number; failureTimer?: Timer }>();
@@ -141,6 +144,6 @@ function recordPayments(
     payment.attempts += status === "sent" ? 1 : -1;
     if (payment.attempts > 0) return;
     if (status === "settled") end(hash, true);
-    else payment.failureTimer = clock.setTimer(retryMs, () => end(hash, false));
+    else payment.failureTimer = clock.setTimer(retryWindowMs, () => end(hash, false));
   };
 }

@@ -4,17 +4,17 @@ import type { Timeline } from "../timeline/timeline.ts";
 import type { Peer } from "./peer.ts";
 
 /**
- * Records the payments that peers send on the timeline, for as long as the peers run and whenever
- * `isWanted` returns true. This also covers labs without channels, whose payments bypass the
- * ledger. Never rejects.
+ * Records the peers' outgoing payments on the timeline until the peers stop. Payments that start
+ * while `shouldRecord` returns false are skipped. Unlike `watchLedger`, this also works in labs
+ * without channels, where payments bypass the ledger. Never rejects.
  */
 export async function watchPayments(
   timeline: Timeline,
   peers: readonly Peer[],
-  isWanted = () => true,
+  shouldRecord = () => true,
 ): Promise<void> {
   const names = new Map<string, string>();
-  const watched = peers.map(async (peer) => {
+  const subscriptions = peers.map(async (peer) => {
     const client = peer.connect();
     const settings = { metadata: { macaroon: peer.adminMacaroon } };
     const inFlightPayments = new Set<string>();
@@ -26,9 +26,9 @@ export async function watchPayments(
         const route = htlcs.find((htlc) => htlc.status === "IN_FLIGHT")?.route;
         if (status !== "IN_FLIGHT") {
           const isSettled = status === "SUCCEEDED";
-          const isKnown = inFlightPayments.delete(payment);
-          if (isKnown) timeline.append({ kind: "paymentEnded", payment, isSettled });
-        } else if (route && !inFlightPayments.has(payment) && isWanted()) {
+          const wasTracked = inFlightPayments.delete(payment);
+          if (wasTracked) timeline.append({ kind: "paymentEnded", payment, isSettled });
+        } else if (route && !inFlightPayments.has(payment) && shouldRecord()) {
           inFlightPayments.add(payment);
           // The nodes of the cluster share one identity.
           const to = names.get(route.hops.at(-1)?.pub_key ?? "") ?? clusterName;
@@ -42,5 +42,5 @@ export async function watchPayments(
       client.close();
     }
   });
-  await Promise.all(watched);
+  await Promise.all(subscriptions);
 }

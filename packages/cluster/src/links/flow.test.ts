@@ -42,7 +42,7 @@ function flowing(filter?: (bytes: Buffer) => Buffer[]) {
     filter,
     source: source as unknown as Socket,
     sink: sink as unknown as Socket,
-    judges: new ConnectionToxics(toxics, createSeededRandom(1)),
+    connectionToxics: new ConnectionToxics(toxics, createSeededRandom(1)),
     onBytes: (bytes) => {
       counted.bytes += bytes;
     },
@@ -50,7 +50,7 @@ function flowing(filter?: (bytes: Buffer) => Buffer[]) {
       counted.resets += 1;
     },
   });
-  toxics.onChange(() => flow.rejudge());
+  toxics.onChange(() => flow.reevaluate());
   return {
     clock,
     source,
@@ -193,7 +193,7 @@ test("bytes are changed by each toxic of their direction, in order", () => {
 
 test("a message is lost only to a toxic of its direction that reads content; each toxic opens one judge", () => {
   const toxics = new LinkToxics();
-  const judges = new ConnectionToxics(toxics, createSeededRandom(1));
+  const connectionToxics = new ConnectionToxics(toxics, createSeededRandom(1));
   const seen: LinkChunk[] = [];
   let opened = 0;
   const openJudge = () => {
@@ -205,7 +205,7 @@ test("a message is lost only to a toxic of its direction that reads content; eac
   const content = { kind: "watchEvents" } as const;
   const ways = ["toServer", "toClient", "toClient"] as const;
   assert.deepEqual(
-    ways.map((way) => judges.loses(way, content, 7)),
+    ways.map((way) => connectionToxics.shouldDrop(way, content, 7)),
     [false, true, false],
   );
   assert.deepEqual(

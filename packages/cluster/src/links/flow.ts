@@ -10,8 +10,8 @@ export interface FlowOptions {
   readonly sink: Socket;
   readonly clock: Clock;
   readonly toxics: LinkToxics;
-  readonly judges: ConnectionToxics;
-  /** Filters the received bytes; default: all pass. */
+  readonly connectionToxics: ConnectionToxics;
+  /** Filters the received bytes. By default, all bytes are forwarded. */
   readonly filter?: ((bytes: Buffer) => Buffer[]) | undefined;
   readonly onBytes: (bytes: number) => void;
   /** Called when a toxic resets the connection. */
@@ -23,12 +23,14 @@ interface Entry {
   readonly payload: Buffer | "end" | "reset";
   /** When to forward the item. Undefined until the toxics have decided. */
   dueMs: number | undefined;
-  /** The due time before the toxics last changed. A change never delays an item beyond it. */
-  formerDueMs: number;
+  /**
+   * The item's due time before the toxics last changed. The new due time is never later than this.
+   */
+  previousDueMs: number;
 }
 
 /** Above this many queued bytes, the source is paused to apply backpressure. */
-const maxWaitingBytes = 256 * 1024;
+const maxQueuedBytes = 256 * 1024;
 
 /**
  * One direction of a relayed connection. Without toxics, bytes are forwarded synchronously. With
@@ -36,8 +38,8 @@ const maxWaitingBytes = 256 * 1024;
  */
 export class Flow {
   readonly #options: FlowOptions;
-  readonly #waiting: Entry[] = [];
-  #waitingBytes = 0;
+  readonly #queue: Entry[] = [];
+  #queuedBytes = 0;
   #lastDueMs = 0;
   #timer: Timer | undefined;
   #isBlocked = false;
@@ -52,12 +54,12 @@ export class Flow {
     });
     source.on("end", () => this.#push("end"));
     source.on("error", () => {
-      this.#drop();
+      this.#clearQueue();
       this.#push("reset");
     });
     sink.on("drain", () => {
       this.#isBlocked = false;
-      this.#run();
+      this.#flush();
     });
     sink.on("close", () => this.#finish());
     source.resume();
@@ -66,33 +68,33 @@ export class Flow {
   /** Sends bytes as if they came from the source. */
   send(bytes: Buffer): void {
     if (bytes.length === 0) return;
-    const { judges, direction } = this.#options;
-    this.#push(judges.change(direction, bytes));
-    if (this.#waitingBytes > maxWaitingBytes) this.#options.source.pause();
+    const { connectionToxics, direction } = this.#options;
+    this.#push(connectionToxics.change(direction, bytes));
+    if (this.#queuedBytes > maxQueuedBytes) this.#options.source.pause();
   }
 
   /** Re-evaluates all queued items after the toxics have changed. */
-  rejudge(): void {
+  reevaluate(): void {
     this.#lastDueMs = 0;
-    for (const entry of this.#waiting) {
-      entry.formerDueMs = Math.min(entry.formerDueMs, entry.dueMs ?? Number.POSITIVE_INFINITY);
+    for (const entry of this.#queue) {
+      entry.previousDueMs = Math.min(entry.previousDueMs, entry.dueMs ?? Number.POSITIVE_INFINITY);
       entry.dueMs = undefined;
     }
-    this.#run();
+    this.#flush();
   }
 
   #push(payload: Entry["payload"]): void {
     if (this.#isClosed) return;
-    if (this.#waiting.length === 0 && !this.#isBlocked && this.#options.toxics.isEmpty) {
-      this.#pass(payload);
+    if (this.#queue.length === 0 && !this.#isBlocked && this.#options.toxics.isEmpty) {
+      this.#forward(payload);
       return;
     }
-    this.#waiting.push({ payload, dueMs: undefined, formerDueMs: Number.POSITIVE_INFINITY });
-    if (typeof payload !== "string") this.#waitingBytes += payload.length;
-    this.#run();
+    this.#queue.push({ payload, dueMs: undefined, previousDueMs: Number.POSITIVE_INFINITY });
+    if (typeof payload !== "string") this.#queuedBytes += payload.length;
+    this.#flush();
   }
 
-  #pass(payload: Entry["payload"]): void {
+  #forward(payload: Entry["payload"]): void {
     const { sink } = this.#options;
     if (payload === "end") sink.end();
     else if (payload === "reset") resetSocket(sink);
@@ -104,36 +106,36 @@ export class Flow {
     this.#options.source.pause();
   }
 
-  #run(): void {
+  #flush(): void {
     this.#timer?.cancel();
     this.#timer = undefined;
-    if (this.#isClosed || !this.#judgeWaiting()) return;
+    if (this.#isClosed || !this.#scheduleQueued()) return;
     const { clock, source } = this.#options;
-    for (let next = this.#waiting[0]; next !== undefined; next = this.#waiting[0]) {
+    for (let next = this.#queue[0]; next !== undefined; next = this.#queue[0]) {
       if (next.dueMs === undefined || this.#isBlocked) break;
-      const leftMs = next.dueMs - clock.now();
-      if (leftMs > 0) {
-        this.#timer = clock.setTimer(leftMs, () => this.#run());
+      const remainingMs = next.dueMs - clock.now();
+      if (remainingMs > 0) {
+        this.#timer = clock.setTimer(remainingMs, () => this.#flush());
         break;
       }
-      this.#waiting.shift();
-      if (typeof next.payload !== "string") this.#waitingBytes -= next.payload.length;
-      this.#pass(next.payload);
+      this.#queue.shift();
+      if (typeof next.payload !== "string") this.#queuedBytes -= next.payload.length;
+      this.#forward(next.payload);
     }
-    if (!this.#isBlocked && this.#waitingBytes <= maxWaitingBytes / 2) source.resume();
+    if (!this.#isBlocked && this.#queuedBytes <= maxQueuedBytes / 2) source.resume();
   }
 
   /**
    * Computes the due time of each entry, up to the first one that is held. Returns false if the
    * connection was reset.
    */
-  #judgeWaiting(): boolean {
-    const { clock, toxics, judges, direction } = this.#options;
+  #scheduleQueued(): boolean {
+    const { clock, toxics, connectionToxics, direction } = this.#options;
     const nowMs = clock.now();
-    for (const entry of this.#waiting) {
+    for (const entry of this.#queue) {
       if (entry.dueMs !== undefined) continue;
       const byteLength = typeof entry.payload === "string" ? 0 : entry.payload.length;
-      const verdict = judges.judge({ direction, byteLength, nowMs });
+      const verdict = connectionToxics.judge({ direction, byteLength, nowMs });
       if (verdict === "hold") break;
       if (verdict === "reset") {
         this.#options.onReset();
@@ -141,21 +143,21 @@ export class Flow {
       }
       const closeMs = entry.payload === "end" ? toxics.closeDelayMs(direction) : 0;
       const delayMs = (typeof verdict === "object" ? verdict.delayMs : 0) + closeMs;
-      entry.dueMs = Math.max(this.#lastDueMs, Math.min(nowMs + delayMs, entry.formerDueMs));
+      entry.dueMs = Math.max(this.#lastDueMs, Math.min(nowMs + delayMs, entry.previousDueMs));
       this.#lastDueMs = entry.dueMs;
     }
     return true;
   }
 
-  #drop(): void {
-    this.#waiting.length = 0;
-    this.#waitingBytes = 0;
+  #clearQueue(): void {
+    this.#queue.length = 0;
+    this.#queuedBytes = 0;
     this.#isBlocked = false;
   }
 
   #finish(): void {
     this.#isClosed = true;
     this.#timer?.cancel();
-    this.#drop();
+    this.#clearQueue();
   }
 }

@@ -10,10 +10,11 @@ const loopbackNames = new Set(["localhost", "127.0.0.1", "[::1]"]);
  */
 export function isFromForeignSite(
   { host, origin }: Pick<IncomingHttpHeaders, "host" | "origin">,
-  listensOn = "127.0.0.1",
+  listenHost = "127.0.0.1",
 ): boolean {
   if (origin !== undefined && origin !== `http://${host}`) return true;
-  // Every browser sends a Host; health checks over HTTP/1.0 often do not.
-  if (host === undefined || !(listensOn === "::1" || loopbackNames.has(listensOn))) return false;
+  // Allow requests without a Host header. Browsers always send it, but HTTP/1.0 health checks often
+  // omit it.
+  if (host === undefined || !(listenHost === "::1" || loopbackNames.has(listenHost))) return false;
   return !loopbackNames.has(host.replace(/:\d*$/, "").toLowerCase());
 }

@@ -30,11 +30,11 @@ export class LinkToxics {
   }
 
   add(applied: DirectedToxic): Undo {
-    const own = { ...applied };
-    this.#applied.add(own);
-    this.#changed();
+    const entry = { ...applied };
+    this.#applied.add(entry);
+    this.#notifyListeners();
     return () => {
-      if (this.#applied.delete(own)) this.#changed();
+      if (this.#applied.delete(entry)) this.#notifyListeners();
     };
   }
 
@@ -58,7 +58,7 @@ export class LinkToxics {
     return sumMs;
   }
 
-  /** Tells the toxics with this property that they have just affected a connection. */
+  /** Calls `onHit` on every toxic that has the given property. */
   reportHit(property: "resetsConnections" | "holdsNewConnections"): void {
     for (const { toxic } of this.#applied) if (toxic[property] === true) toxic.onHit?.();
   }
@@ -73,7 +73,7 @@ export class LinkToxics {
     return [...this.#applied].some(predicate);
   }
 
-  #changed(): void {
+  #notifyListeners(): void {
     for (const listener of [...this.#listeners]) listener();
   }
 }
@@ -82,7 +82,7 @@ export class LinkToxics {
 export class ConnectionToxics {
   readonly #toxics: LinkToxics;
   readonly #random: Random;
-  readonly #judges = new WeakMap<DirectedToxic, Judge>();
+  readonly #connectionToxics = new WeakMap<DirectedToxic, Judge>();
 
   constructor(toxics: LinkToxics, random: Random) {
     this.#toxics = toxics;
@@ -112,7 +112,7 @@ export class ConnectionToxics {
   }
 
   /** Returns true if a toxic drops this message. */
-  loses(direction: Direction, content: ChunkContent, nowMs: number): boolean {
+  shouldDrop(direction: Direction, content: ChunkContent, nowMs: number): boolean {
     for (const applied of this.#toxics.applied) {
       if (!applied.toxic.readsContent || !appliesTo(applied, direction)) continue;
       const verdict = this.#getJudge(applied)?.({ direction, byteLength: 0, nowMs, content });
@@ -122,9 +122,10 @@ export class ConnectionToxics {
   }
 
   #getJudge(applied: DirectedToxic): Judge | undefined {
-    const known = this.#judges.get(applied) ?? applied.toxic.openJudge?.(this.#random);
-    if (known !== undefined) this.#judges.set(applied, known);
-    return known;
+    const chunkJudge =
+      this.#connectionToxics.get(applied) ?? applied.toxic.openJudge?.(this.#random);
+    if (chunkJudge !== undefined) this.#connectionToxics.set(applied, chunkJudge);
+    return chunkJudge;
   }
 }
 

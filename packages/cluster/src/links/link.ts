@@ -11,7 +11,7 @@ export interface LinkOptions {
   readonly readsGrpc: boolean;
 }
 
-/** One link between real sockets: all its relays share the same toxics. */
+/** A network link on real sockets. It consists of TCP relays that share one set of toxics. */
 export class Link {
   readonly name: LinkName;
   readonly #options: LinkOptions;

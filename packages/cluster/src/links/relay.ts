@@ -35,7 +35,10 @@ export interface Relay extends AsyncDisposable {
   readonly traffic: number;
   /** The number of connections accepted so far. */
   readonly acceptedConnections?: number;
-  /** Whether `peer`, a client's `host:port` as the server sees it, is one of this relay's connections. */
+  /**
+   * Returns true if this relay opened the upstream connection whose source address is `peer`
+   * (`host:port`).
+   */
   isUpstreamPeer?(peer: string): boolean;
   /**
    * Adds a toxic to new and open connections. Throws a FaultError if it needs to read messages and
@@ -137,7 +140,7 @@ class SocketRelay implements Relay {
       );
       this.#server = server;
       try {
-        await listening(server, { host, port: candidate });
+        await startListening(server, { host, port: candidate });
         this.#address = { host, port: (server.address() as AddressInfo).port };
         return;
       } catch (error) {
@@ -148,8 +151,8 @@ class SocketRelay implements Relay {
   }
 
   /**
-   * Does not wait for the server's close event, which only fires after the last connection ends.
-   * The port is released immediately.
+   * Releases the port immediately. It does not wait for the server's close event, which fires only
+   * after the last connection ends.
    */
   shut(): void {
     this.#server?.close();
@@ -186,8 +189,8 @@ class SocketRelay implements Relay {
 }
 
 /**
- * Yields candidate ports below the ephemeral range, where an outgoing connection could take the
- * port while the relay is not listening. The last candidate is 0, which lets the OS choose.
+ * Yields candidate ports below the ephemeral range. An ephemeral port could be taken by an outgoing
+ * connection while the relay is not listening. The last candidate is 0, which lets the OS choose.
  */
 function* candidatePorts(): Generator<number> {
   const random = createSystemRandom();
@@ -195,7 +198,7 @@ function* candidatePorts(): Generator<number> {
   yield 0;
 }
 
-function listening(server: Server, { host, port }: Address): Promise<void> {
+function startListening(server: Server, { host, port }: Address): Promise<void> {
   return new Promise((resolve, reject) => {
     server.once("error", reject);
     server.listen({ host, port }, () => {

@@ -30,20 +30,21 @@ export interface RelayedConnectionOptions {
  */
 export class RelayedConnection {
   readonly #options: RelayedConnectionOptions;
-  readonly #judges: ConnectionToxics;
+  readonly #connectionToxics: ConnectionToxics;
   readonly #filter: GrpcFilter | undefined;
   #server: Socket | undefined;
-  #flows: { readonly [way in Direction]: Flow } | undefined;
+  #flows: { readonly [direction in Direction]: Flow } | undefined;
   /** Resolves when both sides are closed. */
   readonly closed: Promise<void>;
 
   constructor(options: RelayedConnectionOptions) {
     this.#options = options;
     const { client, toxics, clock } = options;
-    this.#judges = new ConnectionToxics(toxics, options.random);
+    this.#connectionToxics = new ConnectionToxics(toxics, options.random);
     if (options.readsGrpc) {
       this.#filter = new GrpcFilter({
-        isLost: (direction, content) => this.#judges.loses(direction, content, clock.now()),
+        shouldDrop: (direction, content) =>
+          this.#connectionToxics.shouldDrop(direction, content, clock.now()),
         send: (direction, bytes) => this.#flows?.[direction].send(bytes),
       });
     }
@@ -53,17 +54,17 @@ export class RelayedConnection {
     client.on("error", () => this.#flows === undefined && this.#server?.destroy());
     const clientClosed = new Promise<void>((resolve) => client.once("close", () => resolve()));
     this.closed = clientClosed.then(() => this.#serverClosed());
-    const stopListening = toxics.onChange(() => this.#toxicsChanged());
-    void this.closed.then(stopListening);
+    const unsubscribe = toxics.onChange(() => this.#toxicsChanged());
+    void this.closed.then(unsubscribe);
     this.#toxicsChanged();
   }
 
-  /** Whether its messages can be read. */
+  /** Whether the connection's gRPC messages can be parsed. */
   get canRead(): boolean {
     return this.#filter?.canRead === true;
   }
 
-  /** The local `host:port` of the connection to the server; undefined until it has been dialled. */
+  /** The local `host:port` of the upstream connection, or undefined before it is dialed. */
   get upstreamAddress(): string | undefined {
     return this.#server && `${this.#server.localAddress}:${this.#server.localPort}`;
   }
@@ -87,8 +88,8 @@ export class RelayedConnection {
       toxics.reportHit("resetsConnections");
       this.reset();
     } else if (this.#flows !== undefined) {
-      this.#flows.toServer.rejudge();
-      this.#flows.toClient.rejudge();
+      this.#flows.toServer.reevaluate();
+      this.#flows.toClient.reevaluate();
     } else if (this.#server === undefined && !client.destroyed) {
       if (toxics.holdsNewConnections) toxics.reportHit("holdsNewConnections");
       else this.#dial();
@@ -102,16 +103,17 @@ export class RelayedConnection {
     server.on("error", () => {
       if (this.#flows !== undefined) return;
       this.#server = undefined;
-      // A partition also swallows the refusal. The dial is retried when the partition heals.
+      // During a partition, the client must not see ECONNREFUSED. The dial is retried when the
+      // partition heals.
       if (!this.#options.toxics.holdsNewConnections) resetSocket(client);
     });
     server.once("connect", () => {
       if (client.destroyed) resetSocket(server);
-      else this.#begin(client, server);
+      else this.#startForwarding(client, server);
     });
   }
 
-  #begin(client: Socket, server: Socket): void {
+  #startForwarding(client: Socket, server: Socket): void {
     const { clock, toxics } = this.#options;
     const flow = (direction: Direction, source: Socket, sink: Socket) =>
       new Flow({
@@ -120,7 +122,7 @@ export class RelayedConnection {
         sink,
         clock,
         toxics,
-        judges: this.#judges,
+        connectionToxics: this.#connectionToxics,
         onBytes: this.#options.onBytes,
         filter: this.#filter && ((bytes) => this.#filter?.filter(direction, bytes) ?? [bytes]),
         onReset: () => this.reset(),

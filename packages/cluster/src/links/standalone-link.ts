@@ -30,7 +30,9 @@ export interface StandaloneLink extends AsyncDisposable {
   readonly address: Address;
   /** The API's URL, such as `http://127.0.0.1:5171`. */
   readonly controlUrl: string;
-  /** Injects a fault, as over HTTP. Rejects with a FaultError. */
+  /**
+   * Injects a fault, like `POST /api/faults`. Rejects with a FaultError if the fault is invalid.
+   */
   inject: FaultBoard["inject"];
   stop(): Promise<void>;
 }
@@ -48,7 +50,11 @@ export async function startStandaloneLink(options: StandaloneLinkOptions): Promi
   const relay = await link.startRelay({ listen, to: () => to });
   const links = new LinkRegistry();
   links.add(link);
-  const registry = createFaultBoard({ targets: onlyLinks(links), clock, onChange: () => {} });
+  const registry = createFaultBoard({
+    targets: createLinkOnlyTargets(links),
+    clock,
+    onChange: () => {},
+  });
   const server = createServer(
     (request, response) => void handleRequest(registry, request, response),
   );
@@ -60,7 +66,7 @@ export async function startStandaloneLink(options: StandaloneLinkOptions): Promi
   };
   try {
     await new Promise<void>((resolve, reject) => {
-      // The listener stays, so that a later accept error (such as EMFILE) is not fatal.
+      // Keep this listener attached, so that a later accept error (such as EMFILE) is not fatal.
       server.on("error", reject);
       server.listen({ ...control }, resolve);
     });
@@ -74,7 +80,7 @@ export async function startStandaloneLink(options: StandaloneLinkOptions): Promi
   return { address: relay.address, controlUrl, inject, stop, [Symbol.asyncDispose]: stop };
 }
 
-function onlyLinks(links: LinkRegistry): FaultTargets {
+function createLinkOnlyTargets(links: LinkRegistry): FaultTargets {
   const unsupported = (): never => {
     throw new FaultError(
       "this is a single link without nodes or an etcd: only faults on links are possible",
@@ -136,7 +142,7 @@ async function route(registry: FaultBoard, request: IncomingMessage) {
   return { status: 200, body: list() };
 }
 
-/** Injects a fault whose JSON may also have `forMs`. */
+/** Injects the fault described by a request body, which may include a `forMs` duration. */
 function injectJson(registry: FaultBoard, json: unknown) {
   if (typeof json !== "object" || json === null || !("forMs" in json)) {
     return registry.inject(parseFaultSpec(json));

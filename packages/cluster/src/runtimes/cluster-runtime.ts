@@ -21,19 +21,19 @@ export interface ClusterRuntime {
   readonly time: TimeControl;
   /**
    * Starts the built-in etcd. Rejects with Node's error if its port is in use. `wrapCore` wraps the
-   * state machine on every start; with several members, it wraps the store of committed entries.
+   * state machine on every start. With several members, it wraps the `CommittedStore` instead.
    */
   startEtcd(
     wrapCore: (core: Etcd) => Etcd,
-    use: HistoryUse,
+    retention: HistoryRetention,
     members?: MembersOptions,
   ): Promise<ManagedEtcd>;
   /** Creates the host for the node at `index`. Called once per node. */
-  createHost(name: string, index: number, plan: ResolvedHostOptions): Host;
+  createHost(name: string, index: number, options: ResolvedHostOptions): Host;
   /** Creates an etcd client for the lab's own use, which link faults do not affect. */
-  connectObserver(endpoint: EtcdEndpoint): ObserverClient;
+  connectObserver(endpoint: EtcdEndpoint): ClosableEtcdClient;
   /** Creates an etcd client for a program outside the cluster. It connects lazily. */
-  connectClient(name: string, endpoint: EtcdEndpoint, options?: ClientOptions): ObserverClient;
+  connectClient(name: string, endpoint: EtcdEndpoint, options?: ClientOptions): ClosableEtcdClient;
   /**
    * Starts a proxy in front of all hosts, with the links `proxy:NAME`, `proxy:etcd` and
    * `client:proxy`. Must be called after the hosts are created and before any is booted. Rejects
@@ -50,25 +50,26 @@ export interface ClusterRuntime {
   /** Awaits `work`, advancing a virtual or paused clock until it settles. */
   finish<T>(work: Promise<T>): Promise<T>;
   /**
-   * Starts excluding periods in which this process is suspended from the cluster's clock, and
-   * reports the duration of each. Only available in real time.
+   * Enables suspension detection. While this process is suspended (by system sleep or SIGSTOP, for
+   * example), the cluster's clock does not advance. `listener` receives the duration of each
+   * suspension. Only available on sockets.
    */
-  onStandstill?(listener: (durationMs: number) => void): void;
+  onSuspension?(listener: (durationMs: number) => void): void;
   /**
-   * Makes the clock run at least at real-time speed, even during an advance, so that the cluster
-   * can shut down. Only available in real time.
+   * Makes the clock run at real-time speed or faster, interrupting any pause or advance, so that
+   * the cluster can shut down. Only available on sockets.
    */
-  finishEarly?(): void;
+  prepareShutdown?(): void;
   /** Releases the remaining resources, after the nodes and etcd have stopped. */
   close?(): Promise<void>;
 }
 
 /** Describes how much of etcd's history clients may still need. */
-export interface HistoryUse {
+export interface HistoryRetention {
   /** Returns the create revisions of the running nodes' election keys. */
   readonly keyRevisions: () => readonly number[];
   /** The longest time that any other client may be disconnected from etcd, in milliseconds. */
-  readonly cutOffMs: number;
+  readonly retentionMs: number;
 }
 
 /** Host options with the default password filled in. */
@@ -104,13 +105,13 @@ export interface Host {
   /** Reads one of the node's files. Throws the same errors as node:fs. */
   readFile(path: string): Buffer;
   /** Creates a gRPC client for the node, over the link `client:NAME`. It connects lazily. */
-  connect(node: Pick<WalletlessNode, "rpcAddress" | "tlsCertPath">): RpcClient;
+  connect(node: Pick<CreateWalletOptions, "rpcAddress" | "tlsCertPath">): RpcClient;
   /** Creates a wallet, like `lncli create`. Rejects if the node refuses or is down. */
-  createWallet(node: WalletlessNode): Promise<void>;
+  createWallet(node: CreateWalletOptions): Promise<void>;
 }
 
-/** A node that is waiting for a wallet to be created. */
-export interface WalletlessNode {
+/** The node to create a wallet on, and the wallet's password. */
+export interface CreateWalletOptions {
   readonly rpcAddress: string;
   readonly tlsCertPath: string;
   readonly password: string;
@@ -132,7 +133,7 @@ export interface ManagedMember {
   readonly endpoint: EtcdEndpoint;
   readonly isRunning: boolean;
   readonly isPaused: boolean;
-  /** The leader according to this member. Null if it knows of none or is not running. */
+  /** The leader according to this member. Null if the member has no leader or is not running. */
   readonly leader: string | null;
   /** The latest raft term that this member has seen. */
   readonly term: number;
@@ -159,7 +160,7 @@ export interface ManagedEtcd {
    * Creates a client that sees all committed entries, even while some members are down or
    * partitioned. Only available with several members.
    */
-  observe?(): ObserverClient;
+  observe?(): ClosableEtcdClient;
   readonly endpoint: EtcdEndpoint;
   /**
    * Direct access to the data. Undefined in a simulation and while etcd is down. It is read-only
@@ -173,7 +174,7 @@ export interface ManagedEtcd {
   /** Restarts etcd with its data. Does nothing if it is already running. */
   start(): Promise<void>;
   /** Makes the next start load this dump. Throws a FaultError if the dump is invalid. */
-  startNextWith?(dump: string): void;
+  loadOnNextStart?(dump: string): void;
   /** Makes etcd reject or delay requests. */
   injectFault(fault: RpcFault): Undo | Promise<Undo>;
   /** Shuts etcd down permanently. */
@@ -192,9 +193,9 @@ export interface ClientOptions {
 export type ConnectEtcd = (
   client: string,
   options: ClientOptions & { readonly member: string },
-) => ObserverClient;
+) => ClosableEtcdClient;
 
 /** An etcd client that the caller must close. */
-export interface ObserverClient extends EtcdClient {
+export interface ClosableEtcdClient extends EtcdClient {
   close(): void;
 }

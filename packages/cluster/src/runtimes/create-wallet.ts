@@ -5,7 +5,7 @@ import type { RpcClient } from "@leaderlab/rpc/client";
  * Creates a wallet from a new seed, like `lncli create`, and then closes the client. Rejects with
  * an RpcError if the node rejects the request or is down.
  */
-export async function createWalletOver(client: RpcClient, password: string): Promise<void> {
+export async function initWallet(client: RpcClient, password: string): Promise<void> {
   const { GenSeed, InitWallet } = lnd.walletUnlocker.methods;
   try {
     const { cipher_seed_mnemonic } = await client.unary(GenSeed, {});

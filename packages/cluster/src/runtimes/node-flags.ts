@@ -3,7 +3,7 @@ export interface EtcdEndpoint {
   /** The host and port, such as `127.0.0.1:2379`. */
   readonly address: string;
   readonly isTls: boolean;
-  /** Accept any certificate. */
+  /** Whether to skip verification of the server's certificate. */
   readonly insecureSkipVerify: boolean;
   readonly user?: { readonly name: string; readonly password: string };
 }

@@ -9,7 +9,7 @@ export interface ProxySettings {
    * true.
    */
   readonly looksIntoEtcd?: boolean;
-  /** Which states get traffic. Default `serving`. */
+  /** Selects the wallet states in which a node receives traffic. Default: `serving`. */
   readonly contract?: TrafficContract;
   readonly timings?: Partial<TrackerTimings>;
   /** The proxy's gRPC port on sockets. Like the other ports, it defaults to a free one. */
@@ -30,10 +30,12 @@ export interface RuntimeProxyOptions {
   readonly onProxied: (node: string) => void;
 }
 
-/** A proxy on a runtime. */
+/** A running leader proxy, on either runtime. */
 export interface RuntimeProxy {
   readonly tracker: LeaderTracker;
-  /** The address for clients; null if there is no such port. */
+  /**
+   * The gRPC address for clients. Each address is null if the proxy does not listen on that port.
+   */
   readonly grpcAddress: string | null;
   readonly restAddress: string | null;
   readonly adminAddress: string | null;

@@ -75,11 +75,17 @@ export interface ExpectationResult {
   readonly expectation: string;
   /** What happened instead, if the expectation failed. */
   readonly problem?: string;
-  /** If it did not fail but the run could not have shown that, why not and how to fix it. */
+  /**
+   * If the expectation held only vacuously, explains why the run did not test it and how to fix the
+   * scenario.
+   */
   readonly missing?: string;
 }
 
-/** Evaluates each expectation. One holds only if it has neither `problem` nor `missing`. */
+/**
+ * Evaluates each expectation. An expectation holds only if its result has neither `problem` nor
+ * `missing`.
+ */
 export function judgeExpectations(
   expectations: readonly Expectation[],
   record: ScenarioRecord,
@@ -97,10 +103,10 @@ export function judgeExpectations(
 
 /** Evaluates the implicit expectation of every scenario: that no invariant is violated. */
 export function judgeInvariants(events: readonly TimelineEvent[]): ExpectationResult {
-  const broken = events.flatMap((event) => (event.kind === "violation" ? [event.message] : []));
+  const violations = events.flatMap((event) => (event.kind === "violation" ? [event.message] : []));
   return {
     expectation: "every invariant holds",
-    ...(broken.length > 0 && { problem: broken.join("; ") }),
+    ...(violations.length > 0 && { problem: violations.join("; ") }),
   };
 }
 
@@ -126,9 +132,11 @@ function explainVacuous(expectation: Expectation, record: ScenarioRecord): strin
   const matching = findWindows(expectation, record);
   if (matching.length === 0)
     return explainUnmatchable({ kind: "windowOpened", window, ...(nodes && { nodes }) }, events);
-  const fitsAndEnded = ({ isOpen, durationMs }: (typeof matching)[number]) =>
-    !isOpen && checkDuration(durationMs, lasts, record.slackMs) === undefined;
-  const hasEnded = isLimit(lasts) ? matching.every(fitsAndEnded) : matching.some(fitsAndEnded);
+  const isClosedWithinRange = ({ isOngoing, durationMs }: (typeof matching)[number]) =>
+    !isOngoing && checkDuration(durationMs, lasts, record.slackMs) === undefined;
+  const hasEnded = isUpperBound(lasts)
+    ? matching.every(isClosedWithinRange)
+    : matching.some(isClosedWithinRange);
   return hasEnded ? undefined : stillOpen;
 }
 
@@ -146,9 +154,11 @@ export function judgeExpectation(
   }
   if ("order" in expectation) return judgeOrder(expectation.order, events);
   if ("window" in expectation) return judgeWindow(expectation, record);
-  const wrong = Object.entries(expectation.state).filter(([node, state]) => states[node] !== state);
-  if (wrong.length === 0) return undefined;
-  return wrong.map(([node]) => `${node} is ${states[node] ?? "not a node"}`).join(", ");
+  const mismatches = Object.entries(expectation.state).filter(
+    ([node, state]) => states[node] !== state,
+  );
+  if (mismatches.length === 0) return undefined;
+  return mismatches.map(([node]) => `${node} is ${states[node] ?? "not a node"}`).join(", ");
 }
 
 function judgeEvent(
@@ -178,7 +188,7 @@ function judgeOrder(
 ): string | undefined {
   let index = -1;
   for (const pattern of order) {
-    const next = events.findIndex((event, at) => at > index && matches(event, pattern));
+    const next = events.findIndex((event, position) => position > index && matches(event, pattern));
     if (next < 0) return `${describePattern(pattern)} did not follow`;
     index = next;
   }
@@ -196,7 +206,7 @@ function judgeWindow(
     return checkDuration(service.longestMs(getEndMs(record)), lasts, slackMs);
   }
   const matching = findWindows({ window, ...(nodes && { nodes }) }, record);
-  if (isLimit(lasts)) {
+  if (isUpperBound(lasts)) {
     const longestMs = matching.reduce((max, { durationMs }) => Math.max(max, durationMs), 0);
     return checkDuration(longestMs, lasts, slackMs);
   }
@@ -205,8 +215,11 @@ function judgeWindow(
   return problems.includes(undefined) ? undefined : problems[0];
 }
 
-/** Returns true if the range starts at zero, which makes it a limit on every window. */
-export function isLimit([min]: readonly [string, string]): boolean {
+/**
+ * Returns true if the range starts at zero. Such a range is an upper bound that every window must
+ * satisfy.
+ */
+export function isUpperBound([min]: readonly [string, string]): boolean {
   return parseSpan(min) === 0;
 }
 
@@ -218,7 +231,7 @@ function getEndMs({ events, endMs }: RecordedEvents): number {
 function findWindows(
   { window: kind, nodes }: { readonly window: string; readonly nodes?: readonly string[] },
   record: RecordedEvents,
-): readonly (ClosedWindow & { readonly isOpen?: true })[] {
+): readonly (ClosedWindow & { readonly isOngoing?: true })[] {
   const { events } = record;
   const lastMs = getEndMs(record);
   const closed = events.flatMap((event) => (event.kind === "windowClosed" ? [event] : []));
@@ -226,12 +239,13 @@ function findWindows(
   const open = windows.map(({ sinceMs, ...window }) => ({
     ...window,
     durationMs: Math.round(lastMs - sinceMs),
-    isOpen: true as const,
+    isOngoing: true as const,
   }));
-  const wanted = nodes?.toSorted().join();
+  const expectedNodes = nodes?.toSorted().join();
   return [...closed, ...open].filter(
     (found) =>
-      found.window === kind && (wanted === undefined || found.nodes.toSorted().join() === wanted),
+      found.window === kind &&
+      (expectedNodes === undefined || found.nodes.toSorted().join() === expectedNodes),
   );
 }
 

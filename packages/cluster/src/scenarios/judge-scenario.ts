@@ -5,7 +5,7 @@ import { countChecks } from "../invariants/invariant-report.ts";
 import { decideVerdict, type RunVerdict } from "../invariants/verdict.ts";
 import type { InvariantChecks } from "../timeline/invariant-table.ts";
 import type { TimelineEvent } from "../timeline/timeline-event.ts";
-import { type ExpectationResult, isLimit, judgeInvariants } from "./judge-expectation.ts";
+import { type ExpectationResult, isUpperBound, judgeInvariants } from "./judge-expectation.ts";
 import type { Expectation, Scenario } from "./scenario.ts";
 
 /** The result of a scenario. */
@@ -16,7 +16,7 @@ export interface ScenarioOutcome {
   readonly holds: boolean;
   readonly verdict?: RunVerdict;
   readonly evidence?: ScenarioEvidence;
-  /** What keeps the run from being conclusive, and how to supply it. */
+  /** For an inconclusive verdict, the evidence that is missing and how to obtain it. */
   readonly missing?: readonly string[];
 }
 
@@ -26,7 +26,7 @@ export interface ScenarioEvidence {
   readonly steps: number;
   /** The number of injected faults, kills, stops, restarts, pauses and leadership transfers. */
   readonly faults: number;
-  /** How many of them were seen to have an effect. */
+  /** The number of faults that had an observable effect. */
   readonly effectiveFaults: number;
   readonly elections: number;
   readonly failovers: number;
@@ -59,7 +59,7 @@ export interface FinishedScenario {
   readonly results: readonly ExpectationResult[];
 }
 
-/** A run that ends sooner than this after its last disruption has not seen the consequences. */
+/** The minimum time that a run must continue after its last disruption for the effects to show. */
 const minObservedMs = 100;
 
 /** Decides whether a run passed, failed or proved nothing. */
@@ -136,10 +136,11 @@ function findMissingObservations({ scenario, log, problems }: FinishedScenario):
     return ["the scenario has no expectations; add one under `expect`"];
   if (problems.length > 0 || log.observedMs >= minObservedMs) return [];
   const last = log.disruptions.at(-1);
-  const isUnchanged = (one: Expectation) =>
-    "state" in one && (last === undefined || !Object.values(one.state).includes("down"));
-  // Other expectations show that something happened, which takes no further wait.
-  if (!scenario.expect.some(isAboutAbsence) && !scenario.expect.every(isUnchanged)) return [];
+  const expectsNoChange = (expectation: Expectation) =>
+    "state" in expectation &&
+    (last === undefined || !Object.values(expectation.state).includes("down"));
+  // The remaining kinds of expectation assert that something happened, so they need no final wait.
+  if (!scenario.expect.some(assertsAbsence) && !scenario.expect.every(expectsNoChange)) return [];
   const when = last === undefined ? "as soon as it started" : `right after step ${last.step}`;
   return [
     `the run ended ${when}, before anything could go wrong; end with a wait, such as \`- after: 1m\``,
@@ -147,7 +148,7 @@ function findMissingObservations({ scenario, log, problems }: FinishedScenario):
 }
 
 /** Returns true if the expectation holds as long as nothing happens. */
-function isAboutAbsence(expectation: Expectation): boolean {
-  if ("window" in expectation) return isLimit(expectation.lasts);
+function assertsAbsence(expectation: Expectation): boolean {
+  if ("window" in expectation) return isUpperBound(expectation.lasts);
   return "never" in expectation;
 }

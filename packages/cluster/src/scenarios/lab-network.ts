@@ -12,7 +12,10 @@ export function networkOf(ledger: Ledger, cluster: Cluster, peers: readonly LabN
   return new LabNetwork(ledger, () => [...findLeader(cluster), ...peers]);
 }
 
-/** Returns the current leader under the cluster's name, or an empty array if no node is serving. */
+/**
+ * Returns a one-element array with the current leader, named `lnd`. The array is empty if no node
+ * is serving.
+ */
 export function findLeader({ nodes }: Pick<Cluster, "nodes">): readonly LabNode[] {
   const leader = nodes.find(({ state, isElected }) => state === "SERVER_ACTIVE" && isElected);
   const serving = leader ?? nodes.find(({ state }) => state === "SERVER_ACTIVE");

@@ -27,10 +27,10 @@ const shutdownMs = 40_000;
 const stepMs = 5000;
 
 /**
- * Runs phase `index` (zero-based) of `count`. The impact of a fault depends on where it falls
- * between two lease renewals and two health checks, so the phases are spread evenly over the longer
- * of those cycles. After the last step, the run continues until the cluster has recovered. Rejects
- * with a ScenarioError if no step causes a fault.
+ * Runs a scenario with its first fault delayed by phase `index` (zero-based) of `count`. The impact
+ * of a fault depends on its offset within the lease renewal and health check cycles, so the phases
+ * are spread evenly over the longer cycle. After the last step, the run continues until the cluster
+ * has recovered. Rejects with a ScenarioError if no step causes a fault.
  */
 export async function playPhase(
   { scenario, ...options }: Pick<ScenarioRunOptions, "scenario" | "seed" | "probes">,
@@ -55,15 +55,15 @@ export async function playPhase(
 }
 
 /**
- * Returns the first node's lease TTL, its health check interval, and the longest time that check
- * takes to fail.
+ * Returns the first node's lease TTL, its health check interval, and the maximum time until the
+ * health check fails.
  */
 function readTimings(scenario: Scenario) {
   const { lndFlags, sessionTtlSeconds: ttl } = scenarioCluster(scenario);
   const flags = [`--cluster.leader-session-ttl=${ttl}`, ...(lndFlags?.(0) ?? [])];
-  const named = Object.fromEntries(flags.map((flag) => flag.slice(2).split("=")));
+  const flagValues = Object.fromEntries(flags.map((flag) => flag.slice(2).split("=")));
   try {
-    const { sessionTtlSeconds, leaderCheck } = readLeaderSettings(undefined, named);
+    const { sessionTtlSeconds, leaderCheck } = readLeaderSettings(undefined, flagValues);
     const { intervalMs, attempts, timeoutMs, backoffMs } = leaderCheck;
     const checkMs = intervalMs + attempts * (timeoutMs + backoffMs);
     return { ttlMs: sessionTtlSeconds * 1000, intervalMs, checkMs };
@@ -81,8 +81,8 @@ function delayIncident(steps: readonly ScenarioStep[], delayMs: number): Scenari
     );
   }
   const { after = "0s", await: awaited, within, ...action } = incident;
-  const waiting = { after, ...(awaited && { await: awaited }), ...(within && { within }) };
-  return steps.toSpliced(index, 1, waiting, { after: `${delayMs}ms`, ...action });
+  const waitStep = { after, ...(awaited && { await: awaited }), ...(within && { within }) };
+  return steps.toSpliced(index, 1, waitStep, { after: `${delayMs}ms`, ...action });
 }
 
 /**
@@ -96,15 +96,15 @@ async function runUntilRecovered(
 ): Promise<Harm> {
   const meter = new HarmMeter();
   const limitMs = run.nowMs + 2 * recoveryMs;
-  let changedMs = 0;
-  let measured = 0;
+  let lastChangeMs = 0;
+  let processedEvents = 0;
   do {
     await run.runTo(run.nowMs + stepMs);
-    for (const event of run.events.slice(measured)) {
+    for (const event of run.events.slice(processedEvents)) {
       meter.add(event);
-      if (event.kind !== "invoiceAdded") changedMs = event.atMs;
+      if (event.kind !== "invoiceAdded") lastChangeMs = event.atMs;
     }
-    measured = run.events.length;
-  } while (run.nowMs < limitMs && !(meter.isHealthy && run.nowMs - changedMs >= quietMs));
+    processedEvents = run.events.length;
+  } while (run.nowMs < limitMs && !(meter.isHealthy && run.nowMs - lastChangeMs >= quietMs));
   return meter.harm(run.nowMs, recoveryMs);
 }

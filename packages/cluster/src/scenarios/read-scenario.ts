@@ -34,28 +34,28 @@ export function readScenario(text: string, name: string): ParsedScenario {
 /** Parses YAML and validates it against `schema`. Reports errors as `readScenario` does. */
 export function readYaml<Content>(schema: z.ZodType<Content>, text: string, name: string): Content {
   if (text.length > maxScenarioBytes) fail([`${name}:1:1: the file exceeds the limit of 1 MiB`]);
-  const excess = checkLimits(text);
-  if (excess !== undefined) fail([`${name}:1:1: ${excess}`]);
+  const limitError = checkLimits(text);
+  if (limitError !== undefined) fail([`${name}:1:1: ${limitError}`]);
   const lineCounter = new LineCounter();
   const document = parseDocument(text, { lineCounter, prettyErrors: false });
-  const at = (offset: number) => {
+  const formatPosition = (offset: number) => {
     const { line, col } = lineCounter.linePos(offset);
     return `${name}:${line}:${col}`;
   };
   if (document.errors.length > 0) {
-    fail(document.errors.map(({ pos, message }) => `${at(pos[0])}: ${message}`));
+    fail(document.errors.map(({ pos, message }) => `${formatPosition(pos[0])}: ${message}`));
   }
-  const read = schema.safeParse(toValue(document, name));
-  if (read.success) return read.data;
+  const parsed = schema.safeParse(toValue(document, name));
+  if (parsed.success) return parsed.data;
   const locate = (path: readonly PropertyKey[]): string => {
     for (let length = path.length; length >= 0; length--) {
       const found = document.getIn(path.slice(0, length) as (string | number)[], true);
-      if (isNode(found) && found.range != null) return at(found.range[0]);
+      if (isNode(found) && found.range != null) return formatPosition(found.range[0]);
     }
-    return at(0);
+    return formatPosition(0);
   };
   return fail(
-    read.error.issues
+    parsed.error.issues
       .slice(0, maxProblems)
       .flatMap((issue) => closestIssues(issue))
       .map((issue) => {
@@ -75,21 +75,21 @@ function toValue(document: Document.Parsed, name: string): unknown {
 }
 
 /**
- * Returns an error message if the text exceeds a size or depth limit. This runs before any values
- * are built, which takes time and stack space.
+ * Returns an error message if the text exceeds the node count or depth limit. It inspects only the
+ * syntax tree, because building values from an oversized document could exhaust time or stack.
  */
 function checkLimits(text: string): string | undefined {
   let nodes = 0;
-  const open: { readonly token: CST.Token; readonly depth: number }[] = [];
-  for (const token of new Parser().parse(text)) open.push({ token, depth: 0 });
-  for (let next = open.pop(); next !== undefined; next = open.pop()) {
+  const stack: { readonly token: CST.Token; readonly depth: number }[] = [];
+  for (const token of new Parser().parse(text)) stack.push({ token, depth: 0 });
+  for (let next = stack.pop(); next !== undefined; next = stack.pop()) {
     const { token, depth } = next;
     nodes += 1;
     if (nodes > maxNodes) return `it has more than ${maxNodes} keys and values`;
     if (depth > maxDepth) return `it is nested more than ${maxDepth} levels deep`;
     const items = "items" in token ? token.items.flatMap(({ key, value }) => [key, value]) : [];
     for (const inner of token.type === "document" ? [token.value] : items) {
-      if (inner != null) open.push({ token: inner, depth: depth + 1 });
+      if (inner != null) stack.push({ token: inner, depth: depth + 1 });
     }
   }
   return undefined;
@@ -104,7 +104,7 @@ type Issue = z.core.$ZodIssue;
 /** For a failed union, returns the errors of the alternative that matched best. */
 function closestIssues(issue: Issue): readonly Issue[] {
   if (issue.code !== "invalid_union" || issue.errors.length === 0) return [issue];
-  const nearest = issue.errors.toSorted((a, b) => weight(a) - weight(b))[0] ?? [];
+  const nearest = issue.errors.toSorted((a, b) => scoreMismatch(a) - scoreMismatch(b))[0] ?? [];
   return nearest.map((inner) => ({ ...inner, path: [...issue.path, ...inner.path] }));
 }
 
@@ -112,7 +112,7 @@ function closestIssues(issue: Issue): readonly Issue[] {
  * Scores a mismatch. Missing and unknown fields weigh more than wrong values, since they suggest
  * that another alternative was intended.
  */
-function weight(issues: readonly Issue[]): number {
+function scoreMismatch(issues: readonly Issue[]): number {
   return issues.reduce((sum, issue) => {
     if (issue.code === "unrecognized_keys") return sum + 10 * issue.keys.length;
     return sum + (issue.path.length <= 1 ? 5 : 1);
@@ -136,7 +136,8 @@ function formatIssue(issue: Issue, schema: z.ZodType): string {
 /** Returns the field names that the schema allows at `path`. */
 function fieldsAt(schema: z.core.JSONSchema._JSONSchema, path: Issue["path"]): readonly string[] {
   if (typeof schema === "boolean") return [];
-  if (schema.anyOf !== undefined) return schema.anyOf.flatMap((one) => fieldsAt(one, path));
+  if (schema.anyOf !== undefined)
+    return schema.anyOf.flatMap((alternative) => fieldsAt(alternative, path));
   const [first, ...rest] = path;
   if (first === undefined) return Object.keys(schema.properties ?? {});
   const inner = typeof first === "number" ? schema.items : schema.properties?.[String(first)];

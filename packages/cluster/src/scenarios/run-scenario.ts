@@ -2,10 +2,10 @@ import { formatSeconds } from "@leaderlab/clock";
 import { createChainNetwork } from "@leaderlab/lnd-sim";
 import { EtcdPrograms } from "../clients/etcd-programs.ts";
 import type { Cluster } from "../cluster/running-cluster.ts";
-import type { AnyClusterOptions } from "../cluster/start-cluster.ts";
+import type { CommonClusterOptions } from "../cluster/start-cluster.ts";
 import type { ActiveFault } from "../faults/active-fault.ts";
 import type { FaultSpec } from "../faults/fault-table.ts";
-import { supervise } from "../simulation/play-schedule.ts";
+import { supervise } from "../simulation/run-schedule.ts";
 import { parseSpan } from "../time/parse-span.ts";
 import { awaitEvent } from "../timeline/await-event.ts";
 import type { TimelineEvent } from "../timeline/timeline-event.ts";
@@ -18,9 +18,9 @@ import { ScenarioNetwork } from "./scenario-network.ts";
 const defaultAwaitTimeoutMs = 120_000;
 
 /** Returns the cluster options that a scenario needs, for either runtime. */
-export function scenarioCluster(scenario: Scenario): AnyClusterOptions {
+export function scenarioCluster(scenario: Scenario): CommonClusterOptions {
   const { healthCheck = {}, lnd = {}, wrongPassword = [], peers = [] } = scenario;
-  const check = Object.entries(healthCheck).map(
+  const healthCheckFlags = Object.entries(healthCheck).map(
     ([field, value]) => `--healthcheck.leader.${field}=${value}`,
   );
   const nodeName = (index: number) => `lnd-${index + 1}`;
@@ -30,7 +30,11 @@ export function scenarioCluster(scenario: Scenario): AnyClusterOptions {
     startsNodes: scenario.startsNodes,
     ...(scenario.etcdMembers !== undefined && { etcdMembers: scenario.etcdMembers }),
     ...(scenario.proxy && { proxy: { timings: { checkIntervalMs: 2000 } } }),
-    lndFlags: (index) => [...check, ...(lnd["*"] ?? []), ...(lnd[nodeName(index)] ?? [])],
+    lndFlags: (index) => [
+      ...healthCheckFlags,
+      ...(lnd["*"] ?? []),
+      ...(lnd[nodeName(index)] ?? []),
+    ],
     ...(peers.length > 0 && { createLightning: createChainNetwork }),
     hosts: (index) =>
       wrongPassword.includes(nodeName(index)) ? { unlockPassword: "mistyped" } : {},
@@ -97,8 +101,8 @@ async function finishSteps(steps: Promise<void>, cluster: Cluster): Promise<void
     endSlice();
   };
   steps.then(onSettled, onSettled);
-  for (let ranMs = 0; !isDone; ranMs += sliceMs) {
-    if (ranMs >= stepsLimitMs) throw new Error(stepsTooLong);
+  for (let elapsedMs = 0; !isDone; elapsedMs += sliceMs) {
+    if (elapsedMs >= stepsLimitMs) throw new Error(stepsTooLong);
     const slice = new Promise<void>((resolve) => {
       endSlice = resolve;
     });
@@ -141,13 +145,13 @@ export async function runSteps(
       }
       const reason = explainNoOp(step, cluster);
       if (reason !== undefined) log.skipped.push({ step: index + 1, reason });
-      const actedMs = cluster.clock.now();
-      const fault = await act(step, cluster, { faults, programs });
+      const actionStartMs = cluster.clock.now();
+      const fault = await performActions(step, cluster, { faults, programs });
       if (isDisruptive(step) && reason === undefined) {
         log.disruptions.push({ step: index + 1, ...(fault && { fault }) });
-        disruptedMs = actedMs;
+        disruptedMs = actionStartMs;
       }
-      await useNetwork(step, network);
+      await performLightningActions(step, network);
       log.completed += 1;
       log.observedMs = cluster.clock.now() - disruptedMs;
     } catch (error) {
@@ -162,7 +166,10 @@ export function isDisruptive(step: ScenarioStep): boolean {
   return (kill ?? stop ?? restart ?? pause ?? inject ?? moveLeader) !== undefined;
 }
 
-/** Nodes reject an action that they cannot perform, but etcd members silently ignore it. */
+/**
+ * Returns why a step has no effect on an etcd member, or undefined if it has an effect. This check
+ * is needed because members ignore impossible actions, whereas nodes reject them.
+ */
 function explainNoOp(step: ScenarioStep, { etcd }: Cluster): string | undefined {
   for (const { name, isRunning, isPaused } of etcd.members) {
     if (step.start === name && isRunning) return `${name} was already running`;
@@ -175,7 +182,7 @@ function explainNoOp(step: ScenarioStep, { etcd }: Cluster): string | undefined 
   return undefined;
 }
 
-async function useNetwork(
+async function performLightningActions(
   { pay, mine }: ScenarioStep,
   network: ScenarioNetwork | undefined,
 ): Promise<void> {
@@ -205,7 +212,7 @@ async function waitFor(
 }
 
 /** Performs a step's actions. Returns the fault that it injected, if any. */
-async function act(
+async function performActions(
   step: ScenarioStep,
   cluster: Cluster,
   { faults, programs }: Required<Pick<StepsOptions, "faults" | "programs">>,
@@ -223,7 +230,7 @@ async function act(
     await cluster.process(step.resume).resume();
   }
   if (step.moveLeader !== undefined) await cluster.etcd.member(step.moveLeader).moveLeader();
-  if (step.etcd !== undefined) programs.ask(step.etcd);
+  if (step.etcd !== undefined) programs.send(step.etcd);
   const injected = step.inject && (await cluster.inject(step.inject as FaultSpec));
   if (injected !== undefined) faults.set(step.as ?? injected.id, injected);
   if (step.undo !== undefined) {

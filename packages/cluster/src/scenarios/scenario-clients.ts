@@ -18,12 +18,12 @@ export interface ScenarioProbes {
   readonly readiness?: StatePredicate | undefined;
   /** The states that pass the liveness probe. Default: no liveness probe. */
   readonly liveness?: StatePredicate | undefined;
-  /** The readiness probe's timings. Default: those of Kubernetes. */
+  /** The readiness probe's timings. Default: the Kubernetes defaults. */
   readonly settings?: Partial<ProbeSettings>;
 }
 
 /**
- * Starts the probes and the invoice client that a scenario asks for, and records their results on
+ * Starts the probes and the invoice client that a scenario configures, and records their results on
  * the timeline. Returns a function that stops them.
  */
 export function startClients(
@@ -73,7 +73,7 @@ function addInvoices(
     const ready = nodes.filter(({ name }) => readiness.isReady(name));
     return ready[next++ % Math.max(1, ready.length)];
   };
-  const stopWaiting = timeline.onEvent((event) => {
+  const unsubscribe = timeline.onEvent((event) => {
     if (workload !== undefined || event.kind !== "state" || event.state !== "SERVER_ACTIVE") return;
     workload = startInvoiceWorkload({
       clock,
@@ -83,7 +83,7 @@ function addInvoices(
     });
   });
   return () => {
-    stopWaiting();
+    unsubscribe();
     workload?.stop();
   };
 }

@@ -57,8 +57,8 @@ export class ScenarioNetwork {
   }
 
   /**
-   * Has `from` pay an invoice from `to`, and records the payment on the timeline. Rejects if the
-   * invoice cannot be created.
+   * Creates an invoice on node `to`, pays it from node `from`, and records the payment on the
+   * timeline. Rejects if the invoice cannot be created.
    */
   async pay({ from, to, satoshis, invoice: name }: NonNullable<ScenarioStep["pay"]>): Promise<{
     readonly payment: string;

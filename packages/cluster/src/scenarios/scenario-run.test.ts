@@ -11,7 +11,7 @@ import { startMemoryCluster } from "../cluster/start-memory-cluster.ts";
 import { playPhase } from "./play-phase.ts";
 import { runScenario, scenarioCluster } from "./run-scenario.ts";
 import { scenarioSchema } from "./scenario.ts";
-import { buildScenario, eventsOf, runUntil, withoutLnd } from "./testing/run-until.ts";
+import { buildScenario, filterEvents, runUntil, withoutLnd } from "./testing/run-until.ts";
 
 const serves = (node: string) => ({ kind: "state", node, state: "SERVER_ACTIVE" });
 
@@ -52,7 +52,10 @@ test("a step that cannot be done ends the steps, and is reported with its number
     const steps = [first, { pause: "frozen" }, step, { start: "lnd-1" }];
     const run = await runUntil(0, { ...withoutLnd, steps });
     await run.runToEnd(200_000);
-    assert.deepEqual([run.problems, eventsOf(run, "nodeStarted")], [[`step 3: ${problem}`], []]);
+    assert.deepEqual(
+      [run.problems, filterEvents(run, "nodeStarted")],
+      [[`step 3: ${problem}`], []],
+    );
   }
 });
 
@@ -119,12 +122,12 @@ test("phases delay the incident by 15 s, and by their share of the longer cycle"
     const scenario = buildScenario({ ...fields, steps });
     const { shiftMs, verdicts, ...phase } = await playPhase({ scenario, seed: 1 }, 3, 4);
     const waitedMs =
-      Number(eventsOf(phase, "stopping")[0]?.atMs) -
-      Number(eventsOf(phase, "campaigning")[1]?.atMs);
+      Number(filterEvents(phase, "stopping")[0]?.atMs) -
+      Number(filterEvents(phase, "campaigning")[1]?.atMs);
     assert.deepEqual([shiftMs, waitedMs], [expectedMs, 16_000 + expectedMs]);
     assert.equal(verdicts[0]?.problem, "step 3: undo: there is no fault named x");
     const quietMs =
-      Number(phase.events.at(-1)?.atMs) - Number(eventsOf(phase, "failover")[0]?.atMs);
+      Number(phase.events.at(-1)?.atMs) - Number(filterEvents(phase, "failover")[0]?.atMs);
     assert.ok(
       quietMs > 43_000 && quietMs < 52_000,
       `it ends 45 s after the recovery, not ${quietMs}`,
@@ -179,10 +182,10 @@ test("invoices begin when a node serves, and go to a ready node or through the p
 test("an invoice that hangs fails after 5 s, and the next one follows at once", async () => {
   const steps = [{ after: "500ms", inject: { kind: "blackhole", link: "client:lnd-1" } }];
   const run = await runUntil(12_000, { nodes: 1, invoices: "1s", steps }, { isDryRun: true });
-  const [first, second] = eventsOf(run, "invoiceFailed");
+  const [first, second] = filterEvents(run, "invoiceFailed");
   assert.deepEqual([first?.hungMs, Number(second?.atMs) - Number(first?.atMs)], [5000, 5000]);
   assert.deepEqual(
-    eventsOf(run, "invoiceAdded").map(({ hungMs }) => hungMs),
+    filterEvents(run, "invoiceAdded").map(({ hungMs }) => hungMs),
     [undefined],
   );
 });
@@ -201,11 +204,11 @@ test("a liveness probe stops a node at its third failure; it starts again after 
   await cluster.time.advance(28_000);
   stop();
   await cluster.time.advance(40_000);
-  const stops = eventsOf(timeline, "stopping");
+  const stops = filterEvents(timeline, "stopping");
   assert.deepEqual([Math.floor(Number(stops[0]?.atMs) / 1000), stops.length], [6, 3]);
   assert.ok(stops.every(({ node }) => node === "lnd-2"));
-  const exits = eventsOf(timeline, "exited");
-  const restarts = eventsOf(timeline, "nodeStarted").slice(2);
+  const exits = filterEvents(timeline, "exited");
+  const restarts = filterEvents(timeline, "nodeStarted").slice(2);
   assert.deepEqual(
     restarts.map(({ atMs }, index) => atMs - Number(exits[index]?.atMs)),
     [1000, 10_000],

@@ -2,7 +2,7 @@ import { EtcdPrograms } from "../clients/etcd-programs.ts";
 import type { Cluster } from "../cluster/running-cluster.ts";
 import { startMemoryCluster } from "../cluster/start-memory-cluster.ts";
 import type { ActiveFault } from "../faults/active-fault.ts";
-import { supervise } from "../simulation/play-schedule.ts";
+import { supervise } from "../simulation/run-schedule.ts";
 import type { TimelineEvent } from "../timeline/timeline-event.ts";
 import { type ExpectationResult, judgeExpectations, walletStates } from "./judge-expectation.ts";
 import { judgeScenario, type ScenarioOutcome, StepLog } from "./judge-scenario.ts";

@@ -30,7 +30,10 @@ export const channelSchema = z.strictObject({
   pushed: satoshis.exactOptional().describe("the other side's initial balance"),
 });
 
-/** Typed so that a literal may have the fields of any fault. `cluster.inject` validates it. */
+/**
+ * The type is deliberately loose, so that an object literal can describe any fault.
+ * `cluster.inject` validates the fault at run time.
+ */
 const injectedFault: z.ZodType<FaultSpec | { kind: string }> = faultSchema;
 
 const step = z

@@ -2,9 +2,9 @@ import type { TimelineEvent } from "../timeline/timeline-event.ts";
 import { describeImpossibleField } from "./event-kinds.ts";
 import type { EventPattern } from "./scenario.ts";
 
-/** What a run must have contained for the absence of an event to mean anything. */
+/** A condition that a run must meet before the absence of an event counts as evidence. */
 interface Precondition {
-  /** The event kinds that depend on it. */
+  /** Matches the event kinds that this precondition applies to. */
   readonly kinds: RegExp;
   isMet(event: TimelineEvent): boolean;
   readonly advice: string;
@@ -74,7 +74,7 @@ export function explainUnmatchable(
   pattern: EventPattern,
   events: readonly TimelineEvent[],
 ): string | undefined {
-  // That a node never starts is a fair expectation, even if it appears nowhere else.
+  // Expecting that a node never starts is valid, even though its name then appears in no event.
   if (pattern.kind === "nodeStarted" && /^lnd-\d+$/.test(String(pattern["node"]))) {
     return describeImpossibleField(pattern);
   }
@@ -112,14 +112,14 @@ function explainUnknownName(
   return unknown === undefined ? undefined : `${unknown} never ran; check the name, or start it`;
 }
 
-/** Finds a name in a field for another role, such as an etcd member under `node`. */
+/** Finds a name that is used in the wrong field, such as an etcd member's name under `node`. */
 function explainWrongRole(
   pattern: EventPattern,
   events: readonly TimelineEvent[],
 ): string | undefined {
-  const namesNodes = pattern.kind === "failover" || pattern.kind === "proxyTurned";
+  const endpointsAreNodes = pattern.kind === "failover" || pattern.kind === "proxyTurned";
   const roles = [
-    ["node", "a node", ["node", "nodes", ...(namesNodes ? ["from", "to"] : [])]],
+    ["node", "a node", ["node", "nodes", ...(endpointsAreNodes ? ["from", "to"] : [])]],
     ["member", "an etcd member", ["member", "leader"]],
     ["client", "an etcd client", ["client"]],
   ] as const;

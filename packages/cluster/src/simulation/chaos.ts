@@ -2,9 +2,9 @@ import type { Random } from "@leaderlab/clock";
 import type { FaultSpec } from "../faults/fault-table.ts";
 import { forkRandom } from "../runtimes/memory/fork-random.ts";
 import type { FaultProfile } from "./fault-profiles.ts";
-import { drawMemberChaos } from "./member-chaos.ts";
-import { drawProxyChaos } from "./proxy-chaos.ts";
-import { leaderName, type ScheduledFault } from "./scheduled-fault.ts";
+import { generateMemberChaos } from "./member-chaos.ts";
+import { generateProxyChaos } from "./proxy-chaos.ts";
+import { leaderPlaceholder, type ScheduledFault } from "./scheduled-fault.ts";
 
 /** The inputs of a fault schedule. */
 export interface ScheduleOptions {
@@ -31,8 +31,8 @@ const meanGapMs = 45_000;
 const maxFaults = 100_000;
 
 /**
- * Generates a fault schedule. The same options always give the same schedule, and no fault outlasts
- * `durationMs`.
+ * Generates a random fault schedule from a seed. The same options always give the same schedule,
+ * and no fault outlasts `durationMs`.
  */
 export function drawSchedule(options: ScheduleOptions): readonly ScheduledFault[] {
   const { profile, durationMs } = options;
@@ -42,20 +42,20 @@ export function drawSchedule(options: ScheduleOptions): readonly ScheduledFault[
     return Array.from({ length: Math.max(0, count) }, (_, index) => ({
       atMs: (index + 1) * failoverEveryMs,
       lastsMs: restartAfterMs,
-      kill: leaderName,
+      kill: leaderPlaceholder,
     }));
   }
-  const scheduled = drawChaos(options);
+  const scheduled = generateChaos(options);
   const { etcdMembers: members = 1 } = options;
-  const more = [
-    ...(options.hasProxy === true ? drawProxyChaos(options) : []),
-    ...(members > 1 ? drawMemberChaos({ ...options, members }) : []),
+  const extra = [
+    ...(options.hasProxy === true ? generateProxyChaos(options) : []),
+    ...(members > 1 ? generateMemberChaos({ ...options, members }) : []),
   ];
-  if (more.length === 0) return scheduled;
-  return [...scheduled, ...more].sort((one, other) => one.atMs - other.atMs);
+  if (extra.length === 0) return scheduled;
+  return [...scheduled, ...extra].sort((a, b) => a.atMs - b.atMs);
 }
 
-function drawChaos({
+function generateChaos({
   seed,
   nodes,
   ttlSeconds,
@@ -98,7 +98,7 @@ class FaultGenerator {
     return Math.round(this.#ttlMs * (isShort ? this.#between(0.05, 1) : this.#between(1, 4)));
   }
 
-  /** Returns one fault, or a few that go together. */
+  /** Returns a single fault, or a group of faults that start at the same time. */
   nextFaults(): readonly Disruption[] {
     const generators: readonly (readonly [
       weight: number,
@@ -123,10 +123,10 @@ class FaultGenerator {
       [1, () => this.#rpcFault()],
     ];
     const total = generators.reduce((sum, [weight]) => sum + weight, 0);
-    let left = this.#random.nextFloat() * total;
+    let remainingWeight = this.#random.nextFloat() * total;
     for (const [weight, make] of generators) {
-      left -= weight;
-      if (left < 0) return [make()].flat();
+      remainingWeight -= weight;
+      if (remainingWeight < 0) return [make()].flat();
     }
     return [{ kill: this.#node() }];
   }
@@ -139,11 +139,11 @@ class FaultGenerator {
     const withCrash = this.#random.nextFloat() < 0.5;
     const name = withCrash ? this.#anyNode() : this.#node();
     const link = `${name}:etcd`;
-    const cut: readonly Disruption[] = [
+    const partitionFaults: readonly Disruption[] = [
       { fault: { kind: "blackhole", link } },
       { fault: { kind: "reset", link } },
     ];
-    return withCrash ? [...cut, { kill: leaderName }] : cut;
+    return withCrash ? [...partitionFaults, { kill: leaderPlaceholder }] : partitionFaults;
   }
 
   #anyNode(): string {
@@ -159,7 +159,7 @@ class FaultGenerator {
   }
 
   #node(): string {
-    return this.#random.nextFloat() < 0.4 ? leaderName : this.#anyNode();
+    return this.#random.nextFloat() < 0.4 ? leaderPlaceholder : this.#anyNode();
   }
 
   #link(kind: string, fields: Readonly<Record<string, number>> = {}): Disruption {

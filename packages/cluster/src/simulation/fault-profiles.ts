@@ -1,9 +1,9 @@
 /**
- * The faults in a simulation:
+ * The fault profiles that a simulation can use:
  *
- * - `none`: none.
- * - `failovers`: every ten minutes the leader is killed, and started again a minute later.
- * - `chaos`: crashes, stops and all kinds of faults, continuously, several at a time, shorter and longer than the TTL.
+ * - `none` injects no faults.
+ * - `failovers` kills the leader every ten minutes and restarts it a minute later.
+ * - `chaos` continuously injects overlapping crashes, stops and faults of every kind.
  */
 export const faultProfiles = ["none", "failovers", "chaos"] as const;
 

@@ -4,7 +4,7 @@ import type { InvariantChecks } from "../timeline/invariant-table.ts";
 export interface SimulationEvidence {
   /** The number of entries in the schedule. */
   readonly scheduledFaults: number;
-  /** How many of them affected a process, a connection or a request. */
+  /** The number of scheduled faults that affected a process, a connection or a request. */
   readonly effectiveFaults: number;
   readonly elections: number;
   /** How often each invariant was exercised. */
@@ -19,7 +19,7 @@ interface FinishedRun {
   readonly hasProxy: boolean;
 }
 
-/** Returns what keeps a run without violations from passing, and how to supply it. */
+/** Returns the reasons why a run without violations is inconclusive, each with a suggested fix. */
 export function findMissingEvidence(run: FinishedRun): readonly string[] {
   const { scheduledFaults, effectiveFaults, elections, invariantChecks } = run.evidence;
   if (run.isCutShort) {

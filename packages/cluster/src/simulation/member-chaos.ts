@@ -18,7 +18,7 @@ const maxFaults = 100_000;
  * Generates faults on etcd members and their peer links. It uses a separate random stream, so that
  * the simulation's other faults do not depend on the number of members.
  */
-export function drawMemberChaos(options: MemberChaosOptions): readonly ScheduledFault[] {
+export function generateMemberChaos(options: MemberChaosOptions): readonly ScheduledFault[] {
   const { seed, members, durationMs } = options;
   const random = forkRandom(seed, "schedule of the members");
   const scheduled: ScheduledFault[] = [];
@@ -27,27 +27,27 @@ export function drawMemberChaos(options: MemberChaosOptions): readonly Scheduled
     atMs += Math.round(-Math.log(1 - random.nextFloat()) * meanGapMs);
     if (atMs >= durationMs) break;
     const lastsMs = Math.min(Math.round(500 + 20_000 * random.nextFloat()), durationMs - atMs);
-    for (const fault of drawFaults(random, members)) scheduled.push({ atMs, lastsMs, fault });
+    for (const fault of randomFaults(random, members)) scheduled.push({ atMs, lastsMs, fault });
   }
   return scheduled;
 }
 
 /** Returns one fault, or the set of partitions that isolates one member. */
-function drawFaults(random: Random, members: number): readonly FaultSpec[] {
-  const randomInt = (below: number) => Math.floor(random.nextFloat() * below);
+function randomFaults(random: Random, members: number): readonly FaultSpec[] {
+  const randomInt = (bound: number) => Math.floor(random.nextFloat() * bound);
   const number = 1 + randomInt(members);
   const member = `etcd-${number}`;
   const linkTo = (step: number) => `${member}:etcd-${1 + ((number - 1 + step) % members)}`;
-  const kind = random.nextFloat();
-  if (kind < 0.25) return [{ kind: "etcdDown", member }];
-  if (kind < 0.4) return [{ kind: "pause", node: member }];
-  if (kind < 0.6) {
+  const roll = random.nextFloat();
+  if (roll < 0.25) return [{ kind: "etcdDown", member }];
+  if (roll < 0.4) return [{ kind: "pause", node: member }];
+  if (roll < 0.6) {
     return Array.from({ length: members - 1 }, (_, index) => ({
       kind: "blackhole",
       link: linkTo(index + 1),
     }));
   }
   const link = linkTo(1 + randomInt(members - 1));
-  if (kind < 0.8) return [{ kind: "blackhole", link }];
+  if (roll < 0.8) return [{ kind: "blackhole", link }];
   return [{ kind: "latency", link, latencyMs: 1 + randomInt(400), jitterMs: 20 }];
 }

@@ -1,7 +1,7 @@
 import type { Random } from "@leaderlab/clock";
 import type { FaultSpec } from "../faults/fault-table.ts";
 import { forkRandom } from "../runtimes/memory/fork-random.ts";
-import { leaderName, type ScheduledFault } from "./scheduled-fault.ts";
+import { leaderPlaceholder, type ScheduledFault } from "./scheduled-fault.ts";
 
 export interface ProxyChaosOptions {
   readonly seed: number;
@@ -18,7 +18,7 @@ const maxFaults = 100_000;
  * Generates faults on the proxy's links to nodes, to etcd and from clients. It uses a separate
  * random stream, so that the simulation's other faults are the same with and without a proxy.
  */
-export function drawProxyChaos(options: ProxyChaosOptions): readonly ScheduledFault[] {
+export function generateProxyChaos(options: ProxyChaosOptions): readonly ScheduledFault[] {
   const { seed, ttlSeconds, durationMs } = options;
   const random = forkRandom(seed, "schedule of the proxy");
   const scheduled: ScheduledFault[] = [];
@@ -27,14 +27,14 @@ export function drawProxyChaos(options: ProxyChaosOptions): readonly ScheduledFa
     atMs += Math.round(-Math.log(1 - random.nextFloat()) * meanGapMs);
     if (atMs >= durationMs) break;
     const lastsMs = Math.round(ttlSeconds * 1000 * (0.05 + 2 * random.nextFloat()));
-    const fault = drawFault(random, options.nodes);
+    const fault = randomFault(random, options.nodes);
     scheduled.push({ atMs, lastsMs: Math.min(lastsMs, durationMs - atMs), fault });
   }
   return scheduled;
 }
 
-function drawFault(random: Random, nodes: number): FaultSpec {
-  const link = drawLink(random, nodes);
+function randomFault(random: Random, nodes: number): FaultSpec {
+  const link = randomLink(random, nodes);
   const roll = random.nextFloat();
   const direction = roll < 0.2 ? "toServer" : roll < 0.4 ? "toClient" : "both";
   const kind = random.nextFloat();
@@ -53,10 +53,10 @@ function drawFault(random: Random, nodes: number): FaultSpec {
   return { kind: "loss", link, direction, rate: Number((0.05 + 0.45 * amount).toFixed(3)) };
 }
 
-function drawLink(random: Random, nodes: number): string {
-  const which = random.nextFloat();
-  if (which < 0.25) return "proxy:etcd";
-  if (which < 0.35) return "client:proxy";
-  if (which < 0.65) return `proxy:${leaderName}`;
+function randomLink(random: Random, nodes: number): string {
+  const roll = random.nextFloat();
+  if (roll < 0.25) return "proxy:etcd";
+  if (roll < 0.35) return "client:proxy";
+  if (roll < 0.65) return `proxy:${leaderPlaceholder}`;
   return `proxy:lnd-${1 + Math.floor(random.nextFloat() * nodes)}`;
 }

@@ -28,8 +28,9 @@ export interface ReplayOutcome {
   /** The rerun, which stops shortly after the first difference. */
   readonly result: SimulationResult;
   /**
-   * `pass` if the timelines are identical. It is `inconclusive` if the recording has no events, or if
-   * it differs but comes from another simulation revision.
+   * `pass` if the timelines are identical. `inconclusive` if the recording has no events, or if the
+   * timelines differ and the recording was made with another `simulationRevision`. Otherwise
+   * `fail`.
    */
   readonly verdict?: RunVerdict;
   /** The number of events in the recording. */
@@ -102,18 +103,25 @@ export async function replay(file: TimelineReading, name: string): Promise<Repla
     onEvent: (event) => {
       if (difference !== undefined || failure !== undefined) return;
       const recorded = next();
-      const [before, now] = [recorded && timelineEventLine(recorded), timelineEventLine(event)];
-      if (before !== now) {
-        difference = { seq: event.seq, recorded: before?.trimEnd(), replayed: now.trimEnd() };
+      const [recordedLine, replayedLine] = [
+        recorded && timelineEventLine(recorded),
+        timelineEventLine(event),
+      ];
+      if (recordedLine !== replayedLine) {
+        difference = {
+          seq: event.seq,
+          recorded: recordedLine?.trimEnd(),
+          replayed: replayedLine.trimEnd(),
+        };
       }
     },
     onProgress: () => failure === undefined && difference === undefined,
   });
-  const left = difference === undefined ? next() : undefined;
-  if (left !== undefined) {
+  const leftover = difference === undefined ? next() : undefined;
+  if (leftover !== undefined) {
     difference = {
-      seq: left.seq,
-      recorded: timelineEventLine(left).trimEnd(),
+      seq: leftover.seq,
+      recorded: timelineEventLine(leftover).trimEnd(),
       replayed: undefined,
     };
   }

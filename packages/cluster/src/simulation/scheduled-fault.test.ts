@@ -3,8 +3,8 @@ import { test } from "node:test";
 import type { FaultSpec } from "../faults/fault-table.ts";
 import { faultKinds } from "../faults/fault-table.ts";
 import { drawSchedule } from "./chaos.ts";
-import { drawMemberChaos } from "./member-chaos.ts";
-import { drawProxyChaos } from "./proxy-chaos.ts";
+import { generateMemberChaos } from "./member-chaos.ts";
+import { generateProxyChaos } from "./proxy-chaos.ts";
 import {
   describeScheduledFault,
   type ScheduledFault,
@@ -98,7 +98,7 @@ test("chaos reaches every node with every link fault that a simulation has, with
 });
 
 test("chaos among members reaches each member and each link; one that is cut off loses all of its links", () => {
-  const schedule = drawMemberChaos({ ...days, members: 3 });
+  const schedule = generateMemberChaos({ ...days, members: 3 });
   const members = ["etcd-1", "etcd-2", "etcd-3"];
   const links = members.flatMap((from) =>
     members.flatMap((to) => (from === to ? [] : `${from}:${to}`)),
@@ -119,7 +119,7 @@ test("chaos among members reaches each member and each link; one that is cut off
 });
 
 test("chaos at a proxy reaches each of its links, for up to twice the TTL", () => {
-  const schedule = drawProxyChaos(days);
+  const schedule = generateProxyChaos(days);
   const ends = ["etcd", "@leader", "lnd-1", "lnd-2", "lnd-3"];
   assert.deepEqual(
     targetsOf(faultsOf(schedule)),
@@ -146,7 +146,7 @@ test("chaos is in order, begins after 5 s, ends with the run, and concerns membe
   const hour = { ...options, durationMs: 60 * minute };
   const drawn = (etcdMembers?: number) => drawSchedule({ ...hour, etcdMembers });
   const ofMembers = (entry: ScheduledFault) => JSON.stringify(entry).includes("etcd-");
-  assert.deepEqual(drawn(2).filter(ofMembers), drawMemberChaos({ ...hour, members: 2 }));
+  assert.deepEqual(drawn(2).filter(ofMembers), generateMemberChaos({ ...hour, members: 2 }));
   const others = drawn(2).filter((entry) => !ofMembers(entry));
   assert.deepEqual([drawn(1), drawn()], [others, others]);
 });

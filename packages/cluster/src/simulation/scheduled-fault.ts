@@ -3,7 +3,7 @@ import * as z from "zod";
 import { type FaultSpec, faultSchema } from "../faults/fault-table.ts";
 
 /** A placeholder for the node that is serving when the fault begins. */
-export const leaderName = "@leader";
+export const leaderPlaceholder = "@leader";
 
 const timeFields = {
   /** The start time, in milliseconds after all nodes have started. */
@@ -16,14 +16,14 @@ const nodeName = z.string().min(1);
 /** A fault in which `@leader` may replace a node's name. */
 const faultField = z
   .unknown()
-  .superRefine((given, context) => {
-    const standIn = JSON.stringify(given ?? null).replaceAll(leaderName, "leader");
-    const { error } = faultSchema.safeParse(JSON.parse(standIn));
+  .superRefine((input, context) => {
+    const substituted = JSON.stringify(input ?? null).replaceAll(leaderPlaceholder, "leader");
+    const { error } = faultSchema.safeParse(JSON.parse(substituted));
     for (const { message, path } of error?.issues ?? []) {
       context.addIssue({ code: "custom", message, path: [...path] });
     }
   })
-  .transform((given) => given as FaultSpec);
+  .transform((input) => input as FaultSpec);
 
 /** The schema of a `ScheduledFault`. */
 export const scheduledFaultSchema = z.union([
@@ -45,9 +45,9 @@ export type ScheduledFault =
 /** Formats a scheduled fault as one line. */
 export function describeScheduledFault(entry: ScheduledFault): string {
   const { atMs, lastsMs, ...action } = entry;
-  const lasts = `${formatSeconds(atMs, 1)}, for ${formatSeconds(lastsMs, 1)}:`;
-  if ("kill" in action) return `${lasts} ${action.kill} is killed`;
-  if ("stop" in action) return `${lasts} ${action.stop} is stopped`;
+  const timing = `${formatSeconds(atMs, 1)}, for ${formatSeconds(lastsMs, 1)}:`;
+  if ("kill" in action) return `${timing} ${action.kill} is killed`;
+  if ("stop" in action) return `${timing} ${action.stop} is stopped`;
   const { kind, ...fields } = action.fault;
-  return `${lasts} ${[kind, ...Object.values(fields).map(String)].join(" ")}`;
+  return `${timing} ${[kind, ...Object.values(fields).map(String)].join(" ")}`;
 }

@@ -1,5 +1,5 @@
 import type { InvariantName } from "../timeline/invariant-table.ts";
-import { leaderName, type ScheduledFault } from "./scheduled-fault.ts";
+import { leaderPlaceholder, type ScheduledFault } from "./scheduled-fault.ts";
 import {
   type SimulationHooks,
   type SimulationOptions,
@@ -19,7 +19,7 @@ export interface ShrinkOptions {
   /** The maximum number of simulations. Default 200. */
   readonly maxRuns?: number;
   readonly planted?: SimulationHooks["planted"];
-  /** Called after each simulation; returning false ends the search with the current result. */
+  /** Called after each simulation. Return false to stop with the smallest run found so far. */
   readonly onRun?: (runs: number, smallest: FailingRun) => boolean | undefined;
 }
 
@@ -59,9 +59,9 @@ class Search {
 
   async useFewerNodes(): Promise<void> {
     const { nodes } = this.smallest.options;
-    for (let fewer = 1; fewer < nodes; fewer = fewer < 4 ? fewer + 1 : fewer * 2) {
-      const mentioned = this.smallest.schedule.filter((entry) => isWithin(entry, fewer));
-      if (await this.#stillFails({ nodes: fewer }, mentioned)) return;
+    for (let count = 1; count < nodes; count = count < 4 ? count + 1 : count * 2) {
+      const applicable = this.smallest.schedule.filter((entry) => fitsClusterSize(entry, count));
+      if (await this.#stillFails({ nodes: count }, applicable)) return;
     }
   }
 
@@ -86,14 +86,14 @@ class Search {
   async shortenFaults(): Promise<void> {
     for (let index = 0; index < this.smallest.schedule.length; index++) {
       for (const field of ["lastsMs", "atMs"] as const) {
-        for (let again = true; again && !this.#isDone; ) {
+        for (let shouldContinue = true; shouldContinue && !this.#isDone; ) {
           const { schedule } = this.smallest;
-          const halved = schedule.map((entry, at) =>
-            at === index ? { ...entry, [field]: Math.floor(entry[field] / 2) } : entry,
+          const halved = schedule.map((entry, position) =>
+            position === index ? { ...entry, [field]: Math.floor(entry[field] / 2) } : entry,
           );
-          const isLong = (schedule[index]?.[field] ?? 0) > 500;
+          const canShorten = (schedule[index]?.[field] ?? 0) > 500;
           const durationMs = Math.min(this.smallest.options.durationMs, scheduleEndMs(halved));
-          again = isLong && (await this.#stillFails({ durationMs }, halved));
+          shouldContinue = canShorten && (await this.#stillFails({ durationMs }, halved));
         }
       }
     }
@@ -128,7 +128,9 @@ function scheduleEndMs(schedule: readonly ScheduledFault[]): number {
 }
 
 /** Returns true if the fault only refers to nodes that exist in a cluster of this size. */
-function isWithin(entry: ScheduledFault, nodes: number): boolean {
-  const named = [...JSON.stringify(entry).matchAll(/"(@leader|lnd-(\d+))(?::[^"]*)?"/g)];
-  return named.every(([, name, number]) => name === leaderName || Number(number) <= nodes);
+function fitsClusterSize(entry: ScheduledFault, nodes: number): boolean {
+  const references = [...JSON.stringify(entry).matchAll(/"(@leader|lnd-(\d+))(?::[^"]*)?"/g)];
+  return references.every(
+    ([, name, number]) => name === leaderPlaceholder || Number(number) <= nodes,
+  );
 }

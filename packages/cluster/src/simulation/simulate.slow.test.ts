@@ -11,8 +11,8 @@ import {
   timelineEventLine,
   writeTimeline,
 } from "../timeline/timeline-file.ts";
-import { playSchedule, supervise } from "./play-schedule.ts";
 import { recordedRun, replay } from "./replay.ts";
+import { runSchedule, supervise } from "./run-schedule.ts";
 import type { ScheduledFault } from "./scheduled-fault.ts";
 import { type FailingRun, shrink } from "./shrink.ts";
 import { recoveryMs, simulate } from "./simulate.ts";
@@ -20,7 +20,7 @@ import { recoveryMs, simulate } from "./simulate.ts";
 const minute = 60_000;
 test("a schedule skips what is impossible, resolves @leader, and breaks streams after lost events", async () => {
   await using cluster = await startMemoryCluster({ seed: 1, nodes: 1 });
-  playSchedule(cluster, [
+  runSchedule(cluster, [
     { atMs: 0, lastsMs: 1, kill: "@leader" },
     { atMs: 0, lastsMs: 1, fault: { kind: "pause", node: "@leader" } },
     { atMs: 0, lastsMs: 1, fault: { kind: "reset", link: "a:b" } },

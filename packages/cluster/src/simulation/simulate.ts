@@ -12,7 +12,7 @@ import type { TimelineEvent } from "../timeline/timeline-event.ts";
 import { timelineEventLine } from "../timeline/timeline-file.ts";
 import { type WindowName, windowNames } from "../timeline/window-table.ts";
 import { findMissingEvidence, type SimulationEvidence } from "./judge-simulation.ts";
-import { playSchedule, supervise } from "./play-schedule.ts";
+import { runSchedule, supervise } from "./run-schedule.ts";
 import type { ScheduledFault } from "./scheduled-fault.ts";
 
 /** The parameters that determine a simulation, as plain JSON. */
@@ -38,7 +38,7 @@ export interface SimulationHooks {
   readonly onProgress?: (atMs: number, events: number) => boolean | undefined;
   /** Whether to stop at the first violation. Default: true. */
   readonly endsAtViolation?: boolean;
-  /** For tests only: an intentional bug. */
+  /** A deliberate bug to inject. For tests only. */
   readonly planted?: PlantedBug;
 }
 
@@ -49,7 +49,7 @@ export interface Violation {
   readonly atMs: number;
 }
 
-/** The totals of all windows of one kind. */
+/** Totals for one kind of window, such as the periods without a leader. See `WindowName`. */
 export interface WindowTotals {
   readonly count: number;
   readonly totalMs: number;
@@ -69,10 +69,13 @@ export interface SimulationResult {
   readonly windows: Readonly<Record<WindowName, WindowTotals>>;
   /** Whether `onProgress` stopped the run early. */
   readonly isCutShort: boolean;
-  /** Check this rather than `violations`, which is also empty when nothing was exercised. */
+  /**
+   * The overall result. Prefer this to `violations`, which is also empty when nothing was
+   * exercised.
+   */
   readonly verdict?: RunVerdict;
   readonly evidence?: SimulationEvidence;
-  /** For an inconclusive verdict, what is missing and how to supply it. */
+  /** For an inconclusive verdict, the evidence that is missing and how to obtain it. */
   readonly missing?: readonly string[];
 }
 
@@ -80,7 +83,8 @@ const stepMs = 60_000;
 
 /** Returns how long a supervised cluster may take to serve again after the last fault. */
 export function recoveryMs({ ttlSeconds }: Pick<SimulationOptions, "ttlSeconds">): number {
-  // One health check interval, its timeout, a hung shutdown, two lease TTLs, and time to start up.
+  // Allows for one health check interval, its timeout, a hung shutdown, two lease TTLs, and
+  // startup.
   return 60_000 + 5000 + 35_000 + 2 * ttlSeconds * 1000 + 60_000;
 }
 
@@ -116,7 +120,7 @@ export async function simulate(
   const stopSupervising = supervise(cluster);
   const { proxy, clock } = cluster;
   const workload = proxy && startInvoiceWorkload({ clock, target: () => proxy, periodMs: 10_000 });
-  const countEffective = playSchedule(cluster, schedule);
+  const countEffective = runSchedule(cluster, schedule);
   const endMs = cluster.clock.now() + durationMs + recoveryMs(options);
   const isDone = () =>
     collector.isCutShort || (collector.violations.length > 0 && hooks.endsAtViolation !== false);

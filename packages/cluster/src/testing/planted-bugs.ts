@@ -93,13 +93,13 @@ export const plantedBugs: readonly PlantedBug[] = [
 
 /** Drops the first response that carries events from before the watcher was created. */
 function dropFirstCatchUp(core: Etcd, outbox: Outbox): Outbox {
-  let startedAt = 0;
+  let createdAtRevision = 0;
   let hasDropped = false;
   return {
     push(response: WatchResponse) {
-      if (response.created) startedAt = core.revision;
-      const isOld = response.events.some(({ kv }) => kv.modRevision <= startedAt);
-      if (isOld && !hasDropped) {
+      if (response.created) createdAtRevision = core.revision;
+      const isCatchUp = response.events.some(({ kv }) => kv.modRevision <= createdAtRevision);
+      if (isCatchUp && !hasDropped) {
         hasDropped = true;
         return true;
       }

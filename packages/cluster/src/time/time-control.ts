@@ -1,5 +1,6 @@
 /**
- * How the cluster's clock runs: in real time, faster or slower, not at all, or only when advanced.
+ * How the cluster's clock runs: in real time, scaled by a speed factor, paused, or virtually
+ * (moving only when advanced).
  */
 export type TimeMode = "real" | "scaled" | "paused" | "virtual";
 

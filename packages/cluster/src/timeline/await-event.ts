@@ -23,17 +23,17 @@ export function awaitEvent(
   if (past !== undefined) return Promise.resolve(past);
   return new Promise((resolve, reject) => {
     if (signal?.aborted) return reject(signal.reason as Error);
-    const end = () => {
-      stop();
+    const cleanUp = () => {
+      unsubscribe();
       signal?.removeEventListener("abort", abort);
     };
     const abort = () => {
-      end();
+      cleanUp();
       reject(signal?.reason as Error);
     };
-    const stop = timeline.onEvent((event) => {
+    const unsubscribe = timeline.onEvent((event) => {
       if (!predicate(event)) return;
-      end();
+      cleanUp();
       resolve(event);
     });
     signal?.addEventListener("abort", abort, { once: true });

@@ -7,7 +7,7 @@ import type { Timeline } from "./timeline.ts";
  */
 export function measureFailovers(timeline: Timeline, clock: Clock): () => void {
   let leader: string | undefined;
-  let ended: { readonly node: string; readonly atMs: number } | undefined;
+  let lostLeader: { readonly node: string; readonly atMs: number } | undefined;
   return timeline.onEvent((event) => {
     switch (event.kind) {
       case "elected":
@@ -17,14 +17,14 @@ export function measureFailovers(timeline: Timeline, clock: Clock): () => void {
       case "stopping":
       case "exited":
       case "leaseExpired":
-        if (event.node !== leader || ended !== undefined) return;
-        ended = { node: event.node, atMs: clock.now() };
+        if (event.node !== leader || lostLeader !== undefined) return;
+        lostLeader = { node: event.node, atMs: clock.now() };
         return;
       case "state": {
-        if (event.state !== "SERVER_ACTIVE" || ended === undefined) return;
-        const durationMs = Math.round(clock.now() - ended.atMs);
-        const { node: from } = ended;
-        ended = undefined;
+        if (event.state !== "SERVER_ACTIVE" || lostLeader === undefined) return;
+        const durationMs = Math.round(clock.now() - lostLeader.atMs);
+        const { node: from } = lostLeader;
+        lostLeader = undefined;
         timeline.append({ kind: "failover", from, to: event.node, durationMs });
         return;
       }

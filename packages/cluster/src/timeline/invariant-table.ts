@@ -19,8 +19,8 @@ export const invariantTable = {
 /** The name of an invariant. */
 export type InvariantName = keyof typeof invariantTable;
 
-/** Every invariant's name, in the order of the table. */
+/** The names of all invariants, in the order of `invariantTable`. */
 export const invariantNames = Object.keys(invariantTable) as readonly InvariantName[];
 
-/** How often each invariant was exercised. One that is absent never had a chance to fail. */
+/** How often each invariant was exercised. Invariants that were never exercised are omitted. */
 export type InvariantChecks = Partial<Record<InvariantName, number>>;

@@ -28,12 +28,15 @@ interface NodeHistory {
   /** The latest kill, stop, pause or link fault, any of which can prevent lease renewal. */
   problem?: EventFields;
   /** The deletion of the node's election key. */
-  keyGone?: EventFields;
-  ending?: EventFields;
+  keyDeleted?: EventFields;
+  shutdown?: EventFields;
   paused?: EventFields;
 }
 
-/** Foreign election keys can introduce any number of node names. */
+/**
+ * Limits the number of tracked nodes, since external clients can write election keys with arbitrary
+ * names.
+ */
 const maxNodes = 20_000;
 
 type Rule = (event: EventFields, history: History) => EventFields | undefined;
@@ -50,7 +53,7 @@ interface History {
   readonly leases: Map<string, NodeHistory>;
   readonly faults: Map<string, EventFields>;
   /** The latest key deletion of any node. */
-  keyGone?: EventFields | undefined;
+  keyDeleted?: EventFields | undefined;
   /** The latest problem of the most recent leader. */
   leaderProblem?: EventFields | undefined;
   leader?: string | undefined;
@@ -79,9 +82,9 @@ const rules: { readonly [kind: string]: Rule } = {
   walletCreated: lastProgress,
   elected: ({ node }, history) => {
     const { campaigning } = getNode(history, node);
-    const { keyGone, leaderProblem } = history;
+    const { keyDeleted, leaderProblem } = history;
     // A key that was deleted before this node queued is not the cause.
-    return latest(after(keyGone, campaigning), after(leaderProblem, campaigning)) ?? campaigning;
+    return latest(after(keyDeleted, campaigning), after(leaderProblem, campaigning)) ?? campaigning;
   },
   paused: ({ node }, { injected }) => (injected?.spec?.node === node ? injected : undefined),
   resumed: ({ node }, history) => getNode(history, node).paused,
@@ -97,20 +100,20 @@ const rules: { readonly [kind: string]: Rule } = {
   memberFollows: (_event, { memberProblem }) => memberProblem,
   etcdAnswered: ({ call = 0 }, { calls }) => calls.get(call),
   leadershipLost: ({ node }, history) => {
-    const { keyGone, problem } = getNode(history, node);
-    return keyGone ?? latest(problem, history.etcdStopped, history.memberProblem);
+    const { keyDeleted, problem } = getNode(history, node);
+    return keyDeleted ?? latest(problem, history.etcdStopped, history.memberProblem);
   },
-  deposedWrite: ({ node }, history) => getNode(history, node).keyGone,
+  deposedWrite: ({ node }, history) => getNode(history, node).keyDeleted,
   resigned: ({ node }, history) =>
-    getNode(history, node).ending ?? getNode(history, node).lastProgress,
+    getNode(history, node).shutdown ?? getNode(history, node).lastProgress,
   exited: ({ node }, history) =>
-    getNode(history, node).ending ?? getNode(history, node).lastProgress,
+    getNode(history, node).shutdown ?? getNode(history, node).lastProgress,
   failover: ({ to }, history) => getNode(history, to ?? "").lastProgress,
   proxyTurned: ({ from, to }, history) => {
     if (typeof to === "string")
       return latest(getNode(history, to).lastProgress, history.proxyProblem);
-    const { lastProgress: last, problem: why, keyGone, ending } = getNode(history, from ?? "");
-    return latest(why, keyGone, ending, history.keyGone, history.proxyProblem) ?? last;
+    const { lastProgress: last, problem, keyDeleted, shutdown } = getNode(history, from ?? "");
+    return latest(problem, keyDeleted, shutdown, history.keyDeleted, history.proxyProblem) ?? last;
   },
   windowOpened: (_event, { last }) => last,
   windowClosed: (_event, { last }) => last,
@@ -124,7 +127,7 @@ const rules: { readonly [kind: string]: Rule } = {
  *     paused ──► leaseExpired ──► leadershipLost ──► exited
  *     stopping ──► resigned ──► elected
  */
-export class Causes {
+export class CauseTracker {
   readonly #history: History = {
     nodes: new Map(),
     leases: new Map(),
@@ -141,7 +144,7 @@ export class Causes {
     const cause = Object.hasOwn(rules, event.kind)
       ? rules[event.kind]?.(event, this.#history)
       : undefined;
-    remember(event, this.#history);
+    updateHistory(event, this.#history);
     return cause?.seq;
   }
 }
@@ -171,20 +174,20 @@ export function causesOf<Event extends CausedEvent>(
   return chain;
 }
 
-function remember(event: EventFields, history: History): void {
-  if (event.kind === "faultInjected") rememberFault(event, history);
-  else if (event.kind === "faultUndone") forgetFault(event, history);
+function updateHistory(event: EventFields, history: History): void {
+  if (event.kind === "faultInjected") recordFault(event, history);
+  else if (event.kind === "faultUndone") recordFaultUndone(event, history);
   else if (event.kind === "etcdStopped") history.etcdStopped = event;
   else if (event.kind === "etcdAsked") history.calls.set(event.call ?? 0, event);
   else if (event.kind === "etcdAnswered") history.calls.delete(event.call ?? 0);
   else if (event.kind === "memberStopped" || event.kind === "memberPaused") {
     history.memberProblem = event;
-  } else if (event.node !== undefined) rememberNode(event, event.node, history);
+  } else if (event.node !== undefined) recordNodeEvent(event, event.node, history);
   if (event.kind !== "faultInjected") history.injected = undefined;
   if (!["windowOpened", "windowClosed", "violation"].includes(event.kind)) history.last = event;
 }
 
-function rememberFault(event: EventFields, history: History): void {
+function recordFault(event: EventFields, history: History): void {
   history.faults.set(event.fault ?? "", event);
   history.injected = event;
   const { node, link } = event.spec ?? {};
@@ -193,10 +196,10 @@ function rememberFault(event: EventFields, history: History): void {
   if (link?.includes(":etcd-")) history.memberProblem = event;
   if (from === "proxy") return;
   const affected = from === "*" ? [...history.nodes.keys()] : from === undefined ? [] : [from];
-  for (const name of affected) rememberProblem(event, name, history);
+  for (const name of affected) recordProblem(event, name, history);
 }
 
-function forgetFault(event: EventFields, history: History): void {
+function recordFaultUndone(event: EventFields, history: History): void {
   const { link } = history.faults.get(event.fault ?? "")?.spec ?? {};
   if (link !== undefined && isProxyLink(link)) history.proxyProblem = event;
   history.faults.delete(event.fault ?? "");
@@ -206,12 +209,12 @@ function isProxyLink(link: string): boolean {
   return link.startsWith("proxy:") || link.startsWith("*:");
 }
 
-function rememberProblem(event: EventFields, name: string, history: History): void {
+function recordProblem(event: EventFields, name: string, history: History): void {
   getNode(history, name).problem = event;
   if (history.leader === name) history.leaderProblem = event;
 }
 
-function rememberNode(event: EventFields, name: string, history: History): void {
+function recordNodeEvent(event: EventFields, name: string, history: History): void {
   const node = getNode(history, name);
   switch (event.kind) {
     case "nodeStarted":
@@ -232,29 +235,29 @@ function rememberNode(event: EventFields, name: string, history: History): void 
     case "leaseExpired":
     case "resigned": {
       const owner = getLeaseOwner(event, history);
-      history.keyGone = event;
-      owner.keyGone = event;
+      history.keyDeleted = event;
+      owner.keyDeleted = event;
       history.leases.delete(event.lease ?? owner.campaigning?.lease ?? "");
       return;
     }
     case "stopping":
     case "leadershipLost":
-      node.ending = event;
-      rememberProblem(event, name, history);
+      node.shutdown = event;
+      recordProblem(event, name, history);
       return;
     case "paused":
     case "killed":
     case "exited":
       if (event.kind === "paused") node.paused = event;
-      rememberProblem(event, name, history);
+      recordProblem(event, name, history);
       return;
     default:
   }
 }
 
 function getNode({ nodes }: History, name = ""): NodeHistory {
-  const known = nodes.get(name);
-  if (known !== undefined) return known;
+  const existing = nodes.get(name);
+  if (existing !== undefined) return existing;
   const fresh: NodeHistory = {};
   if (nodes.size < maxNodes) nodes.set(name, fresh);
   return fresh;

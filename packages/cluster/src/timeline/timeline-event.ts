@@ -69,8 +69,8 @@ export type EventBody =
   | { readonly kind: "resigned"; readonly node: string }
   | { readonly kind: "leadershipLost"; readonly node: string }
   /**
-   * A node whose election key is gone wrote to the database successfully: neither etcd nor Postgres checks who leads.
-   * Recorded once for each lost key.
+   * A node wrote to the database after losing its election key. The write succeeded because neither
+   * etcd nor Postgres fences former leaders. Recorded once per lost key.
    */
   | { readonly kind: "deposedWrite"; readonly node: string; readonly lease: string }
   /** etcd deleted an election key because its lease expired. */
@@ -83,7 +83,9 @@ export type EventBody =
     }
   /** A node's readiness changed. See `startReadinessProbes`. */
   | { readonly kind: "readinessChanged"; readonly node: string; readonly isReady: boolean }
-  /** A client's invoice was accepted by a node, or through the proxy: see `startInvoiceWorkload`. */
+  /**
+   * A node accepted a client's invoice, directly or through the proxy. See `startInvoiceWorkload`.
+   */
   | ({ readonly kind: "invoiceAdded"; readonly target: string } & InvoiceAttempt)
   /** An invoice was rejected or timed out. `target` is null if there was no node to call. */
   | ({
@@ -104,7 +106,10 @@ export type EventBody =
       readonly to: string;
       readonly durationMs: number;
     }
-  /** An anomaly that real lnd also exhibits began. See `WindowName`. */
+  /**
+   * A window began: a period with two leaders, no leader, or a leader without an election key. See
+   * `WindowName`.
+   */
   | {
       readonly kind: "windowOpened";
       readonly window: WindowName;

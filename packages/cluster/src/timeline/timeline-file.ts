@@ -11,7 +11,7 @@ export interface TimelineHeader {
   readonly options?: Readonly<Record<string, unknown>>;
   /** The faults and actions, as plain JSON. */
   readonly schedule?: readonly unknown[];
-  /** The `simulationRevision` of the leaderlab that recorded it; absent for revision 1. */
+  /** The `simulationRevision` of the release that made the recording. Absent for revision 1. */
   readonly revision?: number;
 }
 
@@ -85,19 +85,19 @@ export function readTimeline(lines: Iterable<string>, name: string): TimelineRea
   const first = rest.next();
   const header = parseHeader(parseLine(first.done === true ? "" : first.value, 1, name), name);
   function* events() {
-    let before: TimelineEvent | undefined;
-    for (let number = 2; ; number++) {
+    let previous: TimelineEvent | undefined;
+    for (let lineNumber = 2; ; lineNumber++) {
       const { done, value: line } = rest.next();
       if (done === true) return;
       if (line.trim() === "") continue;
-      before = asEvent(parseLine(line, number, name), before, `${name}:${number}:1`);
-      yield before;
+      previous = asEvent(parseLine(line, lineNumber, name), previous, `${name}:${lineNumber}:1`);
+      yield previous;
     }
   }
   return { header, events: events() };
 }
 
-function parseLine(line: string, number: number, name: string): Record<string, unknown> {
+function parseLine(line: string, lineNumber: number, name: string): Record<string, unknown> {
   let value: unknown;
   try {
     value = JSON.parse(line);
@@ -105,10 +105,10 @@ function parseLine(line: string, number: number, name: string): Record<string, u
     const { message } = error as Error;
     const position = Number(/at position (\d+)/.exec(message)?.[1] ?? line.length);
     const reason = message.replace(/ (in JSON )?at position \d+.*$/s, "");
-    throw new TimelineFileError(`${name}:${number}:${position + 1}: ${reason}`);
+    throw new TimelineFileError(`${name}:${lineNumber}:${position + 1}: ${reason}`);
   }
   if (typeof value !== "object" || value === null || Array.isArray(value)) {
-    throw new TimelineFileError(`${name}:${number}:1: expected a JSON object`);
+    throw new TimelineFileError(`${name}:${lineNumber}:1: expected a JSON object`);
   }
   return value as Record<string, unknown>;
 }
@@ -139,7 +139,7 @@ function parseHeader(header: Record<string, unknown>, name: string): TimelineHea
 
 function asEvent(
   event: Record<string, unknown>,
-  before: TimelineEvent | undefined,
+  previous: TimelineEvent | undefined,
   position: string,
 ): TimelineEvent {
   const { seq, atMs, unixMs, kind } = event;
@@ -149,8 +149,8 @@ function asEvent(
       throw new TimelineFileError(`${position}: an event needs a number "${field}"`);
     }
   }
-  if (before !== undefined && seq !== before.seq + 1) {
-    throw new TimelineFileError(`${position}: event ${String(seq)} follows event ${before.seq}`);
+  if (previous !== undefined && seq !== previous.seq + 1) {
+    throw new TimelineFileError(`${position}: event ${String(seq)} follows event ${previous.seq}`);
   }
   return event as unknown as TimelineEvent;
 }

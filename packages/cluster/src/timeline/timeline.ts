@@ -1,6 +1,6 @@
 import type { Clock } from "@leaderlab/clock";
 import { type ClusterState, initialState, nextState } from "./state/cluster-state.ts";
-import { Causes } from "./timeline-causes.ts";
+import { CauseTracker } from "./timeline-causes.ts";
 import type { EventBody, EventPosition, TimelineEvent } from "./timeline-event.ts";
 
 type Mutable<T> = { -readonly [K in keyof T]: T[K] };
@@ -29,7 +29,7 @@ export function createTimeline(clock: Clock): Timeline {
   const events: TimelineEvent[] = [];
   const listeners = new Set<(event: TimelineEvent) => void>();
   const undelivered: TimelineEvent[] = [];
-  const causes = new Causes();
+  const causes = new CauseTracker();
   let seq = 0;
   let before = initialState();
   /**
@@ -41,7 +41,7 @@ export function createTimeline(clock: Clock): Timeline {
     const errors: unknown[] = [];
     for (let next = undelivered[0]; next !== undefined; next = undelivered[0]) {
       for (const listener of listeners) {
-        // A listener that throws must not keep this or later events from the others.
+        // Catch listener errors, so that the other listeners still receive every event.
         try {
           listener(next);
         } catch (error) {

@@ -1,9 +1,11 @@
 /**
- * Conditions that also occur with the real lnd, and are therefore measured and not violations:
+ * The kinds of window. A window is a period in which an undesirable condition holds. These
+ * conditions also occur with real lnd, so they are measured instead of being reported as
+ * violations.
  *
- * - `overlap`: two or more nodes serve (SERVER_ACTIVE). A paused process does not answer, so it does not count.
- * - `noLeader`: no node serves, after one did.
- * - `leaderWithoutKey`: a node leads whose key is not in etcd, for example after an etcd outage longer than the TTL.
+ * - `overlap`: two or more nodes are in SERVER_ACTIVE (split brain). Paused nodes do not count.
+ * - `noLeader`: no node is serving. The initial startup does not count.
+ * - `leaderWithoutKey`: a node acts as the leader although its election key is gone from etcd.
  */
 export const windowNames = ["overlap", "noLeader", "leaderWithoutKey"] as const;
 

@@ -20,14 +20,14 @@ export async function simulateSuggestion(
   if (changes.length === 0 || !canSimulate(settings, "outageAfterCrash")) return suggestion;
   const worst = await simulateWorstCase(settings);
   const { outageAfterCrash = Infinity, detectCut = Infinity, overlapCut = Infinity } = worst;
-  const tenths = (ms: number) => seconds(Math.round(ms / 100) * 100);
+  const formatRounded = (ms: number) => seconds(Math.round(ms / 100) * 100);
   const measured =
-    `simulated at the worst moments, no node serves for ${tenths(outageAfterCrash)} after a crash. A leader that is ` +
-    `cut off from etcd notices after ${tenths(detectCut)}, and two nodes serve for ${tenths(overlapCut)}`;
-  const holds =
+    `simulated at the worst moments, no node serves for ${formatRounded(outageAfterCrash)} after a crash. A leader that is ` +
+    `cut off from etcd notices after ${formatRounded(detectCut)}, and two nodes serve for ${formatRounded(overlapCut)}`;
+  const meetsTarget =
     detectCut < grantedTtlMs(settings) &&
     outageAfterCrash <= (target.maxOutageMs ?? Infinity) &&
     overlapCut <= (target.maxOverlapMs ?? Infinity);
-  if (holds) return { ...suggestion, remarks: [...remarks, measured] };
+  if (meetsTarget) return { ...suggestion, remarks: [...remarks, measured] };
   return { settings: current, isMet: false, changes: [], remarks: [measured] };
 }

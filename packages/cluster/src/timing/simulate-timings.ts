@@ -15,7 +15,7 @@ import { startMemoryCluster } from "../cluster/start-memory-cluster.ts";
 import { forkRandom } from "../runtimes/memory/fork-random.ts";
 import type { TimelineEvent } from "../timeline/timeline-event.ts";
 
-/** The simulated times, in the order in which they are listed. */
+/** The names of the timings that are simulated, in display order. */
 export const simulatedTimings = [
   "leaseEnd",
   "outageAfterStop",
@@ -31,7 +31,7 @@ type SimulatedName = (typeof simulatedTimings)[number];
 /** The distribution of one timing over all seeds, in milliseconds. */
 export interface TimingDistribution {
   readonly name: SimulatedName;
-  /** The number of measurements; each seed measures each time once. */
+  /** The number of measurements. Each seed contributes one. */
   readonly count: number;
   readonly minMs: number;
   readonly p50Ms: number;
@@ -59,13 +59,16 @@ export interface SimulateTimingsOptions {
 const maxSimulatedMs = 86_400_000;
 /** Settings that need more leader health checks than this per failover are not simulated. */
 const maxChecks = 10_000;
-/** Enough for a started node to queue, and for a cluster to settle after a fault. */
+/**
+ * The time allowed for a started node to join the election, or for a cluster to settle after a
+ * fault.
+ */
 const settleMs = 10_000;
 const slackMs = 2000;
 /** How often to poll for the next leader. */
 const stepMs = 500;
-/** Enough time for etcd to answer all pending checks and keep-alives. */
-const answerMs = 50;
+/** The time allowed for etcd to respond to all pending health checks and keep-alives. */
+const responseMs = 50;
 /** How long a simulated lnd takes from a won election to SERVER_ACTIVE. */
 const minTakeoverMs = 230;
 
@@ -119,8 +122,14 @@ function upperBoundMs(settings: TimingSettings, name: TimingName): number {
 
 function distribution(name: SimulatedName, times: readonly number[]): TimingDistribution {
   const sorted = times.toSorted((a, b) => a - b).map((ms) => Math.round(ms));
-  const at = (share: number) => sorted[Math.max(0, Math.ceil(sorted.length * share) - 1)] ?? 0;
-  const [minMs, p50Ms, p99Ms, maxMs] = [at(0), at(0.5), at(0.99), at(1)];
+  const percentile = (quantile: number) =>
+    sorted[Math.max(0, Math.ceil(sorted.length * quantile) - 1)] ?? 0;
+  const [minMs, p50Ms, p99Ms, maxMs] = [
+    percentile(0),
+    percentile(0.5),
+    percentile(0.99),
+    percentile(1),
+  ];
   return { name, count: sorted.length, minMs, p50Ms, p99Ms, maxMs };
 }
 
@@ -139,7 +148,7 @@ export async function simulateWorstCase(
   await using cluster = await startTrialCluster(settings, 1, settings.takeover.maxMs);
   const trial = new Trial(cluster, settings);
   await trial.crash(record);
-  await trial.cut(record);
+  await trial.partition(record);
   return measured;
 }
 
@@ -169,7 +178,7 @@ async function measure(
     await trial.depose(record);
     await trial.pause(record);
   }
-  if (upperBoundMs(settings, "overlapCut") <= maxSimulatedMs) await trial.cut(record);
+  if (upperBoundMs(settings, "overlapCut") <= maxSimulatedMs) await trial.partition(record);
 }
 
 /** Runs a series of failure experiments on one cluster. */
@@ -195,23 +204,23 @@ class Trial {
     const since = this.#seq;
     await leader.kill();
     await this.#advance(this.#leaseMs + this.#takeoverMs);
-    const killed = this.#first(since, ({ kind }) => kind === "killed");
+    const killed = this.#findSince(since, ({ kind }) => kind === "killed");
     record(
       "leaseEnd",
-      this.#from(killed, ({ kind }) => kind === "leaseExpired"),
+      this.#timeUntil(killed, ({ kind }) => kind === "leaseExpired"),
     );
     record("outageAfterCrash", this.#outageSince(since));
     await leader.start();
   }
 
   /**
-   * Stops the leader. With `behindStopped`, the next node in the queue is stopped less than a TTL
-   * earlier.
+   * Stops the leader. If `stopSuccessorFirst` is true, the next node in the queue is stopped less
+   * than one TTL before the leader.
    */
-  async stop(record: RecordTiming, behindStopped: boolean): Promise<void> {
+  async stop(record: RecordTiming, stopSuccessorFirst: boolean): Promise<void> {
     const leader = await this.#awaitRandomPhase();
     const next = this.#cluster.snapshot().queue[1]?.node;
-    const stopped = behindStopped && next !== undefined ? [this.#cluster.node(next)] : [];
+    const stopped = stopSuccessorFirst && next !== undefined ? [this.#cluster.node(next)] : [];
     for (const follower of stopped) {
       await this.#cluster.finish(follower.stop());
       await this.#advance(this.#randomFraction() * grantedTtlMs(this.#settings));
@@ -232,8 +241,8 @@ class Trial {
       link: `${leader.name}:etcd`,
     });
     await this.#advance(this.#leaseMs + upperBoundMs(this.#settings, "detectDeposed") + slackMs);
-    const gone = this.#first(since, ({ kind }) => kind === "leaseExpired");
-    record("detectDeposed", this.#from(gone, isLoss));
+    const expired = this.#findSince(since, ({ kind }) => kind === "leaseExpired");
+    record("detectDeposed", this.#timeUntil(expired, isLeadershipLost));
     await fault.undo();
     await this.#restart(leader);
   }
@@ -255,7 +264,7 @@ class Trial {
   }
 
   /** Partitions the leader from etcd until it notices and exits. */
-  async cut(record: RecordTiming): Promise<void> {
+  async partition(record: RecordTiming): Promise<void> {
     const leader = await this.#awaitRandomPhase();
     await this.#awaitCycleEnd(leader, this.#settings.leaderCheck.intervalMs, isServing);
     const since = this.#seq;
@@ -263,8 +272,8 @@ class Trial {
     const { databaseTimeoutMs, resignTimeoutMs } = fixedTimes;
     const endMs = upperBoundMs(this.#settings, "detectCut") + databaseTimeoutMs + resignTimeoutMs;
     await this.#advance(Math.max(endMs, this.#leaseMs + this.#takeoverMs) + slackMs);
-    const injected = this.#first(since, ({ kind }) => kind === "faultInjected");
-    record("detectCut", this.#from(injected, isLoss));
+    const injected = this.#findSince(since, ({ kind }) => kind === "faultInjected");
+    record("detectCut", this.#timeUntil(injected, isLeadershipLost));
     record("overlapCut", this.#overlapSince(since));
     await fault.undo();
     await this.#restart(leader);
@@ -275,11 +284,11 @@ class Trial {
    */
   async #awaitRandomPhase(): Promise<ClusterNode> {
     const { leaderCheck } = this.#settings;
-    const roundMs = Math.max(
+    const cycleMs = Math.max(
       grantedTtlMs(this.#settings),
       Math.min(leaderCheck.intervalMs, maxSimulatedMs),
     );
-    await this.#advance(settleMs + this.#takeoverMs + this.#randomFraction() * roundMs);
+    await this.#advance(settleMs + this.#takeoverMs + this.#randomFraction() * cycleMs);
     const { leader } = this.#cluster.snapshot();
     if (leader === null) throw new Error("a simulated cluster at rest has no leader");
     return this.#cluster.node(leader);
@@ -291,7 +300,7 @@ class Trial {
    */
   async #awaitCycleEnd(
     { name }: ClusterNode,
-    roundMs: number,
+    cycleMs: number,
     isStart: (event: TimelineEvent) => boolean,
   ): Promise<void> {
     if (this.#random !== undefined) return;
@@ -299,8 +308,8 @@ class Trial {
     const start = timeline.events.findLast(
       (event) => "node" in event && event.node === name && isStart(event),
     );
-    const agoMs = clock.unixNow() - (start?.unixMs ?? 0);
-    await this.#advance(roundMs - (agoMs % roundMs) + answerMs);
+    const elapsedMs = clock.unixNow() - (start?.unixMs ?? 0);
+    await this.#advance(cycleMs - (elapsedMs % cycleMs) + responseMs);
   }
 
   #randomFraction(): number {
@@ -321,33 +330,33 @@ class Trial {
     return this.#cluster.time.advance(ms);
   }
 
-  #since(seq: number): readonly TimelineEvent[] {
+  #eventsSince(seq: number): readonly TimelineEvent[] {
     return this.#cluster.timeline.events.filter((event) => event.seq > seq);
   }
 
-  #first(seq: number, predicate: (event: TimelineEvent) => boolean): TimelineEvent | undefined {
-    return this.#since(seq).find(predicate);
+  #findSince(seq: number, predicate: (event: TimelineEvent) => boolean): TimelineEvent | undefined {
+    return this.#eventsSince(seq).find(predicate);
   }
 
   /** Returns the time from `begin` to the first matching event after it. */
-  #from(
+  #timeUntil(
     begin: TimelineEvent | undefined,
     predicate: (event: TimelineEvent) => boolean,
   ): number | undefined {
     if (begin === undefined) return undefined;
-    const end = this.#first(begin.seq, predicate);
+    const end = this.#findSince(begin.seq, predicate);
     return end === undefined ? undefined : end.atMs - begin.atMs;
   }
 
   #outageSince(seq: number): number | undefined {
-    return this.#since(seq).flatMap((event) =>
+    return this.#eventsSince(seq).flatMap((event) =>
       event.kind === "failover" ? [event.durationMs] : [],
     )[0];
   }
 
   /** Returns the total time in which two nodes served, or undefined if they still do. */
   #overlapSince(seq: number): number | undefined {
-    const overlaps = this.#since(seq).filter(
+    const overlaps = this.#eventsSince(seq).filter(
       (event) => "window" in event && event.window === "overlap",
     );
     if (overlaps.at(-1)?.kind === "windowOpened") return undefined;
@@ -355,7 +364,7 @@ class Trial {
   }
 }
 
-const isLoss = ({ kind }: TimelineEvent) => kind === "leadershipLost";
+const isLeadershipLost = ({ kind }: TimelineEvent) => kind === "leadershipLost";
 const isCampaign = ({ kind }: TimelineEvent) => kind === "campaigning";
 const isServing = (event: TimelineEvent) =>
   event.kind === "state" && event.state === "SERVER_ACTIVE";

@@ -19,8 +19,8 @@ export const bandwidth = defineLinkFault({
     openJudge: () => {
       const busyUntilMs = { toServer: 0, toClient: 0 } satisfies Record<Direction, number>;
       return ({ direction, byteLength, nowMs }) => {
-        const takesMs = (byteLength * msPerSecond) / bytesPerSecond;
-        busyUntilMs[direction] = Math.max(nowMs, busyUntilMs[direction]) + takesMs;
+        const transmitMs = (byteLength * msPerSecond) / bytesPerSecond;
+        busyUntilMs[direction] = Math.max(nowMs, busyUntilMs[direction]) + transmitMs;
         return { delayMs: busyUntilMs[direction] - nowMs };
       };
     },

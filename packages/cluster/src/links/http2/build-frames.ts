@@ -5,15 +5,15 @@ import { defaultFrameBytes, flags, frameOf, frameTypes, uint32 } from "@leaderla
  */
 export function streamFrames(stream: number, payload: Buffer, endsStream: boolean): Buffer[] {
   const frames: Buffer[] = [];
-  let at = 0;
+  let offset = 0;
   do {
-    const part = payload.subarray(at, at + defaultFrameBytes);
-    at += part.length;
-    const isLast = at >= payload.length;
+    const part = payload.subarray(offset, offset + defaultFrameBytes);
+    offset += part.length;
+    const isLast = offset >= payload.length;
     if (part.length === 0 && !endsStream) break;
     const flag = isLast && endsStream ? flags.endStream : 0;
     frames.push(frameOf({ type: frameTypes.data, flag, stream }, part));
-  } while (at < payload.length);
+  } while (offset < payload.length);
   return frames;
 }
 

@@ -14,11 +14,11 @@ const eventsField = 11;
 /**
  * Reads a protobuf varint and returns its value and end offset, or undefined if it is truncated.
  */
-function readVarint(bytes: Buffer, at: number): { value: bigint; end: number } | undefined {
+function readVarint(bytes: Buffer, offset: number): { value: bigint; end: number } | undefined {
   let value = 0n;
-  for (let index = at; index < Math.min(bytes.length, at + 10); index++) {
+  for (let index = offset; index < Math.min(bytes.length, offset + 10); index++) {
     const byte = bytes[index] ?? 0;
-    value |= BigInt(byte & 0x7f) << BigInt(7 * (index - at));
+    value |= BigInt(byte & 0x7f) << BigInt(7 * (index - offset));
     if (byte < 0x80) return { value: BigInt.asUintN(64, value), end: index + 1 };
   }
   return undefined;
@@ -29,18 +29,18 @@ function readVarint(bytes: Buffer, at: number): { value: bigint; end: number } |
  * etcd does not use.
  */
 function* readFields(bytes: Buffer): Generator<{ readonly field: number; readonly value: bigint }> {
-  for (let at = 0; at < bytes.length; ) {
-    const tag = readVarint(bytes, at);
+  for (let offset = 0; offset < bytes.length; ) {
+    const tag = readVarint(bytes, offset);
     if (tag === undefined) return;
     const field = Number(tag.value >> 3n);
     const wireType = Number(tag.value & 7n);
     const number = wireType === 0 || wireType === 2 ? readVarint(bytes, tag.end) : undefined;
     if (wireType === 0 && number === undefined) return;
     yield { field, value: number?.value ?? 0n };
-    if (wireType === 0) at = number?.end ?? bytes.length;
-    else if (wireType === 2 && number !== undefined) at = number.end + Number(number.value);
-    else if (wireType === 1) at = tag.end + 8;
-    else if (wireType === 5) at = tag.end + 4;
+    if (wireType === 0) offset = number?.end ?? bytes.length;
+    else if (wireType === 2 && number !== undefined) offset = number.end + Number(number.value);
+    else if (wireType === 1) offset = tag.end + 8;
+    else if (wireType === 5) offset = tag.end + 4;
     else return;
   }
 }

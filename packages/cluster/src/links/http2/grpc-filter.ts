@@ -13,9 +13,11 @@ import { streamFrames, windowUpdates } from "./build-frames.ts";
 import { relevantStreams } from "./etcd-messages.ts";
 import { GrpcMessageFilter } from "./grpc-message-filter.ts";
 
-/** The maximum number of inspected streams; further ones pass unchanged. */
+/** The maximum number of inspected streams. Additional streams are forwarded unchanged. */
 const maxStreams = 10_000;
-/** After a larger frame that would need inspection, the rest of the connection passes unchanged. */
+/**
+ * The largest frame that is inspected. A larger one switches the connection to passthrough mode.
+ */
 const maxFrameBytes = 1024 * 1024;
 /**
  * Generous HPACK limits, since the negotiated ones are not tracked here. Common clients use
@@ -27,7 +29,7 @@ type FrameHead = ReturnType<typeof readFrameHead>;
 
 export interface GrpcFilterOptions {
   /** Returns true if a message should be dropped. */
-  readonly isLost: (direction: Direction, content: ChunkContent) => boolean;
+  readonly shouldDrop: (direction: Direction, content: ChunkContent) => boolean;
   /** Injects the filter's own bytes between two frames. */
   readonly send: (direction: Direction, bytes: Buffer) => void;
 }
@@ -53,7 +55,7 @@ export class GrpcFilter {
     this.#options = options;
   }
 
-  /** Whether messages can be recognised on this connection. */
+  /** Whether the filter can still parse this connection's messages. */
   get canRead(): boolean {
     return !this.#isPassthrough;
   }
@@ -65,40 +67,43 @@ export class GrpcFilter {
     if (!this.#isPassthrough && !cursor.matchesPreface(bytes)) this.#isPassthrough = true;
     if (this.#isPassthrough) return [bytes];
     const out: Buffer[] = [];
-    let at = cursor.skip(bytes.length);
+    let offset = cursor.skip(bytes.length);
     /** The start of the unchanged bytes that have not been output yet. */
     let passedFrom = 0;
-    const replace = (frameAt: number, frameEnd: number, by: readonly Buffer[]) => {
-      if (frameAt > passedFrom) out.push(bytes.subarray(passedFrom, frameAt));
-      out.push(...by);
+    const replace = (frameStart: number, frameEnd: number, replacement: readonly Buffer[]) => {
+      if (frameStart > passedFrom) out.push(bytes.subarray(passedFrom, frameStart));
+      out.push(...replacement);
       passedFrom = frameEnd;
     };
-    while (!this.#isPassthrough && at < bytes.length) {
-      if (bytes.length - at < frameHeadBytes) break;
-      const head = readFrameHead(bytes, at);
-      const end = at + frameHeadBytes + head.length;
+    while (!this.#isPassthrough && offset < bytes.length) {
+      if (bytes.length - offset < frameHeadBytes) break;
+      const head = readFrameHead(bytes, offset);
+      const end = offset + frameHeadBytes + head.length;
       if (this.#isRelevant(direction, head)) {
         if (head.length > maxFrameBytes) this.#isPassthrough = true;
         else if (end > bytes.length) break;
         else
-          this.#inspect(direction, head, bytes.subarray(at + frameHeadBytes, end), (by) =>
-            replace(at, end, by),
+          this.#inspect(
+            direction,
+            head,
+            bytes.subarray(offset + frameHeadBytes, end),
+            (replacement) => replace(offset, end, replacement),
           );
       }
       if (this.#isPassthrough) break;
       if (end > bytes.length) cursor.passThrough(end - bytes.length);
-      at = Math.min(end, bytes.length);
+      offset = Math.min(end, bytes.length);
     }
-    const passedTo = this.#isPassthrough ? bytes.length : at;
+    const passedTo = this.#isPassthrough ? bytes.length : offset;
     if (passedTo > passedFrom) out.push(bytes.subarray(passedFrom, passedTo));
-    if (passedTo < bytes.length) cursor.keep(bytes.subarray(passedTo));
-    return cursor.isBetweenFrames ? [...out, ...cursor.takeWaiting()] : out;
+    if (passedTo < bytes.length) cursor.buffer(bytes.subarray(passedTo));
+    return cursor.isBetweenFrames ? [...out, ...cursor.takeQueued()] : out;
   }
 
   #isRelevant(direction: Direction, { type, flag, stream }: FrameHead): boolean {
     switch (type) {
       case frameTypes.headers:
-        // The server's headers only matter for the end of a stream, which its trailers mark.
+        // Server headers are not decoded. They matter only as trailers, which end the stream.
         if (direction === "toClient" && flag & flags.endStream) this.#messageFilters.delete(stream);
         return direction === "toServer";
       case frameTypes.continuation:
@@ -117,7 +122,7 @@ export class GrpcFilter {
     direction: Direction,
     head: FrameHead,
     payload: Buffer,
-    replace: (by: readonly Buffer[]) => void,
+    replace: (replacement: readonly Buffer[]) => void,
   ): void {
     if (head.type !== frameTypes.data) this.#inspectHeaders(head, payload);
     else this.#inspectMessages(direction, head, payload, replace);
@@ -135,7 +140,7 @@ export class GrpcFilter {
       const { stream, parts } = this.#block;
       this.#block = undefined;
       const { raw } = this.#headers.decode(Buffer.concat(parts));
-      const path = raw.findIndex((text, at) => at % 2 === 0 && text === ":path");
+      const path = raw.findIndex((text, offset) => offset % 2 === 0 && text === ":path");
       if (path >= 0) this.#open(stream, raw[path + 1] ?? "");
     } catch {
       this.#block = undefined;
@@ -148,7 +153,7 @@ export class GrpcFilter {
     if (relevant === undefined || this.#messageFilters.size >= maxStreams) return;
     const { direction, classify } = relevant;
     const filter = new GrpcMessageFilter(classify, (content) =>
-      this.#options.isLost(direction, content),
+      this.#options.shouldDrop(direction, content),
     );
     this.#messageFilters.set(stream, { direction, filter });
   }
@@ -157,28 +162,28 @@ export class GrpcFilter {
     direction: Direction,
     head: FrameHead,
     payload: Buffer,
-    replace: (by: readonly Buffer[]) => void,
+    replace: (replacement: readonly Buffer[]) => void,
   ): void {
     const { stream } = head;
     const filter = this.#messageFilters.get(stream)?.filter;
     const messages = filter && unpadded(head, payload);
     if (messages === undefined || filter === undefined) return;
     const isUntouched = filter.isEmpty;
-    const { kept, lostBytes } = filter.apply(messages);
+    const { kept, droppedMessageBytes } = filter.apply(messages);
     const endsStream = (head.flag & flags.endStream) !== 0;
     if (isUntouched && kept.length === messages.length) return;
     replace(streamFrames(stream, kept, endsStream));
-    const droppedBytes = lostBytes + payload.length - messages.length;
+    const droppedBytes = droppedMessageBytes + payload.length - messages.length;
     if (droppedBytes > 0) this.#refundCredit(direction, stream, droppedBytes);
   }
 
   /** Refunds flow-control credit to the sender, as if its bytes had been received. */
   #refundCredit(direction: Direction, stream: number, bytes: number): void {
-    const back = direction === "toServer" ? "toClient" : "toServer";
-    const cursor = this.#cursors[back];
+    const reverse = direction === "toServer" ? "toClient" : "toServer";
+    const cursor = this.#cursors[reverse];
     const update = windowUpdates(stream, bytes);
-    if (cursor.isBetweenFrames) this.#options.send(back, update);
-    else cursor.wait(update);
+    if (cursor.isBetweenFrames) this.#options.send(reverse, update);
+    else cursor.enqueue(update);
   }
 }
 
@@ -195,8 +200,8 @@ function unpadded(head: FrameHead, payload: Buffer): Buffer | undefined {
 class FrameCursor {
   /** How many upcoming bytes pass through without inspection. */
   #passingBytes: number;
-  #kept: Buffer | undefined;
-  readonly #waiting: Buffer[] = [];
+  #buffered: Buffer | undefined;
+  readonly #queued: Buffer[] = [];
   /** The part of the connection preface that is still expected. */
   #preface: Buffer;
 
@@ -207,15 +212,15 @@ class FrameCursor {
 
   /** Returns true if `bytes` matches the rest of the preface. */
   matchesPreface(bytes: Buffer): boolean {
-    const wanted = this.#preface.subarray(0, bytes.length);
-    this.#preface = this.#preface.subarray(wanted.length);
-    return bytes.subarray(0, wanted.length).equals(wanted);
+    const expected = this.#preface.subarray(0, bytes.length);
+    this.#preface = this.#preface.subarray(expected.length);
+    return bytes.subarray(0, expected.length).equals(expected);
   }
 
   /** Returns the buffered bytes followed by `chunk`. */
   take(chunk: Buffer): Buffer {
-    const bytes = this.#kept === undefined ? chunk : Buffer.concat([this.#kept, chunk]);
-    this.#kept = undefined;
+    const bytes = this.#buffered === undefined ? chunk : Buffer.concat([this.#buffered, chunk]);
+    this.#buffered = undefined;
     return bytes;
   }
 
@@ -230,8 +235,8 @@ class FrameCursor {
     this.#passingBytes = bytes;
   }
 
-  keep(bytes: Buffer): void {
-    this.#kept = bytes;
+  buffer(bytes: Buffer): void {
+    this.#buffered = bytes;
   }
 
   /** Whether the output so far ends on a frame boundary. */
@@ -239,11 +244,11 @@ class FrameCursor {
     return this.#passingBytes === 0;
   }
 
-  wait(bytes: Buffer): void {
-    this.#waiting.push(bytes);
+  enqueue(bytes: Buffer): void {
+    this.#queued.push(bytes);
   }
 
-  takeWaiting(): Buffer[] {
-    return this.#waiting.splice(0);
+  takeQueued(): Buffer[] {
+    return this.#queued.splice(0);
   }
 }

@@ -77,7 +77,10 @@ test("the same messages are dropped wherever a stream is split; compressed ones 
     const filter = new GrpcMessageFilter(classifierOf(keepAlivePath), isSeventh);
     const [one, other] = [filter.apply(all.subarray(0, cut)), filter.apply(all.subarray(cut))];
     assert.deepEqual(join(one.kept, other.kept), join(keepAlive(1), compressed, message(nothing)));
-    assert.deepEqual([one.lostBytes + other.lostBytes, filter.isEmpty], [14, true]);
+    assert.deepEqual(
+      [one.droppedMessageBytes + other.droppedMessageBytes, filter.isEmpty],
+      [14, true],
+    );
   }
 });
 
@@ -86,7 +89,7 @@ test("a message that cannot be classified is held until it is whole, or for 4,09
     () => "unknown",
     () => true,
   );
-  assert.deepEqual(filter.apply(keepAlive(7)), { kept: keepAlive(7), lostBytes: 0 });
+  assert.deepEqual(filter.apply(keepAlive(7)), { kept: keepAlive(7), droppedMessageBytes: 0 });
   const large = message(Buffer.alloc(5000));
   const keptOf = (from: number, to: number) => filter.apply(large.subarray(from, to)).kept.length;
   assert.deepEqual([keptOf(0, 4100), keptOf(4100, 4101), keptOf(4101, 5005)], [0, 4101, 904]);
@@ -109,7 +112,7 @@ test("a payload is sent in frames of 16,384 bytes, of which only the last ends t
 function connection(path?: string) {
   const sent: [Direction, Buffer][] = [];
   const filter = new GrpcFilter({
-    isLost: (_direction, content) => isSeventh(content),
+    shouldDrop: (_direction, content) => isSeventh(content),
     send: (direction, bytes) => sent.push([direction, bytes]),
   });
   const pass = (direction: Direction, ...parts: readonly Buffer[]) =>

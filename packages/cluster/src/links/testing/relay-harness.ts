@@ -10,9 +10,9 @@ export class Peer {
   readonly socket: Socket;
   readonly #chunks: Buffer[] = [];
   hasEnded = false;
-  /** Resolves when the other side has ended. */
+  /** Resolves when the remote side sends a FIN. */
   readonly ended: Promise<void>;
-  /** How it was closed: "end" when both sides ended, else the error's code. */
+  /** Resolves when the socket closes, with "end" after a clean shutdown or with the error code. */
   readonly closed: Promise<string>;
 
   constructor(socket: Socket) {
@@ -49,10 +49,12 @@ export class Peer {
 export interface RelayHarness extends AsyncDisposable {
   readonly clock: ReturnType<typeof createVirtualClock>;
   readonly relay: Relay;
-  /** Opens a connection through the relay; `open` waits until it is established. */
+  /**
+   * Starts connecting through the relay. Use `open` to wait until the connection is established.
+   */
   dial(): Peer;
   open(): Promise<Peer>;
-  /** The server's end of the next connection. */
+  /** Resolves with the server side of the next connection. */
   accepted(): Promise<Peer>;
   /** How many connections the server has accepted. */
   readonly acceptedCount: number;
@@ -80,12 +82,12 @@ const roundTrips = 20;
 export async function startRelayHarness(): Promise<RelayHarness> {
   const clock = createVirtualClock();
   const sockets = new Set<Socket>();
-  const taken: Peer[] = [];
+  const acceptedPeers: Peer[] = [];
   const waiting: ((peer: Peer) => void)[] = [];
   const server = createServer({ allowHalfOpen: true }, (socket) => {
     sockets.add(socket);
     const peer = new Peer(socket);
-    taken.push(peer);
+    acceptedPeers.push(peer);
     waiting.shift()?.(peer);
   });
   server.listen(0, "127.0.0.1");
@@ -110,7 +112,7 @@ export async function startRelayHarness(): Promise<RelayHarness> {
     },
     accepted: () => new Promise((resolve) => waiting.push(resolve)),
     get acceptedCount() {
-      return taken.length;
+      return acceptedPeers.length;
     },
     async settled() {
       const socket = connect((echo.address() as AddressInfo).port, "127.0.0.1");

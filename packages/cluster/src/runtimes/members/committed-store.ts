@@ -8,7 +8,7 @@ import {
   type MemberStore,
 } from "@leaderlab/etcd-core";
 import type { Operation } from "@leaderlab/etcd-member";
-import type { ObserverClient } from "../cluster-runtime.ts";
+import type { ClosableEtcdClient } from "../cluster-runtime.ts";
 import { toCoreRange, toCoreRead, toPortRange, toPortWatch } from "../memory/etcd-conversions.ts";
 import { StreamInbox } from "../memory/stream-inbox.ts";
 
@@ -29,7 +29,10 @@ export class CommittedStore {
     this.core = wrapCore(this.#store);
   }
 
-  /** Starts over from `state`, because the cluster was restored and has a new log. */
+  /**
+   * Resets the store to `state`. Called when the cluster is restored from a dump, which starts a
+   * new log.
+   */
   readonly restore = (state: EtcdState): void => {
     this.#index = 0;
     this.#store.catchUpWith(state);
@@ -43,13 +46,14 @@ export class CommittedStore {
     try {
       work(this.core);
     } catch (error) {
-      // The members reject the request too, and one of them tells the client.
+      // The members fail with the same error, and the member that received the request returns it
+      // to the client.
       if (!(error instanceof EtcdError)) throw error;
     }
   };
 
   /** Returns a client that can only read and watch. */
-  observe(): ObserverClient {
+  observe(): ClosableEtcdClient {
     const { core } = this;
     const rejectWrite = () => Promise.reject(new Error("the observer client is read-only"));
     return {

@@ -10,8 +10,8 @@ export interface EtcdCalls {
 }
 
 /**
- * A call that is waiting for replies. Both methods may return `nothingSettled`, like a timer
- * callback.
+ * A call that is waiting for replies. Both methods may return `nothingSettled` to tell the virtual
+ * clock that they resolved no promise.
  */
 export interface RunningCall {
   reply(reply: EtcdReply): unknown;
@@ -23,7 +23,7 @@ export interface RunningCall {
  * trigger a retry and capturing a stack would cost more than the call itself.
  */
 export const callFailures: Readonly<
-  Record<ConnectionFailure | "dropped" | "late", EtcdClientError>
+  Record<ConnectionFailure | "dropped" | "deadlineExceeded", EtcdClientError>
 > = {
   closed: new EtcdClientError("CANCELLED", "grpc: the client connection is closing"),
   refused: new EtcdClientError("UNAVAILABLE", "No connection established", { notSent: true }),
@@ -31,10 +31,10 @@ export const callFailures: Readonly<
     notSent: true,
   }),
   dropped: new EtcdClientError("UNAVAILABLE", "Connection dropped"),
-  late: new EtcdClientError("DEADLINE_EXCEEDED", "context deadline exceeded"),
+  deadlineExceeded: new EtcdClientError("DEADLINE_EXCEEDED", "context deadline exceeded"),
 };
 
 /** Converts an error response from etcd to an EtcdClientError. */
-export function refusalError({ code, text }: { code: EtcdClientError["code"]; text: string }) {
+export function toClientError({ code, text }: { code: EtcdClientError["code"]; text: string }) {
   return new EtcdClientError(code, text);
 }

@@ -39,14 +39,14 @@ const renewal = (call: number): EtcdRequest => ({
 function served(isMember: boolean, overrides: Partial<EtcdBackend> = {}) {
   const clock = createVirtualClock(undefined, { settle: "microtasks" });
   const core = createEtcd();
-  const state = { knowsLeader: true, isClosed: false, isForgotten: false };
+  const state = { hasLeader: true, isClosed: false, isForgotten: false };
   const replies: string[] = [];
   const end: ConnectionEnd = {
     peer: "client",
     isClosed: false,
-    ask: () => undefined,
+    trySendSync: () => undefined,
     onMessage: () => {},
-    onAsk: () => undefined,
+    onSyncRequest: () => undefined,
     onClose: () => {},
     close: () => Object.assign(state, { isClosed: true }),
     send(message, content) {
@@ -58,13 +58,13 @@ function served(isMember: boolean, overrides: Partial<EtcdBackend> = {}) {
   const etcd: EtcdBackend = {
     clock: createHostClock(clock),
     core,
-    renewsAtOnce: !isMember,
-    monitor: isMember ? new LeaderMonitor(clock, () => state.knowsLeader) : undefined,
-    outcome: () => ({ delayMs: 0, refusal: undefined }),
+    canRenewSync: !isMember,
+    monitor: isMember ? new LeaderMonitor(clock, () => state.hasLeader) : undefined,
+    getFaultEffect: () => ({ delayMs: 0, rejection: undefined }),
     apply: (work) => work(core),
-    answer: (request) => executeRequest(core, request),
+    execute: (request) => executeRequest(core, request),
     renew: () => 5,
-    forget: () => Object.assign(state, { isForgotten: true }),
+    removeClient: () => Object.assign(state, { isForgotten: true }),
     ...overrides,
   };
   new EtcdClientConnection(etcd, end);
@@ -100,7 +100,7 @@ test("without a leader, keep-alives and the watches that require one end once, a
   const led = { requireLeader: true };
   await repliesTo([watch(1), watch(2, led), renewal(3), renewal(3), watch(4, led)]);
   await repliesTo([{ call: 4, method: "cancel" }]);
-  state.knowsLeader = false;
+  state.hasLeader = false;
   const refused = (...calls: number[]) => calls.map((call) => `${call} etcdserver: no leader`);
   assert.deepEqual(await repliesTo([], 9000), refused(2, 3));
   assert.equal(core.watchers().length, 1);
@@ -108,7 +108,7 @@ test("without a leader, keep-alives and the watches that require one end once, a
   const closed = served(true);
   await closed.repliesTo([renewal(1)]);
   closed.end.onClose();
-  closed.state.knowsLeader = false;
+  closed.state.hasLeader = false;
   assert.deepEqual(await closed.repliesTo([], 9000), []);
 });
 
@@ -116,15 +116,15 @@ test("only an undisturbed renewal is answered at once; a later answer or refusal
   const refuse = () => {
     throw new EtcdError("noLeader");
   };
-  assert.deepEqual(served(false).end.onAsk(renewal(1)), { call: 1, ttlSeconds: 5 });
-  assert.equal(served(false).end.onAsk(watch(1)), undefined);
-  assert.equal(served(true).end.onAsk(renewal(1)), undefined);
-  assert.deepEqual(served(false, { renew: refuse }).end.onAsk(renewal(1)), {
+  assert.deepEqual(served(false).end.onSyncRequest(renewal(1)), { call: 1, ttlSeconds: 5 });
+  assert.equal(served(false).end.onSyncRequest(watch(1)), undefined);
+  assert.equal(served(true).end.onSyncRequest(renewal(1)), undefined);
+  assert.deepEqual(served(false, { renew: refuse }).end.onSyncRequest(renewal(1)), {
     call: 1,
     refused: { code: "UNAVAILABLE", text: "etcdserver: no leader" },
   });
-  const later = served(false, { renew: async () => 5, answer: async () => refuse() });
-  assert.equal(later.end.onAsk(renewal(1)), undefined);
+  const later = served(false, { renew: async () => 5, execute: async () => refuse() });
+  assert.equal(later.end.onSyncRequest(renewal(1)), undefined);
   assert.deepEqual(
     await later.repliesTo([renewal(1), { call: 2, method: "Range", request: range }]),
     ["1 ttlSeconds as keepAlive", "2 etcdserver: no leader"],

@@ -25,31 +25,31 @@ import type { RequestEffect } from "./rpc-faults.ts";
  * promises.
  */
 export interface EtcdBackend {
-  /** The clock of its current process. */
+  /** The clock of the server's current process. */
   readonly clock: HostClock;
   readonly core: Etcd;
   /**
    * Whether leases can be renewed synchronously, which requires a single member and no active
    * faults.
    */
-  readonly renewsAtOnce: boolean;
+  readonly canRenewSync: boolean;
   /**
    * Resolves once a newly started member has reached a quorum. Undefined if it is already serving.
    */
   readonly untilServing?: Promise<void> | undefined;
-  /** Undefined for a single member, which always leads. */
+  /** Detects the loss of the raft leader. Undefined for a single-member etcd. */
   readonly monitor?: LeaderMonitor | undefined;
   /** Returns the effect of the active faults on a request. */
-  outcome(method: string): RequestEffect;
+  getFaultEffect(method: string): RequestEffect;
   /** Advances the state machine to the current time and runs `work` on it. */
   apply<T>(work: (core: Etcd) => T): T;
-  answer(
+  execute(
     request: EtcdUnaryRequest,
     context?: RequestContext,
   ): EtcdUnaryResponse | Promise<EtcdUnaryResponse>;
   /** Renews a lease and returns its TTL in seconds, or 0 if it has expired. */
   renew(lease: bigint, context?: RequestContext): number | Promise<number>;
-  forget(client: EtcdClientConnection): void;
+  removeClient(client: EtcdClientConnection): void;
 }
 
 /** The server side of a client's connection to the simulated etcd. */
@@ -65,20 +65,23 @@ export class EtcdClientConnection {
   /** The latest renewal on each keep-alive stream. etcd processes them one at a time. */
   readonly #renewals = new Map<number, Promise<unknown>>();
 
-  /** Calls that a cluster member has not finished. Aborting one keeps it from being proposed later. */
+  /**
+   * Abort controllers for the pending calls. Aborting a call prevents it from being proposed to
+   * raft.
+   */
   readonly #cancelable = new Map<number, AbortController>();
 
   constructor(etcd: EtcdBackend, endpoint: ConnectionEnd) {
     this.#etcd = etcd;
     this.#endpoint = endpoint;
     endpoint.onMessage = (message) => this.#onRequest(message as EtcdRequest);
-    endpoint.onAsk = (request) => this.#renewAtOnce(request as EtcdRequest);
+    endpoint.onSyncRequest = (request) => this.#tryRenewSync(request as EtcdRequest);
     endpoint.onClose = () => this.close();
   }
 
   close(): void {
     this.#endpoint.close();
-    this.#etcd.forget(this);
+    this.#etcd.removeClient(this);
     for (const stream of this.#watches.values()) stream.close();
     this.#watches.clear();
     for (const unsubscribe of this.#leaderSubscriptions.values()) unsubscribe();
@@ -92,42 +95,42 @@ export class EtcdClientConnection {
     const { untilServing } = this.#etcd;
     if (untilServing !== undefined) return untilServing.then(() => void this.#onRequest(request));
     if (request.method === "cancel") return this.#cancel(request.call);
-    const { delayMs, refusal } = this.#etcd.outcome(request.method);
-    if (delayMs === 0) return this.#proceed(request, refusal);
-    return this.#etcd.clock.setTimer(delayMs, () => this.#proceed(request, refusal));
+    const { delayMs, rejection } = this.#etcd.getFaultEffect(request.method);
+    if (delayMs === 0) return this.#handleOrReject(request, rejection);
+    return this.#etcd.clock.setTimer(delayMs, () => this.#handleOrReject(request, rejection));
   }
 
-  #proceed(
+  #handleOrReject(
     request: Exclude<EtcdRequest, { method: "cancel" }>,
-    refusal: RequestEffect["refusal"],
+    rejection: RequestEffect["rejection"],
   ): unknown {
-    if (refusal === undefined) return this.#answer(request);
-    return this.#reply({ call: request.call, refused: refusal });
+    if (rejection === undefined) return this.#handle(request);
+    return this.#reply({ call: request.call, refused: rejection });
   }
 
   /**
-   * Handles a request. Returns `nothingSettled` if there is no new revision, since no watcher is
-   * woken then.
+   * Handles a request. Returns `nothingSettled` if the revision did not change, because then no
+   * watcher needs to be woken.
    */
-  #answer(request: Exclude<EtcdRequest, { method: "cancel" }>): unknown {
+  #handle(request: Exclude<EtcdRequest, { method: "cancel" }>): unknown {
     const { revision } = this.#etcd.core;
     try {
       if (request.method === "LeaseKeepAlive") this.#keepAlive(request);
       else if (request.method === "Watch") this.#watch(request);
       else {
         const { call } = request;
-        const answer = this.#etcd.answer(request, this.#context(call));
+        const answer = this.#etcd.execute(request, this.#context(call));
         if (answer instanceof Promise) {
           const finished = answer.finally(() => this.#cancelable.delete(call));
-          this.#replyLater(call, finished, (one) => ({ answer: one }));
+          this.#replyLater(call, finished, (result) => ({ answer: result }));
         } else this.#reply({ call, answer });
       }
     } catch (error) {
       this.#reply({ call: request.call, refused: toWireError(error) });
     }
     // With several members, the response arrives asynchronously.
-    const isQuiet = this.#etcd.monitor === undefined && this.#etcd.core.revision === revision;
-    return isQuiet ? nothingSettled : undefined;
+    const isUnchanged = this.#etcd.monitor === undefined && this.#etcd.core.revision === revision;
+    return isUnchanged ? nothingSettled : undefined;
   }
 
   #keepAlive({ call, request: { lease } }: RequestOf<"LeaseKeepAlive">): void {
@@ -135,12 +138,12 @@ export class EtcdClientConnection {
     if (this.#etcd.monitor !== undefined) {
       this.#requireLeader(call);
       const renewal = this.#renewNext(call, lease);
-      this.#replyLater(call, renewal, (one) => ({ ttlSeconds: one }), content);
+      this.#replyLater(call, renewal, (result) => ({ ttlSeconds: result }), content);
       return;
     }
     const ttlSeconds = this.#etcd.renew(lease);
     if (ttlSeconds instanceof Promise) {
-      this.#replyLater(call, ttlSeconds, (one) => ({ ttlSeconds: one }), content);
+      this.#replyLater(call, ttlSeconds, (result) => ({ ttlSeconds: result }), content);
     } else this.#endpoint.send({ call, ttlSeconds } satisfies EtcdReply, content);
   }
 
@@ -148,8 +151,8 @@ export class EtcdClientConnection {
   #renewNext(call: number, lease: bigint): Promise<number> {
     const context = this.#context(call);
     const renew = async () => this.#etcd.renew(lease, context);
-    const before = this.#renewals.get(call);
-    const renewal = before === undefined ? renew() : before.then(renew);
+    const previous = this.#renewals.get(call);
+    const renewal = previous === undefined ? renew() : previous.then(renew);
     this.#renewals.set(call, renewal);
     return renewal;
   }
@@ -161,7 +164,7 @@ export class EtcdClientConnection {
   #requireLeader(call: number): void {
     const { monitor } = this.#etcd;
     if (monitor === undefined || this.#leaderSubscriptions.has(call)) return;
-    if (!monitor.knowsLeader) throw new EtcdError("noLeader");
+    if (!monitor.hasLeader) throw new EtcdError("noLeader");
     const unsubscribe = monitor.onLost(() => {
       this.#reply({ call, refused: toWireError(new EtcdError("noLeader")) });
       this.#cancel(call);
@@ -176,14 +179,14 @@ export class EtcdClientConnection {
     content?: ChunkContent,
   ): void {
     answer.then(
-      (one) => this.#endpoint.send({ call, ...body(one) } satisfies EtcdReply, content),
+      (result) => this.#endpoint.send({ call, ...body(result) } satisfies EtcdReply, content),
       (error) => this.#reply({ call, refused: toWireError(error) }),
     );
   }
 
   /** The fast path for keep-alives, which make up most of etcd's traffic. */
-  #renewAtOnce(request: EtcdRequest): EtcdReply | undefined {
-    if (request.method !== "LeaseKeepAlive" || !this.#etcd.renewsAtOnce) return undefined;
+  #tryRenewSync(request: EtcdRequest): EtcdReply | undefined {
+    if (request.method !== "LeaseKeepAlive" || !this.#etcd.canRenewSync) return undefined;
     const { call } = request;
     try {
       const ttlSeconds = this.#etcd.renew(request.request.lease);

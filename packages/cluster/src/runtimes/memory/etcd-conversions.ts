@@ -2,11 +2,12 @@ import type * as port from "@leaderlab/election";
 import type * as core from "@leaderlab/etcd-core";
 
 /**
- * Conversions between the types of the election's `EtcdClient` interface ("port") and those of
- * etcd-core. The former uses byte arrays where the latter uses latin1 strings.
+ * Converts between the types of the election package's `EtcdClient` interface (the `port`
+ * namespace) and the types of etcd-core. `EtcdClient` uses byte arrays, and etcd-core uses latin1
+ * strings.
  */
 
-/** Converts bytes for the core. */
+/** Converts bytes to a latin1 string. */
 export function toByteString(bytes: Uint8Array): string {
   const buffer = Buffer.isBuffer(bytes)
     ? bytes
@@ -22,7 +23,9 @@ export function toCoreRange({ key, rangeEnd }: port.KeyRange): core.KeyRange {
   };
 }
 
-/** Converts a read. `serializable` makes no difference with a single member. */
+/**
+ * Converts a range request. `serializable` is dropped, because the store itself does not use it.
+ */
 export function toCoreRead(request: port.RangeRequest): core.RangeRequest {
   const { key, rangeEnd } = request;
   return {
@@ -65,7 +68,7 @@ function toCoreOp(operation: port.RequestOp): core.RequestOp {
   }
 }
 
-/** Converts the records of a range. */
+/** Converts a range response. */
 export function toPortRange({ revision, kvs, more, count }: core.RangeResponse): port.RangeResult {
   return { revision, kvs: kvs.map(toPortKeyValue), more, count };
 }
@@ -75,14 +78,14 @@ export function toPortTxn({ revision, succeeded, responses }: core.TxnResponse):
   return { revision, succeeded, responses: responses.map(toPortResponse) };
 }
 
-function toPortResponse(answer: core.ResponseOp): port.ResponseOp {
-  switch (answer.kind) {
+function toPortResponse(operation: core.ResponseOp): port.ResponseOp {
+  switch (operation.kind) {
     case "range":
-      return { kind: "range", response: toPortRange(answer.response) };
+      return { kind: "range", response: toPortRange(operation.response) };
     case "put":
-      return { kind: "put", response: { revision: answer.response.revision } };
+      return { kind: "put", response: { revision: operation.response.revision } };
     case "deleteRange": {
-      const { revision, deleted } = answer.response;
+      const { revision, deleted } = operation.response;
       return { kind: "deleteRange", response: { revision, deleted } };
     }
     case "txn":
@@ -90,7 +93,7 @@ function toPortResponse(answer: core.ResponseOp): port.ResponseOp {
   }
 }
 
-/** Converts a message of an accepted watch. */
+/** Converts a watch response. */
 export function toPortWatch({ revision, created, events }: core.WatchResponse): port.WatchResult {
   return {
     revision,

@@ -32,7 +32,7 @@ export type EtcdRequest = { readonly call: number } & (
       readonly request: {
         readonly range: KeyRange;
         readonly startRevision: number;
-        /** The stream ends when its member has no leader. */
+        /** Whether the stream fails when its member has no leader. */
         readonly requireLeader?: boolean;
       };
     }
@@ -50,7 +50,10 @@ export type EtcdUnaryResponse =
   | Lease
   | Record<string, never>;
 
-/** A reply: a response, a message of a stream, or an error, which ends the call. */
+/**
+ * A reply from etcd: a unary response, a watch response, a keep-alive response, or an error that
+ * ends the call.
+ */
 export type EtcdReply = { readonly call: number } & (
   | { readonly answer: EtcdUnaryResponse }
   | { readonly watched: WatchResult }

@@ -1,7 +1,7 @@
 import { nothingSettled } from "@leaderlab/clock";
 import type { CallbackKeepAlive, StreamListener } from "@leaderlab/election";
 import type { ChunkContent } from "../../faults/toxic.ts";
-import { callFailures, type EtcdCalls, type RunningCall, refusalError } from "./etcd-calls.ts";
+import { callFailures, type EtcdCalls, type RunningCall, toClientError } from "./etcd-calls.ts";
 import type { EtcdReply, EtcdRequest } from "./etcd-messages.ts";
 import type { ChannelCall, ConnectionFailure, WaitingCall } from "./memory-channel.ts";
 import type { ConnectionEnd } from "./memory-connection.ts";
@@ -41,7 +41,7 @@ export class EtcdStream<T> implements CallbackKeepAlive, RunningCall, ChannelCal
       this.#hasPendingSend = true;
       return nothingSettled;
     }
-    const reply = content?.kind === "keepAlive" ? this.#endpoint.ask(request) : undefined;
+    const reply = content?.kind === "keepAlive" ? this.#endpoint.trySendSync(request) : undefined;
     if (reply !== undefined) return this.reply(reply as EtcdReply);
     this.#endpoint.send(request, content);
     return nothingSettled;
@@ -49,7 +49,7 @@ export class EtcdStream<T> implements CallbackKeepAlive, RunningCall, ChannelCal
 
   close(): void {
     if (this.#isClosed) return;
-    this.#end();
+    this.#cleanUp();
     this.#endpoint?.send({
       call: this.#options.request.call,
       method: "cancel",
@@ -64,7 +64,8 @@ export class EtcdStream<T> implements CallbackKeepAlive, RunningCall, ChannelCal
 
   onFailure(failure: ConnectionFailure): unknown {
     if (failure !== "closed") return this.fail(callFailures[failure]);
-    // Deferred, because the listener does not have the stream yet if this runs in the constructor.
+    // Defer the failure. This may run inside the constructor, before the listener has a reference
+    // to the stream.
     return queueMicrotask(() => this.fail(callFailures.closed));
   }
 
@@ -72,7 +73,7 @@ export class EtcdStream<T> implements CallbackKeepAlive, RunningCall, ChannelCal
     if ("refused" in reply) {
       // etcd reports a watch error as a message on the open stream, so the client has to close it.
       this.close();
-      return this.#options.listener.onEnd(refusalError(reply.refused));
+      return this.#options.listener.onEnd(toClientError(reply.refused));
     }
     const message = this.#options.read(reply);
     return message === undefined ? nothingSettled : this.#options.listener.onMessage(message);
@@ -80,11 +81,11 @@ export class EtcdStream<T> implements CallbackKeepAlive, RunningCall, ChannelCal
 
   fail(error: unknown): unknown {
     if (this.#isClosed) return nothingSettled;
-    this.#end();
+    this.#cleanUp();
     return this.#options.listener.onEnd(error);
   }
 
-  #end(): void {
+  #cleanUp(): void {
     this.#isClosed = true;
     this.#waiting?.cancel();
     this.#calls.running.delete(this.#options.request.call);

@@ -1,5 +1,5 @@
 import { nothingSettled, type Timer } from "@leaderlab/clock";
-import { callFailures, type EtcdCalls, type RunningCall, refusalError } from "./etcd-calls.ts";
+import { callFailures, type EtcdCalls, type RunningCall, toClientError } from "./etcd-calls.ts";
 import type { EtcdReply, EtcdRequest, EtcdUnaryResponse } from "./etcd-messages.ts";
 import type { ChannelCall, ConnectionFailure, WaitingCall } from "./memory-channel.ts";
 import type { ConnectionEnd, NetworkHost } from "./memory-connection.ts";
@@ -13,8 +13,8 @@ export interface UnaryCallOptions {
 
 /** One unary request to the simulated etcd, with a timeout. */
 export class EtcdUnaryCall implements RunningCall, ChannelCall {
-  /** Rejects with an EtcdClientError or the signal's reason. */
-  readonly answer: Promise<EtcdUnaryResponse>;
+  /** The response. Rejects with an EtcdClientError or the signal's reason. */
+  readonly response: Promise<EtcdUnaryResponse>;
   readonly #calls: EtcdCalls;
   readonly #request: EtcdRequest;
   readonly #signal: AbortSignal | undefined;
@@ -22,18 +22,20 @@ export class EtcdUnaryCall implements RunningCall, ChannelCall {
   readonly #waiting: WaitingCall | undefined;
   readonly #onAbort = () => void this.#abandon(this.#signal?.reason);
   #endpoint: ConnectionEnd | undefined;
-  #resolve: (answer: EtcdUnaryResponse) => void = () => {};
+  #resolve: (response: EtcdUnaryResponse) => void = () => {};
   #reject: (error: unknown) => void = () => {};
 
   constructor(calls: EtcdCalls, { request, host, timeoutMs, signal }: UnaryCallOptions) {
     this.#calls = calls;
     this.#request = request;
     this.#signal = signal;
-    this.answer = new Promise((resolve, reject) => {
+    this.response = new Promise((resolve, reject) => {
       this.#resolve = resolve;
       this.#reject = reject;
     });
-    this.#timer = host.clock.setTimer(timeoutMs, () => this.#abandon(callFailures.late));
+    this.#timer = host.clock.setTimer(timeoutMs, () =>
+      this.#abandon(callFailures.deadlineExceeded),
+    );
     signal?.addEventListener("abort", this.#onAbort, { once: true });
     this.#waiting = calls.channel.connect(this);
   }
@@ -50,14 +52,14 @@ export class EtcdUnaryCall implements RunningCall, ChannelCall {
   }
 
   reply(reply: EtcdReply): unknown {
-    if ("refused" in reply) return this.fail(refusalError(reply.refused));
+    if ("refused" in reply) return this.fail(toClientError(reply.refused));
     if (!("answer" in reply)) return nothingSettled;
-    this.#end();
+    this.#cleanUp();
     return this.#resolve(reply.answer);
   }
 
   fail(error: unknown): unknown {
-    this.#end();
+    this.#cleanUp();
     return this.#reject(error);
   }
 
@@ -68,7 +70,7 @@ export class EtcdUnaryCall implements RunningCall, ChannelCall {
     return this.fail(error);
   }
 
-  #end(): void {
+  #cleanUp(): void {
     this.#timer.cancel();
     this.#waiting?.cancel();
     this.#calls.running.delete(this.#request.call);

@@ -9,7 +9,7 @@ test("history is compacted up to the oldest election key, once no cut-off client
   const core = createEtcd();
   for (let count = 0; count < 10; count++) core.put({ key: "k", value: "v" });
   let keys = [8, 5];
-  const limit = createHistoryLimit(clock, { keyRevisions: () => keys, cutOffMs: 1000 });
+  const limit = createHistoryLimit(clock, { keyRevisions: () => keys, retentionMs: 1000 });
   const compactedAfter = async (ms: number) => {
     await clock.advance(ms);
     limit(core);

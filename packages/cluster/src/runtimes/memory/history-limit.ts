@@ -1,6 +1,6 @@
 import type { Clock } from "@leaderlab/clock";
 import type { Etcd } from "@leaderlab/etcd-core";
-import type { HistoryUse } from "../cluster-runtime.ts";
+import type { HistoryRetention } from "../cluster-runtime.ts";
 
 /**
  * Returns a function that compacts the revisions that no client can still resume from. (A node only
@@ -9,16 +9,16 @@ import type { HistoryUse } from "../cluster-runtime.ts";
  */
 export function createHistoryLimit(
   clock: Clock,
-  { keyRevisions, cutOffMs }: HistoryUse,
+  { keyRevisions, retentionMs }: HistoryRetention,
 ): (core: Etcd) => void {
   /** The oldest revision still needed at each earlier shutdown, oldest first. */
-  let marks: { readonly atMs: number; readonly revision: number }[] = [];
+  let checkpoints: { readonly atMs: number; readonly revision: number }[] = [];
   return (core) => {
     const nowMs = clock.now();
-    const old = marks.findLast(({ atMs }) => atMs <= nowMs - cutOffMs);
-    marks = marks.filter(({ atMs }) => old === undefined || atMs > old.atMs);
-    marks.push({ atMs: nowMs, revision: Math.min(core.revision, ...keyRevisions()) });
-    const unneeded = (old?.revision ?? 0) - 1;
-    if (unneeded > Math.max(0, core.compactRevision)) core.compact(unneeded);
+    const expired = checkpoints.findLast(({ atMs }) => atMs <= nowMs - retentionMs);
+    checkpoints = checkpoints.filter(({ atMs }) => expired === undefined || atMs > expired.atMs);
+    checkpoints.push({ atMs: nowMs, revision: Math.min(core.revision, ...keyRevisions()) });
+    const compactRevision = (expired?.revision ?? 0) - 1;
+    if (compactRevision > Math.max(0, core.compactRevision)) core.compact(compactRevision);
   };
 }

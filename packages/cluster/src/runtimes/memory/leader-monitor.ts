@@ -5,38 +5,39 @@ const checkIntervalMs = 1000;
 const maxMisses = 3;
 
 /**
- * Ends the streams whose clients require a leader, when their member has had none for two to three seconds.
+ * Closes the streams that require a leader once their member has had no leader for two to three
+ * seconds.
  *
  * Mirrors: monitorLeader in etcd server/etcdserver/api/v3rpc/interceptor.go.
  */
 export class LeaderMonitor {
-  readonly #knowsLeader: () => boolean;
+  readonly #hasLeader: () => boolean;
   readonly #streams = new Set<() => void>();
   #misses = 0;
 
-  constructor(clock: Clock, knowsLeader: () => boolean) {
-    this.#knowsLeader = knowsLeader;
+  constructor(clock: Clock, hasLeader: () => boolean) {
+    this.#hasLeader = hasLeader;
     const timer = clock.setTimer(checkIntervalMs, () => {
       this.#check();
       timer.reset(checkIntervalMs);
     });
   }
 
-  get knowsLeader(): boolean {
-    return this.#knowsLeader();
+  get hasLeader(): boolean {
+    return this.#hasLeader();
   }
 
-  /** Calls `end` once when the leader is lost. Returns a function that unsubscribes. */
-  onLost(end: () => void): () => void {
-    this.#streams.add(end);
-    return () => this.#streams.delete(end);
+  /** Calls `closeStream` once when the leader is lost. Returns a function that unsubscribes. */
+  onLost(closeStream: () => void): () => void {
+    this.#streams.add(closeStream);
+    return () => this.#streams.delete(closeStream);
   }
 
   #check(): void {
-    this.#misses = this.#knowsLeader() ? 0 : this.#misses + 1;
+    this.#misses = this.#hasLeader() ? 0 : this.#misses + 1;
     if (this.#misses < maxMisses) return;
     const streams = [...this.#streams];
     this.#streams.clear();
-    for (const end of streams) end();
+    for (const closeStream of streams) closeStream();
   }
 }

@@ -7,8 +7,8 @@ import type { Call, Router } from "@leaderlab/rpc";
 import type { Toxic } from "../../faults/toxic.ts";
 import { forkRandom } from "./fork-random.ts";
 import type { ConnectionEnd } from "./memory-connection.ts";
-import { MemoryGate } from "./memory-gate.ts";
 import { MemoryNetwork } from "./memory-network.ts";
+import { MemoryProxyListener } from "./memory-proxy-listener.ts";
 import { createMemoryRpcClient } from "./memory-rpc-client.ts";
 import { ServedConnection } from "./serve-router.ts";
 import { StreamInbox } from "./stream-inbox.ts";
@@ -28,7 +28,7 @@ function lab(latencyMs = 1) {
     accepted.push(end);
     end.onMessage = (message) => received.push(message);
     end.onClose = () => received.push("closed");
-    end.onAsk = (request) => ({ answers: request });
+    end.onSyncRequest = (request) => ({ answers: request });
   });
   const addToxic = (toxic: Toxic, from = "client") =>
     network.addToxic({ link: { from, to: "server" }, direction: "both", toxic });
@@ -65,7 +65,7 @@ test("a request is answered without latency only on a low-latency, idle, healthy
     const end = await one.open();
     prepare(one, end);
     assert.deepEqual(
-      end.ask({ n: 1 }),
+      end.trySendSync({ n: 1 }),
       isAnswered ? { answers: { n: 1 } } : undefined,
       `${prepare}`,
     );
@@ -177,12 +177,12 @@ test("a call to a node fails with gRPC's code for each way in which it can end",
     "UNAVAILABLE No connection within 20 s at 20000",
   );
   type Lab = ReturnType<typeof rpcLab>;
-  const refusal = { code: "NOT_FOUND", text: "no" };
+  const rejection = { code: "NOT_FOUND", text: "no" };
   const cases: readonly (readonly [(one: Lab) => unknown, string])[] = [
     [() => {}, "DEADLINE_EXCEEDED Deadline exceeded at 50"],
     [({ rpc }) => rpc.close(), "CANCELLED Channel closed at 10"],
     [({ accepted }) => accepted[0]?.close(), "UNAVAILABLE Connection dropped at 11"],
-    [({ accepted }) => accepted[0]?.send({ call: 0, refused: refusal }), "NOT_FOUND no at 11"],
+    [({ accepted }) => accepted[0]?.send({ call: 0, refused: rejection }), "NOT_FOUND no at 11"],
     [
       ({ accepted }) => accepted[0]?.send({ call: 0, end: true }),
       "INTERNAL the call ended without a response at 11",
@@ -251,7 +251,7 @@ function gated(grpcAddress: string | undefined, isConfirmed = true) {
       listeners.add(listener) && (() => listeners.delete(listener)),
   } as unknown as LeaderTracker;
   const parts = { network: one.network, host: one.hostOf("proxy"), tracker };
-  const gate = new MemoryGate({ ...parts, address: "proxy:1", dialTimeoutMs: 200 });
+  const gate = new MemoryProxyListener({ ...parts, address: "proxy:1", dialTimeoutMs: 200 });
   return { ...one, gate, listeners };
 }
 
@@ -340,7 +340,7 @@ test("an inbox gives its messages before its first error; an abort drops them", 
   const open = new StreamInbox<number>(() => left++);
   open.push(1);
   await open.return();
-  await assert.rejects(open.next(), { message: "the stream was left" });
+  await assert.rejects(open.next(), { message: "the reader canceled the stream" });
   assert.equal(left, 1);
 });
 

@@ -1,17 +1,17 @@
 import { nothingSettled, type Timer } from "@leaderlab/clock";
 import type { DialBackoff } from "@leaderlab/election";
 import type { ConnectionEnd, NetworkHost } from "./memory-connection.ts";
-import type { DialOutcome } from "./memory-network.ts";
+import type { DialCallbacks } from "./memory-network.ts";
 
-/** Why there is no connection. */
+/** The reason why a call could not get a connection. */
 export type ConnectionFailure = "refused" | "dialTimeout" | "closed";
 
 export interface MemoryChannelOptions {
   readonly host: NetworkHost;
-  /** Opens a connection: see MemoryNetwork.dial. */
-  dial(outcome: DialOutcome): () => void;
+  /** Opens a connection. See `MemoryNetwork.dial`. */
+  dial(callbacks: DialCallbacks): () => void;
   readonly dialTimeoutMs: number;
-  /** Delays the next dial after a refusal; without it, the next call dials. */
+  /** Delays redialing after a refused connection. By default, the next call redials immediately. */
   readonly backoff?: DialBackoff | undefined;
   /** Called for each incoming message. */
   onMessage(message: object): unknown;
@@ -20,14 +20,15 @@ export interface MemoryChannelOptions {
 }
 
 /**
- * A call that needs a connection. Both methods may return `nothingSettled`, like a timer callback.
+ * A call that needs a connection. Both methods may return `nothingSettled` to tell the virtual
+ * clock that they resolved no promise.
  */
 export interface ChannelCall {
   onOpen(endpoint: ConnectionEnd): unknown;
   onFailure(failure: ConnectionFailure): unknown;
 }
 
-/** One connection for all calls of a client, opened at the first call, like gRPC's channels. */
+/** A lazily opened connection that all calls of a client share, like a gRPC channel. */
 export class MemoryChannel {
   readonly #options: MemoryChannelOptions;
   #endpoint: ConnectionEnd | undefined;
@@ -52,7 +53,7 @@ export class MemoryChannel {
     return undefined;
   }
 
-  /** Closes the connection, or stops opening one: pending and later callers fail as "closed". */
+  /** Closes the connection or cancels the dial. Pending and future calls fail with "closed". */
   close(): void {
     if (this.#isClosed) return;
     this.#isClosed = true;
@@ -61,7 +62,7 @@ export class MemoryChannel {
     cancelDial();
     this.#endpoint?.close();
     this.#endpoint = undefined;
-    for (const one of waiting) one.onFailure("closed");
+    for (const pending of waiting) pending.onFailure("closed");
   }
 
   #dial() {
@@ -69,7 +70,7 @@ export class MemoryChannel {
     const { host, backoff } = this.#options;
     const refuse = () => {
       this.#dialing = undefined;
-      return forEachCall(waiting, (one) => one.onFailure("refused"));
+      return forEachCall(waiting, (pending) => pending.onFailure("refused"));
     };
     if (backoff?.isWaiting) {
       const timer = host.clock.setTimer(0, refuse);
@@ -96,28 +97,28 @@ export class MemoryChannel {
       this.#endpoint = undefined;
       return this.#options.onBroken();
     };
-    return forEachCall(waiting, (one) => one.onOpen(endpoint));
+    return forEachCall(waiting, (pending) => pending.onOpen(endpoint));
   }
 }
 
-/** A call that waits for a connection, for a limited time. */
+/** A call that is waiting for a connection. It fails when the dial timeout expires. */
 export class WaitingCall implements ChannelCall {
   readonly #caller: ChannelCall;
-  readonly #others: Set<WaitingCall>;
+  readonly #waitingCalls: Set<WaitingCall>;
   readonly #timer: Timer;
 
   constructor(
     caller: ChannelCall,
-    others: Set<WaitingCall>,
+    waitingCalls: Set<WaitingCall>,
     { host, dialTimeoutMs }: Pick<MemoryChannelOptions, "host" | "dialTimeoutMs">,
   ) {
     this.#caller = caller;
-    this.#others = others;
+    this.#waitingCalls = waitingCalls;
     this.#timer = host.clock.setTimer(dialTimeoutMs, () => {
-      others.delete(this);
+      waitingCalls.delete(this);
       return caller.onFailure("dialTimeout");
     });
-    others.add(this);
+    waitingCalls.add(this);
   }
 
   onOpen(endpoint: ConnectionEnd): unknown {
@@ -132,7 +133,7 @@ export class WaitingCall implements ChannelCall {
 
   cancel(): void {
     this.#timer.cancel();
-    this.#others.delete(this);
+    this.#waitingCalls.delete(this);
   }
 }
 

@@ -15,7 +15,7 @@ import {
   type Verdict,
 } from "../../faults/toxic.ts";
 
-/** A machine on the network. Its clock is that of its current process. */
+/** A machine on the network. `clock` belongs to the process that currently runs on it. */
 export interface NetworkHost {
   readonly name: string;
   readonly clock: HostClock;
@@ -26,21 +26,26 @@ export interface ConnectionEnd {
   /** The name of the other side. */
   readonly peer: string;
   readonly isClosed: boolean;
-  /** Sends a message; has no effect on a closed connection. */
+  /** Sends a message. Does nothing if the connection is closed. */
   send(message: object, content?: ChunkContent): void;
   /**
    * Sends a request and returns the response synchronously, skipping the network latency. Returns
    * undefined without sending if something could delay the request or the peer cannot answer
    * synchronously.
    */
-  ask(request: object): object | undefined;
-  /** Closes this side; the other learns of it later. */
+  trySendSync(request: object): object | undefined;
+  /** Closes this side. The peer is notified when the FIN arrives. */
   close(): void;
-  /** Called for each incoming message. May return `nothingSettled`, like a timer callback. */
+  /**
+   * Called for each incoming message. May return `nothingSettled` to tell the virtual clock that it
+   * resolved no promise.
+   */
   onMessage: (message: object) => unknown;
-  /** Answers a request at once, or returns undefined. */
-  onAsk: (request: object) => object | undefined;
-  /** Called once, when the other side has closed or the connection broke; never after `close`. */
+  /** Handles a request from `trySendSync`. Returns undefined if it cannot respond synchronously. */
+  onSyncRequest: (request: object) => object | undefined;
+  /**
+   * Called once when the peer closes or the connection is reset. Not called after a local `close`.
+   */
   onClose: () => unknown;
 }
 
@@ -56,7 +61,7 @@ export interface ConnectionOptions {
   readonly isLowLatency: boolean;
   /** The network's clock. */
   readonly clock: Clock;
-  /** Randomness for its toxics. */
+  /** The source of randomness for the connection's toxics. */
   readonly random: Random;
   readonly onClosed: (connection: MemoryConnection) => void;
 }
@@ -91,7 +96,7 @@ export class MemoryConnection {
   readonly #toxics = new Map<object, ActiveToxic>();
   /** The number of packets in transit, maintained by the flows. */
   inTransit = 0;
-  #opened: () => unknown = () => {};
+  #onOpen: () => unknown = () => {};
 
   constructor(options: ConnectionOptions) {
     this.#options = options;
@@ -104,9 +109,9 @@ export class MemoryConnection {
     };
   }
 
-  /** Performs the handshake. `opened` runs on the client once the server's host has answered. */
-  open(opened: () => unknown): void {
-    this.#opened = opened;
+  /** Performs the handshake. `onOpen` runs on the client once the server's host has responded. */
+  open(onOpen: () => unknown): void {
+    this.#onOpen = onOpen;
     this.#flows.toServer.push(createPacket("handshake"));
   }
 
@@ -143,27 +148,27 @@ export class MemoryConnection {
     this.#flows[direction].push(packet);
   }
 
-  /** Implements `ConnectionEnd.ask`. */
-  ask(direction: Direction, request: object): object | undefined {
+  /** Implements `ConnectionEnd.trySendSync`. */
+  trySendSync(direction: Direction, request: object): object | undefined {
     const { isLowLatency, client, server } = this.#options;
     if (!isLowLatency || this.inTransit > 0 || this.#toxics.size > 0) return undefined;
     const isToServer = direction === "toServer";
     const receiver = isToServer ? this.serverSide : this.clientSide;
     const { clock } = isToServer ? server : client;
-    return receiver.isClosed || clock.isPaused ? undefined : receiver.onAsk(request);
+    return receiver.isClosed || clock.isPaused ? undefined : receiver.onSyncRequest(request);
   }
 
   /** Delivers a packet. Called by the flows. */
-  arrive(direction: Direction, packet: Packet): unknown {
+  deliver(direction: Direction, packet: Packet): unknown {
     if (packet.kind === "handshake") {
-      if (direction === "toClient") return this.#opened();
+      if (direction === "toClient") return this.#onOpen();
       this.#flows.toClient.push(packet);
       return nothingSettled;
     }
     const receiver = direction === "toServer" ? this.serverSide : this.clientSide;
     if (packet.kind !== "message") return receiver.abort();
     if (!receiver.isClosed) return receiver.onMessage(packet.message as object);
-    // For a closed side, or a process that is gone, the host answers with a reset.
+    // As in TCP, a message to a closed socket or an exited process triggers a reset.
     this.transmit(receiver.direction, createPacket("reset"));
     return nothingSettled;
   }
@@ -218,7 +223,7 @@ class Side implements ConnectionEnd {
   readonly peer: string;
   readonly direction: Direction;
   onMessage: (message: object) => unknown = () => {};
-  onAsk: (request: object) => object | undefined = () => undefined;
+  onSyncRequest: (request: object) => object | undefined = () => undefined;
   onClose: () => unknown = () => {};
   readonly #connection: MemoryConnection;
   #isClosed = false;
@@ -238,8 +243,8 @@ class Side implements ConnectionEnd {
     this.#connection.transmit(this.direction, createPacket("message", message, content));
   }
 
-  ask(request: object): object | undefined {
-    return this.#isClosed ? undefined : this.#connection.ask(this.direction, request);
+  trySendSync(request: object): object | undefined {
+    return this.#isClosed ? undefined : this.#connection.trySendSync(this.direction, request);
   }
 
   close(): void {
@@ -311,7 +316,7 @@ class Flow {
     this.#connection.inTransit += 1;
     if (packet.kind === "handshake") {
       // The kernel accepts connections even for a paused process.
-      network.setTimer(dueMs - sentMs, this.#arrive);
+      network.setTimer(dueMs - sentMs, this.#deliverNext);
       return true;
     }
     // Latency is in network time, so scale it for a receiver whose clock drifts.
@@ -327,22 +332,22 @@ class Flow {
     const { clock } = this.#receiver;
     if (this.#clock !== clock) {
       this.#clock = clock;
-      this.#timer = clock.setTimer(delayMs, this.#arriveByOwnTimer);
+      this.#timer = clock.setTimer(delayMs, this.#onReusableTimer);
     } else if (this.#isTimerFree) this.#timer?.reset(delayMs);
-    else clock.setTimer(delayMs, this.#arrive);
+    else clock.setTimer(delayMs, this.#deliverNext);
     this.#isTimerFree = false;
   }
 
-  readonly #arriveByOwnTimer = (): unknown => {
+  readonly #onReusableTimer = (): unknown => {
     this.#isTimerFree = true;
-    return this.#arrive();
+    return this.#deliverNext();
   };
 
-  readonly #arrive = (): unknown => {
+  readonly #deliverNext = (): unknown => {
     const packet = this.#inFlight.shift();
     if (packet === undefined) return nothingSettled;
     this.#connection.inTransit -= 1;
-    return this.#connection.arrive(this.#direction, packet);
+    return this.#connection.deliver(this.#direction, packet);
   };
 }
 

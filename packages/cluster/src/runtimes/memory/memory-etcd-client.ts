@@ -16,35 +16,41 @@ import { EtcdStream } from "./etcd-stream.ts";
 import { EtcdUnaryCall } from "./etcd-unary-call.ts";
 import { forEachCall, MemoryChannel } from "./memory-channel.ts";
 import type { NetworkHost } from "./memory-connection.ts";
-import type { DialOutcome } from "./memory-network.ts";
+import type { DialCallbacks } from "./memory-network.ts";
 import { StreamInbox } from "./stream-inbox.ts";
 
 export interface MemoryEtcdClientOptions {
   readonly host: NetworkHost;
-  /** Opens a connection: see MemoryNetwork.dial. */
-  dial(outcome: DialOutcome): () => void;
-  /** How long a call waits for a connection before it is UNAVAILABLE: 10 s in lnd. */
+  /** Opens a connection. See `MemoryNetwork.dial`. */
+  dial(outcome: DialCallbacks): () => void;
+  /**
+   * How long a call waits for a connection before failing with UNAVAILABLE. Default: 10 s, as in
+   * lnd.
+   */
   readonly dialTimeoutMs?: number;
-  /** How long a unary call waits for its response before it is DEADLINE_EXCEEDED: 30 s in lnd. */
+  /**
+   * How long a unary call waits for its response before failing with DEADLINE_EXCEEDED. Default: 30
+   * s, as in lnd.
+   */
   readonly requestTimeoutMs?: number;
-  /** Its watches end when their member has no leader. */
+  /** Whether watches fail when their member has no leader. Default: false. */
   readonly requireLeader?: boolean;
   /** Applies the reconnect backoff of Go's client. */
   readonly backoff?: DialBackoff;
 }
 
 /**
- * An EtcdClient over an in-memory connection that behaves like the real one built on npm's etcd3.
- * All calls share one lazily opened connection. A call fails as UNAVAILABLE and unsent if the
- * connection is refused or the dial times out, and as UNAVAILABLE if the connection breaks. It
- * never retries.
+ * An `EtcdClient` over an in-memory connection. It behaves like the real client, which is built on
+ * the etcd3 package. All calls share one lazily opened connection and are never retried. A call
+ * fails with UNAVAILABLE if the connection is refused, times out or breaks. In the first two cases
+ * the error is marked `notSent`.
  */
 export class MemoryEtcdClient implements EtcdConnection {
   readonly #host: NetworkHost;
   readonly #requestTimeoutMs: number;
   readonly #requireLeader: boolean;
   readonly #calls: EtcdCalls;
-  #count = 0;
+  #nextCallId = 0;
 
   constructor(options: MemoryEtcdClientOptions) {
     const { host, dialTimeoutMs = 10_000, requestTimeoutMs = 30_000 } = options;
@@ -103,7 +109,7 @@ export class MemoryEtcdClient implements EtcdConnection {
   ): CallbackStream {
     const request = { range, startRevision, ...(this.#requireLeader && { requireLeader: true }) };
     const stream = new EtcdStream(this.#calls, {
-      request: { call: this.#count++, method: "Watch", request },
+      request: { call: this.#nextCallId++, method: "Watch", request },
       read: (reply) => ("watched" in reply ? reply.watched : undefined),
       listener,
     });
@@ -120,7 +126,7 @@ export class MemoryEtcdClient implements EtcdConnection {
 
   openKeepAlive(lease: LeaseId, listener: StreamListener<KeepAlive>): CallbackKeepAlive {
     return new EtcdStream(this.#calls, {
-      request: { call: this.#count++, method: "LeaseKeepAlive", request: { lease } },
+      request: { call: this.#nextCallId++, method: "LeaseKeepAlive", request: { lease } },
       content: { kind: "keepAlive", lease },
       read: (reply) => ("ttlSeconds" in reply ? reply : undefined),
       listener,
@@ -138,9 +144,9 @@ export class MemoryEtcdClient implements EtcdConnection {
   ): ReturnType<EtcdConnection[M]> {
     const send = () => {
       if (signal?.aborted) return Promise.reject(signal.reason as Error);
-      const request = { call: this.#count++, ...body };
+      const request = { call: this.#nextCallId++, ...body };
       const options = { request, host: this.#host, timeoutMs: this.#requestTimeoutMs, signal };
-      return new EtcdUnaryCall(this.#calls, options).answer;
+      return new EtcdUnaryCall(this.#calls, options).response;
     };
     return send() as ReturnType<EtcdConnection[M]>;
   }

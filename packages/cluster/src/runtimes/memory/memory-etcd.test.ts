@@ -40,7 +40,7 @@ test("faults of etcd match a method by any of its names, add their delays, and e
   const refuses = (method: string) => {
     const faults = new RpcFaults(createSeededRandom(1));
     faults.injectFault({ method, code: "UNAVAILABLE" });
-    return faults.judge("Txn").refusal !== undefined;
+    return faults.evaluate("Txn").rejection !== undefined;
   };
   const names = ["*", "Txn", "KV/Txn", "KV/*", "etcdserverpb.KV/Txn", "/etcdserverpb.KV/*"];
   assert.deepEqual([...names, "Range", "Lease/*", "Lease/Txn"].filter(refuses), names);
@@ -49,12 +49,12 @@ test("faults of etcd match a method by any of its names, add their delays, and e
   faults.injectFault({ method: "*", delayMs: 7, count: 2, rate: 0.51 });
   faults.injectFault({ method: "*", code: "INTERNAL", count: 1 });
   const undo = faults.injectFault({ method: "*", delayMs: 100, rate: 0.5 });
-  assert.deepEqual(faults.judge("Txn"), {
+  assert.deepEqual(faults.evaluate("Txn"), {
     delayMs: 12,
-    refusal: { code: "INTERNAL", text: "injected fault" },
+    rejection: { code: "INTERNAL", text: "injected fault" },
   });
   assert.deepEqual(
-    [1, 2, 3].map(() => faults.judge("Txn").delayMs),
+    [1, 2, 3].map(() => faults.evaluate("Txn").delayMs),
     [12, 5, 0],
   );
   assert.equal(faults.isActive, true);

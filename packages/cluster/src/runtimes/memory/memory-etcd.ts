@@ -44,7 +44,7 @@ export class MemoryEtcd implements NetworkHost, EtcdBackend {
   #clock: HostClock;
   #core: Etcd;
   #isRunning = false;
-  #unlisten: () => void = () => {};
+  #stopListening: () => void = () => {};
   #timer: Timer | undefined;
   #dueMs: number | undefined;
   readonly #clients = new Set<EtcdClientConnection>();
@@ -58,7 +58,7 @@ export class MemoryEtcd implements NetworkHost, EtcdBackend {
     this.start();
   }
 
-  /** The clock of its current process. */
+  /** The clock of etcd's current process. */
   get clock(): HostClock {
     return this.#clock;
   }
@@ -76,7 +76,7 @@ export class MemoryEtcd implements NetworkHost, EtcdBackend {
   stop(): void {
     if (!this.#isRunning) return;
     this.#isRunning = false;
-    this.#unlisten();
+    this.#stopListening();
     for (const client of [...this.#clients]) client.close();
     this.#clients.clear();
     this.#timer = undefined;
@@ -94,10 +94,10 @@ export class MemoryEtcd implements NetworkHost, EtcdBackend {
     this.#core = this.#createCore();
     this.#core.importState({ ...state, leases: promoteLeases(state.leases) });
     this.#isRunning = true;
-    this.#unlisten = network.listen(this.address, this, (endpoint) => {
+    this.#stopListening = network.listen(this.address, this, (endpoint) => {
       this.#clients.add(new EtcdClientConnection(this, endpoint));
     });
-    this.#arm();
+    this.#scheduleAdvance();
   }
 
   /** Makes etcd reject or delay the requests of a method. */
@@ -111,11 +111,11 @@ export class MemoryEtcd implements NetworkHost, EtcdBackend {
     try {
       return work(this.#core);
     } finally {
-      this.#arm();
+      this.#scheduleAdvance();
     }
   }
 
-  answer(request: EtcdUnaryRequest): EtcdUnaryResponse {
+  execute(request: EtcdUnaryRequest): EtcdUnaryResponse {
     return this.apply((core) => executeRequest(core, request));
   }
 
@@ -124,29 +124,30 @@ export class MemoryEtcd implements NetworkHost, EtcdBackend {
     const core = this.#core;
     const { revision } = core;
     const nowMs = this.#clock.now();
-    let endMs = nowMs;
+    let expiryMs = nowMs;
     try {
       core.advance(nowMs);
       const ttlSeconds = core.leaseKeepAlive(lease);
-      endMs += ttlSeconds * 1000;
+      expiryMs += ttlSeconds * 1000;
       return ttlSeconds;
     } finally {
-      // A renewal usually postpones the lease's end; right after a restart of etcd it may bring it forward.
-      const isSooner = this.#dueMs === undefined || endMs < this.#dueMs;
-      if (isSooner || core.revision !== revision) this.#arm();
+      // A renewal usually postpones the lease's expiry, but right after an etcd restart it can move
+      // the expiry earlier.
+      const expiresBeforeTimer = this.#dueMs === undefined || expiryMs < this.#dueMs;
+      if (expiresBeforeTimer || core.revision !== revision) this.#scheduleAdvance();
     }
   }
 
-  get renewsAtOnce(): boolean {
+  get canRenewSync(): boolean {
     return !this.#faults.isActive;
   }
 
   /** Returns the effect of the active faults on a request. */
-  outcome(method: string) {
-    return this.#faults.judge(method);
+  getFaultEffect(method: string) {
+    return this.#faults.evaluate(method);
   }
 
-  forget(client: EtcdClientConnection): void {
+  removeClient(client: EtcdClientConnection): void {
     this.#clients.delete(client);
   }
 
@@ -164,7 +165,7 @@ export class MemoryEtcd implements NetworkHost, EtcdBackend {
    * Sets a timer for the store's next deadline. If that deadline is later postponed, the timer
    * fires early and is set again.
    */
-  #arm(): void {
+  #scheduleAdvance(): void {
     const dueMs = this.#isRunning ? this.#core.nextDeadline() : undefined;
     if (dueMs === undefined || (this.#dueMs !== undefined && this.#dueMs <= dueMs)) return;
     this.#timer?.cancel();

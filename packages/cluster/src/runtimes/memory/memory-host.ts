@@ -11,8 +11,8 @@ import {
   quickKey,
 } from "@leaderlab/lnd-sim";
 import type { RpcClient } from "@leaderlab/rpc/client";
-import type { Host, WalletlessNode } from "../cluster-runtime.ts";
-import { createWalletOver } from "../create-wallet.ts";
+import type { CreateWalletOptions, Host } from "../cluster-runtime.ts";
+import { initWallet } from "../create-wallet.ts";
 import { forkRandom } from "./fork-random.ts";
 import type { ConnectionEnd, NetworkHost } from "./memory-connection.ts";
 import { MemoryEtcdClient } from "./memory-etcd-client.ts";
@@ -28,7 +28,7 @@ export interface MemoryHostOptions {
   readonly clock: Clock;
   readonly seed: number;
   readonly network: MemoryNetwork;
-  /** The content of its password file. */
+  /** The contents of the host's password file. */
   readonly password: string;
   /** The host of external clients. */
   readonly clientHost: NetworkHost;
@@ -72,7 +72,10 @@ export class MemoryHost implements Host, NetworkHost {
     return {
       clock: this.#clock,
       random: forkRandom(seed, `life ${bootIndex} of ${this.name}`),
-      machine: this.#machine(this.#clock, forkRandom(seed, `jitter ${bootIndex} of ${this.name}`)),
+      machine: this.#createEnvironment(
+        this.#clock,
+        forkRandom(seed, `jitter ${bootIndex} of ${this.name}`),
+      ),
     };
   }
 
@@ -100,22 +103,22 @@ export class MemoryHost implements Host, NetworkHost {
     const { network, clientHost } = this.#options;
     return createMemoryRpcClient({
       host: clientHost,
-      dial: (outcome) => network.dial(clientHost, this.rpcAddress, outcome),
+      dial: (callbacks) => network.dial(clientHost, this.rpcAddress, callbacks),
     });
   }
 
-  async createWallet({ password }: WalletlessNode): Promise<void> {
-    // A client on the machine itself needs no network.
+  async createWallet({ password }: CreateWalletOptions): Promise<void> {
+    // Bypass the link, because this client runs on the node's own machine.
     const { network } = this.#options;
     const client = createMemoryRpcClient({
       host: this,
-      dial: (outcome) => network.tap(this, this.rpcAddress, outcome),
+      dial: (callbacks) => network.dialDirect(this, this.rpcAddress, callbacks),
     });
-    await createWalletOver(client, password);
+    await initWallet(client, password);
   }
 
   /** Creates the environment for one process. Its connections are closed when it exits. */
-  #machine(clock: HostClock, jitter: Random): HostEnvironment {
+  #createEnvironment(clock: HostClock, jitter: Random): HostEnvironment {
     const { network, wrapConnection, onProxied } = this.#options;
     const process: NetworkHost = { name: this.name, clock };
     return {
@@ -126,7 +129,7 @@ export class MemoryHost implements Host, NetworkHost {
           new MemoryEtcdClient({
             host: process,
             backoff: new DialBackoff(clock, jitter),
-            dial: (outcome) => network.dial(process, endpoints[0] ?? "", outcome),
+            dial: (callbacks) => network.dial(process, endpoints[0] ?? "", callbacks),
           }),
         ),
       openPorts: async (router) => {

@@ -35,9 +35,9 @@ import type { MemoryNetwork } from "./memory-network.ts";
 import { RpcFaults } from "./rpc-faults.ts";
 
 export interface MemoryMemberOptions {
-  readonly facts: MemberInfo;
+  readonly info: MemberInfo;
   /** The members that bootstrapped the cluster. */
-  readonly founders: readonly MemberInfo[];
+  readonly initialMembers: readonly MemberInfo[];
   readonly disk: MemberDisk;
   readonly clock: Clock;
   readonly random: Random;
@@ -55,10 +55,10 @@ export interface MemoryMemberOptions {
 
 /** A simulated etcd member that serves clients on the in-memory network. */
 export class MemoryMember implements NetworkHost, EtcdBackend {
-  /** The same host name as a standalone etcd, so that a node's link to it is named the same. */
+  /** Every member uses the host name `etcd`, so that a node's link is always named `NODE:etcd`. */
   readonly name = "etcd";
   /** Always false, because a renewal may have to be forwarded to the leader. */
-  readonly renewsAtOnce = false;
+  readonly canRenewSync = false;
   readonly #options: MemoryMemberOptions;
   readonly #lifecycle: MemberLifecycle;
   readonly #faults: RpcFaults;
@@ -71,14 +71,14 @@ export class MemoryMember implements NetworkHost, EtcdBackend {
   #stopListening: () => void = () => {};
 
   constructor(options: MemoryMemberOptions) {
-    const { facts, clock, random, peers, onOperation } = options;
+    const { info, clock, random, peers, onOperation } = options;
     this.#options = options;
     this.#faults = new RpcFaults(random);
     this.#clock = createHostClock(clock);
     this.#core = this.#createCore();
     this.#lifecycle = new MemberLifecycle({
-      id: facts.id,
-      name: facts.name,
+      id: info.id,
+      name: info.name,
       baseClock: clock,
       network: peers,
       random,
@@ -87,8 +87,8 @@ export class MemoryMember implements NetworkHost, EtcdBackend {
     });
   }
 
-  get facts(): MemberInfo {
-    return this.#options.facts;
+  get info(): MemberInfo {
+    return this.#options.info;
   }
 
   /** The running raft process, or undefined while the member is stopped. */
@@ -134,7 +134,10 @@ export class MemoryMember implements NetworkHost, EtcdBackend {
     onChange();
   }
 
-  /** Shuts down like SIGTERM: a frozen member resumes first, and a leader transfers leadership. */
+  /**
+   * Shuts down gracefully, like SIGTERM. A paused member is resumed first, and a leader transfers
+   * leadership.
+   */
   async stop(): Promise<void> {
     const { member } = this;
     if (member === undefined) return;
@@ -168,8 +171,8 @@ export class MemoryMember implements NetworkHost, EtcdBackend {
     return this.#faults.injectFault(fault);
   }
 
-  outcome(method: string) {
-    return this.#faults.judge(method);
+  getFaultEffect(method: string) {
+    return this.#faults.evaluate(method);
   }
 
   apply<T>(work: (core: Etcd) => T): T {
@@ -181,7 +184,7 @@ export class MemoryMember implements NetworkHost, EtcdBackend {
     }
   }
 
-  async answer(request: EtcdUnaryRequest, context?: RequestContext): Promise<EtcdUnaryResponse> {
+  async execute(request: EtcdUnaryRequest, context?: RequestContext): Promise<EtcdUnaryResponse> {
     const member = this.#requireRunning();
     const { admission } = this.#core;
     if (request.method === "Range") {
@@ -202,20 +205,20 @@ export class MemoryMember implements NetworkHost, EtcdBackend {
     return this.#requireRunning().leases.renew(lease, context);
   }
 
-  forget(client: EtcdClientConnection): void {
+  removeClient(client: EtcdClientConnection): void {
     this.#clients.delete(client);
   }
 
   #requireRunning(): Member {
-    if (this.member === undefined) throw new Error(`${this.facts.name} is not running`);
+    if (this.member === undefined) throw new Error(`${this.info.name} is not running`);
     return this.member;
   }
 
   #createCore(): MemberStore {
-    const { facts, founders, maxTxnOps } = this.#options;
-    const peers = founders.filter(({ id }) => id !== facts.id);
+    const { info, initialMembers, maxTxnOps } = this.#options;
+    const peers = initialMembers.filter(({ id }) => id !== info.id);
     const onFull = () => void this.member?.raiseNoSpaceAlarm();
-    return createEtcd({ nowMs: this.#clock.now(), member: facts, peers, maxTxnOps, onFull });
+    return createEtcd({ nowMs: this.#clock.now(), member: info, peers, maxTxnOps, onFull });
   }
 
   #nextLeaseId(): bigint {

@@ -4,10 +4,10 @@ import { foundingDisk, transferLeadership } from "@leaderlab/etcd-member";
 import type { RpcFault, Undo } from "../../faults/fault-kind.ts";
 import { leadingMember } from "../../timeline/state/member-state.ts";
 import type {
+  ClosableEtcdClient,
   ManagedEtcd,
   ManagedMember,
   MembersOptions,
-  ObserverClient,
 } from "../cluster-runtime.ts";
 import { CommittedStore } from "../members/committed-store.ts";
 import { PeerConnections } from "../members/peer-connections.ts";
@@ -22,7 +22,7 @@ export interface MemoryMembersOptions {
   readonly network: MemoryNetwork;
   readonly maxTxnOps: number;
   readonly wrapCore: (core: Etcd) => Etcd;
-  readonly wanted: MembersOptions;
+  readonly membership: MembersOptions;
 }
 
 /** A simulated etcd cluster on the in-memory network. */
@@ -32,32 +32,39 @@ export class MemoryMembers implements ManagedEtcd {
   readonly #hosts: readonly MemoryMember[];
   readonly #committed: CommittedStore;
 
-  constructor({ clock, createRandom, network, maxTxnOps, wrapCore, wanted }: MemoryMembersOptions) {
+  constructor({
+    clock,
+    createRandom,
+    network,
+    maxTxnOps,
+    wrapCore,
+    membership,
+  }: MemoryMembersOptions) {
     const committed = new CommittedStore(clock, maxTxnOps, wrapCore);
     const peers = new PeerConnections(network);
-    const founders = Array.from({ length: wanted.count }, (_, index) => {
+    const initialMembers = Array.from({ length: membership.count }, (_, index) => {
       const name = `etcd-${index + 1}`;
       const peerUrls = [`http://${name}:2380`];
       return { id: BigInt(index + 1), name, peerUrls, clientUrls: [], isLearner: false };
     });
-    const voters = founders.map(({ id }) => id);
+    const voters = initialMembers.map(({ id }) => id);
     const members: SimulatedMember[] = [];
-    this.#hosts = founders.map((facts, index) => {
+    this.#hosts = initialMembers.map((info, index) => {
       const address = `10.0.0.${index + 1}:2379`;
       const host = new MemoryMember({
-        facts,
-        founders,
+        info,
+        initialMembers,
         clock,
         network,
         peers,
         address,
         maxTxnOps,
         disk: foundingDisk(voters),
-        random: createRandom(facts.name),
+        random: createRandom(info.name),
         onOperation: committed.apply,
         onChange: () => {
           const member = members[index];
-          if (member !== undefined) wanted.onChange(member);
+          if (member !== undefined) membership.onChange(member);
         },
       });
       members.push(new SimulatedMember(host, address, clock, () => this.#leader));
@@ -69,12 +76,12 @@ export class MemoryMembers implements ManagedEtcd {
     for (const host of this.#hosts) host.start();
   }
 
-  /** Whether every member is running and knows a leader. */
+  /** Whether every member is running and has a leader. */
   get isReady(): boolean {
     return this.#hosts.every(({ member }) => member?.leader !== undefined);
   }
 
-  observe(): ObserverClient {
+  observe(): ClosableEtcdClient {
     return this.#committed.observe();
   }
 
@@ -103,7 +110,7 @@ export class MemoryMembers implements ManagedEtcd {
 
   get #leader(): MemoryMember | undefined {
     const leader = leadingMember(this.members);
-    return leader && this.#hosts.find(({ facts }) => facts.name === leader.name);
+    return leader && this.#hosts.find(({ info }) => info.name === leader.name);
   }
 }
 
@@ -123,7 +130,7 @@ class SimulatedMember implements ManagedMember {
     this.#host = host;
     this.#clock = clock;
     this.#leader = leader;
-    this.name = host.facts.name;
+    this.name = host.info.name;
     this.endpoint = { address, isTls: false, insecureSkipVerify: false };
   }
 
@@ -166,6 +173,6 @@ class SimulatedMember implements ManagedMember {
 
   async moveLeader(): Promise<void> {
     if (!this.isRunning) throw new Error(`${this.name} is not running`);
-    await transferLeadership(this.#leader()?.member, this.#host.facts.id, this.#clock);
+    await transferLeadership(this.#leader()?.member, this.#host.info.id, this.#clock);
   }
 }

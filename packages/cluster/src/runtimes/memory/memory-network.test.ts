@@ -4,12 +4,12 @@ import { createHostClock, createVirtualClock } from "@leaderlab/clock";
 import fc from "fast-check";
 import type { Toxic } from "../../faults/toxic.ts";
 import type { ConnectionEnd } from "./memory-connection.ts";
-import { MemoryNetwork, type NetworkSpeed } from "./memory-network.ts";
+import { MemoryNetwork, type NetworkLatency } from "./memory-network.ts";
 
 const address = "10.0.0.2:1";
 
 /** Two hosts, one of which listens and records what it receives. */
-function lab(speed: NetworkSpeed = {}, seed = 1) {
+function lab(speed: NetworkLatency = {}, seed = 1) {
   const clock = createVirtualClock(undefined, { settle: "microtasks" });
   const network = new MemoryNetwork({ clock, seed, speed });
   const [here, there] = ["a", "b"].map((name) => ({ name, clock: createHostClock(clock) }));

@@ -11,7 +11,7 @@ import {
 } from "./memory-connection.ts";
 
 /** The network's baseline latency, without faults. */
-export interface NetworkSpeed {
+export interface NetworkLatency {
   /** The one-way latency in milliseconds. Default: 0.5, as in a data centre. */
   readonly latencyMs?: number;
   /** Random variation, plus or minus, uniformly distributed. Default 0.25. */
@@ -19,7 +19,7 @@ export interface NetworkSpeed {
 }
 
 /** Callbacks for a dial. Exactly one is called, unless the dial is cancelled first. */
-export interface DialOutcome {
+export interface DialCallbacks {
   onOpen(endpoint: ConnectionEnd): unknown;
   /** Called if nothing is listening, or if the connection breaks during the handshake. */
   onRefused(): unknown;
@@ -34,7 +34,7 @@ interface Listener {
 export interface MemoryNetworkOptions {
   readonly clock: Clock;
   readonly seed: number;
-  readonly speed?: NetworkSpeed;
+  readonly speed?: NetworkLatency;
 }
 
 /**
@@ -75,23 +75,26 @@ export class MemoryNetwork {
     };
   }
 
-  /** Opens a connection. The returned function cancels; a connection that opens anyway is closed. */
-  dial(from: NetworkHost, address: string, outcome: DialOutcome): () => void {
+  /**
+   * Opens a connection. Returns a function that cancels the dial, or closes the connection if it is
+   * already open.
+   */
+  dial(from: NetworkHost, address: string, callbacks: DialCallbacks): () => void {
     const listener = this.#listeners.get(address);
     const { clock } = from;
     if (listener === undefined)
-      return toCancel(clock.setTimer(2 * this.#latencyMs, outcome.onRefused));
+      return toCancel(clock.setTimer(2 * this.#latencyMs, callbacks.onRefused));
     const options = this.#connectionOptions(from, listener.host);
     const connection = new MemoryConnection(options);
     this.#connections.add(connection);
     for (const applied of this.#appliedToxics) this.#apply(applied, connection);
     const { clientSide, serverSide } = connection;
-    clientSide.onClose = () => outcome.onRefused();
+    clientSide.onClose = () => callbacks.onRefused();
     connection.open(() => {
       if (clientSide.isClosed) return undefined;
       if (this.#listeners.get(address) !== listener) {
         clientSide.close();
-        return outcome.onRefused();
+        return callbacks.onRefused();
       }
       const { host } = listener;
       host.clock.setTimer(0, () => {
@@ -99,7 +102,7 @@ export class MemoryNetwork {
         else serverSide.close();
         return nothingSettled;
       });
-      return outcome.onOpen(clientSide);
+      return callbacks.onOpen(clientSide);
     });
     return () => {
       clientSide.onClose = () => {};
@@ -108,11 +111,11 @@ export class MemoryNetwork {
   }
 
   /** Opens a connection for the lab's own use, with no latency and no faults. */
-  tap(from: NetworkHost, address: string, outcome: DialOutcome): () => void {
+  dialDirect(from: NetworkHost, address: string, callbacks: DialCallbacks): () => void {
     return toCancel(
       from.clock.setTimer(0, () => {
         const listener = this.#listeners.get(address);
-        if (listener === undefined) return outcome.onRefused();
+        if (listener === undefined) return callbacks.onRefused();
         const { clientSide, serverSide } = new MemoryConnection({
           link: { from: from.name, to: listener.host.name },
           client: from,
@@ -124,12 +127,15 @@ export class MemoryNetwork {
           onClosed: () => {},
         });
         listener.accept(serverSide);
-        return outcome.onOpen(clientSide);
+        return callbacks.onOpen(clientSide);
       }),
     );
   }
 
-  /** Adds a toxic to every matching connection, current and future; the returned function removes it. */
+  /**
+   * Adds a toxic to all current and future connections that match. Returns a function that removes
+   * the toxic.
+   */
   addToxic(applied: AppliedToxic): () => void {
     this.#appliedToxics.add(applied);
     for (const connection of [...this.#connections]) this.#apply(applied, connection);
@@ -165,8 +171,8 @@ export class MemoryNetwork {
 
   #link({ from, to }: LinkName): Link {
     const name = `${from}:${to}`;
-    const known = this.#links.get(name);
-    if (known !== undefined) return known;
+    const existing = this.#links.get(name);
+    if (existing !== undefined) return existing;
     const jitterRandom = forkRandom(this.#seed, `latency ${name}`);
     const { latencyMs, jitterMs } = { latencyMs: this.#latencyMs, jitterMs: this.#jitterMs };
     const link = {
@@ -184,7 +190,7 @@ const opposite = { toServer: "toClient", toClient: "toServer", both: "both" } as
 /** One-way latencies up to this are negligible for keep-alives, which are at least 500 ms apart. */
 const maxLowLatencyMs = 1;
 
-/** Shared by the connections of one link. */
+/** The state that the connections of one link share. */
 interface Link {
   readonly latency: Latency;
   readonly random: Random;

@@ -3,14 +3,14 @@ import { RpcError, type StatusCode } from "@leaderlab/rpc";
 import type { CallSettings, RpcClient } from "@leaderlab/rpc/client";
 import { type ConnectionFailure, MemoryChannel } from "./memory-channel.ts";
 import type { ConnectionEnd, NetworkHost } from "./memory-connection.ts";
-import type { DialOutcome } from "./memory-network.ts";
+import type { DialCallbacks } from "./memory-network.ts";
 import type { RpcReply, RpcRequest } from "./rpc-messages.ts";
 import { StreamInbox } from "./stream-inbox.ts";
 
 export interface MemoryRpcClientOptions {
   readonly host: NetworkHost;
-  /** Opens a connection: see MemoryNetwork.dial. */
-  dial(outcome: DialOutcome): () => void;
+  /** Opens a connection. See `MemoryNetwork.dial`. */
+  dial(callbacks: DialCallbacks): () => void;
 }
 
 /** grpc-js's timeout for connecting. */
@@ -45,7 +45,7 @@ class RpcCalls {
   readonly #host: NetworkHost;
   readonly #channel: MemoryChannel;
   readonly #running = new Map<number, CallInbox>();
-  #calls = 0;
+  #nextCallId = 0;
 
   constructor({ host, dial }: MemoryRpcClientOptions) {
     this.#host = host;
@@ -64,7 +64,7 @@ class RpcCalls {
     request: object,
     { metadata = {}, deadline, signal }: CallSettings,
   ): AsyncGenerator<Uint8Array> {
-    const call = this.#calls++;
+    const call = this.#nextCallId++;
     let endpoint: ConnectionEnd | undefined;
     const inbox: CallInbox = new StreamInbox(() => {});
     const body = method.encodeRequest(request);
@@ -94,7 +94,7 @@ class RpcCalls {
           isFinished = error instanceof RpcError && error.code !== "CANCELLED";
           throw error;
         });
-        if (next.value === ended) {
+        if (next.value === endOfStream) {
           isFinished = true;
           return;
         }
@@ -118,7 +118,7 @@ class RpcCalls {
     const inbox = this.#running.get(reply.call);
     if (inbox === undefined) return;
     if ("body" in reply) inbox.push(reply.body);
-    else if ("end" in reply) inbox.push(ended);
+    else if ("end" in reply) inbox.push(endOfStream);
     else inbox.fail(new RpcError(reply.refused.code, reply.refused.text));
   }
 
@@ -128,9 +128,9 @@ class RpcCalls {
 }
 
 /** Marks the successful end of a call, after its messages. */
-const ended = Symbol("ended");
+const endOfStream = Symbol("ended");
 
-type CallInbox = StreamInbox<Uint8Array | typeof ended>;
+type CallInbox = StreamInbox<Uint8Array | typeof endOfStream>;
 
 function toStatus(failure: ConnectionFailure): [StatusCode, string] {
   if (failure === "closed") return ["CANCELLED", "Channel closed"];

@@ -7,7 +7,7 @@ import type { TimeControl } from "../../time/time-control.ts";
 import type {
   ClientOptions,
   ClusterRuntime,
-  HistoryUse,
+  HistoryRetention,
   ManagedEtcd,
   ManagedMember,
   MembersOptions,
@@ -23,15 +23,15 @@ import { MemoryEtcd } from "./memory-etcd.ts";
 import { MemoryEtcdClient } from "./memory-etcd-client.ts";
 import { MemoryHost } from "./memory-host.ts";
 import { MemoryMembers } from "./memory-members.ts";
-import { type DialOutcome, MemoryNetwork, type NetworkSpeed } from "./memory-network.ts";
+import { type DialCallbacks, MemoryNetwork, type NetworkLatency } from "./memory-network.ts";
 import { startMemoryProxy } from "./start-memory-proxy.ts";
 import { VirtualTime } from "./virtual-time.ts";
 
 export interface MemoryRuntimeOptions {
   /** The random seed. The same seed, options and calls produce a byte-identical timeline. */
   readonly seed: number;
-  readonly network?: NetworkSpeed;
-  /** Wraps each node's connection to etcd; for tests only. */
+  readonly network?: NetworkLatency;
+  /** Wraps each node's etcd connection. For tests only. */
   readonly wrapConnection?: (connection: EtcdConnection) => EtcdConnection;
 }
 
@@ -75,12 +75,12 @@ export class MemoryRuntime implements ClusterRuntime {
 
   async startEtcd(
     wrapCore: (core: Etcd) => Etcd,
-    use: HistoryUse,
-    wanted?: MembersOptions,
+    retention: HistoryRetention,
+    membership?: MembersOptions,
   ): Promise<ManagedEtcd> {
     const { clock } = this;
-    if (wanted !== undefined) return this.#startMembers(wrapCore, wanted);
-    const limitHistory = createHistoryLimit(clock, use);
+    if (membership !== undefined) return this.#startMembers(wrapCore, membership);
+    const limitHistory = createHistoryLimit(clock, retention);
     const random = forkRandom(this.#options.seed, "etcd");
     const network = this.#network;
     const location = { network, address: etcdAddress };
@@ -98,14 +98,14 @@ export class MemoryRuntime implements ClusterRuntime {
   /** Starts the members, and advances the clock until they have elected a leader. */
   async #startMembers(
     wrapCore: (core: Etcd) => Etcd,
-    wanted: MembersOptions,
+    membership: MembersOptions,
   ): Promise<ManagedEtcd> {
     const members = new MemoryMembers({
       clock: this.clock,
       network: this.#network,
       maxTxnOps,
       wrapCore,
-      wanted,
+      membership,
       createRandom: (name) => forkRandom(this.#options.seed, name),
     });
     this.#members = members.members;
@@ -128,13 +128,13 @@ export class MemoryRuntime implements ClusterRuntime {
     const observer = this.#observer;
     return new MemoryEtcdClient({
       host: observer,
-      dial: (outcome) => this.#network.tap(observer, etcdAddress, outcome),
+      dial: (callbacks) => this.#network.dialDirect(observer, etcdAddress, callbacks),
     });
   }
 
   connectClient(name: string, { address }: EtcdEndpoint, options: ClientOptions = {}) {
     const host = { name, clock: createHostClock(this.clock) };
-    const dial = (outcome: DialOutcome) => this.#network.dial(host, address, outcome);
+    const dial = (callbacks: DialCallbacks) => this.#network.dial(host, address, callbacks);
     return new MemoryEtcdClient({ host, dial, ...options });
   }
 
@@ -174,7 +174,7 @@ export class MemoryRuntime implements ClusterRuntime {
     const proxyLinks = this.#hasProxy ? ", proxy:etcd, proxy:NODE, client:proxy" : "";
     throw new FaultError(
       `unknown link ${formatLinkName(link)}; in memory the links are NODE:etcd, client:NODE${proxyLinks}, and * for ` +
-        `every client of one; the nodes are ${nodeNames([...this.#hosts.keys()])}`,
+        `every client of one; the nodes are ${formatNodeNames([...this.#hosts.keys()])}`,
     );
   }
 
@@ -184,7 +184,7 @@ export class MemoryRuntime implements ClusterRuntime {
 }
 
 /** Lists the first few node names. */
-function nodeNames(names: readonly string[]): string {
+function formatNodeNames(names: readonly string[]): string {
   const [shown, more] = [names.slice(0, 3).join(", "), names.length > 3 ? " …" : ""];
   return `${shown}${more}`;
 }

@@ -5,10 +5,10 @@ import type { RpcFault, Undo } from "../../faults/fault-kind.ts";
 /** The effect of the active faults on one request. */
 export interface RequestEffect {
   readonly delayMs: number;
-  readonly refusal: { readonly code: StatusCode; readonly text: string } | undefined;
+  readonly rejection: { readonly code: StatusCode; readonly text: string } | undefined;
 }
 
-const noEffect: RequestEffect = { delayMs: 0, refusal: undefined };
+const noEffect: RequestEffect = { delayMs: 0, rejection: undefined };
 
 /** The services of the methods, for matching `Put`, `KV/Put`, `etcdserverpb.KV/Put` or `KV/*`. */
 const services: Readonly<Record<string, string>> = {
@@ -22,8 +22,8 @@ const services: Readonly<Record<string, string>> = {
 };
 
 /**
- * The faults injected into a simulated etcd. Mirrors: the faults of etcd-server that affect
- * requests.
+ * The RPC faults injected into a simulated etcd. They behave like the request faults in
+ * etcd-server.
  */
 export class RpcFaults {
   readonly #random: Random;
@@ -48,7 +48,7 @@ export class RpcFaults {
     return this.#active.size > 0;
   }
 
-  judge(method: string): RequestEffect {
+  evaluate(method: string): RequestEffect {
     if (this.#active.size === 0) return noEffect;
     let delayMs = 0;
     for (const [fault, counter] of this.#active) {
@@ -59,10 +59,10 @@ export class RpcFaults {
       if (counter.hits >= count) this.#active.delete(fault);
       delayMs += fault.delayMs ?? 0;
       if (fault.code === undefined) continue;
-      const refusal = { code: fault.code as StatusCode, text: fault.text ?? "injected fault" };
-      return { delayMs, refusal };
+      const rejection = { code: fault.code as StatusCode, text: fault.text ?? "injected fault" };
+      return { delayMs, rejection };
     }
-    return { delayMs, refusal: undefined };
+    return { delayMs, rejection: undefined };
   }
 }
 

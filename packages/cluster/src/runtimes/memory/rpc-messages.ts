@@ -15,7 +15,7 @@ export type RpcRequest =
     }
   | { readonly call: number; readonly cancel: true };
 
-/** A reply: messages, then the end or an error. */
+/** A server's message. Each call gets zero or more bodies, followed by `end` or an error. */
 export type RpcReply =
   | { readonly call: number; readonly body: Uint8Array }
   | { readonly call: number; readonly end: true }

@@ -34,10 +34,10 @@ export class ServedConnection {
       this.#calls.get(request.call)?.abort(new Error("the client gave up"));
       return;
     }
-    void this.#answer(request);
+    void this.#handleCall(request);
   }
 
-  async #answer(request: Exclude<RpcRequest, { cancel: true }>): Promise<void> {
+  async #handleCall(request: Exclude<RpcRequest, { cancel: true }>): Promise<void> {
     const { call: id, path, body } = request;
     const controller = new AbortController();
     this.#calls.set(id, controller);
@@ -51,12 +51,12 @@ export class ServedConnection {
         throw new RpcError("UNIMPLEMENTED", `${path} is not served over memory`);
       }
       if (method.kind === "serverStream") {
-        for await (const one of this.#router.answerServerStream(endpoint, message, call)) {
-          this.#send({ call: id, body: method.encodeResponse(one as object) });
+        for await (const response of this.#router.answerServerStream(endpoint, message, call)) {
+          this.#send({ call: id, body: method.encodeResponse(response as object) });
         }
       } else {
-        const answer = await this.#router.answerUnary(endpoint, message, call);
-        this.#send({ call: id, body: method.encodeResponse(answer as object) });
+        const response = await this.#router.answerUnary(endpoint, message, call);
+        this.#send({ call: id, body: method.encodeResponse(response as object) });
       }
       this.#send({ call: id, end: true });
     } catch (error) {

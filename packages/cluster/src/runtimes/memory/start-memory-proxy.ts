@@ -2,8 +2,8 @@ import { defaultTimings, LeaderTracker, stateConnectionOver } from "@leaderlab/l
 import type { RuntimeProxy, RuntimeProxyOptions } from "../runtime-proxy.ts";
 import type { NetworkHost } from "./memory-connection.ts";
 import { MemoryEtcdClient } from "./memory-etcd-client.ts";
-import { MemoryGate } from "./memory-gate.ts";
 import type { MemoryNetwork } from "./memory-network.ts";
+import { MemoryProxyListener } from "./memory-proxy-listener.ts";
 import { createMemoryRpcClient } from "./memory-rpc-client.ts";
 
 export interface MemoryProxyDeps {
@@ -25,7 +25,10 @@ export function startMemoryProxy(deps: MemoryProxyDeps): RuntimeProxy {
   const { settings, prefix, etcd } = options;
   const client =
     etcd &&
-    new MemoryEtcdClient({ host, dial: (outcome) => network.dial(host, etcd.address, outcome) });
+    new MemoryEtcdClient({
+      host,
+      dial: (callbacks) => network.dial(host, etcd.address, callbacks),
+    });
   const tracker = new LeaderTracker({
     backends: options.backends.map((name) => ({
       name,
@@ -37,7 +40,7 @@ export function startMemoryProxy(deps: MemoryProxyDeps): RuntimeProxy {
         stateConnectionOver(
           createMemoryRpcClient({
             host,
-            dial: (outcome) => network.dial(host, grpcAddress, outcome),
+            dial: (callbacks) => network.dial(host, grpcAddress, callbacks),
           }),
         ),
     },
@@ -47,7 +50,13 @@ export function startMemoryProxy(deps: MemoryProxyDeps): RuntimeProxy {
     ...(settings.timings && { timings: settings.timings }),
   });
   const dialTimeoutMs = settings.timings?.checkTimeoutMs ?? defaultTimings.checkTimeoutMs;
-  const gate = new MemoryGate({ network, host, address: proxyAddress, tracker, dialTimeoutMs });
+  const listener = new MemoryProxyListener({
+    network,
+    host,
+    address: proxyAddress,
+    tracker,
+    dialTimeoutMs,
+  });
   tracker.start();
   return {
     tracker,
@@ -57,10 +66,10 @@ export function startMemoryProxy(deps: MemoryProxyDeps): RuntimeProxy {
     connect: () =>
       createMemoryRpcClient({
         host: clientHost,
-        dial: (outcome) => network.dial(clientHost, proxyAddress, outcome),
+        dial: (callbacks) => network.dial(clientHost, proxyAddress, callbacks),
       }),
     async stop() {
-      gate.stop();
+      listener.stop();
       await tracker.stop();
       client?.close();
     },

@@ -3,8 +3,8 @@
  * response per keep-alive, and one message per change of a watched key.
  */
 export class StreamInbox<T> implements AsyncIterableIterator<T> {
-  readonly #waiting: T[] = [];
-  readonly #onLeave: () => void;
+  readonly #queue: T[] = [];
+  readonly #onCancel: () => void;
   #end: { readonly error: unknown } | undefined;
   #reader:
     | {
@@ -13,20 +13,23 @@ export class StreamInbox<T> implements AsyncIterableIterator<T> {
       }
     | undefined;
 
-  /** `onLeave` is called if the reader stops iterating before the stream ends. */
-  constructor(onLeave: () => void) {
-    this.#onLeave = onLeave;
+  /** `onCancel` is called if the reader stops iterating before the stream ends. */
+  constructor(onCancel: () => void) {
+    this.#onCancel = onCancel;
   }
 
   push(message: T): void {
     if (this.#end !== undefined) return;
     const reader = this.#reader;
     this.#reader = undefined;
-    if (reader === undefined) this.#waiting.push(message);
+    if (reader === undefined) this.#queue.push(message);
     else reader.resolve({ done: false, value: message });
   }
 
-  /** The reader gets the error after earlier messages; later errors are ignored. */
+  /**
+   * Ends the stream with an error, which the reader receives after the queued messages. Only the
+   * first error is kept.
+   */
   fail(error: unknown): void {
     if (this.#end !== undefined) return;
     this.#end = { error };
@@ -37,12 +40,12 @@ export class StreamInbox<T> implements AsyncIterableIterator<T> {
 
   /** Like `fail`, but also discards the queued messages. */
   abort(error: unknown): void {
-    this.#waiting.length = 0;
+    this.#queue.length = 0;
     this.fail(error);
   }
 
   next(): Promise<IteratorResult<T>> {
-    const message = this.#waiting.shift();
+    const message = this.#queue.shift();
     if (message !== undefined) return Promise.resolve({ done: false, value: message });
     if (this.#end !== undefined) return Promise.reject(this.#end.error);
     return new Promise((resolve, reject) => {
@@ -51,8 +54,8 @@ export class StreamInbox<T> implements AsyncIterableIterator<T> {
   }
 
   return(): Promise<IteratorResult<T>> {
-    if (this.#end === undefined) this.#onLeave();
-    this.abort(new Error("the stream was left"));
+    if (this.#end === undefined) this.#onCancel();
+    this.abort(new Error("the reader canceled the stream"));
     return Promise.resolve({ done: true, value: undefined });
   }
 

@@ -5,7 +5,10 @@ import { TimeError } from "../../time/time-error.ts";
 /** The furthest that `finish` advances the clock. No node takes an hour to shut down. */
 const finishLimitMs = 3_600_000;
 
-/** Controls a simulation's clock, which only moves when advanced, by one caller at a time. */
+/**
+ * Controls a simulation's virtual clock. The clock moves only when it is advanced, and only one
+ * caller can advance it at a time.
+ */
 export class VirtualTime implements TimeControl {
   readonly mode = "virtual";
   readonly speed = 0;
@@ -30,13 +33,13 @@ export class VirtualTime implements TimeControl {
   }
 
   async step(): Promise<void> {
-    await this.#move("step", async () => {
+    await this.#advanceExclusively("step", async () => {
       await this.#clock.step();
     });
   }
 
   async advance(ms: number): Promise<void> {
-    await this.#move("advance", () => this.#clock.advance(ms));
+    await this.#advanceExclusively("advance", () => this.#clock.advance(ms));
   }
 
   /**
@@ -52,21 +55,23 @@ export class VirtualTime implements TimeControl {
     while (this.#advancing !== undefined && !isSettled)
       await Promise.race([this.#advancing, settled]);
     if (isSettled) return work;
-    await this.#move("finish", () => this.#clock.runUntil(() => isSettled, finishLimitMs));
+    await this.#advanceExclusively("finish", () =>
+      this.#clock.runUntil(() => isSettled, finishLimitMs),
+    );
     return work;
   }
 
-  async #move(verb: string, work: () => Promise<void>): Promise<void> {
+  async #advanceExclusively(operation: string, work: () => Promise<void>): Promise<void> {
     if (this.#advancing !== undefined) {
       throw new TimeError(
-        `${verb}: the clock is already being advanced; use a timer to act during an advance`,
+        `${operation}: the clock is already being advanced; use a timer to act during an advance`,
       );
     }
-    const moved = work();
+    const advanced = work();
     const clear = () => {
       this.#advancing = undefined;
     };
-    this.#advancing = moved.then(clear, clear);
-    await moved;
+    this.#advancing = advanced.then(clear, clear);
+    await advanced;
   }
 }

@@ -8,9 +8,9 @@ import {
 } from "@leaderlab/rpc/certificate";
 
 /**
- * The TLS certificate shared by all nodes of a lab. A client behind a proxy must trust whichever
- * node leads, and OpenSSL cannot tell apart several self-signed certificates that have the same
- * subject, as lnd's do.
+ * The TLS certificate shared by all nodes of a lab. Sharing is necessary because a client behind a
+ * proxy must trust whichever node is the leader. lnd's self-signed certificates all have the same
+ * subject, so OpenSSL cannot trust several of them at once.
  */
 export class LabCertificate {
   /** The TLS configuration of each node, by name. */
@@ -36,15 +36,15 @@ export class LabCertificate {
     for (const { certPath, keyPath } of this.#nodes.values()) {
       if (!existsSync(certPath) || !existsSync(keyPath)) continue;
       const files = { cert: readFileSync(certPath, "utf8"), key: readFileSync(keyPath, "utf8") };
-      if (fits(files.cert, request, nowMs)) return files;
+      if (satisfiesRequest(files.cert, request, nowMs)) return files;
     }
     return undefined;
   }
 
   #createNew(request: CertificateRequest): Promise<CertificateFiles> {
     const all = [...this.#nodes.values()];
-    const union = (own: readonly string[], extra: readonly string[]) => [
-      ...new Set([...own, ...extra]),
+    const union = (requested: readonly string[], extra: readonly string[]) => [
+      ...new Set([...requested, ...extra]),
     ];
     return createCertificate({
       ...request,
@@ -64,7 +64,7 @@ export class LabCertificate {
  * Returns true if the certificate is readable, has not expired, and has the requested names and
  * validity period.
  */
-function fits(cert: string, request: CertificateRequest, nowMs: number): boolean {
+function satisfiesRequest(cert: string, request: CertificateRequest, nowMs: number): boolean {
   try {
     const parsed = new X509Certificate(cert);
     const [from, to] = [Date.parse(parsed.validFrom), Date.parse(parsed.validTo)];

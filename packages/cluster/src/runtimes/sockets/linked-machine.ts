@@ -33,7 +33,7 @@ interface ProxyPort {
 }
 
 /** An address on which nothing listens. */
-const nowhere: Address = { host: "127.0.0.1", port: 1 };
+const closedAddress: Address = { host: "127.0.0.1", port: 1 };
 
 type Flag = ListenError["place"]["flag"];
 
@@ -65,17 +65,17 @@ export class LinkedMachine {
     this.environment = {
       ...thisMachine,
       deriveKey: (...secret) => work.track(thisMachine.deriveKey(...secret)),
-      openPorts: (router, given) => this.#openPorts(router, given),
+      openPorts: (router, portOptions) => this.#openPorts(router, portOptions),
       connectEtcd: (config, endpoints, nodeClock) =>
         thisMachine.connectEtcd(
           config,
-          endpoints.map((endpoint) => this.#relayed(endpoint)),
+          endpoints.map((endpoint) => this.#toRelayAddress(endpoint)),
           nodeClock,
         ),
     };
   }
 
-  /** Reads the address of its etcd and the names of its certificate from the node's configuration. */
+  /** Reads the etcd address and the TLS host names from the node's configuration. */
   configure({ db, cluster, tls }: Pick<LndConfig, "db" | "cluster" | "tls">): void {
     this.#options.certificate.setNode(this.#options.name, tls);
     const { etcd } = db;
@@ -101,18 +101,18 @@ export class LinkedMachine {
   }
 
   /** Reverts `freeze`. */
-  async thaw(): Promise<void> {
+  async unfreeze(): Promise<void> {
     const undos = this.#frozen;
     this.#frozen = [];
     for (const undo of undos) await undo();
   }
 
   /** Opens the relays of the link `proxy:NAME`. Must be called before the node first starts. */
-  async openToProxy(): Promise<Backend> {
+  async openProxyRelays(): Promise<Backend> {
     const { name, clock, random, registry } = this.#options;
     const link = new Link({ name: { from: "proxy", to: name }, clock, random, readsGrpc: false });
     registry.add(link);
-    const to = { grpc: nowhere, rest: nowhere };
+    const to = { grpc: closedAddress, rest: closedAddress };
     const grpc = await link.startRelay({ to: () => to.grpc });
     const rest = await link.startRelay({ to: () => to.rest });
     this.#proxyPort = { link, to, relays: [grpc, rest] };
@@ -127,15 +127,15 @@ export class LinkedMachine {
   }
 
   /** Makes the etcd relay refuse connections while etcd is down. */
-  shutEtcd(): void {
+  closeEtcdRelay(): void {
     this.#etcdRelay?.shut();
   }
 
-  async openEtcd(): Promise<void> {
+  async openEtcdRelay(): Promise<void> {
     await this.#etcdRelay?.open();
   }
 
-  #relayed(endpoint: string): string {
+  #toRelayAddress(endpoint: string): string {
     const relay = endpoint === this.#etcdHost ? this.#etcdRelay : undefined;
     return relay === undefined ? endpoint : `${parseAddress(endpoint).host}:${relay.address.port}`;
   }
@@ -146,11 +146,11 @@ export class LinkedMachine {
   ): Promise<OpenPorts> {
     await this.#startEtcdRelay();
     const { rpc, rest } = options.config;
-    const hidden = { host: "127.0.0.1", port: 0, family: 4 } as const;
+    const internalListener = { host: "127.0.0.1", port: 0, family: 4 } as const;
     const config = {
       ...options.config,
-      rpc: { ...rpc, listeners: rpc.listeners.map(() => hidden) },
-      rest: { ...rest, listeners: rest.listeners.map(() => hidden) },
+      rpc: { ...rpc, listeners: rpc.listeners.map(() => internalListener) },
+      rest: { ...rest, listeners: rest.listeners.map(() => internalListener) },
     };
     const { certificate, clock } = this.#options;
     const inner = await thisMachine.openPorts(router, {
@@ -173,7 +173,7 @@ export class LinkedMachine {
       }
       return relays.map(({ address: { host, port } }) => `${host}:${port}`);
     };
-    const shut = () => {
+    const closeRelays = () => {
       for (const relay of opened) relay.shut();
     };
     try {
@@ -181,14 +181,14 @@ export class LinkedMachine {
       const restAddresses = await open("restlisten", rest.listeners, inner.restAddresses);
       await this.#openProxyPort(inner);
       const stop = async () => {
-        shut();
+        closeRelays();
         await inner.stop();
         // Unfreeze the links, so that clients see a paused process exit like any other.
-        await this.thaw();
+        await this.unfreeze();
       };
       return { rpcAddresses, restAddresses, stop };
     } catch (error) {
-      shut();
+      closeRelays();
       await inner.stop();
       throw error;
     }
@@ -197,8 +197,8 @@ export class LinkedMachine {
   async #openProxyPort({ rpcAddresses: [grpc], restAddresses: [rest] }: OpenPorts): Promise<void> {
     const port = this.#proxyPort;
     if (port === undefined) return;
-    port.to.grpc = grpc === undefined ? nowhere : parseAddress(grpc);
-    port.to.rest = rest === undefined ? nowhere : parseAddress(rest);
+    port.to.grpc = grpc === undefined ? closedAddress : parseAddress(grpc);
+    port.to.rest = rest === undefined ? closedAddress : parseAddress(rest);
     for (const relay of port.relays) await relay.open();
   }
 
@@ -214,16 +214,16 @@ export class LinkedMachine {
     listener: LndConfig["rpc"]["listeners"][number] | undefined,
     to: Address,
   ): Promise<Relay> {
-    const known = this.#ports.get(key);
+    const existing = this.#ports.get(key);
     const listen =
       listener === undefined || "socketPath" in listener
         ? { host: "127.0.0.1", port: 0 }
         : listener;
     try {
-      if (known !== undefined) {
-        known.to = to;
-        await known.relay.open();
-        return known.relay;
+      if (existing !== undefined) {
+        existing.to = to;
+        await existing.relay.open();
+        return existing.relay;
       }
       const port: { relay: Relay; to: Address } = {
         to,
@@ -252,6 +252,9 @@ function canRelay(etcd: LndConfig["db"]["etcd"]): boolean {
 }
 
 function parseAddress(text: string): Address {
-  const at = text.lastIndexOf(":");
-  return { host: text.slice(0, at).replace(/^\[|\]$/g, ""), port: Number(text.slice(at + 1)) };
+  const colon = text.lastIndexOf(":");
+  return {
+    host: text.slice(0, colon).replace(/^\[|\]$/g, ""),
+    port: Number(text.slice(colon + 1)),
+  };
 }

@@ -39,40 +39,41 @@ export class ProgramLinks {
     if (this.#relays.size >= maxPrograms) {
       throw new FaultError(`${maxPrograms} programs already have a link; remove one first`);
     }
-    const opened = new Link({
+    const programLink = new Link({
       name: link,
       clock,
       random,
       readsGrpc: etcd.every(({ isTls }) => !isTls),
     });
-    registry.add(opened);
+    registry.add(programLink);
     const relays = new Map<string, Relay>();
     this.#relays.set(name, relays);
     for (const { address } of etcd) {
       const { hostname: host, port } = new URL(`http://${address}`);
       const to = { host: host.replace(/^\[|\]$/g, ""), port: Number(port) };
-      relays.set(address, await opened.startRelay({ to: () => to }));
+      relays.set(address, await programLink.startRelay({ to: () => to }));
     }
     return {
       name,
       endpoints: [...relays.values()].map(({ address }) => `${address.host}:${address.port}`),
       stats: () => ({
-        bytes: opened.traffic,
+        bytes: programLink.traffic,
         acceptedConnections: sum(relays, (relay) => relay.acceptedConnections ?? 0),
         openConnections: sum(relays, (relay) => relay.connections),
       }),
       close: async () => {
         if (this.#relays.get(name) !== relays) return;
         this.#relays.delete(name);
-        registry.remove(opened);
-        await opened.stop();
+        registry.remove(programLink);
+        await programLink.stop();
       },
     };
   }
 
   /**
-   * Points a caller that came through a program's link back at that link. Clients that sync their endpoints from the
-   * member list would otherwise reconnect to etcd directly and escape every fault.
+   * Rewrites the member list for callers that connected through a program's link, so that it
+   * contains the link's addresses. Otherwise, clients that auto-sync their endpoints would
+   * reconnect to etcd directly and bypass all faults.
    */
   readonly mapClientUrls: ClientUrlMapper = ({ name, clientUrls }, peer) => {
     const relays = [...this.#relays.values()].find((link) =>
@@ -81,7 +82,8 @@ export class ProgramLinks {
     const [url] = clientUrls;
     if (relays === undefined || url === undefined) return clientUrls;
     const [scheme, address = ""] = url.split("://");
-    // An advertised URL need not be a listening address. Relays are in the order of the members etcd-1, etcd-2 …
+    // The advertised URL may differ from the listen address. In that case, pick the relay by member
+    // number: etcd-1 is first, and so on.
     const index = relays.size === 1 ? 0 : Number(name.split("-").at(-1)) - 1;
     const relay = relays.get(address) ?? [...relays.values()][index];
     return relay ? [`${scheme}://${relay.address.host}:${relay.address.port}`] : [];

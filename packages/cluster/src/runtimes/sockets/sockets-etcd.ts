@@ -29,7 +29,7 @@ export interface SocketsEtcdOptions {
   readonly wrapCore: (core: Etcd) => Etcd;
   readonly mapClientUrls?: ClientUrlMapper;
   /** A custom way to start etcd. Default: start it with the lab's settings. */
-  readonly given?: Pick<ControllableEtcd, "startServer" | "graceMs"> | undefined;
+  readonly custom?: Pick<ControllableEtcd, "startServer" | "graceMs"> | undefined;
 }
 
 /** Large enough for lnd's biggest transaction, as lnd's etcd guide recommends. */
@@ -96,7 +96,7 @@ export class SocketsEtcd implements ManagedEtcd {
     await this.#options.onStart();
   }
 
-  startNextWith(dump: string): void {
+  loadOnNextStart(dump: string): void {
     try {
       checkDump(dump);
     } catch (error) {
@@ -117,7 +117,7 @@ export class SocketsEtcd implements ManagedEtcd {
   }
 
   async close(): Promise<void> {
-    await this.#server?.stop({ graceMs: this.#options.given?.graceMs ?? graceMs });
+    await this.#server?.stop({ graceMs: this.#options.custom?.graceMs ?? graceMs });
     this.#server = undefined;
   }
 }
@@ -148,10 +148,10 @@ function startServer(
   options: SocketsEtcdOptions,
   endpoints: readonly string[],
 ): Promise<EtcdServer> {
-  const { clock, random, folder, wrapCore, mapClientUrls, given } = options;
+  const { clock, random, folder, wrapCore, mapClientUrls, custom } = options;
   const stateFile = join(folder, "etcd.db");
-  if (given !== undefined)
-    return given.startServer({ clock, wrapCore, mapClientUrls, stateFile, endpoints });
+  if (custom !== undefined)
+    return custom.startServer({ clock, wrapCore, mapClientUrls, stateFile, endpoints });
   const port = endpoints[0] === undefined ? options.port : Number(new URL(endpoints[0]).port);
   return startEtcd({
     clock,

@@ -4,8 +4,8 @@ import { type LndConfig, parseLndConfig } from "@leaderlab/lnd-sim";
 import { cleanAndExpandPath } from "@leaderlab/lnd-sim/clean-path";
 import { systemEnvironment } from "@leaderlab/lnd-sim/environment";
 import { createRpcClient, type RpcClient } from "@leaderlab/rpc/client";
-import type { Host, WalletlessNode } from "../cluster-runtime.ts";
-import { createWalletOver } from "../create-wallet.ts";
+import type { CreateWalletOptions, Host } from "../cluster-runtime.ts";
+import { initWallet } from "../create-wallet.ts";
 import { LinkedMachine, type LinkedMachineOptions } from "./linked-machine.ts";
 
 /** The paths and addresses of a host. */
@@ -49,7 +49,8 @@ export class SocketsHost implements Host {
     const folder = cleanAndExpandPath(this.folder, environment);
     const outcome = parseLndConfig(flags, {
       ...environment,
-      // With a folder other than the default, lnd ignores --tlscertpath and --tlskeypath.
+      // Make this folder the default one, because lnd ignores --tlscertpath and --tlskeypath when
+      // --lnddir is not the default.
       appDir: (name) => (name === "lnd" ? folder : environment.appDir(name)),
     });
     if (outcome.outcome === "config") {
@@ -66,18 +67,18 @@ export class SocketsHost implements Host {
 
   async resume(): Promise<void> {
     this.#clock.resume();
-    await this.machine.thaw();
+    await this.machine.unfreeze();
   }
 
   readFile(path: string): Buffer {
     return readFileSync(path);
   }
 
-  connect(node: Pick<WalletlessNode, "rpcAddress" | "tlsCertPath">): RpcClient {
+  connect(node: Pick<CreateWalletOptions, "rpcAddress" | "tlsCertPath">): RpcClient {
     return createRpcClient(node.rpcAddress, { ca: readFileSync(node.tlsCertPath) });
   }
 
-  async createWallet(node: WalletlessNode): Promise<void> {
-    await createWalletOver(this.connect(node), node.password);
+  async createWallet(node: CreateWalletOptions): Promise<void> {
+    await initWallet(this.connect(node), node.password);
   }
 }

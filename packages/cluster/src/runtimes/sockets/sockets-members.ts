@@ -13,10 +13,10 @@ import {
 } from "@leaderlab/etcd-server";
 import { FaultError, type RpcFault, type Undo } from "../../faults/index.ts";
 import type {
+  ClosableEtcdClient,
   ManagedEtcd,
   ManagedMember,
   MembersOptions,
-  ObserverClient,
 } from "../cluster-runtime.ts";
 import type { EtcdStore } from "../etcd-store.ts";
 import { CommittedStore } from "../members/committed-store.ts";
@@ -34,7 +34,7 @@ export interface SocketsMembersOptions {
   readonly network: MemoryNetwork;
   readonly wrapCore: (core: Etcd) => Etcd;
   readonly mapClientUrls?: ClientUrlMapper;
-  readonly wanted: MembersOptions;
+  readonly membership: MembersOptions;
   /**
    * Called with a member's address when it stops or starts, so that links to it refuse or accept
    * connections.
@@ -42,10 +42,10 @@ export interface SocketsMembersOptions {
   readonly onStop: (address: string) => void;
   readonly onStart: (address: string) => Promise<void>;
   /** Starts the members with the caller's settings. Default: the lab's own settings. */
-  readonly given?: GivenMembers | undefined;
+  readonly custom?: CustomMembers | undefined;
 }
 
-type GivenMembers = Pick<ControllableEtcd, "startMembers" | "maxTxnOps" | "graceMs">;
+type CustomMembers = Pick<ControllableEtcd, "startMembers" | "maxTxnOps" | "graceMs">;
 
 /** The lab's built-in etcd cluster. Its members run in this process, each on its own port. */
 export class SocketsMembers implements ManagedEtcd {
@@ -67,21 +67,23 @@ export class SocketsMembers implements ManagedEtcd {
     this.endpoint = (this.members[0] as SocketsMember).endpoint;
   }
 
-  /** All members, including those that clients have added and that can now be started. */
+  /**
+   * All members, including members that were added through the API and have not been started yet.
+   */
   get members(): readonly SocketsMember[] {
     return this.#cluster.members.map((member) => {
-      const known = this.#members.get(member);
-      if (known !== undefined) return known;
+      const existing = this.#members.get(member);
+      if (existing !== undefined) return existing;
       const created = new SocketsMember(member, this.#cluster, this.#options);
       this.#members.set(member, created);
       return created;
     });
   }
 
-  /** Rejects with Node's error (EADDRINUSE …) when a port is not available. */
+  /** Starts the members. Rejects with Node's error (such as EADDRINUSE) if a port is in use. */
   static async start(options: SocketsMembersOptions): Promise<SocketsMembers> {
-    const { clock, network, wrapCore, wanted, given } = options;
-    const { maxTxnOps } = given ?? etcdLimits;
+    const { clock, network, wrapCore, membership, custom } = options;
+    const { maxTxnOps } = custom ?? etcdLimits;
     const committed = new CommittedStore(clock, maxTxnOps, wrapCore);
     let started: SocketsMembers | undefined;
     const hooks: ClusterHooks = {
@@ -90,16 +92,16 @@ export class SocketsMembers implements ManagedEtcd {
       onOperation: committed.apply,
       onRestore: committed.restore,
       onChange: ({ id }) => {
-        const member = started?.members.find((one) => one.id === id);
-        if (member !== undefined) wanted.onChange(member);
+        const member = started?.members.find((candidate) => candidate.id === id);
+        if (member !== undefined) membership.onChange(member);
       },
     };
-    const cluster = await (given?.startMembers(clock, hooks) ?? startMembers(options, hooks));
+    const cluster = await (custom?.startMembers(clock, hooks) ?? startMembers(options, hooks));
     started = new SocketsMembers(cluster, committed, options);
     return started;
   }
 
-  observe(): ObserverClient {
+  observe(): ClosableEtcdClient {
     return this.#committed.observe();
   }
 
@@ -129,7 +131,7 @@ export class SocketsMembers implements ManagedEtcd {
     await Promise.all(this.members.map(({ endpoint }) => this.#options.onStart(endpoint.address)));
   }
 
-  startNextWith(dump: string): void {
+  loadOnNextStart(dump: string): void {
     try {
       checkDump(dump);
     } catch (error) {
@@ -149,16 +151,16 @@ export class SocketsMembers implements ManagedEtcd {
   }
 
   close(): Promise<void> {
-    return this.#cluster.stop({ graceMs: this.#options.given?.graceMs ?? graceMs });
+    return this.#cluster.stop({ graceMs: this.#options.custom?.graceMs ?? graceMs });
   }
 }
 
 function startMembers(
-  { clock, random, port, wanted }: SocketsMembersOptions,
+  { clock, random, port, membership }: SocketsMembersOptions,
   hooks: ClusterHooks,
 ): Promise<EtcdClusterHandle> {
   const settings = { clock, random, port, history: false, access: etcdAccess } as const;
-  return startEtcdCluster({ members: wanted.count, ...settings, ...etcdLimits }, hooks);
+  return startEtcdCluster({ members: membership.count, ...settings, ...etcdLimits }, hooks);
 }
 
 /** Returns a read-only view of a member's store. Writing to it directly would bypass raft. */

@@ -42,11 +42,11 @@ test("time resumes at its last speed, and runs at least like the machine's when 
     [() => time.pause(), "paused 0"],
     [() => time.resume(), "real 1"],
     [() => time.setSpeed(5), "scaled 5"],
-    [() => time.finishEarly(), "scaled 5"],
+    [() => time.prepareShutdown(), "scaled 5"],
     [() => time.pause(), "paused 0"],
     [() => time.resume(), "scaled 5"],
     [() => time.setSpeed(0.5), "scaled 0.5"],
-    [() => time.finishEarly(), "real 1"],
+    [() => time.prepareShutdown(), "real 1"],
     [() => time.resume(), "real 1"],
   ];
   for (const [act, expected] of steps) {
@@ -67,7 +67,7 @@ test("time is moved only while it is paused, by one caller, with the lab's own e
   await assert.rejects(time.step(), /already being advanced/);
   await moving;
   const interrupted = time.advance(10);
-  time.finishEarly();
+  time.prepareShutdown();
   await interrupted;
   assert.equal(clock.now(), 10);
   assert.throws(() => controlled({ hasExternalEtcd: true }).time.pause(), /with an external etcd/);

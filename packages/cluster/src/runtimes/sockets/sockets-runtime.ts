@@ -11,12 +11,12 @@ import { isPeerLink } from "../../faults/link-name.ts";
 import { LinkRegistry } from "../../links/link-registry.ts";
 import type {
   ClientOptions,
+  ClosableEtcdClient,
   ClusterRuntime,
-  HistoryUse,
+  HistoryRetention,
   Host,
   ManagedEtcd,
   MembersOptions,
-  ObserverClient,
   ResolvedHostOptions,
 } from "../cluster-runtime.ts";
 import { requirePeerLink } from "../members/require-peer-link.ts";
@@ -41,11 +41,11 @@ export interface SocketsRuntimeOptions {
   readonly folder: string;
   /** The endpoints of an external etcd. If given, no etcd is started. */
   readonly etcd?: readonly EtcdEndpoint[];
-  /** An etcd configured on the command line, to start instead of the default one. */
-  readonly givenEtcd?: ControllableEtcd;
+  /** An etcd configured on the command line, which replaces the default etcd. */
+  readonly customEtcd?: ControllableEtcd;
   /** The built-in etcd's port, or 0 for a free one. */
   readonly etcdPort?: number;
-  /** The first node's gRPC port; the other nodes use the following ones. 0 picks free ports. */
+  /** The first node's gRPC port. The other nodes use consecutive ports. 0 picks free ports. */
   readonly rpcPort?: number;
   readonly restPort?: number;
   /** Called when everything has stopped. */
@@ -53,7 +53,7 @@ export interface SocketsRuntimeOptions {
 }
 
 /** The longest reconnect backoff of an etcd client, in real time. */
-const longestBackoffMs = 1200;
+const maxReconnectBackoffMs = 1200;
 
 /** Runs a cluster on real sockets on 127.0.0.1, with a link between every pair of components. */
 export class SocketsRuntime implements ClusterRuntime {
@@ -94,13 +94,13 @@ export class SocketsRuntime implements ClusterRuntime {
 
   async startEtcd(
     wrapCore: (core: Etcd) => Etcd,
-    _use: HistoryUse,
+    _retention: HistoryRetention,
     members?: MembersOptions,
   ): Promise<ManagedEtcd> {
-    const { clock, random, folder, etcdPort: port = 0, givenEtcd: given } = this.#options;
+    const { clock, random, folder, etcdPort: port = 0, customEtcd: custom } = this.#options;
     if (members !== undefined) return this.#startMembers(wrapCore, members);
     return SocketsEtcd.start({
-      given,
+      custom,
       clock,
       random,
       folder,
@@ -108,45 +108,45 @@ export class SocketsRuntime implements ClusterRuntime {
       wrapCore,
       mapClientUrls: this.#programs.mapClientUrls,
       onStop: () => {
-        for (const { machine } of this.#hosts) machine.shutEtcd();
+        for (const { machine } of this.#hosts) machine.closeEtcdRelay();
         this.#proxy?.etcdRelay?.shut();
         this.#programs.shut();
       },
       onStart: async () => {
-        for (const { machine } of this.#hosts) await machine.openEtcd();
+        for (const { machine } of this.#hosts) await machine.openEtcdRelay();
         await this.#proxy?.etcdRelay?.open();
         await this.#programs.reopen();
         // Hold the clock until clients have reconnected. Otherwise an advance would expire all
         // their leases first.
-        void this.#work.track(createRealClock().sleep(longestBackoffMs));
+        void this.#work.track(createRealClock().sleep(maxReconnectBackoffMs));
       },
     });
   }
 
   async #startMembers(
     wrapCore: (core: Etcd) => Etcd,
-    wanted: MembersOptions,
+    membership: MembersOptions,
   ): Promise<ManagedEtcd> {
-    const { clock, random, etcdPort: port = 0, givenEtcd: given } = this.#options;
+    const { clock, random, etcdPort: port = 0, customEtcd: custom } = this.#options;
     const seed = random.nextUint32();
     this.#peerNetwork = new MemoryNetwork({ clock, seed, speed: { latencyMs: 0 } });
-    const machinesOn = (address: string) =>
+    const machinesUsing = (address: string) =>
       this.#hosts.map(({ machine }) => machine).filter((machine) => machine.usesEtcd(address));
     const etcd = await SocketsMembers.start({
-      given,
+      custom,
       clock,
       random,
       port,
       network: this.#peerNetwork,
       wrapCore,
       mapClientUrls: this.#programs.mapClientUrls,
-      wanted,
+      membership,
       onStop: (address) => {
-        for (const machine of machinesOn(address)) machine.shutEtcd();
+        for (const machine of machinesUsing(address)) machine.closeEtcdRelay();
         this.#programs.shut(address);
       },
       onStart: async (address) => {
-        for (const machine of machinesOn(address)) await machine.openEtcd();
+        for (const machine of machinesUsing(address)) await machine.openEtcdRelay();
         await this.#programs.reopen(address);
       },
     });
@@ -161,7 +161,8 @@ export class SocketsRuntime implements ClusterRuntime {
   createHost(name: string, index: number, options: ResolvedHostOptions): Host {
     const { clock, random, folder, rpcPort = 0, restPort = 0 } = this.#options;
     const { listen } = options;
-    const listenAddress = (first: number) => `127.0.0.1:${first === 0 ? 0 : first + index}`;
+    const listenAddress = (basePort: number) =>
+      `127.0.0.1:${basePort === 0 ? 0 : basePort + index}`;
     const paths = {
       folder: nodeFolder(folder, name),
       passwordFile: this.#writePasswordFile(name, options),
@@ -185,7 +186,7 @@ export class SocketsRuntime implements ClusterRuntime {
     return host;
   }
 
-  connectObserver(endpoint: EtcdEndpoint): ObserverClient {
+  connectObserver(endpoint: EtcdEndpoint): ClosableEtcdClient {
     return this.connectClient("observer", endpoint);
   }
 
@@ -193,7 +194,7 @@ export class SocketsRuntime implements ClusterRuntime {
     _name: string,
     { address, user, isTls, insecureSkipVerify }: EtcdEndpoint,
     options: ClientOptions = {},
-  ): ObserverClient {
+  ): ClosableEtcdClient {
     return createEtcd3Client({
       ...options,
       endpoints: [address],
@@ -229,12 +230,12 @@ export class SocketsRuntime implements ClusterRuntime {
     }
   }
 
-  onStandstill(listener: (durationMs: number) => void): void {
-    this.time.skipStandstills(listener);
+  onSuspension(listener: (durationMs: number) => void): void {
+    this.time.skipSuspensions(listener);
   }
 
-  finishEarly(): void {
-    this.time.finishEarly();
+  prepareShutdown(): void {
+    this.time.prepareShutdown();
   }
 
   async close(): Promise<void> {

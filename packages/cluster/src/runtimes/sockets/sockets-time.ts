@@ -7,7 +7,7 @@ import type { PendingWork } from "./pending-work.ts";
  * The number of consecutive event loop turns without traffic after which the network counts as
  * idle.
  */
-const quietTurns = 8;
+const idleTurnsRequired = 8;
 /**
  * Stop waiting for an idle network after this many turns. The remaining traffic comes from external
  * clients.
@@ -17,7 +17,7 @@ const maxTurns = 2000;
  * The furthest that a step advances when nothing happens. It covers a lease expiry and the next
  * health check.
  */
-const longestStepMs = 120_000;
+const maxStepMs = 120_000;
 
 export interface SocketsTimeOptions {
   readonly clock: Clock;
@@ -35,8 +35,8 @@ export interface SocketsTimeOptions {
  */
 export class SocketsTime implements TimeControl {
   readonly #options: SocketsTimeOptions;
-  #speedBefore = 1;
-  #isMoving = false;
+  #speedBeforePause = 1;
+  #isAdvancing = false;
 
   constructor(options: SocketsTimeOptions) {
     this.#options = options;
@@ -53,11 +53,11 @@ export class SocketsTime implements TimeControl {
   }
 
   setSpeed(speed: number): void {
-    const clock = this.#scaled();
-    if (this.#isMoving)
+    const clock = this.#requireScaledClock();
+    if (this.#isAdvancing)
       throw new TimeError("the clock is already being advanced; wait for that to finish");
     clock.setSpeed(speed);
-    if (speed !== 0) this.#speedBefore = speed;
+    if (speed !== 0) this.#speedBeforePause = speed;
   }
 
   pause(): void {
@@ -65,13 +65,13 @@ export class SocketsTime implements TimeControl {
   }
 
   resume(): void {
-    if (this.speed === 0) this.setSpeed(this.#speedBefore);
+    if (this.speed === 0) this.setSpeed(this.#speedBeforePause);
   }
 
   /** Advances from timer to timer until `isDone` returns true. By default it fires one timer. */
   async step(isDone: () => boolean = () => true): Promise<void> {
-    await this.#move(async (clock) => {
-      const untilMs = clock.now() + longestStepMs;
+    await this.#advanceExclusively(async (clock) => {
+      const untilMs = clock.now() + maxStepMs;
       while (clock.speed === 0 && clock.now() < untilMs && (await clock.step())) {
         await this.#waitForIdle();
         if (isDone()) return;
@@ -82,53 +82,53 @@ export class SocketsTime implements TimeControl {
   async advance(ms: number): Promise<void> {
     if (!(ms >= 0 && Number.isFinite(ms)))
       throw new RangeError(`advance: ${ms} is not a valid duration`);
-    await this.#move((clock) => clock.advance(ms, () => this.#waitForIdle()));
+    await this.#advanceExclusively((clock) => clock.advance(ms, () => this.#waitForIdle()));
   }
 
   /**
-   * Implements `ClusterRuntime.onStandstill`. It does nothing with an external etcd, which keeps
+   * Implements `ClusterRuntime.onSuspension`. It does nothing with an external etcd, which keeps
    * running while this process is suspended.
    */
-  skipStandstills(listener: (durationMs: number) => void): void {
+  skipSuspensions(listener: (durationMs: number) => void): void {
     const { clock, hasExternalEtcd } = this.#options;
     if (isScaled(clock) && !hasExternalEtcd) clock.skipStandstills(listener);
   }
 
-  /** Implements `ClusterRuntime.finishEarly`. An `advance` or `step` in progress ends early. */
-  finishEarly(): void {
+  /** Implements `ClusterRuntime.prepareShutdown`. An `advance` or `step` in progress ends early. */
+  prepareShutdown(): void {
     const { clock } = this.#options;
     if (isScaled(clock) && clock.speed < 1) clock.setSpeed(1);
   }
 
-  async #move(work: (clock: ScaledClock) => Promise<void>): Promise<void> {
-    const clock = this.#scaled();
+  async #advanceExclusively(work: (clock: ScaledClock) => Promise<void>): Promise<void> {
+    const clock = this.#requireScaledClock();
     if (clock.speed !== 0) throw new TimeError("time is running: pause it first");
-    if (this.#isMoving)
+    if (this.#isAdvancing)
       throw new TimeError("the clock is already being advanced; wait for that to finish");
-    this.#isMoving = true;
+    this.#isAdvancing = true;
     try {
       await this.#waitForIdle();
       // The clock resumes if the cluster is stopped in the meantime.
       if (clock.speed === 0) await work(clock);
       await this.#waitForIdle();
     } finally {
-      this.#isMoving = false;
+      this.#isAdvancing = false;
     }
   }
 
   async #waitForIdle(): Promise<void> {
     const { traffic, work } = this.#options;
-    let seen = traffic();
-    for (let round = 0, quiet = 0; round < maxTurns && quiet < quietTurns; round++) {
+    let lastTraffic = traffic();
+    for (let turn = 0, idleTurns = 0; turn < maxTurns && idleTurns < idleTurnsRequired; turn++) {
       await work.settled();
       await new Promise<void>((resolve) => setImmediate(resolve));
       const now = traffic();
-      quiet = now === seen && !isUsingFiles() ? quiet + 1 : 0;
-      seen = now;
+      idleTurns = now === lastTraffic && !hasPendingFileIo() ? idleTurns + 1 : 0;
+      lastTraffic = now;
     }
   }
 
-  #scaled(): ScaledClock {
+  #requireScaledClock(): ScaledClock {
     const { clock, hasExternalEtcd } = this.#options;
     if (hasExternalEtcd) {
       throw new TimeError(
@@ -146,6 +146,6 @@ function isScaled(clock: Clock): clock is ScaledClock {
   return "setSpeed" in clock;
 }
 
-function isUsingFiles(): boolean {
+function hasPendingFileIo(): boolean {
   return process.getActiveResourcesInfo().some((resource) => resource.startsWith("FS"));
 }

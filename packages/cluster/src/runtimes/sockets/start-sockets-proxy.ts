@@ -37,16 +37,16 @@ export async function startSocketsProxy(deps: SocketsProxyDeps): Promise<Sockets
     registry.add(link);
     return link;
   };
-  const backends = await Promise.all(hosts.map((host) => host.machine.openToProxy()));
+  const backends = await Promise.all(hosts.map((host) => host.machine.openProxyRelays()));
   const etcdRelay = etcd && (await relayEtcd(etcd, addLink));
   const client = etcd && connectEtcd(etcd, etcdRelay, clock);
-  const free = { host: loopback, port: 0 };
+  const anyPort = { host: loopback, port: 0 };
   const relays: Relay[] = [];
   const proxy = await startLeaderProxy({
     backends,
     clock,
-    grpc: free,
-    rest: free,
+    grpc: anyPort,
+    rest: anyPort,
     admin: { host: loopback, port: settings.adminPort ?? 0 },
     contract: settings.contract,
     ...(client && { election: { client, prefix } }),

@@ -21,7 +21,7 @@ export async function runUntil(
 }
 
 /** Returns the events of one kind. */
-export function eventsOf<Kind extends TimelineEvent["kind"]>(
+export function filterEvents<Kind extends TimelineEvent["kind"]>(
   { events }: { readonly events: readonly TimelineEvent[] },
   kind: Kind,
 ) {

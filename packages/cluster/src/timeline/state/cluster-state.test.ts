@@ -5,7 +5,7 @@ import fc from "fast-check";
 import { startCluster } from "../../cluster/cluster.ts";
 import type { Cluster } from "../../cluster/running-cluster.ts";
 import { drawSchedule } from "../../simulation/chaos.ts";
-import { playSchedule, supervise } from "../../simulation/play-schedule.ts";
+import { runSchedule, supervise } from "../../simulation/run-schedule.ts";
 import { createTimeline } from "../timeline.ts";
 import { type ClusterState, initialState, nextState } from "./cluster-state.ts";
 import { StateHistory, stateAt } from "./state-history.ts";
@@ -48,7 +48,7 @@ test("the state from events is the cluster's own snapshot, at any moment of any 
         await using cluster = await startCluster({ runtime: "memory", seed, nodes: count, proxy });
         const names = cluster.nodes.map(({ name }) => name);
         const schedule = { profile: "chaos", nodes: count, ttlSeconds: 3, hasProxy } as const;
-        playSchedule(cluster, drawSchedule({ ...schedule, seed, durationMs: 600_000 }));
+        runSchedule(cluster, drawSchedule({ ...schedule, seed, durationMs: 600_000 }));
         supervise(cluster);
         for (const ms of steps) {
           await cluster.time.advance(ms);
@@ -64,7 +64,7 @@ test("the state from events is the cluster's own snapshot, at any moment of any 
 test("every moment of a long timeline is the sum of the events up to it", async () => {
   await using cluster = await startCluster({ runtime: "memory", seed: 3, nodes: 3 });
   const schedule = { profile: "chaos", nodes: 3, ttlSeconds: 3, seed: 3 } as const;
-  playSchedule(cluster, drawSchedule({ ...schedule, durationMs: 3_000_000 }));
+  runSchedule(cluster, drawSchedule({ ...schedule, durationMs: 3_000_000 }));
   supervise(cluster);
   await cluster.time.advance(3_000_000);
   const { events } = cluster.timeline;

@@ -38,7 +38,7 @@ export interface FaultState {
   readonly sinceMs: number;
 }
 
-/** An open window at one moment: see WindowName. */
+/** A window that is open at one moment, such as a period without a leader. See `WindowName`. */
 export interface WindowState {
   readonly window: WindowName;
   readonly nodes: readonly string[];
@@ -55,16 +55,16 @@ export interface PaymentState {
 
 /** A cluster's state at one moment, derived from its events. */
 export interface ClusterState {
-  /** The last event that it includes; 0 before the first one. */
+  /** The sequence number of the last event applied, or 0 if there is none. */
   readonly seq: number;
-  /** In the order in which the nodes first appeared. */
+  /** The nodes, in order of first appearance. */
   readonly nodes: readonly NodeState[];
-  /** The election's keys, oldest first: the first one leads. */
+  /** The election keys, oldest first. The first key belongs to the leader. */
   readonly queue: readonly KeyState[];
   /** Whether the timeline has `queued` events. Recordings before simulation revision 3 do not. */
   readonly hasQueuedEvents: boolean;
   readonly isEtcdRunning: boolean;
-  /** The members of etcd; empty when there is only one. */
+  /** The etcd members. Empty for a single-member etcd. */
   readonly members: readonly MemberState[];
   readonly faults: readonly FaultState[];
   readonly windows: readonly WindowState[];
@@ -214,13 +214,13 @@ function getProcessChanges(
     case "stopping":
       return change({ status: "stopping" });
     case "killed":
-      return change({ ...ended, status: "killed" });
+      return change({ ...notRunning, status: "killed" });
     case "exited": {
       const { code, message } = event;
       const wasStopping =
         before.nodes.find(({ name }) => name === event.node)?.status === "stopping";
       const exit = { code, ...(message !== undefined && { message }) };
-      return change({ ...ended, status: wasStopping ? "stopped" : "exited", exit });
+      return change({ ...notRunning, status: wasStopping ? "stopped" : "exited", exit });
     }
     default:
       return {};
@@ -238,7 +238,7 @@ function isSameWindow(
   return open.window !== "leaderWithoutKey" || open.nodes[0] === closed.nodes[0];
 }
 
-const ended = { state: null, isElected: false, isPaused: false } as const;
+const notRunning = { state: null, isElected: false, isPaused: false } as const;
 
 function changeNode(
   { nodes }: ClusterState,
@@ -251,5 +251,5 @@ function changeNode(
 }
 
 function stoppedNode(name: string): NodeState {
-  return { name, ...ended, status: "stopped", lease: null, exit: null };
+  return { name, ...notRunning, status: "stopped", lease: null, exit: null };
 }

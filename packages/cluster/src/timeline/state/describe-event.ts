@@ -62,11 +62,14 @@ export function eventWords(
     case "windowOpened":
       return line(describeWindow(event), "bad");
     case "windowClosed":
-      return line(`over after ${seconds(event.durationMs)}: ${describeWindow(event)}`);
+      return line(`over after ${formatDuration(event.durationMs)}: ${describeWindow(event)}`);
     case "violation":
       return line(`${event.invariant} does not hold: ${event.message}`, "bad");
     case "failover":
-      return line(`failover ${event.from} → ${event.to} in ${seconds(event.durationMs)}`, "lead");
+      return line(
+        `failover ${event.from} → ${event.to} in ${formatDuration(event.durationMs)}`,
+        "lead",
+      );
     default:
       // A recording from a later release may contain unknown kinds.
       return describeNode(event) ?? line((event as TimelineEvent).kind);
@@ -74,8 +77,8 @@ export function eventWords(
 }
 
 /**
- * Describes a member's view of etcd's leader. Followers repeat the same news, so their events are
- * dimmed.
+ * Describes a member's view of etcd's leader. Followers' events are dimmed, because they repeat
+ * what the leader's event already reported.
  */
 function describeLeader({
   member,
@@ -140,10 +143,10 @@ function describeTime(
   }
   if (event.kind === "timeAdvanced") {
     const { ms } = event;
-    return line(`time was advanced by ${ms < 1000 ? `${Math.round(ms)} ms` : seconds(ms)}`);
+    return line(`time was advanced by ${ms < 1000 ? `${Math.round(ms)} ms` : formatDuration(ms)}`);
   }
-  const lasted = seconds(event.durationMs);
-  return line(`the lab was suspended, and its clock paused, for ${lasted}`, "bad");
+  const duration = formatDuration(event.durationMs);
+  return line(`the lab was suspended, and its clock paused, for ${duration}`, "bad");
 }
 
 function describeWindow({
@@ -162,6 +165,6 @@ function line(words: string, tone: EventTone = "plain"): EventWords {
   return { words, tone };
 }
 
-function seconds(ms: number): string {
+function formatDuration(ms: number): string {
   return formatSeconds(ms, 2);
 }

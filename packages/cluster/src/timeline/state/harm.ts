@@ -2,7 +2,9 @@ import type { TimelineEvent } from "../timeline-event.ts";
 import { type ClusterState, initialState, nextState, placeOf } from "./cluster-state.ts";
 import { ServiceMeter } from "./service-meter.ts";
 
-/** Labels for the three kinds of impact that an incident can have. */
+/**
+ * Display labels for the three kinds of harm (client-visible impact) that an incident can cause.
+ */
 export const harmWords = {
   noInvoiceMs: "No invoice gets through",
   twoLeadersMs: "Two nodes lead",
@@ -20,13 +22,13 @@ export const harmKinds = Object.keys(harmWords) as readonly HarmKind[];
  */
 export type Harm = Readonly<Record<HarmKind, number>>;
 
-function harmBy(measure: (kind: HarmKind) => number): Harm {
+function buildHarm(measure: (kind: HarmKind) => number): Harm {
   return Object.fromEntries(harmKinds.map((kind) => [kind, measure(kind)])) as Harm;
 }
 
 /** Returns the maximum of each kind of impact over several runs. */
 export function worstHarm(runs: readonly { readonly harm: Harm }[]): Harm {
-  return harmBy((kind) => Math.max(0, ...runs.map(({ harm }) => harm[kind])));
+  return buildHarm((kind) => Math.max(0, ...runs.map(({ harm }) => harm[kind])));
 }
 
 interface Period {
@@ -38,7 +40,7 @@ interface Period {
 export class HarmMeter {
   readonly #service = new ServiceMeter();
   readonly #twoLeaders: Period[] = [];
-  readonly #wrongTraffic: Period[] = [];
+  readonly #misrouting: Period[] = [];
   #state = initialState();
 
   add(event: TimelineEvent): void {
@@ -46,44 +48,44 @@ export class HarmMeter {
     this.#state = nextState(this.#state, event);
     const hasTwoLeaders = this.#state.windows.some(({ window }) => window === "overlap");
     track(this.#twoLeaders, hasTwoLeaders, event.atMs);
-    track(this.#wrongTraffic, hasWrongTraffic(this.#state), event.atMs);
+    track(this.#misrouting, isMisrouting(this.#state), event.atMs);
   }
 
   /** Whether exactly one node leads, holds its key, and receives all traffic. */
   get isHealthy(): boolean {
-    return this.#state.windows.length === 0 && !hasWrongTraffic(this.#state);
+    return this.#state.windows.length === 0 && !isMisrouting(this.#state);
   }
 
   /**
-   * Returns the impact up to `endMs`. A period that is still open after `endlessMs` is reported as
+   * Returns the impact up to `endMs`. A period that is still open after `neverEndsAfterMs` is reported as
    * Infinity.
    */
-  harm(endMs: number, endlessMs: number): Harm {
+  harm(endMs: number, neverEndsAfterMs: number): Harm {
     const periods = {
       noInvoiceMs: this.#service.outages,
       twoLeadersMs: this.#twoLeaders,
-      wrongTrafficMs: this.#wrongTraffic,
+      wrongTrafficMs: this.#misrouting,
     };
     const durationMs = ({ fromMs, toMs }: Period) => {
-      const isEndless = toMs === undefined && endMs - fromMs >= endlessMs;
-      return isEndless ? Number.POSITIVE_INFINITY : Math.round((toMs ?? endMs) - fromMs);
+      const neverEnds = toMs === undefined && endMs - fromMs >= neverEndsAfterMs;
+      return neverEnds ? Number.POSITIVE_INFINITY : Math.round((toMs ?? endMs) - fromMs);
     };
-    return harmBy((kind) => Math.max(0, ...periods[kind].map(durationMs)));
+    return buildHarm((kind) => Math.max(0, ...periods[kind].map(durationMs)));
   }
 }
 
-function track(periods: Period[], isOn: boolean, atMs: number): void {
+function track(periods: Period[], isActive: boolean, atMs: number): void {
   const last = periods.at(-1);
-  const wasOn = last !== undefined && last.toMs === undefined;
-  if (isOn && !wasOn) periods.push({ fromMs: atMs, toMs: undefined });
-  else if (wasOn && !isOn) last.toMs = atMs;
+  const wasActive = last !== undefined && last.toMs === undefined;
+  if (isActive && !wasActive) periods.push({ fromMs: atMs, toMs: undefined });
+  else if (wasActive && !isActive) last.toMs = atMs;
 }
 
 /**
  * Returns true if the proxy (or, without one, the readiness probes) routes clients to a node that
  * is down, paused, on standby or deposed.
  */
-function hasWrongTraffic(state: ClusterState): boolean {
+function isMisrouting(state: ClusterState): boolean {
   const targets = state.proxyTarget === undefined ? (state.ready ?? []) : [state.proxyTarget];
   return state.nodes.some(
     (node) =>

@@ -1,4 +1,7 @@
-/** A channel at one moment. Names are those of peers, or `lnd` for the cluster; amounts are satoshis. */
+/**
+ * A channel's state at one moment. `from` and `to` are peer names, or `lnd` for the cluster.
+ * Amounts are in satoshis.
+ */
 export interface ChannelBalances {
   /** The funding outpoint, as `TXID:INDEX`. */
   readonly channelPoint: string;
@@ -95,8 +98,9 @@ export function nextChannels(
   channels: readonly ChannelBalances[],
   { channelPoint, status, from, to, capacity, fromBalance, toBalance, inFlight }: ChannelBalances,
 ): readonly ChannelBalances[] {
-  if (status === "closed") return channels.filter((one) => one.channelPoint !== channelPoint);
+  if (status === "closed")
+    return channels.filter((existing) => existing.channelPoint !== channelPoint);
   const channel = { channelPoint, status, from, to, capacity, fromBalance, toBalance, inFlight };
-  const index = channels.findIndex((one) => one.channelPoint === channelPoint);
+  const index = channels.findIndex((existing) => existing.channelPoint === channelPoint);
   return index < 0 ? [...channels, channel] : channels.with(index, channel);
 }

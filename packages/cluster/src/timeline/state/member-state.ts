@@ -6,7 +6,7 @@ export interface MemberState {
   readonly name: string;
   readonly isRunning: boolean;
   readonly isPaused: boolean;
-  /** The leader according to this member. Null if it knows of none or is not running. */
+  /** The leader according to this member. Null if the member has no leader or is not running. */
   readonly leader: string | null;
   /** The latest raft term that this member has seen. */
   readonly term: number;

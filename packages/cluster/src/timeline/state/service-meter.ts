@@ -8,9 +8,9 @@ type InvoiceEvent = Extract<TimelineEvent, { kind: "invoiceAdded" | "invoiceFail
 export interface Outage {
   /** The time of the last success before the outage, or `failedMs` if there was none. */
   readonly fromMs: number;
-  /** When the first invoice that failed or hung was sent. */
+  /** The send time of the first invoice request that failed or hung. */
   readonly failedMs: number;
-  /** That invoice's result. */
+  /** The event of the first invoice request that failed or hung. */
   readonly first: InvoiceEvent;
   /** The time of the next success. Undefined while the outage is ongoing. */
   readonly toMs: number | undefined;
@@ -58,14 +58,17 @@ export class ServiceMeter {
   /** Returns the outage in progress at `atMs`, if any. */
   at(atMs: number): Outage | undefined {
     const last = this.#outages[this.#countUntil(atMs) - 1];
-    return last !== undefined && lastsBeyond(last, atMs) ? last : undefined;
+    return last !== undefined && endsAfter(last, atMs) ? last : undefined;
   }
 
-  /** Returns the outages up to `atMs`. One that ends later is returned as ongoing. */
+  /**
+   * Returns the outages that began by `atMs`. An outage that ends after `atMs` is returned as
+   * ongoing.
+   */
   until(atMs: number): readonly Outage[] {
     return this.#outages
       .slice(0, this.#countUntil(atMs))
-      .map((outage) => (lastsBeyond(outage, atMs) ? { ...outage, toMs: undefined } : outage));
+      .map((outage) => (endsAfter(outage, atMs) ? { ...outage, toMs: undefined } : outage));
   }
 
   /**
@@ -104,7 +107,7 @@ export class ServiceMeter {
   }
 }
 
-function lastsBeyond({ toMs }: Outage, atMs: number): boolean {
+function endsAfter({ toMs }: Outage, atMs: number): boolean {
   return toMs === undefined || toMs > atMs;
 }
 

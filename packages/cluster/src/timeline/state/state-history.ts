@@ -14,7 +14,10 @@ export class StateHistory {
   readonly #checkpoints: ClusterState[];
   #last: ClusterState;
 
-  /** `start` is the state before the first event, or the names of nodes that may not have started yet. */
+  /**
+   * `start` is the state before the first event. Pass node names instead to begin with those nodes
+   * stopped.
+   */
   constructor(
     events: Iterable<TimelineEvent> = [],
     start: ClusterState | readonly string[] = initialState(),

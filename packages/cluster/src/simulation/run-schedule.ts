@@ -5,25 +5,27 @@ import type { Cluster } from "../cluster/running-cluster.ts";
 import type { ActiveFault } from "../faults/active-fault.ts";
 import { FaultError } from "../faults/fault-kind.ts";
 import type { FaultSpec } from "../faults/fault-table.ts";
-import { leaderName, type ScheduledFault } from "./scheduled-fault.ts";
+import { leaderPlaceholder, type ScheduledFault } from "./scheduled-fault.ts";
 
 /** The delay before the supervisor restarts a node that has exited. */
 const restartDelayMs = 5000;
 
-/** Something that a schedule did to the cluster. Without hits, it had no effect. */
-type Applied = Pick<ActiveFault, "hits">;
+/**
+ * A schedule entry that was applied to the cluster. It had an effect only if `hits` is above zero.
+ */
+type AppliedEntry = Pick<ActiveFault, "hits">;
 
 /**
- * Plays a schedule on the cluster's clock, starting now. Entries that are impossible when they come
+ * Runs a schedule on the cluster's clock, starting now. Entries that are impossible when they come
  * due, such as killing a node that is already down, are skipped. Returns a function that counts the
  * entries that have had an effect.
  */
-export function playSchedule(cluster: Cluster, schedule: readonly ScheduledFault[]): () => number {
-  const applied: Applied[] = [];
+export function runSchedule(cluster: Cluster, schedule: readonly ScheduledFault[]): () => number {
+  const applied: AppliedEntry[] = [];
   for (const entry of schedule) {
     cluster.clock.setTimer(
       entry.atMs,
-      () => void play(cluster, entry, applied).catch(ignoreStateError),
+      () => void runEntry(cluster, entry, applied).catch(ignoreStateError),
     );
   }
   return () => applied.filter(({ hits = 0 }) => hits > 0).length;
@@ -51,7 +53,11 @@ export function supervise(cluster: Cluster): () => void {
   };
 }
 
-async function play(cluster: Cluster, entry: ScheduledFault, applied: Applied[]): Promise<void> {
+async function runEntry(
+  cluster: Cluster,
+  entry: ScheduledFault,
+  applied: AppliedEntry[],
+): Promise<void> {
   const { clock } = cluster;
   if ("fault" in entry) {
     const spec = resolveLeader(entry.fault, cluster);
@@ -60,11 +66,11 @@ async function play(cluster: Cluster, entry: ScheduledFault, applied: Applied[])
     applied.push(fault);
     await clock.sleep(entry.lastsMs);
     await fault.undo();
-    if (spec.kind === "dropWatchEvents") await breakStreams(cluster, spec.link);
+    if (spec.kind === "dropWatchEvents") await resetConnections(cluster, spec.link);
     return;
   }
   const name = "kill" in entry ? entry.kill : entry.stop;
-  const node = name === leaderName ? findLeader(cluster) : cluster.node(name);
+  const node = name === leaderPlaceholder ? findLeader(cluster) : cluster.node(name);
   if (node === undefined) return;
   if ("kill" in entry ? node.isUp : node.status === "running") applied.push({ hits: 1 });
   if ("kill" in entry) await node.kill();
@@ -77,7 +83,7 @@ async function play(cluster: Cluster, entry: ScheduledFault, applied: Applied[])
  * Resets the link's connections so that watchers resume and catch up. Otherwise a dropped watch
  * event would be lost forever, which cannot happen with a real etcd and network.
  */
-async function breakStreams(cluster: Cluster, link: string): Promise<void> {
+async function resetConnections(cluster: Cluster, link: string): Promise<void> {
   const fault = await cluster.inject({ kind: "reset", link });
   await fault.undo();
 }
@@ -89,10 +95,10 @@ function findLeader({ nodes }: Cluster) {
 /** Substitutes the current leader's name for `@leader`. Returns undefined if there is no leader. */
 function resolveLeader(fault: FaultSpec, cluster: Cluster): FaultSpec | undefined {
   const text = JSON.stringify(fault);
-  if (!text.includes(leaderName)) return fault;
+  if (!text.includes(leaderPlaceholder)) return fault;
   const leader = findLeader(cluster);
   if (leader === undefined) return undefined;
-  return JSON.parse(text.replaceAll(leaderName, leader.name)) as FaultSpec;
+  return JSON.parse(text.replaceAll(leaderPlaceholder, leader.name)) as FaultSpec;
 }
 
 /** Ignores errors that mean an action is not possible at this moment. Anything else is a bug. */

@@ -2,7 +2,7 @@ import type { Backend, LeaderTracker } from "@leaderlab/leader-proxy";
 import type { ConnectionEnd, NetworkHost } from "./memory-connection.ts";
 import type { MemoryNetwork } from "./memory-network.ts";
 
-export interface MemoryGateOptions {
+export interface MemoryProxyListenerOptions {
   readonly network: MemoryNetwork;
   /** The proxy's host. */
   readonly host: NetworkHost;
@@ -12,24 +12,26 @@ export interface MemoryGateOptions {
 }
 
 /** Limits the messages buffered before forwarding starts. Real clients send far fewer. */
-const maxWaiting = 1000;
+const maxBufferedMessages = 1000;
 
 /**
  * The in-memory equivalent of the proxy's listener. A client is forwarded once the connection to
  * the leader is open and the leader has confirmed its state. All connections are closed when the
  * leader changes.
  */
-export class MemoryGate {
-  readonly #routes = new Set<MemoryRoute>();
+export class MemoryProxyListener {
+  readonly #connections = new Set<ProxiedConnection>();
   readonly #stopListening: () => void;
   readonly #unsubscribe: () => void;
 
-  constructor(options: MemoryGateOptions) {
+  constructor(options: MemoryProxyListenerOptions) {
     const { network, host, address, tracker } = options;
     this.#stopListening = network.listen(address, host, (client) => {
-      const route: MemoryRoute = new MemoryRoute(client, options, () => this.#routes.delete(route));
-      this.#routes.add(route);
-      void route.run();
+      const connection: ProxiedConnection = new ProxiedConnection(client, options, () =>
+        this.#connections.delete(connection),
+      );
+      this.#connections.add(connection);
+      void connection.run();
     });
     this.#unsubscribe = tracker.onChange(() => this.#closeAll());
   }
@@ -41,28 +43,28 @@ export class MemoryGate {
   }
 
   #closeAll(): void {
-    for (const route of [...this.#routes]) route.close();
+    for (const connection of [...this.#connections]) connection.close();
   }
 }
 
 /** One client's connection to the leader. */
-class MemoryRoute {
+class ProxiedConnection {
   readonly #client: ConnectionEnd;
-  readonly #options: MemoryGateOptions;
+  readonly #options: MemoryProxyListenerOptions;
   readonly #onClosed: () => void;
   /** Messages that the client sent before forwarding started. */
-  #waiting: object[] = [];
+  #buffered: object[] = [];
   #leader: ConnectionEnd | undefined;
   #isClosed = false;
 
-  constructor(client: ConnectionEnd, options: MemoryGateOptions, onClosed: () => void) {
+  constructor(client: ConnectionEnd, options: MemoryProxyListenerOptions, onClosed: () => void) {
     this.#client = client;
     this.#options = options;
     this.#onClosed = onClosed;
     client.onClose = () => this.close();
     client.onMessage = (message) => {
-      this.#waiting.push(message);
-      if (this.#waiting.length > maxWaiting) this.close();
+      this.#buffered.push(message);
+      if (this.#buffered.length > maxBufferedMessages) this.close();
     };
   }
 
@@ -84,7 +86,7 @@ class MemoryRoute {
   close(): void {
     this.#leader?.close();
     this.#client.close();
-    this.#waiting = [];
+    this.#buffered = [];
     if (this.#isClosed) return;
     this.#isClosed = true;
     this.#onClosed();
@@ -93,7 +95,7 @@ class MemoryRoute {
   #forward(leader: ConnectionEnd): void {
     leader.onMessage = (message) => this.#client.send(message);
     this.#client.onMessage = (message) => leader.send(message);
-    for (const message of this.#waiting.splice(0)) leader.send(message);
+    for (const message of this.#buffered.splice(0)) leader.send(message);
   }
 
   #dial({ grpcAddress }: Backend): Promise<ConnectionEnd | undefined> {
