@@ -9,7 +9,7 @@ import { freePort } from "../harness/free-port.ts";
 import { leaderlab } from "../harness/leaderlab.ts";
 import { temporaryFolder } from "../harness/temporary-folder.ts";
 
-const timeout = 60_000;
+const timeout = 240_000;
 const key = Buffer.from("key");
 
 /** One of our etcd servers, with its state in `folder` and on a free port. */

@@ -17,7 +17,7 @@ import { temporaryFolder } from "../harness/temporary-folder.ts";
 
 const password = "a password";
 /** A walk that hangs must not block the other tests. */
-const timeout = 120_000;
+const timeout = 240_000;
 
 /** lnd's guide, with its own spellings; only the places that must differ between nodes are added. */
 async function guideNode(

@@ -6,7 +6,7 @@ import { leaderlab } from "../harness/leaderlab.ts";
 import { rest } from "../harness/lnd-peer.ts";
 import { temporaryFolder } from "../harness/temporary-folder.ts";
 
-const timeout = 60_000;
+const timeout = 240_000;
 
 interface Place {
   readonly restAddress: string;

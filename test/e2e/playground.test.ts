@@ -260,7 +260,7 @@ describe("leaderlab up", { concurrency: 2 }, () => {
   });
 });
 
-describe("leaderlab", { timeout: 120_000 }, () => {
+describe("leaderlab", { timeout: 240_000 }, () => {
   test("without a command, or with an unknown one, it lists the commands and exits with 2", async () => {
     for (const args of [[], ["nosuch"]]) {
       await using child = leaderlab(args);

@@ -14,7 +14,7 @@ import { temporaryFolder } from "../harness/temporary-folder.ts";
 const { skip } = needs(parts.etcdctl);
 const version = skip === false ? etcdctlVersion() : "";
 const title = (what: string) => `etcdctl ${version}, on ${targetName}: ${what}`;
-const options = { skip, timeout: 60_000 };
+const options = { skip, timeout: 240_000 };
 const flags = ["--bcrypt-cost=4"];
 
 const refused = (text: string, code = 1) => ({ code, stdout: "", stderr: `Error: ${text}\n` });

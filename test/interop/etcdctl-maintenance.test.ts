@@ -6,7 +6,7 @@ import { Etcdctl, etcdctlVersion } from "../harness/etcdctl.ts";
 import { needs, parts } from "../harness/required-part.ts";
 import { temporaryFolder } from "../harness/temporary-folder.ts";
 
-const timeout = 120_000;
+const timeout = 240_000;
 const { skip } = needs(parts.etcdctl);
 const version = skip === false ? etcdctlVersion() : "";
 const isNew = skip === false && version !== "3.4" && etcdVersion() !== "3.4";

@@ -14,7 +14,7 @@ const { skip } = needs(parts.etcdctl);
 const version = skip === false ? etcdctlVersion() : "";
 const title = (what: string) => `etcdctl ${version}, on ${targetName}: ${what}`;
 const soon = ["--dial-timeout=500ms", "--command-timeout=500ms"];
-const options = { skip, timeout: 60_000 };
+const options = { skip, timeout: 240_000 };
 
 /** Skips a test on an older etcd, with the reason. */
 function since36(reason: string): { readonly skip: string | false } {

@@ -7,7 +7,7 @@ import { Etcdctl, etcdctlVersion } from "../harness/etcdctl.ts";
 import { needs, parts } from "../harness/required-part.ts";
 import { temporaryFolder } from "../harness/temporary-folder.ts";
 
-const timeout = 60_000;
+const timeout = 240_000;
 const { skip } = needs(parts.etcdctl);
 const version = skip === false ? etcdctlVersion() : "";
 

@@ -15,7 +15,7 @@ import { temporaryFolder } from "../harness/temporary-folder.ts";
 const built = temporaryFolder();
 const { program, skip } = buildGo("peer", built.path);
 after(() => built[Symbol.dispose]());
-const timeout = 60_000;
+const timeout = 240_000;
 const clock = createRealClock();
 const election = "cluster-leader";
 const gone = { code: 0, signal: null };

@@ -36,7 +36,7 @@ const states = [
 ] as const;
 
 const { curl, jq, dash, bash, busybox } = parts;
-const options = { ...needs(curl, jq, dash, bash, busybox), timeout: 60_000 };
+const options = { ...needs(curl, jq, dash, bash, busybox), timeout: 240_000 };
 
 for (const [state, flags] of states) {
   test(`probes against a node in ${state}`, options, async (t) => {

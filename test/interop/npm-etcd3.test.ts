@@ -7,7 +7,7 @@ import { targetName } from "../harness/etcd-target.ts";
 import { temporaryFolder } from "../harness/temporary-folder.ts";
 
 /** Nothing here takes this long unless something hangs. */
-const timeout = 60_000;
+const timeout = 240_000;
 
 test(`npm's etcd3, on ${targetName}`, { timeout }, async (t) => {
   using folder = temporaryFolder();

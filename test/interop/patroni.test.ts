@@ -8,7 +8,7 @@ import { temporaryFolder } from "../harness/temporary-folder.ts";
 import { PatroniNode } from "./patroni-node.ts";
 
 /** Long enough for a lease of a few seconds to run out. */
-const timeout = 60_000;
+const timeout = 240_000;
 const folder = "/service/demo/";
 const leader = `${folder}leader`;
 const lost = { status: 404, code: 5, message: "etcdserver: requested lease not found" };

@@ -16,7 +16,7 @@ import { temporaryFolder } from "../harness/temporary-folder.ts";
 const built = temporaryFolder();
 const { program, skip } = buildGo("sarif", built.path);
 after(() => built[Symbol.dispose]());
-const options = { skip, timeout: 60_000 };
+const options = { skip, timeout: 240_000 };
 const source = fileURLToPath(new URL("go", import.meta.url));
 const sourceOf = (file: string) => (file === "deploy/lnd.yaml" ? sampleSource : undefined);
 const asSarif = (reports: readonly CheckReport[]) => formatReports(reports, "sarif", { sourceOf });

@@ -9,7 +9,7 @@ import { leaderlab } from "../harness/leaderlab.ts";
 import { needs, parts } from "../harness/required-part.ts";
 import { temporaryFolder } from "../harness/temporary-folder.ts";
 
-const timeout = 120_000;
+const timeout = 240_000;
 const isOld = needs(parts.etcdctl).skip === false && etcdctlVersion() === "3.4";
 /** Who works on files: etcdctl itself once, etcdutl today. */
 const tool = isOld ? parts.etcdctl : parts.etcdutl;

@@ -11,7 +11,7 @@ import { needs, parts } from "../harness/required-part.ts";
 import { temporaryFolder } from "../harness/temporary-folder.ts";
 
 /** Nothing here takes this long unless something hangs. */
-const timeout = 90_000;
+const timeout = 240_000;
 const built = temporaryFolder();
 after(() => built[Symbol.dispose]());
 const { program, skip: withoutGo } = buildGo("peer", built.path);

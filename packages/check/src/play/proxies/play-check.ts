@@ -1,4 +1,3 @@
-import { runInNewContext } from "node:vm";
 import type { HttpCheck, Transport } from "../../model/deployment/proxied-pool.ts";
 import type { HttpReply, PlayedNode } from "../lab/played-node.ts";
 
@@ -90,10 +89,13 @@ function matchesInTime(pattern: string, text: string): boolean {
   // PCRE and RE2 take flags at the start of the pattern.
   const [prefix = "", flags] = /^\(\?([ims]+)\)/.exec(pattern) ?? [];
   const regex = new RegExp(pattern.slice(prefix.length), flags);
+  // Browsers have no node:vm, so there the match runs without a timeout.
+  const vm = globalThis.process?.getBuiltinModule?.("node:vm");
+  if (vm === undefined) return regex.test(text);
   if (!slowPatterns.has(pattern)) {
     sandbox.test = () => regex.test(text);
     try {
-      return runInNewContext("test()", sandbox, { timeout: matchTimeoutMs }) === true;
+      return vm.runInNewContext("test()", sandbox, { timeout: matchTimeoutMs }) === true;
     } catch {
       if (slowPatterns.size >= maxSlowPatterns) slowPatterns.clear();
       slowPatterns.add(pattern);
