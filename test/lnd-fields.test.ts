@@ -20,7 +20,10 @@ const sources = ["lnd-node", "lnd-lightning"].flatMap((name) => {
 });
 const withoutHandlers =
   /^(fields|errors|config|testing|versions|services.legacy)|\.test\.ts$|describe-/;
-/** The first line of a function, class, method or handler, and in a lookahead the lines that are indented under it. */
+/**
+ * Matches the first line of a function, class, method or handler. A lookahead captures its indented
+ * body.
+ */
 const declaration =
   /^( *)(?:export )?(?:async )?(?:(?:function\*?|class) (\w+)|const (\w+)(?=.*(?:=>|= (?:async )?\($))|([A-Z]\w+):|\*?#?(\w+)(?=\((?:.*\{)?$))(?=(.*(?:\n(?:\1[ )}].*)?$)*))/gm;
 
@@ -39,7 +42,7 @@ for (const { folder, path } of sources) {
   }
 }
 
-/** Methods whose requests are handed on, with a function that reads them later. */
+/** Methods that pass their request on, mapped to the function that reads it later. */
 const readElsewhere: Readonly<Record<string, string>> = {
   ChannelAcceptor: "acceptChannel",
   CheckMacaroonPermissions: "formatPermission",

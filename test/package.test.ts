@@ -15,7 +15,7 @@ interface Manifest {
   readonly peerDependencies: Dependencies;
 }
 
-/** What `npm pack --json` says of a package. */
+/** The output of `npm pack --json` for one package. */
 interface Packed {
   readonly files: readonly { readonly path: string }[];
 }
@@ -35,14 +35,14 @@ test("the package depends on the versions that the workspace is tested with", ()
   assert.deepEqual([...pglitePackages], optional);
 });
 
-test("TypeScript that does not read exports, as for CommonJS, finds the same types", () => {
+test("TypeScript finds the same types when it ignores exports, as it does for CommonJS", () => {
   const types = Object.entries(manifest.exports).flatMap(([subpath, target]) =>
     typeof target === "string" ? [] : [[subpath.slice(2), [target.types]]],
   );
   assert.deepEqual(manifest.typesVersions["*"], Object.fromEntries(types));
 });
 
-test("what the code loads by name is a dependency of the package, since no bundle can contain it", () => {
+test("modules that are loaded by name are dependencies of the package, because they cannot be bundled", () => {
   const loaded = typeScriptFiles()
     .filter(({ path }) => /^(packages|apps)\/[^/]+\/src\//.test(path) && !path.includes(".test."))
     .flatMap(({ text }) => [

@@ -21,7 +21,7 @@ import {
 const maxFileLines = 400;
 const maxFunctionLines = 70;
 
-/** Fails with every offence at once, one a line. */
+/** Fails with all violations at once, one per line. */
 function none(offences: readonly string[]): void {
   if (offences.length > 0) assert.fail(`\n${offences.join("\n")}`);
 }
@@ -52,7 +52,7 @@ test("no function is longer than 70 lines", () => {
   );
 });
 
-/** Functions at the top level, measured from their first line to the line that closes them at the same depth. */
+/** Measures top-level functions and methods, up to the closing brace at the same indentation. */
 function functionLengths(text: string): { name: string; lines: number }[] {
   const lines = text.split("\n");
   return lines.flatMap((line, start) => {
@@ -89,7 +89,7 @@ test("time and randomness come only from the clock package", () => {
   );
 });
 
-test("packages import along the arrows only, and declare what they import", () => {
+test("packages import only allowed and declared dependencies", () => {
   none(
     typeScriptFiles()
       .filter(({ path }) => /^(packages|apps)\//.test(path))
@@ -138,11 +138,11 @@ function rootDependencies(): ReadonlySet<string> {
 function dependenciesIn(path: string): ReadonlySet<string> {
   const manifest = JSON.parse(readFileSync(`${root}/${path}`, "utf8"));
   const names = Object.keys({ ...manifest.dependencies, ...manifest.devDependencies });
-  // The types of something of which nothing else is used.
+  // A dependency on `@types/x` also allows importing types from `x`.
   return new Set([...names, ...names.map((name) => name.replace(/^@types\//, ""))]);
 }
 
-test("each npm package of weight has one home", () => {
+test("each restricted npm package is imported only where allowed", () => {
   none(
     typeScriptFiles().flatMap((file) =>
       importsOf(file)
@@ -153,8 +153,8 @@ test("each npm package of weight has one home", () => {
   );
 });
 
-test("no files import each other in a circle, not even for types", () => {
-  // A package's deprecated.ts only gives names of all its folders their former names.
+test("there are no import cycles, including type imports", () => {
+  // A package's deprecated.ts only re-exports symbols from its folders under their former names.
   const files = shippedFiles().filter(({ path }) => !path.endsWith("/deprecated.ts"));
   none(importCycles(files).map((cycle) => cycle.join(" -> ")));
 });
@@ -172,7 +172,7 @@ test("every dependency is pinned to one version", () => {
   );
 });
 
-test("the lock file names every build of a package, for other machines too, and no registry", () => {
+test("the lockfile lists optional dependencies for all platforms and no registry URLs", () => {
   const text = readFileSync(`${root}/package-lock.json`, "utf8");
   const { packages } = JSON.parse(text) as {
     packages: Record<string, { optionalDependencies?: Record<string, string> }>;
@@ -187,7 +187,7 @@ test("the lock file names every build of a package, for other machines too, and 
   ]);
 });
 
-test("nothing is left over and nothing names this machine or a package registry", () => {
+test("no file contains leftover markers, local paths or registry URLs", () => {
   const leftOver = new RegExp(
     [
       "TO" + "DO",

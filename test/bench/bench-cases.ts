@@ -1,16 +1,16 @@
 import type { Load } from "./load.ts";
 
-/** A load, with the texts for its row. */
+/** A workload and the label of its table row. */
 export interface BenchCase {
   readonly words: string;
   readonly load: Load;
-  /** Whether gRPC's C core makes the load, instead of Go. */
+  /** Whether the load comes from gRPC's C core instead of the Go client. */
   readonly isThroughCore?: boolean;
 }
 
 const hundred = { clients: 100 } as const;
 
-/** What is measured of a server that runs, in this order. */
+/** The benchmarks for a running server, in execution order. */
 export const benchCases: readonly BenchCase[] = [
   { words: "put, 1 client", load: { case: "put" } },
   {

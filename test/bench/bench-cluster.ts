@@ -8,7 +8,7 @@ import { memoryFolder, type Side } from "./bench-server.ts";
 
 const hundred = { clients: 100, connections: 100 } as const;
 
-/** What is measured of three members; clients know all of them. */
+/** The benchmarks for a three-member cluster. Clients are given all three endpoints. */
 export const clusterCases: readonly BenchCase[] = [
   { words: "three members: put, 1 client", load: { case: "put" } },
   { words: "three members: put, 100 clients", load: { case: "put", ...hundred } },
@@ -19,13 +19,13 @@ export const clusterCases: readonly BenchCase[] = [
   },
 ];
 
-/** Three members of one side, in memory. */
+/** A three-member cluster, ours or real, with its data on tmpfs. */
 export interface BenchCluster extends AsyncDisposable {
-  /** `127.0.0.1:PORT` of each, with commas between them. */
+  /** The members' addresses (`127.0.0.1:PORT`), separated by commas. */
   readonly addresses: string;
 }
 
-/** Starts three members, and waits until they serve. */
+/** Starts three members and waits until they are ready. */
 export async function startBenchCluster(side: Side, program: string): Promise<BenchCluster> {
   const folder = memoryFolder();
   const start = side === "ours" ? startOurs : startReal;

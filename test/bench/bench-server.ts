@@ -5,26 +5,26 @@ import { TestProcess } from "../harness/child-process.ts";
 import { freePort } from "../harness/free-port.ts";
 import { leaderlabBin } from "../harness/leaderlab.ts";
 
-/** Whose server is measured. */
+/** Which server is measured: ours or the real etcd. */
 export type Side = "ours" | "real";
 
-/** A server with lnd's limits, in memory. */
+/** A server with the request limits that lnd needs and its data on tmpfs. */
 export interface BenchServer extends AsyncDisposable {
   /** `127.0.0.1:PORT` */
   readonly address: string;
-  /** Its current resident memory, in MiB. */
+  /** Returns the server's resident memory, in MiB. */
   residentMib(): number;
-  /** The time that it has used of all processors, in seconds. */
+  /** Returns the server's CPU time across all cores, in seconds. */
   cpuSeconds(): number;
 }
 
-/** A server's command line, with a folder that is removed afterwards. */
+/** A server's command line. Disposing of it removes the data directory. */
 export interface BenchCommand extends Disposable {
   readonly address: string;
   readonly command: readonly [string, ...string[]];
 }
 
-/** A folder that is memory, where there is one. */
+/** Creates a temporary folder, on tmpfs if available. */
 export function memoryFolder(): string {
   try {
     return mkdtempSync("/dev/shm/leaderlab-bench-");
@@ -33,7 +33,7 @@ export function memoryFolder(): string {
   }
 }
 
-/** The command line of one side. `program` is the real etcd. */
+/** Builds the command line for one side. `program` is the path of the real etcd. */
 export async function benchCommand(side: Side, program: string): Promise<BenchCommand> {
   const folder = memoryFolder();
   const address = `127.0.0.1:${await freePort()}`;
@@ -59,7 +59,7 @@ export async function benchCommand(side: Side, program: string): Promise<BenchCo
   return { address, command, [Symbol.dispose]: dispose };
 }
 
-/** Starts a server of one side and waits until it serves. */
+/** Starts our etcd or the real one and waits until it is ready. */
 export async function startBenchServer(side: Side, program: string): Promise<BenchServer> {
   const planned = await benchCommand(side, program);
   const server = new TestProcess(planned.command, { name: side });
@@ -81,5 +81,5 @@ export async function startBenchServer(side: Side, program: string): Promise<Ben
   };
 }
 
-/** Linux reports processor time in these units, whatever the kernel uses internally. */
+/** USER_HZ: the number of ticks per second in the CPU times that /proc reports. */
 const clockTicks = 100;

@@ -1,6 +1,6 @@
 import { createEtcd } from "@leaderlab/etcd-core";
 
-/** What one put costs a store of a size, in microseconds. */
+/** The time per put, in microseconds, for a store of the given size. */
 export interface CostAt {
   readonly size: number;
   readonly microseconds: number;
@@ -18,7 +18,7 @@ function store() {
 
 type Store = ReturnType<typeof store>;
 
-/** Puts to keys spread over the existing ones, so that no part of the tree stays in the cache. */
+/** Times puts that are spread over the existing keys, so that no subtree stays in the CPU cache. */
 function costOfPuts(etcd: Store, keyOf: (at: number) => string): number {
   const startedMs = performance.now();
   for (let at = 0; at < putsPerMeasure; at += 1) put(etcd, keyOf(at));
@@ -36,10 +36,10 @@ function put(etcd: Store, key: string): void {
   });
 }
 
-/** A prime, far from any size: its multiples go through all keys in no order. */
+/** A prime that divides none of the sizes, so its multiples visit the keys in scattered order. */
 const stride = 7_919;
 
-/** The cost of a put for stores of these sizes, in the state machine alone. */
+/** Measures the time per put for each store size, in the state machine alone. */
 export function putCosts(sizes: readonly number[]): readonly CostAt[] {
   const etcd = store();
   let filled = 0;
@@ -51,7 +51,10 @@ export function putCosts(sizes: readonly number[]): readonly CostAt[] {
   });
 }
 
-/** The cost of a put to an unwatched key, with this many watchers of other keys, half of them watching ranges. */
+/**
+ * Measures the time per put to an unwatched key, for each number of watchers on other keys. Half of
+ * the watchers watch ranges.
+ */
 export function notifyCosts(counts: readonly number[]): readonly CostAt[] {
   return counts.map((size) => {
     const etcd = store();

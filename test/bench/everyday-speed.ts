@@ -14,7 +14,7 @@ import { measureFirstQuestion } from "./first-question.ts";
 type Timing = readonly [what: string, medianMs: number];
 type Network = Awaited<ReturnType<typeof startNetwork>>;
 
-/** Measures what users wait for, as a section of the figures' page. Needs a finished build. */
+/** Times common tasks and returns a section of docs/performance.md. Requires a build. */
 export async function measureEveryday(isQuick: boolean): Promise<string> {
   const timings = [
     await listInvoices(isQuick ? 1000 : 10_000),
@@ -65,7 +65,7 @@ async function listInvoices(count: number): Promise<Timing> {
   return [`list ${count.toLocaleString("en")} invoices`, ms];
 }
 
-/** Ten nodes in a ring, each with channels to the next three. */
+/** Times payments in a ring of ten nodes, each with channels to the next three. */
 async function payAmongChannels(): Promise<Timing> {
   const nodes = Array.from({ length: 10 }, (_, index) => `node${index}`);
   const channels = nodes.flatMap((from, index) =>

@@ -9,7 +9,10 @@ const paintOfQuestion = `new Promise((resolve) => {
   new PerformanceObserver((list) => resolve(list.getEntries()[0].renderTime)).observe({ type: "element", buffered: true });
 })`;
 
-/** Milliseconds from the start of a first visit until its question is painted, in a fresh browser each time; sorted. */
+/**
+ * Measures the time from navigation until the first question is painted, in a fresh browser for
+ * each visit. Returns milliseconds in ascending order.
+ */
 export async function measureFirstQuestion(slowdown: number): Promise<readonly number[]> {
   await using site = await serveFolder(`${root}/dist/site`);
   const times: number[] = [];

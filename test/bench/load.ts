@@ -9,16 +9,16 @@ const coreLoad = fileURLToPath(new URL("../interop/python/load.py", import.meta.
 const npmLoad = fileURLToPath(new URL("npm-load.ts", import.meta.url));
 const run = promisify(execFile);
 
-/** The measurements of a load; see test/interop/go/bench/main.go. */
+/** The result of one workload. See test/interop/go/bench/main.go. */
 export interface LoadResult {
   readonly calls: number;
   readonly seconds: number;
-  /** Milliseconds. */
+  /** Median latency in milliseconds. */
   readonly p50: number;
   readonly p99: number;
 }
 
-/** A case of the load program, with its intensity. */
+/** A workload's name and parameters. */
 export interface Load {
   readonly case: string;
   readonly clients?: number;
@@ -27,16 +27,19 @@ export interface Load {
   readonly seconds?: number;
 }
 
-/** The program that makes the load, and what it is called. */
+/** The load generator and its display name. */
 export interface LoadProgram {
   readonly words: "Go's clientv3" | "npm's etcd3" | "gRPC's C core";
   readonly command: readonly [string, ...string[]];
 }
 
-/** Longer than any load takes unless something hangs. */
+/** Only a workload that hangs reaches this timeout. */
 const timeoutMs = 120_000;
 
-/** Go's clientv3, built into `folder`, or npm's etcd3 where there is no Go. Throws an Error when the Go build fails. */
+/**
+ * Builds the Go load generator into `folder`, or falls back to npm's etcd3 if Go is not installed.
+ * Throws if the build fails.
+ */
 export function buildLoad(folder: string): LoadProgram {
   if (needs(parts.go).skip !== false) {
     const options = ["--import", "tsx", "--conditions=source"];
@@ -49,13 +52,15 @@ export function buildLoad(folder: string): LoadProgram {
   return { words: "Go's clientv3", command: [program] };
 }
 
-/** gRPC's C core, as Python uses it; undefined where its packages are not installed. */
+/**
+ * Returns the Python load generator, which uses gRPC's C core, or undefined if it is not installed.
+ */
 export function findCoreLoad(): LoadProgram | undefined {
   if (needs(parts.python).skip !== false) return undefined;
   return { words: "gRPC's C core", command: [parts.python.program, coreLoad] };
 }
 
-/** Does one case against a server; `command` is started first by the case that measures a start. */
+/** Runs one workload against a server. The startup benchmark launches the server with `command`. */
 export async function doLoad(
   { command: [program, ...before] }: LoadProgram,
   address: string,

@@ -1,6 +1,7 @@
 /**
- * The load for `npm run bench` where there is no Go: npm's etcd3 does the same as test/interop/go/bench/main.go, with
- * the same flags and output. It is slower than the servers it measures, so its results say less about them.
+ * The fallback load generator for `npm run bench` when Go is not installed. It uses npm's etcd3 and
+ * has the same flags and output as test/interop/go/bench/main.go. It is slower than the servers
+ * that it measures, so its results are less meaningful.
  */
 import { spawn } from "node:child_process";
 import { once } from "node:events";
@@ -26,10 +27,10 @@ const seconds = Number(flags.seconds);
 const count = Number(flags.count);
 const clock = createRealClock();
 const value = Buffer.alloc(256);
-/** Calls before the measure begins. */
+/** Calls during this warm-up period are not measured. */
 const warmUpMs = 500;
 
-/** One call of one caller. */
+/** Makes one call on behalf of one caller. */
 type Call = (client: Etcd3, caller: number, turn: number) => Promise<unknown>;
 
 function dial(): Etcd3 {
@@ -37,7 +38,7 @@ function dial(): Etcd3 {
   return new Etcd3({
     hosts: `http://${flags.endpoint}`,
     grpcOptions: {
-      // Else all clients of a process share one connection.
+      // Otherwise all clients in a process share one connection.
       "grpc.use_local_subchannel_pool": 1,
       "grpc.max_send_message_length": endless,
       "grpc.max_receive_message_length": endless,
@@ -60,7 +61,7 @@ const transact =
     await compared.then(...keys.map((own) => client.put(own).value(value))).commit();
   };
 
-/** As large as the transaction in which lnd creates a wallet. */
+/** Sends a transaction as large as the one in which lnd creates a wallet. */
 const createWallet: Call = async (client, caller, turn) => {
   const keyAt = (at: number) => `wallet/${caller}/${turn}/${digits(at, 6)}`;
   const keysOf = (length: number) => Array.from({ length }, (_, at) => keyAt(at));
@@ -101,9 +102,9 @@ function summary(latencies: readonly number[], tookMs: number) {
   return { calls: sorted.length, seconds: tookMs / 1000, p50: at(0.5), p99: at(0.99) };
 }
 
-/** Makes one call after the other in each caller. */
+/** Runs the callers concurrently. Each caller makes its calls sequentially. */
 async function calls(pool: readonly Etcd3[], one: Call) {
-  // The first call opens the connection, which takes this client long.
+  // The first call opens the connection, which is slow in this client.
   const everyone = Array.from({ length: clients }, (_, index) => index);
   await Promise.all(everyone.map((index) => one(pool[index % pool.length] as Etcd3, index, 0)));
   const warmMs = clock.now() + warmUpMs;
@@ -126,7 +127,7 @@ async function afterPuts(pool: readonly Etcd3[], one: Call) {
   return calls(pool, one);
 }
 
-/** Puts a key with many watchers, and measures the time until each has received it. */
+/** Writes a key that has many watchers, and measures the time until all receive the event. */
 async function fanOut([client]: readonly Etcd3[]) {
   let heard = 0;
   let all = () => {};
@@ -153,7 +154,7 @@ async function fanOut([client]: readonly Etcd3[]) {
   return { ...result, calls: result.calls * count };
 }
 
-/** Puts this many keys of 256 bytes each. */
+/** Writes `count` keys with 256-byte values. */
 async function fill(pool: readonly Etcd3[]) {
   let next = 0;
   const beginMs = clock.now();
@@ -166,7 +167,7 @@ async function fill(pool: readonly Etcd3[]) {
   return { calls: count, seconds: (clock.now() - beginMs) / 1000, p50: 0, p99: 0 };
 }
 
-/** Reads all that an earlier `fill` has put, in pages, as programs do that read much. */
+/** Reads the keys that `fill` wrote, one page at a time. */
 async function readPages([client]: readonly Etcd3[]) {
   const pageSize = 10_000;
   const beginMs = clock.now();
@@ -182,7 +183,7 @@ async function readPages([client]: readonly Etcd3[]) {
   return { calls: count, seconds: (clock.now() - beginMs) / 1000, p50: 0, p99: 0 };
 }
 
-/** Reads as many keys as `fill` has put. */
+/** Fills the store, then repeatedly reads all keys in one range request. */
 async function rangeMany(pool: readonly Etcd3[]) {
   await fill(pool);
   return calls(pool, async (client) => {
@@ -204,7 +205,7 @@ async function createWatchers([client]: readonly Etcd3[]) {
   return { calls: count, seconds: (clock.now() - beginMs) / 1000, p50: 0, p99: 0 };
 }
 
-/** Starts a server and asks it until a put has been answered. */
+/** Starts a server and measures the time until its first put succeeds. */
 async function firstPut() {
   const [program = "", ...args] = command;
   const startMs = clock.now();

@@ -1,27 +1,27 @@
 import { cpus, totalmem } from "node:os";
 import type { CostAt } from "./core-costs.ts";
 
-/** What one repetition has shown. */
+/** The result of one repetition. */
 export interface Measured {
   readonly value: number;
-  /** Milliseconds of a call. */
+  /** Median latency in milliseconds. */
   readonly p50?: number;
   readonly p99?: number;
-  /** Of all processors, for one call. */
+  /** The server's CPU time per call, across all cores. */
   readonly cpuMicroseconds?: number;
 }
 
 /** One measurement, with the results of both servers. */
 export interface Row {
   readonly words: string;
-  /** Of more a second more is better, of the others less. */
+  /** Higher is better for "per second", and lower is better for the other units. */
   readonly unit: "per second" | "ms" | "MiB";
   readonly ours: Measured[];
   readonly real: Measured[];
 }
 
 export interface PageParts {
-  /** What the load was made by. */
+  /** The name of the load generator. */
   readonly load: string;
   readonly rows: readonly Row[];
   readonly costs: { readonly puts: readonly CostAt[]; readonly notifies: readonly CostAt[] };
@@ -30,7 +30,7 @@ export interface PageParts {
   readonly seconds: number;
 }
 
-/** The section about etcd, as Markdown. */
+/** Renders the etcd section as Markdown. */
 export function renderPage({
   load,
   rows,
@@ -73,7 +73,7 @@ ${costTable("watchers", costs.notifies)}
 `;
 }
 
-/** The page with these rows measured again; new ones go before the rows about memory. */
+/** Replaces the given rows in the page. They are inserted before the memory rows. */
 export function replaceRows(page: string, rows: readonly Row[]): string {
   const isOld = (line: string) => rows.some(({ words }) => line.startsWith(`| ${words} |`));
   const kept = page.split("\n").filter((line) => !isOld(line));
@@ -103,7 +103,7 @@ function costTable(what: string, costs: readonly CostAt[]): string {
   return `${header}\n${line}\n| µs a put | ${cells} |`;
 }
 
-/** How many times as fast ours is, or how much of the real one's memory it needs; undefined without a real one. */
+/** Returns our median divided by the real etcd's, or undefined if either is missing. */
 export function ratioOf({ ours, real }: Row): number | undefined {
   const [own, other] = [median(ours, "value"), median(real, "value")];
   return own === undefined || other === undefined ? undefined : own / other;
@@ -114,7 +114,7 @@ function median(side: readonly Measured[], field: keyof Measured): number | unde
   return values[Math.floor(values.length / 2)];
 }
 
-/** Three digits that count. */
+/** Formats a number with at least three significant digits. */
 function number(value: number | undefined): string {
   if (value === undefined) return "–";
   return value >= 100

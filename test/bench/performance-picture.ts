@@ -4,12 +4,12 @@ const width = 760;
 const labelWidth = 440;
 const rowHeight = 24;
 const top = 34;
-/** The longest bar; more is cut off. */
+/** Bars are clipped at this ratio. */
 const mostTimes = 2.5;
 
 /**
- * The ratios as bars, as SVG: to the right of the line ours is better. Times and memory are turned over, so that this
- * holds for them, too.
+ * Draws the ratios as an SVG bar chart. Time and memory ratios are inverted, so a bar that crosses
+ * the line always means that our etcd is better.
  */
 export function drawRatios(rows: readonly Row[]): string {
   const bars = rows.flatMap((row) => {

@@ -1,9 +1,12 @@
 /**
- * Measures our etcd next to a real one, and simulations, for docs/performance.md:
- * `npm run bench`; `npm run bench -- --quick` for a quick run that writes nothing, `-- --simulation` for simulations
- * only, `-- --members` for the rows about three members only, `-- --everyday` for lnd, `check` and the page.
- * `-- --etcd` measures all etcd rows and nothing else.
- * LEADERLAB_ETCD36 names the real etcd.
+ * `npm run bench` benchmarks our etcd against a real one, as well as simulations and everyday
+ * tasks, and updates docs/performance.md. LEADERLAB_ETCD36 is the path of the real etcd.
+ *
+ * - `--quick` does a short run and writes no files.
+ * - `--etcd` measures only etcd.
+ * - `--members` measures only the three-member cluster.
+ * - `--simulation` measures only simulations.
+ * - `--everyday` measures only lnd, `check` and the page.
  */
 import { readFileSync, writeFileSync } from "node:fs";
 import { fileURLToPath } from "node:url";
@@ -33,11 +36,11 @@ if (process.argv.includes("--everyday")) {
 }
 const repetitions = isQuick ? 1 : 3;
 const seconds = isQuick ? 1 : 2;
-/** A start is short, and the real etcd waits for a random time before it elects itself. */
+/** Startup needs more samples, because the real etcd waits a random time before electing itself. */
 const startsPerRound = isQuick ? 3 : 7;
-/** How many keys memory is measured with; the large number in the first round only. */
+/** The key counts for the memory benchmark. The larger count is used only in the first round. */
 const memoryKeys = isQuick ? [10_000] : [100_000, 1_000_000];
-/** How long a filled server rests before its memory is read: garbage of the last calls is no memory that keys need. */
+/** How long a filled server idles before its memory is read, so that garbage is not counted. */
 const restMs = 20_000;
 const real = parts.etcd.program;
 
@@ -52,7 +55,7 @@ if (!isRealThere) {
 const sides: readonly Side[] = isRealThere ? ["ours", "real"] : ["ours"];
 const rows = new Map<string, Row>();
 
-/** Adds what one repetition has shown of one side. */
+/** Records one side's result for one repetition. */
 function note(words: string, unit: Row["unit"], side: Side, measured: Measured): void {
   const row = rows.get(words) ?? { words, unit, ours: [], real: [] };
   row[side].push(measured);
@@ -96,7 +99,7 @@ async function measureMemory(side: Side, keys: number): Promise<void> {
   note(words, "MiB", side, { value: server.residentMib() });
 }
 
-/** Each case runs on one side right after the other, so that other load on the machine affects both. */
+/** Runs each workload on both servers back to back, so that background load affects both alike. */
 async function measureCalls(order: readonly Side[]): Promise<void> {
   await using ours = await startBenchServer("ours", real);
   await using other = isRealThere ? await startBenchServer("real", real) : undefined;
@@ -114,7 +117,7 @@ async function measureCalls(order: readonly Side[]): Promise<void> {
   }
 }
 
-/** Three members share the machine with the load, so one side runs at a time. */
+/** Measures one cluster at a time, because its three members share the machine with the load. */
 async function measureCluster(side: Side): Promise<void> {
   await using cluster = await startBenchCluster(side, real);
   for (const { words, load: one } of clusterCases) {

@@ -1,5 +1,5 @@
-// One simulation with random faults in its own process, using the result of `npm run build`, as users do: `node … NODES
-// HOURS`. Prints one line of JSON.
+// Runs one simulation with random faults against the built package and prints one line of JSON.
+// Usage: node simulate-chaos.mjs NODES HOURS
 import { drawSchedule, simulate } from "@leaderlab/cluster";
 
 const [nodes, hours] = process.argv.slice(2).map(Number);

@@ -1,5 +1,6 @@
-// One simulation in its own process, using the result of `npm run build`, as users do: `node … NODES HOURS`. A leader
-// is killed every ten virtual minutes, and restarted as a follower two minutes later. Prints one line of JSON.
+// Runs one simulation against the built package and prints one line of JSON. The leader is killed
+// every ten virtual minutes and restarts as a follower two minutes later.
+// Usage: node simulate-failovers.mjs NODES HOURS
 import { startCluster } from "@leaderlab/cluster";
 
 const [nodes, hours] = process.argv.slice(2).map(Number);

@@ -2,7 +2,7 @@ import { execFileSync } from "node:child_process";
 import { cpus } from "node:os";
 import { fileURLToPath } from "node:url";
 
-/** The measurements of a simulation with this many nodes, in its own process. */
+/** The result of one simulate-failovers.mjs run. */
 interface SimulationCost {
   readonly nodes: number;
   readonly hours: number;
@@ -11,11 +11,11 @@ interface SimulationCost {
   readonly runSeconds: number;
   readonly cpuSeconds: number;
   readonly peakMib: number;
-  /** Real time of two virtual minutes with a failover at TTL 90 s in them. */
+  /** The wall-clock time to simulate two minutes that include a failover at a TTL of 90 s. */
   readonly medianFailoverMs: number;
 }
 
-/** The measurements of a simulation with random faults, in its own process. */
+/** The result of one simulate-chaos.mjs run. */
 interface ChaosCost {
   readonly nodes: number;
   readonly hours: number;
@@ -27,14 +27,14 @@ interface ChaosCost {
   readonly peakMib: number;
 }
 
-/** The measurements of starting nodes on real sockets in one process. */
+/** The result of one start-nodes.mjs run. */
 interface StartCost {
   readonly nodes: number;
   readonly startSeconds: number;
   readonly cpuSeconds: number;
 }
 
-/** Measures simulations and the start of many nodes, each in its own process. Needs a finished build. */
+/** Benchmarks simulations and cluster startup, each in a separate process. Requires a build. */
 export function measureSimulation(isQuick: boolean): string {
   const hours = isQuick ? 1 : 24;
   const simulations = [10, 100, 1000].map((nodes) => {

@@ -1,4 +1,6 @@
-// A cluster on real sockets in one process, on what `npm run build` built: `node … NODES`. Prints one line of JSON.
+// Times the startup of a cluster on real sockets, using the built package, and prints one line of
+// JSON.
+// Usage: node start-nodes.mjs NODES
 import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";

@@ -11,7 +11,10 @@ describeInLooks("learning on the page", (look) => {
   const site = useLessonPage(look);
   afterEach(() => assert.deepEqual(site.errors, []));
 
-  /** In every look, the step's heading and its one black button are on the screen. */
+  /**
+   * Checks that the step's heading and its single primary button are visible in every size and
+   * scheme.
+   */
   const checkStep = (next: string) =>
     inEveryLook(site.page, async (name) => {
       assert.ok(await isOnScreen(site.page.locator("[data-part=step-heading]")), name);
@@ -45,7 +48,7 @@ describeInLooks("learning on the page", (look) => {
     await page.unrouteAll({ behavior: "ignoreErrors" });
   });
 
-  test("the newest address wins over a slower one, and keys pressed meanwhile count", async () => {
+  test("the latest navigation wins over a slower one, and keys pressed in the meantime still apply", async () => {
     await site.page.goto("about:blank");
     const release = await holdBack(site.page, "simulation.js");
     const page = await site.visit("#nodes=5&seed=1");
@@ -53,7 +56,7 @@ describeInLooks("learning on the page", (look) => {
     await site.visit("#lesson=which-price");
     await page.getByRole("heading", { name: "The shop asks etcd-3" }).waitFor();
     await inEveryLook(page, () => page.getByRole("progressbar", { name: "Loading" }).waitFor());
-    // On a phone a choice is confirmed.
+    // On a phone, a choice must be confirmed.
     await page.keyboard.type(look.isPhone ? "2n" : "2");
     release();
     await announced(page, "You said “An error”. The answer: 10, the old price.");
@@ -70,7 +73,7 @@ describeInLooks("learning on the page", (look) => {
     await page.locator('[data-node="lnd-1"][data-look=dead]').waitFor();
   });
 
-  test("each step has its heading in focus and one button to the next", async () => {
+  test("each step focuses its heading and has one button to the next step", async () => {
     const page = await site.visit("#lesson=crash-or-goodbye");
     await announced(page, "For how long can no customer pay?");
     assert.equal(await page.locator(".guess").count(), 0, "no flag before a guess");
@@ -94,7 +97,7 @@ describeInLooks("learning on the page", (look) => {
     await announced(page, "Both think that they lead.");
   });
 
-  test("the explanation keeps the first run's times, and own settings are checked and used", async () => {
+  test("the explanation keeps the first run's times, and custom settings are validated and used", async () => {
     const page = await site.visit("#lesson=two-leaders");
     await button(page, "Show me without a guess").click();
     await announced(page, "It took");
@@ -162,7 +165,7 @@ describeInLooks("learning on the page", (look) => {
   test("Present shows question, choices and verdict, and digits and N lead through a lesson", async () => {
     const page = await site.visit("#lesson=half-are-left");
     await announced(page, "What happens to a write?");
-    // A phone has no button for it, but may get a keyboard and a projector.
+    // A phone has no Present button, but may be connected to a keyboard and a projector.
     if (look.isPhone) await page.keyboard.press("p");
     else await button(page, "Present").click();
     await inEveryLook(page, async (name) =>
@@ -185,7 +188,7 @@ describeInLooks("learning on the page", (look) => {
     await button(page, "Present").waitFor();
   });
 
-  test("a wrong guess comes back after a week, until it is answered right", async () => {
+  test("a wrongly answered question returns after a week, until it is answered correctly", async () => {
     await site.page.evaluate(
       `localStorage.clear(); localStorage["leaderlab-solved-lessons"] = '["frozen","wrong-second"]'`,
     );
@@ -217,7 +220,7 @@ describeInLooks("learning on the page", (look) => {
     assert.equal(await again.count(), 0);
   });
 
-  test("a link to no lesson, or to a question without an answer, says so", async () => {
+  test("a link to an unknown lesson, or to a question without an answer, shows an error", async () => {
     for (const [hash, hasText] of [
       ["#lesson=gone", "There is no lesson “gone”."],
       ["#seed=1&ask=constructor", "ask must be one of invoice, "],

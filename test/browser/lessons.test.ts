@@ -16,7 +16,7 @@ describeInLooks("the lessons in a browser", (look) => {
   const site = useLessonPage(look);
 
   for (const lesson of lessons) {
-    test(`${lesson.lesson}: of all guesses exactly one is right, and the idea comes only with the repair`, async () => {
+    test(`${lesson.lesson}: exactly one guess is correct, and the key idea appears only after the repair`, async () => {
       const page = await site.visit(`#lesson=${lesson.lesson}`);
       const { ask, choices } = getPrompt(lesson);
       const assertNoSpoiler = async () => {

@@ -24,7 +24,7 @@ interface Ready {
   readonly peers: readonly PlaceOfNode[];
 }
 
-/** The page of a new playground, once its first leader serves. */
+/** Starts a playground, and opens its page once the first leader is serving. */
 async function openLab(look: Look, ...flags: readonly string[]) {
   const up = leaderlab(["up", "--json", ...freePorts, ...flags]);
   const ready = JSON.parse(await up.line(/"kind":"ready"/)) as Ready;
@@ -41,7 +41,7 @@ async function openLab(look: Look, ...flags: readonly string[]) {
   };
 }
 
-/** Waits until a node is shown in this way. */
+/** Waits until a node is drawn with the given `data-look`. */
 const looks = (page: Page, node: string, look: string) =>
   page.locator(`[data-node="${node}"][data-look="${look}"]`).waitFor();
 
@@ -50,7 +50,7 @@ const accessTo = (node: PlaceOfNode | undefined) => ({
   macaroon: readFileSync(node?.macaroonPath ?? "").toString("hex"),
 });
 
-/** Lets the first peer pay 2,500 sat to a hold invoice of the cluster. */
+/** Makes the first peer pay 2,500 sat to one of the cluster's hold invoices. */
 async function holdPayment(ready: Ready): Promise<void> {
   const [leader, alice] = [ready.nodes[0], ready.peers[0]].map(accessTo);
   assert.ok(leader !== undefined && alice !== undefined);
@@ -67,7 +67,7 @@ async function holdPayment(ready: Ready): Promise<void> {
 const deed = (page: Page, name: string) => page.locator(`[data-deed="${name}"]`);
 
 describeInLooks("service in a running cluster", (look) => {
-  test("a leader is killed and started again: the page says how long no node served", async () => {
+  test("after the leader is killed and restarted, the page shows the length of the outage", async () => {
     await using lab = await openLab(look);
     const { page, errors } = lab;
     const title = page.locator("[data-part=title]");
@@ -99,7 +99,7 @@ describeInLooks("service in a running cluster", (look) => {
     await looks(page, "lnd-1", "leads");
     const { at, macaroon } = accessTo(ready.nodes[0]);
     assert.deepEqual(JSON.parse((await rest(at, "/v1/invoices", { macaroon })).body).invoices, []);
-    // Without channels a payment is drawn too; a phone has room for it only on the timeline.
+    // A payment is drawn even without channels. On a phone it appears only on the timeline.
     await holdPayment(ready);
     await (look.isPhone
       ? page.locator(".payment-mark")
@@ -209,7 +209,7 @@ describe("the page of a running cluster in Chromium", options, () => {
     assert.deepEqual(errors, []);
   });
 
-  test("time is stopped and moved on; a node is frozen, and one is held in a state", async () => {
+  test("time is paused and advanced; a node is frozen, and another is held in a state", async () => {
     await using lab = await openLab(laptop, "--nodes", "2");
     const { page, errors } = lab;
     await page.getByRole("button", { name: "Stop time" }).click();
@@ -227,7 +227,7 @@ describe("the page of a running cluster in Chromium", options, () => {
     assert.deepEqual(errors, []);
   });
 
-  test("a lab that stops is named, and the page goes on when it is back", async () => {
+  test("the page reports a stopped lab, and recovers when the lab is back", async () => {
     await using lab = await openLab(laptop);
     const { page, up } = lab;
     await up.kill("SIGINT");
@@ -247,7 +247,7 @@ describe("the page of a running cluster in Chromium", options, () => {
     await looks(page, "lnd-1", "leads");
   });
 
-  test("on a phone, what can be broken is within reach", async () => {
+  test("the fault controls are reachable on a phone", async () => {
     await using lab = await openLab(laptop);
     const { page } = lab;
     await page.setViewportSize({ width: 390, height: 844 });

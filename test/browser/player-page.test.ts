@@ -17,12 +17,12 @@ import { root } from "../tidy/source-files.ts";
 const require = createRequire(import.meta.url);
 const options = { ...needs(parts.chromium), timeout: 600_000 };
 
-/** What the simulation's thread answers. */
+/** A response from the simulation worker. */
 interface Answered {
   readonly answer: { readonly events: unknown };
 }
 
-/** Threads as browsers have them. */
+/** The browser's Worker API. */
 interface BrowserThreads {
   readonly Worker: new (
     url: string,
@@ -40,7 +40,7 @@ describe("the player, from a plain web server in a subfolder", options, () => {
   });
   after(() => site[Symbol.asyncDispose]());
 
-  test("a leader is cut off, two serve, and the past can be visited and changed", async () => {
+  test("a partitioned leader causes split brain, and the run can be rewound and changed", async () => {
     await using opened = await openPage(`${site.url}#seed=1&do=66s.cut.lnd-1:etcd&at=140s`);
     const { page, errors } = opened;
     const title = page.locator("[data-part=title]");
@@ -85,7 +85,7 @@ describe("the player, from a plain web server in a subfolder", options, () => {
     assert.deepEqual(events, run.events);
   });
 
-  test("nothing keeps people with a keyboard or a screen reader out, in light and dark", async () => {
+  test("the player is accessible by keyboard and screen reader, in light and dark mode", async () => {
     for (const place of [
       "#seed=1&do=66s.cut.lnd-1:etcd&at=140s",
       "#members=3&seed=1&ttl=6s&do=20s.cut.*:etcd-1&at=40s",
@@ -128,7 +128,7 @@ describe("the player, from a plain web server in a subfolder", options, () => {
     assert.deepEqual(errors, []);
   });
 
-  test("the timeline is zoomed and moved, and shown whole again", async () => {
+  test("the timeline can be zoomed, panned and reset", async () => {
     await using opened = await openPage(`${site.url}#seed=1&do=66s.cut.lnd-1:etcd&at=140s`);
     const { page, errors } = opened;
     await page.locator("[data-look=keyless]").waitFor();
@@ -168,7 +168,7 @@ describe("the player, from a plain web server in a subfolder", options, () => {
     assert.deepEqual(errors, []);
   });
 
-  test("what a link does not mean is said on the page", async () => {
+  test("the page reports the invalid parts of a link", async () => {
     await using opened = await openPage(
       `${site.url}#nodes=3&colour=<b>red</b>&do=5s.explode.lnd-1`,
     );
@@ -184,7 +184,7 @@ describe("the player, from a plain web server in a subfolder", options, () => {
 describe("the player beside a running cluster, and with a recording", options, () => {
   const freePorts = ["--port", "0", "--etcd-port", "0", "--rest-port", "0", "--rpc-port", "0"];
 
-  test("a live cluster is broken, and its past is visited while it goes on", async () => {
+  test("faults are injected into a live cluster, and its history is browsed while it runs", async () => {
     await using up = leaderlab(["up", "--json", "--ttl", "3", ...freePorts]);
     const { webUrl } = JSON.parse(await up.line(/"kind":"ready"/));
     await using opened = await openPage(`${webUrl}learn/#live`);
@@ -201,7 +201,7 @@ describe("the player beside a running cluster, and with a recording", options, (
     assert.deepEqual(errors, []);
   });
 
-  test("a playground's recording is shown, and one that is none is refused", async () => {
+  test("a playground's recording is shown, and an invalid one is rejected", async () => {
     using folder = temporaryFolder();
     const file = join(folder.path, "run.jsonl");
     const run = startCluster({ runtime: "memory", seed: 4, nodes: 3 });

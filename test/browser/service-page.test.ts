@@ -17,7 +17,9 @@ const textOf = async (selector: string) =>
   (await page.locator(selector).allTextContents()).join("|");
 const ticks = () => textOf(".tick");
 
-/** Goes to another run in the same page, and waits for something that only this run shows. */
+/**
+ * Navigates to another run in the same page, and waits for an element that is unique to that run.
+ */
 async function visit(hash: string, selector: string): Promise<void> {
   await page.goto(`${site.url}#${hash}`);
   await page.locator(selector).first().waitFor();
@@ -28,7 +30,7 @@ async function press(...keys: readonly string[]): Promise<void> {
   await drawn(page);
 }
 
-/** The texts of the timeline that touch another one. */
+/** Returns the timeline labels that overlap another label. */
 const overlappingLabels = () =>
   page.evaluate(`{
     const labels = [...document.querySelectorAll(".lanes text:not(.covered), .cursor span")];
@@ -38,7 +40,7 @@ const overlappingLabels = () =>
     labels.filter((_, at) => boxes.some((box) => touch(box, boxes[at]))).map((label) => label.textContent);
   }`);
 
-describeInLooks("what customers feel, on the page", (look) => {
+describeInLooks("customer impact on the page", (look) => {
   before(async () => {
     site = await serveFolder(`${root}/dist/site`);
     opened = await openPage("about:blank", look);
@@ -50,7 +52,7 @@ describeInLooks("what customers feel, on the page", (look) => {
     await site[Symbol.asyncDispose]();
   });
 
-  test("a leader that is cut off serves no customer, and every part of the page says so", async () => {
+  test("a partitioned leader serves no customers, and every part of the page shows that", async () => {
     await visit("seed=1&do=66s.cut.lnd-1:etcd&at=170s", ".outage");
     assert.equal(await textOf(".outage text"), look.isPhone ? "57.7 s" : "no invoice for 57.7 s");
     assert.match(
@@ -94,7 +96,7 @@ describeInLooks("what customers feel, on the page", (look) => {
     assert.equal(await page.locator(".span").count(), 0);
   });
 
-  test("dead and frozen nodes are shown as what they are", async () => {
+  test("dead and frozen nodes are labeled as such", async () => {
     const kills = [3, 4, 5, 6, 7].map((node) => `5s.kill.lnd-${node}`).join();
     await visit(`nodes=7&seed=1&do=${kills},6s.pause.lnd-1&at=9s`, "text=and 2 more, down");
     assert.equal(await page.locator('[data-lane^="lnd-"]').count(), 5);
@@ -107,7 +109,7 @@ describeInLooks("what customers feel, on the page", (look) => {
     });
   });
 
-  test("the drawing is narrow exactly where the style sheet is", async () => {
+  test("the drawing switches to its narrow layout at the style sheet's breakpoint", async () => {
     await visit("nodes=1&seed=1&at=10s", "text=Nobody waits to take over.");
     for (const width of [640, 641, 1440]) {
       await page.setViewportSize({ width, height: 900 });
@@ -125,14 +127,14 @@ describeInLooks("what customers feel, on the page", (look) => {
     await press("Escape");
     assert.equal(await part("saving").isVisible(), false);
     await page.locator('[data-deed="kill lnd-1"]').click();
-    // The run plays on: what was only computed becomes the present.
+    // Playback continues into the part of the run that was computed ahead.
     await page.locator(".outage").waitFor();
     await press(" ");
     await inEveryLook(page, async () => assert.match(await textOf("[data-part=play]"), /Play/));
     assert.match(page.url(), /do=10s\.kill\.lnd-1$/);
   });
 
-  test("a screen reader hears no running number, and one sentence in five seconds", async () => {
+  test("a screen reader announces no running counters, and at most one sentence in five seconds", async () => {
     await visit("seed=1&ttl=6s&do=10s.kill.lnd-1&at=30s", "[data-node=lnd-2][data-look=leads]");
     await part("spoken").getByText("lnd-2 leads.").waitFor();
     await page.evaluate(`{

@@ -7,7 +7,10 @@ import { root } from "../tidy/source-files.ts";
 
 const folder = join(root, "test/compatibility");
 
-/** The programs in `programs/`, relative to this folder. Each is written against the version that its folder names. */
+/**
+ * The programs in `programs/`, relative to this folder. Each subfolder is named after the version
+ * that its programs target.
+ */
 export const programFiles = readdirSync(join(folder, "programs"), {
   recursive: true,
   encoding: "utf8",

@@ -9,7 +9,7 @@ import { call } from "./cases/case.ts";
 import { withOwnIdsRemoved } from "./masks.ts";
 import type { Plain } from "./plain-message.ts";
 
-/** The real etcd that ours is compared with, whatever the target is. */
+/** The reference etcd to compare ours with, regardless of the test target. */
 const yardstick = parts.etcd.program;
 const { skip: missing } = needs(parts.etcd);
 const isOld = missing === false && etcdVersion(yardstick) === "3.4";
@@ -21,7 +21,7 @@ const keys = ["\0", "a", "a\0", "b", "bb", "c", "d", "d\xff", "e", "\xff"] as co
 const roles = ["r1", "r2", "r3"] as const;
 const users = ["u1", "u2", "u3", "root"] as const;
 
-/** One of two etcds with the same users and roles, and with auth on. */
+/** One of the two compared etcds. Both have auth enabled and the same users and roles. */
 class AuthSide {
   readonly #caller: Caller;
   readonly #tokens = new Map<string, string>();
@@ -49,7 +49,7 @@ class AuthSide {
   }
 }
 
-/** The next request: mostly a read or write, sometimes about users and roles. */
+/** Generates a random request. Most are reads or writes, and some manage users and roles. */
 function nextAsk(random: Random): { readonly ask: Ask; readonly by: string } {
   const pick = <T>(items: readonly T[]): T => items[random.nextUint32() % items.length] as T;
   const range = (): Plain => ({ key: pick(keys), range_end: pick(["", "", "\0", ...keys]) });

@@ -37,7 +37,7 @@ async function hashAfter(etcd: DefaultEtcd, steps: readonly Ask[]): Promise<read
   return hashes;
 }
 
-test(`the checksum of everything is the same on ours and on ${real}, after each of some requests`, {
+test(`the backend hash matches that of ${real} after each request`, {
   skip,
   timeout: 60_000,
 }, async ({ signal }) => {
@@ -46,7 +46,8 @@ test(`the checksum of everything is the same on ours and on ${real}, after each 
   const { members } = await answerOf(grpcCaller(etcd.rpc), call("MemberList"));
   const [self = {}] = members as readonly Plain[];
   const [peerUrl = ""] = self["peerURLs"] as readonly string[];
-  // A member is stored with its URLs, and its id is made of them.
+  // Both servers need the same URLs, because the backend stores them and derives the member ID from
+  // them.
   const flags = [
     `--initial-advertise-peer-urls=${peerUrl}`,
     `--initial-cluster=default=${peerUrl}`,

@@ -4,7 +4,7 @@ import { codeName, httpStatus, RpcError, type StatusCode } from "@leaderlab/rpc"
 import type { RpcClient } from "@leaderlab/rpc/client";
 import { fromJson, fromMessage, type Plain, toJson, toMessage } from "./plain-message.ts";
 
-/** Every method of etcd, by name; no two services have one of the same name. */
+/** All of etcd's RPC methods by name. Method names are unique across services. */
 export const rpcs = {
   ...etcd.kv.methods,
   ...etcd.watch.methods,
@@ -19,7 +19,9 @@ export const rpcs = {
 /** The name of a method. */
 export type RpcName = keyof typeof rpcs;
 
-/** A request. Of a method that streams, it is the only one, and the first message is the answer. */
+/**
+ * A request. For a streaming method it is the only request, and the first message is the response.
+ */
 export interface Ask {
   readonly rpc: RpcName;
   readonly request: Plain;
@@ -32,16 +34,16 @@ export type Outcome =
 
 /** Options of a request. */
 export interface CallerSettings {
-  /** Who asks. */
+  /** The caller's auth token. */
   readonly token?: string | undefined;
-  /** Cancels the request, which then rejects, or resolves with an error. */
+  /** Cancels the request, which then either rejects or resolves with an error. */
   readonly signal?: AbortSignal;
 }
 
-/** Asks over one transport. What it resolves with is the same over each. */
+/** Sends a request over one transport. Outcomes have the same form for every transport. */
 export type Caller = (ask: Ask, settings?: CallerSettings) => Promise<Outcome>;
 
-/** Asks over gRPC. */
+/** Creates a caller that uses gRPC. */
 export function grpcCaller(client: RpcClient): Caller {
   return async ({ rpc, request }, settings = {}) => {
     const { requestType, responseType } = rpcs[rpc];
@@ -78,11 +80,11 @@ async function callGrpc(
   throw new Error(`${rpc} was not answered`);
 }
 
-/** Metadata that shows a token. */
+/** Returns call options that send the auth token as metadata. */
 export const withToken = (token: string | undefined) =>
   token === undefined ? {} : { metadata: { token } };
 
-/** A method whose messages are looked at by way of the schema. */
+/** A method whose messages are accessed through the schema instead of static types. */
 export interface Untyped<Kind extends MethodDefinition["kind"]> {
   kind: Kind;
   request: object;
@@ -92,8 +94,8 @@ export interface Untyped<Kind extends MethodDefinition["kind"]> {
 }
 
 /**
- * Calls the JSON gateway at `http://host:port`. An error must have the HTTP status of its code; `statuses` lists the
- * exceptions of a gateway.
+ * Creates a caller for the JSON gateway at `http://host:port`. It checks that each error's HTTP
+ * status matches its gRPC code. `statuses` overrides that mapping.
  */
 export function jsonCaller(
   baseUrl: string,
@@ -114,7 +116,9 @@ export function jsonCaller(
   };
 }
 
-/** The refusal that a gateway wrote: etcd 3.4's writes those of streams as `error` with other names of fields. */
+/**
+ * Parses a gateway error. etcd 3.4 nests stream errors under `error`, with different field names.
+ */
 export function jsonRefusal(
   reply: { code?: number; message?: string; error?: JsonStreamError },
   status: number,
@@ -150,7 +154,7 @@ async function firstLine(response: Response): Promise<string> {
   return text.split("\n")[0] ?? "";
 }
 
-/** The answer to a request that must not be refused. */
+/** Returns the response to a request that must succeed. */
 export async function answerOf(caller: Caller, ask: Ask, token?: string): Promise<Plain> {
   const outcome = await caller(ask, { token });
   if ("answer" in outcome) return outcome.answer;
@@ -158,7 +162,7 @@ export async function answerOf(caller: Caller, ask: Ask, token?: string): Promis
   throw new Error(`${ask.rpc} ${JSON.stringify(ask.request)} was refused: ${code} ${text}`);
 }
 
-/** The revision in a response's header; 0 without a header. */
+/** Returns the revision in a response's header, or 0 if there is no header. */
 export function revisionOf(answer: Plain): number {
   const header = answer["header"] as Plain | undefined;
   return Number(header?.["revision"] ?? 0);

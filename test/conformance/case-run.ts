@@ -26,20 +26,20 @@ import { askRaw, bodyText, jsonLines, type RawReply } from "./raw-http.ts";
 import type { Transport } from "./transport.ts";
 import { endKey, WatchTape } from "./watch-tape.ts";
 
-/** The result of a step, as on a fresh store and without the server's own values. */
+/** A step's result, with revisions rebased to a fresh store and server-specific values removed. */
 export interface EventBody {
   readonly step: string;
   readonly came: PlainValue;
 }
 
-/** The results of a case, step by step as far as it got. */
+/** The results of the steps that a case ran. */
 export interface Transcript {
   readonly happenings: readonly EventBody[];
-  /** How the result differs from the case; undefined when it does not. */
+  /** Describes the mismatch with the case's expectations. Undefined if the case passed. */
   readonly problem?: string;
 }
 
-/** The steps of a case in either form. */
+/** Returns a case's steps, expanding the shorthand forms. */
 export function stepsOf(one: Case): readonly Step[] {
   const given = one.given ?? [];
   if ("steps" in one) return [...given, ...one.steps];
@@ -51,8 +51,8 @@ export function stepsOf(one: Case): readonly Step[] {
 }
 
 /**
- * Runs a case on an etcd with an empty store, whose revision may be `moved` from that of a fresh one. Never rejects: a
- * step that hangs until the signal aborts is reported as a problem too.
+ * Runs a case on an empty store whose revision is `moved` ahead of a fresh store's. Never rejects.
+ * A step that hangs until the signal aborts is reported as a problem.
  */
 export async function runCase(
   one: Case,
@@ -76,7 +76,10 @@ export async function runCase(
 
 let usedPorts = 20_000;
 
-/** Two that no member had before: an id is made of URLs and of the second, and one that was removed stays so. */
+/**
+ * Returns two unused peer URLs. etcd derives a member ID from the URLs and the current second, and
+ * never accepts a removed ID again.
+ */
 function freshPeerUrls(): readonly string[] {
   usedPorts += 2;
   return [usedPorts, usedPorts + 1].map((port) => `http://127.0.0.1:${port}`);
@@ -158,7 +161,7 @@ class CaseRun {
   #start({ start, ask, as }: StartStep): void {
     const stop = new AbortController();
     const outcome = this.#outcome(ask, as, stop.signal);
-    outcome.catch(() => {}); // the step that joins it reports it
+    outcome.catch(() => {}); // The `join` step reports any failure.
     this.#started.set(start, { outcome, stop });
   }
 

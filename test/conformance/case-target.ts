@@ -8,7 +8,7 @@ import { comparable, type OwnFacts, ownFactsOf } from "./own-facts.ts";
 import { cleanUp, emptied } from "./reset.ts";
 import { type Transport, transportsOf } from "./transport.ts";
 
-/** No case takes this long unless something hangs. */
+/** Only a case that hangs reaches this timeout. */
 const caseLimitMs = 10_000;
 
 /** One case over one transport. */
@@ -17,7 +17,7 @@ export interface Trial {
   readonly transport: Transport["name"];
 }
 
-/** The trials of a case. */
+/** Returns one trial for each transport that the case supports. */
 export const trialsOf = (one: Case): readonly Trial[] =>
   isOverJson(one)
     ? [
@@ -26,7 +26,7 @@ export const trialsOf = (one: Case): readonly Trial[] =>
       ]
     : [{ case: one, transport: "gRPC" }];
 
-/** A case of nothing but HTTP is the same over each transport. */
+/** Whether to also run a case over JSON. A case with only HTTP steps needs just one run. */
 function isOverJson(one: Case): boolean {
   if (one.grpcOnly !== undefined) return false;
   return (
@@ -35,12 +35,12 @@ function isOverJson(one: Case): boolean {
 }
 
 /**
- * An etcd that cases are tried on: `ours` or a real one, by its program. Servers start as cases need them, one for
- * each set of flags, and used for many cases.
+ * An etcd implementation to run cases against, either `ours` or the path of a real one. It lazily
+ * starts one server per set of flags and reuses it across cases.
  */
 export class CaseTarget implements AsyncDisposable {
   readonly program: string;
-  /** Without its patch level. */
+  /** The major and minor version. */
   readonly version: string;
   readonly #signal: AbortSignal | undefined;
   readonly #running = new Map<string, Running>();
@@ -51,13 +51,13 @@ export class CaseTarget implements AsyncDisposable {
     this.#signal = signal;
   }
 
-  /** Why a case is not tried here: on purpose it is not so. */
+  /** Returns the reason to skip a case that is known to differ on this etcd. */
   skipReason({ differs = {}, deviates }: Case): string | undefined {
     if (this.program === "ours") return deviates;
     return (differs as Readonly<Record<string, string>>)[this.version];
   }
 
-  /** Never rejects: errors are reported in the transcript. */
+  /** Runs a trial. Never rejects, because errors are reported in the transcript. */
   async try({ case: one, transport }: Trial): Promise<Transcript> {
     const flags = ["--bcrypt-cost=4", ...(one.flags ?? [])];
     const key = flags.join(" ");
@@ -67,7 +67,7 @@ export class CaseTarget implements AsyncDisposable {
       const { grpc, json } = transportsOf(etcd, this.version);
       const moved = one.isFresh === true ? 0 : await emptied(grpc.caller);
       const stop = new AbortController();
-      setMaxListeners(0, stop.signal); // aborting it cancels every request of a case
+      setMaxListeners(0, stop.signal); // Aborting cancels all of the case's requests.
       const limit = createRealClock().setTimer(caseLimitMs, () => stop.abort());
       const chosen = transport === "JSON" ? json : grpc;
       const transcript = await runCase(one, { transport: chosen, moved, signal: stop.signal });

@@ -21,7 +21,7 @@ test("a field that differs fails, even if the case does not mention it", () => {
   assert.equal(older.kind, "equal", "an older etcd is held to what the case says alone");
 });
 
-test("a case that does not hold fails, on either server", () => {
+test("a case that fails on either server fails the comparison", () => {
   for (const [ours, real] of [
     [tried({}, "refused"), tried({})],
     [tried({}), tried({}, "refused")],

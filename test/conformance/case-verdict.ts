@@ -2,19 +2,19 @@ import { isDeepStrictEqual } from "node:util";
 import type { Transcript } from "./case-run.ts";
 import type { CaseTarget, Trial } from "./case-target.ts";
 
-/** The most lines shown of a problem; the test file shows all of them. */
+/** Problems are truncated to this many lines. The test file prints them in full. */
 const shownLines = 30;
 
-/** The result of comparing a case on ours with the same on a real etcd. */
+/** The result of comparing a case on our etcd and on a real one. */
 export type Verdict =
   | { readonly kind: "equal" }
   | { readonly kind: "byDesign"; readonly reason: string }
   | { readonly kind: "failing"; readonly words: string };
 
-/** What a trial brought on a target; or why it was not tried there. */
+/** A trial's transcript, or the reason that it was skipped. */
 export type Trying = { readonly skipped: string } | { readonly transcript: Transcript };
 
-/** Tries every trial on one target, one after the other. */
+/** Runs the trials sequentially on one target. */
 export async function tryAll(target: CaseTarget, trials: readonly Trial[]): Promise<Trying[]> {
   const tryings: Trying[] = [];
   for (const trial of trials) {
@@ -25,8 +25,9 @@ export async function tryAll(target: CaseTarget, trials: readonly Trial[]): Prom
 }
 
 /**
- * Compares the results of one case on ours and on a real etcd. Both must match the case, and with the reference version
- * all other fields must be equal too. Without a real one, ours must match the case.
+ * Compares the results of one case on our etcd and on a real one. Both must meet the case's
+ * expectations. Against the reference version, all other fields must be equal too. If no real etcd
+ * is given, only ours is checked.
  */
 export function verdictOf(ours: Trying, real?: Trying, isYardstick = true): Verdict {
   for (const [whose, trying] of [

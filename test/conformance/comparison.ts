@@ -10,15 +10,16 @@ export interface ComparisonOptions {
   readonly operations: number;
   readonly ours: Side;
   readonly real: Side;
-  /** Names of known differences between the versions (`differencesOf34`), which are not to come up. */
+  /** Known version differences (keys of `differencesOf34`) that the operations must avoid. */
   readonly leaveOut: readonly string[];
   /** The command that repeats the comparison. */
   readonly again: string;
 }
 
 /**
- * Does the same random operations on two etcds that are fresh, and compares every reply and every watch message field
- * by field. Rejects with an AssertionError at the first difference, which names the operation and how to repeat it.
+ * Runs the same random operations on two fresh etcds, and compares every response and watch message
+ * field by field. Rejects at the first difference with an AssertionError that names the operation
+ * and how to reproduce it.
  */
 export async function compareSides(options: ComparisonOptions): Promise<void> {
   const { seed, operations, ours, real, leaveOut } = options;
@@ -41,7 +42,7 @@ export async function compareSides(options: ComparisonOptions): Promise<void> {
   await compareHashes(options, compactRevision);
 }
 
-/** The checksums of all that was not compacted, as members of one cluster compare them. etcd 3.4 sums up otherwise. */
+/** Compares the HashKV checksums of the uncompacted history. etcd 3.4 computes them differently. */
 async function compareHashes(options: ComparisonOptions, compactRevision: number): Promise<void> {
   const { ours, real, leaveOut } = options;
   if (leaveOut.length > 0) return;
@@ -52,7 +53,7 @@ async function compareHashes(options: ComparisonOptions, compactRevision: number
   same(await ours.hashKv(0), await real.hashKv(0), "the checksum up to now", options);
 }
 
-/** Does it on both; resolves with the revision in the replies, 0 for a refusal and for what has no reply. */
+/** Runs an operation on both servers and returns the response's revision, or 0 if there is none. */
 async function compareReplies(
   operation: Operation,
   options: ComparisonOptions,
@@ -72,8 +73,8 @@ async function compareReplies(
 }
 
 /**
- * A response without parts that may differ: etcd lists the keys of a lease in any order, and its remaining seconds may
- * be one less in a response that was sent a moment later.
+ * Normalizes a response for comparison. etcd lists a lease's keys in any order, and the remaining
+ * TTL may be a second lower in the later response.
  */
 function comparable(outcome: Outcome, { rpc }: Ask, other: Outcome = outcome): Outcome {
   if (rpc !== "LeaseTimeToLive" || !("answer" in outcome) || !("answer" in other)) return outcome;

@@ -4,14 +4,16 @@ import type { Verdict } from "./case-verdict.ts";
 export interface GroupResult {
   readonly group: string;
   readonly target: string;
-  /** How many cases the group has; each is tried over one transport or two. */
+  /** The number of cases in the group. Each runs over one or two transports. */
   readonly cases: number;
   readonly verdicts: readonly { readonly trial: string; readonly verdict: Verdict }[];
 }
 
 const columns = ["group", "compared with", "cases", "trials", "equal", "by design", "failing"];
 
-/** The results as a table, then what differs by design, by reason, and what fails, in full. */
+/**
+ * Renders a table of results, then the intended differences by reason, then each failure in full.
+ */
 export function renderResults(results: readonly GroupResult[]): string {
   const rows = results.map(({ group, target, cases, verdicts }) => [
     group,
@@ -23,7 +25,7 @@ export function renderResults(results: readonly GroupResult[]): string {
     .join("\n\n");
 }
 
-/** How many trials were as they should be, and how many were not. */
+/** Counts the trials that passed and failed. */
 export function tallyOf(results: readonly GroupResult[]): { passed: number; failed: number } {
   const [equal = 0, , failed = 0] = counts(results.flatMap(({ verdicts }) => verdicts));
   return { passed: equal, failed };

@@ -2,9 +2,9 @@ import type { Operation } from "./operations.ts";
 import type { Plain } from "./plain-message.ts";
 
 /**
- * Whether this transaction makes etcd 3.6.16 panic: it keeps the value or the lease of a key (ignore_value,
- * ignore_lease) that it also deletes by a range without end. etcd checks the put against the store before the
- * transaction.
+ * Whether this transaction makes etcd 3.6.16 panic. That happens if it uses ignore_value or
+ * ignore_lease on a key that it also deletes with an open-ended range, because etcd validates the
+ * put against the store as it was before the transaction.
  */
 export function deadlyTxn(operation: Operation): boolean {
   const ops = opsOf(operation);
@@ -18,22 +18,22 @@ export function deadlyTxn(operation: Operation): boolean {
   return deletesWithoutEnd && keeps;
 }
 
-/** Whether this may delete and create a key in the same revision. */
+/** Whether the operation may delete and recreate a key in the same revision. */
 export function recreates(operation: Operation): boolean {
   const ops = opsOf(operation);
   return ops.some((op) => "request_delete_range" in op) && ops.some((op) => "request_put" in op);
 }
 
 /**
- * Whether etcd 3.6.16 loses a key by this compaction, and panics when that key is read next: it compacts at exactly a
- * revision that deleted the key and put it again.
+ * Whether this compaction makes etcd 3.6.16 lose a key and panic on the next read of that key. That
+ * happens when it compacts at exactly the revision that deleted and recreated the key.
  */
 export function deadlyCompaction(operation: Operation, recreating: ReadonlySet<number>): boolean {
   if (operation.kind !== "ask" || operation.rpc !== "Compact") return false;
   return recreating.has(Number(operation.request["revision"]));
 }
 
-/** Every operation in a transaction and in those nested in it. */
+/** Lists the operations in a transaction, including nested ones. */
 function opsOf(operation: Operation): readonly Plain[] {
   const isTxn = operation.kind === "ask" && operation.rpc === "Txn";
   return isTxn ? nestedOps(operation.request) : [];

@@ -6,21 +6,21 @@ import { compareSides } from "./comparison.ts";
 import { differencesOf34 } from "./operations.ts";
 import { Side } from "./side.ts";
 
-/** LEADERLAB_SEEDS seeds are tried, counted from 1, or those that LEADERLAB_SEED names: `7` or `7,9`. */
+/** Uses the seeds listed in LEADERLAB_SEED (`7` or `7,9`), or else seeds 1 to LEADERLAB_SEEDS. */
 const seedCount = Number(process.env["LEADERLAB_SEEDS"] ?? 3);
 const seeds =
   process.env["LEADERLAB_SEED"]?.split(",").map(Number) ??
   Array.from({ length: seedCount }, (_, index) => index + 1);
 const operations = Number(process.env["LEADERLAB_OPERATIONS"] ?? 500);
 
-/** The real etcd that ours is compared with, whatever the target is. */
+/** The reference etcd to compare ours with, regardless of the test target. */
 const yardstick = parts.etcd.program;
 const { skip } = needs(parts.etcd);
-/** Ours is 3.6. */
+/** Our etcd behaves like 3.6, so a comparison with 3.4 must avoid the known differences. */
 const leaveOut = !skip && etcdVersion(yardstick) === "3.4" ? Object.keys(differencesOf34) : [];
 
 for (const seed of seeds) {
-  test(`random operations come to the same on ours and on ${yardstick}, seed ${seed}`, {
+  test(`random operations give the same results on ours and on ${yardstick}, seed ${seed}`, {
     skip,
     timeout: 120_000,
   }, async ({ signal }) => {

@@ -9,7 +9,7 @@ import { etcdVersion } from "../harness/default-etcd.ts";
 import { type EtcdTarget, startEtcdTarget, targetName } from "../harness/etcd-target.ts";
 import { temporaryFolder } from "../harness/temporary-folder.ts";
 
-/** No case takes this long unless something hangs. */
+/** Only a test that hangs reaches this timeout. */
 const timeout = 60_000;
 const clock = createRealClock();
 const { Campaign, Observe, Proclaim, Resign } = etcd.election.methods;
@@ -21,7 +21,7 @@ interface Lab extends EtcdTarget {
   readonly rpc: RpcClient;
 }
 
-/** Tests that wait for each other's keys share one etcd, each with its own name there. */
+/** The subtests share one etcd, and each uses a different election or lock name. */
 test(`etcd's election and lock services, on ${targetName}`, { timeout }, async (t) => {
   using folder = temporaryFolder();
   await using target = await startEtcdTarget(folder.path, { signal: t.signal });

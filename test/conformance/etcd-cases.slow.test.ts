@@ -9,10 +9,10 @@ import type { Case, Refusal } from "./cases/case.ts";
 import type { Plain } from "./plain-message.ts";
 import { wireErrors } from "./wire-errors.ts";
 
-/** No group takes this long unless something hangs. */
+/** Only a group that hangs reaches this timeout. */
 const timeout = 240_000;
 
-/** A case is tried over gRPC or over JSON, in turn; at length, and on a real etcd, over each. */
+/** Cases alternate between gRPC and JSON. In thorough mode and on a real etcd, they use both. */
 const isThorough = process.env["LEADERLAB_THOROUGH"] === "1" || targetName !== "ours";
 const someTrials = (one: Case, index: number) => {
   const trials = trialsOf(one);
@@ -35,7 +35,7 @@ for (const [group, cases] of Object.entries(caseGroups)) {
 
 const all = Object.values(caseGroups).flat();
 
-test("no two cases have one name", () => {
+test("case names are unique", () => {
   const names = all.map(({ name }) => name);
   assert.deepEqual(
     names.filter((name, index) => names.indexOf(name) !== index),
@@ -43,14 +43,14 @@ test("no two cases have one name", () => {
   );
 });
 
-test("every error of etcd's table has a case that shows it, or a reason why it cannot come", () => {
+test("every error in etcd's table has a case, or a reason why it cannot occur", () => {
   const shown = new Set(all.flatMap(refusalsOf).map(String));
   const rows = wireErrors.filter(({ shownBy }) => typeof shownBy === "string");
   const missing = rows.map(({ refusal }) => String(refusal)).filter((row) => !shown.has(row));
   assert.deepEqual(missing, []);
 });
 
-test("every reason for which no watcher is made has a case", () => {
+test("every reason for rejecting a watcher has a case", () => {
   const shown = new Set(all.flatMap(messagesOf).map((message) => message["cancel_reason"]));
   assert.deepEqual(
     Object.values(watchRefusals).filter((text) => !shown.has(text)),

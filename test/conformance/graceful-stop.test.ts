@@ -13,7 +13,7 @@ const lease = { ID: "7", TTL: "1000" };
 const version = etcdVersion();
 const skip = version === "3.6" ? false : `etcd ${version} cuts connections without TLS`;
 
-/** Each GOAWAY that a client receives: the last stream that is served, and the reason. */
+/** The GOAWAY frames that a client receives, each with its last stream ID and its reason. */
 const goAways = {
   http: [
     [0x7fff_ffff, "graceful_stop"],
@@ -23,7 +23,7 @@ const goAways = {
 } as const;
 
 for (const scheme of ["http", "https"] as const) {
-  test(`at SIGTERM clients are asked to leave, and open calls go on, over ${scheme}, on ${targetName}`, {
+  test(`SIGTERM sends GOAWAY and lets open calls continue, over ${scheme}, on ${targetName}`, {
     skip,
     timeout: 60_000,
   }, async (t) => {

@@ -14,7 +14,7 @@ import {
 } from "../harness/raw-grpc.ts";
 import { temporaryFolder } from "../harness/temporary-folder.ts";
 
-/** A Range of the key `k`, and a request that watches it. */
+/** An encoded Range request and an encoded Watch request for the key `k`. */
 const range = Buffer.from("0a016b", "hex");
 const watch = Buffer.from("0a030a016b", "hex");
 const none = Buffer.alloc(0);
@@ -25,7 +25,7 @@ const path = {
   snapshot: { ":path": "/etcdserverpb.Maintenance/Snapshot" },
 };
 
-/** Requests that no library would send, with the status and the text that grpc-go ends them with. */
+/** Malformed requests, with the status code and message that grpc-go returns. */
 const refusals: readonly (readonly [string, RawRequest, string, string])[] = [
   ["a request that never comes", { body: none }, "2", "EOF"],
   [
@@ -155,7 +155,7 @@ const refusals: readonly (readonly [string, RawRequest, string, string])[] = [
   ],
 ];
 
-/** Requests that are no gRPC by their headers. */
+/** Requests whose headers are not valid for gRPC. */
 const noGrpc: readonly (readonly [string, RawRequest["headers"], string, string, string])[] = [
   [
     "no content type",
@@ -212,7 +212,7 @@ const version = etcdVersion();
 const skip = version === "3.6" ? false : `grpc-go's words are those of 3.6, this is ${version}`;
 const timeout = 60_000;
 
-/** The status: in the headers when nothing came before it. */
+/** Reads the gRPC status from the trailers, or from the headers of a trailers-only response. */
 const statusOf = ({ headers, trailers = headers }: RawReply) => [
   trailers["grpc-status"],
   trailers["grpc-message"] ?? "",
@@ -235,7 +235,7 @@ async function eachRefusal(
   }
 }
 
-test(`gRPC on a plain port is grpc-go's own transport, on ${targetName}`, {
+test(`a plaintext port behaves like grpc-go's own transport, on ${targetName}`, {
   skip,
   timeout,
 }, async (t) => {
@@ -252,7 +252,7 @@ test(`gRPC on a plain port is grpc-go's own transport, on ${targetName}`, {
       assert.deepEqual(statusOf(reply), [code, text]);
     });
   }
-  await t.test("a reply has its status in trailers, with a message that is empty", async () => {
+  await t.test("a response has its status in the trailers, with an empty message", async () => {
     const reply = await exchange(session, { body: framed(range) });
     assert.deepEqual(reply.headers, { ":status": "200", "content-type": "application/grpc" });
     assert.deepEqual(reply.trailers, { "grpc-status": "0", "grpc-message": "" });
@@ -266,7 +266,7 @@ test(`gRPC on a plain port is grpc-go's own transport, on ${targetName}`, {
     }
   });
   await t.test(
-    "who names gzip is answered in gzip, whether its request is compressed or not",
+    "a client that declares gzip gets a gzip response, even to an uncompressed request",
     async () => {
       for (const body of [framed(gzipSync(range), 1), framed(range)]) {
         const reply = await exchange(session, { headers: { "grpc-encoding": "gzip" }, body });
@@ -297,7 +297,7 @@ test(`gRPC on a plain port is grpc-go's own transport, on ${targetName}`, {
         const headers = { ...path.watch, "grpc-timeout": "100m" };
         const ask = () => exchange(session, { headers, body: framed(watch), isEnded });
         let reply = await ask();
-        // In a real etcd its handler runs for the same deadline, and now and then wins.
+        // In a real etcd the handler has the same deadline, and sometimes wins the race.
         for (let again = 0; targetName !== "ours" && reply.trailers && again < 10; again++) {
           assert.equal(reply.trailers["grpc-status"], "4");
           reply = await ask();
@@ -315,7 +315,7 @@ const crossOrigin = {
   "access-control-allow-origin": "*",
 };
 
-test(`gRPC under TLS is behind net/http, on ${targetName}`, { skip, timeout }, async (t) => {
+test(`gRPC over TLS is served by net/http, on ${targetName}`, { skip, timeout }, async (t) => {
   using folder = temporaryFolder();
   const url = `https://127.0.0.1:${await freePort()}`;
   const flags = ["--auto-tls", `--listen-client-urls=${url}`, `--advertise-client-urls=${url}`];
@@ -324,7 +324,7 @@ test(`gRPC under TLS is behind net/http, on ${targetName}`, { skip, timeout }, a
   t.after(() => session.destroy());
   await eachRefusal(t, session, true);
   await t.test(
-    "a reply bears the headers of etcd's HTTP handlers, and announces its trailers",
+    "a response has the headers of etcd's HTTP handlers, and declares its trailers",
     async () => {
       const reply = await exchange(session, { body: framed(range) });
       assert.deepEqual(reply.headers, {
@@ -350,7 +350,7 @@ test(`gRPC under TLS is behind net/http, on ${targetName}`, { skip, timeout }, a
     const reply = await exchange(session, { headers, body: framed(watch), isEnded: false });
     assert.deepEqual(statusOf(reply), ["4", "context deadline exceeded"]);
   });
-  await t.test("gRPC that is malformed is refused in plain text", async () => {
+  await t.test("malformed gRPC is rejected in plain text", async () => {
     for (const [headers, status, text] of [
       [
         { "content-type": "application/grpc-web" },
@@ -370,7 +370,7 @@ test(`gRPC under TLS is behind net/http, on ${targetName}`, { skip, timeout }, a
     }
   });
   await t.test(
-    "what is no gRPC is answered as over HTTP/1.1: health, version, the gateway, 404",
+    "non-gRPC requests are served as over HTTP/1.1: health, version, the gateway, 404",
     async () => {
       const json = { "content-type": undefined };
       const ask = (verb: string, at: string, body = "") =>

@@ -9,7 +9,7 @@ const version = etcdVersion();
 const timeout = 60_000;
 const { Check, List, Watch } = etcd.health.methods;
 
-test(`gRPC's own services, as etcd serves them, on ${targetName}`, { timeout }, async (t) => {
+test(`the standard gRPC services behave as in etcd, on ${targetName}`, { timeout }, async (t) => {
   using folder = temporaryFolder();
   await using target = await startDefaultEtcd(folder.path, { signal: t.signal });
   const { rpc, baseUrl } = target;
@@ -23,7 +23,7 @@ test(`gRPC's own services, as etcd serves them, on ${targetName}`, { timeout }, 
   });
 
   const skip = version === "3.4" && "its gRPC is too old for that";
-  await t.test("all that is known is listed", { skip }, async () => {
+  await t.test("all known services are listed", { skip }, async () => {
     assert.deepEqual((await rpc.unary(List, {})).statuses, { "": { status: "SERVING" } });
   });
 

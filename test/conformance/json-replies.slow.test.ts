@@ -18,7 +18,7 @@ interface JsonReply {
   readonly ends?: boolean;
 }
 
-test(`bodies of JSON are read as a real etcd read them, on ${targetName}`, {
+test(`JSON bodies are parsed as a real etcd parsed them, on ${targetName}`, {
   skip,
   timeout,
 }, async (t) => {
@@ -33,7 +33,7 @@ test(`bodies of JSON are read as a real etcd read them, on ${targetName}`, {
   }
 });
 
-test(`JSON may be nested ten thousand deep, on ${targetName}`, { skip, timeout }, async (t) => {
+test(`JSON may be nested 10,000 levels deep, on ${targetName}`, { skip, timeout }, async (t) => {
   using folder = temporaryFolder();
   await using target = await startDefaultEtcd(folder.path, { signal: t.signal });
   const nested = (open: string, close: string, depth: number) =>
@@ -51,7 +51,7 @@ test(`JSON may be nested ten thousand deep, on ${targetName}`, { skip, timeout }
   }
 });
 
-/** Of a stream that does not end, as many lines as were recorded. */
+/** Posts a body. From an endless stream, it reads only as many lines as were recorded. */
 async function post(
   baseUrl: string,
   { path, body, reply = "", ends = true }: Pick<JsonReply, "path" | "body"> & Partial<JsonReply>,
@@ -77,7 +77,7 @@ function masked(text: string): string {
   return text.replace(/"(cluster_id|member_id|raft_term)":"\d+"/g, '"$1":"#"');
 }
 
-/** White space between members is free. Ids of leases that etcd chose differ. */
+/** Normalizes JSON whitespace and server-chosen lease IDs, which vary between runs. */
 function withoutSpace(text: string): string {
   const lines = text.split("\n").filter((line) => line !== "");
   return lines

@@ -12,7 +12,7 @@ import { temporaryFolder } from "../harness/temporary-folder.ts";
 type Programs = readonly string[];
 const programs: Programs = ["ours", parts.etcd.program];
 
-/** The results on ours and on the real etcd, each started with these flags. */
+/** Runs a scenario against our etcd and the real one, both started with these flags. */
 async function onBoth<T>(
   flags: readonly string[],
   signal: AbortSignal,
@@ -55,7 +55,7 @@ const ping = (session: ClientHttp2Session) =>
     session.once("close", () => resolve(false));
   });
 
-/** How a client fares that pings six times in a row, with a call open or without one. */
+/** Sends six pings in a row, with or without an open call, and returns the server's reaction. */
 async function pinging(port: number, hasCall: boolean) {
   const session = connect(`http://127.0.0.1:${port}`);
   session.on("error", () => {});
@@ -88,7 +88,7 @@ test("a client that pings more often than --grpc-keepalive-min-time allows is di
 
 const emptySettings = Buffer.from([0, 0, 0, 4, 0, 0, 0, 0, 0]);
 
-/** Speaks HTTP/2 for a moment, then answers nothing; resolves when the server hangs up. */
+/** Opens an HTTP/2 connection and then stops responding. Resolves when the server closes it. */
 async function silentClient(port: number): Promise<string> {
   const socket = connectSocket(port, "127.0.0.1");
   socket.on("error", () => {});
@@ -99,7 +99,7 @@ async function silentClient(port: number): Promise<string> {
   return "cut";
 }
 
-test("who does not answer pings is cut, after --grpc-keepalive-interval and -timeout", {
+test("a client that ignores pings is disconnected after --grpc-keepalive-interval and -timeout", {
   ...needs(parts.etcd),
   timeout: 60_000,
 }, async (t) => {

@@ -6,13 +6,13 @@ import type { Plain, PlainValue } from "./plain-message.ts";
 const shortestMasked = 4;
 
 /**
- * What a case keeps of replies for later requests. Two etcds draw ids and tokens of their own, so replies are looked at
- * with `<name>` in the place of each kept value.
+ * Values that a case captures from responses for later requests. Each etcd generates different IDs
+ * and tokens, so responses are compared with `<name>` in place of each captured value.
  */
 export class KeptValues {
   readonly #values = new Map<string, PlainValue>();
 
-  /** Keeps parts of a response, each by a name and a path. Throws where there is no value. */
+  /** Captures response fields by name and path. Throws if a path has no value. */
   keep(reply: PlainValue, paths: Readonly<Record<string, string>> = {}): void {
     for (const [name, path] of Object.entries(paths)) {
       const value = path.split(".").reduce(step, reply);
@@ -21,25 +21,25 @@ export class KeptValues {
     }
   }
 
-  /** Throws for a name under which nothing was kept. */
+  /** Returns a captured value. Throws if the name is unknown. */
   get(name: string): PlainValue {
     const value = this.#values.get(name);
     if (value === undefined) throw new Error(`nothing was kept as ${name}`);
     return value;
   }
 
-  /** The caller's token. */
+  /** Returns the caller's auth token. */
   token(asker: AskerName | undefined): string | undefined {
     if (typeof asker === "object") return asker.token;
     return asker === undefined ? undefined : String(this.get(asker));
   }
 
-  /** A request with values in the place of `kept(name)`. */
+  /** Replaces each `kept(name)` in a request with the captured value. */
   inRequest(request: Plain): Plain {
     return this.#resolved(request, (name) => this.get(name)) as Plain;
   }
 
-  /** Text with values in the place of `<name>`. */
+  /** Replaces each `<name>` in a string with the captured value. */
   inText(text: string): string {
     return [...this.#values].reduce(
       (filled, [name, value]) => filled.replaceAll(`<${name}>`, String(value)),
@@ -47,12 +47,12 @@ export class KeptValues {
     );
   }
 
-  /** An expectation with `<name>` in the place of `kept(name)`. */
+  /** Replaces each `kept(name)` in an expectation with `<name>`. */
   inExpectation(expected: PlainValue): PlainValue {
     return this.#resolved(expected, (name) => `<${name}>`);
   }
 
-  /** A reply with `<name>` in the place of each kept value, also inside texts. */
+  /** Replaces each captured value in a response with `<name>`, including inside strings. */
   masked(reply: PlainValue): PlainValue {
     const known = [...this.#values]
       .map(([name, value]) => [`<${name}>`, String(value)] as const)

@@ -1,22 +1,22 @@
-/** A decoded message: an object of the wire's fields. */
+/** A decoded protobuf message. */
 type Message = Readonly<Record<string, unknown>>;
 
 /** Fields that contain a lease id as decimal digits. */
 const idFields: ReadonlySet<string> = new Set(["lease", "ID"]);
 
 /**
- * Replaces lease ids in decoded messages. etcd's ids contain the time, so a recorded run and its replay differ in the
- * fields that contain an id, and in election keys, which end in one (as hexadecimal digits).
+ * Rewrites lease IDs in decoded messages. etcd's IDs include a timestamp, so a recording and its
+ * replay differ in lease fields and in election keys, which end in a hexadecimal lease ID.
  */
 export class LeaseIds {
   readonly #replacements = new Map<string, string>();
 
-  /** From now on `from` is replaced by `to`, both as decimal digits. */
+  /** Registers `to` as the replacement for `from`. Both are decimal strings. */
   replace(from: string, to: string): void {
     this.#replacements.set(from, to);
   }
 
-  /** The message with every known id replaced; the argument is not changed. */
+  /** Returns a copy of the message with every registered ID replaced. */
   in<M extends Message>(message: M): M {
     return this.#value(message, "") as M;
   }

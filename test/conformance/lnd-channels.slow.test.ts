@@ -15,7 +15,7 @@ interface Reply {
   readonly replies: readonly Json[];
 }
 
-/** Three nodes, and what earlier requests returned. */
+/** Three nodes, and the values that earlier requests returned. */
 class RecordedLab {
   readonly network: Network;
   readonly keys = {} as Record<Name, string>;
@@ -41,7 +41,7 @@ class RecordedLab {
     return Buffer.from(this.keys[name], "hex").toString("base64");
   }
 
-  /** The nodes' keys as in the recording. */
+  /** Replaces our nodes' public keys with the recording's placeholders. */
   named(text: string): string {
     return names.reduce(
       (left, name) =>
@@ -77,7 +77,7 @@ class RecordedLab {
 
 const hashOf = (preimage: Buffer) => createHash("sha256").update(preimage).digest("base64");
 
-/** The bodies of requests, with our own keys and invoices. */
+/** Request bodies that use our keys and invoices instead of the recorded ones. */
 const bodies: Record<string, (lab: RecordedLab, exchange: ChannelExchange) => unknown> = {
   "POST /v1/transactions": ({ address }) => ({
     addr: address,
@@ -155,7 +155,7 @@ const channelOf = async (lab: RecordedLab, node: Name): Promise<string> => {
   return String(channels[0]?.["channel_point"]).replace(":", "/");
 };
 
-/** Waits until a request of another stream has had its effect. */
+/** Polls until a request on another stream has taken effect. */
 async function until(lab: RecordedLab, node: Name, line: string, effect: RegExp): Promise<void> {
   for (let tries = 0; tries < 500; tries++) {
     const { replies } = await lab.ask(node, line);
@@ -164,7 +164,7 @@ async function until(lab: RecordedLab, node: Name, line: string, effect: RegExp)
   throw new Error(`${line} never has ${effect}`);
 }
 
-/** What happens at the beginning of a step, by the step's name. */
+/** The setup for each recorded step, by step name. */
 const steps: Record<string, (lab: RecordedLab) => void | Promise<void>> = {
   "mine 1 confirm SendCoins": ({ network }) => network.mine(1),
   async "open alice→bob"(lab) {
@@ -199,7 +199,7 @@ const steps: Record<string, (lab: RecordedLab) => void | Promise<void>> = {
   "mine 2 sweep": ({ network }) => network.mine(152),
 };
 
-/** What later requests need of a reply. */
+/** Saves the parts of a response that later requests need. */
 function remember(lab: RecordedLab, line: string, reply: Json): void {
   if (line.startsWith("GET /v1/newaddress")) lab.address = String(reply["address"]);
   if (line === "POST /v1/invoices") lab.invoice = reply;
@@ -227,7 +227,9 @@ async function repeat(lab: RecordedLab, exchange: ChannelExchange): Promise<void
 }
 
 for (const run of [1, 2] as const) {
-  test(`three nodes with channels answer as real lnds did, run ${run}`, { timeout }, async (t) => {
+  test(`three nodes with channels respond as real lnd nodes did, run ${run}`, {
+    timeout,
+  }, async (t) => {
     await using network = await startNetwork({
       nodes: names,
       flags: ["--accept-keysend", "--bitcoin.defaultchanconfs=1"],
@@ -242,7 +244,7 @@ for (const run of [1, 2] as const) {
     const lab = new RecordedLab(network);
     await lab.learnKeys();
     if (run === 1) {
-      // Fees depend on the kind of coin, and the recorded node's were P2WPKH.
+      // Fees depend on the output type, and the recorded node's UTXOs were P2WPKH.
       const { replies } = await lab.ask("alice", "GET /v1/newaddress?type=WITNESS_PUBKEY_HASH");
       await network.fund(String(replies[0]?.["address"]), 20_000_000);
     }

@@ -7,14 +7,14 @@ import { statesUntil } from "../harness/lnd-peer.ts";
 import { type OwnNode, startActiveNode, startOwnNode } from "../harness/lnd-process.ts";
 import { needs, parts, requireClient } from "../harness/required-part.ts";
 
-/** Published clients of lnd, unchanged. They have no usable types, so their results are read by name. */
+/** These tests use unmodified third-party lnd clients, which have no usable types. */
 const needed = needs(parts.lndClients);
 // biome-ignore lint/suspicious/noExplicitAny: see above.
 type Foreign = any;
 const lnService: Foreign = needed.skip === false && requireClient("ln-service");
 const { LndClient }: Foreign = needed.skip === false && requireClient("@lightningpolar/lnd-api");
 
-/** The options that ln-service needs for a node, with a macaroon (hexadecimal) or without one. */
+/** Returns ln-service's connection options for a node. The macaroon is hexadecimal and optional. */
 function connect(node: OwnNode, macaroon?: string): { readonly lnd: Foreign } {
   const cert = readFileSync(`${node.folder}/tls.cert`).toString("base64");
   const socket = `localhost:${node.rpcPort}`;
@@ -65,7 +65,7 @@ test("ln-service adds, decodes, lists and follows invoices", needed, async () =>
 });
 
 test(
-  "between two nodes of one network ln-service pays an invoice, once; to itself a node cannot pay",
+  "ln-service pays another node's invoice only once, and a node cannot pay itself",
   needed,
   async () => {
     const lightning = createLightningNetwork();
@@ -107,7 +107,7 @@ test("ln-service holds a payment until its invoice is settled or cancelled", nee
 });
 
 test(
-  "lnd-api's client asks for state, wallet and invoices over the definitions that it carries",
+  "lnd-api's client queries state, wallet and invoices with its bundled definitions",
   needed,
   async () => {
     await using node = await startActiveNode();

@@ -9,11 +9,11 @@ import { rest } from "../harness/lnd-peer.ts";
 import { startActiveNode } from "../harness/lnd-process.ts";
 
 const timeout = 240_000;
-/** No call that is made here waits for anything. */
+/** None of these calls should block, so reaching this timeout means a hang. */
 const patienceMs = 20_000;
 const clock = createRealClock();
 
-/** Every method that answers one request with one response, but for the one that ends the node. */
+/** The unary methods of these services, except StopDaemon. */
 const methods: readonly MethodDefinition[] = [
   lnd.lightning,
   lnd.router,
@@ -27,7 +27,9 @@ const methods: readonly MethodDefinition[] = [
   .flatMap((service) => Object.values(service.methods) as MethodDefinition[])
   .filter(({ kind, name }) => kind === "unary" && name !== "StopDaemon");
 
-/** Texts that mean something to some field: numbers, addresses, keys, requests, and nonsense. */
+/**
+ * Strings that some field may accept, such as numbers, addresses, keys and invoices, plus garbage.
+ */
 const texts = fc.oneof(
   fc.string(),
   fc.constantFrom(
@@ -49,7 +51,8 @@ const integers = fc.oneof(
 );
 
 /**
- * A value for a field, to a depth. Numbers out of a field's bounds are cut by its encoder, like those of every client.
+ * Generates a value for a field, with limited nesting. The encoder truncates out-of-range numbers,
+ * as it does for any client.
  */
 function anyValue(field: FieldSchema, depth: number): fc.Arbitrary<unknown> {
   const single = anySingle(field, depth);
@@ -82,7 +85,7 @@ function anySingle(field: FieldSchema, depth: number): fc.Arbitrary<unknown> {
   }
 }
 
-/** A message with some of its fields, at most one of each oneof. */
+/** Generates a message with a random subset of its fields, and at most one member of each oneof. */
 function anyMessage(type: string, depth = 0): fc.Arbitrary<object> {
   const fields = schema.messages[type] ?? [];
   const values = Object.fromEntries(fields.map((field) => [field.name, anyValue(field, depth)]));
@@ -99,7 +102,7 @@ function anyMessage(type: string, depth = 0): fc.Arbitrary<object> {
   });
 }
 
-/** Asks it at random; each call must end, and not with an internal error. */
+/** Sends random calls. Each must finish without an internal error. */
 async function askAnything(client: RpcClient, macaroon: string): Promise<void> {
   const calls = fc
     .constantFrom(...methods)
@@ -121,7 +124,7 @@ async function askAnything(client: RpcClient, macaroon: string): Promise<void> {
   );
 }
 
-test("a node answers or refuses any call, without an internal error", { timeout }, async () => {
+test("a node handles any call without an internal error", { timeout }, async () => {
   await using node = await startActiveNode();
   const client = createRpcClient(`127.0.0.1:${node.rpcPort}`, { insecureSkipVerify: true });
   try {
@@ -131,7 +134,9 @@ test("a node answers or refuses any call, without an internal error", { timeout 
   }
 });
 
-test("the same holds for a node with coins and channels", { timeout }, async () => {
+test("a node with coins and channels handles any call without an internal error", {
+  timeout,
+}, async () => {
   await using network = await startNetwork();
   const { rpcAddress, cert, macaroon } = network.node("alice");
   const client = createRpcClient(rpcAddress, { ca: Buffer.from(cert) });

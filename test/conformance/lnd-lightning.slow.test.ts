@@ -7,7 +7,7 @@ import { type RecordedExchange, readExchanges, readSeed } from "./recorded-repli
 /** Streams that stay open. */
 const leftOut = /\/subscribe/;
 
-test("a node answers every Lightning call as lnd's master was recorded to", async (t) => {
+test("every Lightning call matches the recording of lnd's master", async (t) => {
   // The recorded node was a test build, in which anchors are off by default.
   await using node = await startActiveNode({ flags: ["--protocol.no-anchors"] });
   const names = new Map<string, string>();
@@ -22,7 +22,7 @@ test("a node answers every Lightning call as lnd's master was recorded to", asyn
   }
 });
 
-test("with the same seed a node answers as lnd 0.21.1, byte for byte but for chance and time", async (t) => {
+test("with the same seed, responses match lnd 0.21.1 byte for byte, except for random values and times", async (t) => {
   const words = readSeed("lnd-0.21-replies.txt");
   await using node = await startActiveNode({ words });
   const names = new Map<string, string>();
@@ -37,7 +37,7 @@ test("with the same seed a node answers as lnd 0.21.1, byte for byte but for cha
   }
 });
 
-/** Sends the recorded request, with our node's names in place of the recorded ones. */
+/** Sends a recorded request, with our node's identifiers in place of the recorded ones. */
 async function ask(
   node: ActiveNode,
   recorded: RecordedExchange,
@@ -52,7 +52,9 @@ async function ask(
   return { status: answer.status, reply: answer.body };
 }
 
-/** Payment requests and hashes are made by chance: later requests must name ours. */
+/**
+ * Maps recorded payment requests and hashes, which are random, to ours for use in later requests.
+ */
 function learnNames(theirs: string, ours: string, names: Map<string, string>): void {
   for (const name of ["payment_request", "r_hash"]) {
     const pattern = new RegExp(`^\\{.*?"${name}":"([^"]+)"`);
@@ -65,7 +67,7 @@ function learnNames(theirs: string, ours: string, names: Map<string, string>): v
   }
 }
 
-/** What nodes of different seeds do not share. */
+/** Masks the values that depend on the wallet seed. */
 function anyIdentity(reply: string): string {
   return reply
     .replace(/"(identity_pubkey|pub_key|destination)":"[0-9a-f]{66}"/g, '"$1":"#"')
@@ -74,7 +76,7 @@ function anyIdentity(reply: string): string {
     .replace(/"signature":"[a-z0-9]{104}"/g, '"signature":"#"');
 }
 
-/** What no two nodes share: chance and time. */
+/** Masks random values and timestamps. */
 function masked(reply: string): string {
   return reply
     .replace(
@@ -91,8 +93,8 @@ function masked(reply: string): string {
 }
 
 /**
- * A reply without spaces between members, which protobuf writes in one build and not in another. What the recorded
- * release and the yardstick, a later master, have not in common is left out: an entity of macaroons.
+ * Removes JSON whitespace, which protobuf varies between builds. Also removes a macaroon entity
+ * that differs between the recorded release and the later master that we follow.
  */
 function compact(json: string): string {
   return json

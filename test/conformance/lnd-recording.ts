@@ -1,20 +1,20 @@
 import { readFileSync } from "node:fs";
 
-/** A REST request as it was sent to a real lnd, and what came back. */
+/** A REST request that was sent to a real lnd, and its response. */
 export interface RecordedReply {
-  /** The request as it was noted: `POST /v1/stop -d {}`. */
+  /** The request as written in the recording, such as `POST /v1/stop -d {}`. */
   readonly title: string;
   readonly method: string;
   readonly path: string;
   readonly body: string | undefined;
   readonly headers: readonly (readonly [name: string, value: string])[];
   readonly status: number;
-  /** Names of the reply's headers in lower case, without Date. */
+  /** The response headers by lowercase name, without Date. */
   readonly replyHeaders: Readonly<Record<string, string>>;
   readonly replyBody: string;
 }
 
-/** A gRPC call to a real lnd that failed, and how. */
+/** A failed gRPC call to a real lnd, and its error. */
 export interface RecordedRefusal {
   readonly title: string;
   readonly method: string;
@@ -24,7 +24,7 @@ export interface RecordedRefusal {
   readonly message: string;
 }
 
-/** The recording of one wallet state, cut into its requests. */
+/** Reads the recording of one wallet state and splits it into requests. */
 export function readRecording(name: string): {
   readonly replies: readonly RecordedReply[];
   readonly refusals: readonly RecordedRefusal[];

@@ -14,7 +14,7 @@ import { temporaryFolder } from "../harness/temporary-folder.ts";
 import { type RecordedRefusal, type RecordedReply, readRecording } from "./lnd-recording.ts";
 
 const password = "password1";
-/** Recordings, the state in which each was made, and the flags that hold a node there. */
+/** Each recording, with its wallet state and the flags that hold a node in that state. */
 const recordings = [
   ["WAITING", "WAITING_TO_START", ["--sim.hold-in=WAITING_TO_START"], false],
   ["NON_EXISTING", "NON_EXISTING", [], false],
@@ -24,11 +24,11 @@ const recordings = [
   ["SERVER_ACTIVE", "SERVER_ACTIVE", ["--wallet-unlock-password-file"], true],
 ] as const;
 
-/** A macaroon in a recording belongs to the recorded node; it is replaced by ours. */
+/** Matches the recorded node's macaroon, which is replaced with ours. */
 const longMacaroon = /^[0-9a-f]{200,}$/;
 
 for (const [name, state, holdFlags, hasWallet] of recordings) {
-  test(`in ${state} a node answers as the real lnd was recorded to`, async (t) => {
+  test(`in ${state}, a node's responses match the recording of a real lnd`, async (t) => {
     using folder = temporaryFolder();
     const macaroon = hasWallet ? await prepareWallet(folder.path) : "";
     const flags = holdFlags.map((flag) =>
@@ -51,7 +51,7 @@ for (const [name, state, holdFlags, hasWallet] of recordings) {
   });
 }
 
-test("the REST port offers no protocol by ALPN and answers plain HTTP with Go's text", async () => {
+test("the REST port offers no ALPN protocol and rejects plain HTTP with Go's message", async () => {
   using folder = temporaryFolder();
   await using node = await start(folder.path, []);
   const { restPort: port } = peerOf(node);
@@ -101,7 +101,7 @@ function peerOf(node: LndNode) {
 
 const passwordFile = (folder: string) => `${folder}/password`;
 
-/** Creates the wallet in a first life of the node; resolves with its admin macaroon. */
+/** Runs the node once to create its wallet, and returns the admin macaroon. */
 async function prepareWallet(folder: string): Promise<string> {
   await using node = await start(folder, []);
   const peer = peerOf(node);
@@ -150,7 +150,7 @@ async function compareReply(
   const { date: _date, ...replyHeaders } = reply.headers;
   const recordedHeaders: Record<string, string> = { ...recorded.replyHeaders };
   if (masked(reply.body) !== reply.body) {
-    // The words of a seed differ in length from the recorded ones.
+    // A new mnemonic differs in length from the recorded one.
     assert.equal(replyHeaders["content-length"], String(Buffer.byteLength(reply.body)));
     delete replyHeaders["content-length"];
     delete recordedHeaders["content-length"];
@@ -160,7 +160,7 @@ async function compareReply(
   assert.deepEqual(replyHeaders, recordedHeaders);
 }
 
-/** What a node cannot share with the recorded one: its identity, its seed, its clock. */
+/** Masks the identity, seed and timestamps, which differ from those of the recorded node. */
 function masked(body: string): string {
   return body
     .replace(/"identity_pubkey":"[0-9a-f]{66}", "alias":"[0-9a-f]{20}"/, "IDENTITY")
@@ -210,7 +210,7 @@ async function compareRefusal(
   }
 }
 
-/** A request as its decoder would have it: grpcurl wrote bytes as base64. */
+/** Converts the base64 strings that grpcurl wrote in a request back to bytes. */
 function bytesIn(request: string): object {
   return Object.fromEntries(
     Object.entries(JSON.parse(request)).map(([name, value]) => [

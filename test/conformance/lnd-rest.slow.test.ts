@@ -4,7 +4,7 @@ import { test } from "node:test";
 import { WebSocket } from "ws";
 import { type ActiveNode, startActiveNode } from "../harness/lnd-process.ts";
 
-/** What a client saw of a WebSocket, in order, as a real lnd 0.21.1 was seen to do it. */
+/** Records a WebSocket's events in order. The expectations were observed on a real lnd 0.21.1. */
 function watchSocket(
   node: ActiveNode,
   path: string,
@@ -40,7 +40,7 @@ function watchSocket(
   });
 }
 
-test("a WebSocket on any path is one request, and its end cuts the connection", async () => {
+test("a WebSocket on any path carries one request, and the connection closes when it ends", async () => {
   await using node = await startActiveNode();
   assert.deepEqual(await watchSocket(node, "/v1/state", {}), [
     'text {"state":"SERVER_ACTIVE"}',
@@ -58,7 +58,7 @@ test("a WebSocket on any path is one request, and its end cuts the connection", 
   assert.match(info, /^text \{"version":"/);
 });
 
-test("a WebSocket's stream is a text message for each of its lines, and lnd pings it", async () => {
+test("a WebSocket sends each line of a stream as a text message, and lnd pings the client", async () => {
   await using node = await startActiveNode({
     flags: ["--ws-ping-interval=20ms", "--ws-pong-wait=5s"],
   });

@@ -10,17 +10,19 @@ import { temporaryFolder } from "../harness/temporary-folder.ts";
 import { readLndTraffic } from "./recorded-traffic.ts";
 import { type ReplayOptions, replay } from "./replay.ts";
 
-/** They follow from where the server listens for its peers, so they differ from one real etcd to the next. */
+/** These IDs derive from the peer URL, so they differ even between real etcds. */
 const maskedHeaderFields = ["cluster_id", "member_id"];
 
-/** The target of the traffic, and its time. */
+/** The etcd that receives the replayed traffic, and its clock. */
 interface Place extends AsyncDisposable {
   readonly address: string;
   readonly reachMs: ReplayOptions["reachMs"];
   readonly living: Set<string>;
 }
 
-/** Ours, on a clock that the replay moves: a lease expires at the recorded time, without waiting. */
+/**
+ * Starts our etcd on a virtual clock, so that leases expire at the recorded times without waiting.
+ */
 async function ours(): Promise<Place> {
   const clock = createVirtualClock();
   const server = await startEtcd({ clock, random: createSeededRandom(1), maxTxnOps: 16384 });
@@ -35,8 +37,8 @@ async function ours(): Promise<Place> {
 }
 
 /**
- * The real one runs in real time, so its replay takes the eight seconds of the recording, or longer on a busy machine.
- * To keep leases alive that were alive in the recording, all of them are renewed during the replay.
+ * Starts a real etcd. The replay takes the recording's eight seconds, or longer on a busy machine,
+ * so leases that were alive in the recording are renewed throughout.
  */
 async function real(folder: string, signal: AbortSignal): Promise<Place> {
   const clock = createRealClock();
@@ -62,7 +64,7 @@ async function real(folder: string, signal: AbortSignal): Promise<Place> {
   };
 }
 
-/** Renews all these leases after each pause. Never rejects: if etcd has gone, the replay reports it. */
+/** Renews the leases periodically. Never rejects, because the replay reports it if etcd is down. */
 async function renewUntil(
   signal: AbortSignal,
   pause: () => Promise<void>,
@@ -79,11 +81,11 @@ async function renewUntil(
       }
     }
   } catch {
-    // stopped, or the connection is gone
+    // The replay has finished, or the connection was closed.
   }
 }
 
-test(`the traffic of a real lnd is answered byte for byte as etcd answered it, on ${targetName}`, {
+test(`replayed lnd traffic gets the recorded responses byte for byte, on ${targetName}`, {
   timeout: 60_000,
 }, async ({ signal }) => {
   using folder = temporaryFolder();

@@ -7,7 +7,10 @@ import { fileURLToPath } from "node:url";
 import protobuf from "protobufjs";
 import { needs, parts, requireClient } from "../harness/required-part.ts";
 
-/** Definitions of lnd's wire as others publish them, of releases before the one that leaderlab follows. */
+/**
+ * Third-party copies of lnd's .proto files, from releases older than the one that leaderlab
+ * follows.
+ */
 const published = {
   "@lightningpolar/lnd-api": () => loadFrom("@lightningpolar/lnd-api", "protos"),
   "ln-service": () => loadFrom("lightning", "grpc/protos", "ln-service"),
@@ -43,7 +46,7 @@ for (const [name, load] of Object.entries(published)) {
     }
   });
 
-  test(`a method takes and gives the same messages in ${name}`, needed, () => {
+  test(`a method has the same request and response types in ${name}`, needed, () => {
     let compared = 0;
     for (const [path, node] of theirs) {
       const own = ours.get(path);
@@ -81,7 +84,7 @@ function signatureOf(method: protobuf.Method) {
   };
 }
 
-/** Every message, enum and service of some files, by its full name. */
+/** Loads the messages, enums and services in the given files, by fully qualified name. */
 function load(folder: string, files: readonly string[]): Nodes {
   const root = new protobuf.Root();
   for (const file of files) {
@@ -106,7 +109,7 @@ function loadOurs(): Nodes {
   );
 }
 
-/** The .proto files in a package's folder; `user` is the package that depends on it. */
+/** Loads the .proto files in a package's folder. `user` is the package that depends on it. */
 function loadFrom(packageName: string, subfolder: string, user?: string): Nodes {
   const from = user === undefined ? requireClient : createRequire(requireClient.resolve(user));
   const entry = from.resolve(`${packageName}/package.json`);

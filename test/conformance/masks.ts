@@ -1,6 +1,6 @@
 import type { Plain, PlainValue } from "./plain-message.ts";
 
-/** Fields of a header that are the server's own: its ids, and how often it has voted. */
+/** The server-specific header fields: the cluster ID, the member ID and the raft term. */
 const ownHeaderFields: ReadonlySet<string> = new Set(["cluster_id", "member_id", "raft_term"]);
 
 const revisionFields: ReadonlySet<string> = new Set([
@@ -17,12 +17,14 @@ const revisionFields: ReadonlySet<string> = new Set([
   "hash_revision",
 ]);
 
-/** The message without the server's own values. */
+/** Removes the server-specific header fields from a message. */
 export function withOwnIdsRemoved(message: Plain): Plain {
   return mapMessage(message, (name, value) => (ownHeaderFields.has(name) ? undefined : value));
 }
 
-/** The message with every revision moved by this much, also those written as digits; 0 ("none") and below stay. */
+/**
+ * Shifts every revision in a message, including those encoded as strings. Values of 0 or less stay.
+ */
 export function withRevisionsMoved(message: Plain, by: number): Plain {
   return mapMessage(message, (name, value) => {
     if (!revisionFields.has(name)) return value;
@@ -33,12 +35,12 @@ export function withRevisionsMoved(message: Plain, by: number): Plain {
   });
 }
 
-/** The message with `#` for the fields of these names. */
+/** Replaces the values of the named fields with `#`. */
 export function withMasked(message: Plain, names: readonly string[]): Plain {
   return mapMessage(message, (name, value) => (names.includes(name) ? "#" : value));
 }
 
-/** The value with every text in it, and every number, replaced. */
+/** Maps every string and number in a value. */
 export function withScalarsReplaced(
   value: PlainValue,
   replace: (scalar: string | number) => string | number,
@@ -54,7 +56,7 @@ export function withScalarsReplaced(
   );
 }
 
-/** A message with each of its fields replaced, or left out for undefined; from the inside out. */
+/** Maps a message's fields, innermost first. A field that maps to undefined is dropped. */
 export function mapMessage(
   message: Plain,
   replace: (name: string, value: PlainValue) => PlainValue | undefined,

@@ -11,20 +11,20 @@ export type NextMessage =
   | { readonly message: Plain }
   | { readonly ended: "OK" | { readonly code: StatusCode; readonly text: string } };
 
-/** A method's stream over one transport. The results are the same over each. */
+/** A streaming call over one transport. Results have the same form for every transport. */
 export interface MessageStream {
   send(request: Plain): void;
   halfClose(): void;
-  /** By one reader at a time. */
+  /** Reads the next message. Only one read may be pending at a time. */
   next(): Promise<NextMessage>;
-  /** Cancels it; a pending read gets the end of the stream. */
+  /** Cancels the stream. A pending read resolves with the end of the stream. */
   leave(): void;
 }
 
 /** Options for opening a stream. */
 export interface StreamOptions {
   readonly rpc: RpcName;
-  /** The only request of a method where just the server streams. */
+  /** The request for a server-streaming method. */
   readonly request?: Plain;
   readonly token?: string | undefined;
 }
@@ -63,8 +63,8 @@ export function grpcStream(client: RpcClient, options: StreamOptions): MessageSt
 }
 
 /**
- * Opens a stream over the JSON gateway: the requests form the body of one POST, which is sent when the first message is
- * read. Throws for a request after that.
+ * Opens a stream over the JSON gateway. The requests form the body of one POST, which is sent on
+ * the first read. Sending a request after that throws.
  */
 export function jsonStream(baseUrl: string, options: StreamOptions): MessageStream {
   const { rpc, request, token } = options;

@@ -1,19 +1,19 @@
 import { createRealClock } from "@leaderlab/clock/real";
 
-/** A family of a page of metrics, without its numbers. */
+/** A metric family, without its sample values. */
 export interface PageFamily {
   readonly name: string;
   readonly type: string;
-  /** The names of its labels, sorted; without `le`. */
+  /** The sorted label names, excluding `le`. */
   readonly labels: readonly string[];
-  /** The bounds of a histogram's buckets, as written. */
+  /** A histogram's bucket bounds, as printed. */
   readonly bounds: readonly string[];
 }
 
-/** A page of metrics in Prometheus' text format, read. Throws for a line that is not of that format. */
+/** A parsed page in the Prometheus text format. The constructor throws on a malformed line. */
 export class MetricsPage {
   readonly families: readonly PageFamily[];
-  /** Each number by its name and labels, as written. */
+  /** Sample values, keyed by name and labels as printed. */
   readonly samples: ReadonlyMap<string, number>;
 
   constructor(text: string) {
@@ -48,7 +48,7 @@ export class MetricsPage {
     }));
   }
 
-  /** By how much the numbers have grown since an earlier page; those that have not are left out. */
+  /** Returns each sample's change since an earlier scrape. Unchanged samples are omitted. */
   since(before: MetricsPage): Record<string, number> {
     const grown = [...this.samples]
       .map(([key, value]) => [key, value - (before.samples.get(key) ?? 0)] as const)
@@ -57,7 +57,7 @@ export class MetricsPage {
   }
 }
 
-/** Asks a server for its page. */
+/** Scrapes a server's /metrics endpoint. */
 export async function fetchMetrics(baseUrl: string): Promise<MetricsPage> {
   const response = await fetch(`${baseUrl}/metrics`);
   return new MetricsPage(await response.text());

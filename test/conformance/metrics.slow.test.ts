@@ -15,10 +15,10 @@ const skip = version === "3.6" ? false : `the metrics are those of 3.6, this is 
 const ownNumbers =
   /^(go|process|os|promhttp|etcd_disk|etcd_snap|etcd_debugging_(disk|snap))_|^etcd_mvcc_db_|_(bucket|sum)(\{|$)|compaction_last|^etcd_server_slow_/;
 
-/** etcd's series that ours leaves out; docs/fidelity.md has the reasons. */
+/** The etcd series that ours omits. See docs/fidelity.md for the reasons. */
 const leftOut = /^go_|^etcd_debugging_store_(reads|writes)_total$/;
 
-/** A request to the gateway, and by how much it moves which number. */
+/** A gateway request, and the metric changes that it should cause. */
 type Step = readonly [
   path: string,
   body: object,
@@ -38,7 +38,7 @@ const proposed = {
   etcd_server_proposals_committed_total: 1,
 };
 const revised = { etcd_debugging_mvcc_current_revision: 1 };
-/** The header size assumed in the recorded byte counts; the server's own size replaces it. */
+/** The header size that the recorded byte counts assume. The test adjusts for the actual size. */
 const headerBytes = 28;
 const sentBytes = "etcd_network_client_grpc_sent_bytes_total";
 const bytes = (received: number, sent: number) => ({
@@ -46,7 +46,7 @@ const bytes = (received: number, sent: number) => ({
   ...(sent > 0 && { [sentBytes]: sent }),
 });
 
-/** In this order on a fresh server. What each call counts as a call is added. */
+/** These steps run in order on a fresh server. `counted` adds the gRPC counters for each call. */
 const steps: Readonly<Record<string, Step>> = {
   "a put": [
     "/v3/kv/put",
@@ -224,7 +224,7 @@ const steps: Readonly<Record<string, Step>> = {
   ],
 };
 
-test(`each number moves as etcd's does, on ${targetName}`, { skip, timeout }, async (t) => {
+test(`each metric changes as it does in etcd, on ${targetName}`, { skip, timeout }, async (t) => {
   using folder = temporaryFolder();
   await using target = await startDefaultEtcd(folder.path, { signal: t.signal });
   await awaitStartupProposals(target.baseUrl);
@@ -245,7 +245,7 @@ test(`each number moves as etcd's does, on ${targetName}`, { skip, timeout }, as
   }
 
   await t.test(
-    "calls of etcd's own services are shown before they come, with every code",
+    "call counters for etcd's services are pre-registered for every status code",
     async () => {
       const { samples } = await fetchMetrics(target.baseUrl);
       const shown = (name: string) =>
@@ -287,7 +287,7 @@ test(`each number moves as etcd's does, on ${targetName}`, { skip, timeout }, as
     });
   });
 
-  await t.test("the page is made of etcd's series", async () => {
+  await t.test("the page has the same series as etcd's", async () => {
     const response = await fetch(`${target.baseUrl}/metrics`);
     assert.equal(
       response.headers.get("content-type"),
@@ -301,7 +301,7 @@ test(`each number moves as etcd's does, on ${targetName}`, { skip, timeout }, as
   });
 });
 
-test(`--metrics=extensive has how long calls took, on ${targetName}`, {
+test(`--metrics=extensive adds call latency histograms, on ${targetName}`, {
   skip,
   timeout,
 }, async ({ signal }) => {
@@ -337,7 +337,7 @@ test(`--metrics=extensive has how long calls took, on ${targetName}`, {
   );
 });
 
-/** What a call over the gateway counts as. */
+/** Returns the gRPC counter increments for one gateway call. */
 function counted(call: Step[3]): Record<string, number> {
   if (call === undefined) return {};
   const [service, method, code = "OK"] = call;
@@ -348,7 +348,7 @@ function counted(call: Step[3]): Record<string, number> {
   return {
     [`etcd_server_client_requests_total{client_api_version="unknown",type="${kind}"}`]: 1,
     [`grpc_server_started_total{${labels}}`]: 1,
-    // The end of a stream of requests counts, too.
+    // The end of a request stream also counts as a received message.
     [`grpc_server_msg_received_total{${labels}}`]: isStream ? 2 : 1,
     [`grpc_server_msg_sent_total{${labels}}`]: 1,
     [`grpc_server_handled_total{grpc_code="${code}",${labels}}`]: 1,
@@ -371,7 +371,7 @@ function awaitStartupProposals(baseUrl: string): Promise<void> {
   });
 }
 
-/** The families of a real etcd 3.6.16; see test/data/README.md. */
+/** Reads the metric families recorded from a real etcd 3.6.16. See test/data/README.md. */
 function recordedFamilies(): readonly PageFamily[] {
   const file = new URL("../data/etcd-3.6-metrics.tsv", import.meta.url);
   const rows = readFileSync(file, "utf8").trim().split("\n");

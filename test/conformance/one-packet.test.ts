@@ -11,7 +11,9 @@ const { LeaseGrant, LeaseRevoke } = etcd.lease.methods;
 const { Watch } = etcd.watch.methods;
 const key = Buffer.from("key");
 const lease = { ID: "7", TTL: "1000" };
-/** In a real etcd the watch starts first nearly always, in ours always. */
+/**
+ * In a real etcd the watch almost always starts first, so it needs retries. In ours it always does.
+ */
 const tries = targetName === "ours" ? 1 : 10;
 
 type Call = readonly [path: string, request: Buffer];
@@ -31,7 +33,7 @@ const writes: readonly (readonly [string, readonly Call[], readonly string[]])[]
   ["the end of a lease", [revoke], ["DELETE "]],
 ];
 
-/** Where a watch is created in a packet with writes. */
+/** The positions of the watch creation relative to the writes in the same packet. */
 const places = ["after them", "on a stream that begins before them", "on an open stream"] as const;
 
 /** Sends writes and the creation of a watch in one packet, and returns the events that the watch reports. */
@@ -83,7 +85,7 @@ async function eventsOf(
 }
 
 for (const scheme of ["http", "https"]) {
-  test(`a watch reports what is written in the packet that creates it, over ${scheme}, on ${targetName}`, {
+  test(`a watch reports writes from the packet that creates it, over ${scheme}, on ${targetName}`, {
     timeout: 60_000,
   }, async (t) => {
     using folder = temporaryFolder();
@@ -98,7 +100,7 @@ for (const scheme of ["http", "https"]) {
           for (let more = tries - 1; more > 0 && events.length < expected.length; more -= 1) {
             events = await eventsOf(url, place, calls);
           }
-          // In a real etcd, writes of one packet overtake each other.
+          // A real etcd may reorder writes that arrive in one packet.
           assert.deepEqual(events.toSorted(), expected);
         });
       }

@@ -2,25 +2,27 @@ import type { Random } from "@leaderlab/clock";
 import type { Ask } from "./caller.ts";
 import type { Plain, PlainValue } from "./plain-message.ts";
 
-/** Something to do with an etcd: a request, or a message on one of its watch streams. */
+/** A unary request, or a message on one of the watch streams. */
 export type Operation =
   | ({ readonly kind: "ask" } & Ask)
   | { readonly kind: "watch"; readonly stream: number; readonly request: Plain };
 
-/** What a generator may read of the store, so that it creates interesting requests. */
+/** The store state that the generator uses to choose interesting requests. */
 export interface StoreView {
   readonly revision: number;
   readonly compactRevision: number;
 }
 
-/** What operations draw from. */
+/** The pools of values that operations draw from. */
 export interface Material {
   readonly keys: readonly string[];
-  /** Where more than 12 keys tie in what they are sorted by, etcd leaves their order open. */
+  /** The sort targets to use. etcd's order is unspecified when more than 12 keys tie. */
   readonly sortTargets: readonly string[];
 }
 
-/** Few keys, so that operations affect each other: prefixes of each other, and the bytes at both ends. */
+/**
+ * A few keys, so that operations collide. They include shared prefixes and the bytes 0x00 and 0xff.
+ */
 export const fewKeys: Material = {
   keys: ["a", "aa", "ab", "b", "ba", "c", "\0", "\xff", "a\0", "d/1", "d/2"],
   sortTargets: ["KEY", "VERSION", "CREATE", "MOD", "VALUE"],
@@ -32,7 +34,9 @@ export const manyKeys: Material = {
   sortTargets: ["KEY"],
 };
 
-/** What etcd 3.4 does otherwise than 3.6, whose behaviour is ours; without it the two can be compared, too. */
+/**
+ * The differences between etcd 3.4 and 3.6, which ours follows. Comparisons with 3.4 avoid them.
+ */
 export const differencesOf34 = {
   unknownSorts: "an unknown sort order means none, and of an unknown sort target the server dies",
   negativeRevisions:
@@ -43,12 +47,12 @@ export const differencesOf34 = {
 
 const streams = 2;
 const deepestTxn = 3;
-/** A lease that runs out, or nearly, would make the two sides differ by chance. */
+/** The TTLs are long, because a lease near expiry would make the servers differ by timing. */
 const ttls = [500, 1000, 2000, 3000, 9_000_000_000, 9_000_000_001];
 const leases: readonly (number | string)[] = [1, 2, 3, 4, -5, "1234567890123456789"];
 const values = ["", "1", "2", "\0", "\xff", "value", "x".repeat(40)];
 
-/** Draws operations at random: the same ones for the same chance, store and material. */
+/** Generates random operations. The same seed, store state and pools give the same sequence. */
 export class OperationGenerator {
   readonly #random: Random;
   readonly #material: Material;
@@ -204,7 +208,7 @@ export class OperationGenerator {
     };
   }
 
-  /** One key, all keys from one on, every key, or a range, which may be empty. */
+  /** Picks a single key, an open-ended range, all keys, or a bounded range that may be empty. */
   #range(): Plain {
     const key = this.#key();
     return this.#oneOf<Plain>([
@@ -223,7 +227,9 @@ export class OperationGenerator {
     return this.#pick(leases);
   }
 
-  /** Mostly one of the last forty; now and then one that is just compacted, yet to come, or nonsense. */
+  /**
+   * Usually picks one of the last 40 revisions, and sometimes a compacted, future or invalid one.
+   */
   #revision(): number {
     const { revision, compactRevision } = this.#view;
     return this.#oneOf<number>([
@@ -234,7 +240,7 @@ export class OperationGenerator {
     ]);
   }
 
-  /** One of these names; now and then a number that etcd does not know. */
+  /** Usually picks one of the enum names, and sometimes a number that etcd does not define. */
   #enumOr(names: readonly string[], unknown: number): PlainValue {
     return this.#chance(0.03) ? unknown : this.#pick(names);
   }
@@ -259,7 +265,7 @@ export class OperationGenerator {
     return items[this.#below(items.length)] as T;
   }
 
-  /** One of these, by weight. */
+  /** Makes a weighted random choice. */
   #oneOf<T>(choices: readonly (readonly [weight: number, make: () => T])[]): T {
     const total = choices.reduce((sum, [weight]) => sum + weight, 0);
     let ticket = this.#random.nextFloat() * total;

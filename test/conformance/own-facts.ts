@@ -4,10 +4,10 @@ import { call } from "./cases/case.ts";
 import { mapMessage, withScalarsReplaced } from "./masks.ts";
 import type { Plain, PlainValue } from "./plain-message.ts";
 
-/** A server's own values, such as its id and addresses, with a name for each. */
+/** Server-specific values, such as the ID and addresses, each with a placeholder name. */
 export type OwnFacts = readonly (readonly [value: string, name: string])[];
 
-/** Reads an unused server's own values. */
+/** Reads the server-specific values from a fresh server. */
 export async function ownFactsOf(caller: Caller): Promise<OwnFacts> {
   const { members } = await answerOf(caller, call("MemberList"));
   const [self] = members as readonly Plain[];
@@ -20,8 +20,8 @@ export async function ownFactsOf(caller: Caller): Promise<OwnFacts> {
 }
 
 /**
- * What happened, as one can compare it with the same on another server: with names for own facts and members, which are
- * listed in the order of their ids, in an order of their own.
+ * Normalizes results for comparison across servers. It replaces server-specific values with their
+ * names, and re-sorts member lists, which etcd orders by ID.
  */
 export function comparable(happenings: readonly EventBody[], own: OwnFacts): readonly EventBody[] {
   const masked = (scalar: string | number) =>

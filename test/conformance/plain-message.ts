@@ -1,23 +1,23 @@
 import { type FieldSchema, schema } from "@leaderlab/proto";
 
 /**
- * A message in readable form: names as on the wire; bytes as text with one character per byte; integers as numbers, or
- * as digits beyond 2^53; enums by name. Default values are left out, except for a set member of a oneof. Two messages
- * are equal on the wire exactly when their plain forms are.
+ * A message in readable form. Fields have their wire names, bytes are Latin-1 strings, integers are
+ * numbers (strings above 2^53), and enums are names. Default values are omitted, except for the set
+ * member of a oneof. Two messages are equal on the wire if and only if their plain forms are equal.
  */
 export interface Plain {
   readonly [field: string]: PlainValue;
 }
 export type PlainValue = string | number | boolean | Plain | readonly PlainValue[];
 
-/** The plain message with Buffers for its bytes, for encoders. */
+/** Converts a plain message for encoding, with Buffers for its bytes fields. */
 export function toMessage(plain: Plain, type: string): object {
   return mapFields(plain, type, (value, field) =>
     field.type === "bytes" ? Buffer.from(String(value), "latin1") : value,
   );
 }
 
-/** The plain message as proto3 JSON: bytes as base64, integers of 64 bits as strings. */
+/** Converts a plain message to proto3 JSON, with bytes as base64 and 64-bit integers as strings. */
 export function toJson(plain: Plain, type: string): object {
   return mapFields(plain, type, (value, field) => {
     if (field.type === "bytes") return Buffer.from(String(value), "latin1").toString("base64");
@@ -25,7 +25,7 @@ export function toJson(plain: Plain, type: string): object {
   });
 }
 
-/** A decoded message in plain form. */
+/** Converts a decoded message to plain form. */
 export function fromMessage(message: object, type: string): Plain {
   return plainOf(message as Fields, type, (value, field) => {
     if (field.type === "bytes") return (value as Buffer).toString("latin1");
@@ -34,8 +34,9 @@ export function fromMessage(message: object, type: string): Plain {
 }
 
 /**
- * Parsed proto3 JSON in plain form. Throws for anything that etcd's gateway does not write: unknown fields, default
- * values, 64-bit integers that are not strings, bytes that are not padded standard base64.
+ * Converts parsed proto3 JSON to plain form. Throws on anything that etcd's gateway never writes:
+ * unknown fields, default values, unquoted 64-bit integers, and bytes that are not padded standard
+ * base64.
  */
 export function fromJson(json: object, type: string): Plain {
   const known = new Set(fieldsOf(type).map(({ name }) => name));

@@ -7,20 +7,23 @@ export interface RawRequest {
   readonly method: string;
   readonly headers: Readonly<Record<string, string>>;
   readonly body: string;
-  /** How many lines of the response to read; left out: all of them. */
+  /** The number of response lines to read. Defaults to all. */
   readonly lines?: number | undefined;
   readonly signal: AbortSignal;
 }
 
-/** A reply as it came over the wire. */
+/** A raw HTTP response. */
 export interface RawReply {
   readonly status: number;
-  /** By name in small letters; without those of the connection and the moment. */
+  /** Headers by lowercase name, excluding those that vary by connection or time. */
   readonly headers: Readonly<Record<string, string>>;
   readonly body: string;
 }
 
-/** Headers of the connection and the moment; the length, because white space in JSON differs from build to build. */
+/**
+ * Headers that vary by connection or time. The length varies too, as JSON whitespace differs
+ * between builds.
+ */
 const ownHeaders = new Set([
   "connection",
   "content-length",
@@ -57,14 +60,16 @@ function flat(headers: NodeJS.Dict<string | string[]>): Record<string, string> {
   return Object.fromEntries(kept.map(([name, value]) => [name, String(value)]).toSorted());
 }
 
-/** A case's body as text: an object as JSON, a list as one JSON value a line. */
+/**
+ * Serializes a case's body. An object becomes JSON, and an array becomes newline-delimited JSON.
+ */
 export function bodyText(body: string | Plain | readonly Plain[] | undefined): string {
   if (body === undefined) return "";
   if (typeof body === "string") return body;
   return (Array.isArray(body) ? body : [body]).map((item) => JSON.stringify(item)).join("\n");
 }
 
-/** The JSON values of the first lines; throws for a line that is not JSON. */
+/** Parses the first `count` lines as JSON. Throws on an invalid line. */
 export function jsonLines(text: string, count: number): PlainValue[] {
   return text
     .split("\n")

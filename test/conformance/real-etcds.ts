@@ -2,10 +2,10 @@ import { execFileSync } from "node:child_process";
 import { existsSync } from "node:fs";
 import { fileURLToPath } from "node:url";
 
-/** A real etcd that was found. */
+/** An installed etcd binary. */
 export interface RealEtcd {
   readonly program: string;
-  /** `3.6.16` */
+  /** The full version, such as `3.6.16`. */
   readonly version: string;
 }
 
@@ -23,7 +23,8 @@ const wanted = [
 ] as const;
 
 /**
- * The real etcds to compare with: those named, or one of each wanted version. Missing ones are described for the user.
+ * Finds the real etcds to compare with: the named binaries, or else one of each wanted version.
+ * Also returns a message for each one that is missing.
  */
 export function findRealEtcds(named: readonly string[] = []): {
   readonly found: readonly RealEtcd[];

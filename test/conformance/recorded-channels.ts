@@ -1,16 +1,16 @@
 import { readFileSync } from "node:fs";
 import { root } from "../tidy/source-files.ts";
 
-/** A request to one of three real lnds with channels, and what it answered. */
+/** A request to one of three real lnd nodes with channels, and its responses. */
 export interface ChannelExchange {
-  /** The network: two were recorded. */
+  /** Which of the two recorded networks this belongs to. */
   readonly run: 1 | 2;
-  /** What had happened before. */
+  /** The name of the step that preceded the request. */
   readonly step: string;
   readonly node: string;
   readonly request: string;
   readonly status: number;
-  /** One, or each message of a stream. */
+  /** The single response, or each message of a stream. */
   readonly replies: readonly unknown[];
 }
 
@@ -22,7 +22,7 @@ export function readChannelExchanges(): readonly ChannelExchange[] {
     .map((line) => JSON.parse(line) as ChannelExchange);
 }
 
-/** Fields whose values depend on the time, the height of the chain, chance or the order of a map. */
+/** Fields whose values depend on time, block height, randomness or map order. */
 const varying: ReadonlySet<string> = new Set(
   `
   accept_height accept_time address attempt_id attempt_time_ns best_header_timestamp block_hash block_height
@@ -36,7 +36,7 @@ const varying: ReadonlySet<string> = new Set(
     .split(/\s+/),
 );
 
-/** Amounts with a fee: by its estimate of the moment, lnd pays 498 or 500 satoshis per 1000 weight units. */
+/** Amounts that include a fee. lnd pays 498 or 500 sat/kw, depending on its current estimate. */
 const nearFees: ReadonlySet<string> = new Set([
   "limbo_balance",
   "local_balance",
@@ -46,7 +46,10 @@ const nearFees: ReadonlySet<string> = new Set([
 ]);
 const feeTolerance = 3;
 
-/** Where a reply has other fields, types or values than the recorded one, which may be shortened with "…". */
+/**
+ * Lists the differences in fields, types and values from a recorded response. Recorded strings may
+ * be truncated with "…".
+ */
 export function differences(recorded: unknown, own: unknown, place = ""): readonly string[] {
   if (typeof recorded === "string" && recorded.includes("…")) {
     return own === undefined || own === "" ? [`${place} is missing`] : [];
@@ -69,7 +72,7 @@ export function differences(recorded: unknown, own: unknown, place = ""): readon
     : [`${place} is ${JSON.stringify(own)} instead of ${JSON.stringify(recorded)}`];
 }
 
-/** lnd lists pairs of nodes in the order of a map. */
+/** Sorts node pairs, which lnd lists in random map order. */
 function byFirstNode(pairs: readonly Readonly<Record<string, unknown>>[]) {
   return pairs.toSorted((one, other) =>
     String(one["node_from"]) < String(other["node_from"]) ? -1 : 1,

@@ -6,10 +6,10 @@ import { temporaryFolder } from "../harness/temporary-folder.ts";
 import { httpRecordings, type RecordedHttp, readHttpReplies } from "./recorded-http.ts";
 
 const version = etcdVersion();
-/** The recording is of 3.6: older gateways write errors and headers in another way. */
+/** The recording is from etcd 3.6. Older gateways format errors and headers differently. */
 const skip = version === "3.4" ? `the replies were recorded of 3.6, this is ${version}` : false;
 
-/** Headers of the connection or the time, which the recording does not have. */
+/** Headers that vary by connection or time, which the recording omits. */
 const ownHeaders = new Set([
   "date",
   "content-length",
@@ -21,7 +21,7 @@ const ownHeaders = new Set([
 const ownFields = ["peerURLs", "clientURLs"];
 
 for (const recording of httpRecordings) {
-  test(`${recording} answer as a real etcd answered, on ${targetName}`, {
+  test(`${recording} respond as a real etcd did, on ${targetName}`, {
     skip,
     timeout: 60_000,
   }, async (t) => {
@@ -50,7 +50,7 @@ async function ask(baseUrl: string, recorded: RecordedHttp): Promise<void> {
   stop.abort();
 }
 
-/** The body; for an endless stream, as many lines as were recorded. */
+/** Reads the body. From an endless stream, it reads only as many lines as were recorded. */
 async function readAsFarAs(response: Response, recorded: string): Promise<string> {
   const lines = recorded.split("\n").length;
   let text = "";
@@ -80,7 +80,7 @@ function sorted(text: string): string {
   return text.split("\n").toSorted().join("\n");
 }
 
-/** The value with `#` wherever the recorded one has it, and the recorded value for where the server listens. */
+/** Applies the recording's `#` masks to a value, and substitutes the recorded listen addresses. */
 function withMasks(value: unknown, recorded: unknown, name = ""): unknown {
   if (recorded === "#" && value !== undefined) return "#";
   if (ownFields.includes(name)) return recorded;

@@ -1,17 +1,17 @@
 import { readFileSync } from "node:fs";
 
-/** A request over HTTP and what a real etcd 3.6.16 answered; see test/data/README.md. */
+/** An HTTP request and the response of a real etcd 3.6.16. See test/data/README.md. */
 export interface RecordedHttp {
-  /** The arguments that curl got. */
+  /** The arguments that were passed to curl. */
   readonly words: string;
   readonly method: string;
-  /** With its query. */
+  /** The path, including the query string. */
   readonly path: string;
   readonly body: string | undefined;
   readonly status: number;
-  /** By name in small letters. */
+  /** Headers by lowercase name. */
   readonly headers: Readonly<Record<string, string>>;
-  /** The response's body; `#` replaces parts that differ from run to run. */
+  /** The response body, with `#` in place of the parts that vary between runs. */
   readonly reply: string;
 }
 
@@ -21,12 +21,12 @@ const recordings = {
   "the endpoints with all their parameters": "etcd-3.6-endpoint-replies.txt",
 } as const;
 
-/** What was recorded of one server. */
+/** The name of a recording. Each recording comes from one server. */
 export type HttpRecording = keyof typeof recordings;
 
 export const httpRecordings = Object.keys(recordings) as readonly HttpRecording[];
 
-/** All exchanges of a recording in order; each depends on the writes before it. */
+/** Reads a recording's exchanges in order. Each depends on the writes before it. */
 export function readHttpReplies(recording: HttpRecording): readonly RecordedHttp[] {
   const file = new URL(`../data/${recordings[recording]}`, import.meta.url);
   const parts = readFileSync(file, "utf8").split(/^== /m).slice(1);
@@ -50,7 +50,7 @@ function parseExchange(text: string): RecordedHttp {
     body,
     status: Number(statusLine.split(" ")[1]),
     headers: Object.fromEntries(headers),
-    // curl's output and the heading after it are parted by a line end.
+    // A newline separates curl's output from the next heading.
     reply: rest.slice(end + 2).replace(/\n$/, ""),
   };
 }

@@ -1,8 +1,8 @@
 import { readFileSync } from "node:fs";
 
-/** A REST request that was sent to a real lnd with its admin macaroon, and what came back. */
+/** A REST request that was sent to a real lnd with its admin macaroon, and its response. */
 export interface RecordedExchange {
-  /** As it was noted: `POST /v1/invoices {"value":"1000"}`. */
+  /** The request as written in the recording, such as `POST /v1/invoices {"value":"1000"}`. */
   readonly title: string;
   readonly method: string;
   readonly path: string;
@@ -11,7 +11,7 @@ export interface RecordedExchange {
   readonly status: number;
 }
 
-/** The exchanges of a recording, in order. A reply that was left out for its length makes no exchange. */
+/** Reads a recording's exchanges in order, skipping those whose response was too long to record. */
 export function readExchanges(name: string): readonly RecordedExchange[] {
   const text = readFileSync(new URL(`../data/${name}`, import.meta.url), "utf8");
   return text
@@ -27,7 +27,7 @@ export function readExchanges(name: string): readonly RecordedExchange[] {
     });
 }
 
-/** The words of the seed that the recorded wallet was created from. */
+/** Reads the mnemonic of the recorded wallet. */
 export function readSeed(name: string): readonly string[] {
   const text = readFileSync(new URL(`../data/${name}`, import.meta.url), "utf8");
   return (/^# Seed: (.*)$/m.exec(text)?.[1] ?? "").split(" ");

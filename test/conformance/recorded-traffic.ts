@@ -2,14 +2,14 @@ import { readFileSync } from "node:fs";
 import { gunzipSync } from "node:zlib";
 import { etcd, type MethodDefinition } from "@leaderlab/proto";
 
-/** What all steps of a recorded run have. */
+/** The fields common to all recorded steps. */
 interface StepFacts {
-  /** Which call, counted from 1. */
+  /** The call's sequence number, starting at 1. */
   readonly call: number;
   readonly method: MethodDefinition;
-  /** What lnd sent with the call, without what gRPC itself sends. */
+  /** The metadata that lnd sent, excluding gRPC's own headers. */
   readonly metadata: Readonly<Record<string, string>>;
-  /** Since the first event. */
+  /** The time since the first event. */
   readonly atMs: number;
 }
 
@@ -34,7 +34,7 @@ interface Line {
 
 interface Reply {
   readonly header: { readonly revision: string };
-  /** Of a transaction. */
+  /** Present only in a Txn response. */
   readonly responses?: readonly etcd.ResponseOp[];
 }
 
@@ -45,10 +45,11 @@ const methods = new Map<string, MethodDefinition>(
 );
 
 /**
- * All traffic between a real lnd and a real etcd, in the order in which etcd must have applied it.
+ * Reads the recorded traffic between a real lnd and a real etcd, in the order in which etcd must
+ * have applied it.
  *
- * The recording has the time of each request and its response; etcd applied it in between. When several calls were open
- * at once, the revisions in their responses show their order, which is used here.
+ * etcd applied each request at some time between the recorded request and response. Concurrent
+ * calls are ordered by the revisions in their responses.
  */
 export function readLndTraffic(): readonly RecordedStep[] {
   const lines = readLines();
@@ -63,7 +64,7 @@ export function readLndTraffic(): readonly RecordedStep[] {
   let underWay: Line[] = [];
   const startMs = timeOfDayMs(lines[0]);
 
-  /** All open calls that etcd had applied when it sent this response. */
+  /** Emits the pending calls that etcd had already applied when it sent this response. */
   const applyUpTo = (place: number, atMs: number) => {
     const placeOf = (request: Line) => placeInOrder(replyTo(request, replies));
     const due = underWay.filter((request) => placeOf(request) <= place);
@@ -84,7 +85,7 @@ export function readLndTraffic(): readonly RecordedStep[] {
       applyUpTo(placeInOrder(line), step.atMs);
       if (isStream) steps.push({ kind: "receive", ...step, response: bytesOf(line) });
     } else if (line.ev === "client-err") {
-      // lnd ended every stream itself; that the server's side saw it end (srv-err) follows from it.
+      // lnd canceled every stream itself. The server-side `srv-err` lines are only the consequence.
       steps.push({ kind: "cancel", ...step });
     }
   }
@@ -97,7 +98,9 @@ function readLines(): readonly Line[] {
   return text.split("\n").map((line) => JSON.parse(line) as Line);
 }
 
-/** Grows with the order in which etcd applied what it answered: by revision, and first the write that made it. */
+/**
+ * Returns a sort key for the order of application: by revision, with that revision's write first.
+ */
 function placeInOrder(reply: Line): number {
   const { header, responses = [] } = methodOf(reply).decodeResponse(bytesOf(reply)) as Reply;
   const isWrite = responses.some(
@@ -127,7 +130,7 @@ function bytesOf(line: Line): Buffer {
   return Buffer.from(line.b ?? "", "base64");
 }
 
-/** Milliseconds since midnight of `11:08:51.573497`. */
+/** Converts a time such as `11:08:51.573497` to milliseconds since midnight. */
 function timeOfDayMs(line: Line | undefined): number {
   const [hours = 0, minutes = 0, seconds = 0] = (line?.t ?? "").split(":").map(Number);
   return ((hours * 60 + minutes) * 60 + seconds) * 1000;

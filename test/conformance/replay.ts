@@ -4,7 +4,7 @@ import type { RpcClient } from "@leaderlab/rpc/client";
 import { LeaseIds } from "./lease-ids.ts";
 import type { RecordedStep } from "./recorded-traffic.ts";
 
-/** A method whose messages are bytes: none of our codecs is used. */
+/** A method whose messages are raw bytes, which bypass our codecs. */
 type RawMethod<Kind extends "unary" | "bidi"> = MethodDefinition<{
   kind: Kind;
   request: unknown;
@@ -17,18 +17,21 @@ type Message = Record<string, unknown>;
 
 export interface ReplayOptions {
   readonly client: RpcClient;
-  /** Resolves when the target's time has reached this long after the start. */
+  /** Resolves when the target's clock reaches `atMs` after the start. */
   readonly reachMs: (atMs: number) => Promise<void>;
   /** The leases, as decimal digits, that were alive at the current point of the recording. */
   readonly living: Set<string>;
-  /** Header fields with the server's own values; the recorded value replaces whatever comes. */
+  /** Server-specific header fields, which are overwritten with the recorded values. */
   readonly maskedHeaderFields: readonly string[];
 }
 
 /**
- * Repeats what was recorded, each step not before its time. A response must equal the recorded one byte for byte,
- * except for the masked fields of its header and for lease ids; later requests use the ids that were granted. Resolves
- * with the number of responses compared, by method; rejects with an AssertionError that shows both, decoded.
+ * Replays the recorded steps, each no earlier than its recorded time. Every response must match the
+ * recording byte for byte, except for masked header fields and lease IDs. Later requests use the
+ * newly granted IDs.
+ *
+ * Returns the number of compared responses by method. On a mismatch, rejects with an AssertionError
+ * that shows both responses decoded.
  */
 export async function replay(
   steps: readonly RecordedStep[],
@@ -45,7 +48,7 @@ class Replayer {
   readonly #streams = new Map<number, Stream>();
   readonly #toActual = new LeaseIds();
   readonly #toRecorded = new LeaseIds();
-  /** Which lease a stream keeps alive. */
+  /** The lease that each stream keeps alive. */
   readonly #keptBy = new Map<number, string>();
 
   constructor(options: ReplayOptions) {
@@ -97,13 +100,14 @@ class Replayer {
     const masked = this.#masked(actual, recorded);
     const place = `call ${call}, ${path}`;
     assert.deepEqual(masked, recorded, place);
-    // What a decoder does not show: bytes of unknown fields, field order, and encoded default values.
+    // Comparing bytes catches what decoding hides: unknown fields, field order and encoded
+    // defaults.
     assert.deepEqual(encodeResponse(actual), actualBytes, place);
     assert.deepEqual(encodeResponse(masked), recordedBytes, place);
     this.compared.set(path, (this.compared.get(path) ?? 0) + 1);
   }
 
-  /** A grant's reply pairs the recorded id with the one that was drawn now. */
+  /** Maps the recorded lease ID in a grant response to the newly granted one. */
   #learnLease(recorded: Message, actual: Message): void {
     const [from, to] = [String(recorded["ID"]), String(actual["ID"])];
     this.#toActual.replace(from, to);
@@ -124,7 +128,7 @@ class Replayer {
   }
 }
 
-/** A stream of lnd's during the replay. */
+/** One of lnd's streams, as it is replayed. */
 interface Stream {
   send(request: Buffer): void;
   receive(): Promise<Buffer>;

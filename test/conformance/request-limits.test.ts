@@ -14,13 +14,13 @@ const { Put, Txn, DeleteRange, Range } = etcd.kv.methods;
 const limit = 5_000;
 const key = Buffer.from("key");
 
-/** One of the two etcds, with the limits of the test. */
+/** One of the two compared etcds, started with the test's limits. */
 interface Limited {
   readonly rpc: RpcClient;
   readonly url: string;
 }
 
-/** What is compared: the same questions to both. */
+/** The measurements that are taken on both servers and compared. */
 interface Facts {
   readonly largestPut: number;
   readonly largestTxn: number;
@@ -37,7 +37,7 @@ const said = (call: Promise<unknown>): Promise<string> =>
     (error) => `${error.code} ${error.message}`,
   );
 
-/** The largest size for which a call succeeds. */
+/** Finds the largest size for which a call succeeds. */
 async function largest(call: (bytes: Buffer) => Promise<unknown>): Promise<number> {
   let [fits, tooMany] = [0, limit + 1];
   while (fits + 1 < tooMany) {
@@ -76,7 +76,7 @@ async function factsOf({ rpc, url }: Limited): Promise<Facts> {
   };
 }
 
-/** How many concurrent calls the server's settings allow on a connection. */
+/** Reads SETTINGS_MAX_CONCURRENT_STREAMS from the server. */
 function announcedStreams(url: string): Promise<number | undefined> {
   return new Promise((resolve, reject) => {
     const session = connect(url);
@@ -116,12 +116,12 @@ async function withLimits(
   }
 }
 
-test("limits of requests are exact to the byte, and errors have the same text", {
+test("request limits match to the byte, and errors have the same text", {
   ...needs(parts.etcd),
   timeout: 120_000,
 }, async (t) => {
   if (etcdVersion(parts.etcd.program) !== "3.6") return t.skip("this etcd is no 3.6");
-  // The size of a request's id depends on the member's id, which depends on this.
+  // A request ID's encoded size depends on the member ID, which derives from the peer URL.
   const peerUrl = `http://127.0.0.1:${await freePort()}`;
   const real = await withLimits(
     (args, cwd) => new TestProcess([parts.etcd.program, ...args], { cwd, signal: t.signal }),

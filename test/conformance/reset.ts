@@ -4,12 +4,12 @@ import { type Case, call, del, everything, leases, put } from "./cases/case.ts";
 import type { Step } from "./cases/step.ts";
 import type { Plain } from "./plain-message.ts";
 
-/** What root's password is in every case that turns authentication on. */
+/** The root password in every case that enables auth. */
 const rootPassword = "root";
 
 /**
- * Removes what a case has left, except for the history. Rejects when it cannot; then the server cannot be used for
- * further cases.
+ * Removes everything that a case left behind, except the history. If this rejects, the server must
+ * not be reused.
  */
 export async function cleanUp(one: Case, caller: Caller): Promise<void> {
   const touched = stepsOf(one).map(wordOf).join("\n");
@@ -19,8 +19,8 @@ export async function cleanUp(one: Case, caller: Caller): Promise<void> {
 }
 
 /**
- * Empties the store but for its history; resolves with how far its revision is from a fresh store's. A store that is
- * fresh is written to, because a watch tape needs a revision that something was written at.
+ * Empties the store, keeping its history, and returns the revision offset from a fresh store. A
+ * fresh store gets one write, because WatchTape needs a revision that has an event.
  */
 export async function emptied(caller: Caller): Promise<number> {
   for (const { ID } of list(await answerOf(caller, leases), "leases")) {
@@ -50,7 +50,7 @@ async function withoutAlarms(caller: Caller): Promise<void> {
   }
 }
 
-/** The member itself is the one that answers. */
+/** Removes all members except the one that serves the request. */
 async function withoutMembers(caller: Caller): Promise<void> {
   const listed = await answerOf(caller, call("MemberList"));
   const own = (listed["header"] as Plain)["member_id"];

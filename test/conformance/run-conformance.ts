@@ -1,7 +1,9 @@
-// `npm run conformance`: runs every case on ours and on each real etcd, and compares the results field by field.
-//   npm run conformance -- [--etcd PROGRAM]... [--group NAME]... [--case WORDS]
-// Without --etcd it uses those it finds: LEADERLAB_ETCD36 or .cache/parts/etcd, and the etcd on the PATH. Exits with 1
-// when anything fails. With LEADERLAB_REQUIRE_PARTS=1 a missing real etcd is a failure.
+// Runs every case on our etcd and on each real etcd, and compares the results field by field.
+//
+// Usage: npm run conformance -- [--etcd PROGRAM]... [--group NAME]... [--case WORDS]
+//
+// Without --etcd it uses LEADERLAB_ETCD36 or .cache/parts/etcd, and the etcd on the PATH. Exits
+// with 1 if anything fails. With LEADERLAB_REQUIRE_PARTS=1, a missing real etcd is a failure.
 import { parseArgs } from "node:util";
 import { CaseTarget, trialsOf } from "./case-target.ts";
 import { type Trying, tryAll, verdictOf } from "./case-verdict.ts";
@@ -25,7 +27,7 @@ const groups = Object.entries(caseGroups)
   .filter(({ cases }) => cases.length > 0);
 if (groups.length === 0) throw new Error("conformance: no case is called so");
 
-/** Ours is a 3.6, so only with a 3.6 must it agree on what a case does not mention. */
+/** Our etcd follows 3.6, so fields that a case does not mention are compared only with 3.6. */
 const isYardstick = (version = "") => version.startsWith("3.6.");
 
 const { found, missing } = findRealEtcds(values.etcd);

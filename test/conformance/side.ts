@@ -8,7 +8,7 @@ import { endKey, WatchTape } from "./watch-tape.ts";
 
 const streams = 2;
 
-/** One of two etcds that get the same requests: its store over gRPC, and its watch streams. */
+/** A gRPC client and watch streams for one of the two etcds that receive the same requests. */
 export class Side implements Disposable {
   readonly #client: RpcClient;
   readonly #caller: Caller;
@@ -32,13 +32,13 @@ export class Side implements Disposable {
     return side;
   }
 
-  /** The result of a request, without the server's own values. */
+  /** Sends a request and returns its result without server-specific values. */
   async ask(request: Ask): Promise<Outcome> {
     const outcome = await this.#caller(request);
     return "answer" in outcome ? { answer: withOwnIdsRemoved(outcome.answer) } : outcome;
   }
 
-  /** Sends on a watch stream; resolves when the response and all past events have arrived. */
+  /** Sends a watch request. Resolves when its response and all historical events have arrived. */
   async watch(stream: number, request: Plain): Promise<void> {
     const tape = this.#tapes[stream];
     if (tape === undefined) throw new Error(`no stream ${stream}`);
@@ -49,8 +49,8 @@ export class Side implements Disposable {
   }
 
   /**
-   * Everything that the streams have received since the last call, by stream and watcher: the order between watchers is
-   * free, but not that of one watcher's messages. Creates one revision.
+   * Returns the messages received since the last call, by stream and watcher, because order is
+   * guaranteed only within a watcher. Writes a sentinel key, which creates one revision.
    */
   async reported(): Promise<Readonly<Record<string, readonly Plain[]>>> {
     await this.#putEnd();
@@ -65,17 +65,19 @@ export class Side implements Disposable {
     return Object.fromEntries(Object.entries(reported).toSorted());
   }
 
-  /** The revision of the latest write by `reported`: the store's own unless something was written since. */
+  /**
+   * The revision of the last sentinel write, which is current unless there has been a later write.
+   */
   get revision(): number {
     return this.#revision;
   }
 
-  /** How many entries the log has. */
+  /** Returns the server's raft index. */
   async raftIndex(): Promise<string> {
     return (await this.#client.unary(etcd.maintenance.methods.Status, {})).raftIndex;
   }
 
-  /** The checksum of the history up to a revision and the compacted revision, or the error. */
+  /** Calls HashKV, and returns the hash and the compacted revision, or the error. */
   async hashKv(revision: number): Promise<Outcome> {
     return this.ask({ rpc: "HashKV", request: { revision } });
   }

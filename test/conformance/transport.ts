@@ -7,21 +7,21 @@ import {
   type StreamOptions,
 } from "./message-stream.ts";
 
-/** A way to reach an etcd. */
+/** A protocol for calling an etcd. */
 export interface Transport {
   readonly name: "gRPC" | "JSON";
   readonly caller: Caller;
   open(options: StreamOptions): MessageStream;
-  /** Whether all requests of a stream go in one body, before the first message comes. */
+  /** Whether a stream's requests must all be sent in one body, before the first response. */
   readonly isOneBody: boolean;
-  /** For requests that always use HTTP. */
+  /** The base URL for steps that always use HTTP. */
   readonly baseUrl: string;
 }
 
 /** HTTP statuses where the gateway of etcd 3.4 (grpc-gateway 1) differs from later ones. */
 const statusesOf34 = { FAILED_PRECONDITION: 412 } as const;
 
-/** The ways to reach an etcd of a version. */
+/** Creates the gRPC and JSON transports for an etcd of the given version. */
 export function transportsOf(
   { rpc, baseUrl }: Pick<DefaultEtcd, "rpc" | "baseUrl">,
   version: string,

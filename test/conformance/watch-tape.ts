@@ -1,19 +1,19 @@
 import type { MessageStream } from "./message-stream.ts";
 import type { Plain } from "./plain-message.ts";
 
-/** Watchers of the tape itself have ids from here on; tests stay below. */
+/** The first ID for the tape's sentinel watchers. Tests use lower IDs. */
 const firstOwnId = 1_000_000;
-/** Every key from this one on. */
+/** The range of all keys. */
 const allKeys = { key: "\0", range_end: "\0" };
-/** The tape's own watchers watch this key unless they need more. */
+/** The key that sentinel watchers watch, unless they need all keys. */
 export const endKey = "~end";
 
 /**
- * A watch stream that records its messages and knows when all expected ones have arrived.
+ * A watch stream that records its messages and detects when all expected ones have arrived.
  *
- * A stream sends three kinds of messages, each at its own pace: responses to requests, in their order; live events, in
- * the order of revisions; and past events, within 100 ms. The tape adds a watcher of its own last for each kind, and
- * waits for that watcher's messages. So it never waits for a fixed time.
+ * A stream sends three kinds of messages independently: responses in request order, live events in
+ * revision order, and historical events within 100 ms. For each kind, the tape adds a sentinel
+ * watcher last and waits for that watcher's messages, so it never has to sleep.
  */
 export class WatchTape {
   readonly #stream: MessageStream;
@@ -23,8 +23,8 @@ export class WatchTape {
   #endId: number | undefined;
 
   /**
-   * `isOneBody`: the stream accepts no request after its first message has been read; then `untilWatching` can be
-   * called only once, and `untilAnswered` not at all.
+   * With `isOneBody`, the stream accepts no requests after the first read. In that case
+   * `untilWatching` can be called only once, and `untilAnswered` not at all.
    */
   constructor(stream: MessageStream, { isOneBody = false } = {}) {
     this.#stream = stream;
@@ -36,7 +36,7 @@ export class WatchTape {
     this.#stream.send(request);
   }
 
-  /** Resolves when every request so far has had its answer. */
+  /** Resolves when every request so far has a response. */
   async untilAnswered(): Promise<void> {
     const id = this.#create({ key: endKey });
     await this.#until((message) => message["watch_id"] === id);
@@ -45,8 +45,8 @@ export class WatchTape {
   }
 
   /**
-   * Resolves when every request so far has its response and every watcher has received the past. `revision` is the
-   * store's current one; it must not come from a deletion that has been compacted since.
+   * Resolves when every request so far has a response and every watcher has caught up. `revision`
+   * is the store's current revision. It must not be a deletion that has since been compacted.
    */
   async untilWatching(revision: number): Promise<void> {
     if (this.#isOneBody) this.#endId = this.#create({ key: endKey });
@@ -58,8 +58,8 @@ export class WatchTape {
   }
 
   /**
-   * Resolves when all events up to this revision have come, which must be that of a put of `endKey` after the tape had
-   * its first answers.
+   * Resolves when all events up to `revision` have arrived. That revision must be a put of
+   * `endKey`, made after the tape received its first responses.
    */
   async untilReported(revision: number): Promise<void> {
     await this.#until(
@@ -71,7 +71,7 @@ export class WatchTape {
     );
   }
 
-  /** The messages that have come since the last call, in their order, without events of `endKey`. */
+  /** Returns the messages received since the last call, in order, without events for `endKey`. */
   take(): Plain[] {
     return this.#kept.splice(0);
   }
@@ -101,8 +101,8 @@ export class WatchTape {
   }
 
   /**
-   * Records the messages of the tests' own watchers, except for the ends: watchers of one revision get them in any
-   * order.
+   * Records a message for one of the test's watchers. Events for `endKey` are dropped, because
+   * watchers receive them in any order.
    */
   #keep(message: Plain): void {
     if (Number(message["watch_id"] ?? 0) >= firstOwnId) return;

@@ -10,7 +10,7 @@ import { temporaryFolder } from "../harness/temporary-folder.ts";
 const timeout = 60_000;
 const base64 = (text: string) => Buffer.from(text).toString("base64");
 
-/** A socket on a path, and what comes on it, message by message. */
+/** Opens a WebSocket on a path and reads its messages one at a time. */
 async function open(baseUrl: string, path: string, protocols: string[] = []) {
   const socket = new WebSocket(`${baseUrl.replace("http", "ws")}${path}`, protocols);
   const messages: unknown[] = [];
@@ -23,7 +23,7 @@ async function open(baseUrl: string, path: string, protocols: string[] = []) {
   return { socket, until, ask: (request: object) => socket.send(JSON.stringify(request)) };
 }
 
-test(`the gateway takes WebSockets, on ${targetName}`, { timeout }, async (t) => {
+test(`the gateway accepts WebSockets, on ${targetName}`, { timeout }, async (t) => {
   using folder = temporaryFolder();
   await using target = await startDefaultEtcd(folder.path, { signal: t.signal });
   const { baseUrl, rpc } = target;
@@ -52,11 +52,14 @@ test(`the gateway takes WebSockets, on ${targetName}`, { timeout }, async (t) =>
     socket.terminate();
   });
 
-  await t.test("elsewhere a request for a WebSocket is answered as any other", async () => {
-    const socket = new WebSocket(`${baseUrl.replace("http", "ws")}/health`);
-    const [, response] = await once(socket, "unexpected-response");
-    assert.equal(response.statusCode, 200);
-    socket.on("error", () => {});
-    socket.terminate();
-  });
+  await t.test(
+    "on other paths, a WebSocket upgrade is treated as an ordinary request",
+    async () => {
+      const socket = new WebSocket(`${baseUrl.replace("http", "ws")}/health`);
+      const [, response] = await once(socket, "unexpected-response");
+      assert.equal(response.statusCode, 200);
+      socket.on("error", () => {});
+      socket.terminate();
+    },
+  );
 });

@@ -1,9 +1,9 @@
 import type { Refusal } from "./cases/step.ts";
 
-/** An error that etcd can answer with. */
+/** An error that etcd can return. */
 export interface WireError {
   readonly refusal: Refusal;
-  /** The group of the case that shows it; or why no case can make it come. */
+  /** The case group that triggers the error, or the reason that no case can. */
   readonly shownBy: string | { readonly never: string };
 }
 
@@ -37,7 +37,7 @@ export const wireErrors: readonly WireError[] = [
   row("CANCELLED", "watch canceled", never("it is for a client that has left")),
   row("FAILED_PRECONDITION", "member ID already exist", never("ids are made of the time")),
   row("FAILED_PRECONDITION", "Peer URLs already exists", "cluster"),
-  // etcd means FAILED_PRECONDITION, and sends the client's error, which has no code.
+  // etcd intends FAILED_PRECONDITION, but returns the client-side error, which has no status code.
   row("UNKNOWN", "re-configuration failed due to not enough started members", "cluster"),
   row("INVALID_ARGUMENT", "given member URLs are invalid", "cluster"),
   row("NOT_FOUND", "member not found", "cluster"),

@@ -10,9 +10,9 @@ const timeout = 240_000;
 const freePorts = ["--port", "0", "--etcd-port", "0", "--rest-port", "0", "--rpc-port", "0"];
 
 interface Lab extends AsyncDisposable {
-  /** Waits for a line of the playground's JSON that matches. */
+  /** Waits for a matching line of the playground's JSON output. */
   line(pattern: RegExp): Promise<string>;
-  /** Runs one command against it, and returns its output and exit code. */
+  /** Runs a command against the playground, and returns its output and exit code. */
   ask(...argv: string[]): Promise<{ readonly said: string; readonly code: number | null }>;
   get<Reply>(path: string): Promise<Reply>;
 }
@@ -33,8 +33,8 @@ async function startLab(...flags: string[]): Promise<Lab> {
   };
 }
 
-describe("a playground that is broken from the command line", { timeout }, () => {
-  // Who leads changes from one of these to the next; all else is as it was.
+describe("injecting faults into a playground from the command line", { timeout }, () => {
+  // The tests share one lab. They may change the leader, but restore everything else.
   let lab: Lab;
   before(async () => {
     lab = await startLab();
@@ -128,7 +128,7 @@ describe("a playground that is broken from the command line", { timeout }, () =>
     assert.ok(absent.output.includes(`cannot reach a playground at ${api} (ECONNREFUSED)`));
   });
 
-  test(`on an etcd that the lab did not start (${targetName}) links can be cut, while time and etcd are left alone`, async () => {
+  test(`on an external etcd (${targetName}), links can be cut, but time and etcd cannot be controlled`, async () => {
     using folder = temporaryFolder();
     await using etcd = await startEtcdTarget(folder.path);
     await using lab = await startLab("--etcd", `http://${etcd.address}`);

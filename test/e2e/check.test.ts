@@ -8,7 +8,7 @@ import { temporaryFolder } from "../harness/temporary-folder.ts";
 
 const needed = { ...needs(parts.dash, parts.curl, parts.jq), timeout: 120_000 };
 
-/** As lnd's guide to leader election has it. */
+/** The probe from lnd's leader election guide. */
 const guideScript =
   "set -e; set -o pipefail; curl -s -k -o - https://localhost:8080/v1/state | jq .'State' | " +
   "grep -E 'NON_EXISTING|LOCKED|UNLOCKED|RPC_ACTIVE|SERVER_ACTIVE'";
@@ -73,7 +73,7 @@ test("a probe with lncli passes in every state and over time", needed, async () 
   assert.match(output, /✓ The contract "serving" holds: 1 probe, 13 states, 7 scenarios\.$/);
 });
 
-test("Ctrl-C ends running probes and leaves no file behind", needed, async () => {
+test("Ctrl-C kills running probes and leaves no file behind", needed, async () => {
   using folder = temporaryFolder();
   const script = join(folder.path, "wait.sh");
   const mark = join(folder.path, "runs");

@@ -10,7 +10,7 @@ import { temporaryFolder } from "../harness/temporary-folder.ts";
 const timeout = 180_000;
 const freePorts = ["--port", "0", "--etcd-port", "0", "--rest-port", "0", "--rpc-port", "0"];
 
-test("a playground whose output is no longer read keeps serving, and ends when it is asked to", {
+test("a playground whose output is no longer read keeps serving, and exits on request", {
   timeout,
 }, async ({ signal }) => {
   using folder = temporaryFolder();
@@ -21,7 +21,7 @@ test("a playground whose output is no longer read keeps serving, and ends when i
   const [first] = await once(up.stdout, "data");
   up.stdout.pause();
   const { webUrl } = JSON.parse(String(first).split("\n")[0] ?? "");
-  // More events than a pipe and this process's own buffer take.
+  // Produce more events than the pipe and the process's output buffer can hold.
   for (let count = 0; count < 1500; count++) {
     const body = JSON.stringify({ blockHeight: count });
     const headers = { "Content-Type": "application/json" };
@@ -49,7 +49,7 @@ test("a killed playground's keys and passwords are removed by the next start", {
   assert.equal(existsSync(join(folder.path, left[0] ?? "")), false);
 });
 
-test("an unusable path is named on one line, with the command's own exit code", {
+test("an unusable path is reported on one line, with the command's own exit code", {
   timeout,
 }, async ({ signal }) => {
   using folder = temporaryFolder();

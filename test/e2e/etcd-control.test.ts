@@ -25,18 +25,18 @@ async function startControlled(flags: readonly string[]) {
   return {
     etcd,
     endpoints,
-    /** A request in JSON to etcd itself. */
+    /** Sends a JSON request to etcd's gateway. */
     async call(rpc: string, body: object): Reply {
       const request = { method: "POST", body: JSON.stringify(body) };
       return (await fetch(`${endpoint}/v3/${rpc}`, request)).json();
     },
-    /** One of leaderlab's commands for a running playground. */
+    /** Runs one of leaderlab's commands for controlling a playground. */
     async run(...words: readonly string[]) {
       await using command = leaderlab([...words, "--api", control]);
       await command.ended;
       return command.output;
     },
-    /** The reply of a route. */
+    /** Fetches a route of the control API. */
     get: async (route: string): Reply => (await fetch(`${control}/api/${route}`)).json(),
     post: async (route: string, body: object): Reply => {
       const headers = { "Content-Type": "application/json" };
@@ -93,7 +93,7 @@ test("members are killed and started by name", async () => {
   assert.deepEqual(await isRunning(), [true, true, true]);
 });
 
-test("a control that cannot be is refused", async () => {
+test("an invalid control option is rejected", async () => {
   const refused = [
     ["--control=no", /--control takes a port from 0 to 65535, not \\?"no\\?"/],
     ["--control=70000", /--control takes a port/],

@@ -13,7 +13,7 @@ const flags = [
 ];
 
 for (const members of [1, 3]) {
-  test(`a program in any language finds an etcd of ${members} by its ready file, which goes with it`, async () => {
+  test(`the ready file describes an etcd of ${members}, and is removed on exit`, async () => {
     using folder = temporaryFolder();
     const path = join(folder.path, "ready.json");
     await using server = leaderlab([

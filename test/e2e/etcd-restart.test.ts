@@ -12,7 +12,7 @@ import { temporaryFolder } from "../harness/temporary-folder.ts";
 const timeout = 240_000;
 const key = Buffer.from("key");
 
-/** One of our etcd servers, with its state in `folder` and on a free port. */
+/** Starts our etcd on a free port, with its state in `folder`. */
 async function start(folder: string, signal: AbortSignal, heapMegabytes?: number) {
   const address = `127.0.0.1:${await freePort()}`;
   const flags = [
@@ -48,7 +48,7 @@ const put =
 const read = (client: ReturnType<typeof createRpcClient>) =>
   client.unary(etcd.kv.methods.Range, { key });
 
-test("written data survives a graceful stop, and leases have their whole TTL again", {
+test("written data survives a graceful stop, and leases get their full TTL again", {
   timeout,
 }, async ({ signal }) => {
   using folder = temporaryFolder();
@@ -91,7 +91,7 @@ test("a killed server leaves the last good file", { timeout }, async ({ signal }
   assert.equal(String((await withClient(third, read)).kvs[0]?.value), "kept");
 });
 
-test("a damaged file ends the start with code 1, and is neither used nor overwritten", {
+test("a corrupt file fails startup with code 1, and is neither used nor overwritten", {
   timeout,
 }, async ({ signal }) => {
   using folder = temporaryFolder();
@@ -110,7 +110,7 @@ test("a damaged file ends the start with code 1, and is neither used nor overwri
   assert.deepEqual(readFileSync(path), damaged);
 });
 
-test("an unusable folder is refused at the start, not at the end", {
+test("an unusable folder is rejected at startup, not at shutdown", {
   timeout,
 }, async ({ signal }) => {
   using folder = temporaryFolder();
@@ -120,7 +120,7 @@ test("an unusable folder is refused at the start, not at the end", {
   assert.match(process.output, /no snapshot can be written into/);
 });
 
-test("a second server on the same folder waits, and begins with what the first one wrote", {
+test("a second server on the same folder waits, then starts with the first server's data", {
   timeout,
 }, async ({ signal }) => {
   using folder = temporaryFolder();
@@ -138,7 +138,7 @@ test("a second server on the same folder waits, and begins with what the first o
   assert.equal(String((await withClient(second, read)).kvs[0]?.value), "2");
 });
 
-test("a server whose heap is full refuses writes, answers everything else, and keeps what it has", {
+test("a server whose heap is full rejects writes, serves other requests, and keeps its data", {
   timeout,
 }, async ({ signal }) => {
   using folder = temporaryFolder();

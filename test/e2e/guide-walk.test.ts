@@ -16,10 +16,13 @@ import {
 import { temporaryFolder } from "../harness/temporary-folder.ts";
 
 const password = "a password";
-/** A walk that hangs must not block the other tests. */
+/** A walkthrough that hangs must not block the other tests. */
 const timeout = 240_000;
 
-/** lnd's guide, with its own spellings; only the places that must differ between nodes are added. */
+/**
+ * Starts a node with the exact flags from lnd's guide, plus the paths and ports that must be
+ * unique.
+ */
 async function guideNode(
   cwd: string,
   etcdAddress: string,
@@ -46,7 +49,7 @@ async function guideNode(
   return process;
 }
 
-test(`the walk of lnd's guide, on ${targetName}`, { timeout }, async (t) => {
+test(`the walkthrough in lnd's guide, on ${targetName}`, { timeout }, async (t) => {
   using folder = temporaryFolder();
   const cwd = folder.path;
   const port = (await isFree(2379)) ? 2379 : await freePort();
@@ -118,17 +121,18 @@ test(`the walk of lnd's guide, on ${targetName}`, { timeout }, async (t) => {
       const locked = statesUntil(first, "LOCKED");
       assert.deepEqual(await lnd2.kill("SIGTERM"), { code: 0, signal: null });
       assert.match(lnd2.output, /Attempting to resign from leader role/);
-      // lnd-2's lease of 60 seconds is still there: had it not resigned, this would wait for it.
+      // lnd-2's 60-second lease is still alive. Had lnd-2 not resigned, this would wait for it to
+      // expire.
       assert.deepEqual(await locked, ["WAITING_TO_START", "LOCKED"]);
     },
   );
 
-  await t.test("etcd ends on SIGTERM as etcd does", async () => {
+  await t.test("the server exits on SIGTERM as a real etcd does", async () => {
     assert.deepEqual(await etcd.process.kill("SIGTERM"), { code: null, signal: "SIGTERM" });
   });
 });
 
-/** The election's keys, oldest first, once there are this many. */
+/** Waits until the election has `count` keys, and returns them oldest first. */
 async function electionKeys(client: EtcdClient, count: number) {
   const range = { key: Buffer.from("cluster-leader/"), rangeEnd: Buffer.from("cluster-leader0") };
   const read = async () =>

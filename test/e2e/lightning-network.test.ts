@@ -19,7 +19,7 @@ interface Places {
 }
 const freePorts = ["--port", "0", "--etcd-port", "0", "--rest-port", "0", "--rpc-port", "0"];
 
-/** Runs a command to its end. */
+/** Runs a command to completion. */
 async function run(...words: readonly string[]): Promise<{ code: number | null; output: string }> {
   await using command = leaderlab(words);
   const { code } = await command.ended;
@@ -31,11 +31,11 @@ async function read(response: Response): Promise<Record<string, unknown>> {
 }
 
 describe("leaderlab up with a Lightning network", { timeout, concurrency: 2 }, () => {
-  test("peers and channels from flags and a file are there; mine and fund change the chain", async () => {
+  test("peers and channels are created from flags and a file; mine and fund change the chain", async () => {
     using folder = temporaryFolder();
     const file = join(folder.path, "network.yaml");
     const lines = ["peers: [carol]", "channels:", "  - { from: bob, to: carol, capacity: 500000 }"];
-    // As Windows' editors save it.
+    // Use a BOM and CRLF line endings, as Windows editors do.
     writeFileSync(file, `\uFEFF${lines.join("\r\n")}\r\n`);
     const asked = ["--nodes", "1", "--peers", "bob", "--channel", "lnd:bob=1000000,300000"];
     await using up = leaderlab(["up", "--json", ...asked, "--network", file, ...freePorts]);
@@ -79,7 +79,7 @@ describe("leaderlab up with a Lightning network", { timeout, concurrency: 2 }, (
     }
   });
 
-  test("two leaders on one database: the one that comes back with an old copy loses the channel", async () => {
+  test("with two leaders on one database, the one that returns with stale state loses the channel", async () => {
     const shape = ["--db", "postgres", "--no-election", "--nodes", "2"];
     const network = ["--peers", "bob", "--channel", "lnd:bob=1000000"];
     await using up = leaderlab(["up", "--json", ...shape, ...network, ...freePorts]);
@@ -115,7 +115,7 @@ describe("leaderlab up with a Lightning network", { timeout, concurrency: 2 }, (
     assert.match(output, /this lab has no chain; start it with --peer/);
   });
 
-  test("a mistake in a flag or in the file is named, and nothing starts", async () => {
+  test("a mistake in a flag or in the file is reported, and nothing starts", async () => {
     using folder = temporaryFolder();
     const file = join(folder.path, "network.yaml");
     writeFileSync(file, "peers: [bob]\nchannels:\n  - { from: bob, to: lnd, capacty: 5 }\n");

@@ -22,8 +22,8 @@ import { temporaryFolder } from "../harness/temporary-folder.ts";
 
 const timeout = 180_000;
 const waiting = '{"state":"WAITING_TO_START"}';
-describe(`how a node ends, on ${targetName}`, { timeout }, () => {
-  test("without an etcd to reach it waits forever, and a signal ends it with code 1", async () => {
+describe(`how a node exits, on ${targetName}`, { timeout }, () => {
+  test("with etcd unreachable it waits forever, and exits with code 1 on a signal", async () => {
     using folder = temporaryFolder();
     const address = `127.0.0.1:${await freePort()}`;
     await using node = await start(folder.path, contending(address));
@@ -37,7 +37,7 @@ describe(`how a node ends, on ${targetName}`, { timeout }, () => {
     assert.match(node.process.output, /\ncontext canceled(\n|$)/);
   });
 
-  test("a certificate that does not fit, or TLS on one side only, keeps it waiting too", async () => {
+  test("a mismatched certificate, or TLS on only one side, also keeps it waiting", async () => {
     using folder = temporaryFolder();
     await using etcd = await startEtcdTarget(folder.path, { isTls: true });
     for (const flags of [[], ["--db.etcd.disabletls"]]) {
@@ -48,7 +48,7 @@ describe(`how a node ends, on ${targetName}`, { timeout }, () => {
     }
   });
 
-  test("a missing key or certificate file ends it with lnd's text", async () => {
+  test("a missing key or certificate file makes it exit with lnd's message", async () => {
     using folder = temporaryFolder();
     const cases = [
       [
@@ -91,7 +91,7 @@ describe(`how a node ends, on ${targetName}`, { timeout }, () => {
     );
   });
 
-  test("a password file without a wallet, or with a wrong password, ends it after the election", async () => {
+  test("a password file without a wallet, or with a wrong password, makes it exit after the election", async () => {
     using folder = temporaryFolder();
     await using etcd = await startEtcdTarget(folder.path);
     const flags = contending(etcd.address);
@@ -149,7 +149,7 @@ describe(`how a node ends, on ${targetName}`, { timeout }, () => {
     assert.equal(await keys(), 1);
   });
 
-  test("StopDaemon ends a leader with code 0", async () => {
+  test("StopDaemon makes a leader exit with code 0", async () => {
     using folder = temporaryFolder();
     await using node = await start(folder.path, ["--noseedbackup", "--no-macaroons"]);
     await node.process.line(portsOpen);
@@ -160,7 +160,7 @@ describe(`how a node ends, on ${targetName}`, { timeout }, () => {
     assert.match(node.process.output, /Received shutdown request\./);
   });
 
-  test("a taken port is named, with the flag to choose another one", async () => {
+  test("a port in use is reported, with the flag to choose another one", async () => {
     using folder = temporaryFolder();
     await using first = await start(folder.path, []);
     await first.process.line(portsOpen);

@@ -7,7 +7,7 @@ import { contending, portsOpen, startLndCommand } from "../harness/lnd-command.t
 import { statesUntil } from "../harness/lnd-peer.ts";
 import { temporaryFolder } from "../harness/temporary-folder.ts";
 
-/** Turns on auth in an etcd, with a user `lnd` with the password `secret` and full access to keys. */
+/** Enables auth and adds the user `lnd`, with the password `secret` and full access to keys. */
 async function withUser(address: string): Promise<void> {
   const client = createRpcClient(address);
   const { methods } = etcd.auth;

@@ -10,7 +10,7 @@ import { temporaryFolder } from "../harness/temporary-folder.ts";
 
 const timeout = 240_000;
 
-/** A `leaderlab lncli` command at a node. */
+/** Runs a `leaderlab lncli` command against a node. */
 function lncli(rpcAddress: string, lndDir: string, argv: readonly string[], signal: AbortSignal) {
   const flags = ["--network=regtest", `--lnddir=${lndDir}`, `--rpcserver=${rpcAddress}`];
   return leaderlab(["lncli", ...flags, ...argv], { signal });
@@ -18,8 +18,8 @@ function lncli(rpcAddress: string, lndDir: string, argv: readonly string[], sign
 
 const ended = { code: 0, signal: null };
 
-describe(`nodes of different processes pay each other, on ${targetName}`, { timeout }, () => {
-  test("across a leader that is killed, payments that are under way end on the next one", async ({
+describe(`nodes in different processes pay each other, on ${targetName}`, { timeout }, () => {
+  test("in-flight payments complete on the next leader after the leader is killed", async ({
     signal,
   }) => {
     using folder = temporaryFolder();

@@ -23,7 +23,9 @@ interface Place {
   readonly signal: AbortSignal;
 }
 
-/** An etcd that can be restarted with its data; ours keeps it only after a graceful stop. */
+/**
+ * Starts an etcd that can restart with its data. Ours keeps its data only after a graceful stop.
+ */
 function startEtcd({ folder, port, signal }: Place): Promise<TestProcess> {
   const url = `http://127.0.0.1:${port}`;
   const flags = [
@@ -37,7 +39,8 @@ function startEtcd({ folder, port, signal }: Place): Promise<TestProcess> {
 }
 
 /**
- * A node that contends under this id, looks after its leadership once in `checkSeconds`, and opens its wallet itself.
+ * Starts a node that campaigns with this ID, checks its leadership every `checkSeconds`, and
+ * unlocks its wallet automatically.
  */
 async function startNode(
   place: Place,
@@ -78,7 +81,7 @@ async function place(folder: string, signal: AbortSignal): Promise<Place> {
 describe(`lnd does not watch its session: two leaders, or none, on ${targetName}`, {
   timeout,
 }, () => {
-  test("a leader that was paused longer than its TTL keeps serving next to the new one, until its own check ends it", async ({
+  test("a leader paused for longer than its TTL serves alongside the new one until its health check stops it", async ({
     signal,
   }) => {
     using folder = temporaryFolder();
@@ -113,7 +116,7 @@ describe(`lnd does not watch its session: two leaders, or none, on ${targetName}
     assert.equal(await stateOf(second), active);
   });
 
-  test("two nodes of one id both believe that they lead: the check compares no more than that", async ({
+  test("two nodes with the same ID both believe that they lead, because the check compares only IDs", async ({
     signal,
   }) => {
     using folder = temporaryFolder();
@@ -126,11 +129,11 @@ describe(`lnd does not watch its session: two leaders, or none, on ${targetName}
     process.kill(first.process.pid, "SIGSTOP");
     await statesUntil(second, "SERVER_ACTIVE");
     process.kill(first.process.pid, "SIGCONT");
-    await clock.sleep(5_000); // two checks of each
+    await clock.sleep(5_000); // Two health checks per node.
     assert.deepEqual([await stateOf(first), await stateOf(second)], [active, active]);
   });
 
-  test("a leader that is cut off from etcd keeps serving next to the new one, until its check and its database give up", async ({
+  test("a leader partitioned from etcd serves alongside the new one until its health check and database time out", async ({
     signal,
   }) => {
     using folder = temporaryFolder();
@@ -161,7 +164,7 @@ describe(`lnd does not watch its session: two leaders, or none, on ${targetName}
     assert.equal(await stateOf(second), active);
   });
 
-  test("an etcd that is away for less than the TTL changes nothing", async ({ signal }) => {
+  test("an etcd outage shorter than the TTL changes nothing", async ({ signal }) => {
     using folder = temporaryFolder();
     const at = await place(folder.path, signal);
     const etcd = await startEtcd(at);
@@ -178,7 +181,7 @@ describe(`lnd does not watch its session: two leaders, or none, on ${targetName}
     assert.equal(await stateOf(second), '{"state":"WAITING_TO_START"}');
   });
 
-  test("an etcd that is away for longer makes the follower lead without a key, and then ends both", async ({
+  test("a longer etcd outage makes the follower lead without a key, and then both nodes exit", async ({
     signal,
   }) => {
     using folder = temporaryFolder();

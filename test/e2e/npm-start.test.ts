@@ -3,7 +3,7 @@ import { test } from "node:test";
 import { TestProcess } from "../harness/child-process.ts";
 import { root } from "../tidy/source-files.ts";
 
-test("npm start runs it, and Ctrl-C ends all of npm with 0", async () => {
+test("npm start runs the playground, and Ctrl-C makes npm exit with 0", async () => {
   await using npm = new TestProcess(
     [
       "npm",

@@ -25,14 +25,14 @@ interface Ready {
   }[];
 }
 
-/** The first line of a playground with --json. */
+/** Waits for the ready event that a playground prints with --json. */
 async function ready(playground: TestProcess): Promise<Ready> {
   return JSON.parse(await playground.line(/"kind":"ready"/));
 }
 
 const post = (url: string) => fetch(url, { method: "POST" });
 
-/** Whether anybody listens at `host:port`. */
+/** Whether anything is listening on `host:port`. */
 function isListening(address: string): Promise<boolean> {
   const [host = "", port = ""] = address.split(":");
   return new Promise((resolve) => {
@@ -44,7 +44,7 @@ function isListening(address: string): Promise<boolean> {
   });
 }
 
-// Each waits more than it computes.
+// These tests mostly wait, so they run concurrently.
 describe("leaderlab up", { concurrency: 2 }, () => {
   test("the start-up block shows all addresses and what to try next", async () => {
     await using up = leaderlab(["up", ...freePorts]);
@@ -101,7 +101,7 @@ describe("leaderlab up", { concurrency: 2 }, () => {
     for (const address of addresses) assert.equal(await isListening(address), false, address);
   });
 
-  test("--json prints one object a line, numbered, from the first event on", async () => {
+  test("--json prints one numbered object per line, starting with the first event", async () => {
     await using up = leaderlab(["up", "--json", "--nodes", "2", ...freePorts]);
     await up.line(/"state":"SERVER_ACTIVE"/);
     const [first, ...events] = up.output.split("\n").map((line) => JSON.parse(line));
@@ -115,7 +115,7 @@ describe("leaderlab up", { concurrency: 2 }, () => {
     assert.deepEqual(states, ["NON_EXISTING", "UNLOCKED", "RPC_ACTIVE", "SERVER_ACTIVE"]);
   });
 
-  test("a kill over the API is a failover; a stop is one too, and a stopped node can be started", async () => {
+  test("a kill or a stop through the API causes a failover, and a stopped node can be restarted", async () => {
     await using up = leaderlab(["up", "--json", "--ttl", "4", ...freePorts]);
     const { webUrl } = await ready(up);
     await up.line(/"state":"SERVER_ACTIVE"/);
@@ -168,7 +168,7 @@ describe("leaderlab up", { concurrency: 2 }, () => {
     assert.equal((await turn("lnd-9", {})).status, 404);
   });
 
-  test("without a page there is still the API, at a free port when the usual one is taken", async () => {
+  test("the API is served without the page, on a free port if the default is in use", async () => {
     const [, , ...others] = freePorts;
     const argv = ["up", "--json", "--no-web", "--nodes", "1", ...others];
     await using first = leaderlab(argv);
@@ -185,7 +185,7 @@ describe("leaderlab up", { concurrency: 2 }, () => {
     assert.equal(urls.size, 2);
   });
 
-  test("another site gets nothing from the page's API", async () => {
+  test("the page's API rejects requests from other sites", async () => {
     await using up = leaderlab(["up", "--json", ...freePorts]);
     const { webUrl } = await ready(up);
     const foreign = await fetch(`${webUrl}api/nodes/lnd-1/kill`, {
@@ -195,7 +195,7 @@ describe("leaderlab up", { concurrency: 2 }, () => {
     assert.equal(foreign.status, 403);
   });
 
-  test(`with --etcd the nodes use that one (${targetName})`, async () => {
+  test(`with --etcd the nodes use the given etcd (${targetName})`, async () => {
     using folder = temporaryFolder();
     await using etcd = await startEtcdTarget(folder.path);
     const url = `http://${etcd.address}`;
@@ -209,7 +209,7 @@ describe("leaderlab up", { concurrency: 2 }, () => {
     assert.deepEqual(await up.kill("SIGTERM"), { code: 0, signal: null });
   });
 
-  test("a taken port is named, with the flag to choose another one", async () => {
+  test("a port in use is reported, with the flag to choose another one", async () => {
     await using first = leaderlab(["up", "--json", ...freePorts]);
     const { webUrl, etcdEndpoints, nodes } = await ready(first);
     const [node] = nodes;
@@ -252,7 +252,7 @@ describe("leaderlab up", { concurrency: 2 }, () => {
     assert.deepEqual(readdirSync(temporary.path), []);
   });
 
-  test("an etcd that does not answer is named instead of waited for", async () => {
+  test("an unresponsive etcd is reported instead of causing a hang", async () => {
     const port = await freePort();
     await using up = leaderlab(["up", "--etcd", `http://127.0.0.1:${port}`, ...freePorts]);
     assert.deepEqual(await up.ended, { code: 1, signal: null });

@@ -9,7 +9,7 @@ import { temporaryFolder } from "../harness/temporary-folder.ts";
 
 const flags = ["--rpclisten=127.0.0.1:0", "--restlisten=127.0.0.1:0", "--bitcoin.regtest"];
 
-test("a program in any language finds a node by its ready file, which goes with it", async () => {
+test("the ready file describes a node, and is removed on exit", async () => {
   using folder = temporaryFolder();
   const path = join(folder.path, "ready.json");
   const lndDir = `--lnddir=${join(folder.path, "lnd")}`;
@@ -25,7 +25,7 @@ test("a program in any language finds a node by its ready file, which goes with 
   assert.equal(existsSync(path), false);
 });
 
-test("a place that cannot be written is named before the node starts", async () => {
+test("an unwritable path is reported before the node starts", async () => {
   await using node = leaderlab(["lnd", "--ready-file=/nosuch/ready.json", ...flags]);
   assert.deepEqual(await node.ended, { code: 1, signal: null });
   assert.match(node.output, /leaderlab lnd: \/nosuch\/ready\.json could not be written: ENOENT/);

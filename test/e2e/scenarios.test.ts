@@ -13,7 +13,7 @@ import {
 import { realEtcd, startEtcdTarget, targetName } from "../harness/etcd-target.ts";
 import { temporaryFolder } from "../harness/temporary-folder.ts";
 
-/** A machine that runs all of them at once may be this much later than expected. */
+/** The extra delay to tolerate, because all scenarios run concurrently. */
 const slackMs = 10_000;
 
 /** An external etcd cannot be stopped from here, and has one member. */

@@ -20,7 +20,7 @@ const post = (url: string, body: unknown) =>
     outgoing.end(JSON.stringify(body));
   });
 
-test("a served lab is seen by real clients, moved, and gone with Ctrl-C", async () => {
+test("a served lab is reachable by real clients, changes state, and stops on Ctrl-C", async () => {
   using folder = temporaryFolder();
   const argv = ["serve-lab", "--json", "--ports", "lnd-1:WAITING_TO_START,lnd-2:hanging"];
   await using lab = leaderlab(argv, { env: { TMPDIR: folder.path } });

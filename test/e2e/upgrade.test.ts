@@ -7,7 +7,10 @@ import { missingFields, readStored } from "../compatibility/older-versions.ts";
 
 const root = new URL("../../", import.meta.url);
 
-/** Lists the payments of a node of its own, then pays the peer over the route that lnd 0.21 removed. */
+/**
+ * Lists payments on a node that the program starts, then pays the peer over a REST route that lnd
+ * 0.21 removed.
+ */
 const program = `
   import { startLnd } from "./dist/lnd.js";
   const { env } = process;

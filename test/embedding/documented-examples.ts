@@ -11,16 +11,16 @@ export const pagesWithExamples = [
   "docs/simulation.md",
 ];
 
-/** An example of a page: code that is a whole file for one runner of tests. */
+/** A code block from the docs that is a complete file for one test runner. */
 export interface Example {
   readonly runner: string;
   readonly language: "ts" | "js";
   readonly code: string;
-  /** Where it begins in the page, from 1 on. */
+  /** The block's first line in the page, starting at 1. */
   readonly line: number;
 }
 
-/** Every block of code of a page that names its runner: "```ts node:test". */
+/** Extracts the code blocks that name a test runner, such as "```ts node:test". */
 export function documentedExamples(page: string): readonly Example[] {
   const text = readFileSync(`${root}/${page}`, "utf8");
   return [...text.matchAll(/^```(ts|js) (\S+)\n(.*?)^```$/gms)].map(

@@ -8,12 +8,12 @@ import { needs, type Part, parts } from "../harness/required-part.ts";
 import { root } from "../tidy/source-files.ts";
 import { documentedExamples, type Example } from "./documented-examples.ts";
 
-/** The pages, and what their examples need besides a runner. */
+/** The pages, and the programs that their examples need besides a test runner. */
 const pages: readonly { readonly page: string; readonly needed: readonly Part[] }[] = [
   { page: "docs/embedding.md", needed: [parts.lndClients] },
   { page: "docs/contract.md", needed: [parts.dash, parts.curl, parts.jq] },
 ];
-/** The examples that 0.1.0 documented must keep working; the runners differ in nothing that is ours. */
+/** The examples from the 0.1.0 docs must keep working. Our API is the same under every runner. */
 const oldPages = pages.map(({ page, needed }) => ({
   page: page.replace("docs/", "test/data/docs-0.1.0/"),
   needed,
@@ -26,7 +26,7 @@ const examples = [
 ];
 
 for (const { page } of pages) {
-  test(`${page} has examples for each runner, and no block of code that is not run`, () => {
+  test(`${page} has examples for each runner, and every code block is run`, () => {
     const own = examples.filter((example) => example.page === page);
     const names = new Set(own.map(({ runner }) => runner));
     assert.deepEqual([...names], ["node:test", "vitest", "jest"]);
@@ -50,7 +50,7 @@ const runners: Readonly<
   },
 };
 
-// They mostly wait.
+// These tests mostly wait, so they run concurrently.
 describe("examples", { concurrency: 2 }, () => {
   for (const example of examples) {
     const runner = runners[example.runner];
@@ -80,7 +80,10 @@ function examplesOf({ page, needed }: (typeof pages)[number]) {
   return documentedExamples(page).map((example) => ({ ...example, page, needed }));
 }
 
-/** Placed in a folder next to the runners, so that imports find their packages and those of the workspace. */
+/**
+ * Writes an example next to the test runners, so that it can import their packages and the
+ * workspace's.
+ */
 function exampleFile({ code, language }: Example): Disposable & { readonly path: string } {
   const runnersFolder = join(root, ".cache", "test-runners");
   mkdirSync(runnersFolder, { recursive: true });

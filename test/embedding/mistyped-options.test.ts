@@ -10,10 +10,10 @@ import { startEtcd } from "@leaderlab/etcd-server";
 import { startLeaderProxy } from "@leaderlab/leader-proxy";
 import { startLnd, startNetwork } from "@leaderlab/lnd-sim";
 
-/** A program in JavaScript: no compiler has checked its options. */
+/** Bypasses the type checker, as a JavaScript caller would. */
 const untyped = (options: object) => options as never;
 
-test("a mistyped option of any function is an error that names the right one, before anything starts", async () => {
+test("every function rejects a mistyped option before starting anything, and suggests the right name", async () => {
   const calls: readonly (readonly [meant: string, call: () => unknown])[] = [
     ["port", () => startEtcd(untyped({ prot: 1 }))],
     ["listen.socketPath", () => startEtcd(untyped({ listen: [{ socketpath: "/tmp/s" }] }))],

@@ -5,7 +5,7 @@ import { callHeaders, frame, preface } from "./frames.ts";
 import type { Mutator } from "./mutator.ts";
 import { randomMessage } from "./random-message.ts";
 
-/** Every method that etcd has. */
+/** All of etcd's RPC methods. */
 const methods: readonly MethodDefinition[] = [
   etcd.kv,
   etcd.watch,
@@ -17,7 +17,7 @@ const methods: readonly MethodDefinition[] = [
   etcd.lock,
 ].flatMap((service) => Object.values<MethodDefinition>(service.methods as never));
 
-/** A gRPC call with damaged message or framing. */
+/** Generates a gRPC call with a corrupted message or framing. */
 export function spoiledCall(mutator: Mutator): { readonly path: string; readonly body: Buffer } {
   const method = mutator.pick(methods);
   const message = randomMessage(method.requestType, mutator);
@@ -30,7 +30,7 @@ export function spoiledCall(mutator: Mutator): { readonly path: string; readonly
   return { path, body: Buffer.concat(frames) };
 }
 
-/** An HTTP/1.1 request to the gateway with damaged JSON or headers. */
+/** Generates an HTTP/1.1 gateway request with corrupted JSON or headers. */
 export function spoiledHttp(mutator: Mutator): Buffer {
   const method = mutator.pick(methods.filter(({ bindings }) => bindings.length > 0));
   const path = method.bindings[0]?.path ?? "/";
@@ -63,7 +63,7 @@ export function spoiledHttp(mutator: Mutator): Buffer {
 
 const goodHeaders = callHeaders("/etcdserverpb.KV/Range");
 
-/** An HTTP/2 connection with invalid frames, or frames that do not fit together. */
+/** Generates an HTTP/2 connection with invalid or inconsistent frames. */
 export function spoiledFrames(mutator: Mutator): Buffer {
   const frames = Array.from({ length: 1 + mutator.below(30) }, () => randomFrame(mutator));
   const settings = frame(4, 0, 0, Buffer.alloc(0));

@@ -9,9 +9,9 @@ import { framed, openHttp2 } from "../harness/raw-grpc.ts";
 import { callHeaders, frame, frameTypes, preface } from "./frames.ts";
 import { maxKeptBytes, type ServedEtcd, serveEtcd } from "./serve-etcd.ts";
 
-/** How much is sent, unless the server stops reading or closes. */
+/** The number of bytes to send, unless the server stops reading or closes the connection. */
 const floodBytes = 128 * 1024 * 1024;
-/** A server that reads nothing for this long is holding the flood back. */
+/** A server that reads nothing for this long is applying backpressure. */
 const patienceMs = 3000;
 const clock = createRealClock();
 
@@ -19,16 +19,16 @@ const { headers, reset, settings, ping, continuation } = frameTypes;
 const endHeaders = 4;
 const none = Buffer.alloc(0);
 const http2 = Buffer.concat([preface, frame(settings, 0, 0, none)]);
-/** Bytes on a connection that follow no rules, not those of flow control either. */
+/** A stream of bytes that ignores the protocol's rules, including flow control. */
 interface Flood {
-  /** Sent before it. */
+  /** The bytes to send before the flood. */
   readonly start: Buffer;
-  /** What is sent again and again: the piece of this number. */
+  /** Returns the chunk to send at this index. */
   piece(index: number): Buffer;
 }
 
 const repeated = (start: Buffer, bytes: Buffer): Flood => ({ start, piece: () => bytes });
-/** Many copies in one piece, so that they form a flood. */
+/** Repeats the bytes to form one large chunk. */
 const many = (bytes: Buffer) => Buffer.concat(Array.from({ length: 200 }, () => bytes));
 const { Watch } = etcd.watch.methods;
 const { LeaseKeepAlive } = etcd.lease.methods;
@@ -62,7 +62,7 @@ const floods: Readonly<Record<string, Flood>> = {
   ),
 };
 
-/** What a call is sent by a client that keeps to HTTP/2, but reads no answer. */
+/** Floods from a client that follows HTTP/2 but never reads responses. */
 const calls: Readonly<Record<string, { readonly path: string; readonly body: Flood }>> = {
   "a message that never ends": {
     path: etcd.kv.methods.Put.path,
@@ -70,7 +70,7 @@ const calls: Readonly<Record<string, { readonly path: string; readonly body: Flo
   },
   "requests on a watch stream whose answers are not read": {
     path: Watch.path,
-    // Refused, each with an answer: so none of them is a watcher that has to be kept.
+    // Each request is rejected with a response, so the server has no watchers to retain.
     body: repeated(none, many(framed(Watch.encodeRequest({ create_request: refusedWatcher })))),
   },
   "keep-alives whose answers are not read": {
@@ -108,7 +108,7 @@ for (const [name, { path, body }] of Object.entries(calls)) {
   });
 }
 
-/** During the flood, the server keeps little of it in memory and serves other clients. */
+/** Checks that the server buffers little of a flood and keeps serving other clients. */
 async function endure(
   t: TestContext,
   server: ServedEtcd,
@@ -123,7 +123,7 @@ async function endure(
   assert.deepEqual(server.faults, []);
 }
 
-/** Sends a flood until all is sent or the server stops reading; returns how much was sent. */
+/** Sends a flood until it ends or the server stops reading. Returns the number of bytes sent. */
 async function pour(to: Duplex, { start, piece }: Flood): Promise<number> {
   if (start.length > 0) to.write(start);
   let sent = 0;

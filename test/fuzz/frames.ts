@@ -13,7 +13,7 @@ export const frameTypes = {
   continuation: 9,
 } as const;
 
-/** An HTTP/2 frame with any type, flags and stream that fit. */
+/** Encodes an HTTP/2 frame without validating its type, flags or stream ID. */
 export function frame(type: number, flags: number, stream: number, payload: Buffer): Buffer {
   const head = Buffer.alloc(9);
   head.writeUIntBE(payload.length, 0, 3);
@@ -23,7 +23,7 @@ export function frame(type: number, flags: number, stream: number, payload: Buff
   return Buffer.concat([head, payload]);
 }
 
-/** The headers of a correct gRPC call as HPACK: POST, http, a path and a content type as literals. */
+/** Encodes the HPACK headers of a valid gRPC call, with the path and content type as literals. */
 export function callHeaders(path: string): Buffer {
   return Buffer.concat([
     Buffer.from([0x83, 0x86, 0x04, path.length]),

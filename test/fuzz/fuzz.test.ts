@@ -13,9 +13,11 @@ import { maxKeptBytes, serveEtcd } from "./serve-etcd.ts";
 
 const inputs = Number(process.env["LEADERLAB_INPUTS"] ?? 400);
 const { seeds, again } = seedsOf("test/fuzz/fuzz.test.ts", { inputs }, 1);
-/** After this many inputs at a time, a valid request must succeed. */
+/** A valid request must succeed after each batch of this many inputs. */
 const batch = 20;
-/** The longest wait for a response: an input may be the start of something longer, for which the server waits too. */
+/**
+ * The timeout for a response. An input may be incomplete, in which case the server waits for more.
+ */
 const patienceMs = 300;
 const clock = createRealClock();
 
@@ -82,7 +84,7 @@ async function sendCall(address: string, mutator: Mutator): Promise<void> {
   session.destroy();
 }
 
-/** Waits for an end, as long as patience lasts. */
+/** Waits for `end` to settle, for at most `patienceMs`. */
 async function within(end: Promise<unknown>): Promise<void> {
   const given = new AbortController();
   const patience = clock.sleep(patienceMs, given.signal).catch(() => {});

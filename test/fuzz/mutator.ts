@@ -1,9 +1,9 @@
 import type { Random } from "@leaderlab/clock";
 
-/** Bytes at which readers of lengths and texts go wrong. */
+/** Boundary bytes that tend to break length and string parsers. */
 const reporting = [0x00, 0x01, 0x7f, 0x80, 0xff, 0x22, 0x7b, 0x5c, 0x0a, 0x0d, 0x20];
 
-/** Generates random bytes, and damages valid ones; the same for the same seed. */
+/** Generates random bytes and mutates valid input. The output is deterministic for a given seed. */
 export class Mutator {
   readonly #random: Random;
 
@@ -27,7 +27,7 @@ export class Mutator {
     return Buffer.from(this.#random.nextBytes(this.below(most + 1)));
   }
 
-  /** The bytes with one to eight changes; now and then as they were. */
+  /** Applies one to eight mutations, or occasionally returns the input unchanged. */
   spoiled(good: Buffer): Buffer {
     if (this.chance(0.05)) return good;
     let bytes = good;
@@ -45,7 +45,7 @@ export class Mutator {
     ];
     switch (this.below(6)) {
       case 0:
-        return before; // cut off
+        return before; // Truncate.
       case 1:
         return Buffer.concat([before, after]);
       case 2:

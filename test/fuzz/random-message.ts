@@ -6,7 +6,7 @@ const integers = [0, 1, -1, 2, 100, 2 ** 31 - 1, "9223372036854775807", "-922337
 const unsigned = [0, 1, 2, 100, 2 ** 31, "18446744073709551615"];
 const texts = ["", "a", "a/b", "\0", "\xff", "root", "http://127.0.0.1:1", "x".repeat(100)];
 
-/** A message whose fields are drawn at random; deep ones end after a few levels. */
+/** Generates a message with random fields, nested at most `depth` levels deep. */
 export function randomMessage(type: string, mutator: Mutator, depth = 4): Plain {
   const set = (schema.messages[type] ?? []).filter(() => mutator.chance(0.5));
   const oneofs = new Set<string>();

@@ -6,21 +6,21 @@ import { createRpcClient } from "@leaderlab/rpc/client";
 import { TestProcess } from "../harness/child-process.ts";
 import { root } from "../tidy/source-files.ts";
 
-/** How much memory a server may keep from all that is sent to it, beyond what it started with. */
+/** The maximum growth of a server's memory over all inputs. */
 export const maxKeptBytes = 64 * 1024 * 1024;
 
-/** A server in its own process, for any input. */
+/** The server under test, in a separate process. */
 export interface ServedEtcd extends AsyncDisposable {
   /** `127.0.0.1:PORT` */
   readonly address: string;
-  /** The internal errors that it has reported. */
+  /** The internal errors that the server has reported. */
   readonly faults: readonly string[];
-  /** The end of its output. */
+  /** The tail of the server's output. */
   readonly refusalReply: string;
   bytesInUse(): Promise<number>;
   /**
-   * Checks that a reader over gRPC and one over HTTP get a response. An error counts as one, since earlier input may
-   * have turned on authentication.
+   * Checks that the server responds to a read over gRPC and over HTTP. An error response counts,
+   * because earlier input may have enabled auth.
    */
   requireService(): Promise<void>;
 }
@@ -28,7 +28,7 @@ export interface ServedEtcd extends AsyncDisposable {
 const patienceMs = 60_000;
 const clock = createRealClock();
 
-/** Starts one and waits until it serves. */
+/** Starts the server and waits until it is ready. */
 export async function serveEtcd(): Promise<ServedEtcd> {
   const node = [process.execPath, "--expose-gc", "--import", "tsx", "--conditions=source"] as const;
   const server = new TestProcess([...node, "test/fuzz/served-etcd.ts"], {

@@ -1,7 +1,7 @@
 import { existsSync, readFileSync, watch } from "node:fs";
 import { dirname } from "node:path";
 
-/** The content of a file, once it exists. */
+/** Waits until a file exists and returns its content. */
 export function contentOf(path: string): Promise<string> {
   return new Promise((resolve) => {
     const watcher = watch(dirname(path), () => check());

@@ -3,7 +3,7 @@ import { type Look, laptop } from "./looks.ts";
 import { parts } from "./required-part.ts";
 import { temporaryFolder } from "./temporary-folder.ts";
 
-/** Flags that keep Chromium from looking for anything on a network. */
+/** Flags that disable Chromium's background network traffic. */
 const flags = [
   "--no-sandbox",
   "--disable-gpu",
@@ -14,14 +14,14 @@ const flags = [
   "--disable-sync",
 ];
 
-/** A page in headless Chromium, and what went wrong in it. */
+/** A page in headless Chromium and the errors that it reported. */
 export interface BrowserPage extends AsyncDisposable {
   readonly page: Page;
-  /** Uncaught errors and messages of the console's error level. */
+  /** Uncaught exceptions and `console.error` messages. */
   readonly errors: readonly string[];
 }
 
-/** Opens an address in a fresh browser. */
+/** Opens a URL in a new browser. */
 export async function openPage(url: string, look: Look = laptop): Promise<BrowserPage> {
   const folder = temporaryFolder();
   const browser: Browser = await chromium.launch({

@@ -2,13 +2,16 @@ import { type ChildProcess, spawn } from "node:child_process";
 import { once } from "node:events";
 import { createInterface } from "node:readline";
 
-/** How a process ended: an exit code, or the signal that ended it. */
+/** A process's exit code, or the signal that terminated it. */
 export interface Ended {
   readonly code: number | null;
   readonly signal: NodeJS.Signals | null;
 }
 
-/** A process of a test: its output is kept, its end and its lines can be awaited, and it does not outlive its scope. */
+/**
+ * A child process for tests. It captures the output, lets a test wait for a line or for the exit,
+ * and is killed on disposal.
+ */
 export class TestProcess implements AsyncDisposable {
   readonly name: string;
   readonly ended: Promise<Ended>;
@@ -16,7 +19,7 @@ export class TestProcess implements AsyncDisposable {
   readonly #isGroup: boolean;
   readonly #lines: string[] = [];
   readonly #waiting = new Set<() => void>();
-  /** How many lines `nextLine` has gone past. */
+  /** The number of lines that `nextLine` has consumed. */
   #read = 0;
   #end: Ended | undefined;
 
@@ -30,7 +33,7 @@ export class TestProcess implements AsyncDisposable {
       env: { ...process.env, ...options.env },
     });
     this.#isGroup = options.isGroup ?? false;
-    // A process that ends before it has read everything reports that by its exit.
+    // Ignore EPIPE. The exit code shows whether the process failed before it read its input.
     this.#child.stdin?.on("error", () => {});
     if (options.input !== "open") this.#child.stdin?.end(options.input);
     const abort = () => void this.kill("SIGKILL");
@@ -54,17 +57,17 @@ export class TestProcess implements AsyncDisposable {
     return this.#child.pid ?? -1;
   }
 
-  /** All of its output so far, stdout and stderr together. */
+  /** The output so far, with stdout and stderr interleaved. */
   get output(): string {
     return this.#lines.join("\n");
   }
 
-  /** Sends it a line when its `input` is "open". */
+  /** Writes a line to stdin. Requires `input: "open"`. */
   write(line: string): void {
     this.#child.stdin?.write(`${line}\n`);
   }
 
-  /** Waits for the first line that matches. Rejects when the process ends without printing one. */
+  /** Waits for the first matching line. Rejects if the process exits without printing one. */
   async line(pattern: RegExp): Promise<string> {
     return this.#lines[await this.#find(pattern, 0)] ?? "";
   }
@@ -88,7 +91,7 @@ export class TestProcess implements AsyncDisposable {
     }
   }
 
-  /** Sends a signal and waits for the end. */
+  /** Sends a signal and waits for the process to exit. */
   async kill(signal: NodeJS.Signals = "SIGTERM"): Promise<Ended> {
     if (this.#end === undefined) {
       if (this.#isGroup) process.kill(-this.pid, signal);
@@ -107,20 +110,20 @@ export class TestProcess implements AsyncDisposable {
   }
 }
 
-/** Where and with what a process runs. */
+/** Options for spawning a test process. */
 export interface ProcessOptions {
   readonly cwd?: string;
   readonly env?: Readonly<Record<string, string>>;
-  /** Its standard input: left out, empty; "open", the lines from `write`. */
+  /** The text to send to stdin, or "open" to keep stdin open for `write`. Defaults to no input. */
   readonly input?: string;
   readonly name?: string;
-  /** Kills the process when it aborts; a test's own signal aborts when the test takes too long. */
+  /** Kills the process on abort. Pass the test's signal to kill it when the test times out. */
   readonly signal?: AbortSignal;
-  /** Signals go to the process and all its children, as from a terminal. */
+  /** Whether signals go to the whole process group, as they do from a terminal. */
   readonly isGroup?: boolean;
 }
 
-/** Runs a process to its end. */
+/** Runs a process to completion. */
 export async function runToEnd(
   command: readonly [string, ...string[]],
   options: ProcessOptions = {},

@@ -4,11 +4,13 @@ import { contenderPrefix, type EtcdClient, prefixEnd } from "@leaderlab/election
 export interface Contender {
   readonly key: string;
   readonly value: string;
-  /** As in the key: hexadecimal. */
+  /** The lease ID in hexadecimal, as it appears in the key. */
   readonly lease: string;
 }
 
-/** The contenders in an election or for a lock, the leader first; waits until there are this many. */
+/**
+ * Waits until an election or lock has `count` contenders, and returns them with the leader first.
+ */
 export async function contendersWhen(
   client: EtcdClient,
   name: string,

@@ -3,27 +3,27 @@ import { createRpcClient, type RpcClient } from "@leaderlab/rpc/client";
 import { startEtcdProcess, targetName } from "./etcd-target.ts";
 import { freePort } from "./free-port.ts";
 
-/** An etcd with default limits: plain text, 128 operations, 1.5 MiB. */
+/** An etcd with default settings: no TLS, 128 operations per transaction, 1.5 MiB per request. */
 export interface DefaultEtcd extends AsyncDisposable {
   readonly rpc: RpcClient;
   /** `127.0.0.1:PORT` */
   readonly address: string;
   /** `http://127.0.0.1:PORT` */
   readonly baseUrl: string;
-  /** Stops it as Ctrl-C does; it is killed otherwise. */
+  /** Stops the server with SIGINT. Disposal uses SIGKILL instead. */
   stop(): Promise<void>;
 }
 
 export interface DefaultEtcdOptions {
-  /** `ours`, or the name of a real one; left out: the target of the tests. */
+  /** `ours`, or the path of a real etcd. Defaults to the test target. */
   readonly program?: string;
-  /** Added to those for its URLs. */
+  /** Flags to pass in addition to the URL flags. */
   readonly flags?: readonly string[];
-  /** Kills it. */
+  /** Kills the server on abort. */
   readonly signal?: AbortSignal;
 }
 
-/** Starts one in `folder` and waits until it serves. */
+/** Starts an etcd in `folder` and waits until it is ready. */
 export async function startDefaultEtcd(
   folder: string,
   { program = targetName, flags = [], signal }: DefaultEtcdOptions = {},
@@ -48,7 +48,7 @@ export async function startDefaultEtcd(
   };
 }
 
-/** The version of an etcd without its patch level; ours is 3.6 in all that it does. */
+/** Returns an etcd's major and minor version. Ours behaves like 3.6. */
 export function etcdVersion(program: string = targetName): `${number}.${number}` {
   if (program === "ours") return "3.6";
   const text = execFileSync(program, ["--version"], { encoding: "utf8" });

@@ -5,29 +5,29 @@ import { join } from "node:path";
 import { comparableLines } from "../../packages/etcd-server/src/testing/comparable-lines.ts";
 import { temporaryFolder } from "./temporary-folder.ts";
 
-/** A command line for etcd. FOLDER in arguments, variables and files is replaced by a new folder. */
+/** An etcd command line. FOLDER in arguments, variables and files stands for a temporary folder. */
 export interface CommandLine {
   readonly args?: readonly string[];
   readonly env?: Readonly<Record<string, string>>;
-  /** Files of the folder, by name. */
+  /** Files to create in the folder, by name. */
   readonly files?: Readonly<Record<string, string>>;
 }
 
-/** Its result, without what differs from run to run. */
+/** The result of running a command line, without the details that vary between runs. */
 export interface CommandLineOutcome {
-  /** The exit code, or that it served clients until it was stopped. */
+  /** The exit code, or "serves" if the server started successfully. */
   readonly ended: number | "serves";
-  /** Lines of stdout, then of stderr, each `out …` or `err …`; only those that a user must see. */
+  /** The relevant lines of stdout and then stderr, prefixed with `out` or `err`. */
   readonly said: readonly string[];
 }
 
-/** Where what the real etcd made of each command line is recorded: a JSON array a line. */
+/** The recording of how a real etcd handled each command line, with one JSON array per line. */
 export const recordedCommandLines = new URL(
   "../../packages/etcd-server/src/command/config/recorded-command-lines.jsonl",
   import.meta.url,
 );
 
-/** The recording. */
+/** Reads the recorded command lines and their outcomes. */
 export function readRecordedCommandLines(): readonly (readonly [
   CommandLine,
   CommandLineOutcome,
@@ -38,10 +38,10 @@ export function readRecordedCommandLines(): readonly (readonly [
     .map((line) => JSON.parse(line));
 }
 
-/** How long a process may take before it serves or ends. */
+/** The timeout for a process to become ready or exit. */
 const patienceMs = 30_000;
 
-/** Starts `program` (with `before` in front of the arguments) and waits until it serves or has ended. */
+/** Runs `program`, with `before` prepended to the arguments, until it is ready or exits. */
 export async function runCommandLine(
   line: CommandLine,
   program: string,

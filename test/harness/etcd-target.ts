@@ -7,15 +7,15 @@ import { freePort } from "./free-port.ts";
 import { leaderlab } from "./leaderlab.ts";
 
 /**
- * Which etcd the tests run against: ours, or the program that this variable names (`LEADERLAB_TEST_ETCD=etcd`). The
- * same tests must pass on both.
+ * The real etcd to run the tests against (`LEADERLAB_TEST_ETCD=etcd`), or undefined to use ours.
+ * The same tests must pass on both.
  */
 export const realEtcd = process.env["LEADERLAB_TEST_ETCD"];
 
-/** `ours`, or the name of the real one: for test names. */
+/** `ours`, or the name of the real etcd. Used in test titles. */
 export const targetName = realEtcd === undefined ? "ours" : realEtcd;
 
-/** An etcd for a test. */
+/** A running etcd and a client connected to it. */
 export interface EtcdTarget extends AsyncDisposable {
   readonly process: TestProcess;
   /** `127.0.0.1:PORT` */
@@ -23,7 +23,7 @@ export interface EtcdTarget extends AsyncDisposable {
   readonly client: Etcd3Client;
 }
 
-/** Starts etcd with the limits for lnd in `folder`, as the guide describes; `isTls` adds `--auto-tls`. */
+/** Starts etcd in `folder` with the limits from lnd's guide. `isTls` adds `--auto-tls`. */
 export async function startEtcdTarget(
   folder: string,
   options: {
@@ -59,8 +59,8 @@ export async function startEtcdTarget(
 }
 
 /**
- * Starts etcd with these flags and waits until it serves. A real one gets its own peer port. `program` replaces the
- * target.
+ * Starts etcd with the given flags and waits until it is ready. A real etcd also gets a free peer
+ * port. `program` overrides the test target.
  */
 export async function startEtcdProcess(
   args: readonly string[],
@@ -87,7 +87,9 @@ async function real(
   return new TestProcess([program, ...args, ...peer], options);
 }
 
-/** Where `--auto-tls` puts the client's files, relative to the folder that etcd runs in. */
+/**
+ * The client certificate and key that `--auto-tls` writes, relative to etcd's working directory.
+ */
 export const autoTlsFiles = {
   cert: join("default.etcd", "fixtures", "client", "cert.pem"),
   key: join("default.etcd", "fixtures", "client", "key.pem"),

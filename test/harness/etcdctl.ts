@@ -2,20 +2,20 @@ import { execFile, execFileSync } from "node:child_process";
 import { TestProcess } from "./child-process.ts";
 import { parts } from "./required-part.ts";
 
-/** How a run of etcdctl ended. */
+/** The result of running etcdctl. */
 export interface EtcdctlRun {
   readonly code: number;
   readonly stdout: string;
-  /** Without lines of its log, whose form differs from version to version. */
+  /** Excludes log lines, whose format varies between versions. */
   readonly stderr: string;
 }
 
 export interface EtcdctlOptions {
   /** `host:port`, or a URL. */
   readonly endpoint: string;
-  /** Ends what still runs. */
+  /** Kills any running commands on abort. */
   readonly signal: AbortSignal;
-  /** Where it runs; files named in its arguments are sought there. */
+  /** The working directory, against which file arguments are resolved. */
   readonly cwd?: string;
 }
 
@@ -27,7 +27,7 @@ export class Etcdctl {
     this.#options = options;
   }
 
-  /** Runs it to its end, with `input` on stdin. */
+  /** Runs a command to completion, with `input` on stdin. */
   run(args: readonly string[], input = ""): Promise<EtcdctlRun> {
     const { signal, cwd } = this.#options;
     const options = { env: this.#env(), signal, ...(cwd !== undefined && { cwd }) };
@@ -37,19 +37,19 @@ export class Etcdctl {
         if (typeof code !== "number") return reject(error);
         resolve({ code, stdout, stderr: stderr.replace(/^\{"level".*\n/gm, "") });
       });
-      child.stdin?.on("error", () => {}); // a process that ends before it has read everything reports that by its exit
+      child.stdin?.on("error", () => {}); // Ignore EPIPE. The exit code reports any failure.
       child.stdin?.end(input);
     });
   }
 
-  /** Its output when it succeeds; rejects otherwise. */
+  /** Runs a command and returns its stdout. Rejects if the command fails. */
   async say(...args: readonly string[]): Promise<string> {
     const { code, stdout, stderr } = await this.run(args);
     if (code === 0) return stdout;
     throw new Error(`etcdctl ${args.join(" ")} ended with ${code}: ${stderr}`);
   }
 
-  /** Starts it; `input: "open"` keeps its stdin open. */
+  /** Starts a command in the background. Pass "open" as `input` to keep stdin open. */
   start(args: readonly string[], input?: string): TestProcess {
     return new TestProcess([parts.etcdctl.program, ...args], {
       name: `etcdctl ${args.join(" ")}`,
@@ -67,7 +67,7 @@ export class Etcdctl {
 
 let version: string | undefined;
 
-/** The version of etcdctl without its patch level: `3.4`. Before 3.4 one must ask for version 3 of the API. */
+/** Returns etcdctl's major and minor version, such as `3.4`. Older versions need ETCDCTL_API=3. */
 export function etcdctlVersion(): string {
   version ??= /^etcdctl version: (\d+\.\d+)/.exec(
     execFileSync(parts.etcdctl.program, ["version"], {

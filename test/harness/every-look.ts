@@ -6,7 +6,7 @@ import { looks } from "./looks.ts";
 
 const axePath = createRequire(import.meta.url).resolve("axe-core/axe.min.js");
 
-/** Waits until the page has noticed its size, and has drawn what changed. */
+/** Waits for the page to handle a resize and repaint. */
 export async function drawn(page: Page): Promise<void> {
   await page.evaluate(
     "(async () => { for (const _ of [1, 2, 3]) await new Promise(requestAnimationFrame); })()",
@@ -14,8 +14,9 @@ export async function drawn(page: Page): Promise<void> {
 }
 
 /**
- * Shows a loaded page on a phone and a laptop, dark and light. Each time `check` must pass, axe must find nothing, and
- * nothing may be wider than the screen. Afterwards the page looks as before.
+ * Checks a loaded page at phone and laptop sizes, in dark and light mode. In each combination,
+ * `check` must pass, axe must report no violations, and the page must not overflow horizontally.
+ * Restores the original size and color scheme afterwards.
  */
 export async function inEveryLook(
   page: Page,
@@ -31,7 +32,7 @@ export async function inEveryLook(
     await drawn(page);
     await check(name);
     assert.equal(await page.evaluate("document.documentElement.scrollWidth"), viewport.width, name);
-    // The schemes differ in nothing but colours.
+    // Dark mode changes only colors, so it needs only the color rules.
     const rules = colorScheme === "dark" ? { runOnly: ["cat.color"] } : {};
     const found = await page.evaluate(async (options) => {
       const { axe } = globalThis as unknown as { readonly axe: typeof import("axe-core") };

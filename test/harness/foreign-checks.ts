@@ -2,12 +2,13 @@ import assert from "node:assert/strict";
 import type { TestContext } from "node:test";
 import { TestProcess } from "./child-process.ts";
 
-/** All checks in another language together take no longer than this unless something hangs. */
+/** The timeout for all the checks of one non-JavaScript client. */
 export const foreignTimeoutMs = 180_000;
 
 /**
- * Runs a program that checks an etcd from outside, and creates a test for each of its checks. It prints one JSON object
- * per line: `{"check":"a true sentence"}`, with `"error"` where it does not hold, and `{"done":N}` at its end.
+ * Runs an external program that checks an etcd, and reports each check as a subtest. The program
+ * prints one JSON object per line: `{"check":"title"}` for each check, with an `"error"` field if
+ * it failed, and finally `{"done":N}`.
  */
 export async function runForeignChecks(
   t: TestContext,

@@ -15,7 +15,7 @@ export interface ReceivedFrame {
 const headBytes = 9;
 const none = Buffer.alloc(0);
 
-/** A connection of HTTP/2 whose frames a test writes itself, so that it decides what arrives together. */
+/** A raw HTTP/2 connection that lets a test control which frames arrive together. */
 export class FrameClient {
   readonly frames: ReceivedFrame[] = [];
   /** Resolves when the server has closed the connection. */
@@ -31,7 +31,7 @@ export class FrameClient {
     socket.on("data", (chunk: Buffer) => this.#take(chunk));
   }
 
-  /** Connects to a URL, with any certificate. */
+  /** Connects to a URL without verifying the certificate. */
   static async open(url: string): Promise<FrameClient> {
     const { hostname: host, port, protocol } = new URL(url);
     const place = { host, port: Number(port) };
@@ -46,12 +46,12 @@ export class FrameClient {
     return client;
   }
 
-  /** Writes frames at once: over a local connection the server reads them together. */
+  /** Sends frames in a single write, so that a local server reads them together. */
   send(...frames: readonly Buffer[]): void {
     this.#socket.write(Buffer.concat(frames));
   }
 
-  /** Waits for a frame. Rejects when the connection ends before it. */
+  /** Waits for a matching frame. Rejects if the connection closes first. */
   async until(isIt: (frame: ReceivedFrame) => boolean): Promise<ReceivedFrame> {
     for (;;) {
       const found = this.frames.find(isIt);
@@ -108,7 +108,7 @@ export class FrameClient {
 const isControl = ({ type }: ReceivedFrame) =>
   type !== frameTypes.data && type !== frameTypes.headers;
 
-/** The headers of a call. */
+/** Builds the HEADERS frame of a gRPC call. */
 export function callHeaders(stream: number, path: string): Buffer {
   const fields = [
     [":method", "POST"],
@@ -128,7 +128,7 @@ export function callHeaders(stream: number, path: string): Buffer {
   return frameOf({ type: frameTypes.headers, flag: flags.endHeaders, stream }, block);
 }
 
-/** A message of a call; with `isLast` the client sends no more. */
+/** Builds a DATA frame with one gRPC message. `isLast` sets END_STREAM. */
 export function callMessage(stream: number, message: Uint8Array, isLast: boolean): Buffer {
   const flag = isLast ? flags.endStream : 0;
   return frameOf({ type: frameTypes.data, flag, stream }, framed(message));

@@ -17,14 +17,14 @@ export async function isFree(port: number): Promise<boolean> {
   return true;
 }
 
-/** Below the range that systems use for outgoing connections, which could take a port that was free a moment ago. */
+/** These ports lie below the ephemeral range, so outgoing connections cannot take them. */
 const ports = { first: 10_240, count: 20_000 } as const;
 const maxTries = 100;
 let next = Math.floor(createSystemRandom().nextFloat() * ports.count);
 
 /**
- * A port that is free, and that this process was not given before: who asked for that one may not listen there yet. The
- * first is random, because other tests look for theirs at the same time.
+ * Returns a free port. Ports are handed out in sequence, because an earlier caller may not have
+ * bound its port yet. The sequence starts at random to avoid collisions with other test processes.
  */
 export async function freePort(): Promise<number> {
   for (let attempt = 0; attempt < maxTries; attempt++) {

@@ -1,6 +1,6 @@
 import { TestProcess } from "./child-process.ts";
 
-/** Something that happened to the peer; see test/interop/go/peer/main.go for names and fields. */
+/** An event reported by the peer. See test/interop/go/peer/main.go for names and fields. */
 export interface GoEvent {
   readonly event: string;
   readonly lease?: string;
@@ -11,13 +11,13 @@ export interface GoEvent {
 }
 
 export interface GoPeerOptions {
-  /** As `buildGo` made it of `peer`. */
+  /** The path of the binary from `buildGo("peer", folder)`. */
   readonly program: string;
   /** `host:port` */
   readonly etcd: string;
-  /** Of the election. */
+  /** The election name. */
   readonly name: string;
-  /** What it campaigns with. */
+  /** The value that the peer campaigns with. */
   readonly id: string;
   readonly ttlSeconds: number;
   readonly signal: AbortSignal;
@@ -32,12 +32,12 @@ export class GoPeer implements AsyncDisposable {
     this.process = new TestProcess([program, ...args], { name: id, input: "open", signal });
   }
 
-  /** Sends it a command: `campaign`, `lock NAME` … */
+  /** Sends a command, such as `campaign` or `lock NAME`. */
   report(command: string): void {
     this.process.write(command);
   }
 
-  /** The next event with this name; throws for an error that comes before it. */
+  /** Waits for the next event with this name. Throws if the peer reports an error first. */
   async next(name: string): Promise<GoEvent> {
     const line = await this.process.nextLine(new RegExp(`^\\{"event":"(${name}|error)"`));
     const event = JSON.parse(line) as GoEvent;

@@ -5,14 +5,14 @@ import { needs, parts, type SkipOptions, unavailable } from "./required-part.ts"
 
 const source = fileURLToPath(new URL("../interop/go", import.meta.url));
 
-/** A program of test/interop/go, and options for the tests that need it. */
+/** A binary built from test/interop/go, and the skip option for tests that need it. */
 export interface GoProgram extends SkipOptions {
   readonly program: string;
 }
 
 /**
- * Builds a program of test/interop/go into `folder`. Modules come from Go's cache, or from its proxy when they are
- * missing; if neither has them, the tests are skipped with Go's message.
+ * Builds a program from test/interop/go into `folder`. Modules come from Go's module cache, or else
+ * from the module proxy. If the build fails, the tests are skipped with Go's error message.
  */
 export function buildGo(name: "peer" | "checks" | "sarif" | "raft", folder: string): GoProgram {
   return build({
@@ -25,7 +25,7 @@ export function buildGo(name: "peer" | "checks" | "sarif" | "raft", folder: stri
 
 const etcdModule = fileURLToPath(new URL("../parts/etcd-3.6", import.meta.url));
 
-/** Builds etcd's own tests/common for clusters of processes, in the version of test/parts/etcd-3.6. */
+/** Builds etcd's tests/common suite in e2e mode, at the version pinned in test/parts/etcd-3.6. */
 export function buildEtcdSuite(folder: string): GoProgram {
   return build({
     cwd: etcdModule,
@@ -35,7 +35,7 @@ export function buildEtcdSuite(folder: string): GoProgram {
   });
 }
 
-/** Where the sources of that suite are; it reads certificates there. */
+/** Returns the source directory of etcd's suite, which loads its certificates from there. */
 export function etcdSuiteFolder(): string {
   const list = ["list", "-m", "-f", "{{.Dir}}", etcdSuite];
   const { stdout } = spawnSync(parts.go.program, list, { cwd: etcdModule, encoding: "utf8" });
@@ -45,7 +45,7 @@ export function etcdSuiteFolder(): string {
 const etcdSuite = "go.etcd.io/etcd/tests/v3";
 
 interface Build {
-  /** The folder of a module. */
+  /** The Go module's directory. */
   readonly cwd: string;
   readonly command: readonly string[];
   readonly package: string;

@@ -2,7 +2,7 @@ import { writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { createCertificate } from "@leaderlab/rpc/certificate";
 
-/** A key pair that is its own authority, in files of a folder. */
+/** Writes a self-signed certificate and its private key into `folder`. */
 export async function keyPair(folder: string, name: string) {
   const { cert, key } = await createCertificate({
     curve: "P-256",

@@ -7,10 +7,7 @@ export const leaderlabBin = fileURLToPath(
   new URL("../../apps/cli/bin/leaderlab.js", import.meta.url),
 );
 
-/**
- * Starts `leaderlab …` as a user does: the built tool in its own process, with its temporary files in a folder that is
- * removed afterwards, however it ends.
- */
+/** Runs the built CLI in a child process. Its TMPDIR is a new folder that is removed on exit. */
 export function leaderlab(args: readonly string[], options: ProcessOptions = {}): TestProcess {
   const name = `leaderlab ${args[0] ?? ""}`;
   const folder = temporaryFolder();

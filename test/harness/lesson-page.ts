@@ -5,7 +5,9 @@ import { type BrowserPage, openPage } from "./browser.ts";
 import type { Look } from "./looks.ts";
 import { type StaticServer, serveFolder } from "./static-server.ts";
 
-/** The built site in one browser tab that the tests of a suite share. Call it in `describe`. */
+/**
+ * Serves the built site and opens one browser tab for the whole suite. Call it inside `describe`.
+ */
 export function useLessonPage(look: Look) {
   let site: StaticServer;
   let opened: BrowserPage;
@@ -24,7 +26,9 @@ export function useLessonPage(look: Look) {
     get errors(): readonly string[] {
       return opened.errors;
     },
-    /** Goes to the part after `#`, without animations. It does not wait for the page's script. */
+    /**
+     * Navigates to a URL fragment with animations disabled. Does not wait for the page's script.
+     */
     async visit(hash: string): Promise<Page> {
       const { page } = opened;
       await page.setViewportSize(look.viewport);
@@ -35,12 +39,14 @@ export function useLessonPage(look: Look) {
   };
 }
 
-/** A button whose name contains these words. */
+/** Finds a button whose accessible name contains `name`. */
 export function button(page: Page, name: string | RegExp): Locator {
   return page.getByRole("button", { name });
 }
 
-/** Waits until a heading with these words has the focus, which is what a screen reader announces. */
+/**
+ * Waits until a matching heading has focus, and returns the text that a screen reader announces.
+ */
 export async function announced(page: Page, words: string | RegExp): Promise<string> {
   const heading = page.locator("body:not([data-loading]) :is(h1, h2):focus", { hasText: words });
   return ((await heading.textContent()) ?? "").replaceAll(/\s+/g, " ");
@@ -53,7 +59,7 @@ export async function isOnScreen(element: Locator): Promise<boolean> {
   return box !== null && box.y >= 0 && box.y + box.height <= height;
 }
 
-/** Holds the requests for a file back until the returned function is called. */
+/** Delays requests for a file until the returned function is called. */
 export async function holdBack(page: Page, file: string): Promise<() => void> {
   let release = () => {};
   const released = new Promise<void>((resolve) => {

@@ -8,47 +8,49 @@ import type { LndPeer } from "./lnd-peer.ts";
 /** A `leaderlab lnd` in its own process, on free ports. */
 export interface LndCommand extends LndPeer, AsyncDisposable {
   readonly process: TestProcess;
-  /** Its `--lnddir`. */
+  /** The node's `--lnddir`. */
   readonly lndDir: string;
-  /** The admin macaroon in hexadecimal, once there is one. */
+  /** The admin macaroon in hexadecimal. Available once the wallet exists. */
   readonly macaroon: string;
 }
 
-/** What is not as usual about a node. */
+/** Options for `startLndCommand`. */
 export interface LndCommandOptions {
-  /** Kills the process when it aborts. */
+  /** Kills the process on abort. */
   readonly signal?: AbortSignal;
-  /** Its `--lnddir`, for example from an earlier run; by default a new one in the folder. */
+  /** The node's `--lnddir`, for example from an earlier run. Defaults to a new directory. */
   readonly lndDir?: string;
-  /** Its ports, as those of an earlier life; by default free ones. */
+  /** The node's ports, for example from an earlier run. Defaults to free ports. */
   readonly peer?: LndPeer;
-  /** The name of the process in failures. */
+  /** The process name to use in error messages. */
   readonly name?: string;
-  /** Only the given flags and those for folder and ports, as in lnd's guide: none about the chain. */
+  /** Omits the default `--bitcoin.*` flags, as the commands in lnd's guide do. */
   readonly isBare?: boolean;
 }
 
-/** What a node logs when its last port is open. */
+/** Matches the line that a node logs once all its ports are listening. */
 export const portsOpen = /gRPC proxy started/;
 
-/** The flags of a node that keeps its state in this etcd and contends for leadership under the prefix `e`. */
+/** Returns the flags to store a node's state in etcd and campaign under the election prefix `e`. */
 export function contending(address: string): readonly string[] {
   return [...onEtcd(address), "--db.etcd.disabletls", ...election];
 }
 
-/** Keeps a node's state in an etcd. */
+/** Returns the flags to store a node's state in etcd. */
 export const onEtcd = (address: string) => ["--db.backend=etcd", `--db.etcd.host=${address}`];
 
-/** Has a node contend for leadership. */
+/** The flags that enable leader election. */
 export const election = ["--cluster.enable-leader-election", "--cluster.etcd-election-prefix=e"];
 
-/** Two ports that were free a moment ago. */
+/** Picks free REST and gRPC ports. */
 export const newPeer = async (): Promise<LndPeer> => ({
   restPort: await freePort(),
   rpcPort: await freePort(),
 });
 
-/** Starts a node on regtest with its files under `folder`, where it runs, and with these flags added. */
+/**
+ * Starts a regtest node with extra flags. `folder` is its working directory and holds its files.
+ */
 export async function startLndCommand(
   folder: string,
   flags: readonly string[],

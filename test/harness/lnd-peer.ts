@@ -3,20 +3,20 @@ import { request } from "node:https";
 import { lnd } from "@leaderlab/proto";
 import { createRpcClient } from "@leaderlab/rpc/client";
 
-/** A reply as it came. */
+/** A raw REST response. */
 export interface RestReply {
   readonly status: number | undefined;
   readonly headers: Readonly<Record<string, string | string[] | undefined>>;
   readonly body: string;
 }
 
-/** A node as its clients see it, simulated or real: over REST and gRPC, without looking at its certificate. */
+/** The ports of a simulated or real node. The helpers below do not verify its certificate. */
 export interface LndPeer {
   readonly restPort: number;
   readonly rpcPort: number;
 }
 
-/** Options of a request; a body is a value, or text that is sent as it is. */
+/** Request options. `body` is encoded as JSON, and `rawBody` is sent unchanged. */
 export interface RestOptions {
   readonly method?: string;
   readonly body?: unknown;
@@ -24,7 +24,7 @@ export interface RestOptions {
   readonly macaroon?: string;
 }
 
-/** One REST request. */
+/** Sends a REST request. */
 export function rest(peer: LndPeer, path: string, options: RestOptions = {}): Promise<RestReply> {
   const { method = "GET", body, macaroon } = options;
   const rawBody = options.rawBody ?? (body === undefined ? undefined : JSON.stringify(body));
@@ -47,14 +47,14 @@ export function rest(peer: LndPeer, path: string, options: RestOptions = {}): Pr
   });
 }
 
-/** Rejects when the connection breaks before the reply's end. */
+/** Reads a response. Rejects if the connection closes before the body is complete. */
 async function readReply(incoming: IncomingMessage): Promise<RestReply> {
   let text = "";
   for await (const chunk of incoming) text += chunk;
   return { status: incoming.statusCode, headers: incoming.headers, body: text };
 }
 
-/** Every state of the node up to the given one, in order. */
+/** Collects the node's wallet states until it reaches `last`. */
 export async function statesUntil(peer: LndPeer, last: lnd.WalletState): Promise<string[]> {
   const client = createRpcClient(`127.0.0.1:${peer.rpcPort}`, { insecureSkipVerify: true });
   const seen: string[] = [];
@@ -69,7 +69,10 @@ export async function statesUntil(peer: LndPeer, last: lnd.WalletState): Promise
   throw new Error(`the stream ended in ${seen.at(-1)}, before ${last}`);
 }
 
-/** Creates a wallet over REST, with this seed or a new one; resolves with the admin macaroon in hexadecimal. */
+/**
+ * Creates a wallet over REST, from `words` or a new seed. Returns the admin macaroon in
+ * hexadecimal.
+ */
 export async function createWallet(
   peer: LndPeer,
   password: string,
@@ -90,13 +93,13 @@ export async function createWallet(
   return Buffer.from(JSON.parse(reply.body).admin_macaroon, "base64").toString("hex");
 }
 
-/** Opens the wallet over REST. */
+/** Unlocks the wallet over REST. */
 export function unlockWallet(peer: LndPeer, password: string): Promise<RestReply> {
   const wallet_password = Buffer.from(password).toString("base64");
   return rest(peer, "/v1/unlockwallet", { method: "POST", body: { wallet_password } });
 }
 
-/** The response of GetInfo. */
+/** Calls GetInfo over REST. */
 export async function getInfo(peer: LndPeer, macaroon: string): Promise<Record<string, unknown>> {
   const reply = await rest(peer, "/v1/getinfo", { macaroon });
   if (reply.status !== 200) throw new Error(`getinfo: ${reply.body}`);

@@ -14,28 +14,28 @@ import { temporaryFolder } from "./temporary-folder.ts";
 /** A simulated lnd with a database file, on free ports. */
 export interface OwnNode extends LndPeer, AsyncDisposable {
   readonly node: LndNode;
-  /** Its `--lnddir`. */
+  /** The node's `--lnddir`. */
   readonly folder: string;
 }
 
-/** One whose wallet is open. */
+/** A node whose wallet is unlocked. */
 export interface ActiveNode extends OwnNode {
   /** The admin macaroon in hexadecimal. */
   readonly macaroon: string;
 }
 
-/** How it is started. */
+/** Options for starting a node. */
 export interface OwnNodeOptions {
   readonly flags?: readonly string[];
-  /** Of the seed; left out: a new one. */
+  /** The seed mnemonic. Defaults to a new seed. */
   readonly words?: readonly string[];
-  /** Whom it can pay, and who can pay it. */
+  /** The Lightning network that the node joins. */
   readonly lightning?: LightningNetwork;
 }
 
 const port = (address = "") => Number(address.split(":").at(-1));
 
-/** Starts a node and waits until it asks for a wallet. Its folder is removed with it. */
+/** Starts a node and waits for the NON_EXISTING state. Disposal removes the node's folder. */
 export async function startOwnNode(options: OwnNodeOptions = {}): Promise<OwnNode> {
   const folder = temporaryFolder();
   const outcome = parseLndConfig([

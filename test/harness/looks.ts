@@ -15,15 +15,16 @@ function lookOf(isPhone: boolean, colorScheme: Look["colorScheme"]): Look {
   return { name: `${viewport.width}-${colorScheme}`, isPhone, viewport, colorScheme };
 }
 
-/** A laptop with light colours. */
+/** A laptop in light mode. */
 export const laptop = lookOf(false, "light");
 
-/** Both sizes in both schemes. The first two have each size and each scheme once. */
+/** Every combination of size and scheme. The first two cover both sizes and both schemes. */
 export const looks = [laptop, lookOf(true, "dark"), lookOf(false, "dark"), lookOf(true, "light")];
 
 /**
- * A suite that runs on a light laptop and on a dark phone: the schemes differ only in colours, which `inEveryLook` checks.
- * LEADERLAB_LOOKS="1440-dark 390-light" selects others.
+ * Runs a suite on a laptop in light mode and on a phone in dark mode. That is enough, because the
+ * schemes differ only in colors, which `inEveryLook` checks. To select other combinations, set
+ * LEADERLAB_LOOKS="1440-dark 390-light".
  */
 export function describeInLooks(title: string, addTests: (look: Look) => void): void {
   const names = process.env["LEADERLAB_LOOKS"]?.split(" ");

@@ -1,34 +1,34 @@
 import { type ClientHttp2Session, connect, constants, type OutgoingHttpHeaders } from "node:http2";
 
-/** A request as sent over HTTP/2, not as a gRPC library creates it. */
+/** A raw HTTP/2 request, built without a gRPC library. */
 export interface RawRequest {
-  /** Added to those of a valid call of KV/Range. */
+  /** Headers to merge into those of a valid KV/Range call. */
   readonly headers?: OutgoingHttpHeaders;
   readonly body?: Uint8Array;
-  /** Whether the client closes its side; default true. */
+  /** Whether the client half-closes the stream. Defaults to true. */
   readonly isEnded?: boolean;
 }
 
-/** The response. */
+/** A raw HTTP/2 response. */
 export interface RawReply {
   readonly headers: Readonly<Record<string, string>>;
-  /** As sent: a repeated header several times. */
+  /** The header names in wire order, including duplicates. */
   readonly headerNames: readonly string[];
   readonly body: Buffer;
-  /** Undefined when the stream ended without any. */
+  /** Undefined if the stream ended without trailers. */
   readonly trailers: Readonly<Record<string, string>> | undefined;
-  /** Of the frame that reset the stream, or 0. */
+  /** The RST_STREAM error code, or 0. */
   readonly resetCode: number;
 }
 
-/** A message in gRPC's framing; `flag` 1 marks it as compressed. */
+/** Adds gRPC's length prefix to a message. A `flag` of 1 marks the message as compressed. */
 export function framed(message: Uint8Array, flag = 0): Buffer {
   const head = Buffer.from([flag, 0, 0, 0, 0]);
   head.writeUInt32BE(message.length, 1);
   return Buffer.concat([head, message]);
 }
 
-/** Opens a connection to a URL, with any certificate. */
+/** Connects to a URL without verifying the certificate. */
 export function openHttp2(url: string): ClientHttp2Session {
   const session = connect(url, { rejectUnauthorized: false });
   session.on("error", () => {});
@@ -42,7 +42,7 @@ const correctHeaders: OutgoingHttpHeaders = {
   te: "trailers",
 };
 
-/** Sends one request and reads the whole response. A header that is given as undefined is not sent. */
+/** Sends one request and reads the whole response. Headers set to undefined are omitted. */
 export function exchange(session: ClientHttp2Session, request: RawRequest): Promise<RawReply> {
   const { headers = {}, body = new Uint8Array(), isEnded = true } = request;
   const given = Object.entries({ ...correctHeaders, ...headers }).filter(

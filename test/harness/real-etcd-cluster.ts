@@ -11,7 +11,7 @@ export interface RealMember {
   readonly endpoint: string;
 }
 
-/** A real etcd with three members, which speaks TLS and asks for a user and a password. */
+/** A real three-member etcd cluster with TLS and password authentication. */
 export interface RealEtcdCluster extends AsyncDisposable {
   readonly members: readonly RealMember[];
   /** `NAME:PASSWORD` */
@@ -20,7 +20,7 @@ export interface RealEtcdCluster extends AsyncDisposable {
 
 const names = ["etcd-1", "etcd-2", "etcd-3"] as const;
 
-/** Starts one in `folder`, and turns on auth. */
+/** Starts a cluster in `folder` and enables auth. */
 export async function startRealEtcdCluster(folder: string): Promise<RealEtcdCluster> {
   const planned = [];
   for (const name of names) {

@@ -5,16 +5,16 @@ import { TestProcess } from "./child-process.ts";
 import { freePort } from "./free-port.ts";
 import { parts } from "./required-part.ts";
 
-/** A PostgreSQL of a test. */
+/** A PostgreSQL server for a test. */
 export interface RealPostgres extends AsyncDisposable {
   readonly dsn: string;
-  /** Ends it as an administrator does, without waiting for its clients, and starts it again at the same address. */
+  /** Does a fast shutdown, which disconnects clients, and restarts on the same port. */
   restart(): Promise<void>;
 }
 
 /**
- * Starts a real PostgreSQL with an empty database in `folder`. It refuses to run as root: there it runs as the user
- * `postgres`, whom Debian's package makes.
+ * Starts a real PostgreSQL with an empty database in `folder`. PostgreSQL refuses to run as root,
+ * so in that case it runs as the `postgres` user that Debian's package creates.
  */
 export async function startRealPostgres(folder: string): Promise<RealPostgres> {
   const place = join(folder, "postgres");
@@ -55,7 +55,7 @@ export async function startRealPostgres(folder: string): Promise<RealPostgres> {
   };
 }
 
-/** Gives the user `postgres` a place of its own in a folder that belongs to root. */
+/** Gives the `postgres` user ownership of `place` and access through the root-owned `folder`. */
 function letIn(folder: string, place: string): void {
   const id = (flag: string) =>
     Number(execFileSync("id", [flag, "postgres"], { encoding: "utf8" }).trim());

@@ -3,15 +3,15 @@ import { createRequire } from "node:module";
 import { delimiter, isAbsolute, join } from "node:path";
 import { fileURLToPath } from "node:url";
 
-/** A program that some tests need and that npm does not bring. */
+/** An external program that some tests need and that `npm ci` does not install. */
 export interface Part {
-  /** A name to be found on the PATH, or an absolute path. */
+  /** A command name on the PATH, or an absolute path. */
   readonly program: string;
   /** The command that installs it. */
   readonly install: string;
 }
 
-/** Debian keeps the server out of the PATH, in a folder for each version. */
+/** Finds the newest PostgreSQL. Debian installs each version in a folder outside the PATH. */
 function postgresProgram(): string {
   const folder = "/usr/lib/postgresql";
   const versions = existsSync(folder) ? readdirSync(folder) : [];
@@ -19,16 +19,16 @@ function postgresProgram(): string {
   return newest === undefined ? "postgres" : join(folder, newest, "bin", "postgres");
 }
 
-/** A server that Debian puts where only root looks. */
+/** Finds a server in /usr/sbin, which on Debian is only on root's PATH. */
 function debianServer(name: string): string {
   const program = join("/usr/sbin", name);
   return existsSync(program) ? program : name;
 }
 
-/** Where `.ci/run` installs packages of Python. */
+/** The Python virtual environment that `.ci/run` creates. */
 const pythonFolder = new URL("../../.cache/python/", import.meta.url);
 
-/** A Node of some version, as `.ci/run` installs it. */
+/** Describes a Node version that `.ci/run` installs. */
 function nodeOf(version: string): Part {
   const [major] = version.split(".");
   const folder = fileURLToPath(new URL(`../../.cache/nodes/${major}`, import.meta.url));
@@ -38,15 +38,13 @@ function nodeOf(version: string): Part {
   };
 }
 
-/** Packages for the examples of the documentation, which are no part of the workspace. */
+/** Packages that the documentation's examples use. They are installed outside the workspace. */
 const installedBeside = new URL("../../.cache/test-runners/node_modules/", import.meta.url);
 
-/** Loads a published client of lnd. */
+/** Loads a third-party lnd client. */
 export const requireClient = createRequire(installedBeside);
 
-/**
- * A runner of tests for which the documentation has examples; installed separately, as it is no part of the workspace.
- */
+/** Describes a test runner that the documentation has examples for. */
 function testRunner(name: string): Part {
   return {
     program: fileURLToPath(new URL(`.bin/${name}`, installedBeside)),
@@ -54,9 +52,9 @@ function testRunner(name: string): Part {
   };
 }
 
-/** The programs that tests may need. Those in the environment's variables name other versions of them. */
+/** The external programs that tests may need. Environment variables override some of the paths. */
 export const parts = {
-  /** A real etcd: the one that the tests run against, else a 3.6 if there is one, else the one on the PATH. */
+  /** A real etcd. Prefers the test target, then etcd 3.6, then the `etcd` on the PATH. */
   etcd: {
     program: process.env["LEADERLAB_TEST_ETCD"] ?? process.env["LEADERLAB_ETCD36"] ?? "etcd",
     install: "apt-get install etcd-server",
@@ -65,7 +63,7 @@ export const parts = {
     program: process.env["LEADERLAB_ETCDCTL"] ?? "etcdctl",
     install: "apt-get install etcd-client",
   },
-  /** etcdctl's other half since 3.5: it works on files. */
+  /** The tool for offline operations on data files, split from etcdctl in 3.5. */
   etcdutl: {
     program: process.env["LEADERLAB_ETCDUTL"] ?? "etcdutl",
     install: "build it from test/parts/etcd-3.6, as .ci/run does, and name it by LEADERLAB_ETCDUTL",
@@ -84,13 +82,13 @@ export const parts = {
   chromium: { program: "chromium", install: "apt-get install chromium" },
   /** Any Python 3, without packages. */
   anyPython: { program: "python3", install: "apt-get install python3" },
-  /** With the packages of test/interop/python. */
+  /** Python with the packages in test/interop/python/requirements.txt. */
   python: {
     program: fileURLToPath(new URL("bin/python", pythonFolder)),
     install:
       "python3 -m venv .cache/python && .cache/python/bin/pip install -r test/interop/python/requirements.txt",
   },
-  /** From the same packages of Python. */
+  /** Installed from the same requirements file. */
   hadolint: {
     program: fileURLToPath(new URL("bin/hadolint", pythonFolder)),
     install: ".cache/python/bin/pip install -r test/interop/python/requirements.txt",
@@ -99,21 +97,21 @@ export const parts = {
   node22: nodeOf("22.23.3"),
   node24: nodeOf("24.21.0"),
   node26: nodeOf("26.10.0"),
-  /** With are-the-types-wrong beside it. */
+  /** Installed together with are-the-types-wrong. */
   publint: {
     program: fileURLToPath(
       new URL("../../.cache/package-checks/node_modules/.bin/publint", import.meta.url),
     ),
     install: "scripts/install-beside.sh package-checks",
   },
-  /** Java that finds jetcd. */
+  /** A Java launcher with jetcd on its classpath. */
   jetcd: {
     program: fileURLToPath(new URL("../../.cache/java/java-with-jetcd", import.meta.url)),
     install: "apt-get install maven default-jdk-headless && scripts/install-jetcd.sh",
   },
   vitest: testRunner("vitest"),
   jest: testRunner("jest"),
-  /** Published clients of lnd: `requireClient` loads them. */
+  /** Third-party lnd clients. Load them with `requireClient`. */
   lndClients: {
     program: fileURLToPath(new URL("ln-service", installedBeside)),
     install: "scripts/install-beside.sh test-runners",
@@ -121,12 +119,12 @@ export const parts = {
   go: { program: "go", install: "apt-get install golang-go (1.21 or newer), or https://go.dev/dl" },
 } as const satisfies Readonly<Record<string, Part>>;
 
-/** Options for a test: a reason to skip it, or none. */
+/** Test options that hold the reason to skip the test, or false to run it. */
 export interface SkipOptions {
   readonly skip: string | false;
 }
 
-/** Options for a test that needs parts: where one is missing, the test's report names the command that installs it. */
+/** Returns test options that skip the test if a program is missing, and say how to install it. */
 export function needs(...required: readonly Part[]): SkipOptions {
   const missing = required.find((part) => !isInstalled(part));
   return missing === undefined
@@ -135,8 +133,8 @@ export function needs(...required: readonly Part[]): SkipOptions {
 }
 
 /**
- * Options for a test that cannot be run because a part is missing: it is skipped, and its report says why. With
- * LEADERLAB_REQUIRE_PARTS=1 this throws instead, so that the file fails.
+ * Returns test options that skip the test with `reason`. With LEADERLAB_REQUIRE_PARTS=1 it throws
+ * instead, so that the test file fails.
  */
 export function unavailable(reason: string): SkipOptions {
   if (process.env["LEADERLAB_REQUIRE_PARTS"] === "1") throw new Error(reason);

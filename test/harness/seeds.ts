@@ -1,15 +1,16 @@
 import { targetName } from "./etcd-target.ts";
 
-/** The seeds that a randomized test tries, and how a failure is had again. */
+/** The seeds of a randomized test, and a way to reproduce a failure. */
 export interface Seeds {
   readonly seeds: readonly number[];
-  /** The command that runs the test with this seed only. */
+  /** Returns the command that reruns the test with only this seed. */
   again(seed: number): string;
 }
 
 /**
- * LEADERLAB_SEEDS seeds, counted from 1 (default: `few`), or those that LEADERLAB_SEED lists: `7` or `7,9`. `sizes` are
- * the numbers that the test reads from LEADERLAB_… variables with the same names.
+ * Returns the seeds listed in LEADERLAB_SEED (`7` or `7,9`), or else seeds 1 to LEADERLAB_SEEDS
+ * (default: `few`). `sizes` holds the test's other LEADERLAB_* settings, which the rerun command
+ * must repeat.
  */
 export function seedsOf(file: string, sizes: Readonly<Record<string, number>>, few = 3): Seeds {
   const count = Number(process.env["LEADERLAB_SEEDS"] ?? few);

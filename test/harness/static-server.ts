@@ -11,14 +11,14 @@ const types: { readonly [extension: string]: string } = {
   ".svg": "image/svg+xml",
 };
 
-/** A web server as plain as can be, with a folder below a path. */
+/** A minimal static file server that serves a folder under a subpath. */
 export interface StaticServer extends AsyncDisposable {
   readonly url: string;
-  /** The paths that were asked for. */
+  /** The requested paths, in order. */
   readonly requests: readonly string[];
 }
 
-/** Serves a folder at `/some/folder/`, with a strict policy. */
+/** Serves a folder at `/some/folder/` with a strict Content Security Policy. */
 export async function serveFolder(folder: string): Promise<StaticServer> {
   const place = "/some/folder/";
   const requests: string[] = [];

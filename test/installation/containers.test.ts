@@ -27,13 +27,13 @@ test("the probes of the examples keep the contract, in every state", async () =>
   assert.match(image.output, /1 probe/);
 });
 
-test("the commands of compose.yaml make a cluster whose proxy leads to another node after a failover", async (context) => {
+test("the commands in compose.yaml start a cluster whose proxy follows a failover", async (context) => {
   using folder = temporaryFolder();
   const { services } = read("compose.yaml") as {
     readonly services: Readonly<Record<string, { readonly command: string }>>;
   };
   const ports = new Map<string, number>();
-  /** Each address of a container becomes a port of this machine. */
+  /** Map each container address to a local port. */
   const argvOf = async (service: string) => {
     const { command = "" } = services[service] ?? {};
     const argv = command.trim().split(/\s+/);

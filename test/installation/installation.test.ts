@@ -15,7 +15,9 @@ const tarball = pack(place.path);
 const repository = asRepository(place.path);
 
 const fromTarball: Origin = { spec: tarball, flags: [] };
-/** How people install it. npm links a repository that it installs for the whole machine unless told to copy it. */
+/**
+ * The installation methods. For a global install, npm symlinks a repository unless told to copy it.
+ */
 const origins: Readonly<Record<string, Origin>> = {
   "from a tarball": fromTarball,
   "from a tarball, for the whole machine": { spec: tarball, flags: ["-g"] },
@@ -25,7 +27,7 @@ const origins: Readonly<Record<string, Origin>> = {
     flags: ["-g", "--install-links"],
   },
 };
-/** The oldest and the newest Node are tried in every way. */
+/** The oldest and newest Node versions are tested with every installation method. */
 const ends = { "20.19": parts.node20, "26": parts.node26 };
 const between = { "22": parts.node22, "24": parts.node24 };
 const timeout = 300_000;
@@ -33,7 +35,7 @@ const timeout = 300_000;
 for (const [version, node] of Object.entries(ends)) {
   describe(`on Node ${version}`, () => {
     for (const [how, origin] of Object.entries(origins)) {
-      test(`installed ${how}, it does its main jobs`, { ...needs(node), timeout }, async () => {
+      test(`installed ${how}, its main commands work`, { ...needs(node), timeout }, async () => {
         using copy = await install(node.program, origin);
         await failsOver(copy);
         await servesEtcd(copy);
@@ -73,7 +75,7 @@ test("it is small, and has no code cache and no source map without its source", 
   assert.ok(existsSync(join(copy.packageFolder, "LICENSE")));
 });
 
-test("its types and its list of files are as tools expect them", needs(parts.publint), async () => {
+test("its types and file list pass the package linters", needs(parts.publint), async () => {
   const { program } = parts.publint;
   const published = await runToEnd([program, "run", "--strict", tarball]);
   assert.equal(published.code, 0, published.output);
@@ -82,7 +84,7 @@ test("its types and its list of files are as tools expect them", needs(parts.pub
   assert.equal(typed.code, 0, typed.output);
 });
 
-/** `up` serves the page, and another node leads after the leader was killed. */
+/** Checks that `up` serves the page, and that another node takes over when the leader is killed. */
 async function failsOver(copy: InstalledCopy): Promise<void> {
   const ports = ["--ttl=2", "--port=0", "--etcd-port=0", "--rest-port=0", "--rpc-port=0"];
   await using up = copy.leaderlab("up", "--json", ...ports);
@@ -121,7 +123,7 @@ async function servesLnd(copy: InstalledCopy): Promise<void> {
   assert.deepEqual(await lnd.kill("SIGTERM"), { code: 0, signal: null });
 }
 
-/** The probe of lnd's own guide is wrong, so the file is found to be broken. */
+/** Checks that the faulty probe from lnd's guide is reported as broken. */
 async function checksFiles(copy: InstalledCopy): Promise<void> {
   const file = join(copy.folder, "probe.sh");
   writeFileSync(file, "#!/bin/sh\nlncli state | grep -q SERVER_ACTIVE\n");
@@ -134,7 +136,7 @@ async function checksFiles(copy: InstalledCopy): Promise<void> {
   assert.equal(code, 0, output);
 }
 
-/** Every subpath can be imported and has types, for programs of Node and for bundlers. */
+/** Checks that every subpath can be imported and has types, for both Node and bundlers. */
 async function isImported(copy: InstalledCopy): Promise<void> {
   const { exports } = JSON.parse(readFileSync(join(root, "package.json"), "utf8"));
   const subpaths = Object.keys(exports).filter((subpath) => !subpath.endsWith(".json"));

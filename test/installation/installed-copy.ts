@@ -5,19 +5,19 @@ import { runToEnd, TestProcess } from "../harness/child-process.ts";
 import { temporaryFolder } from "../harness/temporary-folder.ts";
 import { root } from "../tidy/source-files.ts";
 
-/** leaderlab as somebody has it who installed it into an empty folder. */
+/** A copy of leaderlab that was installed into an empty folder. */
 export interface InstalledCopy extends Disposable {
-  /** The folder, with a node_modules unless it was installed for the whole machine. */
+  /** The project folder. It contains node_modules unless the installation is global. */
   readonly folder: string;
-  /** node_modules/leaderlab, wherever it is. */
+  /** The path of node_modules/leaderlab. */
   readonly packageFolder: string;
   /** Starts `leaderlab …`. */
   leaderlab(...args: readonly string[]): TestProcess;
-  /** Runs a program of this Node's to its end, in the folder. */
+  /** Runs a command to completion in the folder, using the installation's Node. */
   run(...command: readonly [string, ...string[]]): ReturnType<typeof runToEnd>;
 }
 
-/** What npm installs: its words after `npm install`. Global ones get `-g`. */
+/** The arguments to `npm install`. Global installations include `-g`. */
 export interface Origin {
   readonly spec: string;
   readonly flags: readonly string[];
@@ -38,7 +38,7 @@ export async function install(node: string, { spec, flags }: Origin): Promise<In
   };
   const run = (...command: readonly [string, ...string[]]) =>
     runToEnd(command, { cwd: folder, env });
-  // A package.json keeps npm from looking for one in the folders above.
+  // A package.json stops npm from searching the parent folders for one.
   writeFileSync(join(folder, "package.json"), '{ "private": true, "type": "module" }\n');
   const npm = ["npm", "install", `--prefix=${prefix}`, "--no-audit", "--no-fund", ...flags, spec];
   const { code, output } = await run("npm", ...npm.slice(1));
@@ -62,7 +62,8 @@ export function pack(folder: string): string {
 }
 
 /**
- * A git repository with the workspace's files as they are now, also on the branch `next`; returns its URL for npm.
+ * Creates a git repository from the workspace's current files, with a `next` branch too, and
+ * returns its URL for npm.
  */
 export function asRepository(folder: string): string {
   const repository = join(folder, "leaderlab.git");

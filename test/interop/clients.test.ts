@@ -70,7 +70,7 @@ test("the Python client installs as its README says, catches the buggy worker an
   timeout,
 }, async () => {
   using workspace = createWorkspace("python");
-  // A virtual environment of its own, which borrows pip, pytest and etcd3gw from the shared one.
+  // Create a separate virtual environment that borrows pip, pytest and etcd3gw from the shared one.
   const sitePackages = `import sysconfig; print(sysconfig.get_path("purelib"))`;
   const installed = await workspace.run(`"${parts.python.program}" -m venv --without-pip venv
     . venv/bin/activate

@@ -18,13 +18,13 @@ function needs36() {
   return unavailable("this etcd is no 3.6, of which the recording is: LEADERLAB_ETCD36=PROGRAM");
 }
 
-test("the real etcd 3.6 makes of each command line what is recorded", needs36(), async () => {
+test("the real etcd 3.6 handles each command line as recorded", needs36(), async () => {
   for (const [line, outcome] of recorded) {
     assert.deepEqual(await runCommandLine(line, parts.etcd.program), outcome, JSON.stringify(line));
   }
 });
 
-/** One of each kind: the others are compared within one process, next to the sources. */
+/** One command line of each kind. etcd-server's own tests compare the rest in-process. */
 const kinds = [
   /"--nosuch"\]/,
   /"foo"\]/,
@@ -38,7 +38,7 @@ const kinds = [
   /cert-file=FOLDER\/none","--key-file/,
 ];
 
-test("a process of ours uses the same streams and exit code", async () => {
+test("our etcd process uses the same output streams and exit codes", async () => {
   for (const kind of kinds) {
     const row = recorded.find(([line]) => kind.test(JSON.stringify(line)));
     assert.ok(row, String(kind));
@@ -48,7 +48,7 @@ test("a process of ours uses the same streams and exit code", async () => {
   }
 });
 
-/** What only a program in Go can say of itself, and what each process says of its own build and moment. */
+/** Log fields that are specific to Go, to the build or to the time. */
 const ofItself = ["ts", "git-sha", "go-version", "max-cpu-set", "max-cpu-available"];
 
 test(

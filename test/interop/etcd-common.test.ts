@@ -19,12 +19,12 @@ const skip =
   needed.skip ||
   (etcdctlVersion() === "3.4" && "the suite reads what etcdctl 3.6 prints");
 
-/** Tries only these tests of the suite, each with TLS for clients, too. */
+/** Runs only these tests of the suite, including their client TLS variants. */
 const named = process.env["LEADERLAB_GO_TESTS"];
-/** For one test with all its clusters. */
+/** The timeout for one test, including all its cluster configurations. */
 const timeout = 240_000;
 
-/** What a test said, without the log of its clusters. */
+/** Strips the clusters' log lines from a test's output. */
 const withoutLog = (output: string): string =>
   output
     .split("\n")

@@ -10,7 +10,7 @@ const timeout = 240_000;
 const { skip } = needs(parts.etcdctl);
 const version = skip === false ? etcdctlVersion() : "";
 const isNew = skip === false && version !== "3.4" && etcdVersion() !== "3.4";
-/** For what 3.4 does otherwise, as a client or as a server. */
+/** Skips tests of behavior that differs when the client or the server is 3.4. */
 const onlyNew = skip || (isNew ? false : "3.4 does it otherwise");
 
 function etcdctlTest(
@@ -36,7 +36,7 @@ async function statusOf(ctl: Etcdctl) {
 }
 
 etcdctlTest(
-  "a store that is full raises the alarm, and is of use again when it was compacted and defragmented",
+  "a full store raises the alarm, and recovers after compaction and defragmentation",
   async (ctl) => {
     const value = "x".repeat(100_000);
     let puts = 0;
@@ -93,7 +93,7 @@ etcdctlTest("members: a learner is added, listed, moved and removed", async (ctl
     (await ctl.say("member", "list")).split("\n").filter((line) => line.startsWith(id));
   assert.deepEqual(await listed(), [`${id}, unstarted, , ${places[0]}, , true`]);
   await ctl.say("member", "update", id, `--peer-urls=${places[1]}`);
-  // etcd 3.4 forgets on the way that it is a learner.
+  // etcd 3.4 loses the learner flag when a member is updated.
   assert.deepEqual(await listed(), [
     `${id}, unstarted, , ${places[1]}, , ${etcdVersion() !== "3.4"}`,
   ]);

@@ -23,7 +23,7 @@ function since36(reason: string): { readonly skip: string | false } {
     : { skip: reason };
 }
 
-/** Starts etcd at these URLs, and an etcdctl for one of them. */
+/** Starts etcd on these URLs, and provides an etcdctl for any of them. */
 async function place(t: TestContext, listen: string, args: readonly string[] = []) {
   const folder = temporaryFolder();
   t.after(() => folder[Symbol.dispose]());
@@ -35,7 +35,7 @@ async function place(t: TestContext, listen: string, args: readonly string[] = [
   return { etcd, at, folder: folder.path };
 }
 
-/** Writes with one, and reads the same with the others. */
+/** Writes through one client and checks that the other clients read the same value. */
 async function sameStore(writer: Etcdctl, ...readers: readonly Etcdctl[]): Promise<void> {
   assert.equal(await writer.say("put", "k", "v"), "OK\n");
   for (const reader of readers) assert.equal(await reader.say("get", "k"), "k\nv\n");
@@ -43,7 +43,7 @@ async function sameStore(writer: Etcdctl, ...readers: readonly Etcdctl[]): Promi
 
 test(title("several URLs, one of them a unix socket, are one store"), options, async (t) => {
   const [one, two] = [await freePort(), await freePort()];
-  // etcd treats what is before the first slash as part of the path.
+  // etcd treats the text before the first slash as part of the socket path.
   const urls = `http://127.0.0.1:${one},http://127.0.0.1:${two},unix://localhost:${two}1`;
   const { at } = await place(t, urls);
   await sameStore(

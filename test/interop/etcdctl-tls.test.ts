@@ -32,12 +32,12 @@ test(`etcdctl ${version}, on ${targetName}: TLS by --auto-tls`, {
     };
   const outOfTime = refused("context deadline exceeded");
 
-  await t.test("who does not verify the certificate is served", async () => {
+  await t.test("a client that skips verification is served", async () => {
     assert.equal(await secure.say("put", "k", "v", ...unverified), "OK\n");
     assert.equal(await secure.say("get", "k", ...unverified), "k\nv\n");
   });
 
-  await t.test("a self-signed certificate is refused by who verifies it", async () => {
+  await t.test("a verifying client rejects the self-signed certificate", async () => {
     await outOfTime(["get", "k"]);
   });
 

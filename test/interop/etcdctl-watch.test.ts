@@ -11,7 +11,7 @@ const timeout = 240_000;
 const { skip } = needs(parts.etcdctl);
 const version = skip === false ? etcdctlVersion() : "";
 
-/** A test with etcdctl and an etcd that is empty and at revision 1. */
+/** Defines a test with etcdctl and an empty etcd at revision 1. */
 function etcdctlTest(name: string, body: (ctl: Etcdctl, etcd: EtcdTarget) => Promise<void>): void {
   test(`etcdctl ${version}, on ${targetName}: ${name}`, { skip, timeout }, async ({ signal }) => {
     using folder = temporaryFolder();
@@ -20,7 +20,7 @@ function etcdctlTest(name: string, body: (ctl: Etcdctl, etcd: EtcdTarget) => Pro
   });
 }
 
-/** The next lines, whatever they are. */
+/** Reads the next `count` lines. */
 async function lines(from: TestProcess, count: number): Promise<string[]> {
   const read: string[] = [];
   while (read.length < count) read.push(await from.nextLine(/^/));
@@ -29,10 +29,10 @@ async function lines(from: TestProcess, count: number): Promise<string[]> {
 
 const gone = { code: 0, signal: null };
 
-etcdctlTest("watch reports puts and deletions, as they come and from the past", async (ctl) => {
+etcdctlTest("watch reports puts and deletions, both live and historical", async (ctl) => {
   await ctl.say("put", "k", "1"); // revision 2
   await ctl.say("put", "other", "");
-  // From a future revision, so that it does not matter when the watch starts.
+  // Watch from a future revision, so that it does not matter when the watch starts.
   await using live = ctl.start(["watch", "k", "--prefix", "--rev=4"]);
   await ctl.say("put", "k", "2");
   await ctl.say("put", "k2", "3");
@@ -69,7 +69,7 @@ etcdctlTest("watch -i takes several watches from stdin", async (ctl) => {
   assert.deepEqual(await lines(watch, 3), ["PUT", "bb", "2"]);
 });
 
-etcdctlTest("a watch of what was compacted ends with its reason and code 5", async (ctl) => {
+etcdctlTest("a watch of a compacted revision exits with its reason and code 5", async (ctl) => {
   for (const value of ["1", "2", "3"]) await ctl.say("put", "k", value);
   await ctl.say("compaction", "4");
   assert.deepEqual(await ctl.run(["watch", "k", "--rev=2"]), {
@@ -82,7 +82,7 @@ etcdctlTest("a watch of what was compacted ends with its reason and code 5", asy
   });
 });
 
-etcdctlTest("lock runs a command under the lock, and gives it up afterwards", async (ctl) => {
+etcdctlTest("lock runs a command under the lock, and releases it afterwards", async (ctl) => {
   const command = "echo $ETCD_LOCK_KEY $ETCD_LOCK_REV; exit 7";
   const { code, stdout } = await ctl.run(["lock", "l", "--", "sh", "-c", command]);
   assert.match(stdout, /^l\/[0-9a-f]+ 2\n$/);

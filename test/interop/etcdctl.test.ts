@@ -8,11 +8,11 @@ import { temporaryFolder } from "../harness/temporary-folder.ts";
 
 const timeout = 240_000;
 const { skip } = needs(parts.etcdctl);
-/** `3.4`; a run that is skipped has none. */
+/** The etcdctl version, such as `3.4`. Empty if the tests are skipped. */
 const version = skip === false ? etcdctlVersion() : "";
 const usage = 128;
 
-/** A test with etcdctl and an etcd that is empty and at revision 1. */
+/** Defines a test with etcdctl and an empty etcd at revision 1. */
 function etcdctlTest(
   name: string,
   body: (ctl: Etcdctl, t: TestContext) => Promise<void>,
@@ -58,7 +58,7 @@ etcdctlTest("put and get, with all their options", async (ctl) => {
   assert.deepEqual(await keys("--sort-by=MODIFY", "--order=DESCEND"), ["k2", "k3", "k1"]);
   assert.deepEqual(await keys("--sort-by=CREATE", "--order=ASCEND"), ["k1", "k2", "k3"]);
   assert.deepEqual(await keys("--sort-by=VERSION", "--order=ASCEND", "--limit=1"), ["k3"]);
-  // Without an order the limit is applied first: of k1 and k2, which are fetched, k1 is returned.
+  // Without a sort order, the limit applies first. etcd fetches k1 and k2, and returns k1.
   assert.deepEqual(await keys("--sort-by=VERSION", "--limit=1"), ["k1"]);
 });
 
@@ -103,7 +103,7 @@ etcdctlTest("del, with all its options", async (ctl) => {
   assert.equal(await ctl.say("get", "--prefix", ""), "x1\nv-x1\n");
 });
 
-etcdctlTest("a transaction from stdin, by its prompts and without", async (ctl) => {
+etcdctlTest("a transaction from stdin, with and without prompts", async (ctl) => {
   await ctl.say("put", "k", "v");
   const txn = async (lines: readonly string[], ...flags: string[]) =>
     (await ctl.run(["txn", ...flags], `${lines.join("\n")}\n`)).stdout;
@@ -129,31 +129,28 @@ etcdctlTest("a transaction from stdin, by its prompts and without", async (ctl) 
   assert.deepEqual(twice, refused("etcdserver: duplicate key given in txn request"));
 });
 
-etcdctlTest(
-  "what etcd refuses is reported in its words, with etcdctl's exit codes",
-  async (ctl) => {
-    const cases: readonly (readonly [args: string, text: string, code?: number])[] = [
-      ["get k --rev=99", "etcdserver: mvcc: required revision is a future revision"],
-      ["get ", "etcdserver: key is not provided"],
-      ["put k v --lease=99", "etcdserver: requested lease not found"],
-      ["put k --ignore-value", "etcdserver: key not found"],
-      ["compaction 99", "etcdserver: mvcc: required revision is a future revision"],
-      ["lease revoke 99", "failed to revoke lease (etcdserver: requested lease not found)"],
-      ["lease keep-alive --once 99", "etcdserver: requested lease not found", 2],
-      ["put", "put command needs 1 argument and input from stdin or 2 arguments", usage],
-      [
-        "put k v --lease=zz",
-        'bad lease ID (strconv.ParseInt: parsing "zz": invalid syntax), expecting ID in Hex',
-        usage,
-      ],
-      ["lease grant x", 'bad TTL (strconv.ParseInt: parsing "x": invalid syntax)', usage],
-      ["elect e proposal -l", "proposal given but -l is set", usage],
-    ];
-    for (const [args, text, code] of cases) {
-      assert.deepEqual(await ctl.run(args.split(" ")), refused(text, code), args);
-    }
-  },
-);
+etcdctlTest("errors are reported with etcd's messages and etcdctl's exit codes", async (ctl) => {
+  const cases: readonly (readonly [args: string, text: string, code?: number])[] = [
+    ["get k --rev=99", "etcdserver: mvcc: required revision is a future revision"],
+    ["get ", "etcdserver: key is not provided"],
+    ["put k v --lease=99", "etcdserver: requested lease not found"],
+    ["put k --ignore-value", "etcdserver: key not found"],
+    ["compaction 99", "etcdserver: mvcc: required revision is a future revision"],
+    ["lease revoke 99", "failed to revoke lease (etcdserver: requested lease not found)"],
+    ["lease keep-alive --once 99", "etcdserver: requested lease not found", 2],
+    ["put", "put command needs 1 argument and input from stdin or 2 arguments", usage],
+    [
+      "put k v --lease=zz",
+      'bad lease ID (strconv.ParseInt: parsing "zz": invalid syntax), expecting ID in Hex',
+      usage,
+    ],
+    ["lease grant x", 'bad TTL (strconv.ParseInt: parsing "x": invalid syntax)', usage],
+    ["elect e proposal -l", "proposal given but -l is set", usage],
+  ];
+  for (const [args, text, code] of cases) {
+    assert.deepEqual(await ctl.run(args.split(" ")), refused(text, code), args);
+  }
+});
 
 etcdctlTest("compaction", async (ctl) => {
   for (const value of ["1", "2", "3"]) await ctl.say("put", "k", value); // revisions 2, 3, 4

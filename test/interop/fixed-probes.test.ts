@@ -13,10 +13,13 @@ const { dash, bash, busybox } = parts;
 const options = { ...needs(dash, bash, busybox), timeout: 280_000, concurrency: 2 };
 const clock = createRealClock();
 const random = createSystemRandom();
-/** Nothing here is to depend on how busy the machine is. */
+/** Generous, so that the results do not depend on the machine's load. */
 const patience = 3;
 
-/** The guide's probe for both contracts, a probe that was no script, and one that restarts. */
+/**
+ * The guide's probe under both contracts, a probe that was not a script, and one that causes
+ * restarts.
+ */
 const fixed: readonly (readonly [id: string, contract: TrafficContract])[] = [
   ["F1", "leader"],
   ["F1", "serving"],

@@ -22,18 +22,21 @@ const options = { ...needs(curl, jq, nc, dash, bash, busybox), timeout: 280_000,
 const clock = createRealClock();
 const random = createSystemRandom();
 const settings = { clock, random, lncli: lncliInProcess({ clock, random }), shells };
-/** Nothing here is to depend on how busy the machine is. */
+/** Generous, so that the results do not depend on the machine's load. */
 const patience = 3;
 const waiterLimitMs = 8000;
 
-/** The one probe that a fixture is about. */
+/** Returns the probe that a fixture tests. */
 async function probeOf({ source, kind, contract, role }: Fixture): Promise<Probe> {
   const { containers } = await judgeFile(source, { kind, contract });
   const probe = containers.flatMap(({ probes }) => probes).find((one) => one.role === role);
   return probe ?? assert.fail(`no ${role} probe is read in ${source.file}`);
 }
 
-/** The expected result of a run: `+`, `-` or `?`. Changed certificates and slow nodes are left open. */
+/**
+ * Returns a run's expected result: `+`, `-` or `?`. Changed certificates and slow nodes have no
+ * fixed expectation.
+ */
 function verdictOfRun(
   { states, others = {}, variants = [] }: Fixture,
   state: HeldState,
@@ -60,7 +63,7 @@ function surprise(
 const surprises = (fixture: Fixture, { rows }: TruthTable) =>
   rows.flatMap(({ state, runs }) => runs.flatMap((run) => surprise(fixture, state, run)));
 
-test("checks that people run answer in each state as they are known to", options, async (t) => {
+test("real-world probes give their known result in each state", options, async (t) => {
   const lab = await startHeldLab({ clock, random });
   t.after(() => lab.stop());
   await Promise.all(

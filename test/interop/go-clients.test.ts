@@ -9,7 +9,7 @@ const built = temporaryFolder();
 after(() => built[Symbol.dispose]());
 const { program, skip } = buildGo("checks", built.path);
 
-test(`Go's clientv3 and the packages on it, on ${targetName}`, {
+test(`Go's clientv3 and the packages built on it, on ${targetName}`, {
   skip,
   timeout: foreignTimeoutMs,
 }, async (t) => {

@@ -217,7 +217,9 @@ interface NodeOptions {
   readonly signal: AbortSignal;
 }
 
-/** A simulated node that creates and unlocks the cluster's wallet itself; resolves when its ports are open. */
+/**
+ * Starts a simulated node that creates and unlocks the wallet itself, and waits until it listens.
+ */
 async function startNode({ id, ttlSeconds, etcd, folder, signal }: NodeOptions) {
   const peer: LndPeer = { restPort: await freePort(), rpcPort: await freePort() };
   const process = leaderlab(
@@ -245,8 +247,8 @@ async function startNode({ id, ttlSeconds, etcd, folder, signal }: NodeOptions) 
 }
 
 /**
- * Waits until Go's observer and ours have received the same leader, or a leader's new value, and checks that it is the
- * expected one.
+ * Returns a check that waits until both Go's observer and ours report the expected leader and
+ * value.
  */
 function observers(go: GoPeer, client: EtcdClient, signal: AbortSignal) {
   go.report("observe");

@@ -9,23 +9,23 @@ import { createWallet, statesUntil } from "../harness/lnd-peer.ts";
 import { needs, parts } from "../harness/required-part.ts";
 import { temporaryFolder } from "../harness/temporary-folder.ts";
 
-/** The probe as lnd's guide prints it, but for the port. */
+/** The probe from lnd's guide, with only the port changed. */
 const guideProbe = (port: number) =>
   `set -e; set -o pipefail; curl -s -k -o - https://localhost:${port}/v1/state | jq .'State' | ` +
   "grep -E 'NON_EXISTING|LOCKED|UNLOCKED|RPC_ACTIVE|SERVER_ACTIVE'";
-/** The README's correction: what the guide means, in any shell. */
+/** The README's corrected probe, which does what the guide intends in any shell. */
 const leaderProbe = (port: number) =>
   `curl -s -k --max-time 1 https://localhost:${port}/v1/state | jq -r .state | ` +
   "grep -qxE 'NON_EXISTING|LOCKED|UNLOCKED|RPC_ACTIVE|SERVER_ACTIVE'";
-/** And the one for traffic. */
+/** The probe that passes only when a node can serve traffic. */
 const servingProbe = (port: number) =>
   `curl -s -k --max-time 1 https://localhost:${port}/v1/state | jq -r .state | grep -qx SERVER_ACTIVE`;
 
 const shells = [["dash"], ["bash"], ["busybox", "ash"]] as const;
-/** dash has no pipefail and stops there; in the others jq finds no `State` and grep matches nothing. */
+/** dash fails on `pipefail`. In the other shells, jq finds no `State` and grep matches nothing. */
 const guideCode = { dash: 2, bash: 1, busybox: 1 } as const;
 
-/** How a node is brought into a state and kept there. */
+/** The flags that hold a node in each state. */
 const states = [
   ["WAITING_TO_START", ["--sim.hold-in=WAITING_TO_START"]],
   ["NON_EXISTING", []],
@@ -53,7 +53,7 @@ for (const [state, flags] of states) {
     const isLeader = state !== "WAITING_TO_START";
     for (const shell of shells) {
       await t.test(
-        `in ${shell[0]} the guide's never passes, the corrected ones say what they mean`,
+        `in ${shell[0]} the guide's probe never passes, and the corrected probes work`,
         async () => {
           const run = async (script: string) => (await runToEnd([...shell, "-c", script])).code;
           assert.equal(await run(guideProbe(port)), guideCode[shell[0]]);
@@ -75,11 +75,11 @@ test("with nothing listening no probe passes", options, async () => {
   }
 });
 
-/** A life of the node whose files are in the folder. */
+/** Starts the node whose files are in the folder. */
 const start = (folder: string, flags: readonly string[]) =>
   startLndCommand(folder, flags, { lndDir: folder });
 
-/** A first life of the node, in which its wallet is created. */
+/** Runs the node once to create its wallet. */
 async function prepareWallet(folder: string, passwordFile: string): Promise<void> {
   writeFileSync(passwordFile, "a password");
   await using node = await start(folder, []);

@@ -13,7 +13,7 @@ import { temporaryFolder } from "../harness/temporary-folder.ts";
 
 const curl = "curl -s -k https://localhost:8080/v1/state";
 
-/** Scripts of all sorts, right and wrong; none waits. */
+/** A variety of correct and incorrect scripts. None of them waits. */
 const scripts = [
   ...fixtures
     .filter(({ kind, role, id }) => kind === "script" && role !== "waiter" && id !== "F6")
@@ -85,11 +85,12 @@ const scripts = [
 
 const states = [...lndStates, "nothing-listening"] as const;
 
-/** Each real shell with the programs that scripts call, and checks that it runs in another way. */
+/** The real shells. `others` matches scripts that the shell would run differently. */
 const shells = [
   { name: "dash", command: ["dash"], needed: parts.dash, others: /\[\[|<\(|\(\(n|&>|=\(/ },
   { name: "bash", command: ["bash"], needed: parts.bash, others: /^$/ },
-  // Its grep has no Perl patterns, and its sh no arrays, expressions and process substitution.
+  // BusyBox's grep has no Perl patterns, and its sh has no arrays, arithmetic commands or process
+  // substitution.
   {
     name: "busybox",
     command: ["busybox", "sh"],
@@ -100,13 +101,14 @@ const shells = [
 
 for (const { name, command, needed, others } of shells) {
   test(
-    `a script ends in the lab's shell as it does in ${name}`,
+    `a script has the same result in the lab's shell as in ${name}`,
     needs(needed, parts.jq),
     async () => {
       using temporary = temporaryFolder();
       const folder = temporary.path;
       for (const program of ["lncli", "curl"]) {
-        // Replaces a node: its output and exit code are in files named after the state.
+        // The shim stands in for a node. It reads its output and exit code from files named after
+        // the state.
         const shim = `#!/bin/sh\ncat "${folder}/${program}.$STATE.out"\ncat "${folder}/${program}.$STATE.err" >&2\nexit $(cat "${folder}/${program}.$STATE.code")\n`;
         writeFileSync(join(folder, program), shim);
         chmodSync(join(folder, program), 0o755);

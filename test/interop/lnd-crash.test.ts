@@ -10,12 +10,17 @@ import { startRealPostgres } from "../harness/real-postgres.ts";
 import { needs, parts } from "../harness/required-part.ts";
 import { temporaryFolder } from "../harness/temporary-folder.ts";
 
-/** How often a node is killed: on its own file, where it is all that keeps the state whole, and on the others. */
+/**
+ * The number of kills. The file backend gets more, because there our own code provides durability.
+ */
 const crashesOnFile = Number(process.env["LEADERLAB_CRASHES"] ?? 10);
 const crashesElsewhere = Math.ceil(crashesOnFile / 4);
-/** A run is repeated with the seed that it names when it fails. */
+/** A failing run prints its seed. Set LEADERLAB_SEED to reproduce it. */
 const seed = Number(process.env["LEADERLAB_SEED"] ?? 1);
-/** A kill comes after at most this many acknowledged invoices, and at most this much later: in the middle of others. */
+/**
+ * The upper bounds on acknowledged invoices and on the extra delay before a kill, which lands while
+ * other writes are in flight.
+ */
 const most = { invoices: 6, laterMs: 15 } as const;
 const clients = 4;
 
@@ -29,8 +34,8 @@ interface Life {
 }
 
 /**
- * Starts the node and waits until it serves. A database that cannot be read would end it before. Of hundreds of starts,
- * one may find that another program has just taken its port: it starts again.
+ * Starts the node and waits until it is ready, which fails if the database is unreadable. Retries
+ * if another process has just taken the port, which can happen over hundreds of starts.
  */
 async function start({ folder, flags }: Life): Promise<LndCommand> {
   const lndDir = join(folder, "node");
@@ -43,7 +48,7 @@ async function start({ folder, flags }: Life): Promise<LndCommand> {
   }
 }
 
-/** Adds invoices until the node has ended; reports each one that was acknowledged. */
+/** Adds invoices until the node exits, and reports each acknowledged one. */
 async function addInvoices(node: LndCommand, onAdded: (hash: string) => void) {
   try {
     const { macaroon } = node;
@@ -54,11 +59,11 @@ async function addInvoices(node: LndCommand, onAdded: (hash: string) => void) {
       onAdded(JSON.parse(reply.body).r_hash);
     }
   } catch {
-    // The node was killed: an invoice without a response may exist or not.
+    // The node was killed. An unacknowledged invoice may or may not exist.
   }
 }
 
-/** The payment hashes of all invoices that the node knows. */
+/** Returns the payment hashes of all the node's invoices. */
 async function invoicesOf(node: LndCommand): Promise<ReadonlySet<string>> {
   const path = "/v1/invoices?num_max_invoices=1000000";
   const reply = await rest(node, path, { macaroon: node.macaroon });
@@ -66,7 +71,7 @@ async function invoicesOf(node: LndCommand): Promise<ReadonlySet<string>> {
   return new Set(invoices.map(({ r_hash }) => r_hash));
 }
 
-/** Kills a node in the middle of its writes, again and again, and looks for what it had acknowledged. */
+/** Repeatedly kills a node during writes, and checks that the acknowledged invoices survive. */
 async function crashAgainAndAgain(life: Life): Promise<void> {
   const acknowledged = new Set<string>();
   const { random, crashes } = life;
@@ -104,14 +109,14 @@ async function crashAgainAndAgain(life: Life): Promise<void> {
   assert.ok(acknowledged.size > 0, "no invoice was ever acknowledged");
 }
 
-/** What has nothing to do with etcd is not tried again on a real one. */
+/** Tests that do not use etcd are not repeated against a real etcd. */
 const own = { skip: realEtcd !== undefined && "it keeps nothing in etcd" };
 const onPostgres = own.skip === false ? needs(parts.postgres) : own;
 
-// They wait for processes most of the time, and so go side by side.
+// The tests mostly wait for child processes, so they run concurrently.
 const options = { timeout: 1_800_000, concurrency: true };
 
-describe("kill -9 of a node that writes, at random moments", options, () => {
+describe("kill -9 at random times while a node writes", options, () => {
   test(
     "no acknowledged invoice is lost from a database file, and it can be read each time",
     own,

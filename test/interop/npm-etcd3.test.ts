@@ -6,7 +6,7 @@ import { startDefaultEtcd } from "../harness/default-etcd.ts";
 import { targetName } from "../harness/etcd-target.ts";
 import { temporaryFolder } from "../harness/temporary-folder.ts";
 
-/** Nothing here takes this long unless something hangs. */
+/** Only a test that hangs reaches this timeout. */
 const timeout = 240_000;
 
 test(`npm's etcd3, on ${targetName}`, { timeout }, async (t) => {
@@ -15,7 +15,7 @@ test(`npm's etcd3, on ${targetName}`, { timeout }, async (t) => {
   const options: IOptions = { hosts: etcd.baseUrl };
   const client = new Etcd3(options);
   t.after(() => client.close());
-  /** A check with its own keys. */
+  /** Runs a subtest in a separate key namespace. */
   const check = (sentence: string, run: (own: ReturnType<Etcd3["namespace"]>) => Promise<void>) =>
     t.test(sentence, () => run(client.namespace(`${sentence}/`)));
 
@@ -63,7 +63,7 @@ test(`npm's etcd3, on ${targetName}`, { timeout }, async (t) => {
   });
 
   await check(
-    "a lease puts keys, is kept alive, and takes them when it is revoked",
+    "a lease puts keys, is kept alive, and deletes them when it is revoked",
     async (own) => {
       const lease = own.lease(10);
       await lease.put("k").value("v");
@@ -79,7 +79,7 @@ test(`npm's etcd3, on ${targetName}`, { timeout }, async (t) => {
     },
   );
 
-  await check("a lease that was lost says so", async (own) => {
+  await check("a lost lease is reported", async (own) => {
     const lease = own.lease(3);
     const lost = once(lease as unknown as EventEmitter, "lost");
     await client.leaseClient.leaseRevoke({ ID: await lease.grant() });
@@ -87,7 +87,7 @@ test(`npm's etcd3, on ${targetName}`, { timeout }, async (t) => {
     assert.ok(error instanceof EtcdLeaseInvalidError);
   });
 
-  await check("a watcher sees puts and deletes, with what was there", async (own) => {
+  await check("a watcher sees puts and deletes, with the previous values", async (own) => {
     await own.put("k1").value("old");
     const watcher = await own.watch().prefix("k").withPreviousKV().create();
     const next = (event: string) => once(watcher as unknown as EventEmitter, event);
@@ -101,7 +101,7 @@ test(`npm's etcd3, on ${targetName}`, { timeout }, async (t) => {
     await watcher.cancel();
   });
 
-  await check("a watcher from the past gets the past", async (own) => {
+  await check("a watcher from an old revision receives historical events", async (own) => {
     const { header } = await own.put("k").value("1");
     await own.put("k").value("2");
     const watcher = own.watch().key("k").startRevision(header.revision).watcher();
@@ -117,7 +117,7 @@ test(`npm's etcd3, on ${targetName}`, { timeout }, async (t) => {
     await watcher.cancel();
   });
 
-  await check("a lock is held by one", async (own) => {
+  await check("a lock has one holder at a time", async (own) => {
     const held = await own.lock("l").acquire();
     await assert.rejects(own.lock("l").acquire(), EtcdLockFailedError);
     await held.release();
@@ -141,7 +141,7 @@ test(`npm's etcd3, on ${targetName}`, { timeout }, async (t) => {
     });
   }
 
-  // When a resignation comes just as a campaign starts to wait, the library sometimes misses it.
+  // The library sometimes misses a resignation that happens just as a campaign starts to wait.
   await check(
     "an election: one leads, proclaims and resigns, and the next one leads",
     async (own) => {
@@ -159,7 +159,7 @@ test(`npm's etcd3, on ${targetName}`, { timeout }, async (t) => {
     },
   );
 
-  await check("refusals are errors of their own classes", async () => {
+  await check("server errors map to specific error classes", async () => {
     await assert.rejects(client.put("").value("v").exec(), /etcdserver: key is not provided/);
     const unknown = client.leaseClient.leaseRevoke({ ID: "404" });
     await assert.rejects(unknown, EtcdLeaseInvalidError);

@@ -1,7 +1,7 @@
 /** An error from the gateway. */
 export class GatewayRefusal extends Error {
   readonly status: number;
-  /** gRPC's. */
+  /** The gRPC status code. */
   readonly code: number;
 
   constructor(status: number, { code, message }: { code: number; message: string }) {
@@ -11,7 +11,7 @@ export class GatewayRefusal extends Error {
   }
 }
 
-/** What came over the gateway's watch. */
+/** An event from the gateway's watch stream. */
 export interface WatchedEvent {
   readonly type: "PUT" | "DELETE";
   readonly key: string;
@@ -21,7 +21,7 @@ export interface WatchedEvent {
 export interface PatroniOptions {
   /** `http://127.0.0.1:PORT` */
   readonly url: string;
-  /** The node's name, and the cluster's folder of keys: `/service/NAME/`. */
+  /** The node's name. `folder` is the cluster's key prefix, `/service/NAME/`. */
   readonly name: string;
   readonly folder: string;
   readonly ttlSeconds: number;
@@ -40,8 +40,8 @@ interface JsonKv {
 }
 
 /**
- * A database node that has or wants the leader key, and talks to etcd as Patroni's etcd3 driver does: over the JSON
- * gateway, with integers as digits, one lease per node, and a watch of the whole folder.
+ * A database node that competes for the leader key. Like Patroni's etcd3 driver, it uses the JSON
+ * gateway, integers as strings, one lease per node, and a watch on the whole prefix.
  */
 export class PatroniNode {
   readonly #options: PatroniOptions;
@@ -58,7 +58,7 @@ export class PatroniNode {
     return `${this.#options.folder}leader`;
   }
 
-  /** Finds out which API there is, who the members are, and logs in. Resolves with the URLs of the members. */
+  /** Detects the API version, discovers the members and logs in. Returns the members' URLs. */
   async start(): Promise<readonly string[]> {
     const version = await (await fetch(`${this.#options.url}/version`)).text();
     const { etcdserver, etcdcluster } = JSON.parse(version);
@@ -73,12 +73,12 @@ export class PatroniNode {
     return members.flatMap(({ clientURLs }: { clientURLs: string[] }) => clientURLs);
   }
 
-  /** Starts a new session: the lease for the node's keys. */
+  /** Starts a new session by granting a lease for the node's keys. */
   async grant(): Promise<void> {
     this.#lease = (await this.#call("/lease/grant", { TTL: this.#options.ttlSeconds })).ID;
   }
 
-  /** Keeps the session alive; false when it is gone. */
+  /** Renews the lease. Returns false if it has expired. */
   async keepAlive(): Promise<boolean> {
     const { result } = await this.#call("/lease/keepalive", { ID: this.#lease });
     return result.TTL !== undefined && Number(result.TTL) > 0;
@@ -91,7 +91,7 @@ export class PatroniNode {
     await this.#call("/kv/put", { key, value: base64(state), lease: this.#lease });
   }
 
-  /** Takes the leader key if it is free; resolves with its current owner. */
+  /** Takes the leader key if it is free, and returns its current owner. */
   async acquire(): Promise<string> {
     const key = base64(this.leaderKey);
     const { succeeded, responses } = await this.#call("/kv/txn", {
@@ -102,7 +102,7 @@ export class PatroniNode {
     return succeeded ? this.#options.name : fromBase64(responses[0].response_range.kvs[0].value);
   }
 
-  /** Writes its name to the leader key again, if it still has it; false when the node no longer leads. */
+  /** Rewrites the leader key if this node still holds it. Returns false otherwise. */
   async refresh(): Promise<boolean> {
     const key = base64(this.leaderKey);
     const value = base64(this.#options.name);
@@ -113,7 +113,7 @@ export class PatroniNode {
     return succeeded;
   }
 
-  /** Releases the leader key, if it is the node's own. */
+  /** Releases the leader key if this node holds it. */
   async release(): Promise<boolean> {
     const key = base64(this.leaderKey);
     const compare = [{ key, target: "VALUE", result: "EQUAL", value: base64(this.#options.name) }];
@@ -121,7 +121,10 @@ export class PatroniNode {
     return (await this.#call("/kv/txn", { compare, success })).succeeded ?? false;
   }
 
-  /** Changes the cluster's configuration, unless it has changed since that revision (`"0"`: if it does not exist). */
+  /**
+   * Updates the cluster's configuration if it is unchanged since the given revision. Pass `"0"` to
+   * create it.
+   */
   async configure(text: string, since: string): Promise<boolean> {
     const key = base64(`${this.#options.folder}config`);
     const { succeeded = false } = await this.#call("/kv/txn", {
@@ -131,14 +134,14 @@ export class PatroniNode {
     return succeeded;
   }
 
-  /** All keys of the cluster, with their revision. */
+  /** Reads all of the cluster's keys and the current revision. */
   async cluster(): Promise<{ revision: string; kvs: ReadonlyMap<string, JsonKv> }> {
     const { header, kvs = [] } = await this.#call("/kv/range", this.#folderRange());
     const entries = kvs.map((kv: JsonKv) => [fromBase64(kv.key), kv] as const);
     return { revision: header.revision, kvs: new Map<string, JsonKv>(entries) };
   }
 
-  /** Everything that happens to the cluster's keys after a revision; throws after `stop`. */
+  /** Yields the changes to the cluster's keys after a revision. Throws once `stop` is called. */
   async *watch(revision: string): AsyncGenerator<WatchedEvent> {
     const start_revision = String(Number(revision) + 1);
     const create_request = { ...this.#folderRange(), start_revision, progress_notify: true };
@@ -153,7 +156,7 @@ export class PatroniNode {
     }
   }
 
-  /** Ends the watch. */
+  /** Cancels the watch. */
   stop(): void {
     this.#watching.abort();
   }

@@ -7,13 +7,13 @@ import { targetName } from "../harness/etcd-target.ts";
 import { temporaryFolder } from "../harness/temporary-folder.ts";
 import { PatroniNode } from "./patroni-node.ts";
 
-/** Long enough for a lease of a few seconds to run out. */
+/** Long enough for a lease of a few seconds to expire. */
 const timeout = 240_000;
 const folder = "/service/demo/";
 const leader = `${folder}leader`;
 const lost = { status: 404, code: 5, message: "etcdserver: requested lease not found" };
 
-test(`database nodes keep a leader's key over the gateway as Patroni does, on ${targetName}`, {
+test(`database nodes hold a leader key through the gateway as Patroni does, on ${targetName}`, {
   timeout,
 }, async (t) => {
   using place = temporaryFolder();
@@ -38,7 +38,7 @@ test(`database nodes keep a leader's key over the gateway as Patroni does, on ${
     assert.equal(await b.refresh(), false);
   });
 
-  await t.test("the configuration is changed by who saw its last change", async () => {
+  await t.test("only a node that saw the latest configuration can change it", async () => {
     assert.equal(await a.configure("{}", "0"), true);
     assert.equal(await b.configure('{"ttl":30}', "0"), false);
     const { kvs } = await b.cluster();
@@ -53,7 +53,7 @@ test(`database nodes keep a leader's key over the gateway as Patroni does, on ${
   const events = b.watch((await b.cluster()).revision);
   const next = async () => (await events.next()).value;
 
-  await t.test("who keeps its session alive keeps the key", async () => {
+  await t.test("a node that keeps its session alive keeps the key", async () => {
     assert.equal(await a.keepAlive(), true);
     assert.equal(await a.refresh(), true);
     assert.deepEqual(await next(), { type: "PUT", key: leader, value: "a" });
@@ -85,7 +85,7 @@ test(`database nodes keep a leader's key over the gateway as Patroni does, on ${
   });
 });
 
-test(`a node that logs in may keep its cluster's keys and no others, on ${targetName}`, {
+test(`an authenticated node can access only its cluster's keys, on ${targetName}`, {
   timeout,
 }, async ({ signal }) => {
   using place = temporaryFolder();

@@ -11,7 +11,7 @@ import { temporaryFolder } from "../harness/temporary-folder.ts";
 
 const options = { ...needs(parts.postgres), timeout: 120_000 };
 
-describe(`lnds on a real PostgreSQL, with their election on ${targetName}`, options, () => {
+describe(`lnd nodes on a real PostgreSQL, with their election on ${targetName}`, options, () => {
   const folder = temporaryFolder();
   let postgres: RealPostgres;
   let etcd: EtcdTarget;
@@ -52,7 +52,7 @@ describe(`lnds on a real PostgreSQL, with their election on ${targetName}`, opti
     return JSON.parse(reply.body).identity_pubkey;
   }
 
-  test("kill -9 of the leader: the next one opens the same wallet", async () => {
+  test("after kill -9 of the leader, the next leader opens the same wallet", async () => {
     const first = await start("lnd-1", true);
     await statesUntil(first, "SERVER_ACTIVE");
     const second = await start("lnd-2", true);
@@ -69,7 +69,7 @@ describe(`lnds on a real PostgreSQL, with their election on ${targetName}`, opti
     assert.deepEqual(await second.process.kill("SIGTERM"), { code: 0, signal: null });
   });
 
-  test("without an election two of them serve at once, with one identity", async () => {
+  test("without an election, two nodes serve at once with the same identity", async () => {
     const nodes = [await start("lnd-3", false), await start("lnd-4", false)];
     for (const node of nodes) await statesUntil(node, "SERVER_ACTIVE");
     const [one, other] = await Promise.all(nodes.map(identityOf));

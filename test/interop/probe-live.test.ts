@@ -30,7 +30,7 @@ const right: Probe = {
       "curl -s -k https://localhost:8080/v1/state | jq -r .state | grep -qx SERVER_ACTIVE",
     ],
   },
-  // So patient that a busy machine changes nothing.
+  // The timeout is long enough that machine load does not affect the result.
   timings: { ...kubernetesTimings, periodMs: 500, timeoutMs: 20_000 },
 };
 const naive: Probe = {
@@ -40,7 +40,10 @@ const naive: Probe = {
   timings: right.timings,
 };
 
-/** A kubelet for each of three lnds on real sockets, whose leader is killed: who was ready when? */
+/**
+ * Probes three nodes on real sockets as a kubelet does, kills the leader, and records their
+ * readiness.
+ */
 async function killOnSockets(probe: Probe) {
   using folder = temporaryFolder();
   await using sandbox = await ExecSandbox.open(settings);
@@ -126,10 +129,10 @@ async function ask(probe: Probe, node: ClusterNode, sandbox: ExecSandbox) {
   return outcome;
 }
 
-/** The simulation's result for the same probe, from its truth table. */
+/** Runs the same scenario in simulation, using the probe's truth table. */
 async function killInSimulation(probe: Probe) {
   await using lab = await startHeldLab(settings);
-  // The states that hang are not tested here, and would take their time.
+  // Shorten the timeout, because the states that hang are slow and are not under test here.
   const quick = { ...probe, timings: { ...probe.timings, timeoutMs: 5000 } };
   const tables = [await truthTable(quick, lab, { ...settings, contract: "serving" })];
   const container = { name: "lnd", probes: [probe] };
@@ -143,7 +146,7 @@ async function killInSimulation(probe: Probe) {
 }
 
 test(
-  "a right probe: on real sockets as in simulation, the next leader turns ready, and never two at a time",
+  "a correct probe: on real sockets as in simulation, the next leader turns ready, and never two at a time",
   needed,
   async () => {
     const [live, simulated] = await Promise.all([killOnSockets(right), killInSimulation(right)]);
@@ -154,7 +157,7 @@ test(
 );
 
 test(
-  "a probe of the status alone: on real sockets as in simulation, standbys are ready too",
+  "a status-only probe: on real sockets as in simulation, standbys are ready too",
   needed,
   async () => {
     const [live, simulated] = await Promise.all([killOnSockets(naive), killInSimulation(naive)]);

@@ -7,7 +7,7 @@ import { needs, parts } from "../harness/required-part.ts";
 import { temporaryFolder } from "../harness/temporary-folder.ts";
 
 const { skip } = needs(parts.python);
-/** Prevents Python from writing files of its own. */
+/** Prevents Python from writing .pyc files. */
 const env = { PYTHONDONTWRITEBYTECODE: "1" };
 
 for (const [library, file] of [

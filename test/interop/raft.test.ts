@@ -21,7 +21,7 @@ after(() => built[Symbol.dispose]());
 const steps = Number(process.env["LEADERLAB_OPERATIONS"] ?? 5000);
 const { seeds, again } = seedsOf("test/interop/raft.test.ts", { steps }, 6);
 
-test(`${seeds.length} random scripts of ${steps} steps give the same on the real raft`, {
+test(`${seeds.length} random scripts of ${steps} steps give the same output on the real raft`, {
   skip,
 }, async () => {
   for (const seed of seeds) {
@@ -41,13 +41,13 @@ test(`${seeds.length} random scripts of ${steps} steps give the same on the real
 });
 
 // To record it again: cd test/interop/go && go run ./raft 221 4000 | gzip -9n > ../../../packages/raft/src/testing/real-raft.txt.gz
-test("the recorded run is what the real raft does", { skip }, async () => {
+test("the recorded run matches the real raft", { skip }, async () => {
   const { output } = await runToEnd([program, "221", "4000"]);
   const url = new URL("../../packages/raft/src/testing/real-raft.txt.gz", import.meta.url);
   assert.equal(gunzipSync(readFileSync(url)).toString().trimEnd(), output.trimEnd());
 });
 
-/** What etcd does not use, so that ours does not have it. */
+/** Test files for raft features that etcd does not use, and that we therefore do not implement. */
 const leftOut: Readonly<Record<string, string>> = {
   "async_storage_writes.txt": "storage that answers later",
   "async_storage_writes_append_aba_race.txt": "storage that answers later",
@@ -63,7 +63,7 @@ const leftOut: Readonly<Record<string, string>> = {
   "forget_leader_read_only_lease_based.txt": "followers that forget their leader",
 };
 
-test("raft's own cases print the same", { skip }, async (t) => {
+test("raft's own test cases produce the expected output", { skip }, async (t) => {
   const cwd = fileURLToPath(new URL("go", import.meta.url));
   const list = ["go", "list", "-m", "-f", "{{.Dir}}", "go.etcd.io/raft/v3"] as const;
   const folder = join((await runToEnd(list, { cwd })).output.trim(), "testdata");

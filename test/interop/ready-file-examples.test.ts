@@ -8,7 +8,7 @@ import { temporaryFolder } from "../harness/temporary-folder.ts";
 import { root } from "../tidy/source-files.ts";
 
 const page = readFileSync(join(root, "docs/embedding.md"), "utf8");
-/** `leaderlab` as a user has it who installed it. */
+/** Puts `leaderlab` on the PATH, as an installation would. */
 const PATH = [join(root, "node_modules", ".bin"), process.env["PATH"]].join(delimiter);
 
 const examples = [

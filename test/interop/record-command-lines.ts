@@ -1,6 +1,8 @@
-// Records again what the real etcd 3.6 does with each command line of the recording. Lines with only an input, at the
-// end of the file, are new ones. Without --all only these are recorded.
-//   LEADERLAB_ETCD36=PROGRAM node --import tsx --conditions=source test/interop/record-command-lines.ts
+// Records how the real etcd 3.6 handles each command line in the recording. To add a command line,
+// append a line with only the input. Only such lines are recorded, unless --all is given.
+//
+// Usage: LEADERLAB_ETCD36=PROGRAM node --import tsx --conditions=source
+// test/interop/record-command-lines.ts
 import { readFileSync, writeFileSync } from "node:fs";
 import { recordedCommandLines, runCommandLine } from "../harness/etcd-command-line.ts";
 import { parts } from "../harness/required-part.ts";

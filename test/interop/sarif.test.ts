@@ -21,7 +21,7 @@ const source = fileURLToPath(new URL("go", import.meta.url));
 const sourceOf = (file: string) => (file === "deploy/lnd.yaml" ? sampleSource : undefined);
 const asSarif = (reports: readonly CheckReport[]) => formatReports(reports, "sarif", { sourceOf });
 
-/** The violations of the SARIF 2.1.0 schema in a log. */
+/** Validates a log against the SARIF 2.1.0 schema and returns the violations. */
 async function offences(log: string): Promise<readonly string[]> {
   const list = ["go", "list", "-m", "-f", "{{.Dir}}", "github.com/owenrumney/go-sarif/v3"] as const;
   const module = await runToEnd(list, { cwd: source });
@@ -37,7 +37,7 @@ test("SARIF is valid against its schema, whatever a report contains", options, a
   }
 });
 
-test("the schema finds what is missing and what is too much", options, async () => {
+test("the schema rejects missing and extra properties", options, async () => {
   const log = JSON.parse(asSarif([brokenReport]));
   delete log.runs[0].results[0].message;
   log.runs[0].tool.driver.color = "red";

@@ -16,7 +16,7 @@ interface ReadyNode {
   readonly macaroonPath: string;
 }
 
-/** A reply of a node's REST, as JSON. */
+/** Sends a REST request to a node and parses the JSON response. */
 function ask(node: ReadyNode, macaroonPath: string, path: string, body?: object) {
   const headers = { "Grpc-Metadata-macaroon": readFileSync(macaroonPath).toString("hex") };
   return new Promise<Record<string, unknown>>((resolve, reject) => {
@@ -56,7 +56,8 @@ test("docs/scale-out.md: three real etcd members with TLS and users, and a real 
   const { macaroonPath } = first;
   const added = await ask(first, macaroonPath, "/v1/invoices", { value: "21", memo: "kept" });
 
-  // Its etcd member is gone: the first node's lease ends, and the second one leads with the same state.
+  // Without its etcd member, the first node's lease expires, and the second node takes over its
+  // state.
   await etcd.members[0]?.process.kill("SIGKILL");
   await up.line(/"node":"lnd-2".*"state":"SERVER_ACTIVE"/);
   const memos = async () => {

@@ -11,17 +11,17 @@ import { temporaryFolder } from "../harness/temporary-folder.ts";
 
 const timeout = 240_000;
 const isOld = needs(parts.etcdctl).skip === false && etcdctlVersion() === "3.4";
-/** Who works on files: etcdctl itself once, etcdutl today. */
+/** The tool for snapshot files: etcdctl in old versions, and etcdutl in newer ones. */
 const tool = isOld ? parts.etcdctl : parts.etcdutl;
 const real = parts.etcd.program;
 const { skip } = needs(parts.etcdctl, tool, parts.etcd);
-/** The newest of both: only a 3.6 sums up its history as ours does. */
+/** Only etcd 3.6 hashes its history the same way as ours. */
 const sumsUpAlike = !skip && etcdVersion(real) === "3.6";
 
 const ctlOf = (etcd: DefaultEtcd, signal: AbortSignal) =>
   new Etcdctl({ endpoint: etcd.baseUrl, signal });
 
-/** A history with several versions, deletions, a lease and a compaction. */
+/** Writes a history with several versions, deletions, a lease and a compaction. */
 async function fill(ctl: Etcdctl): Promise<void> {
   for (const value of ["1", "2", "3"]) await ctl.say("put", "a", value); // revisions 2 to 4
   await ctl.say("put", "gone", "x"); // 5
@@ -32,7 +32,7 @@ async function fill(ctl: Etcdctl): Promise<void> {
   await ctl.say("compaction", "3");
 }
 
-/** What a client can learn of the store: the keys at each revision, the leases, the checksum. */
+/** Reads the state that clients can observe: the keys at each revision, the leases and the hash. */
 async function seen(ctl: Etcdctl): Promise<object> {
   const keysAt = async (revision: number) => {
     const { kvs } = JSON.parse(
@@ -60,7 +60,7 @@ async function fileTool(...args: readonly string[]): Promise<string> {
   return output;
 }
 
-test(`a snapshot of ours is good to ${tool.program}, and a real etcd takes it over`, {
+test(`${tool.program} accepts our snapshot, and a real etcd restores it`, {
   skip,
   timeout,
 }, async ({ signal }) => {
@@ -97,7 +97,7 @@ test("ours restores a snapshot of a real etcd", { skip, timeout }, async ({ sign
   );
 });
 
-test("ours begins with the data directory of a real etcd, once that was stopped", {
+test("ours starts from the data directory of a stopped real etcd", {
   skip: skip || (!sumsUpAlike && "etcd 3.4 does not store enough for it"),
   timeout,
 }, async ({ signal }) => {
@@ -110,7 +110,7 @@ test("ours begins with the data directory of a real etcd, once that was stopped"
   const run = { cwd: folder.path, signal };
   const expected = new Map<string, object>();
   {
-    // Its log alone has what was written after the snapshot.
+    // With this batch interval, writes after the snapshot exist only in the WAL.
     const lazy = [...flags, "--backend-batch-interval=1h"];
     await using etcd = await startDefaultEtcd(folder.path, { program: real, flags: lazy, signal });
     const ctl = ctlOf(etcd, signal);
@@ -135,7 +135,7 @@ test("ours begins with the data directory of a real etcd, once that was stopped"
   }
 });
 
-test("a snapshot of ours restored by a real etcd comes back the same", {
+test("our snapshot survives a round trip through a real etcd", {
   skip,
   timeout,
 }, async (t) => {
@@ -209,7 +209,7 @@ test("users, roles and passwords are restored by a real etcd, and from one", {
   assert.deepEqual(await rights(ctlOf(again, signal)), before);
 });
 
-test("the stream carries the database in pieces of 32 KiB, and its checksum", {
+test("the stream sends the database in 32 KiB chunks, followed by its checksum", {
   skip,
   timeout,
 }, async ({ signal }) => {

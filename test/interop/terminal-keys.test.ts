@@ -8,7 +8,7 @@ import { needs, parts } from "../harness/required-part.ts";
 const program = fileURLToPath(new URL("python/use_keys.py", import.meta.url));
 const ports = ["--port=0", "--etcd-port=0", "--rest-port=0", "--rpc-port=0"];
 
-test("keys steer a playground on a terminal; Ctrl-Z, fg and Ctrl-C work as everywhere", {
+test("keys control a playground in a terminal, and Ctrl-Z, fg and Ctrl-C work as usual", {
   ...needs(parts.python, parts.bash),
 }, async () => {
   const up = [process.execPath, leaderlabBin, "up", ...ports];

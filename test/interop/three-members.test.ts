@@ -10,7 +10,7 @@ import { buildGo } from "../harness/go-program.ts";
 import { needs, parts } from "../harness/required-part.ts";
 import { temporaryFolder } from "../harness/temporary-folder.ts";
 
-/** Nothing here takes this long unless something hangs. */
+/** Only a test that hangs reaches this timeout. */
 const timeout = 240_000;
 const built = temporaryFolder();
 after(() => built[Symbol.dispose]());
@@ -23,7 +23,7 @@ interface Client {
   readonly use: (scene: Scene, endpoints: readonly string[], t: TestContext) => Promise<void>;
 }
 
-/** Rows of a table that etcdctl draws, by the names of its columns. */
+/** Parses an etcdctl table into rows that are keyed by column name. */
 function rowsOf(table: string): Record<string, string>[] {
   const lines = table.split("\n").filter((line) => line.startsWith("|"));
   const [names = [], ...rows] = lines.map((line) =>
@@ -72,7 +72,7 @@ const clients: readonly Client[] = [
       );
       assert.equal(idOfLeader(await status()), to);
 
-      // etcdctl 3.4 says all this on stderr.
+      // etcdctl 3.4 prints all of this to stderr.
       const health = async () => {
         const { code, stdout, stderr } = await ctl.run(["endpoint", "health"]);
         return { code, text: stdout + stderr };

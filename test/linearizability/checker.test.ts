@@ -7,8 +7,8 @@ import { type RegisterOp, registerModel } from "./register-model.ts";
 type Register = Operation<RegisterOp, string | null>;
 
 /**
- * A history as it is drawn on paper, a line for each operation; `(` is its call, `)` its return, `?` the end of one
- * whose outcome is not known:
+ * Parses a history diagram with one line per operation. `(` marks the call, `)` the return,
+ * and `?` an unknown outcome:
  *
  *     (--)     w1       writes 1
  *       (---)  r1       reads 1; `r-` reads nothing
@@ -36,18 +36,18 @@ test("overlapping operations may have happened in either order", () => {
   assert.equal(verdict("(-----) w1", " (-)    r-", "   (-)  r1"), "linearizable");
 });
 
-test("a stale read is found: a later read saw less than an earlier one", () => {
+test("a stale read is detected when a later read sees an older value", () => {
   assert.equal(verdict("(-) w1", "    (-) r-"), "violation");
   assert.equal(verdict("(-----) w1", " (-)    r1", "     (-) r-"), "violation");
   assert.equal(verdict("(-) w1", "    (-) w2", "        (-) r1"), "violation");
 });
 
-test("a phantom is found: a value that was never written, or not yet", () => {
+test("a read of a value that was never written, or not yet written, is detected", () => {
   assert.equal(verdict("(-) w1", "    (-) r7"), "violation");
   assert.equal(verdict("(-) r1", "    (-) w1"), "violation");
 });
 
-test("two readers who see two writes in different orders are found", () => {
+test("two readers that see two writes in different orders are detected", () => {
   const writes = ["(--------)          w1", "(--------)          w2"];
   const one = ["           (-)      r1", "               (-)  r2"];
   assert.equal(verdict(...writes, ...one), "violation");
@@ -64,7 +64,7 @@ test("a write with unknown outcome may have happened at once, later or never", (
   assert.equal(verdict("   (?        w1", "(-)          r1"), "violation", "not before its call");
 });
 
-test("a violation reports how far an order gets, and what cannot follow it", () => {
+test("a violation reports the longest valid prefix and the operation that cannot follow it", () => {
   const history = drawn("(-) w1", "    (-) w2", "        (-) r1");
   const found = checkLinearizable(registerModel, history);
   assert.ok(found.kind === "violation");
@@ -72,7 +72,7 @@ test("a violation reports how far an order gets, and what cannot follow it", () 
   assert.deepEqual([found.state, found.stuck], ["2", history[2]]);
 });
 
-test("objects are judged one by one, and a whole of sound ones is sound", () => {
+test("objects are checked separately, and a history is linearizable if each object's history is", () => {
   const good = drawn("(-) wx=1", "(-) wy=2", "    (-) rx=1", "    (-) ry=2");
   const bad = drawn("(-) wx=1", "(-) wy=2", "    (-) rx=2", "    (-) ry=2");
   const keyOf = (op: RegisterOp) => op.key;
@@ -80,7 +80,7 @@ test("objects are judged one by one, and a whole of sound ones is sound", () => 
   assert.equal(checkByObject(registerModel, bad, keyOf).kind, "violation");
 });
 
-/** Small histories of two registers, sound or not. */
+/** Generates small histories of two registers, which may or may not be linearizable. */
 const anyHistory: fc.Arbitrary<Register[]> = fc.array(
   fc
     .record({
@@ -114,7 +114,9 @@ const registersModel: Model<Registers, RegisterOp, string | null> = {
   fingerprint: (state) => JSON.stringify([state["x"] ?? null, state["y"] ?? null]),
 };
 
-/** Whether any order of any choice of the unknown ones is valid: the definition, taken literally. */
+/**
+ * Checks linearizability by brute force, over all orders and all subsets of the unknown operations.
+ */
 function bySearchOfAllOrders(operations: readonly Register[]): boolean {
   const explains = (left: readonly Register[], state: Registers): boolean => {
     if (left.every(({ result }) => result === undefined)) return true;

@@ -1,62 +1,68 @@
-/** What a client did and saw. Moments are any numbers that order the calls and returns of all clients. */
+/** An operation in a history. Timestamps can be any numbers that order all calls and returns. */
 export interface Operation<Op, Output> {
   readonly client: number;
   readonly op: Op;
   readonly called: number;
-  /** Left out where the client never got a response: the operation may take effect at any later time, or never. */
+  /**
+   * Absent if the client got no response. The operation may then take effect at any later time, or
+   * never.
+   */
   readonly result?: { readonly returned: number; readonly output: Output };
 }
 
-/** The results of operations that run one after another. */
+/** The sequential specification of the system. */
 export interface Model<State, Op, Output> {
   readonly initial: State;
-  /** Never alters a state. */
+  /** Applies an operation without mutating `state`. */
   step(state: State, op: Op): { readonly state: State; readonly output: Output };
   agrees(expected: Output, seen: Output): boolean;
-  /** Equal texts for equal states only. */
+  /** Returns a string that is equal only for equal states. */
   fingerprint(state: State): string;
   /**
-   * A number of a state that no operation lowers, such as a revision, and the one that an output shows, if it does. The
-   * search uses it to skip most orders.
+   * A number that no operation decreases, such as a revision. It is read from states, and from
+   * outputs that reveal it. The search uses it to prune most orders.
    */
   readonly rank?: {
     of(state: State): number;
     in(output: Output): number | undefined;
   };
   /**
-   * What all outputs together show about states: whether a state is possible. It ends the search early on orders that
-   * would fail much later, at such an output.
+   * Builds a predicate that rules out states that contradict an output anywhere in the history.
+   * This lets the search abandon an order long before it reaches that output.
    */
   evidence?(operations: readonly Operation<Op, Output>[]): (state: State) => boolean;
 }
 
-/** Whether there is an order in which one server, running one operation at a time, produces what every client saw. */
+/** Whether some sequential order of the operations explains what every client saw. */
 export type Verdict<State, Op, Output> =
   | { readonly kind: "linearizable"; readonly order: readonly Operation<Op, Output>[] }
   | {
       readonly kind: "violation";
-      /** The longest beginning of such an order. */
+      /** The longest valid prefix that the search found. */
       readonly order: readonly Operation<Op, Output>[];
-      /** What the state is after it. */
+      /** The state after that prefix. */
       readonly state: State;
-      /** What had to come next at the latest, and fits nowhere. */
+      /**
+       * The operation that had to be linearized before the search could continue, but fits nowhere.
+       */
       readonly stuck: Operation<Op, Output>;
     }
   | { readonly kind: "gaveUp"; readonly steps: number };
 
-/** The most steps of a search. */
+/** The search gives up after this many steps. */
 const maxSteps = 500_000;
 
 /**
- * Searches for an order. At each point the next operation is one of those called before the first return of the
- * remaining ones; operations with unknown outcome are tried last. Where none fits, the last choice is undone. Each set
- * of finished operations with its resulting state is tried once.
+ * Searches for a linearization by backtracking. The candidates at each step are the operations that
+ * were called before the earliest remaining return. Operations with an unknown outcome are tried
+ * last. Each combination of linearized operations and resulting state is visited once.
  *
- * Example: `put x 1` and `get x` overlap, then `put x 2` follows. If the get saw 1, the order is put, get, put. If it
- * saw 2, there is no order: it had returned before that put was called.
+ * Example: `put x 1` and `get x` overlap, then `put x 2` follows. If the get saw 1, the order is
+ * put, get, put. If it saw 2, there is no valid order, because it returned before that put was
+ * called.
  *
- * Mirrors: Wing and Gong, "Testing and verifying concurrent objects" (1993), with the memory of Lowe, "Testing for
- * linearizability" (2017).
+ * Mirrors: Wing and Gong, "Testing and verifying concurrent objects" (1993), with the memoization
+ * of Lowe, "Testing for linearizability" (2017).
  */
 export function checkLinearizable<State, Op, Output>(
   model: Model<State, Op, Output>,
@@ -66,9 +72,9 @@ export function checkLinearizable<State, Op, Output>(
 }
 
 /**
- * As `checkLinearizable`, key by key: a history of operations that each concern one object is linearizable exactly when
- * that of each object is (Herlihy and Wing 1990), and many short searches are quicker than a long one. Not for models
- * whose objects share anything, such as a revision.
+ * Like `checkLinearizable`, but checks each object separately, which is much faster. A history of
+ * single-object operations is linearizable if and only if each object's history is (Herlihy and
+ * Wing 1990). Do not use this for models whose objects share state, such as a revision.
  */
 export function checkByObject<State, Op, Output>(
   model: Model<State, Op, Output>,
@@ -86,11 +92,12 @@ export function checkByObject<State, Op, Output>(
 }
 
 /**
- * A call or a return in a doubly linked list in the order of time; calls of unknown outcome have a list of their own.
+ * A call or return in a doubly linked list that is ordered by time. Calls with an unknown outcome
+ * are in a separate list.
  */
 interface Entry {
   readonly kind: "head" | "call" | "return";
-  /** The operation's place in the order of calls. */
+  /** The operation's index in call order. */
   readonly index: number;
   readonly at: number;
   previous: Entry | undefined;
@@ -113,7 +120,7 @@ class Search<State, Op, Output> {
   readonly #canBe: (state: State) => boolean;
   readonly #choices: Choice<State>[] = [];
   #state: State;
-  /** How many operations whose result is known are not done. */
+  /** The number of operations with a known result that are not yet linearized. */
   #left: number;
   #best: { order: Operation<Op, Output>[]; state: State; stuck: number } | undefined;
 
@@ -138,7 +145,7 @@ class Search<State, Op, Output> {
         entry = this.#take(entry) ? this.#known.next : this.#after(entry);
         continue;
       }
-      // Everything that may come before the first return of the remaining ones has been tried.
+      // All candidates before the earliest remaining return have failed, so backtrack.
       this.#remember(this.#firstReturn());
       const choice = this.#choices.pop();
       if (choice === undefined) return this.#violation();
@@ -148,25 +155,25 @@ class Search<State, Op, Output> {
     return { kind: "linearizable", order: this.#order() };
   }
 
-  /** The next candidate after this call: first open known ones, then unknown ones. */
+  /** Returns the next candidate after this call. Calls with a known outcome come first. */
   #after({ next, index }: Entry): Entry | undefined {
     const isKnown = this.#returns.has(index);
     return isKnown && next?.kind !== "call" ? this.#unknown.next : next;
   }
 
-  /** Whether an operation was called before every return of those left. */
+  /** Whether an operation was called before the earliest remaining return. */
   #isOpen(call: Entry): boolean {
     return call.kind === "call" && call.at < (this.#firstReturn()?.at ?? Infinity);
   }
 
-  /** Between it and the head are only calls, at most one a client. */
+  /** Finds the earliest remaining return. At most one call per client precedes it. */
   #firstReturn(): Entry | undefined {
     let entry = this.#known.next;
     while (entry?.kind === "call") entry = entry.next;
     return entry;
   }
 
-  /** Does an operation next, if that fits and was not tried. */
+  /** Linearizes an operation next, unless it contradicts the model or was already tried. */
   #take(call: Entry): boolean {
     const { op, result } = this.#operation(call.index);
     const { state, output } = this.#model.step(this.#state, op);
@@ -174,7 +181,7 @@ class Search<State, Op, Output> {
     if ((this.#model.rank?.of(state) ?? 0) > this.#ranks.least) return false;
     if (!this.#canBe(state)) return false;
     const fingerprint = this.#model.fingerprint(state);
-    // An unknown one that changes nothing makes no difference.
+    // Skip an operation with an unknown outcome if it would not change the state.
     if (result === undefined && fingerprint === this.#model.fingerprint(this.#state)) return false;
     this.#lift(call);
     const key = `${this.#notDone()} ${fingerprint}`;
@@ -213,8 +220,9 @@ class Search<State, Op, Output> {
   }
 
   /**
-   * Identifies the finished operations by those that are not: the open ones, the first one that is not open (none after
-   * it is finished either), and the unknown ones that were called before it.
+   * Builds a cache key for the set of linearized operations from its complement. The key lists the
+   * open calls, the first call that is not open (no later call is linearized either), and the
+   * earlier calls with an unknown outcome.
    */
   #notDone(): string {
     const indexes: number[] = [];
@@ -269,14 +277,14 @@ class Search<State, Op, Output> {
   }
 }
 
-/** The ranks that are known of operations that are not done. */
+/** The known ranks of the operations that are not yet linearized. */
 class RankQueue {
   readonly #ranks: readonly (number | undefined)[];
-  /** Those that have a rank, the least first. */
+  /** The indexes of the operations that have a rank, lowest rank first. */
   readonly #order: readonly number[];
   readonly #places = new Map<number, number>();
   readonly #taken = new Set<number>();
-  /** Everything before this index is used. */
+  /** All operations before this position are linearized. */
   #first = 0;
 
   constructor(ranks: readonly (number | undefined)[]) {
@@ -312,7 +320,7 @@ function unlink({ previous, next }: Entry): void {
   if (next !== undefined) next.previous = previous;
 }
 
-/** Puts an entry back where it was; entries must be put back in the opposite order of their leaving. */
+/** Relinks a removed entry. Entries must be relinked in the reverse order of their removal. */
 function link(entry: Entry): void {
   const { previous, next } = entry;
   if (previous !== undefined) previous.next = entry;

@@ -12,7 +12,7 @@ import {
 } from "../conformance/plain-message.ts";
 import { type EtcdOp, type EtcdOutput, type KeyOp, ttlSeconds } from "./etcd-model.ts";
 
-/** Runs one operation; undefined when the client gets no result. */
+/** Runs one operation. Resolves with undefined if the outcome is unknown. */
 export type EtcdClient = (op: EtcdOp, signal: AbortSignal) => Promise<EtcdOutput | undefined>;
 
 type Rpc = "Range" | "Put" | "DeleteRange" | "Txn" | "LeaseGrant" | "LeaseRevoke";
@@ -32,7 +32,7 @@ const refusals: ReadonlySet<string> = new Set([
   "INVALID_ARGUMENT",
 ]);
 
-/** A client that speaks gRPC. */
+/** Creates a client that uses gRPC. */
 export function grpcClient(client: RpcClient): EtcdClient {
   return async (op, signal) => {
     const [rpc, request] = asked(op);
@@ -48,7 +48,7 @@ export function grpcClient(client: RpcClient): EtcdClient {
   };
 }
 
-/** A client that speaks JSON. */
+/** Creates a client that uses the JSON gateway. */
 export function jsonClient(baseUrl: string): EtcdClient {
   return async (op, signal) => {
     const [rpc, request] = asked(op);
@@ -115,7 +115,10 @@ function prefixRange(prefix: string): Plain {
     : { key: prefix, range_end: prefix.replace(/\/$/, "0") };
 }
 
-/** Without the server's own values. Responses about leases have a later revision, which is left out. */
+/**
+ * Strips server-specific values, and the revision of lease responses, which may be later than the
+ * operation.
+ */
 function answered(op: EtcdOp, answer: Plain): EtcdOutput {
   const plain = withOwnIdsRemoved(answer);
   if (op.kind !== "grant" && op.kind !== "revoke") return { answer: plain };

@@ -14,9 +14,9 @@ const clients = 5;
 const seeds = Array.from({ length: 20 }, (_, index) => index + 1);
 
 /**
- * What clients see of a server that runs `count` operations one after another. Each takes effect at its own time, and
- * its client sees it from some time before to some time after. One in ten gets no response; half of those are never
- * run.
+ * Generates the history of a server that runs `count` operations sequentially. Each call starts
+ * some time before its operation takes effect and returns some time after. One in ten calls gets no
+ * response, and half of those never run.
  */
 function history(server: Server, seed: number, count = 150): Recorded[] {
   const random = createSeededRandom(seed);
@@ -35,14 +35,14 @@ function history(server: Server, seed: number, count = 150): Recorded[] {
     if (!isLost || random.nextFloat() < 0.5) state = done.state;
     const called = Math.max(freeAt[client] ?? 0, now - random.nextFloat() * 40);
     const returned = now + random.nextFloat() * 40;
-    // A client that waits in vain is replaced by another one.
+    // A client that gets no response is replaced with a new client.
     if (isLost) return { client: clients + turn, op, called: now - random.nextFloat() };
     freeAt[client] = returned;
     return { client, op, called, result: { returned, output: done.output } };
   });
 }
 
-test("what a sound server shows to overlapping clients is linearizable", () => {
+test("a correct server's history of concurrent operations is linearizable", () => {
   for (const seed of seeds) {
     assert.equal(checkLinearizable(etcdModel, history(soundServer, seed)).kind, "linearizable");
   }
@@ -51,7 +51,7 @@ test("what a sound server shows to overlapping clients is linearizable", () => {
 const withoutLast = <T>(list: readonly T[]) => list.slice(0, -1);
 let earlier: EtcdState = etcdModel.initial;
 
-/** Servers with one flaw each, by the name of what a client suffers. */
+/** Servers with one bug each, keyed by the anomaly that clients observe. */
 const flaws: Readonly<Record<string, Server>> = {
   "a stale read": (state, op, random) => {
     const stale = earlier;
@@ -112,7 +112,7 @@ for (const [name, server] of Object.entries(flaws)) {
   });
 }
 
-test("using revisions and reads finds the same as a blind search", () => {
+test("pruning by revisions and reads gives the same result as an unpruned search", () => {
   const { rank: _, evidence: __, ...blind } = etcdModel;
   const outcomes = new Set<string>();
   for (const server of [soundServer, ...Object.values(flaws)]) {

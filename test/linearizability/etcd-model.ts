@@ -11,7 +11,7 @@ export type KeyOp =
   | { readonly kind: "delete"; readonly key: string }
   | { readonly kind: "deleteAll"; readonly prefix: string };
 
-/** What a client asks of etcd. A transaction compares the revision of one key, and acts on any. */
+/** A client operation. A transaction compares the revision of one key, and may act on any keys. */
 export type EtcdOp =
   | KeyOp
   | {
@@ -24,7 +24,7 @@ export type EtcdOp =
   | { readonly kind: "grant"; readonly lease: number }
   | { readonly kind: "revoke"; readonly lease: number };
 
-/** An answer in plain form, or the text of a refusal. */
+/** A response in plain form, or an error message. */
 export type EtcdOutput = { readonly answer: Plain } | { readonly refusal: string };
 
 /** A key as it is stored. */
@@ -36,19 +36,19 @@ export interface StoredKey {
   readonly lease: number;
 }
 
-/** The whole store: a revision counts the changes of all keys, so no key can be checked alone. */
+/** The whole store. All keys share one revision counter, so they cannot be checked separately. */
 export interface EtcdState {
   readonly revision: number;
   readonly keys: ReadonlyMap<string, StoredKey>;
   readonly leases: ReadonlySet<number>;
 }
 
-/** The time to live of every lease here: none runs out while a history is recorded. */
+/** The TTL of every lease, long enough that none expires while a history is recorded. */
 export const ttlSeconds = 3600;
 
 const leaseNotFound: EtcdOutput = { refusal: "etcdserver: requested lease not found" };
 
-/** etcd, one operation at a time. */
+/** The sequential specification of etcd. */
 export const etcdModel: Model<EtcdState, EtcdOp, EtcdOutput> = {
   initial: { revision: 1, keys: new Map(), leases: new Set() },
   step(state, op) {
@@ -63,7 +63,7 @@ export const etcdModel: Model<EtcdState, EtcdOp, EtcdOutput> = {
   evidence: storesSeen,
 };
 
-/** The store's revision for an output; undefined where the output does not show it. */
+/** Returns the revision in an output, or undefined if it has none. */
 export function revisionOf(output: EtcdOutput): number | undefined {
   const header = "answer" in output ? output.answer["header"] : undefined;
   return header === undefined ? undefined : Number((header as Plain)["revision"] ?? 0);
@@ -74,7 +74,7 @@ interface Step {
   readonly output: EtcdOutput;
 }
 
-/** A write under way: `keys` as they will be, at `revision` if anything changes. */
+/** A write in progress. `keys` is the new content, and `revision` applies if anything changes. */
 interface Draft {
   readonly keys: Map<string, StoredKey>;
   readonly leases: ReadonlySet<number>;
@@ -153,7 +153,10 @@ function txn(draft: Draft, op: Extract<EtcdOp, { kind: "txn" }>): Plain {
   return { ...(succeeded && { succeeded }), ...(responses.length > 0 && { responses }) };
 }
 
-/** The header of a lease response has the revision when it was written, not that of the lease, so it is left out. */
+/**
+ * Grants a lease. The output omits the header, because etcd fills in its revision only when it
+ * responds.
+ */
 function grant(state: EtcdState, lease: number): Step {
   if (state.leases.has(lease)) {
     return { state, output: { refusal: "etcdserver: lease already exists" } };

@@ -19,7 +19,7 @@ interface Target extends AsyncDisposable {
 }
 
 for (const seed of seeds) {
-  test(`what concurrent clients see of ${targetName} is linearizable, seed ${seed}`, async (t) => {
+  test(`concurrent operations on ${targetName} are linearizable, seed ${seed}`, async (t) => {
     using folder = temporaryFolder();
     await using target = await start(folder.path, seed);
     const clients = Array.from({ length: 4 }, () => createRpcClient(target.baseUrl.slice(7)));
@@ -38,7 +38,7 @@ for (const seed of seeds) {
   });
 }
 
-/** The real one as it is; ours with faults: answers that are late, or refused although the request was done. */
+/** Starts a real etcd unmodified, or ours with injected delays and errors for applied requests. */
 async function start(folder: string, seed: number): Promise<Target> {
   if (realEtcd !== undefined) return startDefaultEtcd(folder);
   const etcd = await startEtcd({ seed, history: false });

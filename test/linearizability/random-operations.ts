@@ -6,12 +6,14 @@ const keys = ["a/1", "a/2", "b/1", "b/2"];
 const prefixes = ["a/", "b/", ""];
 const leases = [11, 12, 13];
 
-/** Generates one client's operations; the same for the same seed. Every written value is unique. */
+/**
+ * Generates one client's operations, deterministically for a seed. Every written value is unique.
+ */
 export class RandomOperations {
   readonly #random: Random;
   readonly #name: string;
   #values = 0;
-  /** The latest revision that it has seen, for transactions that compare with it. */
+  /** The latest revision that the client has seen, for use in transaction comparisons. */
   knownRevision = 0;
 
   constructor(random: Random, name: string) {

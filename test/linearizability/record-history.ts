@@ -6,19 +6,23 @@ import { RandomOperations } from "./random-operations.ts";
 
 /** One in this many calls is cancelled by its client soon after it started. */
 const givenUpOneIn = 30;
-/** The most such calls per client: each may take effect at any later time, which makes the search long. */
+/**
+ * The maximum number of canceled calls per client. Each may take effect at any later time, which
+ * slows the search.
+ */
 const maxGivenUp = 4;
 
 export interface RecordingOptions {
   readonly seed: number;
-  /** All of them at once. */
+  /** The clients, which run concurrently. */
   readonly clients: readonly EtcdClient[];
-  /** How many each client does, one after the other. */
+  /** The number of operations that each client runs sequentially. */
   readonly operations: number;
 }
 
 /**
- * What clients did and saw who worked on one store at the same time. The seed decides what they do, not who is first.
+ * Runs concurrent clients against one store and records their history. The seed determines the
+ * operations, but not their interleaving.
  */
 export async function recordHistory({
   seed,

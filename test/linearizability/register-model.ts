@@ -5,7 +5,7 @@ export type RegisterOp =
   | { readonly kind: "read"; readonly key: string }
   | { readonly kind: "write"; readonly key: string; readonly value: string };
 
-/** A read returns the value, or null where it does not exist; a write returns null. */
+/** A register. A read returns the value, or null if there is none. A write returns null. */
 export const registerModel: Model<string | null, RegisterOp, string | null> = {
   initial: null,
   step: (state, op) =>

@@ -2,12 +2,12 @@ import type { Plain } from "../conformance/plain-message.ts";
 import type { Operation } from "./checker.ts";
 import type { EtcdOp, EtcdOutput, EtcdState, KeyOp, StoredKey } from "./etcd-model.ts";
 
-/** What a key was, or that it was not there. */
+/** A key's observed state. */
 type Seen = Pick<StoredKey, "mod" | "value"> | "absent";
 
 /**
- * What reads show of the store at each revision. A read at revision 9 of a key last changed at 5 shows its value at 5,
- * 6, 7, 8 and 9.
+ * Derives what the reads reveal about the store at each revision. For example, a read at revision 9
+ * of a key that was last modified at 5 reveals its value at revisions 5 to 9.
  */
 export function storesSeen(
   operations: readonly Operation<EtcdOp, EtcdOutput>[],
@@ -46,7 +46,8 @@ function noteRead(
 }
 
 /**
- * The reads in an operation with their results; a transaction may have several, each of a key that it does not write.
+ * Lists an operation's reads with their results. A transaction may have several, but never reads a
+ * key that it writes.
  */
 function readsIn(op: EtcdOp, answer: Plain): readonly (readonly [KeyOp, Plain])[] {
   if (op.kind === "get" || op.kind === "list") return [[op, answer]];

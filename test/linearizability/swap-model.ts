@@ -1,6 +1,9 @@
 import type { Model } from "./checker.ts";
 
-/** An operation on one key. A swap writes only if the key has the expected value; null: if it does not exist. */
+/**
+ * An operation on one key. A swap writes only if the key has the expected value, where null means
+ * absent.
+ */
 export type SwapOp =
   | { readonly kind: "read" | "delete"; readonly key: string }
   | { readonly kind: "write"; readonly key: string; readonly value: string }
@@ -11,7 +14,7 @@ export type SwapOp =
       readonly value: string;
     };
 
-/** One key with compare and swap. Each operation returns what the key has after it. */
+/** A compare-and-swap register. Each operation returns the resulting value. */
 export const swapModel: Model<string | null, SwapOp, string | null> = {
   initial: null,
   step(state, op) {

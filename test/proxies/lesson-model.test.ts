@@ -9,11 +9,13 @@ import { changeScenario, readLesson } from "../../apps/playground-page/src/lesso
 import { startRun } from "../../apps/playground-page/src/simulation/start-run.ts";
 import { needs, parts } from "../harness/required-part.ts";
 
-/** The lesson's proxy: an HAProxy that looks at the status alone. */
+/** The lesson's proxy is an HAProxy that checks only the HTTP status. */
 const config = readFileSync(new URL("configurations/status-only.cfg", import.meta.url), "utf8");
 const lessonFile = new URL("../../apps/playground-page/lessons/25-proxy-lies.md", import.meta.url);
 
-/** The share of requests that a real HAProxy sends to followers, while nothing happens. */
+/**
+ * Measures the share of requests that a real HAProxy sends to followers when there are no faults.
+ */
 async function shareOfHaproxy(text: string): Promise<number> {
   const source = { file: "haproxy.cfg", text };
   const [verdict] = await checkProxies(
@@ -26,7 +28,9 @@ async function shareOfHaproxy(text: string): Promise<number> {
   return (measured("responses from a follower") ?? Number.NaN) / requests;
 }
 
-/** The same share of the lesson's model, from its first leader until that is stopped. */
+/**
+ * Measures the same share in the lesson's model, from the first election until that leader stops.
+ */
 async function shareOfModel(chosen: Readonly<Record<string, string | number>>): Promise<number> {
   const lesson = readLesson(readFileSync(lessonFile, "utf8"), "25-proxy-lies.md");
   const run = await startRun({ scenario: changeScenario(lesson, chosen), seed: 1, steps: [] });

@@ -59,7 +59,7 @@ const rulesOf = ({ engine, ...source }: ReturnType<typeof written>) =>
     .toSorted();
 
 test(
-  "what is generated for HAProxy, nginx and Caddy, and leaderlab proxy, pass every scenario",
+  "the generated HAProxy, nginx and Caddy configurations and leaderlab proxy pass every scenario",
   required,
   async () => {
     const leaderProxy: NamedProxy = { subject: "leaderlab proxy", proxy: { kind: "leader-proxy" } };
@@ -68,7 +68,10 @@ test(
   },
 );
 
-/** Naive configurations, with the linter's findings and the requirements that each breaks without any failure. */
+/**
+ * Naive configurations, with their lint findings and the requirements that they violate even
+ * without faults.
+ */
 const naive = [
   {
     config: written("haproxy", "status-only.cfg"),
@@ -113,7 +116,7 @@ const demandOf = {
   idle: "idle streams stay open",
 } as const;
 
-/** They mostly wait. */
+/** These tests mostly wait, so they run concurrently. */
 describe("in front of clusters", { concurrency: 2 }, () => {
   test("naive configurations fail without any failure of a node", required, async () => {
     const verdicts = await check(
@@ -150,7 +153,7 @@ describe("in front of clusters", { concurrency: 2 }, () => {
   });
 
   test(
-    "a proxy that runs is checked where it is, with nodes where it expects them",
+    "a running proxy is checked in place, with nodes at the addresses that it expects",
     needs(haproxy),
     async () => {
       using folder = temporaryFolder();

@@ -5,19 +5,19 @@ import { freePort } from "../harness/free-port.ts";
 import { leaderlab } from "../harness/leaderlab.ts";
 import { type ProcessSize, sizeOf } from "./soak.ts";
 
-/** What an etcd did with many connections at once. */
+/** The result of holding many connections to one etcd. */
 export interface ConnectionsResult {
   readonly connections: number;
-  /** Those that were answered while all others were open. */
+  /** The number of connections that served a request while all were open. */
   readonly answered: number;
   readonly before: ProcessSize;
   readonly during: ProcessSize;
 }
 
-/** Connections that are opened at a time. */
+/** The number of connections to open concurrently. */
 const batch = 100;
 
-/** Opens so many connections to one etcd, and asks something on each while all of them are open. */
+/** Opens the given number of connections to one etcd, then sends a request on each. */
 export async function holdConnections(connections: number): Promise<ConnectionsResult> {
   const address = `http://127.0.0.1:${await freePort()}`;
   const urls = [`--listen-client-urls=${address}`, `--advertise-client-urls=${address}`];
@@ -40,7 +40,7 @@ export async function holdConnections(connections: number): Promise<ConnectionsR
   return { connections, answered, before, during };
 }
 
-/** Reads a key; resolves with the status of gRPC. */
+/** Reads a key and returns the gRPC status code. */
 async function read(session: ClientHttp2Session): Promise<unknown> {
   const message = etcd.kv.methods.Range.encodeRequest({ key: Buffer.from("a") });
   const head = Buffer.alloc(5);

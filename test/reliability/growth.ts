@@ -8,7 +8,7 @@ import { createRpcClient } from "@leaderlab/rpc/client";
 import { leaderlabBin } from "../harness/leaderlab.ts";
 import { temporaryFolder } from "../harness/temporary-folder.ts";
 
-/** What something costs at its usual size, and at ten times that size. */
+/** The cost of an operation at a typical size and at ten times that size. */
 export interface Growth {
   readonly what: string;
   readonly unit: string;
@@ -16,7 +16,7 @@ export interface Growth {
   readonly tenfold: number;
 }
 
-/** Processor time of this process and its ended children, in milliseconds. */
+/** Measures the CPU time that this process spends on `work`, in milliseconds. */
 function cpuMs(work: () => void): number {
   const before = process.cpuUsage();
   work();
@@ -24,18 +24,18 @@ function cpuMs(work: () => void): number {
   return (user + system) / 1000;
 }
 
-/** Runs a command, and returns the milliseconds that it took; the same for any exit code. */
+/** Runs a CLI command and returns its duration in milliseconds. Ignores the exit code. */
 function commandMs(args: readonly string[]): number {
   const begin = performance.now();
   try {
     execFileSync(process.execPath, [leaderlabBin, ...args], { stdio: "ignore" });
   } catch {
-    // What `check` finds is not the point here.
+    // Only the duration matters, not what `check` finds.
   }
   return performance.now() - begin;
 }
 
-/** Measures each of the things whose size users choose. */
+/** Measures how each operation scales with the size of its input. */
 export async function measureGrowth(): Promise<readonly Growth[]> {
   using folder = temporaryFolder();
   const place = (name: string) => join(folder.path, name);
@@ -88,7 +88,7 @@ function rangeMs(size: 1 | 10): number {
   return whole / repetitions;
 }
 
-/** The mean time of an invoice when there are 1,000 and when there are 10,000. */
+/** Measures the mean time to add an invoice, with 1,000 and with 10,000 existing invoices. */
 async function invoiceMs(): Promise<readonly number[]> {
   await using node = await startLnd();
   const client = createRpcClient(node.rpcAddress, { ca: Buffer.from(node.cert) });

@@ -5,7 +5,7 @@ import type { ProcessSize } from "./soak.ts";
 const sizeText = ({ mib, descriptors }: ProcessSize) => `${mib} MiB and ${descriptors} open files`;
 const count = (value: number) => value.toLocaleString("en");
 
-/** The section about reliability, as Markdown. */
+/** Renders the reliability section as Markdown. */
 export function renderReliability({ soak, connections, fuzz, faults, growth }: Measured): string {
   const { before, during } = connections;
   const perConnection = ((during.mib - before.mib) * 1024) / connections.connections;

@@ -15,7 +15,7 @@ const sizes = isQuick
   ? { minutes: 0.5, connections: 500, inputs: 100, seeds: 5 }
   : { minutes: 2, connections: 5000, inputs: 1000, seeds: 100 };
 
-/** Simulated clusters under random faults: how many faults of each kind, and whether an invariant was violated. */
+/** Simulates clusters under random faults, and counts faults by kind and invariant violations. */
 async function survive(seeds: number) {
   const faults = new Map<string, number>();
   let violations = 0;
@@ -31,7 +31,7 @@ async function survive(seeds: number) {
   return { seeds, minutesEach: 10, faults, violations };
 }
 
-/** Runs the fuzzer; resolves with what it says of each kind of input. */
+/** Runs the fuzz tests and returns the kinds of input that passed. */
 async function fuzz(inputs: number) {
   const file = fileURLToPath(new URL("../fuzz/fuzz.test.ts", import.meta.url));
   const script = fileURLToPath(new URL("../../scripts/run-tests.mjs", import.meta.url));
@@ -54,5 +54,5 @@ const text = renderReliability(measured);
 console.log(text);
 if (!isQuick) writeSection(text);
 
-/** Everything on the page. */
+/** All measurements in the reliability section. */
 export type Measured = typeof measured;

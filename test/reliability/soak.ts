@@ -3,19 +3,19 @@ import { Agent, request } from "node:https";
 import { createRealClock } from "@leaderlab/clock/real";
 import { leaderlab } from "../harness/leaderlab.ts";
 
-/** What a cluster under failovers did with the writes that it acknowledged. */
+/** The result of writing to a cluster during repeated failovers. */
 export interface SoakResult {
   readonly minutes: number;
   readonly failovers: number;
   readonly acknowledged: number;
-  /** Requests that failed or were answered with an error, while nobody led. */
+  /** The number of requests that failed, as they do while there is no leader. */
   readonly refused: number;
   readonly lost: number;
   readonly before: ProcessSize;
   readonly after: ProcessSize;
 }
 
-/** What a process takes of the machine. */
+/** A process's resource usage. */
 export interface ProcessSize {
   readonly mib: number;
   readonly descriptors: number;
@@ -29,13 +29,15 @@ interface Snapshot {
 
 const clock = createRealClock();
 const writers = 8;
-/** The leader is killed this often, and started again halfway. */
+/** The interval between leader kills. The killed node restarts halfway through the interval. */
 const killEveryMs = 8000;
-/** Until here caches fill and code is compiled; then memory is measured first. */
+/** The fraction of the run spent warming up caches and the JIT before memory is first measured. */
 const warmPart = 0.25;
 const pageSize = 1000;
 
-/** Adds invoices through the proxy while one leader after the other is killed, and then looks for each of them. */
+/**
+ * Adds invoices through the proxy while repeatedly killing the leader, then counts lost invoices.
+ */
 export async function soak(minutes: number): Promise<SoakResult> {
   const ports = ["--port", "0", "--etcd-port", "0", "--rest-port", "0", "--rpc-port", "0"];
   const flags = ["--json", "--ttl", "2", "--proxy-ports", "0,0,0", ...ports];
@@ -82,7 +84,7 @@ export async function soak(minutes: number): Promise<SoakResult> {
   return { minutes, failovers, acknowledged, refused, lost, before: before ?? after, after };
 }
 
-/** The memory and the open files of a process. */
+/** Reads a process's resident memory and its number of open file descriptors. */
 export function sizeOf(pid: number): ProcessSize {
   const status = readFileSync(`/proc/${pid}/status`, "utf8");
   return {
@@ -91,7 +93,7 @@ export function sizeOf(pid: number): ProcessSize {
   };
 }
 
-/** Adds and lists invoices over REST. The nodes' certificates are not known to it. */
+/** Adds and lists invoices over REST, without verifying the nodes' certificates. */
 class InvoiceClient {
   readonly #address: string;
   readonly #macaroonPath: string;
@@ -102,7 +104,7 @@ class InvoiceClient {
     this.#macaroonPath = macaroonPath;
   }
 
-  /** The new invoice's hash; undefined when it was not acknowledged. */
+  /** Adds an invoice and returns its hash, or undefined if the request was not acknowledged. */
   async add(): Promise<string | undefined> {
     const reply = await this.#ask("/v1/invoices", { value: "1" }).catch(() => undefined);
     return reply?.["r_hash"] as string | undefined;

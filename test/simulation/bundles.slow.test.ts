@@ -8,7 +8,7 @@ import { build } from "esbuild";
 import { temporaryFolder } from "../harness/temporary-folder.ts";
 import { root } from "../tidy/source-files.ts";
 
-/** A package as one file for browsers, and the modules of Node that it still needs. */
+/** Bundles a package for browsers, and lists the Node modules that it still imports. */
 async function bundleForBrowsers(entry: string) {
   const { metafile, outputFiles } = await build({
     stdin: { contents: `export * from "${entry}"`, resolveDir: join(root, "test") },
@@ -29,12 +29,12 @@ async function bundleForBrowsers(entry: string) {
   return { text: file.text, modules: [...modules].sort() };
 }
 
-test("what reads and judges files bundles for a browser, with a shell that only gzip needs Node for", async () => {
+test("the file checker bundles for a browser, and only its shell's gzip needs Node", async () => {
   const { modules } = await bundleForBrowsers("@leaderlab/check/lint");
   assert.deepEqual(modules, ["buffer", "zlib"]);
 });
 
-test("a simulation bundles for a browser, needs only Buffer of Node, and gives the same timeline", async () => {
+test("a simulation bundles for a browser, needs only Node's Buffer, and gives the same timeline", async () => {
   const { text, modules } = await bundleForBrowsers("@leaderlab/cluster/memory");
   assert.deepEqual(modules, ["buffer"]);
 

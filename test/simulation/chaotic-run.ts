@@ -1,6 +1,6 @@
 /**
- * A simulated cluster with a bit of everything going wrong, by chance from its seed. As a program it prints the hash of
- * its timeline: `node --import tsx --conditions=source test/simulation/chaotic-run.ts SEED`.
+ * Simulates a cluster with a seeded mix of random faults. When run as a script, it prints the hash
+ * of the timeline: `node --import tsx --conditions=source test/simulation/chaotic-run.ts SEED`.
  */
 import { createHash } from "node:crypto";
 import { fileURLToPath } from "node:url";
@@ -17,7 +17,7 @@ import {
 const rounds = process.env["LEADERLAB_THOROUGH"] === "1" ? 30 : 12;
 const roundMs = 15_000;
 
-/** The timeline of a run, as JSON lines. */
+/** Runs the simulation and returns its timeline as JSON lines. */
 export async function chaoticTimeline(seed: number): Promise<string> {
   const cluster = await startCluster({ runtime: "memory", seed, nodes: 5, sessionTtlSeconds: 5 });
   const { nodes, clock, time } = cluster;

@@ -10,7 +10,7 @@ const program = fileURLToPath(new URL("./chaotic-run.ts", import.meta.url));
 
 const hashOf = (text: string) => createHash("sha256").update(text).digest("hex");
 
-/** The hash of a run in a process of its own. */
+/** Runs the simulation in a child process and returns the hash of its timeline. */
 async function hashElsewhere(seed: number): Promise<string> {
   const loader = ["--import", "tsx", "--conditions=source"];
   const { stdout } = await promisify(execFile)(process.execPath, [...loader, program, `${seed}`]);
@@ -27,7 +27,7 @@ test("the same seed gives the same timeline twice in one process, with any fault
   }
 });
 
-test("another process gives the same timeline for the same seed, and another one for another", async () => {
+test("another process gives the same timeline for the same seed, and a different one for a different seed", async () => {
   const [here, there, other] = await Promise.all([
     chaoticTimeline(4).then(hashOf),
     hashElsewhere(4),

@@ -11,7 +11,9 @@ import { plantedBugs } from "../../packages/cluster/src/testing/planted-bugs.ts"
 
 const shape = { nodes: 3, ttlSeconds: 5, durationMs: 300_000 };
 
-/** A seed for each bug that finds it and shrinks soon: a hunt from seed 1 on takes minutes for all. */
+/**
+ * For each bug, a seed that triggers it and shrinks quickly. Searching from seed 1 takes minutes.
+ */
 const findingSeeds: { readonly [bug: string]: number } = {
   "a lease that runs out leaves its keys behind": 1,
   "an answered keep-alive does not renew the lease": 2,
@@ -22,7 +24,7 @@ const findingSeeds: { readonly [bug: string]: number } = {
   "a resignation deletes the keys of all": 4,
 };
 
-/** LEADERLAB_SEEDS=N hunts each bug through the seeds from 1 to N, with all the shrinking that it takes. */
+/** LEADERLAB_SEEDS=N searches seeds 1 to N for each bug, with no limit on shrinking. */
 const hunted = Number(process.env["LEADERLAB_SEEDS"] ?? 0);
 const shrinking = hunted > 0 ? {} : { maxRuns: 24 };
 const runner = "node scripts/run-tests.mjs";
@@ -30,7 +32,7 @@ const hunt = `LEADERLAB_SEEDS=40 ${runner} test/simulation/planted-bugs.slow.tes
 const maxSpans = hunted > 0 ? 4 : 3;
 
 for (const planted of plantedBugs) {
-  // Shrinking takes dozens of runs: without a hunt it is tried with the first bug.
+  // Shrinking takes dozens of runs, so by default it is tested only with the first bug.
   const isShrunk = hunted > 0 || planted === plantedBugs[0];
   const shrinks = isShrunk ? ", and shrinks the schedule" : "";
   test(`a sweep finds that ${planted.name}, names ${planted.breaks}${shrinks}`, async (t) => {

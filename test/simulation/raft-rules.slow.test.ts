@@ -9,7 +9,7 @@ const steps = Number(process.env["LEADERLAB_OPERATIONS"] ?? 5000);
 const { seeds, again } = seedsOf("test/simulation/raft-rules.slow.test.ts", { steps }, 40);
 
 for (const members of [3, 5]) {
-  test(`${members} members keep raft's promises, whatever happens to them`, (t) => {
+  test(`${members} members keep raft's safety properties under random faults`, (t) => {
     let terms = 0;
     let entries = 0;
     for (const seed of seeds) {
@@ -28,7 +28,7 @@ for (const members of [3, 5]) {
 }
 
 for (const [name, bug] of Object.entries(raftBugs)) {
-  test(`it is found that ${name}`, (t) => {
+  test(`the checker detects that ${name}`, (t) => {
     for (let seed = 1; seed <= 200; seed++) {
       const broken = brokenRule(seed, bug);
       if (broken === undefined) continue;

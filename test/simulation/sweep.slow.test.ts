@@ -23,7 +23,7 @@ test(`with any faults, no invariant is violated: ${seeds.length} seeds`, async (
   }
 });
 
-test("the same seed gives the same timeline twice, and another seed another one", async () => {
+test("the same seed gives the same timeline twice, and a different seed gives a different one", async () => {
   const hashOf = async (seed: number) => {
     const options = { seed, nodes: 4, ttlSeconds: 5, durationMs: 120_000 };
     const { hash } = await simulate(options, drawSchedule({ ...options, profile: "chaos" }));

@@ -23,7 +23,7 @@ const timings = computeTimings(settings);
 const count = process.env["LEADERLAB_THOROUGH"] === "1" ? 12 : 4;
 const seeds = Array.from({ length: count }, (_, index) => index + 1);
 
-/** A cluster whose leader has led for a while that differs from seed to seed. */
+/** Starts a cluster and lets its leader run for a seed-dependent time. */
 async function leadingFor(seed: number): Promise<Cluster> {
   const lndFlags = () => ["--healthcheck.leader.interval=10s"];
   const options = { runtime: "memory", seed, nodes: 2, sessionTtlSeconds: 5, lndFlags } as const;
@@ -44,7 +44,7 @@ function within(name: TimingName, ms: number, seed: number): void {
   assert.ok(isWithin, `seed ${seed}: ${name} took ${ms} ms, not from ${minMs} to ${maxMs}`);
 }
 
-test("after a kill no simulation takes longer than the formula, or less time", async () => {
+test("after a kill, the simulated failover time stays within the formula's bounds", async () => {
   for (const seed of seeds) {
     await using cluster = await leadingFor(seed);
     const killedMs = cluster.clock.now();
@@ -57,7 +57,7 @@ test("after a kill no simulation takes longer than the formula, or less time", a
   }
 });
 
-test("a leader that is cut off notices, and overlaps the next one, for no longer than the formula says", async () => {
+test("a partitioned leader's detection time and overlap stay within the formula's bounds", async () => {
   for (const seed of seeds) {
     await using cluster = await leadingFor(seed);
     const cutMs = cluster.clock.now();
@@ -72,7 +72,7 @@ test("a leader that is cut off notices, and overlaps the next one, for no longer
   }
 });
 
-test("what many seeds measure never leaves the formula, whatever the settings", async () => {
+test("measurements over many seeds stay within the formula's bounds for any settings", async () => {
   for (const [ttlSeconds, intervalMs, attempts] of [
     [90, 60_000, 1],
     [2, 5000, 2],
@@ -94,7 +94,7 @@ test("what many seeds measure never leaves the formula, whatever the settings", 
   }
 });
 
-test("the same settings and seeds give the same distribution, and a limit ends it between two seeds", async () => {
+test("the same settings and seeds give the same distribution, and a limit stops sampling between seeds", async () => {
   const [first, again] = [
     await simulateTimings(settings, { seeds: 2 }),
     await simulateTimings(settings, { seeds: 2 }),

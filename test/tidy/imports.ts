@@ -1,7 +1,7 @@
 import { dirname, join } from "node:path/posix";
 import { packageOf, type SourceFile } from "./source-files.ts";
 
-/** One import as it is written. */
+/** An import specifier and the file that contains it. */
 export interface Import {
   readonly from: string;
   readonly specifier: string;
@@ -17,14 +17,17 @@ export function importsOf({ path, text }: SourceFile): readonly Import[] {
   }));
 }
 
-/** The package or file that an import means: `@leaderlab/clock`, `express`, `packages/rpc/src/routing/status.ts`. */
+/**
+ * Resolves an import to a package name or a file path, such as `@leaderlab/clock` or
+ * `packages/rpc/src/routing/status.ts`.
+ */
 export function targetOf({ from, specifier }: Import): string {
   if (specifier.startsWith(".")) return join(dirname(from), specifier);
   const parts = specifier.split("/");
   return specifier.startsWith("@") ? parts.slice(0, 2).join("/") : (parts[0] ?? "");
 }
 
-/** Which of our packages each package may import: the arrows of ARCHITECTURE.md. */
+/** The workspace packages that each package may import, as documented in ARCHITECTURE.md. */
 export const allowedImports: { readonly [name: string]: readonly string[] } = {
   clock: [],
   golang: [],
@@ -137,7 +140,7 @@ export const npmHomes: { readonly [name: string]: RegExp } = {
   express: /^apps\/playground\//,
 };
 
-/** Chains of files that import each other in a circle, if only for types, each as a list of paths. */
+/** Finds import cycles, including type-only imports. Each cycle is a list of paths. */
 export function importCycles(files: readonly SourceFile[]): readonly (readonly string[])[] {
   const known = new Set(files.map(({ path }) => path));
   const edges = new Map(
@@ -161,7 +164,10 @@ export function importCycles(files: readonly SourceFile[]): readonly (readonly s
   return cycles;
 }
 
-/** The short name of one of our packages (`clock` of `@leaderlab/clock`), or undefined for another's. */
+/**
+ * Returns a workspace package's short name (`clock` for `@leaderlab/clock`), or undefined if the
+ * target is a third-party package or a file in the importing package.
+ */
 export function ownPackage(target: string, path: string): string | undefined {
   if (target.startsWith("@leaderlab/")) return target.slice("@leaderlab/".length);
   if (/^(packages|apps)\//.test(target) && packageOf(target) !== packageOf(path))

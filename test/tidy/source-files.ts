@@ -2,7 +2,7 @@ import { execFileSync } from "node:child_process";
 import { readFileSync } from "node:fs";
 import { fileURLToPath } from "node:url";
 
-/** The folder of the workspace. */
+/** The repository root. */
 export const root = fileURLToPath(new URL("../..", import.meta.url));
 
 /** A file of the project. */
@@ -12,7 +12,7 @@ export interface SourceFile {
   readonly text: string;
 }
 
-/** Every text file of the project: tracked or new, but not ignored. */
+/** Lists the project's text files, tracked or untracked, except those that git ignores. */
 export function projectFiles(): readonly SourceFile[] {
   const listed = execFileSync(
     "git",
@@ -29,17 +29,17 @@ export function projectFiles(): readonly SourceFile[] {
       try {
         return [{ path, text: readFileSync(`${root}/${path}`, "utf8") }];
       } catch {
-        return []; // deleted, but not yet in git's eyes
+        return []; // The file was deleted but is still in git's index.
       }
     });
 }
 
-/** The TypeScript that people write: neither generated nor recorded. */
+/** Lists the TypeScript files that are not generated. */
 export function typeScriptFiles(): readonly SourceFile[] {
   return projectFiles().filter(({ path }) => /\.ts$/.test(path) && !/\/gen\//.test(path));
 }
 
-/** As `typeScriptFiles`, without tests and what only tests use. */
+/** Like `typeScriptFiles`, but excludes tests and test helpers. */
 export function shippedFiles(): readonly SourceFile[] {
   return typeScriptFiles().filter(
     ({ path }) =>
@@ -47,7 +47,7 @@ export function shippedFiles(): readonly SourceFile[] {
   );
 }
 
-/** `etcd-core` of `packages/etcd-core/src/…`. */
+/** Returns the package that contains a path, such as `etcd-core` for `packages/etcd-core/src/…`. */
 export function packageOf(path: string): string {
   return path.split("/")[1] ?? "";
 }

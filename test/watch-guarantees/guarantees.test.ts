@@ -69,7 +69,7 @@ test("a watcher that receives every event unchanged breaks no guarantee", () => 
   assert.deepEqual(broken([reported(a2)], { startRevision: 0 }), [], "from its creation on");
 });
 
-test("each broken guarantee is known by its name", () => {
+test("each violated guarantee is reported by name", () => {
   assert.deepEqual(broken([reported(a2), reported(a4), reported(b3)]), ["ordered"]);
   assert.deepEqual(broken([reported(a2), reported(b3), reported(b3)]), ["unique", "atomic"]);
   assert.deepEqual(
@@ -96,7 +96,7 @@ test("each broken guarantee is known by its name", () => {
   assert.deepEqual(broken([reported(a2)], { without: "PUT" }), ["filter"]);
 });
 
-test("fragments of one revision are one message, and a compacted record may be missing", () => {
+test("fragments of one revision count as one message, and a compacted record may be missing", () => {
   const [first, second] = [reported(deletion("a")), reported(deletion("b"))];
   const parts = [reported(a2, b3, a4), { ...first, isFragment: true }, second];
   assert.deepEqual(broken(parts), []);

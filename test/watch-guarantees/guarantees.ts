@@ -10,22 +10,22 @@ import {
   type WatchWish,
 } from "./watch-record.ts";
 
-/** What is known of the store that was watched. */
+/** The actual history of the watched store. */
 export interface Truth {
   readonly events: readonly TrueEvent[];
-  /** Each as `KEY at REVISION`. */
+  /** The events, keyed by `KEY at REVISION`. */
   readonly byName: ReadonlyMap<string, TrueEvent>;
-  /** The greatest revision at which history was compacted; 0 for none. */
+  /** The highest compacted revision, or 0 if there was no compaction. */
   readonly compacted: number;
 }
 
-/** What is known when these events are. */
+/** Builds a `Truth` from the store's events. */
 export function truthOf(events: readonly TrueEvent[], compacted: number): Truth {
   const byName = new Map(events.map((event) => [`${event.key} at ${event.revision}`, event]));
   return { events, byName, compacted };
 }
 
-/** How a record breaks a guarantee, one line for each place. */
+/** Checks a watcher's record against one guarantee, and returns one line per violation. */
 export type Check = (record: WatchRecord, truth: Truth) => readonly string[];
 
 /**
@@ -40,7 +40,7 @@ export const guarantees: Readonly<Record<string, Check>> = {
       revisionOfEvent(b) < revisionOfEvent(a) ? [`${shown(b)} after ${shown(a)}`] : [],
     ),
 
-  /** No event comes twice. */
+  /** No event is delivered twice. */
   unique: ({ messages }) => {
     const seen = new Set<string>();
     return eventsOf(messages).flatMap((event) => {
@@ -73,8 +73,8 @@ export const guarantees: Readonly<Record<string, Check>> = {
   },
 
   /**
-   * A watcher from a revision receives that revision first, and nothing before it. One from now on may receive the
-   * revision that etcd names when it accepts it: a write can come between the two.
+   * A watcher with a start revision receives nothing before that revision. A watcher without one
+   * may receive the revision in its creation response, because a write can race with the creation.
    */
   resumable: ({ wish, messages }) => {
     const first = eventsOf(messages)[0];
@@ -84,7 +84,7 @@ export const guarantees: Readonly<Record<string, Check>> = {
       : [];
   },
 
-  /** Progress at a revision means that all events up to it have arrived. */
+  /** A progress notification means that all events up to its revision have arrived. */
   bookmarkable: ({ wish, messages }, truth) => {
     const problems: string[] = [];
     const missing = wanted(wish, messages, truth).toReversed();
@@ -105,7 +105,7 @@ export const guarantees: Readonly<Record<string, Check>> = {
     return problems;
   },
 
-  /** The previous record is sent on request, unless it is compacted. */
+  /** The previous key-value is sent if requested, unless it has been compacted. */
   prevKV: ({ wish, messages }, truth) =>
     eventsOf(messages).flatMap((event) => {
       const { before } = trueEvent(event, truth) ?? {};
@@ -115,7 +115,9 @@ export const guarantees: Readonly<Record<string, Check>> = {
       return isGone ? [] : [`${shown(event)} has prev_kv ${JSON.stringify(event["prev_kv"])}`];
     }),
 
-  /** An event has the key's new state, so its revisions identify a creation. */
+  /**
+   * An event carries the key's new state, so its revisions show whether the key was just created.
+   */
   isCreate: ({ messages }, truth) =>
     eventsOf(messages).flatMap((event) => {
       const happened = trueEvent(event, truth);
@@ -133,14 +135,14 @@ export const guarantees: Readonly<Record<string, Check>> = {
     }),
 };
 
-/** Every guarantee that a record breaks, with how. */
+/** Lists all violations in a watcher's record, each with the name of the guarantee. */
 export function brokenGuarantees(record: WatchRecord, truth: Truth): readonly string[] {
   return Object.entries(guarantees).flatMap(([name, check]) =>
     check(record, truth).map((problem) => `${name}: ${problem}`),
   );
 }
 
-/** The events that a watcher must receive, in order. */
+/** Returns the events that a watcher must receive, in order. */
 export function wanted(
   wish: WatchWish,
   messages: readonly WatchMessage[],
@@ -158,7 +160,7 @@ function firstRevision({ startRevision }: WatchWish, messages: readonly WatchMes
   return startRevision > 0 ? startRevision : (created?.revision ?? 0) + 1;
 }
 
-/** A message that is about nothing else. */
+/** Whether a message is a progress notification. */
 function isProgress({ created, canceled, events }: WatchMessage): boolean {
   return !created && !canceled && events.length === 0;
 }

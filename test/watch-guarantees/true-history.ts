@@ -9,20 +9,20 @@ import {
   type StoredKey,
 } from "../linearizability/etcd-model.ts";
 
-/** A change of a key, as it was. */
+/** A change to a key that actually happened. */
 export interface TrueEvent {
   readonly revision: number;
   readonly type: "PUT" | "DELETE";
   readonly key: string;
-  /** What it became; undefined for a deletion. */
+  /** The key's new state, or undefined for a deletion. */
   readonly stored: StoredKey | undefined;
-  /** What it was before. */
+  /** The key's previous state. */
   readonly before: StoredKey | undefined;
 }
 
 /**
- * Every change of a store, by revision, from the responses to its writers. Each revision is used once, so the writes in
- * the order of their revisions are the true history. Fails where a writer got a different response.
+ * Reconstructs a store's history from the responses to its writes. Each revision is used once, so
+ * sorting the writes by revision gives the true order. Throws if a response contradicts that order.
  */
 export function trueHistory(
   writes: readonly (readonly [EtcdOp, EtcdOutput])[],
@@ -41,7 +41,7 @@ export function trueHistory(
   return events;
 }
 
-/** Whether a write changed anything; one that did not has the revision of the one before. */
+/** Whether a write changed anything. A no-op write reports the previous write's revision. */
 function hasChanged(op: EtcdOp, answer: Plain): boolean {
   if (op.kind === "put") return true;
   if (op.kind !== "txn") return answer["deleted"] !== undefined;

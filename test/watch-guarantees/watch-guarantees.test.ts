@@ -23,9 +23,9 @@ const { seeds, again } = seedsOf(
   1,
 );
 const writers = 3;
-/** How many revisions a compaction leaves. */
+/** The number of revisions that each compaction retains. */
 const historyLeft = 300;
-/** Values so long that a client which does not read fills every buffer on the way. */
+/** Large values ensure that a client that stops reading fills every buffer along the way. */
 const padding = "x".repeat(1500);
 
 const all: WatchWish = { prefix: "", startRevision: 1, prevKv: true };
@@ -41,8 +41,9 @@ const kinds: Readonly<Record<string, readonly WatchWish[]>> = {
 };
 
 /**
- * What Debian's etcd 3.4.23 breaks, and later versions do not: requested progress overtakes events
- * (https://github.com/etcd-io/etcd/issues/15220), and a deletion at exactly the compacted revision is lost
+ * Whether a violation is a known bug of Debian's etcd 3.4.23 that later versions fixed. Requested
+ * progress notifications overtake events (https://github.com/etcd-io/etcd/issues/15220), and a
+ * deletion at exactly the compacted revision is lost
  * (https://github.com/etcd-io/etcd/issues/18089).
  */
 function isDefectOf34(broken: string, { compactions }: Played): boolean {
@@ -79,7 +80,7 @@ test("a lost message breaks a guarantee", {
 }, async () => {
   await using server = await startEtcd({ seed: 1, history: false });
   const loss = server.injectFault({ method: "Watch", at: "response", drop: true, rate: 0.02 });
-  // The end itself must not be lost: a client that waits for it would wait forever.
+  // Stop dropping messages before the end marker, or clients would wait for it forever.
   const beforeEnd = () => loss[Symbol.dispose]();
   const { records, truth } = await play(server.endpoint.slice(7), 1, { count: 200, beforeEnd });
   const broken = records.flatMap((record) => brokenGuarantees(record, truth));
@@ -96,7 +97,7 @@ interface Played {
   readonly compactions: readonly number[];
 }
 
-/** Watches in every way while several clients write and one compacts. */
+/** Runs all kinds of watchers while several clients write and one compacts. */
 async function play(
   address: string,
   seed: number,
@@ -184,14 +185,14 @@ function nextWrite(generator: RandomOperations): EtcdOp {
   }
 }
 
-/** With large values, and without leases. */
+/** Pads an operation's values and removes its leases. */
 function padded<Op extends EtcdOp>(op: Op): Op {
   if (op.kind === "put") return { kind: op.kind, key: op.key, value: op.value + padding } as Op;
   if (op.kind !== "txn") return op;
   return { ...op, success: op.success.map(padded), failure: op.failure.map(padded) };
 }
 
-/** The real one as it is; ours with streams that break, and answers that are late. */
+/** Starts a real etcd unmodified, or ours with injected stream resets and delays. */
 async function startTarget(
   folder: string,
   seed: number,

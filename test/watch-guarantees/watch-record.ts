@@ -1,9 +1,9 @@
 import type { Plain } from "../conformance/plain-message.ts";
 
-/** A watcher's request. It watches keys with a prefix. */
+/** The parameters of a watch on a key prefix. */
 export interface WatchWish {
   readonly prefix: string;
-  /** 0: from now on. */
+  /** The start revision, or 0 to watch from now on. */
   readonly startRevision: number;
   readonly prevKv: boolean;
   readonly without?: "PUT" | "DELETE";
@@ -11,34 +11,34 @@ export interface WatchWish {
 
 /** A message to a watcher, in plain form. */
 export interface WatchMessage {
-  /** Of the header. */
+  /** The revision in the header. */
   readonly revision: number;
   readonly created: boolean;
   readonly canceled: boolean;
   /** 0, unless the requested history has been compacted. */
   readonly compactRevision: number;
-  /** More of the same revision follows. */
+  /** Whether more fragments follow. */
   readonly isFragment: boolean;
   readonly events: readonly Plain[];
 }
 
-/** One watcher from its creation to its end, with everything it received, and the progress of its stream. */
+/** Everything that one watcher received, including its stream's progress notifications. */
 export interface WatchRecord {
   readonly wish: WatchWish;
   readonly messages: readonly WatchMessage[];
 }
 
-/** The revision that an event is about. */
+/** Returns an event's revision. */
 export function revisionOfEvent(event: Plain): number {
   return Number((event["kv"] as Plain)["mod_revision"]);
 }
 
-/** The key that an event is about. */
+/** Returns an event's key. */
 export function keyOfEvent(event: Plain): string {
   return String((event["kv"] as Plain)["key"] ?? "");
 }
 
-/** The latest revision of which a watcher received an event; 0 for none. */
+/** Returns the revision of the last event that a watcher received, or 0 if there is none. */
 export function lastRevision({ messages }: WatchRecord): number {
   const event = messages.flatMap(({ events }) => events).at(-1);
   return event === undefined ? 0 : revisionOfEvent(event);

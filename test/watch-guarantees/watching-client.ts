@@ -12,22 +12,28 @@ import {
 
 const { Watch } = etcd.watch.methods;
 
-/** The key under each prefix that is put and deleted when all else is written. */
+/** The end marker, which is put and deleted under each prefix after all other writes. */
 export const endKey = "~end";
 
 export interface WatchingOptions {
   readonly rpc: RpcClient;
-  /** Watchers on one stream. */
+  /** The watchers to create on one stream. */
   readonly wishes: readonly WatchWish[];
   /** Awaited after each message, to simulate a slow client. */
   readonly pace?: (messages: number) => Promise<void>;
-  /** After how many messages the stream is broken off, to be resumed on a new one; asked each time. Default: never. */
+  /**
+   * Returns the number of messages after which to cancel the stream and resume on a new one. Called
+   * once per stream. By default the stream is never canceled.
+   */
   readonly messagesPerStream?: () => number;
   /** Requests progress after this many messages. */
   readonly progressEvery?: number;
 }
 
-/** Watches until each watcher has seen the end; resumes where a stream breaks and where history is gone. */
+/**
+ * Watches until every watcher has seen the end marker, resuming after stream errors and
+ * compactions.
+ */
 export async function watchToTheEnd(options: WatchingOptions): Promise<readonly WatchRecord[]> {
   const watchers = options.wishes.map((wish) => new ResumedWatcher(wish));
   for (let streams = 0; watchers.some(({ isAtEnd }) => !isAtEnd); streams++) {
@@ -42,7 +48,7 @@ interface KeptRecord extends WatchRecord {
   readonly messages: WatchMessage[];
 }
 
-/** One request over all its streams: a record for each watcher that was created for it. */
+/** One logical watch across reconnects, with a record for each watcher that was created for it. */
 class ResumedWatcher {
   readonly records: KeptRecord[] = [];
   readonly #wish: WatchWish;
@@ -53,8 +59,8 @@ class ResumedWatcher {
   }
 
   /**
-   * Where a new watcher starts: after the last event received, or at the start of the history if that has been
-   * compacted.
+   * Returns the request for the next watcher. It starts after the last received event, or at the
+   * oldest available revision if that event has been compacted.
    */
   resume(): WatchWish {
     let { startRevision } = this.#wish;
@@ -105,7 +111,7 @@ async function watchOneStream(
       const id = Number(plain["watch_id"] ?? 0);
       const message = messageOf(plain);
       const watcher = byId.get(id);
-      // Progress of the whole stream has no watcher's id.
+      // A stream-wide progress notification has no watch ID, so it goes to every watcher.
       for (const reported of watcher === undefined ? byId.values() : [watcher])
         reported.take(message);
       if (watcher !== undefined && message.canceled) {

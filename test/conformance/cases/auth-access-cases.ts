@@ -25,10 +25,10 @@ type Facts = Pick<RealmCase, "given" | "differs" | "masked">;
 
 const among = (by: By): readonly User[] => (by === "anonymous" || by === "forger" ? [] : [by]);
 
-/** A user of the realm sends a request, which succeeds. */
+/** Builds a case in which the user's request succeeds. */
 const may = (by: By, what: string, ask: Ask, answer: Plain, facts: Facts = {}): Case =>
   inRealm({ name: `${by} may ${what}`, among: among(by), ask: { ...ask, by }, answer, ...facts });
-/** A user of the realm sends a request, which is refused; by default for lack of permission. */
+/** Builds a case in which the user's request fails, by default with "permission denied". */
 const mayNot = (by: By, what: string, ask: Ask, facts: Facts = {}, refusal = denied): Case =>
   inRealm({
     name: `${by} may not ${what}`,
@@ -38,7 +38,7 @@ const mayNot = (by: By, what: string, ask: Ask, facts: Facts = {}, refusal = den
     ...facts,
   });
 
-/** What etcd 3.4 does not ask. */
+/** Marks a permission that etcd 3.4 does not check. */
 const lax34 = { "3.4": "anybody may" };
 const found = (count: number): Plain => ({ ...at(1), ...(count > 0 && { count }) });
 const reads = (key: string, range_end = ""): Ask => range({ key, range_end, count_only: true });
@@ -110,7 +110,7 @@ const putCases: readonly Case[] = [
   ),
 ];
 
-/** Lease 7 has a key that alice may neither read nor write, lease 8 one that she may read and write. */
+/** Lease 7 has a key that alice cannot access. Lease 8 has a key that she can read and write. */
 const foreign = [grant({ ID: 7, TTL: 60 }), put("secret", "v", { lease: 7 })];
 const own = [grant({ ID: 8, TTL: 60 }), put("b", "v", { lease: 8 })];
 const empty = [grant({ ID: 9, TTL: 60 })];
@@ -353,7 +353,7 @@ const serverCases: readonly Case[] = [
   ),
 ];
 
-/** What users of the realm may and may not do. No case changes users or roles. */
+/** Permission checks for the users in realm.ts. No case changes users or roles. */
 export const authAccessCases: readonly Case[] = [
   ...rangeCases,
   ...putCases,

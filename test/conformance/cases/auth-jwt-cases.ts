@@ -28,10 +28,10 @@ import {
 } from "./realm.ts";
 import type { Step } from "./step.ts";
 
-/** Any bytes work as an HMAC key, so this needs no secret of its own. */
+/** Any bytes work as an HMAC key, so the license file stands in for a secret. */
 const keyFile = fileURLToPath(new URL("../../../LICENSE", import.meta.url));
 const publicKeyFile = fileURLToPath(new URL("../../data/jwt-public-key.pem", import.meta.url));
-/** Of a server whose tokens are JWT. */
+/** The flags for a server that issues JWTs. */
 export const jwtFlags: readonly string[] = [
   `--auth-token=jwt,sign-method=HS256,priv-key=${keyFile},ttl=10m`,
 ];
@@ -39,7 +39,7 @@ const verifyOnlyFlags = [`--auth-token=jwt,sign-method=RS256,pub-key=${publicKey
 
 const base64url = (text: string) => Buffer.from(text).toString("base64url");
 
-/** A token that another program signed with etcd's key. */
+/** Signs a token with etcd's key, as an external issuer would. */
 function signed(claims: object, header: object = { alg: "HS256", typ: "JWT" }): string {
   const content = `${base64url(JSON.stringify(header))}.${base64url(JSON.stringify(claims))}`;
   const mac = createHmac("sha256", readFileSync(keyFile)).update(content).digest("base64url");
@@ -132,7 +132,7 @@ const cases: readonly RealmCase[] = [
   },
 ];
 
-/** In a realm with alice, a token that was made elsewhere. */
+/** Builds a case that sends an externally issued token to a server with the user alice. */
 const brought = (
   what: string,
   token: string,
@@ -149,7 +149,7 @@ const alice = { username: "alice", revision: 1e6 };
 const crash34 = { "3.4": "it crashes" };
 const [past, toCome] = [1_000_000_000, 9_000_000_000];
 
-/** Tokens that contain their user's name. */
+/** Cases for JWTs, which contain the user's name. */
 export const authJwtCases: readonly Case[] = [
   ...cases.map((one) => ({ ...inRealm({ among: ["alice"], ...one }), flags: jwtFlags })),
   brought("counts, though no login made it", signed({ ...alice, exp: toCome }), { answer: at(2) }),

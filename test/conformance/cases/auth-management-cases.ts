@@ -40,7 +40,9 @@ const of34 = { "3.4": "it takes any range" };
 const noPassword = { options: { no_password: true } };
 const long = "p".repeat(73);
 
-/** Users, roles and permissions while auth is off, when everything is allowed. Each case starts without any. */
+/**
+ * Cases that manage users, roles and permissions with auth disabled. Each starts with none defined.
+ */
 export const authManagementCases: readonly Case[] = [
   {
     name: "auth is off at first",

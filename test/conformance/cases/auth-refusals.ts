@@ -1,6 +1,6 @@
 import type { Refusal } from "./case.ts";
 
-/** Refusals that many cases share. */
+/** Errors that many cases expect. */
 export const rootUserMissing: Refusal = [
   "FAILED_PRECONDITION",
   "etcdserver: root user does not exist",

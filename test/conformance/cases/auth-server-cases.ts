@@ -6,7 +6,7 @@ import { type Case, call, put } from "./case.ts";
 import { authenticate, inRealm, realmOf } from "./realm.ts";
 import type { Refusal } from "./step.ts";
 
-/** Requests about a server that only root may send. */
+/** Administrative requests that only root may send. */
 const rootOnly: Readonly<Record<string, Ask>> = {
   "defragment it": call("Defragment"),
   "ask for the hash of its keys": call("HashKV"),
@@ -29,7 +29,8 @@ const lockOf = (name: string): Ask => call("Lock", { name });
 const campaignOf = (name: string): Ask => call("Campaign", { name, value: "v" });
 
 /**
- * Requests that depend on keys and leases are refused where those are checked; errors of inner requests have no code.
+ * The election and lock services are authorized through their internal key and lease requests,
+ * whose errors lose their status code.
  */
 const concurrency: readonly Case[] = [
   {
@@ -68,7 +69,7 @@ const concurrency: readonly Case[] = [
 
 const locked: Plain = { header: "#", key: "#" };
 
-/** The server itself, and its own clients, under auth. */
+/** Cases for administrative requests and etcd's in-process clients with auth enabled. */
 export const authServerCases: readonly Case[] = [
   ...Object.entries(rootOnly).flatMap(([what, ask]) => [
     inRealm({

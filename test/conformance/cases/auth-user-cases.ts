@@ -193,7 +193,7 @@ const userCases: readonly RealmCase[] = [
   },
 ];
 
-/** What changes, and what it changes. */
+/** Cases for the effects of changing users and roles. */
 const changeCases: readonly RealmCase[] = [
   {
     name: "a granted role counts at once, for who is logged in, too",
@@ -315,5 +315,5 @@ const changeCases: readonly RealmCase[] = [
   },
 ];
 
-/** Users and roles in the realm, with auth on. */
+/** Cases for users and roles with auth enabled. */
 export const authUserCases: readonly Case[] = [...userCases, ...changeCases].map(inRealm);

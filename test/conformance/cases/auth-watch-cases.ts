@@ -9,7 +9,7 @@ const created = (watch_id: number, revision: number): Plain => ({
   ...(watch_id > 0 && { watch_id }),
   created: true,
 });
-/** The answer that makes no watcher. */
+/** Builds the response that rejects a watcher. */
 const refused = (revision: number, cancel_reason: string): Plain => ({
   ...at(revision),
   watch_id: -1,
@@ -30,7 +30,10 @@ const realm: readonly Step[] = [...realmOf(["alice"]), login("alice"), login("ro
 const watchOf = (as: AskerName | undefined): Step =>
   as === undefined ? { open: "Watch" } : { open: "Watch", as };
 
-/** Watches in a realm: a refused watcher gets one message, and the stream stays open. */
+/**
+ * Cases for watches with auth enabled. A rejected watcher gets one message, and the stream stays
+ * open.
+ */
 export const authWatchCases: readonly Case[] = [
   {
     name: "a user may watch what it may read, and gets the changes of others",

@@ -5,48 +5,49 @@ import type { Refusal, Step } from "./step.ts";
 export { kept, type Refusal, type Step } from "./step.ts";
 
 /**
- * A fact that clients of etcd can rely on, as a test. Revisions count as on a fresh store, which is at 1, so the first
- * write of a case creates revision 2. Headers are without the server's own ids.
+ * A test of one behavior that etcd clients can rely on. Revisions are written as on a fresh store,
+ * which starts at 1, so a case's first write creates revision 2. Headers omit server-specific IDs.
  *
- * After a case its keys, leases, users, roles, alarms and additional members are removed. For that, a case that turns
- * on authentication gives root the password "root". A case that changes anything else needs `isFresh`.
+ * After each case, its keys, leases, users, roles, alarms and added members are removed. The
+ * cleanup logs in as root, so a case that enables auth must give root the password "root". A case
+ * that changes anything else must set `isFresh`.
  */
 export type Case = CaseFacts &
   (
     | (Asking & { readonly answer: Plain })
     | (Asking & { readonly refusal: Refusal })
     | {
-        /** Sent on one watch stream, one after the other. */
+        /** Requests to send in order on one watch stream. */
         readonly watch: readonly Plain[];
-        /** Run when all watchers have received the past. */
+        /** Steps to run once all watchers have caught up. */
         readonly meanwhile?: readonly Step[];
-        /** Everything received on the stream, by watcher; -1 is for messages that belong to none. */
+        /** The expected messages by watch ID. Messages that belong to no watcher are under -1. */
         readonly reported: Readonly<Record<number, readonly Plain[]>>;
       }
     | {
-        /** Done one after the other. */
+        /** Steps to run in order. */
         readonly steps: readonly Step[];
       }
   );
 
 interface CaseFacts {
-  /** A true sentence about etcd. */
+  /** A sentence that states the behavior. */
   readonly name: string;
-  /** Run first; bare requests among them must succeed. */
+  /** Setup steps. Requests without an expectation must succeed. */
   readonly given?: readonly Step[];
-  /** Versions of etcd on which it is not so, and why. */
+  /** The etcd versions that behave differently, each with an explanation. */
   readonly differs?: Readonly<Record<`${number}.${number}`, string>>;
-  /** Why ours differs on purpose; docs/fidelity.md has the same reason. */
+  /** The reason that our etcd deliberately differs, as listed in docs/fidelity.md. */
   readonly deviates?: string;
-  /** Fields whose value is not compared, at any depth; they are replaced by `#`. */
+  /** Field names to mask with `#` at any depth, so that their values are not compared. */
   readonly masked?: readonly string[];
   /** Why this is tested only over gRPC: JSON cannot express it, or the gateway responds differently. */
   readonly grpcOnly?: string;
-  /** Further flags of the server; cases with the same flags share one. */
+  /** Extra server flags. Cases with the same flags share a server. */
   readonly flags?: readonly string[];
   /**
-   * Needs an unused server, or leaves one unusable; cannot contain a `watch`. Takes a second, so use it only where
-   * necessary.
+   * Runs the case on a dedicated server, because it needs an unused one or leaves it unusable. The
+   * case cannot contain a `watch`. This costs about a second, so use it sparingly.
    */
   readonly isFresh?: boolean;
 }
@@ -55,7 +56,7 @@ interface Asking {
   readonly ask: Ask;
 }
 
-/** A request of any method; with nothing in it when left out. */
+/** Builds a request for any method. The message defaults to empty. */
 export const call = (rpc: RpcName, request: Plain = {}): Ask => ({ rpc, request });
 const ask =
   (rpc: RpcName) =>
@@ -69,16 +70,16 @@ export const grant = ask("LeaseGrant");
 export const keepAlive = ask("LeaseKeepAlive");
 export const timeToLive = ask("LeaseTimeToLive");
 
-/** Puts a learner on the list of members, at these peer URLs. */
+/** Builds a request that adds a learner with these peer URLs. */
 export const addLearner = (...peerURLs: readonly PlainValue[]): Ask =>
   call("MemberAdd", { peerURLs, isLearner: true });
 
-/** Writes a key. */
+/** Builds a Put request. */
 export const put = (key: string, value: string, more: Plain = {}): Ask => ({
   rpc: "Put",
   request: { key, value, ...more },
 });
-/** Forgets the history, at once and not at leisure. */
+/** Builds a request for a physical compaction, which completes before etcd responds. */
 export const compact = (revision: number): Ask => ({
   rpc: "Compact",
   request: { revision, physical: true },
@@ -86,7 +87,7 @@ export const compact = (revision: number): Ask => ({
 export const revoke = (ID: number): Ask => ({ rpc: "LeaseRevoke", request: { ID } });
 export const leases: Ask = { rpc: "LeaseLeases", request: {} };
 
-/** Operations of a transaction. */
+/** Builders for the operations in a transaction. */
 export const inTxn = {
   put: (key: string, value: string, more: Plain = {}): Plain => ({
     request_put: { key, value, ...more },
@@ -96,10 +97,12 @@ export const inTxn = {
   txn: (request: Plain): Plain => ({ request_txn: request }),
 } as const;
 
-/** A header as most answers have it. */
+/** Builds a response with only a header at this revision. */
 export const at = (revision: number): Plain => ({ header: { revision } });
 
-/** A record as `[key, value, created at, changed at, version]`, and what else it has. */
+/**
+ * Builds a KeyValue from its key, value, create revision, mod revision, version and extra fields.
+ */
 export const kv = (
   ...[key, value, create_revision, mod_revision, version, more = {}]: [
     key: string,
@@ -118,10 +121,10 @@ export const kv = (
   ...more,
 });
 
-/** The record that a deletion leaves. */
+/** Builds the KeyValue of a deleted key. */
 export const tombstone = (key: string, mod_revision: number): Plain => ({ key, mod_revision });
 
-/** The same value, repeated. */
+/** Returns an array that repeats `value`. */
 export const times = (count: number, value: PlainValue): PlainValue[] =>
   Array.from({ length: count }, () => value);
 

@@ -8,14 +8,14 @@ const notOn34 = { "3.4": "its errors and messages are other ones" } as const;
 
 /** Two unused peer URLs. */
 const [one, other] = [kept("peer URL 1"), kept("peer URL 2")] as const;
-/** The member that is asked, once it is known. */
+/** The ID and peer URL of the member under test. The `known` step captures them. */
 const [self, selfUrl] = [kept("self"), kept("peer URL")] as const;
 const known: Step = {
   ask: call("MemberList"),
   keep: { self: "members.0.ID", "peer URL": "members.0.peerURLs.0" },
 };
 const learner = kept("learner");
-/** A learner whose id is known from then on. */
+/** Adds a learner and captures its ID for later steps. */
 const added: Step = { ask: addLearner(one), keep: { learner: "member.ID" } };
 
 const add = (peerURLs: readonly PlainValue[], isLearner = false): Ask =>
@@ -30,7 +30,7 @@ const onlySelf: Plain = {
   members: [{ ID: self, name: "default", peerURLs: [selfUrl], clientURLs: "#" }],
 };
 
-/** Membership, as far as a single member can change it. */
+/** Cases for the membership changes that are possible in a single-member cluster. */
 export const clusterCases: readonly Case[] = [
   ...[false, true].map(
     (linearizable): Case => ({

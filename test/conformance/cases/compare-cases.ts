@@ -1,6 +1,9 @@
 import { at, type Case, del, grant, prefix, put, txn } from "./case.ts";
 
-/** Compares and their results, for a store where "k" is "v", changed once, and "l1" is attached to lease 7. */
+/**
+ * Comparisons and their results. "k" has the value "v" and was modified once, and "l1" is attached
+ * to lease 7.
+ */
 const compares: readonly (readonly [words: string, compare: object, holds: boolean])[] = [
   [
     "the create revision of a key that is not there is 0",
@@ -110,7 +113,7 @@ const given = [
   put("l1", "", { lease: 7 }),
 ] as const;
 
-/** Compares of transactions. */
+/** Cases for comparisons in transactions. */
 export const compareCases: readonly Case[] = [
   ...compares.map(
     ([words, compare, holds]): Case => ({

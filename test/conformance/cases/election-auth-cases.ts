@@ -4,7 +4,7 @@ import { type AskBy, authenticate, inRealm, realmOf, type User } from "./realm.t
 
 type By = NonNullable<AskBy["by"]>;
 
-/** alice may read from a to e and write from b to d; bob may do nothing. */
+/** alice may read keys from a to e and write keys from b to d. bob has no permissions. */
 const among: readonly User[] = ["alice", "bob"];
 const leased = grant({ ID: 26, TTL: 60 });
 const campaign = (name: string) => call("Campaign", { name, value: "v", lease: 26 });
@@ -23,7 +23,9 @@ const mayNot = (by: By, what: string, ask: Ask, text = denied): Case =>
     refusal: ["UNKNOWN", text],
   });
 
-/** Elections and locks while auth is on: the service may do only what its caller may do. */
+/**
+ * Cases for elections and locks with auth enabled. The services act with the caller's permissions.
+ */
 export const electionAuthCases: readonly Case[] = [
   inRealm({
     name: "alice may campaign where she may read and write",

@@ -9,12 +9,12 @@ const leader = (name: string): Ask => ({ rpc: "Leader", request: { name } });
 const lock = (request: Plain): Ask => ({ rpc: "Lock", request });
 const unlock = (key: string): Ask => ({ rpc: "Unlock", request: { key } });
 
-/** A lease that the client has made; its id is the end of the keys, in hexadecimal. */
+/** Grants a lease. Election keys end in its ID in hexadecimal. */
 const leased = grant({ ID: 26, TTL: 60 });
 const elected = campaign({ name: "k", value: "v", lease: 26 });
 const leaderKey: Plain = { name: "k", key: "k/1a", rev: 2, lease: 26 };
 
-/** What etcd's election service and lock service do for clients that leave the waiting to the server. */
+/** Cases for etcd's server-side Election and Lock services. */
 export const electionCases: readonly Case[] = [
   {
     name: "A campaign without contenders puts the lease's key and answers at once",

@@ -12,7 +12,9 @@ const noGateway = ["--enable-grpc-gateway=false"];
 
 const raise = (alarm: string) => call("Alarm", { action: "ACTIVATE", memberID: 1, alarm });
 
-/** What etcd serves over HTTP besides its gateway, where flags and state matter; the rest is recorded. */
+/**
+ * Cases for non-gateway HTTP endpoints that depend on flags or state. Recordings cover the others.
+ */
 export const endpointCases: readonly Case[] = [
   {
     name: "A page of a listed origin may read answers, and only that page",

@@ -12,7 +12,7 @@ const post = (
 const overdue = { code: 4, message: "context deadline exceeded" };
 const tooOld = { "3.4": "its gateway writes errors in another way" };
 
-/** What etcd's gateway does besides forwarding calls; how it reads JSON is recorded. */
+/** Cases for gateway behavior beyond forwarding calls. Recordings cover its JSON parsing. */
 export const gatewayCases: readonly Case[] = [
   {
     name: "A request that waits longer than its Grpc-Timeout is given up, and leaves nothing behind",
@@ -27,7 +27,7 @@ export const gatewayCases: readonly Case[] = [
         { status: 504, json: overdue },
         { "grpc-timeout": "50m" },
       ),
-      // It leaves in its own time after the answer.
+      // The timed-out contender's key is deleted asynchronously, after the response.
       {
         next: [
           events(3, [putEvent(kv("#", "", 3, 3, 1, { lease: "#" }))]),
@@ -55,7 +55,7 @@ export const gatewayCases: readonly Case[] = [
         { "grpc-timeout": "50m" },
       ),
     ],
-    // Either side of the real gateway may notice first, and each has its own text.
+    // Either side of the real gateway may notice first, and each reports a different message.
     masked: ["message"],
     differs: tooOld,
   },

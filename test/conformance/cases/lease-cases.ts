@@ -18,7 +18,7 @@ import {
 const notFound = ["NOT_FOUND", "etcdserver: requested lease not found"] as const;
 const seven = grant({ ID: 7, TTL: 60 });
 
-/** Leases. What time does to them is shown elsewhere. */
+/** Cases for leases. Expiry is covered in lease-stream-cases.ts. */
 export const leaseCases: readonly Case[] = [
   {
     name: "a grant with an id gets that id, and makes no revision",

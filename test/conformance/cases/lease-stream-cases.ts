@@ -15,7 +15,7 @@ import {
 
 const renewed = (ID: number, TTL: number) => ({ ...at(1), ID, TTL });
 
-/** Keep-alive streams, and what time does to leases. */
+/** Cases for keep-alive streams and lease expiry. */
 export const leaseStreamCases: readonly Case[] = [
   {
     name: "one keep-alive stream serves many leases, and answers in the order of the requests",

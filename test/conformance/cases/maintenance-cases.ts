@@ -35,7 +35,7 @@ const downgrade = (action: string | number, version = ""): Ask =>
   call("Downgrade", { action, version });
 const putTxn = { compare: [], success: [inTxn.put("k", "v")], failure: [] };
 
-/** Alarms: raising, listing and ending them. */
+/** Cases for activating, listing and disarming alarms. */
 const alarmCases: readonly Case[] = [
   {
     name: "an alarm is raised in the name of any member, there or not",
@@ -85,7 +85,7 @@ const alarmCases: readonly Case[] = [
   },
 ];
 
-/** What an alarm stops. */
+/** Cases for the requests that an active alarm blocks. */
 const alarmedCases: readonly Case[] = [
   { name: "without space nothing is put", given: [full], ask: put("k", "v"), refusal: noSpace },
   {
@@ -228,7 +228,7 @@ const statusMasks = [
   "raftTerm",
 ];
 
-/** Status, checksums, and going back to an older version. */
+/** Cases for status, hashes and downgrades. */
 const otherCases: readonly Case[] = [
   {
     name: "the status of a member that is well has no errors",

@@ -4,7 +4,7 @@ import { at, type Case, compact, del, everything, grant, kv, prefix, put, range 
 /** Three keys, written in the order of their names. */
 const three = [put("k1", "c"), put("k2", "a"), put("k3", "b")] as const;
 const [k1, k2, k3] = [kv("k1", "c", 2, 2, 1), kv("k2", "a", 3, 3, 1), kv("k3", "b", 4, 4, 1)];
-/** The same keys after "k1" was written twice more and "k2" once: versions 3, 2, 1. */
+/** The same keys after two more writes to "k1" and one to "k2". Their versions are 3, 2 and 1. */
 const rewritten = [...three, put("k1", "d"), put("k2", "e"), put("k1", "f")] as const;
 const [new1, new2] = [kv("k1", "f", 2, 7, 3), kv("k2", "e", 3, 6, 2)];
 
@@ -19,7 +19,7 @@ const future = [
 ] as const;
 const invalidSort = ["INVALID_ARGUMENT", "etcdserver: invalid sort option"] as const;
 
-/** Three keys, each of whose properties puts them in another order. */
+/** Three keys that sort differently for each sort target. */
 const mixed = ["k2", "k3", "k1", "k1"]
   .map((key) => put(key, "c"))
   .concat(put("k1", "b"), put("k2", "a"));
@@ -34,7 +34,7 @@ const orders: readonly (readonly [target: string, records: readonly Plain[]])[] 
   ["VALUE", [mixed2, mixed1, mixed3]],
 ];
 
-/** Reads. */
+/** Cases for Range. */
 export const rangeCases: readonly Case[] = [
   {
     name: "a key that is not there: no records, and the header has the store's revision",

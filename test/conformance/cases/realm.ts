@@ -9,7 +9,10 @@ const permission = (permType: string, key: string, range_end = ""): Plain => ({
   range_end,
 });
 
-/** The realm's roles and permissions; `root` may do everything without any. */
+/**
+ * A realm is the set of users and roles that auth cases share. These are its roles and their
+ * permissions. `root` needs no explicit permissions.
+ */
 const roles: Readonly<Record<string, readonly Plain[]>> = {
   reader: [
     permission("READ", "a", "c"),
@@ -22,7 +25,10 @@ const roles: Readonly<Record<string, readonly Plain[]>> = {
   "from x": [permission("READWRITE", "x", "\0")],
 };
 
-/** The realm's users and their roles. Each user's password is the user's name; `nopw` has none. */
+/**
+ * The realm's users and their roles. Each password equals the user name, except that `nopw` has
+ * none.
+ */
 export const users = {
   root: ["root"],
   alice: ["reader", "writer"],
@@ -37,7 +43,10 @@ export type User = keyof typeof users;
 
 export const passwordOf = (user: string): string => user;
 
-/** A request from a user, who is logged in first; from a client that is not logged in; or with a forged token. */
+/**
+ * A request and its sender: a user who is logged in first, an anonymous client, or a client with a
+ * forged token.
+ */
 export type AskBy = Ask & { readonly by?: User | "anonymous" | "forger" };
 
 export const userAdd = (name: string, more: Plain = { password: passwordOf(name) }): Ask => ({
@@ -63,7 +72,9 @@ export const roleAdd = (name: string): Ask => ({ rpc: "RoleAdd", request: { name
 export const roleGet = (role: string): Ask => ({ rpc: "RoleGet", request: { role } });
 export const roleDelete = (role: string): Ask => ({ rpc: "RoleDelete", request: { role } });
 export const roleList: Ask = { rpc: "RoleList", request: {} };
-/** `READ` is the default of the field, so it is left out of answers. */
+/**
+ * Builds a RoleGrantPermission request. Responses omit `READ`, because it is the field's default.
+ */
 export const grantPermission = (
   name: string,
   ...[permType, key, range_end]: [permType: string, key: string, rangeEnd?: string]
@@ -85,7 +96,7 @@ export const authStatus: Ask = { rpc: "AuthStatus", request: {} };
 export const memberList: Ask = { rpc: "MemberList", request: {} };
 export const status: Ask = { rpc: "Status", request: {} };
 
-/** Makes these users with their roles, and root, and turns auth on. */
+/** Returns the requests that create root and these users with their roles, and then enable auth. */
 export function realmOf(names: readonly User[]): readonly Ask[] {
   const wanted = [...new Set<User>(["root", ...names])];
   const granted = [...new Set(wanted.flatMap((name): readonly string[] => users[name]))];
@@ -104,13 +115,13 @@ export function realmOf(names: readonly User[]): readonly Ask[] {
 
 /** A request in a realm, and its expected result. The default user is root. */
 export interface RealmCase extends Expected, Pick<Case, "name" | "differs" | "masked"> {
-  /** Who is there, with root; left out: everybody. */
+  /** The users to create in addition to root. Defaults to all users. */
   readonly among?: readonly User[];
   readonly given?: readonly AskBy[];
   readonly ask: AskBy;
 }
 
-/** The case in a new realm, where each user logs in before the first request. */
+/** Wraps a case so that it runs in a new realm. Each user logs in before the first request. */
 export function inRealm(one: RealmCase): Case {
   const { among = Object.keys(users) as User[], given = [], ask, answer, refusal, ...facts } = one;
   const loggedIn = new Set<string>();

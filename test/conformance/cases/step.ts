@@ -2,27 +2,28 @@ import type { StatusCode } from "@leaderlab/rpc";
 import type { Ask, RpcName } from "../caller.ts";
 import type { Plain, PlainValue } from "../plain-message.ts";
 
-/** gRPC's code and etcd's text. */
+/** A gRPC status code and etcd's error message. */
 export type Refusal = readonly [code: StatusCode, text: string];
 
-/** The expected result of a request; with neither, it must succeed. */
+/** The expected result of a request. If neither field is set, the request only has to succeed. */
 export interface Expected {
   readonly answer?: Plain;
   readonly refusal?: Refusal;
 }
 
 /**
- * Parts of a response that later steps need, each with a name: `{ first: "members.0.ID" }`. `kept("first")` is replaced
- * by the value in later requests and expectations, and `as: "first"` sends it as a token.
+ * Captures response fields for later steps, by name and path: `{ first: "members.0.ID" }`. Later
+ * requests and expectations refer to the value as `kept("first")`, and `as: "first"` sends it as
+ * the auth token.
  */
 export interface Keeping {
   readonly keep?: Readonly<Record<string, string>>;
 }
 
-/** The value that an earlier step kept under this name. */
+/** Refers to the value that an earlier step captured under this name. */
 export const kept = (name: string): Plain => ({ kept: name });
 
-/** The caller: the name of a kept token, or a literal token. Left out: none. */
+/** Identifies the caller by a captured token's name or a literal token. Defaults to anonymous. */
 interface Asker {
   readonly as?: string | { readonly token: string };
 }
@@ -35,13 +36,13 @@ export interface AskStep extends Expected, Keeping, Asker {
   readonly ask: Ask;
 }
 
-/** A request whose reply is not waited for, because it comes when a later step makes it come. */
+/** Sends a request without waiting for the response, which a later step unblocks. */
 export interface StartStep extends Asker {
   readonly start: string;
   readonly ask: Ask;
 }
 
-/** Waits for the reply to what was started under this name. */
+/** Waits for the response to the `start` step with this name. */
 export interface JoinStep extends Expected, Keeping {
   readonly join: string;
 }
@@ -51,39 +52,39 @@ export interface GiveUpStep {
   readonly giveUp: string;
 }
 
-/** An HTTP request that is sent without any client of ours. */
+/** Sends a raw HTTP request. */
 export interface HttpStep extends Keeping, Asker {
   readonly http: {
-    /** POST when left out. */
+    /** Defaults to POST. */
     readonly method?: string;
-    /** With its query. */
+    /** The path, including the query string. */
     readonly path: string;
     readonly headers?: Readonly<Record<string, string>>;
-    /** A string is sent as it is, an object as JSON, a list as one JSON value after another. */
+    /** A string is sent unchanged, an object as JSON, and an array as newline-delimited JSON. */
     readonly body?: string | Plain | readonly Plain[];
   };
   readonly reply: HttpReply;
 }
 
-/** The expected HTTP response. Anything left out may have any value, but the same one on both compared servers. */
+/** The expected HTTP response. Omitted parts may have any value, but both servers must agree. */
 export interface HttpReply {
   readonly status: number;
-  /** By name in small letters; null: must not be there. */
+  /** Headers by lowercase name. Null means that the header must be absent. */
   readonly headers?: Readonly<Record<string, string | null>>;
   /** The body as text. */
   readonly text?: string;
   /** The body as JSON. */
   readonly json?: PlainValue;
-  /** The first lines of the body, each as JSON; then the connection is closed. */
+  /** The first lines of the body, parsed as JSON. The connection is closed after reading them. */
   readonly lines?: readonly PlainValue[];
-  /** All different texts in the body that match, sorted. What does not match is not looked at. */
+  /** The distinct matches of `pattern` in the body, sorted. The rest of the body is ignored. */
   readonly found?: { readonly pattern: RegExp; readonly texts: readonly string[] };
 }
 
 /** Opens a stream. A name is only needed where a case has several. */
 export interface OpenStep extends OnStream, Asker {
   readonly open: RpcName;
-  /** For a method where only the server streams; other streams get requests by `send`. */
+  /** The request for a server-streaming method. Other streams get their requests from `send`. */
   readonly request?: Plain;
 }
 
@@ -91,15 +92,15 @@ interface OnStream {
   readonly on?: string;
 }
 
-/** Requests on a stream. Over JSON all of them must be sent before the first message is waited for. */
+/** Sends requests on a stream. Over JSON, all requests must be sent before the first read. */
 export interface SendStep extends OnStream {
   readonly send: readonly Plain[];
 }
 
-/** The next messages on a stream, exactly. */
+/** Expects exactly these messages next on a stream. */
 export interface NextStep extends OnStream {
   readonly next: readonly Plain[];
-  /** The order does not matter. */
+  /** Accepts the messages in any order. */
   readonly isUnordered?: boolean;
 }
 
@@ -109,34 +110,34 @@ export interface HalfCloseStep {
   readonly halfClose: string;
 }
 
-/** The stream must end, and so. */
+/** Expects the stream to end with this status. */
 export interface EndsStep extends OnStream {
   readonly ends: Refusal | "OK";
 }
 
-/** The client leaves the stream. */
+/** Cancels the stream from the client side. */
 export interface LeaveStep {
   /** The stream's name. */
   readonly leave: string;
 }
 
 /**
- * Sent on a watch stream that is read completely: a later `reported` knows when everything has arrived. Over JSON the
- * watch steps of a stream must be consecutive.
+ * Sends requests on a recorded watch stream, whose messages a later `reported` step checks. Over
+ * JSON, a stream's watch steps must be consecutive.
  */
 export interface WatchStep extends OnStream, Asker {
   readonly watch: readonly Plain[];
 }
 
 /**
- * Everything received on such a stream since the last `reported`, by watcher; -1 is for messages that belong to none.
- * The order between watchers is free, but not that of one watcher's messages.
+ * Expects the messages received on a watch stream since the last `reported` step, by watch ID.
+ * Messages that belong to no watcher are under -1. Order matters only within each watcher.
  */
 export interface ReportedStep extends OnStream {
   readonly reported: Readonly<Record<number, readonly Plain[]>>;
 }
 
-/** One action on an etcd. A bare request must succeed. */
+/** One step of a case. A request without an expectation must succeed. */
 export type Step =
   | Ask
   | AskStep
@@ -153,5 +154,5 @@ export type Step =
   | WatchStep
   | ReportedStep;
 
-/** The name of a stream without a given name. */
+/** The default stream name. */
 export const onlyStream = "the stream";

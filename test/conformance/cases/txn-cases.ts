@@ -1,6 +1,6 @@
 import { at, type Case, grant, inTxn, kv, prefix, put, range, txn } from "./case.ts";
 
-/** What transactions do. */
+/** Cases for the effects of transactions. */
 export const txnCases: readonly Case[] = [
   {
     name: "a transaction of nothing succeeds and makes no revision",

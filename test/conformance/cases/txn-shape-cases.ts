@@ -7,7 +7,7 @@ const duplicateKey = [
 const tooManyOps = ["INVALID_ARGUMENT", "etcdserver: too many operations in txn request"] as const;
 const keyNotFound = ["INVALID_ARGUMENT", "etcdserver: key not found"] as const;
 
-/** What a transaction may contain: branches, nested transactions, limits, and errors. */
+/** Cases for transaction structure: branches, nesting, limits and errors. */
 export const txnShapeCases: readonly Case[] = [
   {
     name: "when a compare does not hold, the failure branch is done",

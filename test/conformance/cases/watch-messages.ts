@@ -1,27 +1,27 @@
 import type { Plain } from "../plain-message.ts";
 import { at, tombstone } from "./case.ts";
 
-/** Asks for a watcher. */
+/** Builds a request that creates a watcher. */
 export const create = (request: Plain): Plain => ({ create_request: request });
-/** Asks for the end of a watcher. */
+/** Builds a request that cancels a watcher. */
 export const cancel = (watch_id: number): Plain => ({ cancel_request: { watch_id } });
-/** Asks how far the stream is. */
+/** A request for a progress notification. */
 export const progress: Plain = { progress_request: {} };
 
-/** The first message about a watcher. */
+/** Builds the response that confirms a watcher's creation. */
 export const created = (revision: number, id = 0): Plain => ({
   ...at(revision),
   ...of(id),
   created: true,
 });
 const of = (id: number): Plain => (id === 0 ? {} : { watch_id: id });
-/** A message with events. */
+/** Builds a response with events. */
 export const events = (revision: number, list: readonly Plain[], id = 0): Plain => ({
   ...at(revision),
   ...of(id),
   events: list,
 });
-/** The one message about a watcher that was not made. */
+/** Builds the response that rejects a watcher. */
 export const refused = (revision: number, cancel_reason: string): Plain => ({
   ...at(revision),
   watch_id: -1,
@@ -29,21 +29,21 @@ export const refused = (revision: number, cancel_reason: string): Plain => ({
   canceled: true,
   cancel_reason,
 });
-/** An event that a put made. */
+/** Builds a PUT event. */
 export const putEvent = (record: Plain, more: Plain = {}): Plain => ({ kv: record, ...more });
-/** An event that a deletion made. */
+/** Builds a DELETE event. */
 export const deleteEvent = (key: string, revision: number, more: Plain = {}): Plain => ({
   type: "DELETE",
   kv: tombstone(key, revision),
   ...more,
 });
 
-/** The message that cancels a watcher whose start revision has been compacted. */
+/** Builds the response that cancels a watcher whose start revision has been compacted. */
 export const compactedAway = (compact_revision: number, id = 0): Plain => ({
   header: {},
   ...of(id),
   canceled: true,
   compact_revision,
 });
-/** The answer to a question for progress. */
+/** Builds the response to a progress request. */
 export const progressed = (revision: number): Plain => ({ ...at(revision), watch_id: -1 });

@@ -12,12 +12,12 @@ import {
 } from "./watch-messages.ts";
 
 const one = kv("k", "1", 2, 2, 1);
-/** Three of these are larger than one fragment. */
+/** Three such values exceed the size of one fragment. */
 const large = "x".repeat(900 * 1024);
 const largeGone = (n: number) =>
   deleteEvent(`k${n}`, 5, { prev_kv: kv(`k${n}`, "#", n + 1, n + 1, 1) });
 
-/** Streams of many watchers: ids, cancels, progress, fragments. */
+/** Cases for streams with several watchers: IDs, cancellation, progress and fragments. */
 export const watchStreamCases: readonly Case[] = [
   {
     name: "each stream counts its watchers from 0",

@@ -10,9 +10,9 @@ export const writingTxn = (key: string): Ask =>
 /** A transaction that only reads. */
 export const readingTxn = (key: string): Ask => txn({ success: [{ request_range: { key } }] });
 
-/** Reads what a quorum agrees on. */
+/** Builds a linearizable read. */
 export const read = (key: string): Ask => call("Range", { key });
-/** Reads what the member has. */
+/** Builds a serializable read of the member's local state. */
 export const readOwn = (key: string): Ask => call("Range", { key, serializable: true });
 export const listMembers = call("MemberList", { linearizable: true });
 export const listOwnMembers = call("MemberList");

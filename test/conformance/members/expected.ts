@@ -3,34 +3,34 @@ import type { StatusCode } from "@leaderlab/rpc";
 import type { Plain } from "../plain-message.ts";
 import type { Ending } from "./member-clients.ts";
 
-/** From and to, in milliseconds. */
+/** A minimum and maximum duration, in milliseconds. */
 export type Span = readonly [number, number];
 
-/** etcd's unit of time: the interval of heartbeats. */
+/** The length of a raft tick, which equals the heartbeat interval. */
 export const tickMs = 100;
-/** How much later than a member's timers its answers may come on a busy machine. */
+/** The extra latency to tolerate on a busy machine. */
 const busyMs = 150;
 
-/** Without waiting for anything. */
+/** The duration of a call that does not block. */
 export const atOnce: Span = [0, 2 * tickMs + busyMs];
-/** When a timer ends that began with the call. */
+/** The duration of a call that waits for a timer of `ms`. */
 export const after = (ms: number): Span => [ms - tickMs, ms + tickMs + busyMs];
-/** From the loss of a leader to the next one: 1 to 2 s, and as much again when no candidate wins. */
+/** The time to elect a new leader: 1 to 2 s, or twice that after a split vote. */
 export const election: Span = [900, 4000];
-/** From an election to the end of a lease that nobody keeps alive: expired leases are looked for every 500 ms. */
+/** The time from an election until an abandoned lease expires. etcd checks expiry every 500 ms. */
 export const wholeLease = (ttlSeconds: number): Span => [
   ttlSeconds * 1000 + 700,
   ttlSeconds * 1000 + 1900,
 ];
-/** While the members elect a leader: rarely a second time. */
+/** The duration of a call that may wait for an election, which rarely needs a second round. */
 export const withElection: Span = [0, 4000];
-/** At most. */
+/** Any duration up to `ms`. */
 export const within = (ms: number): Span => [0, ms + busyMs];
 
-/** Whether a call ended as it should; throws an AssertionError. */
+/** Checks a call's result, and throws an AssertionError if it is wrong. */
 export type Expected = (ending: Ending) => void;
 
-/** The call is answered, with these fields among others. */
+/** Expects the call to succeed with a response that includes these fields. */
 export const answered =
   (span: Span, fields: Plain = {}): Expected =>
   ({ outcome, tookMs, lateMs }) => {
@@ -43,7 +43,7 @@ export const answered =
     checkTime(tookMs, span, lateMs);
   };
 
-/** The call is refused, with one of these texts if there are several. */
+/** Expects the call to fail with this code and one of the given messages. */
 export const refused =
   (code: StatusCode, text: string | readonly string[], span: Span): Expected =>
   ({ outcome, tookMs, lateMs }) => {
@@ -57,7 +57,10 @@ export const refused =
     checkTime(tookMs, span, lateMs);
   };
 
-/** The call fails with this code, in the words of the client's own library. */
+/**
+ * Expects the call to fail with this code. The message comes from the client library and is
+ * ignored.
+ */
 export const failed =
   (code: StatusCode, span: Span): Expected =>
   (ending) => {
@@ -65,7 +68,9 @@ export const failed =
     refused(code, text, span)(ending);
   };
 
-/** Throws when it took less, or more than a machine that was so late explains. */
+/**
+ * Throws if a duration is outside the span. The upper bound allows for scheduling delay (`lateMs`).
+ */
 export function checkTime(tookMs: number, [from, to]: Span, lateMs = 0): void {
   if (tookMs >= from && tookMs <= to + 2 * lateMs) return;
   const late = lateMs > tickMs ? `; the machine was ${Math.round(lateMs)} ms late` : "";

@@ -1,7 +1,7 @@
 import type { Clock } from "@leaderlab/clock";
 import type { MemberLink } from "./member-cluster.ts";
 
-/** A link whose bytes ask it when they may go on. */
+/** A link between two members that can delay or hold back traffic. */
 export class HeldLink implements MemberLink {
   readonly #clock: Clock;
   #delayMs = 0;
@@ -28,7 +28,7 @@ export class HeldLink implements MemberLink {
     this.#heal();
   }
 
-  /** Resolves when what is sent now may arrive. */
+  /** Resolves when data that is sent now may be delivered. */
   async passage(): Promise<void> {
     if (this.#delayMs > 0) await this.#clock.sleep(this.#delayMs);
     while (this.#healed !== undefined) await this.#healed;

@@ -1,15 +1,15 @@
 import type { MemberSettings } from "./member-cluster.ts";
 import type { Scene } from "./scene.ts";
 
-/** Something that happens to three members, and what their clients then get. */
+/** A failure scenario for a three-member cluster, with the results that clients should see. */
 export interface Incident {
   readonly name: string;
   readonly settings?: MemberSettings;
   /**
-   * Whether ours may not skip ahead in time: a server that stops closes its connections by the machine's clock, whatever
-   * its own is.
+   * Runs our members in real time instead of virtual time. For example, a server that shuts down
+   * closes its connections on real timers, whichever clock it was given.
    */
   readonly isOnMachineTime?: boolean;
-  /** Makes it happen on members of its own, and states the facts. */
+  /** Runs the scenario on a dedicated cluster and registers its facts (assertions). */
   readonly play: (scene: Scene) => Promise<void>;
 }

@@ -3,8 +3,8 @@ import type { Clock, Timer } from "@leaderlab/clock";
 const beatMs = 50;
 
 /**
- * Measures how much later than planned this process gets to do something. On a busy machine that is long, and the
- * members, which share the machine, are late too.
+ * Measures this process's event loop delay. On a busy machine the delay is high, and the members on
+ * that machine are delayed too.
  */
 export class Lateness implements Disposable {
   readonly #clock: Clock;
@@ -18,7 +18,7 @@ export class Lateness implements Disposable {
     this.#timer = clock.setTimer(beatMs, () => this.#beat());
   }
 
-  /** The longest since that moment. */
+  /** Returns the maximum delay since the given time. */
   since(at: number): number {
     const recent = this.#beats.filter((beat) => beat.at >= at).map(({ lateMs }) => lateMs);
     return Math.max(0, this.#clock.now() - this.#due, ...recent);

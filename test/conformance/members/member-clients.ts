@@ -4,27 +4,27 @@ import { type Ask, grpcCaller, type Outcome } from "../caller.ts";
 import type { Lateness } from "./lateness.ts";
 import type { Member } from "./member-cluster.ts";
 
-/** How a call ended, and when. */
+/** A call's outcome and timing. */
 export interface Ending {
   readonly outcome: Outcome;
-  /** Since the call began. */
+  /** The call's duration. */
   readonly tookMs: number;
-  /** By the cluster's clock. */
+  /** The end time, on the cluster's clock. */
   readonly endedAt: number;
-  /** How late a busy machine may have made it. */
+  /** How much of the duration may be scheduling delay on a busy machine. */
   readonly lateMs: number;
 }
 
 export interface CallOptions {
-  /** Asks for an error when the member knows no leader: what clients send as `hasleader`. */
+  /** Sends the `hasleader` metadata, so that the call fails if the member has no leader. */
   readonly needsLeader?: boolean;
-  /** Gives up after this time. */
+  /** The call's timeout. */
   readonly limitMs?: number;
   /** The auth token to send. */
   readonly token?: string;
 }
 
-/** Longer than any call takes that ends by itself. */
+/** The default timeout, which exceeds all of etcd's own timeouts. */
 const longestCallMs = 20_000;
 
 /** One client for each member, without retries. */
@@ -69,19 +69,21 @@ export class MemberClients implements Disposable {
     for (const client of this.#all) client.close();
   }
 
-  /** The next call gets a new connection, where the present client would wait before it tries again. */
+  /**
+   * Drops the member's client, so that the next call reconnects without waiting for the backoff.
+   */
   forget(member: Member): void {
     this.#current.delete(member);
   }
 }
 
-/** Whether it was the client's library that gave up, not the member. */
+/** Whether the error came from the client library instead of the member. */
 const isConnectionLost = (outcome: Outcome) =>
   "refusal" in outcome &&
   outcome.refusal.code === "UNAVAILABLE" &&
   !outcome.refusal.text.startsWith("etcdserver:");
 
-/** The same client; members that know no leader refuse its calls. */
+/** Wraps a client so that members without a leader reject its calls. */
 export function requiringLeader(client: RpcClient): RpcClient {
   const metadata = { hasleader: "true" };
   return {

@@ -1,10 +1,13 @@
 import type { Clock } from "@leaderlab/clock";
 
-/** An etcd of three members. Cases use nothing else of it, so that each runs on ours and on real members. */
+/**
+ * A three-member etcd cluster. Incidents use only this interface, so they run on both
+ * implementations.
+ */
 export interface MemberCluster extends AsyncDisposable {
-  /** The time that the members live in. */
+  /** The clock that the members run on. */
   readonly clock: Clock;
-  /** In the order of their numbers, which begin at 1. */
+  /** The members, ordered by number, starting at 1. */
   readonly members: readonly Member[];
   /** The connections between two members, in both directions. */
   link(one: number, other: number): MemberLink;
@@ -12,44 +15,47 @@ export interface MemberCluster extends AsyncDisposable {
   spare(replaced?: readonly Member[]): Promise<SpareMember>;
 }
 
-/** One member: a process, or something that behaves like one. */
+/** A cluster member, either a real process or an in-process equivalent. */
 export interface Member {
   readonly number: number;
   readonly name: string;
   /** `http://127.0.0.1:PORT` */
   readonly endpoint: string;
-  /** The URL from `--listen-metrics-urls`, which answers before the member serves clients. */
+  /** The URL from `--listen-metrics-urls`, which responds before the member serves clients. */
   readonly metricsUrl: string;
-  /** As SIGKILL does; resolves when the member is gone. */
+  /** Kills the member, like SIGKILL, and waits for it to exit. */
   kill(): Promise<void>;
-  /** Starts it again with its data; resolves when its port accepts connections, which may be long before it answers. */
+  /**
+   * Restarts the member with its data. Resolves when its port accepts connections, which may be
+   * long before it serves requests.
+   */
   start(initialClusterState?: "new" | "existing"): Promise<void>;
   /** Kills the member and erases its data directory. */
   wipe(): Promise<void>;
   /** Everything that the member has logged since its last start. */
   readonly log: string;
-  /** As SIGSTOP does: its connections stay open. */
+  /** Pauses the member, like SIGSTOP. Its connections stay open. */
   pause(): void;
   resume(): void;
-  /** As SIGTERM does; resolves when the member has ended. */
+  /** Stops the member gracefully, like SIGTERM, and waits for it to exit. */
   stop(): Promise<void>;
-  /** Resolves when the member has ended by itself; rejects when it did so with an error. */
+  /** Resolves when the member exits by itself. Rejects if it exits with an error. */
   ended(): Promise<void>;
 }
 
-/** A member that starts once it was added. */
+/** A member that can start after it has been added to the cluster. */
 export interface SpareMember extends Member {
-  /** For MemberAdd. */
+  /** The URL to pass to MemberAdd. */
   readonly peerUrl: string;
 }
 
-/** What can go wrong between two members. */
+/** Injects faults into the link between two members. */
 export interface MemberLink {
-  /** Holds every byte; connections stay open. */
+  /** Holds back all traffic. Connections stay open. */
   cut(): void;
-  /** Each way. */
+  /** Delays traffic in each direction. */
   delay(delayMs: number): void;
-  /** What was held arrives, and nothing is late any more. */
+  /** Delivers the held traffic and removes any delay. */
   heal(): void;
 }
 

@@ -4,19 +4,19 @@ import { askRaw } from "../raw-http.ts";
 import { checkTime, type Span } from "./expected.ts";
 import type { Lateness } from "./lateness.ts";
 
-/** A reply over HTTP, and how long it took. */
+/** An HTTP response and its timing. */
 export interface HttpEnding {
   readonly status: number;
   readonly body: string;
   readonly tookMs: number;
-  /** How late a busy machine may have made it. */
+  /** How much of the duration may be scheduling delay on a busy machine. */
   readonly lateMs: number;
 }
 
-/** Longer than etcd takes for any of its health checks. */
+/** The request timeout, which exceeds that of every etcd health check. */
 const limitMs = 20_000;
 
-/** Gets a URL, over a connection of its own. */
+/** Sends a GET request on a new connection. */
 export async function getUrl(clock: Clock, lateness: Lateness, url: string): Promise<HttpEnding> {
   const startedAt = clock.now();
   const stop = new AbortController();
@@ -36,7 +36,7 @@ export async function getUrl(clock: Clock, lateness: Lateness, url: string): Pro
   }
 }
 
-/** The reply has this status, and its body this text. */
+/** Expects a response with this status and body text. */
 export const replied =
   (expected: number, text: string, span: Span) =>
   ({ status, body, tookMs, lateMs }: HttpEnding): void => {

@@ -6,7 +6,7 @@ import type { Plain } from "../plain-message.ts";
 import type { Lateness } from "./lateness.ts";
 import { type Ending, requiringLeader } from "./member-clients.ts";
 
-/** What came on a stream, and when by the cluster's clock. */
+/** A stream's message or final status, with its arrival time on the cluster's clock. */
 export type Received = NextMessage & { readonly at: number };
 
 export interface StreamParts {
@@ -15,7 +15,7 @@ export interface StreamParts {
   readonly lateness: Lateness;
 }
 
-/** A stream to one member that keeps what it receives. */
+/** A stream to one member that records what it receives. */
 export class MemberStream implements Disposable {
   readonly received: Received[] = [];
   readonly #stream: MessageStream;
@@ -36,7 +36,7 @@ export class MemberStream implements Disposable {
     this.#stream.send(request);
   }
 
-  /** Waits for the first that is so, among those that came before too. */
+  /** Waits for the first matching message, which may already have arrived. */
   async until(isIt: (received: Received) => boolean): Promise<Received> {
     for (;;) {
       const found = this.received.find(isIt);
@@ -52,12 +52,12 @@ export class MemberStream implements Disposable {
     }
   }
 
-  /** Waits for an event with this value; resolves with when it came. */
+  /** Waits for an event with this value and returns its arrival time. */
   async untilValue(value: string): Promise<number> {
     return (await this.until((received) => eventValues(received).includes(value))).at;
   }
 
-  /** Waits for its end, as that of a call which began when the cluster's clock said `since`. */
+  /** Waits for the stream to end, and reports the result as a call that started at `since`. */
   async ending(since: number): Promise<Ending> {
     const { at, ...last } = await this.until((received) => "ended" in received);
     const refusal = "ended" in last && last.ended !== "OK" ? last.ended : undefined;
@@ -65,7 +65,7 @@ export class MemberStream implements Disposable {
     return { outcome, tookMs: at - since, endedAt: at, lateMs: this.#lateness.since(since) };
   }
 
-  /** The values of all events so far, in their order; a deletion has none. */
+  /** Returns the values of all events so far, in order. Deletions have no value. */
   values(): string[] {
     return this.received.flatMap(eventValues);
   }

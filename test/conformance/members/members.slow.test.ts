@@ -6,10 +6,10 @@ import { incidents } from "./incidents/all-incidents.ts";
 import { type Finding, playIncident } from "./play-incident.ts";
 import { membersNeeds } from "./start-members.ts";
 
-/** No incident takes this long, with those before it, unless something hangs. */
+/** The timeout includes the time spent queued behind other incidents. */
 const timeout = 290_000;
 const isOurs = targetName === "ours";
-/** How many clusters run at a time. They mostly wait, but real members need a processor now and then. */
+/** The number of concurrent clusters. They are mostly idle, but real members need some CPU. */
 const concurrency = isOurs ? incidents.length : 4;
 
 test(`three members, on ${targetName}`, { ...membersNeeds, concurrency, timeout }, async (t) => {
@@ -34,7 +34,7 @@ test(`three members, on ${targetName}`, { ...membersNeeds, concurrency, timeout 
   );
 });
 
-test("each incident with a difference is played", () => {
+test("every listed difference belongs to an incident that runs", () => {
   const names = new Set(incidents.map(({ name }) => name));
   const unknown = Object.keys(differences).filter((name) => !names.has(name));
   assert.deepEqual(unknown, []);

@@ -7,7 +7,7 @@ import {
 import { freePort } from "../../harness/free-port.ts";
 import type { Member, MemberCluster, MemberSettings, SpareMember } from "./member-cluster.ts";
 
-/** Starts three members of ours in this process. */
+/** Starts a three-member cluster of our etcd in this process. */
 export async function startOurMembers(
   clock: Clock,
   settings: MemberSettings,
@@ -37,7 +37,7 @@ export async function startOurMembers(
   };
 }
 
-/** The same, in a time that goes as fast as this process can follow. */
+/** Like `startOurMembers`, but on a virtual clock that advances as fast as possible. */
 export async function startOurMembersQuickly(settings: MemberSettings): Promise<MemberCluster> {
   const clock = createVirtualClock();
   const pace = keepMoving(clock);
@@ -51,10 +51,10 @@ export async function startOurMembersQuickly(settings: MemberSettings): Promise<
   };
 }
 
-/** So much time passes while this process handles what has arrived on its sockets. */
+/** How far the virtual clock advances between rounds of socket I/O. */
 const stepMs = 2;
 
-/** Moves time on and on. */
+/** Advances the clock continuously until stopped. */
 function keepMoving(clock: VirtualClock): { stop(): void } {
   let isMoving = true;
   const move = async () => {
@@ -70,7 +70,7 @@ function keepMoving(clock: VirtualClock): { stop(): void } {
 
 /** How long etcd waits for open streams after SIGTERM. */
 const graceMs = 7000;
-/** How often a member is asked whether it still runs. */
+/** The interval for polling whether a member is still running. */
 const pollMs = 20;
 
 interface SharedState {
@@ -90,7 +90,7 @@ class OurMember implements Member {
     this.#shared = shared;
   }
 
-  /** Looks the member up on each use, because a spare one exists only after MemberAdd. */
+  /** Looks the member up on each use, because a spare member exists only after MemberAdd. */
   #find(): ClusterMemberHandle {
     return this.#shared.etcd.member(this.number);
   }

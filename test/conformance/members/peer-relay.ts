@@ -3,15 +3,15 @@ import { connect, createServer, type Server, type Socket } from "node:net";
 import type { HeldLink } from "./held-link.ts";
 
 export interface PeerRelayOptions {
-  /** Where the other members connect to. */
+  /** The port that the other members connect to. */
   readonly port: number;
-  /** Where the member listens. */
+  /** The port that the member listens on. */
   readonly memberPort: number;
-  /** The link to whoever connects from this port; undefined when it has left again. */
+  /** Finds the link for a connection by its remote port. Undefined if the peer has disconnected. */
   readonly linkOf: (remotePort: number) => HeldLink | undefined;
 }
 
-/** A relay in front of a member's peer port: it holds the bytes of links that are cut. */
+/** A TCP relay in front of a member's peer port. It holds back traffic on links that are cut. */
 export class PeerRelay {
   readonly #options: PeerRelayOptions;
   readonly #sockets = new Set<Socket>();
@@ -29,7 +29,7 @@ export class PeerRelay {
     await listening;
   }
 
-  /** Refuses connections from now on, as the port of a dead process does, and breaks those that are open. */
+  /** Stops listening and destroys open connections, as if the process had died. */
   close(): void {
     this.#server?.close();
     for (const socket of this.#sockets) socket.destroy();
@@ -53,7 +53,7 @@ export class PeerRelay {
   }
 }
 
-/** Passes everything on in its order, the end too. */
+/** Forwards data in order, followed by the end of the stream. */
 function pass(from: Socket, to: Socket, link: HeldLink): void {
   let last = Promise.resolve();
   const next = (send: () => void) => {

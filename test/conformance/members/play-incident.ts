@@ -7,27 +7,29 @@ import type { MemberCluster } from "./member-cluster.ts";
 import { type Fact, Scene } from "./scene.ts";
 import { startMembers } from "./start-members.ts";
 
-/** Members that are starved for this long miss heartbeats, and may elect a leader for no reason. */
+/**
+ * Members that are starved of CPU for this long miss heartbeats, and may hold a spurious election.
+ */
 const tooLateMs = tickMs;
 
 /** An incident that hangs is reported by name, well before the whole suite times out. */
 const incidentTimeoutMs = 120_000;
 
-/** What came of an incident. */
+/** The result of running an incident. */
 export interface Playing {
   readonly findings: readonly Finding[];
-  /** Set when the machine was too busy for members to keep their leader: for how long it kept them waiting. */
+  /** The scheduling delay, set only if it was long enough to cause a spurious election. */
   readonly tooLateMs: number | undefined;
 }
 
-/** A fact that was looked at. */
+/** The result of checking one fact. */
 export interface Finding {
   readonly sentence: string;
-  /** Why it is not so; undefined when it is. */
+  /** The error if the check failed, or undefined if it passed. */
   readonly problem: unknown;
 }
 
-/** Plays an incident once, on a new cluster. */
+/** Runs an incident once, on a new cluster. */
 export async function playIncident(incident: Incident, signal: AbortSignal): Promise<Playing> {
   await using cluster = await startNext(incident, signal);
   using scene = new Scene(cluster);
@@ -55,7 +57,10 @@ async function lookAt({ sentence, check }: Fact): Promise<Finding> {
 
 let lastStart: Promise<unknown> = Promise.resolve();
 
-/** Starts one cluster after the other: members that start need a processor, and others would miss their heartbeats. */
+/**
+ * Starts clusters one at a time. Startup is CPU-heavy, and would make other members miss
+ * heartbeats.
+ */
 function startNext(incident: Incident, signal: AbortSignal): Promise<MemberCluster> {
   const started = lastStart.then(async () => {
     const cluster = await startMembers(signal, incident);

@@ -5,7 +5,9 @@ import type { MemberCluster, MemberSettings } from "./member-cluster.ts";
 import { RealMember, type RealMemberOptions } from "./real-member.ts";
 import { socketOwner } from "./socket-owner.ts";
 
-/** Starts three members of a real etcd; they end with the signal at the latest. */
+/**
+ * Starts a three-member cluster of real etcd processes, which are killed when the signal aborts.
+ */
 export async function startRealMembers(
   program: string,
   signal: AbortSignal,

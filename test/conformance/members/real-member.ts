@@ -8,19 +8,19 @@ import type { MemberSettings, SpareMember } from "./member-cluster.ts";
 import { PeerRelay } from "./peer-relay.ts";
 
 export interface RealMemberOptions {
-  /** The etcd to run. */
+  /** The path of the etcd binary. */
   readonly program: string;
   readonly number: number;
-  /** Has the member's data. */
+  /** The folder for the member's data. */
   readonly folder: string;
   readonly clock: Clock;
-  /** The link to the member with this connection's other end. */
+  /** Finds the link to the member at the other end of a connection. */
   readonly linkOf: (to: number, remotePort: number) => HeldLink | undefined;
   readonly signal: AbortSignal;
   readonly settings: MemberSettings;
 }
 
-/** A process of a real etcd behind a relay that can cut it off from other members. */
+/** A real etcd process behind a relay that can partition it from other members. */
 export class RealMember implements SpareMember, AsyncDisposable {
   readonly number: number;
   readonly name: string;
@@ -31,7 +31,7 @@ export class RealMember implements SpareMember, AsyncDisposable {
   readonly #relay: PeerRelay;
   readonly #memberPort: number;
   #process: TestProcess | undefined;
-  /** `NAME=PEER URL,…` of the cluster that it starts in. */
+  /** The value of `--initial-cluster`. */
   #cluster = "";
   #clusterState: "new" | "existing" = "new";
 
@@ -55,18 +55,18 @@ export class RealMember implements SpareMember, AsyncDisposable {
     });
   }
 
-  /** Chooses its ports; it is not started yet. */
+  /** Allocates the member's ports without starting it. */
   static async plan(options: RealMemberOptions): Promise<RealMember> {
     const ports = [await freePort(), await freePort(), await freePort(), await freePort()] as const;
     return new RealMember(options, ports);
   }
 
-  /** Undefined before its first start. */
+  /** The process ID, or undefined before the first start. */
   get pid(): number | undefined {
     return this.#process?.pid;
   }
 
-  /** Says which cluster it belongs to, before its first start. */
+  /** Sets the initial cluster. Call this before the first start. */
   join(members: readonly SpareMember[], state: "new" | "existing"): void {
     this.#cluster = members.map(({ name, peerUrl }) => `${name}=${peerUrl}`).join();
     this.#clusterState = state;

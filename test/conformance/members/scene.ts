@@ -10,31 +10,31 @@ import type { Member, MemberCluster } from "./member-cluster.ts";
 import { getUrl, type HttpEnding } from "./member-http.ts";
 import { MemberStream } from "./member-stream.ts";
 
-/** Something that was stated about the members. */
+/** A named assertion about the cluster. */
 export interface Fact {
   readonly sentence: string;
-  /** Rejects when it is not so. */
+  /** Rejects if the assertion fails. */
   readonly check: Promise<unknown>;
 }
 
-/** Members play one of these parts at a time. */
+/** The members, grouped by their current raft role. */
 export interface Roles {
   readonly leader: Member;
   readonly followers: readonly [Member, Member];
 }
 
-/** How often a member is asked whether something has happened. */
+/** The polling interval. */
 const pollMs = 50;
-/** A member that serves answers within this time. */
+/** The timeout for a Status request. */
 const statusLimitMs = 1000;
-/** Nothing that cases wait for takes this long. */
+/** The timeout for waiting on a condition. */
 const longestWaitMs = 20_000;
 
-/** Where an incident is played: three members, with what cases ask of them. */
+/** The context of an incident: a three-member cluster, with helpers for requests and assertions. */
 export class Scene implements Disposable {
   readonly cluster: MemberCluster;
   readonly clock: Clock;
-  /** All that was stated so far. */
+  /** The assertions registered so far. */
   readonly facts: Fact[] = [];
   readonly #streams: MemberStream[] = [];
   readonly #lateness: Lateness;
@@ -47,19 +47,19 @@ export class Scene implements Disposable {
     this.#clients = new MemberClients(cluster.clock, this.#lateness);
   }
 
-  /** The longest that a busy machine kept this process waiting, and so the members. */
+  /** The maximum scheduling delay of this process, which also affects the members. */
   get lateMs(): number {
     return this.#lateness.since(0);
   }
 
-  /** States how a call ends that has begun. */
+  /** Registers an assertion about the result of a pending call. */
   fact(sentence: string, call: Promise<Ending>, expected: Expected): void {
     this.check(sentence, call.then(expected));
   }
 
-  /** States anything else. */
+  /** Registers an arbitrary assertion. */
   check(sentence: string, check: Promise<unknown>): void {
-    check.catch(() => {}); // who reads the facts sees it
+    check.catch(() => {}); // The failure is reported when the facts are awaited.
     this.facts.push({ sentence, check });
   }
 
@@ -67,30 +67,30 @@ export class Scene implements Disposable {
     return this.#clients.ask(member, ask, options);
   }
 
-  /** States how long something took that began and ended at these moments. */
+  /** Registers an assertion about the time between `startedAt` and `endedAt`. */
   took(sentence: string, startedAt: number, endedAt: number, span: Span): void {
     const lateMs = this.#lateness.since(startedAt);
     this.check(sentence, (async () => checkTime(endedAt - startedAt, span, lateMs))());
   }
 
-  /** Gets a path of its client port. */
+  /** Sends a GET request to the member's client port. */
   get(member: Member, path: string): Promise<HttpEnding> {
     return getUrl(this.clock, this.#lateness, member.endpoint + path);
   }
 
-  /** Gets a path of its metrics port. */
+  /** Sends a GET request to the member's metrics port. */
   getMetrics(member: Member, path: string): Promise<HttpEnding> {
     return getUrl(this.clock, this.#lateness, member.metricsUrl + path);
   }
 
-  /** The answer to a call that must succeed. */
+  /** Returns the response to a call that must succeed. */
   async answerOf(member: Member, ask: Ask, options?: CallOptions): Promise<Plain> {
     const { outcome } = await this.ask(member, ask, options);
     if ("answer" in outcome) return outcome.answer;
     throw new Error(`${member.name} refused ${ask.rpc}: ${JSON.stringify(outcome.refusal)}`);
   }
 
-  /** Opens a stream that ends with the scene. */
+  /** Opens a stream that is closed when the scene is disposed of. */
   stream(member: Member, rpc: "Watch" | "LeaseKeepAlive", options?: CallOptions): MemberStream {
     const client = this.#clients.of(member);
     const parts = { clock: this.clock, client, lateness: this.#lateness };
@@ -99,7 +99,7 @@ export class Scene implements Disposable {
     return stream;
   }
 
-  /** Watches every key of a member; resolves when it does. */
+  /** Watches all keys on a member. Resolves once the watcher is created. */
   async watch(member: Member, options?: CallOptions): Promise<MemberStream> {
     const stream = this.stream(member, "Watch", options);
     stream.send({ create_request: { key: "\0", range_end: "\0" } });
@@ -107,13 +107,13 @@ export class Scene implements Disposable {
     return stream;
   }
 
-  /** What the member says about itself; undefined when it does not answer. */
+  /** Returns the member's Status response, or undefined if it does not respond. */
   async status(member: Member): Promise<Plain | undefined> {
     const { outcome } = await this.ask(member, status, { limitMs: statusLimitMs });
     return "answer" in outcome ? outcome.answer : undefined;
   }
 
-  /** Asks again and again; resolves with the time until it was so. */
+  /** Polls until `isSo` returns true, and returns the elapsed time. */
   async until(what: string, isSo: () => Promise<boolean>): Promise<number> {
     const startedAt = this.clock.now();
     for (;;) {
@@ -125,7 +125,7 @@ export class Scene implements Disposable {
     }
   }
 
-  /** Waits until these members, by default all, follow one leader among them. */
+  /** Waits until the given members (by default all) agree on a leader that is one of them. */
   async roles(among = this.cluster.members): Promise<Roles> {
     let leader: Member | undefined;
     await this.until("one leader", async () => {
@@ -139,7 +139,7 @@ export class Scene implements Disposable {
     return { leader, followers: followers as [Member, Member] & Member[] };
   }
 
-  /** Waits until a member knows no leader. */
+  /** Waits until a member has no leader. */
   untilLeaderless(member: Member): Promise<number> {
     return this.until(`${member.name} has no leader`, async () => {
       const status = await this.status(member);
@@ -152,12 +152,12 @@ export class Scene implements Disposable {
     this.#clients.forget(member);
   }
 
-  /** Cuts a member off from all others. */
+  /** Partitions a member from all others. */
   isolate(member: Member): void {
     for (const other of this.#others(member)) this.cluster.link(member.number, other.number).cut();
   }
 
-  /** Ends all that was done to links. */
+  /** Heals all links. */
   heal(): void {
     for (const one of this.cluster.members) {
       for (const other of this.#others(one)) this.cluster.link(one.number, other.number).heal();
@@ -175,6 +175,6 @@ export class Scene implements Disposable {
   }
 }
 
-/** A member's own id. */
+/** Returns the member ID in a response's header. */
 export const idOf = (answer: Plain | undefined): PlainValue =>
   (answer?.["header"] as Plain | undefined)?.["member_id"] ?? 0;

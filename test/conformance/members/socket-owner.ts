@@ -1,11 +1,13 @@
 import { readdirSync, readFileSync, readlinkSync } from "node:fs";
 
-/** Whether this system can name the process behind a local connection: Linux does. */
+/**
+ * Whether the OS can identify the process that owns a local connection. Only Linux is supported.
+ */
 export const namesSocketOwners = process.platform === "linux";
 
 /**
- * Which of these processes opened the connection from this port of the loopback address; undefined when it is gone
- * already.
+ * Returns the PID among `pids` that owns the loopback connection from this port, or undefined if
+ * the connection has closed.
  */
 export function socketOwner(port: number, pids: readonly number[]): number | undefined {
   const inode = inodeOf(port);
@@ -27,7 +29,7 @@ function hasOpen(pid: number, target: string): boolean {
   try {
     return readdirSync(folder).some((name) => linkOf(`${folder}/${name}`) === target);
   } catch {
-    return false; // the process has ended
+    return false; // The process has exited.
   }
 }
 
@@ -35,6 +37,6 @@ function linkOf(path: string): string | undefined {
   try {
     return readlinkSync(path);
   } catch {
-    return undefined; // closed meanwhile
+    return undefined; // The descriptor was closed in the meantime.
   }
 }

@@ -7,7 +7,7 @@ import { startOurMembers, startOurMembersQuickly } from "./our-member-cluster.ts
 import { startRealMembers } from "./real-member-cluster.ts";
 import { namesSocketOwners } from "./socket-owner.ts";
 
-/** Options for tests with members of the target. */
+/** Skip options for tests that need a cluster of the target etcd. */
 export const membersNeeds = needs();
 
 function needs(): SkipOptions {
@@ -18,12 +18,12 @@ function needs(): SkipOptions {
 }
 
 export interface StartOptions {
-  /** Default: the time of ours goes as fast as it can. */
+  /** Runs our members in real time. By default they use fast virtual time. */
   readonly isOnMachineTime?: boolean;
   readonly settings?: MemberSettings;
 }
 
-/** Starts three members of the target. */
+/** Starts a three-member cluster of the target etcd. */
 export function startMembers(
   signal: AbortSignal,
   { isOnMachineTime = false, settings = {} }: StartOptions = {},

@@ -2,17 +2,19 @@ import type { Socket } from "node:net";
 import { type EtcdCluster, type Log, startEtcd } from "@leaderlab/etcd-server";
 import type { MemberFlags } from "./member-flags.ts";
 
-/** How long calls of clients may go on when a member stops, as with `leaderlab etcd`. */
+/** The grace period for open calls when a member stops, as in `leaderlab etcd`. */
 const graceMs = 1000;
 
-/** A cluster in this process whose members live as long as processes that stand for them. */
+/** An in-process cluster. Each member runs for as long as its stub process is alive. */
 export class HostedCluster {
-  /** Of the processes that run now, by the names of their members. */
+  /** The sockets of the running stub processes, by member name. */
   readonly #processes = new Map<string, Socket>();
   readonly #given = new Map<string, MemberFlags>();
   #cluster: Promise<EtcdCluster> | undefined;
 
-  /** Starts the member of a process. The first time, a cluster begins when all its founders have come. */
+  /**
+   * Starts a stub process's member. The cluster bootstraps once all initial members have connected.
+   */
   async start(flags: MemberFlags, process: Socket): Promise<void> {
     const { name, founders } = flags;
     if (!founders.includes(name)) throw new Error(`${name} is none of ${founders}`);
@@ -25,7 +27,7 @@ export class HostedCluster {
     }
   }
 
-  /** Ends the member of a process that was told to stop, or that was killed. */
+  /** Stops or kills the member whose stub process was stopped or killed. */
   async end(flags: MemberFlags, how: "stop" | "kill"): Promise<void> {
     const member = await this.#memberOf(flags);
     await (how === "stop" ? member?.stop({ graceMs }) : member?.kill());
@@ -39,7 +41,9 @@ export class HostedCluster {
     return (await this.#cluster)?.member(founders.indexOf(name) + 1);
   }
 
-  /** A cluster of one gets two more members that no process stands for. */
+  /**
+   * Bootstraps the cluster. A single-member cluster gets two extra members without stub processes.
+   */
   #found(flags: MemberFlags): Promise<EtcdCluster> {
     const { founders, quotaBytes, hasStrictReconfigCheck, authToken } = flags;
     const urls = founders.map((name) => this.#given.get(name)?.clientUrl ?? "");
@@ -57,7 +61,7 @@ export class HostedCluster {
     });
   }
 
-  /** Each process prints the lines of its member. */
+  /** Routes each member's log lines to its stub process, which prints them. */
   #logOf(founders: readonly string[]): Log {
     return (level, msg, fields) => {
       const index = Number(String(fields?.["member"]).replace("etcd-", "")) - 1;

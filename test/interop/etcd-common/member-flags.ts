@@ -1,19 +1,19 @@
-/** What the flags of one member's process say. */
+/** The parsed flags of one member's process. */
 export interface MemberFlags {
   readonly name: string;
-  /** The names of the members that found the cluster. */
+  /** The names of the initial cluster members. */
   readonly founders: readonly string[];
-  /** Identifies the cluster: each member was given the same. */
+  /** Identifies the cluster, because all members are given the same value. */
   readonly initialCluster: string;
   readonly clientUrl: string;
-  /** Undefined: etcd's default. */
+  /** Undefined selects etcd's default. */
   readonly quotaBytes: number | undefined;
   readonly hasStrictReconfigCheck: boolean;
-  /** `simple`, or `jwt,…`; undefined: etcd's default. */
+  /** `simple` or `jwt,…`. Undefined selects etcd's default. */
   readonly authToken: string | undefined;
 }
 
-/** What means nothing to members in one process. */
+/** Flags that do not apply to in-process members. */
 const ignored: ReadonlySet<string> = new Set([
   "advertise-client-urls",
   "data-dir",
@@ -28,7 +28,7 @@ const ignored: ReadonlySet<string> = new Set([
   "snapshot-count",
 ]);
 
-/** Reads flags as etcd's tests write them. Throws an Error for one that members here do not have. */
+/** Parses the flags that etcd's tests pass. Throws on an unsupported flag. */
 export function readMemberFlags(flags: readonly string[]): MemberFlags {
   const given = new Map<string, string>();
   for (const [index, flag] of flags.entries()) {

@@ -4,10 +4,10 @@ import { createInterface } from "node:readline";
 import { HostedCluster } from "./hosted-cluster.ts";
 import { readMemberFlags } from "./member-flags.ts";
 
-/** Runs the members of clusters in this process, each for a process of member-process.mjs. */
+/** Runs cluster members in this process, on behalf of stub processes (member-process.mjs). */
 export class MemberHost implements AsyncDisposable {
   readonly #server: Server;
-  /** By --initial-cluster. */
+  /** The clusters, keyed by --initial-cluster. */
   readonly #clusters = new Map<string, HostedCluster>();
 
   private constructor() {
@@ -21,7 +21,7 @@ export class MemberHost implements AsyncDisposable {
     return host;
   }
 
-  /** Ends all members of all clusters. */
+  /** Stops all clusters. */
   async closeClusters(): Promise<void> {
     const clusters = [...this.#clusters.values()];
     this.#clusters.clear();
@@ -33,9 +33,12 @@ export class MemberHost implements AsyncDisposable {
     await this.closeClusters();
   }
 
-  /** The first line has the flags; the second, if any, says that the member stops. Without it, its process was killed. */
+  /**
+   * Serves one stub process. Its first line has the flags, and a second line requests a graceful
+   * stop. If the socket closes without that line, the process was killed.
+   */
   async #serve(process: Socket): Promise<void> {
-    // A killed process reads nothing more.
+    // Writes fail once the process has been killed.
     process.on("error", () => {});
     const lines = createInterface({ input: process })[Symbol.asyncIterator]();
     try {

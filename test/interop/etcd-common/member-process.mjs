@@ -1,6 +1,6 @@
-// The process that etcd's tests start, stop and kill for one member among several. The member itself runs in the process
-// of the test, which listens at SOCKET: see member-host.ts.
-//   node member-process.mjs SOCKET FLAG …
+// The stub process that etcd's tests start, stop and kill for one cluster member. The member itself
+// runs in the test process, which listens on SOCKET. See member-host.ts.
+// Usage: node member-process.mjs SOCKET FLAG …
 import { connect } from "node:net";
 
 const [, , socketPath = "", ...flags] = process.argv;

@@ -7,12 +7,14 @@ import { parts } from "../../harness/required-part.ts";
 
 const memberProcess = fileURLToPath(new URL("member-process.mjs", import.meta.url));
 
-/** Who serves a cluster of one: `leaderlab etcd`, or the first of three members. */
+/**
+ * What serves a single-member cluster: `leaderlab etcd`, or the first of three in-process members.
+ */
 export type LoneServer = "alone" | "among three";
 
 /**
- * Fills a folder with the programs that etcd's tests start: `etcd` (the target), `etcdctl` and `etcdutl`. Returns where
- * the processes of members look for their host.
+ * Installs the programs that etcd's tests run: `etcd` (the target), `etcdctl` and `etcdutl`.
+ * Returns the path of the socket on which stub processes reach the MemberHost.
  */
 export function installPrograms(folder: string, lone: LoneServer): string {
   const socketPath = join(folder, "members.sock");
@@ -24,7 +26,10 @@ export function installPrograms(folder: string, lone: LoneServer): string {
   return socketPath;
 }
 
-/** `leaderlab etcd`, which keeps its data when it is stopped, or a process that stands for a member. */
+/**
+ * Returns a script that runs either `leaderlab etcd`, which keeps its data across restarts, or a
+ * member's stub process.
+ */
 function ourEtcd(socketPath: string, lone: LoneServer): string {
   const hosted = lone === "alone" ? "--initial-cluster=*,*" : "--initial-cluster=*";
   return `for flag; do

@@ -1,23 +1,23 @@
 import type { LoneServer } from "./programs.ts";
 
-/** What is left out, by Go's patterns, and why. */
+/** Maps Go test patterns to the reason for skipping them. */
 type Reasons = Readonly<Record<string, string>>;
 
-/** One run of the suite against ours. */
+/** One run of the suite against our etcd. */
 export interface Round {
-  /** Who serves the clusters of one. */
+  /** What serves single-member clusters. */
   readonly lone: LoneServer;
-  /** The tests that are tried: a pattern of Go's. */
+  /** A Go pattern that selects the tests to run. */
   readonly tests: string;
   readonly leftOut: Reasons;
-  /** Kinds of clusters that are left out of every test. */
+  /** Cluster configurations to skip in every test. */
   readonly kindsLeftOut: Reasons;
 }
 
 const noSecondVoter =
   "an etcd that was started alone refuses a second voter; the real one accepts it, and then waits for it with every write";
 
-/** The suite has clusters of one and of three. */
+/** The suite uses both single-member and three-member clusters. */
 export const rounds: readonly Round[] = [
   {
     lone: "alone",
@@ -32,7 +32,7 @@ export const rounds: readonly Round[] = [
   },
   {
     lone: "among three",
-    // The others have clusters of three of their own.
+    // The other tests already include three-member clusters.
     tests: "^Test(Alarm|Auth|DefragOnline|Role|Root)",
     leftOut: {},
     kindsLeftOut: {
@@ -42,7 +42,7 @@ export const rounds: readonly Round[] = [
   },
 ];
 
-/** Tests with clusters that speak TLS to clients; for the others one connection is like the other. */
+/** The tests that also run with client TLS. The others do not depend on the transport. */
 export const withClientTls: ReadonlySet<string> = new Set([
   "TestKVPut",
   "TestLeaseGrantKeepAliveOnce",
@@ -51,10 +51,13 @@ export const withClientTls: ReadonlySet<string> = new Set([
   "TestWatch",
 ]);
 
-/** For `-test.skip`. The kind of a cluster is the last part of a test's name: the second, or one of those after it. */
+/**
+ * Builds the `-test.skip` pattern. The cluster configuration is the last segment of a test's name,
+ * at any depth from the second on.
+ */
 export function skipPattern({ leftOut, kindsLeftOut }: Round, hasClientTls: boolean): string {
   const kinds = [...Object.keys(kindsLeftOut), ...(hasClientTls ? [] : ["Client"])];
-  // Go looks no further than a pattern that fits the beginning of a name: the short ones are first.
+  // Go stops at the first pattern that matches a prefix of the name, so shorter patterns go first.
   const depths = kinds.length === 0 ? [] : ["/", "//", "///", "////"];
   return [...Object.keys(leftOut), ...depths.map((depth) => `${depth}(${kinds.join("|")})`)].join(
     "|",

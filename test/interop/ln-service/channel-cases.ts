@@ -15,7 +15,7 @@ const pointOf = ({ transaction_id, transaction_vout }: Foreign) => ({
   transaction_vout,
 });
 
-/** Asks the peer for a channel, and signs a transaction that funds it. */
+/** Starts opening a channel to the peer, and signs the funding transaction. */
 async function prepareChannel({ ln }: Party, peer: Party, options: object = {}) {
   const channels = [{ capacity: 200_000, partner_public_key: peer.key }];
   const { pending } = await ln.openChannels({ channels, ...options });
@@ -102,7 +102,7 @@ export function channelCases(): void {
     assert.deepEqual((await ln.getPendingChannels()).pending_channels, []);
   });
 
-  test("a channel on a funding output that is made elsewhere is refused by name", async () => {
+  test("a channel with an external funding output is rejected with a clear error", async () => {
     await using lab = await startParties();
     const { alice, bob } = lab;
     const funding = {
@@ -117,7 +117,7 @@ export function channelCases(): void {
     await assertFails(alice.ln.proposeChannel({ ...funding, ...terms }), /chan_point_shim/);
   });
 
-  test("the graph shows fees, disabled channels and who is central", async () => {
+  test("the graph shows fees, disabled channels and centrality", async () => {
     await using lab = await startParties();
     const { alice, bob, carol } = lab;
     const [channel] = (await bob.ln.getChannels({ partner_public_key: carol.key })).channels;

@@ -15,7 +15,9 @@ const maxWaitMs = 60_000;
 
 let loaded: Foreign;
 
-/** ln-service parses its .proto files for each client, which takes seconds; here it does so once. */
+/**
+ * ln-service parses its .proto files for each client, which takes seconds. This caches the result.
+ */
 function loadPackage(): Foreign {
   if (loaded !== undefined) return loaded;
   const loader = createRequire(requireClient.resolve("lightning"))("@grpc/proto-loader");
@@ -29,7 +31,7 @@ function loadPackage(): Foreign {
   return loaded;
 }
 
-/** The npm package, which is loaded at its first use. It notes which functions are used. */
+/** The lazily loaded npm package, behind a proxy that records which functions are used. */
 export const lnService: Foreign = new Proxy(
   {},
   {
@@ -45,13 +47,15 @@ export function uncalledFunctions(): string[] {
   return Object.keys(loadPackage()).filter((name) => !called.has(name));
 }
 
-/** ln-service's functions for one node: `client.getPeers()` is `getPeers({ lnd })`. */
+/**
+ * Binds ln-service's functions to one node, so that `client.getPeers()` calls `getPeers({ lnd })`.
+ */
 export function clientOf(lnd: unknown): Foreign {
   const bind = (name: string) => (options: object) => lnService[name]({ lnd, ...options });
   return new Proxy({}, { get: (_, name: string) => bind(name) });
 }
 
-/** A client with the node's admin macaroon, or with another one in base64. */
+/** Connects with the node's admin macaroon, or with the given base64 macaroon. */
 export function connect(node: Pick<Lnd, "cert" | "macaroon" | "rpcAddress">, macaroon?: string) {
   const { lnd } = lnService.authenticatedLndGrpc({
     cert: Buffer.from(node.cert).toString("base64"),
@@ -68,7 +72,7 @@ export interface Party {
   readonly key: string;
 }
 
-/** alice, bob and carol; by default with a channel from alice to bob, and one from bob to carol. */
+/** Starts alice, bob and carol. By default, channels connect alice to bob and bob to carol. */
 export async function startParties(options: NetworkOptions = {}) {
   const network = await startNetwork({ nodes: ["alice", "bob", "carol"], ...options });
   const partyOf = async (name: string): Promise<Party> => {
@@ -116,12 +120,12 @@ export async function assertFails(call: Promise<unknown>, pattern: RegExp): Prom
   });
 }
 
-/** One field of each element. */
+/** Extracts one field from each element. */
 export function column(rows: readonly Foreign[], field: string): Foreign[] {
   return rows.map((row) => row[field]);
 }
 
-/** The SHA-256 of bytes; both are hexadecimal. */
+/** Computes a SHA-256 hash. The input and output are hexadecimal. */
 export function sha256(hex: string): string {
   return createHash("sha256").update(hex, "hex").digest("hex");
 }

@@ -100,7 +100,7 @@ export function nodeCases(): void {
       is_intercepting_open_channel_requests: true,
     });
     const request = follow(subscription, "open_channel_request");
-    // Its registration is complete once it sees a call.
+    // The middleware is registered once it intercepts a call.
     let seen = 0;
     subscription.on("request", () => seen++);
     for (let tries = 0; seen === 0 && tries < 100; tries++) await alice.ln.getWalletInfo();
@@ -112,7 +112,7 @@ export function nodeCases(): void {
     await refused;
   });
 
-  test("what is not simulated fails with its name, and watchtowers are off as in lnd", async () => {
+  test("unsupported features fail with their name, and watchtowers are disabled as in lnd", async () => {
     await using lab = await startParties();
     const { ln } = lab.alice;
     const tower = { public_key: lab.bob.key, socket: "127.0.0.1:9911" };

@@ -12,10 +12,10 @@ import {
   startParties,
 } from "./client.ts";
 
-/** The type of a keysend payment's record with the preimage. */
+/** The TLV type of the record that carries a keysend payment's preimage. */
 const keysendType = "5482373484";
 
-/** An invoice, with what payers that do not read its request need. */
+/** Creates an invoice, with the details needed to pay it without the payment request. */
 async function invoiceOf({ ln, key }: Party, tokens: number) {
   const { id, payment, request, secret } = await ln.createInvoice({ tokens });
   const total_mtokens = `${tokens}000`;
@@ -55,7 +55,7 @@ export function paymentCases(): void {
     await assertFails(bob.ln.getSettlementStatus(htlc), /LookupHtlcResolution.*Uninitiated/);
   });
 
-  test("every way to pay arrives", async () => {
+  test("every payment method succeeds", async () => {
     await using lab = await startParties();
     const { alice, bob, carol } = lab;
     const { ln } = alice;
@@ -154,7 +154,7 @@ export function paymentCases(): void {
     assert.equal((await ln.getPathfindingSettings()).baseline_success_rate, 600_000);
   });
 
-  test("bob decides about each forward", async () => {
+  test("bob intercepts each forward", async () => {
     await using lab = await startParties();
     const { alice, bob, carol } = lab;
     const intercepted = follow(bob.ln.subscribeToForwardRequests(), "forward_request");

@@ -92,7 +92,7 @@ export function signingCases(): void {
         },
       ],
     });
-    // The digest of BIP 143, before its last round of SHA-256.
+    // Build the BIP 143 digest, without its last round of SHA-256.
     const twice = (hex: string) => sha256(sha256(hex));
     const outpoint = input.slice(0, 72);
     const spent = `${outpoint}23${script}d007000000000000ffffffff`;
@@ -104,7 +104,7 @@ export function signingCases(): void {
   });
 }
 
-/** r and s of a DER signature, as 64 bytes. */
+/** Converts a DER signature to 64 bytes of r and s. */
 function withoutDer(hex: string): string {
   const der = Buffer.from(hex, "hex");
   const endOfR = 4 + der.readUInt8(3);

@@ -42,11 +42,11 @@ export function describeRole(role: Role): string {
 
 export function describeEntry({ term, index, data, change }: RaftEntry<string>): string {
   if (change === undefined) return `${term}/${index} EntryNormal ${JSON.stringify(data ?? "")}`;
-  // The context says in which of raft's two formats the change was proposed.
+  // The context records which of raft's two formats the change was proposed in.
   return `${term}/${index} ${change.context} ${changes[change.kind]}${change.memberId}`;
 }
 
-/** A message as raft's own test cases have it, on one line or several. */
+/** Formats a message as raft's own test cases print it, on one or more lines. */
 export function describeMessage(message: TextMessage): string[] {
   const { from, to, term } = message;
   const index = "index" in message ? message.index : 0;
@@ -102,7 +102,7 @@ export function describeProgress(member: MemberProgress, maxInflight: number): s
   return text;
 }
 
-/** The line that a batch begins with when the member's role or leader is new. */
+/** Formats the first line of a batch in which the member's role or leader has changed. */
 export function describeNewRole(role: Role, leader: MemberId | undefined): string {
   return `Lead:${leader ?? 0} State:${roles[role]}`;
 }

@@ -1,18 +1,21 @@
-/** One command of raft's own test cases, with what it must print. */
+/** A command from raft's own test cases, with its expected output. */
 export interface Command {
   readonly line: number;
   readonly name: string;
-  /** Words without a key: most are ids. */
+  /** The positional arguments, which are mostly member IDs. */
   readonly words: readonly string[];
   /** `key=value` or `key=(value,value)`. */
   readonly options: Readonly<Record<string, readonly string[]>>;
-  /** What stands below the command. */
+  /** The input lines below the command. */
   readonly input: string;
-  /** Without log lines: our raft writes no log. */
+  /** The expected output, without log lines, because our raft does not log. */
   readonly output: readonly string[];
 }
 
-/** Reads a file of commands: each has its output after a line of dashes, up to an empty line. */
+/**
+ * Parses a file of commands. Each command's output follows a line of dashes and ends at a blank
+ * line.
+ */
 export function parseCase(text: string): Command[] {
   const commands: Command[] = [];
   const lines = text.split("\n");

@@ -22,18 +22,18 @@ import type { Command } from "./scripted-case.ts";
 interface Member {
   readonly raft: Raft<string, string>;
   readonly log: RaftLog<string, string>;
-  /** Its role and leader, when it was last asked for a batch. */
+  /** The role and leader as of the member's last batch. */
   shownRole: string;
 }
 
-/** Our raft behind the commands of raft's own test cases. */
+/** Runs the commands of raft's own test cases against our raft. */
 export class ScriptedCluster {
   readonly #members: Member[] = [];
   #messages: RaftMessage<string, string>[] = [];
   #maxInflight = Number.MAX_SAFE_INTEGER;
   #isQuiet = false;
 
-  /** Does a command, and returns what it prints; undefined if the case has turned that off. */
+  /** Runs a command and returns its output, or undefined if the case has disabled output. */
   do(command: Command): string[] | undefined {
     if (command.name === "log-level") {
       this.#isQuiet = command.words[0] === "none";
@@ -65,7 +65,7 @@ export class ScriptedCluster {
           return `${raft.id}: ${describeRole(raft.role)} ${status} Term:${raft.term} Lead:${raft.leader ?? 0}`;
         });
       case "set-randomized-election-timeout":
-        // Every member draws the timeout that the cases set.
+        // Nothing to do, because every member already draws the timeout that the cases set.
         return [];
     }
     if (member === undefined) throw new Error(`${name} needs a member`);
@@ -160,7 +160,7 @@ export class ScriptedCluster {
     return lines.length === 0 ? [] : [`> ${member.raft.id} handling Ready`, ...lines];
   }
 
-  /** Takes one batch, and does what it asks for. */
+  /** Takes one batch from the member and processes it. */
   #process(member: Member): string[] {
     const { raft, log } = member;
     const before = log.hardState;
@@ -172,7 +172,7 @@ export class ScriptedCluster {
     const lines = describeBatch(batch ?? {}, { before, after: log.hardState }, newRole);
     for (const entry of batch?.committed ?? []) apply(member, entry);
     this.#messages.push(...(batch?.messages ?? []));
-    // Any call ends the batch; this one does nothing else.
+    // Any call completes the batch, and this call has no other effect.
     raft.reportUnreachable(0n);
     return lines;
   }

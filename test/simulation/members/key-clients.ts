@@ -42,7 +42,7 @@ export class KeyClients {
     this.#cluster = cluster;
   }
 
-  /** How many operations were answered. */
+  /** The number of operations that got a response. */
   get answered(): number {
     return this.#history.filter(({ result }) => result !== undefined).length;
   }

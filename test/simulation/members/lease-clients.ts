@@ -33,8 +33,7 @@ export class LeaseClients {
   }
 
   /**
-   * Records that a member has resumed. As in etcd, a deposed leader may briefly answer from its old
-   * state.
+   * Records that a member has resumed. As in etcd, a deposed leader may briefly serve stale state.
    */
   noteThaw(): void {
     this.#thawedMs = this.#cluster.clock.now();

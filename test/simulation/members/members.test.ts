@@ -4,7 +4,7 @@ import { runMembers } from "./run-members.ts";
 
 const { seeds, again } = seedsOf("test/simulation/members/members.test.ts", {}, 8);
 
-test(`with any faults between members, etcd keeps its promises: ${seeds.length} seeds`, async () => {
+test(`etcd's guarantees hold under random member faults: ${seeds.length} seeds`, async () => {
   for (const seed of seeds) {
     try {
       await runMembers(seed);

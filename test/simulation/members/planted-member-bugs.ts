@@ -10,7 +10,7 @@ export interface PlantedMemberBug extends PlantedBug {
   readonly seed: number;
 }
 
-/** Mistakes that real implementations of raft and of its users have made. */
+/** Bugs that real raft implementations and their applications have had. */
 export const plantedMemberBugs: readonly PlantedMemberBug[] = [
   {
     name: "a read is answered without asking whether the leader still leads",

@@ -9,7 +9,7 @@ const seeds = Array.from({ length: isThorough ? 100 : 8 }, (_, index) => index +
 const termsOf = ({ members }: SimulatedCluster) =>
   members.map(({ disk }) => disk.log.hardState.term);
 
-test("without faults nobody is elected again, even if every message takes 400 ms", async () => {
+test("without faults there is no new election, even if every message takes 400 ms", async () => {
   const cluster = new SimulatedCluster(3);
   await cluster.elect();
   const terms = termsOf(cluster);
@@ -24,7 +24,7 @@ test("without faults nobody is elected again, even if every message takes 400 ms
   assert.deepEqual(termsOf(cluster), terms);
 });
 
-test("a member that was cut off, frozen or dead comes back without an election", async () => {
+test("a member that was partitioned, frozen or killed rejoins without an election", async () => {
   for (const seed of seeds) {
     const cluster = new SimulatedCluster(seed);
     const { followers } = await cluster.elect();
@@ -45,7 +45,7 @@ test("a member that was cut off, frozen or dead comes back without an election",
   }
 });
 
-test("after one change of leader a dead client's lease ends within 2 TTLs, 1.5 s and the election", async () => {
+test("after one leader change, a dead client's lease expires within 2 TTLs plus 1.5 s plus the election", async () => {
   const ttlMs = 4000;
   for (const seed of seeds) {
     const cluster = new SimulatedCluster(seed);

@@ -31,7 +31,7 @@ const start: Position = { term: 0, vote: undefined, commit: 0, applied: 0 };
 export class RaftRules {
   readonly #positions = new Map<bigint, Position>();
   readonly #leaders = new Map<number, bigint>();
-  /** Each entry that was in any log, with the term of the one before it, by index and term. */
+  /** Every entry seen in any log, with its predecessor's term, keyed by index and term. */
   readonly #entries = new Map<string, { entry: LogEntry; before: number | undefined }>();
   readonly #committed = new Map<number, Committed>();
 

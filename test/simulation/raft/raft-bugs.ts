@@ -1,7 +1,7 @@
 import type { RaftRule } from "./raft-rules.ts";
 import type { RaftBug } from "./random-raft.ts";
 
-/** Faults that break one rule each. */
+/** Planted bugs that each break one rule. */
 export const raftBugs: Readonly<Record<string, RaftBug & { readonly breaks: RaftRule }>> = {
   "a member forgets its vote when it restarts": {
     breaks: "one vote per term",

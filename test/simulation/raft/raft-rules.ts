@@ -22,25 +22,25 @@ export class BrokenRule extends Error {
 export interface ObservedMember {
   readonly raft: Raft<string, string>;
   readonly log: RaftLog<string, string>;
-  /** The last entry that it has applied. */
+  /** The index of the last applied entry. */
   readonly applied: number;
 }
 
 interface Committed {
   readonly term: number;
-  /** The term of the leader that committed it. */
+  /** The term of the leader that committed the entry. */
   readonly inTerm: number;
 }
 
-/** Watches every member of a cluster, and throws when one of raft's promises is broken. */
+/** Observes every member of a cluster, and throws if a raft safety property is violated. */
 export class RaftRules {
   readonly #members: ReadonlyMap<MemberId, ObservedMember>;
   readonly #leaders = new Map<number, MemberId>();
   readonly #votes = new Map<string, MemberId>();
-  /** By term and index: the entry, and the term of the one before it. */
+  /** Every entry with its predecessor's term, keyed by term and index. */
   readonly #entries = new Map<string, { entry: RaftEntry<string>; previous: number | undefined }>();
   readonly #committed = new Map<number, Committed>();
-  /** Members begin after entry 1. */
+  /** The highest committed index. Members start with entry 1 already committed. */
   #lastCommitted = 1;
   readonly #seen = new Map<MemberId, { readonly term: number; readonly commit: number }>();
   readonly #reads = new Map<unknown, number>();
@@ -49,7 +49,7 @@ export class RaftRules {
     this.#members = members;
   }
 
-  /** To be called after every input, and when everything that follows from it is done. */
+  /** Call this after every input, and again once its effects have been processed. */
   observe({ raft, log }: ObservedMember): void {
     const { id, term, commit } = raft;
     const before = this.#seen.get(id) ?? { term: 0, commit: 1 };
@@ -59,7 +59,10 @@ export class RaftRules {
     this.#seen.set(id, { term, commit });
   }
 
-  /** A vote counts when it is saved: until then nobody has heard of it. */
+  /**
+   * Records persisted state. A vote counts only once it is persisted, as it is not sent before
+   * that.
+   */
   observeSaved({ raft: { id }, log }: ObservedMember, entries: readonly RaftEntry<string>[]): void {
     const { term, vote } = log.hardState;
     if (vote !== undefined) {
@@ -86,7 +89,7 @@ export class RaftRules {
     check(isNext, "state machine safety", `${id} applied ${term}/${index} after ${applied}`);
   }
 
-  /** Its process has died: what was not saved may be forgotten. */
+  /** Records a restart after a crash, which may lose any state that was not persisted. */
   observeRestart({ raft, log }: ObservedMember): void {
     const { term, commit } = log.hardState;
     this.#seen.set(raft.id, { term, commit });

@@ -18,13 +18,13 @@ export interface RandomMember {
   applied: number;
 }
 
-/** A fault in raft itself, which the rules must find. */
+/** A planted raft bug that the rules must detect. */
 export interface RaftBug {
-  /** What a member receives instead of a message. */
+  /** Rewrites a message before it is delivered. */
   readonly changeMessage?: (message: TextMessage, receiver: RandomMember) => TextMessage;
-  /** What its sender receives when a message is lost. */
+  /** Returns a fake response for the sender of a lost message. */
   readonly answerLost?: (message: TextMessage) => TextMessage | undefined;
-  /** What happens to a log while its member is down. */
+  /** Corrupts a member's log while the member is down. */
   readonly spoilLog?: (log: RaftLog<string, string>) => void;
 }
 
@@ -35,7 +35,10 @@ export interface RandomRun {
   readonly bug?: RaftBug;
 }
 
-/** Runs a cluster with late, doubled and lost messages, cuts, pauses and restarts. Throws when a rule is broken. */
+/**
+ * Runs a cluster with delayed, duplicated and lost messages, partitions, pauses and restarts.
+ * Throws if a rule is violated.
+ */
 export function runRandomRaft(run: RandomRun): RandomRaft {
   const raft = new RandomRaft(run);
   for (let step = 0; step < run.steps; step++) raft.step(step);
@@ -48,7 +51,7 @@ class RandomRaft {
   readonly #bug: RaftBug;
   readonly #rules = new RaftRules(this.members);
   readonly #inFlight: TextMessage[] = [];
-  /** Members in different groups do not reach each other. */
+  /** The partition of each member. Members in different partitions cannot communicate. */
   #groups = new Map<MemberId, number>();
   #paused: MemberId | undefined;
 
@@ -90,7 +93,7 @@ class RandomRaft {
       if (!(error instanceof RaftError)) throw error;
     }
     this.#rules.observe(member);
-    // Now and then, a member dies before it has saved what it was told.
+    // Occasionally skip this, so that a member can crash before it has persisted its input.
     if (this.#below(20) > 0) this.#take(member);
   }
 

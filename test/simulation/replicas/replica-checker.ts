@@ -22,7 +22,7 @@ interface TrackedWrite {
 export class ReplicaChecker {
   readonly #cluster: ReplicaCluster;
   readonly #writes: TrackedWrite[] = [];
-  /** The state after each log index, as the first replica to apply it had it. */
+  /** The state after each log index, as reported by the first replica to apply it. */
   readonly #states = new Map<number, string>();
   /** Whether auth was enabled when each revision was written. */
   readonly #wasAuthEnabled = new Map<number, boolean>();

@@ -12,7 +12,7 @@ const { seeds, again } = seedsOf(
   defaultSeeds,
 );
 
-/** Responses that the runs must produce between them, or they would pass without evidence. */
+/** Responses that at least one run must produce, so that the test cannot pass vacuously. */
 const exercised = [
   "Put",
   "Txn",

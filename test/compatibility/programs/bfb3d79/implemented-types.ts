@@ -10,7 +10,8 @@ export const status: BackendStatus = {
   turn: undefined,
 };
 
-// Each function stands for a program that builds the object without the members that were added later.
+// Each function represents a program that builds the object without the members that were added
+// later.
 
 export const asConfig = (
   config: Omit<LndConfig, "features" | "payments" | "channelSettings" | "externalAddresses">,

@@ -20,7 +20,7 @@ import { aloneAfterRestart } from "./restart.ts";
 import { slowElection } from "./slow-election.ts";
 import { slowLeader, verySlowLeader } from "./slow-links.ts";
 
-/** Everything that is tried on three members: what takes longest comes first. */
+/** All incidents, with the slowest first. */
 export const incidents: readonly Incident[] = [
   followersKilled,
   noLinks,

@@ -22,10 +22,10 @@ export interface SentCall {
   readonly ending: Promise<Ending>;
 }
 
-/** Calls of etcd's election and lock services, which write by way of a client in the server. */
+/** The election and lock methods, which write through the server's in-process client. */
 const byOwnClient = new Set<string>(["Campaign", "Lock"]);
 
-/** Sends a call of each kind that writes. */
+/** Sends one call of each kind that writes. */
 export function sendWrites(scene: Scene, member: Member): SentCall[] {
   const key = `written on ${member.name}`;
   return [
@@ -37,14 +37,14 @@ export function sendWrites(scene: Scene, member: Member): SentCall[] {
   ].map((ask) => ({ member, ask, ending: scene.ask(member, ask) }));
 }
 
-/** An election that a write waited for. */
+/** The leader that was elected while a write was pending. */
 export interface NextLeader {
   readonly member: Member;
-  /** From the write to the election. */
+  /** The time from the write to the election. */
   readonly electedAfterMs: number;
 }
 
-/** States that each was lost with the leader; the one after it, if there is one, says so. */
+/** Asserts that each write was lost with the leader, and that its error reflects any new leader. */
 export function checkLostWrites(
   scene: Scene,
   writes: readonly SentCall[],
@@ -66,14 +66,14 @@ export function checkLostWrites(
 
 const timedOut = "etcdserver: request timed out";
 
-/** A leader blames the one before it for writes of the last 2 s before its own election. */
+/** A leader reports "previous leader failure" for writes from the 2 s before its election. */
 function textsOfNextLeader({ electedAfterMs }: NextLeader): readonly string[] {
   const blaming = `${timedOut}, possibly due to previous leader failure`;
   if (electedAfterMs < 1800) return [blaming];
   return electedAfterMs < 2300 ? [blaming, timedOut] : [timedOut];
 }
 
-/** States that a member answers at once what it need not ask others about. */
+/** Asserts that a member responds immediately to requests that need no quorum. */
 export function checkOwnAnswers(scene: Scene, member: Member, key = "k"): void {
   for (const ask of [readOwn(key), status, listOwnMembers, newWatch]) {
     const name = ask.rpc === "Range" ? "a serializable Range" : ask.rpc;

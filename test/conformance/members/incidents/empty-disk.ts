@@ -21,7 +21,7 @@ export const emptyDisk: Incident = {
       ["existing", /panic: tocommit\(\d+\) is out of range \[lastIndex\(0\)\]/],
     ] as const) {
       await lost.wipe();
-      // It exits with an error, before or after it has opened its port.
+      // The member exits with an error, either before or after it starts listening.
       await lost.start(state).catch(() => {});
       // After an unplanned election it would catch up instead, and never exit.
       await withDeadline(scene.clock, 15_000, (signal) =>
@@ -46,7 +46,9 @@ export const emptyDisk: Incident = {
   },
 };
 
-/** No peer is there to object, and the next leader does not know what the member once had. */
+/**
+ * No peer is up to reject the member, and the next leader has no record of its earlier progress.
+ */
 export const emptyDiskAfterOutage: Incident = {
   name: "a member starts with an empty disk while the others are down",
   play: async (scene) => {

@@ -2,11 +2,11 @@ import { put, readOwn } from "../calls.ts";
 import { within } from "../expected.ts";
 import type { Incident } from "../incident.ts";
 
-/** The log keeps 5000 entries: who lacks more gets the whole database. */
+/** The log retains 5000 entries, so a follower that is further behind receives a snapshot. */
 const missedWrites = 6000;
 const writesAtOnce = 200;
 
-/** A follower comes back after more writes than the log has. */
+/** A follower returns after missing more writes than the log retains. */
 export const farBehind: Incident = {
   name: `a follower misses ${missedWrites} writes`,
   play: async (scene) => {

@@ -22,7 +22,7 @@ async function scrape(scene: Scene, member: Member, name: string): Promise<numbe
   return series.reduce((sum, [, value]) => sum + value, 0);
 }
 
-/** What a member decides on its own while it has no leader, and what it must not decide. */
+/** Checks what a member without a leader serves locally, and what it must not serve. */
 export const followerCutOff: Incident = {
   name: "a follower is cut off from both others",
   play: async (scene) => {

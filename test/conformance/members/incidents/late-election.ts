@@ -13,7 +13,7 @@ import type { Incident } from "../incident.ts";
 import { replied } from "../member-http.ts";
 import { checkOwnAnswers, sendWrites } from "./call-groups.ts";
 
-/** Members know no leader, but one comes soon. */
+/** The members have no leader at first, but elect one soon. */
 export const lateElection: Incident = {
   name: "the leader is killed, and the others reach each other only after a while",
   play: async (scene) => {

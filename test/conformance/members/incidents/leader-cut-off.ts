@@ -15,7 +15,7 @@ import type { Incident } from "../incident.ts";
 
 const timedOut = "etcdserver: request timed out";
 
-/** The leader runs on, but neither of the others hears it. */
+/** The leader keeps running, but is partitioned from both followers. */
 export const leaderCutOff: Incident = {
   name: "the leader is cut off from both others",
   play: async (scene) => {

@@ -4,7 +4,7 @@ import { after, answered, atOnce, checkTime, election, refused, within } from ".
 import type { Incident } from "../incident.ts";
 import { checkLostWrites, sendWrites } from "./call-groups.ts";
 
-/** The leader's connections stay open, but nothing comes from it. */
+/** The leader's connections stay open, but it sends nothing. */
 export const leaderFrozen: Incident = {
   name: "the leader is frozen",
   play: async (scene) => {

@@ -16,7 +16,7 @@ import { replied } from "../member-http.ts";
 import { idOf } from "../scene.ts";
 import { checkLostWrites, checkOwnAnswers, sendWrites } from "./call-groups.ts";
 
-/** The followers still believe in the leader that is gone, and then elect another one. */
+/** The followers keep following the dead leader until they time out and elect a new one. */
 export const leaderKilled: Incident = {
   name: "the leader is killed",
   play: async (scene) => {
@@ -62,7 +62,7 @@ export const leaderKilled: Incident = {
       failed("UNAVAILABLE", atOnce),
     );
     void scene.ask(other, read("k"));
-    await scene.clock.sleep(100); // those reads are under way now
+    await scene.clock.sleep(100); // The reads are now in flight.
     for (const path of ["/health", "/readyz"]) {
       scene.check(
         `${path} is 200 after the election`,

@@ -3,7 +3,7 @@ import { after, answered, atOnce, failed, within } from "../expected.ts";
 import type { Incident } from "../incident.ts";
 import { idOf } from "../scene.ts";
 
-/** SIGTERM, when no client has a stream open. */
+/** The leader receives SIGTERM while no client has an open stream. */
 export const leaderStopped: Incident = {
   name: "the leader is stopped",
   play: async (scene) => {
@@ -21,7 +21,7 @@ export const leaderStopped: Incident = {
   },
 };
 
-/** SIGTERM, when a client watches. */
+/** The leader receives SIGTERM while a client has an open watch. */
 export const watchedLeaderStopped: Incident = {
   name: "the leader is stopped while a client watches on it",
   isOnMachineTime: true,
@@ -46,7 +46,7 @@ export const watchedLeaderStopped: Incident = {
   },
 };
 
-/** SIGTERM, when no follower can take over. */
+/** The leader receives SIGTERM while no follower can take over. */
 export const leaderStoppedAlone: Incident = {
   name: "the leader is stopped while its followers are frozen",
   play: async (scene) => {

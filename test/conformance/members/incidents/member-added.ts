@@ -7,13 +7,13 @@ import type { Incident } from "../incident.ts";
 import { replied } from "../member-http.ts";
 import { idOf } from "../scene.ts";
 
-/** Members are connected for 5 s before etcd counts them as healthy. */
+/** Members must be connected for 5 s before etcd counts them as healthy. */
 export const healthyMs = 5200;
 
 const precondition = (text: string): Expected =>
   refused("FAILED_PRECONDITION", `etcdserver: ${text}`, atOnce);
 
-/** A fourth member learns, and then votes. */
+/** A fourth member joins as a learner and is then promoted. */
 export const memberAdded: Incident = {
   name: "a member is added as a learner",
   play: async (scene) => {
@@ -21,7 +21,7 @@ export const memberAdded: Incident = {
     const [one, other] = followers;
     const spare = await scene.cluster.spare();
     const addLearner = (url: string) => call("MemberAdd", { peerURLs: [url], isLearner: true });
-    // One after the other: etcd loses a change that comes while another one is not applied yet.
+    // These run sequentially, because etcd drops a membership change while another is pending.
     const fact = async (sentence: string, member: typeof leader, ask: Ask, expected: Expected) => {
       const ending = scene.ask(member, ask);
       scene.fact(sentence, ending, expected);

@@ -6,10 +6,10 @@ import type { Member } from "../member-cluster.ts";
 import { idOf } from "../scene.ts";
 import { healthyMs } from "./member-added.ts";
 
-/** Longer than the 7 s after which etcd gives up other calls. */
+/** Longer than etcd's request timeout of 7 s. */
 const patienceMs = 8000;
 
-/** Changes that would put the quorum at risk. */
+/** Attempts membership changes that would put the quorum at risk. */
 export const memberDown: Incident = {
   name: "the list of members is to be changed while one is down",
   play: async (scene) => {
@@ -21,7 +21,7 @@ export const memberDown: Incident = {
     const removeOther = await removalOf(other);
     await scene.clock.sleep(healthyMs);
     await scene.kill(dead);
-    await scene.clock.sleep(500); // the others notice it
+    await scene.clock.sleep(500); // Let the other members detect the failure.
     const unhealthy = refused("UNAVAILABLE", "etcdserver: unhealthy cluster", atOnce);
     const add = scene.ask(leader, call("MemberAdd", { peerURLs: ["http://127.0.0.1:1"] }));
     scene.fact("a further member is refused", add, unhealthy);

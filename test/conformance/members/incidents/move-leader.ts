@@ -9,7 +9,7 @@ import { idOf, type Scene } from "../scene.ts";
 const moveTo = async (scene: Scene, member: Member): Promise<Ask> =>
   call("MoveLeader", { targetID: idOf(await scene.answerOf(member, status)) });
 
-/** The lead goes to a member that is named. */
+/** Leadership is transferred to a given member. */
 export const leaderMoved: Incident = {
   name: "MoveLeader names the next leader",
   play: async (scene) => {
@@ -34,7 +34,7 @@ export const leaderMoved: Incident = {
 
     const shortest = scene.ask(other, grant({ TTL: 1 }));
     scene.fact("no lease is shorter than 2 s", shortest, answered(atOnce, { TTL: 2 }));
-    await shortest; // a write that a follower passes on while the lead moves is lost
+    await shortest; // A write forwarded during the transfer would be lost.
 
     const moving = scene.ask(leader, move);
     scene.fact("it is answered after a tick", moving, answered([0, 5 * tickMs]));
@@ -49,7 +49,7 @@ export const leaderMoved: Incident = {
   },
 };
 
-/** The lead is to go to a member that does not answer. */
+/** The target of a leadership transfer does not respond. */
 export const leaderNotMoved: Incident = {
   name: "MoveLeader names a frozen member",
   play: async (scene) => {

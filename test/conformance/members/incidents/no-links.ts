@@ -17,7 +17,7 @@ import { checkOwnAnswers, sendWrites } from "./call-groups.ts";
 const noLeader = "etcdserver: no leader";
 const timedOut = "etcdserver: request timed out";
 
-/** No member knows a leader, and none comes. */
+/** No member has a leader, and none can be elected. */
 export const noLinks: Incident = {
   name: "no member reaches another one",
   play: async (scene) => {

@@ -5,7 +5,7 @@ import type { Incident } from "../incident.ts";
 import { idOf } from "../scene.ts";
 import { checkLostWrites, sendWrites } from "./call-groups.ts";
 
-/** A follower does not hear the leader, though the third member hears both. */
+/** One follower is partitioned from the leader, but the third member can reach both. */
 export const oneLinkCut: Incident = {
   name: "the leader is cut off from one follower",
   play: async (scene) => {

@@ -93,7 +93,7 @@ export const followersKilled: Incident = {
   },
 };
 
-/** The last member believes in the leader for a while. */
+/** The surviving member keeps following the dead leader until its election timeout. */
 export const oneFollowerLeft: Incident = {
   name: "the leader and one follower are killed",
   play: async (scene) => {

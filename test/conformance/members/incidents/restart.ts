@@ -4,10 +4,10 @@ import { after, answered, atOnce } from "../expected.ts";
 import type { Incident } from "../incident.ts";
 import { replied } from "../member-http.ts";
 
-/** How long a lone member is watched: longer than the 7 s after which etcd gives up other things. */
+/** How long to observe the lone member. This exceeds etcd's request timeout of 7 s. */
 const silentMs = 8000;
 
-/** A member has all its data and no quorum. */
+/** A member restarts with all its data but without a quorum. */
 export const aloneAfterRestart: Incident = {
   name: "one member starts, and later another one",
   play: async (scene) => {

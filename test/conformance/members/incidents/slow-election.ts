@@ -2,7 +2,7 @@ import { grant, put } from "../calls.ts";
 import { answered, atOnce, refused } from "../expected.ts";
 import type { Incident } from "../incident.ts";
 
-/** The timeouts that etcd derives from --election-timeout follow it. */
+/** Checks that etcd's derived timeouts scale with --election-timeout. */
 export const slowElection: Incident = {
   name: "the leader is killed with an election timeout of 2.5 s",
   settings: { heartbeatIntervalMs: 250, electionTimeoutMs: 2500 },

@@ -5,19 +5,19 @@ import type { Incident } from "../incident.ts";
 import type { Member } from "../member-cluster.ts";
 import type { Scene } from "../scene.ts";
 
-/** Between the leader and each follower, each way. */
+/** The one-way delay between the leader and each follower. */
 const slowMs = 200;
-/** Longer than an election takes. */
+/** A one-way delay that exceeds the election timeout. */
 const verySlowMs = 1500;
 
 function slowDown(scene: Scene, leader: Member, followers: readonly Member[], delayMs: number) {
   for (const { number } of followers) scene.cluster.link(leader.number, number).delay(delayMs);
 }
 
-/** So many times the delay, and what a busy machine adds. */
+/** A span of `from` to `to` one-way delays, with some slack for a busy machine. */
 const trips = (from: number, to: number): Span => [from * slowMs - 20, to * slowMs + 350];
 
-/** Everything that needs a quorum waits for the way there and back. */
+/** Every request that needs a quorum waits for a round trip. */
 export const slowLeader: Incident = {
   name: "the leader's links are slow: 200 ms each way",
   play: async (scene) => {
@@ -27,7 +27,7 @@ export const slowLeader: Incident = {
     const { ID = 0 } = await scene.answerOf(leader, grant({ TTL: 60 }));
     slowDown(scene, leader, followers, slowMs);
     await scene.answerOf(leader, put("k", "v"));
-    // One after the other, as reads wait for the round before theirs.
+    // These run sequentially, because a read waits for the previous ReadIndex round.
     for (const [sentence, member, ask, span] of [
       ["Put on the leader takes one round trip", leader, put("k", "v"), trips(2, 2)],
       ["Range on the leader takes one round trip, or two", leader, read("k"), trips(2, 4)],
@@ -50,7 +50,7 @@ export const slowLeader: Incident = {
   },
 };
 
-/** Nothing arrives for longer than a leader waits for its followers. */
+/** The delay is so long that the leader times out waiting for its followers. */
 export const verySlowLeader: Incident = {
   name: "the leader's links are very slow: 1.5 s each way",
   play: async (scene) => {
