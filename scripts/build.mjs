@@ -3,20 +3,20 @@
 import { fileURLToPath } from "node:url";
 import { bundle } from "./bundle.mjs";
 import { copyDeclarations } from "./declarations.mjs";
-import { ensureInstalled, isComplete, isInstalled } from "./install.mjs";
-import { linkItself } from "./link-itself.mjs";
-import { isNpmsCopy, isPacked, writeDeclarations } from "./npms-copy.mjs";
+import { ensureInstalled, hasDevDependencies, isInstalled } from "./install.mjs";
+import { linkSelf } from "./link-self.mjs";
+import { isBundled, isNpmCacheClone, writeDeclarations } from "./npm-cache-clone.mjs";
 import { buildSite } from "./site.mjs";
 import { transpile } from "./transpile.mjs";
 import { runTurbo } from "./turbo.mjs";
 
 /** Builds the workspace. Exits the process if that fails. */
 export async function build({ withTypes = true } = {}) {
-  if (isNpmsCopy()) {
-    if (isPacked()) return;
+  if (isNpmCacheClone()) {
+    if (isBundled()) return;
     writeDeclarations();
     copyDeclarations();
-  } else if (withTypes && isComplete()) {
+  } else if (withTypes && hasDevDependencies()) {
     compile();
     copyDeclarations();
   } else {
@@ -24,7 +24,7 @@ export async function build({ withTypes = true } = {}) {
   }
   await bundle();
   await buildSite();
-  linkItself();
+  linkSelf();
 }
 
 function compile() {
@@ -36,7 +36,7 @@ function compile() {
 }
 
 if (process.argv[1] === fileURLToPath(import.meta.url)) {
-  // `npm install -g git+https://…` calls this before it has installed anything.
+  // `npm install -g git+https://…` runs this script before it has installed any dependencies.
   if (!isInstalled()) ensureInstalled();
   await build({ withTypes: !process.argv.includes("--no-types") });
 }

@@ -1,5 +1,6 @@
-// Builds dist/, the package `leaderlab` that npm installs: the command and the modules of its `exports`, from the source of
-// every workspace package. A command loads a few files this way instead of some hundred.
+// Bundles the source of every workspace package into dist/, the published `leaderlab` package. It
+// contains the CLI and a module for each entry in `exports`. Bundled, a command loads a few files
+// instead of hundreds.
 import { readdirSync, readFileSync } from "node:fs";
 import { join, relative, sep } from "node:path";
 import { root } from "./install.mjs";
@@ -8,7 +9,7 @@ import { replaceFiles } from "./replace-files.mjs";
 const dist = join(root, "dist");
 const manifest = readJson("package.json");
 
-/** The file of dist/ behind each subpath of the package, and the source it is made from. */
+/** The source file and output name for each subpath that the package exports. */
 const modules = Object.values(manifest.exports)
   .filter((target) => typeof target === "object")
   .map(({ types, default: file }) => ({
@@ -17,11 +18,11 @@ const modules = Object.values(manifest.exports)
   }));
 const command = { in: "apps/cli/src/main.ts", out: "command" };
 
-/** Bundles the source into dist/. Rejects with esbuild's error, which it has printed. */
+/** Bundles the source into dist/. Rejects if esbuild fails, after esbuild has printed the error. */
 export async function bundle() {
   const { build } = await import("esbuild");
   const { dependencies, peerDependencies } = manifest;
-  const installed = Object.keys({ ...dependencies, ...peerDependencies });
+  const externals = Object.keys({ ...dependencies, ...peerDependencies });
   const { outputFiles, metafile } = await build({
     absWorkingDir: root,
     entryPoints: [command, ...modules],
@@ -36,42 +37,43 @@ export async function bundle() {
     target: "node20",
     conditions: ["source"],
     mainFields: ["module", "main"],
-    external: installed.flatMap((name) => [name, `${name}/*`]),
-    // Names stay, so that stack traces are readable.
+    external: externals.flatMap((name) => [name, `${name}/*`]),
+    // Identifiers are not minified, so that stack traces stay readable.
     minifyWhitespace: true,
     minifySyntax: true,
     legalComments: "none",
     banner: {
       js: 'import{createRequire as $createRequire}from"node:module";const require=$createRequire(import.meta.url);',
     },
-    plugins: [filesStayInPlace],
+    plugins: [preserveImportMetaUrl],
     logLevel: "warning",
   });
   replaceFiles(dist, [
     ...outputFiles,
-    { path: join(dist, "LICENSES.txt"), contents: licenses(metafile) },
+    { path: join(dist, "LICENSES.txt"), contents: collectLicenses(metafile) },
   ]);
 }
 
 /**
- * Code that reads a file beside itself (a .proto file, a scenario, the page) finds it where the workspace has it: the
- * package contains those files at the same paths.
+ * Rewrites `import.meta.url` to each module's source path. Code that reads a neighbouring file (a
+ * .proto file, a scenario, the page) then still finds it, because the package ships those files at
+ * their workspace paths.
  */
-const filesStayInPlace = {
-  name: "files-stay-in-place",
+const preserveImportMetaUrl = {
+  name: "preserve-import-meta-url",
   setup({ onLoad }) {
     onLoad({ filter: /[\\/](packages|apps)[\\/].*\.ts$/ }, ({ path }) => {
       const text = readFileSync(path, "utf8");
       if (!text.includes("import.meta.url")) return undefined;
-      const place = JSON.stringify(`../${relative(root, path).replaceAll(sep, "/")}`);
-      const url = `new URL(${place},import.meta.url).href`;
+      const sourcePath = JSON.stringify(`../${relative(root, path).replaceAll(sep, "/")}`);
+      const url = `new URL(${sourcePath},import.meta.url).href`;
       return { contents: text.replaceAll("import.meta.url", url), loader: "ts" };
     });
   },
 };
 
-/** The licenses of the packages whose code is in dist/. */
-function licenses({ outputs }) {
+/** Returns the license texts of the third-party packages that are bundled into dist/. */
+function collectLicenses({ outputs }) {
   const folders = new Set();
   for (const { inputs } of Object.values(outputs)) {
     for (const path of Object.keys(inputs)) {
@@ -85,7 +87,7 @@ function licenses({ outputs }) {
     const text = file ? readFileSync(join(root, folder, file), "utf8").trim() : "";
     return `${name} ${version} (${license})\n\n${text}\n`;
   });
-  return `These packages are part of leaderlab's files.\n\n${texts.join(`\n${"-".repeat(80)}\n\n`)}`;
+  return `leaderlab bundles the following packages.\n\n${texts.join(`\n${"-".repeat(80)}\n\n`)}`;
 }
 
 function readJson(...path) {

@@ -1,40 +1,44 @@
-// Copies the type declarations that the package's subpaths reach into dist/types, from what tsc wrote for each workspace
-// package. There they find each other by relative paths: nobody can install @leaderlab/….
+// Copies the declaration files that the package's exports need from each workspace package into
+// dist/types. Imports of @leaderlab/… are rewritten to relative paths, because those packages are
+// not published.
 import { mkdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { dirname, join, relative, sep } from "node:path";
 import { root } from "./install.mjs";
 
 const types = join(root, "dist", "types");
-/** `from "…"`, `import "…"` and `import("…")`. */
+/** Matches the specifier in `from "…"`, `import "…"` and `import("…")`. */
 const specifiers = /(?<=\bfrom |\bimport |\bimport\()"([^"]+)"/g;
 
-/** Writes dist/types. Needs every package to be built. */
+/** Writes dist/types. Every package must have been built. */
 export function copyDeclarations() {
   rmSync(types, { recursive: true, force: true });
   const { exports } = readJson("package.json");
-  const waiting = Object.values(exports).flatMap(({ types }) =>
+  const queue = Object.values(exports).flatMap(({ types }) =>
     types ? [types.replace(/^\.\/dist\/types\/((?:packages|apps)\/[^/]+)/, "$1/dist")] : [],
   );
-  const seen = new Set(waiting);
-  for (const file of waiting) {
+  const seen = new Set(queue);
+  for (const file of queue) {
     const text = readFileSync(join(root, file), "utf8").replace(/\n\/\/# sourceMappingURL=.*/, "");
-    const own = text.replaceAll(specifiers, (whole, specifier) => {
-      const target = declarationOf(specifier, file);
-      if (target === undefined) return whole;
-      if (!seen.has(target)) waiting.push(target);
+    const rewritten = text.replaceAll(specifiers, (match, specifier) => {
+      const target = resolveDeclaration(specifier, file);
+      if (target === undefined) return match;
+      if (!seen.has(target)) queue.push(target);
       seen.add(target);
-      const path = relative(dirname(placeOf(file)), placeOf(target)).replaceAll(sep, "/");
+      const path = relative(dirname(toOutputPath(file)), toOutputPath(target)).replaceAll(sep, "/");
       return JSON.stringify(
         `${path.startsWith(".") ? "" : "./"}${path.replace(/\.d\.ts$/, ".js")}`,
       );
     });
-    mkdirSync(dirname(placeOf(file)), { recursive: true });
-    writeFileSync(placeOf(file), own);
+    mkdirSync(dirname(toOutputPath(file)), { recursive: true });
+    writeFileSync(toOutputPath(file), rewritten);
   }
 }
 
-/** The declarations of a module of this workspace, as imported by a file; of any other module undefined. */
-function declarationOf(specifier, file) {
+/**
+ * Resolves an import in `file` to its declaration file. Returns undefined for a module outside the
+ * workspace.
+ */
+function resolveDeclaration(specifier, file) {
   if (specifier.startsWith(".")) {
     return join(dirname(file), specifier.replace(/\.[jt]s$/, ".d.ts"));
   }
@@ -44,8 +48,8 @@ function declarationOf(specifier, file) {
   return join("packages", name, exports[`.${subpath}`].types);
 }
 
-/** Where a package's declarations, `packages/clock/dist/index.d.ts`, are in dist/types. */
-function placeOf(file) {
+/** Maps a declaration file such as `packages/clock/dist/index.d.ts` to its path in dist/types. */
+function toOutputPath(file) {
   return join(types, file.replace(/[\\/]dist(?=[\\/])/, ""));
 }
 

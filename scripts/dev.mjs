@@ -1,5 +1,5 @@
-// `npm run dev -- COMMAND`: runs leaderlab from its sources, without a build. Compiling them at once, as for tests, is
-// quicker than loading a thousand files one by one.
+// `npm run dev -- COMMAND` runs leaderlab from source, without a build. It bundles the source as
+// the test runner does, which is faster than loading a thousand files one by one.
 import { join } from "node:path";
 import { pathToFileURL } from "node:url";
 import { stop } from "esbuild";

@@ -1,5 +1,5 @@
-// Builds `leaderlab` as one file for this kind of machine, which needs no Node: Node itself, with the package in it.
-// `npm run executable -- FILE` names the file; default: dist/executable/leaderlab.
+// Builds `leaderlab` as a Node single executable application (SEA) for the current platform. `npm
+// run executable -- FILE` sets the output path. Default: dist/executable/leaderlab.
 import { spawnSync } from "node:child_process";
 import { createHash } from "node:crypto";
 import {
@@ -19,18 +19,18 @@ import { fileURLToPath } from "node:url";
 import { gzipSync } from "node:zlib";
 import { root } from "./install.mjs";
 
-/** Puts a part into a program; used by Node's own instructions. */
+/** The tool that Node's SEA documentation uses to inject a resource into an executable. */
 const postject = "postject@1.0.0-alpha.6";
-/** By which Node finds out that it has such a part. */
+/** The sentinel that postject flips to mark that a resource was injected. */
 const fuse = "NODE_SEA_FUSE_fce680ab2cc467b6e072b8b5df1996b2";
-/** What nobody runs. */
-const isLeftOut = (path) => /\.(md|map|d\.[cm]?ts|ts)$|(^|\/)(test|docs)\//.test(path);
+/** Returns whether a file is unnecessary at run time. */
+const isExcluded = (path) => /\.(md|map|d\.[cm]?ts|ts)$|(^|\/)(test|docs)\//.test(path);
 
 const file = resolve(process.argv[2] ?? join(root, "dist", "executable", "leaderlab"));
 const folder = mkdtempSync(join(tmpdir(), "leaderlab-executable-"));
 try {
   installInto(folder);
-  const content = packed(folder);
+  const content = createArchive(folder);
   writeFileSync(join(folder, "package.gz"), content);
   writeFileSync(
     join(folder, "digest"),
@@ -47,27 +47,30 @@ try {
   mkdirSync(dirname(file), { recursive: true });
   copyFileSync(process.execPath, file);
   chmodSync(file, 0o755);
-  const into = [file, "NODE_SEA_BLOB", config.output, "--sentinel-fuse", fuse];
-  run("npm", "exec", "--yes", `--package=${postject}`, "--", "postject", ...into);
+  const postjectArgs = [file, "NODE_SEA_BLOB", config.output, "--sentinel-fuse", fuse];
+  run("npm", "exec", "--yes", `--package=${postject}`, "--", "postject", ...postjectArgs);
   console.log(`${file}: ${Math.round(statSync(file).size / 1e6)} MB`);
 } finally {
   rmSync(folder, { recursive: true, force: true });
 }
 
-/** Installs the package as its users do. */
-function installInto(place) {
-  run("npm", "pack", "--silent", "--ignore-scripts", `--pack-destination=${place}`);
-  const tarball = readdirSync(place).find((name) => name.endsWith(".tgz"));
+/** Packs the package and installs it into a folder, as a user would. */
+function installInto(prefix) {
+  run("npm", "pack", "--silent", "--ignore-scripts", `--pack-destination=${prefix}`);
+  const tarball = readdirSync(prefix).find((name) => name.endsWith(".tgz"));
   const quiet = ["--no-audit", "--no-fund", "--loglevel=error", "--ignore-scripts"];
-  run("npm", "install", "--prefix", place, "--omit=peer", ...quiet, join(place, tarball));
+  run("npm", "install", "--prefix", prefix, "--omit=peer", ...quiet, join(prefix, tarball));
 }
 
-/** All installed files: a line with their paths and sizes, then their contents, compressed. */
-function packed(place) {
-  const paths = readdirSync(join(place, "node_modules"), { recursive: true })
+/**
+ * Returns a gzipped archive of the installed files: a JSON line with their paths and sizes,
+ * followed by their contents.
+ */
+function createArchive(prefix) {
+  const paths = readdirSync(join(prefix, "node_modules"), { recursive: true })
     .map((path) => join("node_modules", path))
-    .filter((path) => !isLeftOut(path) && statSync(join(place, path)).isFile());
-  const contents = paths.map((path) => readFileSync(join(place, path)));
+    .filter((path) => !isExcluded(path) && statSync(join(prefix, path)).isFile());
+  const contents = paths.map((path) => readFileSync(join(prefix, path)));
   const list = paths.map((path, index) => [path, contents[index].length]);
   return gzipSync(Buffer.concat([Buffer.from(`${JSON.stringify(list)}\n`), ...contents]));
 }

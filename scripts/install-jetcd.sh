@@ -1,6 +1,6 @@
 #!/bin/sh
-# Installs jetcd and what it needs into .cache/java, with a program `java-with-jetcd` that finds them, for test/interop/java.
-# Does nothing where that has been done since the list changed last.
+# Installs jetcd and its dependencies into .cache/java for test/interop/java, with a `java-with-jetcd` wrapper that sets the classpath.
+# Does nothing if pom.xml has not changed since the last installation.
 set -eu
 cd "$(dirname "$0")/.."
 list=test/interop/java/pom.xml

@@ -4,51 +4,53 @@ import { existsSync, readFileSync, statSync } from "node:fs";
 import { join } from "node:path";
 import { fileURLToPath } from "node:url";
 
-/** The folder of the workspace. */
+/** The root folder of the workspace. */
 export const root = fileURLToPath(new URL("..", import.meta.url));
 
-const oldest = [20, 19];
+const minNodeVersion = [20, 19];
 
-/** Ends the process with a clear error when the Node that runs is too old. */
+/** Exits with an error message if the running Node version is too old. */
 export function requireNode() {
   const [major = 0, minor = 0] = process.versions.node.split(".").map(Number);
-  if (major > oldest[0] || (major === oldest[0] && minor >= oldest[1])) return;
+  if (major > minNodeVersion[0] || (major === minNodeVersion[0] && minor >= minNodeVersion[1]))
+    return;
   console.error(
-    `leaderlab needs Node ${oldest.join(".")} or newer; this is ${process.versions.node}.`,
+    `leaderlab needs Node ${minNodeVersion.join(".")} or newer; this is ${process.versions.node}.`,
   );
   process.exit(1);
 }
 
 /**
- * Installs the packages of the lock file when node_modules is missing, older or incomplete: "run" is what the lab
- * needs, a third of everything; "develop" also has what tests and checks need.
+ * Installs the packages in the lock file if node_modules is missing, outdated or incomplete. With
+ * "run", installs only the production dependencies, about a third of the total. With "develop",
+ * also installs the development dependencies.
  */
-export function ensureInstalled(need = "develop") {
-  const isEverything = need === "develop" || isComplete();
+export function ensureInstalled(mode = "develop") {
+  const includeDev = mode === "develop" || hasDevDependencies();
   const lock = join(root, "package-lock.json");
   const installed = join(root, "node_modules", ".package-lock.json");
   const isCurrent = existsSync(installed) && statSync(installed).mtimeMs >= statSync(lock).mtimeMs;
-  if (isCurrent && (!isEverything || isComplete())) return;
+  if (isCurrent && (!includeDev || hasDevDependencies())) return;
   const options = ["--ignore-scripts", "--no-audit", "--no-fund", "--loglevel=error"];
-  if (!isEverything) options.push("--omit=dev");
-  const what = isEverything ? "all npm packages, those for tests too" : "the npm packages it needs";
+  if (!includeDev) options.push("--omit=dev");
+  const what = includeDev ? "all npm dependencies, including development ones" : "npm dependencies";
   console.error(`leaderlab: installing ${what}; this happens once ...`);
   if (!isCurrent && npm(["ci", ...options]) === 0) return;
-  // This adds what is missing. It also works where a registry lacks a build for another machine, while `npm ci` fails
-  // then.
+  // `npm install` adds the missing packages. Unlike `npm ci`, it also works if the registry lacks
+  // an optional package for another platform.
   const result = npm(["install", "--no-save", ...options]);
   if (result === 0) return;
-  console.error("leaderlab: npm could not install; see its messages above.");
+  console.error("leaderlab: installing the dependencies failed; see npm's messages above.");
   process.exit(result);
 }
 
-/** Whether anything is installed. */
+/** Returns whether any dependencies are installed. */
 export function isInstalled() {
   return existsSync(join(root, "node_modules", "esbuild"));
 }
 
-/** Whether the development packages are installed. */
-export function isComplete() {
+/** Returns whether the development dependencies are installed. */
+export function hasDevDependencies() {
   const { devDependencies } = JSON.parse(readFileSync(join(root, "package.json"), "utf8"));
   return Object.keys(devDependencies).every((name) => existsSync(join(root, "node_modules", name)));
 }
@@ -56,9 +58,10 @@ export function isComplete() {
 /** Runs npm with these arguments in the workspace and returns its exit code. */
 function npm(args) {
   const script = process.env.npm_execpath;
-  const [command, first] = script ? [process.execPath, [script]] : ["npm", []];
-  // Within `npm install -g`, which is for another folder, this would install for the whole machine, too.
+  const [command, leadingArgs] = script ? [process.execPath, [script]] : ["npm", []];
+  // During `npm install -g`, the child npm would inherit the global setting and install globally
+  // too.
   const env = { ...process.env, npm_config_global: "false", npm_config_location: "project" };
   const options = { cwd: root, env, stdio: ["ignore", "inherit", "inherit"] };
-  return spawnSync(command, [...first, ...args], options).status ?? 1;
+  return spawnSync(command, [...leadingArgs, ...args], options).status ?? 1;
 }

@@ -1,16 +1,17 @@
-// `npm run mutants`: measures how many random one-line changes the tests notice. A change is applied in memory while the
-// tests are compiled, so source files are never written. See docs/decisions/0019-mutants-in-memory.md.
+// `npm run mutants` runs mutation testing: it measures how many random one-line changes the tests
+// catch. Each change is applied in memory while the tests are compiled, so source files are never
+// modified. See docs/decisions/0019-mutants-in-memory.md.
 import { existsSync, mkdirSync, mkdtempSync, readFileSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { dirname, join } from "node:path";
 import { parseArgs } from "node:util";
 import { root } from "./install.mjs";
-import { drawMutants } from "./mutants/draw-mutants.mjs";
-import { reachedMutants } from "./mutants/reached-mutants.mjs";
+import { findCoveredMutants } from "./mutants/covered-mutants.mjs";
+import { sampleMutants } from "./mutants/sample-mutants.mjs";
 import { compile, compileTests } from "./tests/compile-tests.mjs";
 import { filesIn, testFiles } from "./tests/find-files.mjs";
 import { describeFailures, hasFailed } from "./tests/print-run.mjs";
-import { notRun, runFile } from "./tests/run-file.mjs";
+import { createEmptyRun, runFile } from "./tests/run-file.mjs";
 
 const usage = `Usage: npm run mutants -- FOLDER|FILE ... [flags]
 
@@ -22,13 +23,13 @@ const usage = `Usage: npm run mutants -- FOLDER|FILE ... [flags]
 Exit code 0: measured; 1: tests fail without a change, or the run was cut short; 2: bad input.`;
 
 const { sources, tests, seed, count, minutes } = readCommandLine();
-const mutants = drawMutants(sources, { seed, count });
-if (mutants.length === 0) refuse("found no code to change");
-// A changed line may delete what it should not, such as the temporary folders of running labs.
+const mutants = sampleMutants(sources, { seed, count });
+if (mutants.length === 0) exitWithUsage("found no code to change");
+// Use a private TMPDIR, because mutated code might delete the temporary folders of running labs.
 const temporary = mkdtempSync(join(tmpdir(), "mutants-"));
 process.env.TMPDIR = temporary;
 process.once("exit", () => rmSync(temporary, { recursive: true, force: true }));
-const tally = { tried: 0, noticed: 0 };
+const counts = { tried: 0, noticed: 0 };
 for (const signal of ["SIGINT", "SIGTERM", "SIGHUP"]) process.once(signal, () => finish(signal));
 setTimeout(() => finish("--minutes"), minutes * 60_000);
 
@@ -38,79 +39,86 @@ const baselines = [];
 for (const file of tests) baselines.push(await runBaseline(file));
 for (const mutant of mutants) {
   const { file, line, kind, before, after } = mutant;
-  const reaching = baselines.filter(({ reached }) => reached.includes(mutant));
-  const failure = await firstFailure(mutant, reaching);
-  tally.tried += 1;
+  const covering = baselines.filter(({ covered }) => covered.includes(mutant));
+  const failure = await firstFailure(mutant, covering);
+  counts.tried += 1;
   if (failure === undefined) {
-    const why = reaching.length === 0 ? ": no test runs this line" : "";
+    const why = covering.length === 0 ? ": no test runs this line" : "";
     console.log(`MISSED   ${file}:${line} (${kind})${why}\n  - ${before}\n  + ${after}`);
   } else {
-    tally.noticed += 1;
+    counts.noticed += 1;
     const how = failure.problem === undefined ? "" : `, which ${failure.problem}`;
     console.log(`noticed  ${file}:${line} (${kind}) by ${failure.file}${how}`);
   }
 }
 finish();
 
-/** Runs a test file unchanged, to learn how long it takes and which mutants it can notice. */
+/**
+ * Runs a test file on unmodified code, to measure its duration and find the mutants that it covers.
+ */
 async function runBaseline(file) {
   const coverageFolder = join(folder, "coverage");
   mkdirSync(coverageFolder);
   const run = problems.has(file)
-    ? notRun(file, problems.get(file))
+    ? createEmptyRun(file, problems.get(file))
     : await runFile(file, folder, 300_000, { NODE_V8_COVERAGE: coverageFolder });
   if (hasFailed(run)) {
     console.error(`${describeFailures([run])}\nmutants: fix the tests first`);
     process.exit(1);
   }
-  const reached = reachedMutants(mutants, { coverageFolder, compiledFolder: folder });
+  const covered = findCoveredMutants(mutants, { coverageFolder, compiledFolder: folder });
   rmSync(coverageFolder, { recursive: true });
-  return { file, seconds: run.seconds, reached };
+  return { file, seconds: run.seconds, covered };
 }
 
-/** Tries the quickest tests first. One that hangs counts as failed. */
-async function firstFailure(mutant, reaching) {
-  if (reaching.length === 0) return undefined;
+/**
+ * Runs the tests that cover a mutant, fastest first, and returns the first failed run. A test that
+ * hangs counts as failed.
+ */
+async function firstFailure(mutant, covering) {
+  if (covering.length === 0) return undefined;
   const mutated = join(folder, "mutated");
   rmSync(mutated, { recursive: true, force: true });
-  const files = reaching.map(({ file }) => file);
+  const files = covering.map(({ file }) => file);
   await compile(files, mutated, new Map([[join(root, mutant.file), mutant.text]]));
-  for (const { file, seconds } of reaching.toSorted((one, other) => one.seconds - other.seconds)) {
+  for (const { file, seconds } of covering.toSorted((a, b) => a.seconds - b.seconds)) {
     const run = await runFile(file, mutated, Math.ceil(20 + 3 * seconds) * 1000);
     if (hasFailed(run)) return run;
   }
   return undefined;
 }
 
-/** Exiting also ends a running test and deletes the compiled files. */
+/**
+ * Prints the summary and exits, which also kills any running test and deletes the compiled files.
+ */
 function finish(interruption) {
-  const { tried, noticed } = tally;
-  const share = tried === 0 ? "" : ` (${Math.round((100 * noticed) / tried)} %)`;
-  const cut = interruption === undefined ? "" : `; cut short by ${interruption}`;
-  console.log(`\n${noticed} of ${tried} changes noticed${share}, seed ${seed}${cut}`);
+  const { tried, noticed } = counts;
+  const percentage = tried === 0 ? "" : ` (${Math.round((100 * noticed) / tried)} %)`;
+  const suffix = interruption === undefined ? "" : `; cut short by ${interruption}`;
+  console.log(`\n${noticed} of ${tried} changes noticed${percentage}, seed ${seed}${suffix}`);
   process.exit(interruption === undefined ? 0 : 1);
 }
 
 function readCommandLine() {
-  const { values, positionals: places } = parse();
+  const { values, positionals: paths } = parse();
   if (values.help) {
     console.log(usage);
     process.exit(0);
   }
-  if (places.length === 0) refuse("expected a folder, such as packages/ledger");
-  const testPlaces =
-    values.tests ?? places.map((one) => (one.endsWith(".ts") ? dirname(one) : one));
-  const missing = [...places, ...testPlaces].find((place) => !existsSync(place));
-  if (missing !== undefined) refuse(`${missing} does not exist`);
-  const tests = [...new Set(testPlaces.flatMap(testFiles))];
-  if (tests.length === 0) refuse(`no tests in ${testPlaces.join(", ")}; pass --tests`);
-  const integer = (name, least, most) => {
+  if (paths.length === 0) exitWithUsage("expected a folder, such as packages/ledger");
+  const testPaths =
+    values.tests ?? paths.map((path) => (path.endsWith(".ts") ? dirname(path) : path));
+  const missing = [...paths, ...testPaths].find((path) => !existsSync(path));
+  if (missing !== undefined) exitWithUsage(`${missing} does not exist`);
+  const tests = [...new Set(testPaths.flatMap(testFiles))];
+  if (tests.length === 0) exitWithUsage(`no tests in ${testPaths.join(", ")}; pass --tests`);
+  const integer = (name, min, max) => {
     const value = /^\d+$/.test(values[name]) ? Number(values[name]) : Number.NaN;
-    if (value >= least && value <= most) return value;
-    return refuse(`--${name} must be an integer from ${least} to ${most}`);
+    if (value >= min && value <= max) return value;
+    return exitWithUsage(`--${name} must be an integer from ${min} to ${max}`);
   };
   return {
-    sources: [...new Set(places.flatMap((place) => filesIn(place, ".ts")))]
+    sources: [...new Set(paths.flatMap((path) => filesIn(path, ".ts")))]
       .filter((file) => !/\.(test|d)\.ts$|\/(testing|gen)\//.test(file))
       .map((file) => ({ file, text: readFileSync(join(root, file), "utf8") })),
     tests,
@@ -131,11 +139,11 @@ function parse() {
   try {
     return parseArgs({ options, allowPositionals: true });
   } catch (error) {
-    return refuse(error.message);
+    return exitWithUsage(error.message);
   }
 }
 
-function refuse(problem) {
+function exitWithUsage(problem) {
   console.error(`mutants: ${problem}\n\n${usage}`);
   process.exit(2);
 }

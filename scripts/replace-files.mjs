@@ -2,8 +2,9 @@ import { existsSync, mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync
 import { join } from "node:path";
 
 /**
- * Makes these `{ path, contents }` the files of a folder; subfolders stay. Unchanged files are not touched, and old ones
- * go last, so a lab that runs or starts during a build finds what it needs.
+ * Replaces the files in a folder with the given `{ path, contents }` entries, and leaves subfolders
+ * alone. Unchanged files are not rewritten, and obsolete files are deleted last, so that a lab
+ * keeps working during a build.
  */
 export function replaceFiles(folder, files) {
   mkdirSync(folder, { recursive: true });

@@ -1,37 +1,38 @@
 // Runs test files from source with node:test. `--help` lists the flags.
-// A test gets one attempt. A file that fails in a shared process runs once more on its own, but
-// only to tell the reader whether other files were involved: the failure stands either way.
+// Tests are not retried. A file that fails in a shared process is rerun in its own process, but
+// only to diagnose whether other files were involved. It counts as failed either way.
 import { compileTests } from "./tests/compile-tests.mjs";
 import { describeFailures, hasFailed, printRun, printSlowest } from "./tests/print-run.mjs";
 import { applyQuarantine, describeQuarantine, readQuarantine } from "./tests/quarantine.mjs";
 import { groupIntoBatches, runBatch } from "./tests/run-batch.mjs";
-import { notRun, runFile } from "./tests/run-file.mjs";
+import { createEmptyRun, runFile } from "./tests/run-file.mjs";
 import { parseRunnerOptions } from "./tests/runner-options.mjs";
-import { sourcePositions } from "./tests/source-positions.mjs";
+import { createSourceMapper } from "./tests/source-positions.mjs";
 
 /** How many of the slowest files are listed at the end. */
 const slowestFileCount = 5;
 
-const { files, concurrency, timeoutMs, quarantineFile, isListing } = parseRunnerOptions();
-if (isListing) {
+const { files, concurrency, timeoutMs, quarantineFile, listOnly } = parseRunnerOptions();
+if (listOnly) {
   await new Promise((resolve) => process.stdout.write(`${files.join("\n")}\n`, resolve));
   process.exit(0);
 }
 for (const signal of ["SIGINT", "SIGTERM", "SIGHUP"]) process.once(signal, () => process.exit(1));
 const quarantine = readQuarantine(quarantineFile);
 const { folder, problems } = await compileTests(files);
-const toSources = sourcePositions(folder);
+const toSources = createSourceMapper(folder);
 const runs = [];
 
-const mustRunAlone = (file) => problems.has(file) || quarantine.some((one) => one.file === file);
+const mustRunAlone = (file) =>
+  problems.has(file) || quarantine.some((entry) => entry.file === file);
 // These files spend most of their time waiting for child processes and leases.
-const mostlyWaits = (file) => /^test\/(e2e|embedding|interop|proxies|browser)\//.test(file);
+const isIoBound = (file) => /^test\/(e2e|embedding|interop|proxies|browser)\//.test(file);
 const batches = groupIntoBatches(files, mustRunAlone);
-const busy = batches.filter(([file]) => !mostlyWaits(file));
-const waiting = batches.filter(([file]) => mostlyWaits(file));
+const cpuBound = batches.filter(([file]) => !isIoBound(file));
+const ioBound = batches.filter(([file]) => isIoBound(file));
 await Promise.all([
-  ...Array.from({ length: concurrency ?? 2 }, () => drain([busy, waiting])),
-  concurrency === undefined && drain([waiting]),
+  ...Array.from({ length: concurrency ?? 2 }, () => drain([cpuBound, ioBound])),
+  concurrency === undefined && drain([ioBound]),
 ]);
 
 const results = runs.flatMap((run) => run.results);
@@ -41,7 +42,7 @@ const skipped = tests.filter(({ isPassed, isSkipped }) => isPassed && isSkipped)
 const failed = runs.filter(hasFailed).reduce((sum, run) => sum + countFailures(run), 0);
 printSlowest(runs, slowestFileCount);
 console.log(`${describeFailures(runs)}\n${describeQuarantine(quarantine)}`);
-if (passed + failed === 0) console.log("Every test was skipped, so the run shows nothing.");
+if (passed + failed === 0) console.log("Every test was skipped, so the run counts as failed.");
 // Waits until a pipe has taken all output, because exiting would drop the rest.
 process.stdout.write(`${passed} passed, ${failed} failed, ${skipped} skipped\n`, () =>
   process.exit(passed > 0 && failed === 0 ? 0 : 1),
@@ -65,7 +66,7 @@ async function drain(queues) {
 
 async function runAlone(file) {
   const problem = problems.get(file);
-  return problem ? notRun(file, problem) : await runFile(file, folder, timeoutMs);
+  return problem ? createEmptyRun(file, problem) : await runFile(file, folder, timeoutMs);
 }
 
 async function diagnose(run) {

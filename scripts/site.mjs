@@ -1,4 +1,4 @@
-// Writes dist/site: the page with its simulation and lessons, as files for any web server.
+// Builds dist/site, a static site with the page, its simulation and its lessons.
 import { readdirSync, readFileSync, rmSync } from "node:fs";
 import { join } from "node:path";
 import { fileURLToPath } from "node:url";
@@ -7,14 +7,14 @@ import { replaceFiles } from "./replace-files.mjs";
 
 const page = join(root, "apps", "playground-page");
 const site = join(root, "dist", "site");
-/** Reads lessons while the site is built. */
+/** A temporary bundle that parses the lessons during the build. */
 const lessonReader = join(root, "dist", "lesson-reader.mjs");
 
-/** Builds the site. Rejects with esbuild's error, which it has printed. */
+/** Builds the site. Rejects if esbuild fails, after esbuild has printed the error. */
 export async function buildSite() {
   const { build, stop } = await import("esbuild");
   const shared = { absWorkingDir: page, bundle: true, format: "esm", conditions: ["source"] };
-  const inBrowser = {
+  const browserOptions = {
     ...shared,
     outdir: site,
     write: false,
@@ -22,21 +22,22 @@ export async function buildSite() {
     platform: "browser",
     target: "es2023",
     legalComments: "none",
-    plugins: [withoutNode],
+    plugins: [stubNodeModules],
     logLevel: "warning",
   };
-  // The page is one file, because a run saved as a page carries it.
+  // The page is bundled into one file, because a run that is saved as HTML embeds it.
   const buildingPage = build({
-    ...inBrowser,
+    ...browserOptions,
     entryPoints: [
       { in: "web/page.ts", out: "page" },
       { in: "web/style.css", out: "style" },
     ],
   });
-  const buildingBoot = build({ ...inBrowser, entryPoints: ["web/boot.ts"], format: "iife" });
-  // The shell for probes and the ledger are separate files, which the simulation loads when it needs them.
+  const buildingBoot = build({ ...browserOptions, entryPoints: ["web/boot.ts"], format: "iife" });
+  // The shell that runs probes and the ledger are separate chunks, which the simulation loads on
+  // demand.
   const buildingSimulation = build({
-    ...inBrowser,
+    ...browserOptions,
     entryPoints: [{ in: "web/simulation-worker.ts", out: "simulation" }],
     splitting: true,
     chunkNames: "part-[hash]",
@@ -49,7 +50,7 @@ export async function buildSite() {
     external: ["yaml", "zod"],
   });
   const built = await Promise.all([buildingPage, buildingBoot, buildingSimulation, buildingReader]);
-  // `npm start` continues in this process, without the compiler.
+  // Stop esbuild's service, because `npm start` goes on to run the lab in this process.
   await stop();
   const { readLesson } = await import(lessonReader);
   rmSync(lessonReader);
@@ -63,7 +64,10 @@ export async function buildSite() {
   ]);
 }
 
-/** The lessons, and the recordings that they play. Throws an Error that names each mistake of a lesson. */
+/**
+ * Returns the lessons and their recordings. Throws an error that lists the problems of an invalid
+ * lesson.
+ */
 function readLessons(readLesson) {
   const folder = join(page, "lessons");
   const files = readdirSync(folder)
@@ -78,9 +82,12 @@ function readLessons(readLesson) {
   };
 }
 
-/** Modules of Node are imported by code that a simulation does not use; esbuild leaves them out with it. */
-const withoutNode = {
-  name: "without-node",
+/**
+ * Marks Node's built-in modules as free of side effects, so that esbuild drops them along with the
+ * unused code that imports them. `buffer` and `zlib` get browser shims.
+ */
+const stubNodeModules = {
+  name: "stub-node-modules",
   setup({ onResolve }) {
     onResolve({ filter: /^node:/ }, ({ path }) =>
       /^node:(buffer|zlib)$/.test(path)

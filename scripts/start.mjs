@@ -1,4 +1,5 @@
-// `npm start`: installs and builds what is missing, then runs the playground in this very process.
+// `npm start` installs and builds whatever is missing, then runs the playground in the same
+// process.
 import { build } from "./build.mjs";
 import { ensureInstalled, requireNode } from "./install.mjs";
 

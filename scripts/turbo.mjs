@@ -8,7 +8,8 @@ import { root } from "./install.mjs";
 /** Runs `turbo run` with these arguments, and returns the result of `spawnSync`. */
 export function runTurbo(args, spawnOptions = { stdio: "inherit" }) {
   const env = {
-    // The compiler is a Go program that lives for a second or two, so collecting garbage is wasted.
+    // The TypeScript compiler is a Go program that runs for a second or two, so frequent garbage
+    // collection is wasted work.
     GOGC: "400",
     TURBO_CONCURRENCY: String(Math.max(2, availableParallelism())),
     ...process.env,

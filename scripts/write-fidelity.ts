@@ -1,7 +1,7 @@
 /**
- * Writes docs/fidelity.md: what is simulated, what is refused, and the differences. The tables come from the code; the
- * text about differences is in fidelity/differences.ts. `npm run gen` runs it; test/fidelity.test.ts fails when the
- * page is stale.
+ * Generates docs/fidelity.md, which lists what is simulated, what is refused, and what differs. The
+ * method and flag tables come from the code, and the differences from fidelity/differences.ts. `npm
+ * run gen` runs this script, and test/fidelity.test.ts fails if the page is stale.
  */
 import { writeFileSync } from "node:fs";
 import { fileURLToPath } from "node:url";
@@ -30,7 +30,7 @@ const services = [
 ];
 const page = new URL("../docs/fidelity.md", import.meta.url);
 
-/** The page as text. */
+/** Renders the page as Markdown. */
 export async function renderFidelity(): Promise<string> {
   const etcdFlags = flagTable.map(([name, , , effect]) => [
     codeList([`--${name}`]),
@@ -41,9 +41,9 @@ export async function renderFidelity(): Promise<string> {
     .map(({ name, description }) => [codeList([`--${name}`]), description]);
   return `# Fidelity
 
-leaderlab aims to answer clients as etcd 3.6.16 and lnd (master of August 2026, or [an older version](upgrade.md)) do.
-The methods and flags below are either simulated, refused by name, or listed as having no effect; these tables come from
-the code (\`npm run gen\`). The tables of differences list the known ones and are not complete. Our etcd is tested
+leaderlab aims to behave like etcd 3.6.16 and lnd (master of August 2026, or [an older version](upgrade.md)).
+Each method and flag is simulated, refused with an error that names it, or listed as having no effect. Those tables come from
+the code (\`npm run gen\`). The lists of differences cover what is known, and are not complete. Our etcd is tested
 against the real one. Our lnd follows recorded responses and lnd's source, and only models the Lightning protocol and
 the chain: test against a real lnd before you move real funds.
 
@@ -64,7 +64,7 @@ ${differenceTable(lndDifferences)}
 
 ### lnd methods
 
-A served method can still refuse a rare combination of fields, or a call that needs a chain on a node without one; the
+A served method can still refuse a rare combination of fields, or a call that needs a chain if the node has none. The
 error then ends in "is not simulated".
 
 ${renderLndMethods()}
@@ -73,14 +73,14 @@ ${renderLndMethods()}
 
 ### etcd flags
 
-A flag without effect is named in the log.
+Setting a flag that has no effect is reported in the log.
 
 ${table(["flag", "status"], etcdFlags.sort())}
 
 ### lnd flags
 
-These flags work. Every other flag of a release of lnd is parsed, has no effect, and gets a notice. Flags of lnd's test
-builds, such as \`--dev.*\` and \`--protocol.anchors\`, get a warning; \`--sim.strict\` refuses them, as a release does.
+These flags work. Every other flag of an lnd release is parsed, has no effect, and prints a notice. Flags of lnd's test
+builds, such as \`--dev.*\` and \`--protocol.anchors\`, print a warning; \`--sim.strict\` rejects them, as a release build does.
 
 ${table(["flag", "effect"], lndFlags.sort())}
 `;
@@ -88,15 +88,18 @@ ${table(["flag", "effect"], lndFlags.sort())}
 
 function differenceTable(differences: readonly Difference[]): string {
   return table(
-    ["topic", "here"],
-    differences.map(({ topic, here }) => [topic, here]),
+    ["topic", "behaviour in leaderlab"],
+    differences.map(({ topic, description }) => [topic, description]),
   );
 }
 
-/** A method that waits, for example for a lock, counts as served. */
-const waitMs = 500;
+/**
+ * The deadline of each call. A method that is still blocked then, for example on a lock, counts as
+ * served.
+ */
+const callTimeoutMs = 500;
 
-/** Calls every method of a running server. */
+/** Starts a server and calls every method, to find out which methods are implemented. */
 async function etcdMethods(): Promise<string[][]> {
   const server = await startEtcd({ clock: createVirtualClock(), random: createSeededRandom(1) });
   const client = createRpcClient(server.endpoint.replace("http://", ""));
@@ -106,8 +109,8 @@ async function etcdMethods(): Promise<string[][]> {
     for (const service of services) {
       for (const method of Object.values(service.methods)) {
         const name = `${service.name.split(".").at(-1)}.${method.name}`;
-        const settings = { deadline: clock.now() + waitMs };
-        const isServed = await answers(() => firstResponse(client, method, settings));
+        const settings = { deadline: clock.now() + callTimeoutMs };
+        const isServed = await isImplemented(() => firstResponse(client, method, settings));
         rows.push([codeList([name]), isServed ? "served" : "refused"]);
       }
     }
@@ -118,7 +121,10 @@ async function etcdMethods(): Promise<string[][]> {
   return rows;
 }
 
-/** Calls a method of any kind with an empty request, until it responds or ends. */
+/**
+ * Calls a method of any kind with an empty request, and waits for its first response or the end of
+ * its stream.
+ */
 async function firstResponse(
   client: RpcClient,
   method: MethodDefinition,
@@ -130,7 +136,7 @@ async function firstResponse(
   for await (const _ of stream ?? client.serverStream(method as never, {}, settings)) return;
 }
 
-async function answers(call: () => Promise<unknown>): Promise<boolean> {
+async function isImplemented(call: () => Promise<unknown>): Promise<boolean> {
   try {
     await call();
     return true;

@@ -1,6 +1,7 @@
 /**
- * Records the run that answers the first question of /learn/. `npm run gen` runs it; test/opening-run.test.ts fails when
- * the lesson or the simulation has changed since.
+ * Records the simulation run that is shown for the first question of /learn/. `npm run gen` runs
+ * this script, and test/opening-run.test.ts fails if the lesson or the simulation has changed
+ * since.
  */
 import { readdirSync, readFileSync, writeFileSync } from "node:fs";
 import { fileURLToPath } from "node:url";
@@ -16,18 +17,18 @@ export const openingRunFile = new URL(
   import.meta.url,
 );
 
-/** The run as JSON, with a line for each event. */
+/** Renders the run as JSON, with one line per event. */
 export async function renderOpeningRun(): Promise<string> {
   const file = readdirSync(lessons).find((name) => name.endsWith(`-${openingLesson}.md`));
   if (file === undefined) throw new Error(`there is no lesson ${openingLesson}`);
-  const played = await new Simulation().handle({
+  const run = await new Simulation().handle({
     ask: "lessonRun",
     lesson: readLesson(readFileSync(new URL(file, lessons), "utf8"), file),
     chosen: {},
     custom: { conf: "", probe: "" },
     seed: 1,
   });
-  return `${JSON.stringify(played).replaceAll("},{", "},\n{")}\n`;
+  return `${JSON.stringify(run).replaceAll("},{", "},\n{")}\n`;
 }
 
 if (process.argv[1] === fileURLToPath(import.meta.url)) {

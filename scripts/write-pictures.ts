@@ -1,6 +1,6 @@
 /**
- * Draws the pictures in docs/pictures from the page itself: `npm run pictures`. Needs Chromium, and dist/site from `npm run
- * site`.
+ * `npm run pictures` takes the screenshots in docs/pictures. It needs Chromium, and dist/site from
+ * `npm run site`.
  */
 import { mkdirSync } from "node:fs";
 import { fileURLToPath } from "node:url";

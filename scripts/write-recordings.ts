@@ -1,6 +1,6 @@
 /**
- * Records the clusters of the lesson about Postgres, which a simulation does not have: `npm run recordings`. It takes as
- * long as they run.
+ * `npm run recordings` records the timelines for the Postgres lesson. The in-browser simulation has
+ * no Postgres, so this script runs real clusters in real time.
  */
 import { writeFileSync } from "node:fs";
 import { createSystemRandom } from "@leaderlab/clock";

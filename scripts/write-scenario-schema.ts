@@ -1,6 +1,7 @@
 /**
- * Writes packages/cluster/scenarios/scenario.schema.json, which lets editors check and complete scenario files. `npm
- * run gen` runs it; a test next to the scenarios fails when the file is stale.
+ * Generates packages/cluster/scenarios/scenario.schema.json, which editors use to validate and
+ * autocomplete scenario files. `npm run gen` runs this script, and a test next to the scenarios
+ * fails if the file is stale.
  */
 import { writeFileSync } from "node:fs";
 import { scenarioJsonSchema } from "@leaderlab/cluster";

@@ -1,4 +1,5 @@
-// What the executable runs: the package that is in it, from a folder of this user, into which its first start unpacks it.
+// The entry point of the single executable. The first start unpacks the embedded package into the
+// user's cache folder, and every start runs it from there.
 const { chmodSync, existsSync, mkdirSync, mkdtempSync, renameSync, rmSync, writeFileSync } =
   require("node:fs");
 const { createRequire } = require("node:module");
@@ -12,23 +13,26 @@ const folder = join(cache, getAsset("digest", "utf8"));
 if (!existsSync(folder)) unpack();
 createRequire(join(folder, "main.js"))("./node_modules/leaderlab/apps/cli/bin/leaderlab.js");
 
-/** Two first starts at the same time do not disturb each other: a folder appears when it is complete. */
+/**
+ * Unpacks into a temporary folder and then renames it, so that concurrent first starts do not
+ * interfere.
+ */
 function unpack() {
   mkdirSync(cache, { recursive: true, mode: 0o700 });
-  const fresh = mkdtempSync(join(cache, "new-"));
+  const staging = mkdtempSync(join(cache, "new-"));
   const content = gunzipSync(Buffer.from(getAsset("package")));
   const listEnd = content.indexOf("\n");
   let start = listEnd + 1;
   for (const [path, size] of JSON.parse(content.subarray(0, listEnd).toString())) {
-    mkdirSync(dirname(join(fresh, path)), { recursive: true });
-    writeFileSync(join(fresh, path), content.subarray(start, start + size));
+    mkdirSync(dirname(join(staging, path)), { recursive: true });
+    writeFileSync(join(staging, path), content.subarray(start, start + size));
     start += size;
   }
-  chmodSync(fresh, 0o700);
+  chmodSync(staging, 0o700);
   try {
-    renameSync(fresh, folder);
+    renameSync(staging, folder);
   } catch (error) {
-    rmSync(fresh, { recursive: true, force: true });
+    rmSync(staging, { recursive: true, force: true });
     if (!existsSync(folder)) throw error;
   }
 }

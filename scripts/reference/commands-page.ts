@@ -1,15 +1,15 @@
 import type { Command, CommandLine } from "../../apps/cli/src/command-line/command-line.ts";
 import type { Flags } from "../../apps/cli/src/command-line/flag.ts";
 import { commands } from "../../apps/cli/src/run-command.ts";
-import { codeBlock, prose, table } from "./markdown.ts";
+import { codeBlock, table, toMarkdown } from "./markdown.ts";
 
-/** docs/commands.md, from the tables that also parse command lines and print `--help`. */
+/** Renders docs/commands.md from the tables that also parse command lines and print `--help`. */
 export async function renderCommands(): Promise<string> {
   const sections = Object.entries(commands).map(async ([name, row]) => {
     const { line }: Command = await row.load();
     const summary = "summary" in row ? row.summary : "";
-    const original = `${summary} \`leaderlab ${name} --help\` lists them, and [fidelity.md](fidelity.md) has the differences.`;
-    return `## ${name}\n\n${line === undefined ? original : describe(line)}\n`;
+    const fallbackText = `${summary} \`leaderlab ${name} --help\` lists them, and [fidelity.md](fidelity.md) has the differences.`;
+    return `## ${name}\n\n${line === undefined ? fallbackText : describe(line)}\n`;
   });
   const links = Object.keys(commands).map((name) => `[${name}](#${name})`);
   return `# Commands and flags
@@ -22,25 +22,28 @@ ${(await Promise.all(sections)).join("\n")}`;
 }
 
 function describe(line: CommandLine<Flags, unknown>): string {
-  const calls = (texts: readonly string[]) =>
+  const usageBlock = (texts: readonly string[]) =>
     codeBlock(texts.map((text) => `leaderlab ${line.name} ${text}`));
   const flags = Object.entries(line.flags)
     .filter(([, { help }]) => help !== "")
     .map(([name, { short, placeholder, help }]) => {
       const words = [short && `-${short},`, `--${name}`, placeholder].filter(Boolean);
-      return [`\`${words.join(" ")}\``, prose(help)];
+      return [`\`${words.join(" ")}\``, toMarkdown(help)];
     });
   return [
-    calls(line.forms),
+    usageBlock(line.forms),
     ...paragraphs(line.about),
     ...(flags.length > 0 ? [table(["flag", "meaning"], flags)] : []),
     ...paragraphs(line.notes ?? ""),
-    ...(line.examples.some((text) => text !== "") ? ["Examples:", calls(line.examples)] : []),
+    ...(line.examples.some((text) => text !== "") ? ["Examples:", usageBlock(line.examples)] : []),
   ].join("\n\n");
 }
 
-/** In a help text, each line is a paragraph, and indented lines are preformatted. */
+/**
+ * Converts a help text to Markdown blocks. Each line is a paragraph, and indented lines are
+ * preformatted.
+ */
 function paragraphs(text: string): readonly string[] {
   const blocks = text.match(/(?:^ .*\n?)+|^.+/gm) ?? [];
-  return blocks.map((block) => (block.startsWith(" ") ? codeBlock([block]) : prose(block)));
+  return blocks.map((block) => (block.startsWith(" ") ? codeBlock([block]) : toMarkdown(block)));
 }

@@ -1,6 +1,6 @@
 import { describeApi } from "../../apps/playground/src/openapi/describe-api.ts";
-import { prose, table } from "./markdown.ts";
-import { fieldTable, type Schema, typeOf } from "./schema-table.ts";
+import { table, toMarkdown } from "./markdown.ts";
+import { fieldTable, formatType, type Schema } from "./schema-table.ts";
 
 interface Body {
   readonly content?: Readonly<Record<string, { readonly schema?: Schema }>>;
@@ -13,7 +13,7 @@ interface Operation {
   readonly responses: Readonly<Record<string, Body>>;
 }
 
-/** docs/http-api.md, from the OpenAPI document that a playground serves. */
+/** Renders docs/http-api.md from the OpenAPI document that a playground serves. */
 export function renderHttpApi(): string {
   const { paths, components } = describeApi();
   const routes = Object.entries(paths).flatMap(([path, operations]) =>
@@ -53,12 +53,13 @@ ${types.join("\n")}`;
 
 function routeRow(route: string, operation: Operation): readonly string[] {
   const { summary, parameters = [], requestBody, responses } = operation;
-  const explained = parameters.map(
-    (one) => `\`${one.in === "query" ? "?" : ""}${one.name}\`: ${prose(one.description)}`,
+  const parameterNotes = parameters.map(
+    (parameter) =>
+      `\`${parameter.in === "query" ? "?" : ""}${parameter.name}\`: ${toMarkdown(parameter.description)}`,
   );
   return [
     `\`${route}\``,
-    [prose(summary), ...explained].join("<br>"),
+    [toMarkdown(summary), ...parameterNotes].join("<br>"),
     bodyType(requestBody),
     bodyType(Object.values(responses)[0]),
     Object.keys(responses).join(", "),
@@ -67,12 +68,14 @@ function routeRow(route: string, operation: Operation): readonly string[] {
 
 function bodyType(body: Body | undefined): string {
   return Object.entries(body?.content ?? {})
-    .map(([mediaType, { schema }]) => (schema === undefined ? `\`${mediaType}\`` : typeOf(schema)))
+    .map(([mediaType, { schema }]) =>
+      schema === undefined ? `\`${mediaType}\`` : formatType(schema),
+    )
     .join(" or ");
 }
 
 function describeType(name: string, schema: Schema): string {
   if (name === "FaultSpec")
     return "A `kind` and its fields: see [faults](scenario-format.md#faults).";
-  return `${fieldTable(schema)}\n\n${prose(schema.description ?? "")}`.trimEnd();
+  return `${fieldTable(schema)}\n\n${toMarkdown(schema.description ?? "")}`.trimEnd();
 }

@@ -1,5 +1,8 @@
-/** Plain text as Markdown: flags become code, and nothing else is read as markup. */
-export function prose(text: string): string {
+/**
+ * Converts plain text to Markdown. Flags are formatted as code, and other markup characters are
+ * escaped.
+ */
+export function toMarkdown(text: string): string {
   const code = /(`[^`]*`|(?<![\w-])--[a-z][\w.-]*\w)/;
   return text
     .split(code)
@@ -10,14 +13,14 @@ export function prose(text: string): string {
     .join("");
 }
 
-/** A table whose cells are Markdown. */
-export function table(head: readonly string[], rows: readonly (readonly string[])[]): string {
+/** Renders a table whose cells are Markdown. */
+export function table(header: readonly string[], rows: readonly (readonly string[])[]): string {
   const cell = (text: string) => text.replaceAll("|", "\\|").replace(/\s*\n\s*/g, " ");
   const line = (cells: readonly string[]) => `| ${cells.map(cell).join(" | ")} |`;
-  return [line(head), `|${"---|".repeat(head.length)}`, ...rows.map(line)].join("\n");
+  return [line(header), `|${"---|".repeat(header.length)}`, ...rows.map(line)].join("\n");
 }
 
-/** A block of code. */
+/** Renders a fenced code block. */
 export function codeBlock(lines: readonly string[]): string {
   return ["```", ...lines.map((line) => line.trimEnd()), "```"].join("\n");
 }

@@ -1,9 +1,9 @@
 import { faultJsonSchema, faultKinds } from "../../packages/cluster/src/faults/fault-table.ts";
 import { scenarioJsonSchema } from "../../packages/cluster/src/scenarios/scenario.ts";
-import { prose, table } from "./markdown.ts";
-import { fieldTable, type Schema, typeOf } from "./schema-table.ts";
+import { table, toMarkdown } from "./markdown.ts";
+import { fieldTable, formatType, type Schema } from "./schema-table.ts";
 
-/** docs/scenario-format.md, from the schema that validates scenario files. */
+/** Renders docs/scenario-format.md from the schema that validates scenario files. */
 export function renderScenarioFormat(): string {
   const file: Schema = scenarioJsonSchema();
   const { steps, expect: _, ...settings } = file.properties ?? {};
@@ -38,8 +38,8 @@ function faultRows(): readonly (readonly string[])[] {
     const described = Object.entries(fields).map(([field, schema]) => {
       const code = required.includes(field) ? `**\`${field}\`**` : `\`${field}\``;
       if (field === "link" || field === "direction") return code;
-      return `${code}: ${prose(schema.description ?? typeOf(schema))}`;
+      return `${code}: ${toMarkdown(schema.description ?? formatType(schema))}`;
     });
-    return [`\`${name}\``, prose(faultKinds[name].summary), described.join("<br>")];
+    return [`\`${name}\``, toMarkdown(faultKinds[name].summary), described.join("<br>")];
   });
 }

@@ -1,4 +1,4 @@
-import { prose, table } from "./markdown.ts";
+import { table, toMarkdown } from "./markdown.ts";
 
 /** The part of JSON Schema that the reference pages show. */
 export interface Schema {
@@ -16,28 +16,28 @@ export interface Schema {
   readonly oneOf?: readonly Schema[];
 }
 
-/** A type in a few words; a named one links to its heading on the same page. */
-export function typeOf(schema: Schema): string {
+/** Formats a type for a table cell. A named type links to its heading on the same page. */
+export function formatType(schema: Schema): string {
   const name = schema.$ref?.split("/").at(-1);
   if (name !== undefined) return `[${name}](#${name.toLowerCase()})`;
   const values = schema.enum ?? (schema.const === undefined ? [] : [schema.const]);
   if (values.length > 0) return values.map((value) => `\`${value}\``).join(", ");
-  if (schema.allOf !== undefined) return schema.allOf.map(typeOf).join(" and ");
-  if (schema.anyOf !== undefined) return schema.anyOf.map(typeOf).join(" or ");
-  if (schema.items !== undefined) return `list of ${typeOf(schema.items)}`;
+  if (schema.allOf !== undefined) return schema.allOf.map(formatType).join(" and ");
+  if (schema.anyOf !== undefined) return schema.anyOf.map(formatType).join(" or ");
+  if (schema.items !== undefined) return `list of ${formatType(schema.items)}`;
   if (schema.properties === undefined) return schema.type ?? "object";
   return `\`{ ${Object.keys(schema.properties).join(", ")} }\``;
 }
 
-/** The fields of an object, one per row, with required ones in bold. */
+/** Renders an object's fields as a table, with required fields in bold. */
 export function fieldTable({ properties = {}, required = [] }: Schema): string {
   const rows = Object.entries(properties).map(([name, field]) => {
-    const initial =
+    const defaultNote =
       field.default === undefined ? "" : `(default \`${JSON.stringify(field.default)}\`)`;
     return [
       required.includes(name) ? `**\`${name}\`**` : `\`${name}\``,
-      typeOf(field),
-      `${prose(field.description ?? "")} ${initial}`.trim(),
+      formatType(field),
+      `${toMarkdown(field.description ?? "")} ${defaultNote}`.trim(),
     ];
   });
   const columns = rows.some(([, , notes]) => notes !== "") ? 3 : 2;

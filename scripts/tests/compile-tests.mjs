@@ -1,21 +1,22 @@
-// Compiles test files with all workspace modules that they import, once per run: a process then starts in a third of a
-// second instead of several.
+// Bundles test files with the workspace modules that they import, once per run. A test process then
+// starts in a third of a second instead of several seconds.
 import { existsSync, mkdirSync, readdirSync, readFileSync, rmSync } from "node:fs";
 import { join } from "node:path";
 import { pathToFileURL } from "node:url";
 import { build, formatMessages } from "esbuild";
 import { root } from "../install.mjs";
 
-const home = join(root, ".cache", "tests");
+const cacheDir = join(root, ".cache", "tests");
 const fastCheck = join(root, "scripts", "tests", "fast-check.mjs");
 
 /**
- * Compiles these files (paths from the root of the workspace) into a folder that is deleted when this process ends.
- * `compiledName` returns a file's compiled name; `problems` has the errors of files that could not be compiled.
+ * Compiles files, given relative to the workspace root, into a folder that is deleted when this
+ * process exits. Use `compiledName` to find a file in it. `problems` maps each file that failed to
+ * compile to its error.
  */
 export async function compileTests(files) {
   deleteLeftovers();
-  const folder = join(home, String(process.pid));
+  const folder = join(cacheDir, String(process.pid));
   mkdirSync(folder, { recursive: true });
   process.once("exit", () => rmSync(folder, { recursive: true, force: true }));
   const problems = new Map();
@@ -33,7 +34,10 @@ export async function compileTests(files) {
   return { folder, problems };
 }
 
-/** Compiles into a given folder. `replaced` has texts to use instead of the sources at these absolute paths. */
+/**
+ * Compiles files into a folder. `replaced` maps absolute source paths to the text to compile
+ * instead.
+ */
 export function compile(files, folder, replaced = new Map()) {
   return build({
     absWorkingDir: root,
@@ -60,8 +64,9 @@ export function compiledName(file) {
 }
 
 /**
- * Leaves npm's packages external, except for JSON, which Node would not import without an import attribute, and makes
- * each module find the files next to its source.
+ * Keeps npm packages external, except for JSON files, which Node cannot import without an import
+ * attribute. Also rewrites `import.meta.url`, so that each module finds the files next to its
+ * source.
  */
 const workspaceOnly = (replaced) => ({
   name: "workspace-only",
@@ -76,7 +81,7 @@ const workspaceOnly = (replaced) => ({
     );
     onLoad({ filter: /\.ts$/ }, ({ path }) => {
       const text = replaced.get(path) ?? readFileSync(path, "utf8");
-      // esbuild reads an unchanged file faster than it receives it.
+      // Let esbuild read an unchanged file itself, which is faster than passing it the text.
       if (!replaced.has(path) && !text.includes("import.meta.url")) return undefined;
       const url = JSON.stringify(pathToFileURL(path).href);
       return { loader: "ts", contents: text.replaceAll("import.meta.url", url) };
@@ -84,14 +89,14 @@ const workspaceOnly = (replaced) => ({
   },
 });
 
-/** Deletes the folders of killed processes. */
+/** Deletes the folders that killed test runs left behind. */
 function deleteLeftovers() {
-  if (!existsSync(home)) return;
-  for (const pid of readdirSync(home)) {
+  if (!existsSync(cacheDir)) return;
+  for (const pid of readdirSync(cacheDir)) {
     try {
       process.kill(Number(pid), 0);
     } catch {
-      rmSync(join(home, pid), { recursive: true, force: true });
+      rmSync(join(cacheDir, pid), { recursive: true, force: true });
     }
   }
 }

@@ -1,17 +1,18 @@
-// Replaces fast-check in tests: properties are tried a fifth as often as they ask for, and with LEADERLAB_THOROUGH=1,
-// as in .ci/run, as often as that. They try the same inputs each time; LEADERLAB_SEED=N tries others.
+// Wraps fast-check in tests. By default a property gets a fifth of its `numRuns`, and with
+// LEADERLAB_THOROUGH=1 (as in .ci/run) it gets all of them. The seed is fixed, so every run tries
+// the same inputs. Set LEADERLAB_SEED=N to try other inputs.
 import fastCheck from "fast-check";
 
 export * from "fast-check";
 
-const share = process.env.LEADERLAB_THOROUGH === "1" ? 1 : 0.2;
-const fewest = 10;
+const runFraction = process.env.LEADERLAB_THOROUGH === "1" ? 1 : 0.2;
+const minRuns = 10;
 const seed = Number.parseInt(process.env.LEADERLAB_SEED ?? "1", 10);
 
-/** Like fast-check's own; `numRuns` is 100 by default. */
+/** Like fast-check's `assert`, with fewer runs and a fixed seed. `numRuns` defaults to 100. */
 export function assert(property, parameters = {}) {
-  const asked = parameters.numRuns ?? 100;
-  const numRuns = Math.min(asked, Math.max(fewest, Math.ceil(asked * share)));
+  const requested = parameters.numRuns ?? 100;
+  const numRuns = Math.min(requested, Math.max(minRuns, Math.ceil(requested * runFraction)));
   return fastCheck.assert(property, { seed, ...parameters, numRuns });
 }
 

@@ -1,11 +1,13 @@
-// Discovers test files. No list names them, so a new file cannot be forgotten.
+// Discovers test files by scanning folders, so that a new file never has to be registered.
 import { readdirSync, statSync } from "node:fs";
 import { join, relative, resolve, sep } from "node:path";
 import { root } from "../install.mjs";
 
 const skippedFolders = /^(node_modules|dist|\..*)$/;
 
-/** The folders of test/ whose tests all start processes, need other programs or run for long. */
+/**
+ * The folders of test/ in which every test starts processes, needs external programs or takes long.
+ */
 const slowFolders =
   /^test\/(browser|e2e|embedding|fuzz|installation|interop|linearizability|proxies|race|watch-guarantees)\//;
 
@@ -30,7 +32,7 @@ export function testFiles(path) {
   return filesIn(path, ".test.ts");
 }
 
-/** Whether a test file belongs to `npm run test:wide` rather than to `npm test`. */
+/** Returns whether a test file belongs to `npm run test:wide` rather than to `npm test`. */
 export function isSlow(file) {
   return file.endsWith(".slow.test.ts") || slowFolders.test(file);
 }

@@ -1,21 +1,21 @@
-// The output of a test run: a line for each test, and a summary of the failures at the end.
+// Prints the output of a test run: a line for each test, and a summary of the failures at the end.
 import { styleText } from "node:util";
 
 const isColored = process.stdout.isTTY === true;
-const paint = (color, text) => (isColored ? styleText(color, text) : text);
+const colorize = (color, text) => (isColored ? styleText(color, text) : text);
 const indent = (text, depth) => text.replace(/^(?=.)/gm, "  ".repeat(depth));
 
-/** Prints a file's tests, and its other output when something failed. */
+/** Prints a file's test results. If the file failed, also prints its stdout and stderr. */
 export function printRun(run) {
   const isFailed = hasFailed(run);
-  console.log(`${paint(isFailed ? "red" : "bold", run.file)} (${run.seconds.toFixed(1)} s)`);
+  console.log(`${colorize(isFailed ? "red" : "bold", run.file)} (${run.seconds.toFixed(1)} s)`);
   for (const result of run.results) printResult(result);
-  if (run.problem !== undefined) console.log(paint("red", `  ✖ the file ${run.problem}`));
+  if (run.problem !== undefined) console.log(colorize("red", `  ✖ the file ${run.problem}`));
   if (isFailed && run.output.trim() !== "") console.log(indent(run.output.trimEnd(), 2));
 }
 
 function printResult({ name, nesting, isPassed, isSkipped, reason, ms, error }) {
-  const mark = isSkipped ? "﹣" : isPassed ? paint("green", "✔") : paint("red", "✖");
+  const mark = isSkipped ? "﹣" : isPassed ? colorize("green", "✔") : colorize("red", "✖");
   const after = isSkipped ? `# skipped${reason ? `: ${reason}` : ""}` : `(${ms.toFixed(0)} ms)`;
   console.log(indent(`${mark} ${name} ${after}`, nesting + 1));
   if (error !== undefined) console.log(indent(error, nesting + 3));
@@ -32,7 +32,7 @@ function describeFailure(run) {
   if (run.problem !== undefined) lines.push(`  ✖ the file ${run.problem}`);
   if (run.diagnosis !== undefined) lines.push(`  ${run.diagnosis}`);
   lines.push(`  Run it alone: node scripts/run-tests.mjs ${run.file}`);
-  return `\n${paint("red", `failed: ${run.file}`)}\n${lines.join("\n")}\n`;
+  return `\n${colorize("red", `failed: ${run.file}`)}\n${lines.join("\n")}\n`;
 }
 
 /** Prints the `count` files that used the most CPU time. */
@@ -44,7 +44,7 @@ export function printSlowest(runs, count) {
   }
 }
 
-/** Whether a test failed, or the file itself. */
+/** Returns whether any test in a file failed, or the file failed as a whole. */
 export function hasFailed(run) {
   return run.problem !== undefined || run.results.some(({ isPassed }) => !isPassed);
 }

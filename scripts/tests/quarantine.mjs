@@ -4,7 +4,7 @@ import { existsSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { root } from "../install.mjs";
 
-/** A longer list means that flaky tests are being collected instead of fixed. */
+/** The list is capped, so that flaky tests get fixed instead of piling up. */
 const maxEntries = 5;
 
 /** Reads the `{ file, test, reason }` entries. Exits with code 2 if the list is invalid. */
@@ -30,7 +30,9 @@ export function applyQuarantine(run, entries) {
   const causes = run.results.filter(({ isPassed, error }) => !isPassed && error !== undefined);
   if (causes.length === 0 || !causes.every(find)) return run;
   const skipped = { isPassed: true, isSkipped: true, reason: "failed, but is in quarantine" };
-  const results = run.results.map((one) => (one.isPassed ? one : { ...one, ...skipped }));
+  const results = run.results.map((result) =>
+    result.isPassed ? result : { ...result, ...skipped },
+  );
   return { ...run, results };
 }
 

@@ -6,41 +6,41 @@ import { root } from "../install.mjs";
 import { compiledName } from "./compile-tests.mjs";
 
 const reporter = new URL("./reporter.mjs", import.meta.url).href;
-/** The most that is kept of a test file's own output: its end. */
-const maxOutput = 64 * 1024;
+/** How many characters of a test file's output are kept. Older output is dropped. */
+const maxOutputLength = 64 * 1024;
 
-/** The error of a file that could not be run. */
-export function notRun(file, problem) {
+/** Creates a run without results. `problem` is the reason if the file could not be run. */
+export function createEmptyRun(file, problem) {
   return { file, results: [], output: "", seconds: 0, cpuSeconds: 0, problem };
 }
 
 /**
- * Resolves when the process has ended, on its own or because no test had a result for too long, with the results of its
- * tests, its output, and the reason for a failure that no test reports.
+ * Runs a test file, and kills it if no test reports a result within the timeout. Resolves when the
+ * process has exited, with its test results, its output, and any failure that no test reported.
  */
-export function runFile(file, folder, timeoutMs, variables = {}) {
-  return runProcess(file, [join(folder, compiledName(file))], timeoutMs, variables);
+export function runFile(file, folder, timeoutMs, env = {}) {
+  return runProcess(file, [join(folder, compiledName(file))], timeoutMs, env);
 }
 
-/** The same for any script with its arguments; `file` is its name in the output. */
-export async function runProcess(file, script, timeoutMs, variables = {}) {
-  const began = performance.now();
+/** Like `runFile`, for any script with its arguments. `file` is the name shown in the output. */
+export async function runProcess(file, script, timeoutMs, env = {}) {
+  const startMs = performance.now();
   const child = spawn(
     process.execPath,
     [`--test-reporter=${reporter}`, "--test-reporter-destination=stdout", ...script],
     {
       cwd: root,
-      env: { ...process.env, ...variables },
+      env: { ...process.env, ...env },
       stdio: ["ignore", "pipe", "pipe", "pipe"],
       detached: true,
     },
   );
-  const run = notRun(file, undefined);
+  const run = createEmptyRun(file, undefined);
   const running = new Set();
   let unfinished = 0;
   for (const stream of [child.stdout, child.stderr]) {
     stream.setEncoding("utf8").on("data", (text) => {
-      run.output = (run.output + text).slice(-maxOutput);
+      run.output = (run.output + text).slice(-maxOutputLength);
     });
   }
   createInterface({ input: child.stdio[3] }).on("line", (line) => {
@@ -59,30 +59,30 @@ export async function runProcess(file, script, timeoutMs, variables = {}) {
     try {
       process.kill(-child.pid, "SIGKILL");
     } catch {
-      // The process and its streams have ended.
+      // The process group has already exited.
     }
   };
   process.once("exit", killGroup);
   const timer = setTimeout(() => {
     const during = running.size > 0 ? `, in: ${[...running].join("; ")}` : "";
-    run.problem = `had no result for ${timeoutMs / 1000} s${during}`;
+    run.problem = `reported no result for ${timeoutMs / 1000} s${during}`;
     killGroup();
   }, timeoutMs);
   child.once("exit", () => setTimeout(killGroup, 1000).unref());
   const [code, signal] = await new Promise((resolve, reject) => {
     child.once("error", reject);
-    child.once("close", (...ended) => resolve(ended));
+    child.once("close", (...status) => resolve(status));
   });
   clearTimeout(timer);
   process.off("exit", killGroup);
   killGroup();
-  run.seconds = (performance.now() - began) / 1000;
-  // A failed test explains exit code 1, but nothing else.
+  run.seconds = (performance.now() - startMs) / 1000;
+  // Exit code 1 is expected if a test failed. Any other non-zero exit is a failure of the file.
   const expectedCode = run.results.some(({ isPassed }) => !isPassed) ? 1 : 0;
   if (code !== 0 && code !== expectedCode) {
-    run.problem ??= `ended with ${signal ?? `exit code ${code}`}`;
+    run.problem ??= `exited with ${signal ?? `exit code ${code}`}`;
   } else if (unfinished > 0 || run.results.length === 0) {
-    run.problem ??= "ended before its tests did";
+    run.problem ??= "exited before its tests finished";
   }
   return run;
 }

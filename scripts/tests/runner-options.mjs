@@ -33,24 +33,24 @@ export function parseRunnerOptions() {
     console.log(usage);
     process.exit(0);
   }
-  if (paths.length === 0) refuse("expected a folder or a file, such as packages/election");
+  if (paths.length === 0) exitWithUsage("expected a folder or a file, such as packages/election");
   const missing = [...paths, ...values.except].find((path) => !existsSync(path));
-  if (missing !== undefined) refuse(`${missing} does not exist`);
+  if (missing !== undefined) exitWithUsage(`${missing} does not exist`);
   const excluded = new Set(values.except.flatMap(testFiles));
   const files = [...new Set(paths.flatMap(testFiles))].filter(
     (file) => !excluded.has(file) && !(isSlow(file) ? values.quick : values.slow),
   );
-  if (files.length === 0) refuse(`no matching *.test.ts under ${paths.join(" ")}`);
+  if (files.length === 0) exitWithUsage(`no matching *.test.ts under ${paths.join(" ")}`);
   const positive = (name) =>
     /^[1-9]\d{0,4}$/.test(values[name])
       ? Number(values[name])
-      : refuse(`--${name} must be an integer from 1 to 99999`);
+      : exitWithUsage(`--${name} must be an integer from 1 to 99999`);
   return {
     files,
     concurrency: values.concurrency === undefined ? undefined : positive("concurrency"),
     timeoutMs: positive("timeout") * 1000,
     quarantineFile: values.quarantine,
-    isListing: values.list === true,
+    listOnly: values.list === true,
   };
 }
 
@@ -58,11 +58,11 @@ function parse() {
   try {
     return parseArgs({ options: flags, allowPositionals: true });
   } catch (error) {
-    return refuse(error.message);
+    return exitWithUsage(error.message);
   }
 }
 
-function refuse(problem) {
+function exitWithUsage(problem) {
   console.error(`run-tests: ${problem}\n\n${usage}`);
   process.exit(2);
 }

@@ -1,13 +1,13 @@
-// Converts positions in compiled files, as in stack traces, to those in the sources.
+// Maps positions in compiled files, such as those in stack traces, back to the source files.
 import { existsSync, readFileSync } from "node:fs";
 import { SourceMap } from "node:module";
 import { dirname, join, relative } from "node:path";
 import { root } from "../install.mjs";
 
 /** Returns a function that replaces each `FOLDER/file.mjs:LINE:COLUMN` in a text by its position in the sources. */
-export function sourcePositions(folder) {
+export function createSourceMapper(folder) {
   const maps = new Map();
-  const mapOf = (file) => {
+  const getSourceMap = (file) => {
     if (!maps.has(file)) {
       const path = join(folder, `${file}.map`);
       const map = existsSync(path) ? JSON.parse(readFileSync(path, "utf8")) : undefined;
@@ -20,10 +20,10 @@ export function sourcePositions(folder) {
     "g",
   );
   return (text) =>
-    text.replace(compiled, (whole, file, line, column) => {
+    text.replace(compiled, (match, file, line, column) => {
       if (line === undefined) return file.replace(/\.mjs$/, ".ts");
-      const entry = mapOf(file)?.findEntry(Number(line) - 1, Number(column ?? 1) - 1);
-      if (!entry?.originalSource) return whole;
+      const entry = getSourceMap(file)?.findEntry(Number(line) - 1, Number(column ?? 1) - 1);
+      if (!entry?.originalSource) return match;
       const source = join(dirname(join(folder, file)), entry.originalSource);
       return `${relative(root, source)}:${entry.originalLine + 1}:${entry.originalColumn + 1}`;
     });

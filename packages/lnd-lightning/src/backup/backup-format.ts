@@ -1,8 +1,8 @@
 import type { Channel, Ledger } from "@leaderlab/ledger";
 import { LndError } from "@leaderlab/lnd-node";
-import { readTxid } from "../chain/channel-point.ts";
+import { txidToBytes } from "../chain/channel-point.ts";
 
-/** Mirrors: lnd chanbackup.SingleBackupVersion. */
+/** The backup version for each commitment type. Mirrors: lnd chanbackup.SingleBackupVersion. */
 const versions = { STATIC_REMOTE_KEY: 1, ANCHORS: 3, SIMPLE_TAPROOT: 5, TAPROOT: 7 } as const;
 /** The offset of each field in a single-channel backup. */
 const offsets = {
@@ -28,8 +28,8 @@ export function writeSingle(channel: Channel, identity: string, { chain }: Ledge
   bytes[0] = versions[channel.commitment];
   bytes.writeUInt16BE(offsets.end - offsets.isFunder, offsets.length);
   bytes[offsets.isFunder] = Number(funder === identity);
-  bytes.set(readTxid(chain.blockAt(0)?.hash ?? ""), offsets.chain);
-  bytes.set(readTxid(point.txid), offsets.txid);
+  bytes.set(txidToBytes(chain.blockAt(0)?.hash ?? ""), offsets.chain);
+  bytes.set(txidToBytes(point.txid), offsets.txid);
   bytes.writeUInt16BE(point.index, offsets.index);
   bytes.writeBigUInt64BE(BigInt(channel.confirmedId), offsets.id);
   bytes.write(channel.peerOf(identity), offsets.peer, "hex");
@@ -45,7 +45,7 @@ export function writeMulti(singles: readonly Buffer[]): Buffer {
 }
 
 /** Returns the channel points in a backup. Throws an `LndError` if it is not of the given kind. */
-export function readPoints(bytes: Buffer, kind: "single" | "multi"): readonly string[] {
+export function readChannelPoints(bytes: Buffer, kind: "single" | "multi"): readonly string[] {
   // Earlier leaderlab versions exported an empty multi-channel backup for a single channel too.
   if (bytes.equals(writeMulti([]))) return [];
   const invalid = new LndError("refusedValue", "unexpected EOF");

@@ -8,7 +8,7 @@ import { createMemoryStore, createNodeKeys, diskFiles } from "@leaderlab/lnd-nod
 import {
   backUpChannelsAtStop,
   createChannelBackup,
-  keepBackupFile,
+  keepBackupFileUpdated,
   refreshBackupFile,
 } from "./channel-backup.ts";
 
@@ -16,12 +16,12 @@ const getBackup = (seed: number) =>
   createChannelBackup(createNodeKeys(Buffer.alloc(16, seed), 1), createSeededRandom(seed));
 
 test("an empty backup has 45 bytes, and only its own wallet can read it", () => {
-  const sealed = getBackup(1).seal();
+  const sealed = getBackup(1).encrypt();
   assert.equal(sealed.length, 45);
-  assert.equal(getBackup(1).isOwn(sealed), true);
-  assert.equal(getBackup(2).isOwn(sealed), false);
-  assert.equal(getBackup(1).isOwn(Buffer.alloc(3)), false);
-  assert.equal(getBackup(1).isOwn(Buffer.alloc(30)), false);
+  assert.equal(getBackup(1).belongsToWallet(sealed), true);
+  assert.equal(getBackup(2).belongsToWallet(sealed), false);
+  assert.equal(getBackup(1).belongsToWallet(Buffer.alloc(3)), false);
+  assert.equal(getBackup(1).belongsToWallet(Buffer.alloc(30)), false);
 });
 
 test("a folder with another wallet's backup is refused, and the file stays unchanged", () => {
@@ -37,7 +37,7 @@ test("a folder with another wallet's backup is refused, and the file stays uncha
     );
     assert.deepEqual(readFileSync(path), first);
     const backup = getBackup(1);
-    backup.seal();
+    backup.encrypt();
     refreshBackupFile(diskFiles, path, backup);
     assert.notDeepEqual(readFileSync(path), first);
   } finally {
@@ -51,7 +51,7 @@ test("a backup that fails while the node runs or stops is logged, and ends nothi
   const refresh = () => assert.fail("the disk is full");
   const store = createMemoryStore();
   const away = { ...store, view: () => Promise.reject(new Error("etcd is away")) };
-  await keepBackupFile(
+  await keepBackupFileUpdated(
     (async function* () {
       yield;
       yield;

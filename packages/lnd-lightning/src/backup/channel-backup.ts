@@ -12,7 +12,7 @@ import {
 } from "@leaderlab/lnd-node";
 import { sha256 } from "@leaderlab/lnd-node/crypto";
 import { xchacha20poly1305 } from "@noble/ciphers/chacha.js";
-import { readPoints, writeMulti, writeSingle } from "./backup-format.ts";
+import { readChannelPoints, writeMulti, writeSingle } from "./backup-format.ts";
 
 const nonceBytes = 24;
 /** The key family that encrypts backups. */
@@ -23,14 +23,14 @@ export interface ChannelBackup {
   /** Returns the channels that are backed up. */
   channels(): readonly Channel[];
   /** Returns an encrypted backup of one channel, or of all channels if none is given. */
-  seal(channel?: Channel): Buffer;
+  encrypt(channel?: Channel): Buffer;
   /**
    * Decrypts a backup and returns its channel points. Throws an `LndError` unless it belongs to
    * this wallet.
    */
-  open(sealed: Buffer, kind: "single" | "multi"): readonly string[];
+  decrypt(ciphertext: Buffer, kind: "single" | "multi"): readonly string[];
   /** Returns whether a backup belongs to this wallet. */
-  isOwn(sealed: Buffer): boolean;
+  belongsToWallet(ciphertext: Buffer): boolean;
 }
 
 /**
@@ -48,28 +48,30 @@ export function createChannelBackup(
     ledger?.channelsOf(identity).filter(({ status }) => status !== "closed") ?? [];
   const write = (selected: readonly Channel[]) =>
     ledger ? selected.map((channel) => writeSingle(channel, identity, ledger)) : [];
-  const decrypt = (sealed: Buffer) => {
-    const nonce = sealed.subarray(0, nonceBytes);
+  const tryDecrypt = (ciphertext: Buffer) => {
+    const nonce = ciphertext.subarray(0, nonceBytes);
     try {
-      return Buffer.from(xchacha20poly1305(key, nonce, nonce).decrypt(sealed.subarray(nonceBytes)));
+      return Buffer.from(
+        xchacha20poly1305(key, nonce, nonce).decrypt(ciphertext.subarray(nonceBytes)),
+      );
     } catch {
       return undefined;
     }
   };
   return {
     channels,
-    seal(channel) {
+    encrypt(channel) {
       const plain = channel ? Buffer.concat(write([channel])) : writeMulti(write(channels()));
       const nonce = random.nextBytes(nonceBytes);
       return Buffer.concat([nonce, xchacha20poly1305(key, nonce, nonce).encrypt(plain)]);
     },
-    open(sealed, kind) {
-      if (sealed.length < nonceBytes) throw new LndError("backupTooShort", nonceBytes);
-      const plain = decrypt(sealed);
+    decrypt(ciphertext, kind) {
+      if (ciphertext.length < nonceBytes) throw new LndError("backupTooShort", nonceBytes);
+      const plain = tryDecrypt(ciphertext);
       if (plain === undefined) throw new LndError("foreignBackup");
-      return readPoints(plain, kind);
+      return readChannelPoints(plain, kind);
     },
-    isOwn: (sealed) => decrypt(sealed) !== undefined,
+    belongsToWallet: (ciphertext) => tryDecrypt(ciphertext) !== undefined,
   };
 }
 
@@ -77,7 +79,7 @@ export function createChannelBackup(
  * Rewrites the backup file after each channel change until the node stops. Logs failures and never
  * rejects.
  */
-export async function keepBackupFile(
+export async function keepBackupFileUpdated(
   changes: AsyncIterable<unknown>,
   refresh: () => void,
   log: Log,
@@ -106,9 +108,9 @@ export function refreshBackupFile(
   backup: ChannelBackup,
 ): void {
   const existing = readIfExists(files, path);
-  if (existing !== undefined && !backup.isOwn(existing))
+  if (existing !== undefined && !backup.belongsToWallet(existing))
     throw new Error(startupTexts.foreignBackup);
-  files.replace(path, backup.seal(), 0o644);
+  files.replace(path, backup.encrypt(), 0o644);
 }
 
 /** The dependencies of `backUpChannelsAtStop`. */

@@ -7,7 +7,9 @@ export function unpackBackups(
   { singles, multi }: ChannelBackups,
 ): readonly string[] {
   return [
-    ...wrapError("unpackSingles", () => singles.flatMap((bytes) => backup.open(bytes, "single"))),
-    ...(multi ? wrapError("unpackMulti", () => backup.open(multi, "multi")) : []),
+    ...wrapError("unpackSingles", () =>
+      singles.flatMap((bytes) => backup.decrypt(bytes, "single")),
+    ),
+    ...(multi ? wrapError("unpackMulti", () => backup.decrypt(multi, "multi")) : []),
   ];
 }

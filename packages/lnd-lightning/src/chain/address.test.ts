@@ -1,7 +1,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { createNodeKeys, decipherSeed, deriveAccountKey } from "@leaderlab/lnd-node";
-import { publicKeyToAddress, readAddress, writeAddress } from "./address.ts";
+import { decodeAddress, encodeAddress, publicKeyToAddress } from "./address.ts";
 import { networkParams } from "./network-params.ts";
 
 const words =
@@ -53,11 +53,11 @@ test("a decoded address is encoded unchanged, and one of another network is reco
     "2N1LGaGg836mqSQqiuUBLfcyGBhyZbremDX",
     "mipcBbFg9gMiCh81Kj8tqqdgoZub1ZJRfn",
   ]) {
-    const read = readAddress(text, regtest);
+    const read = decodeAddress(text, regtest);
     assert.ok(read.kind === "script" && read.isForNetwork, text);
-    assert.equal(writeAddress(read.address, regtest), text);
+    assert.equal(encodeAddress(read.address, regtest), text);
   }
-  const mainnet = readAddress("bc1qw508d6qejxtdg4y5r3zarvary0c5xw7kv8f3t4", regtest);
+  const mainnet = decodeAddress("bc1qw508d6qejxtdg4y5r3zarvary0c5xw7kv8f3t4", regtest);
   assert.ok(mainnet.kind === "script" && !mainnet.isForNetwork);
 });
 
@@ -81,6 +81,6 @@ test("an invalid address is refused with the text of lnd's library", () => {
     ],
   ] as const;
   for (const [text, message] of refusals) {
-    assert.throws(() => readAddress(text, regtest), { code: "UNKNOWN", message });
+    assert.throws(() => decodeAddress(text, regtest), { code: "UNKNOWN", message });
   }
 });

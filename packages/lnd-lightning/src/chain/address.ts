@@ -20,12 +20,13 @@ export function publicKeyToAddress(
   kind: AddressKind,
   network: NetworkParams,
 ): string {
-  if (kind === "witness") return writeAddress({ version: 0, program: hash160(publicKey) }, network);
+  if (kind === "witness")
+    return encodeAddress({ version: 0, program: hash160(publicKey) }, network);
   if (kind === "taproot") {
-    return writeAddress({ version: 1, program: taprootOutputKey(publicKey) }, network);
+    return encodeAddress({ version: 1, program: taprootOutputKey(publicKey) }, network);
   }
   const script = Buffer.concat([Buffer.from([0x00, 0x14]), hash160(publicKey)]);
-  return writeAddress({ version: 18, program: hash160(script) }, network);
+  return encodeAddress({ version: 18, program: hash160(script) }, network);
 }
 
 /** Returns the output key of a taproot output without a script tree. Mirrors: BIP 86. */
@@ -40,7 +41,7 @@ function taprootOutputKey(publicKey: Uint8Array): Buffer {
 }
 
 /** Encodes an address, or returns an empty string for an unknown version. */
-export function writeAddress(address: FallbackAddress, network: NetworkParams): string {
+export function encodeAddress(address: FallbackAddress, network: NetworkParams): string {
   const { version, program } = address;
   switch (version) {
     case 0:
@@ -62,7 +63,7 @@ export type DecodedAddress =
   | { readonly kind: "publicKey" };
 
 /** Decodes an address. Throws an `LndError` if it is invalid. Mirrors: btcutil DecodeAddress. */
-export function readAddress(text: string, network: NetworkParams): DecodedAddress {
+export function decodeAddress(text: string, network: NetworkParams): DecodedAddress {
   if (looksLikeSegwit(text)) {
     const { prefix, ...address } = readSegwitAddress(text);
     return { kind: "script", address, isForNetwork: prefix === network.segwitPrefix };

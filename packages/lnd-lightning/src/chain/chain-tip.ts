@@ -1,6 +1,6 @@
 import type { ChainBackend, Network } from "@leaderlab/lnd-node";
 
-/** The best block that a node knows. */
+/** The best block of a node's chain. */
 export interface ChainTip {
   readonly height: number;
   readonly hash: string;

@@ -2,8 +2,8 @@ import type { Channel, Ledger, Outpoint } from "@leaderlab/ledger";
 import { LndError, readHex } from "@leaderlab/lnd-node";
 import type * as lnd from "@leaderlab/proto/lnd";
 
-/** Converts a txid to bytes in wire order, which is the reverse of its hex form. */
-export function readTxid(txid: string): Buffer {
+/** Converts a hex txid to bytes in wire order, which is the reverse of the hex form. */
+export function txidToBytes(txid: string): Buffer {
   return Buffer.from(txid, "hex").reverse();
 }
 
@@ -23,9 +23,9 @@ export function findChannel(
   point: string,
 ): Channel | undefined {
   const channel = ledger?.channelAt(point);
-  const isOwn =
+  const isNodeChannel =
     channel?.has(identity) && channel.status !== "closed" && !channel.abandonedAt.has(identity);
-  return isOwn ? channel : undefined;
+  return isNodeChannel ? channel : undefined;
 }
 
 /** Like `findChannel`, but throws an `LndError` if there is none. */
@@ -41,5 +41,5 @@ export function requireChannel(
 
 /** Describes an unconfirmed transaction for the open and close streams. */
 export function pendingUpdate({ txid, index }: Outpoint): lnd.PendingUpdateInput {
-  return { txid: readTxid(txid), output_index: index };
+  return { txid: txidToBytes(txid), output_index: index };
 }

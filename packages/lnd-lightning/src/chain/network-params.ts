@@ -12,7 +12,7 @@ export interface NetworkParams {
   readonly scriptHashVersion: number;
 }
 
-/** Mirrors: btcd chaincfg. */
+/** The address version bytes that the test networks share. Mirrors: btcd chaincfg. */
 const testVersions = { publicKeyHashVersion: 0x6f, scriptHashVersion: 0xc4 } as const;
 
 const params: { readonly [N in Network]: Omit<NetworkParams, "name"> } = {

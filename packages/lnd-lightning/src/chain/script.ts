@@ -1,4 +1,4 @@
-import { readAddress, writeAddress } from "./address.ts";
+import { decodeAddress, encodeAddress } from "./address.ts";
 import type { FallbackAddress } from "./fallback-address.ts";
 import type { NetworkParams } from "./network-params.ts";
 
@@ -31,8 +31,8 @@ export function toScript({ version, program }: FallbackAddress): string {
  * `LndError` if it is invalid.
  */
 export function addressToScript(text: string, network: NetworkParams): string | undefined {
-  const read = readAddress(text, network);
-  return read.kind === "script" && read.isForNetwork ? toScript(read.address) : undefined;
+  const decoded = decodeAddress(text, network);
+  return decoded.kind === "script" && decoded.isForNetwork ? toScript(decoded.address) : undefined;
 }
 
 /** Returns a script's type and address. The address is empty for a non-standard script. */
@@ -51,6 +51,6 @@ export function describeScript(
   const program = Buffer.from(hex, "hex");
   return {
     type: template.type,
-    address: writeAddress({ version: template.version, program }, network),
+    address: encodeAddress({ version: template.version, program }, network),
   };
 }

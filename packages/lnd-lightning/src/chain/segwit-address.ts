@@ -21,7 +21,8 @@ export function looksLikeSegwit(text: string): boolean {
 }
 
 /**
- * Decodes a segwit address. Throws LndError. Mirrors: btcutil DecodeAddress, decodeSegWitAddress, bech32.DecodeGeneric.
+ * Decodes a segwit address. Throws an `LndError` if it is invalid. Mirrors: btcutil DecodeAddress,
+ * decodeSegWitAddress, bech32.DecodeGeneric.
  */
 export function readSegwitAddress(text: string): SegwitAddress {
   const { prefix, words, kind } = readBech32(text);

@@ -29,7 +29,10 @@ export class ChannelPersister {
     if (!this.#isWriting) void this.#write();
   }
 
-  /** Never rejects. A failed batch is retried together with the next change. */
+  /**
+   * Writes batches until no change is left, and never rejects. A failed batch is retried together
+   * with the next change.
+   */
   async #write(): Promise<void> {
     const { store, onSaved, signal } = this.#deps;
     this.#isWriting = true;

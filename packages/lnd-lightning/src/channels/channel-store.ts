@@ -12,7 +12,7 @@ import { getChannelPoint } from "./describe-channel.ts";
 
 /** lnd's bucket of open channels, keyed here by channel point. */
 const openChannels: BucketPath = ["channeldb", "open-chan-bucket"];
-/** The scan limit, which is more than a lab can have. */
+/** The scan limit. No lab has this many channels. */
 const maxChannels = 10_000;
 const maxKey = "\u00ff".repeat(37);
 

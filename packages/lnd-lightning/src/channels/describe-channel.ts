@@ -1,6 +1,6 @@
 import type { Channel, ChannelLimits, Ledger } from "@leaderlab/ledger";
 import type * as lnd from "@leaderlab/proto/lnd";
-import { readTxid } from "../chain/channel-point.ts";
+import { txidToBytes } from "../chain/channel-point.ts";
 import type { NetworkParams } from "../chain/network-params.ts";
 import { describeScript } from "../chain/script.ts";
 import { commitFeePerKw, dustLimit } from "../opening/limits.ts";
@@ -23,7 +23,7 @@ export function getChannelPoint({ terms }: Channel): string {
 
 /** Returns a channel's channel point as an RPC message. */
 export function toChannelPointMessage({ terms }: Channel): lnd.ChannelPointInput {
-  return { funding_txid_bytes: readTxid(terms.point.txid), output_index: terms.point.index };
+  return { funding_txid_bytes: txidToBytes(terms.point.txid), output_index: terms.point.index };
 }
 
 /** Returns the short channel id alias that a node has assigned to a channel. */

@@ -5,7 +5,8 @@ import { describeAddresses } from "./announcement.ts";
 import { getChannelPoint, toChannelPointMessage } from "./describe-channel.ts";
 
 /**
- * Returns whether a channel is in a node's graph, which has announced channels and the node's own.
+ * Returns whether a channel is in a node's graph. The graph contains every announced channel, plus
+ * the node's own unannounced channels.
  */
 export function isInGraph(channel: Channel, identity: string): boolean {
   return channel.status === "open" && (channel.isAnnounced || channel.has(identity));
@@ -45,7 +46,9 @@ export function describeEdge(channel: Channel): lnd.ChannelEdgeInput {
   };
 }
 
-/** A zero-conf channel appears under its alias until it is announced. */
+/**
+ * Returns a channel's id in the graph. A zero-conf channel uses its alias until it is announced.
+ */
 function graphId({ isAnnounced, confirmedId, id }: Channel): string {
   return isAnnounced ? confirmedId : id;
 }

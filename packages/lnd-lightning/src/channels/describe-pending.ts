@@ -9,7 +9,7 @@ const fundingExpiryBlocks = 2016;
 export function describePending(
   ledger: Ledger,
   identity: string,
-  hasRawTx: boolean,
+  includeRawTx: boolean,
 ): lnd.PendingChannelsResponseInput {
   const all = ledger.channelsOf(identity);
   const { height } = ledger.chain.tip;
@@ -51,7 +51,7 @@ export function describePending(
         limbo_balance: String(localBalance(channel, identity)),
         closing_txid: closing?.txid ?? "",
         blocks_til_close_confirmed: channel.closeConfirmations - confirmations,
-        closing_tx_hex: hasRawTx ? closingHex(ledger, channel) : "",
+        closing_tx_hex: includeRawTx ? closingHex(ledger, channel) : "",
         close_height: closing?.height ?? 0,
         commitments: describeCommitments(channel, identity),
       };
@@ -102,7 +102,8 @@ function describeCommitments(
 }
 
 /**
- * Returns the txid of one side's latest commitment. It is fake unless that side has published it.
+ * Returns the txid of one side's latest commitment. The txid is fake unless that side has published
+ * the commitment.
  */
 function commitmentTxid(channel: Channel, side: string): string {
   const { closing, updates } = channel;
@@ -138,7 +139,7 @@ function describe(
   };
 }
 
-/** Mirrors: lnd channeldb ChannelStatus. */
+/** Formats the status flags of a closing channel. Mirrors: lnd channeldb ChannelStatus. */
 function statusFlags({ closing }: Channel, identity: string): string {
   const side = closing?.by === identity ? "Local" : "Remote";
   const kind =

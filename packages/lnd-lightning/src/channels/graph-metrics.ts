@@ -6,7 +6,7 @@ type Neighbours = ReadonlyMap<string, ReadonlySet<string>>;
 interface Visit {
   readonly distance: number;
   paths: number;
-  /** The share of shortest paths to farther nodes that pass through it. */
+  /** The share of the shortest paths to more distant nodes that pass through this node. */
   dependency: number;
   readonly parents: Visit[];
 }

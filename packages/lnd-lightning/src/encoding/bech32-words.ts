@@ -60,7 +60,7 @@ export function checksumText(
   return toChars(computeChecksum(prefix, words, bech32Constants[kind]));
 }
 
-/** Converts characters to their values, with -1 for an invalid one. */
+/** Converts bech32 characters to their 5-bit values. An invalid character becomes -1. */
 export function toValues(text: string): readonly number[] {
   return [...text].map((character) => charset.indexOf(character));
 }
@@ -99,7 +99,7 @@ export function toBytes(words: readonly number[], pad = false): Buffer {
   return Buffer.from(convertBits(words, 5, 8, pad));
 }
 
-/** Mirrors: btcutil bech32.ConvertBits. */
+/** Regroups bits from one group size to another. Mirrors: btcutil bech32.ConvertBits. */
 function convertBits(
   groups: readonly number[],
   from: number,

@@ -4,8 +4,8 @@ import { secp256k1 } from "@noble/curves/secp256k1.js";
 const prime = secp256k1.Point.CURVE().p;
 
 /**
- * Parses a public key of 33 or 65 bytes and compresses it to 33. Throws LndError with the reason. Mirrors: dcrd
- * secp256k1.ParsePubKey.
+ * Parses a public key of 33 or 65 bytes and returns its compressed form. Throws an `LndError` if it
+ * is invalid. Mirrors: dcrd secp256k1.ParsePubKey.
  */
 export function parsePublicKey(bytes: Buffer): Buffer {
   if (bytes.length === 33) return parseCompressed(bytes);

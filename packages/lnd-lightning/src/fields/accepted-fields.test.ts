@@ -25,7 +25,9 @@ test("include_auth_proof returns the same edges as a request without it", async 
 test("OpenChannelSync ignores a funding shim, except together with fund_max", async () => {
   const request = { node_pubkey: bob.keyBytes, funding_shim: { psbt_shim: {} } };
   await lab.fund(alice, 200_000);
-  await alice.refuses(ln.OpenChannelSync, request, [[{ fund_max: true }, "psbt funding shim"]]);
+  await alice.assertRejects(ln.OpenChannelSync, request, [
+    [{ fund_max: true }, "psbt funding shim"],
+  ]);
   await alice.call(ln.OpenChannelSync, { ...request, local_funding_amount: 100_000 });
   assert.equal((await alice.call(ln.PendingChannels)).pending_open_channels.length, 1);
 });
@@ -49,7 +51,7 @@ test("QueryRoutes accepts blinded paths that have the same, complete features", 
     query(["TLV_ONION_OPT", "PAYMENT_ADDR_OPT"], ["PAYMENT_ADDR_OPT", "TLV_ONION_OPT"]),
   );
   assertHas(routes, [{ hops: [{ pub_key: bob.key }] }]);
-  await alice.refuses(ln.QueryRoutes, {}, [
+  await alice.assertRejects(ln.QueryRoutes, {}, [
     [query([], ["TLV_ONION_OPT"]), "must have the same set of features"],
     [query(["MPP_OPT"]), "missing dependent feature"],
   ]);

@@ -1,13 +1,13 @@
 import * as lnd from "@leaderlab/proto/lnd";
 import { fieldRules } from "./field-rules.ts";
 
-const otherTypes = [
+const unsupportedTypes = [
   "commitment_type=SCRIPT_ENFORCED_LEASE",
   "commitment_type=SIMPLE_TAPROOT_OVERLAY",
 ] as const;
-const alsoInLnd = "lnd ignores it too";
+const ignoredByLnd = "lnd ignores it too";
 const unsigned = "channel announcements are not signed, so no edge has an `auth_proof`";
-const inBackup = "the backup itself names its channels";
+const inBackup = "the channels are read from the backup itself";
 
 /**
  * Unsupported and ignored request fields for channels, peers, the graph and the on-chain wallet.
@@ -15,14 +15,14 @@ const inBackup = "the backup itself names its channels";
 export const channelFields = [
   ...fieldRules(lnd.lightning, {
     OpenChannel: {
-      refused: ["funding_shim.chan_point_shim", ...otherTypes],
+      refused: ["funding_shim.chan_point_shim", ...unsupportedTypes],
       noEffect: { node_pubkey_string: "as in lnd, only OpenChannelSync reads it" },
     },
     OpenChannelSync: {
-      refused: otherTypes,
+      refused: unsupportedTypes,
       noEffect: { funding_shim: "as in lnd, only OpenChannel uses it" },
     },
-    BatchOpenChannel: { refused: otherTypes.map((type) => `channels.${type}` as const) },
+    BatchOpenChannel: { refused: unsupportedTypes.map((type) => `channels.${type}` as const) },
     FundingStateStep: {
       refused: ["shim_register.chan_point_shim"],
       noEffect: { "shim_register.psbt_shim": "fails as in lnd; pass it to OpenChannel" },
@@ -32,11 +32,11 @@ export const channelFields = [
     },
     SubscribeTransactions: {
       noEffect: {
-        start_height: alsoInLnd,
-        end_height: alsoInLnd,
-        account: alsoInLnd,
-        index_offset: alsoInLnd,
-        max_transactions: alsoInLnd,
+        start_height: ignoredByLnd,
+        end_height: ignoredByLnd,
+        account: ignoredByLnd,
+        index_offset: ignoredByLnd,
+        max_transactions: ignoredByLnd,
       },
     },
     VerifyChanBackup: {
@@ -47,13 +47,13 @@ export const channelFields = [
     },
     RestoreChannelBackups: { noEffect: { "chan_backups.chan_backups.chan_point": inBackup } },
     ConnectPeer: { noEffect: { timeout: "a connection succeeds or fails at once" } },
-    ListPeers: { noEffect: { latest_error: "errors of peers are not kept" } },
+    ListPeers: { noEffect: { latest_error: "peer errors are not recorded" } },
     DescribeGraph: { noEffect: { include_auth_proof: unsigned } },
     GetChanInfo: { noEffect: { include_auth_proof: unsigned } },
     GetNodeInfo: { noEffect: { include_auth_proof: unsigned } },
   }),
   ...fieldRules(lnd.walletKit, {
-    DeriveNextKey: { noEffect: { key_finger_print: alsoInLnd } },
+    DeriveNextKey: { noEffect: { key_finger_print: ignoredByLnd } },
     ListAddresses: {
       noEffect: { show_custom_accounts: "only the default account's addresses are listed" },
     },

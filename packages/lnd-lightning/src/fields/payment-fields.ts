@@ -1,7 +1,7 @@
 import * as lnd from "@leaderlab/proto/lnd";
 import { fieldRules } from "./field-rules.ts";
 
-const outputOnly = "only for responses, as in lnd";
+const outputOnly = "output only, as in lnd";
 const notStored = "the call fails, as in lnd without --store-final-htlc-resolutions";
 const derived = "lnd does not read it from a route either";
 

@@ -5,7 +5,7 @@ import { channelFields } from "./channel-fields.ts";
 import type { MethodFieldRule } from "./field-rules.ts";
 import { nodeFields } from "./node-fields.ts";
 import { paymentFields } from "./payment-fields.ts";
-import { setFields } from "./set-fields.ts";
+import { listPopulatedFields } from "./set-fields.ts";
 
 const allRules = [...nodeFields, ...paymentFields, ...channelFields];
 
@@ -21,7 +21,7 @@ export function refuseFields(endpoint: Endpoint, rules = getFieldRules(endpoint.
   const { name, requestType } = endpoint.method;
   return mapMessages(endpoint, () => ({
     request(request) {
-      for (const { path, field, value } of setFields(requestType, request)) {
+      for (const { path, field, value } of listPopulatedFields(requestType, request)) {
         const names = field.kind === "enum" ? [path, `${path}=${value}`] : [path];
         const found = names.find((name) => refused.has(name));
         if (found !== undefined) throw new LndError("notSimulated", `${name} with ${found}`);

@@ -2,7 +2,7 @@ import type { FieldSchema } from "@leaderlab/proto";
 import { schema } from "@leaderlab/proto/schema";
 
 /** A field whose value is not its default. */
-export interface SetField {
+export interface PopulatedField {
   /** The path from the top-level message, such as `route.hops.chan_id`. */
   readonly path: string;
   /** The full name of the message that declares it. */
@@ -12,19 +12,27 @@ export interface SetField {
 }
 
 /**
- * Yields each field that a message sets, depth first. A list or map yields one entry per element.
+ * Yields each populated field of a message, depth first. A list or map yields one entry per
+ * element.
  */
-export function* setFields(messageType: string, message: unknown, prefix = ""): Iterable<SetField> {
+export function* listPopulatedFields(
+  messageType: string,
+  message: unknown,
+  prefix = "",
+): Iterable<PopulatedField> {
   for (const field of schema.messages[messageType] ?? []) {
     const path = prefix + field.name;
-    for (const value of listSetValues(field, (message as Record<string, unknown>)[field.name])) {
+    for (const value of listPopulatedValues(
+      field,
+      (message as Record<string, unknown>)[field.name],
+    )) {
       yield { path, messageType, field, value };
-      if (field.kind === "message") yield* setFields(field.type, value, `${path}.`);
+      if (field.kind === "message") yield* listPopulatedFields(field.type, value, `${path}.`);
     }
   }
 }
 
-function listSetValues(field: FieldSchema, value: unknown): readonly unknown[] {
+function listPopulatedValues(field: FieldSchema, value: unknown): readonly unknown[] {
   if (value === undefined || value === null) return [];
   if (field.label !== undefined) return Object.values(value);
   return field.oneof === undefined && isDefault(field, value) ? [] : [value];

@@ -4,7 +4,10 @@ import type * as lnd from "@leaderlab/proto/lnd";
 /** The AMP record of one HTLC. Bytes are in hex. */
 export interface AmpShare {
   readonly setId: string;
-  /** XORing the shares of all HTLCs gives the root seed from which the preimages are derived. */
+  /**
+   * One share of the root seed. XORing the shares of all HTLCs gives the seed, from which the
+   * preimages are derived.
+   */
   readonly share: string;
   readonly childIndex: number;
 }

@@ -20,7 +20,8 @@ export function readVertex(key: Buffer): string {
 }
 
 /**
- * Returns a payment address in hex, truncated or padded to 32 bytes as in lnd. Empty stays empty.
+ * Returns a payment address in hex, truncated or padded to 32 bytes as in lnd. An empty address
+ * stays empty.
  */
 export function readPaymentAddr(given: Buffer): string {
   return given.length === 0 ? "" : given.toString("hex", 0, 32).padEnd(64, "0");
@@ -34,7 +35,10 @@ export function hasFeature(
   return features.includes(`${name}_OPT`) || features.includes(`${name}_REQ`);
 }
 
-/** Returns a feature bit that the given features depend on but do not include, if there is one. */
+/**
+ * Returns a feature bit that the given features depend on but do not include, or undefined if none
+ * is missing.
+ */
 export function missingFeature(features: readonly FeatureBit[]): number | undefined {
   if (hasFeature(features, "PAYMENT_ADDR"))
     return hasFeature(features, "TLV_ONION") ? undefined : 9;

@@ -12,7 +12,7 @@ export const accountableRecord = { "106823": "00" } as const;
 export const keysendType = "5482373484";
 
 /** Converts custom records to the map in RPC messages. */
-export function bytesByType(records: CustomRecords): Record<string, Buffer> {
+export function toRpcRecords(records: CustomRecords): Record<string, Buffer> {
   return Object.fromEntries(
     Object.entries(records).map(([type, hex]) => [type, Buffer.from(hex, "hex")]),
   );

@@ -20,7 +20,7 @@ export interface IncomingPayment {
   readonly records?: CustomRecords | undefined;
   /** Custom records from the previous hop, outside the onion. */
   readonly wireRecords?: CustomRecords | undefined;
-  /** The payer's index of the payment, which all its parts share. */
+  /** The index of the payment at the payer. All parts of a payment share it. */
   readonly paymentIndex?: number;
 }
 
@@ -52,7 +52,7 @@ const refusalTexts: Readonly<Record<InvoiceRefusal, string>> = {
  * Returns the failure for a rejected HTLC. The wire code hides the reason, except for an MPP
  * timeout.
  */
-export function payeeRefusal(detail: InvoiceRefusal = "UNKNOWN_INVOICE"): Required<HtlcRefusal> {
+export function toPayeeFailure(detail: InvoiceRefusal = "UNKNOWN_INVOICE"): Required<HtlcRefusal> {
   const code =
     detail === "MPP_INVOICE_TIMEOUT" ? "MPP_TIMEOUT" : "INCORRECT_OR_UNKNOWN_PAYMENT_DETAILS";
   return { code, detail, text: refusalTexts[detail] };

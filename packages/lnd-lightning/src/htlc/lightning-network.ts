@@ -4,8 +4,8 @@ import type { IncomingPayment, PaymentOutcome } from "./incoming-payment.ts";
 import type { FailureReason } from "./payment-record.ts";
 
 /**
- * The reply to a payer. Besides the payee's own result, the HTLC may have `failed` on the way. It
- * is `lost` if the payee went away before replying; it then stays in flight and must be sent again.
+ * The reply to a payer: the payee's own result, `failed` if the HTLC failed en route, or `lost` if
+ * the payee went offline before replying. A lost HTLC stays in flight and must be sent again.
  */
 export type Reply =
   | PaymentOutcome
@@ -18,8 +18,8 @@ export type Reply =
 export type ReceivePayment = (payment: IncomingPayment, signal: AbortSignal) => Promise<Reply>;
 
 /**
- * Carries payments between nodes. Until there is a ledger with a channel, every node can pay every
- * other directly, with any amount and no fee.
+ * Carries payments between nodes. As long as the network has no channel, every node can pay every
+ * other node directly, with any amount and no fee.
  */
 export interface LightningNetwork {
   /** The chain and channels that the nodes share, if any. */

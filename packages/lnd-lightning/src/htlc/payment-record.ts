@@ -100,7 +100,10 @@ export interface RouteLimits {
   readonly cltvLimit?: number;
   readonly timePreference?: number;
   readonly hints?: readonly lnd.RouteHint[];
-  /** If there are any, the route ends in one of these paths instead of at the payee's key. */
+  /**
+   * The payee's blinded paths. If there are any, the route ends in one of them instead of at the
+   * payee's public key.
+   */
   readonly blindedPaths?: readonly BlindedPaymentPath[];
 }
 
@@ -110,7 +113,7 @@ export interface PaymentLimits extends RouteLimits {
   readonly maxParts?: number;
   /** The maximum amount of a part. "0" means no limit. */
   readonly maxPartMsat?: string;
-  /** No new attempt starts after this time has passed. */
+  /** The payment timeout, after which no new attempt starts. */
   readonly timeoutMs?: number;
   /** Whether the client's `dest_features` rule out every route. */
   readonly isUnroutable?: boolean;

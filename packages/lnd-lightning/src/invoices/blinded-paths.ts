@@ -5,7 +5,7 @@ import { publicKeyOf } from "@leaderlab/lnd-node/crypto";
 import type * as lnd from "@leaderlab/proto/lnd";
 import { isInGraph } from "../channels/describe-graph.ts";
 import { readVertex } from "../htlc/check-limits.ts";
-import { hopBytes } from "../payment-request/encode-payment-request.ts";
+import { encodeHopHint } from "../payment-request/encode-payment-request.ts";
 import type { BlindedPaymentPath, HopHint } from "../payment-request/payment-request.ts";
 import { maskHop } from "../routing/blinded-route.ts";
 
@@ -46,19 +46,19 @@ export function buildBlindedPaths(options: BlindedPathOptions): readonly Blinded
 
 function readLimits(config: lnd.BlindedPathConfig | null) {
   const { min_num_real_hops = 1, num_hops = 2, max_num_paths = 3 } = config ?? {};
-  const lastChannels = config?.incoming_channel_list ?? [];
+  const incomingChannels = config?.incoming_channel_list ?? [];
   if (max_num_paths === 0) throw new LndError("noBlindedPathsWanted");
   const omitted = config?.node_omission_list.map(readVertex) ?? [];
   // lnd truncates both values to 8 bits.
   const [realHops, hops] = [
     min_num_real_hops & 0xff,
-    Math.max(num_hops & 0xff, lastChannels.length),
+    Math.max(num_hops & 0xff, incomingChannels.length),
   ];
-  if (realHops < lastChannels.length)
-    throw new LndError("blindedChainTooLong", realHops, lastChannels.length);
+  if (realHops < incomingChannels.length)
+    throw new LndError("blindedChainTooLong", realHops, incomingChannels.length);
   if (realHops > hops) throw new LndError("blindedHopsTooFew");
   if (hops >= maxBlindedHops) throw new LndError("tooManyBlindedHops", hops + 1, maxBlindedHops);
-  return { realHops, hops, maxPaths: max_num_paths & 0xff, omitted, lastChannels };
+  return { realHops, hops, maxPaths: max_num_paths & 0xff, omitted, incomingChannels };
 }
 
 /** The maximum number of hops that fit into one field of a payment request. */
@@ -70,7 +70,7 @@ const maxBlindedHops = 6;
  */
 function findRelays(
   { identity, ledger, amountMsat }: BlindedPathOptions,
-  { realHops, hops, omitted, lastChannels }: ReturnType<typeof readLimits>,
+  { realHops, hops, omitted, incomingChannels }: ReturnType<typeof readLimits>,
 ): readonly (readonly Relay[])[] {
   const knownChannels = (node: string) =>
     ledger?.channelsOf(node).filter((channel) => isInGraph(channel, identity)) ?? [];
@@ -78,7 +78,7 @@ function findRelays(
   for (const relays of candidates) {
     if (relays.length >= hops || candidates.length >= maxCandidates) break;
     const next = relays[0]?.node ?? identity;
-    const requiredChannel = lastChannels[relays.length];
+    const requiredChannel = incomingChannels[relays.length];
     const channels = knownChannels(next).filter(
       ({ id }) => requiredChannel === undefined || id === requiredChannel,
     );
@@ -97,7 +97,7 @@ function findRelays(
   return candidates.filter(
     ({ length, 0: first }) =>
       length >= realHops &&
-      (length === lastChannels.length || knownChannels(first?.node ?? "").length > 1),
+      (length === incomingChannels.length || knownChannels(first?.node ?? "").length > 1),
   );
 }
 
@@ -109,35 +109,37 @@ function blind(
 ): BlindedPaymentPath {
   const { identity, random, amountMsat } = options;
   const randomKey = () => publicKeyOf(random.nextBytes(32)).toString("hex");
-  const raise = (value: bigint | number) =>
+  const scaleUp = (value: bigint | number) =>
     Math.min(Math.floor(Number(value) * margin.up), 2 ** 32 - 1);
   const hints = Array.from({ length }, (_hop, index): HopHint => {
     const policy = (relays[index] ?? relays.at(-1))?.policy ?? defaultPolicy;
     return {
       nodeId: Buffer.from(relays[index]?.node ?? identity, "hex"),
       channelId: BigInt(relays[index]?.channel.id ?? 0),
-      feeBaseMsat: raise(policy.baseFeeMsat),
-      feeProportionalMillionths: raise(policy.feeRate),
-      cltvExpiryDelta: raise(policy.timeLockDelta),
+      feeBaseMsat: scaleUp(policy.baseFeeMsat),
+      feeProportionalMillionths: scaleUp(policy.feeRate),
+      cltvExpiryDelta: scaleUp(policy.timeLockDelta),
     };
   });
-  const compound = (getFee: (hint: HopHint) => number) =>
+  const aggregateFee = (getFee: (hint: HopHint) => number) =>
     hints.reduceRight(
       (sum, hint) => getFee(hint) + sum + Math.ceil((sum * hint.feeProportionalMillionths) / 1e6),
       0,
     );
-  const largest = relays.map(({ policy }) => Math.floor(Number(policy.maxHtlcMsat) * margin.down));
-  const min = Math.max(0, ...relays.map(({ policy }) => raise(policy.minHtlcMsat)));
+  const maxAmounts = relays.map(({ policy }) =>
+    Math.floor(Number(policy.maxHtlcMsat) * margin.down),
+  );
+  const min = Math.max(0, ...relays.map(({ policy }) => scaleUp(policy.minHtlcMsat)));
   const blindingPoint = randomKey();
-  const final = Buffer.concat([Buffer.from(identity, "hex"), options.paymentAddr]);
+  const finalHopData = Buffer.concat([Buffer.from(identity, "hex"), options.paymentAddr]);
   return {
-    baseFeeMsat: compound((hint) => hint.feeBaseMsat),
-    feeRate: compound((hint) => hint.feeProportionalMillionths),
+    baseFeeMsat: aggregateFee((hint) => hint.feeBaseMsat),
+    feeRate: aggregateFee((hint) => hint.feeProportionalMillionths),
     cltvDelta: hints.reduce((sum, hint) => sum + hint.cltvExpiryDelta, options.finalCltvDelta),
     minHtlcMsat: String(amountMsat > 0n && amountMsat < min ? amountMsat : min),
-    maxHtlcMsat: String(Math.min(Number.MAX_SAFE_INTEGER, ...largest)),
+    maxHtlcMsat: String(Math.min(Number.MAX_SAFE_INTEGER, ...maxAmounts)),
     blindingPoint,
-    hops: [...hints.map(hopBytes), final].map((data, position) => ({
+    hops: [...hints.map(encodeHopHint), finalHopData].map((data, position) => ({
       node: position === 0 ? (relays[0]?.node ?? identity) : randomKey(),
       data: maskHop(data, blindingPoint, position).toString("hex"),
     })),

@@ -1,10 +1,10 @@
 import { describeFeatures } from "@leaderlab/lnd-node";
 import type * as lnd from "@leaderlab/proto/lnd";
-import { writeAddress } from "../chain/address.ts";
+import { encodeAddress } from "../chain/address.ts";
 import type { NetworkParams } from "../chain/network-params.ts";
 import { describeShare } from "../htlc/amp.ts";
-import { accountableRecord, bytesByType, encodeRecords } from "../htlc/custom-records.ts";
-import { readOwnRequest } from "../payment-request/request-fields.ts";
+import { accountableRecord, encodeRecords, toRpcRecords } from "../htlc/custom-records.ts";
+import { readTrustedRequest } from "../payment-request/request-fields.ts";
 import { describeRouteHints } from "../payment-request/route-hints.ts";
 import { paidMsat } from "./htlc-sets.ts";
 import { type InvoiceHtlc, type InvoiceRecord, isAmp } from "./invoice-record.ts";
@@ -20,7 +20,7 @@ export function describeInvoice(
 ): lnd.InvoiceInput {
   // The invoice of a spontaneous payment has no payment request.
   const request =
-    invoice.paymentRequest === "" ? undefined : readOwnRequest(invoice.paymentRequest);
+    invoice.paymentRequest === "" ? undefined : readTrustedRequest(invoice.paymentRequest);
   const routeHints = describeRouteHints(request?.routeHints ?? []);
   const state = invoice.settledSets === undefined ? invoice.state : "SETTLED";
   const htlcs = invoice.htlcs
@@ -38,7 +38,7 @@ export function describeInvoice(
     payment_request: invoice.paymentRequest,
     description_hash: request?.descriptionHash ?? Buffer.alloc(0),
     expiry: invoice.expirySeconds,
-    fallback_addr: request?.fallback === undefined ? "" : writeAddress(request.fallback, network),
+    fallback_addr: request?.fallback === undefined ? "" : encodeAddress(request.fallback, network),
     cltv_expiry: invoice.finalCltvDelta,
     route_hints: routeHints,
     private: routeHints.length > 0,
@@ -76,13 +76,13 @@ function describeHtlc(htlc: InvoiceHtlc, invoice: InvoiceRecord): lnd.InvoiceHTL
         preimage: Buffer.from(htlc.amp.preimage, "hex"),
       },
     }),
-    custom_records: bytesByType({ ...accountableRecord, ...htlc.records }),
+    custom_records: toRpcRecords({ ...accountableRecord, ...htlc.records }),
     custom_channel_data: encodeRecords({ ...accountableRecord, ...htlc.records }),
   };
 }
 
 /** Go's zero time, which lnd reports for a set that has not settled. */
-const neverUnix = -62_135_596_800;
+const goZeroTimeUnix = -62_135_596_800;
 
 function describeSets({
   htlcs,
@@ -96,7 +96,7 @@ function describeSets({
       const described = {
         state: live?.state ?? "CANCELED",
         settle_index: settledSets?.[setId] ?? 0,
-        settle_time: live?.resolveUnix || neverUnix,
+        settle_time: live?.resolveUnix || goZeroTimeUnix,
         amt_paid_msat: String(paidMsat(set)),
       };
       return [setId, described];

@@ -10,7 +10,7 @@ import {
 } from "@leaderlab/lnd-node";
 import { sha256 } from "@leaderlab/lnd-node/crypto";
 import type * as lnd from "@leaderlab/proto/lnd";
-import { type DecodedAddress, readAddress } from "../chain/address.ts";
+import { type DecodedAddress, decodeAddress } from "../chain/address.ts";
 import type { NetworkParams } from "../chain/network-params.ts";
 import { blockPadding } from "../htlc/check-limits.ts";
 import { encodePaymentRequest } from "../payment-request/encode-payment-request.ts";
@@ -67,8 +67,8 @@ export function readPreimage(bytes: Buffer): Buffer {
 }
 
 /**
- * Creates an invoice with its payment request. Throws LndError. Mirrors: lnd invoicesrpc.AddInvoice, including the
- * order of checks.
+ * Creates an invoice with its payment request. Throws an `LndError` for invalid options. Mirrors:
+ * lnd invoicesrpc.AddInvoice, including the order of checks.
  */
 export function draftInvoice(
   options: InvoiceOptions,
@@ -131,7 +131,10 @@ export function draftInvoice(
   };
 }
 
-/** Returns the fields that tell a payer how to reach the payee. Throws an `LndError`. */
+/**
+ * Returns the fields that a payer needs to reach the payee. Throws an `LndError` if the options
+ * conflict.
+ */
 function buildRoutingFields(
   options: InvoiceOptions,
   invoice: { routeHints: HopHint[][]; paymentAddr: Buffer; valueMsat: bigint; cltvDelta: number },
@@ -152,7 +155,7 @@ function buildRoutingFields(
   }
   const generated = options.private && ledger ? privateHints(ledger, identity, amountMsat) : [];
   const added = generated.filter(
-    ([hop]) => !routeHints.flat().some((address) => address.channelId === hop?.channelId),
+    ([hop]) => !routeHints.flat().some((hint) => hint.channelId === hop?.channelId),
   );
   return {
     routeHints: [...routeHints, ...added].slice(0, invoiceLimits.routeHints),
@@ -193,11 +196,11 @@ function checkTerms(options: InvoiceOptions, valueMsat: bigint, network: Network
 function readFallback(text: string, network: NetworkParams): DecodedAddress | undefined {
   if (text === "") return undefined;
   try {
-    const read = readAddress(text, network);
-    if (read.kind === "script" && !read.isForNetwork) {
+    const decoded = decodeAddress(text, network);
+    if (decoded.kind === "script" && !decoded.isForNetwork) {
       throw new LndError("fallbackOtherNetwork", network.name);
     }
-    return read;
+    return decoded;
   } catch (error) {
     if (!(error instanceof LndError) || error.reason === "fallbackOtherNetwork") throw error;
     throw new LndError("invalidFallbackAddress", error.message);

@@ -1,7 +1,7 @@
 import { Deferred, LndError } from "@leaderlab/lnd-node";
 import type { invoicesrpc } from "@leaderlab/proto/lnd";
 import type { NetworkParams } from "../chain/network-params.ts";
-import { accountableRecord, bytesByType } from "../htlc/custom-records.ts";
+import { accountableRecord, toRpcRecords } from "../htlc/custom-records.ts";
 import type { IncomingPayment } from "../htlc/incoming-payment.ts";
 import { ClientSlot } from "../streams/client-slot.ts";
 import { describeInvoice } from "./describe-invoice.ts";
@@ -12,7 +12,7 @@ import type { InvoiceRecord } from "./invoice-record.ts";
  */
 export type Modification = bigint | "cancelSet" | "refuse";
 
-type Answer = invoicesrpc.HtlcModifyResponse;
+type ModifyResponse = invoicesrpc.HtlcModifyResponse;
 
 /** Lets one client of Invoices.HtlcModifier inspect each HTLC before its invoice is updated. */
 export class HtlcModifier {
@@ -21,7 +21,7 @@ export class HtlcModifier {
   /** Pending requests. As in lnd, the client gets one at a time. */
   readonly #queue: {
     request: invoicesrpc.HtlcModifyRequestInput;
-    response: Deferred<Answer | undefined>;
+    response: Deferred<ModifyResponse | undefined>;
   }[] = [];
 
   constructor(network: NetworkParams) {
@@ -29,12 +29,15 @@ export class HtlcModifier {
   }
 
   get isConnected(): boolean {
-    return this.#client.isTaken;
+    return this.#client.isConnected;
   }
 
-  /** Serves a client until it disconnects. HTLCs that it has not answered by then are rejected. */
+  /**
+   * Serves a client until it disconnects. HTLCs that are still waiting for its response are then
+   * rejected.
+   */
   serve(
-    responses: AsyncIterable<Answer>,
+    responses: AsyncIterable<ModifyResponse>,
     signal: AbortSignal,
   ): AsyncIterable<invoicesrpc.HtlcModifyRequestInput> {
     return this.#client.serve(responses, signal, {
@@ -44,7 +47,7 @@ export class HtlcModifier {
         const [next] = this.#queue;
         if (next !== undefined) this.#client.send(next.request);
       },
-      onLeave: () => {
+      onDisconnect: () => {
         for (const { response } of this.#queue.splice(0)) response.resolve(undefined);
       },
     });
@@ -59,9 +62,9 @@ export class HtlcModifier {
       exit_htlc_amt: String(amountMsat),
       exit_htlc_expiry: htlc.expiryHeight,
       current_height: htlc.acceptHeight,
-      exit_htlc_wire_custom_records: bytesByType({ ...accountableRecord, ...payment.wireRecords }),
+      exit_htlc_wire_custom_records: toRpcRecords({ ...accountableRecord, ...payment.wireRecords }),
     };
-    const response = new Deferred<Answer | undefined>();
+    const response = new Deferred<ModifyResponse | undefined>();
     if (this.#queue.push({ request, response }) === 1) this.#client.send(request);
     const result = await response.promise;
     if (!result?.circuit_key) return "refuse";

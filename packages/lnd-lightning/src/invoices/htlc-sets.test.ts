@@ -5,7 +5,7 @@ import { createMemoryStore, observeCommits } from "@leaderlab/lnd-node";
 import { assertHas } from "@leaderlab/lnd-node/testing";
 import { networkParams } from "../chain/network-params.ts";
 import { childPreimage, combineShares, sha256Hex } from "../htlc/amp.ts";
-import { type IncomingPayment, payeeRefusal } from "../htlc/incoming-payment.ts";
+import { type IncomingPayment, toPayeeFailure } from "../htlc/incoming-payment.ts";
 import { describeInvoice } from "./describe-invoice.ts";
 import { addHtlc, cancelInvoice, refuseSet } from "./htlc-sets.ts";
 import type { InvoiceRecord } from "./invoice-record.ts";
@@ -97,7 +97,7 @@ test("an HTLC that does not fit its invoice is refused with lnd's reason", () =>
     refusal: "INVOICE_NOT_OPEN",
   });
   assert.deepEqual(
-    [payeeRefusal("MPP_INVOICE_TIMEOUT").code, payeeRefusal("INVOICE_UNDERPAID").code],
+    [toPayeeFailure("MPP_INVOICE_TIMEOUT").code, toPayeeFailure("INVOICE_UNDERPAID").code],
     ["MPP_TIMEOUT", "INCORRECT_OR_UNKNOWN_PAYMENT_DETAILS"],
   );
 });

@@ -7,7 +7,10 @@ import { type InvoiceHtlc, type InvoiceRecord, isAmp } from "./invoice-record.ts
 
 /** A node rejects an HTLC that expires in fewer blocks than this. */
 export const rejectDelta = 19;
-/** An invoice is stored as one record, which must fit into one etcd request. */
+/**
+ * The maximum number of HTLCs per invoice. An invoice is stored as one record, which must fit into
+ * one etcd request.
+ */
 const maxHtlcs = 2000;
 
 /** The result of applying an HTLC. A rejected HTLC may still cancel the rest of its set. */
@@ -44,8 +47,8 @@ export function isValidKeysend({ records, hash }: IncomingPayment): boolean {
 }
 
 /**
- * Adds an HTLC. One that completes its set settles the invoice, or moves a hold invoice to
- * ACCEPTED.
+ * Adds an HTLC to an invoice. If the HTLC completes its set, the invoice is settled, or moves to
+ * ACCEPTED if it is a hold invoice.
  */
 export function addHtlc(
   invoice: InvoiceRecord,
@@ -108,7 +111,7 @@ export function cancelInvoice(invoice: InvoiceRecord, nowMs: number): InvoiceRec
   return { ...cancelHtlcs(invoice, invoice.htlcs, "INVOICE_CANCELED", nowMs), state: "CANCELED" };
 }
 
-/** Cancels those of the given HTLCs that are still pending. */
+/** Cancels each of the given HTLCs that is still pending. */
 export function cancelHtlcs(
   invoice: InvoiceRecord,
   canceled: readonly InvoiceHtlc[],
@@ -152,8 +155,8 @@ function resolve(htlc: InvoiceHtlc, result: Partial<InvoiceHtlc>, nowMs: number)
  * Replaces an invoice's HTLCs and updates the amount paid. An incomplete set counts only for AMP.
  */
 function withHtlcs(invoice: InvoiceRecord, htlcs: readonly InvoiceHtlc[]): InvoiceRecord {
-  const counts = invoice.state !== "OPEN" || isAmp(invoice);
-  return { ...invoice, htlcs, amountPaidMsat: String(counts ? paidMsat(htlcs) : 0n) };
+  const countsAsPaid = invoice.state !== "OPEN" || isAmp(invoice);
+  return { ...invoice, htlcs, amountPaidMsat: String(countsAsPaid ? paidMsat(htlcs) : 0n) };
 }
 
 /** Returns the MPP total, or 0 without an MPP record. */
@@ -182,8 +185,10 @@ function checkMppHtlc(
   if (invoice.state !== "OPEN" || isSetSettled) return "INVOICE_NOT_OPEN";
   if (invoice.paymentAddr !== payment.paymentAddr) return "ADDRESS_MISMATCH";
   if (total === 0n || total < BigInt(invoice.valueMsat)) return "SET_TOTAL_TOO_LOW";
-  const differs = pendingSet(invoice, setId).some((htlc) => htlc.totalMsat !== String(total));
-  return differs ? "SET_TOTAL_MISMATCH" : undefined;
+  const hasTotalMismatch = pendingSet(invoice, setId).some(
+    (htlc) => htlc.totalMsat !== String(total),
+  );
+  return hasTotalMismatch ? "SET_TOTAL_MISMATCH" : undefined;
 }
 
 /**

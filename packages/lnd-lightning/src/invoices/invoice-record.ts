@@ -94,7 +94,7 @@ export function expiresAtUnixMs({
 /**
  * Returns an invoice as of a given time. An open invoice counts as canceled once it has expired.
  */
-export function atTime(invoice: InvoiceRecord, nowUnixMs: number): InvoiceRecord {
+export function applyExpiry(invoice: InvoiceRecord, nowUnixMs: number): InvoiceRecord {
   if (invoice.state !== "OPEN" || nowUnixMs < expiresAtUnixMs(invoice)) return invoice;
   return { ...invoice, state: "CANCELED" };
 }

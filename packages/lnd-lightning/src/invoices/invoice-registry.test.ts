@@ -16,7 +16,8 @@ function createBook(serverStarted?: Promise<void>) {
 /** Collects the states that a single-invoice subscription yields. */
 async function collectStates(book: InvoiceRegistry, { hash }: NewInvoice): Promise<string[]> {
   const states: string[] = [];
-  for await (const { state } of book.follow(hash, new AbortController().signal)) states.push(state);
+  for await (const { state } of book.subscribe(hash, new AbortController().signal))
+    states.push(state);
   return states;
 }
 
@@ -68,7 +69,7 @@ test("settling or canceling again has no effect, and a settled invoice cannot be
   await book.add(held);
   const states = collectStates(book, held);
   const paid = pay(book, held);
-  for await (const { state } of book.follow(held.hash, new AbortController().signal)) {
+  for await (const { state } of book.subscribe(held.hash, new AbortController().signal)) {
     if (state === "ACCEPTED") break;
   }
   await book.settle(held.hash, preimage.toString("hex"));

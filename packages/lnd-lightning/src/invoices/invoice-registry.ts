@@ -11,7 +11,7 @@ import {
   settleInvoice,
 } from "./htlc-sets.ts";
 import {
-  atTime,
+  applyExpiry,
   expiresAtUnixMs,
   getSettleIndex,
   type InvoiceHtlc,
@@ -20,7 +20,7 @@ import {
   isPending,
   type NewInvoice,
 } from "./invoice-record.ts";
-import type { Change, InvoiceStore, ListCursor } from "./invoice-store.ts";
+import type { InvoiceStore, InvoiceUpdater, ListCursor } from "./invoice-store.ts";
 
 /** How long an HTLC waits for the rest of its set. Mirrors: lnd DefaultHtlcHoldDuration. */
 const htlcHoldMs = 120_000;
@@ -41,8 +41,8 @@ export class InvoiceRegistry {
   readonly #held = new Set<IncomingPayment>();
 
   /**
-   * Notifications are held back until `serverStarted` resolves. Before that, a change is stored at
-   * once, but the call that made it does not return.
+   * Notifications wait until `serverStarted` resolves. A change made before then is stored
+   * immediately, but its call does not return until the server has started.
    */
   constructor(
     store: InvoiceStore,
@@ -90,7 +90,7 @@ export class InvoiceRegistry {
 
   async *list(from: ListCursor): AsyncIterable<InvoiceRecord> {
     for await (const invoice of this.#store.list(from)) {
-      yield atTime(invoice, this.#clock.unixNow());
+      yield applyExpiry(invoice, this.#clock.unixNow());
     }
   }
 
@@ -112,7 +112,7 @@ export class InvoiceRegistry {
    */
   async settle(hash: string, preimage: string): Promise<void> {
     const found = await this.#update(hash, (stored) => {
-      const invoice = atTime(stored, this.#clock.unixNow());
+      const invoice = applyExpiry(stored, this.#clock.unixNow());
       if (invoice.state === "OPEN") throw new LndError("invoiceStillOpen");
       if (invoice.state === "CANCELED") throw new LndError("invoiceCanceled");
       return isPending(invoice)
@@ -123,9 +123,8 @@ export class InvoiceRegistry {
   }
 
   /**
-   * Accepts an HTLC, or resumes one that was accepted earlier. Waits for the rest of its set, and
-   * for a hold invoice to be settled or canceled. The result is meaningless if the signal aborts
-   * first.
+   * Accepts an HTLC, or resumes an HTLC that was accepted earlier. Waits for the rest of its set,
+   * and for a hold invoice to be settled or canceled. Ignore the result if the signal has aborted.
    */
   async receive(payment: IncomingPayment, signal: AbortSignal): Promise<PaymentOutcome> {
     const events = this.#events.subscribe(signal);
@@ -152,8 +151,9 @@ export class InvoiceRegistry {
         else expire();
       }
       for await (const { invoice } of events) {
-        const now = invoice.hash === accepted.hash ? findHtlc(invoice, payment) : undefined;
-        if (now !== undefined && now.state !== "ACCEPTED") return toOutcome(invoice, now);
+        const current = invoice.hash === accepted.hash ? findHtlc(invoice, payment) : undefined;
+        if (current !== undefined && current.state !== "ACCEPTED")
+          return toOutcome(invoice, current);
       }
       // If the timeout could not be stored, this rejects, and the HTLC stays in flight.
       await expiring;
@@ -205,14 +205,14 @@ export class InvoiceRegistry {
     let effect: HtlcEffect = {};
     const changed = await this.#update(hash, (stored) => {
       const nowMs = this.#clock.unixNow();
-      effect = computeEffect(atTime(stored, nowMs), nowMs);
+      effect = computeEffect(applyExpiry(stored, nowMs), nowMs);
       return effect.changed;
     });
     return { ...effect, changed };
   }
 
   /** Stores a change and publishes it. */
-  async #update(hash: string, change: Change): Promise<InvoiceRecord | undefined> {
+  async #update(hash: string, change: InvoiceUpdater): Promise<InvoiceRecord | undefined> {
     let before: InvoiceRecord | undefined;
     const invoice = await this.#queue.run(hash, () =>
       this.#store.update(hash, (stored) => {
@@ -233,8 +233,8 @@ export class InvoiceRegistry {
    * Yields an invoice's current state and every change, until it is settled or canceled. If it does
    * not exist yet, waits for it. Mirrors: lnd invoicesrpc SubscribeSingleInvoice.
    */
-  async *follow(hash: string, signal: AbortSignal): AsyncIterable<InvoiceRecord> {
-    const change = this.#events.subscribe(signal);
+  async *subscribe(hash: string, signal: AbortSignal): AsyncIterable<InvoiceRecord> {
+    const events = this.#events.subscribe(signal);
     let expiry: Timer | undefined;
     try {
       let last = await this.find(hash);
@@ -243,7 +243,7 @@ export class InvoiceRegistry {
         if (!isPending(last)) return;
         expiry = this.#scheduleExpiry(last);
       }
-      for await (const { invoice, setId } of change) {
+      for await (const { invoice, setId } of events) {
         if (invoice.hash !== hash || (invoice.state === last?.state && setId === undefined))
           continue;
         last = invoice;
@@ -253,7 +253,7 @@ export class InvoiceRegistry {
       }
     } finally {
       expiry?.cancel();
-      change.stop();
+      events.stop();
     }
   }
 
@@ -264,17 +264,17 @@ export class InvoiceRegistry {
   #scheduleExpiry(invoice: InvoiceRecord): Timer {
     const delayMs = expiresAtUnixMs(invoice) - this.#clock.unixNow();
     return this.#clock.setTimer(delayMs, async () => {
-      const now = await this.find(invoice.hash).catch(() => undefined);
-      if (now?.state === "CANCELED") this.#events.publish({ kind: "state", invoice: now });
+      const current = await this.find(invoice.hash).catch(() => undefined);
+      if (current?.state === "CANCELED") this.#events.publish({ kind: "state", invoice: current });
     });
   }
 
   /**
-   * Yields invoices as they are added and settled. A non-zero index first replays everything after
-   * it: additions, then settlements.
+   * Yields invoices as they are added and settled. If an index is non-zero, later entries are
+   * replayed first: additions, then settlements.
    */
-  async *followAll(after: Indexes, signal: AbortSignal): AsyncIterable<InvoiceUpdate> {
-    const change = this.#events.subscribe(signal);
+  async *subscribeAll(after: Indexes, signal: AbortSignal): AsyncIterable<InvoiceUpdate> {
+    const events = this.#events.subscribe(signal);
     let { addIndex, settleIndex } = after;
     try {
       if (addIndex > 0) {
@@ -289,19 +289,19 @@ export class InvoiceRegistry {
           yield update;
         }
       }
-      yield* skipReplayed(change, { addIndex, settleIndex });
+      yield* skipReplayed(events, { addIndex, settleIndex });
     } finally {
-      change.stop();
+      events.stop();
     }
   }
 
-  async #publish(notice: InvoiceEvent): Promise<void> {
+  async #publish(event: InvoiceEvent): Promise<void> {
     await this.#serverStarted;
-    this.#events.publish(notice);
+    this.#events.publish(event);
   }
 
   #withExpiry(invoice: InvoiceRecord | undefined): InvoiceRecord | undefined {
-    return invoice && atTime(invoice, this.#clock.unixNow());
+    return invoice && applyExpiry(invoice, this.#clock.unixNow());
   }
 }
 
@@ -315,10 +315,10 @@ async function* skipReplayed(
   events: AsyncIterable<InvoiceEvent>,
   { addIndex, settleIndex }: Indexes,
 ): AsyncIterable<InvoiceUpdate> {
-  for await (const notice of events) {
-    const isNewlyAdded = notice.kind === "added" && notice.invoice.addIndex > addIndex;
-    const isNewlySettled = notice.kind === "state" && getSettleIndex(notice) > settleIndex;
-    if (isNewlyAdded || isNewlySettled) yield notice;
+  for await (const event of events) {
+    const isNewlyAdded = event.kind === "added" && event.invoice.addIndex > addIndex;
+    const isNewlySettled = event.kind === "state" && getSettleIndex(event) > settleIndex;
+    if (isNewlyAdded || isNewlySettled) yield event;
   }
 }
 

@@ -24,8 +24,8 @@ const counters: BucketPath = ["channeldb", "invoices", "counters"];
 /** How many invoices are read per page. */
 const pageSize = 1000;
 /**
- * The upper bound of scans. It sorts before the names of nested buckets, which would otherwise use
- * up page slots.
+ * The upper bound of scans. Its key sorts before the names of nested buckets, so those never take
+ * up room in a page.
  */
 const maxInvoiceNumber = 2 ** 30;
 
@@ -49,7 +49,7 @@ export interface InvoiceStore {
    * Replaces an invoice with the result of `change`, unless that is undefined. Assigns the settle
    * index when the invoice becomes SETTLED.
    */
-  update(hash: string, change: Change): Promise<InvoiceRecord | undefined>;
+  update(hash: string, change: InvoiceUpdater): Promise<InvoiceRecord | undefined>;
   /** Iterates over invoices by add index. */
   list(from: ListCursor): AsyncIterable<InvoiceRecord>;
   /** Iterates over settled invoices in order of settlement. */
@@ -57,7 +57,7 @@ export interface InvoiceStore {
 }
 
 /** Computes an invoice's new state. It may be called more than once. */
-export type Change = (invoice: InvoiceRecord) => InvoiceRecord | undefined;
+export type InvoiceUpdater = (invoice: InvoiceRecord) => InvoiceRecord | undefined;
 
 /** Creates the invoice store on top of a database. */
 export function createInvoiceStore(store: KeyValueStore): InvoiceStore {
@@ -104,7 +104,7 @@ async function addInvoice(tx: BucketTx, invoice: NewInvoice): Promise<InvoiceRec
 async function updateInvoice(
   tx: BucketTx,
   hash: string,
-  change: Change,
+  change: InvoiceUpdater,
 ): Promise<InvoiceRecord | undefined> {
   const number = (await tx.get(byHash, hexKey(hash)))?.toString("latin1");
   if (number === undefined) return undefined;

@@ -18,8 +18,8 @@ export const defaultCltvDelta = 80;
 const satPerBtc = 100_000_000n;
 
 /**
- * Returns an amount in millisatoshis, given in either unit. Throws an `LndError` if both are set,
- * or one is negative.
+ * Converts an amount that is given in satoshis or in millisatoshis to millisatoshis. Throws an
+ * `LndError` if both are set, or if either is negative.
  */
 export function readAmountMsat(sat: string, msat: string): bigint {
   const [inSat, inMsat] = [BigInt(sat), BigInt(msat)];
@@ -33,12 +33,16 @@ export function checkInvoiceAmount(msat: bigint): void {
   const signed = BigInt.asIntN(64, msat);
   if (signed < 0n) throw new LndError("negativeInvoiceValue", signed);
   if (msat / 1000n > invoiceLimits.amountMsat / 1000n) {
-    throw new LndError("invoiceAmountTooLarge", btc(msat), btc(invoiceLimits.amountMsat));
+    throw new LndError(
+      "invoiceAmountTooLarge",
+      formatBtc(msat),
+      formatBtc(invoiceLimits.amountMsat),
+    );
   }
 }
 
-/** Mirrors: btcutil Amount.String. */
-function btc(msat: bigint): string {
+/** Formats an amount in BTC. Mirrors: btcutil Amount.String. */
+function formatBtc(msat: bigint): string {
   const sat = msat / 1000n;
   const fraction = String(sat % satPerBtc)
     .padStart(8, "0")

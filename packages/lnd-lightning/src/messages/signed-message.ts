@@ -10,17 +10,17 @@ const prefix = "Lightning Signed Message:";
 /** The header byte of a compact signature with a compressed key. The recovery id is added to it. */
 const headerByte = 31;
 
-/** The range also includes the header bytes of uncompressed keys. */
+/** The valid range of header bytes, which includes the headers for uncompressed keys. */
 const [minHeaderByte, maxHeaderByte] = [27, 34];
 
-function hashMessage(message: Buffer, isHashedOnce: boolean): Buffer {
-  const once = sha256(Buffer.concat([Buffer.from(prefix), message]));
-  return isHashedOnce ? once : sha256(once);
+function hashMessage(message: Buffer, useSingleHash: boolean): Buffer {
+  const singleHash = sha256(Buffer.concat([Buffer.from(prefix), message]));
+  return useSingleHash ? singleHash : sha256(singleHash);
 }
 
 /** Signs a message and returns the signature in z-base-32. */
-export function signMessage(message: Buffer, isHashedOnce: boolean, sign: SignDigest): string {
-  const { signature, recoveryId } = sign(hashMessage(message, isHashedOnce));
+export function signMessage(message: Buffer, useSingleHash: boolean, sign: SignDigest): string {
+  const { signature, recoveryId } = sign(hashMessage(message, useSingleHash));
   return encodeZbase32(Buffer.concat([Buffer.from([headerByte + recoveryId]), signature]));
 }
 

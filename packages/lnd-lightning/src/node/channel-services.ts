@@ -14,7 +14,7 @@ export interface ChannelServices {
   readonly coins: Coins;
   readonly backup: ChannelBackup;
   readonly acceptors: ChannelAcceptors;
-  /** Undefined if the node has no ledger, as is `sweeper`. */
+  /** `psbtFundings` and `sweeper` are undefined if the node has no ledger. */
   readonly psbtFundings: PsbtFundings | undefined;
   readonly sweeper: Sweeper | undefined;
 }

@@ -21,7 +21,7 @@ import {
 } from "../channels/describe-channel.ts";
 import { describeGraphChange, isInGraph } from "../channels/describe-graph.ts";
 import type { AddressBook } from "../onchain/addresses.ts";
-import { describeTransaction, isOwn } from "../onchain/describe-transaction.ts";
+import { describeTransaction, isWalletTransaction } from "../onchain/describe-transaction.ts";
 import { acceptChannel } from "../opening/accept-channel.ts";
 import type { NodeStreams } from "../streams/node-streams.ts";
 import type { ChannelServices } from "./channel-services.ts";
@@ -101,7 +101,8 @@ export async function joinLedger(deps: JoinLedgerDeps): Promise<LedgerConnection
 }
 
 /**
- * Converts an event right away, because the next event may change the objects that it refers to.
+ * Publishes a ledger event to the node's streams. The event is converted immediately, because the
+ * next event may change the objects that it refers to.
  */
 function publish(event: LedgerEvent, deps: JoinLedgerDeps): void {
   const { ledger, identity, streams } = deps;
@@ -117,7 +118,7 @@ function publish(event: LedgerEvent, deps: JoinLedgerDeps): void {
   } else if (event.kind === "channel") {
     streams.channels.publish(describeChange(event.change, event.channel, deps));
   } else if (event.kind === "transaction") {
-    if (isOwn(event.transaction, deps)) {
+    if (isWalletTransaction(event.transaction, deps)) {
       streams.transactions.publish(describeTransaction(event.transaction, deps));
     }
   } else if (event.change.kind === "node" || isVisible(event.change.channel, identity)) {

@@ -65,7 +65,7 @@ export interface NodeServicesDeps {
 
 /**
  * Creates the services and joins the network, or rejects if that fails. The node accepts payments
- * until the signal aborts; payers resend any that are pending then.
+ * until the signal aborts. Payers resend the payments that are still pending at that point.
  */
 export async function createNodeServices(deps: NodeServicesDeps): Promise<NodeServices> {
   const { config, store, clock, random, signal, lightning } = deps;
@@ -85,7 +85,7 @@ export async function createNodeServices(deps: NodeServicesDeps): Promise<NodeSe
   const channels = createChannelServices({ ...deps, ledger, addresses, keys, network, identity });
   const invoiceDeps = { keys, network, clock, random, ledger };
   const leave = await lightning.join(identity, paymentServices.receive);
-  const view = {
+  const ledgerDeps = {
     ...channels,
     identity,
     features: config.features,
@@ -95,7 +95,8 @@ export async function createNodeServices(deps: NodeServicesDeps): Promise<NodeSe
     onBlock: paymentServices.expireHtlcs,
     forwarder: paymentServices.htlcInterceptor,
   };
-  const connection = ledger && (await joinLedger({ ...view, ledger, network, addresses, streams }));
+  const connection =
+    ledger && (await joinLedger({ ...ledgerDeps, ledger, network, addresses, streams }));
   paymentServices.htlcInterceptor.release();
   const leaveAll = () => {
     leave();

@@ -9,7 +9,7 @@ import { HtlcInterceptor } from "../payments/htlc-interceptor.ts";
 import { HtlcSender, type HtlcSenderDeps } from "../payments/htlc-sender.ts";
 import { PaymentRegistry } from "../payments/payment-registry.ts";
 import { createPaymentStore } from "../payments/payment-store.ts";
-import { receiveUntil } from "../payments/receive-payments.ts";
+import { createPaymentReceiver } from "../payments/receive-payments.ts";
 import { MissionControl } from "../routing/mission-control.ts";
 import { Pathfinder } from "../routing/pathfinder.ts";
 
@@ -68,7 +68,7 @@ export function createPaymentServices(deps: PaymentServicesDeps): PaymentService
       sender: new HtlcSender(deps),
       onFault: (error) => log("ERR", "CRTR", `Payment failed: ${error}`),
     }),
-    receive: receiveUntil(signal, {
+    receive: createPaymentReceiver(signal, {
       ...deps,
       invoices,
       ledger,

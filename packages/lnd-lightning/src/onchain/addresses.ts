@@ -62,30 +62,30 @@ export function createAddressBook(
   const lastIndexes = new Map<string, number>();
   let queue: Promise<unknown> = Promise.resolve();
   /** Advances a counter by `step`, but to at least 0, and returns the new index. */
-  const advance = (series: string, step: 0 | 1): Promise<number> => {
-    const moved = queue.then(async () => {
-      const path: BucketPath = ["walletdb", "waddrmgr", "scope", `last-${series}`];
-      const known = lastIndexes.get(series);
+  const advance = (counter: string, step: 0 | 1): Promise<number> => {
+    const advanced = queue.then(async () => {
+      const path: BucketPath = ["walletdb", "waddrmgr", "scope", `last-${counter}`];
+      const cached = lastIndexes.get(counter);
       const index = await updateBuckets(store, async (tx) => {
-        const last = known ?? (await tx.get(path, "index"))?.readUInt32BE() ?? -1;
+        const last = cached ?? (await tx.get(path, "index"))?.readUInt32BE() ?? -1;
         const next = Math.max(0, last + step);
         if (next !== last) {
           await tx.put(path, "index", Buffer.from(numberKey(next, 4), "latin1"));
         }
         return next;
       });
-      lastIndexes.set(series, index);
+      lastIndexes.set(counter, index);
       return index;
     });
-    queue = moved.catch(() => {});
-    return moved;
+    queue = advanced.catch(() => {});
+    return advanced;
   };
   /** Returns a counter's last index, or -1 if nothing has been issued. */
-  const getLastIndex = async (series: string): Promise<number> => {
+  const getLastIndex = async (counter: string): Promise<number> => {
     await queue;
-    const known = lastIndexes.get(series);
-    if (known !== undefined) return known;
-    const path: BucketPath = ["walletdb", "waddrmgr", "scope", `last-${series}`];
+    const cached = lastIndexes.get(counter);
+    if (cached !== undefined) return cached;
+    const path: BucketPath = ["walletdb", "waddrmgr", "scope", `last-${counter}`];
     return viewBuckets(
       store,
       async (view) => (await view.get(path, "index"))?.readUInt32BE() ?? -1,
@@ -114,9 +114,9 @@ const addressCaches = new WeakMap<NodeKeys, Map<string, AddressCache>>();
 function getAddressCache(keys: NodeKeys, { name }: NetworkParams): AddressCache {
   const byNetwork = addressCaches.get(keys) ?? new Map<string, AddressCache>();
   addressCaches.set(keys, byNetwork);
-  const known = byNetwork.get(name) ?? new Map<string, IssuedAddress[]>();
-  byNetwork.set(name, known);
-  return known;
+  const cached = byNetwork.get(name) ?? new Map<string, IssuedAddress[]>();
+  byNetwork.set(name, cached);
+  return cached;
 }
 
 /**
@@ -127,9 +127,9 @@ const derivationBatchSize = 10;
 
 /** Creates `AddressBook.issued`, which derives each address only once. */
 function createIssuedList(
-  getLastIndex: (series: string) => Promise<number>,
+  getLastIndex: (counter: string) => Promise<number>,
   deriveAddress: (kind: AddressKind, branch: 0 | 1, index: number) => IssuedAddress,
-  known: AddressCache,
+  cached: AddressCache,
 ): AddressBook["issued"] {
   function* derive(list: IssuedAddress[], last: number, kind: AddressKind, branch: 0 | 1) {
     while (list.length <= last) {
@@ -138,10 +138,10 @@ function createIssuedList(
     }
   }
   const list = async (kind: AddressKind, branch: 0 | 1): Promise<readonly IssuedAddress[]> => {
-    const series = `${purposes[kind]}-${branch}`;
-    const last = await getLastIndex(series);
-    const all = known.get(series) ?? [];
-    known.set(series, all);
+    const counter = `${purposes[kind]}-${branch}`;
+    const last = await getLastIndex(counter);
+    const all = cached.get(counter) ?? [];
+    cached.set(counter, all);
     await workInTurns(derive(all, last, kind, branch), derivationBatchSize);
     return all.slice(0, last + 1);
   };

@@ -101,12 +101,12 @@ export class Coins {
   async list(): Promise<readonly WalletCoin[]> {
     await this.refresh();
     return [...this.#owned].flatMap(([script, issued]) =>
-      this.at(script).map((coin) => ({ ...coin, issued })),
+      this.listByScript(script).map((coin) => ({ ...coin, issued })),
     );
   }
 
   /** Returns the coins that pay to a script, oldest first. */
-  at(script: string): readonly Omit<WalletCoin, "issued">[] {
+  listByScript(script: string): readonly Omit<WalletCoin, "issued">[] {
     const chain = this.#deps.ledger?.chain;
     if (chain === undefined) return [];
     return chain.coinsOf(script).map((coin) => ({
@@ -116,7 +116,7 @@ export class Coins {
   }
 
   /** Returns the wallet's own coins that have enough confirmations and are not leased. */
-  async available(minConfirmations: number): Promise<readonly WalletCoin[]> {
+  async listAvailable(minConfirmations: number): Promise<readonly WalletCoin[]> {
     const leases = this.#deps.ledger?.leases;
     return (await this.list()).filter(
       (coin) => coin.confirmations >= minConfirmations && leases?.of(coin) === undefined,
@@ -132,7 +132,7 @@ export class Coins {
     const own = account === "" || account === "default" ? this.#owned.keys() : [];
     const imported = account === "" || account === "imported" ? this.imported : [];
     for (const script of [...own, ...imported]) {
-      for (const one of ledger.chain.historyOf(script)) found.set(one.txid, one);
+      for (const tx of ledger.chain.historyOf(script)) found.set(tx.txid, tx);
     }
     const sortHeight = ({ height = Number.MAX_SAFE_INTEGER }: ChainTransaction) => height;
     return [...found.values()].sort((a, b) => sortHeight(a) - sortHeight(b));
@@ -156,45 +156,45 @@ export class Coins {
   }
 
   /**
-   * Returns how far below its reserve the wallet would fall after a transaction that opens
-   * `newChannels`.
+   * Returns how far the wallet would fall below its reserve after a transaction. `newChannels` is
+   * the number of channels that the transaction opens.
    */
   async shortfall(
     { inputs, outputs }: Pick<Transaction, "inputs" | "outputs">,
     newChannels = 0,
   ): Promise<bigint> {
     const spent = new Set(inputs.map(formatOutpoint));
-    const kept = (await this.available(0)).filter((coin) => !spent.has(formatOutpoint(coin)));
+    const kept = (await this.listAvailable(0)).filter((coin) => !spent.has(formatOutpoint(coin)));
     const received = outputs.filter(({ script }) => this.#owned.has(script));
     const missing = this.reserveWith(newChannels) - sumAmounts(kept) - sumAmounts(received);
     return missing > 0n ? missing : 0n;
   }
 
   /** Runs `work` under the coin selection lock. Mirrors: lnd WithCoinSelectLock. */
-  exclusively<T>(work: () => Promise<T>): Promise<T> {
+  withCoinSelectLock<T>(work: () => Promise<T>): Promise<T> {
     const done = this.#queue.then(work);
     this.#queue = done.catch(() => {});
     return done;
   }
 
   /**
-   * Returns the coins that a transaction may spend. Rejects with an `LndError` if one in `from` is
-   * not eligible.
+   * Returns the coins that a transaction may spend. Rejects with an `LndError` if `from` lists a
+   * coin that is not eligible.
    */
   async candidates({
     minConfirmations,
     isRandom,
     from = [],
   }: CoinSelectionOptions): Promise<readonly WalletCoin[]> {
-    const all = await this.available(minConfirmations);
+    const all = await this.listAvailable(minConfirmations);
     const byPoint = new Map(all.map((coin) => [formatOutpoint(coin), coin]));
-    const named = from.map(formatOutpoint).map((point) => {
+    const requested = from.map(formatOutpoint).map((point) => {
       const coin = byPoint.get(point);
       if (coin === undefined) throw new LndError("coinNotEligible", point);
       return coin;
     });
-    if (new Set(named).size < named.length) throw new LndError("duplicateOutpoints");
-    if (named.length > 0) return named;
+    if (new Set(requested).size < requested.length) throw new LndError("duplicateOutpoints");
+    if (requested.length > 0) return requested;
     if (!isRandom) return all;
     const shuffled = all.map((coin) => ({ coin, rank: this.#deps.random.nextFloat() }));
     return shuffled.sort((a, b) => a.rank - b.rank).map(({ coin }) => coin);
@@ -222,7 +222,7 @@ export class Coins {
   }
 
   /** Selects coins, and issues a change address if the transaction needs one. */
-  async order(params: SpendParams): Promise<SpendOrder> {
+  async prepareSpend(params: SpendParams): Promise<SpendOrder> {
     const { order, outputs } = await this.plan(params);
     if (params.remainderScript !== undefined || outputs.length === params.outputs.length)
       return order;
@@ -237,7 +237,7 @@ export class Coins {
   }
 
   /** Returns a function that looks up the wallet's coins, with their keys, by outpoint. */
-  async owned(): Promise<(outpoint: Outpoint) => OwnCoin | undefined> {
+  async createCoinLookup(): Promise<(outpoint: Outpoint) => OwnCoin | undefined> {
     const all = new Map(
       (await this.list()).map((coin) => [`${coin.txid}:${coin.index}`, coin] as const),
     );
@@ -254,7 +254,7 @@ export class Coins {
   async build(params: SpendParams, newChannels = 0): Promise<Transaction> {
     const { ledger } = this.#deps;
     if (ledger === undefined) throw new LndError("insufficientFunds");
-    const transaction = await workInTurns(ledger.spendInSteps(await this.order(params)), 1);
+    const transaction = await workInTurns(ledger.spendInSteps(await this.prepareSpend(params)), 1);
     if ((await this.shortfall(transaction, newChannels)) > 0n)
       throw new LndError("reserveInvalidated");
     return transaction;
@@ -274,7 +274,7 @@ export class Coins {
 
   /** Builds, signs and broadcasts a transaction. Rejects with an `LndError`. */
   send(params: SpendParams, label: string): Promise<Transaction> {
-    return this.exclusively(async () => {
+    return this.withCoinSelectLock(async () => {
       const isSweep = params.remainderScript !== undefined;
       const transaction = await this.build(isSweep ? await this.#keepReserve(params) : params);
       this.publish(transaction, label);
@@ -298,7 +298,7 @@ export class Coins {
     const { keys } = this.#deps;
     const { kind, branch, index } = issued;
     const path = { purpose: purposes[kind], coinType: 0, account: 0 };
-    const privateKey = () => keys.spendKey(path, branch, index);
+    const privateKey = () => keys.addressSecretKey(path, branch, index);
     return {
       ...coin,
       lock: kind,

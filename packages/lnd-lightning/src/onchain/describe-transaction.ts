@@ -13,7 +13,7 @@ export interface TransactionViewContext {
 }
 
 /** Returns whether a transaction pays the wallet or spends from it. */
-export function isOwn(
+export function isWalletTransaction(
   { inputs, outputs }: ChainTransaction,
   { ledger, coins }: TransactionViewContext,
 ): boolean {
@@ -38,7 +38,7 @@ export function describeTransaction(
   const spentSat = sum(spent.map((input) => ledger.chain.outputOf(input)?.amount ?? 0n));
   const received = outputs.filter(({ script }) => coins.watches(script));
   const sentSat = sum(outputs.map(({ amount }) => amount));
-  const isAllOwn = inputs.length > 0 && spent.length === inputs.length;
+  const ownsAllInputs = inputs.length > 0 && spent.length === inputs.length;
   const scripts = outputs.map(({ script }) => describeScript(script, network));
   return {
     tx_hash: txid,
@@ -47,7 +47,7 @@ export function describeTransaction(
     block_hash: height === undefined ? "" : (ledger.chain.blockAt(height)?.hash ?? ""),
     block_height: height ?? 0,
     time_stamp: timestamp,
-    total_fees: isAllOwn ? String(spentSat - sentSat) : 0,
+    total_fees: ownsAllInputs ? String(spentSat - sentSat) : 0,
     dest_addresses: scripts.map(({ address }) => address).filter((address) => address !== ""),
     output_details: outputs.map(({ script, amount }, index) => ({
       output_type: scripts[index]?.type ?? "SCRIPT_TYPE_NON_STANDARD",

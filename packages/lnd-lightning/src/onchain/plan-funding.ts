@@ -11,7 +11,7 @@ import {
  * Checks that the wallet can fund a transaction. Rejects with an `LndError` if the coins are
  * insufficient or the fee is too high. Mirrors: lnd chanfunding.CoinSelect.
  */
-export async function planFunding(
+export async function checkFunding(
   coins: Coins,
   params: SpendParams,
   maxFeeRatio = 0.2,
@@ -33,18 +33,22 @@ export async function planFunding(
  * Returns the largest amount that one output can have, after the fee and the reserve for
  * `newChannels` more channels.
  */
-export async function largestFunding(
+export async function computeMaxFunding(
   coins: Coins,
-  choice: CoinSelectionOptions,
+  selection: CoinSelectionOptions,
   newChannels: number,
 ): Promise<bigint> {
-  const others =
-    sumAmounts(await coins.available(choice.minConfirmations)) -
-    sumAmounts(await coins.candidates(choice));
-  const amount = coins.reserveWith(newChannels) - others;
-  const kept = amount > 0n ? [{ amount, script: placeholderScripts.taproot }] : [];
+  const unselectedSat =
+    sumAmounts(await coins.listAvailable(selection.minConfirmations)) -
+    sumAmounts(await coins.candidates(selection));
+  const amount = coins.reserveWith(newChannels) - unselectedSat;
+  const reserveOutputs = amount > 0n ? [{ amount, script: placeholderScripts.taproot }] : [];
   try {
-    const { outputs, changeIndex } = await coins.plan({ ...choice, outputs: kept, isAll: true });
+    const { outputs, changeIndex } = await coins.plan({
+      ...selection,
+      outputs: reserveOutputs,
+      isAll: true,
+    });
     return outputs[changeIndex]?.amount ?? 0n;
   } catch (error) {
     if (isInsufficientFunds(error)) return 0n;

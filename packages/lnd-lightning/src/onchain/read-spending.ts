@@ -33,7 +33,7 @@ export function readFeeRate(request: FeeRequest): bigint {
   return rate > floorSatPerKw ? rate : floorSatPerKw;
 }
 
-/** The fields that all requests that spend coins have in common. */
+/** The fields that every spending request has. */
 interface SpendRequest extends FeeRequest {
   readonly min_confs: number;
   readonly spend_unconfirmed: boolean;

@@ -47,13 +47,13 @@ export class Sweeper {
     return [...this.#sweeps.values()];
   }
 
-  of(outpoint: Outpoint): Sweep | undefined {
+  find(outpoint: Outpoint): Sweep | undefined {
     return this.#sweeps.get(formatOutpoint(outpoint));
   }
 
   /** Adds a sweep, or updates the existing one for the same coin. */
-  offer(params: SweepParams): void {
-    const sweep = { attempts: 0, ...this.of(params.coin), ...params };
+  register(params: SweepParams): void {
+    const sweep = { attempts: 0, ...this.find(params.coin), ...params };
     this.#sweeps.set(formatOutpoint(params.coin), sweep);
     if (params.isImmediate) this.#publish(sweep);
   }
@@ -66,8 +66,8 @@ export class Sweeper {
   }
 
   /**
-   * Publishes a sweep, or replaces it if its fee rate has increased. One that cannot pay its fee
-   * stays pending.
+   * Publishes a sweep, or replaces its transaction if the fee rate has increased. A sweep that
+   * cannot pay its fee stays pending.
    */
   #publish(sweep: Sweep): void {
     const { coin, script, budget, published } = sweep;

@@ -7,12 +7,12 @@ import {
   toChannelPolicy,
 } from "@leaderlab/lnd-node";
 import type * as lnd from "@leaderlab/proto/lnd";
-import { readTxid } from "../chain/channel-point.ts";
+import { txidToBytes } from "../chain/channel-point.ts";
 import type { NetworkParams } from "../chain/network-params.ts";
 import { readOptionalScript } from "../onchain/read-spending.ts";
 import type { ChannelAcceptors } from "./channel-acceptors.ts";
 import { bothSupport } from "./channel-type.ts";
-import { checkLimits, commitFeePerKw, dustLimit, htlcCounts, overlay } from "./limits.ts";
+import { checkLimits, commitFeePerKw, dustLimit, htlcCounts, withOverrides } from "./limits.ts";
 
 /** The dependencies for accepting an incoming channel. */
 export interface FundeeDeps {
@@ -24,7 +24,7 @@ export interface FundeeDeps {
 }
 
 /** The channel parameters that acceptors have set. Zero counts as unset. */
-interface Conditions extends Partial<ChannelLimits> {
+interface AcceptorParams extends Partial<ChannelLimits> {
   readonly closeScript?: string | undefined;
   readonly depth?: number;
   readonly isZeroConf?: boolean;
@@ -51,17 +51,17 @@ export async function acceptChannel(
   if (capacity < settings.minSize)
     throw new LndError("belowMinChanSize", capacity, BigInt(settings.minSize));
   if (settings.rejectsPush && pushed > 0n) throw new LndError("pushRejected");
-  const { closeScript, depth, isZeroConf, ...demands } = await askAcceptors(proposal, deps);
+  const { closeScript, depth, isZeroConf, ...demands } = await queryAcceptors(proposal, deps);
   const isMismatch = isZeroConf
     ? !bothSupport(ledger, [funder, identity], "alias")
     : proposal.wantsZeroConf;
   if (isMismatch) throw new LndError("peerInternalError");
   checkLimits(proposal.demands, capacity, settings.maxDelay);
   return {
-    demands: overlay(ledger.defaultLimits(capacity), toChannelLimits(settings), demands),
+    demands: withOverrides(ledger.defaultLimits(capacity), toChannelLimits(settings), demands),
     confirmations: isZeroConf
       ? 0
-      : depth || settings.confirmations || defaultDepth(capacity + pushed),
+      : depth || settings.confirmations || defaultConfirmations(capacity + pushed),
     closeScript,
     policy: toChannelPolicy(settings),
   };
@@ -71,33 +71,35 @@ export async function acceptChannel(
  * Returns the required confirmations, which grow with the channel's size. Mirrors: lnd
  * lnwallet.FundingConfsForAmounts.
  */
-function defaultDepth(stake: bigint): number {
-  return Math.min(6, Math.max(1, Number((6n * stake) / channelSizes.max)));
+function defaultConfirmations(amount: bigint): number {
+  return Math.min(6, Math.max(1, Number((6n * amount) / channelSizes.max)));
 }
 
 /** Merges the acceptors' responses. All must accept, and their parameters must not conflict. */
-async function askAcceptors(
+async function queryAcceptors(
   proposal: ChannelProposal,
   { acceptors, ledger, network }: FundeeDeps,
-): Promise<Conditions> {
-  let merged: Conditions = {};
-  for await (const response of acceptors.ask(
+): Promise<AcceptorParams> {
+  let merged: AcceptorParams = {};
+  for await (const response of acceptors.query(
     proposal.pendingId,
     describeProposal(proposal, ledger),
   )) {
     const before = Object.entries(merged);
-    merged = overlay(merged, readAnswer(response, network));
-    const hasConflict = before.some(([name, value]) => merged[name as keyof Conditions] !== value);
+    merged = withOverrides(merged, readAcceptorResponse(response, network));
+    const hasConflict = before.some(
+      ([name, value]) => merged[name as keyof AcceptorParams] !== value,
+    );
     if (hasConflict || (merged.isZeroConf && merged.depth)) throw new LndError("channelRejected");
   }
   return merged;
 }
 
-/** Validates an acceptor's response. An invalid or missing one rejects the channel. */
-function readAnswer(
+/** Validates an acceptor's response. An invalid or missing response rejects the channel. */
+function readAcceptorResponse(
   response: lnd.ChannelAcceptResponse | undefined,
   network: NetworkParams,
-): Conditions {
+): AcceptorParams {
   const rejected = new LndError("channelRejected");
   if (response === undefined || Buffer.byteLength(response.error) > maxErrorBytes) throw rejected;
   if (!response.accept)
@@ -127,7 +129,7 @@ function describeProposal(
 ): lnd.ChannelAcceptRequestInput {
   return {
     node_pubkey: Buffer.from(proposal.funder, "hex"),
-    chain_hash: readTxid(ledger.chain.blockAt(0)?.hash ?? ""),
+    chain_hash: txidToBytes(ledger.chain.blockAt(0)?.hash ?? ""),
     pending_chan_id: Buffer.from(proposal.pendingId, "hex"),
     funding_amt: String(proposal.capacity),
     push_amt: String(proposal.pushed * 1000n),

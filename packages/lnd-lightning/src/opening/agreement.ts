@@ -20,8 +20,8 @@ export function checkPeerOnline(
 }
 
 /**
- * Makes a negotiated channel pending, and publishes its funding transaction unless `isWithheld` is
- * set.
+ * Adds a negotiated channel to the ledger as pending. Publishes its funding transaction, unless
+ * `isWithheld` is set because the caller will publish it.
  */
 export function fundChannel(
   ledger: Ledger,

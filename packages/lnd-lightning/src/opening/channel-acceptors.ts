@@ -3,13 +3,13 @@ import { type Broadcast, createBroadcast, Deferred } from "@leaderlab/lnd-node";
 import type * as lnd from "@leaderlab/proto/lnd";
 
 /** An acceptor's response, or undefined if it timed out or disconnected. */
-type Answer = lnd.ChannelAcceptResponse | undefined;
+type AcceptorResponse = lnd.ChannelAcceptResponse | undefined;
 
 /** A client of ChannelAcceptor. */
 interface Acceptor {
   readonly requests: Broadcast<lnd.ChannelAcceptRequestInput>;
-  /** The responses that are awaited, by pending channel id. */
-  readonly waiting: Map<string, Deferred<Answer>>;
+  /** The requests that are waiting for a response, by pending channel id. */
+  readonly waiting: Map<string, Deferred<AcceptorResponse>>;
 }
 
 /**
@@ -51,9 +51,12 @@ export class ChannelAcceptors {
   }
 
   /** Sends a request to each client in turn, and yields their responses. */
-  async *ask(pendingId: string, request: lnd.ChannelAcceptRequestInput): AsyncGenerator<Answer> {
+  async *query(
+    pendingId: string,
+    request: lnd.ChannelAcceptRequestInput,
+  ): AsyncGenerator<AcceptorResponse> {
     for (const { requests, waiting } of this.#acceptors) {
-      const response = new Deferred<Answer>();
+      const response = new Deferred<AcceptorResponse>();
       const timer = this.#clock.setTimer(this.#timeoutMs, () => response.resolve(undefined));
       waiting.set(pendingId, response);
       requests.publish(request);

@@ -25,8 +25,8 @@ export function bothSupport(
 }
 
 /**
- * Returns the channel type that a request asks for, or undefined for any. Throws an `LndError` if
- * it is invalid.
+ * Returns the requested channel type, or undefined if the request leaves it open. Throws an
+ * `LndError` if the type is invalid.
  */
 export function readChannelType(
   request: Pick<lnd.OpenChannelRequest, "commitment_type" | "zero_conf" | "scid_alias" | "private">,
@@ -37,7 +37,7 @@ export function readChannelType(
     return undefined;
   }
   if (name === "LEGACY") throw new LndError("legacyChannel");
-  if (name === "STATIC_REMOTE_KEY") return plain(name);
+  if (name === "STATIC_REMOTE_KEY") return withoutOptions(name);
   const commitment = name === "SIMPLE_TAPROOT_FINAL" ? "TAPROOT" : name;
   if (commitment !== "ANCHORS" && commitment !== "TAPROOT" && commitment !== "SIMPLE_TAPROOT") {
     throw new LndError("unsupportedChannelType");
@@ -50,13 +50,14 @@ export function readChannelType(
  * Returns the requested type, or else the best that both nodes support. Throws an `LndError` if it
  * is unsupported. Mirrors: lnd funding negotiateCommitmentType.
  */
-export function agreeOnType(
+export function negotiateChannelType(
   ledger: Ledger,
   sides: readonly string[],
   requested: ChannelType | undefined,
 ): ChannelType {
   const has = (feature: keyof typeof bits) => bothSupport(ledger, sides, feature);
-  if (requested === undefined) return plain(has("ANCHORS") ? "ANCHORS" : "STATIC_REMOTE_KEY");
+  if (requested === undefined)
+    return withoutOptions(has("ANCHORS") ? "ANCHORS" : "STATIC_REMOTE_KEY");
   const { commitment, wantsZeroConf, wantsAlias } = requested;
   if (!has(commitment) || (wantsZeroConf && !has("zeroConf")) || (wantsAlias && !has("alias"))) {
     throw new LndError("unsupportedChannelType");
@@ -64,6 +65,6 @@ export function agreeOnType(
   return requested;
 }
 
-function plain(commitment: CommitmentType): ChannelType {
+function withoutOptions(commitment: CommitmentType): ChannelType {
   return { commitment, wantsZeroConf: false, wantsAlias: false };
 }

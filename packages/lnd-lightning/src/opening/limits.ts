@@ -8,8 +8,8 @@ export const commitFeePerKw = 500n;
 /** The allowed range of `max_accepted_htlcs`. */
 export const htlcCounts = { min: 5, max: 483 } as const;
 
-/** Merges layers over the defaults. Zero and undefined values count as unset. */
-export function overlay<T extends object>(defaults: T, ...layers: readonly Partial<T>[]): T {
+/** Applies layers of overrides to the defaults. Zero and undefined values count as unset. */
+export function withOverrides<T extends object>(defaults: T, ...layers: readonly Partial<T>[]): T {
   const set = layers.flatMap((layer) => Object.entries(layer)).filter(([, value]) => value);
   return { ...defaults, ...Object.fromEntries(set) };
 }

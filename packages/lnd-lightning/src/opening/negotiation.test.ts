@@ -43,7 +43,7 @@ async function lastPending(node: MemoryNode) {
 }
 
 test("a request just beyond a limit is refused", async () => {
-  await alice.refuses(ln.OpenChannelSync, toBob, [
+  await alice.assertRejects(ln.OpenChannelSync, toBob, [
     [{ push_sat: -1 }, "amount cannot be negative"],
     [{ local_funding_amount: 0 }, "must be non-zero"],
     [{ push_sat: 100_000 }, "must be below the local funding amount"],
@@ -79,7 +79,7 @@ test("a request just beyond a limit is refused", async () => {
     [{ outpoints: [{ ...coin.outpoint, output_index: 9 }] }, "already spent or locked"],
     [{ sat_per_vbyte: 40_000 }, "exceeds max fee"],
   ]);
-  await alice.refuses(
+  await alice.assertRejects(
     ln.OpenChannel,
     { ...toBob, funding_shim: { psbt_shim: { pending_chan_id: bytes(32) } } },
     [
@@ -92,7 +92,7 @@ test("a request just beyond a limit is refused", async () => {
       ],
     ],
   );
-  await alice.refuses(ln.BatchOpenChannel, {}, [
+  await alice.assertRejects(ln.BatchOpenChannel, {}, [
     [{}, "specify at least one channel"],
     [{ channels: [{ ...toBob, pending_chan_id: bytes(1) }] }, "invalid temp chan ID 01"],
     [{ channels: [toBob, {}] }, "error parsing channel 1"],
@@ -117,14 +117,17 @@ test("a request exactly at each limit is accepted", async () => {
 
 test("a peer refuses what its flags rule out, and gets the best type that both support", async () => {
   const toPicky = { node_pubkey: picky.keyBytes, local_funding_amount: 50_000 };
-  await alice.refuses(ln.OpenChannelSync, toPicky, [
+  await alice.assertRejects(ln.OpenChannelSync, toPicky, [
     [{ local_funding_amount: 49_999 }, "0.00049999 BTC is below min chan size of 0.00050000 BTC"],
     [{ local_funding_amount: 60_001 }, "exceeds maximum chan size"],
     [{ push_sat: 1 }, "push amounts are disabled"],
     [{ remote_csv_delay: 201 }, "err=CSV delay too large: 201"],
     [{ commitment_type: "ANCHORS" }, "channel type not supported"],
   ]);
-  assert.match(await propose({ ...toPicky, push_sat: 1 }).ending(), /^remote canceled funding/);
+  assert.match(
+    await propose({ ...toPicky, push_sat: 1 }).finalStatus(),
+    /^remote canceled funding/,
+  );
   const fees = {
     use_base_fee: true,
     base_fee: 2 ** 32 + 5,
@@ -137,7 +140,7 @@ test("a peer refuses what its flags rule out, and gets the best type that both s
     confirmations_until_active: 2,
     channel: { commitment_type: "STATIC_REMOTE_KEY" },
   });
-  await alice.refuses(ln.OpenChannelSync, toPicky, [
+  await alice.assertRejects(ln.OpenChannelSync, toPicky, [
     [{ spend_unconfirmed: true }, "pending channels exceed maximum"],
   ]);
   await lab.mine(2);
@@ -154,7 +157,7 @@ test("an acceptor sees the proposal, and an answer beyond a limit rejects it", a
     const updates = propose(request);
     const question = await acceptor.one();
     acceptor.send({ pending_chan_id: question.pending_chan_id, accept: true, ...response });
-    return { question, end: await updates.ending() };
+    return { question, end: await updates.finalStatus() };
   };
   assertHas((await answer({}, { push_sat: 2 })).question, {
     ...{ node_pubkey: alice.keyBytes, funding_amt: "100000", push_amt: "2000", channel_flags: 1 },
@@ -194,18 +197,18 @@ test("an acceptor sees the proposal, and an answer beyond a limit rejects it", a
     ] as const) {
       client.send({ ...(await client.one()), accept: true, csv_delay: delay });
     }
-    assert.match(await updates.ending(), end);
+    assert.match(await updates.finalStatus(), end);
   }
   other.close();
-  assert.equal(await other.ending(), "OK");
+  assert.equal(await other.finalStatus(), "OK");
   const [unanswered] = [propose(), await acceptor.one()];
   await lab.clock.advance(2999);
   assert.equal(unanswered.end, undefined);
   await lab.clock.advance(1);
-  assert.match(await unanswered.ending(), rejected);
+  assert.match(await unanswered.finalStatus(), rejected);
   const [left] = [propose(), await acceptor.one()];
   acceptor.cancel();
-  assert.match(await left.ending(), rejected);
+  assert.match(await left.finalStatus(), rejected);
   assert.ok((await propose().one()).psbt_fund);
 });
 
@@ -225,7 +228,7 @@ test("a funding PSBT must pay the channel and a fee from known inputs, and is ve
   await published.one();
   const create = (parts: object) => lab.ledger.psbt.create({ inputs, outputs, ...parts });
   const less = outputs.map((one) => ({ ...one, amount: one.amount - 1n }));
-  await alice.refuses(ln.FundingStateStep, {}, [
+  await alice.assertRejects(ln.FundingStateStep, {}, [
     [{ shim_register: { psbt_shim: {} } }, "only be sent when opening"],
     [{ shim_cancel: { pending_chan_id: bytes(1) } }, "no funding intent found"],
     [verify({ funded_psbt: bytes(1) }), "error parsing psbt"],
@@ -258,7 +261,7 @@ test("a funding PSBT must pay the channel and a fee from known inputs, and is ve
     ),
   ]);
   const again = propose({}, { pending_chan_id });
-  assert.match(await again.ending(), /already present/);
+  assert.match(await again.finalStatus(), /already present/);
   const { raw_final_tx } = await alice.call(kit.FinalizePsbt, { funded_psbt });
   await step(finalize({ final_raw_tx: raw_final_tx }));
   assertHas(await updates.one(), { pending_chan_id });
@@ -274,13 +277,13 @@ test("a funding ends with its own peer's connection, after ten minutes, or with 
   ];
   await withBob.one();
   lab.ledger.disconnect(alice.key, picky.key);
-  assert.equal(await withPicky.ending(), `peer ${picky.key} is not online`);
+  assert.equal(await withPicky.finalStatus(), `peer ${picky.key} is not online`);
   await lab.clock.advance(599_999);
   assert.equal(withBob.end, undefined);
   await lab.clock.advance(1);
-  assert.match(await withBob.ending(), /possibly timed out/);
+  assert.match(await withBob.finalStatus(), /possibly timed out/);
   const last = propose();
   await last.one();
   await alice.process.kill();
-  assert.match(await last.ending(), /is not online/);
+  assert.match(await last.finalStatus(), /is not online/);
 });

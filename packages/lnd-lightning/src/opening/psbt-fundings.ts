@@ -28,9 +28,9 @@ export interface PsbtFundingsDeps {
 }
 
 /**
- * Tracks channels that are waiting for a funding PSBT from the client. They outlive the OpenChannel
- * call, but not the process. Each step throws an `LndError` if it fails. Mirrors: lnd
- * chanfunding.PsbtIntent.
+ * Tracks channels that are waiting for a funding PSBT from the client. A pending funding outlives
+ * its OpenChannel call, but not the process. Each step throws an `LndError` if it fails. Mirrors:
+ * lnd chanfunding.PsbtIntent.
  */
 export class PsbtFundings {
   readonly #deps: PsbtFundingsDeps;

@@ -1,6 +1,6 @@
 import { describeFeatures } from "@leaderlab/lnd-node";
 import type * as lnd from "@leaderlab/proto/lnd";
-import { writeAddress } from "../chain/address.ts";
+import { encodeAddress } from "../chain/address.ts";
 import type { NetworkParams } from "../chain/network-params.ts";
 import { describeBlindedPath } from "./blinded-path-field.ts";
 import { decodePaymentRequest } from "./decode-payment-request.ts";
@@ -22,7 +22,7 @@ export function describePaymentRequest(text: string, network: NetworkParams): ln
     expiry: request.expirySeconds,
     description: request.description ?? "",
     description_hash: request.descriptionHash?.toString("hex") ?? "",
-    fallback_addr: request.fallback === undefined ? "" : writeAddress(request.fallback, network),
+    fallback_addr: request.fallback === undefined ? "" : encodeAddress(request.fallback, network),
     cltv_expiry: request.minFinalCltvDelta,
     route_hints: describeRouteHints(request.routeHints),
     payment_addr: request.paymentAddr ?? Buffer.alloc(0),

@@ -10,8 +10,8 @@ const timestampWords = 7;
 const maxFieldWords = 1023;
 
 /**
- * Encodes and signs a payment request, with its fields in lnd's order. Throws LndError. Mirrors: lnd zpay32
- * Invoice.Encode.
+ * Encodes and signs a payment request, with its fields in lnd's order. Throws an `LndError` if a
+ * field is too long. Mirrors: lnd zpay32 Invoice.Encode.
  */
 export function encodePaymentRequest(request: PaymentRequest, sign: SignDigest): string {
   const prefix = `ln${request.networkPrefix}${
@@ -43,7 +43,7 @@ function encodeFields(request: PaymentRequest): readonly number[] {
       ? []
       : field(fieldKinds.f, [fallback.version, ...toWords(fallback.program)])),
     ...request.routeHints.flatMap((hops) =>
-      field(fieldKinds.r, toWords(Buffer.concat(hops.map(hopBytes)))),
+      field(fieldKinds.r, toWords(Buffer.concat(hops.map(encodeHopHint)))),
     ),
     ...(request.blindedPaths ?? []).flatMap((path) =>
       field(fieldKinds.b, toWords(encodeBlindedPath(path))),
@@ -62,7 +62,7 @@ function field(kind: number, words: readonly number[]): readonly number[] {
 }
 
 /** Encodes one hop of a route hint. */
-export function hopBytes(hop: HopHint): Buffer {
+export function encodeHopHint(hop: HopHint): Buffer {
   const bytes = Buffer.alloc(hopHintBytes);
   bytes.set(hop.nodeId, 0);
   bytes.writeBigUInt64BE(hop.channelId, 33);

@@ -6,8 +6,8 @@ import { sha256 } from "@leaderlab/lnd-node/crypto";
 import { assertHas } from "@leaderlab/lnd-node/testing";
 import * as lnd from "@leaderlab/proto/lnd";
 import { bech32, bech32m, createBase58check } from "@scure/base";
-import { readPoints, writeMulti } from "../backup/backup-format.ts";
-import { readAddress } from "../chain/address.ts";
+import { readChannelPoints, writeMulti } from "../backup/backup-format.ts";
+import { decodeAddress } from "../chain/address.ts";
 import { networkParams } from "../chain/network-params.ts";
 import { addressToScript, describeScript } from "../chain/script.ts";
 import {
@@ -284,7 +284,7 @@ test("each standard address has its script, on each network", () => {
   }
   for (const script of [`0014${long}`, `a914${short}88`])
     assert.equal(describeScript(script, mainnet).address, "");
-  assert.deepEqual(readAddress(keyPair(secret).full.toString("hex"), mainnet), {
+  assert.deepEqual(decodeAddress(keyPair(secret).full.toString("hex"), mainnet), {
     kind: "publicKey",
   });
 });
@@ -317,7 +317,7 @@ test("an address just beyond a limit of BIP 350 or base58 is refused for that re
     [base58check.encode(bytes(20)), /unknown size/],
     [base58check.encode(bytes(21)), /unknown address type/],
   ] as const) {
-    assert.throws(() => readAddress(text, mainnet), error, text);
+    assert.throws(() => decodeAddress(text, mainnet), error, text);
   }
 });
 
@@ -363,8 +363,8 @@ test("a backup's channels are read at the places of lnd's format", () => {
   const multi = writeMulti([single, single]);
   assert.deepEqual(multi.subarray(0, 5), hex("0000000002"));
   assert.deepEqual(
-    [readPoints(single, "single"), readPoints(multi, "multi")],
+    [readChannelPoints(single, "single"), readChannelPoints(multi, "multi")],
     [[point], [point, point]],
   );
-  assert.throws(() => readPoints(multi.subarray(0, -1), "multi"), /unexpected EOF/);
+  assert.throws(() => readChannelPoints(multi.subarray(0, -1), "multi"), /unexpected EOF/);
 });

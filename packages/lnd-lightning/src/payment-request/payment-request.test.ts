@@ -6,7 +6,7 @@ import { decodeAmount, encodeAmount } from "./amount.ts";
 import { decodePaymentRequest } from "./decode-payment-request.ts";
 import { encodePaymentRequest } from "./encode-payment-request.ts";
 import type { PaymentRequest } from "./payment-request.ts";
-import { readOwnRequest } from "./request-fields.ts";
+import { readTrustedRequest } from "./request-fields.ts";
 
 const regtest = { name: "regtest", prefix: "bcrt" };
 /** Requests of a real lnd, from the recording and from 0.21.1. */
@@ -37,7 +37,7 @@ test("a node reads its own request without checking its signature", () => {
     const unsigned = `${text.slice(0, -110)}${"q".repeat(110)}`;
     assert.throws(() => decodePaymentRequest(unsigned, regtest));
     const { routeHints, fallback } = decodePaymentRequest(text, regtest);
-    assert.deepEqual(readOwnRequest(unsigned), { routeHints, ...(fallback && { fallback }) });
+    assert.deepEqual(readTrustedRequest(unsigned), { routeHints, ...(fallback && { fallback }) });
   }
 });
 

@@ -19,7 +19,7 @@ export type RequestFields = { -readonly [F in keyof PaymentRequest]?: PaymentReq
 
 /**
  * Parses the tagged fields. Ignores unknown fields and later duplicates. Throws an `LndError` for
- * an invalid one.
+ * an invalid field.
  */
 export function readRequestFields(
   words: readonly number[],
@@ -38,23 +38,23 @@ export function readRequestFields(
 }
 
 /**
- * Extracts the fields that an invoice does not store from its own payment request. Skips
- * validation, which costs a hundred times as much, because the node signed the request itself.
+ * Extracts the fields that invoice records do not store from a payment request that this node
+ * created. Skips validation, which would cost a hundred times as much.
  */
-export function readOwnRequest(
+export function readTrustedRequest(
   text: string,
 ): Pick<RequestFields, "descriptionHash" | "fallback" | "routeHints"> {
   const words = toValues(text.slice(text.lastIndexOf("1") + 1, -checksumWords));
-  return readRequestFields(words.slice(timestampWords, -signatureWords), ownReaders);
+  return readRequestFields(words.slice(timestampWords, -signatureWords), trustedReaders);
 }
 
 type ReadField = (fields: RequestFields, words: readonly number[]) => void;
 
 /**
- * Creates a reader for a field of which only the first occurrence counts. `read` returns undefined
- * to skip one.
+ * Creates a reader that keeps only the first occurrence of a field. `read` returns undefined to
+ * skip an occurrence.
  */
-function first<F extends keyof RequestFields>(
+function firstOccurrence<F extends keyof RequestFields>(
   name: F,
   read: (words: readonly number[]) => RequestFields[F] | undefined,
 ): ReadField {
@@ -73,17 +73,17 @@ interface FieldReaders {
 }
 
 const allReaders: FieldReaders = {
-  [fieldKinds.p]: first("paymentHash", readHash),
-  [fieldKinds.s]: first("paymentAddr", readHash),
-  [fieldKinds.h]: first("descriptionHash", readHash),
-  [fieldKinds.d]: first("description", (words) => readText(toBytes(words))),
-  [fieldKinds.n]: first("destination", (words) =>
+  [fieldKinds.p]: firstOccurrence("paymentHash", readHash),
+  [fieldKinds.s]: firstOccurrence("paymentAddr", readHash),
+  [fieldKinds.h]: firstOccurrence("descriptionHash", readHash),
+  [fieldKinds.d]: firstOccurrence("description", (words) => readText(toBytes(words))),
+  [fieldKinds.n]: firstOccurrence("destination", (words) =>
     words.length === publicKeyWords ? parsePublicKey(toBytes(words)) : undefined,
   ),
-  [fieldKinds.x]: first("expirySeconds", (words) => Number(wordsToNumber(words))),
-  [fieldKinds.c]: first("minFinalCltvDelta", (words) => Number(wordsToNumber(words))),
-  [fieldKinds.f]: first("fallback", readFallback),
-  [fieldKinds.features]: first("features", readFeatures),
+  [fieldKinds.x]: firstOccurrence("expirySeconds", (words) => Number(wordsToNumber(words))),
+  [fieldKinds.c]: firstOccurrence("minFinalCltvDelta", (words) => Number(wordsToNumber(words))),
+  [fieldKinds.f]: firstOccurrence("fallback", readFallback),
+  [fieldKinds.features]: firstOccurrence("features", readFeatures),
   [fieldKinds.b]: (fields, words) => {
     fields.blindedPaths = [...(fields.blindedPaths ?? []), decodeBlindedPath(toBytes(words))];
   },
@@ -92,9 +92,9 @@ const allReaders: FieldReaders = {
   },
 };
 
-const ownReaders: FieldReaders = {
-  [fieldKinds.h]: first("descriptionHash", readHash),
-  [fieldKinds.f]: first("fallback", readFallback),
+const trustedReaders: FieldReaders = {
+  [fieldKinds.h]: firstOccurrence("descriptionHash", readHash),
+  [fieldKinds.f]: firstOccurrence("fallback", readFallback),
   [fieldKinds.r]: (fields, words) => {
     fields.routeHints.push(readHops(toBytes(words), (key) => key));
   },

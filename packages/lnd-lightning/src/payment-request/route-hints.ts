@@ -38,8 +38,8 @@ export function checkRouteHints(hints: readonly lnd.RouteHint[]): readonly lnd.R
 }
 
 /**
- * Builds route hints for a node's active private channels with public peers. Picks those with the
- * most inbound liquidity, until they cover twice the amount. Mirrors: lnd
+ * Builds route hints for a node's active private channels with public peers. Picks the channels
+ * with the most inbound liquidity, until they cover twice the amount. Mirrors: lnd
  * invoicesrpc.PopulateHopHints.
  */
 export function privateHints(ledger: Ledger, identity: string, amountMsat: bigint): HopHint[][] {

@@ -206,7 +206,7 @@ test("mission control keeps successes below failures, and a failure fades by hal
   const chance = (amountMsat: bigint, to = "c", capacityMsat = 0n, from = "b") =>
     Number(control.probability({ from, to, capacityMsat }, amountMsat).toFixed(4));
   const learn = (ended: PaymentAttempt, successMsat: bigint, failMsat: bigint) => {
-    control.learn(ended);
+    control.reportResult(ended);
     assertHas(control.pair("b", "c"), { successMsat, failMsat });
   };
   assert.deepEqual([chance(1n), chance(1n, "b", 0n, "a"), chance(1n, "c", 1n)], [0.6, 1, 0.4497]);

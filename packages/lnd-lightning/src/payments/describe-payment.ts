@@ -1,7 +1,7 @@
 import type * as lnd from "@leaderlab/proto/lnd";
 import { genesisHash } from "../chain/chain-tip.ts";
 import { describeShare } from "../htlc/amp.ts";
-import { bytesByType } from "../htlc/custom-records.ts";
+import { toRpcRecords } from "../htlc/custom-records.ts";
 import {
   type AttemptFailure,
   getLastHop,
@@ -16,7 +16,7 @@ import {
 const noPreimage = "00".repeat(32);
 
 /** Converts a payment to its RPC message. Mirrors: lnd routerrpc MarshallPayment. */
-export function describePayment(payment: PaymentRecord, omitsHops = false): lnd.PaymentInput {
+export function describePayment(payment: PaymentRecord, omitHops = false): lnd.PaymentInput {
   const feeMsat = payment.attempts
     .filter(({ status }) => status === "SUCCEEDED")
     .reduce((sum, { route }) => sum + routeFeeMsat(route), 0n);
@@ -33,15 +33,15 @@ export function describePayment(payment: PaymentRecord, omitsHops = false): lnd.
     payment_request: payment.paymentRequest,
     status: payment.status,
     creation_time_ns: nanoseconds(payment.createdUnixMs),
-    htlcs: payment.attempts.map((attempt) => describeAttempt(attempt, omitsHops)),
+    htlcs: payment.attempts.map((attempt) => describeAttempt(attempt, omitHops)),
     payment_index: payment.index,
     failure_reason: payment.failureReason,
-    first_hop_custom_records: bytesByType(payment.firstHopRecords),
+    first_hop_custom_records: toRpcRecords(payment.firstHopRecords),
   };
 }
 
 /** Converts a payment attempt to its RPC message. */
-export function describeAttempt(attempt: PaymentAttempt, omitsHops = false): lnd.HTLCAttemptInput {
+export function describeAttempt(attempt: PaymentAttempt, omitHops = false): lnd.HTLCAttemptInput {
   const { failure, route } = attempt;
   return {
     attempt_id: attempt.id,
@@ -52,7 +52,7 @@ export function describeAttempt(attempt: PaymentAttempt, omitsHops = false): lnd
     route: {
       ...describeRoute(route),
       first_hop_amount_msat: route.totalMsat,
-      ...(omitsHops && { hops: [] }),
+      ...(omitHops && { hops: [] }),
     },
     ...(failure !== undefined && { failure: describeFailure(failure, route) }),
   };
@@ -110,7 +110,7 @@ function describeHop(hop: PaymentHop, incoming: bigint, route: PaymentRoute): ln
     expiry: hop.expiry,
     pub_key: hop.pubKey,
     tlv_payload: true,
-    custom_records: bytesByType(hop.records ?? {}),
+    custom_records: toRpcRecords(hop.records ?? {}),
     ...(paymentAddr === undefined
       ? { total_amt_msat }
       : { mpp_record: { payment_addr: fromHex(paymentAddr), total_amt_msat } }),

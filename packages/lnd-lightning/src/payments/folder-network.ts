@@ -4,12 +4,12 @@ import { join } from "node:path";
 import type { Clock } from "@leaderlab/clock";
 import { makeFolder, socketNameDigits } from "@leaderlab/lnd-node";
 import type { LightningNetwork } from "../htlc/lightning-network.ts";
-import { answerPayment, dial, sendPayment } from "./payment-socket.ts";
+import { dial, handlePayment, sendPayment } from "./payment-socket.ts";
 
 /** How many payments a node accepts concurrently. Further payers retry. */
 const maxConnections = 1000;
 /** How often a waiting payer checks whether another node has replaced the payee. */
-const watchMs = 1000;
+const pollIntervalMs = 1000;
 
 /**
  * Creates a network for nodes in different processes on one machine. Each node listens on a unix
@@ -27,7 +27,7 @@ export function createFolderNetwork(folder: string, clock: Clock): LightningNetw
       const server = createServer((socket) => {
         connections.add(socket);
         socket.once("close", () => connections.delete(socket));
-        void answerPayment(socket, receive, clock);
+        void handlePayment(socket, receive, clock);
       });
       server.maxConnections = maxConnections;
       const inode = await listenAt(server, path);
@@ -45,18 +45,18 @@ export function createFolderNetwork(folder: string, clock: Clock): LightningNetw
       probe.destroy();
       return async (payment, signal) => {
         const before = getInode(path);
-        const hasMoved = async (ended: AbortSignal) => {
-          while (getInode(path) === before) await clock.sleep(watchMs, ended);
+        const waitUntilReplaced = async (stopPolling: AbortSignal) => {
+          while (getInode(path) === before) await clock.sleep(pollIntervalMs, stopPolling);
         };
-        return sendPayment(path, payment, { signal, hasMoved });
+        return sendPayment(path, payment, { signal, waitUntilReplaced });
       };
     },
   };
 }
 
 /**
- * Listens under a temporary name and then renames the socket. A server unlinks the name that it
- * listened on when it closes, and that must not remove its successor's socket.
+ * Listens under a temporary name and then renames the socket. A closing server unlinks the name
+ * that it listened on, so listening on the final name would delete its successor's socket.
  */
 async function listenAt(server: Server, path: string): Promise<number> {
   const temporaryPath = `${path}.new-${process.pid}`;
@@ -89,7 +89,7 @@ function tryUnlink(path: string): void {
   try {
     unlinkSync(path);
   } catch {
-    // A socket that stays behind refuses connections, like that of a killed node.
+    // A leftover socket is harmless. It refuses connections, like the socket of a killed node.
   }
 }
 

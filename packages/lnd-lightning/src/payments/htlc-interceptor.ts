@@ -8,7 +8,7 @@ import type {
 import { LndError, type PaymentConfig } from "@leaderlab/lnd-node";
 import type { routerrpc } from "@leaderlab/proto/lnd";
 import { sha256Hex } from "../htlc/amp.ts";
-import { accountableRecord, bytesByType, readRecords } from "../htlc/custom-records.ts";
+import { accountableRecord, readRecords, toRpcRecords } from "../htlc/custom-records.ts";
 import { readPreimage } from "../invoices/draft-invoice.ts";
 import { rejectDelta } from "../invoices/htlc-sets.ts";
 import { ClientSlot } from "../streams/client-slot.ts";
@@ -16,7 +16,7 @@ import { ClientSlot } from "../streams/client-slot.ts";
 type InterceptRequest = routerrpc.ForwardHtlcInterceptRequestInput;
 type InterceptResponse = routerrpc.ForwardHtlcInterceptResponse;
 
-/** An HTLC that expires in fewer blocks than this is failed without asking the client. */
+/** An HTLC that expires in fewer blocks than this is failed without being sent to the client. */
 const interceptDelta = rejectDelta + 3;
 const onionBytes = 1366;
 const failureCodes = [
@@ -57,7 +57,7 @@ export class HtlcInterceptor implements Forwarder {
 
   intercept(forward: HeldForward): ReturnType<Forwarder["intercept"]> {
     const { config, ledger } = this.#deps;
-    if (!this.#client.isTaken) {
+    if (!this.#client.isConnected) {
       return config.requiresInterceptor ? "TEMPORARY_CHANNEL_FAILURE" : "resume";
     }
     if (forward.timeLock < (ledger?.chain.tip.height ?? 0) + interceptDelta)
@@ -73,17 +73,17 @@ export class HtlcInterceptor implements Forwarder {
   ): AsyncIterable<InterceptRequest> {
     return this.#client.serve(responses, signal, {
       createBusyError: () => new LndError("interceptorExists"),
-      onJoin: () => {
+      onConnect: () => {
         for (const forward of this.#held) this.#client.send(describeForward(forward));
       },
       onResponse: (response) => this.#resolve(response),
-      onLeave: () => this.release(),
+      onDisconnect: () => this.release(),
     });
   }
 
   /**
-   * Resumes the HTLCs held for a disconnected client, unless `--requireinterceptor` keeps them for
-   * the next.
+   * Resumes the HTLCs that were held for a client that has disconnected. With
+   * `--requireinterceptor`, they stay held for the next client.
    */
   release(): void {
     const { config, ledger, signal } = this.#deps;
@@ -153,10 +153,10 @@ function describeForward(forward: HeldForward): InterceptRequest {
     outgoing_requested_chan_id: forward.nextChannel,
     outgoing_amount_msat: String(hop.forwardMsat),
     outgoing_expiry: hop.expiry,
-    custom_records: bytesByType(hop.records ?? {}),
+    custom_records: toRpcRecords(hop.records ?? {}),
     // Onions are not simulated, so only the size is right.
     onion_blob: Buffer.alloc(onionBytes),
     auto_fail_height: timeLock - rejectDelta,
-    in_wire_custom_records: bytesByType({ ...accountableRecord, ...forward.wireRecords }),
+    in_wire_custom_records: toRpcRecords({ ...accountableRecord, ...forward.wireRecords }),
   };
 }

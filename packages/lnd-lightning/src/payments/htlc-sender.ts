@@ -8,7 +8,7 @@ import type {
   Ledger,
   SentPayment,
 } from "@leaderlab/ledger";
-import { type IncomingPayment, payeeRefusal } from "../htlc/incoming-payment.ts";
+import { type IncomingPayment, toPayeeFailure } from "../htlc/incoming-payment.ts";
 import type { LightningNetwork, Reply } from "../htlc/lightning-network.ts";
 import {
   getLastHop,
@@ -33,7 +33,8 @@ export interface HtlcSenderDeps {
   /** Called before a payment is sent over the node's channels, to reconnect to its peers. */
   readonly connect: () => void;
   /**
-   * Reports the HTLC events of direct payments. The ledger reports those of payments over channels.
+   * Reports the HTLC events of direct payments. For payments over channels, the ledger reports
+   * them.
    */
   readonly onHtlc: (htlc: HtlcNotice) => void;
 }
@@ -51,7 +52,10 @@ interface Delivery {
  */
 const reconnectMs = 1000;
 
-/** Delivers payment attempts: over channels, or directly while the network has none. */
+/**
+ * Delivers payment attempts over channels, or directly to the payee while the network has no
+ * channels.
+ */
 export class HtlcSender {
   readonly #deps: HtlcSenderDeps;
 
@@ -60,9 +64,9 @@ export class HtlcSender {
   }
 
   /**
-   * Sends an attempt, or fetches the result of one that was already sent. A routing failure is
-   * returned synchronously, so that the next part can avoid it. Waits while the payee is offline,
-   * and rejects when the node shuts down.
+   * Sends an attempt, or fetches its result if it was already sent. A routing failure is returned
+   * synchronously, so that the next part can avoid the same route. Waits while the payee is
+   * offline, and rejects when the node shuts down.
    */
   send(payment: PaymentRecord, attempt: PaymentAttempt): AttemptResult | Promise<AttemptResult> {
     const { identity, network } = this.#deps;
@@ -74,7 +78,8 @@ export class HtlcSender {
     this.#deps.connect();
     const sent = sentPayment(identity, delivery);
     return (
-      this.#toResult(ledger.payments.send(sent), attempt) ?? this.#follow(ledger, sent, delivery)
+      this.#toResult(ledger.payments.send(sent), attempt) ??
+      this.#awaitResult(ledger, sent, delivery)
     );
   }
 
@@ -82,7 +87,11 @@ export class HtlcSender {
    * Waits for an attempt over channels. The ledger holds the funds, so it alone determines the
    * result.
    */
-  async #follow(ledger: Ledger, sent: SentPayment, delivery: Delivery): Promise<AttemptResult> {
+  async #awaitResult(
+    ledger: Ledger,
+    sent: SentPayment,
+    delivery: Delivery,
+  ): Promise<AttemptResult> {
     const { network, clock } = this.#deps;
     const signal = this.#attemptSignal();
     for (;;) {
@@ -96,9 +105,10 @@ export class HtlcSender {
       const reply = await receive?.(this.#incoming(delivery, progress), signal);
       signal.throwIfAborted();
       if (reply === undefined || reply.outcome === "lost") await clock.sleep(reconnectMs, signal);
-      // The payee has already settled it, unless `decidePayments` answered instead.
+      // Normally the payee has already settled the HTLC. If `decidePayments` supplied the result,
+      // it has not.
       else if (reply.outcome === "settled") ledger.payments.settle(progress, reply.preimage);
-      else ledger.payments.fail(progress, payeeRefusal());
+      else ledger.payments.fail(progress, toPayeeFailure());
       if (reply?.outcome === "failed") return this.#replyToResult(reply, delivery.attempt);
     }
   }
@@ -145,7 +155,8 @@ export class HtlcSender {
   }
 
   /**
-   * Returns a separate signal per attempt, because Node warns about more than ten listeners on one.
+   * Returns a separate signal per attempt, because Node warns when a signal has more than ten
+   * listeners.
    */
   #attemptSignal(): AbortSignal {
     return AbortSignal.any([this.#deps.signal]);
@@ -183,7 +194,7 @@ export class HtlcSender {
     if (reply.outcome === "failed" && reply.reason !== "FAILURE_REASON_INCORRECT_PAYMENT_DETAILS") {
       return { reason: reply.reason };
     }
-    const { code } = payeeRefusal(reply.outcome === "refused" ? reply.detail : undefined);
+    const { code } = toPayeeFailure(reply.outcome === "refused" ? reply.detail : undefined);
     return this.#failed({ code, sourceIndex: attempt.route.hops.length }, attempt);
   }
 

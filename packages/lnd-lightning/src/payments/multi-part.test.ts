@@ -188,7 +188,7 @@ test("an HtlcModifier cancels a set, or changes what counts as paid", async () =
   assert.equal((await withHtlcs(invoice.r_hash, 2)).amt_paid_sat, "3000");
   modifier.close();
   await serving;
-  assert.equal(await modifier.ending(), "OK");
+  assert.equal(await modifier.finalStatus(), "OK");
 });
 
 test("a payment has succeeded by the time that its HTLC is reported as settled", async () => {

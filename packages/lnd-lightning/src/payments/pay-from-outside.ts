@@ -57,6 +57,8 @@ export async function payFromOutside(
   );
   if (reply.outcome === "settled") return reply.preimage;
   throw new Error(
-    reply.outcome === "lost" ? "the payee has ended" : "the payee refused the payment",
+    reply.outcome === "lost"
+      ? "the payee stopped before it replied"
+      : "the payee refused the payment",
   );
 }

@@ -126,7 +126,7 @@ test("a payment to a hold invoice waits until it is settled, however long that t
   const lab = createLab();
   const payment = await addInvoice(lab, { kind: "hash", hash });
   const begun = await lab.payments.begin(payment);
-  const accepted = lab.invoices.follow(payment.hash, new AbortController().signal);
+  const accepted = lab.invoices.subscribe(payment.hash, new AbortController().signal);
   for await (const { state } of accepted) if (state === "ACCEPTED") break;
   await lab.clock.advance(3_600_000);
   await assert.rejects(lab.payments.begin(payment), /payment is in transition/);
@@ -138,7 +138,7 @@ test("a payer that ends while its payment is held learns its result when it retu
   const lab = createLab();
   const payment = await addInvoice(lab, { kind: "hash", hash });
   const begun = await lab.payments.begin(payment);
-  const accepted = lab.invoices.follow(payment.hash, new AbortController().signal);
+  const accepted = lab.invoices.subscribe(payment.hash, new AbortController().signal);
   for await (const { state } of accepted) if (state === "ACCEPTED") break;
   lab.stopped.abort();
   await lab.invoices.settle(payment.hash, preimage.toString("hex"));
@@ -162,7 +162,7 @@ test("a payment in flight whose payee disappears reaches the payee's successor",
   await lab.clock.advance(10_000);
   assert.equal((await lab.payments.find(payment.hash))?.status, "IN_FLIGHT");
   await lab.lightning.join(payeeIdentity, (again, signal) => lab.invoices.receive(again, signal));
-  const accepted = lab.invoices.follow(payment.hash, new AbortController().signal);
+  const accepted = lab.invoices.subscribe(payment.hash, new AbortController().signal);
   await lab.clock.advance(1000);
   for await (const { state } of accepted) if (state === "ACCEPTED") break;
   await lab.invoices.settle(payment.hash, preimage.toString("hex"));

@@ -35,7 +35,7 @@ export interface PaymentRegistryDeps extends PlanDeps {
   readonly onFault: (error: unknown) => void;
 }
 
-const endWaitMs = 1000;
+const finalStateTimeoutMs = 1000;
 
 /**
  * The node's payments and their subscribers. Each attempt is stored before it is sent. Mirrors: lnd
@@ -78,39 +78,39 @@ export class PaymentRegistry {
     signal: AbortSignal,
     isCancelable = false,
   ): AsyncIterable<PaymentRecord> {
-    return this.#follow(() => this.begin(payment, isCancelable ? signal : undefined), signal);
+    return this.#stream(() => this.begin(payment, isCancelable ? signal : undefined), signal);
   }
 
   /**
    * Sends one attempt over a given route and resolves with its result. An MPP part joins the
-   * payment in flight. A failure fails the payment, unless it is temporary and `keepsOpen` is set.
-   * Rejects with an `LndError`.
+   * payment in flight. A failed attempt fails the whole payment, unless the failure is temporary
+   * and `skipTempErrors` is set. Rejects with an `LndError` if the attempt is invalid.
    */
-  async sendOver(
+  async sendToRoute(
     payment: NewPayment,
     planned: PlannedAttempt,
-    keepsOpen: boolean,
+    skipTempErrors: boolean,
   ): Promise<PaymentAttempt> {
     const { store, sender, clock } = this.#deps;
     const isPart = getLastHop(planned.route).totalMsat !== undefined;
-    const params = await this.#change(payment, () =>
+    const stored = await this.#change(payment, () =>
       store.attemptManually(payment, { ...planned, startUnixMs: clock.unixNow() }, isPart),
     );
-    const attempt = params.attempts.at(-1) as PaymentAttempt;
-    const result = await sender.send(params, attempt);
-    const isFatal = result.failure !== undefined && !keepsOpen;
+    const attempt = stored.attempts.at(-1) as PaymentAttempt;
+    const result = await sender.send(stored, attempt);
+    const isFatal = result.failure !== undefined && !skipTempErrors;
     const reason = result.reason ?? (isFatal ? "FAILURE_REASON_ERROR" : undefined);
-    const ended = await this.#endAttempt(params, attempt.id, { ...result, reason });
-    return ended.attempts.find(({ id }) => id === attempt.id) ?? attempt;
+    const resolved = await this.#resolveAttempt(stored, attempt.id, { ...result, reason });
+    return resolved.attempts.find(({ id }) => id === attempt.id) ?? attempt;
   }
 
   /**
-   * Resumes the payments that the database's previous owner left in flight. Skips those that this
-   * process has already started, which it can do before SERVER_ACTIVE.
+   * Resumes the payments that the previous leader or process left in flight. Skips payments that
+   * this process has already started, which is possible before SERVER_ACTIVE.
    */
   async resume(): Promise<void> {
     for await (const payment of this.list({ offset: 0, isReversed: false })) {
-      for (const attempt of payment.attempts) this.#deps.missionControl.learn(attempt);
+      for (const attempt of payment.attempts) this.#deps.missionControl.reportResult(attempt);
       const isActive = this.#active.has(payment.index);
       if (payment.status === "IN_FLIGHT" && !isActive) this.#start(payment);
     }
@@ -128,8 +128,8 @@ export class PaymentRegistry {
    * Deletes a payment, or only its failed attempts. Returns false if it does not exist, and rejects
    * if it is in flight.
    */
-  delete(hash: string, isFailedAttemptsOnly = false): Promise<boolean> {
-    return this.#deps.store.delete(hash, isFailedAttemptsOnly);
+  delete(hash: string, failedAttemptsOnly = false): Promise<boolean> {
+    return this.#deps.store.delete(hash, failedAttemptsOnly);
   }
 
   /**
@@ -137,72 +137,72 @@ export class PaymentRegistry {
    * not exist.
    */
   track(hash: string, signal: AbortSignal): AsyncIterable<PaymentRecord> {
-    return this.#follow(() => this.find(hash), signal);
+    return this.#stream(() => this.find(hash), signal);
   }
 
   /**
    * Waits until a payment's final state is stored. Gives up after a second, because another part
    * may still be held.
    */
-  async untilEnded(hash: string, signal: AbortSignal): Promise<void> {
-    const waited = new AbortController();
-    const states = this.track(hash, AbortSignal.any([signal, waited.signal]));
+  async waitUntilFinal(hash: string, signal: AbortSignal): Promise<void> {
+    const stopWaiting = new AbortController();
+    const states = this.track(hash, AbortSignal.any([signal, stopWaiting.signal]));
     let timer: Timer | undefined;
     await new Promise<void>((resolve) => {
-      timer = this.#deps.clock.setTimer(endWaitMs, resolve);
+      timer = this.#deps.clock.setTimer(finalStateTimeoutMs, resolve);
       // The payment itself reports database failures.
       drain(states).then(resolve, () => resolve());
     });
     timer?.cancel();
-    waited.abort();
+    stopWaiting.abort();
   }
 
   /** Yields the payments in flight, and then every change to any payment. */
   async *trackAll(signal: AbortSignal): AsyncIterable<PaymentRecord> {
-    const change = this.#events.subscribe(signal);
+    const events = this.#events.subscribe(signal);
     try {
       for await (const payment of this.list({ offset: 0, isReversed: false })) {
         if (payment.status === "IN_FLIGHT") yield payment;
       }
-      yield* change;
+      yield* events;
     } finally {
-      change.stop();
+      events.stop();
     }
   }
 
-  async *#follow(
+  async *#stream(
     first: () => Promise<PaymentRecord | undefined>,
     signal: AbortSignal,
   ): AsyncIterable<PaymentRecord> {
-    const change = this.#events.subscribe(signal);
+    const events = this.#events.subscribe(signal);
     try {
       let last = await first();
       if (last !== undefined) yield last;
       if (last?.status !== "IN_FLIGHT") return;
-      for await (const payment of change) {
+      for await (const payment of events) {
         if (payment.index !== last.index) continue;
-        const hasEnded = payment.status !== "IN_FLIGHT";
-        if (!hasEnded && changeCount(payment) <= changeCount(last)) continue;
+        const isFinal = payment.status !== "IN_FLIGHT";
+        if (!isFinal && changeCount(payment) <= changeCount(last)) continue;
         last = payment;
         yield payment;
-        if (hasEnded) return;
+        if (isFinal) return;
       }
     } finally {
-      change.stop();
+      events.stop();
     }
   }
 
   #start(payment: PaymentRecord, canceled?: AbortSignal): void {
     this.#active.add(payment.index);
-    this.#drive(payment, canceled)
+    this.#runPayment(payment, canceled)
       .catch((error) => {
         if (!this.#deps.signal.aborted) this.#deps.onFault(error);
       })
       .finally(() => this.#active.delete(payment.index));
   }
 
-  /** Sends attempts until they add up to the amount, and retries those that fail. */
-  async #drive(started: PaymentRecord, canceled: AbortSignal | undefined): Promise<void> {
+  /** Sends attempts until they add up to the payment's amount, and retries failed attempts. */
+  async #runPayment(started: PaymentRecord, canceled: AbortSignal | undefined): Promise<void> {
     const { sender, signal } = this.#deps;
     const waiting = new Map<number, Promise<readonly [id: number, AttemptResult]>>();
     let payment = started;
@@ -213,16 +213,16 @@ export class PaymentRegistry {
       if (unsent !== undefined) {
         const result = sender.send(payment, unsent);
         if (result instanceof Promise) {
-          const ending = result.then((settled) => [unsent.id, settled] as const);
+          const outcome = result.then((settled) => [unsent.id, settled] as const);
           // If the node shuts down, this may reject before it is awaited.
-          ending.catch(() => {});
-          waiting.set(unsent.id, ending);
-        } else payment = await this.#endAttempt(payment, unsent.id, result);
+          outcome.catch(() => {});
+          waiting.set(unsent.id, outcome);
+        } else payment = await this.#resolveAttempt(payment, unsent.id, result);
       } else if (needsAttempt(payment)) payment = await this.#addAttempt(payment, canceled);
       else if (waiting.size > 0) {
         const [id, result] = await Promise.race(waiting.values());
         waiting.delete(id);
-        payment = await this.#endAttempt(payment, id, result);
+        payment = await this.#resolveAttempt(payment, id, result);
       } else payment = await this.#fail(payment, "FAILURE_REASON_NO_ROUTE");
     }
   }
@@ -247,7 +247,7 @@ export class PaymentRegistry {
     }
   }
 
-  async #endAttempt(
+  async #resolveAttempt(
     payment: PaymentRecord,
     id: number,
     result: AttemptResult,
@@ -257,11 +257,12 @@ export class PaymentRegistry {
     const failing = withReason(payment, result.reason);
     if (failing !== payment && !payment.isManual) this.#events.publish(failing);
     return this.#change(payment, async () => {
-      const ended = await store.update(payment.hash, (current) =>
+      const resolved = await store.update(payment.hash, (current) =>
         withResult(current, id, result, clock.unixNow()),
       );
-      for (const attempt of ended.attempts) if (attempt.id === id) missionControl.learn(attempt);
-      return ended;
+      for (const attempt of resolved.attempts)
+        if (attempt.id === id) missionControl.reportResult(attempt);
+      return resolved;
     });
   }
 

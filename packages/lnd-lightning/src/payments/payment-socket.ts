@@ -23,10 +23,10 @@ export function dial(path: string): Promise<Socket | undefined> {
 }
 
 /** Determines when a payer stops waiting for its payee. */
-export interface PaymentTimeout {
+export interface SendPaymentOptions {
   readonly signal: AbortSignal;
-  /** Resolves when another node has replaced the payee. Rejects when `ended` aborts. */
-  readonly hasMoved: (ended: AbortSignal) => Promise<void>;
+  /** Resolves when another node has replaced the payee. Rejects when `stopPolling` aborts. */
+  readonly waitUntilReplaced: (stopPolling: AbortSignal) => Promise<void>;
 }
 
 /**
@@ -36,20 +36,20 @@ export interface PaymentTimeout {
 export async function sendPayment(
   path: string,
   payment: IncomingPayment,
-  { signal, hasMoved }: PaymentTimeout,
+  { signal, waitUntilReplaced }: SendPaymentOptions,
 ): Promise<Reply> {
   const socket = await dial(path);
   if (socket === undefined) return lost;
-  const ended = new AbortController();
+  const stopPolling = new AbortController();
   const disconnect = () => socket.destroy();
   if (signal.aborted) disconnect();
   signal.addEventListener("abort", disconnect, { once: true });
-  hasMoved(ended.signal).then(disconnect, () => {});
+  waitUntilReplaced(stopPolling.signal).then(disconnect, () => {});
   try {
     socket.write(`${JSON.stringify({ ...payment, amountMsat: String(payment.amountMsat) })}\n`);
     return parseReply(await readLine(socket));
   } finally {
-    ended.abort();
+    stopPolling.abort();
     signal.removeEventListener("abort", disconnect);
     disconnect();
   }
@@ -58,7 +58,7 @@ export async function sendPayment(
 /**
  * Handles the payment on an incoming connection. Drops the connection if the request is malformed.
  */
-export async function answerPayment(
+export async function handlePayment(
   socket: Socket,
   receive: ReceivePayment,
   clock: Pick<Clock, "setTimer">,
@@ -99,8 +99,9 @@ function parseReply(line: string | undefined): Reply {
 }
 
 /**
- * Returns undefined if a required field is invalid, and drops invalid optional ones. Ranges matter,
- * because a stored value that does not fit its RPC field would break ListInvoices.
+ * Parses a payment. Returns undefined if a required field is invalid, and drops invalid optional
+ * fields. Ranges are checked, because a stored value that does not fit its RPC field would break
+ * ListInvoices.
  */
 function parsePayment(line: string | undefined): IncomingPayment | undefined {
   const { hash, paymentAddr, amountMsat, htlc, totalMsat, amp, records, wireRecords } =

@@ -13,7 +13,10 @@ export interface AttemptResult extends Pick<PaymentAttempt, "preimage" | "failur
   readonly reason?: FailureReason | undefined;
 }
 
-/** A payment is stored as one record, which must fit into one etcd request. */
+/**
+ * The maximum number of attempts per payment. A payment is stored as one record, which must fit
+ * into one etcd request.
+ */
 export const maxAttempts = 1100;
 
 /** Returns the attempts that are in flight or have succeeded. */
@@ -36,7 +39,7 @@ export function needsAttempt(payment: PaymentRecord): boolean {
 }
 
 /**
- * Throws an `LndError` if an attempt conflicts with earlier ones. This is what prevents
+ * Throws an `LndError` if an attempt conflicts with earlier attempts. This check prevents
  * overpayment.
  */
 export function checkAttempt(payment: PaymentRecord, route: PaymentRoute): void {
@@ -86,8 +89,8 @@ export function withResult(
 
 /** Returns a number that increases with each change to a payment. */
 export function changeCount({ attempts, failureReason }: PaymentRecord): number {
-  const ended = attempts.filter(({ status }) => status !== "IN_FLIGHT");
-  return attempts.length + ended.length + Number(failureReason !== "FAILURE_REASON_NONE");
+  const resolved = attempts.filter(({ status }) => status !== "IN_FLIGHT");
+  return attempts.length + resolved.length + Number(failureReason !== "FAILURE_REASON_NONE");
 }
 
 function withStatus(payment: PaymentRecord): PaymentRecord {

@@ -29,8 +29,8 @@ const lastIndex = Number.MAX_SAFE_INTEGER;
 /** The payments in the node's database. Each change is one transaction. */
 export interface PaymentStore {
   /**
-   * Starts a payment, replacing a failed one with the same hash. Rejects with an `LndError` if one
-   * is in flight or has succeeded.
+   * Starts a payment, replacing a failed payment with the same hash. Rejects with an `LndError` if
+   * a payment with that hash is in flight or has succeeded.
    */
   begin(payment: NewPayment): Promise<PaymentRecord>;
   find(hash: string): Promise<PaymentRecord | undefined>;
@@ -53,7 +53,7 @@ export interface PaymentStore {
    * Deletes a payment and returns whether it existed. Rejects with an `LndError` if it is in
    * flight.
    */
-  delete(hash: string, isFailedAttemptsOnly: boolean): Promise<boolean>;
+  delete(hash: string, failedAttemptsOnly: boolean): Promise<boolean>;
   /** Iterates over payments by index. */
   list(from: ListCursor): AsyncIterable<PaymentRecord>;
 }
@@ -71,25 +71,25 @@ export function createPaymentStore(store: KeyValueStore, blockHeight: () => numb
   return {
     begin: (payment) => write(payment.hash, (tx, before) => begin(tx, payment, before)),
     find: (hash) => viewBuckets(store, (view) => find(view, hash)),
-    update: (hash, change) => write(hash, async (_tx, before) => change(existing(before))),
+    update: (hash, change) => write(hash, async (_tx, before) => change(requirePayment(before))),
     attempt: (planned, attempt) =>
       write(planned.hash, async (tx, before) => {
-        const current = existing(before);
+        const current = requirePayment(before);
         const isUnchanged =
           current.index === planned.index && changeCount(current) === changeCount(planned);
         return isUnchanged ? addAttempt(tx, current, attempt) : current;
       }),
     attemptManually: (payment, attempt, isPart) =>
       write(payment.hash, async (tx, before) => {
-        const joins = isPart && before?.status === "IN_FLIGHT";
-        return addAttempt(tx, joins ? before : await begin(tx, payment, before), attempt);
+        const joinsExisting = isPart && before?.status === "IN_FLIGHT";
+        return addAttempt(tx, joinsExisting ? before : await begin(tx, payment, before), attempt);
       }),
-    delete: (hash, isFailedAttemptsOnly) =>
+    delete: (hash, failedAttemptsOnly) =>
       updateBuckets(store, async (tx) => {
         const before = await find(tx, hash);
         if (before === undefined) return false;
         if (before.status === "IN_FLIGHT") throw new LndError("deleteInFlight", hash);
-        if (isFailedAttemptsOnly) await put(tx, { ...before, attempts: liveAttempts(before) });
+        if (failedAttemptsOnly) await put(tx, { ...before, attempts: liveAttempts(before) });
         else {
           tx.delete(byHash, hexKey(hash));
           tx.delete(byIndex, numberKey(before.index));
@@ -100,7 +100,7 @@ export function createPaymentStore(store: KeyValueStore, blockHeight: () => numb
   };
 }
 
-function existing(payment: PaymentRecord | undefined): PaymentRecord {
+function requirePayment(payment: PaymentRecord | undefined): PaymentRecord {
   if (payment === undefined) throw new LndError("paymentNotInitiated");
   return payment;
 }

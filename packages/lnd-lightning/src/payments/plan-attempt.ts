@@ -26,14 +26,14 @@ export interface PlanDeps {
 /** The smallest part that lnd splits a payment into. */
 const minPartMsat = 10_000_000n;
 /**
- * The minimum probability of a pair that failed in another payment, so that a test can retry at
- * once.
+ * The lowest probability for a node pair that failed only in other payments. It is above 0, so that
+ * a test can retry the route immediately.
  */
 const minProbability = 0.01;
 
 /**
- * Returns the next attempt, or the reason why there is none. Halves the amount until a route is
- * found. Mirrors: lnd RequestRoute.
+ * Returns the next attempt, or the failure reason if there is no route. Halves the amount until a
+ * route is found. Mirrors: lnd RequestRoute.
  */
 export async function planAttempt(
   payment: PaymentRecord,

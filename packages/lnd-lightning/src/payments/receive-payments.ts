@@ -4,7 +4,7 @@ import { LndError } from "@leaderlab/lnd-node";
 import {
   type IncomingPayment,
   type PaymentOutcome,
-  payeeRefusal,
+  toPayeeFailure,
 } from "../htlc/incoming-payment.ts";
 import type { ReceivePayment } from "../htlc/lightning-network.ts";
 import type { HtlcModifier } from "../invoices/htlc-modifier.ts";
@@ -20,19 +20,20 @@ export interface ReceiveDeps extends SpontaneousSettings {
   readonly ledger: Ledger | undefined;
   readonly clock: Pick<Clock, "unixNow">;
   /**
-   * Reports the HTLC events of direct payments. The ledger reports those of payments over channels.
+   * Reports the HTLC events of direct payments. For payments over channels, the ledger reports
+   * them.
    */
   readonly onHtlc: (htlc: HtlcNotice) => void;
   readonly onFault: (error: unknown) => void;
 }
 
 /**
- * Returns the handler for incoming HTLCs. Once `ended` aborts, or if the database fails, it replies
- * "lost".
+ * Returns the handler for incoming HTLCs. The handler replies "lost" once `stopping` has aborted,
+ * or if the database fails.
  */
-export function receiveUntil(ended: AbortSignal, deps: ReceiveDeps): ReceivePayment {
+export function createPaymentReceiver(stopping: AbortSignal, deps: ReceiveDeps): ReceivePayment {
   return async (payment, signal) => {
-    const combined = AbortSignal.any([signal, ended]);
+    const combined = AbortSignal.any([signal, stopping]);
     const { chanId: channelId, htlcIndex } = payment.htlc;
     const key: HtlcKey = { node: deps.identity, channelId, htlcIndex };
     const payments = deps.ledger?.payments.has(key) ? deps.ledger.payments : undefined;
@@ -42,12 +43,12 @@ export function receiveUntil(ended: AbortSignal, deps: ReceiveDeps): ReceivePaym
       deps.invoices.cancelHtlc(payment).catch(deps.onFault);
     });
     try {
-      const isGone = () => payments?.has(key) === false;
-      const outcome = await processHtlc(payment, deps, combined, isGone).finally(unwatch);
+      const wasRemoved = () => payments?.has(key) === false;
+      const outcome = await processHtlc(payment, deps, combined, wasRemoved).finally(unwatch);
       if (combined.aborted) return { outcome: "lost" };
       if (payments === undefined) notifyDirect(payment, outcome, deps);
       else if (outcome.outcome === "settled") payments.settle(key, outcome.preimage);
-      else payments.fail(key, payeeRefusal(outcome.detail));
+      else payments.fail(key, toPayeeFailure(outcome.detail));
       return outcome;
     } catch (error) {
       if (!combined.aborted) deps.onFault(error);
@@ -64,20 +65,20 @@ async function processHtlc(
   payment: IncomingPayment,
   deps: ReceiveDeps,
   signal: AbortSignal,
-  isGone: () => boolean,
+  wasRemoved: () => boolean,
 ): Promise<PaymentOutcome> {
   const { invoices, modifier } = deps;
   const spontaneous = spontaneousInvoice(payment, deps, deps.clock.unixNow());
   if (spontaneous === undefined && !modifier.isConnected) return invoices.receive(payment, signal);
-  const known = await invoices.findFor(payment);
+  const existing = await invoices.findFor(payment);
   // After a failover the same HTLC is replayed, and it must get the same result.
-  if (known && findHtlc(known, payment)) return invoices.receive(payment, signal);
+  if (existing && findHtlc(existing, payment)) return invoices.receive(payment, signal);
   if (typeof spontaneous === "string") return { outcome: "refused", detail: spontaneous };
-  if (spontaneous && !known) await invoices.add(spontaneous).catch(ignoreDuplicate);
-  const invoice = known ?? (await invoices.findFor(payment));
+  if (spontaneous && !existing) await invoices.add(spontaneous).catch(ignoreDuplicate);
+  const invoice = existing ?? (await invoices.findFor(payment));
   if (invoice === undefined) return { outcome: "refused", detail: "UNKNOWN_INVOICE" };
   const decision = await modifier.intercept(invoice, payment);
-  if (decision === "refuse" || signal.aborted || isGone()) {
+  if (decision === "refuse" || signal.aborted || wasRemoved()) {
     return { outcome: "refused", detail: "EXTERNAL_VALIDATION_FAILED" };
   }
   if (decision === "cancelSet") return invoices.refuseSet(payment);
@@ -106,7 +107,7 @@ function notifyDirect(
   const incoming = { amountMsat, timeLock: htlc.expiryHeight };
   const change: HtlcNotice["change"] = isSettled
     ? { kind: "settle", preimage: outcome.preimage }
-    : { kind: "linkFail", incoming, refusal: payeeRefusal(outcome.detail) };
+    : { kind: "linkFail", incoming, refusal: toPayeeFailure(outcome.detail) };
   onHtlc({ ...circuit, type: "RECEIVE", change });
   onHtlc({ ...circuit, type: "UNKNOWN", change: { kind: "final", isSettled } });
 }

@@ -24,7 +24,7 @@ const maxDecisions = 10_000;
 /** Wraps a network so that a test can decide the result of payments. */
 export class ScriptedPayments implements LightningNetwork {
   readonly #network: LightningNetwork;
-  /** Decisions by payment index, so that all parts of a payment get the same one. */
+  /** Decisions by payment index, so that all parts of a payment get the same result. */
   readonly #decisions = new Map<number, PaymentResult | undefined>();
   #decide: DecidePayment | undefined;
 

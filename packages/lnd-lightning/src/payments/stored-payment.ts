@@ -12,7 +12,10 @@ interface LegacyAttempt extends Omit<PaymentAttempt, "route" | "hash"> {
   readonly route?: PaymentRoute;
 }
 
-/** A payment from before multi-part support: its last attempt, and earlier failed ones. */
+/**
+ * A payment as it was stored before multi-part support, with its last attempt and any earlier
+ * failed attempts.
+ */
 interface LegacyPayment extends Omit<PaymentRecord, "attempts"> {
   readonly attempt?: LegacyAttempt;
   readonly earlier?: readonly LegacyAttempt[];

@@ -64,8 +64,9 @@ export function unblind(route: PaymentRoute): PaymentRoute {
     .map(({ encryptedData = "" }, position) =>
       maskHop(Buffer.from(encryptedData, "hex"), first.blindingPoint ?? "", position),
     );
-  const final = relays.pop() as Buffer;
-  if (final.length !== 65 || relays.some(({ length }) => length !== hopHintBytes)) return route;
+  const finalHopData = relays.pop() as Buffer;
+  if (finalHopData.length !== 65 || relays.some(({ length }) => length !== hopHintBytes))
+    return route;
   const hops = route.hops.slice(0, start);
   let { chanId } = first;
   let amountMsat = incomingMsat(route, start);
@@ -84,7 +85,10 @@ export function unblind(route: PaymentRoute): PaymentRoute {
     });
     chanId = String(relay.channelId);
   }
-  return { ...route, hops: [...hops, { ...getLastHop(route), chanId, ...readPayee(final) }] };
+  return {
+    ...route,
+    hops: [...hops, { ...getLastHop(route), chanId, ...readPayee(finalHopData) }],
+  };
 }
 
 /** Returns the node and payment address that a blinded path leads to. */

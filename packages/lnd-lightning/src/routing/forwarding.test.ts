@@ -3,7 +3,16 @@ import { test } from "node:test";
 import { sha256 } from "@leaderlab/lnd-node/crypto";
 import { assertHas } from "@leaderlab/lnd-node/testing";
 import type * as lnd from "@leaderlab/proto/lnd";
-import { bill, bytes, createChainLab, hex, ln, pay, router, send } from "../testing/memory-lab.ts";
+import {
+  bytes,
+  createChainLab,
+  createInvoice,
+  hex,
+  ln,
+  pay,
+  router,
+  send,
+} from "../testing/memory-lab.ts";
 
 const lab = await createChainLab();
 const [alice, bob, carol, dave] = [
@@ -44,7 +53,7 @@ const probe = async (route: lnd.RouteInput) =>
 test("QueryRoutes allows all of a small amount as a fee and 5 % of a larger one, unless it is given a limit", async () => {
   const none = "unable to find a path";
   await charge(100_000);
-  await alice.refuses(ln.QueryRoutes, { pub_key: carol.key, amt_msat: 1_000_000 }, [
+  await alice.assertRejects(ln.QueryRoutes, { pub_key: carol.key, amt_msat: 1_000_000 }, [
     [{}, "OK"],
     [{ amt_msat: 99_999 }, none],
     [{ amt_msat: 1_000_001 }, none],
@@ -68,7 +77,7 @@ test("QueryRoutes allows all of a small amount as a fee and 5 % of a larger one,
     [{ ignored_edges: [{ channel_id: second.id, direction_reverse: bob.key < carol.key }] }, "OK"],
   ]);
   await charge(100_100);
-  await alice.refuses(ln.QueryRoutes, { pub_key: carol.key, amt: 1000 }, [
+  await alice.assertRejects(ln.QueryRoutes, { pub_key: carol.key, amt: 1000 }, [
     [{ fee_limit: { fixed: 100 } }, none],
   ]);
 });
@@ -78,17 +87,20 @@ test("a fee is estimated from the graph for a node, and by a probe for an invoic
   const expected = { routing_fee_msat: "2000", time_lock_delay: String(lab.height() + 83 + 40) };
   const toNode = { dest: carol.keyBytes, amt_sat: 100 };
   assertHas(await alice.call(router.EstimateRouteFee, toNode), expected);
-  assertHas(await alice.call(router.EstimateRouteFee, await bill(carol, { value: 100 })), expected);
-  assertHas(await alice.call(router.EstimateRouteFee, await bill(dave, { value: 100 })), {
+  assertHas(
+    await alice.call(router.EstimateRouteFee, await createInvoice(carol, { value: 100 })),
+    expected,
+  );
+  assertHas(await alice.call(router.EstimateRouteFee, await createInvoice(dave, { value: 100 })), {
     failure_reason: "FAILURE_REASON_NO_ROUTE",
   });
-  await alice.refuses(router.EstimateRouteFee, {}, [
+  await alice.assertRejects(router.EstimateRouteFee, {}, [
     [{}, "either a destination or an invoice"],
     [{ ...toNode, payment_request: "x" }, "either a destination or an invoice"],
     [{ dest: bytes(1) }, "invalid length destination key"],
     [{ ...toNode, amt_sat: 0 }, "amount must be greater than 0"],
     [{ ...toNode, amt_sat: 1 }, "OK"],
-    [await bill(carol, {}), "payment request amount must be greater than 0"],
+    [await createInvoice(carol, {}), "payment request amount must be greater than 0"],
   ]);
 });
 
@@ -131,7 +143,7 @@ test("a forwarding node's failure has the amount or expiry that it got, and its 
   ]);
   const pair = { from_node: bob.keyBytes, to_node: carol.keyBytes, amt_msat: 1 };
   assertHas(await alice.call(router.QueryProbability, pair), { probability: 0 });
-  await alice.refuses(ln.QueryRoutes, { pub_key: carol.key, amt: 5 }, [
+  await alice.assertRejects(ln.QueryRoutes, { pub_key: carol.key, amt: 5 }, [
     [{ use_mission_control: true }, "unable to find a path"],
     [{}, "OK"],
   ]);
@@ -142,7 +154,7 @@ test("a forwarding node's failure has the amount or expiry that it got, and its 
     channel_update: { channel_flags: bob.key < carol.key ? 2 : 3 },
   });
   await bob.call(router.UpdateChanStatus, { chan_point: second.point, action: "ENABLE" });
-  await carol.refuses(router.BuildRoute, { hop_pubkeys: [dave.keyBytes] }, [
+  await carol.assertRejects(router.BuildRoute, { hop_pubkeys: [dave.keyBytes] }, [
     [{ payment_addr: bytes(32) }, "cannot attach payment addr"],
   ]);
 });
@@ -167,9 +179,12 @@ test("an invalid answer ends an interceptor's stream, and its HTLC is forwarded"
       auto_fail_height: route.total_time_lock - 19,
       onion_blob: bytes(1366, 0),
     });
-    assert.equal(await bob.bidi(router.HtlcInterceptor).ending(), "interceptor already exists");
+    assert.equal(
+      await bob.bidi(router.HtlcInterceptor).finalStatus(),
+      "interceptor already exists",
+    );
     interceptor.send({ ...toKey(request), ...response });
-    assert.ok((await interceptor.ending()).includes(text), interceptor.end);
+    assert.ok((await interceptor.finalStatus()).includes(text), interceptor.end);
     assertHas(await failure, { failure_source_index: 2 });
   }
 });
@@ -190,7 +205,7 @@ test("an HTLC is not offered within 22 blocks of its expiry, and fails 19 blocks
   interceptor.send({ ...toKey(await interceptor.one()), action: "FAIL" });
   assertHas(await refused, { code: "TEMPORARY_CHANNEL_FAILURE" });
   interceptor.close();
-  assert.equal(await interceptor.ending(), "OK");
+  assert.equal(await interceptor.finalStatus(), "OK");
 });
 
 test("a payment whose client has left begins no more attempts, if it is cancelable", async () => {
@@ -199,7 +214,7 @@ test("a payment whose client has left begins no more attempts, if it is cancelab
     [true, "FAILURE_REASON_CANCELED"],
     [false, "FAILURE_REASON_NO_ROUTE"],
   ] as const) {
-    const states = send(alice, { ...(await bill(carol, { value: 5 })), cancelable });
+    const states = send(alice, { ...(await createInvoice(carol, { value: 5 })), cancelable });
     const request = await interceptor.one();
     states.cancel();
     interceptor.send({ ...toKey(request), action: "FAIL" });
@@ -208,7 +223,7 @@ test("a payment whose client has left begins no more attempts, if it is cancelab
     });
   }
   interceptor.cancel();
-  await interceptor.ending();
+  await interceptor.finalStatus();
 });
 
 test("a private invoice has a hint with the peer's policy, once for each channel", async () => {
@@ -243,7 +258,11 @@ test("a private invoice has a hint with the peer's policy, once for each channel
 });
 
 async function blind(config: lnd.BlindedPathConfigInput, value_msat = 1_000_000, node = dave) {
-  const request = await bill(node, { is_blinded: true, value_msat, blinded_path_config: config });
+  const request = await createInvoice(node, {
+    is_blinded: true,
+    value_msat,
+    blinded_path_config: config,
+  });
   const decoded = await alice.call(ln.DecodePayReq, { pay_req: request.payment_request });
   assert.notEqual(decoded.destination, node.key);
   return { request, paths: decoded.blinded_paths as lnd.BlindedPaymentPathInput[] };
@@ -284,7 +303,7 @@ test("a blinded path sums the policies of its hops, each raised by a tenth, and 
     },
   ]);
   const config = (blinded_path_config: lnd.BlindedPathConfigInput) => ({ blinded_path_config });
-  await dave.refuses(ln.AddInvoice, { is_blinded: true }, [
+  await dave.assertRejects(ln.AddInvoice, { is_blinded: true }, [
     [config({ max_num_paths: 0 }), "max num paths cannot be 0"],
     [
       config({ incoming_channel_list: [hidden.id, second.id] }),
@@ -318,7 +337,7 @@ test("a route over a blinded path shows its whole fee at the first hop, and keep
   ]);
   const none = "unable to find a path";
   const limited = (more: object) => ({ blinded_payment_paths: [{ ...paths[0], ...more }] });
-  await alice.refuses(ln.QueryRoutes, query, [
+  await alice.assertRejects(ln.QueryRoutes, query, [
     [{ fee_limit: { fixed_msat: feeMsat } }, "OK"],
     [{ fee_limit: { fixed_msat: feeMsat - 1 } }, none],
     [limited({ htlc_min_msat: 1_000_000, htlc_max_msat: 1_000_000 }), "OK"],

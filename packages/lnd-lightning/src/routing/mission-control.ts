@@ -13,8 +13,8 @@ export interface PairResult {
 }
 
 /**
- * The history of a node pair: the largest amount that succeeded, and the last that failed. A time
- * of 0 means never.
+ * The history of a node pair: the largest amount that succeeded, and the most recent amount that
+ * failed. A timestamp of 0 means never.
  */
 export interface PairRecord {
   readonly from: string;
@@ -32,12 +32,12 @@ export const apriori = {
   capacityFraction: 0.9999,
 } as const;
 /** The success probability of an amount that has succeeded before. */
-const knownProbability = 0.95;
+const prevSuccessProbability = 0.95;
 const maxPairs = 10_000;
 
 /**
- * Returns an attempt's result for each pair: success up to the node that reported a failure. Local
- * failures are not recorded.
+ * Returns an attempt's result for each node pair. Every pair before the node that reported a
+ * failure counts as a success. Local failures are not recorded.
  */
 export function pairResults(
   { route, failure, status }: PaymentAttempt,
@@ -84,7 +84,7 @@ export class MissionControl {
     this.#count = 0;
   }
 
-  learn(attempt: PaymentAttempt): void {
+  reportResult(attempt: PaymentAttempt): void {
     for (const { from, to, isSuccess, amountMsat } of pairResults(attempt, this.#identity)) {
       const pair = this.pair(from, to) ?? this.#add(from, to);
       if (isSuccess) {
@@ -100,8 +100,8 @@ export class MissionControl {
   }
 
   /**
-   * Estimates an untried pair from the other pairs of its source node. Failures decay with the
-   * half-life.
+   * Estimates the success probability of an edge. An untried pair is estimated from the other pairs
+   * of its source node. Failures decay with the half-life.
    */
   readonly probability: EdgeProbability = ({ from, to, capacityMsat }, amountMsat) => {
     if (from === this.#identity) return 1;
@@ -111,12 +111,13 @@ export class MissionControl {
         ? 2 ** (Math.min(0, failUnixMs - this.#clock.unixNow()) / 1000 / apriori.halfLifeSeconds)
         : 0;
     const history = this.pair(from, to);
-    if (history && hasSucceeded(history)) return knownProbability;
+    if (history && hasSucceeded(history)) return prevSuccessProbability;
     const siblings = [...(this.#pairs.get(from)?.values() ?? [])];
     const successes = siblings.filter(hasSucceeded).length;
     const failures = siblings.reduce((sum, pair) => sum + penalty(pair), 0);
     const untried = apriori.hopProbability * capacityFactor(amountMsat, capacityMsat);
-    const nodeProbability = (untried + successes * knownProbability) / (1 + successes + failures);
+    const nodeProbability =
+      (untried + successes * prevSuccessProbability) / (1 + successes + failures);
     return nodeProbability * (1 - (history ? penalty(history) : 0));
   };
 

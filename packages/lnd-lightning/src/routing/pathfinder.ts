@@ -51,7 +51,10 @@ export function ledgerWithChannels({ ledger }: LightningNetwork): Ledger | undef
   return ledger !== undefined && ledger.channels.length > 0 ? ledger : undefined;
 }
 
-/** Finds routes from a node: over channels, or direct ones while the network has none. */
+/**
+ * Finds routes from a node. While the network has no channels, every route is a direct hop to the
+ * payee.
+ */
 export class Pathfinder {
   readonly #deps: PathfinderDeps;
 
@@ -63,7 +66,7 @@ export class Pathfinder {
     const { blindedPaths = [], records } = query;
     const all =
       blindedPaths.length === 0
-        ? [await this.#findPlain(query)]
+        ? [await this.#findUnblinded(query)]
         : await Promise.all(blindedPaths.map((path) => this.#findBlinded(query, path)));
     const [cheapest] = all
       .filter((found) => typeof found !== "string")
@@ -76,7 +79,7 @@ export class Pathfinder {
    * Builds a route through exactly these nodes, or returns the index of a hop that has no suitable
    * channel.
    */
-  async through(
+  async buildRoute(
     nodes: readonly string[],
     query: Pick<RouteQuery, "amountMsat" | "finalCltvDelta" | "firstChannels">,
   ): Promise<PaymentRoute | number> {
@@ -94,10 +97,10 @@ export class Pathfinder {
     }
     const finalExpiry = blockHeight() + query.finalCltvDelta;
     const built = ledger.buildRoute({ ...query, from, nodes, finalExpiry });
-    return typeof built === "number" ? built : storedRoute(built);
+    return typeof built === "number" ? built : toPaymentRoute(built);
   }
 
-  async #findPlain(query: RouteQuery): Promise<FoundPath> {
+  async #findUnblinded(query: RouteQuery): Promise<FoundPath> {
     const { identity, network, blockHeight } = this.#deps;
     const availableBytes = onionSize.bytes - encodeRecords(query.records ?? {}).length;
     const maxHops = Math.floor(availableBytes / onionSize.hopBytes);
@@ -119,7 +122,7 @@ export class Pathfinder {
     });
     if (found === "noRoute") return "FAILURE_REASON_NO_ROUTE";
     if (found === "insufficientBalance") return "FAILURE_REASON_INSUFFICIENT_BALANCE";
-    return { route: storedRoute(found), probability: found.probability };
+    return { route: toPaymentRoute(found), probability: found.probability };
   }
 
   async #findDirect(query: RouteQuery): Promise<FoundPath> {
@@ -151,7 +154,7 @@ export class Pathfinder {
       query.probability?.(entry, amountMsat) !== 0;
     if (introduction === from || (next !== undefined && !isUsable))
       return "FAILURE_REASON_NO_ROUTE";
-    const found = await this.#findPlain({
+    const found = await this.#findUnblinded({
       ...query,
       to: introduction,
       amountMsat: amountMsat + feeMsat,
@@ -178,7 +181,7 @@ function hintedChannels({ hints = [], to }: RouteQuery): readonly HintedChannel[
   );
 }
 
-function storedRoute({ hops, totalMsat, totalTimeLock }: Route): PaymentRoute {
+function toPaymentRoute({ hops, totalMsat, totalTimeLock }: Route): PaymentRoute {
   return {
     totalMsat: String(totalMsat),
     totalTimeLock,

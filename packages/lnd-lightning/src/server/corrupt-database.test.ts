@@ -1,6 +1,6 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { bill, createChainLab, ln, pay } from "../testing/memory-lab.ts";
+import { createChainLab, createInvoice, ln, pay } from "../testing/memory-lab.ts";
 
 // Other clients of etcd or Postgres can overwrite any value in a node's database.
 for (const garbage of ["", "not json", "null", "{}", "[1]"]) {
@@ -8,8 +8,8 @@ for (const garbage of ["", "not json", "null", "{}", "[1]"]) {
     const lab = await createChainLab();
     const [alice, bob] = [await lab.start(), await lab.start()];
     await lab.open(alice, bob);
-    await pay(alice, await bill(bob, { value: 1000 }));
-    const unpaid = await bill(bob, { value: 1000 });
+    await pay(alice, await createInvoice(bob, { value: 1000 }));
+    const unpaid = await createInvoice(bob, { value: 1000 });
     for (const { store } of [alice, bob]) {
       for (const [key, value] of store.entries) {
         const isRecord = key.startsWith("channeldb") && String(value).startsWith('{"');

@@ -60,8 +60,8 @@ test("a migration delays the start, and a node without peers for neutrino never 
   });
   node.process.overrides.turn({ blockHeight: 7, syncedToChain: true });
   assertHas(await node.call(ln.GetInfo), { block_height: 7, synced_to_chain: true });
-  await node.refuses(ln.ConnectPeer, {}, [[{}, "still in the process of starting"]]);
-  await node.refuses(ln.DisconnectPeer, {}, [[{}, "still in the process of starting"]]);
+  await node.assertRejects(ln.ConnectPeer, {}, [[{}, "still in the process of starting"]]);
+  await node.assertRejects(ln.DisconnectPeer, {}, [[{}, "still in the process of starting"]]);
   await node.call(ln.StopDaemon);
   await clock.advance(1000);
   assert.deepEqual(getExit(node), { code: 0 });
@@ -87,11 +87,11 @@ test("two wallets with the same entropy and root key are the same node and accep
   assert.equal(one.identity_pubkey, other.identity_pubkey);
 
   const node = await run(second.node);
-  await node.refuses(GenSeed, {}, [[{}, "wallet already exists"]]);
-  await node.refuses(InitWallet, first.complete, [
+  await node.assertRejects(GenSeed, {}, [[{}, "wallet already exists"]]);
+  await node.assertRejects(InitWallet, first.complete, [
     [{ cipher_seed_mnemonic: [] }, "already exists"],
   ]);
-  await node.refuses(ChangePassword, { current_password: password, new_password: password }, [
+  await node.assertRejects(ChangePassword, { current_password: password, new_password: password }, [
     [{ new_password: bytes(7) }, "at least 8 characters"],
     [{ current_password: bytes(8) }, "invalid passphrase"],
     [{ new_macaroon_root_key: true }, "add the --stateless_init flag"],
@@ -112,7 +112,7 @@ test("a password change with a new root key replaces the macaroons, and --noseed
   await clock.advance(1000);
   await node.call(ln.GetInfo);
   node.macaroon = old;
-  await node.refuses(ln.GetInfo, {}, [[{}, "signature mismatch"]]);
+  await node.assertRejects(ln.GetInfo, {}, [[{}, "signature mismatch"]]);
 });
 
 const lab = createMemoryLab(clock);
@@ -120,7 +120,7 @@ const running = await lab.start();
 const infoRead = { entity: "info", action: "read" };
 
 test("a baked macaroon works until its root key is deleted", async (context) => {
-  await running.refuses(ln.BakeMacaroon, {}, [
+  await running.assertRejects(ln.BakeMacaroon, {}, [
     [{}, "permission list cannot be empty"],
     [{ permissions: [{ entity: "x", action: "read" }] }, "invalid permission entity"],
     [{ permissions: [{ entity: "info", action: "x" }] }, "invalid permission action. supported"],
@@ -141,7 +141,7 @@ test("a baked macaroon works until its root key is deleted", async (context) => 
   ]) {
     assert.deepEqual(await running.call(ln.CheckMacaroonPermissions, request), { valid: true });
   }
-  await running.refuses(ln.CheckMacaroonPermissions, check, [
+  await running.assertRejects(ln.CheckMacaroonPermissions, check, [
     [{ permissions: [infoRead] }, "at the same time"],
     [{}, "without providing the full method name"],
     [{ fullMethod: "/x/y" }, "no permissions found for full method /x/y"],
@@ -151,19 +151,19 @@ test("a baked macaroon works until its root key is deleted", async (context) => 
     running.call(ln.CheckMacaroonPermissions, { ...check, fullMethod: ln.SendCoins.path }),
     { code: "INVALID_ARGUMENT", message: "permission denied" },
   );
-  await running.refuses(ln.DeleteMacaroonID, {}, [[{}, "cannot be deleted"]]);
+  await running.assertRejects(ln.DeleteMacaroonID, {}, [[{}, "cannot be deleted"]]);
   for (const deleted of [true, false]) {
     assert.deepEqual(await running.call(ln.DeleteMacaroonID, { root_key_id: 9 }), { deleted });
   }
   running.macaroon = macaroon;
   context.after(() => Object.assign(running, { macaroon: undefined }));
-  await running.refuses(ln.GetInfo, {}, [[{}, "root key with id 9 doesn't exist"]]);
+  await running.assertRejects(ln.GetInfo, {}, [[{}, "root key with id 9 doesn't exist"]]);
 });
 
 test("with --no-macaroons calls need none, and none is written or baked", async () => {
   const node = await lab.start("--no-macaroons");
   assert.deepEqual([...node.files.keys()], [`${folder}/channel.backup`]);
-  await node.refuses(ln.ListMacaroonIDs, {}, [[{}, "macaroon authentication disabled"]]);
+  await node.assertRejects(ln.ListMacaroonIDs, {}, [[{}, "macaroon authentication disabled"]]);
 });
 
 test("DebugLevel lists the subsystems, and changes their levels", async () => {
@@ -173,7 +173,7 @@ test("DebugLevel lists the subsystems, and changes their levels", async () => {
   );
   const { sub_systems } = await running.call(ln.DebugLevel, { level_spec: "warn,ARPC=trace" });
   assert.match(sub_systems, /^ACSM=WRN, ARPC=TRC, /);
-  await running.refuses(ln.DebugLevel, {}, [
+  await running.assertRejects(ln.DebugLevel, {}, [
     [{ level_spec: "loud" }, "the specified debug level [loud] is invalid"],
   ]);
 });
@@ -193,16 +193,16 @@ test("a middleware must register in time, with a name and exactly one mode", asy
     [{ custom_macaroon_caveat_name: "four" }, /need to set either/],
     [{ custom_macaroon_caveat_name: "fives" }, /caveat name 'fives': guard/],
   ] as const) {
-    assert.match(await register(registration).ending(), text);
+    assert.match(await register(registration).finalStatus(), text);
   }
   const connect = () => node.bidi(ln.RegisterRPCMiddleware);
   const [silent, closed, confused] = [connect(), connect(), connect()];
   closed.close();
   confused.send({ feedback: {} });
-  assert.match(await closed.ending(), /initial middleware registration message: EOF/);
-  assert.match(await confused.ending(), /invalid initial middleware/);
+  assert.match(await closed.finalStatus(), /initial middleware registration message: EOF/);
+  assert.match(await confused.finalStatus(), /invalid initial middleware/);
   await clock.advance(2000);
-  assert.equal(await silent.ending(), "context deadline exceeded");
+  assert.equal(await silent.finalStatus(), "context deadline exceeded");
 
   // What a read-only middleware offers as a replacement is ignored.
   const watcher = register({ read_only_mode: true });
@@ -219,8 +219,8 @@ test("a middleware must register in time, with a name and exactly one mode", asy
   assert.deepEqual(await guard.take(), []);
   const failing = assert.rejects(node.call(ln.GetInfo), /interceptor RPC client quit/);
   watcher.send({ ref_msg_id: (await watcher.one()).msg_id });
-  assert.match(await watcher.ending(), /unknown middleware message/);
+  assert.match(await watcher.finalStatus(), /unknown middleware message/);
   await failing;
   guard.close();
-  assert.equal(await guard.ending(), "EOF");
+  assert.equal(await guard.finalStatus(), "EOF");
 });

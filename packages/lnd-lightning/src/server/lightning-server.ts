@@ -13,7 +13,7 @@ import {
 } from "@leaderlab/lnd-node";
 import {
   backUpChannelsAtStop,
-  keepBackupFile,
+  keepBackupFileUpdated,
   refreshBackupFile,
 } from "../backup/channel-backup.ts";
 import { unpackBackups } from "../backup/unpack-backups.ts";
@@ -23,12 +23,15 @@ import type { NodeInfo } from "../node/describe-node.ts";
 import { createNodeServices, type NodeServices } from "../node/node-services.ts";
 import { createLndEndpoints } from "../services/lnd-services.ts";
 import type { UsageCounter } from "../versions/api-usage.ts";
-import { asVersion, hasMethod } from "../versions/as-version.ts";
+import { adaptToVersion, hasMethod } from "../versions/as-version.ts";
 import { VersionSchema } from "../versions/version-schema.ts";
 
 /** Options of a node's Lightning server. */
 export interface LightningServerOptions {
-  /** The network through which the node pays and is paid. Default: one with only this node. */
+  /**
+   * The network through which the node sends and receives payments. Default: a network with only
+   * this node.
+   */
   readonly lightning?: LightningNetwork;
   /** Counters that record which parts of lnd's API clients use. Default: none. */
   readonly counters?: readonly UsageCounter[];
@@ -62,7 +65,7 @@ export function createLightningServer(
         describeFlags: () => describeFlags(config),
       })
         .filter(({ method }) => hasMethod(release.api, method.path))
-        .map((endpoint) => asVersion(release.api, endpoint)),
+        .map((endpoint) => adaptToVersion(release.api, endpoint)),
     routerOptions: () => ({
       interceptors: counters.map((counter) => counter.interceptor),
       view: {
@@ -100,7 +103,7 @@ function createHooks(
     onStarting() {
       if (channelBackups) restoreChannels(services, channelBackups, log);
       refresh();
-      void keepBackupFile(streams.backups.subscribe(signal), refresh, log);
+      void keepBackupFileUpdated(streams.backups.subscribe(signal), refresh, log);
     },
     onServing() {
       // An unreachable database must not stop the node here.
@@ -112,7 +115,7 @@ function createHooks(
   };
 }
 
-/** Restores the backups that came with the unlock call. As in lnd, an invalid one is fatal. */
+/** Restores the backups that came with the unlock call. As in lnd, an invalid backup is fatal. */
 function restoreChannels(
   { backup, ledger, identity }: NodeServices,
   backups: ChannelBackups,

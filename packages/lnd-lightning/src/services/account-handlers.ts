@@ -15,7 +15,9 @@ const accountTypes = {
   taproot: "TAPROOT_PUBKEY",
 } as const;
 const kinds = ["nested", "witness", "taproot"] as const;
-/** The BIP 43 purpose of lnd's own keys, which has one account per key family. */
+/**
+ * The BIP 43 purpose under which lnd derives its own keys. Each key family is an account under it.
+ */
 const lndPurpose = 1017;
 const keyFamilyCount = 256;
 /** The version bytes of an extended public key. */
@@ -96,7 +98,7 @@ export function accountHandlers({
     async SignMessageWithAddr({ msg, addr }) {
       const { kind, branch, index } = await find(addr);
       const path = { purpose: purposes[kind], coinType: 0, account: 0 };
-      const secret = getServices().keys.spendKey(path, branch, index);
+      const secret = getServices().keys.addressSecretKey(path, branch, index);
       const { signature, recoveryId } = signDigest(secret, messageDigest(msg));
       const compact = Buffer.concat([Buffer.from([compactHeader + recoveryId]), signature]);
       return { signature: compact.toString("base64") };
@@ -128,8 +130,10 @@ export function accountHandlers({
   }
 }
 
-/** Mirrors: Bitcoin Core's signmessage. */
+/** Returns the digest that is signed for a message. Mirrors: Bitcoin Core's signmessage. */
 function messageDigest(message: Buffer): Buffer {
-  const title = Buffer.from("Bitcoin Signed Message:\n");
-  return sha256(sha256(Buffer.concat([compactSize(title), title, compactSize(message), message])));
+  const prefix = Buffer.from("Bitcoin Signed Message:\n");
+  return sha256(
+    sha256(Buffer.concat([compactSize(prefix), prefix, compactSize(message), message])),
+  );
 }

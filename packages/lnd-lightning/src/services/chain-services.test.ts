@@ -30,9 +30,11 @@ test("a block is found by its height, and its header hashes to its id", async ()
   assert.deepEqual(sha256(sha256(raw_block_header)), block_hash);
   const { raw_block } = await node.call(GetBlock, { block_hash });
   assert.deepEqual(raw_block.subarray(0, 80), raw_block_header);
-  await node.refuses(GetBlockHash, {}, [[{ block_height: block_height + 1 }, "out of range"]]);
+  await node.assertRejects(GetBlockHash, {}, [
+    [{ block_height: block_height + 1 }, "out of range"],
+  ]);
   assertHas(await node.call(ln.GetInfo), { block_height, num_peers: 0, synced_to_graph: false });
-  await node.refuses(GetBlock, {}, [[{ block_hash: bytes(32) }, "block not found"]]);
+  await node.assertRejects(GetBlock, {}, [[{ block_hash: bytes(32) }, "block not found"]]);
 });
 
 test("a subscriber to blocks gets the tip, or what it has missed, and then each new one", async () => {
@@ -44,9 +46,9 @@ test("a subscriber to blocks gets the tip, or what it has missed, and then each 
   assertHas(await fresh.take(), [{ height: top + 1, hash: reversed(lab.ledger.chain.tip.hash) }]);
   assertHas(await behind.take(), [{ height: top - 1 }, { height: top }, { height: top + 1 }]);
   fresh.cancel();
-  assert.equal(await fresh.ending(), "OK");
+  assert.equal(await fresh.finalStatus(), "OK");
   await lab.restart(node);
-  assert.equal(await behind.ending(), "chain notifier shutting down");
+  assert.equal(await behind.finalStatus(), "chain notifier shutting down");
 });
 
 test("a confirmation is reported at the wanted depth, for a transaction or a script", async () => {
@@ -72,7 +74,7 @@ test("a confirmation is reported at the wanted depth, for a transaction or a scr
   assertHas(await register({}).one(), { conf: { block_height: height } });
   assert.deepEqual([await tooLate.take(), await deepest.take()], [[], []]);
   assert.deepEqual([byId.end, deepest.end], [undefined, undefined]);
-  await node.refuses(notifier.RegisterConfirmationsNtfn, {}, [
+  await node.assertRejects(notifier.RegisterConfirmationsNtfn, {}, [
     [{ num_confs: 0 }, "between 1 and 144"],
     [{ num_confs: 145 }, "between 1 and 144"],
   ]);
@@ -129,7 +131,7 @@ test("a node without a chain knows one empty block, and has no coins, peers or c
   for (const stream of silent) {
     assert.deepEqual([await stream.take(), stream.end], [[], undefined]);
     stream.cancel();
-    assert.equal(await stream.ending(), "OK");
+    assert.equal(await stream.finalStatus(), "OK");
   }
   assertHas(await lone.call(ln.GetInfo), {
     synced_to_chain: false,
@@ -154,7 +156,9 @@ test("a node without a chain knows one empty block, and has no coins, peers or c
   assertHas(await lone.call(ln.PendingChannels), { pending_open_channels: [] });
   assertHas(await lone.call(kit.ListLeases), { locked_utxos: [] });
   assertHas(await lone.call(kit.ListSweeps), { transaction_ids: { transaction_ids: [] } });
-  await lone.refuses(ln.SendCoins, {}, [[{ addr: foreignAddress }, "insufficient funds"]]);
-  await lone.refuses(kit.LeaseOutput, {}, [[{}, "LeaseOutput is not simulated"]]);
-  await lone.refuses(ln.ConnectPeer, {}, [[{ addr: { pubkey: foreignKey } }, "not simulated"]]);
+  await lone.assertRejects(ln.SendCoins, {}, [[{ addr: foreignAddress }, "insufficient funds"]]);
+  await lone.assertRejects(kit.LeaseOutput, {}, [[{}, "LeaseOutput is not simulated"]]);
+  await lone.assertRejects(ln.ConnectPeer, {}, [
+    [{ addr: { pubkey: foreignKey } }, "not simulated"],
+  ]);
 });

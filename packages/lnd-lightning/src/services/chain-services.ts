@@ -61,7 +61,7 @@ export function createChainKit({ getNodeInfo, getServices }: HandlerDeps): Imple
 /** Creates the ChainNotifier service, which streams blocks, confirmations and spends. */
 export function createChainNotifier({ getNodeInfo, getServices }: HandlerDeps): Implementation {
   /** Subscribes to new blocks until the call ends or the node shuts down. */
-  const blocks = (call: AbortSignal) => {
+  const subscribeBlocks = (call: AbortSignal) => {
     const { streams, stopping } = getServices();
     return untilStopped(streams.blocks, { call, stopping, shutdownMessage });
   };
@@ -69,7 +69,7 @@ export function createChainNotifier({ getNodeInfo, getServices }: HandlerDeps): 
     async *RegisterBlockEpochNtfn({ hash, height }, call) {
       const { ledger } = getServices();
       const { tip, isSyncedToChain } = getNodeInfo();
-      const newBlocks = blocks(call.signal);
+      const newBlocks = subscribeBlocks(call.signal);
       if (hash.length > 0 && ledger !== undefined) {
         for await (const missed of partsInTurns(ledger.chain.blocksAfter(height))) {
           for (const block of missed) yield { hash: hashBytes(block.hash), height: block.height };
@@ -86,24 +86,25 @@ export function createChainNotifier({ getNodeInfo, getServices }: HandlerDeps): 
         throw new LndError("confirmationCount", maxConfirmations);
       const { ledger } = getServices();
       if (ledger === undefined) return yield* emptyStreamUntil(call.signal);
-      const newBlocks = blocks(call.signal);
+      const newBlocks = subscribeBlocks(call.signal);
       const hasTxid = txid.some((byte) => byte !== 0);
       const find = () =>
         hasTxid
           ? ledger.chain.transaction(hashText(txid))
           : findPayment(ledger, script.toString("hex"), height_hint);
-      const isDone = (found: ChainTransaction | undefined) =>
+      const isConfirmed = (found: ChainTransaction | undefined) =>
         found?.height !== undefined && ledger.chain.tip.height - found.height + 1 >= num_confs;
-      if (!isDone(find())) for await (const _block of newBlocks) if (isDone(find())) break;
+      if (!isConfirmed(find()))
+        for await (const _block of newBlocks) if (isConfirmed(find())) break;
       const found = find();
-      if (found !== undefined && isDone(found))
+      if (found !== undefined && isConfirmed(found))
         yield { conf: describeConfirmed(found, ledger, include_block) };
       yield* emptyStreamUntil(call.signal);
     },
     async *RegisterSpendNtfn({ outpoint, script, height_hint }, call) {
       const { ledger } = getServices();
       if (ledger === undefined) return yield* emptyStreamUntil(call.signal);
-      const newBlocks = blocks(call.signal);
+      const newBlocks = subscribeBlocks(call.signal);
       const find = () => findSpend(ledger, outpoint, script.toString("hex"), height_hint);
       if (find() === undefined)
         for await (const _block of newBlocks) if (find() !== undefined) break;
@@ -131,7 +132,7 @@ function findPayment(
 function describeConfirmed(
   { raw, txid, height = 0 }: ChainTransaction,
   ledger: Ledger,
-  hasBlock: boolean,
+  includeBlock: boolean,
 ): lnd.chainrpc.ConfDetailsInput {
   const block = ledger.chain.blockAt(height) as ChainBlock;
   return {
@@ -139,13 +140,13 @@ function describeConfirmed(
     block_hash: hashBytes(block.hash),
     block_height: height,
     tx_index: block.transactions.findIndex((tx) => tx.txid === txid),
-    ...(hasBlock && { raw_block: ledger.encode(block) }),
+    ...(includeBlock && { raw_block: ledger.encode(block) }),
   };
 }
 
 /**
- * Finds the confirmed transaction that spends an outpoint or, without one, the first that spends
- * from a script.
+ * Finds the confirmed transaction that spends an outpoint. If no outpoint is given, finds the first
+ * transaction that spends from the script.
  */
 function findSpend(
   ledger: Ledger,

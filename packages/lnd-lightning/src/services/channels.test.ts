@@ -4,9 +4,9 @@ import { sha256 } from "@leaderlab/lnd-node/crypto";
 import { assertHas } from "@leaderlab/lnd-node/testing";
 import * as lnd from "@leaderlab/proto/lnd";
 import {
-  bill,
   bytes,
   createChainLab,
+  createInvoice,
   foreignKey,
   hex,
   invoices,
@@ -71,7 +71,7 @@ test("each side sees a channel with its own balance first; the funder pays the c
     { base_scid: first.id, aliases: channels[0]?.alias_scids ?? [] },
     { base_scid: hidden.id },
   ]);
-  await alice.refuses(ln.ListChannels, {}, [
+  await alice.assertRejects(ln.ListChannels, {}, [
     [{ active_only: true, inactive_only: true }, "either `active_only`"],
     [{ public_only: true, private_only: true }, "either `public_only`"],
     [{ peer: bytes(1) }, "invalid vertex length of 1"],
@@ -114,7 +114,7 @@ test("a private channel is only in the graphs of its two sides", async () => {
     channels: [],
     node: { addresses: [{ network: "tcp", addr: "10.0.0.3:9735" }] },
   });
-  await bob.refuses(ln.GetNodeInfo, { pub_key: carol.key }, [
+  await bob.assertRejects(ln.GetNodeInfo, { pub_key: carol.key }, [
     [{ include_auth_proof: true }, "depends on include_channels"],
     [{ pub_key: "02" }, "invalid vertex string length of 2"],
     [{ pub_key: foreignKey }, "unable to find node"],
@@ -124,7 +124,7 @@ test("a private channel is only in the graphs of its two sides", async () => {
     node1_pub,
     node2_pub,
   });
-  await bob.refuses(ln.GetChanInfo, {}, [
+  await bob.assertRejects(ln.GetChanInfo, {}, [
     [{}, "specify either chan_id or chan_point"],
     [{ chan_id: hidden.id }, "edge not found"],
     [{ chan_id: 1 }, "edge not found"],
@@ -133,7 +133,7 @@ test("a private channel is only in the graphs of its two sides", async () => {
 
 test("a forward is in the history and the fee report of the node between, for a day, a week and a month", async () => {
   const at = lab.nowUnix();
-  assertHas(await pay(alice, await bill(carol, { value: 50_000 })), { fee_msat: "1050" });
+  assertHas(await pay(alice, await createInvoice(carol, { value: 50_000 })), { fee_msat: "1050" });
   const history = async (request: lnd.ForwardingHistoryRequestInput, node = bob) =>
     (await node.call(ln.ForwardingHistory, request)).forwarding_events;
   assertHas(await history({ peer_alias_lookup: true }), [
@@ -203,7 +203,7 @@ test("a held payment is unsettled on both sides of each channel, and blocks a co
     unsettled_remote_balance: { sat: "2000", msat: "2000000" },
     custom_channel_data: Buffer.of(2, 0, 0, 0),
   });
-  await alice.refuses(ln.CloseChannel, { channel_point: first.point }, [
+  await alice.assertRejects(ln.CloseChannel, { channel_point: first.point }, [
     [{}, "number of active htlcs: 1"],
     [{ channel_point: undefined }, "must specify channel point"],
     [{ channel_point: onward.point }, "channel not found"],
@@ -218,7 +218,7 @@ test("a held payment is unsettled on both sides of each channel, and blocks a co
 
 test("a policy is accepted up to each of its limits, and the graph's subscribers see it", async () => {
   const base = { chan_point: first.point, time_lock_delta: 24 };
-  await bob.refuses(ln.UpdateChannelPolicy, base, [
+  await bob.assertRejects(ln.UpdateChannelPolicy, base, [
     [{ chan_point: undefined }, "unknown scope"],
     [{ fee_rate: 1, fee_rate_ppm: 1 }, "both FeeRate and FeeRatePpm"],
     [{ fee_rate: 9.999999e-7 }, "fee rate of 9.999999e-07 is too small"],
@@ -267,7 +267,7 @@ test("a policy is accepted up to each of its limits, and the graph's subscribers
     const [changed] = (await graph.one()).channel_updates;
     assert.equal(changed?.routing_policy?.disabled, action === "DISABLE");
   }
-  await alice.refuses(router.UpdateChanStatus, {}, [[{}, "channel not found"]]);
+  await alice.assertRejects(router.UpdateChanStatus, {}, [[{}, "channel not found"]]);
 });
 
 test("an announcement reports each change, and survives a restart without flags", async () => {
@@ -276,7 +276,7 @@ test("an announcement reports each change, and survives a restart without flags"
     { action: "ADD", address: "10.0.0.4" },
     { action: "REMOVE", address: "10.0.0.3:9735" },
   ] as const;
-  await carol.refuses(UpdateNodeAnnouncement, {}, [
+  await carol.assertRejects(UpdateNodeAnnouncement, {}, [
     [{ color: "#3399FF" }, "unable to detect any new values"],
     [{ color: "red" }, "unable to parse color"],
     [{ alias: "x".repeat(33) }, "max is 32, got 33"],
@@ -306,19 +306,19 @@ test("peers exchange custom messages, and their channels are inactive while they
     bob.stream(ln.SubscribeCustomMessages),
   ];
   const message = { peer: bob.keyBytes, type: 32_768, data: bytes(2) };
-  await alice.refuses(ln.SendCustomMessage, message, [
+  await alice.assertRejects(ln.SendCustomMessage, message, [
     [{ type: 32_767 }, "type below 32768"],
     [{ peer: hex(foreignKey) }, "peer is not connected"],
   ]);
   await alice.call(ln.SendCustomMessage, message);
   assert.deepEqual(await messages.one(), { ...message, peer: alice.keyBytes });
-  await alice.refuses(ln.ConnectPeer, {}, [
+  await alice.assertRejects(ln.ConnectPeer, {}, [
     [{}, "need: lnc pubkeyhash@hostname"],
     [{ addr: { pubkey: alice.key } }, "connection to self"],
     [{ addr: { pubkey: bob.key, host: "bob" } }, `already connected to peer: ${bob.key}@bob:9735`],
     [{ addr: { pubkey: foreignKey, host: "x:1" } }, "dial tcp x:1: connect: connection refused"],
   ]);
-  await alice.refuses(ln.DisconnectPeer, {}, [
+  await alice.assertRejects(ln.DisconnectPeer, {}, [
     [{ pub_key: "x" }, "unable to decode pubkey bytes"],
     [{ pub_key: "02" }, "unable to parse pubkey"],
     [{ pub_key: foreignKey }, "is not connected"],
@@ -348,7 +348,9 @@ test("peers exchange custom messages, and their channels are inactive while they
     synced_to_chain: true,
     wallet_synced: true,
   });
-  await alice.refuses(ln.CloseChannel, {}, [[{ channel_point: first.point }, "peer is offline"]]);
+  await alice.assertRejects(ln.CloseChannel, {}, [
+    [{ channel_point: first.point }, "peer is offline"],
+  ]);
   await bob.process.kill();
   await alice.call(ln.ConnectPeer, { addr: { pubkey: bob.key }, perm: true });
   await lab.restart(bob);

@@ -73,7 +73,7 @@ test("a pending channel counts down its confirmations, and is in the backup unti
     await verify({ single_chan_backups: { chan_backups: [{ chan_backup }] } }),
     all.slice(2),
   );
-  await alice.refuses(ln.VerifyChanBackup, {}, [
+  await alice.assertRejects(ln.VerifyChanBackup, {}, [
     [{}, "must be specified"],
     [{ multi_chan_backup: multi, single_chan_backups: singles }, "but not both"],
     [{ single_chan_backups: singles }, "only one Single"],
@@ -82,13 +82,15 @@ test("a pending channel counts down its confirmations, and is in the backup unti
     [{ multi_chan_backup: { multi_chan_backup: bytes(23) } }, "at least 24 bytes"],
     [{ multi_chan_backup: { multi_chan_backup: bytes(24) } }, "authentication failed"],
   ]);
-  await alice.refuses(ln.AbandonChannel, { channel_point: point }, [
+  await alice.assertRejects(ln.AbandonChannel, { channel_point: point }, [
     [{}, "only available in dev builds"],
     [{ pending_funding_shim_only: true }, "is not externally funded"],
     [{ i_know_what_i_am_doing: true, channel_point: undefined }, "empty outpoint"],
   ]);
   await alice.call(ln.AbandonChannel, { channel_point: point, i_know_what_i_am_doing: true });
-  await alice.refuses(ln.ExportChannelBackup, {}, [[{ chan_point: point }, "unable to find"]]);
+  await alice.assertRejects(ln.ExportChannelBackup, {}, [
+    [{ chan_point: point }, "unable to find"],
+  ]);
   assertHas((await alice.call(ln.ClosedChannels)).channels, [
     { close_type: "ABANDONED", closing_tx_hash: "0".repeat(64), settled_balance: "0" },
   ]);
@@ -99,7 +101,7 @@ test("a forced close waits for a block, then for its delay; only the closer's co
   const txid = Buffer.from((await closing.one()).close_pending?.txid ?? [])
     .reverse()
     .toString("hex");
-  await carol.refuses(ln.CloseChannel, {}, [
+  await carol.assertRejects(ln.CloseChannel, {}, [
     [{ channel_point: hidden.point, force: true }, "already"],
   ]);
   const pending = (node: MemoryNode, include_raw_tx = false) =>

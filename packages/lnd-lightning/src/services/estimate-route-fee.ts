@@ -37,7 +37,10 @@ export async function estimateRouteFee(
   return describeFee(route);
 }
 
-/** Sends a payment with a random hash. If it is the payee that rejects it, the route works. */
+/**
+ * Probes a route by sending a payment with a random hash. If the rejection comes from the payee,
+ * the route works.
+ */
 async function probe(
   { network, payments, invoiceDeps }: NodeServices,
   request: routerrpc.RouteFeeRequest,

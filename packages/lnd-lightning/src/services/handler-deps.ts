@@ -15,7 +15,7 @@ export interface HandlerDeps {
   getNodeInfo(): NodeInfo;
   /** Returns the node's services. Throws an `LndError` until the wallet is unlocked. */
   getServices(): NodeServices;
-  /** Begins a graceful shutdown, after the current call has been answered. */
+  /** Begins a graceful shutdown, after the response to the current call has been sent. */
   requestShutdown(): void;
   readonly middleware: MiddlewareChain;
   readonly release: LndRelease;

@@ -10,31 +10,31 @@ export const inactiveServices = [
     },
   }),
   implement(lnd.watchtowerClient, {
-    ListTowers: noTowers,
-    Stats: noTowers,
-    Policy: noTowers,
-    AddTower: noTowers,
-    RemoveTower: noTowers,
-    DeactivateTower: noTowers,
-    TerminateSession: noTowers,
-    GetTowerInfo: noTowers,
+    ListTowers: throwTowerClientInactive,
+    Stats: throwTowerClientInactive,
+    Policy: throwTowerClientInactive,
+    AddTower: throwTowerClientInactive,
+    RemoveTower: throwTowerClientInactive,
+    DeactivateTower: throwTowerClientInactive,
+    TerminateSession: throwTowerClientInactive,
+    GetTowerInfo: throwTowerClientInactive,
   }),
   implement(lnd.neutrinoKit, {
-    Status: noNeutrino,
-    AddPeer: noNeutrino,
-    DisconnectPeer: noNeutrino,
-    IsBanned: noNeutrino,
-    GetBlockHeader: noNeutrino,
-    GetBlock: noNeutrino,
-    GetCFilter: noNeutrino,
-    GetBlockHash: noNeutrino,
+    Status: throwNeutrinoInactive,
+    AddPeer: throwNeutrinoInactive,
+    DisconnectPeer: throwNeutrinoInactive,
+    IsBanned: throwNeutrinoInactive,
+    GetBlockHeader: throwNeutrinoInactive,
+    GetBlock: throwNeutrinoInactive,
+    GetCFilter: throwNeutrinoInactive,
+    GetBlockHash: throwNeutrinoInactive,
   }),
 ];
 
-function noTowers(): never {
+function throwTowerClientInactive(): never {
   throw new LndError("watchtowerClientInactive");
 }
 
-function noNeutrino(): never {
+function throwNeutrinoInactive(): never {
   throw new LndError("neutrinoInactive");
 }

@@ -4,8 +4,8 @@ import { sha256 } from "@leaderlab/lnd-node/crypto";
 import { assertHas } from "@leaderlab/lnd-node/testing";
 import type * as lnd from "@leaderlab/proto/lnd";
 import {
-  bill,
   bytes,
+  createInvoice,
   createMemoryLab,
   foreignAddress,
   foreignKey,
@@ -28,16 +28,16 @@ async function hold(value: number, more: lnd.invoicesrpc.AddHoldInvoiceRequestIn
 }
 
 test("invoices and payments are listed by index, time and state, from either end", async () => {
-  await payee.refuses(ln.LookupInvoice, {}, [[{}, "there are no existing invoices"]]);
+  await payee.assertRejects(ln.LookupInvoice, {}, [[{}, "there are no existing invoices"]]);
   const start = lab.nowUnix();
-  await pay(payer, await bill(payee, { value: 1 }));
+  await pay(payer, await createInvoice(payee, { value: 1 }));
   await lab.clock.advance(1000);
   const [canceled, held] = [await hold(2), await hold(3)];
   await payee.call(invoices.CancelInvoice, { payment_hash: canceled.hash });
   await pay(payer, canceled.request);
   await lab.clock.advance(1000);
   await pay(payer, held.request);
-  await bill(payee, { value: 4 });
+  await createInvoice(payee, { value: 4 });
   for (const [request, added, paid] of [
     [{}, [1, 2, 3, 4], [1, 2, 3]],
     [{ index_offset: 1, max: 1 }, [2], [2]],
@@ -72,8 +72,8 @@ test("invoices and payments are listed by index, time and state, from either end
     });
   }
   const noTime = { creation_date_start: 5, creation_date_end: 5 };
-  await payee.refuses(ln.ListInvoices, {}, [[noTime, "must be before end date"]]);
-  await payer.refuses(ln.ListPayments, {}, [[noTime, "must be before end date"]]);
+  await payee.assertRejects(ln.ListInvoices, {}, [[noTime, "must be before end date"]]);
+  await payer.assertRejects(ln.ListPayments, {}, [[noTime, "must be before end date"]]);
   assertHas(await payer.call(ln.ListPayments, { count_total_payments: true, omit_hops: true }), {
     total_num_payments: "3",
     payments: [
@@ -89,11 +89,11 @@ test("invoices and payments are listed by index, time and state, from either end
     Number.parseInt((await payer.call(ln.DeleteAllPayments, request)).status, 10);
   const left = async () =>
     (await payer.call(ln.ListPayments, { include_incomplete: true })).payments;
-  await payer.refuses(ln.DeleteAllPayments, {}, [
+  await payer.assertRejects(ln.DeleteAllPayments, {}, [
     [{}, "at least one of the options"],
     [{ all_payments: true, failed_htlcs_only: true }, "cannot be set to true while"],
   ]);
-  await payer.refuses(ln.DeletePayment, {}, [
+  await payer.assertRejects(ln.DeletePayment, {}, [
     [{}, "invalid hash length of 0"],
     [{ payment_hash: bytes(32) }, "non bucket element"],
     [{ payment_hash: held.hash }, "has inflight HTLCs"],
@@ -142,7 +142,7 @@ test("an invoice is checked in lnd's order, and shows the terms that it was give
   const hint = {
     hop_hints: [{ node_id: foreignKey, chan_id: "7", fee_base_msat: 1, cltv_expiry_delta: 65_535 }],
   };
-  await payee.refuses(ln.AddInvoice, {}, [
+  await payee.assertRejects(ln.AddInvoice, {}, [
     [{ value: 1, value_msat: 1 }, "mutually exclusive"],
     [{ value: -1 }, "cannot be negative"],
     [{ value_msat: -1 }, "cannot be negative"],
@@ -213,16 +213,16 @@ test("an invoice is checked in lnd's order, and shows the terms that it was give
     assertHas(await payee.call(invoices.LookupInvoiceV2, { payment_addr }), shown);
     assertHas(await payer.call(ln.DecodePayReq, { pay_req: payment_request }), { num_msat: "0" });
   }
-  await payee.refuses(invoices.LookupInvoiceV2, {}, [
+  await payee.assertRejects(invoices.LookupInvoiceV2, {}, [
     [{}, "invoice ref must be set"],
     [{ payment_hash: bytes(1) }, "unable to parse pay hash"],
     [{ payment_hash: bytes(32) }, "unable to locate invoice"],
     [{ set_id: bytes(32) }, "unable to locate invoice"],
   ]);
-  await payee.refuses(ln.LookupInvoice, {}, [
+  await payee.assertRejects(ln.LookupInvoice, {}, [
     [{ r_hash: bytes(1) }, "exactly 32 bytes, is instead 1"],
   ]);
-  await payee.refuses(invoices.CancelInvoice, {}, [
+  await payee.assertRejects(invoices.CancelInvoice, {}, [
     [{}, "invalid hash length of 0"],
     [{ payment_hash: bytes(32) }, "unable to locate invoice"],
   ]);
@@ -231,7 +231,7 @@ test("an invoice is checked in lnd's order, and shows the terms that it was give
 test("an invoice can be paid until the second that it expires; after that it counts as canceled", async () => {
   const { preimage, request } = await hold(6, { expiry: 1 });
   const until = new Date((lab.nowUnix() + 1) * 1000).toISOString().slice(0, 19).replace("T", " ");
-  await payee.refuses(invoices.SettleInvoice, {}, [
+  await payee.assertRejects(invoices.SettleInvoice, {}, [
     [{ preimage }, "invoice still open"],
     [{ preimage: bytes(32, 99) }, "unable to locate invoice"],
   ]);
@@ -239,10 +239,12 @@ test("an invoice can be paid until the second that it expires; after that it cou
   assertHas(await pay(payer, request), {
     failure_reason: "FAILURE_REASON_INCORRECT_PAYMENT_DETAILS",
   });
-  await payee.refuses(invoices.SettleInvoice, {}, [[{ preimage }, "invoice already canceled"]]);
+  await payee.assertRejects(invoices.SettleInvoice, {}, [
+    [{ preimage }, "invoice already canceled"],
+  ]);
   await lab.clock.advance(1000);
   assert.equal(
-    await send(payer, request).ending(),
+    await send(payer, request).finalStatus(),
     `invoice expired. Valid until ${until} +0000 UTC`,
   );
 });

@@ -43,7 +43,10 @@ export function createInvoicesService({ getServices }: HandlerDeps): Implementat
     HtlcModifier: (responses, call) => getServices().htlcModifier.serve(responses, call.signal),
     async *SubscribeSingleInvoice({ r_hash }, call) {
       const { invoices, network } = getServices();
-      for await (const invoice of invoices.follow(readHash(r_hash).toString("hex"), call.signal)) {
+      for await (const invoice of invoices.subscribe(
+        readHash(r_hash).toString("hex"),
+        call.signal,
+      )) {
         yield describeInvoice(invoice, network);
       }
     },

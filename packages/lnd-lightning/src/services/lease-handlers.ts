@@ -2,7 +2,7 @@ import type { Outpoint, OwnCoin } from "@leaderlab/ledger";
 import { LndError } from "@leaderlab/lnd-node";
 import type * as lnd from "@leaderlab/proto/lnd";
 import type { Handlers } from "@leaderlab/rpc";
-import { type OnChain, onChain } from "../node/on-chain.ts";
+import { type OnChainServices, requireLedger } from "../node/on-chain.ts";
 import { formatOutpoint } from "../onchain/coins.ts";
 import { readOutpoint } from "../onchain/read-spending.ts";
 import type { HandlerDeps } from "./handler-deps.ts";
@@ -23,22 +23,22 @@ export function leaseHandlers({
 }: HandlerDeps): Handlers<lnd.walletrpc.WalletKitService> {
   return {
     LeaseOutput({ id, outpoint, expiration_seconds }) {
-      const services = onChain(getServices(), "LeaseOutput");
+      const services = requireLedger(getServices(), "LeaseOutput");
       const { ledger, coins } = services;
       if (id.length !== lockIdBytes || id.every((byte) => byte === 0)) throw new LndError("lockId");
       const owner = id.toString("hex");
       if (owner === internalLockId) throw new LndError("reservedLockId");
       const point = readOutpoint(outpoint);
-      return coins.exclusively(async () => {
+      return coins.withCoinSelectLock(async () => {
         if (!(await coins.list()).some((entry) => isSameOutpoint(entry, point)))
           throw new LndError("outputNotFound");
         if ((ledger.leases.of(point)?.id ?? owner) !== owner) throw new LndError("outputLocked");
-        const lease = lock(services, point, owner, Number(expiration_seconds));
+        const lease = leaseOutput(services, point, owner, Number(expiration_seconds));
         return { expiration: Math.floor(lease.untilMs / 1000) };
       });
     },
     ReleaseOutput({ id, outpoint }) {
-      const { ledger, coins } = onChain(getServices(), "ReleaseOutput");
+      const { ledger, coins } = requireLedger(getServices(), "ReleaseOutput");
       if (id.length !== lockIdBytes) throw new LndError("lockId");
       const point = readOutpoint(outpoint);
       if (!coins.watches(ledger.chain.outputOf(point)?.script ?? ""))
@@ -62,8 +62,8 @@ export function leaseHandlers({
 }
 
 /** Leases an output. 0 seconds means lnd's default duration. */
-export function lock(
-  { ledger, invoiceDeps }: OnChain,
+export function leaseOutput(
+  { ledger, invoiceDeps }: OnChainServices,
   outpoint: Outpoint,
   id: string,
   seconds: number,
@@ -89,6 +89,6 @@ export function describeLease(
   };
 }
 
-export function isSameOutpoint(one: Outpoint, other: Outpoint): boolean {
-  return one.txid === other.txid && one.index === other.index;
+export function isSameOutpoint(a: Outpoint, b: Outpoint): boolean {
+  return a.txid === b.txid && a.index === b.index;
 }

@@ -8,8 +8,8 @@ import { createRouterService } from "./router.ts";
 import { createSubservers } from "./subservers.ts";
 
 /**
- * Returns the endpoints of every lnd version, starting with the node's built-in ones. An endpoint
- * without a handler fails like an unknown method, after the state and macaroon checks.
+ * Returns the endpoints of every lnd version, starting with the node's built-in endpoints. An
+ * endpoint without a handler fails like an unknown method, after the state and macaroon checks.
  */
 export function createLndEndpoints(
   builtIn: readonly Endpoint[],

@@ -3,8 +3,8 @@ import { test } from "node:test";
 import { sha256 } from "@leaderlab/lnd-node/crypto";
 import { assertHas } from "@leaderlab/lnd-node/testing";
 import {
-  bill,
   bytes,
+  createInvoice,
   createMemoryLab,
   foreignKey,
   hex,
@@ -27,12 +27,12 @@ async function hold(value: number) {
 
 test("a request to pay names either an invoice or a node with an amount and a hash", async () => {
   const [fixed, open, amp] = [
-    await bill(payee, { value: 1 }),
-    await bill(payee, {}),
-    await bill(payee, { is_amp: true }),
+    await createInvoice(payee, { value: 1 }),
+    await createInvoice(payee, {}),
+    await createInvoice(payee, { is_amp: true }),
   ];
   const direct = { dest: payee.keyBytes, amt: 1, payment_hash: bytes(32) };
-  await payer.refuses(router.SendPaymentV2, {}, [
+  await payer.assertRejects(router.SendPaymentV2, {}, [
     [{ ...fixed, dest: bytes(1) }, "dest and payment_request"],
     [{ ...fixed, payment_hash: bytes(1) }, "payment_hash and payment_request"],
     [{ ...fixed, final_cltv_delta: 1 }, "final_cltv_delta and payment_request"],
@@ -67,7 +67,7 @@ test("a request to pay names either an invoice or a node with an amount and a ha
     assertHas(await pay(payer, { ...direct, ...request }), { status: "FAILED", failure_reason });
   }
   assertHas(await pay(payer, { ...open, amt_msat: 1500 }), { status: "SUCCEEDED", value_sat: "1" });
-  assert.equal(await send(payer, { ...open, amt: 1 }).ending(), "invoice is already paid");
+  assert.equal(await send(payer, { ...open, amt: 1 }).finalStatus(), "invoice is already paid");
 });
 
 test("each change of a payment reaches its trackers once, and HTLC events reach both nodes", async () => {
@@ -81,7 +81,7 @@ test("each change of a payment reaches its trackers once, and HTLC events reach 
     { htlcs: [] },
     { htlcs: [{ status: "IN_FLIGHT", resolve_time_ns: "0" }] },
   ]);
-  assert.equal(await send(payer, request).ending(), "payment is in transition");
+  assert.equal(await send(payer, request).finalStatus(), "payment is in transition");
   const all = payer.stream(router.TrackPayments);
   const final = payer.stream(router.TrackPaymentV2, {
     payment_hash: hash,
@@ -132,7 +132,7 @@ test("each change of a payment reaches its trackers once, and HTLC events reach 
     },
     { final_htlc_event: { settled: false } },
   ]);
-  await payer.refuses(router.TrackPaymentV2, {}, [
+  await payer.assertRejects(router.TrackPaymentV2, {}, [
     [{}, "invalid hash length of 0"],
     [{ payment_hash: bytes(32, 99) }, "isn't initiated"],
   ]);
@@ -193,10 +193,12 @@ test("keysend and AMP payments create their own invoices", async () => {
 test("a modifier gets one HTLC at a time, and those that it leaves unanswered are refused", async () => {
   const modifier = payee.bidi(invoices.HtlcModifier);
   await modifier.take();
-  assert.match(await payee.bidi(invoices.HtlcModifier).ending(), /already connected/);
+  assert.match(await payee.bidi(invoices.HtlcModifier).finalStatus(), /already connected/);
   const payments = [];
   for (const value of [1, 2, 3, 4]) {
-    payments.push(send(payer, { ...(await bill(payee, { value })), no_inflight_updates: true }));
+    payments.push(
+      send(payer, { ...(await createInvoice(payee, { value })), no_inflight_updates: true }),
+    );
   }
   modifier.send({ circuit_key: { ...(await modifier.one()).exit_htlc_circuit_key } });
   assertHas(await modifier.one(), { exit_htlc_amt: "2000" });
@@ -216,7 +218,7 @@ test("without channels a route has one hop and no fee, and a payment waits for a
     total_time_lock: 81,
     hops: [{ mpp_record, tlv_payload: true }],
   });
-  await payer.refuses(router.BuildRoute, build, [
+  await payer.assertRejects(router.BuildRoute, build, [
     [{ hop_pubkeys: [] }, "no hops specified"],
     [{ hop_pubkeys: [payee.keyBytes, payer.keyBytes] }, "node index 1"],
     [{ outgoing_chan_id: 1 }, "node index 0"],
@@ -224,7 +226,7 @@ test("without channels a route has one hop and no fee, and a payment waits for a
   ]);
   const unknown = { ...route, hops: [{ pub_key: foreignKey, chan_id: 1, amt_to_forward_msat: 1 }] };
   const request = { payment_hash: bytes(32, 77), route: unknown };
-  await payer.refuses(router.SendToRouteV2, request, [
+  await payer.assertRejects(router.SendToRouteV2, request, [
     [{ route: undefined }, "no routes provided"],
     [{ payment_hash: bytes(1) }, "invalid hash length of 1"],
     [{ skip_temp_err: true }, "cannot skip temp error"],
@@ -248,7 +250,7 @@ test("without channels a route has one hop and no fee, and a payment waits for a
 test("the payment calls of lnd 0.19 check their own fields, and report failures as states", async () => {
   const old = await lab.start("--sim.version=0.19");
   const direct = { dest_string: payee.key, amt: 1, payment_hash_string: "aa" };
-  await old.refuses(ln.SendPaymentSync, direct, [
+  await old.assertRejects(ln.SendPaymentSync, direct, [
     [{ dest_string: "02" }, "invalid key length"],
     [{ payment_addr: bytes(1) }, "invalid payment address length"],
     [{ fee_limit: { fixed: -1 } }, "cannot be negative"],
@@ -262,8 +264,8 @@ test("the payment calls of lnd 0.19 check their own fields, and report failures 
   assertHas(await old.stream(router.TrackPayment, { payment_hash }).one(), {
     state: "FAILED_INCORRECT_PAYMENT_DETAILS",
   });
-  const request = { ...(await bill(payee, { value: 1 })), max_parts: 1 };
-  await old.refuses(router.SendPayment, request, [[{ max_parts: 2 }, "use SendPaymentV2"]]);
+  const request = { ...(await createInvoice(payee, { value: 1 })), max_parts: 1 };
+  await old.assertRejects(router.SendPayment, request, [[{ max_parts: 2 }, "use SendPaymentV2"]]);
   assertHas((await old.stream(router.SendPayment, request).take()).at(-1), { state: "SUCCEEDED" });
   assertHas(await old.call(ln.SendPaymentSync, request), {
     payment_error: "invoice is already paid",
@@ -277,7 +279,7 @@ test("the payment calls of lnd 0.19 check their own fields, and report failures 
   });
   routes.send({});
   assert.deepEqual(
-    [await routes.ending(), payments.end],
+    [await routes.finalStatus(), payments.end],
     ["unable to send, no route provided", "OK"],
   );
 });

@@ -2,14 +2,14 @@ import type { FundedPsbt } from "@leaderlab/ledger";
 import { LndError, type NodeKeys, rethrowAs, wrapError } from "@leaderlab/lnd-node";
 import type * as lnd from "@leaderlab/proto/lnd";
 import type { Handlers } from "@leaderlab/rpc";
-import { type OnChain, onChain } from "../node/on-chain.ts";
+import { type OnChainServices, requireLedger } from "../node/on-chain.ts";
 import {
   type CoinSelectionOptions,
   formatOutpoint,
   hardened,
   type SpendParams,
 } from "../onchain/coins.ts";
-import { planFunding } from "../onchain/plan-funding.ts";
+import { checkFunding } from "../onchain/plan-funding.ts";
 import {
   readCoinSelection,
   readOutpoint,
@@ -21,12 +21,12 @@ import {
   describeLease,
   internalLockId,
   isSameOutpoint,
-  lock,
+  leaseOutput,
   lockIdBytes,
 } from "./lease-handlers.ts";
 import { checkAccount } from "./lightning/chain-handlers.ts";
 
-type Choice = CoinSelectionOptions & Pick<SpendParams, "changeKind">;
+type FundingOptions = CoinSelectionOptions & Pick<SpendParams, "changeKind">;
 
 /** Returns WalletKit's PSBT handlers. */
 export function psbtHandlers({
@@ -34,46 +34,48 @@ export function psbtHandlers({
 }: HandlerDeps): Handlers<lnd.walletrpc.WalletKitService> {
   return {
     FundPsbt(request) {
-      const services = onChain(getServices(), "FundPsbt");
+      const services = requireLedger(getServices(), "FundPsbt");
       const { coin_select, custom_lock_id, change_type, max_fee_ratio } = request;
       if (request.fees === undefined) throw new LndError("noPsbtFee");
       if (![0, lockIdBytes].includes(custom_lock_id.length)) throw new LndError("customLockId");
       checkAccount(request.account);
-      const choice: Choice = {
+      const selection: FundingOptions = {
         ...readCoinSelection(request, services.channelSettings),
         changeKind: change_type === "CHANGE_ADDRESS_TYPE_P2TR" ? "taproot" : "witness",
       };
       const id = custom_lock_id.toString("hex") || internalLockId;
       const seconds = Number(request.lock_expiration_seconds);
-      return services.coins.exclusively(async () => {
+      return services.coins.withCoinSelectLock(async () => {
         const { psbt, coins, changeIndex } =
           coin_select === undefined
-            ? await fundFromWallet(services, readTemplate(request, services), choice)
-            : await addCoins(services, coin_select, choice, max_fee_ratio);
+            ? await fundFromWallet(services, readTemplate(request, services), selection)
+            : await addCoins(services, coin_select, selection, max_fee_ratio);
         return {
           funded_psbt: psbt,
           change_output_index: changeIndex,
-          locked_utxos: coins.map((coin) => describeLease(coin, lock(services, coin, id, seconds))),
+          locked_utxos: coins.map((coin) =>
+            describeLease(coin, leaseOutput(services, coin, id, seconds)),
+          ),
         };
       });
     },
     async SignPsbt({ funded_psbt }) {
-      const { ledger, coins, keys } = onChain(getServices(), "SignPsbt");
+      const { ledger, coins, keys } = requireLedger(getServices(), "SignPsbt");
       const { spent } = wrapError("psbtUnreadable", () => readPsbt(funded_psbt, ledger));
       if (spent.includes(undefined))
         throw new LndError("inputWithoutUtxo", spent.indexOf(undefined));
-      const coinOf = await coins.owned();
+      const coinOf = await coins.createCoinLookup();
       const { psbt, signed } = wrapError("psbtUnsigned", () =>
         ledger.psbt.sign(funded_psbt, coinOf, (path, key) => findPrivateKey(keys, path, key)),
       );
       return { signed_psbt: psbt, signed_inputs: signed };
     },
     async FinalizePsbt({ funded_psbt, account }) {
-      const { ledger, coins } = onChain(getServices(), "FinalizePsbt");
+      const { ledger, coins } = requireLedger(getServices(), "FinalizePsbt");
       const { isFinal } = wrapError("psbtUnreadable", () => readPsbt(funded_psbt, ledger));
       if (isFinal) throw new LndError("psbtComplete");
       checkAccount(account);
-      const coinOf = await coins.owned();
+      const coinOf = await coins.createCoinLookup();
       const { psbt, transaction } = wrapError("psbtUnfinished", () =>
         ledger.psbt.finalize(ledger.psbt.sign(funded_psbt, coinOf).psbt),
       );
@@ -84,7 +86,7 @@ export function psbtHandlers({
 
 function readTemplate(
   { psbt, raw }: lnd.walletrpc.FundPsbtRequest,
-  { ledger, network }: OnChain,
+  { ledger, network }: OnChainServices,
 ): Uint8Array {
   if (psbt !== undefined) return psbt;
   if (raw === undefined) throw new LndError("noPsbtTemplate");
@@ -95,20 +97,22 @@ function readTemplate(
   return wrapError("psbtTemplate", () => ledger.psbt.create(template));
 }
 
-/** Funds a PSBT with exactly its own inputs, or selects coins if it has none. */
+/**
+ * Funds a PSBT with exactly the inputs that it already has, or selects coins if it has no inputs.
+ */
 async function fundFromWallet(
-  services: OnChain,
+  services: OnChainServices,
   psbt: Uint8Array,
-  choice: Choice,
+  selection: FundingOptions,
 ): Promise<FundedPsbt> {
   const { inputs, outputs } = wrapError("psbtTemplate", () => readPsbt(psbt, services.ledger));
   if (inputs.length + outputs.length === 0) rethrowAs("psbtFunds")(new LndError("psbtEmpty"));
-  const available = await services.coins.available(choice.minConfirmations);
+  const available = await services.coins.listAvailable(selection.minConfirmations);
   const missing = inputs.findIndex(
     (input) => !available.some((coin) => isSameOutpoint(coin, input)),
   );
   if (missing >= 0) throw new LndError("psbtInput", missing);
-  const params = { ...choice, outputs, from: inputs, isAll: inputs.length > 0 };
+  const params = { ...selection, outputs, from: inputs, isAll: inputs.length > 0 };
   return fund(services, params, { psbt, isSorted: true }).catch(
     rethrowAs(params.isAll ? "psbtFunds" : "psbtWithoutCoins"),
   );
@@ -119,9 +123,9 @@ async function fundFromWallet(
  * rest.
  */
 async function addCoins(
-  services: OnChain,
+  services: OnChainServices,
   template: lnd.walletrpc.PsbtCoinSelect,
-  choice: Choice,
+  selection: FundingOptions,
   maxFeeRatio: number,
 ): Promise<FundedPsbt> {
   const { ledger, coins } = services;
@@ -131,8 +135,8 @@ async function addCoins(
   if (changeIndex === undefined && add === undefined) throw new LndError("noChangeOutput");
   if (changeIndex !== undefined && outputs[changeIndex] === undefined)
     throw new LndError("changeIndexRange", changeIndex);
-  const available = await coins.available(choice.minConfirmations);
-  const coinOf = await coins.owned();
+  const available = await coins.listAvailable(selection.minConfirmations);
+  const coinOf = await coins.createCoinLookup();
   const given = inputs.map((input, index) => {
     if (available.some((coin) => isSameOutpoint(coin, input)))
       throw new LndError("inputNotLocked", formatOutpoint(input));
@@ -140,21 +144,21 @@ async function addCoins(
     if (output === undefined) throw new LndError("inputWeightUnknown");
     return output;
   });
-  const params = { ...choice, outputs, given, changeIndex };
-  await planFunding(coins, params, maxFeeRatio || undefined).catch(rethrowAs("psbtCoinSelection"));
+  const params = { ...selection, outputs, given, changeIndex };
+  await checkFunding(coins, params, maxFeeRatio || undefined).catch(rethrowAs("psbtCoinSelection"));
   return fund(services, params, { psbt, isSorted: false }).catch(rethrowAs("psbtCoinSelection"));
 }
 
 async function fund(
-  { ledger, coins }: OnChain,
+  { ledger, coins }: OnChainServices,
   params: SpendParams,
   template: { readonly psbt: Uint8Array; readonly isSorted: boolean },
 ): Promise<FundedPsbt> {
   const rawOf = (txid: string) => ledger.chain.transaction(txid)?.raw;
-  return ledger.psbt.fund(await coins.order(params), {
+  return ledger.psbt.fund(await coins.prepareSpend(params), {
     ...template,
     rawOf,
-    coinOf: await coins.owned(),
+    coinOf: await coins.createCoinLookup(),
   });
 }
 
@@ -170,6 +174,6 @@ function findPrivateKey(
   if (branch !== 0 && branch !== 1) return undefined;
   const keyPath = [{ purpose, coinType, account }, branch, index] as const;
   return Buffer.from(publicKey).equals(keys.addressKey(...keyPath))
-    ? keys.spendKey(...keyPath)
+    ? keys.addressSecretKey(...keyPath)
     : undefined;
 }

@@ -45,9 +45,10 @@ async function buildRoute(
   const { outgoing_chan_id: firstChannel } = request;
   if (request.hop_pubkeys.length === 0) throw new LndError("noHops");
   const nodes = request.hop_pubkeys.map(readVertex);
-  // These are only validated, because lnd uses them for custom channels alone.
+  // The first-hop records are validated but not used, because lnd needs them only for custom
+  // channels.
   readRecords(request.first_hop_custom_records, "firstHopRecordType");
-  const route = await paths.through(nodes, {
+  const route = await paths.buildRoute(nodes, {
     amountMsat: BigInt(request.amt_msat),
     finalCltvDelta: request.final_cltv_delta & 0xffff || defaultCltvDelta,
     ...(firstChannel !== "0" && { firstChannels: [firstChannel] }),
@@ -84,5 +85,5 @@ function sendToRoute(
     isManual: true,
   };
   if (skip_temp_err && paymentAddr === "") throw new LndError("skipWithoutParts");
-  return payments.sendOver(payment, { route, hash }, skip_temp_err);
+  return payments.sendToRoute(payment, { route, hash }, skip_temp_err);
 }

@@ -50,7 +50,7 @@ export function createRouterService(deps: HandlerDeps): Implementation {
       for await (const htlc of events) {
         // Clients look up a payment as soon as its HTLC settles, and expect it to have succeeded.
         if (htlc.type === "SEND" && htlc.change.kind === "settle") {
-          await payments.untilEnded(sha256Hex(htlc.change.preimage), call.signal);
+          await payments.waitUntilFinal(sha256Hex(htlc.change.preimage), call.signal);
         }
         yield describeHtlc(htlc, invoiceDeps.clock.unixNow());
       }

@@ -4,7 +4,7 @@ import * as lnd from "@leaderlab/proto/lnd";
 import { type Implementation, implement } from "@leaderlab/rpc";
 import { schnorr, secp256k1 } from "@noble/curves/secp256k1.js";
 import { parsePublicKey } from "../encoding/parse-public-key.ts";
-import { inContext } from "../signer/in-context.ts";
+import { withErrorContext } from "../signer/in-context.ts";
 import { inputHandlers } from "../signer/input-handlers.ts";
 import { musigHandlers } from "../signer/musig-handlers.ts";
 import {
@@ -32,7 +32,7 @@ export function createSigner({ getServices }: HandlerDeps): Implementation {
     VerifyMessage: (request) => ({ valid: verifyMessage(request) }),
     DeriveSharedKey({ ephemeral_pubkey: key, key_loc, key_desc }) {
       if (key.length === 0) throw new LndError("noEphemeralKey");
-      const other = inContext("error in ephemeral pubkey", () => parseCompressedKey(key));
+      const other = withErrorContext("error in ephemeral pubkey", () => parseCompressedKey(key));
       if (key_loc !== null && key_desc !== null) throw new LndError("keyLocatorTwice");
       const { keys } = getServices();
       const secret = key_desc
@@ -73,11 +73,13 @@ function verifyMessage(request: lnd.signrpc.VerifyMessageReq): boolean {
   if (!is_schnorr_sig && tag.length > 0) throw new LndError("tagWithoutSchnorr");
   const digest = hashMessage(msg, tag);
   const parseKey = is_schnorr_sig ? parseXOnlyKey : parsePublicKey;
-  const key = inContext("unable to parse pubkey", () => parseKey(pubkey));
+  const key = withErrorContext("unable to parse pubkey", () => parseKey(pubkey));
   if (is_schnorr_sig) {
-    return inContext("can't parse Schnorr signature", () => schnorr.verify(signature, digest, key));
+    return withErrorContext("can't parse Schnorr signature", () =>
+      schnorr.verify(signature, digest, key),
+    );
   }
-  const parsed = inContext("failed to decode signature", () =>
+  const parsed = withErrorContext("failed to decode signature", () =>
     secp256k1.Signature.fromBytes(signature, "der"),
   );
   return verifyDigest(Buffer.from(parsed.toBytes()), digest, key);
@@ -99,7 +101,7 @@ function scanFamily(
   if (key_loc === null) throw new LndError("descriptorWithoutLocator");
   if (raw_key_bytes.length === 0) return getPrivateKey(keys, key_loc);
   if (key_loc.key_index !== 0) throw new LndError("keyAndIndex");
-  const target = inContext("error in raw pubkey", () => parseCompressedKey(raw_key_bytes));
+  const target = withErrorContext("error in raw pubkey", () => parseCompressedKey(raw_key_bytes));
   for (let key_index = 0; key_index < maxScannedKeys; key_index += 1) {
     const secret = getPrivateKey(keys, { ...key_loc, key_index });
     if (target.equals(keys.familyPublicKey(key_loc.key_family, key_index))) return secret;

@@ -9,7 +9,7 @@ import { sweepLabel } from "../onchain/sweeper.ts";
 import type { HandlerDeps } from "./handler-deps.ts";
 import { describeOutpoint } from "./lightning/chain-handlers.ts";
 
-/** Mirrors: lnd sweep.DefaultDeadlineDelta. */
+/** The default deadline of a sweep, in blocks. Mirrors: lnd sweep.DefaultDeadlineDelta. */
 const defaultDeadline = 1008;
 const witnessTypes = {
   witness: "WITNESS_KEY_HASH",
@@ -22,7 +22,8 @@ export function sweepHandlers({
   getServices,
 }: HandlerDeps): Handlers<lnd.walletrpc.WalletKitService> {
   return {
-    BumpFee: (request) => getServices().coins.exclusively(() => bumpFee(getServices(), request)),
+    BumpFee: (request) =>
+      getServices().coins.withCoinSelectLock(() => bumpFee(getServices(), request)),
     PendingSweeps: () => ({
       pending_sweeps: (getServices().sweeper?.pending ?? []).map((sweep) => ({
         outpoint: describeOutpoint(sweep.coin),
@@ -60,25 +61,25 @@ async function bumpFee(
 ): Promise<lnd.walletrpc.BumpFeeResponseInput> {
   const outpoint = readOutpoint(request.outpoint);
   const { rate, budget, delta, isImmediate } = readBump(request);
-  const before = sweeper?.of(outpoint);
-  const coin = before?.coin ?? (await coins.owned())(outpoint);
+  const existing = sweeper?.find(outpoint);
+  const coin = existing?.coin ?? (await coins.createCoinLookup())(outpoint);
   if (!coin || !ledger || !sweeper) throw new LndError("foreignOutput");
   if (coin.height !== undefined) throw new LndError("bumpConfirmed");
   const { height } = ledger.chain.tip;
-  sweeper.offer({
+  sweeper.register({
     coin,
     isImmediate,
-    script: before?.script ?? (await coins.newChangeScript()),
-    requestedRate: rate || (before?.requestedRate ?? 0n),
-    budget: budget || (before?.budget ?? coin.amount / 2n),
-    deadline: delta > 0 ? height + delta : (before?.deadline ?? height + defaultDeadline),
+    script: existing?.script ?? (await coins.newChangeScript()),
+    requestedRate: rate || (existing?.requestedRate ?? 0n),
+    budget: budget || (existing?.budget ?? coin.amount / 2n),
+    deadline: delta > 0 ? height + delta : (existing?.deadline ?? height + defaultDeadline),
   });
   return {
-    status: `Successfully registered ${before ? "rbf-tx with" : "CPFP-tx with the"} sweeper`,
+    status: `Successfully registered ${existing ? "rbf-tx with" : "CPFP-tx with the"} sweeper`,
   };
 }
 
-/** Mirrors: lnd walletrpc validateBumpFeeRequest. */
+/** Validates a BumpFee request. Mirrors: lnd walletrpc validateBumpFeeRequest. */
 function readBump(request: lnd.walletrpc.BumpFeeRequest) {
   const {
     sat_per_byte,

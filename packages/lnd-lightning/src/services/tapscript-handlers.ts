@@ -64,8 +64,8 @@ function readMerkleRoot({
 }
 
 /**
- * Computes a script tree's root: leaves are paired, an odd one joins the last pair, and branches
- * are merged through a queue. Mirrors: btcd AssembleTaprootScriptTree.
+ * Computes a script tree's root. Leaves are paired, a leftover leaf joins the last pair, and the
+ * branches are merged through a queue. Mirrors: btcd AssembleTaprootScriptTree.
  */
 function treeRoot(leaves: readonly Buffer[]): Buffer {
   if (leaves.length === 1) return leaves[0] as Buffer;

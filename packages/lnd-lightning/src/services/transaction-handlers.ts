@@ -1,7 +1,7 @@
 import { LndError } from "@leaderlab/lnd-node";
 import type * as lnd from "@leaderlab/proto/lnd";
 import type { Handlers } from "@leaderlab/rpc";
-import { onChain } from "../node/on-chain.ts";
+import { requireLedger } from "../node/on-chain.ts";
 import { sumAmounts } from "../onchain/coins.ts";
 import { describeTransaction } from "../onchain/describe-transaction.ts";
 import { readCoinSelection, readLabel, readTransaction } from "../onchain/read-spending.ts";
@@ -19,33 +19,33 @@ export function transactionHandlers({
       return describeTransaction(found, { ...getServices(), ledger });
     },
     async PublishTransaction({ tx_hex, label }) {
-      const { ledger, coins } = onChain(getServices(), "PublishTransaction");
+      const { ledger, coins } = requireLedger(getServices(), "PublishTransaction");
       if (tx_hex.length === 0) throw new LndError("nothingToPublish");
       const transaction = readTransaction(tx_hex, ledger);
       const unsigned = ledger.findUnsignedInput(transaction);
       if (unsigned >= 0) throw new LndError("fundingUnsigned", unsigned);
-      await coins.exclusively(async () => coins.publish(transaction, readLabel(label)));
+      await coins.withCoinSelectLock(async () => coins.publish(transaction, readLabel(label)));
       return {};
     },
     async SendOutputs(request) {
       const { coins, channelSettings } = getServices();
       if (request.outputs.length === 0) throw new LndError("noOutputsToCreate");
-      const choice = readCoinSelection(request, channelSettings);
+      const selection = readCoinSelection(request, channelSettings);
       const outputs = request.outputs.map(({ value, pk_script }) => ({
         amount: BigInt(value),
         script: pk_script.toString("hex"),
       }));
-      const remaining = sumAmounts(await coins.available(0)) - sumAmounts(outputs);
+      const remaining = sumAmounts(await coins.listAvailable(0)) - sumAmounts(outputs);
       if (remaining < coins.reserve) throw new LndError("outputsOverReserve");
-      const { raw } = await coins.send({ ...choice, outputs }, readLabel(request.label));
+      const { raw } = await coins.send({ ...selection, outputs }, readLabel(request.label));
       return { raw_tx: raw };
     },
     async LabelTransaction({ txid, label, overwrite }) {
       if (label === "") throw new LndError("noLabel");
       const { ledger, identity, coins } = getServices();
       const id = Buffer.from(txid).reverse().toString("hex");
-      const isOwn = (await coins.history()).some((tx) => tx.txid === id);
-      if (ledger === undefined || !isOwn) throw new LndError("unknownTransaction");
+      const isWalletTransaction = (await coins.history()).some((tx) => tx.txid === id);
+      if (ledger === undefined || !isWalletTransaction) throw new LndError("unknownTransaction");
       if (ledger.labelOf(identity, id) !== "" && !overwrite) {
         throw new LndError("transactionLabelled");
       }

@@ -61,7 +61,7 @@ test("a transaction shows what the wallet gained or lost, its fee, and which par
   await news.take();
   lab.ledger.fund(toScript(foreignAddress), 5000n);
   assert.deepEqual(await news.take(), []);
-  await node.refuses(kit.GetTransaction, {}, [[{ txid: "00" }, "transaction not found"]]);
+  await node.assertRejects(kit.GetTransaction, {}, [[{ txid: "00" }, "transaction not found"]]);
 });
 
 test("transactions and coins are selected by height, confirmations and offset", async () => {
@@ -94,7 +94,7 @@ test("transactions and coins are selected by height, confirmations and offset", 
   assertHas((await node.call(ln.ListUnspent, { min_confs: 3, max_confs: 9 })).utxos, [
     { address_type: "NESTED_PUBKEY_HASH", confirmations: "3" },
   ]);
-  await node.refuses(kit.ListUnspent, {}, [
+  await node.assertRejects(kit.ListUnspent, {}, [
     [{ unconfirmed_only: true, min_confs: 1 }, "must be zero if unconfirmed_only"],
     [{ unconfirmed_only: true, max_confs: 1 }, "must be zero if unconfirmed_only"],
     [{ min_confs: -1 }, "min confirmations must be >= 0"],
@@ -107,13 +107,15 @@ test("transactions and coins are selected by height, confirmations and offset", 
   assert.deepEqual(balance.account_balance, { default: balances });
   assertHas(await node.call(ln.WalletBalance, { min_confs: 3 }), { confirmed_balance: "1000" });
   assertHas(await node.call(ln.WalletBalance, { account: "imported" }), { total_balance: "0" });
-  await node.refuses(ln.WalletBalance, {}, [[{ account: "x" }, "account name 'x' not found"]]);
+  await node.assertRejects(ln.WalletBalance, {}, [
+    [{ account: "x" }, "account name 'x' not found"],
+  ]);
 });
 
 test("a request to send coins is checked before anything is spent", async () => {
   const node = await lab.start();
   const { outpoint, txid } = await lab.fund(node, 100_000);
-  await node.refuses(ln.SendCoins, toForeign, [
+  await node.assertRejects(ln.SendCoins, toForeign, [
     [{ sat_per_byte: 1, sat_per_vbyte: 1 }, "SatPerByte or SatPerVByte"],
     [{ sat_per_byte: 1, target_conf: 1 }, "fee preference conflict"],
     [{ min_confs: -1 }, "must be a non-negative number"],
@@ -132,8 +134,8 @@ test("a request to send coins is checked before anything is spent", async () => 
     [{ outpoints: [{ ...outpoint, output_index: 9 }] }, `not eligible for spending: ${txid}:9`],
     [{ outpoints: [{}] }, "TxidBytes and TxidStr are both unspecified"],
   ]);
-  await node.refuses(ln.SendMany, {}, [[{}, "at least one output must be specified"]]);
-  await node.refuses(kit.SendOutputs, {}, [
+  await node.assertRejects(ln.SendMany, {}, [[{}, "at least one output must be specified"]]);
+  await node.assertRejects(kit.SendOutputs, {}, [
     [{}, "at least one output to create"],
     [{ outputs: [{ value: 100_001, pk_script: foreignScript }] }, "insufficient reserves"],
     [{ outputs: [{ value: 100_000, pk_script: foreignScript }] }, "insufficient funds available"],
@@ -164,7 +166,7 @@ test("a fee estimate takes the largest coin, or exactly the named ones, and spen
   assert.equal((await getInputs({ inputs: [small.outpoint, large.outpoint] })).length, 2);
   assertHas(await node.call(ln.EstimateFee, request), { sat_per_vbyte: "1" });
   assertHas(await node.call(kit.EstimateFee, { conf_target: 1 }), { sat_per_kw: "253" });
-  await node.refuses(kit.EstimateFee, {}, [[{}, "must be greater than 0"]]);
+  await node.assertRejects(kit.EstimateFee, {}, [[{}, "must be greater than 0"]]);
 
   const outpoints = [small.outpoint, large.outpoint];
   const { txid } = await node.call(ln.SendCoins, { ...toForeign, outpoints });
@@ -183,7 +185,7 @@ test("outputs may carry data, and a transaction gets a label once unless it is o
     { output_type: "SCRIPT_TYPE_NON_STANDARD", address: "", is_our_address: false },
   );
   assert.equal(dest_addresses.length, 1);
-  await node.refuses(kit.LabelTransaction, { txid: reversed(txid), label: "new" }, [
+  await node.assertRejects(kit.LabelTransaction, { txid: reversed(txid), label: "new" }, [
     [{ label: "" }, "with empty label"],
     [{ txid: bytes(32) }, "transaction not found"],
     [{}, "already labelled"],
@@ -209,7 +211,7 @@ test("a lease holds a coin for its owner until it expires or is released", async
   const unknown = { ...outpoint, output_index: 9 };
   const lease = await node.call(kit.LeaseOutput, { id, outpoint });
   assert.equal(+lease.expiration, lab.nowUnix() + 600);
-  await node.refuses(kit.LeaseOutput, { id, outpoint }, [
+  await node.assertRejects(kit.LeaseOutput, { id, outpoint }, [
     [{ id: bytes(31) }, "id must be 32 random bytes"],
     [{ id: bytes(32, 0) }, "id must be 32 random bytes"],
     [{ id: lndsOwn }, "reserved id cannot be used"],
@@ -217,7 +219,7 @@ test("a lease holds a coin for its owner until it expires or is released", async
     [{ outpoint: unknown }, "unknown output"],
     [{ id: bytes(32) }, "output already locked"],
   ]);
-  await node.refuses(kit.ReleaseOutput, { id, outpoint }, [
+  await node.assertRejects(kit.ReleaseOutput, { id, outpoint }, [
     [{ id: bytes(31) }, "id must be 32 random bytes"],
     [{ outpoint: unknown }, "unknown output"],
     [{ id: bytes(32) }, "output unlock not alowed"],
@@ -247,7 +249,7 @@ test("a PSBT is funded with the requested change and lock, and published only wh
   const node = await lab.start();
   const { outpoint } = await lab.fund(node, 100_000);
   const request = { raw: { outputs: { [foreignAddress]: 10_000 } }, sat_per_vbyte: 2 };
-  await node.refuses(kit.FundPsbt, request, [
+  await node.assertRejects(kit.FundPsbt, request, [
     [{ sat_per_vbyte: undefined }, "fee definition missing"],
     [{ custom_lock_id: bytes(1) }, "custom lock ID must be exactly 32 bytes"],
     [{ account: "x" }, "account name 'x' not found"],
@@ -271,7 +273,7 @@ test("a PSBT is funded with the requested change and lock, and published only wh
     });
     const parts = lab.ledger.psbt.read(funded.funded_psbt);
     assert.equal(parts.outputs[funded.change_output_index]?.script.length, 2 * changeBytes);
-    await node.refuses(kit.FundPsbt, request, [[{}, "insufficient funds"]]);
+    await node.assertRejects(kit.FundPsbt, request, [[{}, "insufficient funds"]]);
     await node.call(kit.ReleaseOutput, { id: bytes(32), outpoint });
     const signed = await node.call(kit.FinalizePsbt, funded);
     return { ...funded, ...signed, unsigned: parts.unsigned };
@@ -279,14 +281,14 @@ test("a PSBT is funded with the requested change and lock, and published only wh
   const first = await fund({ lock_expiration_seconds: 7 }, 22);
   const second = await fund({ change_type: "CHANGE_ADDRESS_TYPE_P2TR" }, 34);
   assertHas(first.locked_utxos, [{ expiration: String(lab.nowUnix() + 7) }]);
-  await node.refuses(kit.FinalizePsbt, first, [
+  await node.assertRejects(kit.FinalizePsbt, first, [
     [{ funded_psbt: first.signed_psbt }, "already fully signed"],
     [{ funded_psbt: hex("70736274ff01") }, "error parsing PSBT: Invalid PSBT serialization format"],
     [{ account: "x" }, "account name 'x' not found"],
   ]);
   await node.call(kit.PublishTransaction, { tx_hex: first.raw_final_tx, label: "mine" });
   assert.equal((await shown(node, lab.ledger.read(first.raw_final_tx).txid)).label, "mine");
-  await node.refuses(kit.PublishTransaction, {}, [
+  await node.assertRejects(kit.PublishTransaction, {}, [
     [{}, "must provide a transaction"],
     [{ tx_hex: bytes(1) }, "unexpected EOF"],
     [{ tx_hex: second.unsigned }, "input 0 has no signature data"],
@@ -304,7 +306,7 @@ test("coin_select needs outputs, a place for change, locked inputs and a bearabl
     lab.ledger.psbt.create({ inputs, outputs });
   const [psbt, own] = [makePsbt([]), { txid, index: outpoint.output_index }];
   const foreign = makePsbt([{ txid, index: 9 }]);
-  await node.refuses(kit.FundPsbt, { coin_select: { psbt, add: true }, sat_per_vbyte: 2 }, [
+  await node.assertRejects(kit.FundPsbt, { coin_select: { psbt, add: true }, sat_per_vbyte: 2 }, [
     [{ coin_select: { psbt: makePsbt([own], []), add: true } }, "no outputs specified"],
     [{ coin_select: { psbt } }, "unknown change output type"],
     [{ coin_select: { psbt, existing_output_index: 1 } }, "index out of range: 1"],
@@ -315,7 +317,7 @@ test("coin_select needs outputs, a place for change, locked inputs and a bearabl
     [{ max_fee_ratio: 0.001 }, "exceeds max fee (0.00000099 BTC)"],
     [{ sat_per_vbyte: 200 }, "with max fee ratio of 0.20"],
   ]);
-  await node.refuses(kit.SignPsbt, {}, [
+  await node.assertRejects(kit.SignPsbt, {}, [
     [{ funded_psbt: foreign }, "input (index=0) doesn't"],
     [{ funded_psbt: hex("70736274ff01") }, "error parsing PSBT: Invalid PSBT serialization format"],
   ]);
@@ -330,14 +332,14 @@ test("a sweep waits for the next block unless it is immediate, and is listed unt
   const [node, payer] = [await lab.start(), await lab.start()];
   const confirmed = await lab.fund(payer, 100_000);
   const { address } = await node.call(ln.NewAddress, { type: "TAPROOT_PUBKEY" });
-  await payer.refuses(kit.BumpFee, { outpoint: confirmed.outpoint }, [
+  await payer.assertRejects(kit.BumpFee, { outpoint: confirmed.outpoint }, [
     [{ sat_per_byte: 1, sat_per_vbyte: 1 }, "SatPerByte or SatPerVbyte"],
     [{ sat_per_byte: 1, target_conf: 1 }, "TargetConf or SatPerVbyte"],
     [{ force: true, immediate: true }, "Force or Immediate"],
     [{ deadline_delta: 1 }, "budget must be set"],
     [{}, "unable to bump fee of a confirmed transaction"],
   ]);
-  await node.refuses(kit.BumpFee, {}, [[{ outpoint: confirmed.outpoint }, "doesn't belong"]]);
+  await node.assertRejects(kit.BumpFee, {}, [[{ outpoint: confirmed.outpoint }, "doesn't belong"]]);
   await payer.call(ln.SendCoins, { addr: address, amount: 50_000 });
   const outpoint = { ...(await node.call(kit.ListUnspent)).utxos[0]?.outpoint };
   const bump = async (request: lnd.walletrpc.BumpFeeRequestInput) =>
@@ -388,10 +390,10 @@ test("the reserve is 10,000 satoshis for each public channel, up to ten of them"
   await lab.open(node, peer);
   assert.deepEqual(await Promise.all([0, 8, 10].map(reserve)), [10_000, 90_000, 100_000]);
   const total = +(await node.call(ln.WalletBalance)).total_balance;
-  await node.refuses(ln.SendCoins, toForeign, [
+  await node.assertRejects(ln.SendCoins, toForeign, [
     [{ amount: total - 9000 }, "reserved wallet balance invalidated"],
   ]);
-  await node.refuses(kit.SendOutputs, {}, [
+  await node.assertRejects(kit.SendOutputs, {}, [
     [{ outputs: [{ value: total - 9999, pk_script: foreignScript }] }, "insufficient reserves"],
   ]);
 });

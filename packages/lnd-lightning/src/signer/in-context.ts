@@ -1,7 +1,7 @@
 import { LndError } from "@leaderlab/lnd-node";
 
 /** Runs `step`, and converts any error to an `LndError` whose message starts with `context`. */
-export function inContext<T>(context: string, step: () => T): T {
+export function withErrorContext<T>(context: string, step: () => T): T {
   try {
     return step();
   } catch (error) {

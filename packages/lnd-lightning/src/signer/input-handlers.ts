@@ -6,7 +6,7 @@ import type { Handlers } from "@leaderlab/rpc";
 import { ripemd160 } from "@noble/hashes/legacy.js";
 import type { NodeServices } from "../node/node-services.ts";
 import type { IssuedAddress } from "../onchain/addresses.ts";
-import { inContext } from "./in-context.ts";
+import { withErrorContext } from "./in-context.ts";
 import {
   addressPrivateKey,
   addTweak,
@@ -66,7 +66,7 @@ async function readInputs(request: signrpc.SignReq): Promise<readonly Input[]> {
   if (raw_tx_bytes.length === 0) throw new LndError("signNoTransaction");
   if (sign_descs.length === 0) throw new LndError("signNoDescriptors");
   const { sighasherOf } = await import("@leaderlab/ledger/signing");
-  const tx = inContext("unable to decode tx", () => sighasherOf(raw_tx_bytes));
+  const tx = withErrorContext("unable to decode tx", () => sighasherOf(raw_tx_bytes));
   if (![0, tx.inputsLength].includes(spentOutputs.length)) throw new LndError("prevOutputCount");
   return sign_descs.map(({ output, ...descriptor }) => {
     const index = descriptor.input_index;
@@ -95,7 +95,7 @@ function checkMethod({ sign_method: method, script }: Input): void {
 function signInput(input: Input, base: Uint8Array): Uint8Array {
   const { witness_script: script, single_tweak, double_tweak, tap_tweak } = input;
   const revoked = () =>
-    inContext("invalid double_tweak", () => revocationSecret(base, double_tweak));
+    withErrorContext("invalid double_tweak", () => revocationSecret(base, double_tweak));
   const secret = addTweak(double_tweak.length > 0 ? revoked() : base, single_tweak);
   switch (input.sign_method) {
     case "SIGN_METHOD_WITNESS_V0":
@@ -144,7 +144,7 @@ function taprootDigest(
   if (!taprootSighashTypes.includes(sighash)) throw new LndError("taprootSighashType", sighash);
   const scripts = spentOutputs.map(({ pk_script }) => pk_script);
   const values = spentOutputs.map(({ value }) => BigInt(value));
-  return inContext("error signing taproot output", () =>
+  return withErrorContext("error signing taproot output", () =>
     tx.preimageWitnessV1(input_index, scripts, sighash, values, undefined, leaf),
   );
 }

@@ -2,7 +2,7 @@ import { LndError } from "@leaderlab/lnd-node";
 import type { signrpc } from "@leaderlab/proto/lnd";
 import type { Handlers } from "@leaderlab/rpc";
 import type { NodeServices } from "../node/node-services.ts";
-import { inContext } from "./in-context.ts";
+import { withErrorContext } from "./in-context.ts";
 import { combineKeys } from "./musig-keys.ts";
 import { MusigSession } from "./musig-session.ts";
 import { getPrivateKey } from "./signing-keys.ts";
@@ -18,9 +18,9 @@ const secretNonceBytes = 97;
 export function musigHandlers(getServices: () => NodeServices): Handlers<signrpc.SignerService> {
   const sessions = new Map<string, MusigSession>();
   const close = ({ id }: MusigSession) => sessions.delete(id.toString("hex"));
-  const inSession = <T>(id: Buffer, context: string, step: (session: MusigSession) => T): T => {
-    inContext("error parsing session ID", () => checkSize("session ID size", id, 32));
-    return inContext(context, () => {
+  const withSession = <T>(id: Buffer, context: string, step: (session: MusigSession) => T): T => {
+    withErrorContext("error parsing session ID", () => checkSize("session ID size", id, 32));
+    return withErrorContext(context, () => {
       const session = sessions.get(id.toString("hex"));
       if (session === undefined) throw new LndError("musigNoSession", id.toString("hex"));
       return step(session);
@@ -36,40 +36,40 @@ export function musigHandlers(getServices: () => NodeServices): Handlers<signrpc
     MuSig2RegisterNonces({ session_id, other_signer_public_nonces: nonces }) {
       if (nonces.length === 0) throw new LndError("musigNoNonces");
       checkNonces(nonces);
-      return inSession(session_id, "error registering nonces", (session) => ({
+      return withSession(session_id, "error registering nonces", (session) => ({
         have_all_nonces: session.addNonces(nonces),
       }));
     },
     MuSig2RegisterCombinedNonce({ session_id, combined_public_nonce: nonce }) {
       checkLength("combined nonce", nonce, publicNonceBytes);
-      inSession(session_id, "error registering combined nonce", (item) =>
-        item.setCombinedNonce(nonce),
+      withSession(session_id, "error registering combined nonce", (session) =>
+        session.setCombinedNonce(nonce),
       );
       return {};
     },
     MuSig2GetCombinedNonce: ({ session_id }) =>
-      inSession(session_id, "error getting combined nonce", ({ combinedNonce }) => {
+      withSession(session_id, "error getting combined nonce", ({ combinedNonce }) => {
         if (combinedNonce === undefined) throw new LndError("musigNoCombinedNonce");
         return { combined_public_nonce: combinedNonce };
       }),
     MuSig2Sign({ session_id, message_digest, cleanup }) {
       checkSize("message digest size", message_digest, 32);
-      return inSession(session_id, "error signing", (session) => {
+      return withSession(session_id, "error signing", (session) => {
         const local_partial_signature = session.sign(message_digest);
         if (cleanup) close(session);
         return { local_partial_signature };
       });
     },
     MuSig2CombineSig({ session_id, other_partial_signatures: partials }) {
-      inContext("error parsing partial signatures", () => checkPartials(partials));
-      return inSession(session_id, "error combining signatures", (session) => {
+      withErrorContext("error parsing partial signatures", () => checkPartials(partials));
+      return withSession(session_id, "error combining signatures", (session) => {
         const final_signature = session.addPartials(partials);
         if (final_signature !== undefined) close(session);
         return { have_all_signatures: final_signature !== undefined, final_signature };
       });
     },
     MuSig2Cleanup({ session_id }) {
-      inSession(session_id, "error cleaning up session", close);
+      withSession(session_id, "error cleaning up session", close);
       return {};
     },
   };
@@ -105,7 +105,7 @@ async function createSession(
     undefined,
     entropy,
   );
-  return inContext("error registering session", () => {
+  return withErrorContext("error registering session", () => {
     const session = new MusigSession(
       keys,
       secret,
@@ -127,7 +127,7 @@ async function createSession(
 function checkNonces(nonces: readonly Buffer[]): void {
   for (const [index, nonce] of nonces.entries()) {
     const context = `error parsing other nonces: invalid public nonce at index ${index}`;
-    inContext(context, () => checkSize("length", nonce, publicNonceBytes));
+    withErrorContext(context, () => checkSize("length", nonce, publicNonceBytes));
   }
 }
 
@@ -135,7 +135,7 @@ function checkPartials(partials: readonly Buffer[]): void {
   if (partials.length === 0) throw new LndError("musigNoSignatures");
   for (const [index, partial] of partials.entries()) {
     const context = `invalid partial signature at index ${index}`;
-    inContext(context, () => checkLength("partial signature", partial, 32));
+    withErrorContext(context, () => checkLength("partial signature", partial, 32));
   }
 }
 

@@ -3,7 +3,7 @@ import { LndError } from "@leaderlab/lnd-node";
 import type { signrpc } from "@leaderlab/proto/lnd";
 import { schnorr } from "@noble/curves/secp256k1.js";
 import { parsePublicKey } from "../encoding/parse-public-key.ts";
-import { inContext } from "./in-context.ts";
+import { withErrorContext } from "./in-context.ts";
 
 /** The signers of a MuSig2 signature and their combined key. */
 export interface MusigKeys {
@@ -26,7 +26,7 @@ export interface MusigKeys {
 export async function combineKeys(request: signrpc.MuSig2CombineKeysRequest): Promise<MusigKeys> {
   const { version, taproot_tweak: taproot } = request;
   if (version !== "MUSIG2_VERSION_V100RC2") throw new LndError("musigVersion", version);
-  const signers = inContext("error parsing all signer public keys", () =>
+  const signers = withErrorContext("error parsing all signer public keys", () =>
     parseSigners(request.all_signer_pubkeys),
   );
   if (request.tweaks.some(({ tweak }) => tweak.length === 0)) throw new LndError("musigEmptyTweak");
@@ -35,7 +35,7 @@ export async function combineKeys(request: signrpc.MuSig2CombineKeysRequest): Pr
   const applied = taproot === null ? request.tweaks : [taprootTweak(internalKey, taproot)];
   const tweaks = applied.map(({ tweak }) => Buffer.concat([tweak], 32));
   const isXOnly = applied.map(({ is_x_only }) => is_x_only);
-  const { aggPublicKey } = inContext("error combining keys", () =>
+  const { aggPublicKey } = withErrorContext("error combining keys", () =>
     library.keyAggregate(signers, tweaks, isXOnly),
   );
   return { library, signers, tweaks, isXOnly, internalKey, combinedKey: aggPublicKey.toBytes() };
@@ -44,8 +44,9 @@ export async function combineKeys(request: signrpc.MuSig2CombineKeysRequest): Pr
 function parseSigners(keys: readonly Buffer[]): Buffer[] {
   if (keys.length < 2) throw new LndError("musigFewKeys");
   const parse = (key: Buffer, index: number) =>
-    inContext(`error parsing signer public key ${index} for v1.0.0rc2 (compressed format)`, () =>
-      parsePublicKey(key),
+    withErrorContext(
+      `error parsing signer public key ${index} for v1.0.0rc2 (compressed format)`,
+      () => parsePublicKey(key),
     );
   return keys.map(parse).sort(Buffer.compare);
 }

@@ -61,16 +61,18 @@ test("keys of a family and addresses of each kind are handed out in order", asyn
     assert.deepEqual(next, { raw_key_bytes, key_loc: locator(key_index) });
   }
   assertHas(await node.call(kit.DeriveNextKey), { key_loc: locator(0, 0) });
-  await node.refuses(kit.DeriveNextKey, {}, [[{ key_family: -1 }, "may not exceed 2147483647"]]);
-  await node.refuses(kit.DeriveKey, {}, [
+  await node.assertRejects(kit.DeriveNextKey, {}, [
+    [{ key_family: -1 }, "may not exceed 2147483647"],
+  ]);
+  await node.assertRejects(kit.DeriveKey, {}, [
     [locator(-1), "a negative key"],
     [locator(0, -1), "a negative key"],
   ]);
-  await node.refuses(kit.NextAddr, {}, [
+  await node.assertRejects(kit.NextAddr, {}, [
     [{ account: "x" }, "account name 'x' not found"],
     [{ type: "HYBRID_NESTED_WITNESS_PUBKEY_HASH" }, "invalid address type"],
   ]);
-  await node.refuses(ln.NewAddress, {}, [[{ account: "x" }, "account name 'x' not found"]]);
+  await node.assertRejects(ln.NewAddress, {}, [[{ account: "x" }, "account name 'x' not found"]]);
   for (const [type, name, start] of [
     ["NESTED_WITNESS_PUBKEY_HASH", "NESTED_PUBKEY_HASH", /^2/],
     ["WITNESS_PUBKEY_HASH", "WITNESS_PUBKEY_HASH", /^bcrt1q/],
@@ -109,7 +111,7 @@ test("an account's extended key derives its addresses, which sign messages as Bi
       balance: "0",
     },
   ]);
-  await node.refuses(kit.ListAddresses, {}, [[{ account_name: "x" }, "'x' not found"]]);
+  await node.assertRejects(kit.ListAddresses, {}, [[{ account_name: "x" }, "'x' not found"]]);
   assert.equal((await node.call(kit.ListAccounts, { name: "act:255" })).accounts.length, 1);
   assert.equal((await node.call(kit.ListAccounts, { name: "act:256" })).accounts.length, 0);
 
@@ -123,7 +125,7 @@ test("an account's extended key derives its addresses, which sign messages as Bi
     node.call(kit.VerifyMessageWithAddr, { msg, addr, signature, ...changes });
   assert.deepEqual(await verify({}), { valid: true, pubkey: public_key });
   assertHas(await verify({ signature: "" }), { valid: false });
-  await node.refuses(kit.SignMessageWithAddr, {}, [[{ addr: "x" }, "not found in wallet"]]);
+  await node.assertRejects(kit.SignMessageWithAddr, {}, [[{ addr: "x" }, "not found in wallet"]]);
 });
 
 test("a node's message verifies in its own graph, and another message gives an unknown key", async () => {
@@ -133,8 +135,8 @@ test("a node's message verifies in its own graph, and another message gives an u
   assert.deepEqual(await verify({}), { valid: true, pubkey: node.key });
   assertHas(await verify({ msg }), { valid: false });
   assert.deepEqual(await verify({ signature: signature.slice(8) }), { valid: false, pubkey: "" });
-  await node.refuses(ln.SignMessage, {}, [[{}, "need a message to sign"]]);
-  await node.refuses(ln.VerifyMessage, {}, [[{}, "need a message to verify"]]);
+  await node.assertRejects(ln.SignMessage, {}, [[{}, "need a message to sign"]]);
+  await node.assertRejects(ln.VerifyMessage, {}, [[{}, "need a message to verify"]]);
 });
 
 test("a message is signed under a tag, with a taproot tweak, or in compact form", async () => {
@@ -153,7 +155,7 @@ test("a message is signed under a tag, with a taproot tweak, or in compact form"
     sha256(bytes(1)),
   );
   assert.deepEqual(Buffer.from(recovered), key);
-  await node.refuses(signer.SignMessage, { ...request, schnorr_sig: true }, [
+  await node.assertRejects(signer.SignMessage, { ...request, schnorr_sig: true }, [
     [{ msg: bytes(0) }, "a message to sign"],
     [{ key_loc: undefined }, "a key locator"],
     [{ key_loc: locator(-1) }, "a negative key"],
@@ -164,7 +166,7 @@ test("a message is signed under a tag, with a taproot tweak, or in compact form"
     [{ tag: Buffer.from("TapSighash") }, "cannot be TapSighash"],
     [{ tag, double_hash: true }, "double hash and tag"],
   ]);
-  await node.refuses(signer.VerifyMessage, verification, [
+  await node.assertRejects(signer.VerifyMessage, verification, [
     [{ msg: bytes(0) }, "a message to verify"],
     [{ signature: bytes(0) }, "a signature to verify"],
     [{ pubkey: bytes(0) }, "a pubkey to verify"],
@@ -190,7 +192,7 @@ test("a shared key with the curve's generator is the hash of the node's own key"
     });
     assert.deepEqual(shared_key, sha256(own));
   }
-  await node.refuses(signer.DeriveSharedKey, { ephemeral_pubkey }, [
+  await node.assertRejects(signer.DeriveSharedKey, { ephemeral_pubkey }, [
     [{ ephemeral_pubkey: bytes(0) }, "must provide ephemeral pubkey"],
     [{ ephemeral_pubkey: bytes(65) }, "compressed format"],
     [{ key_loc: {}, key_desc: {} }, "use either key_desc or key_loc"],
@@ -232,7 +234,7 @@ test("an input is signed with the key that its descriptor names, by locator or b
   );
   const segwit = (more: lnd.signrpc.SignDescriptorInput) =>
     spending(witness_script, { witness_script, ...more });
-  await node.refuses(signer.SignOutputRaw, spending(taproot, bip86), [
+  await node.assertRejects(signer.SignOutputRaw, spending(taproot, bip86), [
     [{ raw_tx_bytes: bytes(0) }, "a transaction to sign"],
     [{ raw_tx_bytes: bytes(1) }, "unable to decode tx"],
     [{ sign_descs: [] }, "at least one SignDescs"],
@@ -282,7 +284,7 @@ test("MuSig2 keys are combined in any order, and a session checks its keys and n
     taproot_tweak: { script_root: msg },
   });
   assert.deepEqual(combined_key, tweaked(plain.combined_key, msg));
-  await node.refuses(signer.MuSig2CreateSession, { ...keys, key_loc: locator(0) }, [
+  await node.assertRejects(signer.MuSig2CreateSession, { ...keys, key_loc: locator(0) }, [
     [{ version: undefined }, "unknown MuSig2 version"],
     [{ all_signer_pubkeys: [key] }, "at least two signing public keys"],
     [{ all_signer_pubkeys: [key, msg] }, "signer public key 1"],
@@ -306,31 +308,31 @@ test("a MuSig2 session collects nonces, signs once, and ends with the final sign
   const theirs = await open(1, { taproot_tweak, other_signer_public_nonces: [nonce] });
   assert.equal(theirs.have_all_nonces, true);
   const signing = { session_id, message_digest: msg };
-  await node.refuses(signer.MuSig2Sign, signing, [
+  await node.assertRejects(signer.MuSig2Sign, signing, [
     [{}, "only have 1 of 2 required nonces"],
     [{ message_digest: bytes(1) }, "message digest size, got 1"],
     [{ session_id: bytes(1) }, "session ID size, got 1"],
   ]);
-  await node.refuses(signer.MuSig2GetCombinedNonce, {}, [
+  await node.assertRejects(signer.MuSig2GetCombinedNonce, {}, [
     [{ session_id }, "missing combined nonce"],
   ]);
   const nonces = { session_id, other_signer_public_nonces: [theirs.local_public_nonces] };
-  await node.refuses(signer.MuSig2RegisterNonces, nonces, [
+  await node.assertRejects(signer.MuSig2RegisterNonces, nonces, [
     [{ other_signer_public_nonces: [] }, "at least one other signer"],
     [{ other_signer_public_nonces: [msg] }, "got 32 but expected 66"],
     [{ other_signer_public_nonces: [nonce, nonce] }, "only 1 other nonces remaining"],
   ]);
   assert.deepEqual(await node.call(signer.MuSig2RegisterNonces, nonces), { have_all_nonces: true });
-  await node.refuses(signer.MuSig2RegisterNonces, nonces, [[{}, "already have all nonces"]]);
-  await node.refuses(signer.MuSig2RegisterCombinedNonce, { session_id }, [
+  await node.assertRejects(signer.MuSig2RegisterNonces, nonces, [[{}, "already have all nonces"]]);
+  await node.assertRejects(signer.MuSig2RegisterCombinedNonce, { session_id }, [
     [{ combined_public_nonce: msg }, "got 32 wanted 66"],
     [{ combined_public_nonce: nonce }, "already have all nonces"],
   ]);
   await node.call(signer.MuSig2Sign, signing);
-  await node.refuses(signer.MuSig2Sign, signing, [[{}, "nonce already used"]]);
+  await node.assertRejects(signer.MuSig2Sign, signing, [[{}, "nonce already used"]]);
   const last = { session_id: theirs.session_id, message_digest: msg, cleanup: true };
   const { local_partial_signature: partial } = await node.call(signer.MuSig2Sign, last);
-  await node.refuses(signer.MuSig2CombineSig, { session_id }, [
+  await node.assertRejects(signer.MuSig2CombineSig, { session_id }, [
     [{}, "at least one partial signature"],
     [{ other_partial_signatures: [nonce] }, "got 66 wanted 32"],
     [{ other_partial_signatures: [partial, partial] }, "already have all sigs"],
@@ -338,7 +340,7 @@ test("a MuSig2 session collects nonces, signs once, and ends with the final sign
   const partials = { session_id, other_partial_signatures: [partial] };
   const final = await node.call(signer.MuSig2CombineSig, partials);
   assert.ok(final.have_all_signatures && schnorr.verify(final.final_signature, msg, combined_key));
-  await node.refuses(signer.MuSig2Cleanup, {}, [
+  await node.assertRejects(signer.MuSig2Cleanup, {}, [
     [{ session_id }, "not found"],
     [last, "not found"],
   ]);
@@ -351,9 +353,9 @@ test("a MuSig2 session takes a combined nonce, and is gone after its cleanup", a
   assert.deepEqual(stored, { combined_public_nonce });
   const partials = { session_id, other_partial_signatures: [msg] };
   assertHas(await node.call(signer.MuSig2CombineSig, partials), { have_all_signatures: false });
-  await node.refuses(signer.MuSig2CombineSig, partials, [[{}, "call MuSig2Sign before"]]);
+  await node.assertRejects(signer.MuSig2CombineSig, partials, [[{}, "call MuSig2Sign before"]]);
   await node.call(signer.MuSig2Cleanup, { session_id });
-  await node.refuses(signer.MuSig2Cleanup, {}, [[{ session_id }, "not found"]]);
+  await node.assertRejects(signer.MuSig2Cleanup, {}, [[{ session_id }, "not found"]]);
 });
 
 test("an imported script tree is built as btcd builds it, and a leaf with its proof gives the same key", async () => {
@@ -380,7 +382,7 @@ test("an imported script tree is built as btcd builds it, and a leaf with its pr
   const proving = (...proof: Buffer[]) => ({
     partial_reveal: { revealed_leaf: leaves[0], full_inclusion_proof: Buffer.concat(proof) },
   });
-  await node.refuses(kit.ImportTapscript, { internal_public_key }, [
+  await node.assertRejects(kit.ImportTapscript, { internal_public_key }, [
     [proving(leaf(2), right), "already exists"],
     [proving(bytes(33)), "expected multiple of 32, got 1"],
     [{ partial_reveal: {} }, "missing revealed leaf"],

@@ -24,7 +24,7 @@ export function addressPrivateKey(
   keys: NodeKeys,
   { kind, branch, index }: IssuedAddress,
 ): Uint8Array {
-  return keys.spendKey({ purpose: purposes[kind], coinType: 0, account: 0 }, branch, index);
+  return keys.addressSecretKey({ purpose: purposes[kind], coinType: 0, account: 0 }, branch, index);
 }
 
 /** Parses a public key that must be compressed. */

@@ -1,24 +1,25 @@
 import { createBroadcast } from "@leaderlab/lnd-node";
 
-/** Callbacks for the client that occupies a `ClientSlot`. */
+/** Callbacks for the client that is connected to a `ClientSlot`. */
 export interface SlotHooks<Response> {
   /** Creates the error for a second client. */
   readonly createBusyError: () => Error;
-  readonly onJoin?: () => void;
+  readonly onConnect?: () => void;
   /** Handles a response. If it throws, the stream ends. */
   readonly onResponse: (response: Response) => void;
-  readonly onLeave: () => void;
+  readonly onDisconnect: () => void;
 }
 
 /**
- * A bidirectional stream on which the node sends requests, and that at most one client may hold.
+ * A bidirectional stream on which the node sends requests and a client responds. At most one client
+ * can be connected.
  */
 export class ClientSlot<Request> {
   readonly #requests = createBroadcast<Request>();
-  #isTaken = false;
+  #isConnected = false;
 
-  get isTaken(): boolean {
-    return this.#isTaken;
+  get isConnected(): boolean {
+    return this.#isConnected;
   }
 
   send(request: Request): void {
@@ -31,22 +32,22 @@ export class ClientSlot<Request> {
     signal: AbortSignal,
     hooks: SlotHooks<Response>,
   ): AsyncIterable<Request> {
-    if (this.#isTaken) throw hooks.createBusyError();
-    this.#isTaken = true;
+    if (this.#isConnected) throw hooks.createBusyError();
+    this.#isConnected = true;
     const requests = this.#requests.subscribe(signal);
-    let hasLeft = false;
+    let isDisconnected = false;
     const reading = (async () => {
-      for await (const response of responses) if (!hasLeft) hooks.onResponse(response);
+      for await (const response of responses) if (!isDisconnected) hooks.onResponse(response);
     })();
     reading.then(requests.stop, requests.stop);
     try {
-      hooks.onJoin?.();
+      hooks.onConnect?.();
       yield* requests;
       if (!signal.aborted) await reading;
     } finally {
-      hasLeft = true;
-      this.#isTaken = false;
-      hooks.onLeave();
+      isDisconnected = true;
+      this.#isConnected = false;
+      hooks.onDisconnect();
     }
   }
 }

@@ -1,7 +1,7 @@
 import { type Broadcast, LndError } from "@leaderlab/lnd-node";
 
 /** Determines when a stream ends. */
-export interface StreamEnd {
+export interface UntilStoppedOptions {
   /** Aborts when the client disconnects. */
   readonly call: AbortSignal;
   /** Aborts when the node shuts down. */
@@ -16,7 +16,7 @@ export interface StreamEnd {
  */
 export function untilStopped<T>(
   events: Broadcast<T>,
-  { call, stopping, shutdownMessage }: StreamEnd,
+  { call, stopping, shutdownMessage }: UntilStoppedOptions,
 ): AsyncIterable<T> {
   const subscription = events.subscribe(AbortSignal.any([call, stopping]));
   return read();

@@ -111,8 +111,8 @@ export async function pay(
   return (await states.take()).at(-1) ?? assert.fail(states.end);
 }
 
-/** Adds an invoice, and returns the request field that pays it. */
-export async function bill(payee: MemoryNode, invoice: lnd.InvoiceInput) {
+/** Adds an invoice, and returns it as the `payment_request` field of a SendPaymentV2 request. */
+export async function createInvoice(payee: MemoryNode, invoice: lnd.InvoiceInput) {
   const { payment_request } = await payee.call(ln.AddInvoice, invoice);
   return { payment_request };
 }

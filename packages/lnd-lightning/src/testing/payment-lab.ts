@@ -53,7 +53,7 @@ export async function startPaymentLab(flags: readonly string[] = []) {
     /** Kills a node, cancels its calls, and starts a new process on its database. */
     async crash(name: keyof typeof nodes) {
       await nodes[name].process.kill();
-      nodes[name].hangUp();
+      nodes[name].cancelCalls();
       return lab.serve(nodes[name], getFlags(name));
     },
     payFromOutside(request: string) {

@@ -8,12 +8,15 @@ import {
   methodKey,
 } from "@leaderlab/proto/lnd-history";
 import { type Call, type CreateInterceptor, pathPattern } from "@leaderlab/rpc";
-import { setFields } from "../fields/set-fields.ts";
+import { listPopulatedFields } from "../fields/set-fields.ts";
 import { hasMethod } from "./as-version.ts";
 import { behaviourChanges } from "./behaviour-changes.ts";
 import { fieldReplacements, methodReplacements } from "./replacements.ts";
 
-/** A method, route, field, enum value or behaviour that a client used and that differs between lnd versions. */
+/**
+ * Something that a client used and that differs between lnd versions: a method, route, field, enum
+ * value or behaviour.
+ */
 export interface ApiUse {
   readonly kind: "method" | "route" | "field" | "value" | "behaviour";
   /** For example `lnrpc.Lightning.SendPaymentSync`, `POST /v1/channels/transactions` or `lnrpc.SendCoinsRequest.sat_per_byte`. */
@@ -55,12 +58,18 @@ export interface ApiUsage {
   readonly version?: string;
 }
 
-/** The metadata key that marks leaderlab's own calls, such as funding a wallet, so that they are not counted. */
+/**
+ * The metadata key that marks leaderlab's own calls, such as funding a wallet. Those calls are not
+ * counted.
+ */
 export const setupCallKey = "leaderlab-setup";
 
 type Outcome = "succeeded" | "failed" | "notSimulated";
 
-/** Counts API usage. Its size is bounded: one entry per method and per row of lnd's API history. */
+/**
+ * Counts API usage. Memory is bounded, because there is one entry per method and one per change in
+ * lnd's API history.
+ */
 export class UsageCounter {
   readonly #uses = new Map<string, ApiUse>();
   readonly #methods = new Map<string, MethodUsage>();
@@ -169,7 +178,10 @@ export class UsageCounter {
     const route = transport === "json" ? routeName(method) : "";
     const keysByPath = new Map([["", methodKey(method.path)]]);
     const used = new Set<ApiKey>();
-    for (const { path, messageType, field, value } of setFields(method.requestType, request)) {
+    for (const { path, messageType, field, value } of listPopulatedFields(
+      method.requestType,
+      request,
+    )) {
       const key: ApiKey = `field ${messageType}.${field.name}`;
       keysByPath.set(path, key);
       const parent = keysByPath.get(path.replace(/\.?\w+$/, "")) ?? key;
@@ -209,7 +221,10 @@ function routeName({ bindings: [first] }: Pick<MethodDefinition, "bindings">): s
   return `${first?.verb} ${first?.path}`;
 }
 
-/** Reports whether a field changed by itself, rather than being added or removed with its method or parent field. */
+/**
+ * Returns whether a field has its own version history, as opposed to being added or removed
+ * together with its method or parent field.
+ */
 function hasOwnHistory(key: ApiKey, parent: ApiKey): boolean {
   return lndVersions.some(
     (version) => apiStatus(key, version) !== "present" && apiStatus(parent, version) !== "absent",

@@ -13,7 +13,7 @@ export function hasMethod(version: string, path: string): boolean {
  * Adapts an endpoint to an lnd version. Handlers are written for master, so fields that the version
  * lacks are removed from requests and responses.
  */
-export function asVersion(version: string, endpoint: Endpoint): Endpoint {
+export function adaptToVersion(version: string, endpoint: Endpoint): Endpoint {
   const { method } = endpoint;
   const { requestType, responseType } = method;
   const schema = VersionSchema.of(version);
@@ -30,7 +30,8 @@ export function asVersion(version: string, endpoint: Endpoint): Endpoint {
     request(sent) {
       // Decoding fills in the defaults that handlers rely on.
       let request = method.decodeRequest(method.encodeRequest(schema.restrict(requestType, sent)));
-      for (const change of changes) if (change.applies(request)) request = change.asBefore(request);
+      for (const change of changes)
+        if (change.applies(request)) request = change.emulateOlderVersion(request);
       return withChannelList(request as OutgoingChannels);
     },
     response: (response) => schema.restrict(responseType, response),

@@ -2,7 +2,7 @@ import { LndError } from "@leaderlab/lnd-node";
 import type { MethodDefinition, MethodTypes } from "@leaderlab/proto";
 import { lightning, router } from "@leaderlab/proto/lnd";
 
-/** A change in how lnd handles a request that the .proto files do not show. */
+/** A change in lnd's handling of a request that is not visible in the .proto files. */
 export interface BehaviourChange<T extends MethodTypes = MethodTypes> {
   readonly method: MethodDefinition<T>;
   /** The condition, which follows the method's name in a report. */
@@ -12,14 +12,14 @@ export interface BehaviourChange<T extends MethodTypes = MethodTypes> {
   readonly note: string;
   applies(request: T["request"]): boolean;
   /**
-   * Rewrites a request so that the current handler behaves like older versions, or throws their
-   * error.
+   * Rewrites a request so that the current handler behaves like older versions, or throws the error
+   * that they return.
    */
-  asBefore(request: T["request"]): T["request"];
+  emulateOlderVersion(request: T["request"]): T["request"];
 }
 
-const change = <T extends MethodTypes>(row: BehaviourChange<T>) =>
-  row as unknown as BehaviourChange;
+const change = <T extends MethodTypes>(definition: BehaviourChange<T>) =>
+  definition as unknown as BehaviourChange;
 
 /** The simulated changes of behaviour. */
 export const behaviourChanges = [
@@ -28,8 +28,9 @@ export const behaviourChanges = [
     when: "without an option",
     since: "0.18",
     note: "fails instead of deleting everything; set all_payments",
-    applies: (item) => !item.all_payments && !item.failed_payments_only && !item.failed_htlcs_only,
-    asBefore: (request) => ({ ...request, all_payments: true }),
+    applies: (request) =>
+      !request.all_payments && !request.failed_payments_only && !request.failed_htlcs_only,
+    emulateOlderVersion: (request) => ({ ...request, all_payments: true }),
   }),
   change({
     method: router.methods.SendPaymentV2,
@@ -37,7 +38,7 @@ export const behaviourChanges = [
     since: "0.19",
     note: "tries for 60 seconds instead of failing",
     applies: (request) => request.timeout_seconds === 0,
-    asBefore() {
+    emulateOlderVersion() {
       throw new LndError("timeoutUnspecified");
     },
   }),
@@ -47,6 +48,9 @@ export const behaviourChanges = [
     since: "0.21",
     note: "returns 100 payments instead of all; page with index_offset",
     applies: (request) => request.max_payments === "0",
-    asBefore: (request) => ({ ...request, max_payments: String(Number.MAX_SAFE_INTEGER) }),
+    emulateOlderVersion: (request) => ({
+      ...request,
+      max_payments: String(Number.MAX_SAFE_INTEGER),
+    }),
   }),
 ];

@@ -11,7 +11,10 @@ import {
 import { join } from "node:path";
 import { type ApiUsage, UsageCounter } from "./api-usage.ts";
 
-/** The environment variable that tells nodes in other processes where `leaderlab upgrade` collects usage reports. */
+/**
+ * The environment variable with the folder in which `leaderlab upgrade` collects usage reports from
+ * nodes in other processes.
+ */
 export const usageVariable = "LEADERLAB_LND_USAGE";
 
 const fileName = "usage.json";
@@ -19,8 +22,9 @@ const fileName = "usage.json";
 const maxReportBytes = 4 * 1024 * 1024;
 
 /**
- * Returns a counter that reports to `leaderlab upgrade` if this process runs under it, and otherwise none. The report
- * is rewritten on every change, because test runners often kill their worker processes.
+ * Returns a counter that writes a report for `leaderlab upgrade`, or an empty list if this process
+ * was not started by that command. The report is rewritten on every change, because test runners
+ * often kill their worker processes.
  */
 export function reportingCounters(version = "master"): readonly UsageCounter[] {
   const parent = process.env[usageVariable];
@@ -31,7 +35,8 @@ export function reportingCounters(version = "master"): readonly UsageCounter[] {
       writeFileSync(`${path}.new`, JSON.stringify({ ...counter.usage, version }));
       renameSync(`${path}.new`, path);
     } catch {
-      // The disk is full, or the node has outlived the command. A stale report would pass as complete.
+      // The disk is full, or the node has outlived the command. Remove the stale report, so that it
+      // is not mistaken for a complete one.
       discard(path);
     }
   };

@@ -40,7 +40,7 @@ export class VersionSchema implements Schema {
     const copy = { ...(message as Fields) };
     for (const field of this.#differingFields(type)) {
       const value = copy[field.name];
-      const restrict = (one: unknown) => this.restrict(field.type, one);
+      const restrict = (item: unknown) => this.restrict(field.type, item);
       if (value === undefined || !this.messages[type]?.includes(field)) delete copy[field.name];
       else if (field.label === "map") copy[field.name] = mapValues(value as Fields, restrict);
       else copy[field.name] = Array.isArray(value) ? value.map(restrict) : restrict(value);
@@ -48,7 +48,10 @@ export class VersionSchema implements Schema {
     return copy;
   }
 
-  /** The recursion ends because none of lnd's messages contains itself. */
+  /**
+   * Returns the fields that this version lacks, or whose message type differs. The recursion
+   * terminates, because none of lnd's messages contains itself.
+   */
   #differingFields(type: string): readonly FieldSchema[] {
     const differs = (field: FieldSchema) =>
       !this.messages[type]?.includes(field) || this.differs(field.type);

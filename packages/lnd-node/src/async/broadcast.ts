@@ -1,7 +1,9 @@
 import { AsyncQueue } from "@leaderlab/clock";
 import { RpcError } from "@leaderlab/rpc";
 
-/** How many items are buffered for a slow subscriber. One more ends its subscription. */
+/**
+ * The maximum number of items buffered for a slow subscriber. An overflow ends its subscription.
+ */
 const maxBuffered = 10_000;
 
 /** Publishes items to any number of subscribers, in order. */
@@ -14,7 +16,10 @@ export interface Broadcast<T> {
   subscribe(signal: AbortSignal): Subscription<T>;
 }
 
-/** A subscription. It ends when its loop ends; if it is never iterated, call `stop`. */
+/**
+ * A subscription, which ends when the loop over it exits. If you never iterate over it, call
+ * `stop`.
+ */
 export interface Subscription<T> extends AsyncIterable<T> {
   stop(): void;
 }

@@ -6,19 +6,19 @@ import type { FlagValues } from "./flag-values.ts";
 export type ConfigCheck = (values: FlagValues) => string | undefined;
 
 const minutes = (count: bigint) => count * 60_000_000_000n;
-const largestChannel = 16_777_215;
-const largestWumboChannel = 1_000_000_000;
+const maxChannelSize = 16_777_215;
+const maxWumboChannelSize = 1_000_000_000;
 
 /**
  * Checks that lnd runs before it requires a network, in lnd's order. These settings have no effect
  * here, but an invalid value must still be rejected.
  */
 export const checksBeforeNetwork: readonly ConfigCheck[] = [
-  (values) => notNegative(values, "autopilot.maxchannels"),
-  (values) => notNegative(values, "autopilot.allocation"),
-  (values) => notNegative(values, "autopilot.minchansize"),
-  (values) => notNegative(values, "autopilot.maxchansize"),
-  (values) => notNegative(values, "autopilot.minconfs"),
+  (values) => checkNotNegative(values, "autopilot.maxchannels"),
+  (values) => checkNotNegative(values, "autopilot.allocation"),
+  (values) => checkNotNegative(values, "autopilot.minchansize"),
+  (values) => checkNotNegative(values, "autopilot.maxchansize"),
+  (values) => checkNotNegative(values, "autopilot.minconfs"),
   (values) =>
     values.get("autopilot.conftarget") < 1 ? texts.notPositive("autopilot.conftarget") : undefined,
   checkChannelSizes,
@@ -61,15 +61,15 @@ export const checksBeforeDatabase: readonly ConfigCheck[] = [
     values.get("dust-threshold") !== 0 && values.get("channel-max-fee-exposure") !== 0
       ? texts.feeExposure
       : undefined,
-  (values) => worker(values, "read"),
-  (values) => worker(values, "write"),
-  (values) => worker(values, "sig"),
+  (values) => checkWorkers(values, "read"),
+  (values) => checkWorkers(values, "write"),
+  (values) => checkWorkers(values, "sig"),
   (values) => cacheSize("reject", values.get("caches.reject-cache-size"), 5000),
   (values) => cacheSize("channel", values.get("caches.channel-cache-size"), 1000),
-  (values) => towerSetting(values, "sweep-fee-rate"),
-  (values) => towerSetting(values, "max-updates"),
-  (values) => towerSetting(values, "max-tasks-in-mem-queue"),
-  (values) => towerSetting(values, "session-close-range"),
+  (values) => checkTowerSetting(values, "sweep-fee-rate"),
+  (values) => checkTowerSetting(values, "max-updates"),
+  (values) => checkTowerSetting(values, "max-tasks-in-mem-queue"),
+  (values) => checkTowerSetting(values, "session-close-range"),
 ];
 
 /** Checks that lnd runs after validating its health checks, in lnd's order. */
@@ -111,17 +111,18 @@ export const checksAfterHealth: readonly ConfigCheck[] = [
 
 type AutopilotNumber = "maxchannels" | "allocation" | "minchansize" | "maxchansize" | "minconfs";
 
-function notNegative(values: FlagValues, name: `autopilot.${AutopilotNumber}`) {
+function checkNotNegative(values: FlagValues, name: `autopilot.${AutopilotNumber}`) {
   return values.get(name) < 0 ? texts.negative(name) : undefined;
 }
 
 function checkChannelSizes(values: FlagValues): string | undefined {
   const isWumbo = values.get("protocol.wumbo-channels");
-  const smallest = values.get("minchansize");
-  const set = values.get("maxchansize");
-  const largest = set === 0 ? (isWumbo ? largestWumboChannel : largestChannel) : set;
-  if (largest < smallest) return texts.channelSizes(largest, smallest);
-  return !isWumbo && largest > largestChannel ? texts.channelTooLarge(largest) : undefined;
+  const minSize = values.get("minchansize");
+  const configuredMax = values.get("maxchansize");
+  const maxSize =
+    configuredMax === 0 ? (isWumbo ? maxWumboChannelSize : maxChannelSize) : configuredMax;
+  if (maxSize < minSize) return texts.channelSizes(maxSize, minSize);
+  return !isWumbo && maxSize > maxChannelSize ? texts.channelTooLarge(maxSize) : undefined;
 }
 
 function commitInterval(
@@ -150,7 +151,7 @@ function checkDeprecatedPair(
     : undefined;
 }
 
-function worker(values: FlagValues, kind: "read" | "write" | "sig") {
+function checkWorkers(values: FlagValues, kind: "read" | "write" | "sig") {
   const count = values.get(`workers.${kind}`);
   return count <= 0 ? texts.workers(kind, count) : undefined;
 }
@@ -165,6 +166,6 @@ type TowerNumber =
   | "max-tasks-in-mem-queue"
   | "session-close-range";
 
-function towerSetting(values: FlagValues, name: TowerNumber) {
+function checkTowerSetting(values: FlagValues, name: TowerNumber) {
   return values.get(`wtclient.${name}`) === 0 ? texts.zero(name) : undefined;
 }

@@ -9,14 +9,15 @@ import type { LndEnvironment } from "./lnd-environment.ts";
 export type ChainBackend = "btcd" | "bitcoind" | "neutrino" | "nochainbackend";
 
 /** Each backend's config file, and the name of the password setting in it. */
-const sources = {
+const configFiles = {
   btcd: { file: "btcd.conf", pass: "rpcpass" },
   bitcoind: { file: "bitcoin.conf", pass: "rpcpassword" },
 } as const;
 
 /**
  * Checks that a real lnd would find its chain backend's credentials, and throws a `ConfigError` if
- * not. `print` receives the lines that lnd writes to stdout meanwhile. Mirrors: lnd parseRPCParams.
+ * not. `print` receives the lines that lnd writes to stdout during this check. Mirrors: lnd
+ * parseRPCParams.
  */
 export function checkChainBackend(
   values: FlagValues,
@@ -75,15 +76,15 @@ function hasBitcoindCredentials(
 
 /** Returns an error message if the backend's own config file has no credentials. */
 function checkBackendConfigFile(
-  backend: keyof typeof sources,
+  backend: keyof typeof configFiles,
   values: FlagValues,
   environment: LndEnvironment,
 ): string | undefined {
-  const source = sources[backend];
+  const configFile = configFiles[backend];
   const given = backend === "bitcoind" ? values.get("bitcoind.config") : "";
   const folder = cleanAndExpandPath(values.get(`${backend}.dir`), environment);
   const path =
-    given === "" ? goJoinPath(folder, source.file) : cleanAndExpandPath(given, environment);
+    given === "" ? goJoinPath(folder, configFile.file) : cleanAndExpandPath(given, environment);
   let text: string;
   try {
     text = environment.readTextFile(path);
@@ -92,10 +93,10 @@ function checkBackendConfigFile(
     return configTexts.credentialsNotFound(goReadError(path, error));
   }
   const zmq = backend === "bitcoind" ? ["zmqpubrawblock", "zmqpubrawtx"] : [];
-  const name = [...zmq, "rpcuser", source.pass].find((item) => !hasSetting(text, item));
+  const name = [...zmq, "rpcuser", configFile.pass].find((item) => !hasSetting(text, item));
   // When btcd's password is missing, lnd's message names `rpcuser`.
-  const named = backend === "btcd" && name === source.pass ? "rpcuser" : name;
-  return named && configTexts.credentialsNotFound(configTexts.notInConfig(named));
+  const reportedName = backend === "btcd" && name === configFile.pass ? "rpcuser" : name;
+  return reportedName && configTexts.credentialsNotFound(configTexts.notInConfig(reportedName));
 }
 
 function hasSetting(text: string, name: string): boolean {

@@ -6,7 +6,7 @@ interface ConfigErrorOptions {
 /** An invalid configuration. The message is the one that lnd prints. */
 export class ConfigError extends Error {
   override readonly name = "ConfigError";
-  /** Whether lnd has opened its log by this point, and so logs the error too. */
+  /** Whether lnd also logs the error, which it does once its log is open. */
   readonly isLogged: boolean;
   /** Whether lnd also prints its usage hint. */
   readonly isUsage: boolean;

@@ -1,7 +1,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { parseLndConfig } from "./config.ts";
-import { createFakeEnvironment, type FakeEnvironment } from "./fake-environment.ts";
+import { createFakeEnvironment, type FakeEnvironmentOptions } from "./fake-environment.ts";
 
 /** The command line of lnd's guide to leader election. */
 const guide = [
@@ -16,7 +16,7 @@ const guide = [
   "--cluster.id=lnd-1",
 ];
 
-function accept(argv: readonly string[], parts: FakeEnvironment = {}) {
+function accept(argv: readonly string[], parts: FakeEnvironmentOptions = {}) {
   const outcome = parseLndConfig(argv, createFakeEnvironment(parts));
   assert.ok(outcome.outcome === "config", JSON.stringify(outcome));
   return outcome;

@@ -1,7 +1,7 @@
 import { appDir, type LndEnvironment } from "./lnd-environment.ts";
 
 /** Options of `createFakeEnvironment`. */
-export interface FakeEnvironment {
+export interface FakeEnvironmentOptions {
   readonly programName?: string;
   readonly variables?: LndEnvironment["variables"];
   readonly homeDir?: string;
@@ -11,7 +11,7 @@ export interface FakeEnvironment {
 }
 
 /** Creates an in-memory Linux environment, for tests and for nodes that share a process. */
-export function createFakeEnvironment(options: FakeEnvironment = {}): LndEnvironment {
+export function createFakeEnvironment(options: FakeEnvironmentOptions = {}): LndEnvironment {
   const { homeDir = "/home/ann", variables = {}, files = {} } = options;
   return {
     programName: options.programName ?? "lnd",

@@ -27,7 +27,7 @@ export interface FlagValueByType {
 /** A flag's Go type, as lnd prints it in the error for an invalid value. */
 export type FlagType = keyof FlagValueByType;
 
-/** The definition of a flag. */
+/** A row of the flag table, which defines one flag. */
 export interface FlagRow<N extends string = string, T extends FlagType = FlagType> {
   readonly name: N;
   readonly type: T;

@@ -17,13 +17,13 @@ export class ChoiceError extends Error {
   override readonly name = "ChoiceError";
 }
 
-/** go-flags reads integers in decimal. */
-const integers = (isSigned: boolean) => (bits: GoIntegerKind["bits"]) => (text: string) =>
+/** Creates an integer parser. go-flags accepts only decimal integers. */
+const integerParser = (isSigned: boolean) => (bits: GoIntegerKind["bits"]) => (text: string) =>
   Number(parseGoInteger(text, { bits, isSigned, anyBase: false }));
-const [signed, unsigned] = [integers(true), integers(false)];
+const [signed, unsigned] = [integerParser(true), integerParser(false)];
 
-/** The parser for each type. A repeatable type yields a list of one value. */
-const readers: { readonly [T in FlagType]: (text: string) => FlagValueByType[T] } = {
+/** The parser for each flag type. For a repeatable type, it returns a list with a single value. */
+const parsers: { readonly [T in FlagType]: (text: string) => FlagValueByType[T] } = {
   bool: (text) => (text === "" ? true : parseGoBool(text)),
   string: (text) => text,
   "[]string": (text) => [text],
@@ -77,7 +77,7 @@ export function setFlag(settings: FlagSettings, row: FlagRow, text: string): voi
   if (row.choices.length > 0 && !row.choices.includes(text)) {
     throw new ChoiceError(flagTexts.invalidChoice(text, flagLabel(row), row.choices));
   }
-  const value = readers[row.type](text);
+  const value = parsers[row.type](text);
   const earlier = settings.get(row.name);
   // Append in place, because copying for each value would take quadratic time.
   if (Array.isArray(earlier) && Array.isArray(value)) earlier.push(...value);
@@ -88,7 +88,7 @@ export function setFlag(settings: FlagSettings, row: FlagRow, text: string): voi
 
 /** Returns the value of an unset flag: its default, or the zero value of its Go type. */
 export function defaultValue(row: FlagRow, defaultText: string): FlagValue {
-  if (defaultText !== "") return readers[row.type](defaultText);
+  if (defaultText !== "") return parsers[row.type](defaultText);
   return zeroValues[row.type];
 }
 

@@ -1,6 +1,6 @@
 /**
- * How many hex digits of a node's public key name its socket. Short, because socket paths are
- * limited.
+ * A node's socket is named after this many hex digits of its public key. The name is short, because
+ * the length of socket paths is limited.
  */
 export const socketNameDigits = 20;
 /** The longest unix socket path that every platform accepts, in bytes. */

@@ -1,12 +1,12 @@
 /** An IP address as a 128-bit number; an IPv4 address is ::ffff:a.b.c.d, as in Go. */
 export type IpAddress = bigint;
 
-const mapped = 0xffffn << 32n;
+const v4MappedPrefix = 0xffffn << 32n;
 
 /** Parses an IP address, or returns undefined if it is invalid. Mirrors: Go net.ParseIP. */
 export function parseIp(text: string): IpAddress | undefined {
   const v4 = parseV4(text);
-  return v4 === undefined ? parseV6(text) : mapped | v4;
+  return v4 === undefined ? parseV6(text) : v4MappedPrefix | v4;
 }
 
 function parseV4(text: string): bigint | undefined {
@@ -56,8 +56,8 @@ export interface IpRange {
 export function parseIpRange(text: string): IpRange | undefined {
   const [, address = "", length = ""] = /^(.*)\/([0-9]{1,3})$/s.exec(text) ?? [];
   const first = parseIp(address);
-  const isShort = parseV4(address) !== undefined;
-  const bits = Number(length) + (isShort ? 96 : 0);
+  const isV4Notation = parseV4(address) !== undefined;
+  const bits = Number(length) + (isV4Notation ? 96 : 0);
   return first === undefined || bits > 128 ? undefined : { first, bits };
 }
 
@@ -74,7 +74,9 @@ function mustParseRange(text: string): IpRange {
 }
 
 const loopback = ["127.0.0.0/8", "::1/128"].map(mustParseRange);
-/** Mirrors: lnd lncfg.IsPrivate, which includes link-local multicast. */
+/**
+ * The private and link-local ranges, including link-local multicast. Mirrors: lnd lncfg.IsPrivate.
+ */
 const privateRanges = [
   "10.0.0.0/8",
   "172.16.0.0/12",

@@ -1,7 +1,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { assertHas } from "../testing/assert-has.ts";
-import { createFakeEnvironment, type FakeEnvironment } from "./fake-environment.ts";
+import { createFakeEnvironment, type FakeEnvironmentOptions } from "./fake-environment.ts";
 import { describeFeatures } from "./features.ts";
 import { accepted } from "./flag-row.ts";
 import { defaultValue, setFlag } from "./flag-settings.ts";
@@ -12,7 +12,7 @@ import { lndHelp } from "./lnd-help.ts";
 import { loadLndConfig } from "./load-lnd-config.ts";
 import { readLeaderSettings } from "./read-leader-settings.ts";
 
-const load = (line: string, environment: FakeEnvironment = {}) =>
+const load = (line: string, environment: FakeEnvironmentOptions = {}) =>
   loadLndConfig(line.split(" ").filter(Boolean), createFakeEnvironment(environment));
 
 function parseConfig(line: string) {
@@ -20,7 +20,7 @@ function parseConfig(line: string) {
   return outcome.outcome === "config" ? outcome.config : assert.fail(`${line}: ${outcome.stderr}`);
 }
 
-function getError(line: string, environment: FakeEnvironment = {}): string {
+function getError(line: string, environment: FakeEnvironmentOptions = {}): string {
   const outcome = load(line, environment);
   return outcome.outcome === "exit" ? outcome.stderr.join("\n") : "accepted";
 }

@@ -64,19 +64,21 @@ export function formatAddress(address: ListenAddress): string {
   return `${host}:${address.port}`;
 }
 
-const otherNetworks = ["ip", "ip4", "ip6", "udp", "udp4", "udp6", "unixgram"];
+const unsupportedNetworks = ["ip", "ip4", "ip6", "udp", "udp4", "udp6", "unixgram"];
 
 /**
- * Parses `network://address:port`, `network:address:port`, `address:port`, `address`, or only a port, which means
- * localhost. Throws AddressError. Mirrors: lnd lncfg.ParseAddressString.
+ * Parses `network://address:port`, `network:address:port`, `address:port`, `address`, or a bare
+ * port, which means localhost. Throws an `AddressError` for invalid input. Mirrors: lnd
+ * lncfg.ParseAddressString.
  *
- * Deviates: a host name other than localhost is resolved when the port is opened; a port must be a number; and a
- * unixpacket socket is a unix socket.
+ * Deviates: a host name other than localhost is not resolved until the port is opened, a port must
+ * be a number, and a unixpacket socket is treated as a unix socket.
  */
 export function parseListenAddress(text: string, defaultPort: number): ListenAddress {
   const [, network = "", rest = ""] = /^([^:]*):(?:\/\/)?(.*)$/s.exec(text) ?? [];
   if (network === "unix" || network === "unixpacket") return { socketPath: rest };
-  if (otherNetworks.includes(network)) throw new AddressError(configTexts.onlyTcpOrUnix(rest));
+  if (unsupportedNetworks.includes(network))
+    throw new AddressError(configTexts.onlyTcpOrUnix(rest));
   const isTcp = network === "tcp" || network === "tcp4" || network === "tcp6";
   const address = parseTcp(isTcp ? rest : text, defaultPort);
   const isOtherFamily = network === "tcp4" ? address.family === 6 : address.family === 4;
@@ -103,7 +105,7 @@ function parseTcp(text: string, defaultPort: number): TcpAddress {
   return { host, port: portNumber, family };
 }
 
-/** Mirrors: lnd lncfg.verifyPort. */
+/** Splits an address, and adds the default port if it has none. Mirrors: lnd lncfg.verifyPort. */
 function withPort(text: string, defaultPort: number): { host: string; port: string } {
   const split = splitHostPort(text);
   if (split !== undefined) {

@@ -18,12 +18,13 @@ export class ConfError extends Error {
 type Sections = ReadonlyMap<string, readonly ConfLine[]>;
 
 /**
- * Parses an lnd.conf: lines `name=value` under headings `[Section]`, with `;` and `#` before comments. A section is a
- * group of flags, in any letter case; before the first heading, and under `[Application Options]`, any flag is allowed.
- * Names are the full names of the flags. Throws ConfError at the first error.
+ * Parses an lnd.conf, which has `name=value` lines under `[Section]` headings. Comments start with
+ * `;` or `#`. Each section is a group of flags, and its title is case-insensitive. Any flag is
+ * allowed before the first heading and under `[Application Options]`. Flags are written with their
+ * full names. Throws a `ConfError` at the first error.
  *
- * Mirrors: jessevdk/go-flags 1.4 IniParser. Deviates: go-flags accepts the names of lnd's Go fields too (`LndDir`), and
- * reads sections in random order.
+ * Mirrors: jessevdk/go-flags 1.4 IniParser. Deviates: go-flags also accepts the names of lnd's Go
+ * fields (`LndDir`), and reads sections in random order.
  */
 export function readLndConf(path: string, text: string, flags: FlagGroup): FlagSettings {
   const settings: FlagSettings = new Map();

@@ -81,7 +81,10 @@ export interface LndConfig {
   /** `--sim.version`: the lnd release to simulate. Default: master. */
   readonly release?: LndRelease;
   readonly middleware?: MiddlewareConfig;
-  /** The initial values of the `--sim.*` overrides, which can be changed while the node runs. */
+  /**
+   * The initial values of the `--sim.*` overrides ("knobs" is their former name). They can be
+   * changed while the node runs.
+   */
   readonly knobs: OverrideSettings;
   /**
    * `--sim.lightning-network`: a folder through which nodes in different processes pay each other,
@@ -94,8 +97,8 @@ export interface LndConfig {
   /** `--bitcoin.node`. Default: `nochainbackend`. */
   readonly chainBackend: ChainBackend;
   /**
-   * The feature bits that the node announces. Default: those of an lnd without `--protocol.*`
-   * flags.
+   * The feature bits that the node announces. Default: the bits that lnd announces without any
+   * `--protocol.*` flags.
    */
   readonly features?: readonly number[];
   /** `--accept-keysend` */
@@ -186,7 +189,7 @@ function readNetworkDir(values: FlagValues, environment: LndEnvironment): string
   const flag = "sim.lightning-network";
   const folder = cleanAndExpandPath(values.get(flag), environment);
   if (Buffer.byteLength(folder) <= maxFolderBytes) return folder;
-  const reason = `the path of a socket's folder has at most ${maxFolderBytes} bytes`;
+  const reason = `the path must be at most ${maxFolderBytes} bytes, because it holds unix sockets`;
   throw new ConfigError(configTexts.simulation(flag, folder, reason));
 }
 

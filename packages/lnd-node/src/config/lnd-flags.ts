@@ -10,11 +10,12 @@ import { subserverRows as subserver } from "./flags/subservers.ts";
 import { type FlagLookup, helpRow } from "./go-flags.ts";
 
 /**
- * Every flag of lnd, with the groups, nesting and order of its help; groups without flags of their own are still
- * sections of lnd.conf. To add a flag, add a row.
+ * Every flag of lnd, grouped and ordered as in its help. A group without flags is still a valid
+ * section of lnd.conf. To add a flag, add a row to a table in `flags/`.
  *
- * Mirrors: `lnd --help` of master 0.21.99, with types, defaults and deprecated flags of v0.20.1. The types and defaults
- * of the few flags that are newer than v0.20.1 are taken from master's documentation, or assumed.
+ * Mirrors: `lnd --help` of master 0.21.99, with the types, defaults and deprecated flags of
+ * v0.20.1. For the few flags that are newer than v0.20.1, types and defaults are taken from
+ * master's documentation, or assumed.
  */
 export const lndFlags: FlagGroup = group("Application Options", applicationRows.application, [
   group("Pprof", diagnostics.pprof),

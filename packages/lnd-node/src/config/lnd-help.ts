@@ -8,8 +8,8 @@ import { resolveDefault } from "./resolve-default.ts";
 const descriptionColumn = 46;
 
 /**
- * Returns the help text, with lnd's groups and order. A flag that has no effect here says so in
- * place of its description.
+ * Returns the help text, with lnd's groups and order. For a flag that has no effect here, a note
+ * replaces the description.
  */
 export function lndHelp(environment: LndEnvironment): string {
   const groups = flatten(lndFlags).map(({ title, rows }) => ({ title, rows }));

@@ -131,7 +131,7 @@ function readConfig(
   const strict = values.get("sim.strict");
   // lnd.conf may have turned on strict mode, so parse again to reject the guide's spellings.
   if (strict) readFlags(argv, true);
-  const testFlags = givenFlags(values, "testBuild");
+  const testFlags = listSetFlags(values, "testBuild");
   if (strict && testFlags[0]) throw new FlagError(flagTexts.unknownFlag(testFlags[0]));
   if (values.get("debuglevel") === "show") {
     return exitWith(`Supported subsystems [${subsystems.join(" ")}]`);
@@ -148,7 +148,7 @@ function readConfig(
     warnings: strict
       ? []
       : [...guideWarnings(argv), ...assumed, ...testFlags.map(simulationTexts.testBuildFlag)],
-    notices: givenFlags(values, "accepted").map(simulationTexts.noEffect),
+    notices: listSetFlags(values, "accepted").map(simulationTexts.noEffect),
   };
 }
 
@@ -172,11 +172,11 @@ function beforeDoubleDash(argv: readonly string[]): readonly string[] {
 
 /** Returns a warning for each flag that was spelled as in lnd's leader election guide. */
 function guideWarnings(argv: readonly string[]): readonly string[] {
-  const isWritten = (name: string) =>
+  const isPresent = (name: string) =>
     beforeDoubleDash(argv).some((item) => item === `--${name}` || item.startsWith(`--${name}=`));
   return [...leaderGuideSpellings]
-    .filter(([written]) => isWritten(written))
-    .map(([written, name]) => simulationTexts.guideSpelling(written, name));
+    .filter(([spelling]) => isPresent(spelling))
+    .map(([spelling, name]) => simulationTexts.guideSpelling(spelling, name));
 }
 
 interface ConfFile {
@@ -207,12 +207,12 @@ function readConfFile(values: FlagValues, environment: LndEnvironment): ConfFile
 }
 
 function logDeprecations(values: FlagValues, output: CollectedOutput): void {
-  for (const name of givenFlags(values, "hidden")) {
+  for (const name of listSetFlags(values, "hidden")) {
     output.log("WRN", `Config '${name}' is deprecated, please remove it`);
   }
 }
 
-function givenFlags(values: FlagValues, effect: FlagRow["effect"]): readonly string[] {
+function listSetFlags(values: FlagValues, effect: FlagRow["effect"]): readonly string[] {
   const set = values.namesSet();
   return lndFlagRows
     .filter((row) => row.effect === effect && set.has(row.name))

@@ -2,7 +2,7 @@ import type { OptionTable } from "@leaderlab/options";
 import { configTexts } from "../errors/config-texts.ts";
 import { ConfigError } from "./config-error.ts";
 import type { FlagValues } from "./flag-values.ts";
-import { type OverrideRow, overrideTable } from "./override-table.ts";
+import { type OverrideDefinition, overrideTable } from "./override-table.ts";
 
 /**
  * Behaviour that lnd's own flags cannot configure, for testing probes, proxies and timeouts. Each
@@ -10,7 +10,7 @@ import { type OverrideRow, overrideTable } from "./override-table.ts";
  * them.
  */
 export type OverrideSettings = {
-  readonly [Name in keyof typeof overrideTable]: (typeof overrideTable)[Name]["initial"];
+  readonly [Name in keyof typeof overrideTable]: (typeof overrideTable)[Name]["defaultValue"];
 };
 
 /** An invalid override. The message lists the allowed values. */
@@ -18,53 +18,57 @@ export class OverrideError extends Error {
   override readonly name = "KnobError";
 }
 
-const rows = Object.entries<OverrideRow>(overrideTable as unknown as Record<string, OverrideRow>);
+const definitions = Object.entries<OverrideDefinition>(
+  overrideTable as unknown as Record<string, OverrideDefinition>,
+);
 const names = Object.keys(overrideTable).join(", ");
 
 /** The names of all settings. */
 export const overrideNames = Object.fromEntries(
-  rows.map(([name]) => [name, true]),
+  definitions.map(([name]) => [name, true]),
 ) as OptionTable<OverrideSettings>;
 
 /** The defaults, with which a node behaves like lnd. */
 export const noOverrides = Object.fromEntries(
-  rows.map(([name, { initial }]) => [name, initial]),
+  definitions.map(([name, { defaultValue }]) => [name, defaultValue]),
 ) as unknown as OverrideSettings;
 
 /** Reads the `--sim.*` flags. Throws a `ConfigError` that lists the allowed values. */
 export function readOverrides(values: FlagValues): OverrideSettings {
-  const given = rows.map(([name, { flag, initial, fromFlag }]) => {
+  const given = definitions.map(([name, { flag, defaultValue, fromFlag }]) => {
     const flagName = flag.name as Parameters<FlagValues["get"]>[0];
-    if (!values.isSet(flagName)) return [name, initial];
+    if (!values.isSet(flagName)) return [name, defaultValue];
     const value = values.get(flagName);
-    return [name, [value].flat().length === 0 ? initial : readFlag(flagName, value, fromFlag)];
+    return [name, [value].flat().length === 0 ? defaultValue : readFlag(flagName, value, fromFlag)];
   });
   return Object.fromEntries(given);
 }
 
 function readFlag(name: string, value: unknown, read: (value: never) => unknown): unknown {
   // Check each value of a repeated flag separately, so that the error names the invalid one.
-  for (const one of Array.isArray(value) ? value : [value]) {
+  for (const item of Array.isArray(value) ? value : [value]) {
     try {
-      read((Array.isArray(value) ? [one] : one) as never);
+      read((Array.isArray(value) ? [item] : item) as never);
     } catch (error) {
-      const text = typeof one === "bigint" ? `${Number(one) / 1e6}ms` : String(one);
+      const text = typeof item === "bigint" ? `${Number(item) / 1e6}ms` : String(item);
       throw new ConfigError(configTexts.simulation(name, text, (error as Error).message));
     }
   }
   return read(value as never);
 }
 
-/** Parses changes from JSON. Throws OverrideError for an unknown setting or an invalid value. */
+/**
+ * Parses changes from JSON. Throws an `OverrideError` for an unknown setting or an invalid value.
+ */
 export function parseOverrides(json: unknown): Partial<OverrideSettings> {
   if (typeof json !== "object" || json === null || Array.isArray(json)) {
-    throw new OverrideError(`overrides are an object with some of ${names}`);
+    throw new OverrideError(`overrides must be an object with any of these keys: ${names}`);
   }
   for (const [name, value] of Object.entries(json)) {
-    const row = rows.find(([one]) => one === name)?.[1];
-    if (row === undefined)
-      throw new OverrideError(`there is no override ${name}; there are ${names}`);
-    if (!row.isValid(value)) throw new OverrideError(`${name} takes ${row.takes}`);
+    const definition = definitions.find(([key]) => key === name)?.[1];
+    if (definition === undefined)
+      throw new OverrideError(`unknown override ${name}; expected one of ${names}`);
+    if (!definition.isValid(value)) throw new OverrideError(`${name} takes ${definition.expected}`);
   }
   return json;
 }

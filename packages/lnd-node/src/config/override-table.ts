@@ -3,16 +3,16 @@ import { type WalletState, walletStates } from "../state/wallet-state.ts";
 import { type FlagRow, type FlagType, type FlagValueByType, used } from "./flag-row.ts";
 
 /** The definition of an override: its `--sim.*` flag, its default and its validation. */
-export interface OverrideRow<
+export interface OverrideDefinition<
   Value = unknown,
   Name extends string = string,
   Type extends FlagType = FlagType,
 > {
   readonly flag: FlagRow<Name, Type>;
   /** The default, which matches lnd's behaviour. */
-  readonly initial: Value;
+  readonly defaultValue: Value;
   /** Describes the allowed JSON values. Completes the error message "NAME takes …". */
-  readonly takes: string;
+  readonly expected: string;
   isValid(json: unknown): boolean;
   /** Converts the flag's value. Throws an error that says what is allowed. */
   fromFlag(value: FlagValueByType[Type]): Value;
@@ -27,21 +27,21 @@ const isDuration = (value: unknown) =>
 const isRecord = (value: unknown): value is Record<string, unknown> =>
   typeof value === "object" && value !== null && !Array.isArray(value);
 
-const durations = "milliseconds from 0 to 86400000";
+const durationRange = "milliseconds from 0 to 86400000";
 
 /** Defines an override whose value is a wallet state or null. */
 function stateOrNull<const Name extends string>(name: Name, help: string) {
-  return row(used(name, "string", help, { choices }), {
-    initial: null as WalletState | null,
-    takes: `null or one of ${choices.join(", ")}`,
+  return defineOverride(used(name, "string", help, { choices }), {
+    defaultValue: null as WalletState | null,
+    expected: `null or one of ${choices.join(", ")}`,
     isValid: (json) => json === null || isState(json),
     fromFlag: (state) => state as WalletState,
   });
 }
 
 /**
- * Every override of a simulated node. To add one, add a row here, and use the setting where it applies. It can then be
- * set by its flag, over the API, and in scenarios.
+ * Every override of a simulated node. To add an override, define it here and read the setting where
+ * it applies. It can then be set by its flag, over the API, and in scenarios.
  */
 export const overrideTable = {
   /** The state in which the node stays, or null to start normally. */
@@ -49,11 +49,11 @@ export const overrideTable = {
   /** The state in which the node exits with code 1 instead of moving on, or null for none. */
   failIn: stateOrNull("sim.fail-in", "Exit in this state"),
   /** An extra delay before the node leaves each state. */
-  stateDelayMs: row(
+  stateDelayMs: defineOverride(
     used("sim.delay", "[]string", "STATE:DURATION, how much longer to stay in a state; repeatable"),
     {
-      initial: {} as { readonly [S in WalletState]?: number },
-      takes: `an object of ${durations}, by state`,
+      defaultValue: {} as { readonly [S in WalletState]?: number },
+      expected: `an object of ${durationRange}, by state`,
       isValid: (json) =>
         isRecord(json) && Object.entries(json).every(([key, ms]) => isState(key) && isDuration(ms)),
       fromFlag: (texts) => Object.fromEntries(texts.map(readStateDelay)),
@@ -62,25 +62,25 @@ export const overrideTable = {
   /**
    * How long the database migration takes after the election. The node stays in WAITING_TO_START.
    */
-  migrationMs: row(
+  migrationMs: defineOverride(
     used(
       "sim.migration-time",
       "time.Duration",
-      "How long the database migrates after the election",
+      "Duration of a simulated database migration after the election",
     ),
-    { initial: 0, takes: durations, isValid: isDuration, fromFlag: milliseconds },
+    { defaultValue: 0, expected: durationRange, isValid: isDuration, fromFlag: milliseconds },
   ),
   /** GetInfo's synced_to_chain. */
-  syncedToChain: row(used("sim.synced-to-chain", "bool", "GetInfo's synced_to_chain"), {
-    initial: false,
-    takes: "true or false",
+  syncedToChain: defineOverride(used("sim.synced-to-chain", "bool", "GetInfo's synced_to_chain"), {
+    defaultValue: false,
+    expected: "true or false",
     isValid: (json) => typeof json === "boolean",
     fromFlag: (isSynced) => isSynced,
   }),
   /** GetInfo's block_height, or null to use the chain backend's. */
-  blockHeight: row(used("sim.block-height", "uint32", "GetInfo's block_height"), {
-    initial: null as number | null,
-    takes: "null or a whole number below 2^32",
+  blockHeight: defineOverride(used("sim.block-height", "uint32", "GetInfo's block_height"), {
+    defaultValue: null as number | null,
+    expected: "null or a whole number below 2^32",
     isValid: (json) =>
       json === null || (Number.isInteger(json) && Number(json) >= 0 && Number(json) < 2 ** 32),
     fromFlag: (height) => height,
@@ -89,11 +89,11 @@ export const overrideTable = {
    * The response delay by method (`GetInfo`, `Lightning.GetInfo`, or `*` for all). With null, calls
    * hang until the client gives up. Calls in progress are not affected.
    */
-  callDelayMs: row(
+  callDelayMs: defineOverride(
     used("sim.rpc-delay", "[]string", "METHOD:DURATION or METHOD:hang, * for all; repeatable"),
     {
-      initial: {} as { readonly [method: string]: number | null },
-      takes: `an object of ${durations}, or null for a call that hangs, by method`,
+      defaultValue: {} as { readonly [method: string]: number | null },
+      expected: `an object of ${durationRange}, or null for a call that hangs, by method`,
       isValid: (json) =>
         isRecord(json) && Object.values(json).every((ms) => ms === null || isDuration(ms)),
       fromFlag: (texts) => Object.fromEntries(texts.map(readCallDelay)),
@@ -101,17 +101,17 @@ export const overrideTable = {
   ),
 } as const;
 
-function row<Value, Name extends string, Type extends FlagType>(
+function defineOverride<Value, Name extends string, Type extends FlagType>(
   flag: FlagRow<Name, Type>,
-  rest: Omit<OverrideRow<Value, Name, Type>, "flag">,
-): OverrideRow<Value, Name, Type> {
+  rest: Omit<OverrideDefinition<Value, Name, Type>, "flag">,
+): OverrideDefinition<Value, Name, Type> {
   return { flag, ...rest };
 }
 
 function readStateDelay(text: string): readonly [string, number] {
   const [state, duration] = split(text);
   if (isState(state)) return [state, milliseconds(parseGoDuration(duration))];
-  throw new Error(`STATE is one of ${choices.join(", ")}`);
+  throw new Error(`STATE must be one of ${choices.join(", ")}`);
 }
 
 function readCallDelay(text: string): readonly [string, number | null] {

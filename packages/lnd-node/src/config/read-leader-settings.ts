@@ -6,7 +6,8 @@ import type { HealthCheckConfig } from "./lnd-config.ts";
 import { type FlagName, lndFlagRow, lndFlags } from "./lnd-flags.ts";
 
 /**
- * The settings that determine how long a lease lasts and how soon a leader notices that it lost it.
+ * The settings that determine how long a lease lasts, and how soon a leader notices that its lease
+ * has expired.
  */
 export interface LeaderSettings {
   readonly sessionTtlSeconds: number;

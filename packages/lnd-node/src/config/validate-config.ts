@@ -101,14 +101,14 @@ function readDebugLevels(values: FlagValues): DebugLevels {
 type Listeners = Pick<CheckedSettings, "rpcListeners" | "restListeners">;
 
 function readListeners(values: FlagValues): Listeners {
-  const rpc = orElse(values.get("rpclisten"), `localhost:${defaultRpcPort}`);
-  const rest = orElse(values.get("restlisten"), `localhost:${defaultRestPort}`);
+  const rpc = orDefault(values.get("rpclisten"), `localhost:${defaultRpcPort}`);
+  const rest = orDefault(values.get("restlisten"), `localhost:${defaultRestPort}`);
   const rpcListeners = normalize("RPC listen", rpc, defaultRpcPort);
   const restListeners = normalize("REST listen", rest, defaultRestPort);
   return { rpcListeners, restListeners: values.get("norest") ? [] : restListeners };
 }
 
-function orElse(texts: readonly string[], text: string): readonly string[] {
+function orDefault(texts: readonly string[], text: string): readonly string[] {
   return texts.length > 0 ? texts : [text];
 }
 
@@ -136,7 +136,9 @@ function checkPasswordFile(values: FlagValues, environment: LndEnvironment): voi
   if (!environment.fileExists(path)) throw fail(configTexts.noPasswordFile(path));
 }
 
-/** Mirrors: lnd lncfg.EnforceSafeAuthentication. */
+/**
+ * Rejects a public listener without macaroons or TLS. Mirrors: lnd lncfg.EnforceSafeAuthentication.
+ */
 function checkSafety(values: FlagValues, { rpcListeners, restListeners }: Listeners): void {
   const hasMacaroons = !values.get("no-macaroons");
   const hasTls = !values.get("no-rest-tls");
@@ -157,14 +159,14 @@ function checkSafety(values: FlagValues, { rpcListeners, restListeners }: Listen
 }
 
 function checkPeerListeners(values: FlagValues): void {
-  const texts = orElse(values.get("listen"), `:${defaultPeerPort}`);
+  const texts = orDefault(values.get("listen"), `:${defaultPeerPort}`);
   const addresses = normalize("p2p listen", texts, defaultPeerPort);
   const socket = addresses.find((address) => "socketPath" in address);
   if (socket === undefined) return;
   throw new ConfigError(configTexts.unixPeerListener(formatAddress(socket)), { isLogged: true });
 }
 
-/** Mirrors: lnd lncfg.DB.Validate. */
+/** Validates the `--db.*` flags. Mirrors: lnd lncfg.DB.Validate. */
 function checkDatabase(values: FlagValues): string | undefined {
   const backend = values.get("db.backend");
   if (!["bolt", "etcd", "postgres", "sqlite"].includes(backend)) return configTexts.unknownBackend;
@@ -180,14 +182,20 @@ function checkDatabase(values: FlagValues): string | undefined {
   return undefined;
 }
 
-/** Mirrors: lnd lncfg.Cluster.Validate. The elector's name has already been checked as a choice. */
+/**
+ * Validates the `--cluster.*` flags. The flag parser has already checked the elector's name.
+ * Mirrors: lnd lncfg.Cluster.Validate.
+ */
 function checkCluster(values: FlagValues): string | undefined {
-  const isOn = values.get("cluster.enable-leader-election");
+  const isEnabled = values.get("cluster.enable-leader-election");
   const prefix = values.get("cluster.etcd-election-prefix");
-  return isOn && prefix === "" ? configTexts.noElectionPrefix : undefined;
+  return isEnabled && prefix === "" ? configTexts.noElectionPrefix : undefined;
 }
 
-/** Mirrors: lnd lncfg.HealthCheckConfig.Validate, which skips the leader check. */
+/**
+ * Validators for the health check flags. As in lnd, the leader check is not validated. Mirrors: lnd
+ * lncfg.HealthCheckConfig.Validate.
+ */
 const healthChecks: readonly ConfigCheck[] = [
   (values) => checkHealth(values, "chainbackend", "chain backend"),
   (values) => checkHealth(values, "diskspace", "disk space"),

@@ -32,8 +32,8 @@ export function recoverPublicKey(
   recoveryId: number,
   digest: Buffer,
 ): Buffer | undefined {
-  const known = signers.get(cacheKey(signature, recoveryId, digest));
-  if (known !== undefined) return Buffer.from(known, "hex");
+  const cached = signers.get(cacheKey(signature, recoveryId, digest));
+  if (cached !== undefined) return Buffer.from(cached, "hex");
   try {
     const recoverable = Buffer.concat([Buffer.from([recoveryId]), signature]);
     return Buffer.from(secp256k1.recoverPublicKey(recoverable, digest, { prehash: false }));
@@ -52,7 +52,7 @@ export function signDigest(
 }
 
 /** Signs like `signDigest`, and remembers the signer for `recoverPublicKey`. */
-export function signAs(
+export function signAndCacheSigner(
   publicKey: Buffer,
   privateKey: Uint8Array,
   digest: Buffer,

@@ -34,7 +34,7 @@ export function updateBuckets<T>(
   store: KeyValueStore,
   work: (tx: BucketTx) => Promise<T>,
 ): Promise<T> {
-  return store.update((flat) => work(createBucketTx(flat)));
+  return store.update((raw) => work(createBucketTx(raw)));
 }
 
 /** A value in a bucket, with its name as a latin1 string. */
@@ -61,12 +61,12 @@ export function viewBuckets<T>(
   store: KeyValueStore,
   work: (view: BucketView) => Promise<T>,
 ): Promise<T> {
-  return store.view((flat) =>
+  return store.view((raw) =>
     work({
-      get: (path, name) => flat.get(valueKey(path, name)),
+      get: (path, name) => raw.get(valueKey(path, name)),
       async scan(path, { from, to, ...options }) {
         const start = bucketPrefix(path);
-        const found = await flat.scan(
+        const found = await raw.scan(
           Buffer.concat([start, nameBytes(from)]),
           Buffer.concat([start, nameBytes(to)]),
           options,
@@ -93,8 +93,8 @@ const prefixCache = new Map<string, Buffer>();
 /** Returns the key prefix of a bucket's values. */
 function bucketPrefix(path: BucketPath): Buffer {
   const name = pathName(path);
-  const known = prefixCache.get(name);
-  if (known !== undefined) return known;
+  const cached = prefixCache.get(name);
+  if (cached !== undefined) return cached;
   const [database, ...buckets] = path;
   const id = buckets.reduce((parent, bucket) => sha256(bucketKey(parent, bucket)), rootId);
   const start = Buffer.concat([Buffer.from(database), id]);
@@ -115,7 +115,7 @@ function valueKey(path: BucketPath, name: string): Buffer {
   return Buffer.concat([bucketPrefix(path), nameBytes(name), valueMark]);
 }
 
-function createBucketTx(flat: KeyValueTx): BucketTx {
+function createBucketTx(raw: KeyValueTx): BucketTx {
   const created = new Set<string>();
   const ensureBuckets = async (path: BucketPath): Promise<void> => {
     const name = pathName(path);
@@ -127,22 +127,22 @@ function createBucketTx(flat: KeyValueTx): BucketTx {
       const key = bucketKey(parent, bucket);
       const id = sha256(key);
       const stored = Buffer.concat([Buffer.from(database), key]);
-      if ((await flat.get(stored)) === undefined) flat.put(stored, id);
+      if ((await raw.get(stored)) === undefined) raw.put(stored, id);
       parent = id;
     }
   };
   return {
-    get: (path, name) => flat.get(valueKey(path, name)),
+    get: (path, name) => raw.get(valueKey(path, name)),
     async readAll(path, names) {
       const keys = names.map((name) => valueKey(path, name));
-      await flat.prepare?.(keys);
-      for (const key of keys) await flat.get(key);
+      await raw.prepare?.(keys);
+      for (const key of keys) await raw.get(key);
     },
     async put(path, name, value) {
       await ensureBuckets(path);
-      flat.put(valueKey(path, name), value);
+      raw.put(valueKey(path, name), value);
     },
-    delete: (path, name) => flat.delete(valueKey(path, name)),
+    delete: (path, name) => raw.delete(valueKey(path, name)),
   };
 }
 

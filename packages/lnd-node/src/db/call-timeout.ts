@@ -10,9 +10,9 @@ export interface CallTimeoutOptions {
 }
 
 /**
- * Applies a timeout to etcd calls. Abort controllers are pooled, because in a simulation a new one
- * costs as much as the rest of a call. That is safe, since etcd clients stop listening to a signal
- * once their call has settled.
+ * Applies a timeout to etcd calls. Abort controllers are pooled, because in a simulation creating a
+ * controller costs as much as the rest of the call. Reuse is safe, since etcd clients stop
+ * listening to a signal once their call has settled.
  */
 export class CallTimeout {
   readonly #options: CallTimeoutOptions;

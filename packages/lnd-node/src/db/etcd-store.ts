@@ -22,7 +22,7 @@ const callTimeoutMs = 30_000;
 /** How often a conflicting transaction is attempted before it fails. lnd itself has no limit. */
 const maxAttempts = 100;
 
-/** A read that etcd rejected or did not answer. */
+/** A read that etcd rejected, or that timed out. */
 export class EtcdReadError extends DatabaseError {}
 
 export interface EtcdStoreOptions {
@@ -45,8 +45,8 @@ export interface EtcdStoreOptions {
  * Mirrors: lnd kvdb/etcd stm.
  */
 export function createEtcdStore(storeOptions: EtcdStoreOptions): KeyValueStore {
-  const limit = new CallTimeout({ ...storeOptions, timeoutMs: callTimeoutMs });
-  const options = { ...storeOptions, limit };
+  const timeout = new CallTimeout({ ...storeOptions, timeoutMs: callTimeoutMs });
+  const options = { ...storeOptions, timeout };
   return {
     async update(work) {
       for (let attempt = 1; ; attempt++) {
@@ -74,10 +74,10 @@ export function createEtcdStore(storeOptions: EtcdStoreOptions): KeyValueStore {
 
 /** The options, plus the timeout helper that all calls of a store share. */
 interface OpenStoreOptions extends EtcdStoreOptions {
-  readonly limit: CallTimeout;
+  readonly timeout: CallTimeout;
 }
 
-/** A view is retried if its revision has been compacted in the meantime. */
+/** Matches etcd's error for a compacted revision. A view that fails with it is retried. */
 const compacted = /required revision has been compacted/;
 
 /** Reads etcd at the revision of the first read. */
@@ -146,13 +146,13 @@ function prefixed({ prefix }: OpenStoreOptions, key: Buffer): Buffer {
  * Mirrors: the error messages of lnd's kvdb/etcd.
  */
 async function callEtcd<T>(
-  { clock, limit }: OpenStoreOptions,
+  { clock, timeout }: OpenStoreOptions,
   step: "stm.fetch()" | "stm.Commit()",
   call: (signal: AbortSignal) => Promise<T>,
 ): Promise<T> {
   const repeatable = step === "stm.fetch()";
   try {
-    return await limit.run((signal) =>
+    return await timeout.run((signal) =>
       untilAvailable({ clock, signal, repeatable }, () => call(signal)),
     );
   } catch (error) {
@@ -190,8 +190,8 @@ class EtcdTx implements KeyValueTx {
     const name = key.toString("latin1");
     const written = this.#writes.get(name);
     if (written !== undefined) return written.value;
-    const known = this.#reads.get(name) ?? (await this.#fetch(key));
-    return known.value;
+    const entry = this.#reads.get(name) ?? (await this.#fetch(key));
+    return entry.value;
   }
 
   /** Prefetches keys with one range request, which may also return other keys between them. */
@@ -219,7 +219,7 @@ class EtcdTx implements KeyValueTx {
 
   /** Commits, and returns false if a key that was read has changed since. */
   async commit(): Promise<boolean> {
-    const bound = (this.#snapshot.revision ?? Number.MAX_SAFE_INTEGER - 1) + 1;
+    const revisionBound = (this.#snapshot.revision ?? Number.MAX_SAFE_INTEGER - 1) + 1;
     const compare: Compare[] = [
       ...[...this.#reads.values()].map(
         (read): Compare => ({
@@ -234,7 +234,7 @@ class EtcdTx implements KeyValueTx {
           key: prefixed(this.#options, write.key),
           target: "mod",
           result: "less",
-          operand: bound,
+          operand: revisionBound,
         }),
       ),
     ];
@@ -262,8 +262,8 @@ class EtcdTx implements KeyValueTx {
   }
 
   #writeOp({ key, value }: WriteEntry): RequestOp {
-    const inStore = prefixed(this.#options, key);
-    if (value === undefined) return { kind: "deleteRange", request: { key: inStore } };
-    return { kind: "put", request: { key: inStore, value } };
+    const prefixedKey = prefixed(this.#options, key);
+    if (value === undefined) return { kind: "deleteRange", request: { key: prefixedKey } };
+    return { kind: "put", request: { key: prefixedKey, value } };
   }
 }

@@ -107,7 +107,7 @@ test("a damaged file is refused with its name and the offset, and stays unchange
   writeFileSync(path, bytes);
   await assert.rejects(open(), ({ name, message }: Error) => {
     assert.equal(name, "DatabaseError");
-    assert.match(message, /wallet\.db is damaged at byte 103: .+; put back a copy/);
+    assert.match(message, /wallet\.db is damaged at byte 103: .+; restore the file from a backup/);
     return message.startsWith(path);
   });
   assert.deepEqual(readFileSync(path), bytes);

@@ -53,7 +53,7 @@ class FileStore implements KeyValueStore {
   readonly #release: () => void;
   #entries: SortedEntries;
   /** Settles when the next transaction may use the file. */
-  #last: Promise<void> = Promise.resolve();
+  #queue: Promise<void> = Promise.resolve();
   #closed: Promise<void> | undefined;
 
   constructor(log: LogFile, entries: SortedEntries, release: () => void) {
@@ -64,8 +64,8 @@ class FileStore implements KeyValueStore {
 
   async update<T>(work: (tx: KeyValueTx) => Promise<T>): Promise<T> {
     this.#checkOpen();
-    const committed = this.#last.then(() => this.#commit(work));
-    this.#last = committed.then(
+    const committed = this.#queue.then(() => this.#commit(work));
+    this.#queue = committed.then(
       () => this.#log.afterCommit(this.#entries),
       () => {},
     );
@@ -78,7 +78,7 @@ class FileStore implements KeyValueStore {
   }
 
   close(): Promise<void> {
-    this.#closed ??= this.#last.then(() => this.#log.close()).finally(this.#release);
+    this.#closed ??= this.#queue.then(() => this.#log.close()).finally(this.#release);
     return this.#closed;
   }
 

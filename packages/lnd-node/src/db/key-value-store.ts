@@ -42,7 +42,8 @@ export interface KeyValue {
 export interface KeyValueTx {
   get(key: Buffer): Promise<Buffer | undefined>;
   /**
-   * Prefetches several keys for later `get` calls. Only backends that benefit from it implement it.
+   * Prefetches several keys for later `get` calls. Backends that would not benefit omit this
+   * method.
    */
   prepare?(keys: readonly Buffer[]): Promise<void>;
   put(key: Buffer, value: Buffer): void;

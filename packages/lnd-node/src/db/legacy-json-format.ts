@@ -1,6 +1,6 @@
 import { CorruptLogError } from "./log-format.ts";
 
-const start = '{"format":"leaderlab key-value file 1"';
+const formatPrefix = '{"format":"leaderlab key-value file 1"';
 
 interface LegacyJsonFile {
   /** Pairs of key and value in base64. */
@@ -9,7 +9,7 @@ interface LegacyJsonFile {
 
 /** Returns whether a file has the format of leaderlab 0.1.0: one JSON object, without checksums. */
 export function isLegacyJson(file: Buffer): boolean {
-  return file.toString("latin1", 0, start.length) === start;
+  return file.toString("latin1", 0, formatPrefix.length) === formatPrefix;
 }
 
 /**
@@ -28,7 +28,7 @@ export function readLegacyJson(file: Buffer): Map<string, Buffer> {
   }
   const difference = firstDifference(text, writeLegacyJson(entries));
   if (difference !== undefined)
-    throw new CorruptLogError(difference, "it is not as it was written");
+    throw new CorruptLogError(difference, "the content has been modified");
   return entries;
 }
 

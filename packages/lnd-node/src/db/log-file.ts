@@ -60,9 +60,9 @@ export async function openLogFile(
 }
 
 /**
- * An append-only transaction log; `log-format.ts` describes its format. Each transaction is synced
- * before it is acknowledged, and the file is only ever replaced by a complete, synced one. Calls
- * must not overlap.
+ * An append-only transaction log in the format that `log-format.ts` describes. Each transaction is
+ * synced before it is acknowledged, and compaction replaces the file only once the new file is
+ * complete and synced. Calls must not overlap.
  */
 export class LogFile {
   readonly #disk: StoreDisk;
@@ -73,7 +73,7 @@ export class LogFile {
   /**
    * Whether the directory entry has been synced. Until then, a crash could undo the last rename.
    */
-  #isNameSynced = false;
+  #isDirectorySynced = false;
   /** Whether a failed write may have left bytes after the end of the log. */
   #hasPartialWrite = false;
 
@@ -93,12 +93,12 @@ export class LogFile {
       this.#hasPartialWrite = true;
       await this.#file.write(bytes, this.#end.length);
       await this.#file.sync();
-      if (!this.#isNameSynced) await this.#disk.syncName(this.#path);
+      if (!this.#isDirectorySynced) await this.#disk.syncDirectory(this.#path);
     } catch (error) {
       await this.#discardPartialWrite().catch(() => {});
       throw new DatabaseError(goFileError("write", this.#path, error), { cause: error });
     }
-    this.#isNameSynced = true;
+    this.#isDirectorySynced = true;
     this.#hasPartialWrite = false;
     this.#end = end;
   }
@@ -119,7 +119,7 @@ export class LogFile {
       this.#file = next.file;
       this.#end = next.end;
       this.#compactAtLength = next.compactAtLength;
-      this.#isNameSynced = false;
+      this.#isDirectorySynced = false;
       this.#hasPartialWrite = false;
       await previous.close();
     } catch {

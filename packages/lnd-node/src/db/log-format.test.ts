@@ -130,6 +130,6 @@ test("a line that is missing, doubled or in another's place is found", () => {
 test("a file that is not a log is refused, as is an empty one", () => {
   const other = Buffer.from("a bolt database");
   for (const file of [Buffer.alloc(0), Buffer.alloc(100), other, writeLog([]).file.subarray(1)]) {
-    assert.throws(() => readAll(file), /it does not begin as a database of leaderlab/);
+    assert.throws(() => readAll(file), /it is not a leaderlab database/);
   }
 });

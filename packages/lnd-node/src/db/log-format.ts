@@ -23,8 +23,8 @@ export class CorruptLogError extends Error {
 const header = '{"format":"leaderlab key-value log 3"}';
 /** The header of format 2, which has no length line. */
 const legacyHeader = '{"format":"leaderlab key-value log 2"}';
-const brokenLine = "the line there is not as it was written";
-const notADatabase = "it does not begin as a database of leaderlab";
+const checksumMismatch = "the line does not match its checksum";
+const notADatabase = "it is not a leaderlab database";
 const checksumDigits = 16;
 const newline = 0x0a;
 
@@ -57,8 +57,8 @@ const lengthDigits = 16;
  *     e1f7…:[["YQ==","MQ=="],["Yg==","Mg=="]]     a = 1, b = 2
  *     09ad…:[["YQ=="]]                            a is deleted
  *
- * Each checksum includes the previous one (for the first transaction, that of the first line), so
- * missing, duplicated and stale lines are detected.
+ * Each checksum covers the previous checksum, so missing, duplicated and stale lines are detected.
+ * The first transaction chains from the first header line.
  */
 export function writeTransaction(writes: Writes, end: LogEnd) {
   const pairs = Array.from(writes, ([name, value]) => {
@@ -80,38 +80,38 @@ export interface ReadLogEnd extends LogEnd {
  * any other damage, including truncation.
  */
 export function readLog(file: Buffer, onTransaction: (writes: Writes) => void): ReadLogEnd {
-  const start = readStart(file);
+  const start = readHeader(file);
   let end: LogEnd = start;
   while (end.length < file.length) {
     const rest = file.subarray(end.length);
     const text = readLine(rest, end.checksum);
     if (text === undefined) {
-      if (file.length < start.knownLength) break;
-      if (end.length >= start.knownLength && isTornWrite(rest, end.checksum)) break;
-      throw new CorruptLogError(end.length, brokenLine);
+      if (file.length < start.minLength) break;
+      if (end.length >= start.minLength && isTornWrite(rest, end.checksum)) break;
+      throw new CorruptLogError(end.length, checksumMismatch);
     }
     onTransaction(readTransaction(text));
     end = endAfter(text, end);
   }
-  if (file.length < start.knownLength) {
-    const reason = `the file was cut off, and has ${file.length} of at least ${start.knownLength} bytes`;
+  if (file.length < start.minLength) {
+    const reason = `the file was truncated, and has ${file.length} of at least ${start.minLength} bytes`;
     throw new CorruptLogError(Math.min(end.length, file.length), reason);
   }
   return { ...end, isLegacy: start.isLegacy };
 }
 
 /** Parses the header lines, and returns where they end and the log's minimum length. */
-function readStart(file: Buffer): ReadLogEnd & { readonly knownLength: number } {
+function readHeader(file: Buffer): ReadLogEnd & { readonly minLength: number } {
   const text = readLine(file, "");
   if (text === undefined) throw new CorruptLogError(0, notADatabase);
   const first = endAfter(text, { length: 0, checksum: "" });
-  if (text === legacyHeader) return { ...first, isLegacy: true, knownLength: first.length };
+  if (text === legacyHeader) return { ...first, isLegacy: true, minLength: first.length };
   if (text !== header) throw new CorruptLogError(0, `its format is ${text}, not ${header}`);
   const { length } = writeHeader().end;
   const second = readLine(file.subarray(first.length, length), first.checksum);
   // A crash may have torn the length line. In that case the minimum length is unknown.
-  const knownLength = second === undefined ? length : Number(JSON.parse(second).length);
-  return { length, checksum: first.checksum, isLegacy: false, knownLength };
+  const minLength = second === undefined ? length : Number(JSON.parse(second).length);
+  return { length, checksum: first.checksum, isLegacy: false, minLength };
 }
 
 function endAfter(text: string, { length, checksum }: LogEnd): LogEnd {

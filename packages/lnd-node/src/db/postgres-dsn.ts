@@ -21,9 +21,10 @@ const schemes = /^postgres(?:ql)?:\/\//;
 const pair = /\s*([a-z_]+)\s*=\s*(?:'((?:\\.|[^'\\])*)'|([^\s']*))\s*/y;
 
 /**
- * Parses `--db.postgres.dsn`: `postgres://USER:PASSWORD@HOST:PORT/DATABASE?sslmode=…`, or `host=… user=… dbname=…`.
- * libpq settings without effect here are ignored. Throws a DatabaseError with the text of lnd's driver, without the
- * password. Mirrors: pgx v5 pgconn.ParseConfig.
+ * Parses `--db.postgres.dsn`, which is either
+ * `postgres://USER:PASSWORD@HOST:PORT/DATABASE?sslmode=…` or `host=… user=… dbname=…`. Ignores
+ * libpq settings that have no effect here. Throws a `DatabaseError` with pgx's message, in which
+ * the password is redacted. Mirrors: pgx v5 pgconn.ParseConfig.
  */
 export function parsePostgresDsn(dsn: string): PostgresDsn {
   const settings = schemes.test(dsn) ? fromUrl(dsn) : fromPairs(dsn);

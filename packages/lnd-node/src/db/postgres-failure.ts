@@ -26,17 +26,17 @@ export function isQueryTimeout(error: unknown): boolean {
 }
 
 /** Formats a statement's error as lnd's driver does. Mirrors: pgx v5 pgconn.PgError. */
-export function statementFailure(error: unknown): string {
+export function formatStatementError(error: unknown): string {
   const { severity, message, code } = error as PostgresError;
   if (severity === undefined || code === undefined) return message ?? String(error);
   return postgresTexts.statement(severity, message, code);
 }
 
 /** Formats a connection error as lnd's driver does. Mirrors: pgx v5 pgconn.ConnectError. */
-export function connectFailure(error: unknown, dsn: PostgresDsn): string {
+export function formatConnectError(error: unknown, dsn: PostgresDsn): string {
   const { user, database, host, port } = dsn;
-  // Node reports an error for each address of a host name. pgx tries IPv4 first and reports that
-  // one.
+  // Node reports an error for each address of a host name. pgx tries IPv4 first, so it reports the
+  // IPv4 error.
   const found = error instanceof AggregateError ? (error.errors as PostgresError[]) : [];
   const ipv4 = found.find(({ address }) => address?.includes(".")) ?? found[0];
   const failure = ipv4 ?? (error as PostgresError);
@@ -55,7 +55,7 @@ function describeFailure(failure: PostgresError, { host, port }: PostgresDsn): s
   }
   const isAuthentication = authentication.has(failure.code ?? "");
   const text = isAuthentication ? postgresTexts.authentication : postgresTexts.server;
-  return text(statementFailure(failure));
+  return text(formatStatementError(failure));
 }
 
 function certificateProblem(code: string, host: string): string | undefined {

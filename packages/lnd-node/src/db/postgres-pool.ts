@@ -52,8 +52,8 @@ export function createPostgresPool(config: pg.PoolConfig): PostgresPool {
 }
 
 /**
- * Turns an exception in a `data` listener into a socket error. The driver's parser throws there on
- * messages that it does not support, such as a request for GSSAPI authentication.
+ * Turns an exception in a `data` listener into a socket error. The driver's parser throws from that
+ * listener when it gets an unsupported message, such as a request for GSSAPI authentication.
  */
 function catchParserErrors(socket: Duplex): void {
   const emit = socket.emit.bind(socket);

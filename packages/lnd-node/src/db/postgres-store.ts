@@ -5,7 +5,7 @@ import { LndError } from "../errors/index.ts";
 import { postgresTexts } from "../errors/postgres-texts.ts";
 import { DatabaseError, type KeyValueStore } from "./key-value-store.ts";
 import { type PostgresDsn, parsePostgresDsn } from "./postgres-dsn.ts";
-import { connectFailure, isQueryTimeout, statementFailure } from "./postgres-failure.ts";
+import { formatConnectError, formatStatementError, isQueryTimeout } from "./postgres-failure.ts";
 import { createPostgresPool, type PostgresPool } from "./postgres-pool.ts";
 import { getTlsOptions } from "./postgres-tls.ts";
 import { PostgresTx, postgresTables } from "./postgres-tx.ts";
@@ -14,8 +14,8 @@ import { retryConflicts } from "./retry-conflicts.ts";
 /** How long to wait for a connection. */
 const connectTimeoutMs = 30_000;
 /**
- * How much later the driver's own timeouts fire. They only drop the connections of a silent server,
- * so they must not preempt a more specific error.
+ * The driver's timeouts fire this much later than ours. They exist only to drop connections to an
+ * unresponsive server, so they must not preempt our more specific errors.
  */
 const driverGraceMs = 1000;
 /** The longest delay that Node's timers support. */
@@ -73,7 +73,7 @@ class PostgresStore implements KeyValueStore {
   readonly #options: PostgresStoreOptions;
   /** The clients that are in a transaction. */
   readonly #active = new Set<pg.PoolClient>();
-  #ended: Promise<void> | undefined;
+  #closed: Promise<void> | undefined;
 
   constructor(pool: PostgresPool, dsn: PostgresDsn, options: PostgresStoreOptions) {
     this.#pool = pool;
@@ -105,8 +105,8 @@ class PostgresStore implements KeyValueStore {
   view: KeyValueStore["view"] = (work) => this.#transact((client) => work(new PostgresTx(client)));
 
   close(): Promise<void> {
-    this.#ended ??= this.#pool.close();
-    return this.#ended;
+    this.#closed ??= this.#pool.close();
+    return this.#closed;
   }
 
   async #transact<T>(work: (client: pg.PoolClient) => Promise<T>): Promise<T> {
@@ -140,10 +140,13 @@ class PostgresStore implements KeyValueStore {
     if (signal.aborted) return new DatabaseError((signal.reason as Error).message);
     if (error instanceof LndError || error instanceof DatabaseError) return error;
     if (isQueryTimeout(error)) return new DatabaseError(postgresTexts.deadlineExceeded);
-    return new DatabaseError(statementFailure(error), { cause: error });
+    return new DatabaseError(formatStatementError(error), { cause: error });
   }
 
-  /** Closes the connections of open transactions, so that a silent server cannot block a shutdown. */
+  /**
+   * Closes the connections of open transactions, so that an unresponsive server cannot block a
+   * shutdown.
+   */
   #dropActive(): void {
     for (const client of this.#active) client.release(true);
     this.#active.clear();
@@ -151,7 +154,7 @@ class PostgresStore implements KeyValueStore {
 
   async #connect(): Promise<pg.PoolClient> {
     const { clock, signal: stopped } = this.#options;
-    if (this.#ended !== undefined) throw new DatabaseError(postgresTexts.closed);
+    if (this.#closed !== undefined) throw new DatabaseError(postgresTexts.closed);
     const connecting = this.#pool.connect();
     try {
       return await withDeadline(
@@ -166,7 +169,7 @@ class PostgresStore implements KeyValueStore {
         () => {},
       );
       if (stopped.aborted) throw new DatabaseError((stopped.reason as Error).message);
-      throw new DatabaseError(connectFailure(error, this.#dsn), { cause: error });
+      throw new DatabaseError(formatConnectError(error, this.#dsn), { cause: error });
     }
   }
 }
@@ -184,8 +187,8 @@ async function tryRollback(client: pg.PoolClient): Promise<boolean> {
 function asDatabaseError(error: unknown): unknown {
   // Errors thrown by the caller's own code pass through unchanged.
   if (error instanceof LndError || error instanceof DatabaseError) return error;
-  const isDriver = error instanceof Error && "code" in error;
-  return isDriver ? new DatabaseError(statementFailure(error), { cause: error }) : error;
+  const isDriverError = error instanceof Error && "code" in error;
+  return isDriverError ? new DatabaseError(formatStatementError(error), { cause: error }) : error;
 }
 
 function rejectOnAbort(signal: AbortSignal): Promise<never> {

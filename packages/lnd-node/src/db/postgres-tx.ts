@@ -48,7 +48,10 @@ export class PostgresTx implements KeyValueTx, KeyValueView {
     });
   }
 
-  /** Ignores this transaction's own writes. That is safe, because only read-only views scan. */
+  /**
+   * Scans a key range, ignoring this transaction's own writes. That is safe, because only read-only
+   * views scan.
+   */
   async scan(
     start: Buffer,
     end: Buffer,
@@ -117,7 +120,10 @@ function tableName(database: string): string {
   return `${database}_kv`;
 }
 
-/** Groups keys by table, in the order of the tables' names, so that two transactions lock in the same order. */
+/**
+ * Groups keys by table. Tables are sorted by name, so that all transactions take their locks in the
+ * same order.
+ */
 function groupByTable<T extends { readonly key: Buffer }>(
   items: readonly T[],
 ): ReadonlyMap<string, readonly T[]> {

@@ -38,7 +38,7 @@ export function readRecord<T>(value: Buffer | undefined, requiredField: keyof T)
   );
 }
 
-/** Parses a page of records and skips missing ones. Yields to the event loop between batches. */
+/** Parses a page of records and skips missing values. Yields to the event loop between batches. */
 export async function* readRecordsAsync<T>(
   page: readonly (Buffer | undefined)[],
   requiredField: keyof T,

@@ -16,7 +16,7 @@ export interface StoreDisk {
   /** Removes a file if it exists. */
   remove(path: string): Promise<void>;
   /** Syncs the file's directory, which makes a rename durable. */
-  syncName(path: string): Promise<void>;
+  syncDirectory(path: string): Promise<void>;
 }
 
 /** A file that is open for writing. */
@@ -43,7 +43,7 @@ export const realDisk: StoreDisk = {
   create: async (path) => storeFile(await open(path, "w", 0o600)),
   rename,
   remove: (path) => rm(path, { force: true }),
-  async syncName(path) {
+  async syncDirectory(path) {
     const folder = await open(dirname(path), "r");
     try {
       await folder.sync();
@@ -64,12 +64,12 @@ export const scratchDisk: StoreDisk = {
 };
 
 function scratchFile(file: FileHandle): StoreFile {
-  const ordinary = storeFile(file);
+  const base = storeFile(file);
   return {
-    ...ordinary,
+    ...base,
     async write(bytes, offset) {
-      const done = writeSync(file.fd, bytes, 0, bytes.length, offset);
-      if (done < bytes.length) await ordinary.write(bytes.subarray(done), offset + done);
+      const written = writeSync(file.fd, bytes, 0, bytes.length, offset);
+      if (written < bytes.length) await base.write(bytes.subarray(written), offset + written);
     },
     sync: nextTurn,
   };
@@ -78,11 +78,16 @@ function scratchFile(file: FileHandle): StoreFile {
 function storeFile(file: FileHandle): StoreFile {
   return {
     async write(bytes, offset) {
-      // A disk that fills up accepts a partial write first, and fails the next one.
-      for (let done = 0; done < bytes.length; ) {
-        const { bytesWritten } = await file.write(bytes, done, bytes.length - done, offset + done);
+      // When a disk fills up, one write is partial and the next write fails.
+      for (let written = 0; written < bytes.length; ) {
+        const { bytesWritten } = await file.write(
+          bytes,
+          written,
+          bytes.length - written,
+          offset + written,
+        );
         if (bytesWritten === 0) throw new Error("nothing could be written");
-        done += bytesWritten;
+        written += bytesWritten;
       }
     },
     truncate: (length) => file.truncate(length),

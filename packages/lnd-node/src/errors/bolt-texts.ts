@@ -3,12 +3,15 @@ export const boltTexts = {
   /** Another process has the database open. */
   timeout: "timeout",
   notOpen: "database not open",
-  /** Not in lnd. For a file from an older leaderlab, whose header has no length. */
+  /**
+   * Not in lnd. A warning about a file from an older leaderlab, whose header does not record its
+   * length.
+   */
   unfinished: (path: string, offset: number, copy: string) =>
     `${path} ends with an incomplete transaction at byte ${offset}, which was skipped. Either a crash interrupted it, or the ` +
-    `file was truncated and later ones are missing too. The original file was saved as ${copy}`,
+    `file was truncated and later transactions are missing too. The original file was saved as ${copy}`,
   /** Not in lnd. bbolt reports `invalid database`, or fails later. */
   damaged: (path: string, offset: number, reason: string) =>
-    `${path} is damaged at byte ${offset}: ${reason}; put back a copy of the file, or move it ` +
+    `${path} is damaged at byte ${offset}: ${reason}; restore the file from a backup, or move it ` +
     "away to start with an empty database",
 } as const;

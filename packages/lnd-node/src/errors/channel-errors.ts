@@ -1,4 +1,4 @@
-import { codedError, goError, wrappingError } from "./error-row.ts";
+import { codedError, goError, wrappingError } from "./error-definition.ts";
 
 /** Formats satoshis as btcutil does: `0.01000000 BTC`, `2 BTC`. */
 export function bitcoins(amount: bigint): string {

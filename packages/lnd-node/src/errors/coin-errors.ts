@@ -1,5 +1,5 @@
 import { bitcoins } from "./channel-errors.ts";
-import { goError, wrappingError } from "./error-row.ts";
+import { goError, wrappingError } from "./error-definition.ts";
 
 /** lnd's errors about the on-chain wallet. From the source of v0.21. */
 export const coinErrors = {

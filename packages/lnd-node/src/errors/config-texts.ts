@@ -166,12 +166,12 @@ export const acceptedFlagTexts = {
 /** leaderlab's warnings about a command line that lnd would reject. */
 export const simulationTexts = {
   guideSpelling: (written: string, name: string) =>
-    `lnd has no --${written}: write --${name}. Read as that here; --sim.strict refuses it, ` +
+    `lnd has no --${written} flag; use --${name}. It is treated as an alias here, but --sim.strict rejects it, ` +
     "as lnd does.",
   assumedNetwork:
-    "lnd asks for a network: add --bitcoin.regtest (and --bitcoin.node=nochainbackend where no " +
-    "chain backend runs). regtest is assumed here; --sim.strict refuses it, as lnd does.",
+    "lnd requires a network: add --bitcoin.regtest (and --bitcoin.node=nochainbackend if no " +
+    "chain backend is running). regtest is assumed here, but --sim.strict fails, as lnd does.",
   testBuildFlag: (name: string) =>
-    `--${name} exists only in test builds of lnd. It is ignored here; --sim.strict refuses it, as a release does.`,
-  noEffect: (name: string) => `--${name} is a flag of lnd's that has no effect here.`,
+    `--${name} exists only in test builds of lnd. It is ignored here, but --sim.strict rejects it, as a release build does.`,
+  noEffect: (name: string) => `--${name} is an lnd flag that has no effect here.`,
 } as const;

@@ -1,7 +1,8 @@
 /**
- * The errors of go-flags about a command line or lnd.conf; Go's conversion errors are in
- * @leaderlab/golang. Each was compared with lnd v0.20.1. Those for `--leader-elector`,
- * `--leader-session-ttl`, unknown flags and lnd.conf were also compared with master.
+ * The errors of go-flags about a command line or lnd.conf. Go's conversion errors are in
+ * @leaderlab/golang. Each message was compared with lnd v0.20.1. The messages for
+ * `--leader-elector`, `--leader-session-ttl`, unknown flags and lnd.conf were also compared with
+ * master.
  */
 export const flagTexts = {
   unknownFlag: (name: string) => `unknown flag \`${name}'`,

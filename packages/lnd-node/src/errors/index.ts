@@ -1,6 +1,6 @@
 import { channelErrors } from "./channel-errors.ts";
 import { coinErrors } from "./coin-errors.ts";
-import type { LndErrorCode } from "./error-row.ts";
+import type { LndErrorCode } from "./error-definition.ts";
 import { lightningErrors } from "./lightning-errors.ts";
 import { macaroonErrors } from "./macaroon-errors.ts";
 import { middlewareErrors } from "./middleware-errors.ts";
@@ -12,7 +12,7 @@ import { signerErrors } from "./signer-errors.ts";
 import { versionErrors } from "./version-errors.ts";
 
 export { configTexts } from "./config-texts.ts";
-export type { ErrorRow, LndErrorCode } from "./error-row.ts";
+export type { ErrorDefinition, LndErrorCode } from "./error-definition.ts";
 export { flagTexts } from "./flag-texts.ts";
 export { macaroonReasons } from "./macaroon-errors.ts";
 export { mainErrorText, startupTexts } from "./startup-texts.ts";

@@ -1,4 +1,4 @@
-import { codedError, goError } from "./error-row.ts";
+import { codedError, goError } from "./error-definition.ts";
 
 const entities =
   "[onchain offchain address message remotesigner peers info invoices signer macaroon uri]";
@@ -6,7 +6,7 @@ const supported = `supported actions are [read write generate], supported entiti
 
 /**
  * lnd's errors for Lightning, Router, Invoices and the smaller services. Unless noted, they were
- * observed on v0.21.1, or on master if both were tried.
+ * observed on v0.21.1. Where master was tested too, the message is master's.
  */
 export const lightningErrors = {
   // Amounts.

@@ -1,8 +1,8 @@
-import { goError } from "./error-row.ts";
+import { goError } from "./error-definition.ts";
 
 /**
- * lnd's errors about macaroons. The first five were observed on master and on v0.20.1, the others with modified
- * macaroons on v0.20.1.
+ * lnd's errors about macaroons. The first five were observed on master and on v0.20.1. The others
+ * were observed on v0.20.1, by sending modified macaroons.
  */
 export const macaroonErrors = {
   expectedOneMacaroon: goError((count: number) => `expected 1 macaroon, got ${count}`),
@@ -55,7 +55,8 @@ export const macaroonErrors = {
 
 /** The `reason` arguments of the errors above, grouped by error. */
 export const macaroonReasons = {
-  // noRootKey. Observed on master, on a stopping leader and on one partitioned from etcd.
+  // noRootKey. Observed on master, on a leader that was stopping and on a leader that was
+  // partitioned from etcd.
   storeLocked: "macaroon store is locked",
   bucketNotFound: "root key bucket not found",
 

@@ -1,4 +1,4 @@
-import { codedError, goError } from "./error-row.ts";
+import { codedError, goError } from "./error-definition.ts";
 
 /** Errors of RPC middleware. From the source of v0.21, not observed. */
 export const middlewareErrors = {

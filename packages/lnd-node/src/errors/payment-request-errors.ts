@@ -1,4 +1,4 @@
-import { goError } from "./error-row.ts";
+import { goError } from "./error-definition.ts";
 
 /**
  * lnd's errors about invalid payment requests. From v0.21.1's source, unless marked as observed.

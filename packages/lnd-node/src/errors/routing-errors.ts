@@ -1,4 +1,4 @@
-import { codedError, goError } from "./error-row.ts";
+import { codedError, goError } from "./error-definition.ts";
 
 /**
  * lnd's errors about routes, multi-part payments, blinded paths and interceptors. Not compared with

@@ -1,7 +1,7 @@
-import { goError } from "./error-row.ts";
+import { goError } from "./error-definition.ts";
 
 /**
- * lnd's errors about the wallet state, and those of the WalletUnlocker. Each was observed on master
+ * lnd's errors about the wallet state and the WalletUnlocker service. Each was observed on master
  * unless noted.
  */
 export const rpcErrors = {

@@ -1,6 +1,9 @@
-import { goError } from "./error-row.ts";
+import { goError } from "./error-definition.ts";
 
-/** lnd's errors about invalid seed words. Observed on v0.20.1, the first also on master. */
+/**
+ * lnd's errors about invalid seed words. All were observed on v0.20.1, and the first also on
+ * master.
+ */
 export const seedErrors = {
   /** A missing word is printed as an empty string, as in lnd. The index starts at 0. */
   unknownSeedWord: goError(

@@ -1,4 +1,4 @@
-import { goError } from "./error-row.ts";
+import { goError } from "./error-definition.ts";
 
 /** lnd wraps these errors twice. */
 const combining = "error combining partial signature: ".repeat(2);

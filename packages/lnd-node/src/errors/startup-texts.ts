@@ -46,8 +46,8 @@ export const startupTexts = {
   wrongPasswordInFile: walletConfig(
     "error unlocking wallet with password from file: invalid passphrase for master public key",
   ),
-  /** Not in lnd: `--sim.fail-in`. */
-  madeToFail: (state: string) => `made to fail in ${state} by --sim.fail-in`,
+  /** Not in lnd. The error that `--sim.fail-in` injects. */
+  injectedFailure: (state: string) => `made to fail in ${state} by --sim.fail-in`,
   /** The lnd folder contains the channel backup of another wallet. */
   foreignBackup:
     "unable to start server: unable to refresh backup file: unable to extract on disk " +

@@ -1,4 +1,4 @@
-import { goError } from "./error-row.ts";
+import { goError } from "./error-definition.ts";
 
 /** Errors that only older versions of lnd return. From the source of v0.18.3. */
 export const versionErrors = {

@@ -5,14 +5,14 @@ export type WrappingName = {
   [N in LndErrorName]: LndErrorArgs<N> extends readonly [string] ? N : never;
 }[LndErrorName];
 
-/** Returns a `catch` handler that rethrows an error wrapped in the named one. */
+/** Returns a `catch` handler that wraps an error in the `LndError` with this name and throws it. */
 export function rethrowAs(name: WrappingName): (error: unknown) => never {
   return (error) => {
     throw error instanceof Error ? new LndError(name, error.message) : error;
   };
 }
 
-/** Runs `work`, and wraps any error that it throws in the named one. */
+/** Runs `work`, and wraps any error that it throws in the `LndError` with this name. */
 export function wrapError<T>(name: WrappingName, work: () => T): T {
   try {
     return work();

@@ -10,8 +10,9 @@ import type { Files } from "./files.ts";
 import type { CreateCertificate } from "./tls-files.ts";
 
 /**
- * The machine that a node runs on: its files, ports and connections. `thisMachine` is the real one.
- * A simulation supplies one that never waits for a socket, a disk or a thread.
+ * The machine that a node runs on, with its files, ports and connections. `thisMachine` is the real
+ * machine. A simulation supplies an in-memory one that never waits for a socket, a disk or a
+ * thread.
  */
 export interface HostEnvironment {
   readonly files: Files;

@@ -18,7 +18,7 @@ import type { OpenPorts } from "./host-environment.ts";
 import { createRestHandler } from "./rest-handler.ts";
 
 /** The WebSocket protocol of lnd's REST proxy. */
-const webSocketRules = {
+const webSocketProtocol = {
   forwardedHeaders: ["origin", "referer", "grpc-metadata-macaroon"],
   protocolHeaders: ["grpc-metadata-macaroon"],
   requestStreams: [
@@ -30,7 +30,7 @@ const webSocketRules = {
   pingContent: "are you there?",
 } as const;
 
-function webSocketTimes({ wsPingIntervalMs, wsPongWaitMs, clock }: ListenersOptions) {
+function webSocketTimeouts({ wsPingIntervalMs, wsPongWaitMs, clock }: ListenersOptions) {
   return {
     pingIntervalMs: wsPingIntervalMs,
     pongWaitMs: wsPongWaitMs,
@@ -41,8 +41,8 @@ function webSocketTimes({ wsPingIntervalMs, wsPongWaitMs, clock }: ListenersOpti
 /** lnd accepts messages of up to 200 MiB. */
 const maxMessageBytes = 200 * 1024 * 1024;
 
-/** A request is read beyond this size only after its macaroon has been checked. */
-const maxUngatedBytes = 64 * 1024;
+/** How much of a request is read before its macaroon has been checked. */
+const maxPreAuthBytes = 64 * 1024;
 
 export interface ListenersOptions extends Pick<GrpcListenerOptions, "keepalive" | "pings"> {
   readonly rpc: readonly ListenAddress[];
@@ -61,7 +61,7 @@ export interface ListenersOptions extends Pick<GrpcListenerOptions, "keepalive" 
 /** A port could not be opened. The message is the one that lnd prints. */
 export class ListenError extends Error {
   override readonly name = "ListenError";
-  /** The address that failed, and the flag that set it. */
+  /** The address that could not be opened, and the flag that set it. */
   readonly place: { readonly address: string; readonly flag: "rpclisten" | "restlisten" };
 
   constructor(message: string, place: ListenError["place"]) {
@@ -82,7 +82,7 @@ export async function startListeners(
   const { keepalive, pings } = options;
   const grpc = createGrpcListener(router, {
     maxRequestBytes: maxMessageBytes,
-    maxUngatedBytes,
+    maxUngatedBytes: maxPreAuthBytes,
     ...(keepalive !== undefined && { keepalive }),
     ...(pings !== undefined && { pings }),
   });
@@ -90,7 +90,7 @@ export async function startListeners(
   const http = createHttpListener(
     allowOrigins(handle, options.corsOrigins),
     (error) => log("ERR", "RPCS", `REST request failed: ${error}`),
-    createWebSocketGateway({ ...webSocketRules, ...webSocketTimes(options), handle }),
+    createWebSocketGateway({ ...webSocketProtocol, ...webSocketTimeouts(options), handle }),
   );
   const onTlsError = (error: Error, peer: string) =>
     log("DBG", "RPCS", `TLS handshake error from ${peer}: ${error.message}`);
@@ -107,6 +107,7 @@ export async function startListeners(
       rpcMuxes.push(await mux.catch((error) => throwListenError("rpclisten", listener, error)));
     }
     for (const listener of options.rest) {
+      // An open gRPC listener has already validated the certificate and key.
       const isProven = rpcMuxes.length > 0;
       const security = restTls ? { tls: { ...tls, alpn: false, isProven } } : {};
       const mux = startPortMux({

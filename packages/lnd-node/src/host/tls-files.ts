@@ -16,7 +16,7 @@ import type { Log } from "../log/log.ts";
 import { makeFolder } from "./make-folder.ts";
 
 const dayMs = 86_400_000;
-/** The names that lnd adds to its certificate for connections without a host. */
+/** The names that lnd adds to its certificate for unix sockets and in-process connections. */
 const socketNames = ["unix", "unixpacket", "bufconn"];
 
 /** Returns a certificate and key that satisfy the request, either new or cached. */
@@ -66,7 +66,10 @@ function readPem(path: string): string {
   }
 }
 
-/** An unparsable certificate is not renewed, so that the TLS server reports the problem. */
+/**
+ * Returns whether a certificate must be renewed. An unparsable certificate is kept, so that the TLS
+ * server reports the problem.
+ */
 function needsRenewal(cert: string, config: LndConfig["tls"], nowMs: number): boolean {
   let parsed: X509Certificate;
   try {
@@ -75,7 +78,7 @@ function needsRenewal(cert: string, config: LndConfig["tls"], nowMs: number): bo
     return false;
   }
   if (nowMs > Date.parse(parsed.validTo)) return true;
-  return config.autoRefresh && getAltNames(parsed) !== [...wantedNames(config)].toSorted().join();
+  return config.autoRefresh && getAltNames(parsed) !== [...expectedNames(config)].toSorted().join();
 }
 
 /** Returns a certificate's subject alternative names, sorted and joined. */
@@ -84,7 +87,7 @@ function getAltNames({ subjectAltName = "" }: X509Certificate): string {
   return names.map(canonicalAddress).toSorted().join();
 }
 
-function wantedNames(config: LndConfig["tls"]): readonly string[] {
+function expectedNames(config: LndConfig["tls"]): readonly string[] {
   const { dnsNames, ipAddresses } = subjectNames(config);
   return [...dnsNames, ...ipAddresses.map(canonicalAddress)];
 }
@@ -103,7 +106,7 @@ function subjectNames({ disableAutofill, extraDomains, extraIps }: LndConfig["tl
   };
 }
 
-/** Mirrors: lnd cert.GenCertPair. */
+/** Generates a certificate and key, and writes them to disk. Mirrors: lnd cert.GenCertPair. */
 async function createFiles(
   config: LndConfig["tls"],
   deps: TlsFilesDeps,

@@ -74,5 +74,5 @@ test("without attempts, and after the end, nothing is checked", async () => {
   const { clock, stop, ended } = watch(never);
   stop.abort();
   await clock.advance(120_000);
-  assert.equal(ended(), "ended");
+  assert.equal(ended(), "stopped");
 });

@@ -13,16 +13,17 @@ export interface HealthCheckDeps {
 }
 
 /**
- * Periodically asks etcd whether this node is still the leader. Resolves with "lost" once all
- * attempts of a check have failed, and the node must then shut down. Nothing else makes a leader
- * step down: lnd does not react to losing its lease. Mirrors: lnd healthcheck.Observation.
+ * Periodically queries etcd to confirm that this node is still the leader. Resolves with "lost"
+ * once all attempts of a check have failed, and the node must then shut down. Nothing else makes a
+ * leader step down, because lnd does not react to losing its lease. Mirrors: lnd
+ * healthcheck.Observation.
  */
 export async function watchLeadership(
   config: HealthCheckConfig,
   deps: HealthCheckDeps,
-): Promise<"lost" | "ended"> {
+): Promise<"lost" | "stopped"> {
   const { clock, log, signal } = deps;
-  if (config.attempts === 0) return "ended";
+  if (config.attempts === 0) return "stopped";
   try {
     for (;;) {
       await clock.sleep(config.intervalMs, signal);
@@ -31,7 +32,7 @@ export async function watchLeadership(
       return "lost";
     }
   } catch (error) {
-    if (signal.aborted) return "ended";
+    if (signal.aborted) return "stopped";
     throw error;
   }
 }
@@ -48,18 +49,18 @@ async function confirmLeadership(
   return false;
 }
 
-/** Makes one attempt. A negative answer, an error and a timeout all count as failure. */
+/** Makes one attempt. Another leader, an error and a timeout all count as failure. */
 async function isLeader(timeoutMs: number, deps: HealthCheckDeps): Promise<boolean> {
   const { elector, clock, log, signal } = deps;
   try {
-    const leads = await withDeadline(
+    const isCurrentLeader = await withDeadline(
       clock,
       timeoutMs,
       (deadline) => elector.isLeader(deadline),
       signal,
     );
-    if (!leads) log("DBG", "SRVR", "Not the current leader");
-    return leads;
+    if (!isCurrentLeader) log("DBG", "SRVR", "Not the current leader");
+    return isCurrentLeader;
   } catch (error) {
     if (signal.aborted) throw error;
     return false;

@@ -58,9 +58,9 @@ export interface EtcdElectorOptions {
 }
 
 /**
- * Creates lnd's etcd elector. Each candidate puts a leased key under the prefix, and the oldest key
- * leads. The elector does not watch its own lease, so a node learns of its loss only through
- * `isLeader`. Mirrors: lnd cluster/etcd_elector.go.
+ * Creates lnd's etcd elector. Each candidate puts a leased key under the prefix, and the candidate
+ * with the oldest key leads. The elector does not watch its own lease, so a node detects lost
+ * leadership only through `isLeader`. Mirrors: lnd cluster/etcd_elector.go.
  */
 export function createEtcdElector(options: EtcdElectorOptions): LeaderElector {
   const { client, clock, prefix, id, sessionTtlSeconds, closeClient } = options;

@@ -23,9 +23,9 @@ export interface AwaitWalletDeps {
 }
 
 /**
- * Moves the node to NON_EXISTING or LOCKED, then unlocks the wallet automatically if the flags ask
- * for it, or else waits for a client to do so. Rejects with lnd's message if automatic unlocking
- * fails. Mirrors: lnd config_builder.go waitForWalletPassword.
+ * Moves the node to NON_EXISTING or LOCKED. Then unlocks the wallet automatically if the flags
+ * enable that, or else waits for a client to unlock it. Rejects with lnd's message if automatic
+ * unlocking fails. Mirrors: lnd config_builder.go waitForWalletPassword.
  */
 export async function awaitWallet(deps: AwaitWalletDeps): Promise<UnlockResult> {
   const { config, loader, hub, beforeLeaving, log } = deps;
@@ -43,7 +43,7 @@ export async function awaitWallet(deps: AwaitWalletDeps): Promise<UnlockResult> 
   } else {
     log("INF", "LTND", waitingForPassword);
   }
-  return loader.opened;
+  return loader.unlocked;
 }
 
 const waitingForPassword =
@@ -54,10 +54,10 @@ const waitingForPassword =
 function autoUnlock(deps: AwaitWalletDeps, exists: boolean, password: Buffer): void {
   const { loader, random, nowUnixSeconds: birthday } = deps;
   const options = { statelessInit: false };
-  const opening = exists
+  const unlocking = exists
     ? loader.unlock(password, options)
     : loader.create({ password, entropy: Buffer.from(random.nextBytes(16)), birthday }, options);
-  opening.catch((error) => loader.fail(unlockFailure(error)));
+  unlocking.catch((error) => loader.fail(unlockFailure(error)));
 }
 
 /** Reads a password file, without trailing newlines. */

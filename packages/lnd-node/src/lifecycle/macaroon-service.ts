@@ -33,7 +33,7 @@ export interface MacaroonService {
    */
   checkPermissions(
     macaroon: Buffer,
-    wanted: { readonly permissions: readonly Permission[]; readonly path: string },
+    required: { readonly permissions: readonly Permission[]; readonly path: string },
     call: Call,
   ): Promise<void>;
 }
@@ -51,18 +51,18 @@ export interface MacaroonServiceDeps {
 /**
  * Opens the macaroon service. The root key is stored encrypted in the shared database, so a
  * macaroon from one node stays valid on the next leader. Writes any missing macaroon files, unless
- * the wallet was opened with `stateless_init`.
+ * the wallet was unlocked with `stateless_init`.
  */
 export async function openMacaroonService(
-  opened: UnlockResult,
+  unlocked: UnlockResult,
   deps: MacaroonServiceDeps,
 ): Promise<MacaroonService> {
   const { config, clock, random } = deps;
-  const rootKeys = await openRootKeys(opened, deps.store, random);
+  const rootKeys = await openRootKeys(unlocked, deps.store, random);
   const rootKey = await rootKeys.findOrCreate(defaultRootKeyId);
   const bake = (name: MacaroonFileName) =>
     bakeMacaroon({ rootKey, permissions: macaroonFiles[name].permissions, random });
-  if (config.isEnabled && !opened.statelessInit) writeFiles(deps, bake);
+  if (config.isEnabled && !unlocked.statelessInit) writeFiles(deps, bake);
   const hasMiddleware = (caveat: string) => deps.middleware.findHandler(caveat) !== undefined;
   let isLocked = false;
   const findRootKey = async (id: string) => {
@@ -96,10 +96,10 @@ export async function openMacaroonService(
       const key = await rootKeys.findOrCreate(rootKeyId);
       return bakeMacaroon({ rootKey: key, rootKeyId, permissions, random });
     },
-    checkPermissions: (macaroon, wanted, call) =>
+    checkPermissions: (macaroon, required, call) =>
       authorizeMacaroon(
         macaroon,
-        { ...wanted, nowUnixMs: clock.unixNow(), peerIp: getPeerIp(call), hasMiddleware },
+        { ...required, nowUnixMs: clock.unixNow(), peerIp: getPeerIp(call), hasMiddleware },
         findRootKey,
       ),
   };

@@ -6,8 +6,8 @@ import { startupTexts } from "../errors/index.ts";
 import type { Log } from "../log/log.ts";
 import { type OpenStoreDeps, openStore } from "./open-store.ts";
 
-/** How long opening takes, modelled on a real lnd on a small machine. */
-const openMs = 25;
+/** How long it takes to open the database, modelled on a real lnd on a small machine. */
+const openDurationMs = 25;
 
 /** These errors are shared by all nodes, because capturing stack traces slows simulations down. */
 const canceled = new Error(startupTexts.contextCanceled);
@@ -46,7 +46,7 @@ export class NodeDatabase {
     const startMs = clock.now();
     log("INF", "LTND", "Opening the main database, this might take a few minutes...");
     log("INF", "LTND", openingText(config.db.backend));
-    await clock.sleep(openMs, signal);
+    await clock.sleep(openDurationMs, signal);
     await migrate();
     const cancelOpening = () => this.#closing.abort(signal.reason);
     signal.addEventListener("abort", cancelOpening, { once: true });
@@ -56,8 +56,8 @@ export class NodeDatabase {
     } finally {
       signal.removeEventListener("abort", cancelOpening);
     }
-    const tookMs = (clock.now() - startMs).toFixed(2);
-    log("INF", "LTND", `Database(s) now open (time_to_open=${tookMs}ms)!`);
+    const elapsedMs = (clock.now() - startMs).toFixed(2);
+    log("INF", "LTND", `Database(s) now open (time_to_open=${elapsedMs}ms)!`);
   }
 
   /** Cancels all pending work immediately. */
@@ -74,7 +74,7 @@ export class NodeDatabase {
   }
 }
 
-/** Mirrors: lnd BuildDatabase. */
+/** Returns the line that lnd logs while it opens a backend. Mirrors: lnd BuildDatabase. */
 function openingText(backend: DatabaseBackend): string {
   const isRemote = backend === "etcd" || backend === "postgres";
   const instances = "graph and channel state DB instances";

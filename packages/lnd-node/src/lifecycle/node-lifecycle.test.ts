@@ -65,7 +65,7 @@ test("the State service follows a node from WAITING_TO_START to SERVER_ACTIVE", 
   const states = node.stream(SubscribeState);
   void leader.process.stop();
   await clock.advance(1000);
-  await node.refuses(GetVersion, {}, [[{}, "wallet not created"]]);
+  await node.assertRejects(GetVersion, {}, [[{}, "wallet not created"]]);
   await createWallet(node);
   assert.deepEqual(
     (await states.take()).map(({ state }) => state),
@@ -111,7 +111,7 @@ test("a leader that is stopped resigns, and the waiting node takes over", async 
   assert.ok(etcd.keyNames().every((name) => name.startsWith("ns/leader/")));
   assert.ok(Number(first.process.candidacy?.revision) < Number(second.process.candidacy?.revision));
   assert.ok(first.events.some(({ kind }) => kind === "committed"));
-  await second.refuses(GetVersion, {}, [[{}, "waiting to start"]]);
+  await second.assertRejects(GetVersion, {}, [[{}, "waiting to start"]]);
   void third.process.stop();
   void first.process.stop("interrupt");
   await clock.advance(1000);
@@ -136,7 +136,7 @@ test("a leader that is stopped resigns, and the waiting node takes over", async 
     "INF LTND Gracefully shutting down.",
     "INF LTND Attempting to resign from leader role",
   ]);
-  await first.refuses(GetVersion, {}, [[{}, "macaroon store is locked"]]);
+  await first.assertRejects(GetVersion, {}, [[{}, "macaroon store is locked"]]);
   assert.deepEqual(getExit(third), {
     code: 1,
     message: "leadership campaign failed: context canceled",
@@ -219,8 +219,8 @@ test("a database is tried three times before the node gives up, and sqlite is no
 test("the WalletUnlocker checks a new wallet's password, seed and root key", async () => {
   const node = await start();
   const seed = await node.call(GenSeed, { aezeed_passphrase: password });
-  await node.refuses(GenSeed, {}, [[{ seed_entropy: bytes(15) }, "instead got 15 bytes"]]);
-  await node.refuses(InitWallet, { ...seed, wallet_password: password }, [
+  await node.assertRejects(GenSeed, {}, [[{ seed_entropy: bytes(15) }, "instead got 15 bytes"]]);
+  await node.assertRejects(InitWallet, { ...seed, wallet_password: password }, [
     [{ wallet_password: bytes(7) }, "at least 8 characters"],
     [{ recovery_window: -1 }, "recovery window -1 must be non-negative"],
     [{ macaroon_root_key: bytes(31) }, "exactly 32 bytes, is instead 31"],
@@ -230,8 +230,8 @@ test("the WalletUnlocker checks a new wallet's password, seed and root key", asy
     [{ cipher_seed_mnemonic: ["x"] }, "word x"],
     [{}, "invalid passphrase"],
   ]);
-  await node.refuses(UnlockWallet, {}, [[{}, "wallet not found"]]);
-  await node.refuses(ChangePassword, {}, [[{}, "wallet not found"]]);
+  await node.assertRejects(UnlockWallet, {}, [[{}, "wallet not found"]]);
+  await node.assertRejects(ChangePassword, {}, [[{}, "wallet not found"]]);
 });
 
 test("a password file opens the wallet, without its line end; a missing wallet needs another flag", async () => {

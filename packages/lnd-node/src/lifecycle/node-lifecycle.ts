@@ -24,7 +24,9 @@ import { startElector } from "./start-elector.ts";
 /** How long the startup steps take, modelled on a real lnd on a small machine. */
 const stepMs = { startRpc: 150, startServer: 50 } as const;
 const resignTimeoutMs = 5000;
-/** How long a shutdown waits for Postgres. The etcd backend has its own timeout of that length. */
+/**
+ * How long a shutdown waits for Postgres. The etcd backend has its own timeout of the same length.
+ */
 const postgresStopTimeoutMs = 30_000;
 /**
  * The delay between a shutdown request and the shutdown, so that StopDaemon's response gets sent.
@@ -70,7 +72,7 @@ export class NodeLifecycle {
   /** Whether the server has begun to start, and so must be stopped. */
   #hasServerStarted = false;
   readonly #serverStarted = new Deferred<void>();
-  /** Set once the wallet is unlocked and the server is open. */
+  /** Set once the wallet is unlocked and the server's services exist. */
   #unlocked: { readonly macaroons: MacaroonService; readonly hooks: ServerHooks } | undefined;
 
   constructor(config: LndConfig, deps: NodeLifecycleDeps) {
@@ -134,16 +136,16 @@ export class NodeLifecycle {
     try {
       await this.#campaign();
       await this.#openDatabase();
-      const opened = await this.#awaitWallet();
-      await this.#serve(server, opened);
+      const unlockResult = await this.#awaitWallet();
+      await this.#serve(server, unlockResult);
       log("INF", "LTND", "Gracefully shutting down.");
       return { code: 0 };
     } catch (error) {
       const message = error instanceof Error ? error.message : String(error);
       // The elector has already logged its own errors, and lnd does not log them again.
-      const electorReportedIt =
+      const isAlreadyLogged =
         this.#config.cluster.enableLeaderElection && this.candidacy === undefined;
-      if (!this.#isKilled && !electorReportedIt) log("ERR", "LTND", mainErrorText(message));
+      if (!this.#isKilled && !isAlreadyLogged) log("ERR", "LTND", mainErrorText(message));
       return { code: 1, message };
     }
   }
@@ -193,7 +195,7 @@ export class NodeLifecycle {
     const stopped = aborted(this.#stopping.signal).then(() => {
       throw new Error(startupTexts.walletListeners(startupTexts.shuttingDown));
     });
-    const opened = awaitWallet({
+    const unlockResult = awaitWallet({
       config: this.#config,
       loader,
       hub,
@@ -203,17 +205,17 @@ export class NodeLifecycle {
       files: this.#deps.machine.files,
       nowUnixSeconds: this.startedAt,
     });
-    return Promise.race([opened, stopped]);
+    return Promise.race([unlockResult, stopped]);
   }
 
   /** Takes the node from UNLOCKED to SERVER_ACTIVE, and serves until shutdown. */
-  async #serve(server: Server, opened: UnlockResult): Promise<void> {
+  async #serve(server: Server, unlockResult: UnlockResult): Promise<void> {
     const { clock } = this.#deps;
     const { signal } = this.#stopping;
     this.hub.move("UNLOCKED");
-    this.#unlocked = await this.#openServer(server, opened);
+    this.#unlocked = await this.#openServer(server, unlockResult);
     const { macaroons, hooks } = this.#unlocked;
-    opened.reply(macaroons.adminMacaroon);
+    unlockResult.reply(macaroons.adminMacaroon);
     try {
       await this.#beforeLeaving("UNLOCKED");
       await clock.sleep(stepMs.startRpc, signal);
@@ -234,9 +236,9 @@ export class NodeLifecycle {
     }
   }
 
-  async #openServer(server: Server, opened: UnlockResult) {
+  async #openServer(server: Server, unlockResult: UnlockResult) {
     const store = await this.#database.store;
-    const macaroons = await openMacaroonService(opened, {
+    const macaroons = await openMacaroonService(unlockResult, {
       ...this.#deps,
       files: this.#deps.machine.files,
       store,
@@ -244,9 +246,9 @@ export class NodeLifecycle {
     });
     const hooks = await server.open({
       store,
-      entropy: opened.wallet.entropy,
+      entropy: unlockResult.wallet.entropy,
       macaroons,
-      channelBackups: opened.channelBackups,
+      channelBackups: unlockResult.channelBackups,
       serverStarted: this.#serverStarted.promise,
       signal: this.#stopping.signal,
     });

@@ -7,7 +7,10 @@ import { startupTexts } from "../errors/index.ts";
 import type { HostEnvironment } from "../host/host-environment.ts";
 import type { Log } from "../log/log.ts";
 
-/** How often lnd attempts its first transaction, for 30 seconds each, before it gives up. */
+/**
+ * How many times lnd attempts its first transaction before it gives up. Each attempt has a
+ * 30-second timeout.
+ */
 const openAttempts = 3;
 const databaseVersion = Buffer.from([0, 0, 0, 35]);
 

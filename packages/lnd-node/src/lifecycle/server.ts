@@ -12,13 +12,13 @@ import type { ChannelBackups } from "../wallet/wallet-loader.ts";
 import type { MacaroonService } from "./macaroon-service.ts";
 
 /**
- * What a node runs once its wallet is open, like lnd's `server`. The life cycle knows it only
- * through this interface; `@leaderlab/lnd-lightning` implements it.
+ * The part of a node that runs once its wallet is unlocked, like lnd's `server`. The life cycle
+ * depends only on this interface, which `@leaderlab/lnd-lightning` implements.
  */
 export interface Server {
   /**
-   * Returns every endpoint that the node serves, given the built-in ones (State, WalletUnlocker and
-   * Versioner). Called at most once, when the router is first used.
+   * Returns every endpoint that the node serves, given the built-in endpoints (State,
+   * WalletUnlocker and Versioner). Called at most once, when the router is first used.
    */
   createEndpoints(builtIn: readonly Endpoint[]): readonly Endpoint[];
   /** Returns extra options for the router. Called together with `createEndpoints`. */
@@ -47,7 +47,7 @@ export interface NodeContext {
   requestShutdown(): void;
 }
 
-/** What becomes available to the server when the wallet is unlocked. */
+/** The resources that the server receives when the wallet is unlocked. */
 export interface UnlockedWallet {
   readonly store: KeyValueStore;
   /** The seed's 16 bytes of entropy, from which every key is derived. */
@@ -61,7 +61,7 @@ export interface UnlockedWallet {
   readonly signal: AbortSignal;
 }
 
-/** The points at which the life cycle calls an open server. */
+/** The callbacks that the life cycle invokes after `Server.open`. */
 export interface ServerHooks {
   /** Called just before the node enters SERVER_ACTIVE. If it throws, the node exits. */
   onStarting?(): void;

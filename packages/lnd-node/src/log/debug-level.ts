@@ -23,7 +23,7 @@ export const subsystems: readonly string[] = (
 /** The subsystems of the simulated lnd version, which has two more than v0.20.1. */
 export const servedSubsystems: readonly string[] = [...subsystems, "CHST", "OMSG"].sort();
 
-const levelLetters: { readonly [L in DebugLevel]: string } = {
+const levelAbbreviations: { readonly [L in DebugLevel]: string } = {
   trace: "TRC",
   debug: "DBG",
   info: "INF",
@@ -34,9 +34,9 @@ const levelLetters: { readonly [L in DebugLevel]: string } = {
 };
 
 /** Formats every subsystem's level as the DebugLevel RPC does: `ACSM=INF, ARPC=INF, …`. */
-export function describeLevels({ level, subsystems: chosen }: DebugLevels): string {
+export function describeLevels({ level, subsystems: overrides }: DebugLevels): string {
   return servedSubsystems
-    .map((name) => `${name}=${levelLetters[chosen[name] ?? level]}`)
+    .map((name) => `${name}=${levelAbbreviations[overrides[name] ?? level]}`)
     .join(", ");
 }
 
@@ -51,15 +51,15 @@ export class DebugLevelError extends Error {
 }
 
 /**
- * Parses `info`, `info,SRVR=debug` or `SRVR=debug,CLUS=trace`. Throws DebugLevelError. Mirrors: lnd
- * build.ParseAndSetDebugLevels.
+ * Parses `info`, `info,SRVR=debug` or `SRVR=debug,CLUS=trace`. Throws a `DebugLevelError` for
+ * invalid input. Mirrors: lnd build.ParseAndSetDebugLevels.
  */
 export function parseDebugLevels(text: string, known: readonly string[] = subsystems): DebugLevels {
   const pairs = text.split(",");
   const first = pairs[0] ?? "";
   const hasGlobalLevel = !first.includes("=");
   const level = hasGlobalLevel ? toLevel(first) : "info";
-  const chosen: Record<string, DebugLevel> = {};
+  const overrides: Record<string, DebugLevel> = {};
   for (const pair of hasGlobalLevel ? pairs.slice(1) : pairs) {
     if (!pair.includes("=")) throw new DebugLevelError(configTexts.debugLevelPair(pair));
     const [subsystem = "", subsystemLevel = "", ...more] = pair.split("=");
@@ -67,9 +67,9 @@ export function parseDebugLevels(text: string, known: readonly string[] = subsys
     if (!known.includes(subsystem)) {
       throw new DebugLevelError(configTexts.debugSubsystem(subsystem, known));
     }
-    chosen[subsystem] = toLevel(subsystemLevel);
+    overrides[subsystem] = toLevel(subsystemLevel);
   }
-  return { level, subsystems: chosen };
+  return { level, subsystems: overrides };
 }
 
 function toLevel(text: string): DebugLevel {

@@ -9,14 +9,17 @@ export interface CaveatContext {
   readonly nowUnixMs: number;
   /** The caller's IP address, without a port. */
   readonly peerIp: string;
-  /** Returns whether an RPC middleware handles a custom caveat. Default: none does. */
+  /** Returns whether an RPC middleware handles a custom caveat. Default: always false. */
   readonly hasMiddleware?: (caveat: string) => boolean;
 }
 
 /** Returns why a condition fails, or undefined if it holds. */
 type CaveatCheck = (argument: string, context: CaveatContext) => string | undefined;
 
-/** The conditions that lnd knows. Mirrors: lnd macaroons/constraints.go, macaroon-bakery checkers. */
+/**
+ * The caveat conditions that lnd supports. Mirrors: lnd macaroons/constraints.go, macaroon-bakery
+ * checkers.
+ */
 const checks: { readonly [condition: string]: CaveatCheck } = {
   "time-before": checkTime,
   ipaddr: (argument, { peerIp }) =>

@@ -15,12 +15,13 @@ export interface MacaroonId {
 const idVersion = 3;
 
 /**
- * Encodes an identifier: a version byte and the message
+ * Encodes an identifier as a version byte followed by this protobuf message:
  *
  *     message MacaroonId { bytes nonce = 1; bytes storageId = 2; repeated Op ops = 3; }
  *     message Op { string entity = 1; repeated string actions = 2; }
  *
- * with sorted permissions, those of one entity in one Op. Mirrors: macaroon-bakery.v2 bakery/oven.go.
+ * Permissions are sorted, and grouped into one Op per entity. Mirrors: macaroon-bakery.v2
+ * bakery/oven.go.
  */
 export function encodeMacaroonId(id: MacaroonId): Buffer {
   return Buffer.concat([
@@ -35,8 +36,8 @@ export function encodeMacaroonId(id: MacaroonId): Buffer {
 const encoded = new WeakMap<readonly Permission[], Buffer>();
 
 function encodeOps(permissions: readonly Permission[]): Buffer {
-  const known = encoded.get(permissions);
-  if (known !== undefined) return known;
+  const cached = encoded.get(permissions);
+  if (cached !== undefined) return cached;
   const actions = new Map<string, string[]>();
   for (const { entity, action } of canonical(permissions)) {
     const entityActions = actions.get(entity);

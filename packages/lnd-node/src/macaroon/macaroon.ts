@@ -13,7 +13,10 @@ export interface Caveat {
   readonly location: string;
 }
 
-/** A macaroon: an identifier with its permissions, caveats that restrict it, and a signature over both. */
+/**
+ * A macaroon, which consists of an identifier with its permissions, restricting caveats, and a
+ * signature over both.
+ */
 export interface Macaroon {
   /** A location hint, which is not signed. lnd sets it to `lnd`. */
   readonly location: string;
@@ -85,7 +88,8 @@ export function parseMacaroon(bytes: Buffer): Macaroon {
 }
 
 /**
- * Validates the first packet of a V1 macaroon: a length of four hex digits, which includes itself.
+ * Validates the first packet of a V1 macaroon. It starts with its own total length, as four hex
+ * digits.
  */
 function checkV1Packet(bytes: Buffer): void {
   const fail = (reason: string) => new LndError("unmarshalV1", reason);

@@ -1,8 +1,8 @@
 import { type Permission, parsePermissions } from "./permission.ts";
 
 /**
- * The permissions that each method requires, recorded from ListPermissions on lnd's master. Those
- * of removed methods are from the source of v0.18.3.
+ * The permissions that each method requires, recorded from ListPermissions on lnd's master. The
+ * entries for removed methods are from the source of v0.18.3.
  */
 const permissionTexts: { readonly [service: string]: { readonly [method: string]: string } } = {
   "autopilotrpc.Autopilot": {

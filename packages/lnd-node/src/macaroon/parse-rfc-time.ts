@@ -55,8 +55,8 @@ export function parseRfcTime(text: string): number {
 function toUnixMs(found: readonly string[], quoted: string): number {
   const at = (index: number) => Number(found[index]);
   const [year, month, day] = [at(0), at(2) - 1, at(4)];
-  const daysOfMonth = (Date.UTC(year, month + 1, 1) - Date.UTC(year, month, 1)) / dayMs;
-  if (day < 1 || day > daysOfMonth) {
+  const daysInMonth = (Date.UTC(year, month + 1, 1) - Date.UTC(year, month, 1)) / dayMs;
+  if (day < 1 || day > daysInMonth) {
     throw new RfcTimeError(macaroonReasons.timeOutOfRange(quoted, "day"));
   }
   const fractionMs = Number(`0${(found[11] ?? "").replace(",", ".")}`) * 1000;

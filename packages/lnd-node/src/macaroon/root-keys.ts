@@ -25,14 +25,14 @@ export interface RootKeys {
 
 /**
  * Opens the root keys of an unlocked wallet. Creates the default key if it is missing, and replaces
- * it if the unlock call asked for that.
+ * it if the unlock call requested a new key.
  */
 export async function openRootKeys(
-  opened: UnlockResult,
+  unlocked: UnlockResult,
   store: KeyValueStore,
   random: Random,
 ): Promise<RootKeys> {
-  const { dataKey } = opened.wallet;
+  const { dataKey } = unlocked.wallet;
   const findOrCreate = (
     id: string,
     options?: { readonly key?: Buffer; readonly replace?: boolean },
@@ -46,8 +46,8 @@ export async function openRootKeys(
       return key;
     });
   await findOrCreate(defaultRootKeyId, {
-    ...(opened.rootKey !== undefined && { key: opened.rootKey }),
-    replace: opened.replaceRootKey === true,
+    ...(unlocked.rootKey !== undefined && { key: unlocked.rootKey }),
+    replace: unlocked.replaceRootKey === true,
   });
   return {
     async find(id) {

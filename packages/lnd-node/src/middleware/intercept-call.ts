@@ -6,9 +6,9 @@ import { parseMacaroon } from "../macaroon/macaroon.ts";
 import type { MiddlewareClient } from "./middleware-client.ts";
 
 /**
- * Passes a call's messages to each middleware that is read-only or named in a caveat of the call's
- * macaroon. Any of them can reject a message, and the named ones can replace it. Rejects if one of
- * them denies a stream.
+ * Passes a call's messages to each middleware that is read-only, or whose custom caveat is in the
+ * call's macaroon. Every such middleware can reject a message, and those with a caveat can also
+ * replace it. Rejects if a middleware denies a stream.
  */
 export async function interceptCall(
   call: Call,

@@ -112,7 +112,10 @@ test("the flags set the initial values", () => {
 
 test("an invalid flag is refused with the allowed values", () => {
   const refusals = [
-    ["--sim.delay=SLEEPING:2s", /invalid value "SLEEPING:2s" for --sim.delay: STATE is one of/],
+    [
+      "--sim.delay=SLEEPING:2s",
+      /invalid value "SLEEPING:2s" for --sim.delay: STATE must be one of/,
+    ],
     ["--sim.delay=LOCKED", /invalid value "LOCKED" for --sim.delay: time: invalid duration ""/],
     ["--sim.migration-time=-1s", /the duration must not be negative/],
     ["--sim.rpc-delay=/x:1s", /METHOD must be a name such as GetInfo or Lightning.GetInfo, or \*/],
@@ -129,8 +132,8 @@ test("changes from outside are checked by name and value", () => {
   const changes = { holdIn: null, stateDelayMs: { LOCKED: 5 }, callDelayMs: { "*": null } };
   assert.deepEqual(parseOverrides(changes), changes);
   const refusals = [
-    [[], /overrides are an object with some of holdIn, /],
-    [{ hold: "LOCKED" }, /there is no override hold; there are holdIn, /],
+    [[], /overrides must be an object with any of these keys: holdIn, /],
+    [{ hold: "LOCKED" }, /unknown override hold; expected one of holdIn, /],
     [{ holdIn: "SLEEPING" }, /holdIn takes null or one of NON_EXISTING, /],
     [{ stateDelayMs: { LOCKED: -1 } }, /stateDelayMs takes an object of milliseconds/],
     [{ blockHeight: 1.5 }, /blockHeight takes null or a whole number/],

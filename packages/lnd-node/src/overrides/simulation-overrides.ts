@@ -36,18 +36,18 @@ export class SimulationOverrides {
   }
 
   /**
-   * Called before the node leaves a state. Waits out `stateDelayMs` and `holdIn`, and calls
-   * `onHeld` once if the node is held. Rejects if `failIn` names the state, or if the signal
-   * aborts.
+   * Called before the node leaves a state. Waits for `stateDelayMs`, and then for as long as
+   * `holdIn` names the state. Calls `onHeld` once if the node is held. Rejects if `failIn` names
+   * the state, or if the signal aborts.
    */
   async beforeLeaving(state: WalletState, signal: AbortSignal, onHeld: () => void): Promise<void> {
     const delayMs = this.#settings.stateDelayMs[state] ?? 0;
     if (delayMs > 0) await this.#clock.sleep(delayMs, signal);
-    if (this.#settings.failIn === state) throw new Error(startupTexts.madeToFail(state));
+    if (this.#settings.failIn === state) throw new Error(startupTexts.injectedFailure(state));
     if (this.#settings.holdIn !== state) return;
     onHeld();
     await this.#until(() => this.#settings.holdIn !== state, signal);
-    if (this.#settings.failIn === state) throw new Error(startupTexts.madeToFail(state));
+    if (this.#settings.failIn === state) throw new Error(startupTexts.injectedFailure(state));
   }
 
   /** Delays a call, or returns undefined if it has no delay. Rejects if the client cancels. */

@@ -78,7 +78,10 @@ test("a folder that is not surely left by a run stays", () => {
 
 test("a place that cannot be used is named, with the variable that names another one", () => {
   process.env["TMPDIR"] = join(place, "no", "where");
-  assert.throws(() => createRunFolder(), /no\/where cannot be used: ENOENT.*TMPDIR names another/);
+  assert.throws(
+    () => createRunFolder(),
+    /no\/where cannot be used: ENOENT.*set TMPDIR to use another/,
+  );
   process.env["TMPDIR"] = place;
 });
 

@@ -1,7 +1,7 @@
 import { lstatSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { currentProcessIdentity, hasEnded, type ProcessIdentity } from "./process-identity.ts";
+import { currentProcessIdentity, hasExited, type ProcessIdentity } from "./process-identity.ts";
 
 const prefix = "leaderlab-";
 /** The file in each folder that identifies the process that created it. */
@@ -30,7 +30,7 @@ export function createRunFolder(purpose?: string): string {
   } catch (error) {
     if (path !== undefined) rmSync(path, { recursive: true, force: true });
     const { message } = error as Error;
-    const hint = "TMPDIR names another place for temporary files";
+    const hint = "set TMPDIR to use another folder for temporary files";
     throw Object.assign(error as Error, {
       message: `${parent} cannot be used: ${message}; ${hint}`,
     });
@@ -71,7 +71,7 @@ function isStale(path: string): boolean {
     const owner = lstatSync(file);
     if (!owner.isFile() || !isOwnedByUser(owner) || owner.size > maxOwnerBytes) return false;
     const identity: unknown = JSON.parse(readFileSync(file, "utf8"));
-    return isIdentity(identity) && hasEnded(identity);
+    return isIdentity(identity) && hasExited(identity);
   } catch {
     return false;
   }

@@ -16,14 +16,20 @@ export interface ProcessIdentity {
 /** Returns the identity of the current process. */
 export function currentProcessIdentity(): ProcessIdentity {
   const { pid } = process;
-  return { pid, host: hostname(), boot: boot(), pidSpace: pidSpace(), began: readStartTime(pid) };
+  return {
+    pid,
+    host: hostname(),
+    boot: readBootId(),
+    pidSpace: readPidNamespace(),
+    began: readStartTime(pid),
+  };
 }
 
 /**
- * Returns whether a process has definitely exited. One on another machine or in another container
- * counts as running.
+ * Returns whether a process has definitely exited. A process on another machine or in another
+ * container counts as running.
  */
-export function hasEnded({
+export function hasExited({
   pid,
   host,
   boot: ownerBoot,
@@ -31,8 +37,8 @@ export function hasEnded({
   began,
 }: ProcessIdentity) {
   if (host !== hostname()) return false;
-  if (ownerBoot !== boot()) return ownerBoot !== "" && boot() !== "";
-  if (ownerPidSpace !== pidSpace()) return false;
+  if (ownerBoot !== readBootId()) return ownerBoot !== "" && readBootId() !== "";
+  if (ownerPidSpace !== readPidNamespace()) return false;
   return !isRunning(pid) || readStartTime(pid) !== began;
 }
 
@@ -44,8 +50,9 @@ function isRunning(pid: number): boolean {
   }
 }
 
-const boot = () => orEmpty(() => readFileSync("/proc/sys/kernel/random/boot_id", "latin1").trim());
-const pidSpace = () => orEmpty(() => readlinkSync("/proc/self/ns/pid"));
+const readBootId = () =>
+  orEmpty(() => readFileSync("/proc/sys/kernel/random/boot_id", "latin1").trim());
+const readPidNamespace = () => orEmpty(() => readlinkSync("/proc/self/ns/pid"));
 
 /**
  * Reads the 22nd field of /proc/PID/stat. The second field, a name in parentheses, may contain

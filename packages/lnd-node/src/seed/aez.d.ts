@@ -1,4 +1,4 @@
-/** Types for the parts of the `aez` package (AEZ v5) that we use. It ships none of its own. */
+/** Types for the parts of the `aez` package (AEZ v5) that we use. The package ships no types. */
 declare module "aez" {
   const aez: {
     /**

@@ -30,5 +30,8 @@ test("a subscription ends when its signal aborts, even without a change", async 
 });
 
 test("a transition that lnd never makes is a bug", () => {
-  assert.throws(() => createStateHub().move("SERVER_ACTIVE"), /does not move to SERVER_ACTIVE/);
+  assert.throws(
+    () => createStateHub().move("SERVER_ACTIVE"),
+    /invalid state transition from WAITING_TO_START to SERVER_ACTIVE/,
+  );
 });

@@ -2,7 +2,7 @@ import { AsyncQueue } from "@leaderlab/clock";
 import type { WalletState } from "./wallet-state.ts";
 import { canTransition } from "./wallet-state.ts";
 
-/** The buffer of a slow subscriber. A process goes through fewer states than this. */
+/** How many states are buffered for a slow subscriber. A process never goes through this many. */
 const maxBuffered = 16;
 
 /** Holds a node's current state and publishes its changes. */
@@ -38,7 +38,7 @@ export function createStateHub(): StateHub {
     },
     move(next) {
       if (!canTransition(state, next))
-        throw new Error(`a node in ${state} does not move to ${next}`);
+        throw new Error(`invalid state transition from ${state} to ${next}`);
       state = next;
       for (const listener of listeners) listener(next);
     },

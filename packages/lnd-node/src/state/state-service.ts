@@ -4,7 +4,7 @@ import type { StateHub } from "./state-hub.ts";
 
 /**
  * Creates lnd's State service, which probes and proxies use to find the leader. It is the only
- * service that answers in every state, and it needs no macaroon. A follower reports
+ * service that is available in every state, and it needs no macaroon. A follower reports
  * WAITING_TO_START until it is elected.
  */
 export function createStateService(hub: StateHub): Implementation {

@@ -9,7 +9,7 @@ export type WalletState = LndState & lnd.WalletState;
 export const walletStates = Object.fromEntries(
   lndStates
     .map((state) => [state, stateTable[state].number] as const)
-    .toSorted(([, one], [, other]) => one - other),
+    .toSorted(([, a], [, b]) => a - b),
 ) as { readonly [S in lnd.WalletState]: (typeof stateTable)[S]["number"] };
 
 /** Returns whether lnd can go directly from one state to the other. */

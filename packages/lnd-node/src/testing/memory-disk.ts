@@ -2,7 +2,7 @@ import type { StoreDisk, StoreFile } from "../db/store-disk.ts";
 
 /** A file's contents as readers see them, and as they would be after a power failure. */
 interface MemoryFile {
-  seen: Buffer;
+  visible: Buffer;
   synced: Buffer;
 }
 
@@ -20,20 +20,20 @@ export class MemoryDisk implements StoreDisk {
   #syncedNames = new Map<string, MemoryFile>();
 
   /**
-   * Returns the disk as it is after a power failure. `reached` says whether unsynced contents and
-   * unsynced renames survived.
+   * Returns the disk as it is after a power failure. `survived` selects whether unsynced contents
+   * and unsynced renames are kept.
    */
-  afterPowerFailure(reached: { readonly bytes: boolean; readonly names: boolean }): MemoryDisk {
+  afterPowerFailure(survived: { readonly bytes: boolean; readonly names: boolean }): MemoryDisk {
     const disk = new MemoryDisk();
-    for (const [name, file] of reached.names ? this.#names : this.#syncedNames) {
-      disk.put(name, reached.bytes ? file.seen : file.synced);
+    for (const [name, file] of survived.names ? this.#names : this.#syncedNames) {
+      disk.put(name, survived.bytes ? file.visible : file.synced);
     }
     return disk;
   }
 
   /** Puts a file on the disk. */
   put(name: string, bytes: Buffer): void {
-    const file = { seen: bytes, synced: bytes };
+    const file = { visible: bytes, synced: bytes };
     this.#names.set(name, file);
     this.#syncedNames.set(name, file);
   }
@@ -44,7 +44,7 @@ export class MemoryDisk implements StoreDisk {
 
   async read(path: string): Promise<Buffer | undefined> {
     const file = this.#names.get(path);
-    return file && Buffer.from(file.seen);
+    return file && Buffer.from(file.visible);
   }
 
   async open(path: string): Promise<StoreFile> {
@@ -55,7 +55,7 @@ export class MemoryDisk implements StoreDisk {
 
   async create(path: string): Promise<StoreFile> {
     this.#step();
-    const file = { seen: Buffer.alloc(0), synced: Buffer.alloc(0) };
+    const file = { visible: Buffer.alloc(0), synced: Buffer.alloc(0) };
     this.#names.set(path, file);
     return this.#open(file);
   }
@@ -73,7 +73,7 @@ export class MemoryDisk implements StoreDisk {
     this.#names.delete(path);
   }
 
-  async syncName(): Promise<void> {
+  async syncDirectory(): Promise<void> {
     this.#step();
     this.#syncedNames = new Map(this.#names);
   }
@@ -83,11 +83,11 @@ export class MemoryDisk implements StoreDisk {
       write: async (bytes, offset) => {
         const half = Buffer.from(bytes.subarray(0, bytes.length >>> 1));
         const write = (part: Uint8Array) => {
-          const length = Math.max(file.seen.length, offset + part.length);
+          const length = Math.max(file.visible.length, offset + part.length);
           const next = Buffer.alloc(length);
-          next.set(file.seen);
+          next.set(file.visible);
           next.set(part, offset);
-          file.seen = next;
+          file.visible = next;
           this.bytesWritten += part.length;
         };
         this.#step(() => write(half));
@@ -95,11 +95,11 @@ export class MemoryDisk implements StoreDisk {
       },
       truncate: async (length) => {
         this.#step();
-        file.seen = Buffer.from(file.seen.subarray(0, length));
+        file.visible = Buffer.from(file.visible.subarray(0, length));
       },
       sync: async () => {
         this.#step();
-        file.synced = file.seen;
+        file.synced = file.visible;
       },
       close: async () => {},
     };

@@ -61,12 +61,12 @@ export class Responses<T> {
   /** Like `take`, but asserts that there is exactly one response. */
   async one(): Promise<T> {
     const all = await this.take();
-    assert.equal(all.length, 1, `expected one response; the stream's end: ${this.end}`);
+    assert.equal(all.length, 1, `expected one response; stream status: ${this.end}`);
     return all[0] as T;
   }
 
   /** Waits for pending work to settle, then returns "OK", the error message or "still open". */
-  async ending(): Promise<string> {
+  async finalStatus(): Promise<string> {
     await settle();
     return this.end ?? "still open";
   }
@@ -136,7 +136,7 @@ export class MemoryNode {
   }
 
   /** Cancels all calls, as a lost connection does. */
-  hangUp(): void {
+  cancelCalls(): void {
     for (const call of this.#calls.splice(0)) call.abort();
   }
 
@@ -171,7 +171,7 @@ export class MemoryNode {
    * Asserts that each request, merged into `base`, fails with an error that contains the given
    * text.
    */
-  async refuses<T extends MethodTypes>(
+  async assertRejects<T extends MethodTypes>(
     method: MethodDefinition<T>,
     base: NoInfer<T["requestInput"]>,
     cases: readonly (readonly [request: NoInfer<T["requestInput"]>, text: string])[],
@@ -183,7 +183,7 @@ export class MemoryNode {
             () => "OK",
             (error: Error) => error.message,
           )
-        : this.stream(method as Method<T, "serverStream">, request).ending());
+        : this.stream(method as Method<T, "serverStream">, request).finalStatus());
       assert.ok(end.includes(text), `${method.name} ${inspect(changes)}: "${end}", not "${text}"`);
     }
   }

@@ -1,5 +1,5 @@
 import type { SignDigest } from "../crypto/public-key.ts";
-import { signAs } from "../crypto/public-key.ts";
+import { signAndCacheSigner } from "../crypto/public-key.ts";
 import type { ExtendedKey, ExtendedPublicKey } from "../seed/extended-key.ts";
 import { type AccountPath, deriveCoinKey, deriveNodeKey } from "../seed/node-key.ts";
 
@@ -16,7 +16,7 @@ export interface NodeKeys {
   /** Returns the public key of an on-chain address. */
   addressKey(path: AccountPath, branch: 0 | 1, index: number): Uint8Array;
   /** Returns the private key of an on-chain address. */
-  spendKey(path: AccountPath, branch: 0 | 1, index: number): Uint8Array;
+  addressSecretKey(path: AccountPath, branch: 0 | 1, index: number): Uint8Array;
   /** Returns the private key at `m/1017'/coinType'/family'/0/index`. */
   familyPrivateKey(family: number, index: number): Uint8Array;
   /** Returns the public key at `m/1017'/coinType'/family'/0/index`. */
@@ -38,8 +38,8 @@ const wallets = new Map<string, NodeKeys>();
  */
 export function createNodeKeys(entropy: Uint8Array, coinType: 0 | 1): NodeKeys {
   const name = `${coinType} ${Buffer.from(entropy).toString("hex")}`;
-  const known = wallets.get(name);
-  if (known !== undefined) return known;
+  const cached = wallets.get(name);
+  if (cached !== undefined) return cached;
   const keys = deriveKeys(entropy, coinType);
   const oldest = wallets.keys().next().value;
   if (wallets.size >= maxWallets && oldest !== undefined) wallets.delete(oldest);
@@ -76,10 +76,10 @@ function deriveKeys(entropy: Uint8Array, coinType: 0 | 1): NodeKeys {
   return {
     coinType,
     identity: publicKey,
-    sign: (digest) => signAs(publicKey, privateKey, digest),
+    sign: (digest) => signAndCacheSigner(publicKey, privateKey, digest),
     account: (path) => accountKey(path).toPublic(),
     addressKey: (path, branch, index) => deriveChild(path, branch, index).publicKey,
-    spendKey: (path, branch, index) => deriveChild(path, branch, index).privateKey,
+    addressSecretKey: (path, branch, index) => deriveChild(path, branch, index).privateKey,
     findPrivateKey: (target) =>
       [{ publicKey, privateKey }, ...cache.values()].find((key) => target.equals(key.publicKey))
         ?.privateKey,

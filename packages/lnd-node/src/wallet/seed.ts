@@ -70,18 +70,24 @@ export async function generateSeed(options: GenerateSeedOptions): Promise<Genera
   plaintext.writeUInt16BE(days & 0xffff, 1);
   plaintext.set(entropy, 3);
 
-  const head = Buffer.from([cipherVersion]);
+  const versionByte = Buffer.from([cipherVersion]);
   const key = await deriveSeedKey(options.passphrase, salt, options.deriveKey);
-  const ciphertext = aez.encrypt(key, null, [Buffer.concat([head, salt])], tagBytes, plaintext);
+  const ciphertext = aez.encrypt(
+    key,
+    null,
+    [Buffer.concat([versionByte, salt])],
+    tagBytes,
+    plaintext,
+  );
   const bytes = Buffer.alloc(totalBytes);
-  Buffer.concat([head, ciphertext, salt]).copy(bytes);
+  Buffer.concat([versionByte, ciphertext, salt]).copy(bytes);
   bytes.writeUInt32BE(crc32c(bytes.subarray(0, checksumOffset)), checksumOffset);
   return { words: [...toWords(bytes)], encipheredSeed: bytes };
 }
 
 /**
- * Decodes 24 words. Throws LndError for an unknown word, an unknown version, a wrong checksum and a wrong passphrase,
- * checked in this order.
+ * Decodes 24 words. Throws an `LndError` for an unknown word, an unknown version, a wrong checksum
+ * or a wrong passphrase, checked in that order.
  */
 export async function decipherSeed(
   words: readonly string[],
@@ -109,8 +115,8 @@ export async function decipherSeed(
  * Caches the last derived key, because GenSeed is usually followed by InitWallet with the same
  * seed.
  */
-let last:
-  | { readonly name: string; readonly by: DeriveKey; readonly key: Promise<Buffer> }
+let cached:
+  | { readonly name: string; readonly kdf: DeriveKey; readonly key: Promise<Buffer> }
   | undefined;
 
 function deriveSeedKey(
@@ -121,8 +127,8 @@ function deriveSeedKey(
   const secret =
     passphrase === undefined || passphrase.length === 0 ? defaultPassphrase : passphrase;
   const name = `${salt.toString("hex")} ${secret.toString("hex")}`;
-  if (last?.name !== name || last.by !== deriveKey) {
-    last = { name, by: deriveKey, key: deriveKey(secret, salt, scryptCost) };
+  if (cached?.name !== name || cached.kdf !== deriveKey) {
+    cached = { name, kdf: deriveKey, key: deriveKey(secret, salt, scryptCost) };
   }
-  return last.key;
+  return cached.key;
 }

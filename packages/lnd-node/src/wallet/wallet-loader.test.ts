@@ -21,7 +21,7 @@ async function doorToWallet() {
   const store = createMemoryStore();
   const first = new WalletLoader(parts(createVirtualClock()), Promise.resolve(store));
   const creating = first.create({ password, entropy, birthday: 0 }, options);
-  (await first.opened).reply(macaroon);
+  (await first.unlocked).reply(macaroon);
   await creating;
   const clock = createVirtualClock();
   return { clock, loader: new WalletLoader(parts(clock), Promise.resolve(store)) };
@@ -30,7 +30,7 @@ async function doorToWallet() {
 test("the caller that opens the wallet gets an answer when the node continues with it", async () => {
   const { loader } = await doorToWallet();
   const unlocking = loader.unlock(password, options);
-  const opened = await loader.opened;
+  const opened = await loader.unlocked;
   assert.deepEqual([opened.isNew, opened.wallet.entropy], [false, entropy]);
   opened.reply(macaroon);
   assert.deepEqual(await unlocking, macaroon);
@@ -39,7 +39,7 @@ test("the caller that opens the wallet gets an answer when the node continues wi
 test("of two concurrent calls one opens the wallet, the other learns that it is already open", async () => {
   const { loader } = await doorToWallet();
   const both = [loader.unlock(password, options), loader.unlock(password, options)];
-  (await loader.opened).reply(macaroon);
+  (await loader.unlocked).reply(macaroon);
   const [first, second] = await Promise.allSettled(both);
   assert.equal(first?.status, "fulfilled");
   assert.match(String(second?.status === "rejected" && second.reason), /wallet already unlocked/);
@@ -51,7 +51,7 @@ test("a wrong password does not open it, and the right one still does", async ()
     message: "invalid passphrase for master public key",
   });
   const unlocking = loader.unlock(password, options);
-  (await loader.opened).reply(macaroon);
+  (await loader.unlocked).reply(macaroon);
   await unlocking;
 });
 
@@ -60,7 +60,7 @@ test("a node that never continues leaves the caller with lnd's timeout", async (
   const unlocking = assert.rejects(loader.unlock(password, options), {
     message: "got no unlock message before timeout",
   });
-  await loader.opened;
+  await loader.unlocked;
   await clock.advance(5 * 60_000);
   await unlocking;
 });
@@ -75,6 +75,6 @@ test("a password change that is refused half-way changes nothing", async () => {
   });
   await assert.rejects(refused, /no file to remove/);
   const unlocking = loader.unlock(password, options);
-  (await loader.opened).reply(macaroon);
+  (await loader.unlocked).reply(macaroon);
   await unlocking;
 });

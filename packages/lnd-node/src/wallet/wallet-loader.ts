@@ -7,9 +7,9 @@ import {
   changeWalletPassword,
   createWallet,
   type NewWallet,
-  type OpenWallet,
-  openWallet,
+  unlockWallet,
   type WalletCryptoDeps,
+  type WalletSecrets,
   walletExists,
 } from "./wallet.ts";
 
@@ -24,7 +24,7 @@ export interface ChannelBackups {
 
 /** An unlocked wallet, with the options of the call that unlocked it. */
 export interface UnlockResult {
-  readonly wallet: OpenWallet;
+  readonly wallet: WalletSecrets;
   readonly isNew: boolean;
   /** Whether to skip writing macaroon files. */
   readonly statelessInit: boolean;
@@ -38,7 +38,7 @@ export interface UnlockResult {
   reply(adminMacaroon: Buffer): void;
 }
 
-/** The options of calls that open the wallet. */
+/** The options of calls that unlock the wallet. */
 export type UnlockOptions = Pick<
   UnlockResult,
   "statelessInit" | "rootKey" | "replaceRootKey" | "channelBackups"
@@ -63,8 +63,8 @@ export class WalletLoader {
   readonly #deps: WalletLoaderDeps;
   readonly #store: Promise<KeyValueStore>;
   #queue: Promise<unknown> = Promise.resolve();
-  #isOpen = false;
-  readonly #opened = new Deferred<UnlockResult>();
+  #isUnlocked = false;
+  readonly #unlocked = new Deferred<UnlockResult>();
 
   /** Calls wait until `store` has resolved. */
   constructor(deps: WalletLoaderDeps, store: Promise<KeyValueStore>) {
@@ -72,14 +72,14 @@ export class WalletLoader {
     this.#store = store;
   }
 
-  /** Resolves when the wallet is open; rejects when the node cannot continue. */
-  get opened(): Promise<UnlockResult> {
-    return this.#opened.promise;
+  /** Resolves when the wallet is unlocked. Rejects if the node cannot continue. */
+  get unlocked(): Promise<UnlockResult> {
+    return this.#unlocked.promise;
   }
 
-  /** Makes the node exit, because its wallet cannot be opened. */
+  /** Makes the node exit, because its wallet cannot be unlocked. */
   fail(error: Error): void {
-    this.#opened.reject(error);
+    this.#unlocked.reject(error);
   }
 
   /** Creates and unlocks a wallet. Rejects with "wallet already exists" if there is one. */
@@ -93,14 +93,14 @@ export class WalletLoader {
   /** Unlocks the wallet. Rejects with "wallet not found" or "invalid passphrase …". */
   unlock(password: Buffer, options: UnlockOptions): Promise<Buffer> {
     return this.#enqueue(async (store) =>
-      this.#handOver(await this.#open(store, password), false, options),
+      this.#handOver(await this.#decrypt(store, password), false, options),
     );
   }
 
   /** Unlocks the wallet and re-encrypts it with a new password. */
   changePassword(current: Buffer, next: Buffer, options: PasswordChangeOptions): Promise<Buffer> {
     return this.#enqueue(async (store) => {
-      const wallet = await this.#open(store, current);
+      const wallet = await this.#decrypt(store, current);
       options.beforeChange();
       await changeWalletPassword(store, wallet, next, this.#deps);
       return this.#handOver(wallet, false, options);
@@ -108,9 +108,10 @@ export class WalletLoader {
   }
 
   /**
-   * If the wallet cannot be stored, the node exits and the caller loses its connection, as in lnd.
+   * Creates the wallet. If it cannot be stored, the node exits and the caller loses its connection,
+   * as in lnd.
    */
-  async #createOrFail(store: KeyValueStore, wallet: NewWallet): Promise<OpenWallet> {
+  async #createOrFail(store: KeyValueStore, wallet: NewWallet): Promise<WalletSecrets> {
     try {
       return await createWallet(store, wallet, this.#deps);
     } catch (error) {
@@ -124,15 +125,15 @@ export class WalletLoader {
     return walletExists(await this.#store);
   }
 
-  async #open(store: KeyValueStore, password: Buffer): Promise<OpenWallet> {
+  async #decrypt(store: KeyValueStore, password: Buffer): Promise<WalletSecrets> {
     if (!(await walletExists(store))) throw new LndError("walletNotFound");
-    const wallet = await openWallet(store, password, this.#deps);
+    const wallet = await unlockWallet(store, password, this.#deps);
     if (wallet === undefined) throw new LndError("wrongPassword");
     return wallet;
   }
 
   /** Hands the wallet to the node and waits for the admin macaroon. */
-  async #handOver(wallet: OpenWallet, isNew: boolean, options: UnlockOptions): Promise<Buffer> {
+  async #handOver(wallet: WalletSecrets, isNew: boolean, options: UnlockOptions): Promise<Buffer> {
     const replied = new Promise<Buffer>((resolve, reject) => {
       const timer = this.#deps.clock.setTimer(replyTimeoutMs, () =>
         reject(new LndError("unlockTimeout")),
@@ -141,19 +142,19 @@ export class WalletLoader {
         timer.cancel();
         resolve(adminMacaroon);
       };
-      this.#isOpen = true;
-      this.#opened.resolve({ wallet, isNew, reply, ...options });
+      this.#isUnlocked = true;
+      this.#unlocked.resolve({ wallet, isNew, reply, ...options });
     });
     return replied;
   }
 
   /**
-   * Serializes calls. One that was queued while another unlocked the wallet fails like any later
-   * call.
+   * Runs calls one at a time. If an earlier call has unlocked the wallet in the meantime, a queued
+   * call fails with "wallet already unlocked".
    */
   #enqueue<T>(work: (store: KeyValueStore) => Promise<T>): Promise<T> {
     const result = this.#queue.then(async () => {
-      if (this.#isOpen) throw new LndError("walletUnlocked");
+      if (this.#isUnlocked) throw new LndError("walletUnlocked");
       return work(await this.#store);
     });
     this.#queue = result.catch(() => {});

@@ -118,8 +118,8 @@ function readSeed(request: lnd.InitWalletRequest, deriveKey: DeriveKey): Promise
 }
 
 /**
- * Deletes the macaroon files that a password change invalidates. In stateless mode, they may be
- * missing.
+ * Deletes the macaroon files that a password change invalidates. In stateless mode, missing files
+ * are not an error.
  */
 function removeFiles(
   files: Pick<Files, "remove">,

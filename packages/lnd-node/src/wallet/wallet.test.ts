@@ -10,7 +10,7 @@ import {
   createWallet,
   decrypt,
   encrypt,
-  openWallet,
+  unlockWallet,
   walletExists,
 } from "./wallet.ts";
 
@@ -23,9 +23,9 @@ test("a wallet opens with its password on any node that reads the store, and wit
   assert.equal(await walletExists(store), false);
   const created = await createWallet(store, { password, entropy, birthday: 1_700_000_000 }, tools);
   assert.equal(await walletExists(store), true);
-  assert.deepEqual(await openWallet(store, password, tools), created);
-  assert.equal(await openWallet(store, Buffer.from("a passwor"), tools), undefined);
-  assert.equal(await openWallet(store, Buffer.alloc(0), tools), undefined);
+  assert.deepEqual(await unlockWallet(store, password, tools), created);
+  assert.equal(await unlockWallet(store, Buffer.from("a passwor"), tools), undefined);
+  assert.equal(await unlockWallet(store, Buffer.alloc(0), tools), undefined);
 });
 
 test("neither the entropy nor the password is stored in plain text", async () => {
@@ -42,8 +42,8 @@ test("after a password change the old one is wrong and the keys are the same", a
   const store = createMemoryStore();
   const created = await createWallet(store, { password, entropy, birthday: 0 }, tools);
   await changeWalletPassword(store, created, Buffer.from("another one"), tools);
-  assert.equal(await openWallet(store, password, tools), undefined);
-  assert.deepEqual(await openWallet(store, Buffer.from("another one"), tools), created);
+  assert.equal(await unlockWallet(store, password, tools), undefined);
+  assert.deepEqual(await unlockWallet(store, Buffer.from("another one"), tools), created);
 });
 
 test("creating a wallet is one transaction of lnd's size: 519 keys read, 766 written", async () => {

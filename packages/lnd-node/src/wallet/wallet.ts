@@ -6,12 +6,12 @@ import { DatabaseError, type KeyValueStore } from "../db/key-value-store.ts";
 import { LndError } from "../errors/index.ts";
 
 /** The secrets of an unlocked wallet. Neither is ever stored unencrypted. */
-export interface OpenWallet {
+export interface WalletSecrets {
   /** 16 bytes, from which every key of the node is derived. */
   readonly entropy: Buffer;
   /**
-   * The key that encrypts other secrets, such as macaroon root keys. The password encrypts this
-   * key.
+   * The key that encrypts other secrets, such as macaroon root keys. It is itself encrypted with
+   * the password.
    */
   readonly dataKey: Buffer;
 }
@@ -41,16 +41,17 @@ const corruptWallet =
 const walletVersion = Buffer.from([8, 0, 0, 0]);
 
 /**
- * The scrypt parameters. They are cheaper than a release lnd's, and costlier than its test builds'.
+ * The scrypt parameters. The cost is lower than in lnd's release builds, and higher than in its
+ * test builds.
  */
 const scryptCost = { N: 2 ** 14, r: 8, p: 1, bytes: 64 } as const;
 /** How many of scrypt's 64 bytes verify the password. The rest is the encryption key. */
 const verifierBytes = 32;
 
 /**
- * lnd derives its first addresses when it creates a wallet and stores them in one transaction: 1,285 compares and 766
- * writes, for which etcd's default of 128 operations is too small. The simulated wallet stores as many records, so that
- * a cluster that would fail with lnd fails here too.
+ * When lnd creates a wallet, it stores its first addresses in one transaction with 1,285 compares
+ * and 766 writes. That exceeds etcd's default limit of 128 operations. The simulated wallet makes a
+ * transaction of the same size, so that a cluster that would fail with lnd fails here too.
  */
 const addressRecords = 763;
 const addressReads = 514;
@@ -68,7 +69,7 @@ export async function createWallet(
   store: KeyValueStore,
   wallet: NewWallet,
   deps: WalletCryptoDeps,
-): Promise<OpenWallet> {
+): Promise<WalletSecrets> {
   const { random } = deps;
   const dataKey = Buffer.from(random.nextBytes(32));
   const wrappedKey = await wrapDataKey(wallet.password, dataKey, deps);
@@ -90,11 +91,11 @@ export async function createWallet(
 }
 
 /** Unlocks the wallet, or returns undefined if the password is wrong. */
-export async function openWallet(
+export async function unlockWallet(
   store: KeyValueStore,
   password: Buffer,
   deps: Pick<WalletCryptoDeps, "deriveKey">,
-): Promise<OpenWallet | undefined> {
+): Promise<WalletSecrets | undefined> {
   const [wrappedKey, entropy] = await updateBuckets(store, async (tx) => [
     await tx.get(main, wrappedKeyName),
     await tx.get(main, entropyName),
@@ -107,7 +108,7 @@ export async function openWallet(
 /** Re-encrypts an unlocked wallet with a new password. */
 export async function changeWalletPassword(
   store: KeyValueStore,
-  wallet: OpenWallet,
+  wallet: WalletSecrets,
   password: Buffer,
   deps: WalletCryptoDeps,
 ): Promise<void> {

@@ -1,4 +1,5 @@
 /**
- * The name of a cluster on a lab's Lightning network. It refers to whichever node is the leader.
+ * The name by which a lab's Lightning network addresses the cluster. It resolves to the current
+ * leader.
  */
 export const clusterName = "lnd";

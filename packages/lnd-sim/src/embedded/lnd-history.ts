@@ -2,8 +2,8 @@ import type { ApiUsage, ApiUse, UsageCounter } from "@leaderlab/lnd-lightning";
 import type { RequestHistory } from "@leaderlab/rpc";
 
 /**
- * The calls that a node received, and which of them an lnd upgrade affects. The history's limits do
- * not apply to the counts.
+ * The calls that a node received, and a report of which calls an lnd upgrade affects. Usage counts
+ * include calls that the history has dropped because of its limits.
  */
 export interface LndHistory extends RequestHistory {
   /**

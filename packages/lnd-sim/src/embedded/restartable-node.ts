@@ -24,9 +24,9 @@ export class RestartableNode {
   readonly #options: RestartableNodeOptions;
   #overrides: OverrideSettings;
   #process: LndNode;
-  /** Settles when the latest `restart`, `kill` or `end` has finished. */
-  #settled: Promise<unknown> = Promise.resolve();
-  #hasEnded = false;
+  /** Settles when the latest `restart`, `kill` or `dispose` has finished. */
+  #queue: Promise<unknown> = Promise.resolve();
+  #isDisposed = false;
 
   private constructor(options: RestartableNodeOptions, first: LndNode) {
     const { rpcAddresses, restAddresses, overrides } = first;
@@ -67,7 +67,8 @@ export class RestartableNode {
    */
   restart(): Promise<void> {
     return this.#enqueue(async () => {
-      if (this.#hasEnded) throw new Error("restart: the node was stopped, and its files are gone");
+      if (this.#isDisposed)
+        throw new Error("restart: the node was stopped, and its files were deleted");
       const { clock } = this.#options;
       const { speed } = clock;
       if (speed === 0) clock.setSpeed(1);
@@ -82,15 +83,15 @@ export class RestartableNode {
   }
 
   /** Kills the process and prevents further restarts. */
-  end(): Promise<void> {
-    this.#hasEnded = true;
+  dispose(): Promise<void> {
+    this.#isDisposed = true;
     return this.kill();
   }
 
   /** Serializes operations. */
   #enqueue(work: () => Promise<void>): Promise<void> {
-    const done = this.#settled.then(work);
-    this.#settled = done.catch(() => {});
+    const done = this.#queue.then(work);
+    this.#queue = done.catch(() => {});
     return done;
   }
 }

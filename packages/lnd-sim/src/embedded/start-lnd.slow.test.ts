@@ -147,7 +147,10 @@ test("a port that is in use is named with its flag's error, and a payment that w
   const { AddHoldInvoice, SubscribeSingleInvoice } = lnd.invoices.methods;
   const r_hash = Buffer.alloc(32, 1);
   const added = await client.unary(AddHoldInvoice, { hash: r_hash, value: 1 }, settings);
-  const paying = assert.rejects(node.payInvoice(added.payment_request), /the payee has ended/);
+  const paying = assert.rejects(
+    node.payInvoice(added.payment_request),
+    /the payee stopped before it replied/,
+  );
   for await (const { htlcs } of client.serverStream(SubscribeSingleInvoice, { r_hash }, settings)) {
     if (htlcs.length === 0) continue;
     assert.equal(htlcs[0]?.accept_height, 1);

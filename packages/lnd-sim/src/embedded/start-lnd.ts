@@ -33,7 +33,7 @@ import { nodeOptionTable } from "./option-tables.ts";
 import { type NodePorts, RestartableNode } from "./restartable-node.ts";
 
 /** Fields that hold passwords, seeds or macaroons. The history redacts them. */
-const secrets: ReadonlySet<string> = new Set([
+const secretFields: ReadonlySet<string> = new Set([
   "admin_macaroon",
   "aezeed_passphrase",
   "cipher_seed_mnemonic",
@@ -64,7 +64,9 @@ export interface LndOptions {
   readonly holdIn?: WalletState;
   /** Extra lnd flags, such as `--alias=alice`. */
   readonly flags?: readonly string[];
-  /** A network shared with other nodes, so that they can pay each other. Default: a private one. */
+  /**
+   * A network shared with other nodes, so that they can pay each other. Default: a private network.
+   */
   readonly lightning?: LightningNetwork;
   /** Limits for the call history, or false to keep none. */
   readonly history?: HistoryLimits | false;
@@ -134,21 +136,21 @@ export interface Lnd extends AsyncDisposable {
 export async function startLnd(options: LndOptions = {}): Promise<Lnd> {
   checkOptions("startLnd", options, lndOptionTable);
   const clock = createScaledClock(createRealClock());
-  const lnd = await startLndWith(options, clock);
+  const lnd = await startLndWithClock(options, clock);
   if (options.clock === "virtual") clock.setSpeed(0);
   return lnd;
 }
 
 /** Like `startLnd`, on a clock that several nodes share. */
-export async function startLndWith(options: LndOptions, clock: ScaledClock): Promise<Lnd> {
+export async function startLndWithClock(options: LndOptions, clock: ScaledClock): Promise<Lnd> {
   const { seed, lightning = createLightningNetwork() } = options;
   const random = seed === undefined ? createSystemRandom() : createSeededRandom(seed);
   const folder = createRunFolder("lnd");
   const removeFolder = () => rmSync(folder, { recursive: true, force: true });
   const payments = new ScriptedPayments(lightning);
-  const history = createRequestHistory({ clock, limits: options.history, secrets });
+  const history = createRequestHistory({ clock, limits: options.history, secrets: secretFields });
   const counter = new UsageCounter();
-  const ended = new AbortController();
+  const stopping = new AbortController();
   let htlcIndex = 0;
   try {
     const node = await RestartableNode.start({
@@ -163,8 +165,8 @@ export async function startLndWith(options: LndOptions, clock: ScaledClock): Pro
       describeEnd: (message) => `startLnd: ${message}`,
     });
     const stop = async () => {
-      ended.abort(new Error("the node was stopped"));
-      await node.end();
+      stopping.abort(new Error("the node was stopped"));
+      await node.dispose();
       removeFolder();
     };
     const { network, tls, macaroons } = node.config;
@@ -188,7 +190,7 @@ export async function startLndWith(options: LndOptions, clock: ScaledClock): Pro
       payInvoice: (request, amountMsat) => {
         const blockHeight = lightning.ledger?.chain.tip.height ?? 1;
         const payment = { request, chain: network, amountMsat, blockHeight };
-        return payFromOutside(lightning, { ...payment, htlcIndex: htlcIndex++ }, ended.signal);
+        return payFromOutside(lightning, { ...payment, htlcIndex: htlcIndex++ }, stopping.signal);
       },
       decidePayments: (decide) => payments.decideWith(decide),
       pause: () => clock.setSpeed(0),
@@ -223,7 +225,9 @@ function readFlags(
   ]);
   if (outcome.outcome === "config") return outcome.config;
   const { stderr, hint = "" } = outcome;
-  throw new Error(`startLnd: ${stderr.at(-1) ?? "the flags ask for no node"} ${hint}`.trimEnd());
+  throw new Error(
+    `startLnd: ${stderr.at(-1) ?? "these flags make lnd exit without starting a node"} ${hint}`.trimEnd(),
+  );
 }
 
 /** The options of `startLnd`. */

@@ -7,7 +7,7 @@ import { checkOptions } from "@leaderlab/options";
 import { createRpcClient } from "@leaderlab/rpc/client";
 import { type ChannelOrder, LabNetwork } from "./lab-network.ts";
 import { nodeOptionTable } from "./option-tables.ts";
-import { type Lnd, type LndOptions, startLndWith } from "./start-lnd.ts";
+import { type Lnd, type LndOptions, startLndWithClock } from "./start-lnd.ts";
 
 /** Options of `startNetwork`. */
 export interface NetworkOptions
@@ -15,8 +15,8 @@ export interface NetworkOptions
   /** The node names. Default: alice and bob. */
   readonly nodes?: readonly string[];
   /**
-   * The channels to fund and open at startup. Default: 1,000,000 satoshis from each node to the
-   * next.
+   * The channels to fund and open at startup. Default: a channel of 1,000,000 satoshis from each
+   * node to the next.
    */
   readonly channels?: readonly ChannelOrder[];
 }
@@ -58,7 +58,7 @@ const defaultCapacity = 1_000_000;
  */
 export async function startNetwork(options: NetworkOptions = {}): Promise<Network> {
   checkOptions("startNetwork", options, networkOptionTable);
-  const { nodes: names = ["alice", "bob"], seed, clock: time, flags = [], ...rest } = options;
+  const { nodes: names = ["alice", "bob"], seed, clock: clockMode, flags = [], ...rest } = options;
   checkNames(names);
   const clock = createScaledClock(createRealClock());
   const lightning = await createChainNetwork(clock);
@@ -78,17 +78,17 @@ export async function startNetwork(options: NetworkOptions = {}): Promise<Networ
     const started = names.map(async (name, index) => {
       const nodeOptions = { ...rest, lightning, flags: [`--alias=${name}`, ...flags] };
       const seeded = seed === undefined ? nodeOptions : { ...nodeOptions, seed: seed + index };
-      nodes.set(name, await startLndWith(seeded, clock));
+      nodes.set(name, await startLndWithClock(seeded, clock));
     });
     // Wait for all starts to settle, so that every node is stopped if one has failed.
     const failed = (await Promise.allSettled(started)).find(({ status }) => status === "rejected");
     if (failed?.status === "rejected") throw failed.reason;
-    await lab.openChannels(options.channels ?? chainChannels(names));
+    await lab.openChannels(options.channels ?? linearChannels(names));
   } catch (error) {
     await stop();
     throw error;
   }
-  if (time === "virtual") clock.setSpeed(0);
+  if (clockMode === "virtual") clock.setSpeed(0);
   const node = (name: string): Lnd => {
     const found = nodes.get(name);
     if (found === undefined)
@@ -127,7 +127,7 @@ export async function startNetwork(options: NetworkOptions = {}): Promise<Networ
 }
 
 /** Returns a channel from each node to the next. */
-function chainChannels(names: readonly string[]): readonly ChannelOrder[] {
+function linearChannels(names: readonly string[]): readonly ChannelOrder[] {
   return names.flatMap((from, index) => {
     const to = names[index + 1];
     return to === undefined ? [] : [{ from, to, capacity: defaultCapacity }];
@@ -138,7 +138,7 @@ function checkNames(names: readonly string[]): void {
   if (names.length === 0) throw new TypeError("startNetwork: nodes is empty");
   const duplicate = names.find((name, index) => names.indexOf(name) !== index);
   if (duplicate !== undefined)
-    throw new TypeError(`startNetwork: there are two nodes ${duplicate}`);
+    throw new TypeError(`startNetwork: duplicate node name ${duplicate}`);
 }
 
 /** The options of `startNetwork`. */

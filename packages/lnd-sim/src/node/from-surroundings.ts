@@ -2,8 +2,9 @@ import type { HostEnvironment, Surroundings } from "@leaderlab/lnd-node";
 import { scryptKey } from "@leaderlab/lnd-node/crypto";
 
 /**
- * Converts the deprecated `surroundings` option. A custom key derivation function is used, whether
- * it is named `stretchSecret` or `deriveKey`.
+ * Converts the deprecated `surroundings` option to a `HostEnvironment`. If it has a custom key
+ * derivation function under either name, `stretchSecret` (deprecated) or `deriveKey`, that function
+ * is used.
  */
 export function fromSurroundings(
   surroundings: HostEnvironment | Surroundings | undefined,

@@ -1,11 +1,9 @@
 import type { LndConfig, LndNode, WalletState } from "@leaderlab/lnd-node";
 import { type LndNodeParts, startLndNode } from "./start-lnd-node.ts";
 
-/**
- * Options of `startLndNodeUntil`. `describeEnd` turns the fatal error of a node that exits too
- * early into the rejection's message.
- */
+/** Options of `startLndNodeUntil`. */
 export interface StartUntilParts extends Omit<LndNodeParts, "onEvent"> {
+  /** Formats the rejection's message from the fatal error of a node that exits too early. */
   describeEnd(message: string | undefined): string;
 }
 

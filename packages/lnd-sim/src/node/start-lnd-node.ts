@@ -20,7 +20,9 @@ export interface LndNodeParts extends Omit<HostedNodeParts, "machine" | "lightni
   readonly machine?: HostEnvironment;
   /** @deprecated Use `machine`. */
   readonly surroundings?: HostEnvironment | Surroundings;
-  /** The network for payments. Default: the one in `--sim.lightning-network`, or none. */
+  /**
+   * The network for payments. Default: the network that `--sim.lightning-network` selects, if any.
+   */
   readonly lightning?: LightningNetwork;
 }
 

@@ -4,7 +4,7 @@ import type { NetworkParams } from "../../chain/network-params.ts";
 import { readAmountMsat } from "../../invoices/invoice-terms.ts";
 import { decodePaymentRequest } from "../../payment-request/decode-payment-request.ts";
 
-/** Up to this amount the default fee limit is 100%, above it 5%. */
+/** The default fee limit is 100% of a payment up to this amount, and 5% of a larger payment. */
 const smallPaymentMsat = 1_000_000n;
 
 /** Returns the payment hash of a legacy request, padded or truncated to 32 bytes as in lnd. */
@@ -73,8 +73,8 @@ export function paymentResponse(payment: lnd.PaymentInput): lnd.SendResponseInpu
 }
 
 /**
- * Converts a finished attempt to a legacy response. A failure reads like `UnknownNextPeer@1`, with
- * the reporting hop.
+ * Converts a finished attempt to a legacy response. A failure is formatted like
+ * `UnknownNextPeer@1`, where the number is the hop that reported it.
  */
 export function attemptResponse({
   failure,

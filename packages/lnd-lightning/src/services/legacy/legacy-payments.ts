@@ -42,7 +42,10 @@ function lightningHandlers(
   find: FindHandler,
   { getServices, getNodeInfo }: HandlerDeps,
 ): LightningHandlers {
-  /** An invalid request fails the call, whereas a failed payment is a normal response. */
+  /**
+   * Runs a payment. An invalid request fails the call, whereas a failed payment is a normal
+   * response.
+   */
   const dispatch = async (payment_hash: Buffer, pay: () => Promise<lnd.SendResponseInput>) => {
     if (!getNodeInfo().isServing) throw new LndError("serverStarting");
     try {
@@ -89,10 +92,12 @@ function routerHandlers(find: FindHandler): Handlers<lnd.routerrpc.RouterService
   return {
     async *SendPayment(request, call) {
       if (request.max_parts > 1) throw new LndError("partsNeedV2");
-      for await (const one of find(SendPaymentV2)(request, call)) yield toPaymentStatus(one);
+      for await (const payment of find(SendPaymentV2)(request, call))
+        yield toPaymentStatus(payment);
     },
     async *TrackPayment(request, call) {
-      for await (const one of find(TrackPaymentV2)(request, call)) yield toPaymentStatus(one);
+      for await (const payment of find(TrackPaymentV2)(request, call))
+        yield toPaymentStatus(payment);
     },
     async SendToRoute(request, call) {
       const { preimage, failure } = await find(SendToRouteV2)(request, call);

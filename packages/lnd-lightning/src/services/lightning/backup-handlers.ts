@@ -20,7 +20,7 @@ export function backupHandlers(deps: HandlerDeps): LightningHandlers {
       if (found === undefined) throw new LndError("targetChannelNotFound");
       return {
         chan_point: toChannelPointMessage(found),
-        chan_backup: getServices().backup.seal(found),
+        chan_backup: getServices().backup.encrypt(found),
       };
     },
     VerifyChanBackup({ single_chan_backups: singles, multi_chan_backup: multi }) {
@@ -29,7 +29,7 @@ export function backupHandlers(deps: HandlerDeps): LightningHandlers {
       if (multi)
         return {
           chan_points: wrapError("invalidMultiBackup", () =>
-            backup.open(multi.multi_chan_backup, "multi"),
+            backup.decrypt(multi.multi_chan_backup, "multi"),
           ),
         };
       if (singles === null) throw new LndError("noBackup");
@@ -37,7 +37,7 @@ export function backupHandlers(deps: HandlerDeps): LightningHandlers {
       if (single === undefined || other !== undefined) throw new LndError("severalSingles");
       return {
         chan_points: wrapError("invalidSingleBackup", () =>
-          backup.open(single.chan_backup, "single"),
+          backup.decrypt(single.chan_backup, "single"),
         ),
       };
     },
@@ -74,13 +74,13 @@ async function describeBackup(services: NodeServices): Promise<lnd.ChanBackupSna
   const channels = backup.channels();
   const singles = await mapInTurns(channels, (channel) => ({
     chan_point: toChannelPointMessage(channel),
-    chan_backup: backup.seal(channel),
+    chan_backup: backup.encrypt(channel),
   }));
   return {
     single_chan_backups: { chan_backups: singles },
     multi_chan_backup: {
       chan_points: channels.map(toChannelPointMessage),
-      multi_chan_backup: backup.seal(),
+      multi_chan_backup: backup.encrypt(),
     },
   };
 }

@@ -3,7 +3,7 @@ import type { Outpoint } from "@leaderlab/ledger";
 import { LndError } from "@leaderlab/lnd-node";
 import type * as lnd from "@leaderlab/proto/lnd";
 import type { AddressKind } from "../../chain/address.ts";
-import { readTxid } from "../../chain/channel-point.ts";
+import { txidToBytes } from "../../chain/channel-point.ts";
 import { describeScript } from "../../chain/script.ts";
 import type { NodeServices } from "../../node/node-services.ts";
 import { addressTypes, sumAmounts } from "../../onchain/coins.ts";
@@ -12,7 +12,7 @@ import type { HandlerDeps, LightningHandlers } from "../handler-deps.ts";
 
 /** Maps each requested address type to its kind, and whether to reuse an unused address. */
 const requestedTypes: {
-  readonly [T in lnd.AddressType]: readonly [kind: AddressKind, isUnused: boolean];
+  readonly [T in lnd.AddressType]: readonly [kind: AddressKind, reuseUnused: boolean];
 } = {
   WITNESS_PUBKEY_HASH: ["witness", false],
   NESTED_PUBKEY_HASH: ["nested", false],
@@ -28,9 +28,9 @@ export function chainHandlers({ getServices }: HandlerDeps): LightningHandlers {
     WalletBalance: (request) => describeBalance(getServices(), request),
     async NewAddress({ type, account }) {
       checkAccount(account);
-      const [kind, isUnused] = requestedTypes[type];
+      const [kind, reuseUnused] = requestedTypes[type];
       const { addresses, coins } = getServices();
-      const address = await (isUnused ? addresses.unused(kind) : addresses.next(kind));
+      const address = await (reuseUnused ? addresses.unused(kind) : addresses.next(kind));
       await coins.refresh();
       return { address };
     },
@@ -63,15 +63,15 @@ export function chainHandlers({ getServices }: HandlerDeps): LightningHandlers {
 
 /** Returns the unleased coins of one account, or of all accounts. */
 async function coinsByAccount({ coins }: NodeServices, name: string) {
-  const imported = [...coins.imported].flatMap((script) => coins.at(script));
+  const imported = [...coins.imported].flatMap((script) => coins.listByScript(script));
   const accounts = new Map<string, Readonly<typeof imported>>([
-    ["default", await coins.available(0)],
+    ["default", await coins.listAvailable(0)],
   ]);
   if (coins.imported.size > 0) accounts.set("imported", imported);
   return new Map([...accounts].filter(([account]) => name === "" || name === account));
 }
 
-/** Mirrors: lnd rpcserver WalletBalance. */
+/** Builds the WalletBalance response. Mirrors: lnd rpcserver WalletBalance. */
 async function describeBalance(
   services: NodeServices,
   { account, min_confs }: lnd.WalletBalanceRequest,
@@ -124,10 +124,10 @@ export async function listUnspent(
 
 /** Converts an outpoint to its RPC message, which has the txid both as bytes and in hex. */
 export function describeOutpoint({ txid, index }: Outpoint): lnd.OutPointInput {
-  return { txid_bytes: readTxid(txid), txid_str: txid, output_index: index };
+  return { txid_bytes: txidToBytes(txid), txid_str: txid, output_index: index };
 }
 
-/** Throws LndError for an unknown account. */
+/** Throws an `LndError` for an unknown account. */
 export function checkAccount(name: string): void {
   if (name !== "" && name !== "default") throw new LndError("accountNotFound", name);
 }

@@ -27,7 +27,7 @@ export function channelHandlers({ getServices, release }: HandlerDeps): Lightnin
       if (ledger === undefined) return {};
       const peer = request.peer.toString("hex");
       const nowMs = invoiceDeps.clock.unixNow();
-      const found = openChannels(getServices()).filter(
+      const found = listOpenChannels(getServices()).filter(
         (channel) =>
           !(request.active_only && !channel.isActive) &&
           !(request.inactive_only && channel.isActive) &&
@@ -53,7 +53,7 @@ export function channelHandlers({ getServices, release }: HandlerDeps): Lightnin
       const { ledger, identity } = getServices();
       if (ledger === undefined) return {};
       return {
-        alias_maps: openChannels(getServices()).map((channel) => ({
+        alias_maps: listOpenChannels(getServices()).map((channel) => ({
           base_scid: channel.id,
           aliases: [getScidAlias(channel, identity)],
         })),
@@ -75,14 +75,14 @@ async function* withoutUpdates(events: AsyncIterable<lnd.ChannelEventUpdateInput
 }
 
 /** Returns the node's open channels. */
-export function openChannels({ ledger, identity }: NodeServices): readonly Channel[] {
+export function listOpenChannels({ ledger, identity }: NodeServices): readonly Channel[] {
   return ledger?.channelsOf(identity).filter(({ status }) => status === "open") ?? [];
 }
 
-/** Mirrors: lnd rpcserver ChannelBalance. */
+/** Builds the ChannelBalance response. Mirrors: lnd rpcserver ChannelBalance. */
 function describeBalance(services: NodeServices): lnd.ChannelBalanceResponseInput {
   const { ledger, identity } = services;
-  const open = openChannels(services);
+  const open = listOpenChannels(services);
   const pending = ledger?.channelsOf(identity).filter(({ status }) => status === "pending") ?? [];
   const amount = (channels: readonly Channel[], getMsat: (channel: Channel) => bigint) => {
     const msat = channels.reduce((total, channel) => total + getMsat(channel), 0n);
@@ -96,7 +96,10 @@ function describeBalance(services: NodeServices): lnd.ChannelBalanceResponseInpu
       .reduce((total, { amountMsat }) => total + amountMsat, 0n);
   const local = amount(open, localMsat);
   const pendingLocal = amount(pending, localMsat);
-  const emptyLists = [open, pending].flatMap(({ length }) => [length, ...Array(length).fill(0)]);
+  const emptyCustomData = [open, pending].flatMap(({ length }) => [
+    length,
+    ...Array(length).fill(0),
+  ]);
   return {
     balance: local.sat,
     pending_open_balance: pendingLocal.sat,
@@ -106,7 +109,7 @@ function describeBalance(services: NodeServices): lnd.ChannelBalanceResponseInpu
     unsettled_remote_balance: amount(open, locked(true)),
     pending_open_local_balance: pendingLocal,
     pending_open_remote_balance: amount(pending, remoteMsat),
-    custom_channel_data: Buffer.from(emptyLists),
+    custom_channel_data: Buffer.from(emptyCustomData),
   };
 }
 
@@ -121,7 +124,8 @@ async function listClosed(
     REMOTE_FORCE_CLOSE: request.remote_force,
     ABANDONED: request.abandoned,
   } as const;
-  // No channel is ever closed by a breach or a canceled funding here.
+  // The simulation never closes a channel by a breach or a canceled funding, so those two filters
+  // match nothing.
   const isUnfiltered = ![
     ...Object.values(filters),
     request.breach,

@@ -5,10 +5,10 @@ import {
   findChannel,
   formatChannelPoint,
   pendingUpdate,
-  readTxid,
   requireChannel,
+  txidToBytes,
 } from "../../chain/channel-point.ts";
-import { type OnChain, onChain } from "../../node/on-chain.ts";
+import { type OnChainServices, requireLedger } from "../../node/on-chain.ts";
 import { oneSatPerVbyte, readFeeRate, readOptionalScript } from "../../onchain/read-spending.ts";
 import { type HandlerDeps, type LightningHandlers, requireStarted } from "../handler-deps.ts";
 
@@ -22,7 +22,7 @@ export function closingHandlers(deps: HandlerDeps): LightningHandlers {
       if (force && [sat_per_byte, sat_per_vbyte, target_conf].some(Number))
         throw new LndError("forceCloseFee");
       const channel = requireChannel(ledger, identity, formatChannelPoint(channel_point));
-      const services = onChain(deps.getServices(), "CloseChannel");
+      const services = requireLedger(deps.getServices(), "CloseChannel");
       const num_pending_htlcs = channel.htlcs.length;
       const closing = force
         ? forceClose(services, channel)
@@ -39,17 +39,17 @@ export function closingHandlers(deps: HandlerDeps): LightningHandlers {
     AbandonChannel({
       channel_point,
       pending_funding_shim_only,
-      i_know_what_i_am_doing: isConfirmed,
+      i_know_what_i_am_doing: userConfirmed,
     }) {
       const { ledger, identity } = deps.getServices();
-      if (!isConfirmed && !pending_funding_shim_only) throw new LndError("abandonUnconfirmed");
+      if (!userConfirmed && !pending_funding_shim_only) throw new LndError("abandonUnconfirmed");
       if (channel_point === null) throw new LndError("noOutpoint");
       const point = formatChannelPoint(channel_point);
       const channel = findChannel(ledger, identity, point);
       if (channel !== undefined) {
-        // lnd treats only channels with a thaw height as externally funded, not those funded by
-        // PSBT.
-        if (!isConfirmed) throw new LndError("notShimFunded", point);
+        // lnd treats a channel as externally funded only if it has a thaw height. A channel funded
+        // by PSBT has none.
+        if (!userConfirmed) throw new LndError("notShimFunded", point);
         ledger?.abandonChannel(channel, identity);
       }
       return { status: `channel ${point} abandoned` };
@@ -57,7 +57,7 @@ export function closingHandlers(deps: HandlerDeps): LightningHandlers {
   };
 }
 
-function forceClose({ ledger, identity }: OnChain, channel: Channel): Transaction {
+function forceClose({ ledger, identity }: OnChainServices, channel: Channel): Transaction {
   if (channel.closing !== undefined) throw new LndError("alreadyForceClosed");
   return ledger.closeChannel({ channel, by: identity, isForced: true, satPerVbyte: 1n });
 }
@@ -67,7 +67,7 @@ function forceClose({ ledger, identity }: OnChain, channel: Channel): Transactio
  * an `LndError` synchronously for an invalid request.
  */
 function cooperativeClose(
-  services: OnChain,
+  services: OnChainServices,
   channel: Channel,
   request: lnd.CloseChannelRequest,
 ): Transaction | Promise<Transaction> {
@@ -110,7 +110,7 @@ function describeClose(
   { txid, outputs }: Transaction,
   identity: string,
 ): lnd.ChannelCloseUpdateInput {
-  const closed = { closing_txid: readTxid(txid), success: true };
+  const closed = { closing_txid: txidToBytes(txid), success: true };
   const payouts = channel.closing?.payouts;
   if (payouts === undefined || channel.closing?.isForced === true) return closed;
   const sides = [...payouts.keys()];

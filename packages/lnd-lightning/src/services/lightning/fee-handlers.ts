@@ -3,7 +3,7 @@ import type * as lnd from "@leaderlab/proto/lnd";
 import { getChannelPoint } from "../../channels/describe-channel.ts";
 import type { NodeServices } from "../../node/node-services.ts";
 import type { HandlerDeps, LightningHandlers } from "../handler-deps.ts";
-import { openChannels } from "./channel-handlers.ts";
+import { listOpenChannels } from "./channel-handlers.ts";
 import { defaultListLength } from "./invoice-handlers.ts";
 
 const dayMs = 86_400_000;
@@ -28,7 +28,7 @@ function reportFees(services: NodeServices): lnd.FeeReportResponseInput {
         1000n,
     );
   return {
-    channel_fees: openChannels(services).map((channel) => {
+    channel_fees: listOpenChannels(services).map((channel) => {
       const policy = channel.policies.get(identity);
       const rate = policy?.feeRate ?? 0n;
       return {
@@ -51,7 +51,7 @@ async function listForwardings(
   { ledger, identity, invoiceDeps }: NodeServices,
   request: lnd.ForwardingHistoryRequest,
 ): Promise<lnd.ForwardingHistoryResponseInput> {
-  const { index_offset: offset, num_max_events, peer_alias_lookup: hasAliases } = request;
+  const { index_offset: offset, num_max_events, peer_alias_lookup: includeAliases } = request;
   const nowMs = invoiceDeps.clock.unixNow();
   const startMs = Number(request.start_time) * 1000;
   const endMs = request.end_time === "0" ? nowMs : Number(request.end_time) * 1000;
@@ -68,7 +68,9 @@ async function listForwardings(
     ) ?? [];
   const page = all.slice(offset, offset + (num_max_events || defaultListLength));
   const peerAlias = (id: string) =>
-    hasAliases ? (ledger?.nodeOf(ledger.channelOf(id)?.peerOf(identity) ?? "")?.alias ?? "") : "";
+    includeAliases
+      ? (ledger?.nodeOf(ledger.channelOf(id)?.peerOf(identity) ?? "")?.alias ?? "")
+      : "";
   return {
     forwarding_events: await mapInTurns(page, (forward) => ({
       timestamp: Math.floor(forward.atMs / 1000),

@@ -7,7 +7,7 @@ import { computeBetweenness, computeDiameter } from "../../channels/graph-metric
 import { describeGraphNode } from "../../node/describe-node.ts";
 import type { HandlerDeps, LightningHandlers } from "../handler-deps.ts";
 
-/** Returns the graph handlers. Without a ledger, the node is alone in its graph. */
+/** Returns the graph handlers. Without a ledger, the graph contains only this node. */
 export function graphHandlers({ getNodeInfo, getServices }: HandlerDeps): LightningHandlers {
   const filterKnown = (channels: readonly Channel[] = []) =>
     channels.filter((channel) => isInGraph(channel, getServices().identity));
@@ -57,14 +57,15 @@ export function graphHandlers({ getNodeInfo, getServices }: HandlerDeps): Lightn
   };
 }
 
-/** Mirrors: lnd rpcserver GetNetworkInfo. */
+/** Builds the GetNetworkInfo response. Mirrors: lnd rpcserver GetNetworkInfo. */
 function describeNetwork(nodeCount: number, channels: readonly Channel[]): lnd.NetworkInfoInput {
   // Without channels, lnd divides by zero here.
   if (channels.length === 0) return { avg_out_degree: Number.NaN };
   const sizes = channels.map(({ terms }) => Number(terms.capacity)).sort((a, b) => a - b);
   const degrees = new Map<string, number>();
   for (const { terms } of channels) {
-    for (const one of [terms.funder, terms.fundee]) degrees.set(one, (degrees.get(one) ?? 0) + 1);
+    for (const node of [terms.funder, terms.fundee])
+      degrees.set(node, (degrees.get(node) ?? 0) + 1);
   }
   const total = sizes.reduce((sum, size) => sum + size, 0);
   const middle = Math.floor(sizes.length / 2);

@@ -54,7 +54,7 @@ export function invoiceHandlers({ getServices }: HandlerDeps): LightningHandlers
     async *SubscribeInvoices({ add_index, settle_index }, call) {
       const { invoices, network } = getServices();
       const after = { addIndex: Number(add_index), settleIndex: Number(settle_index) };
-      for await (const { invoice, setId } of invoices.followAll(after, call.signal)) {
+      for await (const { invoice, setId } of invoices.subscribeAll(after, call.signal)) {
         yield describeInvoice(invoice, network, setId);
       }
     },

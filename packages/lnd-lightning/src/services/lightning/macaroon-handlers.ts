@@ -53,11 +53,12 @@ export function macaroonHandlers({
       ),
     }),
     async CheckMacaroonPermissions(request, call) {
-      const { fullMethod: path, check_default_perms_from_full_method: isByPath } = request;
-      if (isByPath && request.permissions.length > 0) throw new LndError("permissionsAndPath");
-      if (isByPath && path === "") throw new LndError("permissionsPathMissing");
-      const permissions = isByPath ? getRequiredPermissions(path) : request.permissions;
-      if (permissions === undefined || (isByPath && !hasMethod(release.api, path))) {
+      const { fullMethod: path, check_default_perms_from_full_method: useMethodDefaults } = request;
+      if (useMethodDefaults && request.permissions.length > 0)
+        throw new LndError("permissionsAndPath");
+      if (useMethodDefaults && path === "") throw new LndError("permissionsPathMissing");
+      const permissions = useMethodDefaults ? getRequiredPermissions(path) : request.permissions;
+      if (permissions === undefined || (useMethodDefaults && !hasMethod(release.api, path))) {
         throw new LndError("noDefaultPermissions", path);
       }
       const { checkPermissions } = service();

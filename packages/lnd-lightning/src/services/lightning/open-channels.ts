@@ -1,56 +1,58 @@
 import type { Channel } from "@leaderlab/ledger";
 import { channelSizes, LndError, rethrowAs, toChannelLimits } from "@leaderlab/lnd-node";
-import type { OnChain } from "../../node/on-chain.ts";
+import type { OnChainServices } from "../../node/on-chain.ts";
 import {
   type CoinSelectionOptions,
   formatOutpoint,
   placeholderScripts,
 } from "../../onchain/coins.ts";
-import { largestFunding, planFunding } from "../../onchain/plan-funding.ts";
+import { checkFunding, computeMaxFunding } from "../../onchain/plan-funding.ts";
 import { type Agreement, checkPeerOnline, fundChannel } from "../../opening/agreement.ts";
-import { agreeOnType } from "../../opening/channel-type.ts";
-import { checkLimits, commitFeePerKw, dustLimit, overlay } from "../../opening/limits.ts";
+import { negotiateChannelType } from "../../opening/channel-type.ts";
+import { checkLimits, commitFeePerKw, dustLimit, withOverrides } from "../../opening/limits.ts";
 import { type ChannelRequest, checkAmounts } from "./read-open-request.ts";
 
-const maxDepth = 144;
+const maxConfirmations = 144;
 
 /**
  * Opens a channel funded from the wallet. A capacity of 0 uses the largest possible amount. Rejects
  * with an `LndError`.
  */
 export async function openFromWallet(
-  services: OnChain,
+  services: OnChainServices,
   requested: ChannelRequest,
-  choice: CoinSelectionOptions,
+  selection: CoinSelectionOptions,
 ): Promise<Channel> {
   const { ledger, coins, stopping } = services;
   const newChannels = Number(chooseType(services, requested).needsReserve);
-  const available = new Set((await coins.available(choice.minConfirmations)).map(formatOutpoint));
-  const missing = choice.from?.map(formatOutpoint).find((point) => !available.has(point));
+  const available = new Set(
+    (await coins.listAvailable(selection.minConfirmations)).map(formatOutpoint),
+  );
+  const missing = selection.from?.map(formatOutpoint).find((point) => !available.has(point));
   if (missing !== undefined) throw new LndError("fundingCoinUnavailable", missing);
   const capacity =
     requested.capacity ||
-    fitCapacity(services, requested, await largestFunding(coins, choice, newChannels));
-  await planFunding(coins, {
-    ...choice,
+    clampCapacity(services, requested, await computeMaxFunding(coins, selection, newChannels));
+  await checkFunding(coins, {
+    ...selection,
     outputs: [{ amount: capacity, script: placeholderScripts.taproot }],
   });
   // The peer's acceptor may be slow, so negotiate before taking the coin selection lock.
   const agreement = await negotiate(services, { ...requested, capacity });
-  return coins.exclusively(async () => {
-    const params = { ...choice, outputs: [agreement.output] };
-    await planFunding(coins, params);
+  return coins.withCoinSelectLock(async () => {
+    const params = { ...selection, outputs: [agreement.output] };
+    await checkFunding(coins, params);
     const transaction = await coins.build(params, newChannels);
     if (stopping.aborted) throw new LndError("peerNotOnline", requested.fundee);
     return fundChannel(ledger, agreement, transaction);
   });
 }
 
-/** Opens several channels with one transaction. If it rejects, none is opened. */
+/** Opens several channels with one transaction. If this rejects, no channel is opened. */
 export async function openBatch(
-  services: OnChain,
+  services: OnChainServices,
   requested: readonly ChannelRequest[],
-  choice: CoinSelectionOptions,
+  selection: CoinSelectionOptions,
   label: string,
 ): Promise<readonly Channel[]> {
   const { ledger, coins } = services;
@@ -65,9 +67,9 @@ export async function openBatch(
   const agreements = [...agreed.values()];
   const outputs = agreements.map(({ output }) => output);
   const newChannels = agreements.filter(({ needsReserve }) => needsReserve).length;
-  return coins.exclusively(async () => {
+  return coins.withCoinSelectLock(async () => {
     const transaction = await coins
-      .build({ ...choice, outputs }, newChannels)
+      .build({ ...selection, outputs }, newChannels)
       .catch(rethrowAs("psbtWithoutCoins"))
       .catch(rethrowAs("batchFunding"));
     for (const { terms } of agreements) checkPeerOnline(ledger, terms);
@@ -82,7 +84,10 @@ export async function openBatch(
  * Proposes a channel to the peer. Rejects with an `LndError` if either side rejects the other's
  * terms.
  */
-export async function negotiate(services: OnChain, requested: ChannelRequest): Promise<Agreement> {
+export async function negotiate(
+  services: OnChainServices,
+  requested: ChannelRequest,
+): Promise<Agreement> {
   const { ledger, identity: funder, channelSettings } = services;
   const { fundee, pendingId, capacity, pushed, isPrivate, memo, closeScript, policy, maxDelay } =
     requested;
@@ -92,7 +97,7 @@ export async function negotiate(services: OnChain, requested: ChannelRequest): P
   const balance = capacity - pushed - fee - 2n * anchor;
   if (balance <= 2n * dustLimit)
     throw new LndError("funderBalanceDust", balance, fee, 2n * dustLimit);
-  const demands = overlay(
+  const demands = withOverrides(
     ledger.defaultLimits(capacity),
     toChannelLimits(channelSettings),
     requested.demands,
@@ -109,7 +114,8 @@ export async function negotiate(services: OnChain, requested: ChannelRequest): P
     });
   if (response === undefined) throw new LndError("peerNotOnline", fundee);
   const { confirmations, ...remoteTerms } = response;
-  if (confirmations > maxDepth) throw new LndError("depthTooLarge", confirmations, maxDepth);
+  if (confirmations > maxConfirmations)
+    throw new LndError("depthTooLarge", confirmations, maxConfirmations);
   checkLimits(remoteTerms.demands, capacity, maxDelay);
   const sides = new Map([
     [funder, { demands, closeScript, policy }],
@@ -123,11 +129,11 @@ export async function negotiate(services: OnChain, requested: ChannelRequest): P
 }
 
 function chooseType(
-  { ledger, identity }: OnChain,
+  { ledger, identity }: OnChainServices,
   { fundee, type: requested, isPrivate }: ChannelRequest,
 ) {
   checkPeerOnline(ledger, { funder: identity, fundee });
-  const type = agreeOnType(ledger, [identity, fundee], requested);
+  const type = negotiateChannelType(ledger, [identity, fundee], requested);
   if (type.wantsAlias && !isPrivate) throw new LndError("publicAlias");
   return {
     ...type,
@@ -136,8 +142,8 @@ function chooseType(
 }
 
 /** Returns the capacity for `fund_max`. */
-function fitCapacity(
-  { channelSettings: { allowsWumbo } }: OnChain,
+function clampCapacity(
+  { channelSettings: { allowsWumbo } }: OnChainServices,
   { pushed, demands }: ChannelRequest,
   funds: bigint,
 ): bigint {

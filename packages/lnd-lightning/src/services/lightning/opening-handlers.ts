@@ -5,7 +5,7 @@ import { pendingUpdate } from "../../chain/channel-point.ts";
 import { describeScript } from "../../chain/script.ts";
 import { toChannelPointMessage } from "../../channels/describe-channel.ts";
 import type { NodeServices } from "../../node/node-services.ts";
-import { type OnChain, onChain } from "../../node/on-chain.ts";
+import { type OnChainServices, requireLedger } from "../../node/on-chain.ts";
 import { readCoinSelection, readLabel, readPsbt } from "../../onchain/read-spending.ts";
 import { type HandlerDeps, type LightningHandlers, requireStarted } from "../handler-deps.ts";
 import { negotiate, openBatch, openFromWallet } from "./open-channels.ts";
@@ -20,7 +20,7 @@ export function openingHandlers(deps: HandlerDeps): LightningHandlers {
       const node_pubkey =
         request.node_pubkey.length > 0 ? request.node_pubkey : readHex(request.node_pubkey_string);
       return toChannelPointMessage(
-        await openOne(services, { ...request, node_pubkey }, "OpenChannelSync"),
+        await openSingle(services, { ...request, node_pubkey }, "OpenChannelSync"),
       );
     },
     async *OpenChannel(request, call) {
@@ -28,8 +28,8 @@ export function openingHandlers(deps: HandlerDeps): LightningHandlers {
       const shim = request.funding_shim?.psbt_shim;
       const channel =
         shim === undefined
-          ? await openOne(services, request, "OpenChannel")
-          : yield* openFromPsbt(onChain(services, "OpenChannel"), request, shim);
+          ? await openSingle(services, request, "OpenChannel")
+          : yield* openFromPsbt(requireLedger(services, "OpenChannel"), request, shim);
       const pending_chan_id = Buffer.from(channel.terms.pendingId, "hex");
       yield { chan_pending: pendingUpdate(channel.terms.point), pending_chan_id };
       if (await until(services.streams.channels, () => channel.id !== "0", call.signal)) {
@@ -39,13 +39,13 @@ export function openingHandlers(deps: HandlerDeps): LightningHandlers {
     async BatchOpenChannel(request) {
       const services = requireStarted(deps);
       if (request.channels.length === 0) throw new LndError("emptyBatch");
-      const opened = await openAll(onChain(services, "BatchOpenChannel"), request).catch(
+      const opened = await openAll(requireLedger(services, "BatchOpenChannel"), request).catch(
         rethrowAs("batchFailed"),
       );
       return { pending_channels: opened.map(({ terms }) => pendingUpdate(terms.point)) };
     },
     async FundingStateStep({ shim_register, shim_cancel, psbt_verify, psbt_finalize }) {
-      const { psbtFundings } = onChain(deps.getServices(), "FundingStateStep");
+      const { psbtFundings } = requireLedger(deps.getServices(), "FundingStateStep");
       if (shim_register?.psbt_shim) throw new LndError("psbtShimRegistered");
       if (shim_cancel) psbtFundings.cancel(shim_cancel);
       if (psbt_verify) await psbtFundings.verify(psbt_verify);
@@ -57,7 +57,7 @@ export function openingHandlers(deps: HandlerDeps): LightningHandlers {
   };
 }
 
-function openOne(
+function openSingle(
   services: NodeServices,
   request: lnd.OpenChannelRequest,
   name: string,
@@ -65,14 +65,14 @@ function openOne(
   const requested = readOpenRequest({ ...request, pending_chan_id: Buffer.alloc(0) }, services);
   if (request.fund_max && requested.capacity !== 0n) throw new LndError("amountAndFundMax");
   return openFromWallet(
-    onChain(services, name),
+    requireLedger(services, name),
     requested,
     readCoinSelection(request, services.channelSettings),
   );
 }
 
 async function openAll(
-  services: OnChain,
+  services: OnChainServices,
   request: lnd.BatchOpenChannelRequest,
 ): Promise<readonly Channel[]> {
   const label = readLabel(request.label);
@@ -95,10 +95,11 @@ async function openAll(
 }
 
 /**
- * Sends the client a PSBT to fund, and returns the channel once FundingStateStep has completed it.
+ * Sends the client a PSBT to fund, and returns the channel once the client has completed the
+ * funding with FundingStateStep.
  */
 async function* openFromPsbt(
-  services: OnChain,
+  services: OnChainServices,
   request: lnd.OpenChannelRequest,
   shim: lnd.PsbtShim,
 ): AsyncGenerator<lnd.OpenStatusUpdateInput, Channel> {

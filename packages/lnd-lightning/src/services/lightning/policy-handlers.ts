@@ -6,7 +6,7 @@ import { findChannel, formatChannelPoint } from "../../chain/channel-point.ts";
 import type { NodeServices } from "../../node/node-services.ts";
 import type { HandlerDeps, LightningHandlers } from "../handler-deps.ts";
 import { describeOutpoint } from "./chain-handlers.ts";
-import { openChannels } from "./channel-handlers.ts";
+import { listOpenChannels } from "./channel-handlers.ts";
 
 const timeLockDeltas = { min: 24, max: 65_535 } as const;
 const million = 1_000_000;
@@ -21,7 +21,7 @@ export function policyHandlers({ getServices }: HandlerDeps): LightningHandlers 
       const changes = readChanges(request, services.channelSettings);
       const update = (channel: Channel) => updatePolicy(services, channel, changes);
       if (point === undefined)
-        return { failed_updates: (await mapInTurns(openChannels(services), update)).flat() };
+        return { failed_updates: (await mapInTurns(listOpenChannels(services), update)).flat() };
       const channel = findChannel(services.ledger, services.identity, formatChannelPoint(point));
       if (channel !== undefined) return { failed_updates: update(channel) };
       const [txid = ""] = formatChannelPoint(point).split(":");
@@ -52,7 +52,7 @@ function readChanges(
   if (delta > settings.maxTimeLockDelta)
     throw new LndError("timeLockDeltaOverExpiry", delta, settings.maxTimeLockDelta);
   return {
-    // Both are uint32 in a channel update.
+    // The base fee and the fee rate are uint32 in a channel update, so they are truncated.
     baseFeeMsat: BigInt.asUintN(32, BigInt(request.base_fee_msat)),
     feeRate: BigInt(fee_rate_ppm || Math.round(fee_rate * million) >>> 0),
     timeLockDelta: delta,
@@ -74,7 +74,8 @@ function readInboundFee(
 }
 
 /**
- * Updates one channel's policy, and returns its failure, if any. Mirrors: lnd localchans.Manager.
+ * Updates one channel's policy. Returns the failure in a list, or an empty list on success.
+ * Mirrors: lnd localchans.Manager.
  */
 function updatePolicy(
   { ledger, identity }: NodeServices,

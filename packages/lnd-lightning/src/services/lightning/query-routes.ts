@@ -63,7 +63,9 @@ function readFeeLimit(limit: lnd.FeeLimit | null, amountMsat: bigint): bigint {
   return amountMsat <= 1_000_000n ? amountMsat : amountMsat / 20n;
 }
 
-/** Returns the destination's features, which are those of the blinded paths if there are any. */
+/**
+ * Returns the destination's features. If the request has blinded paths, their features are used.
+ */
 function readDestFeatures(request: lnd.QueryRoutesRequest): readonly lnd.FeatureBit[] {
   const paths = request.blinded_payment_paths;
   const featureSets = new Set(paths.map(({ features }) => [...new Set(features)].sort().join()));
@@ -93,8 +95,8 @@ function readTarget(
 }
 
 /**
- * Creates the probability estimator for a request. It gives 0 to ignored nodes and pairs; an
- * ignored edge excludes its whole pair.
+ * Creates the probability estimator for a request. Ignored nodes and pairs get probability 0.
+ * Ignoring an edge ignores its whole node pair.
  */
 function createEstimator(
   { ledger, missionControl }: NodeServices,

@@ -14,9 +14,12 @@ export function sendingHandlers({ getServices }: HandlerDeps): LightningHandlers
     async EstimateFee(request) {
       const { coins, network, channelSettings } = getServices();
       const outputs = readOutputs(request.AddrToAmount, network);
-      const choice = readCoinSelection({ ...request, outpoints: request.inputs }, channelSettings);
-      const plan = await coins.plan({ ...choice, outputs, isAll: request.inputs.length > 0 });
-      const rate = String(choice.satPerKw / oneSatPerVbyte);
+      const selection = readCoinSelection(
+        { ...request, outpoints: request.inputs },
+        channelSettings,
+      );
+      const plan = await coins.plan({ ...selection, outputs, isAll: request.inputs.length > 0 });
+      const rate = String(selection.satPerKw / oneSatPerVbyte);
       return {
         fee_sat: String(plan.fee),
         feerate_sat_per_byte: rate,
@@ -27,22 +30,22 @@ export function sendingHandlers({ getServices }: HandlerDeps): LightningHandlers
     async SendCoins(request) {
       const { coins, network, channelSettings } = getServices();
       const { addr, amount, send_all, label, outpoints } = request;
-      const choice = readCoinSelection(request, channelSettings);
+      const selection = readCoinSelection(request, channelSettings);
       if (/^0[23][0-9a-f]{64}$/i.test(addr)) throw new LndError("coinsToPubkey");
       const script = readScript(addr, network);
       if (send_all && amount !== "0") throw new LndError("sendAllAmount");
       const payment = send_all
         ? { outputs: [], remainderScript: script, isAll: true }
         : { outputs: [{ amount: BigInt(amount), script }], isAll: outpoints.length > 0 };
-      const { txid } = await coins.send({ ...choice, ...payment }, readLabel(label));
+      const { txid } = await coins.send({ ...selection, ...payment }, readLabel(label));
       return { txid };
     },
     async SendMany(request) {
       const { coins, network, channelSettings } = getServices();
-      const choice = readCoinSelection(request, channelSettings);
+      const selection = readCoinSelection(request, channelSettings);
       const outputs = readOutputs(request.AddrToAmount, network);
       if (outputs.length === 0) throw new LndError("noOutputs");
-      const { txid } = await coins.send({ ...choice, outputs }, readLabel(request.label));
+      const { txid } = await coins.send({ ...selection, outputs }, readLabel(request.label));
       return { txid };
     },
   };

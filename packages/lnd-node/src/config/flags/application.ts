@@ -38,14 +38,18 @@ export const applicationRows = {
       default: "10080h0m0s",
     }),
     accepted("tlsencryptkey", "bool"),
-    used("no-macaroons", "bool", "Disable macaroon authentication; refused on a public interface"),
+    used(
+      "no-macaroons",
+      "bool",
+      "Disable macaroon authentication; not allowed on a public interface",
+    ),
     used("adminmacaroonpath", "string", "Where the admin macaroon is written"),
     used("readonlymacaroonpath", "string", "Where the read-only macaroon is written"),
     used("invoicemacaroonpath", "string", "Where the invoice macaroon is written"),
     accepted("logdir", "string", "$LNDDIR/logs"),
     hidden("maxlogfiles", "int"),
     hidden("maxlogfilesize", "int"),
-    used("acceptortimeout", "time.Duration", "How long a channel acceptor may take to answer", {
+    used("acceptortimeout", "time.Duration", "Timeout for a channel acceptor's response", {
       default: "15s",
     }),
     accepted("letsencryptdir", "string", "$LNDDIR/letsencrypt"),
@@ -64,18 +68,14 @@ export const applicationRows = {
     accepted("listen", "[]string"),
     used("externalip", "[]string", "An address to announce"),
     used("externalhosts", "[]string", "A host name to announce"),
-    used(
-      "restcors",
-      "[]string",
-      "An origin that browsers may call REST from, * for all; repeatable",
-    ),
+    used("restcors", "[]string", "An origin allowed by CORS, or * for all; repeatable"),
     accepted("nolisten", "bool"),
     used("norest", "bool", "Disable the REST API"),
-    used("no-rest-tls", "bool", "Serve REST without TLS; refused on a public interface"),
+    used("no-rest-tls", "bool", "Serve REST without TLS; not allowed on a public interface"),
     used("ws-ping-interval", "time.Duration", "How often a WebSocket is pinged; 0 for never", {
       default: "30s",
     }),
-    used("ws-pong-wait", "time.Duration", "How long a WebSocket may take to answer a ping", {
+    used("ws-pong-wait", "time.Duration", "Timeout for the pong after a WebSocket ping", {
       default: "5s",
     }),
     accepted("nat", "bool"),
@@ -119,7 +119,7 @@ export const applicationRows = {
       "Wait for a wallet to be created even if the password file is set",
     ),
     accepted("reset-wallet-transactions", "bool"),
-    used("coin-selection-strategy", "string", "Which coins are spent first", {
+    used("coin-selection-strategy", "string", "The order in which coins are selected", {
       default: "largest",
       choices: ["largest", "random"],
     }),

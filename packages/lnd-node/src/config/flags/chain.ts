@@ -5,7 +5,7 @@ export const chainRows = {
   bitcoin: [
     hidden("bitcoin.active", "bool"),
     accepted("bitcoin.chaindir", "string"),
-    used("bitcoin.node", "string", "The chain backend; no chain is simulated", {
+    used("bitcoin.node", "string", "The chain backend, which is never contacted", {
       default: "btcd",
       choices: ["btcd", "bitcoind", "neutrino", "nochainbackend"],
     }),
@@ -17,8 +17,12 @@ export const chainRows = {
     used("bitcoin.signet", "bool", "Use the signet"),
     accepted("bitcoin.signetchallenge", "string"),
     accepted("bitcoin.signetseednode", "[]string"),
-    used("bitcoin.defaultchanconfs", "int", "The confirmations that a channel needs"),
-    used("bitcoin.defaultremotedelay", "int", "The blocks that a peer waits after it force closes"),
+    used("bitcoin.defaultchanconfs", "int", "Confirmations required before a channel is open"),
+    used(
+      "bitcoin.defaultremotedelay",
+      "int",
+      "The CSV delay, in blocks, after a peer's force close",
+    ),
     used("bitcoin.maxlocaldelay", "uint16", "The longest CSV delay that this node accepts", {
       default: "2016",
     }),

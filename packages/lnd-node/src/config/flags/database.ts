@@ -21,7 +21,7 @@ export const databaseRows = {
     used(
       "db.etcd.host",
       "string",
-      "host:port of etcd; several, with commas, for the database only",
+      "host:port of etcd; only the database accepts a comma-separated list",
     ),
     used("db.etcd.user", "string", "User for etcd"),
     used("db.etcd.pass", "string", "The user's password"),

@@ -5,7 +5,7 @@ import { overrideTable } from "../override-table.ts";
 /** Flags that lnd does not have. */
 export const simulationRows = {
   sim: [
-    used("sim.strict", "bool", "Refuse what the real lnd refuses, in its words"),
+    used("sim.strict", "bool", "Reject everything that a real lnd rejects, with its messages"),
     used(
       "sim.version",
       "string",
@@ -15,7 +15,7 @@ export const simulationRows = {
     used(
       "sim.lightning-network",
       "string",
-      "A folder in which nodes of different processes find each other for payments",
+      "A shared folder through which nodes in different processes pay each other",
     ),
   ],
 } as const;

@@ -33,16 +33,13 @@ export const subserverRows = {
   ],
   rpcMiddleware: [
     used("rpcmiddleware.enable", "bool", "Allow RegisterRPCMiddleware"),
-    used(
-      "rpcmiddleware.intercepttimeout",
-      "time.Duration",
-      "How long a middleware may take to answer",
-      { default: "2s" },
-    ),
+    used("rpcmiddleware.intercepttimeout", "time.Duration", "Timeout for a middleware's response", {
+      default: "2s",
+    }),
     used(
       "rpcmiddleware.addmandatory",
       "[]string",
-      "Refuse calls until the middleware of this name is registered",
+      "Reject calls until the named middleware has registered",
     ),
   ],
   remoteSigner: [
@@ -77,7 +74,7 @@ export const subserverRows = {
     used(
       "grpc.server-ping-timeout",
       "time.Duration",
-      "How long a client may take to answer that ping",
+      "Timeout for a gRPC client's response to a ping",
       {
         default: "20s",
       },
@@ -85,7 +82,7 @@ export const subserverRows = {
     used(
       "grpc.client-ping-min-wait",
       "time.Duration",
-      "A client that pings more often is disconnected",
+      "Disconnect a client that pings more often than this",
       {
         default: "5s",
       },

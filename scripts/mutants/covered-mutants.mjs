@@ -5,27 +5,27 @@ import { dirname, join, relative } from "node:path";
 import { fileURLToPath, pathToFileURL } from "node:url";
 import { root } from "../install.mjs";
 
-/** By compiled file: tests share most of them. */
+/** Offsets by compiled file. They are cached, because tests share most compiled files. */
 const offsetCache = new Map();
 
-/** The mutants whose lines ran, according to the reports in `coverageFolder`. */
-export function reachedMutants(mutants, { coverageFolder, compiledFolder }) {
+/** Returns the mutants whose lines were executed, according to the reports in `coverageFolder`. */
+export function findCoveredMutants(mutants, { coverageFolder, compiledFolder }) {
   const scripts = readdirSync(coverageFolder)
     .flatMap((name) => JSON.parse(readFileSync(join(coverageFolder, name), "utf8")).result)
     .filter(({ url }) => url.startsWith(pathToFileURL(compiledFolder).href));
   return mutants.filter(({ file, line }) =>
     scripts.some(({ url, functions }) => {
-      if (!offsetCache.has(url)) offsetCache.set(url, offsetsIn(fileURLToPath(url)));
+      if (!offsetCache.has(url)) offsetCache.set(url, readOffsets(fileURLToPath(url)));
       const lines = offsetCache.get(url).get(file);
       if (lines === undefined) return false;
-      // A line without a mapping may have run.
+      // A line without a source mapping is assumed to have run.
       return lines[line]?.some((offset) => hasRun(functions, offset)) ?? true;
     }),
   );
 }
 
-/** For each source file and line, the offsets of its words in a compiled file. */
-function offsetsIn(path) {
+/** Maps each source file and line to the offsets of its tokens in a compiled file. */
+function readOffsets(path) {
   const map = new SourceMap(JSON.parse(readFileSync(`${path}.map`, "utf8")));
   const sources = new Map();
   let start = 0;
@@ -40,11 +40,14 @@ function offsetsIn(path) {
     }
     start += text.length + 1;
   }
-  const fileOf = (source) => relative(root, join(dirname(path), source));
-  return new Map([...sources].map(([source, lines]) => [fileOf(source), lines]));
+  const toRepoPath = (source) => relative(root, join(dirname(path), source));
+  return new Map([...sources].map(([source, lines]) => [toRepoPath(source), lines]));
 }
 
-/** Ranges are nested, outermost first, so the last match has the count. */
+/**
+ * Returns whether the code at an offset ran. V8 lists nested ranges outermost first, so the last
+ * match has the count.
+ */
 function hasRun(functions, offset) {
   const covers = ({ startOffset, endOffset }) => startOffset <= offset && offset < endOffset;
   return functions.findLast(({ ranges }) => covers(ranges[0]))?.ranges.findLast(covers).count > 0;

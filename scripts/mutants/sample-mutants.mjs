@@ -1,4 +1,4 @@
-// Finds small changes to source files that a test should notice, and draws some of them.
+// Finds small changes to source files that a test should catch, and picks a random sample of them.
 import { createHash } from "node:crypto";
 import { transformSync } from "esbuild";
 
@@ -15,8 +15,11 @@ const swapped = {
   false: "true",
 };
 
-/** Each kind of change: where it applies in code that Biome has formatted, and the replacement. */
-const kinds = {
+/**
+ * The mutation operators. Each has a pattern that matches Biome-formatted code, and a function that
+ * returns the replacement.
+ */
+const operators = {
   comparison: [/(?<= )(?:[=!]==|[<>]=?)(?= )/g, (text) => swapped[text]],
   logic: [/(?<= )(?:&&|\|\|)(?=\s)/g, (text) => swapped[text]],
   boolean: [/\b(?:true|false)\b/g, (text) => swapped[text]],
@@ -37,29 +40,32 @@ const string = /"(?:\\.|[^"\\\n])*"|'(?:\\.|[^'\\\n])*'|`(?:\\[\s\S]|[^`\\])*`/;
 const regExp = /(?<=[\s(![])\/(?![ =])(?:\\.|\[(?:\\.|[^\]\\\n])*\]|[^/\\[\n])+\//;
 const notCode = new RegExp([comment, string, regExp].map(({ source }) => source).join("|"), "g");
 
-/** Up to `count` mutants of these `{ file, text }`. The same seed and sources give the same mutants. */
-export function drawMutants(sources, { seed, count }) {
-  const rankOf = ({ file, from, kind }) =>
+/**
+ * Returns up to `count` mutants of the `{ file, text }` sources. The same seed and sources give the
+ * same mutants.
+ */
+export function sampleMutants(sources, { seed, count }) {
+  const computeRank = ({ file, from, kind }) =>
     createHash("sha256").update(`${seed} ${file} ${from} ${kind}`).digest("hex");
   const shuffled = sources
-    .flatMap(changesIn)
-    .map((change) => ({ ...change, rank: rankOf(change) }))
-    .sort((one, other) => (one.rank < other.rank ? -1 : 1));
+    .flatMap(findChanges)
+    .map((change) => ({ ...change, rank: computeRank(change) }))
+    .sort((a, b) => (a.rank < b.rank ? -1 : 1));
   const mutants = [];
   for (const { file, text, kind, from, to, replacement } of shuffled) {
     if (mutants.length === count) break;
     const mutated = text.slice(0, from) + replacement + text.slice(to);
     if (!changesProgram(text, mutated)) continue;
     const line = text.slice(0, from).split("\n").length;
-    const [before, after] = [text, mutated].map((one) => one.split("\n")[line - 1].trim());
+    const [before, after] = [text, mutated].map((source) => source.split("\n")[line - 1].trim());
     mutants.push({ file, text: mutated, kind, line, before, after });
   }
   return mutants;
 }
 
-function changesIn({ file, text }) {
+function findChanges({ file, text }) {
   const code = text.replace(notCode, (found) => found.replace(/./g, " "));
-  return Object.entries(kinds).flatMap(([kind, [pattern, replace]]) =>
+  return Object.entries(operators).flatMap(([kind, [pattern, replace]]) =>
     [...code.matchAll(pattern)].map(({ 0: found, index: from }) => {
       const to = from + found.length;
       return { file, text, kind, from, to, replacement: replace(text.slice(from, to)) };
@@ -67,7 +73,7 @@ function changesIn({ file, text }) {
   );
 }
 
-/** False for a change that breaks the syntax, or only affects types. */
+/** Returns false for a change that breaks the syntax or affects only types. */
 function changesProgram(text, mutated) {
   const compiled = (source) => transformSync(source, { loader: "ts", minifyWhitespace: true }).code;
   try {

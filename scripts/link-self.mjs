@@ -1,17 +1,17 @@
-// Lets code of the workspace import "leaderlab/etcd" as code does that has the package installed.
+// Lets workspace code import "leaderlab/etcd" as if the package were installed.
 import { readlinkSync, rmSync, symlinkSync } from "node:fs";
 import { join } from "node:path";
 import { root } from "./install.mjs";
 
-/** Links node_modules/leaderlab to the workspace's own folder. */
-export function linkItself() {
+/** Symlinks node_modules/leaderlab to the workspace root. */
+export function linkSelf() {
   const link = join(root, "node_modules", "leaderlab");
-  if (targetOf(link) === "..") return;
+  if (tryReadLink(link) === "..") return;
   rmSync(link, { recursive: true, force: true });
   symlinkSync("..", link, "junction");
 }
 
-function targetOf(link) {
+function tryReadLink(link) {
   try {
     return readlinkSync(link);
   } catch {

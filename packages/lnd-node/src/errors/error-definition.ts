@@ -12,7 +12,7 @@ export type LndErrorCode =
   | "UNIMPLEMENTED";
 
 /** An error definition: its status code, and a function that formats its message. */
-export interface ErrorRow<A extends readonly unknown[]> {
+export interface ErrorDefinition<A extends readonly unknown[]> {
   readonly code: LndErrorCode;
   readonly text: (...args: A) => string;
 }
@@ -20,7 +20,7 @@ export interface ErrorRow<A extends readonly unknown[]> {
 /** Defines an error that is a plain Go error in lnd, and so has the code UNKNOWN. */
 export function goError<const A extends readonly unknown[] = []>(
   text: string | ((...args: A) => string),
-): ErrorRow<A> {
+): ErrorDefinition<A> {
   return { code: "UNKNOWN", text: typeof text === "string" ? () => text : text };
 }
 
@@ -28,11 +28,11 @@ export function goError<const A extends readonly unknown[] = []>(
 export function codedError<const A extends readonly unknown[] = []>(
   code: LndErrorCode,
   text: string | ((...args: A) => string),
-): ErrorRow<A> {
+): ErrorDefinition<A> {
   return { ...goError<A>(text), code };
 }
 
 /** Defines a plain Go error that prefixes the message of another error. */
-export function wrappingError(prefix: string): ErrorRow<[reason: string]> {
+export function wrappingError(prefix: string): ErrorDefinition<[reason: string]> {
   return goError((reason: string) => `${prefix}: ${reason}`);
 }
