@@ -3,10 +3,10 @@ import { spawn } from "node:child_process";
 import { chmodSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { test } from "node:test";
+import { getSharedNodePool } from "../../packages/check/src/harness/lab/node-pool.ts";
+import type { SimulatedNode } from "../../packages/check/src/harness/lab/simulated-node.ts";
+import { RunnableScript } from "../../packages/check/src/harness/scripts/runnable-script.ts";
 import { lndStates } from "../../packages/check/src/model/check-report.ts";
-import type { PlayedNode } from "../../packages/check/src/play/lab/played-node.ts";
-import { playedNodesFor } from "../../packages/check/src/play/lab/start-played-nodes.ts";
-import { PlayableScript } from "../../packages/check/src/play/scripts/playable-script.ts";
 import { fixtures } from "../../packages/check/src/testing/fixtures.ts";
 import { needs, parts } from "../harness/required-part.ts";
 import { temporaryFolder } from "../harness/temporary-folder.ts";
@@ -114,11 +114,11 @@ for (const { name, command, needed, others } of shells) {
         chmodSync(join(folder, program), 0o755);
       }
       const differences: string[] = [];
-      for (const state of states) await writeAnswers(folder, await playedNodesFor().node(state));
+      for (const state of states) await writeAnswers(folder, await getSharedNodePool().node(state));
       const compare = async (script: string) => {
-        const playable = await PlayableScript.read(script);
+        const playable = await RunnableScript.read(script);
         for (const state of states) {
-          const played = await playable.play({ node: await playedNodesFor().node(state) });
+          const played = await playable.run({ node: await getSharedNodePool().node(state) });
           const real = await exitCode([...command, "-c", script], folder, state);
           if (real !== played.exitCode) {
             differences.push(`${state}: ${played.exitCode}, but really ${real}: ${script}`);
@@ -137,7 +137,7 @@ for (const { name, command, needed, others } of shells) {
   );
 }
 
-async function writeAnswers(folder: string, node: PlayedNode): Promise<void> {
+async function writeAnswers(folder: string, node: SimulatedNode): Promise<void> {
   const lncli = await node.lncli(["state"], { env: new Map(), stdin: "", spaces: 2 });
   const request = { isTls: true, method: "GET", path: "/v1/state", headers: [], body: "" };
   const reply = await node.rest(request);

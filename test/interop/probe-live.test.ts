@@ -7,10 +7,10 @@ import { truthTable } from "@leaderlab/check/run";
 import { createSystemRandom } from "@leaderlab/clock";
 import { createRealClock } from "@leaderlab/clock/real";
 import { awaitEvent, type ClusterNode, startCluster } from "@leaderlab/cluster";
-import { Kubelet } from "../../packages/check/src/play/kubernetes/kubelet.ts";
-import { RunRecord } from "../../packages/check/src/play/kubernetes/run-record.ts";
-import { runExec } from "../../packages/check/src/play/scripts/real-shell/exec-probe.ts";
-import { ExecSandbox } from "../../packages/check/src/play/scripts/real-shell/exec-sandbox.ts";
+import { Kubelet } from "../../packages/check/src/harness/kubernetes/kubelet.ts";
+import { RunRecord } from "../../packages/check/src/harness/kubernetes/run-record.ts";
+import { runExec } from "../../packages/check/src/harness/scripts/real-shell/exec-probe.ts";
+import { ExecSandbox } from "../../packages/check/src/harness/scripts/real-shell/exec-sandbox.ts";
 import { needs, parts } from "../harness/required-part.ts";
 import { temporaryFolder } from "../harness/temporary-folder.ts";
 
@@ -59,7 +59,7 @@ async function killOnSockets(probe: Probe) {
   const note = (node: ClusterNode) => {
     const isReady = kubelets.get(node.name)?.isReady === true;
     const state = node.state ?? "down";
-    record.note(node.name, { atMs: clock.now(), state, isReady, isWanted: false });
+    record.note(node.name, { atMs: clock.now(), state, isReady, shouldGetTraffic: false });
     for (const turn of turns) turn();
   };
   const turned = async (isSo: () => boolean) => {
@@ -84,7 +84,7 @@ async function killOnSockets(probe: Probe) {
     }
     cluster.timeline.onEvent((event) => {
       if (!("node" in event)) return;
-      if (event.kind === "killed" || event.kind === "exited") kubelets.get(event.node)?.ended();
+      if (event.kind === "killed" || event.kind === "exited") kubelets.get(event.node)?.onExit();
       note(cluster.node(event.node));
     });
     const leader = cluster.node("lnd-1");

@@ -15,4 +15,4 @@ process.on("uncaughtException", (error) => {
   terminal.finish({ code: failureCode }, failureCode);
 });
 
-runCommand(argv, terminal).then((ending) => terminal.finish(ending, failureCode));
+runCommand(argv, terminal).then((exitStatus) => terminal.finish(exitStatus, failureCode));

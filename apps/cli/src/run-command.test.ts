@@ -113,11 +113,11 @@ test("a patch keeps its control characters for a program, but not for a terminal
     "# \u0007",
     "curl -sk https://localhost:8080/v1/state | jq .State | grep SERVER_ACTIVE",
   ];
-  for (const isOutRead of [false, true]) {
+  for (const isStdoutTty of [false, true]) {
     const { input } = createFakeTerminal({ typed });
-    const { terminal, ended } = startAt(["fix", "--kind=script", "-"], { input, isOutRead });
+    const { terminal, ended } = startAt(["fix", "--kind=script", "-"], { input, isStdoutTty });
     await ended;
-    assert.ok(terminal.stdout.includes(isOutRead ? "# \\x07" : "# \u0007"), terminal.seen);
+    assert.ok(terminal.stdout.includes(isStdoutTty ? "# \\x07" : "# \u0007"), terminal.seen);
   }
 });
 

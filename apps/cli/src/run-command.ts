@@ -1,8 +1,8 @@
 import type { Command } from "./command-line/command-line.ts";
-import type { LabVerbName } from "./lab/lab-verbs.ts";
+import type { LabCommandName } from "./lab/lab-commands.ts";
 import { version } from "./process/version.ts";
-import type { Ending, Terminal } from "./terminal/terminal.ts";
-import { visibleTerminal } from "./terminal/visible-terminal.ts";
+import { createEscapingTerminal } from "./terminal/escaping-terminal.ts";
+import type { ExitStatus, Terminal } from "./terminal/terminal.ts";
 import { describeUnexpected } from "./unexpected-error.ts";
 
 /**
@@ -17,7 +17,7 @@ interface CommandEntry {
   readonly load: () => Promise<Command>;
 }
 
-const labCommand = (name: LabVerbName): CommandEntry => ({
+const labCommand = (name: LabCommandName): CommandEntry => ({
   load: async () => (await import("./commands/lab.ts")).labCommand(name),
 });
 
@@ -166,11 +166,13 @@ In a running playground:
  * Runs the command named by the first argument. An unknown command exits with 2. An unexpected
  * error is printed as one line, and exits with the command's failure code.
  */
-export async function runCommand(argv: readonly string[], process: Terminal): Promise<Ending> {
+export async function runCommand(argv: readonly string[], process: Terminal): Promise<ExitStatus> {
   const [name, ...rest] = argv;
   // A patch must reach `patch` unescaped, whatever the file contains.
-  const rawStdout = name === "fix" && process.isOutRead !== true;
-  const terminal = imitations.has(name ?? "") ? process : visibleTerminal(process, { rawStdout });
+  const rawStdout = name === "fix" && process.isStdoutTty !== true;
+  const terminal = imitations.has(name ?? "")
+    ? process
+    : createEscapingTerminal(process, { rawStdout });
   if (name === "--version" || name === "-V" || name === "-v") {
     terminal.out(`leaderlab ${version}\n`);
     return { code: 0 };

@@ -16,7 +16,7 @@ interface CallOptions {
   readonly readFile?: ((path: string) => string | undefined) | undefined;
 }
 
-/** Longer than any check of a file takes. */
+/** A generous timeout: no check of a file takes this long. */
 const timeoutMs = 120_000;
 
 /**

@@ -6,14 +6,14 @@ export type {
 export type {
   /** @deprecated Use `HeldNodeSlot`. */
   HeldNodeSlot as HeldPlace,
-} from "./play/lab/held-node.ts";
+} from "./harness/lab/held-node.ts";
 export type {
   /** @deprecated Use `ProxyEndpoint`. */
   ProxyEndpoint as Entrance,
   /** @deprecated Use `ProxyEndpoints`. */
   ProxyEndpoints as Entrances,
-} from "./play/proxies/proxy-endpoints.ts";
+} from "./harness/proxies/proxy-endpoints.ts";
 export type {
   /** @deprecated Use `NodeAddresses`. */
   NodeAddresses as NodePlace,
-} from "./play/proxies/proxy-lab.ts";
+} from "./harness/proxies/proxy-lab.ts";

@@ -3,16 +3,16 @@
  * available, and require Node.
  */
 import { callInThread } from "./call-in-thread.ts";
+import type { Judgement } from "./harness/scripts/script-verdict.ts";
 import type { HeldState } from "./model/check-report.ts";
 import type { Block } from "./model/scripts/syntax.ts";
-import type { Judgement } from "./play/scripts/script-verdict.ts";
 import { textOfScript } from "./scripts.ts";
 
+export type { Judgement } from "./harness/scripts/script-verdict.ts";
 export { lndStates } from "./model/check-report.ts";
-export type { Judgement } from "./play/scripts/script-verdict.ts";
 
 /** The node that a probe runs against. */
-interface JudgedNode {
+interface TargetNode {
   readonly state: HeldState;
   /** Whether it serves but has not caught up with the chain. */
   readonly isSyncing?: boolean;
@@ -25,7 +25,7 @@ interface JudgedNode {
  *
  * @deprecated Blocks the thread. Use `judgeIn` from `@leaderlab/check/shell`.
  */
-export function judgeScript(script: Block | string, node: JudgedNode): Judgement {
+export function judgeScript(script: Block | string, node: TargetNode): Judgement {
   return judge(textOfScript(script), node);
 }
 
@@ -34,11 +34,11 @@ export function judgeScript(script: Block | string, node: JudgedNode): Judgement
  *
  * @deprecated Blocks the thread. Use `judgeIn` from `@leaderlab/check/shell`.
  */
-export function judgeCommand(argv: readonly string[], node: JudgedNode): Judgement {
+export function judgeCommand(argv: readonly string[], node: TargetNode): Judgement {
   return judge(argv, node);
 }
 
-function judge(check: string | readonly string[], node: JudgedNode): Judgement {
+function judge(check: string | readonly string[], node: TargetNode): Judgement {
   const { state, isSyncing = false, spaces, env } = node;
   const args = [[isSyncing ? "syncing" : state], check, { spaces, env }];
   const [judgement = "unknown"] = callInThread("judgeIn", args, {

@@ -15,5 +15,5 @@ export {
   type HeldNodeOptions,
   type HoldOptions,
   startHeldLab,
-} from "./play/lab/held-lab.ts";
-export type { HeldNode, HeldNodeSlot, HeldPorts } from "./play/lab/held-node.ts";
+} from "./harness/lab/held-lab.ts";
+export type { HeldNode, HeldNodeSlot, HeldPorts } from "./harness/lab/held-node.ts";

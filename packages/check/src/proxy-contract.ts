@@ -16,7 +16,7 @@ export {
 } from "./check/check-proxy.ts";
 export type { Entrance, Entrances, NodePlace } from "./deprecated.ts";
 export { type ProxyEngineName, proxyEngines } from "./formats/proxies/proxy-formats.ts";
-export { type LabScenarioName, labScenarioNames } from "./play/proxies/lab-scenarios.ts";
-export type { ProxyEndpoint, ProxyEndpoints } from "./play/proxies/proxy-endpoints.ts";
-export type { NodeAddresses } from "./play/proxies/proxy-lab.ts";
-export { ProxyProblem } from "./play/proxies/proxy-problem.ts";
+export { type LabScenarioName, labScenarioNames } from "./harness/proxies/lab-scenarios.ts";
+export type { ProxyEndpoint, ProxyEndpoints } from "./harness/proxies/proxy-endpoints.ts";
+export type { NodeAddresses } from "./harness/proxies/proxy-lab.ts";
+export { ProxyProblem } from "./harness/proxies/proxy-problem.ts";

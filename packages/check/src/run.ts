@@ -8,15 +8,15 @@
  */
 
 export { durationsOf, timeoutFinding } from "./findings/probes/timeout-finding.ts";
-export { expectedOf } from "./model/deployment/expectations.ts";
-export { slownessOf } from "./play/run/machine-speed.ts";
+export { slownessOf } from "./harness/run/machine-speed.ts";
 export {
   type LncliCall,
   ProbeProblem,
   type RunLncli,
   type RunSettings,
   type TruthTableOptions,
-} from "./play/run/run-settings.ts";
-export { limitOf, truthTable } from "./play/run/truth-table.ts";
-export { lndPorts } from "./play/scripts/lnd-addresses.ts";
-export { type ProbeProgram, probePrograms } from "./play/scripts/real-shell/tools.ts";
+} from "./harness/run/run-settings.ts";
+export { limitOf, truthTable } from "./harness/run/truth-table.ts";
+export { lndPorts } from "./harness/scripts/lnd-addresses.ts";
+export { type ProbeProgram, probePrograms } from "./harness/scripts/real-shell/tools.ts";
+export { expectedOf } from "./model/deployment/expectations.ts";

@@ -3,6 +3,7 @@
  * has finished, and require Node.
  */
 import { callInThread } from "./call-in-thread.ts";
+import { commandsIn } from "./harness/scripts/syntax/commands-in.ts";
 import {
   type Block,
   literalText,
@@ -10,8 +11,11 @@ import {
   type ShellCommand,
   ShellSyntaxError,
 } from "./model/scripts/syntax.ts";
-import { commandsIn } from "./play/scripts/syntax/commands-in.ts";
 
+export { parseLncli } from "./harness/scripts/programs/lncli.ts";
+export { parseFlags } from "./harness/scripts/programs/parse-flags.ts";
+export { inlineScript, innerCommand } from "./harness/scripts/programs/wrappers.ts";
+export { commandsIn } from "./harness/scripts/syntax/commands-in.ts";
 export {
   type Block,
   type Redirect,
@@ -21,10 +25,6 @@ export {
   type Word,
   type WordPart,
 } from "./model/scripts/syntax.ts";
-export { parseLncli } from "./play/scripts/programs/lncli.ts";
-export { parseFlags } from "./play/scripts/programs/parse-flags.ts";
-export { inlineScript, innerCommand } from "./play/scripts/programs/wrappers.ts";
-export { commandsIn } from "./play/scripts/syntax/commands-in.ts";
 
 type Read = Block | { readonly message: string; readonly offset: number };
 

@@ -1,8 +1,8 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
+import { getSharedNodePool } from "./harness/lab/node-pool.ts";
+import { RunnableScript } from "./harness/scripts/runnable-script.ts";
 import type { HeldState } from "./model/check-report.ts";
-import { playedNodesFor } from "./play/lab/start-played-nodes.ts";
-import { PlayableScript } from "./play/scripts/playable-script.ts";
 import { judgeIn } from "./shell.ts";
 
 const serves = "lncli state | grep -q SERVER_ACTIVE";
@@ -46,8 +46,8 @@ test("lncli reaches the node through each wrapper and its flags", async () => {
 });
 
 async function play(text: string, state: HeldState = "SERVER_ACTIVE") {
-  const script = await PlayableScript.read(text);
-  return script.play({ node: await playedNodesFor().node(state) });
+  const script = await RunnableScript.read(text);
+  return script.run({ node: await getSharedNodePool().node(state) });
 }
 
 /** The exit codes of scripts, or `waiting`. */
@@ -110,9 +110,9 @@ test("programs are found inside wrappers and through variables", async () => {
 });
 
 test("an unknown program is reported with its line, and other servers do not count as lnd", async () => {
-  const { unknown, asksLnd } = await play("echo a\nmy-check && exit 0");
+  const { unknown, queriedLnd } = await play("echo a\nmy-check && exit 0");
   assert.deepEqual([...unknown.keys()], ["my-check"]);
-  assert.equal(asksLnd, false);
-  assert.equal((await play("curl -s http://orders:9000/v1/health")).asksLnd, false);
-  assert.equal((await play("nc -z localhost 10009")).asksLnd, true);
+  assert.equal(queriedLnd, false);
+  assert.equal((await play("curl -s http://orders:9000/v1/health")).queriedLnd, false);
+  assert.equal((await play("nc -z localhost 10009")).queriedLnd, true);
 });

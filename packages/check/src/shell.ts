@@ -3,15 +3,15 @@
  * Also works in browsers.
  */
 
+import { getSharedNodePool } from "./harness/lab/node-pool.ts";
+import { ScriptEvaluation } from "./harness/scripts/script-evaluation.ts";
+import type { Judgement } from "./harness/scripts/script-verdict.ts";
+import { IsolatedScript } from "./harness/scripts/worker/isolated-script.ts";
 import type { HeldState } from "./model/check-report.ts";
 import { type Block, ShellSyntaxError } from "./model/scripts/syntax.ts";
-import { playedNodesFor } from "./play/lab/start-played-nodes.ts";
-import { PlayedScript } from "./play/scripts/played-script.ts";
-import type { Judgement } from "./play/scripts/script-verdict.ts";
-import { IsolatedScript } from "./play/scripts/worker/isolated-script.ts";
 
+export type { Judgement } from "./harness/scripts/script-verdict.ts";
 export { lndStates } from "./model/check-report.ts";
-export type { Judgement } from "./play/scripts/script-verdict.ts";
 
 /** Options for `judgeIn`. */
 export interface CheckAtOptions {
@@ -25,8 +25,8 @@ export interface CheckAtOptions {
  * Runs a script, or a command without a shell, against a node in each of these states.
  *
  * @example
- * await judgeIn(["LOCKED", "SERVER_ACTIVE"], "lncli state | grep -q SERVER_ACTIVE"); // ["no",
- * "yes"]
+ * await judgeIn(["LOCKED", "SERVER_ACTIVE"], "lncli state | grep -q SERVER_ACTIVE");
+ * // ["no", "yes"]
  */
 export async function judgeIn(
   states: readonly HeldState[],
@@ -34,14 +34,14 @@ export async function judgeIn(
   { spaces = 2, env }: CheckAtOptions = {},
 ): Promise<readonly Judgement[]> {
   const isText = typeof check === "string";
-  const played = await PlayedScript.read(isText ? ["sh"] : check, {
-    nodes: playedNodesFor(),
+  const evaluation = await ScriptEvaluation.read(isText ? ["sh"] : check, {
+    nodes: getSharedNodePool(),
     isWaiter: false,
     env,
     ...(isText && { text: check }),
   });
-  await played.playIn(states);
-  return states.map((state) => played.judgement(state, spaces));
+  await evaluation.runInStates(states);
+  return states.map((state) => evaluation.judgement(state, spaces));
 }
 
 /** Parses a script. Returns its syntax tree, or the message and offset of its syntax error. */

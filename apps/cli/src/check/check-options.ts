@@ -10,7 +10,7 @@ import { type ReportFormatName, reportFormats } from "@leaderlab/check/report";
 import type { CommandLine } from "../command-line/command-line.ts";
 import { parseMs } from "../command-line/duration.ts";
 import {
-  anyText,
+  anyString,
   choice,
   flag,
   integerBetween,
@@ -59,8 +59,8 @@ const flags = {
   }),
   url: repeatedFlag({
     placeholder: "URL",
-    help: "With a path: requested like an httpGet probe of a node. Without one: your own running proxy; the lab's nodes listen where it expects them.",
-    read: anyText,
+    help: "With a path: requested like an httpGet probe of a node. Without one: your own running proxy; the simulated nodes listen on its backend addresses.",
+    read: anyString,
   }),
   node: repeatedFlag({
     placeholder: "HOST:GRPC:REST",
@@ -127,12 +127,12 @@ const flags = {
     placeholder: "FILE",
     short: "o",
     help: "Writes the report to a file, and one line to standard output.",
-    read: anyText,
+    read: anyString,
   }),
 };
 
 /** The command line of `leaderlab check`. */
-export const checkLine: CommandLine<typeof flags, CheckOptions> = {
+export const checkCommandLine: CommandLine<typeof flags, CheckOptions> = {
   name: "check",
   forms: [
     "[flags] FILE ...",
@@ -148,7 +148,7 @@ export const checkLine: CommandLine<typeof flags, CheckOptions> = {
   ],
   notes:
     "Exit code 0: the contract holds; 1: it is broken; 2: inconclusive, because the check could not run or found nothing to judge.",
-  hasWords: true,
+  allowPositionals: true,
   read(values, files) {
     const { command: commands, url: urls, shell, node, grpc } = values;
     if (files.length + commands.length + urls.length === 0) {

@@ -21,10 +21,10 @@ import {
 } from "../testing/fake-terminal.ts";
 import { tempFolder } from "../testing/fixtures.ts";
 import { expandPath } from "./expand-path.ts";
-import { filesBeside } from "./files-beside.ts";
 import { createProgress } from "./progress.ts";
 import { readStdin } from "./read-stdin.ts";
 import { formatRunNotice } from "./run-notice.ts";
+import { createSiblingReader } from "./sibling-reader.ts";
 
 const script = `curl -s -k https://localhost:8080/v1/state | jq .'State' | grep -E 'SERVER_ACTIVE'`;
 const manifest = (command: string) => `apiVersion: v1
@@ -282,11 +282,11 @@ test("a folder's files are found in order, and the files beside one only by rela
   writeFileSync(join(folder, "large.md"), Buffer.alloc(4 * 1024 * 1024 + 1));
   assert.deepEqual(expandPath(folder), { files, isFolder: true });
   assert.deepEqual(expandPath("-"), { files: ["-"], isFolder: false });
-  const read = filesBeside(join(folder, "a.sh"));
+  const read = createSiblingReader(join(folder, "a.sh"));
   assert.deepEqual([read(".env"), read("b/lnd.yaml")], ["x", "x"]);
   for (const path of ["/c.conf", "b", "none", "large.md"])
     assert.equal(read(path), undefined, path);
-  assert.equal(filesBeside("-")("package.json"), undefined);
+  assert.equal(createSiblingReader("-")("package.json"), undefined);
 });
 
 test("commands that are about to run are listed with their first 21 lines", () => {
@@ -297,9 +297,9 @@ test("commands that are about to run are listed with their first 21 lines", () =
 });
 
 test("progress is one line of at most 78 columns, and only on a terminal", () => {
-  const shown = (isErrRead: boolean) => {
+  const shown = (isStderrTty: boolean) => {
     const texts: string[] = [];
-    const progress = createProgress({ isErrRead, err: (text) => texts.push(text) });
+    const progress = createProgress({ isStderrTty, err: (text) => texts.push(text) });
     for (const doing of ["a\nb", "x".repeat(78), "x".repeat(79)]) progress.show(doing);
     progress.clear();
     return texts;
@@ -316,7 +316,7 @@ test("a full check uses its seed and timeout, clears its progress line, and leav
   const checked = async (seed: number) => {
     const flags = [`--seed=${seed}`, "--timeout=3s", "--format=json"];
     const argv = ["check", "--command=lncli state | grep -q SERVER_ACTIVE", ...flags];
-    const { terminal, ended, exit } = startAt(argv, { isErrRead: true });
+    const { terminal, ended, exit } = startAt(argv, { isStderrTty: true });
     assert.deepEqual(await ended, { code: 0 });
     const [before, step, ...later] = terminal.stderr.split("\r\u001b[K");
     assert.deepEqual([before, step !== "", later.at(-1)], ["", true, ""]);

@@ -2,9 +2,9 @@ import { readdirSync, statSync } from "node:fs";
 import { join } from "node:path";
 import { goReadError } from "@leaderlab/golang";
 
-/** The most files that are read from one folder tree. */
+/** The maximum number of files that are read from one folder tree. */
 const maxFiles = 5000;
-/** Dependencies and hidden files, except for CI configuration. */
+/** Matches the names to skip: dependency folders and hidden files, except for CI configuration. */
 const skipped = /^(node_modules|vendor|\.(?!github$|gitlab-ci\.ya?ml$).*)$/;
 /** Names of files that may start or probe a node. A file without an extension may be a script. */
 const readable =

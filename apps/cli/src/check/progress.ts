@@ -10,9 +10,9 @@ export interface Progress {
 const eraseLine = "\r\u001b[K";
 const maxColumns = 78;
 
-/** Creates a status line on standard error. It prints nothing unless that is a terminal. */
-export function createProgress(terminal: Pick<Terminal, "isErrRead" | "err">): Progress {
-  if (terminal.isErrRead !== true) return { show: () => {}, clear: () => {} };
+/** Creates a status line on standard error. It prints nothing unless standard error is a TTY. */
+export function createProgress(terminal: Pick<Terminal, "isStderrTty" | "err">): Progress {
+  if (terminal.isStderrTty !== true) return { show: () => {}, clear: () => {} };
   return {
     show: (step) => {
       // biome-ignore lint/suspicious/noControlCharactersInRegex: they must not reach the terminal.

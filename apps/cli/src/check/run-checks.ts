@@ -21,30 +21,30 @@ import { writeOutput } from "@leaderlab/files";
 import { lncliInProcess } from "../lncli/lncli-in-process.ts";
 import { version } from "../process/version.ts";
 import {
-  bySignal,
-  type Ending,
-  type EndSignal,
+  type ExitStatus,
+  exitBySignal,
   firstSignal,
+  type ShutdownSignal,
   type Terminal,
 } from "../terminal/terminal.ts";
 import type { CheckOptions } from "./check-options.ts";
 import { expandPath, type FoundFiles } from "./expand-path.ts";
-import { filesBeside } from "./files-beside.ts";
 import { prepareProcess } from "./prepare-process.ts";
 import { createProgress } from "./progress.ts";
 import { describeEmptyInput, readSource } from "./read-source.ts";
 import { formatRunNotice } from "./run-notice.ts";
+import { createSiblingReader } from "./sibling-reader.ts";
 
 /**
  * Checks every target on the command line. On a signal, it stops running probes and removes
  * temporary files before it exits.
  */
-export async function runChecks(options: CheckOptions, terminal: Terminal): Promise<Ending> {
+export async function runChecks(options: CheckOptions, terminal: Terminal): Promise<ExitStatus> {
   prepareProcess();
   terminal.onExit(removeRunFolders);
   const stopping = new AbortController();
-  let signal: EndSignal | undefined;
-  void firstSignal(terminal, { ending: bySignal }).then((received) => {
+  let signal: ShutdownSignal | undefined;
+  void firstSignal(terminal, { exitStatus: exitBySignal }).then((received) => {
     signal = received;
     stopping.abort(new Error(received));
   });
@@ -60,7 +60,7 @@ async function checkAll(
   options: CheckOptions,
   terminal: Terminal,
   signal: AbortSignal,
-): Promise<Ending> {
+): Promise<ExitStatus> {
   const isTable = options.format === "table";
   const usesRealShell =
     (options.shells !== undefined || options.runsAnything) && !options.isLintOnly;
@@ -85,7 +85,7 @@ async function checkAll(
   try {
     const { sources: files, unchecked } = await readAll(options.files, settings, terminal);
     for (const { file, text } of files) texts.set(file, text);
-    reports.push(...unchecked, ...(await checkFiles(files, settings, filesBeside)));
+    reports.push(...unchecked, ...(await checkFiles(files, settings, createSiblingReader)));
     for (const command of options.commands) {
       texts.set(commandFile, command);
       reports.push(await checkCommand(command, settings));
@@ -94,7 +94,7 @@ async function checkAll(
   } finally {
     progress.clear();
   }
-  // All commands share one file name, so an excerpt could come from the wrong one.
+  // All commands share one file name, so an excerpt could come from the wrong command.
   if (options.commands.length > 1) texts.delete(commandFile);
   const sources = [...texts].map(([file, text]) => ({ file, text }));
   return printReports(withDuplicateIds(reports, sources), options, {
@@ -176,7 +176,8 @@ async function readAll(
     for (const file of found.files) {
       try {
         const source = await readSource(file, terminal, signal);
-        // An empty file in a folder is harmless. One that was named is usually the output of a command that failed.
+        // An empty file in a folder is harmless. An empty file that was named explicitly is usually
+        // the output of a failed command.
         if (!isBlank(source.text)) sources.set(file, source);
         else if (found.isFolder) unchecked.push({ ...emptyReport(file), isUnrelated: true });
         else fail(file, new Error(describeEmptyInput(file)));
@@ -199,7 +200,7 @@ async function printReports(
   reports: readonly CheckReport[],
   { format, output }: CheckOptions,
   { terminal, sourceOf }: PrintContext,
-): Promise<Ending> {
+): Promise<ExitStatus> {
   const hasColor = terminal.hasColor && output === undefined;
   const text = formatReports(reports, format, { version, hasColor, sourceOf });
   const code = exitCodes[overallOutcome(reports)];

@@ -1,6 +1,6 @@
 import { logLines } from "@leaderlab/check/check";
 
-/** The most lines that are shown of one command. */
+/** The maximum number of lines that are shown for one command. */
 const maxLines = 20;
 
 /**

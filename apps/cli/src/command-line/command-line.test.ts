@@ -1,13 +1,13 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { type CommandLine, formatHelp, readCommandLine } from "./command-line.ts";
-import { anyText, choice, flag, integerBetween, repeatedFlag, toggle } from "./flag.ts";
+import { anyString, choice, flag, integerBetween, repeatedFlag, toggle } from "./flag.ts";
 import { UsageError } from "./usage-error.ts";
 
 const flags = {
   count: flag({ placeholder: "N", help: "How many.", initial: "3", read: integerBetween(1, 9) }),
   mode: choice({ placeholder: "MODE", help: "fast, slow or off.", names: ["fast", "slow", "off"] }),
-  "a-rather-long-name": repeatedFlag({ placeholder: "TEXT", help: "Any text.", read: anyText }),
+  "a-rather-long-name": repeatedFlag({ placeholder: "TEXT", help: "Any text.", read: anyString }),
   json: toggle("As JSON.", "j"),
 };
 
@@ -18,7 +18,7 @@ const line: CommandLine<typeof flags, object> = {
   flags,
   examples: ["", "--count 4 word"],
   notes: "Exit code 0.",
-  hasWords: true,
+  allowPositionals: true,
   read: (values, words) => ({ ...values, words }),
 };
 

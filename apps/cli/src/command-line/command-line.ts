@@ -1,5 +1,5 @@
 import { parseArgs } from "node:util";
-import type { Ending, Terminal } from "../terminal/terminal.ts";
+import type { ExitStatus, Terminal } from "../terminal/terminal.ts";
 import type { Flag, Flags, FlagValues } from "./flag.ts";
 import { findSimilarWord } from "./suggestion.ts";
 import { InputError, UsageError, withUsage } from "./usage-error.ts";
@@ -21,14 +21,14 @@ export interface CommandLine<Known extends Flags, Options> {
   /** Text to print at the end of `--help`, such as the exit codes. */
   readonly notes?: string;
   /** Whether the command accepts positional arguments. Defaults to false. */
-  readonly hasWords?: boolean;
+  readonly allowPositionals?: boolean;
   /** Builds the options from the parsed values. Throws a UsageError if they conflict. */
   read(values: FlagValues<Known>, positionals: readonly string[]): Options;
 }
 
 /** A `leaderlab` command. It receives the arguments that follow its name. */
 export interface Command {
-  (argv: readonly string[], terminal: Terminal): Promise<Ending>;
+  (argv: readonly string[], terminal: Terminal): Promise<ExitStatus>;
   /** Undefined for commands that imitate another program's flags. */
   readonly line?: CommandLine<Flags, unknown>;
 }
@@ -36,9 +36,9 @@ export interface Command {
 /** Creates a command that parses its arguments and calls `run`. A usage error exits with code 2. */
 export function defineCommand<Known extends Flags, Options>(
   line: CommandLine<Known, Options>,
-  run: (options: Options, terminal: Terminal) => Ending | Promise<Ending>,
+  run: (options: Options, terminal: Terminal) => ExitStatus | Promise<ExitStatus>,
 ): Command {
-  const command = async (argv: readonly string[], terminal: Terminal): Promise<Ending> => {
+  const command = async (argv: readonly string[], terminal: Terminal): Promise<ExitStatus> => {
     try {
       const options = readCommandLine(line, argv);
       if (options !== "help") return await run(options, terminal);
@@ -55,11 +55,11 @@ export function defineCommand<Known extends Flags, Options>(
 
 /** Parses the arguments into options, or returns "help" for `--help`. Throws a UsageError. */
 export function readCommandLine<Known extends Flags, Options>(
-  { name: command, flags, hasWords = false, read }: CommandLine<Known, Options>,
+  { name: command, flags, allowPositionals = false, read }: CommandLine<Known, Options>,
   argv: readonly string[],
 ): Options | "help" {
   rejectMistypedFlag(command, flags, argv);
-  const { values, positionals } = parse(flags, argv, hasWords);
+  const { values, positionals } = parse(flags, argv, allowPositionals);
   if (values.get("help") !== undefined) return "help";
   const entries = Object.entries(flags).map(([name, flag]) => {
     return [name, flag.read(values.get(name) ?? [], name)] as const;

@@ -27,14 +27,14 @@ export type FlagValues<Known extends Flags> = {
 };
 
 /** Parses the value of the flag `name`. Throws a UsageError that says which values are valid. */
-export type ReadText<Value> = (text: string, name: string) => Value;
+export type ValueParser<Value> = (text: string, name: string) => Value;
 
 interface ValueFlag<Value> {
   readonly placeholder: string;
   readonly help: string;
   readonly short?: string;
   readonly choices?: readonly string[];
-  readonly read: ReadText<Value>;
+  readonly read: ValueParser<Value>;
 }
 
 /** Defines a boolean flag. */
@@ -86,10 +86,10 @@ export function choice<
 }
 
 /** Accepts any string. */
-export const anyText: ReadText<string> = (text) => text;
+export const anyString: ValueParser<string> = (text) => text;
 
 /** Returns a parser that accepts one of `names`. */
-export function oneOf<Name extends string>(names: readonly Name[]): ReadText<Name> {
+export function oneOf<Name extends string>(names: readonly Name[]): ValueParser<Name> {
   return (text, name) => {
     const found = names.find((candidate) => candidate === text);
     if (found !== undefined) return found;
@@ -99,12 +99,12 @@ export function oneOf<Name extends string>(names: readonly Name[]): ReadText<Nam
 }
 
 /** Returns a parser that accepts an integer from `min` to `max`, inclusive. */
-export function integerBetween(min: number, max: number): ReadText<number> {
+export function integerBetween(min: number, max: number): ValueParser<number> {
   return (text, name) => parseInteger(name, text, min, max);
 }
 
 /** Returns a parser that accepts whole seconds from `min` to `max`, without a unit. */
-export function secondsBetween(min: number, max: number): ReadText<number> {
+export function secondsBetween(min: number, max: number): ValueParser<number> {
   return (text, name) => {
     if (/^\d+$/.test(text)) return parseInteger(name, text, min, max);
     const example = toSeconds(text) ?? 30;
@@ -129,7 +129,7 @@ function toSeconds(text: string): number | undefined {
 export const port = integerBetween(0, 65_535);
 
 /** Parses a duration such as `10s` into milliseconds. */
-export const duration: ReadText<number> = (text, name) => parseMs(`--${name}`, text);
+export const duration: ValueParser<number> = (text, name) => parseMs(`--${name}`, text);
 
 /** Parses an environment variable in the form `NAME=TEXT`. */
 export function readVariable(text: string, name: string): readonly [string, string] {

@@ -8,7 +8,7 @@ const scripts = { bash: bashScript, zsh: bashScript, fish: fishScript };
 
 type Shell = keyof typeof scripts;
 
-const completionLine: CommandLine<Record<never, Flag>, Shell> = {
+const completionCommandLine: CommandLine<Record<never, Flag>, Shell> = {
   name: "completion",
   forms: ["[bash|zsh|fish]"],
   about: `Prints a script that completes commands, flags and their values. Load it when your shell starts:
@@ -16,7 +16,7 @@ const completionLine: CommandLine<Record<never, Flag>, Shell> = {
   fish:       leaderlab completion fish | source`,
   flags: {},
   examples: ["", "fish"],
-  hasWords: true,
+  allowPositionals: true,
   read(_values, [shell = "bash", ...extra]) {
     if (Object.hasOwn(scripts, shell) && extra.length === 0) return shell as Shell;
     throw new UsageError(`expected one of ${Object.keys(scripts).join(", ")}`);
@@ -30,10 +30,10 @@ interface CommandEntry {
 
 /** Creates `leaderlab completion`, which loads every command to read its flags. */
 export function completionCommand(commands: { readonly [name: string]: CommandEntry }): Command {
-  return defineCommand(completionLine, async (shell, terminal) => {
+  return defineCommand(completionCommandLine, async (shell, terminal) => {
     const entries = await Promise.all(
       Object.entries(commands).map(async ([name, { summary, load }]) => {
-        const flags = name === completionLine.name ? {} : (await load()).line?.flags;
+        const flags = name === completionCommandLine.name ? {} : (await load()).line?.flags;
         return { name, summary, flags };
       }),
     );

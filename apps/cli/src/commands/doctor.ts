@@ -3,7 +3,7 @@ import { toggle } from "../command-line/flag.ts";
 
 const flags = { json: toggle("Print the output as JSON.") };
 
-const doctorLine: CommandLine<typeof flags, { readonly isJson: boolean }> = {
+const doctorCommandLine: CommandLine<typeof flags, { readonly isJson: boolean }> = {
   name: "doctor",
   forms: ["[flags]"],
   about:
@@ -15,7 +15,7 @@ const doctorLine: CommandLine<typeof flags, { readonly isJson: boolean }> = {
 };
 
 /** Runs `leaderlab doctor`. Exits with 1 if `leaderlab up` could not start on this machine. */
-export const runDoctor = defineCommand(doctorLine, async ({ isJson }, terminal) => {
+export const runDoctor = defineCommand(doctorCommandLine, async ({ isJson }, terminal) => {
   const { diagnose } = await import("../doctor/diagnoses.ts");
   const diagnoses = await diagnose(terminal.env["PATH"] ?? "");
   if (isJson) terminal.out(`${JSON.stringify({ version: 1, diagnoses })}\n`);

@@ -1,13 +1,13 @@
 import { runEtcd as runEtcdProcess } from "@leaderlab/etcd-server";
 import { ReadyFile } from "../files/ready-file.ts";
 import { trimMemoryWhenIdle } from "../process/idle-memory.ts";
-import { bySignal, type Ending, firstSignal, type Terminal } from "../terminal/terminal.ts";
+import { type ExitStatus, exitBySignal, firstSignal, type Terminal } from "../terminal/terminal.ts";
 
 /**
  * Runs `leaderlab etcd`: a standalone etcd-compatible server with etcd's flags, logs and exit
  * codes.
  */
-export function runEtcd(argv: readonly string[], terminal: Terminal): Promise<Ending> {
+export function runEtcd(argv: readonly string[], terminal: Terminal): Promise<ExitStatus> {
   const { clock, random, env: variables } = terminal;
   const stopTrimming = trimMemoryWhenIdle({ clock });
   return runEtcdProcess(argv, {
@@ -26,6 +26,6 @@ export function runEtcd(argv: readonly string[], terminal: Terminal): Promise<En
       return startControlledEtcd(etcd, terminal);
     },
     // Saving a large store's snapshot can take longer than the usual shutdown timeout.
-    untilSignal: () => firstSignal(terminal, { ending: bySignal, hasNoTimeout: true }),
+    untilSignal: () => firstSignal(terminal, { exitStatus: exitBySignal, hasNoTimeout: true }),
   }).finally(stopTrimming);
 }

@@ -2,7 +2,7 @@ import { nearRules, ruleIdOf, ruleIds, ruleLines, ruleTable } from "@leaderlab/c
 import { type CommandLine, defineCommand } from "../command-line/command-line.ts";
 import type { Flag } from "../command-line/flag.ts";
 
-const explainLine: CommandLine<Record<never, Flag>, readonly string[]> = {
+const explainCommandLine: CommandLine<Record<never, Flag>, readonly string[]> = {
   name: "explain",
   forms: ["[RULE ...]"],
   about:
@@ -10,7 +10,7 @@ const explainLine: CommandLine<Record<never, Flag>, readonly string[]> = {
   flags: {},
   examples: ["", "PROBE001"],
   notes: "Exit code 0; 2 for an unknown rule.",
-  hasWords: true,
+  allowPositionals: true,
   read: (_values, rules) => rules,
 };
 
@@ -18,7 +18,7 @@ const explainLine: CommandLine<Record<never, Flag>, readonly string[]> = {
  * Runs `leaderlab explain`, which prints rules in full or lists them all. Exits with 2 for an
  * unknown rule.
  */
-export const runExplain = defineCommand(explainLine, (names, terminal) => {
+export const runExplain = defineCommand(explainCommandLine, (names, terminal) => {
   if (names.length === 0) {
     for (const id of ruleIds) {
       const { severity, title } = ruleTable[id];

@@ -1,8 +1,8 @@
 import { type Command, defineCommand } from "../command-line/command-line.ts";
-import { anyText, type Flags, flag, toggle } from "../command-line/flag.ts";
+import { anyString, type Flags, flag, toggle } from "../command-line/flag.ts";
 import { LabApi, LabError } from "../lab/lab-api.ts";
-import type { LabVerb } from "../lab/lab-verb.ts";
-import { type LabVerbName, labVerbs } from "../lab/lab-verbs.ts";
+import type { LabCommand } from "../lab/lab-command.ts";
+import { type LabCommandName, labCommands } from "../lab/lab-commands.ts";
 
 const defaultApi = "http://127.0.0.1:5170";
 
@@ -10,35 +10,35 @@ const commonFlags = {
   api: flag({
     placeholder: "URL",
     help: `The playground's URL. Default: LEADERLAB_API, or ${defaultApi}.`,
-    read: anyText,
+    read: anyString,
   }),
   json: toggle("Print the reply as JSON."),
 };
 
 /** Creates a command that sends a request to a running playground. */
-export function labCommand(name: LabVerbName): Command {
-  const verb = labVerbs[name] as LabVerb<Flags>;
+export function labCommand(name: LabCommandName): Command {
+  const command = labCommands[name] as LabCommand<Flags>;
   const line = {
     name,
-    forms: [`${verb.form ?? ""} [flags]`.trimStart()],
-    about: verb.about,
-    flags: { ...verb.flags, ...commonFlags },
-    examples: verb.examples,
-    hasWords: true,
+    forms: [`${command.form ?? ""} [flags]`.trimStart()],
+    about: command.about,
+    flags: { ...command.flags, ...commonFlags },
+    examples: command.examples,
+    allowPositionals: true,
     read: (
       flags: { readonly api?: unknown; readonly json?: unknown },
-      words: readonly string[],
+      args: readonly string[],
     ) => ({
       flags,
-      words,
+      args,
     }),
   };
-  return defineCommand(line, async ({ flags, words }, terminal) => {
+  return defineCommand(line, async ({ flags, args }, terminal) => {
     const isJson = flags.json === true;
     const base = flags.api ?? terminal.env["LEADERLAB_API"] ?? defaultApi;
     try {
       const api = new LabApi(String(base), !isJson);
-      const { json, text, code = 0 } = await verb.run({ api, words, flags });
+      const { json, text, code = 0 } = await command.run({ api, args, flags });
       terminal.out(`${isJson ? JSON.stringify(json) : text}\n`);
       return { code };
     } catch (error) {

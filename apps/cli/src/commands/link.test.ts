@@ -5,7 +5,7 @@ import type { AddressInfo } from "node:net";
 import { test } from "node:test";
 import { createRealClock } from "@leaderlab/clock/real";
 import { createFakeTerminal, runAt, startAt } from "../testing/fake-terminal.ts";
-import { takenPort } from "../testing/fixtures.ts";
+import { occupyPort } from "../testing/fixtures.ts";
 import { runLink } from "./link.ts";
 
 test("a link prints its addresses as JSON, forwards until a fault is injected, and stops on Ctrl-C", async (t) => {
@@ -38,7 +38,7 @@ test("a link prints its addresses as JSON, forwards until a fault is injected, a
 });
 
 test("a link prints one line for people, and exits with 1 when its port is taken", async (t) => {
-  const port = await takenPort(t);
+  const port = await occupyPort(t);
   const argv = ["link", `--to=127.0.0.1:${port}`, "--control=0"];
   const { terminal, shows, interrupt } = startAt([...argv, "--listen=127.0.0.1:0"]);
   await shows("\n");

@@ -42,7 +42,7 @@ interface LinkOptions {
   readonly isJson: boolean;
 }
 
-const linkLine: CommandLine<typeof flags, LinkOptions> = {
+const linkCommandLine: CommandLine<typeof flags, LinkOptions> = {
   name: "link",
   forms: ["--listen HOST:PORT --to HOST:PORT [flags]"],
   about:
@@ -60,7 +60,7 @@ const linkLine: CommandLine<typeof flags, LinkOptions> = {
 };
 
 /** Runs `leaderlab link`, a TCP proxy that injects faults, until it receives a signal. */
-export const runLink = defineCommand(linkLine, async (options, terminal) => {
+export const runLink = defineCommand(linkCommandLine, async (options, terminal) => {
   const { name, listen, to, seed, isJson } = options;
   const stopped = firstSignal(terminal);
   try {

@@ -10,15 +10,15 @@ import { addFolderToError } from "../files/folder-error.ts";
 import { ReadyFile } from "../files/ready-file.ts";
 import { describeNode, isReady, splitReadyFile } from "../lnd/ready-node.ts";
 import {
-  bySignal,
-  type Ending,
-  type EndSignal,
+  type ExitStatus,
+  exitBySignal,
   firstSignal,
+  type ShutdownSignal,
   type Terminal,
 } from "../terminal/terminal.ts";
 
 /** Runs `leaderlab lnd`: one simulated lnd with lnd's flags, logs and exit codes. */
-export async function runLnd(argv: readonly string[], terminal: Terminal): Promise<Ending> {
+export async function runLnd(argv: readonly string[], terminal: Terminal): Promise<ExitStatus> {
   const { clock, random } = terminal;
   const { flags, readyPath, problem } = splitReadyFile(argv);
   if (problem !== undefined) {
@@ -55,13 +55,13 @@ export async function runLnd(argv: readonly string[], terminal: Terminal): Promi
   }
 }
 
-async function waitForExit(node: LndNode, log: Log, terminal: Terminal): Promise<Ending> {
+async function waitForExit(node: LndNode, log: Log, terminal: Terminal): Promise<ExitStatus> {
   for (const address of node.rpcAddresses) log("INF", "RPCS", `RPC server listening on ${address}`);
   for (const address of node.restAddresses) {
     log("INF", "RPCS", `gRPC proxy started at ${address}`);
   }
   // If etcd is unreachable, lnd takes a long time to shut down, so there is no timeout.
-  const signalled = firstSignal(terminal, { ending: bySignal, hasNoTimeout: true });
+  const signalled = firstSignal(terminal, { exitStatus: exitBySignal, hasNoTimeout: true });
   void signalled.then((signal) => node.stop(signalNames[signal]));
   const exit = await node.exited;
   if (exit.message !== undefined) terminal.err(`${exit.message}\n`);
@@ -69,13 +69,13 @@ async function waitForExit(node: LndNode, log: Log, terminal: Terminal): Promise
   return { code: exit.code };
 }
 
-const signalNames: { readonly [S in EndSignal]: "interrupt" | "terminated" } = {
+const signalNames: { readonly [S in ShutdownSignal]: "interrupt" | "terminated" } = {
   SIGINT: "interrupt",
   SIGTERM: "terminated",
   SIGHUP: "terminated",
 };
 
-function reportStartError(error: unknown, log: Log, terminal: Terminal): Ending {
+function reportStartError(error: unknown, log: Log, terminal: Terminal): ExitStatus {
   if (!(error instanceof ListenError)) throw error;
   log("ERR", "RPCS", error.message);
   const { address, flag } = error.place;

@@ -8,7 +8,7 @@ const flags = {
   ),
   at: flag({
     placeholder: "D",
-    help: "Print the cluster as it was at this time of the recording: 66s, 2m5s.",
+    help: "Print the cluster's state at this time in the recording, such as 66s or 2m5s.",
     read: duration,
   }),
   port: flag({
@@ -26,7 +26,7 @@ interface ReplayOptions {
   readonly port: number;
 }
 
-const replayLine: CommandLine<typeof flags, ReplayOptions> = {
+const replayCommandLine: CommandLine<typeof flags, ReplayOptions> = {
   name: "replay",
   forms: ["FILE", "--page FILE", "--at D FILE"],
   about:
@@ -35,7 +35,7 @@ const replayLine: CommandLine<typeof flags, ReplayOptions> = {
   examples: ["failure.jsonl", "--page run.jsonl", "--at 66s run.jsonl"],
   notes:
     "Exit code 0: the timelines are identical, or the recording is valid but comes from a release that simulates differently; 1: they differ, or the page's port is in use; 2: the recording has no events, or bad input. The first difference is always shown.",
-  hasWords: true,
+  allowPositionals: true,
   read({ page, at, port: pagePort }, [path, ...more]) {
     if (path === undefined || more.length > 0) throw new UsageError("expected exactly one file");
     if (page && at !== undefined) throw new UsageError("--page and --at cannot be combined");
@@ -45,7 +45,7 @@ const replayLine: CommandLine<typeof flags, ReplayOptions> = {
 
 /** Implements `leaderlab replay`. */
 export const runReplay = defineCommand(
-  replayLine,
+  replayCommandLine,
   async ({ path, isPage, atMs, port }, terminal) => {
     if (isPage) {
       const { showRecording } = await import("../replay/show-recording.ts");

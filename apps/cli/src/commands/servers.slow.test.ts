@@ -11,7 +11,7 @@ import { createRunFolder } from "@leaderlab/lnd-sim/run-folder";
 import { ProcessGroup } from "@leaderlab/race/run";
 import { isReady, splitReadyFile } from "../lnd/ready-node.ts";
 import { runAt, startAt } from "../testing/fake-terminal.ts";
-import { takenPort, tempFolder } from "../testing/fixtures.ts";
+import { occupyPort, tempFolder } from "../testing/fixtures.ts";
 import { explainListenError } from "../up/listen-error.ts";
 import { buildNetworkPlan } from "../up/network-plan.ts";
 import type { UpOptions } from "../up/up-options.ts";
@@ -83,7 +83,7 @@ test("up prints its banner and each event, and listens to keys until the process
 });
 
 test("up names what keeps it from starting, and the flag to change", async (t) => {
-  const port = await takenPort(t);
+  const port = await occupyPort(t);
   const taken = (flag: string) => `port ${port} is in use; choose another one with ${flag} (0 `;
   for (const [flags, message, code] of [
     [`--port=${port}`, taken("--port"), 1],
@@ -126,7 +126,7 @@ test("lnd logs its addresses, keeps a ready file while it runs, and shuts down o
   exit();
   assert.equal(existsSync(path), false);
 
-  const address = `127.0.0.1:${await takenPort(t)}`;
+  const address = `127.0.0.1:${await occupyPort(t)}`;
   const refused = await runAt(lnd(folder, `--rpclisten=${address}`), { clock });
   assert.deepEqual(refused.ending, { code: 1 });
   assert.match(refused.stdout, /\[ERR\] RPCS: .*address already in use/);
@@ -171,7 +171,7 @@ test("replay --page serves a recording until Ctrl-C; a taken port gives exit cod
   await shows("Press Ctrl-C to stop.");
   assert.match(terminal.stdout, /^0 events at http:\/\/127\.0\.0\.1:\d+\/\S*\n/);
   assert.deepEqual(await interrupt(), { code: 0 });
-  const taken = await runAt(["replay", "--page", `--port=${await takenPort(t)}`, path]);
+  const taken = await runAt(["replay", "--page", `--port=${await occupyPort(t)}`, path]);
   assert.deepEqual(taken.ending, { code: 1 });
   assert.match(taken.stderr, /; choose another port with --port\n$/);
   const missing = await runAt(["replay", "--page", "--port=0", `${path}.none`]);
@@ -243,7 +243,7 @@ test("a port of the proxy or of a node that cannot be opened is named with its o
     "cannot listen on port 2 (EACCES); choose another one with --proxy-ports",
   );
   assert.equal(explainListenError({ code: "ENOSPC" }, options), undefined);
-  const port = await takenPort(t);
+  const port = await occupyPort(t);
   const { stderr } = await runAt(up(`--nodes=1 --rest-port=${port}`), { clock });
   assert.match(stderr, new RegExp(`port ${port} is in use; choose another one with --rest-port`));
 });

@@ -3,11 +3,11 @@ import { computeTimings, noticesInTime, type Suggestion } from "@leaderlab/clust
 import { defineCommand } from "../command-line/command-line.ts";
 import { createStyle } from "../terminal/style.ts";
 import type { Terminal } from "../terminal/terminal.ts";
-import { defaultSeeds, type TimingOptions, timingLine } from "../timing/timing-options.ts";
+import { defaultSeeds, type TimingOptions, timingCommandLine } from "../timing/timing-options.ts";
 import { renderSuggestion, renderTimings } from "../timing/timing-table.ts";
 
 /** Runs `leaderlab timing`. Exits with 1 if a target cannot be met, and with 2 for bad input. */
-export const runTiming = defineCommand(timingLine, async (options, terminal) => {
+export const runTiming = defineCommand(timingCommandLine, async (options, terminal) => {
   const results = await analyzeNodes(options, terminal);
   const { isJson } = options;
   if (isJson)

@@ -1,8 +1,8 @@
 import type { Flags } from "../command-line/flag.ts";
-import type { CompletedCommand } from "./completed-command.ts";
+import type { CompletionEntry } from "./completion-entry.ts";
 
 /** Generates a bash and zsh completion script for commands, flags and flag values. */
-export function bashScript(commands: readonly CompletedCommand[]): string {
+export function bashScript(commands: readonly CompletionEntry[]): string {
   const cases = commands.flatMap(({ name, flags }) =>
     flags === undefined ? [] : caseBranches(name, flags),
   );

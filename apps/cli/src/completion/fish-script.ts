@@ -1,8 +1,8 @@
 import type { Flag } from "../command-line/flag.ts";
-import type { CompletedCommand } from "./completed-command.ts";
+import type { CompletionEntry } from "./completion-entry.ts";
 
 /** Generates a fish completion script for commands, flags and flag values, with descriptions. */
-export function fishScript(commands: readonly CompletedCommand[]): string {
+export function fishScript(commands: readonly CompletionEntry[]): string {
   const lines = commands.flatMap(({ name, summary, flags }) => [
     `complete -c leaderlab -n __fish_use_subcommand -f -a ${name}${describe(summary)}`,
     ...Object.entries(flags ?? {}).map((row) => flagLine(name, ...row)),

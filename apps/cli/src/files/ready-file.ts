@@ -5,7 +5,7 @@ import { InputError } from "../command-line/usage-error.ts";
 const name = "--ready-file";
 /** Only the owner may read the file, because lnd's ready file contains a macaroon. */
 const ownerOnly = 0o600;
-/** A larger file is not a ready file. */
+/** A file above this size cannot be a ready file. */
 const maxBytes = 1024 * 1024;
 
 /**

@@ -9,9 +9,9 @@ import {
   visibleText,
 } from "@leaderlab/check/lint";
 import { replaceFile } from "@leaderlab/files";
-import { filesBeside } from "../check/files-beside.ts";
 import { describeEmptyInput, readSource } from "../check/read-source.ts";
-import type { Ending, Terminal } from "../terminal/terminal.ts";
+import { createSiblingReader } from "../check/sibling-reader.ts";
+import type { ExitStatus, Terminal } from "../terminal/terminal.ts";
 import type { FixOptions } from "./fix-options.ts";
 
 /** The result for one file. `empty` means that it has nothing that any rule applies to. */
@@ -20,13 +20,14 @@ type FixOutcome = "clean" | "findings-left" | "inconclusive" | "empty";
 const exitCodes = { clean: 0, "findings-left": 1, inconclusive: 2 } as const;
 
 /** Fixes each file. Prints the patch to standard output, and what was fixed or left to standard error. */
-export async function fixFiles(options: FixOptions, terminal: Terminal): Promise<Ending> {
+export async function fixFiles(options: FixOptions, terminal: Terminal): Promise<ExitStatus> {
   const codes: number[] = [];
   for (const file of options.files) {
     const outcome = await fixPath(file, options, terminal);
     if (outcome !== "empty") codes.push(exitCodes[outcome]);
   }
-  // As in `check`, a file with nothing to judge only matters when no other file has anything.
+  // As in `check`, a file with nothing to check affects the exit code only if all files are like
+  // that.
   return { code: codes.length === 0 ? exitCodes.inconclusive : Math.max(...codes) };
 }
 
@@ -45,7 +46,10 @@ async function fixPath(file: string, options: FixOptions, terminal: Terminal): P
   if (source.isUtf16 === true) return problem(`${file} is UTF-16: save it as UTF-8 first`);
   let fixed: FixedFile;
   try {
-    fixed = await proposeFixes(source, { ...options.settings, readFile: filesBeside(file) });
+    fixed = await proposeFixes(source, {
+      ...options.settings,
+      readFile: createSiblingReader(file),
+    });
   } catch (error) {
     if (!(error instanceof SourceError)) throw error;
     const { position } = error;
@@ -56,14 +60,14 @@ async function fixPath(file: string, options: FixOptions, terminal: Terminal): P
     );
   }
   terminal.out(fixed.diff);
-  if (options.writes && fixed.text !== source.text) {
+  if (options.shouldWrite && fixed.text !== source.text) {
     try {
       replaceFile(file, fixed.text);
     } catch (error) {
       return problem((error as Error).message);
     }
   }
-  if (fixed.isDiffRedacted === true && !options.writes) {
+  if (fixed.isDiffRedacted === true && !options.shouldWrite) {
     terminal.err("leaderlab fix: the patch has secrets masked and will not apply; use --write\n");
   }
   return printSummary(file, fixed, terminal);

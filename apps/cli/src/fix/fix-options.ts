@@ -9,7 +9,7 @@ export interface FixOptions {
   /** File paths, or `-` for standard input. */
   readonly files: readonly string[];
   /** Whether to modify the files as well as print the diff. */
-  readonly writes: boolean;
+  readonly shouldWrite: boolean;
   readonly settings: LintFileSettings;
 }
 
@@ -21,7 +21,7 @@ const flags = {
   kind: kindFlag(fileKinds),
   shell: choice({
     placeholder: "SHELL",
-    help: `What /bin/sh is where probes run: ${shells.join(", ")}. Default: unknown, treated like dash.`,
+    help: `The shell that provides /bin/sh where probes run: ${shells.join(", ")}. Default: unknown, treated like dash.`,
     names: shells,
   }),
   role: choice({
@@ -32,16 +32,16 @@ const flags = {
 };
 
 /** The command line of `leaderlab fix`. */
-export const fixLine: CommandLine<typeof flags, FixOptions> = {
+export const fixCommandLine: CommandLine<typeof flags, FixOptions> = {
   name: "fix",
   forms: ["[flags] FILE ..."],
   about:
-    "Fixes what the rules find in a Kubernetes manifest, a compose file, a script or a proxy's configuration, and prints a patch, for patch -p0 or git apply -p0. The rest of the file stays as it is. Nothing is run. What cannot be fixed is named with the reason. - is standard input.",
+    "Fixes what the rules find in a Kubernetes manifest, a compose file, a script or a proxy's configuration, and prints a patch, for patch -p0 or git apply -p0. The rest of the file stays as it is. Nothing is run. Findings that cannot be fixed are listed with the reason. Use - for standard input.",
   flags,
   examples: ["deploy/lnd.yaml | patch -p0", "--write probe.sh"],
   notes:
     "Exit code 0: nothing is left to fix (or nothing was); 1: something is left; 2: a file cannot be read, judged or written.",
-  hasWords: true,
+  allowPositionals: true,
   read({ write, contract, kind, shell, role }, files) {
     if (files.length === 0) throw new UsageError("expected a FILE");
     if (write && files.includes("-")) {
@@ -54,6 +54,6 @@ export const fixLine: CommandLine<typeof flags, FixOptions> = {
       ...(shell !== undefined && { shell }),
       ...(role !== undefined && { role }),
     };
-    return { files, writes: write, settings };
+    return { files, shouldWrite: write, settings };
   },
 };

@@ -2,12 +2,12 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { readCommandLine } from "../command-line/command-line.ts";
 import { UsageError } from "../command-line/usage-error.ts";
-import { generateLine } from "./generate-options.ts";
+import { generateCommandLine } from "./generate-options.ts";
 
 test("nodes, addresses and ports are parsed", () => {
   const argv =
     "haproxy --node a=10.0.0.1 --node b=lnd-b:10010:8081 --listen 127.0.0.1:9 --proxy p.local:1:2";
-  const request = readCommandLine(generateLine, argv.split(" "));
+  const request = readCommandLine(generateCommandLine, argv.split(" "));
   assert.ok(request !== "help");
   const { nodes, listen, leaderProxy } = request.options;
   assert.deepEqual(nodes, [
@@ -16,7 +16,7 @@ test("nodes, addresses and ports are parsed", () => {
   ]);
   assert.deepEqual(listen, { host: "127.0.0.1", grpcPort: 9, restPort: 8080 });
   assert.deepEqual(leaderProxy, { host: "p.local", grpcPort: 1, restPort: 2, adminPort: 9110 });
-  const ports = readCommandLine(generateLine, ["nginx", "--listen", "10009:8080"]);
+  const ports = readCommandLine(generateCommandLine, ["nginx", "--listen", "10009:8080"]);
   assert.ok(ports !== "help" && ports.options.listen.host === "");
 });
 
@@ -35,7 +35,7 @@ test("an invalid request is refused with the valid values", () => {
   for (const [argv, message] of wrong) {
     const parse = () =>
       readCommandLine(
-        generateLine,
+        generateCommandLine,
         argv.split(" ").filter((word) => word !== ""),
       );
     assert.throws(

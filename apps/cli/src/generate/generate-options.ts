@@ -45,7 +45,7 @@ const flags = {
 };
 
 /** The command-line definition of `leaderlab generate`. */
-export const generateLine: CommandLine<typeof flags, GenerateRequest> = {
+export const generateCommandLine: CommandLine<typeof flags, GenerateRequest> = {
   name: "generate",
   forms: [`${generatorNames.join("|")} [flags]`],
   about:
@@ -56,7 +56,7 @@ export const generateLine: CommandLine<typeof flags, GenerateRequest> = {
     "kubernetes > lnd.yaml",
   ],
   notes: "Exit code 0; 2 for bad input.",
-  hasWords: true,
+  allowPositionals: true,
   read({ node, listen, proxy, "proxy-admin": adminPort, contract }, [name, ...extra]) {
     const target = generatorNames.find((candidate) => candidate === name);
     if (target === undefined || extra.length > 0) {

@@ -1,5 +1,5 @@
 import { readBody } from "@leaderlab/files/streams";
-import { visibleValue } from "../terminal/visible-terminal.ts";
+import { escapeStrings } from "../terminal/escaping-terminal.ts";
 
 const maxResponseBytes = 64 * 1024 * 1024;
 
@@ -48,7 +48,7 @@ export class LabApi {
         `${this.#base} is not a leaderlab playground: it returned HTTP ${response.status}`,
       );
     }
-    if (this.#escapesText) reply = visibleValue(reply);
+    if (this.#escapesText) reply = escapeStrings(reply);
     if (response.ok) return reply as Reply;
     const { error } = (reply ?? {}) as { readonly error?: unknown };
     throw new LabError(typeof error === "string" ? error : `it returned HTTP ${response.status}`);

@@ -26,8 +26,8 @@ export function lncliInProcess(deps: { readonly clock: Clock; readonly random: R
       onExit: () => {},
       end: () => {},
     };
-    const ending = await runLncli(argv, terminal);
-    return "code" in ending ? ending.code : 1;
+    const exitStatus = await runLncli(argv, terminal);
+    return "code" in exitStatus ? exitStatus.code : 1;
   };
 }
 

@@ -1,12 +1,12 @@
 import { runLncli as run } from "@leaderlab/lncli";
 import { thisMachine } from "@leaderlab/lncli/this-machine";
-import { bySignal, type Ending, firstSignal, type Terminal } from "../terminal/terminal.ts";
+import { type ExitStatus, exitBySignal, firstSignal, type Terminal } from "../terminal/terminal.ts";
 
 /** Runs `leaderlab lncli`, which works with both simulated and real nodes. */
-export async function runLncli(argv: readonly string[], terminal: Terminal): Promise<Ending> {
+export async function runLncli(argv: readonly string[], terminal: Terminal): Promise<ExitStatus> {
   const cancelOnSignal = () => {
     const cancelled = new AbortController();
-    void firstSignal(terminal, { ending: bySignal }).then(() => cancelled.abort());
+    void firstSignal(terminal, { exitStatus: exitBySignal }).then(() => cancelled.abort());
     return cancelled.signal;
   };
   return { code: await run(argv, { ...terminal, machine: thisMachine, cancelOnSignal }) };

@@ -8,7 +8,7 @@ import { contractFlag } from "../check/file-flags.ts";
 import type { CommandLine } from "../command-line/command-line.ts";
 import { parseEtcdEndpoint, parseEtcdUser } from "../command-line/etcd-endpoint.ts";
 import {
-  anyText,
+  anyString,
   type FlagValues,
   flag,
   integerBetween,
@@ -61,7 +61,7 @@ const flags = {
   backend: repeatedFlag({
     placeholder: "[NAME=]HOST:PORT[,HOST:PORT]",
     help: "A node: its gRPC address and, after a comma, its REST address. Repeat it for each node. NAME (default: the gRPC address) must be the node's --cluster.id if --etcd is given.",
-    read: anyText,
+    read: anyString,
   }),
   grpc: flag({
     placeholder: "ADDR",
@@ -72,7 +72,7 @@ const flags = {
   rest: flag({
     placeholder: "ADDR",
     help: "The listen address for REST clients. Default: 127.0.0.1:8090 if the backends have REST.",
-    read: anyText,
+    read: anyString,
   }),
   admin: flag({
     placeholder: "ADDR",
@@ -89,22 +89,22 @@ const flags = {
   etcd: repeatedFlag({
     placeholder: "URL",
     help: "Watch the election in etcd, so that a node that loses it is disconnected immediately. Repeat the flag for each member. Without it, if two nodes are serving, traffic goes to the one that became ready last.",
-    read: anyText,
+    read: anyString,
   }),
   "etcd-prefix": flag({
     placeholder: "P",
     help: "lnd's --cluster.etcd-election-prefix. Default: /leader/, as in lnd.",
-    read: anyText,
+    read: anyString,
   }),
   "etcd-namespace": flag({
     placeholder: "N",
     help: "lnd's --db.etcd.namespace. Default: none.",
-    read: anyText,
+    read: anyString,
   }),
   "etcd-user": flag({
     placeholder: "NAME:PASSWORD",
     help: "The etcd user to log in as.",
-    read: anyText,
+    read: anyString,
   }),
   "etcd-ca": flag({
     placeholder: "FILE",
@@ -144,7 +144,7 @@ const flags = {
 };
 
 /** The command-line definition of `leaderlab proxy`. */
-export const proxyLine: CommandLine<typeof flags, ProxyOptions> = {
+export const proxyCommandLine: CommandLine<typeof flags, ProxyOptions> = {
   name: "proxy",
   forms: ["--backend [NAME=]GRPC[,REST] ... [flags]"],
   about:

@@ -8,8 +8,8 @@ import type { LeaderChange, LeaderProxy } from "@leaderlab/leader-proxy";
 import { readCommandLine } from "../command-line/command-line.ts";
 import { runProxy } from "../commands/proxy.ts";
 import { createFakeTerminal } from "../testing/fake-terminal.ts";
-import { takenPort } from "../testing/fixtures.ts";
-import { proxyLine } from "./proxy-options.ts";
+import { occupyPort } from "../testing/fixtures.ts";
+import { proxyCommandLine } from "./proxy-options.ts";
 import { createProxyReport } from "./proxy-report.ts";
 
 const refused: readonly (readonly [argv: readonly string[], words: RegExp])[] = [
@@ -38,7 +38,7 @@ test("an invalid command line is reported with what to do, and exit code 2", asy
 });
 
 test("a backend's default name is its gRPC address, and a port without a host means loopback", () => {
-  const options = readCommandLine(proxyLine, [
+  const options = readCommandLine(proxyCommandLine, [
     "--backend",
     "h:1",
     "--backend",
@@ -60,7 +60,7 @@ test("it prints its addresses and the leader, and exits with 0 on a signal", asy
   const terminal = createFakeTerminal({ clock: createRealClock() });
   const argv = [
     "--backend",
-    `lnd-1=127.0.0.1:${await takenPort(t)}`,
+    `lnd-1=127.0.0.1:${await occupyPort(t)}`,
     "--grpc",
     "0",
     "--admin",
@@ -78,7 +78,7 @@ test("it prints its addresses and the leader, and exits with 0 on a signal", asy
 });
 
 test("a taken port is reported with the flag that chooses another one, and exit code 1", async (t) => {
-  const port = await takenPort(t);
+  const port = await occupyPort(t);
   const address = `127.0.0.1:${port}`;
   for (const flag of ["--grpc", "--rest", "--admin"]) {
     const terminal = createFakeTerminal();
@@ -91,7 +91,11 @@ test("a taken port is reported with the flag that chooses another one, and exit 
 
 /** The lines of a proxy whose node is heard twice, leads, is lost, and changes again after the report has ended. */
 function reportOf(...flags: readonly string[]): readonly string[] {
-  const options = readCommandLine(proxyLine, ["--backend=a=a:1,a:2", "--backend=b=b:1", ...flags]);
+  const options = readCommandLine(proxyCommandLine, [
+    "--backend=a=a:1,a:2",
+    "--backend=b=b:1",
+    ...flags,
+  ]);
   assert.ok(options !== "help");
   const [a, b] = options.backends;
   const status = { backend: a, isHeard: true, state: "LOCKED" as string | undefined };
@@ -154,7 +158,7 @@ test("a proxy that watches etcd closes its connection when it stops", async (t) 
   t.after(() => etcd.close());
   const terminal = createFakeTerminal();
   const flags = [
-    `--backend=a=127.0.0.1:${await takenPort(t)}`,
+    `--backend=a=127.0.0.1:${await occupyPort(t)}`,
     `--etcd=127.0.0.1:${(etcd.address() as AddressInfo).port}`,
   ];
   const ended = runProxy([...flags, "--grpc=0", "--admin=off"], terminal);

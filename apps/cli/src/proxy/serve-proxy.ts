@@ -1,12 +1,12 @@
 import { createEtcd3Client, type Etcd3Client } from "@leaderlab/election/etcd3";
 import { type LeaderProxy, startLeaderProxy } from "@leaderlab/leader-proxy";
 import { channelOptionsFor } from "@leaderlab/rpc/client";
-import { type Ending, firstSignal, type Terminal } from "../terminal/terminal.ts";
+import { type ExitStatus, firstSignal, type Terminal } from "../terminal/terminal.ts";
 import type { ProxyEtcd, ProxyOptions } from "./proxy-options.ts";
 import { createProxyReport } from "./proxy-report.ts";
 
 /** Runs the proxy until the process receives a signal. */
-export async function serveProxy(options: ProxyOptions, terminal: Terminal): Promise<Ending> {
+export async function serveProxy(options: ProxyOptions, terminal: Terminal): Promise<ExitStatus> {
   const stopped = firstSignal(terminal);
   const client = options.etcd && connectEtcd(options.etcd, terminal);
   let proxy: LeaderProxy | undefined;

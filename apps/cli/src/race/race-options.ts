@@ -7,7 +7,7 @@ import {
 } from "@leaderlab/race/run";
 import type { CommandLine } from "../command-line/command-line.ts";
 import {
-  anyText,
+  anyString,
   duration,
   flag,
   integerBetween,
@@ -74,7 +74,7 @@ const flags = {
   "real-lnd": flag({
     placeholder: "PATH",
     help: "Race copies of this lnd, with the flags that an election needs; yours can follow after --.",
-    read: anyText,
+    read: anyString,
   }),
   faults: flag({
     placeholder: "KINDS",
@@ -117,14 +117,14 @@ const flags = {
   timeline: flag({
     placeholder: "FILE",
     help: 'Write what happened to a file, which "leaderlab replay --page FILE" shows.',
-    read: anyText,
+    read: anyString,
   }),
   output: toggle("Show what the copies print, on standard error."),
   json: toggle("Print the result as one JSON object."),
 };
 
 /** The command line of `leaderlab race`. */
-export const raceLine: CommandLine<typeof flags, RaceCommandOptions> = {
+export const raceCommandLine: CommandLine<typeof flags, RaceCommandOptions> = {
   name: "race",
   forms: ["[flags] -- PROGRAM [ARG ...]", "--real-lnd PATH [flags] [-- LNDFLAG ...]"],
   about: `Runs copies of any program that elects a leader through etcd, injects faults, and reports whenever two copies work at once, or none works although one could. Each copy gets its own etcd address in ETCD_ENDPOINTS. Its arguments can contain ${placeholders.join(", ")}.\nA POST to the URL in LAB_WORK also counts as work. Its body can name the run of a job and carry a fencing token, {"job": "backup-12:00", "token": 17}, so that duplicate runs and stale tokens are reported.`,
@@ -134,7 +134,7 @@ export const raceLine: CommandLine<typeof flags, RaceCommandOptions> = {
     "--begins 'became leader' --ends 'lost leadership' -- python3 worker.py",
   ],
   notes: "Exit code 0: pass, which is not a proof; 1: fail; 2: inconclusive, or bad input.",
-  hasWords: true,
+  allowPositionals: true,
   read(values, words) {
     const lnd = values["real-lnd"];
     if (words.length === 0 && lnd === undefined) {

@@ -15,7 +15,12 @@ import {
 } from "@leaderlab/race/run";
 import { InputError } from "../command-line/usage-error.ts";
 import { checkTimelineFile } from "../files/record-timeline.ts";
-import { bySignal, type Ending, type EndSignal, type Terminal } from "../terminal/terminal.ts";
+import {
+  type ExitStatus,
+  exitBySignal,
+  type ShutdownSignal,
+  type Terminal,
+} from "../terminal/terminal.ts";
 import type { RaceCommandOptions } from "./race-options.ts";
 import { renderAbortedRaceJson, renderRace, renderRaceJson } from "./race-report.ts";
 
@@ -24,7 +29,10 @@ const longTtlMs = 15_000;
 const exitCodes = { pass: 0, fail: 1, inconclusive: 2 } as const;
 
 /** Runs the race, reruns a failed one with fewer faults, and prints the report. */
-export async function runRaces(options: RaceCommandOptions, terminal: Terminal): Promise<Ending> {
+export async function runRaces(
+  options: RaceCommandOptions,
+  terminal: Terminal,
+): Promise<ExitStatus> {
   const { timelinePath, isJson, shrinkMs } = options;
   const problem = timelinePath === undefined ? undefined : checkTimelineFile(timelinePath);
   if (problem !== undefined) throw new InputError(problem);
@@ -32,7 +40,7 @@ export async function runRaces(options: RaceCommandOptions, terminal: Terminal):
   const seed = options.seed ?? random.nextUint32() % 100_000;
   const race = { ...options.race, seed };
   const stopped = new AbortController();
-  let received: EndSignal | undefined;
+  let received: ShutdownSignal | undefined;
   terminal.onExit(killAllGroups);
   terminal.onSignal((signal) => {
     if (received !== undefined) terminal.end({ signal });
@@ -72,10 +80,10 @@ export async function runRaces(options: RaceCommandOptions, terminal: Terminal):
     if (received !== undefined) log(`The race was stopped early by ${received}.`);
     terminal.out(isJson ? `${renderRaceJson(finished)}\n` : renderRace(finished));
     return received !== undefined && !failed
-      ? bySignal(received)
+      ? exitBySignal(received)
       : { code: exitCodes[result.verdict] };
   } catch (error) {
-    if (received !== undefined) return bySignal(received);
+    if (received !== undefined) return exitBySignal(received);
     if (!(error instanceof RaceError)) throw error;
     if (isJson) terminal.out(`${renderAbortedRaceJson(seed, race.copies, error.message)}\n`);
     throw new InputError(error.message);

@@ -1,20 +1,20 @@
 import { formatSeconds } from "@leaderlab/clock";
 import { type ReplayOutcome, readTimeline, replay } from "@leaderlab/cluster";
 import { readLines } from "../files/read-file.ts";
-import type { Ending, Terminal } from "../terminal/terminal.ts";
+import type { ExitStatus, Terminal } from "../terminal/terminal.ts";
 import { formatMissing } from "../terminal/verdict-text.ts";
-import { isFileProblem } from "./is-file-problem.ts";
+import { isFileError } from "./is-file-error.ts";
 
 /** The longest line is the header, which reaches about 50 MiB for a year-long schedule. */
 const maxLineBytes = 256 * 1024 * 1024;
 
 /** Reruns a recorded simulation and prints the first event that differs. */
-export async function compareReplay(path: string, terminal: Terminal): Promise<Ending> {
+export async function compareReplay(path: string, terminal: Terminal): Promise<ExitStatus> {
   let outcome: ReplayOutcome;
   try {
     outcome = await replay(readTimeline(readLines(path, maxLineBytes), path), path);
   } catch (error) {
-    if (!isFileProblem(error)) throw error;
+    if (!isFileError(error)) throw error;
     terminal.err(`leaderlab replay: ${error.message}\n`);
     return { code: 2 };
   }

@@ -1,8 +1,8 @@
 import { parseTimeline } from "@leaderlab/cluster";
 import { startRecordingPage } from "@leaderlab/playground";
 import { decodeText, readFile } from "../files/read-file.ts";
-import { type Ending, firstSignal, type Terminal } from "../terminal/terminal.ts";
-import { isFileProblem } from "./is-file-problem.ts";
+import { type ExitStatus, firstSignal, type Terminal } from "../terminal/terminal.ts";
+import { isFileError } from "./is-file-error.ts";
 
 /** Size limit for the recording, which the browser has to hold in memory. */
 const maxBytes = 64 * 1024 * 1024;
@@ -12,7 +12,7 @@ export async function showRecording(
   path: string,
   port: number,
   terminal: Terminal,
-): Promise<Ending> {
+): Promise<ExitStatus> {
   const stopped = firstSignal(terminal);
   try {
     const text = decodeText(readFile(path, maxBytes));
@@ -22,7 +22,7 @@ export async function showRecording(
     await stopped;
     return { code: 0 };
   } catch (error) {
-    if (!isFileProblem(error)) throw error;
+    if (!isFileError(error)) throw error;
     const isPortInUse = error.syscall === "listen";
     const advice = isPortInUse ? "; choose another port with --port" : "";
     terminal.err(`leaderlab replay: ${error.message}${advice}\n`);

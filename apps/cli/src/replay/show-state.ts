@@ -2,20 +2,20 @@ import { formatSeconds } from "@leaderlab/clock";
 import { describeFault, FaultError, parseTimeline } from "@leaderlab/cluster";
 import { type ClusterState, type NodeState, placeOf, StateHistory } from "@leaderlab/cluster/state";
 import { decodeText, readFile } from "../files/read-file.ts";
-import type { Ending, Terminal } from "../terminal/terminal.ts";
-import { visibleValue } from "../terminal/visible-terminal.ts";
-import { isFileProblem } from "./is-file-problem.ts";
+import { escapeStrings } from "../terminal/escaping-terminal.ts";
+import type { ExitStatus, Terminal } from "../terminal/terminal.ts";
+import { isFileError } from "./is-file-error.ts";
 
 /** Size limit for the recording, which is loaded into memory. */
 const maxBytes = 256 * 1024 * 1024;
 
 /** Prints the cluster's state at time `atMs` of a recording. */
-export function showState(path: string, atMs: number, terminal: Terminal): Ending {
+export function showState(path: string, atMs: number, terminal: Terminal): ExitStatus {
   try {
     const { events } = parseTimeline(decodeText(readFile(path, maxBytes)), path);
     const history = new StateHistory(events);
     const count = history.countUntil(atMs);
-    const state = visibleValue(history.after(count));
+    const state = escapeStrings(history.after(count));
     const heading = `After ${formatSeconds(atMs)}, ${count} of ${events.length} events:`;
     terminal.out(`${[heading, ...describeState(state, atMs)].join("\n")}\n`);
     return { code: 0 };
@@ -23,11 +23,11 @@ export function showState(path: string, atMs: number, terminal: Terminal): Endin
     // The parser checks only the fields that all events share.
     if (error instanceof TypeError || error instanceof FaultError) {
       terminal.err(
-        `leaderlab replay: ${path} has an invalid event: ${visibleValue(error.message)}\n`,
+        `leaderlab replay: ${path} has an invalid event: ${escapeStrings(error.message)}\n`,
       );
       return { code: 2 };
     }
-    if (!isFileProblem(error)) throw error;
+    if (!isFileError(error)) throw error;
     terminal.err(`leaderlab replay: ${error.message}\n`);
     return { code: 2 };
   }

@@ -2,10 +2,10 @@ import { rmSync } from "node:fs";
 import type { Cluster, ScenarioOutcome } from "@leaderlab/cluster";
 import { createRunFolder } from "@leaderlab/cluster/run-folder";
 import { namedScenario, scenarioJsonSchema, scenarioNames } from "@leaderlab/cluster/scenarios";
+import { escapeStrings } from "../terminal/escaping-terminal.ts";
 import { createStyle } from "../terminal/style.ts";
-import type { Ending, Terminal } from "../terminal/terminal.ts";
+import type { ExitStatus, Terminal } from "../terminal/terminal.ts";
 import { formatMissing, verdictCodes } from "../terminal/verdict-text.ts";
-import { visibleValue } from "../terminal/visible-terminal.ts";
 import { formatEvidence } from "./format-evidence.ts";
 import type { ScenarioOptions } from "./scenario-options.ts";
 
@@ -15,7 +15,7 @@ type RunOptions = Extract<ScenarioOptions, { verb: "run" }>;
 const socketsSlackMs = 5000;
 
 /** Runs a scenario, lists the built-in ones, or prints the JSON schema of scenario files. */
-export async function runOrList(options: ScenarioOptions, terminal: Terminal): Promise<Ending> {
+export async function runOrList(options: ScenarioOptions, terminal: Terminal): Promise<ExitStatus> {
   switch (options.verb) {
     case "list":
       terminal.out(formatList());
@@ -36,7 +36,7 @@ function formatList(): string {
   return `${lines.join("\n")}\n`;
 }
 
-async function run(options: RunOptions, terminal: Terminal): Promise<Ending> {
+async function run(options: RunOptions, terminal: Terminal): Promise<ExitStatus> {
   const { scenario, runtime, isJson } = options;
   const folder = runtime === "memory" ? undefined : createTempFolder(terminal);
   const style = createStyle(terminal.hasColor);
@@ -48,7 +48,7 @@ async function run(options: RunOptions, terminal: Terminal): Promise<Ending> {
     cluster = await start(options, folder, terminal);
     const show = (event: Cluster["timeline"]["events"][number]) =>
       terminal.out(isJson ? `${JSON.stringify(event)}\n` : renderEvent(event, style));
-    if (!isJson) terminal.out(`${style.bold(visibleValue(scenario.title))}\n`);
+    if (!isJson) terminal.out(`${style.bold(escapeStrings(scenario.title))}\n`);
     for (const event of cluster.timeline.events) show(event);
     const stopShowing = cluster.timeline.onEvent(show);
     const slackMs = runtime === "sockets" ? socketsSlackMs : 0;
@@ -69,7 +69,7 @@ async function run(options: RunOptions, terminal: Terminal): Promise<Ending> {
 }
 
 function render(outcome: Required<ScenarioOutcome>, style: ReturnType<typeof createStyle>): string {
-  const { verdicts, verdict, evidence, missing } = visibleValue(outcome);
+  const { verdicts, verdict, evidence, missing } = escapeStrings(outcome);
   const lines = verdicts.map(({ expectation, problem, missing }) => {
     if (problem !== undefined) return `  ${style.bad("broken")}  ${expectation}: ${problem}`;
     return missing === undefined

@@ -2,10 +2,10 @@ import { formatSeconds } from "@leaderlab/clock";
 import { type PlayedPhase, playPhase } from "@leaderlab/cluster/memory";
 import { ScenarioError } from "@leaderlab/cluster/scenarios";
 import { type Harm, worstHarm } from "@leaderlab/cluster/state";
+import { escapeStrings } from "../terminal/escaping-terminal.ts";
 import { createStyle } from "../terminal/style.ts";
-import type { Ending, Terminal } from "../terminal/terminal.ts";
+import type { ExitStatus, Terminal } from "../terminal/terminal.ts";
 import { formatMissing, verdictCodes } from "../terminal/verdict-text.ts";
-import { visibleValue } from "../terminal/visible-terminal.ts";
 import { formatEvidence } from "./format-evidence.ts";
 import type { ScenarioOptions } from "./scenario-options.ts";
 
@@ -17,7 +17,7 @@ export async function runPhases(
   options: RunOptions,
   count: number,
   terminal: Terminal,
-): Promise<Ending> {
+): Promise<ExitStatus> {
   const { scenario, seed, isJson } = options;
   const style = createStyle(terminal.hasColor);
   const print = (json: object, ...lines: string[]) =>
@@ -28,7 +28,7 @@ export async function runPhases(
     scenario.probes || scenario.proxy ? duration(wrongTrafficMs) : "no probes",
   ];
   const heading = [
-    style.bold(visibleValue(scenario.title)),
+    style.bold(escapeStrings(scenario.title)),
     row("begins", "no invoice", "two leaders", "wrong traffic"),
   ];
   const results: PhaseResult[] = [];
@@ -47,13 +47,13 @@ export async function runPhases(
     const { message } = error as Error;
     if (!(error instanceof ScenarioError) && !message.startsWith("failed to load config"))
       throw error;
-    terminal.err(`leaderlab scenario: ${scenario.scenario}: ${visibleValue(message)}\n`);
+    terminal.err(`leaderlab scenario: ${scenario.scenario}: ${escapeStrings(message)}\n`);
     return { code: 2 };
   }
   const worst = worstHarm(results);
   const verdict =
-    (["fail", "inconclusive"] as const).find((one) =>
-      results.some((result) => result.verdict === one),
+    (["fail", "inconclusive"] as const).find((candidate) =>
+      results.some((result) => result.verdict === candidate),
     ) ?? "pass";
   const missing = [...new Set(results.flatMap((result) => result.missing))];
   const conclusion = {
@@ -62,10 +62,10 @@ export async function runPhases(
       style.good("Every expectation held in every phase."),
     ],
     fail: [
-      ...visibleValue(describeBroken(results)),
+      ...escapeStrings(describeBroken(results)),
       style.bad("Not every expectation held in every phase."),
     ],
-    inconclusive: formatMissing(visibleValue(missing)),
+    inconclusive: formatMissing(escapeStrings(missing)),
   }[verdict];
   const summary = { worst, holds: verdict === "pass", verdict, missing };
   print(summary, style.bold(row("worst", ...formatCells(worst))), "", ...conclusion);
@@ -79,10 +79,10 @@ function describeBroken(results: readonly PhaseResult[]): readonly string[] {
       .filter(({ problem }) => problem !== undefined)
       .map((verdict) => ({ shiftMs, ...verdict })),
   );
-  return broken.flatMap((one) => {
-    const same = broken.filter(({ expectation }) => expectation === one.expectation);
-    if (same[0] !== one) return [];
-    return `  broken in ${same.length} of ${results.length}: ${one.expectation}; at +${seconds(one.shiftMs)} ${one.problem}`;
+  return broken.flatMap((candidate) => {
+    const same = broken.filter(({ expectation }) => expectation === candidate.expectation);
+    if (same[0] !== candidate) return [];
+    return `  broken in ${same.length} of ${results.length}: ${candidate.expectation}; at +${seconds(candidate.shiftMs)} ${candidate.problem}`;
   });
 }
 

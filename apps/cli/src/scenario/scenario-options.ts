@@ -10,7 +10,7 @@ import {
 import type { CommandLine } from "../command-line/command-line.ts";
 import { parseEtcdEndpoint } from "../command-line/etcd-endpoint.ts";
 import {
-  anyText,
+  anyString,
   choice,
   flag,
   integerBetween,
@@ -47,7 +47,7 @@ const flags = {
   etcd: repeatedFlag({
     placeholder: "URL",
     help: "Use an external etcd. This implies --runtime sockets and rules out faults on etcd's process.",
-    read: anyText,
+    read: anyString,
   }),
   seed: flag({
     placeholder: "N",
@@ -64,7 +64,7 @@ const flags = {
 };
 
 /** The command line of `leaderlab scenario`. */
-export const scenarioLine: CommandLine<typeof flags, ScenarioOptions> = {
+export const scenarioCommandLine: CommandLine<typeof flags, ScenarioOptions> = {
   name: "scenario",
   forms: ["list", "run NAME|FILE [flags]", "schema"],
   about:
@@ -77,7 +77,7 @@ export const scenarioLine: CommandLine<typeof flags, ScenarioOptions> = {
   ],
   notes:
     "Exit code 0: every expectation held; 1: one did not; 2: inconclusive (the run could not have shown a failure), or bad input.",
-  hasWords: true,
+  allowPositionals: true,
   read(values, [verb, name, ...more]) {
     if ((verb === "list" || verb === "schema") && name === undefined) return { verb };
     if (verb !== "run" || name === undefined || more.length > 0) {

@@ -21,8 +21,8 @@ export function describeNode({ name, slot }: NamedHeldNode) {
 }
 
 /** Renders the nodes as a table. */
-export function renderNodeTable(places: readonly NamedHeldNode[]): string {
-  const rows = places
+export function renderNodeTable(nodes: readonly NamedHeldNode[]): string {
+  const rows = nodes
     .map(describeNode)
     .map((row) => [row.name, row.state, row.rest, row.rpc, row.lndDir]);
   const table = [["name", "state", "REST", "gRPC", "lnd's folder"], ...rows];

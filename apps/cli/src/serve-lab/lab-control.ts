@@ -16,7 +16,7 @@ export interface LabControl extends AsyncDisposable {
 export interface LabControlOptions {
   /** 0 picks a free port. */
   readonly port: number;
-  readonly places: readonly NamedHeldNode[];
+  readonly nodes: readonly NamedHeldNode[];
   /** Called after a node has changed state. */
   readonly onChange: (node: NamedHeldNode) => void;
 }
@@ -71,21 +71,21 @@ async function handleRequest(request: IncomingMessage, options: LabControlOption
 
 async function route(
   request: IncomingMessage,
-  { places, onChange }: LabControlOptions,
+  { nodes, onChange }: LabControlOptions,
 ): Promise<Reply> {
   const { method = "", url = "" } = request;
   const [path, name] = /^\/places(?:\/([\w.-]+))?\/?$/.exec(url) ?? [];
   if (path === undefined) return errorReply(404, `unknown path ${url}; use /places/NAME`);
   if (name === undefined) {
     return method === "GET"
-      ? { status: 200, body: places.map(describeNode) }
+      ? { status: 200, body: nodes.map(describeNode) }
       : errorReply(405, "/places supports only GET; to change a state, POST to /places/NAME");
   }
-  const found = places.find((node) => node.name === name);
+  const found = nodes.find((node) => node.name === name);
   if (found === undefined) {
     return errorReply(
       404,
-      `unknown node ${name}; the nodes are ${places.map((node) => node.name).join(", ")}`,
+      `unknown node ${name}; the nodes are ${nodes.map((node) => node.name).join(", ")}`,
     );
   }
   if (method === "POST") {

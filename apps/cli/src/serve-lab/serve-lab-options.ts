@@ -1,7 +1,7 @@
 import type { HeldPorts } from "@leaderlab/check/lab";
 import { type HeldState, heldStates } from "@leaderlab/check/lint";
 import type { CommandLine } from "../command-line/command-line.ts";
-import { anyText, flag, integerBetween, repeatedFlag, toggle } from "../command-line/flag.ts";
+import { anyString, flag, integerBetween, repeatedFlag, toggle } from "../command-line/flag.ts";
 import { parseInteger } from "../command-line/integer.ts";
 import { UsageError } from "../command-line/usage-error.ts";
 
@@ -15,7 +15,7 @@ export interface RequestedNode {
 
 /** The options of `leaderlab serve-lab`. */
 export interface ServeLabOptions {
-  readonly places: readonly RequestedNode[];
+  readonly nodes: readonly RequestedNode[];
   readonly slowMs: number;
   readonly controlPort: number;
   readonly isJson: boolean;
@@ -28,19 +28,19 @@ const flags = {
   ports: repeatedFlag({
     placeholder: "LIST",
     help: "The nodes and their ports, separated by commas: [NAME:]STATE=REST[/GRPC], for example lnd-1:SERVER_ACTIVE=8080/10009,lnd-2:WAITING_TO_START=8081/10010. Ports default to free ones, and names to lnd-1, lnd-2 and so on.",
-    read: anyText,
+    read: anyString,
   }),
   states: flag({
     placeholder: "LIST",
     help: "Instead of --ports: a comma-separated list of states, one node each, on free ports. Default: all.",
-    read: anyText,
+    read: anyString,
   }),
   "rest-port": flag({
     placeholder: "N",
     help: "With --states: the first state's REST port; the others use the next ones.",
-    read: anyText,
+    read: anyString,
   }),
-  "rpc-port": flag({ placeholder: "N", help: "Like --rest-port, for gRPC.", read: anyText }),
+  "rpc-port": flag({ placeholder: "N", help: "Like --rest-port, for gRPC.", read: anyString }),
   slow: flag({
     placeholder: "MS",
     help: "The response delay of a node in the state slow, in milliseconds.",
@@ -57,7 +57,7 @@ const flags = {
 };
 
 /** The command-line definition of `leaderlab serve-lab`. */
-export const serveLabLine: CommandLine<typeof flags, ServeLabOptions> = {
+export const serveLabCommandLine: CommandLine<typeof flags, ServeLabOptions> = {
   name: "serve-lab",
   forms: ["[flags]"],
   about:
@@ -74,12 +74,12 @@ export const serveLabLine: CommandLine<typeof flags, ServeLabOptions> = {
     if (ports.length > 0 && (states !== undefined || portFlags.some((name) => values[name]))) {
       throw new UsageError("--ports cannot be combined with --states, --rest-port and --rpc-port");
     }
-    const places =
+    const nodes =
       ports.length === 0
         ? parseStateList(states ?? heldStates.join(","), values["rest-port"], values["rpc-port"])
         : ports.join(",").split(",").map(parseNode);
-    validateNodes(places);
-    return { places, slowMs: values.slow, controlPort: values.control, isJson: values.json };
+    validateNodes(nodes);
+    return { nodes, slowMs: values.slow, controlPort: values.control, isJson: values.json };
   },
 };
 
@@ -123,12 +123,12 @@ export function parseState(text: string): HeldState {
   throw new UsageError(`unknown state "${text}"; states: ${heldStates.join(", ")}`);
 }
 
-function validateNodes(places: readonly RequestedNode[]): void {
-  if (places.length > maxNodes) throw new UsageError(`at most ${maxNodes} nodes are held at once`);
-  const names = places.map(({ name }) => name);
+function validateNodes(nodes: readonly RequestedNode[]): void {
+  if (nodes.length > maxNodes) throw new UsageError(`at most ${maxNodes} nodes are held at once`);
+  const names = nodes.map(({ name }) => name);
   const duplicateName = names.find((name, index) => names.indexOf(name) !== index);
   if (duplicateName !== undefined) throw new UsageError(`two nodes are named ${duplicateName}`);
-  const ports = places
+  const ports = nodes
     .flatMap(({ ports: { rest, rpc } }) => [rest, rpc])
     .filter((port) => port !== 0);
   const duplicatePort = ports.find((port, index) => ports.indexOf(port) !== index);

@@ -147,8 +147,8 @@ test("bad input gives exit code 2 and a message with the valid values", async ()
 });
 
 test("ports count up from the first", async () => {
-  const { serveLabLine } = await import("./serve-lab-options.ts");
-  const options = readCommandLine(serveLabLine, [
+  const { serveLabCommandLine } = await import("./serve-lab-options.ts");
+  const options = readCommandLine(serveLabCommandLine, [
     "--states",
     "LOCKED,slow",
     "--rest-port",
@@ -157,7 +157,7 @@ test("ports count up from the first", async () => {
     "10009",
   ]);
   assert.ok(options !== "help");
-  assert.deepEqual(options.places, [
+  assert.deepEqual(options.nodes, [
     { name: "lnd-1", state: "LOCKED", ports: { rest: 8080, rpc: 10_009 } },
     { name: "lnd-2", state: "slow", ports: { rest: 8081, rpc: 10_010 } },
   ]);

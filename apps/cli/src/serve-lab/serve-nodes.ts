@@ -1,12 +1,15 @@
 import { type HeldLab, startHeldLab } from "@leaderlab/check/lab";
 import { ListenError } from "@leaderlab/lnd-sim";
-import { type Ending, firstSignal, type Terminal } from "../terminal/terminal.ts";
+import { type ExitStatus, firstSignal, type Terminal } from "../terminal/terminal.ts";
 import { describeNode, type NamedHeldNode, renderNodeTable } from "./describe-node.ts";
 import { startLabControl } from "./lab-control.ts";
 import type { ServeLabOptions } from "./serve-lab-options.ts";
 
 /** Holds nodes in the requested states until the process receives a signal. */
-export async function serveNodes(options: ServeLabOptions, terminal: Terminal): Promise<Ending> {
+export async function serveNodes(
+  options: ServeLabOptions,
+  terminal: Terminal,
+): Promise<ExitStatus> {
   const stopped = firstSignal(terminal);
   try {
     await using lab = await startHeldLab({ clock: terminal.clock, random: terminal.random });
@@ -22,12 +25,12 @@ export async function serveNodes(options: ServeLabOptions, terminal: Terminal): 
 
 async function serve(
   lab: HeldLab,
-  { places: wanted, slowMs, controlPort, isJson }: ServeLabOptions,
+  { nodes: requested, slowMs, controlPort, isJson }: ServeLabOptions,
   terminal: Terminal,
   stopped: Promise<unknown>,
 ): Promise<void> {
-  const places: readonly NamedHeldNode[] = await Promise.all(
-    wanted.map(async ({ name, state, ports }) => ({
+  const nodes: readonly NamedHeldNode[] = await Promise.all(
+    requested.map(async ({ name, state, ports }) => ({
       name,
       slot: await lab.hold(state, { ports, slowMs, isStoppable: true }),
     })),
@@ -36,12 +39,12 @@ async function serve(
     if (isJson) terminal.out(`${JSON.stringify({ kind: "state", ...describeNode(node) })}\n`);
     else terminal.out(`${node.name} is ${node.slot.state}\n`);
   };
-  await using control = await startLabControl({ port: controlPort, places, onChange });
+  await using control = await startLabControl({ port: controlPort, nodes, onChange });
   if (isJson) {
-    const ready = { kind: "ready", control: control.url, places: places.map(describeNode) };
+    const ready = { kind: "ready", control: control.url, places: nodes.map(describeNode) };
     terminal.out(`${JSON.stringify(ready)}\n`);
   } else {
-    terminal.out(renderNodeTable(places));
+    terminal.out(renderNodeTable(nodes));
     terminal.out(
       `ready: POST to ${control.url}/places/NAME to change a state; press Ctrl-C to stop\n`,
     );

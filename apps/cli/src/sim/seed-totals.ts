@@ -1,8 +1,8 @@
 import type { InvariantName, SimulationResult } from "@leaderlab/cluster";
 
-/** What the passing seeds of a search exercised, in total. */
+/** Totals of what the passing seeds of a search exercised. */
 export class SeedTotals {
-  /** The number of seeds that ran to their end with the evidence for a pass. */
+  /** The number of seeds that ran to completion with enough evidence for a pass. */
   passedSeeds = 0;
   scheduledFaults = 0;
   effectiveFaults = 0;

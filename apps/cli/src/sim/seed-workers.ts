@@ -17,20 +17,20 @@ export interface SeedSearch {
 }
 
 /** The seed that decides a search: the first that fails, or else the last one. */
-export interface TriedSeed {
+export interface SeedResult {
   readonly seed: number;
   readonly result: SimulationResult;
 }
 
 /** The bundled cluster module. Workers import it because they cannot load TypeScript sources. */
-const built = new URL("../../../../dist/cluster.js", import.meta.url);
+const bundleUrl = new URL("../../../../dist/cluster.js", import.meta.url);
 
 /**
  * The worker's code. It simulates each seed it receives, and stops early once `stopFlag` is set.
  */
 const workerCode = `
 const { parentPort, workerData } = require("node:worker_threads");
-const loaded = import(workerData.built);
+const loaded = import(workerData.bundleUrl);
 parentPort.on("message", async ({ simulation, profile }) => {
   const { drawSchedule, simulate } = await loaded;
   const schedule = drawSchedule({ ...simulation, profile });
@@ -41,25 +41,25 @@ parentPort.on("message", async ({ simulation, profile }) => {
 
 /** Returns true if seeds can be simulated in parallel on this machine. */
 export function canRunInParallel(): boolean {
-  return availableParallelism() > 1 && existsSync(built);
+  return availableParallelism() > 1 && existsSync(bundleUrl);
 }
 
 /**
  * Simulates seeds on all cores until one fails, time runs out, or none are left. Every seed below a
  * failing one is run to completion, so the outcome matches a sequential search.
  */
-export async function trySeeds(search: SeedSearch): Promise<TriedSeed> {
+export async function searchSeeds(search: SeedSearch): Promise<SeedResult> {
   const { firstSeed, runs, shared, profile, signal, onRun } = search;
   const stopFlag = new Int32Array(new SharedArrayBuffer(4));
   const stop = () => void Atomics.store(stopFlag, 0, 1);
   if (signal.aborted) stop();
   signal.addEventListener("abort", stop, { once: true });
-  let deciding: TriedSeed | undefined;
+  let deciding: SeedResult | undefined;
   let done = 0;
   let next = firstSeed;
   let hasFailed = false;
   const work = async () => {
-    const workerData = { built: built.href, stopFlag };
+    const workerData = { bundleUrl: bundleUrl.href, stopFlag };
     const worker = new Worker(workerCode, { eval: true, workerData });
     // An error between two runs must not end the process. `runOnWorker` reports all others.
     worker.on("error", () => {});
@@ -86,14 +86,14 @@ export async function trySeeds(search: SeedSearch): Promise<TriedSeed> {
   } finally {
     signal.removeEventListener("abort", stop);
   }
-  if (deciding === undefined) throw new Error(`${fileURLToPath(built)} simulated nothing`);
+  if (deciding === undefined) throw new Error(`${fileURLToPath(bundleUrl)} simulated nothing`);
   return deciding;
 }
 
-function takesPrecedence(one: TriedSeed, other: TriedSeed): boolean {
-  const fails = ({ result }: TriedSeed) => result.violations.length > 0;
-  if (fails(one) !== fails(other)) return fails(one);
-  return fails(one) ? one.seed < other.seed : one.seed > other.seed;
+function takesPrecedence(candidate: SeedResult, current: SeedResult): boolean {
+  const fails = ({ result }: SeedResult) => result.violations.length > 0;
+  if (fails(candidate) !== fails(current)) return fails(candidate);
+  return fails(candidate) ? candidate.seed < current.seed : candidate.seed > current.seed;
 }
 
 /** Runs one simulation on a worker. Rejects if the worker fails. */

@@ -1,7 +1,7 @@
 import { type FaultProfile, faultProfiles } from "@leaderlab/cluster/fault-profiles";
 import type { CommandLine } from "../command-line/command-line.ts";
 import {
-  anyText,
+  anyString,
   choice,
   flag,
   integerBetween,
@@ -90,18 +90,18 @@ const flags = {
   timeline: flag({
     placeholder: "FILE",
     help: "Write the timeline of the run as JSON lines; only with a single run.",
-    read: anyText,
+    read: anyString,
   }),
   out: flag({
     placeholder: "DIR",
     help: "The folder for the timelines of failing runs. Default: this folder.",
-    read: anyText,
+    read: anyString,
   }),
   json: toggle("Print the summary as one JSON object."),
 };
 
 /** The command line of `leaderlab sim`. */
-export const simLine: CommandLine<typeof flags, SimOptions> = {
+export const simCommandLine: CommandLine<typeof flags, SimOptions> = {
   name: "sim",
   forms: ["[flags]"],
   about:

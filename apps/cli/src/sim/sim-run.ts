@@ -15,7 +15,7 @@ import {
 import { FileReplacement, isSameFile } from "@leaderlab/files";
 import type { Terminal } from "../terminal/terminal.ts";
 import { SeedTotals } from "./seed-totals.ts";
-import { canRunInParallel, type TriedSeed, trySeeds } from "./seed-workers.ts";
+import { canRunInParallel, type SeedResult, searchSeeds } from "./seed-workers.ts";
 import type { SimOptions } from "./sim-options.ts";
 
 /** The result of simulating a range of seeds. */
@@ -53,7 +53,10 @@ export async function runSimulations(
     writeError ??= error.message;
   };
   const context = { terminal, log, isPastDeadline, evidence, onWriteError };
-  const { seed, result } = await (isParallel ? tryOnAllCores : tryInOrder)(options, context);
+  const { seed, result } = await (isParallel ? searchInParallel : searchSequentially)(
+    options,
+    context,
+  );
   const runs = seed - options.firstSeed + 1;
   const outcome = { result, runs, seed, tookMs: terminal.clock.now() - startMs, evidence };
   const [violation] = result.violations;
@@ -80,7 +83,10 @@ export async function runSimulations(
   };
 }
 
-/** A search passes if at least one seed did, and at least one of the requested faults took effect. */
+/**
+ * Explains why a search is inconclusive. To pass, at least one seed must pass and at least one
+ * requested fault must take effect.
+ */
 function findMissingEvidence(
   { profile }: SimOptions,
   evidence: SeedTotals,
@@ -97,7 +103,10 @@ function findMissingEvidence(
   ];
 }
 
-async function tryInOrder(options: SimOptions, context: ProgressContext): Promise<TriedSeed> {
+async function searchSequentially(
+  options: SimOptions,
+  context: ProgressContext,
+): Promise<SeedResult> {
   for (let seed = options.firstSeed; ; seed++) {
     const schedule = drawSchedule({ seed, ...sharedOptions(options), profile: options.profile });
     const result = await simulateOnce(options, schedule, seed, context);
@@ -107,10 +116,10 @@ async function tryInOrder(options: SimOptions, context: ProgressContext): Promis
   }
 }
 
-async function tryOnAllCores(
+async function searchInParallel(
   options: SimOptions,
   { terminal: { clock }, log, evidence }: ProgressContext,
-): Promise<TriedSeed> {
+): Promise<SeedResult> {
   const { firstSeed, runs, profile } = options;
   const limit = new AbortController();
   const timer = clock.setTimer(options.limitSeconds * 1000, () => limit.abort());
@@ -123,7 +132,7 @@ async function tryOnAllCores(
   };
   const shared = sharedOptions(options);
   try {
-    return await trySeeds({ firstSeed, runs, shared, profile, signal: limit.signal, onRun });
+    return await searchSeeds({ firstSeed, runs, shared, profile, signal: limit.signal, onRun });
   } finally {
     timer.cancel();
   }

@@ -1,6 +1,6 @@
 import { formatSeconds } from "@leaderlab/clock";
 import { describeScheduledFault, type SimulationResult } from "@leaderlab/cluster";
-import type { Ending, Terminal } from "../terminal/terminal.ts";
+import type { ExitStatus, Terminal } from "../terminal/terminal.ts";
 import {
   formatCount,
   formatFaultEvidence,
@@ -12,7 +12,7 @@ import type { SimOptions } from "./sim-options.ts";
 import { hours, runSimulations, type SimOutcome } from "./sim-run.ts";
 
 /** Runs the simulations and prints the verdict. */
-export async function simulate(options: SimOptions, terminal: Terminal): Promise<Ending> {
+export async function simulate(options: SimOptions, terminal: Terminal): Promise<ExitStatus> {
   const outcome = await runSimulations(options, terminal, (line) => terminal.err(`${line}\n`));
   terminal.out(
     options.isJson ? `${JSON.stringify({ version: 1, ...outcome })}\n` : render(outcome, options),

@@ -58,8 +58,8 @@ const exited = new Error("the process has exited");
 test("colours need a terminal and no NO_COLOR, and keys need a terminal at both ends", (t) => {
   inFakeProcess(t, (fake) => {
     const facts = () => {
-      const { hasColor, isOutRead, isErrRead, keys } = createProcessTerminal();
-      return [hasColor, isOutRead, isErrRead, keys !== undefined];
+      const { hasColor, isStdoutTty, isStderrTty, keys } = createProcessTerminal();
+      return [hasColor, isStdoutTty, isStderrTty, keys !== undefined];
     };
     assert.deepEqual(facts(), [false, false, false, false]);
     fake.stdout.isTTY = true;

@@ -1,11 +1,11 @@
 import { createSystemRandom } from "@leaderlab/clock";
 import { createRealClock } from "@leaderlab/clock/real";
-import type { Ending, EndSignal, Terminal } from "./terminal.ts";
+import type { ExitStatus, ShutdownSignal, Terminal } from "./terminal.ts";
 import { createTerminalInput } from "./terminal-input.ts";
 import { processKeys } from "./terminal-keys.ts";
 import { createTextOutput } from "./text-output.ts";
 
-const endSignals: readonly EndSignal[] = ["SIGINT", "SIGTERM", "SIGHUP"];
+const shutdownSignals: readonly ShutdownSignal[] = ["SIGINT", "SIGTERM", "SIGHUP"];
 
 /** How long to wait for pending output to be flushed after a signal. */
 const flushTimeoutMs = 300;
@@ -16,7 +16,7 @@ export interface ProcessTerminal extends Terminal {
    * Exits once all output is flushed, or shortly after a signal. If output could not be written, a
    * successful exit becomes `failureCode`.
    */
-  finish(ending: Ending, failureCode: number): void;
+  finish(exitStatus: ExitStatus, failureCode: number): void;
 }
 
 /** Creates the terminal that owns this process's streams, signal handlers and exit. */
@@ -27,13 +27,13 @@ export function createProcessTerminal(): ProcessTerminal {
   const reportProblem = (problem: string) => err.write(`leaderlab: ${problem}\n`);
   const out = createTextOutput(stdout, reportProblem);
   const exitListeners: (() => void)[] = [];
-  let hasSignal = false;
+  let wasSignaled = false;
   process.on("exit", () => runAll(exitListeners, reportProblem));
-  const end = (ending: Ending) => {
-    if ("code" in ending) process.exit(ending.code);
+  const end = (exitStatus: ExitStatus) => {
+    if ("code" in exitStatus) process.exit(exitStatus.code);
     runAll(exitListeners, reportProblem);
-    process.removeAllListeners(ending.signal);
-    process.kill(process.pid, ending.signal);
+    process.removeAllListeners(exitStatus.signal);
+    process.kill(process.pid, exitStatus.signal);
   };
   return {
     clock,
@@ -44,8 +44,8 @@ export function createProcessTerminal(): ProcessTerminal {
     ),
     env: process.env,
     hasColor: stdout.isTTY === true && !process.env["NO_COLOR"],
-    isOutRead: stdout.isTTY === true,
-    isErrRead: stderr.isTTY === true,
+    isStdoutTty: stdout.isTTY === true,
+    isStderrTty: stderr.isTTY === true,
     input: createTerminalInput(
       () => process.stdin,
       () => process.kill(process.pid, "SIGINT"),
@@ -55,25 +55,26 @@ export function createProcessTerminal(): ProcessTerminal {
     err: err.write,
     onSignal: (listener) => {
       for (const stream of [stdout, stderr]) setNonBlocking(stream);
-      for (const signal of endSignals) {
+      for (const signal of shutdownSignals) {
         process.on(signal, () => {
-          hasSignal = true;
+          wasSignaled = true;
           listener(signal);
         });
       }
     },
     onExit: (listener) => exitListeners.push(listener),
     end,
-    finish: (ending, failureCode) => {
+    finish: (exitStatus, failureCode) => {
       const exit = () => {
-        const hasLostOutput = out.problem !== undefined && "code" in ending && ending.code === 0;
-        end(hasLostOutput ? { code: failureCode } : ending);
+        const hasLostOutput =
+          out.problem !== undefined && "code" in exitStatus && exitStatus.code === 0;
+        end(hasLostOutput ? { code: failureCode } : exitStatus);
       };
-      if (hasSignal) clock.setTimer(flushTimeoutMs, exit);
+      if (wasSignaled) clock.setTimer(flushTimeoutMs, exit);
       // Restore the default handlers, so that a signal still ends a process that is blocked on its
       // reader.
-      else for (const signal of endSignals) process.removeAllListeners(signal);
-      out.whenWritten(() => err.whenWritten(exit));
+      else for (const signal of shutdownSignals) process.removeAllListeners(signal);
+      out.whenFlushed(() => err.whenFlushed(exit));
     },
   };
 }

@@ -12,59 +12,62 @@ export interface Terminal {
   /** Whether standard output is a terminal that supports colour. */
   readonly hasColor: boolean;
   /** Whether standard output is a TTY. Defaults to false. */
-  readonly isOutRead?: boolean;
+  readonly isStdoutTty?: boolean;
   /** Whether standard error is a TTY. Defaults to false. */
-  readonly isErrRead?: boolean;
+  readonly isStderrTty?: boolean;
   readonly input: TerminalInput;
   /** Key presses. Undefined unless both input and output are a TTY. */
   readonly keys?: TerminalKeys | undefined;
   out(text: string): void;
   err(text: string): void;
   /** Registers a handler for SIGINT, SIGTERM and SIGHUP, which then no longer end the process. */
-  onSignal(listener: (signal: EndSignal) => void): void;
+  onSignal(listener: (signal: ShutdownSignal) => void): void;
   /**
    * Registers a synchronous callback that runs when the process exits for any reason except
    * SIGKILL.
    */
   onExit(listener: () => void): void;
   /** Runs the `onExit` callbacks and exits immediately. Pending output is lost. */
-  end(ending: Ending): void;
+  end(exitStatus: ExitStatus): void;
 }
 
 /** The signals that request a shutdown. */
-export type EndSignal = "SIGINT" | "SIGTERM" | "SIGHUP";
+export type ShutdownSignal = "SIGINT" | "SIGTERM" | "SIGHUP";
 
-/** How a command ends: with an exit code, or by re-raising a signal, as etcd does. */
-export type Ending = { readonly code: number } | { readonly signal: EndSignal };
+/** How a command exits: with an exit code, or by re-raising a signal, as etcd does. */
+export type ExitStatus = { readonly code: number } | { readonly signal: ShutdownSignal };
 
 /** How long a graceful shutdown may take after a signal. Flushing the output may add 0.3 s. */
-export const maxStoppingMs = 1200;
+export const shutdownTimeoutMs = 1200;
 
-/** Options for ending a command whose graceful shutdown hangs. */
-export interface ForcedEnding {
+/** Options for forcing an exit when a graceful shutdown hangs. */
+export interface ForcedExitOptions {
   /** How the process exits when it is forced to. Defaults to exit code 0. */
-  readonly ending?: (signal: EndSignal) => Ending;
+  readonly exitStatus?: (signal: ShutdownSignal) => ExitStatus;
   /** Disables the shutdown timeout, so that only a second signal forces an exit. */
   readonly hasNoTimeout?: boolean;
 }
 
 /**
- * Resolves with the first shutdown signal. If the command is still running after `maxStoppingMs`,
+ * Resolves with the first shutdown signal. If the command is still running after `shutdownTimeoutMs`,
  * or a second signal arrives, the process is forced to exit.
  */
-export function firstSignal(terminal: Terminal, forced: ForcedEnding = {}): Promise<EndSignal> {
-  const { ending = () => ({ code: 0 }), hasNoTimeout = false } = forced;
+export function firstSignal(
+  terminal: Terminal,
+  forced: ForcedExitOptions = {},
+): Promise<ShutdownSignal> {
+  const { exitStatus = () => ({ code: 0 }), hasNoTimeout = false } = forced;
   return new Promise((resolve) => {
-    let hasSignal = false;
+    let wasSignaled = false;
     terminal.onSignal((signal) => {
-      const end = () => terminal.end(ending(signal));
-      if (hasSignal) return end();
-      hasSignal = true;
-      if (!hasNoTimeout) terminal.clock.setTimer(maxStoppingMs, end);
+      const end = () => terminal.end(exitStatus(signal));
+      if (wasSignaled) return end();
+      wasSignaled = true;
+      if (!hasNoTimeout) terminal.clock.setTimer(shutdownTimeoutMs, end);
       resolve(signal);
     });
   });
 }
 
-/** Ends a command by re-raising the signal that it received. */
-export const bySignal = (signal: EndSignal): Ending => ({ signal });
+/** Returns the exit status that re-raises the received signal. */
+export const exitBySignal = (signal: ShutdownSignal): ExitStatus => ({ signal });

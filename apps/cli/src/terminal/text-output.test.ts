@@ -47,7 +47,7 @@ test("a full disk is reported once, a reader that has gone is not", () => {
     assert.deepEqual([problems.length, stream.written.length], [expected, 1]);
     assert.equal(output.problem !== undefined, expected === 1);
     let isDone = false;
-    output.whenWritten(() => {
+    output.whenFlushed(() => {
       isDone = true;
     });
     assert.ok(isDone, "nothing is waited for any more");

@@ -14,7 +14,7 @@ export interface TextOutput {
    */
   readonly problem: Error | undefined;
   /** Calls `callback` once everything is flushed or writing has failed. */
-  whenWritten(callback: () => void): void;
+  whenFlushed(callback: () => void): void;
 }
 
 /** The maximum number of buffered bytes. Further text is dropped. */
@@ -62,7 +62,7 @@ export function createTextOutput(
     get problem() {
       return problem;
     },
-    whenWritten(callback) {
+    whenFlushed(callback) {
       if (isClosed) callback();
       else {
         stream.write("", (error) => {

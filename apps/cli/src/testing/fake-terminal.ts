@@ -1,6 +1,6 @@
 import { createFakeTerminal, type FakeTerminalOptions } from "@leaderlab/lncli/testing";
 import { runCommand } from "../run-command.ts";
-import type { Ending, Terminal } from "../terminal/terminal.ts";
+import type { ExitStatus, Terminal } from "../terminal/terminal.ts";
 
 export {
   createFakeTerminal,
@@ -10,7 +10,7 @@ export {
 
 /** A command's exit status and output. */
 export interface Outcome {
-  readonly ending: Ending;
+  readonly ending: ExitStatus;
   readonly stdout: string;
   readonly stderr: string;
   readonly seen: string;
@@ -45,7 +45,7 @@ export function startAt(argv: readonly string[], overrides: Partial<Terminal> = 
       if (!terminal.stdout.includes(text)) throw new Error(`no "${text}" in:\n${terminal.seen}`);
     },
     /** Presses Ctrl-C. */
-    interrupt(): Promise<Ending> {
+    interrupt(): Promise<ExitStatus> {
       terminal.signal("SIGINT");
       return ended;
     },

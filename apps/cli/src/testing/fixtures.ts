@@ -14,7 +14,7 @@ export function tempFolder(t: TestContext): string {
 }
 
 /** Occupies a port until the test ends. The server resets every connection. */
-export async function takenPort(t: TestContext): Promise<number> {
+export async function occupyPort(t: TestContext): Promise<number> {
   const server = createServer((socket) => socket.destroy()).listen(0, "127.0.0.1");
   await once(server, "listening");
   t.after(() => server.close());

@@ -18,9 +18,9 @@ import {
   type FlagValues,
   flag,
   integerBetween,
-  type ReadText,
   secondsBetween,
   toggle,
+  type ValueParser,
 } from "../command-line/flag.ts";
 import { InputError, UsageError } from "../command-line/usage-error.ts";
 import { readFile } from "../files/read-file.ts";
@@ -133,7 +133,7 @@ const flags = {
 type Values = FlagValues<typeof flags>;
 
 /** The command-line definition of `leaderlab timing`. */
-export const timingLine: CommandLine<typeof flags, TimingOptions> = {
+export const timingCommandLine: CommandLine<typeof flags, TimingOptions> = {
   name: "timing",
   forms: ["[flags] [lnd.conf ...]"],
   about:
@@ -141,7 +141,7 @@ export const timingLine: CommandLine<typeof flags, TimingOptions> = {
   flags,
   examples: ["--ttl 30 --max-outage 40s", "--ttl 90 --simulate 200 --json"],
   notes: "Durations are written as in Go: 500ms, 5s, 1m30s.",
-  hasWords: true,
+  allowPositionals: true,
   read(values, paths) {
     const maxMs = values.takeover;
     const rest = {
@@ -210,7 +210,7 @@ function confAdvice(path: string): string {
  * Validates a value but keeps it as text, because lnd's own parser reads it later along with the
  * file.
  */
-function validateOnly(check: ReadText<unknown>): ReadText<string> {
+function validateOnly(check: ValueParser<unknown>): ValueParser<string> {
   return (text, name) => {
     check(text, name);
     return text;

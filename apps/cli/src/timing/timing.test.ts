@@ -8,7 +8,7 @@ import { readCommandLine } from "../command-line/command-line.ts";
 import { runTiming } from "../commands/timing.ts";
 import { createStyle } from "../terminal/style.ts";
 import { createFakeTerminal, runAt } from "../testing/fake-terminal.ts";
-import { timingLine } from "./timing-options.ts";
+import { timingCommandLine } from "./timing-options.ts";
 import { renderSuggestion } from "./timing-table.ts";
 
 async function run(...argv: string[]) {
@@ -109,7 +109,7 @@ test("without --simulate, no further seed begins after 3 s", async () => {
 
 test("a suggestion names a conflict and each change, and wraps its notes", () => {
   const rendered = (flags: string[], changes: string[], remarks: string[], isMet = true) => {
-    const options = readCommandLine(timingLine, flags);
+    const options = readCommandLine(timingCommandLine, flags);
     const [node] = options === "help" ? [] : options.nodes;
     assert.ok(node !== undefined);
     const suggestion = { changes, remarks, isMet, settings: node.settings };

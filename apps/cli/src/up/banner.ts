@@ -14,8 +14,8 @@ export interface BannerInfo {
   readonly apiUrl: string;
   /** Nodes outside the cluster. */
   readonly peers: readonly Peer[];
-  readonly isOwnEtcd: boolean;
-  readonly isOwnPostgres: boolean;
+  readonly isEmbeddedEtcd: boolean;
+  readonly isEmbeddedPostgres: boolean;
   readonly electionPrefix: string;
   /** Whether keyboard shortcuts are available, which requires a TTY. */
   readonly hasKeys: boolean;
@@ -25,7 +25,7 @@ export interface BannerInfo {
 export function renderBanner(info: BannerInfo, style: Style): string {
   const { snapshot, webUrl, apiUrl } = info;
   const arrow = style.good("➜");
-  const kind = info.isOwnEtcd ? "in memory, discarded on exit" : "external";
+  const kind = info.isEmbeddedEtcd ? "in memory, discarded on exit" : "external";
   const addresses = [
     ...(webUrl === undefined
       ? [`  ${arrow}  ${style.bold("API")}     ${style.accent(`${apiUrl}api/`)}`]
@@ -81,9 +81,9 @@ function labCommand(text: string, { apiUrl }: BannerInfo): string {
 }
 
 function describeTime(info: BannerInfo, style: Style): string {
-  const { snapshot, isOwnEtcd } = info;
+  const { snapshot, isEmbeddedEtcd } = info;
   const { speed } = snapshot.time;
-  const hint = isOwnEtcd
+  const hint = isEmbeddedEtcd
     ? `${labCommand("time pause", info)}, or step, advance 60s, speed 10`
     : "fixed: an external etcd runs in real time";
   const text = speed === 0 ? "stopped" : speed === 1 ? "real" : `${speed} × real time`;
@@ -92,11 +92,11 @@ function describeTime(info: BannerInfo, style: Style): string {
 
 function postgresLine(
   { postgres }: ClusterSnapshot,
-  { isOwnPostgres }: BannerInfo,
+  { isEmbeddedPostgres }: BannerInfo,
   style: Style,
 ): string[] {
   if (postgres === null) return [];
-  const kind = isOwnPostgres ? "the nodes' state, in memory, discarded on exit" : "external";
+  const kind = isEmbeddedPostgres ? "the nodes' state, in memory, discarded on exit" : "external";
   return [
     `  ${style.good("➜")}  ${style.bold("State")}   ${style.accent(postgres)}  ${style.dim(kind)}`,
   ];

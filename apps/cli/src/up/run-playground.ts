@@ -28,10 +28,10 @@ import { InputError } from "../command-line/usage-error.ts";
 import { addFolderToError } from "../files/folder-error.ts";
 import { checkTimelineFile, recordTimeline } from "../files/record-timeline.ts";
 import { version } from "../process/version.ts";
+import { escapeStrings } from "../terminal/escaping-terminal.ts";
 import { renderEvent } from "../terminal/event-line.ts";
 import { createStyle } from "../terminal/style.ts";
-import { type Ending, firstSignal, type Terminal } from "../terminal/terminal.ts";
-import { visibleValue } from "../terminal/visible-terminal.ts";
+import { type ExitStatus, firstSignal, type Terminal } from "../terminal/terminal.ts";
 import { renderBanner } from "./banner.ts";
 import { checkEtcd } from "./check-etcd.ts";
 import { explainListenError } from "./listen-error.ts";
@@ -41,12 +41,12 @@ import { listenToKeys } from "./playground-keys.ts";
 import { defaultWebPort, type UpOptions } from "./up-options.ts";
 
 const electionPrefix = "cluster-leader";
-const startLimitMs = 30_000;
+const startTimeoutMs = 30_000;
 const noLeaderText =
   "no node became SERVER_ACTIVE, so no channel can be opened; start without channels to see why";
 
 /** Runs the playground until the process receives a signal, then removes its temporary files. */
-export async function runPlayground(options: UpOptions, terminal: Terminal): Promise<Ending> {
+export async function runPlayground(options: UpOptions, terminal: Terminal): Promise<ExitStatus> {
   const stopped = firstSignal(terminal);
   const folder = createRunFolder();
   const clean = () => rmSync(folder, { recursive: true, force: true });
@@ -63,8 +63,8 @@ async function run(
   folder: string,
   stopped: Promise<unknown>,
   terminal: Terminal,
-): Promise<Ending> {
-  const printError = (problem: string) => terminal.err(`leaderlab up: ${visibleValue(problem)}\n`);
+): Promise<ExitStatus> {
+  const printError = (problem: string) => terminal.err(`leaderlab up: ${escapeStrings(problem)}\n`);
   const { timelinePath } = options;
   const problem =
     (timelinePath === undefined ? undefined : checkTimelineFile(timelinePath)) ??
@@ -207,7 +207,7 @@ function waitForLeader({ clock, timeline, sessionTtlSeconds }: Cluster): Promise
   const isActive = (event: TimelineEvent) =>
     event.kind === "state" && event.state === "SERVER_ACTIVE";
   // On an external etcd, the keys of an earlier run may have to expire first.
-  const limitMs = sessionTtlSeconds * 1000 + startLimitMs;
+  const limitMs = sessionTtlSeconds * 1000 + startTimeoutMs;
   return withDeadline(clock, limitMs, (signal) => awaitEvent(timeline, isActive, { signal })).then(
     () => true,
     () => false,
@@ -246,8 +246,8 @@ function printOutput(
     return;
   }
   const style = createStyle(terminal.hasColor);
-  const isOwnEtcd = options.etcd.length === 0;
-  const isOwnPostgres = options.postgres?.dsn === undefined;
+  const isEmbeddedEtcd = options.etcd.length === 0;
+  const isEmbeddedPostgres = options.postgres?.dsn === undefined;
   const info = {
     version,
     readyInMs,
@@ -255,8 +255,8 @@ function printOutput(
     webUrl,
     apiUrl,
     peers,
-    isOwnEtcd,
-    isOwnPostgres,
+    isEmbeddedEtcd,
+    isEmbeddedPostgres,
     electionPrefix,
     hasKeys: terminal.keys !== undefined,
   };

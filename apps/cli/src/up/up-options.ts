@@ -3,7 +3,7 @@ import { type ChannelOrder, clusterName, maxFolderBytes } from "@leaderlab/lnd-s
 import type { CommandLine } from "../command-line/command-line.ts";
 import { parseEtcdEndpoint, parseEtcdUser } from "../command-line/etcd-endpoint.ts";
 import {
-  anyText,
+  anyString,
   choice,
   duration,
   type FlagValues,
@@ -100,12 +100,12 @@ const flags = {
   etcd: repeatedFlag({
     placeholder: "URL",
     help: "Use an external etcd instead of the in-memory one. Repeat the flag for several members; the nodes are spread across them.",
-    read: anyText,
+    read: anyString,
   }),
   "etcd-user": flag({
     placeholder: "NAME:PASSWORD",
     help: "The etcd user to log in as.",
-    read: anyText,
+    read: anyString,
   }),
   "etcd-insecure-skip-verify": toggle("Do not verify etcd's TLS certificate."),
   db: choice({
@@ -116,7 +116,7 @@ const flags = {
   postgres: flag({
     placeholder: "DSN",
     help: "Use an external Postgres instead of the in-memory one; implies --db postgres.",
-    read: anyText,
+    read: anyString,
   }),
   "no-election": toggle(
     "With postgres: disable leader election, so that all nodes write to one database at once.",
@@ -125,7 +125,7 @@ const flags = {
     placeholder: "NS",
     help: "lnd's --db.etcd.namespace. Default: none.",
     initial: "",
-    read: anyText,
+    read: anyString,
   }),
   port: flag({
     placeholder: "P",
@@ -186,7 +186,7 @@ const flags = {
   network: flag({
     placeholder: "FILE",
     help: "Reads peers, channels and mineEvery from a YAML file.",
-    read: anyText,
+    read: anyString,
   }),
   "accept-keysend": toggle("Every node and peer accepts keysend payments."),
   "accept-amp": toggle("Every node and peer accepts AMP payments without an invoice."),
@@ -194,7 +194,7 @@ const flags = {
   "lnd-flag": repeatedFlag({
     placeholder: "FLAG",
     help: "An lnd flag for every node and peer, such as --lnd-flag=--requireinterceptor.",
-    read: anyText,
+    read: anyString,
   }),
   "lightning-network": flag({
     placeholder: "FOLDER",
@@ -209,14 +209,14 @@ const flags = {
   timeline: flag({
     placeholder: "FILE",
     help: "Stream the timeline to a file as JSON lines, starting with a header. An existing file is replaced.",
-    read: anyText,
+    read: anyString,
   }),
 };
 
 type Values = FlagValues<typeof flags>;
 
 /** The command-line definition of `leaderlab up`. */
-export const upLine: CommandLine<typeof flags, UpOptions> = {
+export const upCommandLine: CommandLine<typeof flags, UpOptions> = {
   name: "up",
   forms: ["[flags]"],
   about:

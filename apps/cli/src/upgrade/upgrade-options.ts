@@ -1,7 +1,7 @@
 import { isOlder } from "@leaderlab/lnd-sim/versions";
 import type { CommandLine } from "../command-line/command-line.ts";
 import {
-  anyText,
+  anyString,
   duration,
   flag,
   readVariable,
@@ -37,7 +37,7 @@ const flags = {
   "lnd-flag": repeatedFlag({
     placeholder: "FLAG",
     help: "An lnd flag for both nodes, such as --lnd-flag=--accept-keysend.",
-    read: anyText,
+    read: anyString,
   }),
   timeout: flag({
     placeholder: "DURATION",
@@ -50,7 +50,7 @@ const flags = {
 };
 
 /** The command-line definition of `leaderlab upgrade`. */
-export const upgradeLine: CommandLine<typeof flags, UpgradeOptions> = {
+export const upgradeCommandLine: CommandLine<typeof flags, UpgradeOptions> = {
   name: "upgrade",
   forms: ["--from VERSION --to VERSION [flags] -- PROGRAM [ARGUMENT ...]"],
   about: [
@@ -58,7 +58,7 @@ export const upgradeLine: CommandLine<typeof flags, UpgradeOptions> = {
     "Each run gets a fresh node with coins and a channel to a peer, in LND_ADDRESS, LND_REST_URL, LND_CERT_PATH, LND_MACAROON_PATH and LND_MACAROON_HEX; the peer is in LND_PEER_ADDRESS and so on. Nodes that the program starts with startLnd, startNetwork or leaderlab lnd use the run's version and are included in the report.",
   ].join("\n\n"),
   flags,
-  hasWords: true,
+  allowPositionals: true,
   examples: [
     "--from 0.20 --to 0.21 -- npm test",
     "--from 0.18 --to 0.21 --env 'LND_SOCKET={address}' -- pytest",

@@ -9,7 +9,10 @@ export interface RunSummary {
   readonly calls: number;
   readonly succeeded: number;
   readonly methods: readonly MethodUsage[];
-  /** Calls to nodes that the program pinned to another version. They prove nothing about this one. */
+  /**
+   * Calls to nodes that the program pinned to another version. They prove nothing about this run's
+   * version.
+   */
   readonly otherVersionCalls: number;
   /** Why the calls to nodes that the program started could not be read. */
   readonly usageError?: string;
@@ -135,9 +138,9 @@ function describePass({ from, to }: Runs): string {
 }
 
 /**
- * Returns the skipped methods that the program did not swap for another one. A method with an
- * official replacement is explained by additional calls to that. Other methods need one newly used
- * method each.
+ * Returns the methods that the second run no longer called and did not replace. A method with an
+ * official replacement counts as replaced if that replacement got more calls. Every other method
+ * must be matched by one newly used method.
  */
 function findUnexplained(
   skipped: readonly MethodUsage[],

@@ -57,17 +57,17 @@ test("Helm values are recognised by a probe alone", async () => {
 });
 
 test("lnd's pings keep a stream open only where nginx forwards the gRPC port as TCP", async () => {
-  const cutsStreams = async (block: string, port: number, server: string) => {
+  const closesStreams = async (block: string, port: number, server: string) => {
     const upstream = `upstream lnd { server lnd-1:${port}; server lnd-2:${port}; }`;
     const text = `${block} {\n${upstream}\nserver {\nlisten 443;\n${server}\n}\n}\n`;
     const { findings } = await checkFile({ file: "nginx.conf", text }, lintOnly);
     return findings.some(({ rule }) => rule === "PROXY004");
   };
   const tcp = "proxy_pass lnd; proxy_timeout 10m;";
-  assert.equal(await cutsStreams("stream", 10_009, tcp), false);
-  assert.equal(await cutsStreams("stream", 8080, tcp), true);
+  assert.equal(await closesStreams("stream", 10_009, tcp), false);
+  assert.equal(await closesStreams("stream", 8080, tcp), true);
   assert.equal(
-    await cutsStreams(
+    await closesStreams(
       "http",
       10_009,
       "location / { grpc_pass grpcs://lnd; grpc_read_timeout 10m; }",

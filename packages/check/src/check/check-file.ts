@@ -27,8 +27,8 @@ import { withFixes } from "./with-fixes.ts";
  */
 export function checkFile(source: SourceText, settings: CheckSettings): Promise<CheckReport> {
   checkOptions("checkFile", settings, checkSettingTable);
-  const isMeant = settings.role !== undefined && settings.kind === "script";
-  const target = isMeant || mentionsLnd(source.text) ? "lnd-file" : "other-file";
+  const isExplicitProbe = settings.role !== undefined && settings.kind === "script";
+  const target = isExplicitProbe || mentionsLnd(source.text) ? "lnd-file" : "other-file";
   return checkSource(source, settings, target);
 }
 
@@ -41,7 +41,7 @@ export async function checkSource(
   validateSettings(settings);
   const redactor = new Redactor();
   const { readFile, onRun } = settings;
-  const readAndLearn = (path: string) => {
+  const readAndCollectSecrets = (path: string) => {
     const text = readFile?.(path);
     if (text !== undefined) redactor.learn({ file: path, text });
     return text;
@@ -50,7 +50,7 @@ export async function checkSource(
     redactor.learn(source);
     onRun?.(commands.map((command) => redactor.redact(command)));
   };
-  const redacting = { ...settings, readFile: readAndLearn, onRun: announce };
+  const redacting = { ...settings, readFile: readAndCollectSecrets, onRun: announce };
   return redactReport(await createReport(source, redacting, target), source, redactor);
 }
 
@@ -65,7 +65,8 @@ async function createReport(
   const lintSettings = { contract, kind, role, timeoutMs, readFile, kubernetes, shell };
   const isAboutLnd = target !== "other-file";
   if (isBlank(source.text)) {
-    // Like any other file with nothing to check, it is skipped beside one that has something.
+    // Like any other file with nothing to check, a blank file is skipped if another file has
+    // something to check.
     const problems = [`${source.file} is empty or has only comments, so there is nothing to check`];
     return { ...empty, problems, isUnjudged: true, isEmpty: true };
   }

@@ -1,4 +1,4 @@
-import { judgeTogether } from "../findings/judge-deployment.ts";
+import { simulateJointDeployment } from "../findings/lint-deployment.ts";
 import { fileKindOf } from "../formats/file-kinds.ts";
 import type { CheckReport } from "../model/check-report.ts";
 import type { Deployment } from "../model/deployment/deployment.ts";
@@ -8,7 +8,7 @@ import { checkFile } from "./check-file.ts";
 import { type CheckSettings, getContract } from "./check-settings.ts";
 import { unlessAborted } from "./unless-aborted.ts";
 
-/** Finding fixes is slower than finding mistakes, so only this many files get them. */
+/** Computing fixes is much slower than linting, so only this many files get fixes. */
 const maxFilesWithFixes = 10;
 
 const hasFixes = ({ findings }: CheckReport) => findings.some(({ edits }) => edits !== undefined);
@@ -29,7 +29,7 @@ export async function checkFiles(
       ? undefined
       : await unlessAborted(
           settings.signal,
-          judgeTogether(deployments, { contract: getContract(settings), kubernetes }),
+          simulateJointDeployment(deployments, { contract: getContract(settings), kubernetes }),
         );
   const reports: CheckReport[] = [];
   for (const source of sources) {
@@ -44,12 +44,12 @@ export async function checkFiles(
 }
 
 /**
- * Downgrades "nothing to judge" to a notice if another file was judged. A project also has volumes
- * and script libraries.
+ * Downgrades "nothing to judge" to a notice if another file was checked. Projects often contain
+ * files without probes, such as volume manifests and script libraries.
  */
 function skipEmptyFiles(reports: readonly CheckReport[]): readonly CheckReport[] {
-  const isJudged = ({ isEmpty, isUnrelated }: CheckReport) => !(isEmpty || isUnrelated);
-  if (!reports.some(isJudged)) return reports;
+  const wasChecked = ({ isEmpty, isUnrelated }: CheckReport) => !(isEmpty || isUnrelated);
+  if (!reports.some(wasChecked)) return reports;
   return reports.map((report) => {
     // Something was piped in to be checked. If it is not about lnd, the command that produced it has probably failed.
     if (report.target === "-" && report.isUnrelated === true) {

@@ -2,38 +2,41 @@ import { rm } from "node:fs/promises";
 import type { Clock, Random } from "@leaderlab/clock";
 import { createRunFolder } from "@leaderlab/cluster/run-folder";
 import { type ProxyEngineName, proxyEngines } from "../formats/proxies/proxy-formats.ts";
-import type { ScenarioVerdict } from "../model/check-report.ts";
-import { isLeaderProxy } from "../model/deployment/lnd-pools.ts";
-import type { SourceText } from "../model/files/source-text.ts";
-import { judgeScenario } from "../play/proxies/judge-scenario.ts";
+import { evaluateScenario } from "../harness/proxies/evaluate-scenario.ts";
 import {
   type LabScenario,
   type LabScenarioName,
   labScenarioNames,
   labScenarios,
   validateScenarios,
-} from "../play/proxies/lab-scenarios.ts";
-import { inOrder } from "../play/proxies/leader-terms.ts";
-import { Observation } from "../play/proxies/observation.ts";
-import type { ProxyEndpoints } from "../play/proxies/proxy-endpoints.ts";
+} from "../harness/proxies/lab-scenarios.ts";
+import { inOrder } from "../harness/proxies/leader-terms.ts";
+import { Observation } from "../harness/proxies/observation.ts";
+import type { ProxyEndpoints } from "../harness/proxies/proxy-endpoints.ts";
 import {
   type NodeAddresses,
   type ProxyLab,
   type ProxyLabOptions,
   startProxyLab,
-} from "../play/proxies/proxy-lab.ts";
-import { ProxyProblem } from "../play/proxies/proxy-problem.ts";
-import { startLeaderProxyProcess } from "../play/proxies/start-leader-proxy.ts";
-import { startEngine } from "../play/proxies/start-proxy.ts";
-import { supervise } from "../play/proxies/supervise.ts";
-import { ConcurrencyLimit } from "../play/run/concurrency-limit.ts";
+} from "../harness/proxies/proxy-lab.ts";
+import { ProxyProblem } from "../harness/proxies/proxy-problem.ts";
+import { startLeaderProxyProcess } from "../harness/proxies/start-leader-proxy.ts";
+import { startEngine } from "../harness/proxies/start-proxy.ts";
+import { supervise } from "../harness/proxies/supervise.ts";
+import { ConcurrencyLimit } from "../harness/run/concurrency-limit.ts";
+import type { ScenarioVerdict } from "../model/check-report.ts";
+import { isLeaderProxy } from "../model/deployment/lnd-pools.ts";
+import type { SourceText } from "../model/files/source-text.ts";
 import { unlessAborted } from "./unless-aborted.ts";
 
 /** The proxy to put in front of a test cluster. */
 export type ProxyUnderTest =
   /** A proxy that is started on this machine with a copy of the user's configuration. */
   | { readonly kind: "config"; readonly engine: ProxyEngineName; readonly source: SourceText }
-  /** A proxy that the user has already started. The nodes listen on its backend addresses. */
+  /**
+   * A proxy that the user has already started. `entrances` are the endpoints that clients connect
+   * to, and `places` are its backend addresses, on which the nodes will listen.
+   */
   | {
       readonly kind: "running";
       readonly entrances: ProxyEndpoints;
@@ -75,9 +78,9 @@ const settleTimeoutMs = 10_000;
 
 /**
  * Puts a proxy in front of clusters of simulated lnd nodes on real sockets, triggers each kind of
- * failover, and judges what clients see. Scenarios run concurrently, each with its own cluster and
- * proxy, except against an already running proxy. The user's files are not modified. Rejects with a
- * ProxyProblem if the check cannot run.
+ * failover, and evaluates what clients see. Scenarios run concurrently, each with its own cluster
+ * and proxy, except against an already running proxy. The user's files are not modified. Rejects
+ * with a ProxyProblem if the check cannot run.
  */
 export async function checkProxy(
   options: CheckProxiesOptions & NamedProxy,
@@ -106,9 +109,9 @@ export async function checkProxies(
   const settled = await Promise.allSettled(
     scenarios.map((name) => limit.take(() => runScenario(name, proxies, options))),
   );
-  return settled.flatMap((one) => {
-    if (one.status === "rejected") throw one.reason as Error;
-    return one.value;
+  return settled.flatMap((item) => {
+    if (item.status === "rejected") throw item.reason as Error;
+    return item.value;
   });
 }
 
@@ -146,13 +149,13 @@ async function runScenario(
       for (const { proxy } of proxies) {
         endpoints.push(await startProxy(proxy, lab, { scenario, started }));
       }
-      await Promise.all(endpoints.map((one) => settle(one, clock)));
-      const seen = await observe(scenario, lab, endpoints, signal);
-      return seen.map((one, index) =>
-        judgeScenario(scenario, { lab, seen: one }, proxies[index]?.subject ?? ""),
+      await Promise.all(endpoints.map((item) => waitForLeaderRouting(item, clock)));
+      const observations = await observe(scenario, lab, endpoints, signal);
+      return observations.map((item, index) =>
+        evaluateScenario(scenario, { lab, observation: item }, proxies[index]?.subject ?? ""),
       );
     } finally {
-      for (const one of started.toReversed()) await one.stop();
+      for (const item of started.toReversed()) await item.stop();
     }
   } finally {
     await rm(folder, { recursive: true, force: true });
@@ -200,28 +203,28 @@ async function observe(
   signal: AbortSignal | undefined,
 ): Promise<readonly Observation[]> {
   const { clock } = lab;
-  const seen = endpoints.map((one) => new Observation(one, clock));
-  for (const one of seen) {
-    if (scenario.idleScale === undefined) one.start();
-    one.openStreams();
+  const observations = endpoints.map((item) => new Observation(item, clock));
+  for (const item of observations) {
+    if (scenario.idleScale === undefined) item.start();
+    item.openStreams();
   }
-  const played = clock.sleep(1000).then(() => scenario.run({ lab, seen }));
+  const running = clock.sleep(1000).then(() => scenario.run({ lab, observations }));
   try {
-    await unlessAborted(signal, played);
-    return seen;
+    await unlessAborted(signal, running);
+    return observations;
   } finally {
-    await Promise.all(seen.map((one) => one.stop()));
+    await Promise.all(observations.map((item) => item.stop()));
   }
 }
 
 /** Number of consecutive responses from the leader that show that a proxy has found it. */
-const steadyAnswers = 6;
+const requiredLeaderResponses = 6;
 
 /**
  * Waits for a proxy to find the leader, because HAProxy treats every server as up until its first
- * health check. A proxy that never finds it is judged anyway.
+ * health check. If the proxy never finds the leader, the scenario runs anyway.
  */
-async function settle(endpoints: ProxyEndpoints, clock: Clock): Promise<void> {
+async function waitForLeaderRouting(endpoints: ProxyEndpoints, clock: Clock): Promise<void> {
   if (endpoints.grpc === undefined && endpoints.rest === undefined) {
     throw new ProxyProblem("the proxy listens for neither gRPC nor REST");
   }
@@ -230,8 +233,8 @@ async function settle(endpoints: ProxyEndpoints, clock: Clock): Promise<void> {
   warmUp.start();
   const isSettled = () =>
     warmUp.protocols.every((protocol) => {
-      const last = inOrder(warmUp.answers, protocol).slice(-steadyAnswers);
-      return last.length === steadyAnswers && last.every(({ kind }) => kind === "leader");
+      const last = inOrder(warmUp.responses, protocol).slice(-requiredLeaderResponses);
+      return last.length === requiredLeaderResponses && last.every(({ kind }) => kind === "leader");
     });
   while (!isSettled() && clock.now() < untilMs) await clock.sleep(100);
   await warmUp.stop();

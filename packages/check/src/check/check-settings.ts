@@ -1,10 +1,10 @@
 import type { OptionTable } from "@leaderlab/options";
+import type { NodeAddresses } from "../harness/proxies/proxy-lab.ts";
+import type { RunSettings } from "../harness/run/run-settings.ts";
 import type { CheckContract } from "../model/check-report.ts";
-import type { JudgedObjects } from "../model/cluster/judged-cluster.ts";
+import type { EvaluatedObjects } from "../model/cluster/evaluated-cluster.ts";
 import type { ProbeRole } from "../model/deployment/probe.ts";
 import type { Shell } from "../model/file-kind.ts";
-import type { NodeAddresses } from "../play/proxies/proxy-lab.ts";
-import type { RunSettings } from "../play/run/run-settings.ts";
 
 /** Details of an already running proxy that its URL does not give. */
 export interface RunningProxySettings {
@@ -40,10 +40,13 @@ export interface CheckSettings extends RunSettings {
   readonly timeoutMs?: number;
   /** Reads another file of the same project, by its path relative to the checked file. */
   readFile?(path: string): string | undefined;
-  /** Runs probes in a real shell, and ignores their results in the virtual one. Default: false. */
+  /**
+   * Whether to run probes in a real shell on this machine and ignore their results in the virtual
+   * shell. Default: false.
+   */
   readonly isOnMachine?: boolean;
-  /** The clusters of all files that are checked together. Set by `checkFiles`. */
-  readonly together?: JudgedObjects;
+  /** The simulated clusters of all files that are checked together. `checkFiles` sets this. */
+  readonly together?: EvaluatedObjects;
   /** The Kubernetes version to simulate, such as `1.35`. Default: `1.34`. */
   readonly kubernetes?: string;
   /**
@@ -65,9 +68,9 @@ export interface CheckSettings extends RunSettings {
   /** The backend and gRPC addresses of an already running proxy. */
   readonly runningProxy?: RunningProxySettings;
   /** Called with a description of each command before it runs on this machine. */
-  onRun?(what: readonly string[]): void;
+  onRun?(commands: readonly string[]): void;
   /** Called with a short description of each step. */
-  onProgress?(doing: string): void;
+  onProgress?(step: string): void;
 }
 
 /** Returns the contract to check, or the default. */

@@ -1,8 +1,8 @@
 import { checkOptions } from "@leaderlab/options";
+import { getUrlPort } from "../harness/url-port.ts";
 import type { CheckReport } from "../model/check-report.ts";
 import type { ProbeRole } from "../model/deployment/probe.ts";
 import { redactText } from "../model/secrets/redactor.ts";
-import { getUrlPort } from "../play/url-port.ts";
 import { checkSource } from "./check-file.ts";
 import { type CheckSettings, checkSettingTable } from "./check-settings.ts";
 import { emptyResult } from "./run-results.ts";

@@ -1,10 +1,10 @@
-import { judgeDeployment } from "../findings/judge-deployment.ts";
+import { lintDeployment } from "../findings/lint-deployment.ts";
 import { fileKindOf, readsYaml } from "../formats/file-kinds.ts";
 import type { FileKind, Linted, LintSettings } from "../model/file-kind.ts";
 import { SourceError } from "../model/files/source-error.ts";
 import { assertSizeLimit, maxPlainChars } from "../model/files/source-limit.ts";
 import type { SourceText } from "../model/files/source-text.ts";
-import { judgeEmbedded } from "./judge-embedded.ts";
+import { lintEmbeddedFiles } from "./lint-embedded.ts";
 
 /** Options for `judgeFile` and `proposeFixes`. */
 export interface LintFileSettings extends LintSettings {
@@ -19,8 +19,8 @@ export interface LintedFile extends Linted {
 
 /**
  * Parses and lints a file without running anything on this machine. Rejects with a SourceError if
- * its format is unknown or it cannot be parsed. No findings only means a pass if `judged` is above
- * 0 and `unjudged` is empty.
+ * its format is unknown or it cannot be parsed. An empty list of findings is a pass only if
+ * `judged` is above 0 and `unjudged` is empty.
  *
  * @example
  * const { findings } = await judgeFile({ file: "probe.sh", text }, { contract: "serving" });
@@ -36,19 +36,19 @@ export async function judgeFile(
     );
   }
   if (!readsYaml(kind)) assertSizeLimit(source, maxPlainChars);
-  return { kind: kind.name, ...(await judgeAs(kind, source, settings)) };
+  return { kind: kind.name, ...(await lintAsKind(kind, source, settings)) };
 }
 
 /** Lints a file of a known format, including the files embedded in it. */
-async function judgeAs(
+async function lintAsKind(
   kind: FileKind,
   source: SourceText,
   settings: LintSettings,
 ): Promise<Linted> {
   const deployment = kind.read(source, settings);
-  const own = await judgeDeployment(deployment, settings);
+  const own = await lintDeployment(deployment, settings);
   if (!readsYaml(kind)) return own;
-  const inner = await judgeEmbedded(source, settings, deployment);
+  const inner = await lintEmbeddedFiles(source, settings, deployment);
   return {
     ...own,
     findings: [...own.findings, ...inner.findings],

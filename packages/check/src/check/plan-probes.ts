@@ -6,7 +6,7 @@ import type { LintedFile } from "./judge-file.ts";
 /** Which probes also run in a real shell on this machine. */
 export interface ProbePlan {
   readonly containers: readonly ProbedContainer[];
-  /** Why other probes do not. */
+  /** Why the other probes are not run there. */
   readonly notices: readonly Notice[];
 }
 
@@ -14,11 +14,13 @@ export interface ProbePlan {
 export type TargetKind = "command" | "lnd-file" | "other-file";
 
 /**
- * Decides which probes run in a real shell as well as in the virtual one.
+ * Decides which probes run in a real shell as well as in the virtual shell.
  *
- * - With `shells`, every probe does. Script files and init containers can do anything, so they also need `runsAnything`.
- * - With `runsAnything` alone, only probes that call a program which the virtual shell does not have.
- * - A script that never mentions lnd does not run: a folder may hold any number of unrelated ones.
+ * - With `shells`, every probe runs there. Script files and init containers can do anything, so
+ * they also need `runsAnything`.
+ * - With `runsAnything` alone, a probe runs there only if it calls a program that the virtual shell
+ * lacks.
+ * - A script that never mentions lnd is not run, because a folder may contain unrelated scripts.
  */
 export function planProbes(
   { kind, containers, unsimulated = [] }: LintedFile,
@@ -32,7 +34,7 @@ export function planProbes(
   if (kind === "dockerfile") return { containers: [], notices: [] };
   // A script that only calls the user's own program does not query lnd in the virtual shell, so it is not in `containers`.
   const needRealShell = unsimulated.filter(({ name }) =>
-    kind === "script" ? target !== "other-file" : containers.some((one) => one.name === name),
+    kind === "script" ? target !== "other-file" : containers.some((item) => item.name === name),
   );
   if (shells.length === 0 && !isOnMachine) {
     return { containers: runsAnything ? needRealShell : [], notices: [] };

@@ -25,9 +25,9 @@ export function redactReport(
   });
   return {
     ...report,
-    probes: report.probes.map((one) => ({ ...one, action: redactAction(one.action, redact) })),
+    probes: report.probes.map((item) => ({ ...item, action: redactAction(item.action, redact) })),
     findings: report.findings.map(redactFinding),
-    notices: report.notices.map((one) => ({ ...one, message: redact(one.message) })),
+    notices: report.notices.map((item) => ({ ...item, message: redact(item.message) })),
     tables: report.tables.map((table) => ({
       ...table,
       rows: table.rows.map((row) => ({

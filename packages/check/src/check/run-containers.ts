@@ -1,22 +1,22 @@
 import { durationsOf, timeoutFinding } from "../findings/probes/timeout-finding.ts";
+import { startHeldLab } from "../harness/lab/held-lab.ts";
+import { probeOverTime } from "../harness/over-time/index.ts";
+import { slownessOf } from "../harness/run/machine-speed.ts";
+import { ProbeProblem } from "../harness/run/run-settings.ts";
+import { truthTable } from "../harness/run/truth-table.ts";
 import type { ScenarioVerdict, TruthTable } from "../model/check-report.ts";
 import { breaks } from "../model/check-report.ts";
 import type { Probe, ProbedContainer } from "../model/deployment/probe.ts";
 import type { Finding, Notice } from "../model/finding.ts";
 import { actionWord } from "../model/format.ts";
-import { startHeldLab } from "../play/lab/held-lab.ts";
-import { probeOverTime } from "../play/over-time/index.ts";
-import { slownessOf } from "../play/run/machine-speed.ts";
-import { ProbeProblem } from "../play/run/run-settings.ts";
-import { truthTable } from "../play/run/truth-table.ts";
 import { type CheckSettings, getContract } from "./check-settings.ts";
 import { emptyResult, type RunResults } from "./run-results.ts";
 
-/** The most probes of one file that run on this machine. */
+/** The maximum number of probes per file that run on this machine. */
 const maxProbes = 50;
 
 /** The containers to run, and the results that linting already produced. */
-export interface PlayedContainers {
+export interface ContainerRunInput {
   readonly containers: readonly ProbedContainer[];
   /** The probes' results in the virtual shell. */
   readonly tables: readonly TruthTable[];
@@ -31,18 +31,19 @@ export interface PlayedContainers {
  * its truth tables. Rejects with the signal's reason when it aborts.
  */
 export async function runContainers(
-  { containers, tables: played, onMachine, guessed }: PlayedContainers,
+  { containers, tables: simulated, onMachine, guessed }: ContainerRunInput,
   settings: CheckSettings,
 ): Promise<RunResults> {
   const probes = containers.flatMap((container) => container.probes);
   if (probes.length === 0) return emptyResult;
   const real =
-    onMachine.length === 0 ? emptyResult : await runOnMachine(onMachine, played, settings);
+    onMachine.length === 0 ? emptyResult : await runOnMachine(onMachine, simulated, settings);
   const isReplaced = ({ probe }: TruthTable) =>
     guessed.includes(probe) && real.tables.some((table) => table.probe === probe);
-  const kept = played.filter((table) => !isReplaced(table));
+  const kept = simulated.filter((table) => !isReplaced(table));
   const tables = mergeTables(kept, real.tables);
-  // Nothing else shows that the user's own program queries lnd at all.
+  // If a probe relies on the user's own program and always passes, nothing shows that it queries
+  // lnd.
   const unproven = real.tables
     .filter((table) => guessed.includes(table.probe) && !table.rows.some(breaks))
     .filter(({ rows }) => rows.every(({ verdict }) => verdict === "yes"))
@@ -63,10 +64,10 @@ export async function runContainers(
  * verdict `mixed`.
  */
 function mergeTables(
-  played: readonly TruthTable[],
+  simulated: readonly TruthTable[],
   real: readonly TruthTable[],
 ): readonly TruthTable[] {
-  const both = played.map((table) => {
+  const both = simulated.map((table) => {
     const other = real.find(({ probe }) => probe === table.probe);
     if (other === undefined) return table;
     const rows = table.rows.map((row) => {
@@ -77,7 +78,10 @@ function mergeTables(
     });
     return { ...table, rows };
   });
-  return [...both, ...real.filter(({ probe }) => !played.some((table) => table.probe === probe))];
+  return [
+    ...both,
+    ...real.filter(({ probe }) => !simulated.some((table) => table.probe === probe)),
+  ];
 }
 
 /**
@@ -86,13 +90,13 @@ function mergeTables(
  */
 async function runOnMachine(
   containers: readonly ProbedContainer[],
-  played: readonly TruthTable[],
+  simulated: readonly TruthTable[],
   settings: CheckSettings,
 ): Promise<RunResults> {
-  const isPlayed = ({ name }: Probe) => played.some(({ probe }) => probe === name);
+  const wasSimulated = ({ name }: Probe) => simulated.some(({ probe }) => probe === name);
   const probes = containers
     .flatMap((container) => container.probes)
-    .filter((probe) => probe.action.kind === "exec" || !isPlayed(probe));
+    .filter((probe) => probe.action.kind === "exec" || !wasSimulated(probe));
   const tables: TruthTable[] = [];
   const findings: Finding[] = [];
   const problems: string[] = [];
@@ -136,10 +140,10 @@ async function runScenarios(
 ): Promise<readonly ScenarioVerdict[]> {
   const { signal, seed } = settings;
   const verdicts: ScenarioVerdict[] = [];
-  for (const { standbys, ...one } of containers) {
+  for (const { standbys, ...item } of containers) {
     if (standbys === "none") continue;
-    const restarting = one.probes.filter(({ role }) => role !== "readiness");
-    const container = standbys === "ready" ? { ...one, probes: restarting } : one;
+    const restarting = item.probes.filter(({ role }) => role !== "readiness");
+    const container = standbys === "ready" ? { ...item, probes: restarting } : item;
     if (container.probes.length === 0) continue;
     const isKnown = ({ name }: Probe) => tables.some(({ probe }) => probe === name);
     if (!container.probes.every(isKnown)) continue;

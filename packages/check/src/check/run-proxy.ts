@@ -1,12 +1,12 @@
 import { type ProxyEngineName, proxyEngines } from "../formats/proxies/proxy-formats.ts";
+import { type ProxyEndpoint, speaksTls } from "../harness/proxies/proxy-endpoints.ts";
+import type { NodeAddresses } from "../harness/proxies/proxy-lab.ts";
+import { ProxyProblem } from "../harness/proxies/proxy-problem.ts";
+import { getUrlPort } from "../harness/url-port.ts";
 import { type CheckReport, collectEvidence } from "../model/check-report.ts";
 import type { SourceText } from "../model/files/source-text.ts";
 import type { Notice } from "../model/finding.ts";
 import { redactText } from "../model/secrets/redactor.ts";
-import { type ProxyEndpoint, speaksTls } from "../play/proxies/proxy-endpoints.ts";
-import type { NodeAddresses } from "../play/proxies/proxy-lab.ts";
-import { ProxyProblem } from "../play/proxies/proxy-problem.ts";
-import { getUrlPort } from "../play/url-port.ts";
 import { checkProxy, type ProxyUnderTest } from "./check-proxy.ts";
 import type { CheckSettings } from "./check-settings.ts";
 import type { LintedFile } from "./judge-file.ts";

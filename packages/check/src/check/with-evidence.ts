@@ -5,8 +5,8 @@ import { formatPosition } from "../model/format.ts";
 import type { LintedFile } from "./judge-file.ts";
 
 /**
- * Records what a check exercised, and makes the report inconclusive if that is not enough for a pass: when nothing was
- * judged, or a part could not be. A report that fails anyway lists such parts as notices.
+ * Records what a check exercised. If nothing was checked, or a part could not be, a passing report
+ * becomes inconclusive. A report that fails anyway lists the unchecked parts as notices.
  */
 export function withEvidence(
   checked: CheckReport,
@@ -23,20 +23,20 @@ export function withEvidence(
     const problems = [explainNothingJudged(report.target, linted)];
     return { ...report, problems, isUnjudged: true, isEmpty: true };
   }
-  // Running a probe in a real shell, or starting the proxy, can settle what linting could not.
+  // Running a probe in a real shell, or starting the proxy, can decide what linting could not.
   const isSettled = ({ subject }: Unjudged) =>
     report.tables.some(({ probe }) => probe === subject) ||
     (kind in proxyFormats && report.scenarios.length > 0);
-  const open = unjudged.filter((part) => !isSettled(part));
-  if (open.length === 0) return report;
-  if (!holds) return { ...report, notices: [...report.notices, ...open] };
-  const problems = open.map(({ message, position }) =>
+  const undecided = unjudged.filter((part) => !isSettled(part));
+  if (undecided.length === 0) return report;
+  if (!holds) return { ...report, notices: [...report.notices, ...undecided] };
+  const problems = undecided.map(({ message, position }) =>
     position === undefined ? message : `${formatPosition(position)}: ${message}`,
   );
   return { ...report, problems, isUnjudged: true };
 }
 
-/** Says what a file lacks when no rule applies to anything in it. */
+/** Explains what a file lacks when no rule applies to anything in it. */
 export function explainNothingJudged(file: string, linted: LintedFile): string {
   const { kind, containers, unsimulated = [] } = linted;
   if (kind === "script" && containers.length > 0) {

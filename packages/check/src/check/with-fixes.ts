@@ -13,7 +13,7 @@ export async function withFixes(
   const { mended } = isFixable ? await proposeFixes(source, settings) : { mended: [] };
   return findings.map(({ edits: _unverified, ...finding }) => {
     const { rule, subject } = finding;
-    const edits = mended.find((one) => one.rule === rule && one.subject === subject)?.edits;
+    const edits = mended.find((item) => item.rule === rule && item.subject === subject)?.edits;
     return edits === undefined ? finding : { ...finding, edits };
   });
 }

@@ -3,12 +3,12 @@ import { createRealClock } from "@leaderlab/clock/real";
 import { checkOptions, type OptionTable } from "@leaderlab/options";
 import { validateSettings } from "../check/check-settings.ts";
 import { type CheckSettings, checkCommand, checkUrl } from "../check/index.ts";
+import { timeScenarios } from "../harness/over-time/index.ts";
+import type { RunLncli } from "../harness/run/run-settings.ts";
 import { type CheckContract, type CheckReport, heldStates } from "../model/check-report.ts";
 import { expectedOf } from "../model/deployment/expectations.ts";
 import type { ProbeRole } from "../model/deployment/probe.ts";
 import { expectedWord } from "../model/format.ts";
-import { timeScenarios } from "../play/over-time/index.ts";
-import type { RunLncli } from "../play/run/run-settings.ts";
 import { casesOf, type ReportCase } from "../report/report-case.ts";
 import { type Contract, ContractError, inconclusive } from "./contract.ts";
 
@@ -53,7 +53,7 @@ export function probeContract(options: ProbeContractOptions = {}): Contract<Prob
     run: async (subject: ProbeSubject) => {
       const report = await getReport(subject);
       assertNoProblems(report);
-      assertPassed(casesOf(report).filter((one) => includes(one.id)));
+      assertPassed(casesOf(report).filter((item) => includes(item.id)));
     },
   });
   const states = heldStates.filter((state) => expectedOf(role, state, contract) !== "either");

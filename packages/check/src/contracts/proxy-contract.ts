@@ -4,16 +4,16 @@ import { checkOptions, type OptionTable } from "@leaderlab/options";
 import { checkProxy, type ProxyUnderTest } from "../check/check-proxy.ts";
 import { fileKindOf } from "../formats/file-kinds.ts";
 import { proxyEngines } from "../formats/proxies/proxy-formats.ts";
-import type { ScenarioVerdict } from "../model/check-report.ts";
-import type { SourceText } from "../model/files/source-text.ts";
 import {
   type LabScenarioName,
   labScenarioNames,
   labScenarios,
   validateScenarios,
-} from "../play/proxies/lab-scenarios.ts";
-import type { ProxyEndpoints } from "../play/proxies/proxy-endpoints.ts";
-import type { NodeAddresses } from "../play/proxies/proxy-lab.ts";
+} from "../harness/proxies/lab-scenarios.ts";
+import type { ProxyEndpoints } from "../harness/proxies/proxy-endpoints.ts";
+import type { NodeAddresses } from "../harness/proxies/proxy-lab.ts";
+import type { ScenarioVerdict } from "../model/check-report.ts";
+import type { SourceText } from "../model/files/source-text.ts";
 import { type Contract, ContractError, inconclusive } from "./contract.ts";
 
 /**

@@ -1,16 +1,16 @@
+import type { NodePool } from "../harness/lab/simulated-node.ts";
+import {
+  type CheckRequest,
+  isSuccessReply,
+  passesWith,
+  sendCheck,
+  summarizeReply,
+} from "../harness/proxies/health-check.ts";
 import { lndStates } from "../model/check-report.ts";
 import { type HttpCheck, isGrpcPort } from "../model/deployment/proxied-pool.ts";
 import type { LintSettings } from "../model/file-kind.ts";
 import type { RuleId } from "../model/rule-id.ts";
-import type { PlayedNodes } from "../play/lab/played-node.ts";
-import {
-  type CheckRequest,
-  isAnswered,
-  passesWith,
-  sendCheck,
-  summarizeReply,
-} from "../play/proxies/play-check.ts";
-import type { BrokenRule } from "./broken-rule.ts";
+import type { RuleViolation } from "./rule-violation.ts";
 
 /**
  * A possible reason why lnd rejects a health check. It is confirmed by correcting the request and
@@ -29,11 +29,11 @@ const rejections: readonly Rejection[] = [
   {
     rule: "PROXY007",
     correct: (request) =>
-      request.transport === "tls" && !request.isToGrpc
+      request.transport === "tls" && !request.targetsGrpcPort
         ? undefined
-        : { ...request, transport: "tls", isToGrpc: false },
-    describe: ({ transport, isToGrpc }, reply) => {
-      if (isToGrpc) return "the check sends HTTP requests to lnd's gRPC port";
+        : { ...request, transport: "tls", targetsGrpcPort: false },
+    describe: ({ transport, targetsGrpcPort }, reply) => {
+      if (targetsGrpcPort) return "the check sends HTTP requests to lnd's gRPC port";
       return transport === "plain"
         ? `the check uses plain HTTP, and lnd returns ${reply}`
         : "the check trusts only public CAs, and lnd's certificate is self-signed";
@@ -69,8 +69,8 @@ const rejections: readonly Rejection[] = [
 export async function explainRejections(
   check: HttpCheck,
   port: number | undefined,
-  nodes: PlayedNodes,
-): Promise<{ readonly found: readonly BrokenRule[]; readonly accepted: CheckRequest }> {
+  nodes: NodePool,
+): Promise<{ readonly found: readonly RuleViolation[]; readonly accepted: CheckRequest }> {
   const serving = await nodes.node("SERVER_ACTIVE");
   const { transport = "tls", method, path, hasMacaroon, requestPosition: position } = check;
   let request: CheckRequest = {
@@ -78,13 +78,13 @@ export async function explainRejections(
     method: method.toUpperCase(),
     path,
     hasMacaroon,
-    isToGrpc: isGrpcPort(port),
+    targetsGrpcPort: isGrpcPort(port),
   };
   let reply = await sendCheck(request, serving);
-  const found: BrokenRule[] = [];
+  const found: RuleViolation[] = [];
   for (const { rule, correct, describe } of rejections) {
     const other = correct(request);
-    if (other === undefined || isAnswered(reply)) continue;
+    if (other === undefined || isSuccessReply(reply)) continue;
     const next = await sendCheck(other, serving);
     if (summarizeReply(next) === summarizeReply(reply)) continue;
     const message = `${describe(request, summarizeReply(reply))}: every server is down`;
@@ -101,8 +101,8 @@ export async function explainRejections(
 export async function explainStates(
   check: HttpCheck,
   request: CheckRequest,
-  { nodes, contract }: Pick<LintSettings, "contract"> & { readonly nodes: PlayedNodes },
-): Promise<readonly BrokenRule[]> {
+  { nodes, contract }: Pick<LintSettings, "contract"> & { readonly nodes: NodePool },
+): Promise<readonly RuleViolation[]> {
   const { position, bodies } = check;
   const passed: string[] = [];
   try {

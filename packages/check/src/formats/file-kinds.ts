@@ -13,7 +13,7 @@ import { lndConfKind } from "./manifests/lnd-conf/lnd-conf-kind.ts";
 import { systemdKind } from "./manifests/systemd/read-unit.ts";
 import { workflowKind } from "./manifests/workflows/read-workflow.ts";
 import { allProxyFormats, proxyKinds } from "./proxies/proxy-formats.ts";
-import { scriptKind, startsShell } from "./scripts/script-kind.ts";
+import { hasShellShebang, scriptKind } from "./scripts/script-kind.ts";
 
 /**
  * The supported file formats. Content detection tries them in this order, so specific formats come
@@ -52,7 +52,7 @@ export function fileKindOf(source: SourceText, name?: string): FileKind {
       throw new SourceError(`unknown kind "${name}"; the kinds are ${names}`);
     return named;
   }
-  if (startsShell(source.text)) return scriptKind;
+  if (hasShellShebang(source.text)) return scriptKind;
   const byName = kindsByName(source.file);
   const refusal = explainUnsupportedFile(source);
   const isDocument = byName === undefined && refusal !== undefined;

@@ -10,7 +10,10 @@ export { lndStates, type TrafficContract } from "@leaderlab/lnd-timing";
  */
 export type CheckContract = TrafficContract | "synced";
 
-/** lnd's own states, followed by the failure modes that a probe can encounter. */
+/**
+ * The states in which a simulated node can be held for a test: lnd's own states, followed by the
+ * failure modes that a probe can encounter.
+ */
 export const heldStates = [
   ...lndStates,
   "migrating",
@@ -93,7 +96,7 @@ export interface ScenarioVerdict {
   /** The probe or proxy under test. */
   readonly subject: string;
   readonly holds: boolean;
-  /** The requirements that were checked. */
+  /** The requirements that were checked, each with whether it was met. */
   readonly demands: readonly {
     readonly name: string;
     readonly holds: boolean;
@@ -156,9 +159,9 @@ export interface CheckReport {
   readonly problems: readonly string[];
   /** What was exercised. Absent when the target could not be read. */
   readonly evidence?: CheckEvidence;
-  /** Whether all problems are parts that were parsed but could not be judged. */
+  /** Whether every problem is about a part that was parsed but could not be evaluated. */
   readonly isUnjudged?: boolean;
-  /** Whether the file is blank, or mentions lnd but has no probe, proxy or election to judge. */
+  /** Whether the file is blank, or mentions lnd but has no probe, proxy or election to check. */
   readonly isEmpty?: boolean;
   /** Whether the file has nothing to do with lnd. Such a file is only counted. */
   readonly isUnrelated?: boolean;
@@ -168,8 +171,8 @@ export interface CheckReport {
 export type CheckOutcome = "holds" | "broken" | "could-not-run";
 
 /**
- * Returns a report's outcome. A failure takes precedence over parts that could not be judged, and a
- * file with nothing to judge never passes.
+ * Returns a report's outcome. A failure takes precedence over parts that could not be evaluated,
+ * and a file with nothing to check never passes.
  */
 export function outcomeOf(report: CheckReport): CheckOutcome {
   const isBroken =

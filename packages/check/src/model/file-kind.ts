@@ -1,5 +1,5 @@
 import type { CheckContract, ScenarioVerdict, Survival, TruthTable } from "./check-report.ts";
-import type { JudgedObjects } from "./cluster/judged-cluster.ts";
+import type { EvaluatedObjects } from "./cluster/evaluated-cluster.ts";
 import type { Deployment } from "./deployment/deployment.ts";
 import type { ProbedContainer, ProbeRole } from "./deployment/probe.ts";
 import type { SourceText } from "./files/source-text.ts";
@@ -14,7 +14,7 @@ export type Shell = (typeof shells)[number];
 /** Options for linting a file. */
 export interface LintSettings {
   readonly contract: CheckContract;
-  /** The shell that `/bin/sh` is where the probe runs. Default: whatever the image has. */
+  /** The shell that provides `/bin/sh` where the probe runs. Default: the image's shell. */
   readonly shell?: Shell | undefined;
   /**
    * The role of a script. Other formats state the role themselves. Default: `waiter` for a script
@@ -31,18 +31,23 @@ export interface LintSettings {
    */
   readonly readFile?: ((path: string) => string | undefined) | undefined;
   /** The clusters of all files that are checked together. Default: the file is checked alone. */
-  readonly together?: JudgedObjects | undefined;
+  readonly together?: EvaluatedObjects | undefined;
 }
 
 /** The results of linting a file. */
 export interface Linted {
   /** The containers and their probes. Empty for a proxy configuration. */
   readonly containers: readonly ProbedContainer[];
-  /** The probes that call a program which the virtual shell does not have. Only a real shell can tell what it does. */
+  /**
+   * The probes that call a program which the virtual shell lacks. Only a real shell can evaluate
+   * them.
+   */
   readonly unsimulated?: readonly ProbedContainer[];
   readonly findings: readonly Finding[];
   readonly notices: readonly Notice[];
-  /** Parts that could not be judged, each with the reason. Any entry makes a pass inconclusive. */
+  /**
+   * Parts that could not be evaluated, each with the reason. Any entry makes a pass inconclusive.
+   */
   readonly unjudged?: readonly Unjudged[];
   /**
    * Number of probes, backend pools and node configurations that the rules were applied to. Zero
@@ -61,10 +66,11 @@ export interface Linted {
   readonly nodes?: number | undefined;
 }
 
-/** A part of a file that cannot be judged without more information. */
+/** A part of a file that cannot be evaluated without more information. */
 export interface Unjudged extends Notice {
   /**
-   * The name of the probe, which a run in a real shell may still judge. Undefined for other parts.
+   * The name of the probe, if the part is a probe. Running it in a real shell may still give a
+   * result.
    */
   readonly subject?: string;
 }

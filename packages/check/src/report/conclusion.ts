@@ -66,11 +66,11 @@ function listFailures({ findings, tables, scenarios, problems }: CheckReport): r
  */
 function nextStep({ target, findings, tables, scenarios }: CheckReport): string {
   const errors = findings.filter(({ severity }) => severity === "error");
-  const isFixed = errors.some(
+  const isFixable = errors.some(
     ({ edits, position }) => edits !== undefined && position?.file === target,
   );
-  if (isFixed && target !== "-") {
-    return `Next: leaderlab fix ${shellWord(target)}`;
+  if (isFixable && target !== "-") {
+    return `Next: leaderlab fix ${quoteForShell(target)}`;
   }
   const [first] = errors;
   if (first !== undefined) return `Next: leaderlab explain ${first.rule}`;
@@ -102,7 +102,7 @@ export function count(number: number, what: string): string {
 }
 
 /** Quotes a word for a shell if it needs it. */
-export function shellWord(text: string): string {
+export function quoteForShell(text: string): string {
   if (/^[\w@%+=:,./-]+$/.test(text)) return text;
   return `'${shortText(text, 200).replaceAll("'", "'\\''")}'`;
 }

@@ -5,7 +5,7 @@ import type { ReportFormat } from "./report-format.ts";
 import { visibleText } from "./visible-text.ts";
 
 /** Formats reports as GitHub Actions annotations, followed by one log line per conclusion. */
-export const asGithub: ReportFormat = (reports) =>
+export const formatGithub: ReportFormat = (reports) =>
   reports
     .flatMap((report) => [
       ...casesOf(report).flatMap((item) => annotation(report, item)),

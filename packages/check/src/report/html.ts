@@ -11,7 +11,7 @@ import { html, lines, type Markup } from "./markup.ts";
 import { pageStyle } from "./page-style.ts";
 import { formatMeasure, isWithinLimit } from "./report-case.ts";
 import type { ReportContext, ReportFormat } from "./report-format.ts";
-import { excerptOf } from "./source-excerpt.ts";
+import { getExcerpt } from "./source-excerpt.ts";
 import { stateTable } from "./state-table.ts";
 import { swimlanes } from "./swimlanes.ts";
 
@@ -19,7 +19,7 @@ import { swimlanes } from "./swimlanes.ts";
  * Formats reports as a self-contained HTML page with SVG timelines, in light and dark themes. Its
  * Content Security Policy forbids scripts and network requests.
  */
-export const asHtml: ReportFormat = (reports, context) => {
+export const formatHtml: ReportFormat = (reports, context) => {
   const page = html`<!doctype html>
 <html lang="en">
 <head>
@@ -64,7 +64,7 @@ function renderFinding(finding: Finding, context: ReportContext): Markup {
   const { rule, severity, message, subject, advice, position } = finding;
   const location = position === undefined ? subject : formatPosition(position);
   const excerpt =
-    position === undefined ? undefined : excerptOf(context.sourceOf(position.file), position);
+    position === undefined ? undefined : getExcerpt(context.sourceOf(position.file), position);
   const shown =
     excerpt === undefined
       ? html``

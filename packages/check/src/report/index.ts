@@ -1,16 +1,16 @@
 import { type CheckReport, isSkipped } from "../model/check-report.ts";
 import { count } from "./conclusion.ts";
-import { asGithub } from "./github.ts";
-import { asHtml } from "./html.ts";
-import { asJson } from "./json.ts";
-import { asJunit } from "./junit.ts";
+import { formatGithub } from "./github.ts";
+import { formatHtml } from "./html.ts";
+import { formatJson } from "./json.ts";
+import { formatJunit } from "./junit.ts";
 import { withoutLogCommands } from "./log-commands.ts";
-import { asMarkdown } from "./markdown.ts";
+import { formatMarkdown } from "./markdown.ts";
 import { maskSources } from "./mask-sources.ts";
 import type { ReportContext, ReportFormat } from "./report-format.ts";
-import { asSarif } from "./sarif.ts";
-import { asTable } from "./table.ts";
-import { asTap } from "./tap.ts";
+import { formatSarif } from "./sarif.ts";
+import { formatTable } from "./table.ts";
+import { formatTap } from "./tap.ts";
 
 export { actionWord, expectedWord, spanWord } from "../model/format.ts";
 export { conclusionOf, exitCodes, overallOutcome } from "./conclusion.ts";
@@ -20,14 +20,14 @@ export { casesOf, type ReportCase } from "./report-case.ts";
 export type { ReportContext, ReportFormat } from "./report-format.ts";
 
 const formats = {
-  table: asTable,
-  json: asJson,
-  junit: asJunit,
-  tap: asTap,
-  github: asGithub,
-  sarif: asSarif,
-  markdown: asMarkdown,
-  html: asHtml,
+  table: formatTable,
+  json: formatJson,
+  junit: formatJunit,
+  tap: formatTap,
+  github: formatGithub,
+  sarif: formatSarif,
+  markdown: formatMarkdown,
+  html: formatHtml,
 } as const satisfies { readonly [name: string]: ReportFormat };
 
 /** The name of a report format. */

@@ -7,7 +7,7 @@ import type { ReportFormat } from "./report-format.ts";
 export const jsonSchemaVersion = 1;
 
 /** Formats reports as JSON, each with its outcome, conclusion and cases. */
-export const asJson: ReportFormat = (reports, { version }) => {
+export const formatJson: ReportFormat = (reports, { version }) => {
   const outcome = overallOutcome(reports);
   const document = {
     schemaVersion: jsonSchemaVersion,

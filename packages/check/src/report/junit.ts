@@ -8,7 +8,7 @@ import { visibleLines, visibleText } from "./visible-text.ts";
  * Formats reports as JUnit XML, with one suite per target. Notices become skipped tests, and
  * problems become errors.
  */
-export const asJunit: ReportFormat = (reports) => {
+export const formatJunit: ReportFormat = (reports) => {
   const suites = reports.map(renderSuite);
   const all = reports.flatMap(casesOf);
   return `${[

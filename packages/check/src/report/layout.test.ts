@@ -7,7 +7,7 @@ import type { Finding } from "../model/finding.ts";
 import { actionWord, combineRuns, formatExitCodes } from "../model/format.ts";
 import { assertRows } from "../testing/assert-rows.ts";
 import { onLine } from "../testing/source-ranges.ts";
-import { conclusionOf, overallOutcome, shellWord } from "./conclusion.ts";
+import { conclusionOf, overallOutcome, quoteForShell } from "./conclusion.ts";
 import { casesOf, formatReports, type ReportFormatName } from "./index.ts";
 import { shortText, visibleText } from "./visible-text.ts";
 
@@ -375,7 +375,7 @@ test("texts for people are cut, quoted and escaped where they need to be", async
     ],
   );
   assert.deepEqual(
-    [overallOutcome([]), shellWord("it's"), shortText("abc", 3)],
+    [overallOutcome([]), quoteForShell("it's"), shortText("abc", 3)],
     ["could-not-run", "'it'\\''s'", "abc"],
   );
   assert.equal(visibleText("\x01\u061c"), "\\x01\\u061c");

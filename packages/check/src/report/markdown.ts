@@ -7,7 +7,7 @@ import { stateTable } from "./state-table.ts";
 import { visibleText } from "./visible-text.ts";
 
 /** Formats reports as GitHub Markdown, for a pull request comment or a job summary. */
-export const asMarkdown: ReportFormat = (reports) =>
+export const formatMarkdown: ReportFormat = (reports) =>
   `${reports.map((report) => renderReport(report).join("\n\n")).join("\n\n")}\n`;
 
 function renderReport(report: CheckReport): readonly string[] {

@@ -64,7 +64,7 @@ export function casesOf(report: CheckReport): readonly ReportCase[] {
   ]);
 }
 
-/** A case for each finding, and one for each subject that breaks no rule. */
+/** Returns a case for each finding, and a passing case for each subject without findings. */
 function ruleCases({ target, probes, findings, tables }: CheckReport): readonly ReportCase[] {
   const subjectsWithFindings = new Set(findings.map(({ subject }) => subject));
   const subjects = probes.length > 0 ? probes.map(({ name }) => name) : [target];
@@ -124,7 +124,10 @@ function stateCase(
   };
 }
 
-/** A case for each requirement and for each measure with a limit; one for the scenario if it has neither. */
+/**
+ * Returns a case for each requirement and each measure with a limit. If those do not show the
+ * scenario's outcome, a case for the scenario itself is added.
+ */
 function scenarioCases(verdict: ScenarioVerdict): readonly ReportCase[] {
   const { scenario, subject, holds, demands, measures } = verdict;
   const group = `${subject}: ${scenario}`;

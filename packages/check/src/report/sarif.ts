@@ -5,7 +5,7 @@ import type { Finding, Position } from "../model/finding.ts";
 import { exitCodes, overallOutcome } from "./conclusion.ts";
 import { casesOf, type ReportCase } from "./report-case.ts";
 import type { ReportContext, ReportFormat } from "./report-format.ts";
-import { excerptOf } from "./source-excerpt.ts";
+import { getExcerpt } from "./source-excerpt.ts";
 import { visibleText } from "./visible-text.ts";
 
 /**
@@ -28,7 +28,7 @@ type ResultRule = RuleId | keyof typeof runRules;
  * Formats reports as one SARIF 2.1.0 run, for code scanning. Findings and failed states and
  * scenarios become results, and notices become notifications.
  */
-export const asSarif: ReportFormat = (reports, context) => {
+export const formatSarif: ReportFormat = (reports, context) => {
   const rules = rulesUsed(reports);
   const outcome = overallOutcome(reports);
   const log: Log = {
@@ -128,7 +128,7 @@ function toLocation(
 ): Location {
   const logicalLocations = [{ fullyQualifiedName: subject }];
   if (position === undefined) return { logicalLocations };
-  const excerpt = excerptOf(context.sourceOf(position.file), position);
+  const excerpt = getExcerpt(context.sourceOf(position.file), position);
   const region = toRegion(position);
   return {
     logicalLocations,

@@ -1,6 +1,6 @@
 import type { Measure, ScenarioVerdict } from "../model/check-report.ts";
-import { columns, type Paint } from "./paint.ts";
 import { formatAmount, formatMeasure, isWithinLimit } from "./report-case.ts";
+import { columns, type Style } from "./style.ts";
 import { visibleText } from "./visible-text.ts";
 
 /** A wider table is rendered as a list instead. */
@@ -11,70 +11,73 @@ const maxTableWidth = 130;
  */
 export function scenarioTables(
   scenarios: readonly ScenarioVerdict[],
-  paint: Paint,
+  style: Style,
 ): readonly string[] {
   const subjects = [...new Set(scenarios.map(({ subject }) => subject))];
   return subjects.map((subject) => {
     const own = scenarios.filter((item) => item.subject === subject);
-    const table = asTable(own, paint);
+    const table = renderTable(own, style);
     const width = Math.max(...table.map((line) => [...line].length));
-    const body = width <= maxTableWidth ? table : own.flatMap((item) => asList(item, paint));
-    return [`${visibleText(subject)}, over time`, ...body, ...renderFailures(own, paint)].join(
+    const body = width <= maxTableWidth ? table : own.flatMap((item) => renderList(item, style));
+    return [`${visibleText(subject)}, over time`, ...body, ...renderFailures(own, style)].join(
       "\n",
     );
   });
 }
 
 const hasLimit = ({ limit }: Measure) => limit !== undefined;
-const renderMark = (isMet: boolean, paint: Paint) => (isMet ? paint.good("✓") : paint.bad("✗"));
+const renderMark = (isMet: boolean, style: Style) => (isMet ? style.good("✓") : style.bad("✗"));
 
-function asTable(scenarios: readonly ScenarioVerdict[], paint: Paint): readonly string[] {
+function renderTable(scenarios: readonly ScenarioVerdict[], style: Style): readonly string[] {
   const measures = scenarios.flatMap((item) => item.measures.filter(hasLimit));
   const names = [...new Set(measures.map(({ name }) => name))];
   const head = ["", "scenario", ...names.map(visibleText)];
   const rows = scenarios.map((item) => [
-    renderMark(item.holds, paint),
+    renderMark(item.holds, style),
     visibleText(item.scenario),
     ...names.map((name) =>
       renderCell(
         item.measures.find((measure) => measure.name === name),
-        paint,
+        style,
       ),
     ),
   ]);
   const [first = "", ...rest] = columns([head, ...rows]);
-  return [paint.dim(first), ...rest];
+  return [style.dim(first), ...rest];
 }
 
-function renderCell(measure: Measure | undefined, paint: Paint): string {
+function renderCell(measure: Measure | undefined, style: Style): string {
   if (measure?.limit === undefined) return "";
   const limitText = formatAmount({ ...measure, value: measure.limit });
-  if (!isWithinLimit(measure)) return paint.bad(`${formatAmount(measure)} > ${limitText}`);
-  return `${formatAmount(measure)} ${paint.dim(`≤ ${limitText}`)}`;
+  if (!isWithinLimit(measure)) return style.bad(`${formatAmount(measure)} > ${limitText}`);
+  return `${formatAmount(measure)} ${style.dim(`≤ ${limitText}`)}`;
 }
 
-function asList({ scenario, holds, measures }: ScenarioVerdict, paint: Paint): readonly string[] {
+function renderList(
+  { scenario, holds, measures }: ScenarioVerdict,
+  style: Style,
+): readonly string[] {
   return [
-    `${renderMark(holds, paint)} ${visibleText(scenario)}`,
+    `${renderMark(holds, style)} ${visibleText(scenario)}`,
     ...measures.filter(hasLimit).map((measure) => {
       const text = visibleText(formatMeasure(measure));
-      return `    ${isWithinLimit(measure) ? paint.dim(text) : paint.bad(text)}`;
+      return `    ${isWithinLimit(measure) ? style.dim(text) : style.bad(text)}`;
     }),
   ];
 }
 
 /** Lists each failed requirement once, with the scenarios in which it failed. */
-function renderFailures(scenarios: readonly ScenarioVerdict[], paint: Paint): readonly string[] {
+function renderFailures(scenarios: readonly ScenarioVerdict[], style: Style): readonly string[] {
   const seenIn = new Map<string, string[]>();
   for (const { scenario, demands } of scenarios) {
     for (const { name, detail } of demands.filter(({ holds }) => !holds)) {
-      const text = `${visibleText(detail)} ${paint.dim(`(required: ${visibleText(name)})`)}`;
+      const text = `${visibleText(detail)} ${style.dim(`(required: ${visibleText(name)})`)}`;
       seenIn.set(text, [...(seenIn.get(text) ?? []), visibleText(scenario)]);
     }
   }
   const describeScenarios = (names: readonly string[]) =>
     names.length > 1 && names.length === scenarios.length ? "everywhere" : names.join(", ");
   return [...seenIn].map(
-    ([text, names]) => `  ${paint.bad("✗")} ${describeScenarios(names)}: ${text}`,
+    ([text, names]) => `  ${style.bad("✗")} ${describeScenarios(names)}: ${text}`,
   );
 }

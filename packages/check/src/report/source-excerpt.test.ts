@@ -1,6 +1,6 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { excerptOf } from "./source-excerpt.ts";
+import { getExcerpt } from "./source-excerpt.ts";
 
 const at = (column: number, endColumn: number, endLine = 2) => ({
   file: "f",
@@ -21,13 +21,13 @@ test("a long line is cut to 120 characters around the marked text", () => {
     [200, 0, `…${dots(115)}State`],
   ] as const;
   for (const [before, after, text] of cases) {
-    const excerpt = excerptOf(`\n${dots(before)}State${dots(after)}`, at(before + 1, before + 6));
+    const excerpt = getExcerpt(`\n${dots(before)}State${dots(after)}`, at(before + 1, before + 6));
     assert.deepEqual(excerpt, { line: 2, text, at: text.indexOf("State"), length: 5 });
   }
 });
 
 test("the mark covers at least one character, and at most the rest of its line", () => {
-  assert.equal(excerptOf("a\r\nabcd\r\ne", at(2, 2))?.length, 1);
-  assert.equal(excerptOf("a\r\nabcd\r\ne", at(2, 1, 3))?.length, 3);
-  assert.equal(excerptOf("a", at(1, 2)), undefined);
+  assert.equal(getExcerpt("a\r\nabcd\r\ne", at(2, 2))?.length, 1);
+  assert.equal(getExcerpt("a\r\nabcd\r\ne", at(2, 1, 3))?.length, 3);
+  assert.equal(getExcerpt("a", at(1, 2)), undefined);
 });

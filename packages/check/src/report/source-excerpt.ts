@@ -15,7 +15,7 @@ const maxColumns = 120;
 const leadingColumns = 30;
 
 /** Returns the line on which a position starts, or undefined if the text has no such line. */
-export function excerptOf(
+export function getExcerpt(
   source: string | undefined,
   position: Position,
 ): SourceExcerpt | undefined {

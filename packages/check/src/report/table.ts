@@ -8,77 +8,77 @@ import {
 import type { Finding } from "../model/finding.ts";
 import { formatPosition } from "../model/format.ts";
 import { conclusionOf, count, overallOutcome } from "./conclusion.ts";
-import { columns, createPaint, type Paint } from "./paint.ts";
 import type { ReportContext, ReportFormat } from "./report-format.ts";
 import { scenarioTables } from "./scenario-tables.ts";
-import { excerptOf } from "./source-excerpt.ts";
+import { getExcerpt } from "./source-excerpt.ts";
 import { stateTable } from "./state-table.ts";
+import { columns, createStyle, type Style } from "./style.ts";
 import { shortText, visibleText } from "./visible-text.ts";
 
 /**
  * Formats reports for a terminal: findings with source excerpts, truth tables, scenarios and a
  * one-line conclusion.
  */
-export const asTable: ReportFormat = (reports, context) => {
-  const paint = createPaint(context.hasColor);
+export const formatTable: ReportFormat = (reports, context) => {
+  const style = createStyle(context.hasColor);
   const related = reports.filter((report) => report.isUnrelated !== true);
-  const parts = related.map((report) => renderReport(report, context, paint));
+  const parts = related.map((report) => renderReport(report, context, style));
   const counted = related.filter((report) => !isSkipped(report));
-  if (related.length > 1 && counted.length > 0) parts.push(renderSummary(counted, paint));
+  if (related.length > 1 && counted.length > 0) parts.push(renderSummary(counted, style));
   const others = reports.length - related.length;
   if (others > 0) {
     parts.push(
-      paint.dim(`${count(others, "file")} ${others === 1 ? "has" : "have"} nothing to do with lnd`),
+      style.dim(`${count(others, "file")} ${others === 1 ? "has" : "have"} nothing to do with lnd`),
     );
   }
   return `${parts.join("\n\n")}\n`;
 };
 
-function renderReport(report: CheckReport, context: ReportContext, paint: Paint): string {
+function renderReport(report: CheckReport, context: ReportContext, style: Style): string {
   const { findings, tables, scenarios, problems, survivals = [] } = report;
   const sections = [
-    paint.bold(shortText(report.target, 200)),
-    ...survivals.map((survival) => survivalLines(survival, paint).join("\n")),
-    ...findings.map((finding) => findingLines(finding, context, paint).join("\n")),
-    ...tables.map((table) => tableLines(table, report, paint).join("\n")),
-    ...scenarioTables(scenarios, paint),
-    ...noticeLines(report, paint),
+    style.bold(shortText(report.target, 200)),
+    ...survivals.map((survival) => survivalLines(survival, style).join("\n")),
+    ...findings.map((finding) => findingLines(finding, context, style).join("\n")),
+    ...tables.map((table) => tableLines(table, report, style).join("\n")),
+    ...scenarioTables(scenarios, style),
+    ...noticeLines(report, style),
     // The conclusion already shows the first problem, unless the outcome is `broken`.
     ...problems
       .slice(outcomeOf(report) === "broken" ? 0 : 1)
-      .map((problem) => paint.bad(`${problemLabel(report)}: ${visibleText(problem)}`)),
-    conclusionLine(report, paint),
+      .map((problem) => style.bad(`${problemLabel(report)}: ${visibleText(problem)}`)),
+    conclusionLine(report, style),
   ];
   return sections.join("\n\n");
 }
 
-function conclusionLine(report: CheckReport, paint: Paint): string {
+function conclusionLine(report: CheckReport, style: Style): string {
   const conclusion = conclusionOf(report);
-  if (isSkipped(report)) return paint.dim(`– ${conclusion}`);
+  if (isSkipped(report)) return style.dim(`– ${conclusion}`);
   return outcomeOf(report) === "holds"
-    ? paint.good(`✓ ${conclusion}`)
-    : paint.bad(`✗ ${conclusion}`);
+    ? style.good(`✓ ${conclusion}`)
+    : style.bad(`✗ ${conclusion}`);
 }
 
 /** Renders all notices as one paragraph. */
-function noticeLines({ notices }: CheckReport, paint: Paint): readonly string[] {
+function noticeLines({ notices }: CheckReport, style: Style): readonly string[] {
   const lines = notices.map(({ message, position }) => {
     const location = position === undefined ? "" : `${visibleText(formatPosition(position))}: `;
-    return paint.dim(`${location}not checked: ${visibleText(message)}`);
+    return style.dim(`${location}not checked: ${visibleText(message)}`);
   });
   return lines.length === 0 ? [] : [lines.join("\n")];
 }
 
-function renderSummary(reports: readonly CheckReport[], paint: Paint): string {
+function renderSummary(reports: readonly CheckReport[], style: Style): string {
   const bad = reports.filter((report) => outcomeOf(report) !== "holds").length;
-  if (overallOutcome(reports) === "holds") return paint.good(`✓ All ${reports.length} hold.`);
-  return paint.bad(`✗ ${bad} of ${count(reports.length, "target")} failed.`);
+  if (overallOutcome(reports) === "holds") return style.good(`✓ All ${reports.length} hold.`);
+  return style.bad(`✗ ${bad} of ${count(reports.length, "target")} failed.`);
 }
 
 /** Renders whether a cluster survives a failover, a rollout and a drain. */
-function survivalLines({ subject, answers }: Survival, paint: Paint): readonly string[] {
+function survivalLines({ subject, answers }: Survival, style: Style): readonly string[] {
   const rows = answers.map(({ question, holds, detail }) => [
-    holds ? paint.good("✓") : paint.bad("✗"),
+    holds ? style.good("✓") : style.bad("✗"),
     `a ${question}`,
     visibleText(detail),
   ]);
@@ -89,41 +89,44 @@ function problemLabel({ isUnjudged }: CheckReport): string {
   return isUnjudged === true ? "Not judged" : "Could not run";
 }
 
-function findingLines(finding: Finding, context: ReportContext, paint: Paint): readonly string[] {
+function findingLines(finding: Finding, context: ReportContext, style: Style): readonly string[] {
   const { rule, severity, message, subject, advice, position } = finding;
-  const tone = { error: paint.bad, warning: paint.warn, note: paint.dim }[severity];
+  const tone = { error: style.bad, warning: style.warn, note: style.dim }[severity];
   const location = visibleText(position === undefined ? subject : formatPosition(position));
   const excerpt =
-    position === undefined ? undefined : excerptOf(context.sourceOf(position.file), position);
+    position === undefined ? undefined : getExcerpt(context.sourceOf(position.file), position);
   const lines = [`${location}: ${tone(`${severity} ${rule}`)}: ${visibleText(message)}`];
   if (excerpt !== undefined) {
     const gutter = String(excerpt.line);
     const plain = excerpt.text.replaceAll("\t", " ");
     lines.push(
-      `  ${paint.dim(`${gutter} |`)} ${visibleText(plain)}`,
-      `  ${paint.dim(`${" ".repeat(gutter.length)} |`)} ${caretUnder(plain, excerpt.at, excerpt.length, tone)}`,
+      `  ${style.dim(`${gutter} |`)} ${visibleText(plain)}`,
+      `  ${style.dim(`${" ".repeat(gutter.length)} |`)} ${caretUnder(plain, excerpt.at, excerpt.length, tone)}`,
     );
   }
   if (position !== undefined) lines.push(`  in ${visibleText(subject)}`);
-  if (advice !== "") lines.push(`  ${paint.bold("do:")} ${visibleText(advice)}`);
+  if (advice !== "") lines.push(`  ${style.bold("do:")} ${visibleText(advice)}`);
   return lines;
 }
 
-/** Carets under part of a printed line, where an escape can be wider than the character it replaces. */
-function caretUnder(text: string, at: number, length: number, tone: Paint["bad"]): string {
+/**
+ * Returns the carets that underline part of a printed line. They allow for escapes, which are wider
+ * than the characters they replace.
+ */
+function caretUnder(text: string, at: number, length: number, tone: Style["bad"]): string {
   const displayWidth = (part: string) => [...visibleText(part)].length;
   const carets = Math.max(1, displayWidth(text.slice(at, at + length)));
   return " ".repeat(displayWidth(text.slice(0, at))) + tone("^".repeat(carets));
 }
 
-function tableLines(table: TruthTable, { contract }: CheckReport, paint: Paint): readonly string[] {
+function tableLines(table: TruthTable, { contract }: CheckReport, style: Style): readonly string[] {
   const { head, rows } = stateTable(table, contract);
   const cells = rows.map(({ isBroken, state, verdict, others, runs }) => [
-    isBroken ? paint.bad("✗") : paint.good("✓"),
+    isBroken ? style.bad("✗") : style.good("✓"),
     state,
-    isBroken ? paint.bad(verdict) : verdict,
+    isBroken ? style.bad(verdict) : verdict,
     ...others,
-    paint.dim(shortText((runs.find(({ output }) => output !== "")?.output ?? "").trim(), 60)),
+    style.dim(shortText((runs.find(({ output }) => output !== "")?.output ?? "").trim(), 60)),
   ]);
   const [first = "", ...rest] = columns([["", ...head, ""], ...cells]);
   const differing = table.rows.flatMap(({ state, verdict, runs }) =>
@@ -133,5 +136,5 @@ function tableLines(table: TruthTable, { contract }: CheckReport, paint: Paint):
         ]
       : [],
   );
-  return [`${visibleText(table.probe)}, as ${table.role}`, paint.dim(first), ...rest, ...differing];
+  return [`${visibleText(table.probe)}, as ${table.role}`, style.dim(first), ...rest, ...differing];
 }

@@ -9,7 +9,7 @@ import { visibleText } from "./visible-text.ts";
  * Formats reports as TAP 14, with one subtest per target, one test point per case, and YAML
  * diagnostics.
  */
-export const asTap: ReportFormat = (reports) => {
+export const formatTap: ReportFormat = (reports) => {
   const lines = ["TAP version 14"];
   for (const [index, report] of reports.entries()) {
     const cases = casesOf(report);

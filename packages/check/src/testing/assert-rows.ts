@@ -2,16 +2,16 @@ import assert from "node:assert/strict";
 
 /** Checks a table of inputs and expected results. A failure lists every row that differs. */
 export async function assertRows<Input>(
-  resultOf: (input: Input) => unknown,
+  compute: (input: Input) => unknown,
   rows: readonly (readonly [input: NoInfer<Input>, expected: unknown])[],
 ): Promise<void> {
   const problems: string[] = [];
   for (const [input, expected] of rows) {
-    const actual = await resultOf(input);
+    const actual = await compute(input);
     try {
       assert.deepEqual(actual, expected);
     } catch {
-      const [given, got, wanted] = [input, actual, expected].map((one) => JSON.stringify(one));
+      const [given, got, wanted] = [input, actual, expected].map((item) => JSON.stringify(item));
       problems.push(`${given}\n  actual:   ${got}\n  expected: ${wanted}`);
     }
   }

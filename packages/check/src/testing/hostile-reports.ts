@@ -36,14 +36,16 @@ export const hostileText: fc.Arbitrary<string> = fc
 export const hostileReports: fc.Arbitrary<readonly CheckReport[]> = fc.array(
   fc
     .tuple(hostileText, hostileText, hostileText, hostileText, fc.boolean())
-    .map(([name, text, said, target, isProblem]) => spoiled(name, text, said, target, isProblem)),
+    .map(([name, text, output, target, isProblem]) =>
+      createHostileReport(name, text, output, target, isProblem),
+    ),
   { minLength: 1, maxLength: 2 },
 );
 
-function spoiled(
+function createHostileReport(
   name: string,
   text: string,
-  said: string,
+  output: string,
   target: string,
   isProblem: boolean,
 ): CheckReport {
@@ -57,7 +59,7 @@ function spoiled(
       ...finding,
       subject: name,
       message: text,
-      advice: said,
+      advice: output,
       position,
       edits: [{ position, text }],
     })),
@@ -67,15 +69,15 @@ function spoiled(
       role,
       rows: rows.map((row) => ({
         ...row,
-        runs: row.runs.map((run) => ({ ...run, variant: text, output: said })),
+        runs: row.runs.map((run) => ({ ...run, variant: text, output: output })),
       })),
     })),
     scenarios: scenarios.map((scenario) => ({
       ...scenario,
       scenario: text,
       subject: name,
-      demands: [{ name: said, holds: false, detail: text }],
-      lanes: [{ name, segments: [{ fromMs: 0, toMs: 10, label: said, tone: "bad" as const }] }],
+      demands: [{ name: output, holds: false, detail: text }],
+      lanes: [{ name, segments: [{ fromMs: 0, toMs: 10, label: output, tone: "bad" as const }] }],
     })),
     problems: isProblem ? [text] : [],
   };

@@ -10,7 +10,7 @@ export function poolFacts(format: Pick<ProxyFormat, "read">, text: string, file 
   return {
     pool,
     servers: servers.map(({ host, port }) => `${host}:${port}`).join(" "),
-    check: checkOf(pool),
+    check: describeCheck(pool),
     checkedAt: textIn(text, pool.check.position),
     limits: idleLimits
       .map(
@@ -22,7 +22,7 @@ export function poolFacts(format: Pick<ProxyFormat, "read">, text: string, file 
 }
 
 /** Describes a health check, such as `GET /v1/state tls :8080 macaroon /REGEX/ !TEXT`. */
-function checkOf({ check }: ProxiedPool): string {
+function describeCheck({ check }: ProxiedPool): string {
   const port = "port" in check ? [`:${check.port}`] : [];
   if (check.kind !== "http") return [check.kind, ...port].join(" ");
   const { method, path, transport, hasMacaroon, bodies, acceptsStatus } = check;

@@ -1,8 +1,8 @@
+import type { HttpReply, HttpRequest, SimulatedNode } from "../harness/lab/simulated-node.ts";
 import type { HeldState } from "../model/check-report.ts";
-import type { HttpReply, HttpRequest, PlayedNode } from "../play/lab/played-node.ts";
 
 /** A node with fixed responses that records its calls. */
-export interface StubNode extends PlayedNode {
+export interface StubNode extends SimulatedNode {
   readonly requests: HttpRequest[];
   readonly commands: (readonly string[])[];
 }
@@ -12,12 +12,15 @@ export function stubNode(state: HeldState = "SERVER_ACTIVE", reply?: HttpReply):
   const isUp = state !== "nothing-listening";
   const requests: HttpRequest[] = [];
   const commands: (readonly string[])[] = [];
-  const bytesOf = (text: string) => new TextEncoder().encode(text);
+  const toBytes = (text: string) => new TextEncoder().encode(text);
   return {
-    ...{ state, requests, commands, ports: { rest: 8080, rpc: 10_009 } },
+    state,
+    requests,
+    commands,
+    ports: { rest: 8080, rpc: 10_009 },
     files: new Map([
-      ["/root/.lnd/tls.cert", bytesOf("CERT")],
-      ["/root/.lnd/data/admin.macaroon", bytesOf("\x02m")],
+      ["/root/.lnd/tls.cert", toBytes("CERT")],
+      ["/root/.lnd/data/admin.macaroon", toBytes("\x02m")],
     ]),
     connects: (port) =>
       isUp && (port === 8080 || port === 10_009 || (port === 9735 && state === "SERVER_ACTIVE")),

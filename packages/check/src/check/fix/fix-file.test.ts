@@ -1,7 +1,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { PlayedProbe, playedStates } from "../../findings/probes/played-probe.ts";
-import { rewritesOf } from "../../findings/probes/rewrites.ts";
+import { evaluatedStates, ProbeResults } from "../../findings/probes/probe-results.ts";
+import { proposeProbeRewrites } from "../../findings/probes/rewrites.ts";
 import { readManifest } from "../../formats/manifests/kubernetes/read-manifest.ts";
 import { readScriptFile } from "../../formats/scripts/read-script-file.ts";
 import { expectedOf } from "../../model/deployment/expectations.ts";
@@ -51,8 +51,8 @@ test("the guide's probe, once fixed, gives the result that the contract expects 
     const { text } = await proposeFixes(source, { contract });
     const read = readManifest({ ...source, text }).containers[0]?.probes[0];
     assert.ok(read !== undefined);
-    const probe = await PlayedProbe.play(read, { contract });
-    for (const state of playedStates) {
+    const probe = await ProbeResults.collect(read, { contract });
+    for (const state of evaluatedStates) {
       assert.equal(probe.verdict(state), expectedOf("readiness", state, contract), state);
     }
     assert.doesNotMatch(text, /pipefail|curl|jq/);
@@ -102,7 +102,7 @@ test("a script is rewritten to query lnd with the same client, unless it does so
       { file: "f", text },
       { role: /^(while|until)/.test(text) ? "waiter" : "readiness" },
     );
-    const [{ candidates, obstacle } = assert.fail()] = await rewritesOf(deployment, {
+    const [{ candidates, obstacle } = assert.fail()] = await proposeProbeRewrites(deployment, {
       contract: "serving",
     });
     return [

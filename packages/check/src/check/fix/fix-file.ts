@@ -1,5 +1,5 @@
 import { diffLines } from "diff";
-import { rewritesOf } from "../../findings/probes/rewrites.ts";
+import { proposeProbeRewrites } from "../../findings/probes/rewrites.ts";
 import { fileKindOf } from "../../formats/file-kinds.ts";
 import { breaks, type CheckEvidence, collectEvidence } from "../../model/check-report.ts";
 import type { Rewrite, Unjudged } from "../../model/file-kind.ts";
@@ -26,22 +26,27 @@ export interface FixedFile {
   readonly text: string;
   /** A unified diff for `patch -p0`. Empty if nothing changes. */
   readonly diff: string;
-  /** The findings that were fixed, each with the edits that fix it. */
+  /**
+   * The findings that were fixed, each with its edits. `unmended` lists the findings that remain.
+   */
   readonly mended: readonly Finding[];
   readonly unmended: readonly Unfixed[];
   /** Whether secrets are masked in `diff`, which then no longer applies. `text` is always complete. */
   readonly isDiffRedacted?: boolean;
   /** States and scenarios that still break the contract, although no rule says why. */
   readonly unexplained?: readonly string[];
-  /** Why the file, or a part of it, could not be judged. Unless this is empty, no findings does not mean no mistakes. */
+  /**
+   * Why the file, or a part of it, could not be checked. If there are entries, the file may have
+   * mistakes that no finding reports.
+   */
   readonly unjudged?: readonly Notice[];
-  /** Whether the file has nothing that any rule applies to. `unjudged` then says what it lacks. */
+  /** Whether no rule applies to anything in the file. `unjudged` then says what the file lacks. */
   readonly isEmpty?: boolean;
-  /** What was exercised to judge the fixed text. */
+  /** What was exercised to verify the fixed text. */
   readonly evidence?: CheckEvidence;
 }
 
-/** The most probes that one run fixes. Run it again to fix more. */
+/** The maximum number of probes that one run fixes. A second run fixes the next batch. */
 const maxSubjects = 200;
 
 /** One fix can make another necessary, as when a correct readiness probe blocks rolling updates. */
@@ -53,7 +58,8 @@ const maxRounds = 4;
  * cannot be parsed.
  *
  * @example
- * const { diff } = await proposeFixes({ file: "probe.sh", text }, { contract: "serving" });
+ * const source = { file: "probe.sh", text };
+ * const { diff, unmended } = await proposeFixes(source, { contract: "serving" });
  */
 export async function proposeFixes(
   source: SourceText,
@@ -69,25 +75,25 @@ export async function proposeFixes(
   for (let round = 0; round < maxRounds && latest.problems.length > 0; round++) {
     const current = { ...source, text: latest.text };
     const rewrites = await findRewrites(latest.text);
-    const choice = await improve(current, latest.problems, rewrites, findProblems);
-    const text = applyEdits(current, choice.edits());
+    const selection = await selectFixes(current, latest.problems, rewrites, findProblems);
+    const text = applyEdits(current, selection.edits());
     if (text === latest.text) break;
     const problems = await findProblems(text).catch((error: unknown) => {
       if (!(error instanceof SourceError)) throw error;
     });
     if (problems === undefined) break;
-    latest = { text, problems, ...(round === 0 && { choice }) };
+    latest = { text, problems, ...(round === 0 && { selection }) };
     if (isBetter(latest.problems, best.problems)) best = latest;
   }
-  const { text, problems, choice } = best;
-  const lineEdits = choice === undefined ? diffToEdits(source, text) : [];
+  const { text, problems, selection } = best;
+  const lineEdits = selection === undefined ? diffToEdits(source, text) : [];
   const rewrites = problems.length === 0 ? [] : await findRewrites(text);
   const { diff, isRedacted } = createPatch(source, text, { before, after: problems });
   const redactor = new Redactor();
   redactor.learn(source);
-  const redact = <T extends Notice>(one: T): T => ({
-    ...one,
-    message: redactor.redact(one.message),
+  const redact = <T extends Notice>(item: T): T => ({
+    ...item,
+    message: redactor.redact(item.message),
   });
   const linted = await lint(text);
   const { unjudged = [] } = linted;
@@ -99,7 +105,7 @@ export async function proposeFixes(
     mended: before
       .filter((finding) => !problems.some((left) => isSame(left, finding)))
       .map((finding) =>
-        redact({ ...finding, edits: choice?.getEdits(finding.subject) ?? lineEdits }),
+        redact({ ...finding, edits: selection?.getEdits(finding.subject) ?? lineEdits }),
       ),
     unmended: problems.map((finding) => ({
       finding: redact(finding),
@@ -119,7 +125,7 @@ export async function proposeRewrites(
   source: SourceText,
   settings: LintFileSettings,
 ): Promise<readonly Rewrite[]> {
-  return rewritesOf(fileKindOf(source, settings.kind).read(source, settings), settings);
+  return proposeProbeRewrites(fileKindOf(source, settings.kind).read(source, settings), settings);
 }
 
 /** Lints versions of one file, each only once. */
@@ -135,7 +141,8 @@ function createLinter(source: SourceText, settings: LintFileSettings) {
     const [original, edited] = [await lint(source.text), await lint(text)];
     const isOriginal = ({ subject }: Unjudged) =>
       original.unjudged?.some((part) => part.subject === subject) === true;
-    // Findings also disappear when an edit makes a probe impossible to judge. That is no fix.
+    // Findings also disappear when an edit makes a probe impossible to evaluate, which does not
+    // count as a fix.
     if (edited.unjudged?.every(isOriginal) === false) {
       throw new SourceError("the edited file cannot be judged");
     }
@@ -160,7 +167,7 @@ interface Attempt {
   readonly text: string;
   readonly problems: readonly Finding[];
   /** The candidate chosen for each subject. Undefined if a later round changed the text again. */
-  readonly choice?: Choice;
+  readonly selection?: FixSelection;
 }
 
 /** Returns the whole-line edits that turn a file into `text`. */
@@ -176,20 +183,23 @@ function diffToEdits(source: SourceText, text: string): readonly Edit[] {
     const replaced = added && changes.at(-1)?.to === from ? changes.pop() : undefined;
     changes.push({ from: replaced?.from ?? from, to: offset, text: added ? value : "" });
   }
-  return changes.map((one) => ({ position: positions.between(one.from, one.to), text: one.text }));
+  return changes.map((item) => ({
+    position: positions.between(item.from, item.to),
+    text: item.text,
+  }));
 }
 
 /** Picks the best candidate for each subject that has findings. */
-async function improve(
+async function selectFixes(
   source: SourceText,
   before: readonly Finding[],
   rewrites: readonly Rewrite[],
   findProblems: (text: string) => Promise<readonly Finding[]>,
-): Promise<Choice> {
+): Promise<FixSelection> {
   const subjects = [...new Set(before.map(({ subject }) => subject))].slice(0, maxSubjects);
-  const choice = new Choice(before);
+  const selection = new FixSelection(before);
   const candidates = subjects.map((subject) => {
-    const rewrite = rewrites.find((one) => one.subject === subject);
+    const rewrite = rewrites.find((item) => item.subject === subject);
     return { subject, proposals: listCandidates(subject, before, rewrite) };
   });
   const maxCandidates = Math.max(0, ...candidates.map(({ proposals }) => proposals.length));
@@ -197,13 +207,13 @@ async function improve(
     await tryRound(
       candidates.flatMap(({ subject, proposals }) => {
         const edits = proposals[round];
-        return edits === undefined || choice.isDone(subject) ? [] : [{ subject, edits }];
+        return edits === undefined || selection.isDone(subject) ? [] : [{ subject, edits }];
       }),
       (edits) => findProblems(applyEdits(source, edits)),
-      choice,
+      selection,
     );
   }
-  return choice;
+  return selection;
 }
 
 /** Scores findings so that one error outweighs any number of warnings. */
@@ -232,7 +242,7 @@ function listCandidates(
   rewrite: Rewrite | undefined,
 ): readonly Candidate[] {
   const findingEdits = findings
-    .filter((one) => one.subject === subject)
+    .filter((item) => item.subject === subject)
     .flatMap(({ edits }) => edits ?? []);
   const own = findingEdits.length === 0 ? [] : [findingEdits];
   const others = rewrite?.candidates ?? [];
@@ -251,19 +261,19 @@ interface Proposal {
 async function tryRound(
   proposals: readonly Proposal[],
   findProblems: (edits: Candidate) => Promise<readonly Finding[]>,
-  choice: Choice,
+  selection: FixSelection,
 ): Promise<void> {
   if (proposals.length === 0) return;
   try {
     const after = await findProblems(proposals.flatMap(({ edits }) => edits));
-    for (const proposal of proposals) choice.offer(proposal, after);
+    for (const proposal of proposals) selection.offer(proposal, after);
   } catch (error) {
     if (!(error instanceof SourceError)) throw error;
     // One of the candidates breaks the file. Bisect to find it.
     const half = Math.ceil(proposals.length / 2);
     if (proposals.length === 1) return;
-    await tryRound(proposals.slice(0, half), findProblems, choice);
-    await tryRound(proposals.slice(half), findProblems, choice);
+    await tryRound(proposals.slice(0, half), findProblems, selection);
+    await tryRound(proposals.slice(half), findProblems, selection);
   }
 }
 
@@ -271,7 +281,7 @@ async function tryRound(
  * Tracks the best candidate for each subject: the first that leaves no findings, or else the one
  * with the lowest score that adds no error.
  */
-class Choice {
+class FixSelection {
   readonly #before: readonly Finding[];
   readonly #best = new Map<string, { readonly edits: Candidate; readonly left: number }>();
 
@@ -284,8 +294,8 @@ class Choice {
   }
 
   offer({ subject, edits }: Proposal, after: readonly Finding[]): void {
-    const isOwn = (finding: Finding) => finding.subject === subject;
-    const [own, previous] = [after.filter(isOwn), this.#before.filter(isOwn)];
+    const isForSubject = (finding: Finding) => finding.subject === subject;
+    const [own, previous] = [after.filter(isForSubject), this.#before.filter(isForSubject)];
     const left = score(own);
     const bestScore = this.#best.get(subject)?.left ?? score(previous);
     if (isBetter(own, previous) && left < bestScore) this.#best.set(subject, { edits, left });
@@ -305,7 +315,7 @@ function isSame(a: Finding, b: Finding): boolean {
 }
 
 function explainUnfixed({ subject, edits }: Finding, rewrites: readonly Rewrite[]): string {
-  const rewrite = rewrites.find((one) => one.subject === subject);
+  const rewrite = rewrites.find((item) => item.subject === subject);
   if (rewrite?.obstacle !== undefined) {
     return `${rewrite.obstacle}, so it is not rewritten; change it yourself`;
   }

@@ -1,4 +1,10 @@
-import type { ReadProbe, ShellProgram } from "../../model/deployment/read-probe.ts";
+import { parseLncli } from "../../harness/scripts/programs/lncli.ts";
+import { lndClients } from "../../harness/scripts/programs/lnd-clients.ts";
+import { findUrl } from "../../harness/scripts/programs/web-request.ts";
+import { inlineScript, innerCommand } from "../../harness/scripts/programs/wrappers.ts";
+import type { ScriptEvaluation } from "../../harness/scripts/script-evaluation.ts";
+import { childCommands } from "../../harness/scripts/syntax/commands-in.ts";
+import type { ParsedProbe, ShellProgram } from "../../model/deployment/read-probe.ts";
 import type { ScriptText } from "../../model/scripts/script-text.ts";
 import {
   type Block,
@@ -8,12 +14,6 @@ import {
   type SimpleCommand,
   type Word,
 } from "../../model/scripts/syntax.ts";
-import type { PlayedScript } from "../../play/scripts/played-script.ts";
-import { parseLncli } from "../../play/scripts/programs/lncli.ts";
-import { lndClients } from "../../play/scripts/programs/lnd-clients.ts";
-import { findUrl } from "../../play/scripts/programs/web-request.ts";
-import { inlineScript, innerCommand } from "../../play/scripts/programs/wrappers.ts";
-import { childCommands } from "../../play/scripts/syntax/commands-in.ts";
 
 /** A program call anywhere in a script: in a pipeline, a condition, `$(…)`, `sh -c` or `docker exec`. */
 export interface CalledCommand {
@@ -37,20 +37,20 @@ const maxCommands = 2000;
 
 /** Lists every program that a probe called in any state. */
 export function listCalledCommands(
-  { probe, script }: ReadProbe,
-  played: PlayedScript,
+  { probe, script }: ParsedProbe,
+  evaluation: ScriptEvaluation,
 ): readonly CalledCommand[] {
   const { action } = probe;
   if (script === undefined) return action.kind === "exec" ? calledDirectly(action.command) : [];
-  const ran = new Set(played.runs.flatMap(({ commands }) => [...commands]));
-  const collector = new CommandCollector(script.text, script.shell, played.inner, ran);
-  collector.block(played.block);
-  const found = collector.found.map((called) => withArguments(called, played));
-  return [...found, ...calledThroughVariables(played, found, script)];
+  const ran = new Set(evaluation.runs.flatMap(({ commands }) => [...commands]));
+  const collector = new CommandCollector(script.text, script.shell, evaluation.inner, ran);
+  collector.block(evaluation.block);
+  const found = collector.found.map((called) => resolveArguments(called, evaluation));
+  return [...found, ...calledThroughVariables(evaluation, found, script)];
 }
 
 /** Fills in arguments that come from variables, using the values seen when the script ran. */
-function withArguments(called: CalledCommand, { runs }: PlayedScript): CalledCommand {
+function resolveArguments(called: CalledCommand, { runs }: ScriptEvaluation): CalledCommand {
   const { name, args, range } = called;
   // Rules about grep patterns apply to the pattern as it was written.
   if (!args.includes(undefined) || /grep$/.test(name)) return called;
@@ -63,9 +63,9 @@ function withArguments(called: CalledCommand, { runs }: PlayedScript): CalledCom
 
 /** Finds programs that are called indirectly, as in `$LNCLI state` or `retry lncli state`. */
 function calledThroughVariables(
-  { runs }: PlayedScript,
+  { runs }: ScriptEvaluation,
   found: readonly CalledCommand[],
-  { text, shell }: NonNullable<ReadProbe["script"]>,
+  { text, shell }: NonNullable<ParsedProbe["script"]>,
 ): readonly CalledCommand[] {
   const others = new Map<string, CalledCommand>();
   for (const { name, args, command } of runs.flatMap(({ programs }) => programs)) {
@@ -213,8 +213,8 @@ class CommandCollector {
 }
 
 /**
- * Maps part of a word's value to its range in the script. Returns undefined if escapes or
- * expansions get in the way.
+ * Maps part of a word's value to its range in the script. Returns undefined if the word contains
+ * escapes or expansions.
  */
 export function rangeInWord(word: Word, start: number, length: number): Range | undefined {
   let before = 0;

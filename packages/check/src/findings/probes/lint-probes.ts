@@ -2,73 +2,82 @@ import type { Deployment } from "../../model/deployment/deployment.ts";
 import { expectationsOf } from "../../model/deployment/expectations.ts";
 import { enablesElection, type LndSettings } from "../../model/deployment/lnd-settings.ts";
 import type { ProbedContainer } from "../../model/deployment/probe.ts";
-import type { ReadContainer, ReadProbe } from "../../model/deployment/read-probe.ts";
+import type { ParsedContainer, ParsedProbe } from "../../model/deployment/read-probe.ts";
 import type { Linted, LintSettings, Unjudged } from "../../model/file-kind.ts";
 import type { Finding } from "../../model/finding.ts";
 import { literalText, type SimpleCommand } from "../../model/scripts/syntax.ts";
-import { createFinding } from "../rules/finding-of.ts";
-import { judgeSettings, sameIdFindings } from "../settings/judge-settings.ts";
-import { gatedTables } from "./gated-tables.ts";
-import { PlayedProbe } from "./played-probe.ts";
-import { buildTruthTable } from "./played-table.ts";
+import { createFinding } from "../rules/create-finding.ts";
+import { lintElectionSettings, sameIdFindings } from "../settings/lint-settings.ts";
+import { buildTruthTable } from "./build-truth-table.ts";
+import { ProbeResults } from "./probe-results.ts";
 import { probeRules } from "./probe-rules/all-probe-rules.ts";
+import { applyStartupGate } from "./startup-gate.ts";
 
-/** Runs a file's probes and applies the rules to them. Stores each probe's results in `played`. */
+/** Runs a file's probes and applies the rules to them. Stores each probe's results in `results`. */
 export async function lintProbes(
   { containers, notices, unjudged = [], nodes = [] }: Deployment,
   settings: LintSettings,
-  played = new Map<ReadProbe, PlayedProbe>(),
+  results = new Map<ParsedProbe, ProbeResults>(),
 ): Promise<Linted> {
   const probes = containers.flatMap((container) => container.probes);
-  const judgedNodes = nodes.filter(({ isFile, entries }) =>
+  const lintedNodes = nodes.filter(({ isFile, entries }) =>
     isFile === true ? entries.length > 0 : enablesElection(entries),
   );
-  for (const read of probes) {
-    played.set(read, await PlayedProbe.play(read, settings, settingsFor(read, nodes)));
+  for (const parsed of probes) {
+    results.set(parsed, await ProbeResults.collect(parsed, settings, settingsFor(parsed, nodes)));
   }
-  const gated = new Set(containers.flatMap((container) => gatedLiveness(container, played)));
-  const linted = [...played].map(([read, probe]) => {
+  const gated = new Set(
+    containers.flatMap((container) => findGatedLivenessProbes(container, results)),
+  );
+  const linted = [...results].map(([parsed, probe]) => {
     const item = lintProbe(probe);
-    if (!gated.has(read)) return item;
+    if (!gated.has(parsed)) return item;
     return { ...item, findings: item.findings.filter(({ rule }) => rule !== "PROBE006") };
   });
-  const select = (predicate: (probe: PlayedProbe) => boolean): readonly ProbedContainer[] =>
+  const select = (predicate: (probe: ProbeResults) => boolean): readonly ProbedContainer[] =>
     containers.flatMap(({ name, image, env, probes: all }) => {
-      const selected = all.flatMap((read) => {
-        const probe = played.get(read);
-        return read.isHook !== true && probe !== undefined && predicate(probe) ? [read.probe] : [];
+      const selected = all.flatMap((parsed) => {
+        const probe = results.get(parsed);
+        return parsed.isHook !== true && probe !== undefined && predicate(probe)
+          ? [parsed.probe]
+          : [];
       });
       const fields = { ...(image !== undefined && { image }), ...(env !== undefined && { env }) };
       return selected.length === 0 ? [] : [{ name, ...fields, probes: selected }];
     });
-  const judgedProbes = [...played.values()].filter((one) => one.isAboutLnd && !isReport(one));
+  const lintedProbes = [...results.values()].filter(
+    (entry) => entry.isAboutLnd && !isInformational(entry),
+  );
   return {
     containers: select(({ isAboutLnd }) => isAboutLnd),
     unsimulated: select(({ callsUnknownProgram }) => callsUnknownProgram),
     findings: [
       ...dedupeNotes(linted.flatMap(({ findings }) => findings)),
-      ...nodes.flatMap(judgeSettings),
+      ...nodes.flatMap(lintElectionSettings),
       ...sameIdFindings(nodes),
     ],
-    judged: judgedProbes.length + judgedNodes.length,
+    judged: lintedProbes.length + lintedNodes.length,
     notices: [...notices, ...linted.flatMap((item) => item.notices)],
     unjudged: [...unjudged, ...linted.flatMap((item) => item.unjudged)],
-    tables: gatedTables(
+    tables: applyStartupGate(
       containers,
-      [...played.values()].flatMap((probe) =>
+      [...results.values()].flatMap((probe) =>
         needsTable(probe) ? (buildTruthTable(probe) ?? []) : [],
       ),
     ),
   };
 }
 
-const needsTable = ({ isAboutLnd, read }: PlayedProbe) => isAboutLnd && read.isHook !== true;
+const needsTable = ({ isAboutLnd, parsed }: ProbeResults) => isAboutLnd && parsed.isHook !== true;
 
 /**
- * Returns the options of the lnd that a probe queries: the one in its container, or else the only
- * one.
+ * Returns the options of the lnd that a probe queries. That is the lnd in the probe's container, or
+ * else the only lnd in the file.
  */
-function settingsFor({ probe }: ReadProbe, nodes: readonly LndSettings[]): LndSettings["entries"] {
+function settingsFor(
+  { probe }: ParsedProbe,
+  nodes: readonly LndSettings[],
+): LndSettings["entries"] {
   const own = nodes.find(({ subject }) => probe.name.startsWith(`${subject},`));
   return (own ?? (nodes.length === 1 ? nodes[0] : undefined))?.entries ?? [];
 }
@@ -86,27 +95,29 @@ function dedupeNotes(findings: readonly Finding[]): readonly Finding[] {
  * Returns the liveness probes that never run on a standby because the startup probe does not pass
  * there.
  */
-function gatedLiveness(
-  { probes }: ReadContainer,
-  played: ReadonlyMap<ReadProbe, PlayedProbe>,
-): readonly ReadProbe[] {
+function findGatedLivenessProbes(
+  { probes }: ParsedContainer,
+  results: ReadonlyMap<ParsedProbe, ProbeResults>,
+): readonly ParsedProbe[] {
   const startup = probes.find(({ probe }) => probe.role === "startup");
   if (startup === undefined) return [];
-  if (played.get(startup)?.verdict("WAITING_TO_START") !== "no") return [];
+  if (results.get(startup)?.verdict("WAITING_TO_START") !== "no") return [];
   return probes.filter(({ probe }) => probe.role === "liveness");
 }
 
 /** Applies every rule to one probe, unless it has nothing to do with lnd. */
 export function lintProbe(
-  played: PlayedProbe,
+  results: ProbeResults,
 ): Pick<Linted, "findings" | "notices"> & Required<Pick<Linted, "unjudged">> {
-  if (!played.isAboutLnd) return { findings: [], notices: [], unjudged: [] };
-  const { read, syntaxError } = played;
-  const isHook = read.isHook === true;
+  if (!results.isAboutLnd) return { findings: [], notices: [], unjudged: [] };
+  const { parsed, syntaxError } = results;
+  const isHook = parsed.isHook === true;
   const found = probeRules
     .filter(({ id }) => (id === "PROBE016") === isHook)
     .flatMap(({ id, check }) =>
-      [...check(played)].map((match) => createFinding(id, { ...match, subject: read.probe.name })),
+      [...check(results)].map((match) =>
+        createFinding(id, { ...match, subject: parsed.probe.name }),
+      ),
     );
   // PROBE020 only says that a probe never passes. Drop it when another rule says why.
   const reasons = found.filter(({ rule }) => rule !== "PROBE020");
@@ -117,43 +128,43 @@ export function lintProbe(
   }
   if (syntaxError !== undefined) {
     const { message, position } = syntaxError;
-    const subject = read.probe.name;
+    const subject = parsed.probe.name;
     const reason = `${subject}: the script is not understood (${message}); fix its syntax, or check the part that queries lnd with --command`;
     return { findings, notices: [], unjudged: [{ subject, message: reason, position }] };
   }
-  return { findings, notices: [], unjudged: isUnknown(played) ? [explainUnknown(played)] : [] };
+  return { findings, notices: [], unjudged: isUnknown(results) ? [explainUnknown(results)] : [] };
 }
 
 /**
- * Returns whether a standalone script only reports on a node: it succeeds whatever lnd answers, or its result depends
- * on the node's channels or invoices. Such a script is no evidence for the contract, and none against it.
+ * Returns whether a standalone script only prints information about a node: it succeeds whatever
+ * lnd returns, or its result depends on the node's channels or invoices. Such a script counts
+ * neither for nor against the contract.
  */
-function isReport(played: PlayedProbe): boolean {
-  const { read, role, script } = played;
-  if (read.hasNoLimit !== true || role === "waiter" || played.changesLnd) return false;
-  const dependsOnData = !played.callsUnknownProgram && (script?.unknown.size ?? 0) > 0;
-  return dependsOnData || (played.isTask && script?.unknown.size === 0);
+function isInformational(results: ProbeResults): boolean {
+  const { parsed, role, script } = results;
+  if (parsed.hasNoLimit !== true || role === "waiter" || results.modifiesLnd) return false;
+  const dependsOnData = !results.callsUnknownProgram && (script?.unknown.size ?? 0) > 0;
+  return dependsOnData || (results.isTask && script?.unknown.size === 0);
 }
 
 /** Returns whether a script's result is unknown in a state that matters for the contract. */
-function isUnknown(played: PlayedProbe): boolean {
-  const { read, role, script, settings } = played;
-  if (read.probe.action.kind !== "exec" || isReport(played)) return false;
-  // A daemon that keeps unlocking the wallet has no result to know.
-  if (played.opensWallet && script?.isWatcher && script.unknown.size === 0) return false;
-  // A waiter or task only has to be known on a standby. What it does once lnd serves does not
-  // matter.
-  if (role === "waiter" || read.isHook === true || played.changesLnd) {
-    return played.verdict("WAITING_TO_START") === "unknown";
+function isUnknown(results: ProbeResults): boolean {
+  const { parsed, role, script, settings } = results;
+  if (parsed.probe.action.kind !== "exec" || isInformational(results)) return false;
+  // A daemon that keeps unlocking the wallet never exits, so it has no result.
+  if (results.unlocksWallet && script?.isDaemon && script.unknown.size === 0) return false;
+  // For a waiter or a task, only the result on a standby matters.
+  if (role === "waiter" || parsed.isHook === true || results.modifiesLnd) {
+    return results.verdict("WAITING_TO_START") === "unknown";
   }
   return expectationsOf(role, settings.contract).some(
-    ({ state, expected }) => expected !== "either" && played.verdict(state) === "unknown",
+    ({ state, expected }) => expected !== "either" && results.verdict(state) === "unknown",
   );
 }
 
-/** Says why a result is unknown, with the line of the program that it depends on. */
-function explainUnknown({ read, script, callsUnknownProgram }: PlayedProbe): Unjudged {
-  const { name } = read.probe;
+/** Explains why a result is unknown, and points to the call of the program that it depends on. */
+function explainUnknown({ parsed, script, callsUnknownProgram }: ProbeResults): Unjudged {
+  const { name } = parsed.probe;
   const [program, command] = [...(script?.unknown ?? [])][0] ?? [];
   let reason = "its result in lnd's states is unknown";
   if (script?.abortReason !== undefined) {
@@ -162,7 +173,8 @@ function explainUnknown({ read, script, callsUnknownProgram }: PlayedProbe): Unj
     reason = `its result depends on ${findProgramPath(program, command)}, which is not known here`;
     if (callsUnknownProgram) reason += "; check --run-anything runs it on this machine";
   }
-  const position = (command && read.script?.text.position(command.range)) ?? read.probe.position;
+  const position =
+    (command && parsed.script?.text.position(command.range)) ?? parsed.probe.position;
   return { subject: name, message: `${name}: ${reason}`, ...(position && { position }) };
 }
 

@@ -1,26 +1,26 @@
+import { lndClients } from "../../harness/scripts/programs/lnd-clients.ts";
 import type { Deployment } from "../../model/deployment/deployment.ts";
 import type { LintSettings, Rewrite } from "../../model/file-kind.ts";
 import type { Edit } from "../../model/finding.ts";
 import type { Block, Range, ShellCommand } from "../../model/scripts/syntax.ts";
-import { lndClients } from "../../play/scripts/programs/lnd-clients.ts";
 import type { CalledCommand } from "./called-command.ts";
-import { PlayedProbe } from "./played-probe.ts";
-import { buildCorrectCheck } from "./right-check.ts";
+import { buildCorrectCheck } from "./correct-check.ts";
+import { ProbeResults } from "./probe-results.ts";
 
 /** Proposes full rewrites of a file's probes, for problems that a small edit cannot fix. */
-export async function rewritesOf(
+export async function proposeProbeRewrites(
   { containers }: Deployment,
   settings: LintSettings,
 ): Promise<readonly Rewrite[]> {
   const rewrites: Rewrite[] = [];
-  for (const read of containers.flatMap(({ probes }) => probes)) {
-    rewrites.push(proposeRewrite(await PlayedProbe.play(read, settings)));
+  for (const parsed of containers.flatMap(({ probes }) => probes)) {
+    rewrites.push(proposeRewrite(await ProbeResults.collect(parsed, settings)));
   }
   return rewrites;
 }
 
-function proposeRewrite(probe: PlayedProbe): Rewrite {
-  const subject = probe.read.probe.name;
+function proposeRewrite(probe: ProbeResults): Rewrite {
+  const subject = probe.parsed.probe.name;
   const check = buildCorrectCheck(probe);
   if (check === undefined) return { subject, candidates: [], isPreferred: false };
   const obstacle = findObstacle(probe);
@@ -35,7 +35,7 @@ function proposeRewrite(probe: PlayedProbe): Rewrite {
     ...(obstacle !== undefined && { obstacle }),
     // Prefer lncli: an lnd container always has it, but may lack curl and jq.
     isPreferred:
-      probe.read.image !== undefined &&
+      probe.parsed.image !== undefined &&
       probe.commands.some(({ name }) => name === "jq" || lndClients.get(name)?.isHttp),
   };
 }
@@ -50,7 +50,7 @@ const harmlessPrograms = new Set(
 );
 
 /** Explains why a script cannot be replaced as a whole, or returns undefined if it can. */
-function findObstacle(probe: PlayedProbe): string | undefined {
+function findObstacle(probe: ProbeResults): string | undefined {
   if (probe.syntaxError !== undefined) return "its script is not understood";
   for (const command of probe.commands) {
     const { name, args } = command;
@@ -61,7 +61,8 @@ function findObstacle(probe: PlayedProbe): string | undefined {
     ) {
       return "it also unlocks or creates a wallet, or stops lnd";
     }
-    if (/^(echo|printf)$/.test(name) && isAlone(command)) return "it also prints something";
+    if (/^(echo|printf)$/.test(name) && isOutsidePipeline(command))
+      return "it also prints something";
     if (name === "exit" && !/^[01]$/.test(args[0] ?? "0")) return `it also exits with ${args[0]}`;
   }
   return probe.block?.items.some(isBackgroundOrFunction) === true
@@ -69,7 +70,7 @@ function findObstacle(probe: PlayedProbe): string | undefined {
     : undefined;
 }
 
-function isAlone({ pipeline, range }: CalledCommand): boolean {
+function isOutsidePipeline({ pipeline, range }: CalledCommand): boolean {
   return pipeline[0] === range[0] && pipeline[1] === range[1];
 }
 
@@ -78,8 +79,8 @@ function isBackgroundOrFunction(command: ShellCommand): boolean {
 }
 
 /** Replaces the condition of each loop that waits for lnd's state. */
-function conditionEdits(probe: PlayedProbe, check: string): readonly (Edit | undefined)[] {
-  const { script } = probe.read;
+function conditionEdits(probe: ProbeResults, check: string): readonly (Edit | undefined)[] {
+  const { script } = probe.parsed;
   if (probe.role !== "waiter" || script === undefined) return [];
   return (probe.block?.items ?? []).flatMap((item) => {
     if (item.kind !== "loop" || !queriesLnd(probe, item.condition)) return [];
@@ -90,26 +91,26 @@ function conditionEdits(probe: PlayedProbe, check: string): readonly (Edit | und
   });
 }
 
-function queriesLnd({ commands }: PlayedProbe, { range: [start, end] }: Block): boolean {
+function queriesLnd({ commands }: ProbeResults, { range: [start, end] }: Block): boolean {
   return commands.some(
     ({ name, range }) => lndClients.has(name) && range[0] >= start && range[1] <= end,
   );
 }
 
-function wholeEdit(probe: PlayedProbe, check: string): Edit | undefined {
-  const { script } = probe.read;
+function wholeEdit(probe: ProbeResults, check: string): Edit | undefined {
+  const { script } = probe.parsed;
   const range = probe.block === undefined ? undefined : getRange(probe.block);
   if (script === undefined || range === undefined) return undefined;
   return script.text.edit(range, scriptWith(probe, check));
 }
 
-function handlerEdit(probe: PlayedProbe, check: string): Edit | undefined {
-  const { handler } = probe.read;
+function handlerEdit(probe: ProbeResults, check: string): Edit | undefined {
+  const { handler } = probe.parsed;
   if (handler === undefined) return undefined;
   return { position: handler.position, text: handler.write(scriptWith(probe, check)) };
 }
 
-function scriptWith({ role }: PlayedProbe, check: string): string {
+function scriptWith({ role }: ProbeResults, check: string): string {
   return role === "waiter" ? `until ${check}; do sleep 1; done` : check;
 }
 

@@ -1,7 +1,7 @@
 import { type HeldState, lndStates, type TruthTable } from "../../model/check-report.ts";
 import type { Probe } from "../../model/deployment/probe.ts";
 import type { Finding } from "../../model/finding.ts";
-import { createFinding } from "../rules/finding-of.ts";
+import { createFinding } from "../rules/create-finding.ts";
 
 /** Fewer runs than this say too little about the 99th percentile. */
 const minRuns = 5;

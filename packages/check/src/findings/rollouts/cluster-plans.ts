@@ -1,6 +1,6 @@
 import type { HeldState } from "../../model/check-report.ts";
 import type { PlannedProbe } from "../../model/cluster/cluster-plan.ts";
-import type { PlannedCluster } from "../../model/cluster/judged-cluster.ts";
+import type { PlannedCluster } from "../../model/cluster/evaluated-cluster.ts";
 import {
   defaultKubernetesVersion,
   kubernetesVersion,
@@ -11,7 +11,7 @@ import {
   selects,
 } from "../../model/deployment/election.ts";
 import { findLastEntry } from "../../model/deployment/lnd-settings.ts";
-import type { ReadProbe } from "../../model/deployment/read-probe.ts";
+import type { ParsedProbe } from "../../model/deployment/read-probe.ts";
 import type {
   DisruptionBudget,
   KubernetesObject,
@@ -21,7 +21,7 @@ import type {
   Workload,
 } from "../../model/deployment/workload.ts";
 import type { LintSettings } from "../../model/file-kind.ts";
-import { type PlayedProbe, playedStates } from "../probes/played-probe.ts";
+import { evaluatedStates, type ProbeResults } from "../probes/probe-results.ts";
 
 /**
  * Reports whether a Service is the headless Service that gives a StatefulSet's pods their DNS
@@ -37,9 +37,9 @@ const maxNodes = 12;
  * Groups workloads into clusters. Workloads belong to one cluster if they use the same etcd and
  * election prefix.
  */
-export function clusterPlans(
+export function planClusters(
   objects: KubernetesObjects,
-  played: ReadonlyMap<ReadProbe, PlayedProbe>,
+  probeResults: ReadonlyMap<ParsedProbe, ProbeResults>,
   settings: LintSettings,
 ): readonly PlannedCluster[] {
   const groups = new Map<string, Workload[]>();
@@ -48,24 +48,24 @@ export function clusterPlans(
     const mayElect = workload.replicas > 1 && clientServices(workload, objects).length > 0;
     if (election === "no" || (election === "unknown" && !mayElect)) continue;
     let key = election === "yes" ? electionKey(workload, objects) : workload.name;
-    while (groups.get(key)?.some((one) => isSame(one, workload))) key += "'";
+    while (groups.get(key)?.some((item) => isSame(item, workload))) key += "'";
     groups.set(key, [...(groups.get(key) ?? []), workload]);
   }
   const countNodes = (workloads: readonly Workload[]) =>
     workloads.reduce((sum, { replicas }) => sum + replicas, 0);
   // A group this large is probably several clusters with similar settings.
   const clusters = [...groups.values()].flatMap((workloads) =>
-    countNodes(workloads) > maxNodes ? workloads.map((one) => [one]) : [workloads],
+    countNodes(workloads) > maxNodes ? workloads.map((item) => [item]) : [workloads],
   );
   return clusters.flatMap((workloads) => {
     const nodes = countNodes(workloads);
     if (nodes === 0 || nodes > maxNodes) return [];
-    return planCluster(workloads, objects, played, settings) ?? [];
+    return planCluster(workloads, objects, probeResults, settings) ?? [];
   });
 }
 
-const isSame = (one: KubernetesObject, other: KubernetesObject) =>
-  one.name === other.name && one.namespace === other.namespace;
+const isSame = (a: KubernetesObject, b: KubernetesObject) =>
+  a.name === b.name && a.namespace === b.namespace;
 
 /** Returns a key that identifies the election that a workload takes part in. */
 function electionKey(
@@ -81,24 +81,25 @@ function electionKey(
 function planCluster(
   workloads: readonly Workload[],
   objects: KubernetesObjects,
-  played: ReadonlyMap<ReadProbe, PlayedProbe>,
+  probeResults: ReadonlyMap<ParsedProbe, ProbeResults>,
   { contract, kubernetes = defaultKubernetesVersion }: LintSettings,
 ): PlannedCluster | undefined {
   const version = kubernetesVersion(kubernetes) ?? "one by one";
-  const serving = new Set(workloads.flatMap((one) => clientServices(one, objects)));
+  const serving = new Set(workloads.flatMap((item) => clientServices(item, objects)));
   const services = objects.services.filter(
-    (service) => serving.has(service) || workloads.some((one) => isGoverningService(service, one)),
+    (service) =>
+      serving.has(service) || workloads.some((item) => isGoverningService(service, item)),
   );
   const selected = (selecting: Service | DisruptionBudget) =>
     workloads.flatMap((workload, index) => (selects(selecting, workload) ? [index] : []));
   // Two files may define the same object for different environments.
   const budgets = objects.budgets.filter(
     (budget, index, all) =>
-      selected(budget).length > 0 && all.findIndex((one) => isSame(one, budget)) === index,
+      selected(budget).length > 0 && all.findIndex((item) => isSame(item, budget)) === index,
   );
   const planned = workloads.flatMap(({ replicas, control, minReadyMs, graceMs, containers }) => {
-    const probes = containers.map((container) => plannedProbes(container, played));
-    const known = probes.flatMap((one) => (one === undefined ? [] : [one]));
+    const probes = containers.map((container) => plannedProbes(container, probeResults));
+    const known = probes.flatMap((item) => (item === undefined ? [] : [item]));
     if (known.length < probes.length) return [];
     return [{ replicas, control, minReadyMs, graceMs, containers: known }];
   });
@@ -107,7 +108,7 @@ function planCluster(
     workloads,
     services,
     budgets,
-    election: workloads.every((one) => detectWorkloadElection(one, objects) === "yes")
+    election: workloads.every((item) => detectWorkloadElection(item, objects) === "yes")
       ? "yes"
       : "unknown",
     plan: {
@@ -134,7 +135,7 @@ function planCluster(
  */
 function plannedProbes(
   { probes, proxied }: PodContainer,
-  played: ReadonlyMap<ReadProbe, PlayedProbe>,
+  probeResults: ReadonlyMap<ParsedProbe, ProbeResults>,
 ): readonly PlannedProbe[] | undefined {
   const planned = proxied.map(
     ({ role, timings, knowsAll }): PlannedProbe => ({
@@ -143,15 +144,15 @@ function plannedProbes(
       passes: knowsAll ? "any leader" : ["SERVER_ACTIVE"],
     }),
   );
-  for (const read of probes) {
-    const { role, timings } = read.probe;
-    const getVerdict = (state: HeldState) => played.get(read)?.verdict(state) ?? "unknown";
+  for (const parsed of probes) {
+    const { role, timings } = parsed.probe;
+    const getVerdict = (state: HeldState) => probeResults.get(parsed)?.verdict(state) ?? "unknown";
     const isKnown = [getVerdict("WAITING_TO_START"), getVerdict("SERVER_ACTIVE")].every(
       (verdict) => verdict !== "unknown",
     );
     if (!isKnown && role === "readiness") return undefined;
     if (!isKnown || role === "waiter") continue;
-    const passes = playedStates.filter((state) => getVerdict(state) === "yes");
+    const passes = evaluatedStates.filter((state) => getVerdict(state) === "yes");
     planned.push({ role, timings, passes });
   }
   return planned;

@@ -1,9 +1,9 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { readManifest } from "../../formats/manifests/kubernetes/read-manifest.ts";
-import type { PlayedCluster } from "../../model/cluster/played-cluster.ts";
+import type { ClusterResult } from "../../model/cluster/cluster-result.ts";
 import { assertRows } from "../../testing/assert-rows.ts";
-import { clusterPlans } from "./cluster-plans.ts";
+import { planClusters } from "./cluster-plans.ts";
 import { explainRun } from "./explain-run.ts";
 import { buildVerdicts, summarizeSurvival } from "./verdicts.ts";
 
@@ -27,10 +27,10 @@ const set = workload("StatefulSet", "replicas: 3, serviceName: a");
 function plansOf(documents: readonly string[]) {
   const objects =
     readManifest({ file: "f", text: documents.join("\n---\n") }).kubernetes ?? assert.fail();
-  return { objects, clusters: clusterPlans(objects, new Map(), { contract: "serving" }) };
+  return { objects, clusters: planClusters(objects, new Map(), { contract: "serving" }) };
 }
 
-type Changes = { readonly [Part in keyof PlayedCluster]?: Partial<PlayedCluster[Part]> };
+type Changes = { readonly [Part in keyof ClusterResult]?: Partial<ClusterResult[Part]> };
 
 /** Explains a run in which everything went well, except for these changes. */
 function explained(documents: readonly string[], changes: Changes) {
@@ -41,14 +41,19 @@ function explained(documents: readonly string[], changes: Changes) {
   const part = { lanes: [{ name: "0/2 gets traffic", segments: [] }], outageMs: 2000 };
   const good = {
     start: { ...part, created: [3], services: [], ready: 1 },
-    update: { ...part, workloads: [], isAtOnce: false, ready: cluster.workloads[0]?.replicas },
-    ...{ standbyDrain: part, leaderDrain: part, failover: { ...part, isOver: true } },
+    update: {
+      ...part,
+      workloads: [],
+      replacedAllAtOnce: false,
+      ready: cluster.workloads[0]?.replicas,
+    },
+    ...{ standbyDrain: part, leaderDrain: part, failover: { ...part, hasRecovered: true } },
   };
   const parts = Object.entries(good).map(([name, fields]) => {
     const changed = changes[name as keyof Changes];
     return [name, name in changes && changed === undefined ? undefined : { ...fields, ...changed }];
   });
-  const run = Object.fromEntries(parts) as PlayedCluster;
+  const run = Object.fromEntries(parts) as ClusterResult;
   const faults = explainRun(cluster, run, objects);
   const findings = faults.map(({ finding }) => finding);
   return {
@@ -106,10 +111,12 @@ test("an update that stalls or stops the cluster is explained, with the fields t
   const free = "podManagementPolicy: Parallel, updateStrategy: {type: OnDelete}";
   const byHand = workload("StatefulSet", `replicas: 3, ${free}`);
   const deployment = (replicas: number) => workload("Deployment", `replicas: ${replicas}`);
-  const left = (count: number, standbysLeft: number) => ({
-    update: { workloads: [{ left: count, standbysLeft }] },
+  const left = (count: number, outdatedStandbys: number) => ({
+    update: { workloads: [{ outdatedPods: count, outdatedStandbys }] },
   });
-  const outage = (outageMs: number, isAtOnce = false) => ({ update: { outageMs, isAtOnce } });
+  const outage = (outageMs: number, replacedAllAtOnce = false) => ({
+    update: { outageMs, replacedAllAtOnce },
+  });
   const never = "ROLLOUT002 error: a rolling update never finishes →";
   const atOnce = "an update replaces all pods at once →";
   await assertRows(summary, [
@@ -206,11 +213,11 @@ test("a cluster survives what has no error, and a warning takes the place of the
   };
   await assertRows(answers, [
     [
-      [set, { update: { workloads: [{ left: 1, standbysLeft: 0 }] } }],
+      [set, { update: { workloads: [{ outdatedPods: 1, outdatedStandbys: 0 }] } }],
       "+++++ +for 2 s, +it is deleted, +for 2 s",
     ],
     [
-      [set, { start: { created: [2] }, failover: { isOver: false } }],
+      [set, { start: { created: [2] }, failover: { hasRecovered: false } }],
       "-+++- -pod became ready, -standby never is, +for 2 s",
     ],
     [

@@ -1,9 +1,9 @@
+import type { ClusterResult } from "../../model/cluster/cluster-result.ts";
 import type {
-  ExplainedFault,
   PlannedCluster,
+  ScenarioFinding,
   ScenarioName,
-} from "../../model/cluster/judged-cluster.ts";
-import type { PlayedCluster } from "../../model/cluster/played-cluster.ts";
+} from "../../model/cluster/evaluated-cluster.ts";
 import { clientServices } from "../../model/deployment/election.ts";
 import type {
   FieldValues,
@@ -13,7 +13,7 @@ import type {
 } from "../../model/deployment/workload.ts";
 import type { Finding } from "../../model/finding.ts";
 import { spanWord } from "../../model/format.ts";
-import { createFinding } from "../rules/finding-of.ts";
+import { createFinding } from "../rules/create-finding.ts";
 import type { rolloutRules } from "./rollout-rules.ts";
 
 /**
@@ -27,90 +27,101 @@ const outageMs = 45_000;
  */
 export function explainRun(
   cluster: PlannedCluster,
-  played: PlayedCluster,
+  result: ClusterResult,
   objects: KubernetesObjects,
-): readonly ExplainedFault[] {
-  if (played.start.ready === 0) return [];
-  const traffic = trafficFaults(cluster, played, objects);
+): readonly ScenarioFinding[] {
+  if (result.start.ready === 0) return [];
+  const traffic = trafficFindings(cluster, result, objects);
   const hasNoProbe = traffic.some(({ finding }) => finding.rule === "PROBE015");
   // Adding the missing readiness probe changes how pods are replaced, so rollout findings would be
   // premature.
   if (cluster.election !== "yes" || hasNoProbe) return traffic;
   return [
     ...cluster.workloads.flatMap((workload, index) => [
-      ...startFaults(workload, played.start.created[index] ?? 0),
-      ...updateFaults(cluster, workload, index, played),
+      ...startFindings(workload, result.start.created[index] ?? 0),
+      ...updateFindings(cluster, workload, index, result),
     ]),
-    ...drainFaults(cluster, played),
+    ...drainFindings(cluster, result),
     ...traffic,
   ];
 }
 
-function startFaults(workload: Workload, created: number): readonly ExplainedFault[] {
+function startFindings(workload: Workload, created: number): readonly ScenarioFinding[] {
   const { replicas } = workload;
   if (created >= replicas) return [];
   const message = `only ${created} of ${replicas} pods are ever created: each waits until the one before it is ready, and a standby never is`;
   return [
-    fault("start", "ROLLOUT001", workload, message, {
+    createScenarioFinding("start", "ROLLOUT001", workload, message, {
       edits: workload.write(parallelFields(workload)),
     }),
   ];
 }
 
-function updateFaults(
+function updateFindings(
   { workloads, plan }: PlannedCluster,
   workload: Workload,
   index: number,
-  { update }: PlayedCluster,
-): readonly ExplainedFault[] {
-  const { left, standbysLeft } = update.workloads[index] ?? { left: 0, standbysLeft: 0 };
+  { update }: ClusterResult,
+): readonly ScenarioFinding[] {
+  const { outdatedPods, outdatedStandbys } = update.workloads[index] ?? {
+    outdatedPods: 0,
+    outdatedStandbys: 0,
+  };
   const { replicas, control } = workload;
   if (control.kind === "plain") return [];
-  if (standbysLeft > 0 || (left > 0 && left === replicas)) {
-    const pods = replicas === 1 ? "its pod keeps" : `${left} of ${replicas} pods keep`;
+  if (outdatedStandbys > 0 || (outdatedPods > 0 && outdatedPods === replicas)) {
+    const pods = replicas === 1 ? "its pod keeps" : `${outdatedPods} of ${replicas} pods keep`;
     const message = `a rolling update never finishes: ${pods} the old version, because a new pod is not ready before it leads`;
     // The leader can be in any of the workloads, so the fix applies to all of them.
     const edits = workloads.flatMap((item) => item.write(unblockRolloutFields(item)));
     const advice = control.kind === "Deployment" ? deploymentAdvice(replicas) : statefulSetAdvice;
-    return [fault("update", "ROLLOUT002", workload, message, { edits, advice })];
+    return [createScenarioFinding("update", "ROLLOUT002", workload, message, { edits, advice })];
   }
   const nodes = plan.workloads.reduce((sum, item) => sum + item.replicas, 0);
   const waiting = control.update === "OnDelete" ? 0 : nodes - update.ready;
   const note = `${waiting} of ${nodes} pods are not ready after an update, so tools that wait for all of them time out`;
-  const notes = waiting === 0 ? [] : [fault("update", "ROLLOUT008", workload, note)];
-  if (left > 0) {
+  const notes =
+    waiting === 0 ? [] : [createScenarioFinding("update", "ROLLOUT008", workload, note)];
+  if (outdatedPods > 0) {
     const message =
       "a rolling update replaces every standby, but the leader's pod keeps the old version until it is deleted";
-    return [fault("update", "ROLLOUT003", workload, message), ...notes];
+    return [createScenarioFinding("update", "ROLLOUT003", workload, message), ...notes];
   }
-  // Deleting pods by hand is slow enough. Probes that restart standbys are covered by other rules.
-  const isPaced = control.update === "OnDelete" && !update.isAtOnce;
+  // Deleting pods manually is slow enough to avoid an outage. Other rules cover probes that restart
+  // standbys.
+  const isPaced = control.update === "OnDelete" && !update.replacedAllAtOnce;
   if (update.outageMs <= outageMs || replicas === 1 || isPaced) return notes;
-  return [outageFault(workload, update), ...notes];
+  return [outageFinding(workload, update), ...notes];
 }
 
-function outageFault(workload: Workload, update: PlayedCluster["update"]): ExplainedFault {
+function outageFinding(workload: Workload, update: ClusterResult["update"]): ScenarioFinding {
   const { control } = workload;
   const outage = spanWord(update.outageMs);
-  if (!update.isAtOnce) {
+  if (!update.replacedAllAtOnce) {
     const message = `during an update no node serves for ${outage}: the pods are replaced faster than the sessions of stopped standbys expire`;
     const edits = workload.write({ minReadySeconds: 100 });
-    return fault("update", "ROLLOUT004", workload, message, { severity: "note", edits });
+    return createScenarioFinding("update", "ROLLOUT004", workload, message, {
+      severity: "note",
+      edits,
+    });
   }
   const message = `an update replaces all pods at once, and no node serves for ${outage}`;
   // Recreate is expected to cause an outage, but a rolling update is not.
   const isRolling = control.kind === "StatefulSet" && control.update === "RollingUpdate";
-  if (!isRolling) return fault("update", "ROLLOUT004", workload, message);
+  if (!isRolling) return createScenarioFinding("update", "ROLLOUT004", workload, message);
   const edits = workload.write(parallelFields(workload));
-  return fault("update", "ROLLOUT004", workload, message, { severity: "error", edits });
+  return createScenarioFinding("update", "ROLLOUT004", workload, message, {
+    severity: "error",
+    edits,
+  });
 }
 
-function drainFaults(
+function drainFindings(
   { budgets }: PlannedCluster,
-  played: PlayedCluster,
-): readonly ExplainedFault[] {
+  result: ClusterResult,
+): readonly ScenarioFinding[] {
   const hangs = (["standbyDrain", "leaderDrain"] as const).filter(
-    (name) => played[name]?.outcome === "hangs",
+    (name) => result[name]?.outcome === "hangs",
   );
   const [first, second] = hangs;
   const [budget] = budgets;
@@ -124,27 +135,29 @@ function drainFaults(
   const message = `kubectl drain never finishes on ${machine}: the budget counts ready pods, and only the leader is ready`;
   const field =
     budget.maxUnavailable === undefined ? { minAvailable: 0 } : { maxUnavailable: "100%" };
-  return [fault(hangs, "ROLLOUT005", budget, message, { edits: budget.write(field) })];
+  return [
+    createScenarioFinding(hangs, "ROLLOUT005", budget, message, { edits: budget.write(field) }),
+  ];
 }
 
-function trafficFaults(
+function trafficFindings(
   { workloads, services }: PlannedCluster,
-  { start }: PlayedCluster,
+  { start }: ClusterResult,
   objects: KubernetesObjects,
-): readonly ExplainedFault[] {
+): readonly ScenarioFinding[] {
   return services.flatMap((service, index) => {
     const { standbys, reached } = start.services[index] ?? { standbys: 0, reached: 0 };
     if (service.isHeadless) {
       if (reached === standbys) return [];
       const message = `${standbys - reached} standbys have no DNS name, so a proxy that knows the nodes by name cannot find the next leader`;
       const edits = service.write({ publishNotReadyAddresses: true });
-      return [fault("traffic", "ROLLOUT007", service, message, { edits })];
+      return [createScenarioFinding("traffic", "ROLLOUT007", service, message, { edits })];
     }
     if (reached === 0) return [];
     if (service.publishesNotReady) {
       const message = "it sends clients to standbys too, regardless of their readiness probes";
       const edits = service.write({ publishNotReadyAddresses: false });
-      return [fault("traffic", "ROLLOUT006", service, message, { edits })];
+      return [createScenarioFinding("traffic", "ROLLOUT006", service, message, { edits })];
     }
     return workloads
       .filter((item) => clientServices(item, objects).includes(service) && !hasReadiness(item))
@@ -189,13 +202,13 @@ function unblockRolloutFields(workload: Workload): FieldValues {
   return { strategy };
 }
 
-function fault(
+function createScenarioFinding(
   scenarios: ScenarioName | readonly ScenarioName[],
   rule: keyof typeof rolloutRules,
   { name: subject, position }: KubernetesObject,
   message: string,
   more: Pick<Partial<Finding>, "severity" | "edits" | "advice"> = {},
-): ExplainedFault {
+): ScenarioFinding {
   const finding = createFinding(rule, { message, subject, position, ...more });
   return { scenarios: [scenarios].flat(), finding };
 }

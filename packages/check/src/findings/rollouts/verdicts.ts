@@ -1,41 +1,44 @@
 import type { Lane, ScenarioVerdict, Survival, SurvivalAnswer } from "../../model/check-report.ts";
-import type { ExplainedFault, PlannedCluster } from "../../model/cluster/judged-cluster.ts";
-import type { PlayedCluster, PlayedScenario } from "../../model/cluster/played-cluster.ts";
+import type { ClusterResult, ScenarioResult } from "../../model/cluster/cluster-result.ts";
+import type { PlannedCluster, ScenarioFinding } from "../../model/cluster/evaluated-cluster.ts";
 import { spanWord } from "../../model/format.ts";
 import type { Severity } from "../../model/rule.ts";
 
 /** Each scenario's display name and requirement. */
 const scenarios = {
-  start: { name: "first start on Kubernetes", demand: "every pod is created, and one is ready" },
-  update: { name: "new version on Kubernetes", demand: "every pod gets it" },
-  standbyDrain: { name: "drain of a standby's machine", demand: "its pod is evicted" },
-  leaderDrain: { name: "drain of the leader's machine", demand: "its pod is evicted" },
-  failover: { name: "kill of the leader's pod", demand: "another pod serves and is ready" },
+  start: {
+    name: "first start on Kubernetes",
+    requirement: "every pod is created, and one is ready",
+  },
+  update: { name: "new version on Kubernetes", requirement: "every pod gets it" },
+  standbyDrain: { name: "drain of a standby's machine", requirement: "its pod is evicted" },
+  leaderDrain: { name: "drain of the leader's machine", requirement: "its pod is evicted" },
+  failover: { name: "kill of the leader's pod", requirement: "another pod serves and is ready" },
 } as const;
 
 /** Builds a verdict for each scenario, with a timeline lane for each pod. */
 export function buildVerdicts(
   cluster: PlannedCluster,
-  played: PlayedCluster,
-  faults: readonly ExplainedFault[],
+  result: ClusterResult,
+  faults: readonly ScenarioFinding[],
 ): readonly ScenarioVerdict[] {
-  const parts: readonly (readonly [keyof typeof scenarios, PlayedScenario | undefined])[] = [
-    ["start", played.start],
-    ["update", played.update],
-    ["standbyDrain", played.standbyDrain],
-    ["leaderDrain", played.leaderDrain],
-    ["failover", played.failover],
+  const parts: readonly (readonly [keyof typeof scenarios, ScenarioResult | undefined])[] = [
+    ["start", result.start],
+    ["update", result.update],
+    ["standbyDrain", result.standbyDrain],
+    ["leaderDrain", result.leaderDrain],
+    ["failover", result.failover],
   ];
   return parts.flatMap(([key, part]) => {
     if (part === undefined || (key === "update" && !hasUpdates(cluster))) return [];
-    const problem = findProblem(key, played, faults);
-    const { name, demand } = scenarios[key];
+    const problem = findProblem(key, result, faults);
+    const { name, requirement } = scenarios[key];
     return [
       {
         scenario: name,
         subject: describeCluster(cluster),
         holds: problem === undefined,
-        demands: [{ name: demand, holds: problem === undefined, detail: problem ?? "" }],
+        demands: [{ name: requirement, holds: problem === undefined, detail: problem ?? "" }],
         measures: [{ name: "no node for clients", value: part.outageMs, unit: "ms" as const }],
         lanes: part.lanes.map((lane) => withPodName(lane, cluster)),
       },
@@ -46,15 +49,15 @@ export function buildVerdicts(
 /** Summarizes whether a cluster survives a failover, a rollout and a drain. */
 export function summarizeSurvival(
   cluster: PlannedCluster,
-  played: PlayedCluster,
-  faults: readonly ExplainedFault[],
+  result: ClusterResult,
+  faults: readonly ScenarioFinding[],
 ): Survival {
-  const answer = (
+  const summarize = (
     question: SurvivalAnswer["question"],
-    part: PlayedScenario | undefined,
+    part: ScenarioResult | undefined,
     ...keys: readonly (keyof typeof scenarios)[]
   ): SurvivalAnswer => {
-    const problem = keys.flatMap((key) => findProblem(key, played, faults) ?? [])[0];
+    const problem = keys.flatMap((key) => findProblem(key, result, faults) ?? [])[0];
     if (problem !== undefined) return { question, holds: false, detail: problem };
     if (part === undefined) return { question, holds: false, detail: "there is only one node" };
     const warning = keys.flatMap((key) => findMessage(key, "warning", faults) ?? [])[0];
@@ -64,9 +67,9 @@ export function summarizeSurvival(
   return {
     subject: describeCluster(cluster),
     answers: [
-      answer("failover", played.failover, "failover"),
-      ...(hasUpdates(cluster) ? [answer("rollout", played.update, "start", "update")] : []),
-      answer("drain", played.leaderDrain, "standbyDrain", "leaderDrain"),
+      summarize("failover", result.failover, "failover"),
+      ...(hasUpdates(cluster) ? [summarize("rollout", result.update, "start", "update")] : []),
+      summarize("drain", result.leaderDrain, "standbyDrain", "leaderDrain"),
     ],
   };
 }
@@ -81,12 +84,12 @@ const describeCluster = ({ workloads }: PlannedCluster) =>
 /** Returns why a scenario failed, or undefined if it passed or only had warnings. */
 function findProblem(
   key: keyof typeof scenarios,
-  { start, failover }: PlayedCluster,
-  faults: readonly ExplainedFault[],
+  { start, failover }: ClusterResult,
+  faults: readonly ScenarioFinding[],
 ): string | undefined {
   if (start.ready === 0) return "no pod ever became ready";
   if (key === "failover") {
-    return failover?.isOver === false ? "no other pod became ready" : undefined;
+    return failover?.hasRecovered === false ? "no other pod became ready" : undefined;
   }
   return findMessage(key, "error", faults);
 }
@@ -94,7 +97,7 @@ function findProblem(
 function findMessage(
   key: keyof typeof scenarios,
   severity: Severity,
-  faults: readonly ExplainedFault[],
+  faults: readonly ScenarioFinding[],
 ): string | undefined {
   return faults.find(
     ({ scenarios: names, finding }) =>

@@ -1,7 +1,7 @@
 import { readConf } from "../../formats/manifests/lnd-conf/read-conf.ts";
 import type { SourceText } from "../../model/files/source-text.ts";
 import type { Finding } from "../../model/finding.ts";
-import { sameIdFindings } from "./judge-settings.ts";
+import { sameIdFindings } from "./lint-settings.ts";
 
 /** Returns a finding for each lnd.conf that has the same `cluster.id` as an earlier one. */
 export function duplicateIds(sources: readonly SourceText[]): readonly Finding[] {

@@ -2,7 +2,7 @@ import { lndFlagRows } from "@leaderlab/lnd-sim";
 import type { LndSettings } from "../../model/deployment/lnd-settings.ts";
 import { nearest } from "../../model/files/near-names.ts";
 import type { Finding } from "../../model/finding.ts";
-import { settingFinding } from "./judge-settings.ts";
+import { settingFinding } from "./lint-settings.ts";
 
 const known = new Set(
   lndFlagRows.map(({ name }) => name).filter((name) => !name.startsWith("sim.")),

@@ -1,6 +1,6 @@
+import type { PlannedService } from "../../harness/services/simulate-compose.ts";
 import type { TruthTable } from "../../model/check-report.ts";
 import type { ComposeService } from "../../model/deployment/compose-project.ts";
-import type { PlannedService } from "../../play/services/play-project.ts";
 
 /** A placeholder for cluster nodes that run on other machines. */
 const otherNode = "a node elsewhere";
@@ -9,8 +9,8 @@ const otherNode = "a node elsewhere";
 const maxNodes = 9;
 
 /**
- * Returns the services that take part in the election. If none is known to, look-alike lnd services
- * are assumed to.
+ * Returns the services that take part in the election. If no service is known to take part, lnd
+ * services with the same image and similar names are assumed to.
  */
 export function findClusterServices(
   services: readonly ComposeService[],
@@ -53,6 +53,6 @@ export function planProject(
         .map(({ service, until }) => ({ service, until })),
     };
   });
-  const isAlone = cluster.length === 1 && cluster[0]?.election === "yes";
-  return isAlone ? [...planned, { name: otherNode, isNode: true, dependsOn: [] }] : planned;
+  const isOnlyLocalNode = cluster.length === 1 && cluster[0]?.election === "yes";
+  return isOnlyLocalNode ? [...planned, { name: otherNode, isNode: true, dependsOn: [] }] : planned;
 }

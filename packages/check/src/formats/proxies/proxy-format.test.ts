@@ -13,7 +13,7 @@ import { ingressPools } from "./nginx/ingress-pools.ts";
 import { type ProxyFormat, proxyKind } from "./proxy-format.ts";
 import { ingressRoutePools } from "./traefik/ingress-routes.ts";
 import { traefik } from "./traefik/traefik.ts";
-import { labelledPools } from "./traefik/traefik-labels.ts";
+import { readLabelPools } from "./traefik/traefik-labels.ts";
 
 /** `SERVERS|CHECK|TRANSPORT|TIME TO REMOVE A SERVER|IDLE LIMITS` */
 const summary = ({ servers, check, pool, limits }: ReturnType<typeof poolFacts>) =>
@@ -245,7 +245,7 @@ test("Traefik's labels make one server of each container, checked by its healthc
   const label = (protocol: string, option: string) =>
     `traefik.${protocol}.services.s.loadbalancer.${option}`;
   const labelled = (services: string) =>
-    summary(poolFacts(inYaml(labelledPools), `services: {${services}}`));
+    summary(poolFacts(inYaml(readLabelPools), `services: {${services}}`));
   await assertRows(labelled, [
     [
       `a: {labels: [${label("tcp", "server.port=1")}]}, b: {labels: {${label("tcp", "server.port: 2")}}}`,

@@ -1,8 +1,8 @@
+import type { ProxyEngine } from "../../harness/proxies/proxy-engine.ts";
 import type { ProxiedPool } from "../../model/deployment/proxied-pool.ts";
 import type { FileKind } from "../../model/file-kind.ts";
 import type { SourceText } from "../../model/files/source-text.ts";
 import type { Notice, Position } from "../../model/finding.ts";
-import type { ProxyEngine } from "../../play/proxies/proxy-engine.ts";
 import type { GenerateOptions } from "../generate/generate-options.ts";
 
 /** A parsed proxy configuration. */

@@ -1,4 +1,4 @@
-import type { ProxyEngine } from "../../play/proxies/proxy-engine.ts";
+import type { ProxyEngine } from "../../harness/proxies/proxy-engine.ts";
 import { caddy } from "./caddy/caddy.ts";
 import { envoy } from "./envoy/envoy.ts";
 import { haproxy } from "./haproxy/haproxy.ts";
@@ -31,7 +31,7 @@ export const proxyEngines = Object.fromEntries(
  * precise.
  */
 export const proxyKinds = allProxyFormats
-  .toSorted((one, other) => Number(hasCustomSyntax(one)) - Number(hasCustomSyntax(other)))
+  .toSorted((a, b) => Number(hasCustomSyntax(a)) - Number(hasCustomSyntax(b)))
   .map(proxyKind);
 
 function hasCustomSyntax({ extensions = [] }: ProxyFormat): boolean {

@@ -7,7 +7,10 @@
  */
 export type KubernetesVersion = "one by one" | "within a budget" | "unready first";
 
-/** The newest version that behaves like those that most clusters run. */
+/**
+ * The default version. It is the newest release that behaves like the releases that most clusters
+ * run.
+ */
 export const defaultKubernetesVersion = "1.34";
 
 /** Returns whether a string is a Kubernetes version that can be simulated. */

@@ -2,15 +2,16 @@ import type { Notice } from "../finding.ts";
 import type { ComposeProject } from "./compose-project.ts";
 import type { LndSettings } from "./lnd-settings.ts";
 import type { ProxiedPool } from "./proxied-pool.ts";
-import type { ReadContainer } from "./read-probe.ts";
+import type { ParsedContainer } from "./read-probe.ts";
 import type { ServiceUnit } from "./service-unit.ts";
 import type { KubernetesObjects } from "./workload.ts";
 
 /**
- * The format-independent content of a file, with notices about the parts that were not understood.
+ * What a file deploys, independent of its format, with notices about the parts that were not
+ * understood.
  */
 export interface Deployment {
-  readonly containers: readonly ReadContainer[];
+  readonly containers: readonly ParsedContainer[];
   /** The backend pools of its proxies. */
   readonly pools?: readonly ProxiedPool[];
   readonly notices: readonly Notice[];

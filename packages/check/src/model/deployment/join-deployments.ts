@@ -6,7 +6,7 @@ import type { KubernetesObjects } from "./workload.ts";
  */
 export function joinDeployments(deployments: readonly Deployment[]): Deployment {
   const objects = deployments.flatMap(({ kubernetes }) => kubernetes ?? []);
-  const pools = deployments.flatMap((one) => one.pools ?? []);
+  const pools = deployments.flatMap((item) => item.pools ?? []);
   return {
     containers: deployments.flatMap(({ containers }) => containers),
     notices: deployments.flatMap(({ notices }) => notices),

@@ -140,7 +140,10 @@ export interface ProxiedPool {
   readonly idleLimits: readonly IdleLimit[];
   /** A way for traffic to reach a server despite its failed health check. */
   readonly leak?: { readonly message: string; readonly position: Position };
-  /** Whether something behind the proxy picks the node, such as a Kubernetes Service. */
+  /**
+   * Whether node selection is delegated to something behind the proxy, such as a Kubernetes
+   * Service.
+   */
   readonly choosesElsewhere?: boolean;
   /** Whether a comment marks the backend as `leaderlab proxy`. */
   readonly saysLeaderProxy?: boolean;

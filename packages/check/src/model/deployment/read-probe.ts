@@ -7,7 +7,7 @@ import { kubernetesTimings, type Probe } from "./probe.ts";
 export type ShellProgram = "sh" | "bash" | "dash" | "ash" | "busybox";
 
 /** A probe as parsed from a file, with the context that the rules need. */
-export interface ReadProbe {
+export interface ParsedProbe {
   readonly probe: Probe;
   /** The container image, if known. */
   readonly image?: string;
@@ -20,20 +20,20 @@ export interface ReadProbe {
   readonly installs?: string;
   /** Whether it runs inside a container, where the runtime enforces its timeout. */
   readonly isContainer?: boolean;
-  /** Whether it has no timeout, as for a standalone script. */
+  /** Whether it is a standalone script, which has no timeout. */
   readonly hasNoLimit?: boolean;
   /** Whether it is a postStart hook rather than a probe. */
   readonly isHook?: boolean;
   /** Ports on which lnd listens on loopback only. */
   readonly localPorts?: readonly number[];
-  /** Whether it targets the host machine rather than the pod. */
+  /** Whether its host is localhost, which for the kubelet is the Kubernetes node and not the pod. */
   readonly asksMachine?: boolean;
   /** The container's environment variables. */
   readonly env?: ReadonlyMap<string, string>;
   /** Flags that lncli needs because lnd uses a non-default directory or certificate. */
   readonly lncliFlags?: readonly string[];
-  /** Variables in its script that compose interpolates as empty strings. */
-  readonly lostVariables?: readonly LostVariable[];
+  /** Unescaped variables in its script, which compose replaces with empty strings. */
+  readonly lostVariables?: readonly UnescapedVariable[];
   /** The positions of its fields by name, such as `timeoutSeconds` or `path`. */
   readonly fields: ReadonlyMap<string, Position>;
   /**
@@ -45,10 +45,10 @@ export interface ReadProbe {
 /** Creates the probe for a command that waits for lnd before something else starts. */
 export function createWaiter(
   name: string,
-  { argv, script }: { readonly argv: readonly string[] } & Pick<ReadProbe, "script">,
+  { argv, script }: { readonly argv: readonly string[] } & Pick<ParsedProbe, "script">,
   position?: Position,
-  more: Partial<ReadProbe> = {},
-): ReadProbe {
+  more: Partial<ParsedProbe> = {},
+): ParsedProbe {
   const action = { kind: "exec", command: argv } as const;
   return {
     probe: {
@@ -65,20 +65,20 @@ export function createWaiter(
 }
 
 /** A variable that is interpolated away before the shell sees it, with the edit that escapes it. */
-export interface LostVariable {
+export interface UnescapedVariable {
   readonly name: string;
   readonly position: Position;
   readonly edit: Edit | undefined;
 }
 
 /** The probes of one container or service that runs lnd. */
-export interface ReadContainer {
+export interface ParsedContainer {
   readonly name: string;
   readonly image?: string;
   readonly env?: ReadonlyMap<string, string>;
   /** `none` means that its node does not use leader election. */
   readonly standbys?: "none";
-  readonly probes: readonly ReadProbe[];
+  readonly probes: readonly ParsedProbe[];
 }
 
 /**
@@ -89,7 +89,7 @@ export function explainUnreachable({
   probe: { action },
   localPorts,
   asksMachine,
-}: ReadProbe): "machine" | "address" | undefined {
+}: ParsedProbe): "machine" | "address" | undefined {
   if (asksMachine === true) return "machine";
   if (action.kind === "exec" || localPorts?.includes(action.port) !== true) return undefined;
   const isLocal = action.kind === "http" && /^(localhost|127\.|::1)/.test(action.host ?? "");

@@ -1,7 +1,7 @@
 import type { Edit, Position } from "../finding.ts";
 import type { ConfEntry, LndSettings } from "./lnd-settings.ts";
 import type { ProbeRole, ProbeTimings } from "./probe.ts";
-import type { ReadProbe } from "./read-probe.ts";
+import type { ParsedProbe } from "./read-probe.ts";
 
 /** A number of pods, or a percentage such as `25%`. */
 export type PodCount = number | `${number}%`;
@@ -65,7 +65,7 @@ export interface ProxiedProbe {
 /** A container in a pod that runs lnd. */
 export interface PodContainer {
   /** The probes that query lnd directly. */
-  readonly probes: readonly ReadProbe[];
+  readonly probes: readonly ParsedProbe[];
   readonly proxied: readonly ProxiedProbe[];
 }
 

@@ -9,9 +9,7 @@ export interface Replacement {
 export function replaceRanges(text: string, replacements: readonly Replacement[]): string {
   let result = "";
   let at = 0;
-  for (const { from, to, text: added } of replacements.toSorted(
-    (one, other) => one.from - other.from,
-  )) {
+  for (const { from, to, text: added } of replacements.toSorted((a, b) => a.from - b.from)) {
     if (from < at) continue;
     result += text.slice(at, from) + added;
     at = to;

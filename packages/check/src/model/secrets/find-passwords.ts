@@ -1,15 +1,17 @@
 import type { Range } from "../scripts/syntax.ts";
 
-/** The end of a name whose value is a credential: `rpcpass`, `POSTGRES_PASSWORD`, `X-Api-Key`. */
+/** Matches the end of a credential's name, as in `rpcpass`, `POSTGRES_PASSWORD` or `X-Api-Key`. */
 const key =
   "(?:pass?wo?r?d(?:_?[0-9])?|passphrase|rpcpass|(?<![a-z])pass|_pwd?|secret|token|bearer|mnemonic|(?:api|access|secret|private)[-_]?key|rpcauth)";
-/** Rules out what only refers to a credential, or is none: a variable, a template, a collection, a boolean. */
+/**
+ * Excludes values that are not literal credentials: variables, templates, collections and booleans.
+ */
 const notLiteral = String.raw`(?!\$[\w{(]|[{[\x60]|[|>][-+]?(?:\s|$)|(?:true|false|null)\b)`;
 /** A value in double quotes, in single quotes, or without quotes. */
 const value = String.raw`(?:\\?"${notLiteral}([^"\n]*[^"\n\\])|'${notLiteral}([^'\n]+)|${notLiteral}([^\s"'\\]*[^\s"'\\,;)}\]]))`;
 /** What separates a flag from its value: spaces, or the boundary between two items of a JSON or YAML list. */
 const nextArgument = String.raw`(?:["']?,\s*|["']?\r?\n[ \t]*-[ \t]+|[ \t]+)(?!["']?-)`;
-/** Rules out a placeholder in a template for an lnd.conf. lnd itself takes `$` and braces literally. */
+/** Excludes placeholders in an lnd.conf template. lnd itself takes `$` and braces literally. */
 const notPlaceholder = String.raw`(?!\$[{(]|\$[a-z_]+[ \t]*$|\{\{|(?:true|false)\b)`;
 
 /** Each pattern captures a credential in one of its groups. */
@@ -43,7 +45,9 @@ export function isCredentialName(name: string): boolean {
   return credentialName.test(name);
 }
 
-/** Finds the passwords, tokens and macaroons in a text of any format, by what is written around them. */
+/**
+ * Finds the passwords, tokens and macaroons in a text of any format, based on the surrounding text.
+ */
 export function findPasswords(text: string): readonly Range[] {
   return patterns.flatMap((pattern) =>
     [...text.matchAll(pattern)].flatMap(({ indices = [] }) =>

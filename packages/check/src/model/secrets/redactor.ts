@@ -9,12 +9,18 @@ import { findSecretValues } from "./secret-values.ts";
 /** What a report shows in place of a secret. */
 export const redacted = "***";
 
-/** A shorter secret is only hidden where it is defined: elsewhere, the same characters are most likely a coincidence. */
+/**
+ * Secrets shorter than this are hidden only where they are defined, because a match elsewhere is
+ * probably a coincidence.
+ */
 const minSearchLength = 4;
-/** Bounds the search in a dump of a whole cluster. Further secrets are still hidden where they are defined. */
+/**
+ * The maximum number of secrets to search for, which bounds the work for a dump of a whole cluster.
+ * Further secrets are still hidden where they are defined.
+ */
 const maxSearched = 1000;
 
-/** Hides the secrets of the checked files in whatever is printed about them. */
+/** Hides the secrets of the checked files in all output. */
 export class Redactor {
   /** The known secrets, which are hidden wherever they appear. */
   readonly #secrets = new Set<string>();
@@ -60,7 +66,10 @@ export class Redactor {
     if (isSearchable && this.#secrets.size < maxSearched) this.#secrets.add(secret);
   }
 
-  /** A short secret only counts as a whole word, so that the password `test` does not garble `latest`. */
+  /**
+   * Finds known secrets in a text. A short secret only matches as a whole word, so that the
+   * password `test` does not garble `latest`.
+   */
   #findKnown(text: string): readonly Range[] {
     const ranges: Range[] = [];
     for (const secret of this.#secrets) {
@@ -81,7 +90,10 @@ export function redactText(text: string): string {
   return redactor.redact(text);
 }
 
-/** Finds the values of unknown lnd options. A misspelled name no longer shows that its value is a password. */
+/**
+ * Finds the values of unknown lnd options. They are hidden too, because the option may be a
+ * misspelled password option.
+ */
 function findUnknownOptionValues(source: SourceText, findings: readonly Finding[]) {
   const positions = new SourcePositions(source);
   return findings.flatMap(({ rule, position }): readonly Range[] => {

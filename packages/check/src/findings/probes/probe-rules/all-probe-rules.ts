@@ -3,12 +3,10 @@ import { getinfo } from "./getinfo.ts";
 import { grpcHealth } from "./grpc-health.ts";
 import { keyCase } from "./key-case.ts";
 import { livenessRestartsStandby } from "./liveness-restarts-standby.ts";
-import { lostVariable } from "./lost-variable.ts";
 import { missingProgram } from "./missing-program.ts";
+import { missingTimeout } from "./missing-timeout.ts";
 import { neverPasses } from "./never-passes.ts";
-import { noOwnLimit } from "./no-own-limit.ts";
 import { oneSpace } from "./one-space.ts";
-import { otherAddress } from "./other-address.ts";
 import { passesUnsynced } from "./passes-unsynced.ts";
 import { passesWhileWaiting } from "./passes-while-waiting.ts";
 import { passesWithoutLnd } from "./passes-without-lnd.ts";
@@ -20,6 +18,8 @@ import { statusOnly } from "./status-only.ts";
 import { stopsAtRpcActive } from "./stops-at-rpc-active.ts";
 import { tooEarly } from "./too-early.ts";
 import { unanchoredLocked } from "./unanchored-locked.ts";
+import { unescapedVariable } from "./unescaped-variable.ts";
+import { unreachableAddress } from "./unreachable-address.ts";
 
 /** All probe rules, ordered by id. */
 export const probeRules = [
@@ -38,10 +38,10 @@ export const probeRules = [
   passesWhileWaiting,
   stopsAtRpcActive,
   blocksStart,
-  noOwnLimit,
-  otherAddress,
+  missingTimeout,
+  unreachableAddress,
   passesUnsynced,
   neverPasses,
   passesWithoutLnd,
-  lostVariable,
+  unescapedVariable,
 ] as const satisfies readonly ProbeRule[];

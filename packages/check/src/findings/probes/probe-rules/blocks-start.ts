@@ -16,7 +16,7 @@ export const blocksStart: ProbeRule<"PROBE016"> = {
     right: "args: [--wallet-unlock-password-file=/secrets/password]",
   },
   *check(probe) {
-    if (probe.read.isHook !== true || probe.verdict("WAITING_TO_START") !== "no") return;
+    if (probe.parsed.isHook !== true || probe.verdict("WAITING_TO_START") !== "no") return;
     yield {
       message: "this hook blocks while lnd waits to be elected, so the pod is never started",
       position: probe.position,

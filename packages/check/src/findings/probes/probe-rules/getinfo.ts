@@ -1,8 +1,11 @@
-import { parseLncli } from "../../../play/scripts/programs/lncli.ts";
+import { parseLncli } from "../../../harness/scripts/programs/lncli.ts";
 import { queries } from "../called-command.ts";
 import { livenessAdvice, type ProbeRule } from "./probe-rule.ts";
 
-/** PROBE010: getinfo needs a macaroon and an open wallet, and it also answers before SERVER_ACTIVE. */
+/**
+ * PROBE010: getinfo needs a macaroon and an unlocked wallet, and it can succeed before
+ * SERVER_ACTIVE.
+ */
 export const getinfo: ProbeRule<"PROBE010"> = {
   id: "PROBE010",
   family: "probe",
@@ -16,26 +19,26 @@ export const getinfo: ProbeRule<"PROBE010"> = {
     right: "lncli state | grep -q SERVER_ACTIVE",
   },
   *check(probe) {
-    const { action } = probe.read.probe;
+    const { action } = probe.parsed.probe;
     const isHttp = action.kind === "http" && /^\/v1\/(?!state)\w/.test(action.path);
     const command = probe.commands.find((called) => queries(called, "info"));
     if ((!isHttp && command === undefined) || probe.isTask) return;
     const serving = ([1, 2] as const).map((spaces) => probe.verdict("SERVER_ACTIVE", spaces));
     if (probe.verdict("RPC_ACTIVE") === "no" && serving.includes("yes")) return;
-    const isNever = serving.every((verdict) => verdict === "no");
+    const alwaysFails = serving.every((verdict) => verdict === "no");
     const what = isHttp
       ? action.path
       : command?.name === "lncli"
         ? `lncli ${parseLncli(command.args).verb}`
         : "this request";
     yield {
-      message: isNever
+      message: alwaysFails
         ? `${what} is sent without a macaroon, so lnd refuses it in every state`
         : `${what} needs a macaroon and an open wallet, and may succeed before SERVER_ACTIVE`,
-      ...(isNever && { severity: "error" as const }),
-      ...(!probe.isRelied && { advice: livenessAdvice }),
+      ...(alwaysFails && { severity: "error" as const }),
+      ...(!probe.gatesOnLeader && { advice: livenessAdvice }),
       position: isHttp
-        ? (probe.read.fields.get("httpGet.path") ?? probe.position)
+        ? (probe.parsed.fields.get("httpGet.path") ?? probe.position)
         : probe.positionOf(command),
     };
   },

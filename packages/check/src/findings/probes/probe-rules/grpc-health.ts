@@ -15,12 +15,12 @@ export const grpcHealth: ProbeRule<"PROBE011"> = {
     right: 'exec: {command: ["/bin/sh", "-c", "lncli state | grep -q SERVER_ACTIVE"]}',
   },
   *check(probe) {
-    if (probe.read.probe.action.kind === "grpc") {
+    if (probe.parsed.probe.action.kind === "grpc") {
       yield {
         message:
           "a grpc probe calls grpc.health.v1.Health, which lnd does not serve: it fails in every state",
-        position: probe.read.fields.get("grpc.port") ?? probe.position,
-        ...(!probe.isRelied && { advice: livenessAdvice }),
+        position: probe.parsed.fields.get("grpc.port") ?? probe.position,
+        ...(!probe.gatesOnLeader && { advice: livenessAdvice }),
       };
       return;
     }

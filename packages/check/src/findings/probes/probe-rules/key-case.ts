@@ -1,6 +1,6 @@
-import { parseGrep } from "../../../play/scripts/programs/grep.ts";
+import { parseGrep } from "../../../harness/scripts/programs/grep.ts";
 import { type CalledCommand, rangeInWord } from "../called-command.ts";
-import type { PlayedProbe } from "../played-probe.ts";
+import type { ProbeResults } from "../probe-results.ts";
 import { type ProbeRule, type RuleMatch, stateUrl } from "./probe-rule.ts";
 
 /** PROBE001: JSON's keys are case-sensitive, and lnd's is `state`. */
@@ -21,7 +21,7 @@ export const keyCase: ProbeRule<"PROBE001"> = {
   },
 };
 
-function* inCommand(probe: PlayedProbe, command: CalledCommand): Iterable<RuleMatch> {
+function* inCommand(probe: ProbeResults, command: CalledCommand): Iterable<RuleMatch> {
   const { name, args, words } = command;
   const wrong =
     name === "jq" ? inFilter(args) : /grep$/.test(name) ? inPattern(name, args) : undefined;

@@ -16,8 +16,9 @@ export const livenessRestartsStandby: ProbeRule<"PROBE006"> = {
   *check(probe) {
     if (probe.role !== "liveness" || probe.verdict("WAITING_TO_START") !== "no") return;
     // A probe that fails in every state is reported by PROBE020 instead.
-    if (probe.read.probe.action.kind !== "exec" && probe.verdict("SERVER_ACTIVE") === "no") return;
-    const { failureThreshold, periodMs, initialDelayMs } = probe.read.probe.timings;
+    if (probe.parsed.probe.action.kind !== "exec" && probe.verdict("SERVER_ACTIVE") === "no")
+      return;
+    const { failureThreshold, periodMs, initialDelayMs } = probe.parsed.probe.timings;
     const seconds = Math.round((initialDelayMs + failureThreshold * periodMs) / 1000);
     yield {
       message: `it fails while a node waits for its election: every standby is restarted in a loop, about ${seconds} s after each start`,

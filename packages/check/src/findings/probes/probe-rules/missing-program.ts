@@ -19,7 +19,7 @@ export const missingProgram: ProbeRule<"PROBE004"> = {
     right: "lncli state | grep -q SERVER_ACTIVE",
   },
   *check(probe) {
-    const { image, installs = "" } = probe.read;
+    const { image, installs = "" } = probe.parsed;
     const version = image === undefined ? undefined : officialVersion(image);
     if (version === undefined) return;
     const seen = new Set<string>();

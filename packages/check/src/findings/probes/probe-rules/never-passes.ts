@@ -1,10 +1,10 @@
-import { lndClients } from "../../../play/scripts/programs/lnd-clients.ts";
-import type { PlayedProbe } from "../played-probe.ts";
+import { lndClients } from "../../../harness/scripts/programs/lnd-clients.ts";
+import type { ProbeResults } from "../probe-results.ts";
 import { livenessAdvice, type ProbeRule } from "./probe-rule.ts";
 
 /** Explains why a script's request fails even though lnd is serving. */
-function explainRequestFailure({ script }: PlayedProbe): string | undefined {
-  const runs = script?.runIn("SERVER_ACTIVE")?.programs ?? [];
+function explainRequestFailure({ script }: ProbeResults): string | undefined {
+  const runs = script?.getRun("SERVER_ACTIVE")?.programs ?? [];
   return runs.map(({ name, exitCode }) => lndClients.get(name)?.failures?.[exitCode]).find(Boolean);
 }
 
@@ -25,7 +25,7 @@ export const neverPasses: ProbeRule<"PROBE020"> = {
     if (probe.isTask) return;
     if (probe.role === "waiter") {
       // A script may wait for several states in sequence, so that no single state satisfies it.
-      const problem = probe.accepted().length === 0 ? explainRequestFailure(probe) : undefined;
+      const problem = probe.passingStates().length === 0 ? explainRequestFailure(probe) : undefined;
       if (problem === undefined) return;
       const message = `it waits forever, even when lnd serves: ${problem}`;
       yield { message, position: probe.positionOf(probe.stateCommand()) };
@@ -36,14 +36,14 @@ export const neverPasses: ProbeRule<"PROBE020"> = {
       probe.verdict("RPC_ACTIVE", spaces) === "no";
     if (!fails(1) || !fails(2)) return;
     const command = probe.stateCommand();
-    const seen = probe.seen("SERVER_ACTIVE") ?? explainRequestFailure(probe);
-    const reason = seen === undefined ? "" : ` (${seen})`;
+    const detail = probe.getDetail("SERVER_ACTIVE") ?? explainRequestFailure(probe);
+    const reason = detail === undefined ? "" : ` (${detail})`;
     yield {
       message:
         probe.role === "liveness"
           ? `it fails in SERVER_ACTIVE${reason}: the leader is restarted in a loop`
           : `it fails in SERVER_ACTIVE${reason}: no node ever gets traffic`,
-      ...(!probe.isRelied && { advice: livenessAdvice }),
+      ...(!probe.gatesOnLeader && { advice: livenessAdvice }),
       position: probe.positionOf(command, command?.pipeline),
     };
   },

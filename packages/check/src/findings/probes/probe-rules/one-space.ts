@@ -1,6 +1,6 @@
-import { parseGrep } from "../../../play/scripts/programs/grep.ts";
+import { parseGrep } from "../../../harness/scripts/programs/grep.ts";
 import { type CalledCommand, queries, rangeInWord } from "../called-command.ts";
-import { type PlayedProbe, playedStates } from "../played-probe.ts";
+import { evaluatedStates, type ProbeResults } from "../probe-results.ts";
 import type { ProbeRule, RuleMatch } from "./probe-rule.ts";
 
 /** PROBE008: the result must not depend on differences between builds of lncli. */
@@ -18,7 +18,7 @@ export const oneSpace: ProbeRule<"PROBE008"> = {
     right: `lncli state | grep -q '"state": *"SERVER_ACTIVE"'`,
   },
   *check(probe) {
-    const differs = playedStates.filter(
+    const differs = evaluatedStates.filter(
       (state) => probe.verdict(state, 1) !== probe.verdict(state, 2),
     );
     const location = locate(probe, differs.length > 0 ? /: +(?![*+?{ ])/ : /":(?=")/);
@@ -29,8 +29,8 @@ export const oneSpace: ProbeRule<"PROBE008"> = {
       };
     } else if (
       location.edits !== undefined &&
-      asksByLncliOnly(probe) &&
-      probe.accepted().length === 0
+      queriesOnlyWithLncli(probe) &&
+      probe.passingStates().length === 0
     ) {
       yield {
         message: "nothing is ever found: after the colon lncli prints one space, or two",
@@ -40,23 +40,23 @@ export const oneSpace: ProbeRule<"PROBE008"> = {
   },
 };
 
-function asksByLncliOnly({ commands }: PlayedProbe): boolean {
-  const asking = commands.filter((command) => queries(command, "state"));
-  return asking.length > 0 && asking.every(({ name }) => name === "lncli");
+function queriesOnlyWithLncli({ commands }: ProbeResults): boolean {
+  const stateQueries = commands.filter((command) => queries(command, "state"));
+  return stateQueries.length > 0 && stateQueries.every(({ name }) => name === "lncli");
 }
 
 /**
- * Locates the part of a grep pattern that matches `about`, with an edit to fix it. Falls back to
+ * Locates the part of a grep pattern that matches `target`, with an edit to fix it. Falls back to
  * the whole pattern.
  */
-function locate(probe: PlayedProbe, about: RegExp): Pick<RuleMatch, "position" | "edits"> {
+function locate(probe: ProbeResults, target: RegExp): Pick<RuleMatch, "position" | "edits"> {
   const matching = probe.commands.filter(({ name }) => /grep$/.test(name));
   const command =
-    matching.find((item) => about.test(parsePattern(item)?.pattern ?? "")) ?? matching[0];
+    matching.find((item) => target.test(parsePattern(item)?.pattern ?? "")) ?? matching[0];
   const call = command === undefined ? undefined : parsePattern(command);
   if (command === undefined || call === undefined) return { position: probe.position };
   const word = command.words[command.args.indexOf(call.pattern)];
-  const found = call.kind === "fixed" ? null : about.exec(call.pattern);
+  const found = call.kind === "fixed" ? null : target.exec(call.pattern);
   const range =
     found === null || word === undefined
       ? undefined

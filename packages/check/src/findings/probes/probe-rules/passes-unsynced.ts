@@ -17,7 +17,7 @@ export const passesUnsynced: ProbeRule<"PROBE019"> = {
     right: `lncli getinfo | grep -q '"synced_to_chain": *true'`,
   },
   *check(probe) {
-    if (probe.settings.contract !== "synced" || !probe.isRelied) return;
+    if (probe.settings.contract !== "synced" || !probe.gatesOnLeader) return;
     if (probe.verdict("syncing") !== "yes") return;
     // A probe that passes on a standby is reported by a more important rule.
     if (probe.verdict("WAITING_TO_START") === "yes") return;

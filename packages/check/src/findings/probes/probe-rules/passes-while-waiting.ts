@@ -1,11 +1,11 @@
-import { internalPrograms } from "../../../play/scripts/adapt-script.ts";
+import { internalPrograms } from "../../../harness/scripts/adapt-script.ts";
 import { queries } from "../called-command.ts";
-import type { PlayedProbe } from "../played-probe.ts";
+import type { ProbeResults } from "../probe-results.ts";
 import type { ProbeRule } from "./probe-rule.ts";
-import { passesAlways } from "./status-only.ts";
+import { passesInAllStates } from "./status-only.ts";
 
-const asksPort = new RegExp(`^(nc|ncat|netcat|telnet|${internalPrograms.connect})$`);
-const asksProcess = /^(pidof|pgrep|ps|systemctl|service)$/;
+const portCheckPrograms = new RegExp(`^(nc|ncat|netcat|telnet|${internalPrograms.connect})$`);
+const processCheckPrograms = /^(pidof|pgrep|ps|systemctl|service)$/;
 
 /** PROBE013: lnd's process runs and its ports are open long before it becomes the leader. */
 export const passesWhileWaiting: ProbeRule<"PROBE013"> = {
@@ -21,38 +21,41 @@ export const passesWhileWaiting: ProbeRule<"PROBE013"> = {
     right: "until lncli state | grep -q SERVER_ACTIVE; do sleep 1; done",
   },
   *check(probe) {
-    if (!probe.isRelied || probe.verdict("WAITING_TO_START") !== "yes") return;
+    if (!probe.gatesOnLeader || probe.verdict("WAITING_TO_START") !== "yes") return;
     // A loop that keeps trying to unlock the wallet is harmless on a standby.
-    if (probe.opensWallet && probe.script?.isWatcher === true) return;
+    if (probe.unlocksWallet && probe.script?.isDaemon === true) return;
     const state = probe.commands.find((command) => queries(command, "state"));
-    const { action } = probe.read.probe;
-    if (probe.givesUp) {
+    const { action } = probe.parsed.probe;
+    if (probe.continuesAfterRetries) {
       const message = "it gives up after a few attempts, and then continues without a leader";
-      const asked = state ?? probe.commands.find((command) => queries(command, "info"));
-      yield { message, position: probe.positionOf(asked, asked?.pipeline) };
+      const query = state ?? probe.commands.find((command) => queries(command, "info"));
+      yield { message, position: probe.positionOf(query, query?.pipeline) };
       return;
     }
     const isStatusOnly =
       state !== undefined || (action.kind === "http" && action.path.startsWith("/v1/state"));
-    if (isStatusOnly && passesAlways(probe)) return;
+    if (isStatusOnly && passesInAllStates(probe)) return;
     const command =
-      state ?? probe.commands.find(({ name }) => asksPort.test(name) || asksProcess.test(name));
+      state ??
+      probe.commands.find(
+        ({ name }) => portCheckPrograms.test(name) || processCheckPrograms.test(name),
+      );
     yield {
       message: `${describeCondition(probe)} while lnd waits for its election: this passes on every standby`,
       position:
         action.kind === "tcp"
-          ? (probe.read.fields.get("tcpSocket.port") ?? probe.position)
+          ? (probe.parsed.fields.get("tcpSocket.port") ?? probe.position)
           : probe.positionOf(command, command?.pipeline),
     };
   },
 };
 
-function describeCondition({ read, commands }: PlayedProbe): string {
-  const { action } = read.probe;
-  if (action.kind === "tcp" || commands.some(({ name }) => asksPort.test(name))) {
+function describeCondition({ parsed, commands }: ProbeResults): string {
+  const { action } = parsed.probe;
+  if (action.kind === "tcp" || commands.some(({ name }) => portCheckPrograms.test(name))) {
     return "the port is open";
   }
-  return commands.some(({ name }) => asksProcess.test(name))
+  return commands.some(({ name }) => processCheckPrograms.test(name))
     ? "the process is running"
     : "it succeeds";
 }

@@ -1,6 +1,6 @@
 import type { Edit } from "../../../model/finding.ts";
 import type { CalledCommand } from "../called-command.ts";
-import type { PlayedProbe } from "../played-probe.ts";
+import type { ProbeResults } from "../probe-results.ts";
 import { officialVersion } from "./missing-program.ts";
 import type { ProbeRule } from "./probe-rule.ts";
 
@@ -19,7 +19,7 @@ export const pipefail: ProbeRule<"PROBE003"> = {
     right: "lncli state | grep -q SERVER_ACTIVE",
   },
   *check(probe) {
-    const { script } = probe.read;
+    const { script } = probe.parsed;
     for (const command of probe.commands) {
       if (command.name !== "set" || !command.args.includes("pipefail") || script === undefined)
         continue;
@@ -43,9 +43,9 @@ function isAlpine(image = ""): boolean {
   return /[:/-]alpine/.test(image) || officialVersion(image) !== undefined;
 }
 
-function mayLackPipefail({ shell }: CalledCommand, { settings, read }: PlayedProbe): boolean {
+function mayLackPipefail({ shell }: CalledCommand, { settings, parsed }: ProbeResults): boolean {
   if (shell === "dash") return true;
-  if (settings.shell === undefined && isAlpine(read.image)) return false;
+  if (settings.shell === undefined && isAlpine(parsed.image)) return false;
   return shell === "sh" && (settings.shell === undefined || settings.shell === "dash");
 }
 

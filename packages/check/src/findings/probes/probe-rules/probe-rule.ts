@@ -1,7 +1,7 @@
 import type { Edit, Position } from "../../../model/finding.ts";
 import type { Rule, Severity } from "../../../model/rule.ts";
 import type { RuleId } from "../../../model/rule-id.ts";
-import type { PlayedProbe } from "../played-probe.ts";
+import type { ProbeResults } from "../probe-results.ts";
 
 /** A violation that a rule found. The severity and advice default to the rule's own. */
 export interface RuleMatch {
@@ -26,5 +26,5 @@ export interface ProbeRule<Id extends RuleId = RuleId> extends Rule {
   /** Never reused for another rule. */
   readonly id: Id;
   /** Yields at most one violation per position. */
-  check(probe: PlayedProbe): Iterable<RuleMatch>;
+  check(probe: ProbeResults): Iterable<RuleMatch>;
 }

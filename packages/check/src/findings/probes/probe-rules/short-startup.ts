@@ -22,14 +22,15 @@ export const shortStartup: ProbeRule<"PROBE007"> = {
   },
   *check(probe) {
     if (probe.role !== "startup" || probe.verdict("WAITING_TO_START") !== "no") return;
-    if (probe.read.probe.action.kind !== "exec" && probe.verdict("SERVER_ACTIVE") === "no") return;
-    const { failureThreshold, periodMs, initialDelayMs } = probe.read.probe.timings;
+    if (probe.parsed.probe.action.kind !== "exec" && probe.verdict("SERVER_ACTIVE") === "no")
+      return;
+    const { failureThreshold, periodMs, initialDelayMs } = probe.parsed.probe.timings;
     const minutes = (initialDelayMs + failureThreshold * periodMs) / 60_000;
     if (minutes > 525_600) return;
     yield {
       message: `it fails on a standby, which is therefore killed after ${formatMinutes(minutes)}, although it is healthy`,
       severity: minutes >= longMinutes ? "warning" : "error",
-      position: probe.read.fields.get("failureThreshold") ?? probe.position,
+      position: probe.parsed.fields.get("failureThreshold") ?? probe.position,
     };
   },
 };

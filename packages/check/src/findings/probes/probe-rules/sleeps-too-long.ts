@@ -1,5 +1,5 @@
 import { formatSeconds } from "@leaderlab/clock";
-import { parseDurationMs } from "../../../play/scripts/programs/parse-flags.ts";
+import { parseDurationMs } from "../../../harness/scripts/programs/parse-flags.ts";
 import type { ProbeRule } from "./probe-rule.ts";
 
 /**

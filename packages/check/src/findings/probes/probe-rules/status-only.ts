@@ -1,5 +1,5 @@
 import { queries } from "../called-command.ts";
-import { type PlayedProbe, playedStates } from "../played-probe.ts";
+import { evaluatedStates, type ProbeResults } from "../probe-results.ts";
 import type { ProbeRule } from "./probe-rule.ts";
 
 /** PROBE002: /v1/state returns 200 in every state, and `lncli state` exits with 0. */
@@ -16,29 +16,29 @@ export const statusOnly: ProbeRule<"PROBE002"> = {
     right: 'exec: {command: ["/bin/sh", "-c", "lncli state | grep -q SERVER_ACTIVE"]}',
   },
   *check(probe) {
-    if (!probe.isRelied || !passesAlways(probe) || probe.givesUp) return;
-    const { action } = probe.read.probe;
+    if (!probe.gatesOnLeader || !passesInAllStates(probe) || probe.continuesAfterRetries) return;
+    const { action } = probe.parsed.probe;
     if (action.kind === "http") {
       if (!/^\/v1\/state(\?|$)/.test(action.path)) return;
       yield {
         message:
           "GET /v1/state returns 200 in every state, also on a standby; only the body shows the state",
-        position: probe.read.fields.get("httpGet.path") ?? probe.position,
+        position: probe.parsed.fields.get("httpGet.path") ?? probe.position,
       };
       return;
     }
-    const asking = probe.commands.find((command) => queries(command, "state"));
-    if (asking === undefined) return;
+    const stateQuery = probe.commands.find((command) => queries(command, "state"));
+    if (stateQuery === undefined) return;
     yield {
-      message: `${asking.name} succeeds in every state, also on a standby, and its output is not checked`,
-      position: probe.positionOf(asking),
+      message: `${stateQuery.name} succeeds in every state, also on a standby, and its output is not checked`,
+      position: probe.positionOf(stateQuery),
     };
   },
 };
 
 /** Whether a probe passes in every state in which lnd responds. */
-export function passesAlways(probe: PlayedProbe): boolean {
-  return playedStates.every(
+export function passesInAllStates(probe: ProbeResults): boolean {
+  return evaluatedStates.every(
     (state) => state === "nothing-listening" || probe.verdict(state) === "yes",
   );
 }

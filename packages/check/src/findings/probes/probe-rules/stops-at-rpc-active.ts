@@ -22,7 +22,7 @@ export const stopsAtRpcActive: ProbeRule<"PROBE014"> = {
         probe.role === "waiter"
           ? "it waits for RPC_ACTIVE, which only lasts a moment: in SERVER_ACTIVE it waits forever"
           : "it passes in RPC_ACTIVE, which only lasts a moment, and fails in SERVER_ACTIVE",
-      ...(!probe.isRelied && { advice: livenessAdvice }),
+      ...(!probe.gatesOnLeader && { advice: livenessAdvice }),
       position: probe.positionOf(command, command?.pipeline),
     };
   },

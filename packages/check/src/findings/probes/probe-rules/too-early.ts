@@ -18,8 +18,8 @@ export const tooEarly: ProbeRule<"PROBE012"> = {
     right: "until lncli state | grep -q SERVER_ACTIVE; do sleep 1; done",
   },
   *check(probe) {
-    if (probe.settings.contract === "leader" || !probe.isRelied) return;
-    if (probe.opensWallet || probe.stopsLnd) return;
+    if (probe.settings.contract === "leader" || !probe.gatesOnLeader) return;
+    if (probe.unlocksWallet || probe.stopsLnd) return;
     if (probe.verdict("WAITING_TO_START") === "yes" || probe.verdict("SERVER_ACTIVE") !== "yes")
       return;
     const states = early.filter((state) => probe.verdict(state) === "yes");

@@ -1,4 +1,4 @@
-import { parseGrep } from "../../../play/scripts/programs/grep.ts";
+import { parseGrep } from "../../../harness/scripts/programs/grep.ts";
 import type { ProbeRule } from "./probe-rule.ts";
 
 /** PROBE005: a pattern for LOCKED that also matches UNLOCKED, although the author did not write UNLOCKED. */
@@ -15,7 +15,7 @@ export const unanchoredLocked: ProbeRule<"PROBE005"> = {
     right: "lncli state | grep -qw LOCKED && lncli unlock --stdin </run/secrets/wallet",
   },
   *check(probe) {
-    const found = (probe.script?.runIn("UNLOCKED")?.programs ?? []).filter(
+    const found = (probe.script?.getRun("UNLOCKED")?.programs ?? []).filter(
       ({ name, exitCode }) => /grep$/.test(name) && exitCode === 0,
     );
     for (const command of probe.commands) {
@@ -26,7 +26,7 @@ export const unanchoredLocked: ProbeRule<"PROBE005"> = {
       yield {
         message: `the pattern ${JSON.stringify(call.pattern)} also matches UNLOCKED, in which the wallet is open already`,
         // Unlocking a wallet that is already unlocked fails harmlessly.
-        ...(probe.opensWallet && { severity: "warning" as const }),
+        ...(probe.unlocksWallet && { severity: "warning" as const }),
         position: probe.positionOf(command),
       };
     }

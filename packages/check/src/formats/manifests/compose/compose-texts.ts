@@ -5,7 +5,7 @@ import { type ScriptText, scriptFromScalar } from "../../../model/scripts/script
 import {
   createSubstitution,
   expanded,
-  lostVariables,
+  findUnescapedVariables,
   variablesSetIn,
 } from "./compose-variables.ts";
 
@@ -13,15 +13,15 @@ import {
 export interface ComposeScript {
   readonly text: ScriptText;
   /** The shell variables that compose's interpolation replaced with an empty string. */
-  readonly lost: ReturnType<typeof lostVariables>;
+  readonly lost: ReturnType<typeof findUnescapedVariables>;
 }
 
 /** Reads strings from a compose project's files, with variables interpolated. */
-export class ComposeTexts {
+export class ComposeInterpolator {
   readonly #known: ReadonlyMap<string, string>;
   readonly #files = new Map<string, { source: SourceText; positions: SourcePositions }>();
 
-  /** `known` holds the variables from `.env`. */
+  /** `known` holds the variables from the `.env` file. */
   constructor(known: ReadonlyMap<string, string>) {
     this.#known = known;
   }
@@ -55,7 +55,7 @@ export class ComposeTexts {
     const substitution = createSubstitution(variables, scalar.position);
     return {
       text: scriptFromScalar(source, positions, scalar, substitution),
-      lost: lostVariables(scriptFromScalar(source, positions, scalar), variables),
+      lost: findUnescapedVariables(scriptFromScalar(source, positions, scalar), variables),
     };
   }
 }

@@ -69,7 +69,7 @@ export function variablesSetIn(script: string): readonly string[] {
  * Finds container-only variables that are written with a single `$`, which compose replaces with an
  * empty string.
  */
-export function lostVariables(raw: ScriptText, { known, inside }: ComposeVariables) {
+export function findUnescapedVariables(raw: ScriptText, { known, inside }: ComposeVariables) {
   return [...raw.text.matchAll(variablePattern)].flatMap((found) => {
     const [whole, , plain, braced, operator] = found;
     const name = plain ?? braced ?? "";

@@ -3,20 +3,22 @@ import { findEntry, nodeAt, textAt, type YamlNode } from "../../../model/files/y
 /** Lists that an override file replaces. All other lists are appended to. */
 const replaced = /^(command|entrypoint|test)$/;
 
-/** Merges part of a compose file with the same part of a later one, as compose does. */
-export function mergeParts(base: YamlNode, later: YamlNode, key = ""): YamlNode {
-  if (base.kind === "list" && later.kind === "list" && !replaced.test(key)) {
-    return { ...later, items: [...base.items, ...later.items] };
+/**
+ * Merges a node of a compose file with the corresponding node of an override file, as compose does.
+ */
+export function mergeParts(base: YamlNode, override: YamlNode, key = ""): YamlNode {
+  if (base.kind === "list" && override.kind === "list" && !replaced.test(key)) {
+    return { ...override, items: [...base.items, ...override.items] };
   }
-  if (base.kind !== "map" || later.kind !== "map") return later;
+  if (base.kind !== "map" || override.kind !== "map") return override;
   const own = base.entries.map((entry) => {
-    const other = findEntry(later, entry.key);
+    const other = findEntry(override, entry.key);
     return other === undefined
       ? entry
       : { ...other, value: mergeParts(entry.value, other.value, entry.key) };
   });
-  const added = later.entries.filter(({ key: name }) => findEntry(base, name) === undefined);
-  return { ...later, entries: [...own, ...added] };
+  const added = override.entries.filter(({ key: name }) => findEntry(base, name) === undefined);
+  return { ...override, entries: [...own, ...added] };
 }
 
 const maxDepth = 10;
@@ -31,8 +33,8 @@ export function extendedService(
   const name = textAt(service, "extends", "service") ?? textAt(service, "extends");
   if (name === undefined || depth > maxDepth) return service;
   const file = textAt(service, "extends", "file");
-  const home = file === undefined ? root : read(file);
-  const base = nodeAt(home, "services", name);
-  if (home === undefined || base === undefined) return service;
-  return mergeParts(extendedService(base, home, read, depth + 1), service);
+  const baseRoot = file === undefined ? root : read(file);
+  const base = nodeAt(baseRoot, "services", name);
+  if (baseRoot === undefined || base === undefined) return service;
+  return mergeParts(extendedService(base, baseRoot, read, depth + 1), service);
 }

@@ -1,7 +1,7 @@
 import type { SourceText } from "../../../model/files/source-text.ts";
 import { readYaml } from "../../../model/files/yaml-document.ts";
 import { itemsAt, textAt, type YamlNode } from "../../../model/files/yaml-node.ts";
-import type { ComposeTexts } from "./compose-texts.ts";
+import type { ComposeInterpolator } from "./compose-texts.ts";
 import { mergeParts } from "./merge-services.ts";
 
 /** Compose merges these files with the override file in the same folder. */
@@ -11,12 +11,12 @@ const overrideFile = /^((?:docker-)?compose)\.override(\.ya?ml)$/;
 /** Loads the files of one compose project, skipping those that cannot be read. */
 export class ProjectFiles {
   readonly #source: SourceText;
-  readonly #texts: ComposeTexts;
+  readonly #texts: ComposeInterpolator;
   readonly #readFile: (path: string) => string | undefined;
 
   constructor(
     source: SourceText,
-    texts: ComposeTexts,
+    texts: ComposeInterpolator,
     readFile: (path: string) => string | undefined,
   ) {
     this.#source = source;

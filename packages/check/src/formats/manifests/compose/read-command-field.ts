@@ -1,11 +1,11 @@
+import { type ParsedCommand, readCommand } from "../../../harness/scripts/read-command.ts";
 import { shellOf } from "../../../model/deployment/read-probe.ts";
 import type { YamlNode } from "../../../model/files/yaml-node.ts";
 import type { Position } from "../../../model/finding.ts";
-import { type ReadCommand, readCommand } from "../../../play/scripts/read-command.ts";
-import type { ComposeScript, ComposeTexts } from "./compose-texts.ts";
+import type { ComposeInterpolator, ComposeScript } from "./compose-texts.ts";
 
 /** What a container runs. */
-export interface ContainerCommand extends ReadCommand {
+export interface ContainerCommand extends ParsedCommand {
   readonly lost: ComposeScript["lost"];
   /** The position of the script argument, or of the first argument if there is no script. */
   readonly position: Position;
@@ -16,7 +16,7 @@ export interface ContainerCommand extends ReadCommand {
  * a shell would. A list is used as it is.
  */
 export function readContainerCommand(
-  texts: ComposeTexts,
+  texts: ComposeInterpolator,
   fields: readonly (YamlNode | undefined)[],
   inside: Iterable<string> = [],
 ): ContainerCommand | undefined {

@@ -5,8 +5,8 @@ import type { SourceText } from "../../../model/files/source-text.ts";
 import { yamlRoots } from "../../../model/files/yaml-document.ts";
 import { nodeAt } from "../../../model/files/yaml-node.ts";
 import type { Notice } from "../../../model/finding.ts";
-import { labelledPools } from "../../proxies/traefik/traefik-labels.ts";
-import { ComposeTexts } from "./compose-texts.ts";
+import { readLabelPools } from "../../proxies/traefik/traefik-labels.ts";
+import { ComposeInterpolator } from "./compose-texts.ts";
 import { readEnvFile } from "./compose-variables.ts";
 import { extendedService } from "./merge-services.ts";
 import { ProjectFiles } from "./project-files.ts";
@@ -22,7 +22,7 @@ export const composeKind: FileKind = {
   },
   read: (source, settings) => ({
     ...readCompose(source, settings),
-    pools: yamlRoots(source).flatMap(labelledPools),
+    pools: yamlRoots(source).flatMap(readLabelPools),
   }),
 };
 
@@ -34,7 +34,7 @@ export function readCompose(
   source: SourceText,
   { readFile = () => undefined }: Pick<LintSettings, "readFile"> = {},
 ): Deployment {
-  const texts = new ComposeTexts(readEnvFile(readFile(".env") ?? ""));
+  const texts = new ComposeInterpolator(readEnvFile(readFile(".env") ?? ""));
   const files = new ProjectFiles(source, texts, readFile);
   const root = files.whole();
   const given = nodeAt(root, "services");
@@ -57,7 +57,7 @@ export function readCompose(
         ? containers.map((container) => ({ ...container, standbys: "none" as const }))
         : containers,
     ),
-    notices: [...read.flatMap(({ notices }) => notices), ...uncertainHealth(services)],
+    notices: [...read.flatMap(({ notices }) => notices), ...findUnknownHealthchecks(services)],
     nodes: read.map(({ settings }) => settings),
     project: { services },
   };
@@ -67,7 +67,7 @@ export function readCompose(
  * Returns a notice for each service that waits on an lnd whose healthcheck can only come from its
  * image.
  */
-function uncertainHealth(services: readonly ComposeService[]): readonly Notice[] {
+function findUnknownHealthchecks(services: readonly ComposeService[]): readonly Notice[] {
   return services.flatMap(({ name, dependsOn }) =>
     dependsOn.flatMap(({ service, until, position }) => {
       const other = services.find((item) => item.name === service);

@@ -1,13 +1,13 @@
 import { parseGoDuration, toMs } from "@leaderlab/golang";
+import { type FindScript, withScriptFile } from "../../../harness/scripts/script-file.ts";
 import type { ProbeTimings } from "../../../model/deployment/probe.ts";
-import type { ReadProbe } from "../../../model/deployment/read-probe.ts";
+import type { ParsedProbe } from "../../../model/deployment/read-probe.ts";
 import { SourceError } from "../../../model/files/source-error.ts";
 import { nodeAt, textAt, type YamlMap, type YamlNode } from "../../../model/files/yaml-node.ts";
 import type { Notice, Position } from "../../../model/finding.ts";
-import { type FindScript, withScriptFile } from "../../../play/scripts/script-file.ts";
-import { dockerTimings, graceOf } from "../dockerfile/docker-timings.ts";
+import { dockerTimings, toStartPeriod } from "../dockerfile/docker-timings.ts";
 import { unknownField } from "../kubernetes/check-fields.ts";
-import type { ComposeTexts } from "./compose-texts.ts";
+import type { ComposeInterpolator } from "./compose-texts.ts";
 import { type ContainerCommand, readContainerCommand } from "./read-command-field.ts";
 
 const fields = "test interval timeout retries start_period start_interval disable".split(" ");
@@ -23,13 +23,13 @@ export function readHealthcheck(
     given,
     find,
   }: {
-    readonly texts: ComposeTexts;
+    readonly texts: ComposeInterpolator;
     readonly given: Iterable<string>;
     readonly find: FindScript;
   },
-): ReadProbe | undefined {
+): ParsedProbe | undefined {
   const test = nodeAt(healthcheck, "test");
-  const written = test && !isOff(healthcheck) ? readTest(texts, test, given) : undefined;
+  const written = test && !isDisabled(healthcheck) ? readTest(texts, test, given) : undefined;
   if (test === undefined || written === undefined) return undefined;
   const command = withScriptFile(written, find);
   return {
@@ -61,13 +61,13 @@ export function unknownFields(healthcheck: YamlMap, name: string): readonly Noti
 }
 
 /** Whether a healthcheck is turned off. */
-export function isOff(healthcheck: YamlNode): boolean {
+export function isDisabled(healthcheck: YamlNode): boolean {
   const test = nodeAt(healthcheck, "test");
   return textAt(healthcheck, "disable") === "true" || (textAt(test, 0) ?? textAt(test)) === "NONE";
 }
 
 function readTest(
-  texts: ComposeTexts,
+  texts: ComposeInterpolator,
   test: YamlNode,
   given: Iterable<string>,
 ): ContainerCommand | undefined {
@@ -91,7 +91,7 @@ function readTest(
   return readContainerCommand(texts, [{ ...test, items: words }], given);
 }
 
-function readTimings(healthcheck: YamlNode, texts: ComposeTexts): ProbeTimings {
+function readTimings(healthcheck: YamlNode, texts: ComposeInterpolator): ProbeTimings {
   const readDuration = (name: string, fallback: number) => {
     const text = texts.at(healthcheck, name);
     if (text === undefined || text.includes("$")) return fallback;
@@ -113,7 +113,7 @@ function readTimings(healthcheck: YamlNode, texts: ComposeTexts): ProbeTimings {
   }
   return {
     initialDelayMs: 0,
-    ...graceOf(readDuration("start_period", 0)),
+    ...toStartPeriod(readDuration("start_period", 0)),
     periodMs: readDuration("interval", dockerTimings.periodMs),
     timeoutMs: readDuration("timeout", dockerTimings.timeoutMs),
     successThreshold: 1,

@@ -1,3 +1,4 @@
+import { withScriptFile } from "../../../harness/scripts/script-file.ts";
 import type {
   ComposeService,
   ServiceDependency,
@@ -7,16 +8,15 @@ import type { LndSettings } from "../../../model/deployment/lnd-settings.ts";
 import {
   createWaiter,
   isAboutLnd,
-  type ReadContainer,
-  type ReadProbe,
+  type ParsedContainer,
+  type ParsedProbe,
 } from "../../../model/deployment/read-probe.ts";
 import { itemsAt, nodeAt, textAt, type YamlNode } from "../../../model/files/yaml-node.ts";
 import type { Notice } from "../../../model/finding.ts";
-import { withScriptFile } from "../../../play/scripts/script-file.ts";
 import { flagEntries } from "../lnd-conf/flag-entries.ts";
-import type { ComposeTexts } from "./compose-texts.ts";
+import type { ComposeInterpolator } from "./compose-texts.ts";
 import { type ContainerCommand, readContainerCommand } from "./read-command-field.ts";
-import { isOff, readHealthcheck, unknownFields } from "./read-healthcheck.ts";
+import { isDisabled, readHealthcheck, unknownFields } from "./read-healthcheck.ts";
 import {
   mountedScripts,
   mountedSettings,
@@ -26,8 +26,8 @@ import {
 } from "./service-facts.ts";
 
 /** The result of reading one compose service. */
-export interface ReadService {
-  readonly containers: readonly ReadContainer[];
+export interface ParsedService {
+  readonly containers: readonly ParsedContainer[];
   readonly settings: LndSettings;
   readonly service: ComposeService;
   readonly notices: readonly Notice[];
@@ -35,7 +35,7 @@ export interface ReadService {
 
 /** Project-wide information that reading a service needs. */
 export interface ServiceContext {
-  readonly texts: ComposeTexts;
+  readonly texts: ComposeInterpolator;
   /** Reads a file of the project. */
   readFile(path: string): string | undefined;
   /**
@@ -48,12 +48,12 @@ export interface ServiceContext {
  * Reads a compose service: its healthcheck, any script that waits for lnd, and its startup
  * dependencies.
  */
-export function readService(name: string, node: YamlNode, context: ServiceContext): ReadService {
+export function readService(name: string, node: YamlNode, context: ServiceContext): ParsedService {
   const { texts } = context;
   const subject = `service ${name}`;
   const image = texts.at(node, "image");
   const env = readVariables(node, texts);
-  const given = [...env].filter(([, { isGiven }]) => isGiven).map(([variable]) => variable);
+  const given = [...env].filter(([, { isLiteral }]) => isLiteral).map(([variable]) => variable);
   const find = mountedScripts(node, context);
   const started = readContainerCommand(
     texts,
@@ -97,7 +97,7 @@ export function readService(name: string, node: YamlNode, context: ServiceContex
       ...(election !== undefined && { election }),
       healthcheck:
         read?.probe ??
-        (healthcheck !== undefined && isOff(healthcheck) ? "none" : imageHealthcheck(image)),
+        (healthcheck !== undefined && isDisabled(healthcheck) ? "none" : imageHealthcheck(image)),
       dependsOn: readDependencies(node),
       restart:
         texts.at(node, "restart") ??
@@ -117,7 +117,7 @@ const imageHealthcheck = (image = "") =>
  * the host network. A flag can only differ between replicas through `$$`, command substitution or a
  * Swarm template.
  */
-function readSettings(subject: string, node: YamlNode, texts: ComposeTexts): LndSettings {
+function readSettings(subject: string, node: YamlNode, texts: ComposeInterpolator): LndSettings {
   const words = ["entrypoint", "command"].flatMap((field) => {
     const given = nodeAt(node, field);
     const parts = given?.kind === "list" ? given.items : [given];
@@ -136,17 +136,17 @@ function readSettings(subject: string, node: YamlNode, texts: ComposeTexts): Lnd
 }
 
 /** Matches loops, and tools that wait for a port. */
-const waits = /\b(?:while|until|for)\b|\b(?:wait-for|wait-on|dockerize)\b/;
+const waitPattern = /\b(?:while|until|for)\b|\b(?:wait-for|wait-on|dockerize)\b/;
 
 /** Returns a service's command as a probe if it waits for lnd, like an init container. */
 function findWaitScripts(
   subject: string,
   node: YamlNode,
   command: ContainerCommand,
-): readonly ReadProbe[] {
+): readonly ParsedProbe[] {
   const { argv, script, lost, position } = command;
   const text = script?.text.text ?? argv.join(" ");
-  if (!waits.test(text) || !isAboutLnd(text)) return [];
+  if (!waitPattern.test(text) || !isAboutLnd(text)) return [];
   const field = nodeAt(node, "entrypoint") === undefined ? "command" : "entrypoint";
   return [createWaiter(`${subject}, ${field}`, command, position, { lostVariables: lost })];
 }

@@ -1,8 +1,8 @@
+import { type FindScript, readSiblingScript } from "../../../harness/scripts/script-file.ts";
 import type { ConfEntry } from "../../../model/deployment/lnd-settings.ts";
 import { itemsAt, nodeAt, textAt, type YamlNode } from "../../../model/files/yaml-node.ts";
-import { type FindScript, scriptBeside } from "../../../play/scripts/script-file.ts";
 import { settingsIn } from "../lnd-conf/read-conf.ts";
-import type { ComposeTexts } from "./compose-texts.ts";
+import type { ComposeInterpolator } from "./compose-texts.ts";
 
 /** Suffixes of images that are named after lnd but are only companion tools. */
 const helpers =
@@ -13,7 +13,11 @@ const lndImage = /(?:^|[-_])lnd(?:$|[-_])/;
  * Reports whether a service runs lnd, judging by its command, or else by its image or build
  * context.
  */
-export function runsLnd(node: YamlNode, argv: readonly string[], texts: ComposeTexts): boolean {
+export function runsLnd(
+  node: YamlNode,
+  argv: readonly string[],
+  texts: ComposeInterpolator,
+): boolean {
   const [program = ""] = argv;
   if (/(?:^|\/)lnd$/.test(program)) return true;
   if (argv.some((word) => /(?:^|\s)(?:exec\s+)?(?:\S*\/)?lnd\s+--/.test(word))) return true;
@@ -30,19 +34,19 @@ export function runsLnd(node: YamlNode, argv: readonly string[], texts: ComposeT
 }
 
 /** An environment variable of a container. */
-export interface GivenVariable {
+export interface ContainerVariable {
   readonly value: string;
   /**
    * Whether the value is a literal, rather than taken from the environment that compose runs in.
    */
-  readonly isGiven: boolean;
+  readonly isLiteral: boolean;
 }
 
 /** Reads a service's `environment`, which is a map or a list of `NAME=value`. */
 export function readVariables(
   service: YamlNode,
-  texts: ComposeTexts,
-): ReadonlyMap<string, GivenVariable> {
+  texts: ComposeInterpolator,
+): ReadonlyMap<string, ContainerVariable> {
   const given = nodeAt(service, "environment");
   const pairs: readonly (readonly [string, string | undefined])[] =
     given?.kind === "map"
@@ -54,13 +58,13 @@ export function readVariables(
   return new Map(
     pairs.flatMap(([name, written]) => {
       if (name === "" || written === undefined) return [];
-      return [[name, { value: texts.expand(written), isGiven: !written.includes("$") }] as const];
+      return [[name, { value: texts.expand(written), isLiteral: !written.includes("$") }] as const];
     }),
   );
 }
 
 /** Lists a service's bind mounts, as host and container paths. */
-function readMounts(service: YamlNode, texts: ComposeTexts) {
+function readMounts(service: YamlNode, texts: ComposeInterpolator) {
   return itemsAt(service, "volumes").flatMap((volume) => {
     const [short = "", inside = ""] = (texts.at(volume) ?? "").split(":");
     const from = texts.at(volume, "source") ?? short;
@@ -69,7 +73,7 @@ function readMounts(service: YamlNode, texts: ComposeTexts) {
 }
 
 /** Returns the host paths at which a service may have a mounted lnd.conf. */
-const settingsPaths = (service: YamlNode, texts: ComposeTexts) =>
+const settingsPaths = (service: YamlNode, texts: ComposeInterpolator) =>
   readMounts(service, texts)
     .filter(({ to }) => /lnd/.test(to))
     .map(({ from, to }) => (/\.conf$/.test(to) ? from : `${from}/lnd.conf`));
@@ -80,24 +84,30 @@ const settingsPaths = (service: YamlNode, texts: ComposeTexts) =>
  */
 export function mountedScripts(
   service: YamlNode,
-  { texts, readFile }: { readonly texts: ComposeTexts; readFile(path: string): string | undefined },
+  {
+    texts,
+    readFile,
+  }: { readonly texts: ComposeInterpolator; readFile(path: string): string | undefined },
 ): FindScript {
   const mounts = readMounts(service, texts).filter(({ from }) => from.startsWith("."));
   return (path) => {
     const mount = mounts.find(({ to }) => path === to || path.startsWith(`${to}/`));
     const file = mount && `${mount.from}${path.slice(mount.to.length)}`;
-    return scriptBeside(service.position, file ?? "", readFile);
+    return readSiblingScript(service.position, file ?? "", readFile);
   };
 }
 
 /** Reports whether a service may get lnd settings from a mounted file. */
-export const mountsSettings = (service: YamlNode, texts: ComposeTexts) =>
+export const mountsSettings = (service: YamlNode, texts: ComposeInterpolator) =>
   settingsPaths(service, texts).length > 0;
 
 /** Reads the lnd settings that come from environment variables and readable mounted files. */
 export function mountedSettings(
   service: YamlNode,
-  { texts, readFile }: { readonly texts: ComposeTexts; readFile(path: string): string | undefined },
+  {
+    texts,
+    readFile,
+  }: { readonly texts: ComposeInterpolator; readFile(path: string): string | undefined },
 ): readonly ConfEntry[] {
   const files = settingsPaths(service, texts)
     .filter((path) => path.startsWith("."))

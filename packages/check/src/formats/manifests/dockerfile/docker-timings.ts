@@ -10,6 +10,6 @@ export const dockerTimings: ProbeTimings = {
 };
 
 /** Converts Docker's start period, during which failures do not count, to a timings field. */
-export function graceOf(ms: number): Pick<ProbeTimings, "graceMs"> {
+export function toStartPeriod(ms: number): Pick<ProbeTimings, "graceMs"> {
   return ms === 0 ? {} : { graceMs: ms };
 }

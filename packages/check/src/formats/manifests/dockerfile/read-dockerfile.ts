@@ -1,17 +1,17 @@
 import { parseGoDuration, toMs } from "@leaderlab/golang";
 import type { Healthcheck } from "dockerfile-ast";
+import type { ParsedCommand } from "../../../harness/scripts/read-command.ts";
+import { readSiblingScript, withScriptFile } from "../../../harness/scripts/script-file.ts";
 import type { Deployment } from "../../../model/deployment/deployment.ts";
 import type { ProbeTimings } from "../../../model/deployment/probe.ts";
-import { isAboutLnd, type ReadProbe, shellOf } from "../../../model/deployment/read-probe.ts";
+import { isAboutLnd, type ParsedProbe, shellOf } from "../../../model/deployment/read-probe.ts";
 import type { FileKind, LintSettings } from "../../../model/file-kind.ts";
 import { hasLine } from "../../../model/files/has-line.ts";
 import { SourceError } from "../../../model/files/source-error.ts";
 import { SourcePositions } from "../../../model/files/source-positions.ts";
 import type { SourceText } from "../../../model/files/source-text.ts";
 import { scriptFromFile } from "../../../model/scripts/script-text.ts";
-import type { ReadCommand } from "../../../play/scripts/read-command.ts";
-import { scriptBeside, withScriptFile } from "../../../play/scripts/script-file.ts";
-import { dockerTimings, graceOf } from "./docker-timings.ts";
+import { dockerTimings, toStartPeriod } from "./docker-timings.ts";
 import { parseExecForm, readFinalStage, type Stage, toOffsets } from "./final-stage.ts";
 
 /** Reads the HEALTHCHECK of a Dockerfile. */
@@ -35,7 +35,8 @@ export function readDockerfile(
   const { timings, position } = parsed;
   const { argv, script } = withScriptFile(parsed.command, (path) => {
     const range = inlineFiles.get(path);
-    if (range === undefined) return scriptBeside(source, findCopySource(path, copies), readFile);
+    if (range === undefined)
+      return readSiblingScript(source, findCopySource(path, copies), readFile);
     const file = scriptFromFile(source, new SourcePositions(source));
     return file.within(source.text.slice(...range), range[0], (text) => text);
   });
@@ -45,7 +46,7 @@ export function readDockerfile(
     return { containers: [], notices: [{ message, position }] };
   }
   const action = { kind: "exec", command: argv } as const;
-  const probe: ReadProbe = {
+  const probe: ParsedProbe = {
     probe: { name: `${name}, HEALTHCHECK`, role: "readiness", action, timings, position },
     image,
     installs: runs,
@@ -85,8 +86,9 @@ function readHealthcheck(source: SourceText, healthcheck: Healthcheck, shellForm
   }
   const [start] = toOffsets(positions, firstWord.getRange());
   const written = source.text.slice(start, range[1]);
-  // A shell understands a plain continuation itself, which keeps positions exact. Docker also accepts comments and blank
-  // lines after one, and another escape character.
+  // A shell handles a plain line continuation itself, so keeping it keeps positions exact. Docker
+  // also accepts comments and blank lines after a continuation, and a backtick as the escape
+  // character.
   const joined = written.replace(/[\\`][ \t]*\r?\n(?:[ \t]*(?:#[^\n]*|\r)?\n)*/g, "");
   const text = joined === written.replaceAll("\\\n", "") ? written : joined;
   const argv = parseExecForm(joined) ?? [...shellForm, text];
@@ -94,7 +96,7 @@ function readHealthcheck(source: SourceText, healthcheck: Healthcheck, shellForm
   const script = argv[shell?.index ?? -1];
   const scriptStart = start + Math.max(0, written.indexOf(script ?? ""));
   const encode = (inner: string) => (script === written ? inner : undefined);
-  const command: ReadCommand = {
+  const command: ParsedCommand = {
     argv,
     ...(shell !== undefined &&
       script !== undefined && {
@@ -120,7 +122,7 @@ function readTimings(healthcheck: Healthcheck): ProbeTimings {
   const { periodMs, timeoutMs, failureThreshold } = dockerTimings;
   return {
     ...dockerTimings,
-    ...graceOf(duration("start-period", 0)),
+    ...toStartPeriod(duration("start-period", 0)),
     periodMs: duration("interval", periodMs),
     timeoutMs: duration("timeout", timeoutMs),
     failureThreshold: Number(flags.get("retries")) || failureThreshold,

@@ -1,9 +1,15 @@
+import { readCommand } from "../../../harness/scripts/read-command.ts";
+import {
+  createSiblingLookup,
+  type FindScript,
+  withScriptFile,
+} from "../../../harness/scripts/script-file.ts";
 import type { Deployment } from "../../../model/deployment/deployment.ts";
 import type { ProbeTimings } from "../../../model/deployment/probe.ts";
 import {
   isAboutLnd,
-  type ReadContainer,
-  type ReadProbe,
+  type ParsedContainer,
+  type ParsedProbe,
 } from "../../../model/deployment/read-probe.ts";
 import type { FileKind, LintSettings } from "../../../model/file-kind.ts";
 import { hasLine } from "../../../model/files/has-line.ts";
@@ -11,12 +17,6 @@ import { SourcePositions } from "../../../model/files/source-positions.ts";
 import type { SourceText } from "../../../model/files/source-text.ts";
 import type { Notice } from "../../../model/finding.ts";
 import { type ScriptText, scriptFromFile } from "../../../model/scripts/script-text.ts";
-import { readCommand } from "../../../play/scripts/read-command.ts";
-import {
-  type FindScript,
-  scriptsNamed,
-  withScriptFile,
-} from "../../../play/scripts/script-file.ts";
 import { virtualServers } from "../../proxies/keepalived/virtual-servers.ts";
 
 /**
@@ -40,10 +40,10 @@ function readKeepalived(
   { readFile = () => undefined }: Pick<LintSettings, "readFile"> = {},
 ): Deployment {
   const text = scriptFromFile(source, new SourcePositions(source));
-  const containers: ReadContainer[] = [];
+  const containers: ParsedContainer[] = [];
   const notices: Notice[] = [];
   const unjudged: Notice[] = [];
-  const find = scriptsNamed(source, readFile);
+  const find = createSiblingLookup(source, readFile);
   for (const found of source.text.matchAll(blocks)) {
     const [whole, name = "", body = ""] = found;
     const from = found.index + whole.length - 1 - body.length;
@@ -65,7 +65,7 @@ function readCheck(
   text: ScriptText,
   name: string,
   { body, from, find }: { readonly body: string; readonly from: number; readonly find: FindScript },
-): ReadProbe | undefined {
+): ParsedProbe | undefined {
   const given = /^([ \t]*script[ \t]+)("[^"]*"|.*)$/m.exec(body);
   if (given === null) return undefined;
   const quotes = given[2]?.startsWith('"') === true ? 1 : 0;

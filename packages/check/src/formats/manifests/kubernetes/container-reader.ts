@@ -1,9 +1,11 @@
+import type { ParsedCommand } from "../../../harness/scripts/read-command.ts";
+import { withScriptFile } from "../../../harness/scripts/script-file.ts";
 import type { ProbeRole } from "../../../model/deployment/probe.ts";
 import {
   createWaiter,
   isAboutLnd,
-  type ReadContainer,
-  type ReadProbe,
+  type ParsedContainer,
+  type ParsedProbe,
   shellOf,
 } from "../../../model/deployment/read-probe.ts";
 import type { PodContainer, ProxiedProbe } from "../../../model/deployment/workload.ts";
@@ -19,8 +21,6 @@ import {
 } from "../../../model/files/yaml-node.ts";
 import type { Notice } from "../../../model/finding.ts";
 import { scriptFromScalar } from "../../../model/scripts/script-text.ts";
-import type { ReadCommand } from "../../../play/scripts/read-command.ts";
-import { withScriptFile } from "../../../play/scripts/script-file.ts";
 import {
   deriveLncliFlags,
   findLocalPorts,
@@ -66,9 +66,9 @@ interface PodContext {
 export const noPod: PodContext = { proxies: [], usesHostNetwork: false, proxied: [] };
 
 /** The containers of a pod. */
-export interface ReadPod {
+export interface ParsedPod {
   /** The containers that probe lnd. */
-  readonly containers: readonly ReadContainer[];
+  readonly containers: readonly ParsedContainer[];
   /** All long-running containers, with lnd's first. */
   readonly parts: readonly PodContainer[];
   readonly proxies: readonly ProxyContainer[];
@@ -88,12 +88,12 @@ export class ContainerReader {
   }
 
   /** Reads a pod's containers: those that probe lnd, and those that affect the pod's readiness. */
-  readPod({ name: owner, podSpec }: PodSource): ReadPod {
+  readPod({ name: owner, podSpec }: PodSource): ParsedPod {
     const [init, main] = [itemsAt(podSpec, "initContainers"), itemsAt(podSpec, "containers")];
     const proxies = [...init, ...main].flatMap((node) => proxyContainer(node) ?? []);
     const usesHostNetwork = textAt(podSpec, "hostNetwork") === "true";
     const context: PodContext = { proxies, usesHostNetwork, proxied: [], podSpec };
-    const containers: ReadContainer[] = [];
+    const containers: ParsedContainer[] = [];
     const parts: (PodContainer & { readonly isLnd: boolean })[] = [];
     const read = (node: YamlNode, kind: string) => {
       const proxied: ProxiedProbe[] = [];
@@ -117,13 +117,13 @@ export class ContainerReader {
     for (const node of itemsAt(podSpec, "ephemeralContainers")) this.#rejectProbes(node);
     return {
       containers,
-      parts: parts.toSorted((one, other) => Number(other.isLnd) - Number(one.isLnd)),
+      parts: parts.toSorted((a, b) => Number(b.isLnd) - Number(a.isLnd)),
       proxies,
     };
   }
 
   /** Reads a container and its probes. Returns undefined if none of them is about lnd. */
-  container(node: YamlNode, name: string, pod = noPod): ReadContainer | undefined {
+  container(node: YamlNode, name: string, pod = noPod): ParsedContainer | undefined {
     const written = probeFields.flatMap(([field, role]) => {
       const at = nodeAt(node, field);
       return at?.kind === "map" && !this.#targetsProxy(node, role, at, pod)
@@ -171,7 +171,7 @@ export class ContainerReader {
   }
 
   /** Reads a postStart hook that calls lnd. */
-  #hook(container: YamlNode, name: string, { podSpec }: PodContext): readonly ReadProbe[] {
+  #hook(container: YamlNode, name: string, { podSpec }: PodContext): readonly ParsedProbe[] {
     const at = nodeAt(container, "lifecycle", "postStart", "exec");
     const run = this.#command(container, itemsAt(at, "command"), podSpec);
     if (at === undefined || run.script === undefined || !isAboutLnd(run.script.text.text))
@@ -187,7 +187,7 @@ export class ContainerReader {
     role: ProbeRole,
     at: YamlNode,
     pod: PodContext,
-  ): readonly ReadProbe[] {
+  ): readonly ParsedProbe[] {
     const timings = readProbeTimings(at, role);
     const action = readProbeAction(at, namedPorts(container), this.notices);
     if (action === undefined) return [];
@@ -209,8 +209,8 @@ export class ContainerReader {
         lncliFlags: deriveLncliFlags(container),
         isContainer: true,
         env: readEnv(container),
-        localPorts: asksMachine(at) && pod.usesHostNetwork ? [] : findLocalPorts(container),
-        asksMachine: asksMachine(at) && !pod.usesHostNetwork,
+        localPorts: targetsHost(at) && pod.usesHostNetwork ? [] : findLocalPorts(container),
+        asksMachine: targetsHost(at) && !pod.usesHostNetwork,
         fields: fieldPositions(at),
         ...locateHandler(at, this.#source, this.#positions),
       },
@@ -225,7 +225,7 @@ export class ContainerReader {
     name: string,
     podSpec: YamlNode,
     loop = /(?:)/,
-  ): readonly ReadContainer[] {
+  ): readonly ParsedContainer[] {
     const words = [...itemsAt(node, "command"), ...itemsAt(node, "args")];
     const command = this.#command(node, words, podSpec);
     const text = command.script?.text.text ?? command.argv.join(" ");
@@ -241,7 +241,7 @@ export class ContainerReader {
     container: YamlNode,
     words: readonly YamlNode[],
     podSpec: YamlNode | undefined,
-  ): ReadCommand {
+  ): ParsedCommand {
     const substitution = readVariables(container);
     const scripts = words.map((word) =>
       word.kind === "scalar"
@@ -284,7 +284,7 @@ function locateHandler(
   field: YamlNode,
   { text }: SourceText,
   positions: SourcePositions,
-): Pick<ReadProbe, "handler"> {
+): Pick<ParsedProbe, "handler"> {
   const entry = handlers.map((name) => findEntry(field, name)).find((found) => found !== undefined);
   if (entry === undefined) return {};
   const [start] = positions.offsetsOf(entry.keyPosition);
@@ -302,7 +302,7 @@ function locateHandler(
  * Reports whether a probe's host is localhost, which for the kubelet means the Kubernetes node and
  * not the pod.
  */
-function asksMachine(field: YamlNode): boolean {
+function targetsHost(field: YamlNode): boolean {
   const host = textAt(field, "tcpSocket", "host") ?? textAt(field, "httpGet", "host") ?? "";
   return /^(localhost|127\.|::1)/.test(host);
 }

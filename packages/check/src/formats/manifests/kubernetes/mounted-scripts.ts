@@ -1,9 +1,9 @@
+import type { FindScript } from "../../../harness/scripts/script-file.ts";
 import { SourcePositions } from "../../../model/files/source-positions.ts";
 import type { SourceText } from "../../../model/files/source-text.ts";
 import { yamlRoots } from "../../../model/files/yaml-document.ts";
 import { itemsAt, nodeAt, textAt, type YamlNode } from "../../../model/files/yaml-node.ts";
 import { scriptFromScalar } from "../../../model/scripts/script-text.ts";
-import type { FindScript } from "../../../play/scripts/script-file.ts";
 
 /** Returns a lookup for the scripts that a container mounts from a ConfigMap in the same file. */
 export function mountedScripts(

@@ -18,7 +18,7 @@ import { readValues } from "./read-values.ts";
 import { readWorkload } from "./read-workload.ts";
 
 /** Invalid YAML still counts as a manifest if it has both keys, so that its error is reported. */
-const looksBroken = (text: string) => /^apiVersion:\s/m.test(text) && /^kind:\s/m.test(text);
+const hasManifestKeys = (text: string) => /^apiVersion:\s/m.test(text) && /^kind:\s/m.test(text);
 
 /**
  * Reads Kubernetes manifests, with one object or with several documents as `helm template` prints
@@ -26,7 +26,8 @@ const looksBroken = (text: string) => /^apiVersion:\s/m.test(text) && /^kind:\s/
  */
 export const kubernetesKind: FileKind = {
   name: "kubernetes",
-  recognises: (source) => yamlRoots(source).some(isKubernetesObject) || looksBroken(source.text),
+  recognises: (source) =>
+    yamlRoots(source).some(isKubernetesObject) || hasManifestKeys(source.text),
   read: (source) => ({
     ...withReleases(source, readManifest(source)),
     pools: yamlRoots(source).flatMap((root) => [...ingressPools(root), ...ingressRoutePools(root)]),

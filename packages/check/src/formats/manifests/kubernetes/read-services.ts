@@ -27,7 +27,7 @@ export function readBudget(root: YamlNode, writer: ObjectWriter): DisruptionBudg
     ...writer.describeObject(root, "selector"),
     selector: new Map([
       ...textsAt(spec, "selector", "matchLabels"),
-      ...itemsAt(spec, "selector", "matchExpressions").flatMap(onlyValue),
+      ...itemsAt(spec, "selector", "matchExpressions").flatMap(toLabel),
     ]),
     ...(minAvailable !== undefined && { minAvailable }),
     ...(maxUnavailable !== undefined && { maxUnavailable }),
@@ -38,9 +38,9 @@ export function readBudget(root: YamlNode, writer: ObjectWriter): DisruptionBudg
 /**
  * Converts a single-valued expression such as `{key: app, operator: In, values: [lnd]}` to a label.
  */
-function onlyValue(expression: YamlNode): readonly (readonly [string, string])[] {
+function toLabel(expression: YamlNode): readonly (readonly [string, string])[] {
   const key = textAt(expression, "key");
   const [value, ...others] = itemsAt(expression, "values").map((item) => textAt(item));
-  const isOne = textAt(expression, "operator") === "In" && others.length === 0;
-  return isOne && key !== undefined && value !== undefined ? [[key, value]] : [];
+  const hasSingleValue = textAt(expression, "operator") === "In" && others.length === 0;
+  return hasSingleValue && key !== undefined && value !== undefined ? [[key, value]] : [];
 }

@@ -1,6 +1,6 @@
 import type { Deployment } from "../../../model/deployment/deployment.ts";
 import { enablesElection, type LndSettings } from "../../../model/deployment/lnd-settings.ts";
-import type { ReadContainer } from "../../../model/deployment/read-probe.ts";
+import type { ParsedContainer } from "../../../model/deployment/read-probe.ts";
 import type { FileKind } from "../../../model/file-kind.ts";
 import { mentionsLnd } from "../../../model/files/mentions-lnd.ts";
 import { SourceError } from "../../../model/files/source-error.ts";
@@ -38,7 +38,7 @@ export function readValues(
 ): Deployment {
   const reader = new ContainerReader(source, []);
   const pod = { ...noPod, isInLndsFile: source.isInLndsFile === true || mentionsLnd(source.text) };
-  const containers: ReadContainer[] = [];
+  const containers: ParsedContainer[] = [];
   const nodes: LndSettings[] = [];
   const positions = new SourcePositions(source);
   const visit = (node: YamlNode, path: string, depth: number) => {
@@ -94,7 +94,7 @@ function buildContainer(
   node: YamlNode,
   path: string,
   pod: typeof noPod,
-): ReadContainer | undefined {
+): ParsedContainer | undefined {
   try {
     return reader.container(node, path === "" ? "the chart's container" : path, pod);
   } catch (error) {

@@ -23,7 +23,7 @@ import {
   readContainerCommand,
   readVariables,
 } from "./container-facts.ts";
-import type { ReadPod } from "./container-reader.ts";
+import type { ParsedPod } from "./container-reader.ts";
 import type { ObjectWriter } from "./object-writer.ts";
 import { numberAt, readControl } from "./read-control.ts";
 import type { PodSource } from "./read-pods.ts";
@@ -38,7 +38,7 @@ const readinessProbe = {
 /** Reads a workload. Returns undefined if its pods do not run lnd. */
 export function readWorkload(
   pod: PodSource,
-  { parts, proxies }: ReadPod,
+  { parts, proxies }: ParsedPod,
   source: SourceText,
   writer: ObjectWriter,
 ): Workload | undefined {

@@ -2,7 +2,7 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { judgeFile } from "../../../check/judge-file.ts";
 import { duplicateIds } from "../../../findings/settings/duplicate-ids.ts";
-import { judgeSettings } from "../../../findings/settings/judge-settings.ts";
+import { lintElectionSettings } from "../../../findings/settings/lint-settings.ts";
 import { rulesFoundIn } from "../../../testing/rules-found.ts";
 import { edited } from "../../../testing/source-ranges.ts";
 import { lndConfKind } from "./lnd-conf-kind.ts";
@@ -73,7 +73,7 @@ test("an unknown option is reported with a suggestion", async () => {
 
 test("the edits of TIME001 produce consistent timings, and add lines only to a file", () => {
   const findingsIn = (text: string, isFile: boolean) =>
-    judgeSettings({ subject: "", isFile, entries: readConf({ file: "f", text }) });
+    lintElectionSettings({ subject: "", isFile, entries: readConf({ file: "f", text }) });
   for (const setting of ["cluster.leader-session-ttl=30", "healthcheck.leader.interval=5m"]) {
     const text = `${elected}${setting}\n`;
     for (const isFile of [true, false]) {

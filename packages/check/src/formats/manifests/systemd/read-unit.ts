@@ -1,22 +1,22 @@
+import { readCommand } from "../../../harness/scripts/read-command.ts";
+import {
+  createSiblingLookup,
+  type FindScript,
+  withScriptFile,
+} from "../../../harness/scripts/script-file.ts";
 import type { Deployment } from "../../../model/deployment/deployment.ts";
 import { detectElection } from "../../../model/deployment/election.ts";
 import type { LndSettings } from "../../../model/deployment/lnd-settings.ts";
 import {
   createWaiter,
   isAboutLnd,
-  type ReadContainer,
+  type ParsedContainer,
 } from "../../../model/deployment/read-probe.ts";
 import type { ServiceUnit } from "../../../model/deployment/service-unit.ts";
 import type { FileKind, LintSettings } from "../../../model/file-kind.ts";
 import { hasLine } from "../../../model/files/has-line.ts";
 import type { SourceText } from "../../../model/files/source-text.ts";
 import type { Notice } from "../../../model/finding.ts";
-import { readCommand } from "../../../play/scripts/read-command.ts";
-import {
-  type FindScript,
-  scriptsNamed,
-  withScriptFile,
-} from "../../../play/scripts/script-file.ts";
 import { flagEntries } from "../lnd-conf/flag-entries.ts";
 import { readUnitSettings, type UnitSetting, unitTimeMs } from "./unit-settings.ts";
 
@@ -35,10 +35,10 @@ export function readUnit(
   source: SourceText,
   { readFile = () => undefined }: Pick<LintSettings, "readFile"> = {},
 ): Deployment {
-  const parts = splitParts(source, readFile);
+  const parts = withDropIn(source, readFile);
   const settings = readUnitSettings(parts);
   // A drop-in alone is not enough to tell how the unit starts.
-  const isWhole = parts.length > 1 || !source.file.endsWith(".conf");
+  const isCompleteUnit = parts.length > 1 || !source.file.endsWith(".conf");
   const notices: Notice[] = [];
   const start = settings.findLast(({ name }) => name === "ExecStart");
   const isLnd = start !== undefined && lndCommand.test(start.value);
@@ -48,7 +48,7 @@ export function readUnit(
       (/^Exec(Start(Pre|Post)|Condition)$/.test(name) ||
         (name === "ExecStart" && !isLnd && /\b(?:while|until)\b/.test(value))),
   );
-  const find = scriptsNamed(source, readFile);
+  const find = createSiblingLookup(source, readFile);
   const containers = waiting.flatMap((item) =>
     readWaitCommand(item, describeSetting(settings, item), notices, find),
   );
@@ -57,12 +57,12 @@ export function readUnit(
     containers,
     notices,
     nodes: node === undefined ? [] : [node],
-    ...(isLnd && isWhole && { unit: buildUnit(settings, node?.entries ?? []) }),
+    ...(isLnd && isCompleteUnit && { unit: buildUnit(settings, node?.entries ?? []) }),
   };
 }
 
 /** Returns a unit together with its `override.conf` drop-in, whichever of the two was given. */
-function splitParts(source: SourceText, readFile: (path: string) => string | undefined) {
+function withDropIn(source: SourceText, readFile: (path: string) => string | undefined) {
   const { file } = source;
   const [, folder = "", unit = ""] = /^(.*?)([^/]+\.service)(?:\.d\/[^/]+)?$/.exec(file) ?? [];
   const isDropIn = /\.service\.d\//.test(file);
@@ -112,8 +112,8 @@ function describeSetting(
   settings: readonly UnitSetting[],
   { name, position }: UnitSetting,
 ): string {
-  const isOnly = settings.filter((item) => item.name === name).length === 1;
-  return isOnly ? name : `${name}, line ${position.line}`;
+  const isUnique = settings.filter((item) => item.name === name).length === 1;
+  return isUnique ? name : `${name}, line ${position.line}`;
 }
 
 function readWaitCommand(
@@ -121,7 +121,7 @@ function readWaitCommand(
   name: string,
   notices: Notice[],
   find: FindScript,
-): readonly ReadContainer[] {
+): readonly ParsedContainer[] {
   const skipped = /^[-@:+!]*/.exec(value)?.[0].length ?? 0;
   const command = readCommand(text, [range[0] + skipped, range[1]]);
   if (command === undefined) {

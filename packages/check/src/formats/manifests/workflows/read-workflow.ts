@@ -2,7 +2,7 @@ import type { Deployment } from "../../../model/deployment/deployment.ts";
 import {
   createWaiter,
   isAboutLnd,
-  type ReadContainer,
+  type ParsedContainer,
 } from "../../../model/deployment/read-probe.ts";
 import type { FileKind } from "../../../model/file-kind.ts";
 import { SourcePositions } from "../../../model/files/source-positions.ts";
@@ -60,7 +60,7 @@ export function readWorkflow(source: SourceText): Deployment {
   const positions = new SourcePositions(source);
   const isCluster = source.text.includes("enable-leader-election");
   const steps = readYaml(source).flatMap(({ root }) => listSteps(root));
-  const containers = steps.flatMap(({ name, script }): readonly ReadContainer[] => {
+  const containers = steps.flatMap(({ name, script }): readonly ParsedContainer[] => {
     const text = scriptFromScalar(source, positions, script, expressions);
     if (!/\b(?:while|until|for)\b/.test(text.text) || !isAboutLnd(text.text)) return [];
     const command = {

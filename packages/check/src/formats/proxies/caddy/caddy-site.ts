@@ -1,7 +1,7 @@
 import type { Word } from "../text/config-text.ts";
 import type { Directive } from "../text/read-blocks.ts";
 
-/** A Caddyfile directive with its optional block. */
+/** A Caddyfile directive with its optional block. Caddy's parser calls this a segment. */
 export type CaddySegment = Directive;
 
 /** A site: its addresses and directives. */

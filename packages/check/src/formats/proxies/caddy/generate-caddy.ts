@@ -1,12 +1,12 @@
 import { type GenerateOptions, leaderProxyCommand } from "../../generate/generate-options.ts";
 
-/** A reference Caddyfile, in front of `leaderlab proxy`. */
+/** Generates a Caddyfile that forwards to `leaderlab proxy`. */
 export function generateCaddy(options: GenerateOptions): string {
   const { listen, leaderProxy } = options;
   const site = listen.host === "" ? "lnd.example.com" : listen.host;
-  return `# Caddy in front of a leader-elected lnd cluster, in front of \`leaderlab proxy\`.
+  return `# Caddy in front of a leader-elected lnd cluster. It forwards to \`leaderlab proxy\`.
 # Caddy can match lnd's state itself (health_body), but does not close open connections to a failed node: streams to a
-# paused leader would hang. So this program finds the leader and closes streams:
+# paused leader would hang. The following command finds the leader and closes streams:
 #   ${leaderProxyCommand(options).join(" \\\n#     ")}
 ${site}:${listen.grpcPort} {
 	reverse_proxy https://${leaderProxy.host}:${leaderProxy.grpcPort} {

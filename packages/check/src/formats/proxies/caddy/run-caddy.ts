@@ -1,6 +1,6 @@
+import { guessProtocol } from "../../../harness/proxies/guess-protocol.ts";
+import type { ProxyEngine, RewriteTargets } from "../../../harness/proxies/proxy-engine.ts";
 import type { Replacement } from "../../../model/files/replace-ranges.ts";
-import { guessProtocol } from "../../../play/proxies/guess-protocol.ts";
-import type { ProxyEngine, RewriteTargets } from "../../../play/proxies/proxy-engine.ts";
 import { allDirectives } from "../text/read-blocks.ts";
 import { type CaddyPool, type CaddyUpstream, caddyPools } from "./caddy-pools.ts";
 import type { CaddySite } from "./caddy-site.ts";

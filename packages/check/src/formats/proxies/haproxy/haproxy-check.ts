@@ -20,7 +20,7 @@ import {
 export interface CheckLines {
   /** `option httpchk`, or another `option …chk`. */
   readonly option: HaproxyLine | undefined;
-  /** The kind of check: httpchk, tcp-check, ssl-hello-chk … */
+  /** The kind of check, such as `httpchk`, `tcp-check` or `ssl-hello-chk`. */
   readonly kind: string | undefined;
   readonly sends: readonly HaproxyLine[];
   readonly connects: readonly HaproxyLine[];
@@ -108,7 +108,7 @@ function isInRanges(status: number, ranges: string): boolean {
 export function readHealthCheck(
   lines: CheckLines,
   servers: readonly HaproxyServer[],
-  { head, trustsAll }: { readonly head: HaproxyLine; readonly trustsAll: boolean },
+  { head, skipsVerification }: { readonly head: HaproxyLine; readonly skipsVerification: boolean },
   { at }: HaproxyFile,
 ): PoolCheck {
   const locate = ({ from, to }: HaproxyLine): Position => at(from, to);
@@ -147,7 +147,7 @@ export function readHealthCheck(
     requestPosition: locate(sends.at(-1) ?? option ?? head),
     ...request,
     ...(port !== undefined && { port }),
-    transport: detectTransport(connects, servers[0], trustsAll),
+    transport: detectTransport(connects, servers[0], skipsVerification),
     ...expected,
     hasMacaroon: [...(option?.words ?? []), ...sends.flatMap(({ words }) => words)].some(
       ({ text }) => /macaroon/i.test(text),
@@ -171,7 +171,7 @@ function getPort(connects: readonly HaproxyLine[], server: HaproxyServer | undef
 function detectTransport(
   connects: readonly HaproxyLine[],
   server: HaproxyServer | undefined,
-  trustsAll: boolean,
+  skipsVerification: boolean,
 ): Transport {
   const has = (name: string) => server?.options.has(name) === true;
   const words = connects.flatMap((line) => line.words.slice(2).map(({ text }) => text));
@@ -180,11 +180,11 @@ function detectTransport(
   const isTls =
     words.includes("ssl") || ((words.length === 0 || words.includes("default")) && serverUsesTls);
   if (!isTls) return "plain";
-  return trustsAll || acceptsLnd(server) ? "tls" : "public-tls";
+  return skipsVerification || acceptsLndCertificate(server) ? "tls" : "public-tls";
 }
 
 /** Reports whether a server's TLS options accept lnd's self-signed certificate. */
-export function acceptsLnd(server: HaproxyServer | undefined): boolean {
+export function acceptsLndCertificate(server: HaproxyServer | undefined): boolean {
   const { options } = server ?? {};
   return options?.get("verify")?.value === "none" || options?.has("ca-file") === true;
 }

@@ -6,7 +6,7 @@ import { type CheckLines, readCheckRequest } from "./haproxy-check.ts";
 import type { HaproxyPool } from "./haproxy-pool.ts";
 import { type HaproxyFile, type HaproxyLine, lastLine, startsWith } from "./read-haproxy.ts";
 
-interface FixedPool extends Omit<HaproxyPool, "fixes"> {
+interface FixContext extends Omit<HaproxyPool, "fixes"> {
   readonly checkLines: CheckLines;
   readonly file: HaproxyFile;
 }
@@ -15,7 +15,7 @@ interface FixedPool extends Omit<HaproxyPool, "fixes"> {
 const expectServing = `http-check expect string '"state":"SERVER_ACTIVE"'`;
 
 /** Returns a backend's advice and edits, by rule. */
-export function buildFixes(pool: FixedPool): ProxiedPool["fixes"] {
+export function buildFixes(pool: FixContext): ProxiedPool["fixes"] {
   const { file, checkLines } = pool;
   const { method, path } = readCheckRequest(checkLines);
   const option = checkLines.option?.words[1];
@@ -59,7 +59,7 @@ function insertAfter(file: HaproxyFile, { nextFrom: at, indent }: HaproxyLine, w
   );
 }
 
-function bodyEdits({ checkLines, file }: FixedPool): readonly Edit[] {
+function bodyEdits({ checkLines, file }: FixContext): readonly Edit[] {
   const { kind, option, expects } = checkLines;
   if (kind !== "httpchk" || option === undefined || expects.length > 1) return [];
   const [expect] = expects;
@@ -68,7 +68,7 @@ function bodyEdits({ checkLines, file }: FixedPool): readonly Edit[] {
     : replaceAt(file, expect, expectServing);
 }
 
-function timingEdits({ haproxyServers, section, file }: FixedPool): readonly Edit[] {
+function timingEdits({ haproxyServers, section, file }: FixContext): readonly Edit[] {
   const limit = lastLine(section, "timeout", "check")?.words[2];
   const tooSlow = [
     ...haproxyServers.flatMap(({ options }) => options.get("inter")?.word ?? []),
@@ -87,10 +87,10 @@ function timingEdits({ haproxyServers, section, file }: FixedPool): readonly Edi
  * Adds all missing server options in one edit, because two edits at the same position would
  * conflict.
  */
-function optionEdits(pool: FixedPool): readonly Edit[] {
+function optionEdits(pool: FixContext): readonly Edit[] {
   const { haproxyServers, section, file, check, transport, cutsSessions, servers } = pool;
   const has = (name: string) => haproxyServers.some(({ options }) => options.has(name));
-  const asksGrpc = check.kind === "http" && isGrpcPort(check.port ?? servers[0]?.port);
+  const checksGrpcPort = check.kind === "http" && isGrpcPort(check.port ?? servers[0]?.port);
   const rejectsCertificate = [transport, check.kind === "http" && check.transport].includes(
     "public-tls",
   );
@@ -101,7 +101,7 @@ function optionEdits(pool: FixedPool): readonly Edit[] {
     ...((isPlainCheck || rejectsCertificate || transport === "plain") && !has("verify")
       ? ["verify none"]
       : []),
-    ...(asksGrpc && !has("port") ? ["port 8080"] : []),
+    ...(checksGrpcPort && !has("port") ? ["port 8080"] : []),
     ...(cutsSessions || has("on-marked-down") ? [] : ["on-marked-down shutdown-sessions"]),
   ].join(" ");
   const own = section.lines.find((line) => startsWith(line, "default-server"));
@@ -111,7 +111,7 @@ function optionEdits(pool: FixedPool): readonly Edit[] {
     : lines.flatMap(({ to }) => replaceAt(file, { from: to, to }, ` ${words}`));
 }
 
-function idleEdits({ section, mode, file }: FixedPool): readonly Edit[] {
+function idleEdits({ section, mode, file }: FixContext): readonly Edit[] {
   const kind = mode === "http" ? "server" : "tunnel";
   const set = section.lines.find((line) => startsWith(line, "timeout", kind))?.words[2];
   if (set !== undefined) return replaceAt(file, set, "24h");

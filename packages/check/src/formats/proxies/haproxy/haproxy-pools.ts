@@ -7,13 +7,16 @@ import type { Notice } from "../../../model/finding.ts";
 import { type CheckSchedule, computeDetection } from "../detection.ts";
 import { withComment } from "../text/config-text.ts";
 import { parseProxyDuration } from "../time-span.ts";
-import { acceptsLnd, readCheckLines, readHealthCheck } from "./haproxy-check.ts";
+import { acceptsLndCertificate, readCheckLines, readHealthCheck } from "./haproxy-check.ts";
 import { buildFixes } from "./haproxy-fixes.ts";
 import type { HaproxyPool } from "./haproxy-pool.ts";
 import { type HaproxyServer, readServers } from "./haproxy-server.ts";
 import { type HaproxyFile, type HaproxySection, lastLine, startsWith } from "./read-haproxy.ts";
 
-/** The pools of a configuration; a `server-template` counts as at least two servers. */
+/**
+ * Returns a pool for each backend and listen section. A `server-template` counts as several
+ * servers.
+ */
 export function haproxyPools(file: HaproxyFile, notices: Notice[]): readonly HaproxyPool[] {
   for (const line of file.sections.flatMap(({ lines }) => lines)) {
     if (!line.words[0]?.text.startsWith(".")) continue;
@@ -29,20 +32,25 @@ export function haproxyPools(file: HaproxyFile, notices: Notice[]): readonly Hap
 function readPool(section: HaproxySection, file: HaproxyFile): HaproxyPool {
   const { head } = section;
   const servers = readServers(section);
-  const watched = trackedSection(servers, file) ?? section;
-  const watchedServers = watched === section ? servers : readServers(watched);
-  const checkLines = readCheckLines(watched);
-  const fronts = section.kind === "listen" ? [section] : frontendsOf(section, file);
+  const checkedSection = trackedSection(servers, file) ?? section;
+  const checkedServers = checkedSection === section ? servers : readServers(checkedSection);
+  const checkLines = readCheckLines(checkedSection);
+  const frontends = section.kind === "listen" ? [section] : frontendsOf(section, file);
   // HAProxy's own default is TCP.
   const mode = lastLine(section, "mode")?.words[1]?.text === "http" ? "http" : "tcp";
-  const trustsAll = file.sections.some((item) =>
+  const skipsVerification = file.sections.some((item) =>
     item.lines.some((line) => startsWith(line, "ssl-server-verify", "none")),
   );
-  const own = readHealthCheck(checkLines, watchedServers, { head: watched.head, trustsAll }, file);
-  const port = watched === section ? undefined : watchedServers[0]?.port;
+  const own = readHealthCheck(
+    checkLines,
+    checkedServers,
+    { head: checkedSection.head, skipsVerification },
+    file,
+  );
+  const port = checkedSection === section ? undefined : checkedServers[0]?.port;
   const check = port === undefined || own.kind === "none" ? own : { port, ...own };
-  const schedule = readSchedule(watchedServers, watched, file);
-  const transport = detectTransport(servers, { mode, fronts, trustsAll });
+  const schedule = readSchedule(checkedServers, checkedSection, file);
+  const transport = detectTransport(servers, { mode, frontends, skipsVerification });
   const pool = {
     subject: `${section.kind} ${section.name ?? ""}`.trim(),
     position: file.at(head.from, head.to),
@@ -63,8 +71,8 @@ function readPool(section: HaproxySection, file: HaproxyFile): HaproxyPool {
     cutsSessions: servers.every(
       ({ options }) => options.get("on-marked-down")?.value === "shutdown-sessions",
     ),
-    idleLimits: readIdleLimits({ section, servers, mode, fronts }, file),
-    ownText: [section, ...fronts]
+    idleLimits: readIdleLimits({ section, servers, mode, frontends }, file),
+    ownText: [section, ...frontends]
       .map((item) => withComment(file, item.head.from, item.lines.at(-1)?.nextFrom ?? head.to))
       .join("\n"),
     fileText: file.text,
@@ -83,16 +91,17 @@ function trackedSection(
 
 interface Route {
   readonly mode: "tcp" | "http";
-  readonly fronts: readonly HaproxySection[];
+  readonly frontends: readonly HaproxySection[];
 }
 
 /** Determines the upstream transport. Returns undefined for TLS passthrough. */
 function detectTransport(
   [server]: readonly HaproxyServer[],
-  { mode, fronts, trustsAll }: Route & { readonly trustsAll: boolean },
+  { mode, frontends, skipsVerification }: Route & { readonly skipsVerification: boolean },
 ): Transport | undefined {
-  if (server?.options.has("ssl")) return trustsAll || acceptsLnd(server) ? "tls" : "public-tls";
-  const terminatesTls = fronts
+  if (server?.options.has("ssl"))
+    return skipsVerification || acceptsLndCertificate(server) ? "tls" : "public-tls";
+  const terminatesTls = frontends
     .flatMap(({ lines }) => lines.filter((line) => startsWith(line, "bind")))
     .some(({ words }) => words.some(({ text }) => text === "ssl"));
   return mode === "http" || terminatesTls ? "plain" : undefined;
@@ -131,7 +140,7 @@ function readIdleLimits(
     section,
     servers,
     mode,
-    fronts,
+    frontends,
   }: Route & { readonly section: HaproxySection; readonly servers: readonly HaproxyServer[] },
   file: HaproxyFile,
 ): readonly IdleLimit[] {
@@ -148,13 +157,13 @@ function readIdleLimits(
   };
   const tunnels = readLimit(section, "tunnel");
   if (isTcp && tunnels.length > 0) return tunnels;
-  const clients = isTcp ? fronts.flatMap((front) => readLimit(front, "client")) : [];
+  const clients = isTcp ? frontends.flatMap((front) => readLimit(front, "client")) : [];
   const all = [...readLimit(section, "server"), ...clients, ...tunnels];
   const locate = ({ position }: IdleLimit) => `${position?.line}:${position?.column}`;
   return [...new Map(all.map((limit) => [locate(limit), limit])).values()];
 }
 
-/** The frontends that use a backend. */
+/** Returns the frontends that use a backend. */
 export function frontendsOf(backend: HaproxySection, file: HaproxyFile): readonly HaproxySection[] {
   return file.sections.filter(
     ({ kind, lines }) =>

@@ -31,7 +31,7 @@ export interface HaproxyServer {
   readonly count: number;
 }
 
-/** The servers of a backend, including the options of `default-server` in it and in its defaults. */
+/** Returns a backend's servers, with the options that they inherit from `default-server` lines. */
 export function readServers(section: HaproxySection): readonly HaproxyServer[] {
   let inherited: ServerOptions = new Map();
   const servers: HaproxyServer[] = [];

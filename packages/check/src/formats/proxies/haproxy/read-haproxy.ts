@@ -16,13 +16,16 @@ export interface HaproxyLine {
   readonly indent: string;
 }
 
-/** `defaults`, `frontend`, `backend`, `listen`, `global` … with its lines. */
+/** A section, such as `global`, `defaults`, `frontend`, `backend` or `listen`. */
 export interface HaproxySection {
   readonly kind: string;
   readonly name: string | undefined;
   readonly head: HaproxyLine;
   readonly lines: readonly HaproxyLine[];
-  /** The `defaults` that apply to it: those named by `from`, or the last ones before it. */
+  /**
+   * The `defaults` section that applies: the section named by `from`, or else the closest preceding
+   * one.
+   */
   readonly defaults: HaproxySection | undefined;
 }
 

@@ -1,10 +1,10 @@
-import type { Replacement } from "../../../model/files/replace-ranges.ts";
-import { guessProtocol } from "../../../play/proxies/guess-protocol.ts";
+import { guessProtocol } from "../../../harness/proxies/guess-protocol.ts";
 import type {
   BackendTarget,
   ProxyEngine,
   RewriteTargets,
-} from "../../../play/proxies/proxy-engine.ts";
+} from "../../../harness/proxies/proxy-engine.ts";
+import type { Replacement } from "../../../model/files/replace-ranges.ts";
 import type { HaproxyPool } from "./haproxy-pool.ts";
 import { frontendsOf, haproxyPools } from "./haproxy-pools.ts";
 import type { HaproxyServer } from "./haproxy-server.ts";
@@ -25,7 +25,7 @@ const droppedGlobals =
 /** Settings that are removed from every section for the same reason. */
 const dropped =
   /^(log|errorfile|errorfiles|email-alert|load-server-state-from-file|server-state-file-name)$/;
-/** Sections that are left out completely: they use other machines or programs. */
+/** Sections that are removed entirely, because they use other machines or programs. */
 const droppedSections = /^(peers|mailers|program|ring|log-forward|resolvers)$/;
 /** Options of `server` and `bind` that only make sense in the user's own environment. */
 const hostSpecificOptions =
@@ -63,11 +63,14 @@ export const haproxyEngine: ProxyEngine = {
     }));
     // A backend's frontend may be in another file, so add one if there is none.
     const withoutFrontend = pools.filter(
-      (pool) => !fronts.some((front) => front.pools.includes(pool)),
+      (pool) => !fronts.some((listener) => listener.pools.includes(pool)),
     );
     return {
       pools,
-      fronts: [...fronts, ...withoutFrontend.map((pool) => frontFor(pool, source.text.length))],
+      fronts: [
+        ...fronts,
+        ...withoutFrontend.map((pool) => createFrontend(pool, source.text.length)),
+      ],
       changes: file.sections.flatMap((section) => buildChanges(section, targets)),
       hint: "no frontend with a `bind` uses a backend that belongs to lnd",
     };
@@ -76,7 +79,7 @@ export const haproxyEngine: ProxyEngine = {
   runArgs: (path) => ["-db", "-f", path],
 };
 
-function frontFor<Pool extends HaproxyPool>(pool: Pool, end: number) {
+function createFrontend<Pool extends HaproxyPool>(pool: Pool, end: number) {
   const { mode, section } = pool;
   const head = `\nfrontend for_${section.name}\n    mode ${mode}\n    default_backend ${section.name}`;
   return {

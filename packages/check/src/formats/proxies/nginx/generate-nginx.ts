@@ -1,12 +1,12 @@
 import { type GenerateOptions, leaderProxyCommand } from "../../generate/generate-options.ts";
 
-/** A reference configuration for nginx, in front of `leaderlab proxy`. */
+/** Generates an nginx configuration that forwards to `leaderlab proxy`. */
 export function generateNginx(options: GenerateOptions): string {
   const { listen, leaderProxy } = options;
   const at = (port: number) => (listen.host === "" ? `${port}` : `${listen.host}:${port}`);
-  return `# nginx in front of a leader-elected lnd cluster, in front of \`leaderlab proxy\`.
+  return `# nginx in front of a leader-elected lnd cluster. It forwards to \`leaderlab proxy\`.
 # Open-source nginx cannot check the state of servers, and does not close streams to a server
-# that has failed. So this program finds the leader:
+# that has failed. The following command finds the leader:
 #   ${leaderProxyCommand(options).join(" \\\n#     ")}
 worker_processes auto;
 
@@ -43,7 +43,7 @@ http {
             # The default is 60 s; SubscribeState may be idle for days.
             grpc_read_timeout 24h;
             grpc_send_timeout 24h;
-            # A stream of requests is a body without an end.
+            # A client stream is a request body that never ends.
             client_body_timeout 24h;
             client_max_body_size 0;
         }

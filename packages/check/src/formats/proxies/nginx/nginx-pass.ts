@@ -9,7 +9,7 @@ export interface NginxPass {
   readonly target: string;
   /** The offset in the file at which the target, or the variable that holds it, is written. */
   readonly targetFrom?: number;
-  /** `https://`, or empty. */
+  /** The URL scheme, such as `https://`. Empty if there is none. */
   readonly scheme: string;
   /** Alternative targets, if a variable can have several values. */
   readonly others: readonly string[];

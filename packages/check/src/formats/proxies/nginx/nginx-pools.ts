@@ -37,7 +37,7 @@ function findPasses(file: NginxFile): readonly NginxPass[] {
     const [url] = directive.args;
     const name = directive.name.text;
     if ((name !== "proxy_pass" && name !== "grpc_pass") || url === undefined) return [];
-    const [first, ...others] = withValues(url.text, values).map(splitParts);
+    const [first, ...others] = expandVariables(url.text, values).map(splitUrl);
     // A target with an unknown variable is only usable if it ends in a literal port.
     if (first === undefined || /^$|\$(?!.*:\d+$)/.test(first.target)) return [];
     const isStream = around(directive, "stream") !== undefined;
@@ -57,7 +57,7 @@ function findPasses(file: NginxFile): readonly NginxPass[] {
   });
 }
 
-function splitParts(url: string) {
+function splitUrl(url: string) {
   const [, scheme = "", target = "", path = ""] =
     /^((?:https?|grpcs?):\/\/)?([^/]+)(\/.*)?$/.exec(url) ?? [];
   return { scheme, target, path };
@@ -76,7 +76,7 @@ function findValues(all: readonly NginxDirective[]): ReadonlyMap<string, readonl
 }
 
 /** Returns every possible expansion of a string. Values may contain further variables. */
-function withValues(
+function expandVariables(
   text: string,
   values: ReadonlyMap<string, readonly string[]>,
   depth = 0,
@@ -84,7 +84,7 @@ function withValues(
   const variable = text.match(/\$\w+/g)?.find((item) => values.has(item));
   if (variable === undefined || depth > 5) return [text];
   return (values.get(variable) ?? []).flatMap((value) =>
-    withValues(
+    expandVariables(
       text.replace(variable, () => value),
       values,
       depth + 1,

@@ -2,7 +2,7 @@ import type { SourceText } from "../../../model/files/source-text.ts";
 import { type ConfigText, configText } from "../text/config-text.ts";
 import { type Directive, findDirective, readBlocks } from "../text/read-blocks.ts";
 
-/** `name args…;` or `name args… { … }`. */
+/** A simple directive (`name args;`) or a block directive (`name args { … }`). */
 export type NginxDirective = Directive;
 
 /** A parsed nginx configuration, or part of one. */
@@ -30,7 +30,7 @@ export function inherited(from: NginxDirective, name: string): NginxDirective | 
   return undefined;
 }
 
-/** The innermost block with that name around a directive. */
+/** Returns the innermost block with this name that encloses a directive. */
 export function around(directive: NginxDirective, name: string): NginxDirective | undefined {
   for (let at = directive.parent; at !== undefined; at = at.parent) {
     if (at.name.text === name) return at;

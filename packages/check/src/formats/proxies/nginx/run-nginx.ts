@@ -1,6 +1,6 @@
+import { guessProtocol } from "../../../harness/proxies/guess-protocol.ts";
+import type { ProxyEngine, RewriteTargets } from "../../../harness/proxies/proxy-engine.ts";
 import type { Replacement } from "../../../model/files/replace-ranges.ts";
-import { guessProtocol } from "../../../play/proxies/guess-protocol.ts";
-import type { ProxyEngine, RewriteTargets } from "../../../play/proxies/proxy-engine.ts";
 import { parseHostAddress } from "../text/address.ts";
 import { allDirectives } from "../text/read-blocks.ts";
 import type { NginxPass } from "./nginx-pass.ts";
@@ -34,11 +34,11 @@ export const nginxEngine: ProxyEngine = {
     return {
       pools,
       fronts: listens.map(({ args: [address], parent }) => {
-        const isIn = ({ directive }: NginxPass) => around(directive, "server") === parent;
+        const isInServer = ({ directive }: NginxPass) => around(directive, "server") === parent;
         return {
-          pools: pools.filter(({ passes }) => passes.some(isIn)),
+          pools: pools.filter(({ passes }) => passes.some(isInServer)),
           restPrefix: pools
-            .flatMap(({ passes }) => passes.filter(isIn).map(findPathPrefix))
+            .flatMap(({ passes }) => passes.filter(isInServer).map(findPathPrefix))
             .find(Boolean),
           listen: (port) =>
             address === undefined ? [] : [{ ...address, text: `127.0.0.1:${port}` }],

@@ -31,7 +31,7 @@ export interface BlockSyntax {
   readonly foreignBlocks?: RegExp;
 }
 
-/** Deeper than any real configuration. */
+/** The nesting limit, which is far above that of any real configuration. */
 const maxDepth = 50;
 
 /**
@@ -186,12 +186,12 @@ class BlockReader {
   }
 }
 
-/** Every directive, including those in blocks, in the order of the text. */
+/** Returns every directive, including nested ones, in source order. */
 export function allDirectives(directives: readonly Directive[]): readonly Directive[] {
   return directives.flatMap((item) => [item, ...allDirectives(item.block ?? [])]);
 }
 
-/** The directive of a block with this name. */
+/** Returns the first directive with this name in a block. */
 export function findDirective(
   block: readonly Directive[] | undefined,
   name: string,

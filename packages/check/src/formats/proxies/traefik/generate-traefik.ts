@@ -1,11 +1,11 @@
 import { type GenerateOptions, leaderProxyCommand } from "../../generate/generate-options.ts";
 
-/** A reference dynamic configuration for Traefik, in front of `leaderlab proxy`. */
+/** Generates a dynamic configuration for Traefik that forwards to `leaderlab proxy`. */
 export function generateTraefik(options: GenerateOptions): string {
   const { listen, leaderProxy } = options;
   return `# Traefik's dynamic configuration in front of an lnd cluster and \`leaderlab proxy\`.
 # Traefik's checks use the HTTP status, which is 200 on standbys too, or grpc.health.v1, which lnd does not have; and
-# it does not close open connections to a failed server. So this program finds the leader:
+# it does not close open connections to a failed server. The following command finds the leader:
 #   ${leaderProxyCommand(options).join(" \\\n#     ")}
 # The static configuration names the entry points:
 #   entryPoints:

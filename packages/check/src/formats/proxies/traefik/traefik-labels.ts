@@ -3,7 +3,7 @@ import { nodeAt, textAt, type YamlNode } from "../../../model/files/yaml-node.ts
 import { servicePool } from "./traefik-pools.ts";
 
 interface Label {
-  /** `tcp service lnd` */
+  /** The name in reports, such as `tcp service lnd`. */
   readonly subject: string;
   readonly protocol: "http" | "tcp";
   /** The option in lower case, such as `healthcheck.path`. Traefik ignores case. */
@@ -20,7 +20,7 @@ const pattern = /^traefik\.(http|tcp)\.services\.([^.]+)\.loadbalancer\.([^=]+)$
  * service are its servers. Traefik skips a container whose healthcheck fails, but keeps existing
  * connections to it open.
  */
-export function labelledPools(root: YamlNode): readonly ProxiedPool[] {
+export function readLabelPools(root: YamlNode): readonly ProxiedPool[] {
   const services = nodeAt(root, "services");
   const containers = services?.kind === "map" ? services.entries : [];
   const labels = containers.flatMap(({ key, value }) => readLabels(key, value));

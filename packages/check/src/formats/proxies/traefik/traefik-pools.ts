@@ -16,7 +16,7 @@ import { type CheckSchedule, computeDetection } from "../detection.ts";
 import { parseHostAddress } from "../text/address.ts";
 import { parseProxyDuration } from "../time-span.ts";
 
-/** The services of a dynamic configuration that have servers. */
+/** Returns a pool for each service of a dynamic configuration that has servers. */
 export function traefikPools(root: YamlNode): readonly ProxiedPool[] {
   return (["http", "tcp"] as const).flatMap((protocol) => {
     const services = nodeAt(root, protocol, "services");
@@ -64,7 +64,7 @@ function findBalancers(
 
 /** A Traefik service from a file, container labels or an IngressRoute. */
 export interface TraefikService {
-  /** `tcp service lnd`. */
+  /** The name in reports, such as `tcp service lnd`. */
   readonly subject: string;
   readonly protocol: "http" | "tcp";
   readonly position: Position;
@@ -76,7 +76,7 @@ export interface TraefikService {
   readonly ownText?: string;
 }
 
-/** The pool of a service. */
+/** Converts a service to a pool. */
 export function servicePool(service: TraefikService): ProxiedPool {
   const { subject, position, balancer, servers, transport, ownText = "" } = service;
   const check = findEntry(balancer, "healthCheck") ?? findEntry(balancer, "healthcheck");
@@ -136,11 +136,11 @@ function detectTransport(
   const isTls = /^https:/.test(textAt(server, "url") ?? "") || textAt(server, "tls") === "true";
   if (!isTls) return protocol === "http" ? "plain" : undefined;
   // The static configuration, which is another file, can turn verification off for all services.
-  const isTrusting =
+  const trustsCertificate =
     settings === undefined ||
     textAt(settings, "insecureSkipVerify") === "true" ||
     nodeAt(settings, "rootCAs") !== undefined;
-  return isTrusting ? "tls" : "public-tls";
+  return trustsCertificate ? "tls" : "public-tls";
 }
 
 type Check = ReturnType<typeof findEntry>;

@@ -1,0 +1,59 @@
+import { UsageError } from "../command-line/usage-error.ts";
+import type { LabCommand } from "./lab-command.ts";
+
+interface ChainReply {
+  readonly height: number;
+  readonly hash: string;
+}
+
+/** Implements `leaderlab mine`, which mines blocks on the lab's chain. */
+export const mineCommand: LabCommand = {
+  form: "[BLOCKS]",
+  about: "Mines blocks on the chain of a running playground, one by default.",
+  flags: {},
+  examples: ["", "6"],
+  async run({ api, args }) {
+    const [count = "1", ...more] = args;
+    if (!/^\d{1,4}$/.test(count) || more.length > 0) {
+      throw new UsageError("expected a number of blocks, such as 6");
+    }
+    const reply = await api.post<ChainReply>("chain/mine", { blocks: Number(count) });
+    return { json: reply, text: `block ${reply.height}, ${reply.hash}` };
+  },
+};
+
+const satoshisPer: { readonly [unit: string]: number } = { "": 1, sat: 1, btc: 100_000_000 };
+
+/** Implements `leaderlab fund`, which sends coins to a node or an address. */
+export const fundCommand: LabCommand = {
+  form: "NODE|ADDRESS AMOUNT",
+  about: `Pays coins from the playground's faucet to a node (lnd is the cluster) or to an address, and mines a block.
+
+AMOUNT is in satoshis, or ends with btc: 100000, 0.5btc.`,
+  flags: {},
+  examples: ["alice 1btc", "lnd 250000"],
+  async run({ api, args }) {
+    const [to, amount, ...more] = args;
+    if (to === undefined || amount === undefined || more.length > 0) {
+      throw new UsageError("expected a node and an amount, such as alice 1btc");
+    }
+    const satoshis = parseAmount(amount);
+    const reply = await api.post<{ readonly txid: string }>("chain/fund", { to, satoshis });
+    return { json: reply, text: `${to} got ${satoshis} satoshis: ${reply.txid}` };
+  },
+};
+
+/**
+ * Parses an amount into satoshis. It works on the digits, because floating point would lose
+ * precision.
+ */
+function parseAmount(text: string): number {
+  const [, whole = "", fraction = "", unit = ""] =
+    /^(\d{1,16})(?:\.(\d{1,8}))?(btc|sat)?$/i.exec(text) ?? [];
+  const scale = satoshisPer[unit.toLowerCase()] ?? 1;
+  const decimals = String(scale).length - 1;
+  if (whole !== "" && fraction.length <= decimals) {
+    return Number(whole) * scale + Number(fraction.padEnd(decimals, "0") || "0");
+  }
+  throw new UsageError(`expected an amount such as 100000 or 0.5btc, not "${text}"`);
+}

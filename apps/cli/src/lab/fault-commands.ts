@@ -1,0 +1,158 @@
+import { formatSeconds } from "@leaderlab/clock";
+import type { FaultSnapshot } from "@leaderlab/cluster";
+import {
+  type FaultField,
+  type FaultName,
+  faultKind,
+  faultNames,
+  fieldsOfFault,
+  parseFaultSpec,
+} from "@leaderlab/cluster/faults";
+import { parseMs } from "../command-line/duration.ts";
+import { anyString, duration, type Flag, flag, toggle } from "../command-line/flag.ts";
+import { UsageError } from "../command-line/usage-error.ts";
+import type { LabCommand } from "./lab-command.ts";
+
+/** Converts a field name to its flag name: `latencyMs` becomes `latency-ms`. */
+const toFlagName = (field: string) =>
+  field.replace(/[A-Z]/g, (letter) => `-${letter.toLowerCase()}`);
+
+function allFields(): ReadonlyMap<string, FaultField> {
+  return new Map(faultNames.flatMap(fieldsOfFault).map((field) => [field.name, field]));
+}
+
+const forFlag = flag({
+  placeholder: "DURATION",
+  help: "Undo it automatically after this much of the cluster's time: 10s, 1m30s.",
+  read: duration,
+});
+
+const fieldHelp: { readonly [field: string]: string } = {
+  link: "lnd-1:etcd, client:lnd-1, or *:etcd for every node's link to etcd.",
+  direction: "both (default), toServer or toClient.",
+};
+
+type FieldFlags = { readonly [name: string]: Flag<string | undefined> };
+
+/** Returns one flag per fault field. The fault's kind determines which of them are accepted. */
+function fieldFlags(): FieldFlags {
+  return Object.fromEntries(
+    [...allFields().values()].map(({ name, type }) => {
+      const placeholder = type === "number" ? "N" : name === "link" ? "FROM:TO" : "TEXT";
+      return [
+        toFlagName(name),
+        flag({ placeholder, help: fieldHelp[name] ?? "", read: anyString }),
+      ];
+    }),
+  );
+}
+
+function formatKinds(): string {
+  return faultNames
+    .map((name) => {
+      const { summary, fabrics } = faultKind(name);
+      const flags = fieldsOfFault(name)
+        .map(({ name: field, isRequired }) => {
+          const flag = `--${toFlagName(field)} …`;
+          return isRequired ? flag : `[${flag}]`;
+        })
+        .join(" ");
+      const where = fabrics.includes("sockets") ? "" : " (in simulations only)";
+      return `  ${`${name} ${flags}`.trim()}\n      ${summary}${where}\n`;
+    })
+    .join("");
+}
+
+/** Implements `leaderlab fault`, which injects a fault. */
+export const faultCommand: LabCommand<FieldFlags & { readonly for: Flag<number | undefined> }> = {
+  form: "KIND",
+  about: `Injects a fault into a running playground, until \`leaderlab heal\` or for some time.
+
+${formatKinds().trimEnd()}`,
+  flags: { ...fieldFlags(), for: forFlag } as FieldFlags & {
+    readonly for: Flag<number | undefined>;
+  },
+  examples: ["blackhole --link lnd-1:etcd --for 10s", "latency --link '*:etcd' --latency-ms 200"],
+  async run({ api, args, flags }) {
+    const [kind, ...more] = args;
+    if (kind === undefined || more.length > 0) {
+      throw new UsageError(`expected one kind of fault: ${faultNames.join(", ")}`);
+    }
+    const spec = buildSpec(kind, flags);
+    const { for: forMs } = flags;
+    const body = { ...spec, ...(forMs !== undefined && { forMs }) };
+    const fault = await api.post<FaultSnapshot>("faults", body);
+    return { json: fault, text: formatFault(fault) };
+  },
+};
+
+function buildSpec(kind: string, flags: Readonly<Record<string, unknown>>): object {
+  const spec: Record<string, unknown> = { kind };
+  const fields = allFields();
+  for (const [name, { type }] of fields) {
+    const given = flags[toFlagName(name)];
+    if (typeof given !== "string") continue;
+    spec[name] = type === "number" ? parseNumber(name, given) : given;
+  }
+  try {
+    return parseFaultSpec(spec);
+  } catch (error) {
+    const hint = (faultNames as readonly string[]).includes(kind)
+      ? flagHint(kind as FaultName)
+      : "";
+    throw new UsageError(`${error instanceof Error ? error.message : error}${hint}`);
+  }
+}
+
+function flagHint(kind: FaultName): string {
+  const flags = fieldsOfFault(kind).map(({ name }) => `--${toFlagName(name)}`);
+  return flags.length === 0 ? "" : `. Its flags: ${flags.join(", ")}`;
+}
+
+/** Parses a numeric flag. Fields measured in milliseconds also accept a duration such as `1.5s`. */
+function parseNumber(name: string, text: string): number {
+  if (/^-?\d+(\.\d+)?$/.test(text)) return Number(text);
+  if (name.endsWith("Ms")) return parseMs(`--${toFlagName(name)}`, text);
+  throw new UsageError(`--${toFlagName(name)} takes a number, not "${text}"`);
+}
+
+function formatFault({ id, words: description, remainingMs }: FaultSnapshot): string {
+  const left = remainingMs === null ? "" : ` (for ${formatSeconds(remainingMs, 1)} more)`;
+  return `${id}  ${description}${left}`;
+}
+
+function formatFaults(faults: readonly FaultSnapshot[]): string {
+  return faults.length === 0 ? "no active faults" : faults.map(formatFault).join("\n");
+}
+
+/** Implements `leaderlab faults`, which lists the active faults. */
+export const faultsCommand: LabCommand = {
+  about: "Lists the active faults of a running playground.",
+  flags: {},
+  examples: [""],
+  async run({ api, args }) {
+    if (args.length > 0) throw new UsageError(`unexpected argument "${args[0]}"`);
+    const faults = await api.get<readonly FaultSnapshot[]>("faults");
+    return { json: faults, text: formatFaults(faults) };
+  },
+};
+
+const healFlags = { all: toggle("All of them.") };
+
+/** Implements `leaderlab heal`, which undoes faults. */
+export const healCommand: LabCommand<typeof healFlags> = {
+  form: "ID ...",
+  about: "Undoes faults of a running playground.",
+  flags: healFlags,
+  examples: ["fault-1", "--all"],
+  async run({ api, args, flags }) {
+    const isAll = flags.all;
+    if (isAll === args.length > 0) {
+      throw new UsageError("expected fault ids, such as fault-1, or --all");
+    }
+    let left: readonly FaultSnapshot[] = [];
+    if (isAll) left = await api.delete("faults");
+    for (const id of args) left = await api.delete(`faults/${encodeURIComponent(id)}`);
+    return { json: left, text: formatFaults(left) };
+  },
+};

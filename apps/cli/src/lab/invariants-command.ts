@@ -1,0 +1,74 @@
+import { formatSeconds } from "@leaderlab/clock";
+import type { InvariantReport, InvariantStatus, WindowSummary } from "@leaderlab/cluster";
+import { UsageError } from "../command-line/usage-error.ts";
+import { formatCount, formatMissing, verdictCodes } from "../terminal/verdict-text.ts";
+import { LabError } from "./lab-api.ts";
+import type { LabCommand } from "./lab-command.ts";
+
+/** Implements `leaderlab invariants`, which reports on the invariants of a running playground. */
+export const invariantsCommand: LabCommand = {
+  about:
+    "Lists the invariants of a running playground and their violations. It also lists the periods in which two nodes served, none did, or a leader had no key, which happen with real lnd too. Exit code 0: every exercised invariant holds; 1: one was violated; 2: none has been exercised yet, or the playground cannot be reached.",
+  flags: {},
+  examples: ["", "--json"],
+  async run({ api, args }) {
+    if (args.length > 0) throw new UsageError("this command takes no arguments");
+    const report = await api.get<Partial<InvariantReport> | null>("invariants");
+    if (!isReport(report)) {
+      throw new LabError("the response is not an invariant report; check --api");
+    }
+    const { invariants, windows, missing = [noVerdict] } = report;
+    // An older playground sends no verdict, but its violations still count.
+    const hasFailed = invariants.some(({ holds }) => holds === false);
+    const verdict = hasFailed ? "fail" : (report.verdict ?? "inconclusive");
+    const exercised = invariants.filter(({ holds }) => holds !== null).length;
+    const conclusion = {
+      pass: [
+        `Exercised ${exercised} of ${formatCount(invariants.length, "invariant")}; none was violated.`,
+      ],
+      fail: ["An invariant was violated."],
+      inconclusive: formatMissing(missing),
+    }[verdict];
+    const lines = [
+      ...invariants.flatMap(formatInvariant),
+      "",
+      ...windows.map(formatWindow),
+      "",
+      ...conclusion,
+    ];
+    return { json: report, text: lines.join("\n"), code: verdictCodes[verdict] };
+  },
+};
+
+const noVerdict = "this playground does not report what it exercised; upgrade it";
+
+function isReport(reply: Partial<InvariantReport> | null): reply is InvariantReport {
+  const { invariants, windows, verdict = "inconclusive", missing = [] } = reply ?? {};
+  return (
+    Array.isArray(invariants) &&
+    invariants.every((status) => Array.isArray(status?.violations)) &&
+    Array.isArray(windows) &&
+    windows.every((summary) => Array.isArray(summary?.open)) &&
+    Array.isArray(missing) &&
+    Object.hasOwn(verdictCodes, verdict)
+  );
+}
+
+function formatInvariant(status: InvariantStatus): readonly string[] {
+  const { name, says: description, holds, violations, checks, missing } = status;
+  const label = holds === null ? "unknown" : holds ? "holds" : "broken";
+  const count = holds === true && checks !== undefined ? ` (${formatCount(checks, "check")})` : "";
+  const details = [
+    ...violations.map(({ seq, message }) => `event ${seq}: ${message}`),
+    ...(missing ? [missing] : []),
+  ];
+  return [
+    `${label.padEnd(7)}  ${name}: ${description}${count}`,
+    ...details.map((line) => `           ${line}`),
+  ];
+}
+
+function formatWindow({ window, count, totalMs, longestMs, open: [open] }: WindowSummary): string {
+  const now = open === undefined ? "" : `; open now for ${formatSeconds(open.durationMs, 1)}`;
+  return `${window}: ${count}, longest ${formatSeconds(longestMs, 1)}, total ${formatSeconds(totalMs, 1)}${now}`;
+}

@@ -1,0 +1,30 @@
+import type { Flags, FlagValues } from "../command-line/flag.ts";
+import type { LabApi } from "./lab-api.ts";
+
+/** The input of a command. */
+export interface LabCommandInput<Known extends Flags> {
+  readonly api: LabApi;
+  /** The positional arguments. */
+  readonly args: readonly string[];
+  readonly flags: FlagValues<Known>;
+}
+
+/** A command's result, both as JSON (for `--json`) and as text. */
+export interface LabCommandResult {
+  readonly json: unknown;
+  readonly text: string;
+  /** The exit code. Default: 0. */
+  readonly code?: number;
+}
+
+/** A command that controls a running playground. */
+export interface LabCommand<Known extends Flags = Record<never, never>> {
+  /** The positional arguments as shown in the usage line, such as `NODE`. */
+  readonly form?: string;
+  readonly about: string;
+  readonly flags: Known;
+  /** Example arguments for the help text. */
+  readonly examples: readonly string[];
+  /** Runs the command. Rejects with a UsageError or a LabError. */
+  run(call: LabCommandInput<Known>): Promise<LabCommandResult>;
+}

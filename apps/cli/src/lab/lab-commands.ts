@@ -1,0 +1,42 @@
+import { fundCommand, mineCommand } from "./chain-commands.ts";
+import { createEtcdCommand } from "./etcd-command.ts";
+import { faultCommand, faultsCommand, healCommand } from "./fault-commands.ts";
+import { invariantsCommand } from "./invariants-command.ts";
+import { createNodeCommand } from "./node-command.ts";
+import { timeCommand } from "./time-command.ts";
+
+/** The commands that control a running playground, by name. */
+export const labCommands = {
+  kill: createNodeCommand(
+    "kill",
+    "Kills a node, like kill -9. It cannot resign, so its lease has to expire.",
+  ),
+  stop: createNodeCommand(
+    "stop",
+    "Stops a node gracefully, like SIGTERM. A leader resigns; a standby's key stays until its lease expires.",
+  ),
+  start: createNodeCommand(
+    "start",
+    "Starts a stopped node. It joins the back of the election queue.",
+  ),
+  restart: createNodeCommand("restart", "Stops a node if it is running, then starts it again."),
+  pause: createNodeCommand("pause", "Pauses a node's process, like SIGSTOP."),
+  resume: createNodeCommand("resume", "Resumes a paused node, like SIGCONT."),
+  fault: faultCommand,
+  faults: faultsCommand,
+  heal: healCommand,
+  invariants: invariantsCommand,
+  time: timeCommand,
+  mine: mineCommand,
+  fund: fundCommand,
+  "etcd-stop": createEtcdCommand(
+    "stop",
+    "Stops the lab's etcd abruptly, like a crash. Its data is kept.",
+  ),
+  "etcd-start": createEtcdCommand(
+    "start",
+    "Restarts the lab's etcd. As in real etcd, every lease is reset to its full TTL.",
+  ),
+} as const;
+
+export type LabCommandName = keyof typeof labCommands;

@@ -1,0 +1,37 @@
+import type { ClusterSnapshot } from "@leaderlab/cluster";
+import { leadingMember } from "@leaderlab/cluster/state";
+import { UsageError } from "../command-line/usage-error.ts";
+import type { LabCommand } from "./lab-command.ts";
+
+/** Creates a command that applies `action` to one node or etcd member. */
+export function createNodeCommand(action: string, description: string): LabCommand {
+  return {
+    form: "NODE",
+    about: description,
+    flags: {},
+    examples: ["lnd-1"],
+    async run({ api, args }) {
+      const [name, ...more] = args;
+      if (name === undefined || more.length > 0)
+        throw new UsageError("expected one node, such as lnd-1");
+      const path = `nodes/${encodeURIComponent(name)}/${action}`;
+      const { nodes, members, leader } = await api.post<ClusterSnapshot>(path);
+      const member = members.find((candidate) => candidate.name === name);
+      if (member !== undefined) return { json: member, text: formatMember(member, members) };
+      const node = nodes.find((candidate) => candidate.name === name);
+      const status = node?.isPaused === true ? "paused" : node?.status;
+      const state = node?.state === null || node?.state === undefined ? "" : `, ${node.state}`;
+      const leads = leader === null ? "no node leads" : `${leader} leads`;
+      return { json: node, text: `${name} is ${status}${state}; ${leads}` };
+    },
+  };
+}
+
+type MemberSnapshot = ClusterSnapshot["members"][number];
+
+function formatMember(member: MemberSnapshot, members: readonly MemberSnapshot[]): string {
+  const { name, isRunning, isPaused } = member;
+  const status = isPaused ? "paused" : isRunning ? "running" : "down";
+  const leading = leadingMember(members)?.name;
+  return `${name} is ${status}; ${leading === undefined ? "no member leads etcd" : `${leading} leads etcd`}`;
+}

@@ -1,0 +1,11 @@
+import { TimelineFileError } from "@leaderlab/cluster";
+import { InputError } from "../command-line/usage-error.ts";
+
+/**
+ * Returns true if `error` is a problem with the recording file, which the user can fix, rather than
+ * a bug.
+ */
+export function isFileError(error: unknown): error is NodeJS.ErrnoException {
+  if (error instanceof TimelineFileError || error instanceof InputError) return true;
+  return error instanceof Error && "syscall" in error;
+}

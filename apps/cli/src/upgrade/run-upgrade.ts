@@ -1,0 +1,115 @@
+import { rm } from "node:fs/promises";
+import { startNetwork } from "@leaderlab/lnd-sim";
+import { createRunFolder, removeRunFolders } from "@leaderlab/lnd-sim/run-folder";
+import { readUsage, usageVariable, versionVariable } from "@leaderlab/lnd-sim/versions";
+import { killAllGroups, ProcessGroup, RaceError } from "@leaderlab/race/run";
+import { InputError } from "../command-line/usage-error.ts";
+import type { ChosenVersion } from "../lnd/version-flag.ts";
+import {
+  type ExitStatus,
+  exitBySignal,
+  firstSignal,
+  type ShutdownSignal,
+  type Terminal,
+} from "../terminal/terminal.ts";
+import { defaultVariables, fillPlaceholders } from "./node-placeholders.ts";
+import type { UpgradeOptions } from "./upgrade-options.ts";
+import { compareRuns, renderUpgrade, type VersionRun } from "./upgrade-report.ts";
+
+const channel = { from: "alice", to: "bob", capacity: 10_000_000, pushed: 5_000_000 };
+const walletSatoshis = 100_000_000;
+const exitCodes = { works: 0, breaks: 1, inconclusive: 2 } as const;
+
+interface UpgradeContext {
+  readonly options: UpgradeOptions;
+  readonly terminal: Terminal;
+  readonly interrupted: Promise<ShutdownSignal>;
+}
+
+/** Runs the program on both versions and prints the report. */
+export async function testUpgrade(
+  options: UpgradeOptions,
+  terminal: Terminal,
+): Promise<ExitStatus> {
+  terminal.onExit(killAllGroups);
+  terminal.onExit(removeRunFolders);
+  let signal: ShutdownSignal | undefined;
+  const interrupted = firstSignal(terminal, { exitStatus: exitBySignal });
+  void interrupted.then((received) => {
+    signal = received;
+  });
+  const context = { options, terminal, interrupted };
+  const before = await runOnVersion(options.from, context);
+  if (signal !== undefined) return { signal };
+  const after = await runOnVersion(options.to, context);
+  if (signal !== undefined) return { signal };
+  const report = compareRuns(before, after);
+  terminal.out(options.isJson ? `${JSON.stringify(report)}\n` : renderUpgrade(report));
+  return { code: exitCodes[report.verdict] };
+}
+
+async function runOnVersion(
+  { text: version, api }: ChosenVersion,
+  context: UpgradeContext,
+): Promise<VersionRun> {
+  const { options, terminal } = context;
+  const plan = { version, flags: options.lndFlags, channels: [channel], history: false } as const;
+  const network = await startNetwork(plan).catch((error: Error) => {
+    throw new InputError(error.message.replace(/^startLnd:/, "cannot start lnd:"));
+  });
+  const folder = createRunFolder("upgrade");
+  try {
+    await network.fund(channel.from, walletSatoshis);
+    const nodes = [network.node(channel.from), network.node(channel.to)] as const;
+    const variables = [...defaultVariables, ...options.variables].map(([name, text]) => [
+      name,
+      fillPlaceholders(text, ...nodes),
+    ]);
+    const env = {
+      ...terminal.env,
+      ...Object.fromEntries(variables),
+      [versionVariable]: version,
+      [usageVariable]: folder,
+    };
+    terminal.err(`Running ${options.command[0]} against lnd ${version} …\n`);
+    const failure = await runProgram(env, context);
+    const provided = nodes.map((node) => node.history.usage());
+    try {
+      return { version: api, failure, nodes: [...provided, ...readUsage(folder)] };
+    } catch (error) {
+      return { version: api, failure, nodes: provided, usageError: (error as Error).message };
+    }
+  } catch (error) {
+    throw error instanceof RaceError ? new InputError(error.message) : error;
+  } finally {
+    await network.stop();
+    // A daemon that the program left behind may still be writing here. A failed cleanup must not
+    // discard the result.
+    await rm(folder, { recursive: true, force: true, maxRetries: 3 }).catch(() => {});
+  }
+}
+
+/** Runs the program. Resolves with a description of its failure, or undefined if it passed. */
+async function runProgram(
+  env: Terminal["env"],
+  { options, terminal, interrupted }: UpgradeContext,
+): Promise<string | undefined> {
+  let end: (failure: string | undefined) => void = () => {};
+  const ended = new Promise<string | undefined>((resolve) => {
+    end = resolve;
+  });
+  const group = await ProcessGroup.start({
+    command: options.command,
+    env,
+    onLine(line) {
+      if (!options.isQuiet) terminal.err(`  ${line}\n`);
+    },
+    onEnd: ({ code, signal }) => end(code === 0 ? undefined : (signal ?? `exit code ${code}`)),
+  });
+  void interrupted.then((signal) => group.signal(signal));
+  const timer = terminal.clock.setTimer(options.timeoutMs, () => {
+    group.signal("SIGKILL");
+    end("killed after --timeout");
+  });
+  return ended.finally(() => timer.cancel());
+}

@@ -1,0 +1,129 @@
+import { lintDeployment } from "../findings/lint-deployment.ts";
+import { ruleTable } from "../findings/rules/rule-table.ts";
+import { type EmbeddedFile, embeddedFiles, maxEmbeddedFiles } from "../formats/embedded-files.ts";
+import { fileKindOf } from "../formats/file-kinds.ts";
+import type { Deployment } from "../model/deployment/deployment.ts";
+import { isAboutLnd } from "../model/deployment/read-probe.ts";
+import type { FileKind, Linted, LintSettings } from "../model/file-kind.ts";
+import { mentionsLnd } from "../model/files/mentions-lnd.ts";
+import { SourceError } from "../model/files/source-error.ts";
+import { SourcePositions } from "../model/files/source-positions.ts";
+import type { SourceText } from "../model/files/source-text.ts";
+import type { Edit, Finding, Notice, Position } from "../model/finding.ts";
+
+/**
+ * Lints the files embedded in a YAML file, such as those in a ConfigMap, and reports positions in
+ * the outer file. They never run on this machine.
+ */
+export async function lintEmbeddedFiles(
+  source: SourceText,
+  settings: LintSettings,
+  { containers }: Deployment,
+): Promise<EmbeddedResult> {
+  // A script that one of the file's probes runs has already been checked as part of that probe.
+  const known = containers.flatMap(({ probes }) => probes.map((item) => item.script?.text.text));
+  const findings: Finding[] = [];
+  const notices: Notice[] = [];
+  const isInLndsFile = mentionsLnd(source.text);
+  let judged = 0;
+  const files = embeddedFiles(source);
+  for (const file of files) {
+    if (known.includes(file.text.text)) continue;
+    const inner = { file: file.name, text: file.text.text, isInLndsFile };
+    const linted = await lintEmbedded(inner, settings);
+    if (linted === undefined) continue;
+    const found = toOuterFile(
+      file,
+      inner,
+      file.isSecret ? hideSecretContent(linted, file.name) : linted,
+    );
+    findings.push(...found.findings);
+    notices.push(...found.notices);
+    judged += found.judged;
+  }
+  if (files.length === maxEmbeddedFiles && isInLndsFile) {
+    notices.push({
+      message: `any embedded files after the first ${maxEmbeddedFiles}: split the file`,
+    });
+  }
+  return { findings, notices, judged };
+}
+
+type EmbeddedResult = Pick<Linted, "findings" | "notices" | "judged">;
+
+/**
+ * Lints an embedded file. Returns undefined if its kind is unknown or it is not about lnd. Nothing
+ * proves that the file is in use, so parts that cannot be checked only become notices. They do not
+ * count as evidence.
+ */
+async function lintEmbedded(
+  inner: SourceText,
+  settings: LintSettings,
+): Promise<EmbeddedResult | undefined> {
+  let kind: FileKind | undefined;
+  try {
+    kind = fileKindOf(inner);
+    if (kind.name === "script" && !isAboutLnd(inner.text)) return undefined;
+    const linted = await lintDeployment(kind.read(inner, settings), settings);
+    const { findings, notices, unjudged = [] } = linted;
+    const judged = Math.max(0, linted.judged - unjudged.length);
+    return { findings, notices: [...notices, ...unjudged], judged };
+  } catch (error) {
+    if (!(error instanceof SourceError)) throw error;
+    if (kind === undefined || !mentionsLnd(`${inner.file} ${inner.text}`)) return undefined;
+    const { message, position } = error;
+    const notice = { message: `${inner.file}: ${message}`, ...(position && { position }) };
+    return { findings: [], notices: [notice], judged: 0 };
+  }
+}
+
+/**
+ * Hides the content of a file in a Secret, by replacing each message with the rule's generic text.
+ */
+function hideSecretContent(
+  { findings, notices, judged }: EmbeddedResult,
+  name: string,
+): EmbeddedResult {
+  const locate = (position: Position | undefined) =>
+    `${position === undefined ? "" : `line ${position.line} of `}${name}, whose content is secret`;
+  return {
+    findings: findings.map((finding) => {
+      const { title, advice } = ruleTable[finding.rule];
+      const message = `${title} (${locate(finding.position)})`;
+      return { ...finding, message, advice, subject: name };
+    }),
+    notices: notices.map(({ position }) => ({
+      message: locate(position),
+      ...(position && { position }),
+    })),
+    judged,
+  };
+}
+
+/** Translates the results for an embedded file to positions in the outer file. */
+function toOuterFile({ name, text }: EmbeddedFile, inner: SourceText, linted: EmbeddedResult) {
+  const positions = new SourcePositions(inner);
+  const toRange = (position: Position) => positions.offsetsOf(position);
+  const relocate = <Part extends { readonly position?: Position }>(part: Part): Part =>
+    part.position === undefined
+      ? part
+      : { ...part, position: text.position(toRange(part.position)) };
+  const findings = linted.findings
+    // A missing cluster.id is fine here, because pods get their id from a flag or from their
+    // hostname.
+    .filter(({ rule, severity }) => rule !== "TIME002" || severity === "error")
+    .map((finding): Finding => {
+      const { edits, ...rest } = relocate(finding);
+      const moved = edits?.map((edit) => text.edit(toRange(edit.position), edit.text));
+      const isComplete = moved?.every((edit): edit is Edit => edit !== undefined) === true;
+      return {
+        ...rest,
+        subject: qualifySubject(name, rest.subject),
+        ...(isComplete && { edits: moved }),
+      };
+    });
+  return { findings, notices: linted.notices.map(relocate), judged: linted.judged };
+}
+
+const qualifySubject = (name: string, subject: string) =>
+  subject === name ? name : `${name}, ${subject}`;

@@ -1,0 +1,51 @@
+import { getsTraffic } from "@leaderlab/lnd-timing";
+import type { HeldState, ProbeRun, TruthTable } from "../../model/check-report.ts";
+import { expectationsOf } from "../../model/deployment/expectations.ts";
+import { combineRuns } from "../../model/format.ts";
+import type { ProbeResults } from "./probe-results.ts";
+
+const maxOutput = 1000;
+
+/**
+ * Builds a probe's truth table. Returns undefined if a result is unknown or the script never exits.
+ */
+export function buildTruthTable(probe: ProbeResults): TruthTable | undefined {
+  const { name, role } = probe.parsed.probe;
+  if (probe.script?.isDaemon || probe.isTask || probe.stopsLnd) return undefined;
+  const expectations = expectationsOf(role, probe.settings.contract);
+  // A script that waits for getinfo may continue about 50 ms early. PROBE010 already reports that.
+  const mayPassEarly = probe.limitMs === undefined && probe.stateCommand() === undefined;
+  const rows = expectations.map(({ state, expected: wanted }) => {
+    // A script that unlocks the wallet may accept any of a leader's states.
+    const acceptsEither = probe.unlocksWallet
+      ? getsTraffic(state, "leader")
+      : mayPassEarly && state === "RPC_ACTIVE";
+    const expected = acceptsEither ? "either" : wanted;
+    const runs = ([2, 1] as const).flatMap((spaces) => toProbeRun(probe, state, spaces) ?? []);
+    return { state, expected, runs, verdict: combineRuns(runs) };
+  });
+  const isKnown = rows.every(({ state }) => probe.verdict(state) !== "unknown");
+  return isKnown ? { probe: name, role, rows } : undefined;
+}
+
+function toProbeRun(probe: ProbeResults, state: HeldState, spaces: 1 | 2): ProbeRun | undefined {
+  const isPass = probe.verdict(state, spaces) === "yes";
+  const variant = spaces === 1 ? "lncli with one space" : "";
+  const detail = probe.getDetail(state);
+  if (detail !== undefined) {
+    if (spaces === 1) return undefined;
+    const outcome = isPass ? "success" : "failure";
+    return { variant, outcome, exitCode: null, durationMs: 0, output: detail.slice(0, maxOutput) };
+  }
+  const run = probe.script?.getRun(state, spaces);
+  if (run === undefined) return undefined;
+  const { limitMs = Number.POSITIVE_INFINITY } = probe;
+  const hasTimedOut = !isPass && (run.outcome !== "ended" || run.durationMs >= limitMs);
+  return {
+    variant,
+    outcome: isPass ? "success" : hasTimedOut ? "timeout" : "failure",
+    exitCode: hasTimedOut ? null : run.exitCode,
+    durationMs: Math.min(run.durationMs, limitMs, Number.MAX_SAFE_INTEGER),
+    output: `${run.stdout}${run.stderr}`.trim().slice(0, maxOutput),
+  };
+}

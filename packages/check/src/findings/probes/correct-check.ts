@@ -1,0 +1,60 @@
+import { statesWithTraffic } from "@leaderlab/lnd-timing";
+import { parseLncli } from "../../harness/scripts/programs/lncli.ts";
+import { findUrl } from "../../harness/scripts/programs/web-request.ts";
+import { type CalledCommand, queries } from "./called-command.ts";
+import type { ProbeResults } from "./probe-results.ts";
+
+const leaderStates = statesWithTraffic("leader")
+  .map((state) => `-e ${state}`)
+  .join(" ");
+
+/**
+ * Builds the correct command for a probe, as a portable pipeline without quotes. It queries lnd the
+ * same way as the original and accepts the states that the contract requires. Returns undefined if
+ * the probe's target is unclear.
+ */
+export function buildCorrectCheck(probe: ProbeResults): string | undefined {
+  const query = buildQuery(probe);
+  if (query === undefined) return undefined;
+  if (!probe.gatesOnLeader) return `${query} >/dev/null`;
+  const { contract } = probe.settings;
+  if (contract === "leader") return `${query} | grep -qw ${leaderStates}`;
+  if (contract === "serving") return `${query} | grep -q SERVER_ACTIVE`;
+  // The pattern needs no quotes: the value is a bare `true`, and no other field contains this name.
+  return /\blncli\b/.test(query)
+    ? `${query.replace(/state$/, "getinfo")} | grep -q synced_to_chain.*true`
+    : undefined;
+}
+
+function buildQuery(probe: ProbeResults): string | undefined {
+  const lncli = probe.commands.find(
+    (command) =>
+      command.name === "lncli" && (queries(command, "state") || queries(command, "info")),
+  );
+  if (lncli?.text !== undefined) return toStateCommand(lncli);
+  const isInContainer = probe.parsed.fields.size > 0 || probe.parsed.image !== undefined;
+  const web = probe.commands.find(
+    (command) => queries(command, "state") && command.name !== "lncli",
+  );
+  if (!isInContainer && web !== undefined) return buildHttpQuery(web);
+  return ["lncli", ...(probe.parsed.lncliFlags ?? []), "state"].join(" ");
+}
+
+/**
+ * Rebuilds an lncli call with its wrappers and global flags, replacing the subcommand with `state`.
+ */
+function toStateCommand({ text, range, args, words }: CalledCommand): string | undefined {
+  const verb = words[parseLncli(args).globals.length];
+  if (text === undefined || verb === undefined) return undefined;
+  return `${text.text.slice(range[0], verb.range[0])}state`;
+}
+
+function buildHttpQuery({ name, args }: CalledCommand): string | undefined {
+  const url = findUrl(args)?.href;
+  if (url === undefined || !/^[\w:/.-]+$/.test(url)) return undefined;
+  if (name === "wget") return `wget -q -O - --no-check-certificate ${url}`;
+  const certificate = args.indexOf("--cacert");
+  const file = certificate < 0 ? undefined : args[certificate + 1];
+  if (certificate >= 0 && (file === undefined || !/^[\w/.-]+$/.test(file))) return undefined;
+  return `curl -s ${file === undefined ? "-k" : `--cacert ${file}`} ${url}`;
+}

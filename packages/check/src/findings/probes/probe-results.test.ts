@@ -1,0 +1,169 @@
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import { readScriptFile } from "../../formats/scripts/read-script-file.ts";
+import type { ScriptEvaluation } from "../../harness/scripts/script-evaluation.ts";
+import { expectationsOf } from "../../model/deployment/expectations.ts";
+import type { ProbeRole } from "../../model/deployment/probe.ts";
+import type { ParsedProbe } from "../../model/deployment/read-probe.ts";
+import { assertRows } from "../../testing/assert-rows.ts";
+import { edited, textIn } from "../../testing/source-ranges.ts";
+import { relaxStandbyRules } from "../relax-standby-rules.ts";
+import { createFinding } from "../rules/create-finding.ts";
+import { buildTruthTable } from "./build-truth-table.ts";
+import { listCalledCommands } from "./called-command.ts";
+import { lintProbe } from "./lint-probes.ts";
+import { ProbeResults } from "./probe-results.ts";
+import { applyStartupGate } from "./startup-gate.ts";
+
+const serves = "lncli state | grep -q SERVER_ACTIVE";
+
+function read(text: string, role?: ProbeRole): ParsedProbe {
+  return readScriptFile({ file: "f", text }, { role }).containers[0]?.probes[0] ?? assert.fail();
+}
+const play = (text: string, role?: ProbeRole, more: Partial<ParsedProbe> = {}) =>
+  ProbeResults.collect({ ...read(text, role), ...more }, { contract: "serving" });
+
+test("a script that acts on lnd is no check, and gets no table", async () => {
+  const traitsOf = async (text: string) => {
+    const probe = await play(text);
+    const traits = (["isAboutLnd", "isTask", "unlocksWallet", "stopsLnd"] as const).filter(
+      (name) => probe[name],
+    );
+    return [...traits, ...(buildTruthTable(probe) === undefined ? [] : ["table"])].join(" ");
+  };
+  await assertRows(traitsOf, [
+    ["true", "isTask"],
+    ["false", "table"],
+    ["lncli state; true", "isAboutLnd isTask"],
+    ["lncli unlock --help && false", "isAboutLnd isTask unlocksWallet"],
+    ["curl https://a/v1/unlockwallet; false", "unlocksWallet table"],
+    ["pkill lnd; false", "stopsLnd"],
+    [
+      "pkill -0 lnd; pkill other; systemctl stop other; systemctl start lnd; echo stop lnd; false",
+      "table",
+    ],
+    ["systemctl stop lnd; false", "stopsLnd"],
+    ["lnd; if", "isAboutLnd"],
+  ]);
+});
+
+test("a table has the exit code, time and output of each run, and a timeout at the probe's limit", async () => {
+  const text = "lncli state >/dev/null 2>&1 || exit 3; printf %01001d 0";
+  const { rows } = buildTruthTable(await play(text, "readiness")) ?? assert.fail();
+  const runs = ["LOCKED", "nothing-listening", "slow"].flatMap(
+    (state) => rows.find((row) => row.state === state)?.runs ?? [],
+  );
+  assert.deepEqual(
+    runs.map(({ outcome, exitCode, output }) => `${outcome} ${exitCode} ${output.length}`),
+    ["success 0 1000", "failure 3 0", "timeout null 1000"],
+  );
+  assert.equal(runs[2]?.durationMs, 1000);
+});
+
+test("calls are found in substitutions, behind wrappers, in inner shells and through variables", async () => {
+  const callsIn = async (text: string) => {
+    const { commands } = await play(text, "readiness");
+    return commands.map(({ name, args, text: script, innerRange, pipeline }) =>
+      [
+        [name, ...args].join(" "),
+        ...[innerRange, pipeline].map((range) => textIn(text, script?.position(range))),
+      ].join("|"),
+    );
+  };
+  await assertRows(callsIn, [
+    ["nice /bin/id | cat", ["id|/bin/id|nice /bin/id | cat", "cat|cat|nice /bin/id | cat"]],
+    [
+      "for a in $(id); do case $(uname) in x) nproc;; esac; done",
+      ["id|id|$(id)", "uname|uname|$(uname)"],
+    ],
+    ["a=1; sleep $a", ["sleep 1|sleep $a|sleep $a"]],
+    ["a=id; $a -u", ["id -u|$a -u|$a -u"]],
+    ["sh -c 'id'", ["sh -c id|sh -c 'id'|sh -c 'id'", "id|id|id"]],
+  ]);
+  const { script: _script, probe, ...others } = read("");
+  const direct = (...command: string[]) =>
+    listCalledCommands(
+      { ...others, probe: { ...probe, action: { kind: "exec", command } } },
+      {} as ScriptEvaluation,
+    ).map(({ name }) => name);
+  assert.deepEqual([direct("timeout", "1", "/bin/lncli"), direct("sudo")], [["lncli"], ["sudo"]]);
+});
+
+test("the edits of a rule change only the wrong part of a script", async () => {
+  const fixed = async (text: string) => {
+    const { findings } = lintProbe(await play(text, "readiness"));
+    return edited(
+      text,
+      findings.flatMap(({ edits = [] }) => edits),
+    );
+  };
+  await assertRows(fixed, [
+    ["set -o pipefail && pidof lnd", "pidof lnd"],
+    ["set -eo pipefail; pidof lnd", "set -e; pidof lnd"],
+    ["set -e -o pipefail; pidof lnd", "set -e -o pipefail; pidof lnd"],
+    [`pidof lnd | grep x'"State"'`, `pidof lnd | grep x'"state"'`],
+    [`pidof lnd | grep -i '"State"'`, `pidof lnd | grep -i '"State"'`],
+    [`sh -c 'pidof lnd | jq .State'`, `sh -c 'pidof lnd | jq .state'`],
+  ]);
+});
+
+test("a probe that restarts is advised to ask only whether lnd responds, and a hook only to end", async () => {
+  const advised = async (text: string, role: ProbeRole, more?: Partial<ParsedProbe>) =>
+    lintProbe(await play(text, role, more))
+      .findings.map(
+        ({ rule, advice }) => `${rule}${advice.startsWith("Check only") ? " responds" : ""}`,
+      )
+      .join();
+  const info = "lncli getinfo >/dev/null";
+  assert.equal(await advised(info, "readiness"), "PROBE010");
+  assert.equal(await advised(info, "liveness"), "PROBE006,PROBE010 responds");
+  const early = "lncli state | grep -q RPC_ACTIVE";
+  assert.equal(await advised(early, "readiness"), "PROBE014");
+  assert.equal(await advised(early, "liveness"), "PROBE006,PROBE014 responds");
+  assert.equal(await advised("pidof lnd", "waiter", { isHook: true }), "");
+  const { unjudged } = lintProbe(await play(`${serves} && my-check`, "readiness"));
+  assert.equal(unjudged.length, 1, "whether the leader ever passes is unknown");
+});
+
+test("less is expected of a probe behind a startup probe, and where standbys are absent or ready", () => {
+  const tableFor = (probe: string, role: ProbeRole) => ({
+    ...{ probe, role },
+    rows: expectationsOf(role, "serving").map(
+      (row) => ({ ...row, runs: [], verdict: row.state === "LOCKED" ? "no" : "yes" }) as const,
+    ),
+  });
+  const containerOf = (...names: string[]) => ({
+    name: "c",
+    probes: names.map((name) => ({ ...read(""), probe: { ...read("").probe, name } })),
+  });
+  const tables = [
+    tableFor("start", "startup"),
+    tableFor("live", "liveness"),
+    tableFor("other", "liveness"),
+  ];
+  const gated = applyStartupGate([containerOf("start", "live"), containerOf("other")], tables);
+  assert.deepEqual(
+    gated.map(({ rows }) => rows.find(({ state }) => state === "LOCKED")?.expected),
+    ["either", "either", "yes"],
+  );
+  const findings = (["PROBE002", "PROBE006", "PROBE010", "PROBE001"] as const).map((rule) =>
+    createFinding(rule, { message: "", subject: "p" }),
+  );
+  const linted = {
+    containers: [],
+    notices: [],
+    judged: 1,
+    findings,
+    tables: [tableFor("p", "readiness"), tableFor("p", "waiter")],
+  };
+  const left = (standbys: "none" | "ready") => {
+    const containers = [{ ...containerOf("p"), standbys: standbys as "none" }];
+    const after = relaxStandbyRules(linted, { containers, notices: [] }, undefined);
+    const refused = after.tables?.map(
+      ({ rows }) => rows.filter(({ expected }) => expected === "no").length,
+    );
+    return [after.findings.map(({ rule }) => rule).join(), refused];
+  };
+  assert.deepEqual(left("none"), ["PROBE001", [1, 1]]);
+  assert.deepEqual(left("ready"), ["PROBE006,PROBE010,PROBE001", [4, 10]]);
+});

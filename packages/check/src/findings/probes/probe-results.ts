@@ -1,0 +1,215 @@
+import { toNodeFlags } from "../../harness/lab/node-flags.ts";
+import { getSharedNodePool } from "../../harness/lab/node-pool.ts";
+import {
+  type NetworkOutcome,
+  runNetworkProbeInAllStates,
+} from "../../harness/run/network-probe.ts";
+import { scriptMentionsLnd } from "../../harness/scripts/lnd-addresses.ts";
+import { parseLncli } from "../../harness/scripts/programs/lncli.ts";
+import { isReadOnlyCommand } from "../../harness/scripts/recording-node.ts";
+import { ScriptEvaluation } from "../../harness/scripts/script-evaluation.ts";
+import type { Judgement } from "../../harness/scripts/script-verdict.ts";
+import { type HeldState, heldStates, lndStates } from "../../model/check-report.ts";
+import type { ConfEntry } from "../../model/deployment/lnd-settings.ts";
+import { explainUnreachable, type ParsedProbe } from "../../model/deployment/read-probe.ts";
+import type { LintSettings } from "../../model/file-kind.ts";
+import type { Position } from "../../model/finding.ts";
+import type { Block } from "../../model/scripts/syntax.ts";
+import { type CalledCommand, listCalledCommands, queries } from "./called-command.ts";
+
+/** The states that the rules consider: lnd's six states, and the case that nothing is listening. */
+export const evaluatedStates = [...lndStates, "nothing-listening"] as const;
+
+/** A probe together with its result in each state. This is the input of the rules. */
+export class ProbeResults {
+  readonly parsed: ParsedProbe;
+  readonly settings: LintSettings;
+  /** The programs that it called in any state. */
+  readonly commands: readonly CalledCommand[];
+  /** The script of an exec probe. Undefined for other probe types. */
+  readonly script: ScriptEvaluation | undefined;
+  /** The syntax error in its script, if any. */
+  readonly syntaxError: { readonly message: string; readonly position: Position } | undefined;
+  readonly #outcomes: ReadonlyMap<HeldState, NetworkOutcome>;
+
+  private constructor(
+    parsed: ParsedProbe,
+    settings: LintSettings,
+    results: ScriptEvaluation | ReadonlyMap<HeldState, NetworkOutcome>,
+  ) {
+    this.parsed = parsed;
+    this.settings = settings;
+    if (!(results instanceof ScriptEvaluation)) {
+      this.#outcomes = results;
+      this.commands = [];
+      return;
+    }
+    this.#outcomes = new Map();
+    this.script = results;
+    this.commands = listCalledCommands(parsed, results);
+    const { syntaxError } = results;
+    if (syntaxError === undefined) return;
+    const { message, offset } = syntaxError;
+    const position = parsed.script?.text.position([offset, offset]) ?? parsed.probe.position;
+    if (position !== undefined) this.syntaxError = { message, position };
+  }
+
+  /**
+   * Runs a probe against a node in every state. `lnd` holds the node's options, as far as they are
+   * known.
+   */
+  static async collect(
+    parsed: ParsedProbe,
+    settings: LintSettings,
+    lnd: readonly ConfEntry[] = [],
+  ): Promise<ProbeResults> {
+    const nodes = getSharedNodePool(toNodeFlags(lnd));
+    const { action, role } = parsed.probe;
+    if (action.kind !== "exec") {
+      const outcomes = explainUnreachable(parsed)
+        ? unreachableOutcomes
+        : await runNetworkProbeInAllStates(action, nodes);
+      return new ProbeResults(parsed, settings, outcomes);
+    }
+    const script = await ScriptEvaluation.read(action.command, {
+      nodes,
+      text: parsed.script?.text.text,
+      isWaiter: role === "waiter",
+      env: parsed.env,
+    });
+    await script.runInStates(heldStates);
+    return new ProbeResults(parsed, settings, script);
+  }
+
+  /** Returns the result in a state, given the number of spaces after a colon in lncli's output. */
+  verdict(state: HeldState, spaces: 1 | 2 = 2): Judgement {
+    if (this.script !== undefined) return this.script.judgement(state, spaces, this.limitMs);
+    const outcome = this.#outcomes.get(state);
+    return outcome === undefined ? "unknown" : outcome.isSuccess ? "yes" : "no";
+  }
+
+  /** Returns what an httpGet, tcpSocket or grpc probe saw. Undefined for an exec probe. */
+  getDetail(state: HeldState): string | undefined {
+    return this.#outcomes.get(state)?.detail;
+  }
+
+  /** Returns the states in which the probe passes. */
+  passingStates(): readonly HeldState[] {
+    return evaluatedStates.filter((state) => this.verdict(state) === "yes");
+  }
+
+  /** The probe's timeout in milliseconds. Undefined if it may run indefinitely. */
+  get limitMs(): number | undefined {
+    const { hasNoLimit, probe } = this.parsed;
+    return hasNoLimit || this.role === "waiter" ? undefined : probe.timings.timeoutMs;
+  }
+
+  /** Whether the probe is about lnd, because it queries lnd or runs in lnd's container. */
+  get isAboutLnd(): boolean {
+    const { script } = this;
+    if (script === undefined || script.queriedLnd) return true;
+    if (this.role !== "waiter" && this.parsed.image !== undefined) return true;
+    const hasNotRun = script.syntaxError !== undefined || script.abortReason !== undefined;
+    return hasNotRun && scriptMentionsLnd(script.text);
+  }
+
+  /** Whether the probe calls a program that the virtual shell lacks, and uses the result. */
+  get callsUnknownProgram(): boolean {
+    return (this.script?.runs ?? []).some(({ unknown, unknownOutputs }) =>
+      [...unknown.keys(), ...unknownOutputs.keys()].some((name) => !name.startsWith("lncli ")),
+    );
+  }
+
+  /** Whether the probe retries for a while on a standby, and then passes anyway. */
+  get continuesAfterRetries(): boolean {
+    const [waiting, serving] = (["WAITING_TO_START", "SERVER_ACTIVE"] as const).map(
+      (state) => this.script?.getRun(state)?.durationMs ?? 0,
+    );
+    return (
+      this.verdict("WAITING_TO_START") === "yes" && waiting !== serving && Number.isFinite(waiting)
+    );
+  }
+
+  /**
+   * Whether the script is a one-off task rather than a check: it is standalone, and it modifies lnd
+   * or succeeds whatever lnd returns.
+   */
+  get isTask(): boolean {
+    if (this.parsed.hasNoLimit !== true || this.role === "waiter") return false;
+    return (
+      this.modifiesLnd ||
+      (this.passingStates().length > 0 &&
+        evaluatedStates.every((state) => this.verdict(state) !== "no"))
+    );
+  }
+
+  /** Whether it calls lncli with a command that is not read-only. */
+  get modifiesLnd(): boolean {
+    return this.commands.some(({ name, args }) => name === "lncli" && !isReadOnlyCommand(args));
+  }
+
+  /** Whether it unlocks or creates the wallet, in which case it may pass before lnd serves. */
+  get unlocksWallet(): boolean {
+    return this.#called.some(({ name, args }) =>
+      name === "lncli"
+        ? /^(?:unlock|create|init|changepassword)/.test(parseLncli(args).verb ?? "")
+        : args.some((arg) => /\/v1\/(?:unlockwallet|initwallet)\b/.test(arg)),
+    );
+  }
+
+  /** Whether it stops lnd for maintenance, in which case it is not waiting for a leader. */
+  get stopsLnd(): boolean {
+    return this.#called.some(({ name, args }) => {
+      if (name === "lncli") return parseLncli(args).verb === "stop";
+      if (/^(?:pkill|killall)$/.test(name)) return args.includes("lnd") && !args.includes("-0");
+      const isStopping = /^(?:systemctl|service|docker|podman|docker-compose)$/.test(name);
+      return isStopping && args.includes("stop") && args.some((arg) => /\blnd\b/.test(arg));
+    });
+  }
+
+  get #called() {
+    return (this.script?.runs ?? []).flatMap(({ programs }) => programs);
+  }
+
+  get role() {
+    return this.parsed.probe.role;
+  }
+
+  /**
+   * Whether a pass is taken to mean that the node leads, so that it gets traffic or a script
+   * continues.
+   */
+  get gatesOnLeader(): boolean {
+    return (this.role === "readiness" || this.role === "waiter") && !this.isTask;
+  }
+
+  get block(): Block | undefined {
+    return this.parsed.script === undefined ? undefined : this.script?.block;
+  }
+
+  get position(): Position | undefined {
+    return this.parsed.probe.position;
+  }
+
+  /** Returns a command's position, or the probe's if it runs without a shell. */
+  positionOf(
+    command: CalledCommand | undefined,
+    range = command?.innerRange,
+  ): Position | undefined {
+    return command?.text === undefined || range === undefined
+      ? this.position
+      : command.text.position(range);
+  }
+
+  /** Returns the command that queries the state, if any. */
+  stateCommand(): CalledCommand | undefined {
+    const found = this.commands.filter((command) => queries(command, "state"));
+    // The last of several waits decides when a script continues.
+    return this.role === "waiter" ? found.at(-1) : found[0];
+  }
+}
+
+/** The results of a probe that targets an address on which lnd does not listen. */
+const unreachableOutcomes: ReadonlyMap<HeldState, NetworkOutcome> = new Map(
+  heldStates.map((state) => [state, { isSuccess: false, detail: "connection refused" }]),
+);

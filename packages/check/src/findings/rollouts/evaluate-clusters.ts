@@ -1,0 +1,52 @@
+import type { EvaluatedCluster, EvaluatedObjects } from "../../model/cluster/evaluated-cluster.ts";
+import type { Deployment } from "../../model/deployment/deployment.ts";
+import type { ParsedProbe } from "../../model/deployment/read-probe.ts";
+import type { KubernetesObjects, Workload } from "../../model/deployment/workload.ts";
+import type { Linted, LintSettings } from "../../model/file-kind.ts";
+import { simulateCluster } from "../cached-simulations.ts";
+import type { ProbeResults } from "../probes/probe-results.ts";
+import { planClusters } from "./cluster-plans.ts";
+import { explainRun } from "./explain-run.ts";
+import { buildVerdicts, summarizeSurvival } from "./verdicts.ts";
+
+/** Simulates each Kubernetes cluster and converts its problems into findings. */
+export async function evaluateClusters(
+  objects: KubernetesObjects,
+  probeResults: ReadonlyMap<ParsedProbe, ProbeResults>,
+  settings: LintSettings,
+): Promise<EvaluatedObjects> {
+  const clusters: EvaluatedCluster[] = [];
+  for (const cluster of planClusters(objects, probeResults, settings)) {
+    const run = await simulateCluster(cluster.plan);
+    clusters.push({ cluster, run, faults: explainRun(cluster, run, objects) });
+  }
+  return { objects, clusters };
+}
+
+/** Selects the results for one file: those of the clusters whose first workload it defines. */
+export function selectRolloutResults(
+  { kubernetes }: Deployment,
+  { objects, clusters }: EvaluatedObjects,
+): Required<Pick<Linted, "findings" | "judged" | "scenarios" | "survivals">> {
+  const isInThisFile = ({ position }: Workload) =>
+    kubernetes?.workloads.some((item) => item.position.file === position.file) === true;
+  const results = clusters.filter(({ cluster }) =>
+    cluster.workloads.slice(0, 1).some(isInThisFile),
+  );
+  // A Service or disruption budget in its own file counts as checked along with the pods it
+  // selects.
+  const isPartOfDeployment = objects !== kubernetes && objects.workloads.length > 0;
+  const parts = isPartOfDeployment
+    ? [...(kubernetes?.services ?? []), ...(kubernetes?.budgets ?? [])]
+    : [];
+  const elected = results.filter(({ cluster }) => cluster.election === "yes");
+  const proxied = kubernetes?.workloads.flatMap(({ containers }) =>
+    containers.flatMap((container) => container.proxied),
+  );
+  return {
+    judged: results.length + parts.length + (proxied?.length ?? 0),
+    findings: results.flatMap(({ faults }) => faults.map(({ finding }) => finding)),
+    scenarios: elected.flatMap(({ cluster, run, faults }) => buildVerdicts(cluster, run, faults)),
+    survivals: elected.map(({ cluster, run, faults }) => summarizeSurvival(cluster, run, faults)),
+  };
+}

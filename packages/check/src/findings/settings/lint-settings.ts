@@ -1,0 +1,151 @@
+import { leaderSettingFlags, readLeaderSettings } from "@leaderlab/lnd-sim/leader-settings";
+import {
+  defaultProbe,
+  defaultTakeover,
+  type ElectionSettings,
+  electionOptions,
+  explainBadCheck,
+  explainLateNotice,
+  noticesInTime,
+  suggestSettings,
+  worstCaseOf,
+} from "@leaderlab/lnd-timing";
+import {
+  type ConfEntry,
+  enablesElection,
+  findLastEntry,
+  type LndSettings,
+} from "../../model/deployment/lnd-settings.ts";
+import type { Edit, Finding } from "../../model/finding.ts";
+import { createFinding } from "../rules/create-finding.ts";
+
+/** Checks that the election timings are consistent, and that each node has its own ID. */
+export function lintElectionSettings(settings: LndSettings): readonly Finding[] {
+  if (!enablesElection(settings.entries)) return [];
+  return [...timeFindings(settings), ...idFindings(settings)];
+}
+
+/** Creates a finding about one option. */
+export const settingFinding = (
+  subject: string,
+  rule: "TIME001" | "TIME002" | "START006",
+  message: string,
+  { position }: ConfEntry,
+  more: Pick<Finding, "edits"> & { readonly severity?: Finding["severity"] } = {},
+): Finding => createFinding(rule, { subject, message, position, ...more });
+
+function timeFindings(settings: LndSettings): readonly Finding[] {
+  const { subject, entries } = settings;
+  const given = leaderSettingFlags.flatMap((name) => findLastEntry(entries, name) ?? []);
+  const unreadable = given.find((entry) => parseElection([entry]) === undefined);
+  if (unreadable !== undefined) {
+    const { name, value } = unreadable;
+    const message = `lnd refuses to start: it cannot read ${name}=${value}`;
+    // A value with a variable is only known when the node starts.
+    return /\$|\{\{/.test(value) ? [] : [settingFinding(subject, "TIME001", message, unreadable)];
+  }
+  const election = parseElection(given);
+  if (election === undefined) return [];
+  const badCheck = explainBadCheck(election);
+  if (badCheck === undefined && noticesInTime(election)) return [];
+  const checks = given.filter(({ name }) => name.startsWith("healthcheck."));
+  const anchor =
+    (election.leaderCheck.attempts <= 0
+      ? findLastEntry(entries, "healthcheck.leader.attempts")
+      : findLastEntry(entries, "cluster.leader-session-ttl")) ??
+    checks.at(-1) ??
+    findLastEntry(entries, "cluster.enable-leader-election");
+  if (anchor === undefined) return [];
+  if (badCheck !== undefined) {
+    const culprit = checks.find(({ name }) => badCheck.startsWith(name)) ?? anchor;
+    return [settingFinding(subject, "TIME001", badCheck, culprit)];
+  }
+  const edits = editsFor(election, settings, anchor);
+  return [settingFinding(subject, "TIME001", explainLateNotice(election), anchor, { edits })];
+}
+
+/** Parses the election settings. Returns undefined if lnd would reject one of the values. */
+function parseElection(entries: readonly ConfEntry[]): ElectionSettings | undefined {
+  try {
+    const given = Object.fromEntries(entries.map(({ name, value }) => [name, value]));
+    const { sessionTtlSeconds, leaderCheck } = readLeaderSettings(undefined, given);
+    return { ttlSeconds: sessionTtlSeconds, leaderCheck };
+  } catch {
+    return undefined;
+  }
+}
+
+/**
+ * Returns edits that apply what `leaderlab timing` suggests. If the TTL cannot be edited, only the
+ * health check is changed.
+ */
+function editsFor(
+  election: ElectionSettings,
+  { entries, isFile }: LndSettings,
+  anchor: ConfEntry,
+): readonly Edit[] {
+  const current = { ...election, probe: defaultProbe, takeover: defaultTakeover };
+  const before = Object.values(electionOptions(current));
+  for (const target of [{}, { maxOutageMs: worstCaseOf(current).outageMs }]) {
+    const after = Object.entries(electionOptions(suggestSettings(current, target).settings));
+    const changed = after.filter(([, value], index) => value !== before[index]);
+    const edits = changed.flatMap(([name, text]) => {
+      const entry = findLastEntry(entries, name);
+      if (entry !== undefined) return [{ position: entry.valuePosition, text }];
+      return isFile === true ? [insertLineAfter(anchor, `${name}=${text}`)] : [];
+    });
+    if (edits.length === changed.length) return edits;
+  }
+  return [];
+}
+
+function insertLineAfter({ position }: ConfEntry, line: string) {
+  const { file, endLine, endColumn } = position;
+  const at = { file, line: endLine, column: endColumn, endLine, endColumn };
+  return { position: at, text: `\n${line}` };
+}
+
+/**
+ * Checks `cluster.id`. It defaults to the hostname, which cloned machines and some containers
+ * share.
+ */
+function idFindings({
+  subject,
+  entries,
+  nodes = 1,
+  hasOwnHostname = false,
+}: LndSettings): readonly Finding[] {
+  const enabled = findLastEntry(entries, "cluster.enable-leader-election");
+  const id = findLastEntry(entries, "cluster.id");
+  if (enabled === undefined) return [];
+  if (id === undefined) {
+    if (hasOwnHostname) return [];
+    const message =
+      "cluster.id is not set: it defaults to the hostname, and two nodes with the same hostname would both lead";
+    return [settingFinding(subject, "TIME002", message, enabled, { severity: "warning" })];
+  }
+  if (nodes < 2 || id.isOwn === true) return [];
+  const message = `each of the ${nodes} nodes has the cluster.id ${id.value}: all of them would believe that they lead`;
+  return [settingFinding(subject, "TIME002", message, id)];
+}
+
+/**
+ * Returns a finding for each node that has the same ID as an earlier one. `describe` names the node
+ * in the message.
+ */
+export function sameIdFindings(
+  all: readonly LndSettings[],
+  describe: (node: LndSettings) => string = () => "it",
+): readonly Finding[] {
+  const seen = new Map<string, string>();
+  return all.flatMap((node) => {
+    const { subject, entries } = node;
+    const id = findLastEntry(entries, "cluster.id");
+    if (id === undefined || id.isOwn === true || !enablesElection(entries)) return [];
+    const first = seen.get(id.value);
+    seen.set(id.value, first ?? subject);
+    if (first === undefined) return [];
+    const message = `${describe(node)} has the cluster.id ${id.value} of ${first}: both would believe that they lead`;
+    return [settingFinding(subject, "TIME002", message, id)];
+  });
+}

@@ -1,0 +1,40 @@
+import { createServer } from "node:net";
+import type { Random } from "@leaderlab/clock";
+import { ProxyProblem } from "./proxies/proxy-problem.ts";
+
+/**
+ * The range to pick from. It lies below the ephemeral range, where an outgoing connection could
+ * take a port right after it was found to be free.
+ */
+const ports = { first: 10_240, count: 20_000 } as const;
+const maxAttempts = 100;
+const loopback = ["127.0.0.1"] as const;
+
+/**
+ * Returns a port that is free on all of these addresses. Rejects with a ProxyProblem if an address
+ * is not local.
+ */
+export async function freePort(
+  random: Random,
+  hosts: readonly string[] = loopback,
+  excluded = 0,
+): Promise<number> {
+  for (let attempt = 0; attempt < maxAttempts; attempt += 1) {
+    const port = ports.first + (random.nextUint32() % ports.count);
+    const free = await Promise.all(hosts.map((host) => isFree(host, port)));
+    if (port !== excluded && free.every((item) => item)) return port;
+  }
+  throw new ProxyProblem(`no port is free on all of ${hosts.join(", ")}`);
+}
+
+function isFree(host: string, port: number): Promise<boolean> {
+  return new Promise((resolve, reject) => {
+    const server = createServer();
+    server.once("error", (error: NodeJS.ErrnoException) => {
+      if (error.code !== "EADDRNOTAVAIL") return resolve(false);
+      const hint = `on macOS \`sudo ifconfig lo0 alias ${host}\` adds it`;
+      reject(new ProxyProblem(`this system has no address ${host}, which a node needs; ${hint}`));
+    });
+    server.listen(port, host, () => server.close(() => resolve(true)));
+  });
+}

@@ -1,0 +1,102 @@
+import { type DeploymentControl, resolvePodCount } from "../../model/deployment/workload.ts";
+import { type ControllerView, isAvailable, type NewPod, type Pod, type PodChanges } from "./pod.ts";
+
+type DeploymentView = ControllerView<DeploymentControl>;
+
+/**
+ * The Deployment controller, with one ReplicaSet per revision. It scales the new one up within
+ * maxSurge, and the old ones down while enough pods stay available. Mirrors: kubernetes
+ * deployment/rolling.go, recreate.go.
+ */
+export class ReplicaSets {
+  /** The desired size of each revision's ReplicaSet. */
+  readonly #sizes: Map<number, number>;
+
+  constructor(sizes: readonly (readonly [revision: number, size: number])[]) {
+    this.#sizes = new Map(sizes);
+  }
+
+  /** Runs one reconciliation, and returns the pods to create and remove. */
+  sync(view: DeploymentView): PodChanges {
+    const { workload, revision, pods } = view;
+    const { replicas, control } = workload;
+    const oldRevisions = [...this.#sizes.keys()].filter((candidate) => candidate !== revision);
+    if (control.update === "Recreate") {
+      for (const old of oldRevisions) this.#sizes.set(old, 0);
+      const oldPodsAreGone = pods.every((pod) => pod.revision === revision);
+      this.#sizes.set(revision, oldPodsAreGone ? replicas : this.#getSize(revision));
+    } else if (!this.#scaleUp(view)) this.#scaleDown(view, oldRevisions);
+    return this.#scale(view);
+  }
+
+  #getSize(revision: number): number {
+    return this.#sizes.get(revision) ?? 0;
+  }
+
+  get #total(): number {
+    return [...this.#sizes.values()].reduce((sum, size) => sum + size, 0);
+  }
+
+  #scaleUp({ workload, revision }: DeploymentView): boolean {
+    const { replicas, control } = workload;
+    const size = this.#getSize(revision);
+    const maxPods = replicas + resolvePodCount(control.maxSurge, replicas, "up");
+    const increase = Math.min(maxPods - this.#total, replicas - size);
+    if (increase > 0) this.#sizes.set(revision, size + increase);
+    return increase > 0;
+  }
+
+  /** Scales down unavailable old pods first, then available ones while enough remain. */
+  #scaleDown(
+    { workload, pods, revision, nowMs }: DeploymentView,
+    oldRevisions: readonly number[],
+  ): void {
+    const { replicas, control, minReadyMs } = workload;
+    const unavailable = resolvePodCount(control.maxUnavailable, replicas, "down");
+    const allowsNoChange =
+      unavailable === 0 && resolvePodCount(control.maxSurge, replicas, "up") === 0;
+    const minAvailable = replicas - (allowsNoChange ? 1 : unavailable);
+    const countAvailable = (candidate: number) =>
+      pods.filter((pod) => pod.revision === candidate && isAvailable(pod, minReadyMs, nowMs))
+        .length;
+    const all = [...this.#sizes.keys()].reduce(
+      (sum, candidate) => sum + countAvailable(candidate),
+      0,
+    );
+    const missing = this.#getSize(revision) - countAvailable(revision);
+    let room = this.#total - minAvailable - missing;
+    if (room <= 0) return;
+    for (const old of oldRevisions) {
+      const reduction = Math.min(room, Math.max(0, this.#getSize(old) - countAvailable(old)));
+      this.#sizes.set(old, this.#getSize(old) - reduction);
+      room -= reduction;
+    }
+    let spare = all - minAvailable;
+    for (const old of oldRevisions) {
+      const reduction = Math.max(0, Math.min(spare, this.#getSize(old)));
+      this.#sizes.set(old, this.#getSize(old) - reduction);
+      spare -= reduction;
+    }
+  }
+
+  /**
+   * Creates or removes pods until each ReplicaSet has its desired size. Unready pods are removed
+   * first.
+   */
+  #scale({ pods, nowMs }: DeploymentView): PodChanges {
+    const create: NewPod[] = [];
+    const remove: Pod[] = [];
+    let ordinal = Math.max(-1, ...pods.map((pod) => pod.ordinal));
+    for (const [revision, size] of this.#sizes) {
+      const ownedPods = pods.filter((pod) => pod.revision === revision && !pod.isTerminating);
+      for (let count = ownedPods.length; count < size; count++) {
+        ordinal += 1;
+        create.push({ ordinal, revision });
+      }
+      const readyFor = (pod: Pod) => (isAvailable(pod, 0, nowMs) ? nowMs - pod.createdMs : -1);
+      const leaving = ownedPods.toSorted((a, b) => readyFor(a) - readyFor(b));
+      remove.push(...leaving.slice(0, Math.max(0, ownedPods.length - size)));
+    }
+    return { create, remove };
+  }
+}

@@ -1,0 +1,131 @@
+import type { Clock, Random, Timer } from "@leaderlab/clock";
+import { CrashLoop, type ProbeAnswer, ProbeWorker } from "@leaderlab/cluster/memory";
+import type { TimedProbe } from "../../model/cluster/cluster-plan.ts";
+
+/** The operations that the kubelet performs on a container. */
+export interface ContainerControl {
+  start(): void;
+  /** Sends SIGTERM. The caller reports the exit with `Kubelet.ended`. */
+  stop(): void;
+  /** Sends SIGKILL, after the grace period. */
+  kill(): void;
+}
+
+/** Options for a `Kubelet`. */
+export interface KubeletOptions<Probed extends TimedProbe> {
+  readonly clock: Clock;
+  /** Picks each probe's offset within its period. */
+  readonly random: Random;
+  readonly probes: readonly Probed[];
+  /** Runs a probe. A returned promise must not reject. */
+  answer(probe: Probed): ProbeAnswer | Promise<{ readonly isSuccess: boolean }>;
+  readonly control: ContainerControl;
+  /** `terminationGracePeriodSeconds`, in milliseconds. Default: 30000. */
+  readonly graceMs?: number;
+  /** Called when the container's readiness changes. */
+  onChange(): void;
+  /** Called when a probe causes a restart. */
+  onRestart(probe: Probed): void;
+}
+
+/** The minimum time from a container's exit until its replacement runs. */
+const startMs = 1000;
+const defaultGraceMs = 30_000;
+
+/**
+ * Simulates the kubelet for one container with `restartPolicy: Always`. The startup probe gates the
+ * others, readiness controls traffic, and liveness and startup failures restart the container with
+ * backoff. The container counts as just started when this is created. Without a readiness probe, it
+ * is ready once it has started.
+ */
+export class Kubelet<Probed extends TimedProbe = TimedProbe> {
+  readonly #options: KubeletOptions<Probed>;
+  readonly #workers: readonly ProbeWorker[];
+  readonly #crashLoop = new CrashLoop();
+  readonly #hasReadiness: boolean;
+  readonly #hasStartup: boolean;
+  #startedMs: number | undefined;
+  #isStarted: boolean;
+  #passesReadiness: boolean;
+  #wasReady = false;
+  #isStopped = false;
+  #grace: Timer | undefined;
+  #restart: Timer | undefined;
+
+  constructor(options: KubeletOptions<Probed>) {
+    this.#options = options;
+    const { clock, random, probes } = options;
+    this.#hasReadiness = probes.some(({ role }) => role === "readiness");
+    this.#hasStartup = probes.some(({ role }) => role === "startup");
+    this.#isStarted = !this.#hasStartup;
+    this.#passesReadiness = !this.#hasReadiness;
+    this.#startedMs = clock.now();
+    this.#workers = probes.map((probe) => {
+      const worker = new ProbeWorker({
+        clock,
+        role: probe.role,
+        timings: probe.timings,
+        answer: () => options.answer(probe),
+        startedMs: () => this.#startedMs,
+        hasTurn: () => (probe.role === "startup") !== this.#isStarted,
+        turn: (isSuccess) => this.#onResult(probe, isSuccess),
+      });
+      worker.start(random.nextFloat() * probe.timings.periodMs);
+      return worker;
+    });
+    this.#report();
+  }
+
+  /** Whether the container gets traffic. */
+  get isReady(): boolean {
+    return this.#startedMs !== undefined && this.#isStarted && this.#passesReadiness;
+  }
+
+  /** Handles the exit of the container's process by scheduling a restart. */
+  onExit(): void {
+    if (this.#startedMs === undefined || this.#isStopped) return;
+    this.#grace?.cancel();
+    this.#startedMs = undefined;
+    this.#isStarted = !this.#hasStartup;
+    this.#passesReadiness = !this.#hasReadiness;
+    // Discard probes in flight, which belong to the old container.
+    for (const worker of this.#workers) worker.renew();
+    this.#report();
+    const { clock, control } = this.#options;
+    const waitMs = this.#crashLoop.waitAfterEnd(clock.now());
+    this.#restart = clock.setTimer(Math.max(startMs, waitMs), () => {
+      this.#startedMs = clock.now();
+      control.start();
+      this.#report();
+    });
+  }
+
+  /** Cancels all timers. The container is left as it is and never restarted. */
+  stop(): void {
+    this.#isStopped = true;
+    for (const worker of this.#workers) worker.stop();
+    this.#grace?.cancel();
+    this.#restart?.cancel();
+  }
+
+  #onResult(probe: Probed, isSuccess: boolean): void {
+    if (probe.role === "readiness") this.#passesReadiness = isSuccess;
+    else if (isSuccess) this.#isStarted = true;
+    else this.#terminate(probe);
+    this.#report();
+  }
+
+  #terminate(probe: Probed): void {
+    const { clock, control, graceMs = defaultGraceMs } = this.#options;
+    this.#options.onRestart(probe);
+    this.#grace?.cancel();
+    this.#grace = clock.setTimer(graceMs, () => control.kill());
+    control.stop();
+  }
+
+  #report(): void {
+    if (this.isReady === this.#wasReady) return;
+    this.#wasReady = this.isReady;
+    this.#options.onChange();
+  }
+}

@@ -1,0 +1,174 @@
+import type { Clock, Random, Timer } from "@leaderlab/clock";
+import type { ClusterNode, ProbeAnswer } from "@leaderlab/cluster";
+import type { HeldState } from "../../model/check-report.ts";
+import type { PlannedProbe, PlannedWorkload } from "../../model/cluster/cluster-plan.ts";
+import type { KubernetesVersion } from "../../model/cluster/kubernetes-version.ts";
+import { Kubelet } from "./kubelet.ts";
+import { sampleProbeResult } from "./sample-probe-result.ts";
+
+/** A pod that a controller wants to create. */
+export interface NewPod {
+  readonly ordinal: number;
+  readonly revision: number;
+}
+
+/** The changes that one reconciliation makes. */
+export interface PodChanges {
+  readonly create: readonly NewPod[];
+  readonly remove: readonly Pod[];
+}
+
+/** The state that a workload's controller reconciles. */
+export interface ControllerView<Control extends PlannedWorkload["control"]> {
+  readonly workload: PlannedWorkload & { readonly control: Control };
+  readonly pods: readonly Pod[];
+  /** The revision that pods should have. */
+  readonly revision: number;
+  readonly version: KubernetesVersion;
+  readonly nowMs: number;
+}
+
+/** Options for a `Pod`. */
+export interface PodOptions extends NewPod {
+  readonly name: string;
+  /** The index of its workload. */
+  readonly owner: number;
+  readonly workload: PlannedWorkload;
+  /** The lnd that runs in it. */
+  readonly node: ClusterNode;
+  readonly clock: Clock;
+  readonly random: Random;
+  /** Returns whether any node of the cluster is serving. */
+  hasLeader(): boolean;
+  /** Called when the pod's readiness changes, or it is gone. */
+  onChange(pod: Pod): void;
+  /** Called when a probe causes a restart of its lnd. */
+  onRestart(pod: Pod, probe: PlannedProbe): void;
+}
+
+/** A pod that runs lnd, from its creation until its process exits after deletion. */
+export class Pod {
+  readonly name: string;
+  readonly owner: number;
+  readonly ordinal: number;
+  revision: number;
+  readonly node: ClusterNode;
+  readonly createdMs: number;
+  /** When it became ready. Undefined while it is not ready. */
+  readySinceMs: number | undefined;
+  isTerminating = false;
+  isGone = false;
+  readonly #options: PodOptions;
+  readonly #kubelets: readonly Kubelet<PlannedProbe>[];
+  #grace: Timer | undefined;
+
+  constructor(options: PodOptions) {
+    const { name, owner, ordinal, revision, node, clock, workload } = options;
+    this.#options = options;
+    this.name = name;
+    this.owner = owner;
+    this.ordinal = ordinal;
+    this.revision = revision;
+    this.node = node;
+    this.createdMs = clock.now();
+    this.#start();
+    this.#kubelets = workload.containers.map((probes, index) => this.#container(probes, index));
+    this.update();
+  }
+
+  get state(): HeldState | "down" {
+    if (this.node.isPaused) return "stopped-leader";
+    return this.node.state ?? "down";
+  }
+
+  /** Recomputes readiness after a container has changed. */
+  update(): void {
+    const isReady = !this.isGone && this.#kubelets.every((kubelet) => kubelet.isReady);
+    if (isReady !== (this.readySinceMs !== undefined)) {
+      this.readySinceMs = isReady ? this.#options.clock.now() : undefined;
+    }
+    this.#options.onChange(this);
+  }
+
+  /** Handles the exit of its lnd process. */
+  onExit(): void {
+    if (!this.isTerminating) {
+      this.#kubelets[0]?.onExit();
+      return;
+    }
+    this.#grace?.cancel();
+    this.isGone = true;
+    this.update();
+  }
+
+  /** Deletes the pod as `kubectl delete pod` does: SIGTERM, then SIGKILL after the grace period. */
+  delete(): void {
+    if (this.isTerminating) return;
+    this.isTerminating = true;
+    this.close();
+    const { clock, workload } = this.#options;
+    if (!this.node.isUp) {
+      this.onExit();
+      return;
+    }
+    this.#grace = clock.setTimer(workload.graceMs, () => void this.#kill());
+    this.#stop();
+    this.update();
+  }
+
+  /** Stops its probes. */
+  close(): void {
+    for (const kubelet of this.#kubelets) kubelet.stop();
+  }
+
+  #start(): void {
+    if (!this.node.isUp) void this.node.start().catch(() => {});
+  }
+
+  #stop(): void {
+    // A paused process does not react to SIGTERM.
+    if (this.node.status === "running" && !this.node.isPaused)
+      void this.node.stop().catch(() => {});
+  }
+
+  async #kill(): Promise<void> {
+    if (this.node.isUp) await this.node.kill();
+  }
+
+  /**
+   * Creates the kubelet for a container. Only the first one runs lnd; the others just contribute
+   * their readiness.
+   */
+  #container(probes: readonly PlannedProbe[], index: number): Kubelet<PlannedProbe> {
+    const { clock, random, workload, onRestart } = this.#options;
+    const isLnd = index === 0;
+    return new Kubelet({
+      clock,
+      random,
+      probes,
+      graceMs: workload.graceMs,
+      answer: (probe) => this.#answer(probe),
+      control: {
+        start: () => isLnd && this.#start(),
+        stop: () => isLnd && this.#stop(),
+        kill: () => isLnd && void this.#kill(),
+      },
+      onChange: () => queueMicrotask(() => this.update()),
+      onRestart: (probe) => isLnd && onRestart(this, probe),
+    });
+  }
+
+  #answer({ passes }: PlannedProbe): ProbeAnswer {
+    const { random, hasLeader } = this.#options;
+    const state = this.state === "down" ? "nothing-listening" : this.state;
+    if (passes === "any leader") return { isSuccess: hasLeader(), durationMs: 0 };
+    if ("rows" in passes) return sampleProbeResult(passes, state, random);
+    return { isSuccess: passes.includes(state), durationMs: 0 };
+  }
+}
+
+/** Returns whether a pod has been ready for `minReadyMs` and is not being deleted. */
+export function isAvailable(pod: Pod, minReadyMs: number, nowMs: number): boolean {
+  const { readySinceMs, isTerminating } = pod;
+  return !isTerminating && readySinceMs !== undefined && nowMs - readySinceMs >= minReadyMs;
+}

@@ -1,0 +1,198 @@
+import type { ClusterPlan } from "../../model/cluster/cluster-plan.ts";
+import type {
+  ClusterResult,
+  DrainOutcome,
+  ScenarioResult,
+  UpdateResult,
+} from "../../model/cluster/cluster-result.ts";
+import { sessionTtlSeconds } from "../start-idle-cluster.ts";
+import { ControlPlane } from "./control-plane.ts";
+import { listEndpoints } from "./endpoints.ts";
+import type { Pod } from "./pod.ts";
+
+/** How long a stopped standby stays in the election queue. */
+const queueMs = (sessionTtlSeconds + 10) * 1000;
+/** How long an election may take. */
+const electionMs = 2 * queueMs;
+
+/**
+ * Simulates a cluster's first start, a rolling update, two drains and a failover, in that order.
+ * All pods are restored between the scenarios.
+ */
+export async function simulateCluster(plan: ClusterPlan): Promise<ClusterResult> {
+  await using controlPlane = await ControlPlane.start(plan);
+  const run = new ClusterRun(controlPlane);
+  const start = await run.start();
+  await run.settle();
+  const update = await run.update();
+  await run.settle();
+  const standby = controlPlane.pods.find((pod) => pod !== controlPlane.leader);
+  const standbyDrain = standby && (await run.drain(standby));
+  await run.settle();
+  const leader = controlPlane.leader ?? standby;
+  const leaderDrain = leader === undefined ? undefined : await run.drain(leader);
+  await run.settle();
+  const failover = standby && (await run.failover());
+  return { start, update, standbyDrain, leaderDrain, failover };
+}
+
+class ClusterRun {
+  readonly #controlPlane: ControlPlane;
+  readonly #idleTimeoutMs: number;
+
+  constructor(controlPlane: ControlPlane) {
+    this.#controlPlane = controlPlane;
+    this.#idleTimeoutMs =
+      electionMs + Math.max(0, ...controlPlane.plan.workloads.map(slowestProbeMs));
+  }
+
+  async start() {
+    const controlPlane = this.#controlPlane;
+    const { workloads } = controlPlane.plan;
+    const fromMs = controlPlane.nowMs;
+    for (const owner of workloads.keys()) controlPlane.apply(owner);
+    const countPods = (owner: number) =>
+      controlPlane.pods.filter((pod) => pod.owner === owner).length;
+    const isComplete = () => workloads.every(({ replicas }, owner) => countPods(owner) >= replicas);
+    await this.#until(() => isComplete() && this.#hasReadyLeader());
+    return {
+      ...this.#scenario(fromMs),
+      created: workloads.map((_workload, owner) => countPods(owner)),
+      ready: controlPlane.pods.filter(isReady).length,
+      services: controlPlane.plan.services.map((service) => {
+        const standbys = controlPlane.pods.filter(
+          (pod) => service.workloads.includes(pod.owner) && !controlPlane.shouldGetTraffic(pod),
+        );
+        return { standbys: standbys.length, reached: listEndpoints(service, standbys).length };
+      }),
+    };
+  }
+
+  /** Updates one workload after another, the leader's last. */
+  async update() {
+    const controlPlane = this.#controlPlane;
+    const { workloads } = controlPlane.plan;
+    const fromMs = controlPlane.nowMs;
+    const results = workloads.map((): UpdateResult => ({ outdatedPods: 0, outdatedStandbys: 0 }));
+    const owners = new Set(controlPlane.pods.toSorted(leaderLast).map(({ owner }) => owner));
+    const { leader } = controlPlane;
+    const ordered = [...owners].toSorted(
+      (a, b) => Number(a === leader?.owner) - Number(b === leader?.owner),
+    );
+    for (const owner of ordered) {
+      const control = workloads[owner]?.control;
+      if (control === undefined || control.kind === "plain") continue;
+      if (owner === leader?.owner && ordered.length > 1) await controlPlane.advance(queueMs);
+      controlPlane.apply(owner);
+      if (control.update === "OnDelete") await this.#deletePodsManually(owner);
+      const minOrdinal = "partition" in control ? control.partition : 0;
+      const oldPods = () =>
+        controlPlane.pods.filter(
+          (pod) => pod.owner === owner && pod.ordinal >= minOrdinal && controlPlane.isOld(pod),
+        );
+      await this.#until(() => oldPods().length === 0 && this.#hasReadyLeader());
+      const outdatedPods = oldPods();
+      const outdatedStandbys = outdatedPods.filter(({ node }) => !node.isElected).length;
+      results[owner] = { outdatedPods: outdatedPods.length, outdatedStandbys };
+    }
+    const replacedAllAtOnce = workloads.some(({ replicas }, owner) => {
+      const times = controlPlane.deletions.filter(
+        (item) => item.owner === owner && item.atMs >= fromMs,
+      );
+      const [first, last] = [times[0]?.atMs ?? 0, times.at(-1)?.atMs ?? 0];
+      return replicas > 1 && times.length >= replicas && last - first < 1000;
+    });
+    return {
+      ...this.#scenario(fromMs),
+      replacedAllAtOnce,
+      workloads: results,
+      ready: controlPlane.pods.filter(isReady).length,
+    };
+  }
+
+  /**
+   * Deletes each standby's pod, and then the leader's once the standbys' old election keys have
+   * expired.
+   */
+  async #deletePodsManually(owner: number): Promise<void> {
+    const controlPlane = this.#controlPlane;
+    const own = controlPlane.pods.filter((pod) => pod.owner === owner).toSorted(leaderLast);
+    for (const next of own) {
+      if (next.node.isElected && own.length > 1) await controlPlane.advance(queueMs);
+      next.delete();
+      await this.#until(() =>
+        controlPlane.pods.some(({ name, node }) => name === next.name && node.isUp),
+      );
+    }
+  }
+
+  async drain(pod: Pod) {
+    const fromMs = this.#controlPlane.nowMs;
+    this.#controlPlane.evict(pod);
+    const isGone = await this.#until(() => pod.isGone);
+    if (isGone) await this.#until(() => this.#hasReadyLeader());
+    const outcome: DrainOutcome = isGone ? "evicted" : "hangs";
+    return { ...this.#scenario(fromMs), outcome };
+  }
+
+  async failover() {
+    const controlPlane = this.#controlPlane;
+    const { leader, nowMs } = controlPlane;
+    await leader?.node.kill();
+    const hasRecovered = await this.#until(() =>
+      controlPlane.pods.some(
+        (pod) => pod !== leader && controlPlane.shouldGetTraffic(pod) && isReady(pod),
+      ),
+    );
+    return { ...this.#scenario(nowMs), hasRecovered };
+  }
+
+  /** Waits until all pods are up, one leads, and no stale key is left in the election queue. */
+  async settle(): Promise<void> {
+    this.#controlPlane.repair();
+    await this.#controlPlane.advance(queueMs);
+    await this.#until(
+      () => this.#hasReadyLeader() && this.#controlPlane.pods.every(({ node }) => node.isUp),
+    );
+  }
+
+  #until(predicate: () => boolean): Promise<boolean> {
+    return this.#controlPlane.until(predicate, this.#idleTimeoutMs);
+  }
+
+  #hasReadyLeader(): boolean {
+    return this.#controlPlane.pods.some(
+      (pod) => this.#controlPlane.shouldGetTraffic(pod) && isReady(pod),
+    );
+  }
+
+  #scenario(fromMs: number): ScenarioResult {
+    const { record, nowMs } = this.#controlPlane;
+    const { noneMs } = record.spans(
+      fromMs,
+      nowMs,
+      ({ isReady, shouldGetTraffic }) => isReady && shouldGetTraffic,
+    );
+    const lanes = record
+      .lanes(fromMs, nowMs)
+      .filter(({ segments }) => segments.some(({ tone }) => tone !== "down"));
+    return { lanes, outageMs: noneMs };
+  }
+}
+
+const isReady = ({ readySinceMs, isTerminating }: Pod) =>
+  readySinceMs !== undefined && !isTerminating;
+const leaderLast = (a: Pod, b: Pod) => Number(a.node.isElected) - Number(b.node.isElected);
+
+/** Returns the longest time that a workload's probes may need to notice a change. */
+function slowestProbeMs({
+  containers,
+  minReadyMs,
+  graceMs,
+}: ClusterPlan["workloads"][number]): number {
+  const spans = containers.flat().map(({ timings, role }) => {
+    const { initialDelayMs, periodMs, timeoutMs, successThreshold } = timings;
+    return role === "liveness" ? 0 : initialDelayMs + (successThreshold + 1) * periodMs + timeoutMs;
+  });
+  return spans.reduce((sum, span) => sum + span, 0) + minReadyMs + graceMs;
+}

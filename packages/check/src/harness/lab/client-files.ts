@@ -1,0 +1,55 @@
+import { networks } from "@leaderlab/lncli";
+import { createMemoryFiles, type Files } from "@leaderlab/lnd-sim";
+import type { SimulatedHost } from "./simulated-host.ts";
+
+const directoryFlag = /^--?(lnddir|datadir|tlscertpath|adminmacaroonpath)\b/;
+const networkFlag = /^--?bitcoin\.(mainnet|testnet|regtest|simnet|signet)/;
+
+/**
+ * Copies the macaroons into every network's directory, unless the flags select a network. A probe
+ * may then use any.
+ */
+export function addOtherNetworks(
+  { files, config }: Pick<SimulatedHost, "files" | "config">,
+  flags: readonly string[],
+): void {
+  if (flags.some((flag) => networkFlag.test(flag))) return;
+  const own = `/bitcoin/${config.network}/`;
+  for (const [path, content] of [...files]) {
+    if (!path.includes(own)) continue;
+    for (const network of networks) files.set(path.replace(own, `/bitcoin/${network}/`), content);
+  }
+}
+
+const parseNetwork = (path: string) => /\/chain\/bitcoin\/(\w+)\//.exec(path)?.[1];
+
+/**
+ * Returns the file system that lncli sees. If the deployment does not say where lnd keeps its
+ * files, any path in a probe resolves to the certificate, to the macaroon of that name, or else to
+ * the admin macaroon.
+ */
+export function clientFiles(
+  { files, config }: Pick<SimulatedHost, "files" | "config">,
+  flags: readonly string[],
+  readOther: (path: string) => Uint8Array | undefined = () => undefined,
+): Files {
+  const hasFlag = (pattern: RegExp) => flags.some((flag) => pattern.test(flag));
+  const resolvePath = (path: string): string => {
+    const isMacaroon = path.endsWith(".macaroon");
+    if (files.has(path)) return path;
+    if (hasFlag(directoryFlag) && (hasFlag(networkFlag) || !isMacaroon)) return path;
+    const network = parseNetwork(path);
+    if (hasFlag(networkFlag) && network !== undefined && network !== config.network) return path;
+    if (!isMacaroon) return config.tls.certPath;
+    const named = `${config.networkDir}${path.slice(path.lastIndexOf("/"))}`;
+    return files.has(named) ? named : config.macaroons.paths.admin;
+  };
+  const own = createMemoryFiles(new Map(files));
+  return {
+    ...own,
+    read(path) {
+      const other = readOther(path);
+      return other === undefined ? own.read(resolvePath(path)) : Buffer.from(other);
+    },
+  };
+}

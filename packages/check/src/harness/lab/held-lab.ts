@@ -1,0 +1,133 @@
+import { rmSync } from "node:fs";
+import { join } from "node:path";
+import type { Clock, Random } from "@leaderlab/clock";
+import { createRunFolder } from "@leaderlab/cluster/run-folder";
+import { checkOptions, type OptionTable } from "@leaderlab/options";
+import type { HeldState } from "../../model/check-report.ts";
+import type { HeldNode, HeldNodeSlot, HeldPorts } from "./held-node.ts";
+import { createSlot } from "./held-node-ports.ts";
+import { holdState } from "./hold-state.ts";
+import { makeWalletFolder } from "./wallet-folder.ts";
+
+export interface HeldLabOptions {
+  readonly clock: Clock;
+  readonly random: Random;
+}
+
+/** Options for `HeldLab.node`. */
+export interface HeldNodeOptions {
+  /**
+   * The response delay in the `slow` state, in milliseconds. Default: 1000, Kubernetes' probe
+   * timeout.
+   */
+  readonly slowMs?: number;
+}
+
+/** Options for `HeldLab.hold`. */
+export interface HoldOptions extends HeldNodeOptions {
+  /** The ports to listen on. A port of 0 picks a free one, which is the default. */
+  readonly ports?: HeldPorts;
+  /**
+   * Whether the node can be paused and resumed without a restart, as with SIGSTOP and SIGCONT.
+   * Default: false.
+   */
+  readonly isStoppable?: boolean;
+}
+
+/** Runs simulated nodes on real ports. Each node is held (kept) in a chosen state. */
+export interface HeldLab extends AsyncDisposable {
+  /** Returns a shared node in this state. It starts on first use, and runs until the lab stops. */
+  node(state: HeldState, options?: HeldNodeOptions): Promise<HeldNode>;
+  /** Starts a separate node that runs until it is released. Rejects if a port is in use. */
+  hold(state: HeldState, options?: HoldOptions): Promise<HeldNodeSlot>;
+  /** Stops every node, closes all connections and removes all files. */
+  stop(): Promise<void>;
+}
+
+const defaultSlowMs = 1000;
+
+/**
+ * Creates a lab. Nodes start on demand, in a folder that only the current user can read.
+ *
+ * @example
+ * await using lab = await startHeldLab({ clock, random });
+ * const node = await lab.hold("LOCKED");
+ * await node.moveTo("SERVER_ACTIVE");
+ */
+export async function startHeldLab(options: HeldLabOptions): Promise<HeldLab> {
+  checkOptions("startHeldLab", options, heldLabTable);
+  return new Lab(options);
+}
+
+class Lab implements HeldLab {
+  readonly #options: HeldLabOptions;
+  readonly #folder = createRunFolder("held");
+  readonly #nodes = new Map<string, Promise<HeldNodeSlot>>();
+  readonly #held = new Set<Promise<HeldNodeSlot>>();
+  #walletFolder: Promise<string> | undefined;
+  #folders = 0;
+  #isStopped = false;
+
+  constructor(options: HeldLabOptions) {
+    this.#options = options;
+  }
+
+  node(state: HeldState, { slowMs = defaultSlowMs }: HeldNodeOptions = {}): Promise<HeldNode> {
+    const key = state === "slow" ? `${state} ${slowMs}` : state;
+    const known = this.#nodes.get(key);
+    if (known !== undefined) return known;
+    const node = this.hold(state, { slowMs });
+    this.#nodes.set(key, node);
+    return node;
+  }
+
+  hold(state: HeldState, options: HoldOptions = {}): Promise<HeldNodeSlot> {
+    checkOptions("hold", options, holdTable);
+    if (this.#isStopped) throw new Error("the lab has stopped");
+    const slot = this.#hold(state, options);
+    this.#held.add(slot);
+    slot.catch(() => this.#held.delete(slot));
+    return slot;
+  }
+
+  async stop(): Promise<void> {
+    this.#isStopped = true;
+    const slots = await Promise.allSettled(this.#held);
+    await Promise.all(
+      slots.map((slot) => (slot.status === "fulfilled" ? slot.value.release() : undefined)),
+    );
+    await this.#walletFolder?.catch(() => {});
+    rmSync(this.#folder, { recursive: true, force: true });
+  }
+
+  async [Symbol.asyncDispose](): Promise<void> {
+    await this.stop();
+  }
+
+  async #hold(state: HeldState, options: HoldOptions): Promise<HeldNodeSlot> {
+    const { slowMs = defaultSlowMs, ports = { rest: 0, rpc: 0 }, isStoppable = false } = options;
+    const walletFolder = await this.#wallet();
+    return createSlot(state, (wanted, at) => {
+      this.#folders += 1;
+      const lndDir = join(this.#folder, `${this.#folders}-${wanted}`, ".lnd");
+      const context = { ...this.#options, lndDir, walletFolder, slowMs, isStoppable };
+      return { lndDir, heldProcess: holdState(wanted, { ...context, ports: at ?? ports }) };
+    });
+  }
+
+  /** Creates the wallet once. All nodes share it, as the nodes of a cluster do. */
+  #wallet(): Promise<string> {
+    const path = join(this.#folder, "wallet", ".lnd");
+    this.#walletFolder ??= makeWalletFolder(path, this.#options).then(() => path);
+    return this.#walletFolder;
+  }
+}
+
+/** The accepted option names, for rejecting typos. */
+const heldLabTable: OptionTable<HeldLabOptions> = { clock: true, random: true };
+
+const holdTable: OptionTable<HoldOptions> = {
+  slowMs: true,
+  ports: { rest: true, rpc: true },
+  isStoppable: true,
+};

@@ -1,0 +1,87 @@
+import type { Clock, Random } from "@leaderlab/clock";
+import {
+  type LndNode,
+  parseLndConfig,
+  quickKey,
+  silentLog,
+  startLndNode,
+  thisMachine,
+  type WalletState,
+} from "@leaderlab/lnd-sim";
+import type { HeldPorts } from "./held-node.ts";
+
+/** Options for a simulated lnd that is held in one state. */
+export interface HeldLndOptions {
+  readonly clock: Clock;
+  readonly random: Random;
+  readonly lndDir: string;
+  /** A port of 0 picks a free one. */
+  readonly ports: HeldPorts;
+  /** Extra lnd flags. */
+  readonly flags: readonly string[];
+  /** The state in which it is held. */
+  readonly state: WalletState;
+}
+
+/** A simulated lnd that is held in a state. */
+export interface HeldLnd {
+  readonly ports: HeldPorts;
+  /** Lets the node continue to a later state, and resolves when it gets there. */
+  advanceTo(state: WalletState): Promise<void>;
+  stop(): Promise<void>;
+}
+
+const commonFlags = ["--bitcoin.regtest", "--bitcoin.node=nochainbackend"] as const;
+
+/**
+ * Starts a node and waits until it reaches its state. Rejects with a ListenError when a port is in use, and with an
+ * Error when the node ends before it reaches the state.
+ */
+export async function startHeldLnd(options: HeldLndOptions): Promise<HeldLnd> {
+  const { clock, random, lndDir, ports, flags, state } = options;
+  const outcome = parseLndConfig([
+    ...commonFlags,
+    `--lnddir=${lndDir}`,
+    `--restlisten=127.0.0.1:${ports.rest}`,
+    `--rpclisten=127.0.0.1:${ports.rpc}`,
+    ...flags,
+  ]);
+  if (outcome.outcome !== "config") throw new Error(outcome.stderr.join("\n"));
+  const listeners = new Set<() => void>();
+  const lnd = await startLndNode(outcome.config, {
+    clock,
+    random,
+    log: silentLog,
+    machine: { ...thisMachine, deriveKey: quickKey },
+    onEvent: () => {
+      for (const listener of listeners) listener();
+    },
+  });
+  const reach = (wanted: WalletState) => {
+    const reached = new Promise<void>((resolve) => {
+      const listener = () => {
+        if (lnd.state === wanted) resolve();
+      };
+      listeners.add(listener);
+      listener();
+    });
+    return Promise.race([reached, rejectOnExit(lnd, wanted)]).finally(() => listeners.clear());
+  };
+  await reach(state);
+  return {
+    ports: { rest: parsePort(lnd.restAddresses), rpc: parsePort(lnd.rpcAddresses) },
+    advanceTo: (wanted) => {
+      const isServing = wanted === "SERVER_ACTIVE";
+      lnd.overrides.update({ holdIn: isServing ? null : wanted, syncedToChain: isServing });
+      return reach(wanted);
+    },
+    stop: async () => void (await lnd.kill()),
+  };
+}
+
+async function rejectOnExit({ exited }: LndNode, state: WalletState): Promise<never> {
+  const { code, message = "" } = await exited;
+  throw new Error(`the node ended with exit code ${code} before it was in ${state}: ${message}`);
+}
+
+const parsePort = ([address = ""]: readonly string[]) => Number(address.split(":").at(-1));

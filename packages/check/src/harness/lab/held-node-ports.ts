@@ -1,0 +1,73 @@
+import type { HeldState } from "../../model/check-report.ts";
+import type { HeldNodeSlot, HeldPorts } from "./held-node.ts";
+import type { HeldProcess } from "./hold-state.ts";
+import { clientPaths } from "./lnd-folder.ts";
+
+/** Starts a node in a new folder and holds it in a state, on the given ports or on free ones. */
+type StartHold = (
+  state: HeldState,
+  ports?: HeldPorts,
+) => { readonly lndDir: string; readonly heldProcess: Promise<HeldProcess> };
+
+/** Creates a slot, which is a fixed pair of ports whose node can be replaced. */
+export async function createSlot(first: HeldState, start: StartHold): Promise<HeldNodeSlot> {
+  const started = start(first);
+  let { lndDir } = started;
+  let heldProcess = await started.heldProcess;
+  let state = first;
+  let isReleased = false;
+  /** Serializes state changes and the release. */
+  let last = Promise.resolve();
+  const enqueue = (work: () => Promise<void>) => {
+    const done = last.then(work);
+    last = done.catch(() => {});
+    return done;
+  };
+  /**
+   * Restarts the node on the same ports. If another program takes them in between, the slot is left
+   * with nothing listening.
+   */
+  const restart = async (wanted: HeldState) => {
+    const { ports } = heldProcess;
+    await heldProcess.release();
+    heldProcess = { ports, release: async () => {} };
+    state = "nothing-listening";
+    const replacement = start(wanted, ports);
+    heldProcess = await replacement.heldProcess;
+    lndDir = replacement.lndDir;
+  };
+  const moveTo = (wanted: HeldState) =>
+    enqueue(async () => {
+      if (isReleased) throw new Error("the node has been released");
+      if (wanted === state) return;
+      if (!((await heldProcess.advanceTo?.(wanted)) ?? false)) await restart(wanted);
+      state = wanted;
+    });
+  return {
+    get state() {
+      return state;
+    },
+    get ports() {
+      return heldProcess.ports;
+    },
+    get guises() {
+      return heldProcess.guises ?? [];
+    },
+    get lndDir() {
+      return lndDir;
+    },
+    get certificatePath() {
+      return clientPaths(lndDir).certificatePath;
+    },
+    get macaroonPath() {
+      return clientPaths(lndDir).macaroonPath;
+    },
+    moveTo,
+    turn: moveTo,
+    release: () =>
+      enqueue(async () => {
+        if (!isReleased) await heldProcess.release();
+        isReleased = true;
+      }),
+  };
+}

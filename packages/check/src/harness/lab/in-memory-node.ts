@@ -1,0 +1,130 @@
+import type { PortInMemory } from "@leaderlab/lncli";
+import { stateTable } from "@leaderlab/lnd-timing";
+import { answerInMemory, plainHttpRefusal } from "@leaderlab/rpc";
+import type { HeldState } from "../../model/check-report.ts";
+import { clientFiles } from "./client-files.ts";
+import type { HeldPorts } from "./held-node.ts";
+import { runLncliInMemory } from "./in-memory-lncli.ts";
+import { hostName, type SimulatedHost } from "./simulated-host.ts";
+import type {
+  HttpReply,
+  HttpRequest,
+  LncliCallOptions,
+  ProgramResult,
+  SimulatedNode,
+} from "./simulated-node.ts";
+
+/** What clients find on lnd's ports in the states where lnd does not answer. */
+const brokenPorts: { readonly [S in HeldState]?: "closed" | "silent" | "garbage" } = {
+  "nothing-listening": "closed",
+  hanging: "silent",
+  "stopped-leader": "silent",
+  garbage: "garbage",
+};
+
+/** While a client waits, the node's clock advances in these steps, up to `maxWaitMs`. */
+const stepMs = 200;
+const maxWaitMs = 30_000;
+
+/** Returns the peer-to-peer port, 9735 by default, or undefined with `--nolisten`. */
+function getPeerPort(flags: readonly string[]): number | undefined {
+  if (flags.includes("--nolisten")) return undefined;
+  const [given] = flags.flatMap((flag) => /^--listen=.*:(\d+)$/.exec(flag)?.[1] ?? []);
+  return Number(given ?? 9735);
+}
+
+/** Options for an `InMemoryNode`. */
+export interface InMemoryNodeOptions {
+  readonly machine: SimulatedHost;
+  readonly files: Map<string, Uint8Array>;
+  /** lnd's flags in the deployment. */
+  readonly flags: readonly string[];
+}
+
+/** A node that clients in this process call directly, without sockets. */
+export class InMemoryNode implements SimulatedNode {
+  readonly state: HeldState;
+  readonly #options: InMemoryNodeOptions;
+
+  constructor(state: HeldState, options: InMemoryNodeOptions) {
+    this.state = state;
+    this.#options = options;
+  }
+
+  get ports(): HeldPorts {
+    const { rest, rpc } = this.#options.machine.config;
+    const firstPort = ([listener]: readonly object[]) =>
+      listener !== undefined && "port" in listener ? Number(listener.port) : 0;
+    return { rest: firstPort(rest.listeners), rpc: firstPort(rpc.listeners) };
+  }
+
+  get files(): ReadonlyMap<string, Uint8Array> {
+    return this.#options.files;
+  }
+
+  async rest(request: HttpRequest): Promise<HttpReply> {
+    const { clock, config, handleRest } = this.#options.machine;
+    const found = this.#portAt(request.port ?? this.ports.rest);
+    if (found === "closed") return "refused";
+    if (found !== "rest") return found === "silent" ? found : "garbage";
+    if (request.isTls !== config.rest.isTls) {
+      return request.isTls ? "garbage" : { ...plainHttpRefusal, headers: [] };
+    }
+    const response = answerInMemory(handleRest, request);
+    const tookMs = await this.#finish(response.completed);
+    response.close();
+    if (!response.headersSent) return "silent";
+    const { status, headers, body } = response;
+    const date = ["Date", new Date(clock.unixNow()).toUTCString()] as const;
+    return { status, headers: [...headers, date], body, tookMs };
+  }
+
+  connects(port: number): boolean {
+    return this.#portAt(port) !== "closed";
+  }
+
+  lncli(argv: readonly string[], options: LncliCallOptions): Promise<ProgramResult> {
+    const { machine, files, flags } = this.#options;
+    const { clock, config, router, certificate } = machine;
+    return runLncliInMemory(argv, options, {
+      clock,
+      files: clientFiles({ files, config }, flags, options.readFile),
+      node: {
+        router,
+        name: hostName,
+        isTrustedBy: (pem) => pem.includes(Buffer.from(certificate)),
+        portAt: (port) => this.#portAt(port),
+      },
+      finish: (work) => this.#finish(work),
+    });
+  }
+
+  #portAt(port: number): PortInMemory {
+    const { config, isListening, lndState } = this.#options.machine;
+    const includesPort = (addresses: readonly object[]) =>
+      addresses.some((listener) => "port" in listener && listener.port === port);
+    const isRpc = includesPort(config.rpc.listeners);
+    const isPeer =
+      port === getPeerPort(this.#options.flags) && stateTable[lndState].allows === "everything";
+    if (!isListening || !(isRpc || isPeer || includesPort(config.rest.listeners))) return "closed";
+    return brokenPorts[this.state] ?? (isRpc ? "grpc" : isPeer ? "garbage" : "rest");
+  }
+
+  /**
+   * Advances the node's clock until the work is done and its client has continued. Resolves with
+   * the virtual time that the work took, or Infinity if it never finishes.
+   */
+  async #finish(work: Promise<unknown>): Promise<number> {
+    const { clock } = this.#options.machine;
+    const startMs = clock.now();
+    let tookMs = Number.POSITIVE_INFINITY;
+    const done = () => {
+      tookMs = clock.now() - startMs;
+    };
+    work.then(done, done);
+    await clock.advance(0);
+    do await clock.advance(stepMs);
+    while (tookMs > maxWaitMs && clock.now() - startMs < maxWaitMs);
+    return tookMs;
+  }
+}

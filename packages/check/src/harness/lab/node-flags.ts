@@ -1,0 +1,29 @@
+import type { ConfEntry } from "../../model/deployment/lnd-settings.ts";
+import { readConfig } from "./simulated-host.ts";
+
+const switches =
+  /^(no-rest-tls|norest|no-macaroons|nolisten|bitcoin\.(mainnet|testnet4?|regtest|simnet|signet))$/;
+const addresses = /^(rpc|rest|)listen$/;
+const paths = /^(lnddir|datadir|tlscertpath|(admin|readonly|invoice)macaroonpath)$/;
+
+/**
+ * Converts the lnd options that affect probes to flags for the simulated nodes. Returns none if lnd
+ * would reject them, since that is not the probe's fault.
+ */
+export function toNodeFlags(entries: readonly ConfEntry[]): readonly string[] {
+  const flags = entries.flatMap(({ name, value }) => {
+    if (switches.test(name)) return /^(|1|t|true)$/i.test(value) ? [`--${name}`] : [];
+    if (paths.test(name)) return value.includes("$") ? [] : [`--${name}=${value}`];
+    // Always use loopback: reachability is checked elsewhere, and lnd allows --no-rest-tls only
+    // there.
+    const port = addresses.test(name) ? /(?:^|:)(\d+)$/.exec(value)?.[1] : undefined;
+    return port === undefined ? [] : [`--${name}=127.0.0.1:${port}`];
+  });
+  if (flags.length === 0) return flags;
+  try {
+    readConfig(flags);
+    return flags;
+  } catch {
+    return [];
+  }
+}

@@ -1,0 +1,47 @@
+import type { WalletState } from "@leaderlab/lnd-sim";
+import { lndStates } from "@leaderlab/lnd-timing";
+import type { HeldState } from "../../model/check-report.ts";
+
+/** How to start lnd so that it stays in a state. */
+export interface StartRecipe {
+  /** The state that it reaches. */
+  readonly reaches: WalletState;
+  readonly flags: readonly string[];
+  /** Whether it already has a wallet. Default: true. */
+  readonly hasWallet?: false;
+}
+
+/** The flag that makes lnd unlock its wallet by itself. */
+export const autoUnlockFlag = "--noseedbackup";
+/** lnd serves once it has caught up with the chain. */
+const serving = {
+  reaches: "SERVER_ACTIVE",
+  flags: [autoUnlockFlag, "--sim.synced-to-chain"],
+} as const;
+const holdIn = (state: WalletState): StartRecipe => ({
+  reaches: state,
+  flags: [autoUnlockFlag, `--sim.hold-in=${state}`],
+});
+
+/**
+ * How to start lnd for each state. For states that simulate a broken port, a serving node runs
+ * behind that port.
+ */
+export const startRecipes: { readonly [S in HeldState]: StartRecipe } = {
+  ...(Object.fromEntries(lndStates.map((state) => [state, holdIn(state)])) as {
+    readonly [S in WalletState]: StartRecipe;
+  }),
+  NON_EXISTING: { reaches: "NON_EXISTING", flags: [], hasWallet: false },
+  LOCKED: { reaches: "LOCKED", flags: [] },
+  SERVER_ACTIVE: serving,
+  /** The migration outlasts any test run. */
+  migrating: { reaches: "WAITING_TO_START", flags: ["--sim.migration-time=240h"] },
+  syncing: { reaches: "SERVER_ACTIVE", flags: [autoUnlockFlag] },
+  "tls-changed": serving,
+  /** The delay equals Kubernetes' default probe timeout. */
+  slow: { ...serving, flags: [...serving.flags, "--sim.rpc-delay=*:1000ms"] },
+  "stopped-leader": serving,
+  "nothing-listening": serving,
+  hanging: serving,
+  garbage: serving,
+};

@@ -1,0 +1,176 @@
+import type { Measure, ScenarioVerdict } from "../../model/check-report.ts";
+import { expectedOf } from "../../model/deployment/expectations.ts";
+import type { Probe, ProbedContainer, ProbeRole } from "../../model/deployment/probe.ts";
+import { spanWord } from "../../model/format.ts";
+import type { ControlPlane, ProbeRestart } from "../kubernetes/control-plane.ts";
+import type { NodeStateChange, RunRecord } from "../kubernetes/run-record.ts";
+import type { TimeScenario } from "./time-scenarios.ts";
+
+/** A finished run. */
+export interface FinishedRun {
+  readonly scenario: TimeScenario;
+  readonly container: ProbedContainer;
+  readonly controlPlane: ControlPlane;
+  /** The leader before the first event. */
+  readonly firstLeader: string;
+  /** Whether that leader was ready before the first event. */
+  readonly wasReady: boolean;
+  /** The time of the first event. `toMs` is the end of the observation. */
+  readonly fromMs: number;
+  readonly toMs: number;
+}
+
+type Requirement = ScenarioVerdict["demands"][number];
+
+/** How much time the lanes show before the first event. */
+const beforeMs = 30_000;
+
+/**
+ * Evaluates a run. Each limit is the delay that lnd itself caused in this run, plus the time that
+ * an ideal probe with the same timings would need for each leader change: `success threshold ×
+ * period + timeout` to become ready, and `failure threshold × period + timeout` to become unready.
+ * Traffic is evaluated only if the container has a readiness probe.
+ */
+export function evaluateRun(run: FinishedRun): ScenarioVerdict {
+  const { scenario, container, controlPlane, fromMs, toMs } = run;
+  const readiness = findProbe(container, "readiness");
+  const traffic = readiness === undefined ? undefined : evaluateTraffic(run, readiness);
+  const needless = controlPlane.restarts.filter(isNeedless);
+  const measures: readonly Measure[] = [
+    ...(traffic?.measures ?? []),
+    { name: "needless restarts", value: needless.length, unit: "count", limit: 0 },
+  ];
+  const demands: readonly Requirement[] = [
+    ...(traffic?.demands ?? []),
+    ...(needless.length === 0 ? [] : [describeNeedlessRestarts(needless, fromMs)]),
+  ];
+  const isWithin = measures.every(({ value, limit }) => limit === undefined || value <= limit);
+  return {
+    scenario: scenario.name,
+    subject: container.name,
+    holds: isWithin && demands.every(({ holds }) => holds),
+    demands,
+    measures,
+    lanes: controlPlane.record.lanes(Math.max(0, fromMs - beforeMs), toMs),
+  };
+}
+
+function evaluateTraffic(run: FinishedRun, readiness: Probe) {
+  const { scenario, container, firstLeader, wasReady, fromMs, toMs } = run;
+  const { record } = run.controlPlane;
+  const { periodMs, timeoutMs, failureThreshold, successThreshold } = readiness.timings;
+  const startup = findProbe(container, "startup")?.timings;
+  const becomeReadyMs =
+    periodMs * successThreshold +
+    timeoutMs +
+    readiness.timings.initialDelayMs +
+    (startup === undefined ? 0 : startup.periodMs + startup.timeoutMs + startup.initialDelayMs);
+  const becomeUnreadyMs = periodMs * failureThreshold + timeoutMs;
+  const transitions = countTransitions(record, fromMs, toMs);
+  const ideal = record.spans(fromMs, toMs, ({ shouldGetTraffic }) => shouldGetTraffic);
+  const actual = record.spans(fromMs, toMs, ({ isReady }) => isReady);
+  const next = findNextReady(run);
+  const measures: Measure[] = [
+    ...(scenario.hasFailover && next?.isReady === true
+      ? [
+          {
+            name: "first ready on the new leader",
+            value: next.ms,
+            unit: "ms" as const,
+            limit: becomeReadyMs,
+          },
+        ]
+      : []),
+    {
+      name: "more than one ready",
+      value: actual.severalMs,
+      unit: "ms",
+      limit: ideal.severalMs + transitions.out * becomeUnreadyMs,
+    },
+    {
+      name: "none ready",
+      value: actual.noneMs,
+      unit: "ms",
+      limit: ideal.noneMs + transitions.in * becomeReadyMs,
+    },
+    { name: "lnd's own: two to send to", value: ideal.severalMs, unit: "ms" },
+    { name: "lnd's own: none to send to", value: ideal.noneMs, unit: "ms" },
+  ];
+  const demands: Requirement[] = [
+    {
+      name: "the leader is ready before anything happens",
+      holds: wasReady,
+      detail: wasReady ? "" : `${firstLeader} was not ready minutes after it began to serve`,
+    },
+    ...(scenario.hasFailover ? [requireNewLeaderReady(next)] : []),
+  ];
+  return { measures, demands };
+}
+
+/** Finds the next node that should get traffic, and how long it took to become ready. */
+function findNextReady({ controlPlane: { record }, firstLeader, fromMs, toMs }: FinishedRun) {
+  const candidates = record.nodes
+    .flatMap((node) => record.history(node).map((change) => ({ node, change })))
+    .filter(({ change }) => change.shouldGetTraffic && change.atMs > fromMs)
+    .toSorted((a, b) => a.change.atMs - b.change.atMs);
+  const first = candidates.find(({ node }) => node !== firstLeader) ?? candidates[0];
+  if (first === undefined) return undefined;
+  const { node, change } = first;
+  const wasReady = record.at(node, change.atMs)?.isReady === true;
+  const readyMs = wasReady
+    ? change.atMs
+    : record.history(node).find(({ atMs, isReady }) => isReady && atMs > change.atMs)?.atMs;
+  return { node, isReady: readyMs !== undefined, ms: (readyMs ?? toMs) - change.atMs };
+}
+
+function requireNewLeaderReady(next: ReturnType<typeof findNextReady>): Requirement {
+  const name = "the new leader turns ready";
+  if (next === undefined) return { name, holds: false, detail: "no other node became leader" };
+  const { node, isReady } = next;
+  return { name, holds: isReady, detail: isReady ? node : `${node} led but was never ready` };
+}
+
+/**
+ * Counts how often a node started to qualify for traffic (`in`), and how often one stopped while
+ * still running (`out`).
+ */
+function countTransitions(record: RunRecord, fromMs: number, toMs: number) {
+  const transitions = { in: 0, out: 0 };
+  for (const node of record.nodes) {
+    let before: NodeStateChange | undefined;
+    for (const change of record.history(node)) {
+      if (
+        change.atMs >= fromMs &&
+        change.atMs <= toMs &&
+        before?.shouldGetTraffic !== change.shouldGetTraffic
+      ) {
+        if (change.shouldGetTraffic) transitions.in += 1;
+        else if (before !== undefined && change.state !== "down") transitions.out += 1;
+      }
+      before = change;
+    }
+  }
+  return transitions;
+}
+
+/** Returns whether a restart hit a node that the contract considers healthy. */
+function isNeedless({ state }: ProbeRestart): boolean {
+  return state !== "down" && expectedOf("liveness", state, "serving") === "yes";
+}
+
+function describeNeedlessRestarts(needless: readonly ProbeRestart[], fromMs: number): Requirement {
+  const [first] = needless;
+  if (first === undefined) throw new Error("expected at least one restart");
+  const afterMs = first.atMs - fromMs;
+  const when =
+    afterMs < 0 ? "before anything happened" : `${spanWord(afterMs)} after the scenario began`;
+  return {
+    name: `no ${first.role} probe restarts a healthy node`,
+    holds: false,
+    detail: `${first.pod} was restarted in ${first.state}, ${when}; ${needless.length} in all`,
+  };
+}
+
+function findProbe({ probes }: ProbedContainer, role: ProbeRole): Probe | undefined {
+  return probes.find((probe) => probe.role === role);
+}

@@ -1,0 +1,87 @@
+import { createSeededRandom } from "@leaderlab/clock";
+import type { CheckContract, ScenarioVerdict, TruthTable } from "../../model/check-report.ts";
+import type { ClusterPlan } from "../../model/cluster/cluster-plan.ts";
+import type { ProbedContainer } from "../../model/deployment/probe.ts";
+import { ControlPlane } from "../kubernetes/control-plane.ts";
+import { evaluateRun } from "./evaluate-run.ts";
+import { timeScenarios } from "./time-scenarios.ts";
+
+/** Options for `probeOverTime`. */
+export interface OverTimeOptions {
+  readonly contract: CheckContract;
+  /** The truth table of each of the container's probes. */
+  readonly tables: readonly TruthTable[];
+  /** The same seed gives the same verdicts. Default: 1. */
+  readonly seed?: number | undefined;
+  /** Names of the scenarios to run. Default: all. */
+  readonly scenarios?: readonly string[];
+  /** Checked between scenarios. When it aborts, the promise rejects with its reason. */
+  readonly signal?: AbortSignal | undefined;
+}
+
+/** Enough time for nodes to start, for probes to find them, and for an early crash loop to show. */
+const settleMs = 300_000;
+/**
+ * The maximum random delay before the first event, so that it falls at any phase of the
+ * keep-alives, leader checks and probes.
+ */
+const maxJitterMs = 60_000;
+
+/**
+ * Runs a container's probes through each scenario, under a simulated kubelet and with lnd's default
+ * timings. Time is virtual, so a scenario takes tens of milliseconds. Returns no verdicts for a
+ * container that has only waiters.
+ */
+export async function probeOverTime(
+  container: ProbedContainer,
+  options: OverTimeOptions,
+): Promise<readonly ScenarioVerdict[]> {
+  if (container.probes.every(({ role }) => role === "waiter")) return [];
+  const { seed = 1, scenarios, signal } = options;
+  const plan = createPlan(container, options);
+  const verdicts: ScenarioVerdict[] = [];
+  for (const scenario of timeScenarios) {
+    if (scenarios !== undefined && !scenarios.includes(scenario.name)) continue;
+    signal?.throwIfAborted();
+    const podName = (_owner: number, ordinal: number) => `lnd-${ordinal + 1}`;
+    await using controlPlane = await ControlPlane.start(plan, { seed, podName });
+    controlPlane.apply(0);
+    await controlPlane.advance(settleMs + createSeededRandom(seed).nextFloat() * maxJitterMs);
+    const { leader } = controlPlane;
+    const fromMs = controlPlane.nowMs;
+    const wasReady = leader?.readySinceMs !== undefined;
+    // A probe that keeps restarting every node leaves no leader to run the scenario on.
+    if (leader !== undefined) await scenario.run(controlPlane, leader.node);
+    const firstLeader = leader?.name ?? "no node";
+    const run = {
+      scenario,
+      container,
+      controlPlane,
+      firstLeader,
+      wasReady,
+      fromMs,
+      toMs: controlPlane.nowMs,
+    };
+    verdicts.push(evaluateRun(run));
+  }
+  return verdicts;
+}
+
+/** Returns a plan with three bare pods that run this container. */
+function createPlan(
+  { probes }: ProbedContainer,
+  { contract, tables }: OverTimeOptions,
+): ClusterPlan {
+  const planned = probes.flatMap(({ name, role, timings }) => {
+    if (role === "waiter") return [];
+    return [{ role, timings, passes: tables.find(({ probe }) => probe === name) ?? [] }];
+  });
+  const control = { kind: "plain" } as const;
+  return {
+    version: "one by one",
+    contract,
+    workloads: [{ replicas: 3, control, minReadyMs: 0, graceMs: 30_000, containers: [planned] }],
+    budgets: [],
+    services: [],
+  };
+}

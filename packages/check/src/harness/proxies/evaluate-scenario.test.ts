@@ -1,0 +1,182 @@
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import type { ScenarioVerdict } from "../../model/check-report.ts";
+import { evaluateScenario } from "./evaluate-scenario.ts";
+import { isSuccessReply, passesWith, summarizeReply } from "./health-check.ts";
+import type { LabScenario } from "./lab-scenarios.ts";
+import type { Observation } from "./observation.ts";
+import type { ProxyLab } from "./proxy-lab.ts";
+import type { RequestResult } from "./requests.ts";
+
+interface Seen {
+  /** `MS NODE KIND-OR-STATE`, separated by commas. */
+  readonly events?: string;
+  /** `FROM-TO NODE-OR-KIND`, separated by commas; all over gRPC. */
+  readonly responses: string;
+  readonly streams?: readonly Partial<Observation["streams"][number]>[];
+  readonly protocols?: readonly string[];
+}
+
+const failover = "0 a SERVER_ACTIVE, 1000 a killed, 2000 b SERVER_ACTIVE";
+const rowsOf = (text: string) => text.split(", ").map((row) => row.split(/[ -]/));
+
+/** Judges what clients saw from time 0 on. The timeline's wall clock is 5000 ahead. */
+function judged(scenario: Partial<LabScenario>, seen: Seen): ScenarioVerdict {
+  const { events = failover, streams = [], protocols = ["grpc"] } = seen;
+  const timeline = {
+    events: rowsOf(events).map(([ms, node, what = ""]) => ({
+      unixMs: Number(ms) + 5000,
+      node,
+      ...(/^[A-Z]/.test(what) ? { kind: "state", state: what } : { kind: what }),
+    })),
+  };
+  const responses = rowsOf(seen.responses).map(([from, to, who = ""]): RequestResult => {
+    const isNode = who.length === 1;
+    const kind = isNode ? "leader" : (who as RequestResult["kind"]);
+    const times = { fromMs: Number(from), toMs: Number(to) };
+    return { ...times, protocol: "grpc", kind, node: isNode ? who : undefined, detail: "" };
+  });
+  const open = { name: "state", protocol: "grpc", messageCount: 1, closeReason: "" };
+  const clock = { now: () => 0, unixNow: () => 5000 };
+  const lab = { clock, cluster: { timeline, nodes: [{ name: "a" }] } } as unknown as ProxyLab;
+  const observed = {
+    startMs: 0,
+    responses,
+    protocols,
+    streams: streams.map((one) => ({ ...open, ...one })),
+  };
+  const whole = { title: "T", closesStreams: true, run: async () => {}, ...scenario };
+  return evaluateScenario(whole, { lab, observation: observed as unknown as Observation }, "S");
+}
+
+/** The details of the demands that do not hold. */
+function offences(scenario: Partial<LabScenario>, seen: Seen): string {
+  const { holds, demands } = judged(scenario, seen);
+  const details = demands.filter((one) => !one.holds).map(({ detail }) => detail);
+  assert.equal(holds, details.length === 0);
+  return details.join("; ");
+}
+
+test("in a steady state every request reaches the leader, and every stream stays open", () => {
+  const steady = (seen: Partial<Seen>) =>
+    offences({ isSteady: true }, { responses: "0-1 a", ...seen });
+  assert.equal(steady({ streams: [{}, { name: "invoices", messageCount: 0 }] }), "");
+  assert.equal(steady({ responses: "0-1 a, 1-2 error" }), "1 of 2 requests, first: gRPC");
+  assert.match(steady({ responses: "0-1 follower" }), /^(1 of 1 requests, first: gRPC(; )?){2}$/);
+  assert.equal(steady({ protocols: ["grpc", "rest"] }), "no request over REST");
+  assert.equal(steady({ streams: [{ messageCount: 0 }] }), "nothing arrived on state");
+  const refused = { endedMs: 1, closeReason: "refused with status 400" };
+  assert.equal(steady({ streams: [refused] }), "state (refused with status 400)");
+  const details = (streams: NonNullable<Seen["streams"]>) =>
+    judged({ isSteady: true, idleScale: 2 }, { responses: "0-1 error", streams }).demands.map(
+      ({ holds, detail }) => holds && detail,
+    );
+  assert.deepEqual(details([{}]), ["1 streams", "1 streams"]);
+  const unpassed = "1 streams; WebSockets are not passed";
+  assert.deepEqual(details([{ ...refused, name: "WebSocket" }]), [unpassed, unpassed]);
+});
+
+test("after a failover clients reach the new leader within 8 s, and get errors within 15 s", () => {
+  const after = (responses: string, events = failover) => offences({}, { responses, events });
+  assert.equal(after("0-1 a, 1000-16000 error, 9000-10000 b"), "");
+  assert.equal(after("0-1 a, 9000-10001 b"), "grpc after 8001 ms");
+  assert.equal(after("0-1 a, 1-2 error"), "grpc never");
+  assert.equal(
+    after("1-15002 hang, 2-3 error, 3000-3001 b"),
+    "2 errors, the longest after 15001 ms",
+  );
+  assert.equal(
+    after("0-1 a", "0 a SERVER_ACTIVE, 9 b RPC_ACTIVE"),
+    "no other node served within 30 s",
+  );
+  const earlier = "0 b SERVER_ACTIVE, 0 a SERVER_ACTIVE, 2000 b SERVER_ACTIVE";
+  assert.equal(after("0-1 a, 3000-3001 b", earlier), "");
+});
+
+test("with two leaders a proxy may switch and switch back, and has time until the old one ends", () => {
+  const split = (responses: string, end = "20000 a exited") =>
+    offences(
+      { closesStreams: false },
+      { responses, events: `0 a SERVER_ACTIVE, 2000 b SERVER_ACTIVE, ${end}`, streams: [{}] },
+    );
+  assert.equal(split("3-3 a, 1-1 a, 2-2 b"), "");
+  assert.equal(
+    split("1-1 a, 2-2 b, 3-3 a, 4-4 b"),
+    "the responding node changed 3 times, at most 2 allowed",
+  );
+  assert.equal(split("1-1 a, 2-2 b, 3-3 a, 4-4 c, 5-5 b"), "");
+  assert.equal(split("1-28000 b"), "");
+  assert.equal(split("1-28001 b", "20000 a killed"), "grpc after 8001 ms");
+  assert.equal(split("1-28000 b", "20000 c exited"), "grpc after 26000 ms");
+});
+
+test("streams to the old leader end within 15 s of the new one's first answer, and before it resumes", () => {
+  const cutAt = (endedMs: number | undefined, more = "") =>
+    offences({}, { responses: "0-3000 b", events: failover + more, streams: [{ endedMs }] });
+  assert.deepEqual([cutAt(18_000), cutAt(18_000, ", 9000 b resumed")], ["", ""]);
+  for (const late of [cutAt(18_001), cutAt(undefined), cutAt(9001, ", 9000 a resumed")]) {
+    assert.equal(late, "state stays open");
+  }
+});
+
+test("the measures and lanes show who answered, and for how long a replaced leader did", () => {
+  const events =
+    "0 a SERVER_ACTIVE, 1000 a paused, 2000 b SERVER_ACTIVE, 2200 a resumed, 2600 a exited, 2700 a nodeStarted, 2800 a LOCKED";
+  const responses =
+    "0-1 a, 1000-1700 hang, 1500-1501 error, 1800-1801 follower, 2000-2001 a, 2100-2101 a, 2400-2401 a, 2500-3000 b";
+  const { measures, lanes } = judged({}, { events, responses });
+  assert.deepEqual(
+    measures.map(({ name, value, limit }) => `${name}: ${value}/${limit ?? ""}`),
+    [
+      ...["requests: 8/", "responses from a follower: 1/0", "errors: 2/"],
+      ...["longest wait for an error: 700/15000", "responses from a replaced leader: 2/"],
+      "time with responses from a replaced leader: 300/",
+      "time to the new leader over gRPC: 1000/8000",
+    ],
+  );
+  assert.deepEqual(
+    lanes.flatMap(({ name, segments }) => [
+      name,
+      ...segments.map(({ toMs, label, tone }) => `${label} ${tone} ${toMs}`),
+    ]),
+    [
+      ...[
+        "a",
+        "SERVER_ACTIVE good 1000",
+        "stopped, SERVER_ACTIVE bad 2200",
+        "SERVER_ACTIVE good 2600",
+      ],
+      ...["down down 2700", "WAITING_TO_START waiting 2800", "LOCKED neutral 3000"],
+      ...["proxy, gRPC", "a good 1000", "hang bad 1500", "error down 1800", "a follower bad 2000"],
+      ...["a bad 2500", "b good 3000"],
+    ],
+  );
+  const values = (isSteady: boolean) =>
+    judged({ isSteady }, { responses: "0-1 b" }).measures.map(({ value }) => value);
+  assert.deepEqual(values(false), [1, 0, 0, 0, 0, 0, 0]);
+  assert.deepEqual(values(true), [1, 0, 0, 0, 0, 0]);
+});
+
+test("a health check passes with a status from 200 to 399 and a matching body", () => {
+  const reply = (status: number, body = "Abc") => ({ status, headers: [], body });
+  const checkOf = (...bodies: readonly object[]) =>
+    ({ bodies }) as unknown as Parameters<typeof passesWith>[0];
+  assert.deepEqual(
+    [199, 200, 399, 400].filter((status) => passesWith(checkOf(), reply(status))),
+    [200, 399],
+  );
+  assert.deepEqual([reply(399), reply(400), "untrusted" as const].map(isSuccessReply), [
+    true,
+    false,
+    false,
+  ]);
+  const passes = (pattern: string, isRegex: boolean, isNegated = false) =>
+    passesWith(checkOf({ pattern, isRegex, isNegated }), reply(200));
+  assert.deepEqual(
+    [passes("(?i)^a", true), passes("^A", false), passes("A", false, true)],
+    [true, false, false],
+  );
+  assert.equal(passesWith(checkOf(), "refused"), false);
+  const replies = [reply(400, "No\n"), reply(404, "{}"), reply(501, ""), "silent" as const];
+  assert.deepEqual(replies.map(summarizeReply), ["400 (No)", "404", "501", "silent"]);
+});

@@ -1,0 +1,273 @@
+import type { TimelineEvent } from "@leaderlab/cluster";
+import type { Measure, ScenarioVerdict } from "../../model/check-report.ts";
+import type { LabScenario } from "./lab-scenarios.ts";
+import { buildLanes } from "./lanes.ts";
+import {
+  countSwitches,
+  eventClock,
+  findStaleResponses,
+  inOrder,
+  type LeaderTerm,
+  listLeaderTerms,
+} from "./leader-terms.ts";
+import type { Observation } from "./observation.ts";
+import type { ProxyLab } from "./proxy-lab.ts";
+import { proxyLimits } from "./proxy-limits.ts";
+import type { RequestResult } from "./requests.ts";
+
+type Requirement = ScenarioVerdict["demands"][number];
+type Stream = Observation["streams"][number];
+
+/** A cluster, and what the clients of one proxy in front of it observed. */
+interface ObservedCluster {
+  readonly lab: ProxyLab;
+  readonly observation: Observation;
+}
+
+interface EvaluationContext extends ObservedCluster {
+  readonly scenario: LabScenario;
+  readonly terms: readonly LeaderTerm[];
+  readonly getEventTime: (event: TimelineEvent) => number;
+}
+
+/** Evaluates what clients saw in a scenario. */
+export function evaluateScenario(
+  scenario: LabScenario,
+  observed: ObservedCluster,
+  subject: string,
+): ScenarioVerdict {
+  const { lab, observation } = observed;
+  const getEventTime = eventClock(lab.clock);
+  const all = listLeaderTerms(lab.cluster, getEventTime);
+  // Ignore leaders from before the first request.
+  const first = all.findLastIndex(({ fromMs }) => fromMs <= observation.startMs);
+  const terms = all.slice(Math.max(0, first));
+  const context: EvaluationContext = { ...observed, scenario, terms, getEventTime };
+  const demands = [
+    ...(scenario.idleScale === undefined ? [requireNoFollowerResponses(observation)] : []),
+    ...(scenario.isSteady === true
+      ? steadyStateRequirements(context)
+      : failoverRequirements(context)),
+  ];
+  return {
+    scenario: scenario.title,
+    subject,
+    holds: demands.every(({ holds }) => holds),
+    demands,
+    measures: collectMeasures(context),
+    lanes: buildLanes(lab.cluster, observation, { getEventTime, terms }),
+  };
+}
+
+/** Creates a requirement that holds if there are no violations. */
+function requirement(name: string, violations: readonly string[], otherwise: string): Requirement {
+  const holds = violations.length === 0;
+  return { name, holds, detail: holds ? otherwise : violations.join(", ") };
+}
+
+/** Describes unexpected responses by their number and the first example. */
+function describeViolations(
+  wrong: readonly RequestResult[],
+  all: readonly RequestResult[],
+): readonly string[] {
+  const [first] = wrong;
+  if (first === undefined) return [];
+  const from = `${protocolName(first.protocol)} ${first.node ?? ""} ${first.detail}`.trim();
+  return [`${wrong.length} of ${all.length} requests, first: ${from}`];
+}
+
+const protocolName = (protocol: RequestResult["protocol"]) =>
+  protocol === "grpc" ? "gRPC" : "REST";
+
+function requireNoFollowerResponses({ responses }: Observation): Requirement {
+  const followers = responses.filter(({ kind }) => kind === "follower");
+  return requirement(
+    "no follower responds to a request",
+    describeViolations(followers, responses),
+    `${responses.length} requests`,
+  );
+}
+
+function steadyStateRequirements({
+  observation,
+  scenario,
+}: EvaluationContext): readonly Requirement[] {
+  const { streams } = observation;
+  const supported = streams.filter((stream) => !isRefusedWebSocket(stream));
+  const silent = supported.filter(
+    ({ name, messageCount }) => messageCount === 0 && /state/i.test(name),
+  );
+  const broken = supported.filter(({ endedMs }) => endedMs !== undefined);
+  const all = `${streams.length} streams${supported.length < streams.length ? "; WebSockets are not passed" : ""}`;
+  return [
+    ...(scenario.idleScale === undefined ? [requireLeaderResponses(observation)] : []),
+    requirement(
+      "streams deliver their first message at once",
+      silent.map((stream) => `nothing arrived on ${describeStream(stream)}`),
+      all,
+    ),
+    requirement("idle streams stay open", broken.map(describeStream), all),
+  ];
+}
+
+function requireLeaderResponses({ responses, protocols }: Observation): Requirement {
+  const failed = responses.filter(({ kind }) => kind !== "leader");
+  const unanswered = protocols.filter(
+    (protocol) => !responses.some((item) => item.protocol === protocol && item.kind === "leader"),
+  );
+  const violations = describeViolations(failed, responses);
+  return requirement(
+    "the leader responds to every request",
+    violations.length > 0
+      ? violations
+      : unanswered.map((item) => `no request over ${protocolName(item)}`),
+    `${responses.length} requests`,
+  );
+}
+
+/**
+ * A refused WebSocket is tolerated: not every proxy supports them, and not every client needs them.
+ */
+function isRefusedWebSocket({ name, closeReason }: Stream): boolean {
+  return name.startsWith("WebSocket") && /refused with status/.test(closeReason);
+}
+
+function describeStream({ name, closeReason }: Stream): string {
+  return closeReason === "" ? name : `${name} (${closeReason.slice(0, 120)})`;
+}
+
+function failoverRequirements(context: EvaluationContext): readonly Requirement[] {
+  const { observation, scenario, terms } = context;
+  const [first, next] = terms;
+  if (first === undefined || next === undefined) {
+    return [requirement("the lab's cluster fails over", ["no other node served within 30 s"], "")];
+  }
+  const waitMs = longestDuration(failedRequests(observation));
+  const counts = observation.protocols.map((protocol) =>
+    countSwitches(inOrder(observation.responses, protocol)),
+  );
+  const allowed = maxSwitches(observation);
+  const changes = `the responding node changed ${counts.join(" and ")} times, at most ${allowed} allowed`;
+  const errors = `${failedRequests(observation).length} errors, the longest after ${Math.round(waitMs)} ms`;
+  return [
+    requirement("clients reach the new leader", findLateProtocols(context), `${next.node} leads`),
+    requirement(
+      "requests are not spread over two leaders",
+      counts.some((count) => count > allowed) ? [changes] : [],
+      changes,
+    ),
+    requirement(
+      "without a leader, requests fail instead of hanging",
+      waitMs > proxyLimits.errorMs ? [errors] : [],
+      errors,
+    ),
+    ...(scenario.closesStreams ? [requireStreamsClosed(context, first, next)] : []),
+  ];
+}
+
+/** Returns, for each protocol, when a node other than the first leader first responded. */
+function reachedMs({ observation, terms }: Pick<EvaluationContext, "observation" | "terms">) {
+  const old = terms[0]?.node;
+  return observation.protocols.map((protocol) => ({
+    protocol,
+    atMs: inOrder(observation.responses, protocol).find(
+      ({ node }) => node !== undefined && node !== old,
+    )?.toMs,
+  }));
+}
+
+/** Lists the protocols on which clients reached the new leader too late, or never. */
+function findLateProtocols(context: EvaluationContext): readonly string[] {
+  return reachedMs(context).flatMap(({ protocol, atMs }) => {
+    if (atMs === undefined) return [`${protocol} never`];
+    const afterMs = atMs - earliestDetectionMs(context);
+    return afterMs > proxyLimits.reachMs ? [`${protocol} after ${Math.round(afterMs)} ms`] : [];
+  });
+}
+
+/**
+ * Returns the earliest time at which health checks alone could reveal that the first leader was
+ * replaced.
+ */
+function earliestDetectionMs({ terms, lab, scenario, getEventTime }: EvaluationContext): number {
+  const next = terms[1]?.fromMs ?? 0;
+  if (scenario.closesStreams) return next;
+  const old = terms[0]?.node;
+  const end = lab.cluster.timeline.events.find(
+    (event) => (event.kind === "exited" || event.kind === "killed") && event.node === old,
+  );
+  return end === undefined ? next : Math.max(next, getEventTime(end));
+}
+
+/**
+ * Allows two switches per election, because a proxy that relies on health checks may briefly return
+ * to the old leader.
+ */
+function maxSwitches({ responses }: Observation): number {
+  const nodes = new Set(responses.flatMap(({ node }) => node ?? []));
+  return Math.max(1, nodes.size - 1) * 2;
+}
+
+const failedRequests = ({ responses }: Observation) =>
+  responses.filter(({ kind }) => kind === "error" || kind === "hang");
+
+function longestDuration(responses: readonly RequestResult[]): number {
+  return responses.reduce((longest, { fromMs, toMs }) => Math.max(longest, toMs - fromMs), 0);
+}
+
+/**
+ * Requires streams to the first leader to close promptly, and before it resumes if it was paused.
+ */
+function requireStreamsClosed(
+  context: EvaluationContext,
+  first: LeaderTerm,
+  next: LeaderTerm,
+): Requirement {
+  const { observation, lab, getEventTime } = context;
+  const resumed = lab.cluster.timeline.events.find(
+    (event) => event.kind === "resumed" && event.node === first.node,
+  );
+  const kept = observation.streams.filter(({ protocol, endedMs }) => {
+    const reached = reachedMs(context).find((item) => item.protocol === protocol)?.atMs;
+    const limitMs = (reached ?? next.fromMs) + proxyLimits.closeStreamsMs;
+    const latest = resumed === undefined ? limitMs : Math.min(limitMs, getEventTime(resumed));
+    return endedMs === undefined || endedMs > latest;
+  });
+  return requirement(
+    "streams to the old leader are cut",
+    kept.map(({ name }) => `${name} stays open`),
+    `${observation.streams.length} streams`,
+  );
+}
+
+function collectMeasures(context: EvaluationContext): readonly Measure[] {
+  const { observation, terms, scenario } = context;
+  const { responses } = observation;
+  const unanswered = failedRequests(observation);
+  const stale = findStaleResponses(responses, terms);
+  const times = stale.map(({ fromMs }) => fromMs);
+  const staleMs = times.length === 0 ? 0 : Math.max(...times) - Math.min(...times);
+  const followers = responses.filter(({ kind }) => kind === "follower").length;
+  const count = (name: string, value: number) => ({ name, value, unit: "count" }) as const;
+  const time = (name: string, value: number) => {
+    return { name, value: Math.round(value), unit: "ms" } as const;
+  };
+  const reached = scenario.isSteady === true ? [] : reachedMs(context);
+  return [
+    count("requests", responses.length),
+    { ...count("responses from a follower", followers), limit: 0 },
+    count("errors", unanswered.length),
+    {
+      ...time("longest wait for an error", longestDuration(unanswered)),
+      limit: proxyLimits.errorMs,
+    },
+    count("responses from a replaced leader", stale.length),
+    time("time with responses from a replaced leader", staleMs),
+    ...reached.flatMap(({ protocol, atMs }) => {
+      if (atMs === undefined) return [];
+      const waited = Math.max(0, atMs - earliestDetectionMs(context));
+      const name = `time to the new leader over ${protocolName(protocol)}`;
+      return [{ ...time(name, waited), limit: proxyLimits.reachMs }];
+    }),
+  ];
+}

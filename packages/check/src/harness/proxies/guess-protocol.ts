@@ -1,0 +1,19 @@
+import { isGrpcPort, isRestPort } from "../../model/deployment/proxied-pool.ts";
+import type { Protocol } from "./requests.ts";
+
+/** Hints about whether a pool carries gRPC or REST. */
+export interface TrafficHints {
+  readonly ports: readonly (number | undefined)[];
+  readonly names: readonly string[];
+  /** The protocol to assume if the hints do not decide. */
+  readonly otherwise: Protocol;
+}
+
+/** Guesses the protocol from lnd's ports, and then from names. */
+export function guessProtocol({ ports, names, otherwise }: TrafficHints): Protocol {
+  const known = ports.find((port) => isGrpcPort(port) || isRestPort(port));
+  if (known !== undefined) return isGrpcPort(known) ? "grpc" : "rest";
+  const all = names.join(" ");
+  if (/grpc|rpc/i.test(all)) return "grpc";
+  return /rest|http|api/i.test(all) ? "rest" : otherwise;
+}

@@ -1,0 +1,218 @@
+import assert from "node:assert/strict";
+import { once } from "node:events";
+import { createServer, type RequestListener } from "node:http";
+import { createServer as createHttp2Server } from "node:http2";
+import type { AddressInfo, Socket } from "node:net";
+import { type TestContext, test } from "node:test";
+import { createSeededRandom, createSystemRandom, createVirtualClock } from "@leaderlab/clock";
+import { startMemoryCluster } from "@leaderlab/cluster/memory";
+import { freePort } from "../free-port.ts";
+import { listenOn } from "../lab/silent-port.ts";
+import { ConcurrencyLimit } from "../run/concurrency-limit.ts";
+import { type LabScenarioName, labScenarios } from "./lab-scenarios.ts";
+import { Observation } from "./observation.ts";
+import { listens, speaksTls } from "./proxy-endpoints.ts";
+import type { ProxyLab } from "./proxy-lab.ts";
+import { requestGetInfo } from "./requests.ts";
+import { supervise } from "./supervise.ts";
+import { withTimeout } from "./with-timeout.ts";
+
+/** Plays a scenario on a supervised cluster in memory, and returns what happened to its nodes. */
+async function play(name: LabScenarioName) {
+  await using cluster = await startMemoryCluster({
+    runtime: "memory",
+    seed: 1,
+    nodes: 2,
+    sessionTtlSeconds: 5,
+    lndFlags: () => ["--healthcheck.leader.interval=2s", "--healthcheck.leader.timeout=10s"],
+  });
+  const { clock, timeline } = cluster;
+  await cluster.time.advance(2000);
+  const supervisor = supervise(cluster, clock, 2000);
+  const before = timeline.events.length;
+  const awaited: string[] = [];
+  const until: Observation["until"] = async (isIt) => {
+    const responses = [undefined, "lnd-1", "lnd-2"].map(
+      (node) => ({ node }) as Parameters<typeof isIt>[0],
+    );
+    return (
+      awaited.push(
+        responses
+          .filter(isIt)
+          .map(({ node }) => node)
+          .join(),
+      ) > 0
+    );
+  };
+  const seen = [
+    { until, streams: [{ endedMs: name === "freeze" ? undefined : 0 }] },
+  ] as unknown as Observation[];
+  let endMs: number | undefined;
+  const running = labScenarios[name]
+    .run({ lab: { cluster, clock } as ProxyLab, observations: seen })
+    .finally(() => {
+      endMs = clock.unixNow();
+    });
+  while (endMs === undefined) await cluster.time.advance(500);
+  await running;
+  await supervisor.stop();
+  const events = timeline.events.slice(before).flatMap((event) => {
+    const isServing = event.kind === "state" && event.state === "SERVER_ACTIVE";
+    const isShown = isServing || /^(exited|killed|paused|resumed|nodeStarted)$/.test(event.kind);
+    if (!isShown || !("node" in event)) return [];
+    return {
+      text: `${event.node.at(-1)} ${isServing ? "serves" : event.kind}`,
+      atMs: event.unixMs,
+    };
+  });
+  const times = events.map(({ atMs }) => atMs);
+  const tailMs = Math.round((endMs - Math.max(...times)) / 50) * 50;
+  return { story: `${events.map(({ text }) => text).join(", ")}; ${tailMs}`, times, awaited };
+}
+
+test("each scenario replaces the first leader, and is observed for a while after its last event", async () => {
+  for (const [name, expected] of [
+    ["graceful", "1 exited, 2 serves, 1 nodeStarted; 2500"],
+    ["kill", "1 killed, 1 nodeStarted, 2 serves; 2500"],
+    ["etcdOutage", "1 killed, 1 nodeStarted, 2 serves; 1250"],
+    ["freeze", "1 paused, 2 serves, 1 resumed, 1 exited, 1 nodeStarted; 1250"],
+    ["partition", "2 serves, 1 exited, 1 nodeStarted; 1250"],
+    ["rolling", "2 exited, 2 nodeStarted, 1 exited, 1 nodeStarted, 2 serves; 1250"],
+  ] as const) {
+    const { story, times, awaited } = await play(name);
+    assert.deepEqual([story, awaited], [expected, ["lnd-2"]], name);
+    // A stream that stays open has 15 s to end before the paused leader resumes.
+    const [, servesMs = 0, resumesMs = 0] = times;
+    if (name === "freeze") assert.equal(Math.round((resumesMs - servesMs) / 100), 175);
+    assert.equal(labScenarios[name].closesStreams, name !== "partition");
+  }
+});
+
+/** A plain HTTP server in place of a proxy. */
+async function serve(context: TestContext, respond: RequestListener) {
+  const server = createServer(respond).listen(0, "127.0.0.1");
+  context.after(() => void server.close().closeAllConnections());
+  await once(server, "listening");
+  const { port } = server.address() as AddressInfo;
+  return { server, endpoint: { host: "127.0.0.1", port, isTls: false } };
+}
+
+test("a request through a proxy shows a leader, a follower, an error or a hang", async (context) => {
+  const clock = createVirtualClock();
+  const { server, endpoint } = await serve(context, ({ url }, response) => {
+    if (url === "/v1/getinfo") response.end('{"alias":"lnd-2"}');
+    else if (url === "/standby/v1/getinfo") response.writeHead(500).end("waiting to start\n");
+    else if (url === "/down/v1/getinfo") response.writeHead(503).end("x".repeat(300));
+    else if (url === "/large/v1/getinfo") response.end("x".repeat(1024 * 1024 + 1));
+  });
+  const answerAt = async (prefix: string) => {
+    const { kind, node, detail, fromMs, toMs } = await requestGetInfo(
+      "rest",
+      { ...endpoint, prefix },
+      clock,
+    );
+    return `${kind} ${toMs - fromMs} ${node ?? detail}`;
+  };
+  assert.equal(await answerAt(""), "leader 0 lnd-2");
+  assert.equal(await answerAt("/standby"), "follower 0 500 waiting to start");
+  assert.equal(await answerAt("/down"), `error 0 503 ${"x".repeat(200)}`);
+  assert.equal(await answerAt("/large"), "error 0 the response is longer than 1 MiB");
+  assert.equal((await requestGetInfo("grpc", endpoint, clock)).kind, "error");
+  assert.equal(await speaksTls(endpoint, clock, 1), false);
+  assert.equal(await speaksTls(endpoint, clock, 0), true, "without an answer, TLS is assumed");
+  assert.equal(await listens(endpoint.host, endpoint.port), true);
+  const hanging = answerAt("/silent");
+  await once(server, "request");
+  await clock.advance(20_000);
+  assert.match(await hanging, /^hang 20000 /);
+});
+
+test("a call over gRPC recognises a follower, and closes its connection", {
+  timeout: 60_000,
+}, async (context) => {
+  const server = createHttp2Server().listen(0, "127.0.0.1");
+  context.after(() => void server.close());
+  const refusal = {
+    "content-type": "application/grpc",
+    "grpc-status": 2,
+    "grpc-message": "waiting to start",
+  };
+  server.on("stream", (stream) =>
+    stream.on("error", () => {}).respond(refusal, { endStream: true }),
+  );
+  const closed = new Promise((resolve) =>
+    server.on("session", (session) => session.on("error", () => {}).on("close", resolve)),
+  );
+  await once(server, "listening");
+  const { port } = server.address() as AddressInfo;
+  const { kind } = await requestGetInfo(
+    "grpc",
+    { host: "127.0.0.1", port, isTls: false },
+    createVirtualClock(),
+  );
+  assert.equal(kind, "follower");
+  await closed;
+});
+
+test("clients send a request every 400 ms, and record how each stream ends", async (context) => {
+  const clock = createVirtualClock();
+  const { server, endpoint } = await serve(context, ({ url }, response) => {
+    if (url === "/v1/getinfo") response.end('{"alias":"lnd-1"}');
+    else response.writeHead(url?.includes("?") ? 400 : 200).write("a");
+  });
+  const seen = new Observation({ rest: endpoint }, clock);
+  seen.start();
+  await clock.advance(800);
+  await seen.stop();
+  assert.deepEqual(seen.responses.map(({ fromMs }) => fromMs - seen.startMs).sort(), [0, 400, 800]);
+  const since = (ms: number) => seen.until(() => true, { sinceMs: seen.startMs + ms, limitMs: 0 });
+  assert.deepEqual([await since(800), await since(801)], [true, false]);
+  seen.openStreams();
+  const [plain, webSocket] = seen.streams;
+  while (plain?.messageCount === 0 || webSocket?.endedMs === undefined) await clock.advance(0);
+  assert.deepEqual([plain?.messageCount, plain?.endedMs], [1, undefined]);
+  assert.equal(webSocket.closeReason, "refused with status 400");
+  await seen.stop();
+  await once(server.close(), "close");
+});
+
+test("stopping a listener closes its connections", async () => {
+  let accept: (socket: Socket) => void = () => {};
+  const accepted = new Promise<Socket>((resolve) => {
+    accept = resolve;
+  });
+  const { port, stop } = await listenOn(0, accept);
+  await listens("127.0.0.1", port);
+  const socket = await accepted;
+  const stopped = stop();
+  assert.ok(socket.destroyed);
+  await stopped;
+});
+
+test("a free port is below the range for outgoing connections, and never the excluded one", async () => {
+  const drawing = (port: number) => ({ ...createSeededRandom(1), nextUint32: () => port - 10_240 });
+  const port = await freePort(createSystemRandom());
+  assert.ok(port >= 10_240 && port < 30_240);
+  await assert.rejects(
+    freePort(drawing(port), undefined, port),
+    /no port is free on all of 127\.0\.0\.1/,
+  );
+});
+
+test("a wait times out, and a concurrency limit starts tasks in order", async () => {
+  const clock = createVirtualClock();
+  const waits = [9, 11].map((ms) => withTimeout(clock, 10, (signal) => clock.sleep(ms, signal)));
+  await assert.rejects(
+    withTimeout(clock, 10, () => Promise.reject(new Error("broken"))),
+    /broken/,
+  );
+  const limit = new ConcurrencyLimit(2);
+  const startMs = clock.now();
+  const task = () => limit.take(() => clock.sleep(10).then(() => clock.now() - startMs));
+  const first = [task(), task(), task()];
+  await clock.advance(20);
+  const second = [task(), task(), task()];
+  await clock.advance(20);
+  assert.deepEqual(await Promise.all(waits), [true, false]);
+  assert.deepEqual(await Promise.all([...first, ...second]), [10, 10, 20, 30, 30, 40]);
+});

@@ -1,0 +1,224 @@
+import { awaitEvent, type Cluster, type TimelineEvent } from "@leaderlab/cluster";
+import type { Observation } from "./observation.ts";
+import type { ProxyLab } from "./proxy-lab.ts";
+import { proxyLimits } from "./proxy-limits.ts";
+import { ProxyProblem } from "./proxy-problem.ts";
+import { withTimeout } from "./with-timeout.ts";
+
+/** The input of a scenario: a cluster, and the observations of each proxy's clients. */
+export interface ScenarioContext {
+  readonly lab: ProxyLab;
+  readonly observations: readonly Observation[];
+}
+
+/** A scenario for a cluster behind a proxy. */
+export interface LabScenario {
+  readonly title: string;
+  /** Whether the first leader is replaced, so that its streams must end. */
+  readonly closesStreams: boolean;
+  /** Whether the scenario has no failure at all. */
+  readonly isSteady?: boolean;
+  /**
+   * The divisor for the proxy's idle timeouts. If it is set, clients send no requests, so that
+   * streams stay idle.
+   */
+  readonly idleScale?: number;
+  run(context: ScenarioContext): Promise<void>;
+}
+
+/** How long a scenario waits for an expected event. Generous, to allow for a busy machine. */
+const eventTimeoutMs = 30_000;
+/** How long a period with two leaders, or none, is observed. */
+const observeMs = 2500;
+
+/** The scenarios, by name. */
+export const labScenarios = {
+  steady: {
+    title: "steady state",
+    closesStreams: false,
+    isSteady: true,
+    run: ({ lab }) => lab.clock.sleep(4000),
+  },
+  idle: {
+    title: "streams that are silent for an hour",
+    closesStreams: false,
+    isSteady: true,
+    // An idle timeout of one hour becomes 6 s.
+    idleScale: 600,
+    run: ({ lab }) => lab.clock.sleep(5500),
+  },
+  graceful: {
+    title: "failover by a graceful stop",
+    closesStreams: true,
+    async run({ lab, observations }) {
+      const first = await waitForLeader(lab);
+      await first.stop();
+      await waitForClientsToFailOver(lab, observations, first.name);
+      await waitForRestart(lab, first.name);
+      await lab.clock.sleep(observeMs);
+    },
+  },
+  kill: {
+    title: "failover by kill -9",
+    closesStreams: true,
+    async run({ lab, observations }) {
+      const first = await waitForLeader(lab);
+      await first.kill();
+      await waitForRestart(lab, first.name);
+      await waitForClientsToFailOver(lab, observations, first.name);
+      await lab.clock.sleep(observeMs);
+    },
+  },
+  freeze: {
+    title: "SIGSTOP of the leader, then SIGCONT",
+    closesStreams: true,
+    async run({ lab, observations }) {
+      const first = await waitForLeader(lab);
+      await first.pause();
+      await waitForClientsToFailOver(lab, observations, first.name);
+      await waitForStreamsToClose(lab, observations);
+      await lab.clock.sleep(observeMs);
+      await first.resume();
+      await waitForRestart(lab, first.name);
+      await lab.clock.sleep(observeMs / 2);
+    },
+  },
+  partition: {
+    title: "leader cut off from etcd: two leaders",
+    closesStreams: false,
+    async run({ lab, observations }) {
+      const first = await waitForLeader(lab);
+      const cut = await lab.cluster.inject({ kind: "blackhole", link: `${first.name}:etcd` });
+      await waitForNextLeader(lab, first.name);
+      await lab.clock.sleep(observeMs);
+      await cut.undo();
+      await waitForRestart(lab, first.name);
+      await waitForClientsToFailOver(lab, observations, first.name);
+      await lab.clock.sleep(observeMs / 2);
+    },
+  },
+  etcdOutage: {
+    title: "etcd down and the leader killed: no leader",
+    closesStreams: true,
+    async run({ lab, observations }) {
+      const { cluster, clock } = lab;
+      const first = await waitForLeader(lab);
+      await cluster.etcd.stop();
+      await first.kill();
+      // Shorter than the TTL, so that standbys keep their positions in the election queue.
+      await clock.sleep(1500);
+      await cluster.etcd.start();
+      await waitForClientsToFailOver(lab, observations, first.name);
+      await clock.sleep(observeMs / 2);
+    },
+  },
+  rolling: {
+    title: "rolling restart",
+    closesStreams: true,
+    async run({ lab, observations }) {
+      const first = await waitForLeader(lab);
+      // Like a StatefulSet: highest ordinal first, and the next once that one is running again.
+      for (const node of lab.cluster.nodes.toReversed()) {
+        const afterSeq = lastSeq(lab.cluster);
+        await node.stop();
+        await waitForRestart(lab, node.name, afterSeq);
+      }
+      await waitForClientsToFailOver(lab, observations, first.name);
+      await lab.clock.sleep(observeMs / 2);
+    },
+  },
+} as const satisfies { readonly [name: string]: LabScenario };
+
+/** The name of a scenario. */
+export type LabScenarioName = keyof typeof labScenarios;
+
+/** The names of all proxy scenarios. */
+export const labScenarioNames = Object.keys(labScenarios) as readonly LabScenarioName[];
+
+/** Throws for an unknown scenario, and for an empty list, which would pass without testing anything. */
+export function validateScenarios(names: readonly string[]): void {
+  const unknown = names.find((name) => !Object.hasOwn(labScenarios, name));
+  if (names.length > 0 && unknown === undefined) return;
+  const problem = unknown === undefined ? "scenarios is empty" : `unknown scenario "${unknown}"`;
+  throw new ProxyProblem(`${problem}; choose from ${labScenarioNames.join(", ")}`);
+}
+
+/**
+ * Returns the serving node, waiting for one if a failover is in progress. Rejects with a
+ * ProxyProblem on timeout.
+ */
+async function waitForLeader({ cluster, clock }: ProxyLab) {
+  const deadlineMs = clock.now() + eventTimeoutMs;
+  for (;;) {
+    const found = cluster.nodes.find(({ state }) => state === "SERVER_ACTIVE");
+    if (found !== undefined) return found;
+    if (clock.now() > deadlineMs) throw new ProxyProblem("no node of the lab serves");
+    await clock.sleep(50);
+  }
+}
+
+function lastSeq({ timeline }: Cluster): number {
+  return timeline.events.at(-1)?.seq ?? 0;
+}
+
+/** Returns a predicate for the event in which another node reaches SERVER_ACTIVE. */
+function servesInsteadOf(name: string) {
+  return (event: TimelineEvent) =>
+    event.kind === "state" && event.state === "SERVER_ACTIVE" && event.node !== name;
+}
+
+/**
+ * Waits until another node serves. On timeout the scenario continues, and its requirements report
+ * the failure.
+ */
+async function waitForNextLeader(lab: ProxyLab, name: string): Promise<void> {
+  await withTimeout(lab.clock, eventTimeoutMs, (signal) =>
+    awaitEvent(lab.cluster.timeline, servesInsteadOf(name), { signal }),
+  );
+}
+
+/** Waits until another node serves and clients have reached it. */
+async function waitForClientsToFailOver(
+  lab: ProxyLab,
+  observations: readonly Observation[],
+  name: string,
+): Promise<void> {
+  await waitForNextLeader(lab, name);
+  const isOther = ({ node }: { node: string | undefined }) => node !== undefined && node !== name;
+  await Promise.all(
+    observations.map((observation) =>
+      observation.until(isOther, { sinceMs: observation.startMs, limitMs: 10_000 }),
+    ),
+  );
+}
+
+/** Waits until every stream has closed, for at most the time that the contract allows. */
+async function waitForStreamsToClose(
+  { clock }: ProxyLab,
+  observations: readonly Observation[],
+): Promise<void> {
+  const deadlineMs = clock.now() + proxyLimits.closeStreamsMs;
+  const isOpen = () =>
+    observations.some(({ streams }) => streams.some(({ endedMs }) => endedMs === undefined));
+  while (isOpen() && clock.now() < deadlineMs) await clock.sleep(100);
+}
+
+/** Waits until the supervisor has restarted a node. */
+async function waitForRestart(lab: ProxyLab, name: string, afterSeq?: number): Promise<void> {
+  const ends = ({ kind }: TimelineEvent) => kind === "exited" || kind === "killed";
+  const { timeline } = lab.cluster;
+  await withTimeout(lab.clock, eventTimeoutMs, async (signal) => {
+    const gone = await awaitEvent(
+      timeline,
+      (event) => ends(event) && "node" in event && event.node === name,
+      {
+        signal,
+        afterSeq: afterSeq ?? 0,
+      },
+    );
+    await awaitEvent(timeline, (event) => event.kind === "nodeStarted" && event.node === name, {
+      signal,
+      afterSeq: gone.seq,
+    });
+  });
+}

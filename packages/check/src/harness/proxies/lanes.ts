@@ -1,0 +1,71 @@
+import type { Cluster, TimelineEvent } from "@leaderlab/cluster";
+import type { Lane } from "../../model/check-report.ts";
+import { type LaneChange, LaneRecorder } from "../lane-recorder.ts";
+import { inOrder, type LeaderTerm, newestLeaderAt } from "./leader-terms.ts";
+import type { Observation } from "./observation.ts";
+import type { RequestResult } from "./requests.ts";
+
+interface LaneContext {
+  readonly getEventTime: (event: TimelineEvent) => number;
+  readonly terms: readonly LeaderTerm[];
+}
+
+type Appearance = Omit<LaneChange, "atMs">;
+
+/**
+ * Returns a lane for each node's state, and one per protocol for the node that responded through
+ * the proxy.
+ */
+export function buildLanes(
+  { nodes, timeline }: Cluster,
+  { responses, protocols, startMs }: Observation,
+  { getEventTime, terms }: LaneContext,
+): readonly Lane[] {
+  const endMs = responses.reduce((latest, { toMs }) => Math.max(latest, toMs), startMs);
+  const recorder = new LaneRecorder();
+  for (const { name } of nodes) {
+    let before: Appearance = { label: "down", tone: "down" };
+    for (const event of timeline.events) {
+      const appearance = "node" in event && event.node === name && eventAppearance(event, before);
+      if (!appearance) continue;
+      if (event.kind !== "paused") before = appearance;
+      recorder.note(name, { atMs: getEventTime(event), ...appearance });
+    }
+  }
+  for (const protocol of protocols) {
+    const name = `proxy, ${protocol === "grpc" ? "gRPC" : "REST"}`;
+    for (const response of inOrder(responses, protocol)) {
+      recorder.note(name, { atMs: response.fromMs, ...responseAppearance(response, terms) });
+    }
+  }
+  return recorder.lanes(startMs, endMs);
+}
+
+function eventAppearance(event: TimelineEvent, before: Appearance): Appearance | undefined {
+  switch (event.kind) {
+    case "nodeStarted":
+    case "campaigning":
+      return { label: "WAITING_TO_START", tone: "waiting" };
+    case "state":
+      return { label: event.state, tone: event.state === "SERVER_ACTIVE" ? "good" : "neutral" };
+    case "killed":
+    case "exited":
+      return { label: "down", tone: "down" };
+    case "paused":
+      return { label: `stopped, ${before.label}`, tone: "bad" };
+    case "resumed":
+      return before;
+    default:
+      return undefined;
+  }
+}
+
+function responseAppearance(
+  { kind, node, fromMs }: RequestResult,
+  terms: readonly LeaderTerm[],
+): Appearance {
+  if (kind === "follower") return { label: "a follower", tone: "bad" };
+  if (node === undefined) return { label: kind, tone: kind === "hang" ? "bad" : "down" };
+  const newest = newestLeaderAt(terms, fromMs);
+  return { label: node, tone: newest === undefined || newest.node === node ? "good" : "bad" };
+}

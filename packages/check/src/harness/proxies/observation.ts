@@ -1,0 +1,92 @@
+import type { Clock } from "@leaderlab/clock";
+import type { ProxyEndpoints } from "./proxy-endpoints.ts";
+import { type Protocol, type RequestResult, requestGetInfo } from "./requests.ts";
+import { type OpenStream, openStreams } from "./streams.ts";
+
+/** The interval between requests on each protocol. */
+const periodMs = 400;
+/**
+ * The maximum number of requests in flight per protocol. Requests overlap, so that a hanging
+ * request does not block the next.
+ */
+const maxInFlight = 64;
+
+/** Sends requests through a proxy, and records what its clients see. */
+export class Observation {
+  readonly endpoints: ProxyEndpoints;
+  readonly clock: Clock;
+  readonly startMs: number;
+  readonly responses: RequestResult[] = [];
+  readonly streams: OpenStream[] = [];
+  readonly #stopping = new AbortController();
+  readonly #running: Promise<unknown>[] = [];
+
+  constructor(endpoints: ProxyEndpoints, clock: Clock) {
+    this.endpoints = endpoints;
+    this.clock = clock;
+    this.startMs = clock.now();
+  }
+
+  /** The protocols that the proxy listens for. */
+  get protocols(): readonly Protocol[] {
+    return (["grpc", "rest"] as const).filter((item) => this.endpoints[item] !== undefined);
+  }
+
+  /** Starts sending requests, each over a new connection. */
+  start(): void {
+    for (const protocol of this.protocols) this.#running.push(this.#sendRequests(protocol));
+  }
+
+  /** Opens streams to the node that currently responds. */
+  openStreams(): void {
+    this.streams.push(...openStreams(this.endpoints, this.clock));
+  }
+
+  async #sendRequests(protocol: Protocol): Promise<void> {
+    const endpoint = this.endpoints[protocol];
+    if (endpoint === undefined) return;
+    const { clock } = this;
+    const { signal } = this.#stopping;
+    const inFlight = new Set<Promise<void>>();
+    while (!signal.aborted) {
+      if (inFlight.size < maxInFlight) {
+        const item = requestGetInfo(protocol, endpoint, clock).then((response) => {
+          this.responses.push(response);
+        });
+        inFlight.add(item);
+        void item.then(() => inFlight.delete(item));
+      }
+      await clock.sleep(periodMs, signal).catch(() => {});
+    }
+    await Promise.all(inFlight);
+  }
+
+  /**
+   * Waits until each protocol has a matching response to a request sent after `sinceMs`. Returns
+   * false on timeout.
+   */
+  async until(
+    predicate: (response: RequestResult) => boolean,
+    { sinceMs, limitMs }: { readonly sinceMs: number; readonly limitMs: number },
+  ): Promise<boolean> {
+    const { clock } = this;
+    const deadlineMs = clock.now() + limitMs;
+    const has = (protocol: Protocol) =>
+      this.responses.some(
+        (response) =>
+          response.protocol === protocol && response.fromMs >= sinceMs && predicate(response),
+      );
+    while (!this.protocols.every(has)) {
+      if (clock.now() >= deadlineMs) return false;
+      await clock.sleep(50);
+    }
+    return true;
+  }
+
+  /** Stops the requests, waits for pending ones, and closes the remaining streams. */
+  async stop(): Promise<void> {
+    this.#stopping.abort();
+    await Promise.all(this.#running);
+    for (const stream of this.streams) stream.close();
+  }
+}

@@ -1,0 +1,76 @@
+import { connect as connectTcp } from "node:net";
+import { connect as connectTls } from "node:tls";
+import type { Clock } from "@leaderlab/clock";
+import { noCaContext } from "./no-ca-context.ts";
+
+/** An address at which clients reach lnd through a proxy. */
+export interface ProxyEndpoint {
+  readonly host: string;
+  readonly port: number;
+  readonly isTls: boolean;
+  /** A prefix for lnd's REST paths, without a trailing slash. */
+  readonly prefix?: string;
+}
+
+/** The endpoints of a proxy under test. At least one must be present. */
+export interface ProxyEndpoints {
+  readonly grpc?: ProxyEndpoint;
+  readonly rest?: ProxyEndpoint;
+}
+
+/** Resolves with whether a TCP connection to this address succeeds. */
+export function listens(host: string, port: number): Promise<boolean> {
+  return new Promise((resolve) => {
+    const socket = connectTcp({ host, port });
+    socket.once("connect", () => {
+      socket.destroy();
+      resolve(true);
+    });
+    socket.on("error", () => resolve(false));
+  });
+}
+
+/**
+ * Detects whether a port speaks TLS. A proxy in TCP mode does not respond while no backend is up,
+ * so this retries until the timeout, and then assumes TLS as on lnd's own ports.
+ */
+export async function speaksTls(
+  { host, port }: { host: string; port: number },
+  clock: Clock,
+  limitMs: number,
+): Promise<boolean> {
+  const until = clock.now() + limitMs;
+  while (clock.now() < until) {
+    const isTls = await tryTls(host, port, clock);
+    if (isTls !== undefined) return isTls;
+    await clock.sleep(100);
+  }
+  return true;
+}
+
+function tryTls(host: string, port: number, clock: Clock): Promise<boolean | undefined> {
+  return new Promise((resolve) => {
+    const socket = connectTls({
+      host,
+      port,
+      rejectUnauthorized: false,
+      secureContext: noCaContext(),
+      ALPNProtocols: ["h2", "http/1.1"],
+    });
+    const timer = clock.setTimer(1000, () => end(undefined));
+    const end = (isTls: boolean | undefined) => {
+      timer.cancel();
+      socket.destroy();
+      resolve(isTls);
+    };
+    socket.once("secureConnect", () => end(true));
+    socket.on("error", (error: NodeJS.ErrnoException) => {
+      // A plain HTTP server answers a ClientHello with something that is not TLS.
+      const isPlain = /WRONG_VERSION_NUMBER|PACKET_LENGTH|wrong version|packet length/i.test(
+        `${error.code} ${error.message}`,
+      );
+      end(isPlain ? false : undefined);
+    });
+    socket.once("close", () => end(undefined));
+  });
+}

@@ -1,0 +1,91 @@
+import type { ProxiedPool } from "../../model/deployment/proxied-pool.ts";
+import type { Replacement } from "../../model/files/replace-ranges.ts";
+import type { SourceText } from "../../model/files/source-text.ts";
+import type { Program } from "./program.ts";
+import type { NodeAddresses } from "./proxy-lab.ts";
+import type { Protocol } from "./requests.ts";
+
+/** A proxy that can be started with a copy of a user's configuration. */
+export interface ProxyEngine {
+  readonly program: Program;
+  /** The name of its configuration file in the temporary folder. */
+  readonly fileName: string;
+  /** Matches directives that run programs or scripts. */
+  readonly runsPrograms?: RegExp;
+  /**
+   * Matches configurations that can be linted but not run. `reason` completes the sentence
+   * "nginx.conf …".
+   */
+  readonly onlyRead?: { readonly pattern: RegExp; readonly reason: string };
+  /**
+   * Returns the parts of a configuration that must be adapted to the test cluster. Throws a
+   * SourceError.
+   */
+  forLab(source: SourceText, targets: RewriteTargets): ConfigAdaptation;
+  validateArgs(path: string, folder: string): readonly string[];
+  runArgs(path: string, folder: string): readonly string[];
+  env?(folder: string): { readonly [name: string]: string };
+}
+
+/** The parts of a configuration that must be adapted to the test cluster. */
+export interface ConfigAdaptation {
+  readonly pools: readonly LabPool[];
+  /** The listeners (frontends) that clients connect to. */
+  readonly fronts: readonly LabListener[];
+  /**
+   * Changes that do not depend on the nodes, such as removing directives that need root, other
+   * files or other hosts.
+   */
+  readonly changes: readonly Replacement[];
+  /** The explanation to show if no frontend leads to lnd. */
+  readonly hint: string;
+  /** Post-processes the rewritten text. */
+  finish?(text: string): string;
+}
+
+/** A pool, with the server addresses in the text. */
+export interface LabPool extends ProxiedPool {
+  readonly traffic: Protocol;
+  readonly addresses: readonly {
+    readonly host: string;
+    /** Returns the replacements that point this server at `address`, which belongs to `target`. */
+    replace(address: string, target: BackendTarget | undefined): readonly Replacement[];
+  }[];
+}
+
+/** The addresses of a node, or of `leaderlab proxy`, which also has an admin port. */
+export type BackendTarget = NodeAddresses & { readonly adminPort?: number };
+
+/** A listener of the proxy. */
+export interface LabListener {
+  /** The pools that its clients may reach. */
+  readonly pools: readonly LabPool[];
+  /** A prefix for lnd's REST paths, if any. */
+  readonly restPrefix?: string | undefined;
+  listen(port: number): readonly Replacement[];
+}
+
+/** The addresses and files to put into the copy of a configuration. */
+export interface RewriteTargets {
+  readonly nodes: readonly NodeAddresses[];
+  /** `leaderlab proxy`, for configurations that go through it. */
+  readonly leaderProxy: NodeAddresses & { readonly adminPort: number };
+  /** Paths of the proxy's PEM files: its certificate, its key, and both in one file. */
+  readonly certificate: { readonly cert: string; readonly key: string; readonly both: string };
+  readonly nodeCertificates: string;
+  /** The divisor for idle timeouts that are too short for the contract. */
+  readonly idleScale: number;
+  /** A folder that the proxy may write to. */
+  readonly folder: string;
+  /** Returns a free port on 127.0.0.1. */
+  freePort(): Promise<number>;
+}
+
+/** A configuration that listens on loopback only, and forwards to the test cluster. */
+export interface RewrittenConfig {
+  readonly text: string;
+  /** The ports on 127.0.0.1 that forward to lnd. */
+  readonly ports: { readonly grpc?: number; readonly rest?: number };
+  /** A prefix for lnd's REST paths, if any. */
+  readonly restPrefix?: string;
+}

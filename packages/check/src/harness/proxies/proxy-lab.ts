@@ -1,0 +1,142 @@
+import { readFileSync, writeFileSync } from "node:fs";
+import { rm } from "node:fs/promises";
+import { dirname, join } from "node:path";
+import type { Clock, Random } from "@leaderlab/clock";
+import { awaitEvent, type Cluster, startCluster, type TimelineEvent } from "@leaderlab/cluster";
+import { freePort } from "../free-port.ts";
+import { ProxyProblem } from "./proxy-problem.ts";
+import { withTimeout } from "./with-timeout.ts";
+
+/** The host and ports of one node. */
+export interface NodeAddresses {
+  readonly host: string;
+  readonly grpcPort: number;
+  readonly restPort: number;
+}
+
+/** A cluster on real sockets to put a proxy in front of. `lnd-1` is the first leader. */
+export interface ProxyLab extends AsyncDisposable {
+  readonly cluster: Cluster;
+  readonly clock: Clock;
+  readonly random: Random;
+  readonly places: readonly NodeAddresses[];
+  /** A temporary folder for the files of the proxy under test. */
+  readonly folder: string;
+  /** Paths of the PEM files for the proxy's own certificate. */
+  readonly certificate: { readonly cert: string; readonly key: string; readonly both: string };
+  /** The nodes' certificates in one PEM file. */
+  readonly nodeCertificates: string;
+}
+
+/** Options for `startProxyLab`. */
+export interface ProxyLabOptions {
+  readonly clock: Clock;
+  readonly random: Random;
+  /** An empty folder, which is removed at the end. */
+  readonly folder: string;
+  /** Number of nodes, unless their addresses are given in `places`. Default: 3. */
+  readonly nodes?: number | undefined;
+  /**
+   * The nodes' addresses. Default: distinct addresses in 127.0.0.0/8, all with the same two free
+   * ports.
+   */
+  readonly places?: readonly NodeAddresses[];
+}
+
+/** The nodes' election timings. Kept short so that failovers are quick. */
+export const labTimings = {
+  ttlSeconds: 5,
+  leaderCheckMs: 2000,
+  leaderCheckTimeoutMs: 10_000,
+} as const;
+
+/** A generous timeout that allows for a busy machine. */
+const startTimeoutMs = 60_000;
+
+/** Starts the nodes and waits until the first one serves. Rejects with a ProxyProblem when it cannot. */
+export async function startProxyLab(options: ProxyLabOptions): Promise<ProxyLab> {
+  const { clock, random, folder } = options;
+  const places = options.places ?? (await pickAddresses(random, options.nodes ?? 3));
+  const cluster = await startCluster({
+    clock,
+    random,
+    folder: join(folder, "nodes"),
+    nodes: places.length,
+    sessionTtlSeconds: labTimings.ttlSeconds,
+    hosts: (index) => ({ listen: getListenAddress(places, index) }),
+    lndFlags: (index) => [
+      "--no-macaroons",
+      `--alias=lnd-${index + 1}`,
+      `--tlsextraip=${places[index]?.host}`,
+      `--healthcheck.leader.interval=${labTimings.leaderCheckMs}ms`,
+      `--healthcheck.leader.timeout=${labTimings.leaderCheckTimeoutMs}ms`,
+    ],
+  }).catch((error: Error) => {
+    throw new ProxyProblem(`the lab's nodes cannot start: ${error.message}`);
+  });
+  const serves = (event: TimelineEvent) =>
+    event.kind === "state" && event.state === "SERVER_ACTIVE";
+  try {
+    const isServing = await withTimeout(clock, startTimeoutMs, (signal) =>
+      awaitEvent(cluster.timeline, serves, { signal }),
+    );
+    const [first] = cluster.nodes;
+    if (!isServing || first === undefined) {
+      throw new ProxyProblem("no node of the lab reached SERVER_ACTIVE within a minute");
+    }
+    const certificates = cluster.nodes.map((node) => readFileSync(node.tlsCertPath, "utf8"));
+    return {
+      cluster,
+      clock,
+      random,
+      places,
+      folder,
+      certificate: copyCertificate(first, folder),
+      nodeCertificates: writeText(join(folder, "nodes.pem"), certificates.join("")),
+      [Symbol.asyncDispose]: async () => {
+        await cluster.stop();
+        await rm(folder, { recursive: true, force: true });
+      },
+    };
+  } catch (error) {
+    await cluster.stop();
+    throw error;
+  }
+}
+
+function getListenAddress(places: readonly NodeAddresses[], index: number) {
+  const addresses = places[index];
+  if (addresses === undefined) throw new Error(`the lab has no address for node ${index}`);
+  return { host: addresses.host, rpcPort: addresses.grpcPort, restPort: addresses.restPort };
+}
+
+/** More nodes would take longer without showing anything new. */
+const maxNodes = 10;
+
+/**
+ * Picks distinct loopback addresses with the same ports, as on separate machines. Health checks
+ * often use one port for all servers.
+ */
+async function pickAddresses(random: Random, count: number): Promise<readonly NodeAddresses[]> {
+  const net = `127.${64 + (random.nextUint32() % 64)}.${1 + (random.nextUint32() % 254)}`;
+  const hosts = Array.from(
+    { length: Math.min(count, maxNodes) },
+    (_, index) => `${net}.${index + 1}`,
+  );
+  const grpcPort = await freePort(random, hosts);
+  const restPort = await freePort(random, hosts, grpcPort);
+  return hosts.map((host) => ({ host, grpcPort, restPort }));
+}
+
+/** Reuses a node's certificate for the proxy. Clients do not verify it. */
+function copyCertificate({ tlsCertPath: cert }: { readonly tlsCertPath: string }, folder: string) {
+  const key = join(dirname(cert), "tls.key");
+  const both = `${readFileSync(cert, "utf8")}${readFileSync(key, "utf8")}`;
+  return { cert, key, both: writeText(join(folder, "proxy.pem"), both) };
+}
+
+/** Writes a file that only this user can read, and returns its path. */
+export function writeText(path: string, text: string): string {
+  writeFileSync(path, text, { mode: 0o600 });
+  return path;
+}

@@ -1,0 +1,102 @@
+import { leadsToLeaderProxy, lndPools } from "../../model/deployment/lnd-pools.ts";
+import { isTooShort, type ProxiedPool, peerPort } from "../../model/deployment/proxied-pool.ts";
+import { type Replacement, replaceRanges } from "../../model/files/replace-ranges.ts";
+import { SourcePositions } from "../../model/files/source-positions.ts";
+import type { SourceText } from "../../model/files/source-text.ts";
+import type { ProxyEngine, RewriteTargets, RewrittenConfig } from "./proxy-engine.ts";
+import type { NodeAddresses } from "./proxy-lab.ts";
+import { ProxyProblem } from "./proxy-problem.ts";
+
+/** A closed port, for backends that are not lnd. */
+const closedPort = "127.0.0.1:1";
+
+/**
+ * Rewrites a configuration to use the test cluster. Rejects with a ProxyProblem if it has no route
+ * to lnd.
+ */
+export async function rewriteForLab(
+  engine: ProxyEngine,
+  source: SourceText,
+  targets: RewriteTargets,
+): Promise<RewrittenConfig> {
+  const { pools, fronts, changes, hint, finish } = engine.forLab(source, targets);
+  const poolsOfLnd = lndPools(pools);
+  if (poolsOfLnd.some(({ check }) => check.kind === "tcp" && check.port === peerPort)) {
+    const reason = `its checks use lnd's port for other nodes (${peerPort}), which the lab's nodes do not open`;
+    throw new ProxyProblem(`${source.file} cannot be run here: ${reason}; use --lint-only`);
+  }
+  const toNode = nodeMapping(
+    poolsOfLnd.map(({ addresses }) => addresses),
+    targets.nodes,
+  );
+  const replacements = [...changes, ...scaleIdleTimeouts(poolsOfLnd, source, targets)];
+  for (const pool of pools) {
+    for (const [index, { host, replace }] of pool.addresses.entries()) {
+      if (!poolsOfLnd.includes(pool)) {
+        replacements.push(...replace(closedPort, undefined));
+        continue;
+      }
+      const target = leadsToLeaderProxy(pool) ? targets.leaderProxy : toNode(host, index);
+      const port = pool.traffic === "grpc" ? target.grpcPort : target.restPort;
+      replacements.push(...replace(`${target.host}:${port}`, target));
+    }
+  }
+  const ports: { grpc?: number; rest?: number } = {};
+  let restPrefix: string | undefined;
+  for (const listener of fronts) {
+    const port = await targets.freePort();
+    replacements.push(...listener.listen(port));
+    for (const { traffic } of listener.pools.filter((pool) => poolsOfLnd.includes(pool))) {
+      ports[traffic] ??= port;
+      if (traffic === "rest") restPrefix ??= listener.restPrefix;
+    }
+  }
+  if (ports.grpc === undefined && ports.rest === undefined) {
+    throw new ProxyProblem(`${source.file}: ${hint}; name it or its hosts lnd…`);
+  }
+  const text = replaceRanges(source.text, replacements);
+  return {
+    text: finish?.(text) ?? text,
+    ports,
+    ...(restPrefix !== undefined && { restPrefix }),
+  };
+}
+
+/**
+ * Scales down idle timeouts that are too short for the contract, so that they take effect within
+ * seconds.
+ */
+function scaleIdleTimeouts(
+  pools: readonly ProxiedPool[],
+  source: SourceText,
+  { idleScale }: RewriteTargets,
+): readonly Replacement[] {
+  if (idleScale === 1) return [];
+  const positions = new SourcePositions(source);
+  return pools
+    .flatMap(({ idleLimits }) => idleLimits)
+    .flatMap((limit) => {
+      const edit = isTooShort(limit) && limit.edit?.(Math.max(1, Math.round(limit.ms / idleScale)));
+      if (edit === undefined || edit === false) return [];
+      const [from, to] = positions.offsetsOf(edit.position);
+      return [{ from, to, text: edit.text }];
+    });
+}
+
+/**
+ * Maps a configuration's servers to test nodes: by host if the hosts differ, otherwise by position
+ * in the pool. Nodes are reused if there are more servers than nodes.
+ */
+function nodeMapping(
+  pools: readonly (readonly { readonly host: string }[])[],
+  nodes: readonly NodeAddresses[],
+): (host: string, indexInPool: number) => NodeAddresses {
+  const hosts = [...new Set(pools.flat().map(({ host }) => host))];
+  const differ = pools.every((pool) => new Set(pool.map(({ host }) => host)).size === pool.length);
+  return (host, indexInPool) => {
+    const index = differ && hosts.length > 1 ? hosts.indexOf(host) : indexInPool;
+    const node = nodes[index % nodes.length];
+    if (node === undefined) throw new Error("the lab has no nodes");
+    return node;
+  };
+}

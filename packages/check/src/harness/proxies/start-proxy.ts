@@ -1,0 +1,91 @@
+import { mkdirSync } from "node:fs";
+import { join } from "node:path";
+import type { SourceText } from "../../model/files/source-text.ts";
+import { freePort } from "../free-port.ts";
+import { RunningProgram, validate } from "./program.ts";
+import { listens, type ProxyEndpoints, speaksTls } from "./proxy-endpoints.ts";
+import type { ProxyEngine, RewriteTargets, RewrittenConfig } from "./proxy-engine.ts";
+import { type ProxyLab, writeText } from "./proxy-lab.ts";
+import { ProxyProblem } from "./proxy-problem.ts";
+import { rewriteForLab } from "./rewrite-for-lab.ts";
+
+/** A running proxy under test. */
+export interface StartedProxy {
+  readonly endpoints: ProxyEndpoints;
+  stop(): Promise<void>;
+}
+
+/** How long a proxy may take to open its ports. Generous, to allow for a busy machine. */
+const listenTimeoutMs = 20_000;
+/** How long to retry TLS detection while the proxy has no healthy backend. */
+const tlsDetectionTimeoutMs = 10_000;
+const loopback = "127.0.0.1";
+
+/**
+ * Starts a proxy with a copy of the user's configuration, rewritten for the test cluster. Rejects
+ * with a ProxyProblem.
+ */
+export async function startEngine(
+  engine: ProxyEngine,
+  source: SourceText,
+  lab: ProxyLab,
+  { leaderProxy, idleScale }: Pick<RewriteTargets, "leaderProxy" | "idleScale">,
+): Promise<StartedProxy> {
+  const folder = join(lab.folder, engine.program.name);
+  mkdirSync(folder, { recursive: true, mode: 0o700 });
+  const rewritten = await rewriteForLab(engine, source, {
+    nodes: lab.places,
+    leaderProxy,
+    idleScale,
+    certificate: lab.certificate,
+    nodeCertificates: lab.nodeCertificates,
+    folder,
+    freePort: () => freePort(lab.random),
+  });
+  const path = writeText(join(folder, engine.fileName), rewritten.text);
+  const env = engine.env?.(folder) ?? {};
+  const args = engine.validateArgs(path, folder);
+  await validate(engine.program, { args, folder, env }, { file: source.file, clock: lab.clock });
+  const running = new RunningProgram(engine.program, {
+    args: engine.runArgs(path, folder),
+    folder,
+    env,
+  });
+  try {
+    return {
+      endpoints: await waitForEndpoints(rewritten, running, lab),
+      stop: () => running.stop(lab.clock),
+    };
+  } catch (error) {
+    await running.stop(lab.clock);
+    throw error;
+  }
+}
+
+async function waitForEndpoints(
+  { ports, restPrefix }: RewrittenConfig,
+  running: RunningProgram,
+  { clock }: ProxyLab,
+): Promise<ProxyEndpoints> {
+  const open = async (port: number) => {
+    const deadlineMs = clock.now() + listenTimeoutMs;
+    while (!(await listens(loopback, port))) {
+      if (running.hasExited || clock.now() > deadlineMs) {
+        throw new ProxyProblem(`the proxy does not listen: ${running.output.trim().slice(-2000)}`);
+      }
+      await clock.sleep(50);
+    }
+    const isTls = await speaksTls({ host: loopback, port }, clock, tlsDetectionTimeoutMs);
+    return { host: loopback, port, isTls };
+  };
+  const [grpc, rest] = await Promise.all([
+    ports.grpc === undefined ? undefined : open(ports.grpc),
+    ports.rest === undefined ? undefined : open(ports.rest),
+  ]);
+  return {
+    ...(grpc !== undefined && { grpc }),
+    ...(rest !== undefined && {
+      rest: { ...rest, ...(restPrefix !== undefined && { prefix: restPrefix }) },
+    }),
+  };
+}

@@ -1,0 +1,30 @@
+import { machinePath } from "../scripts/real-shell/exec-sandbox.ts";
+import { runCommand } from "../scripts/real-shell/run-command.ts";
+import type { RunSettings } from "./run-settings.ts";
+
+/**
+ * An empty shell command normally takes a few milliseconds. If it takes longer than this, the
+ * machine is too slow for timeouts to be evaluated.
+ */
+const slowMs = 60;
+const samples = 5;
+const limitMs = 5000;
+
+/**
+ * Times a few empty shell commands. Returns a message if the machine is too slow for measured
+ * durations to mean anything, and otherwise undefined.
+ */
+export async function slownessOf({
+  clock,
+}: Pick<RunSettings, "clock">): Promise<string | undefined> {
+  const durations: number[] = [];
+  for (let count = 0; count < samples; count++) {
+    const argv = ["sh", "-c", ":"] as const;
+    const env = { PATH: machinePath };
+    const { durationMs } = await runCommand({ clock, argv, cwd: "/", env, limitMs });
+    durations.push(durationMs);
+  }
+  const median = durations.toSorted((a, b) => a - b)[Math.floor(samples / 2)] ?? 0;
+  if (median < slowMs) return undefined;
+  return `this machine is slow or busy (a shell that does nothing takes ${Math.round(median)} ms), so timeouts are not judged`;
+}

@@ -1,0 +1,61 @@
+import type { Clock, Random } from "@leaderlab/clock";
+import type { CheckContract } from "../../model/check-report.ts";
+import type { Shell } from "../../model/file-kind.ts";
+import type { HeldPorts } from "../lab/held-node.ts";
+
+/** A probe's call of lncli. */
+export interface LncliCall {
+  /** The arguments after `lncli`, rewritten to use the queried node's address and files. */
+  readonly argv: readonly string[];
+  readonly env: Readonly<Record<string, string>>;
+  out(text: string): void;
+  err(text: string): void;
+  /** Aborts when the result is no longer needed. */
+  readonly signal: AbortSignal;
+}
+
+/** lncli as a function that resolves with its exit code. `leaderlab/lncli` exports one. */
+export type RunLncli = (call: LncliCall) => Promise<number>;
+
+/** Options for running probes on this machine. */
+export interface RunSettings {
+  readonly clock: Clock;
+  readonly random: Random;
+  /** The implementation of `lncli`. Without it, a probe that calls lncli cannot run. */
+  readonly lncli?: RunLncli;
+  /** The shells that stand in for `sh`. A probe runs once in each. Default: dash. */
+  readonly shells?: readonly Shell[];
+  /** The environment variables of the probe's container. */
+  readonly env?: ReadonlyMap<string, string>;
+  /**
+   * The lnd ports that the probe uses, which are redirected to the held node. Default: 8080 and
+   * 10009.
+   */
+  readonly ports?: HeldPorts;
+  /**
+   * How long a waiter may run before it counts as still waiting, in milliseconds. One that sleeps
+   * between checks is stopped after a few rounds. Default: 10000.
+   */
+  readonly waiterLimitMs?: number;
+  /**
+   * A multiplier for probe timeouts, for machines that are much busier than production. A probe
+   * that exceeds its real timeout then goes unnoticed. Default: 1.
+   */
+  readonly patience?: number;
+  /** The maximum number of concurrent runs. Default: 4. */
+  readonly concurrency?: number;
+  readonly signal?: AbortSignal;
+}
+
+/** Options for `truthTable`. */
+export interface TruthTableOptions extends RunSettings {
+  readonly contract: CheckContract;
+}
+
+/**
+ * Thrown when a probe cannot run on this machine, for example because a program is missing. The
+ * message says what to do.
+ */
+export class ProbeProblem extends Error {
+  override readonly name = "ProbeProblem";
+}

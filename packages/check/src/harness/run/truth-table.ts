@@ -1,0 +1,184 @@
+import { setMaxListeners } from "node:events";
+import type { HeldState, ProbeRun, StateVerdict, TruthTable } from "../../model/check-report.ts";
+import { expectationsOf } from "../../model/deployment/expectations.ts";
+import type { Probe } from "../../model/deployment/probe.ts";
+import { combineRuns } from "../../model/format.ts";
+import type { HeldLab } from "../lab/held-lab.ts";
+import { getSharedNodePool } from "../lab/node-pool.ts";
+import {
+  describeVariant,
+  type ExecVariant,
+  execVariants,
+  runExec,
+} from "../scripts/real-shell/exec-probe.ts";
+import { ExecSandbox } from "../scripts/real-shell/exec-sandbox.ts";
+import { ConcurrencyLimit } from "./concurrency-limit.ts";
+import { runNetworkProbeInAllStates } from "./network-probe.ts";
+import { ProbeProblem, type RunSettings, type TruthTableOptions } from "./run-settings.ts";
+import { TimeoutRetries } from "./timeout-retries.ts";
+
+/**
+ * States in which a probe mostly waits. These runs use no CPU, so they have their own concurrency
+ * limit.
+ */
+const waitingStates: ReadonlySet<HeldState> = new Set(["hanging", "stopped-leader", "slow"]);
+const maxWaitingRuns = 12;
+const defaultConcurrency = 4;
+/** The listener limit for the signal, since every run subscribes to it. */
+const maxRuns = 1000;
+/** States in which lncli prints no JSON, so its spacing does not matter. */
+const statesWithoutResponse: ReadonlySet<HeldState> = new Set([
+  "nothing-listening",
+  "hanging",
+  "stopped-leader",
+  "tls-changed",
+  "garbage",
+]);
+
+/** The default timeout of a waiter. */
+const defaultWaiterLimitMs = 10_000;
+
+/** Returns the timeout of a run: the probe's own, or the time that a waiter is given. */
+export function limitOf({ role, timings }: Probe, settings: RunSettings): number {
+  if (role === "waiter") return settings.waiterLimitMs ?? defaultWaiterLimitMs;
+  return timings.timeoutMs * (settings.patience ?? 1);
+}
+
+/**
+ * Runs a probe against every state concurrently: an exec probe in real shells on this machine, any
+ * other in memory. Rejects with a ProbeProblem if it cannot run here, and with the signal's reason
+ * when it aborts.
+ *
+ * The load of these runs could make any probe time out, so a timeout counts only if it happens
+ * again when the run is repeated alone.
+ */
+export async function truthTable(
+  probe: Probe,
+  lab: HeldLab,
+  options: TruthTableOptions,
+): Promise<TruthTable> {
+  const { action, role } = probe;
+  if (action.kind !== "exec")
+    return buildNetworkTable(
+      probe,
+      await runNetworkProbeInAllStates(action, getSharedNodePool()),
+      options,
+    );
+  const { lncli } = options;
+  const shells = options.shells?.length ? options.shells : (["dash"] as const);
+  const { command } = action;
+  const variants = execVariants(command, shells, lncli !== undefined);
+  const limitMs = limitOf(probe, options);
+  await using sandbox = await ExecSandbox.open(options);
+  if (options.signal !== undefined) setMaxListeners(maxRuns, options.signal);
+  const work = new ConcurrencyLimit(options.concurrency ?? defaultConcurrency);
+  const waiting = new ConcurrencyLimit(maxWaitingRuns);
+  const slowMs = probe.timings.timeoutMs;
+  const retries = new TimeoutRetries();
+  const rows = expectationsOf(probe.role, options.contract).map(async ({ state, expected }) => {
+    const node = await lab.node(state, { slowMs });
+    const limit = waitingStates.has(state) ? waiting : work;
+    const runs = planRuns(node, variants).map(({ name, ports, variant }) => {
+      const once = async (): Promise<ProbeRun> => ({
+        variant: name,
+        ...(await runExec(
+          sandbox,
+          command,
+          { node, ports, limitMs, variant, isLoop: role === "waiter" },
+          options,
+        )),
+      });
+      return limit.take(async () =>
+        shouldRetryTimeout(probe, state, expected)
+          ? retries.toRetriable(await once(), once)
+          : { run: await once() },
+      );
+    });
+    return { state, expected, runs: await allSettledOrThrow(runs) };
+  });
+  const settled = await allSettledOrThrow(rows);
+  await retries.settle();
+  assertProgramsFound(settled.flatMap(({ runs }) => runs.map(({ run }) => run)));
+  return {
+    probe: probe.name,
+    role: probe.role,
+    rows: settled.map(({ state, expected, runs: retriable }) => {
+      const runs = retriable.map(({ run }) => run);
+      return { state, expected, runs, verdict: combineRuns(runs) };
+    }),
+  };
+}
+
+/** Builds the truth table of a network probe. */
+function buildNetworkTable(
+  { name, role }: Probe,
+  outcomes: Awaited<ReturnType<typeof runNetworkProbeInAllStates>>,
+  { contract }: TruthTableOptions,
+): TruthTable {
+  const rows = expectationsOf(role, contract).map(({ state, expected }) => {
+    const { isSuccess = false, detail = "" } = outcomes.get(state) ?? {};
+    const outcome = isSuccess ? ("success" as const) : ("failure" as const);
+    const output = detail.slice(0, 1000);
+    const runs = [{ variant: "", outcome, exitCode: null, durationMs: 0, output }];
+    return { state, expected, runs, verdict: combineRuns(runs) };
+  });
+  return { probe: name, role, rows };
+}
+
+/** A shell's exit code when it does not find the program. */
+const commandNotFound = 127;
+
+/**
+ * Throws if every run failed because a program is missing, since the table then says nothing about
+ * the probe.
+ */
+function assertProgramsFound(runs: readonly ProbeRun[]): void {
+  const [first] = runs;
+  if (first === undefined || runs.some(({ exitCode }) => exitCode !== commandNotFound)) return;
+  throw new ProbeProblem(
+    `the probe exits with 127 in every state, because a program is missing here: ${first.output}`,
+  );
+}
+
+/**
+ * Returns whether a timeout could be caused by concurrent runs alone. A waiter is supposed to time
+ * out unless it should have continued.
+ */
+function shouldRetryTimeout(
+  { role }: Probe,
+  state: HeldState,
+  expected: StateVerdict["expected"],
+): boolean {
+  return !waitingStates.has(state) && (role !== "waiter" || expected === "yes");
+}
+
+/** Waits for all promises to settle before it rejects, so that no work continues after the error is reported. */
+async function allSettledOrThrow<T>(promises: readonly Promise<T>[]): Promise<readonly T[]> {
+  const settled = await Promise.allSettled(promises);
+  return settled.map((item) => {
+    if (item.status === "rejected") throw item.reason;
+    return item.value;
+  });
+}
+
+/**
+ * Lists the runs for a node: each command variant, and the first one also against each variant of
+ * the node's state.
+ */
+function planRuns(node: Awaited<ReturnType<HeldLab["node"]>>, variants: readonly ExecVariant[]) {
+  const [first, ...others] = variants;
+  if (first === undefined) return [];
+  const stateVariants = node.guises.length === 0 ? [{ name: "", ports: node.ports }] : node.guises;
+  const named = (variant: ExecVariant, stateVariant: string) =>
+    [describeVariant(variant), stateVariant].filter((part) => part !== "").join(", ");
+  return [
+    ...stateVariants.map(({ name, ports }) => ({
+      name: named(first, name),
+      ports,
+      variant: first,
+    })),
+    ...others
+      .filter(({ spaces }) => spaces === 2 || !statesWithoutResponse.has(node.state))
+      .map((variant) => ({ name: describeVariant(variant), ports: node.ports, variant })),
+  ];
+}

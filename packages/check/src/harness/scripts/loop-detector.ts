@@ -1,0 +1,154 @@
+/** A loop that sleeps is considered endless after this many identical iterations. */
+const sleepingRounds = 3;
+/**
+ * The number of identical iterations for a loop that does not sleep. It is higher, because a script
+ * may call a program several times in a row.
+ */
+const busyRounds = 12;
+/**
+ * After this many iterations in which counters grow steadily, the loop is extrapolated to its next
+ * limit.
+ */
+const countingRounds = 5;
+/**
+ * If no limit lies ahead, each skip is ten times as long as the last. After this many skips, the
+ * loop is considered endless.
+ */
+const maxSkips = 4;
+/** A loop that has slept this often without a recognisable pattern is considered endless too. */
+const maxSleeps = 1000;
+
+/** The variables of a shell. */
+type Variables = ReadonlyMap<string, string>;
+
+/** What is known about a command that a script reaches repeatedly. */
+interface CallSite {
+  readonly variables: Variables;
+  /** How each numeric variable changed since the last visit. */
+  readonly steps: ReadonlyMap<string, number>;
+  /** Number of consecutive visits with the same `steps`. */
+  readonly count: number;
+  readonly skips: number;
+  readonly visits: number;
+  /** Number of visits with each set of variable values. */
+  readonly seen: Map<string, number>;
+}
+
+/**
+ * What a loop is predicted to do: the outcome is not known yet (`undecided`), the loop never ends,
+ * or it can be fast-forwarded.
+ */
+export type LoopPrediction =
+  | "undecided"
+  /** Nothing will ever change. */
+  | "endless"
+  /** The next `rounds` iterations will each change the counters by `steps`, and can be skipped. */
+  | { readonly rounds: number; readonly steps: ReadonlyMap<string, number> };
+
+/**
+ * Detects loops by comparing a script's variables each time it reaches the same command. A held
+ * node never changes, so if the variables are equal or only count up, the next iterations are
+ * predictable.
+ */
+export class LoopDetector {
+  readonly #sites = new Map<unknown, CallSite>();
+  /** The numbers in the script, at which a counting loop may behave differently. */
+  readonly #limits: readonly number[];
+  /** The variables of `for NAME in …` loops, each with whether its list was shortened. */
+  readonly #lists: readonly (readonly [name: string, isCounted: boolean])[];
+  /** Whether the script has read the clock since it last slept. */
+  #hasReadClock = false;
+
+  constructor(text: string) {
+    this.#limits = [0, ...(text.match(/\b\d{1,6}\b/g) ?? []).map(Number)];
+    // These are the lists that adapt-script.ts shortens.
+    const counted = /(?:^|\s)(?:(?:\$\(|`)\s*seq |\{)/;
+    const loops = [...text.matchAll(/\bfor\s+(\w+)\s+in\s([^;\n]*)/g)];
+    this.#lists = loops.map(([, name = "", list = ""]) => [name, counted.test(list)]);
+  }
+
+  readClock(): void {
+    this.#hasReadClock = true;
+  }
+
+  /** Records a visit to the command identified by `key`, and predicts what follows. */
+  predict(key: unknown, variables: Variables, isSleep: boolean): LoopPrediction {
+    const before = this.#sites.get(key);
+    const steps = stepsBetween(before?.variables ?? variables, variables);
+    const count = before !== undefined && isEqual(before.steps, steps) ? before.count + 1 : 1;
+    const { skips = 0, visits = 0, seen = new Map<string, number>() } = before ?? {};
+    const site = { variables, steps, count, skips, visits: visits + 1, seen };
+    this.#sites.set(key, site);
+    const readsClock = this.#hasReadClock;
+    if (isSleep) this.#hasReadClock = false;
+    // Variables may also cycle, for example through the frames of a spinner or a list of nodes.
+    const state = JSON.stringify([...variables]);
+    const times = (seen.get(state) ?? 0) + 1;
+    seen.set(state, times);
+    if (!readsClock && times >= (isSleep ? sleepingRounds : busyRounds)) return "endless";
+    if (!isSleep) return "undecided";
+    if (visits > maxSleeps) return "endless";
+    // A `for` loop sets its own variable, so it cannot be fast-forwarded.
+    const moved = this.#lists.filter(
+      ([name]) => variables.get(name) !== before?.variables.get(name),
+    );
+    if (moved.length > 0) {
+      const [name] = moved.find(([, isCounted]) => isCounted) ?? [];
+      return name === undefined || before === undefined
+        ? "undecided"
+        : omittedRounds(name, before, steps);
+    }
+    if (count < countingRounds) return "undecided";
+    const rounds = this.#roundsLeft(steps, variables);
+    if (rounds !== undefined) return rounds > 0 ? { rounds, steps } : "undecided";
+    if (skips >= maxSkips) return "endless";
+    this.#sites.set(key, { ...site, count: 0, skips: skips + 1 });
+    return { rounds: 10 ** (skips + 1), steps };
+  }
+
+  /**
+   * Returns how many iterations can safely be skipped before a counter reaches a limit, or
+   * undefined if none is ahead.
+   */
+  #roundsLeft(steps: ReadonlyMap<string, number>, variables: Variables): number | undefined {
+    const limits = [...this.#limits, ...[...variables.values()].map(Number)];
+    const ahead = [...steps].flatMap(([name, step]) =>
+      limits
+        .map((limit) => (limit - Number(variables.get(name))) / step)
+        .filter((rounds) => rounds > 0),
+    );
+    return ahead.length === 0 ? undefined : Math.floor(Math.min(...ahead)) - 2;
+  }
+}
+
+/**
+ * Accounts for the iterations omitted from a shortened list, if the loop variable has just jumped
+ * over them.
+ */
+function omittedRounds(
+  name: string,
+  before: CallSite,
+  now: ReadonlyMap<string, number>,
+): LoopPrediction {
+  const rounds = Number(now.get(name)) / Number(before.steps.get(name)) - 1;
+  if (before.count < countingRounds || !(rounds > 0)) return "undecided";
+  const steps = [...now].filter(([other, step]) => before.steps.get(other) === step);
+  return { rounds, steps: new Map(steps) };
+}
+
+/**
+ * Returns how each numeric variable changed. Other values, such as dates, rarely affect control
+ * flow.
+ */
+function stepsBetween(before: Variables, now: Variables): ReadonlyMap<string, number> {
+  return new Map(
+    [...now].flatMap(([name, value]) => {
+      const last = before.get(name) || "?";
+      const step = Number(value) - Number(last);
+      return last === value || Number.isNaN(step) ? [] : [[name, step] as const];
+    }),
+  );
+}
+
+const isEqual = (before: ReadonlyMap<string, number>, now: ReadonlyMap<string, number>) =>
+  before.size === now.size && [...now].every(([name, step]) => before.get(name) === step);

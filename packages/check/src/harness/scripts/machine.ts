@@ -1,0 +1,93 @@
+import type { SimpleCommand } from "../../model/scripts/syntax.ts";
+import type { ProgramResult, SimulatedNode } from "../lab/simulated-node.ts";
+import { VirtualTime } from "./virtual-time.ts";
+
+/**
+ * The node that a script runs against. `connects` may be asynchronous, because the shell runs in a
+ * worker thread.
+ */
+export interface ScriptTarget extends Omit<SimulatedNode, "connects"> {
+  connects(port: number): boolean | Promise<boolean>;
+}
+
+/** What a script does with a command's result. */
+export interface CommandUse {
+  /** Whether its exit code is tested, or becomes the script's. */
+  readonly isTested: boolean;
+  /** Whether its output goes to another command, a variable or an argument. */
+  readonly isRead: boolean;
+}
+
+/** A program that a script called. */
+export interface ProgramRun {
+  readonly name: string;
+  readonly args: readonly string[];
+  /** The virtual time since the script started. */
+  readonly atMs: number;
+  readonly exitCode: number;
+  /** The command that made the call. Undefined if it is in a nested script. */
+  readonly command: SimpleCommand | undefined;
+}
+
+/** Options for a `Machine`. */
+export interface MachineOptions {
+  readonly node: ScriptTarget;
+  /** Number of spaces after a colon in lncli's output. */
+  readonly spaces: 1 | 2;
+  /** Whether unknown programs succeed. */
+  readonly unknownSucceeds: boolean;
+  /** Whether the script mentions lnd, so that a bare port is taken to be lnd's. */
+  readonly isAboutLnd: boolean;
+}
+
+/**
+ * The state of one script run: its node, its clock, and the unknown programs that it has called.
+ */
+export class Machine {
+  readonly node: ScriptTarget;
+  readonly spaces: 1 | 2;
+  readonly isAboutLnd: boolean;
+  /** The clock. It is swapped while a background job runs. */
+  time = new VirtualTime();
+  /** When the last background job finishes, on the script's clock. Infinity if one never does. */
+  jobsEndMs = 0;
+  /** Whether the script has queried lnd. */
+  queriedLnd = false;
+  /** Whether the script has used lncli's output. */
+  usedLncliOutput = false;
+  /**
+   * Unknown programs and servers whose exit code was tested, each with the command that called it.
+   */
+  readonly unknown = new Map<string, SimpleCommand | undefined>();
+  /** Unknown programs and servers whose output was used. */
+  readonly unknownOutputs = new Map<string, SimpleCommand | undefined>();
+  /** The placeholders that were returned as the output of unknown programs. */
+  readonly guessed = new Set<string>();
+  /** The command that is currently running. */
+  command: SimpleCommand | undefined;
+  /** What the script does with that command's result. */
+  use: CommandUse = { isTested: true, isRead: false };
+  /** A multiplier for the next sleep, to account for skipped loop iterations. */
+  sleepMultiplier = 1;
+  /** Whether the last program read the clock. */
+  hasReadClock = false;
+  readonly #unknownSucceeds: boolean;
+
+  constructor(options: MachineOptions) {
+    this.node = options.node;
+    this.spaces = options.spaces;
+    this.isAboutLnd = options.isAboutLnd;
+    this.#unknownSucceeds = options.unknownSucceeds;
+  }
+
+  /** Records a call of an unknown program, and makes up its result. */
+  guess({ name, stdin }: { readonly name: string; readonly stdin: string }): ProgramResult {
+    const { isTested, isRead } = this.use;
+    if (isTested) this.unknown.set(name, this.command);
+    if (isRead) this.unknownOutputs.set(name, this.command);
+    const isFailure = isTested && !this.#unknownSucceeds;
+    const stdout = isRead && !isFailure ? stdin || `${name}\n` : "";
+    if (stdin === "") this.guessed.add(stdout);
+    return { exitCode: Number(isFailure), stdout, stderr: "" };
+  }
+}

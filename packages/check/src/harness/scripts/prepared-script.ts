@@ -1,0 +1,30 @@
+import type { SimpleCommand } from "../../model/scripts/syntax.ts";
+import type { ScriptNode, StatementNode } from "./just-bash.ts";
+import type { CommandUse, ScriptTarget } from "./machine.ts";
+
+/** Options for one run of a script. */
+export interface ScriptRunOptions {
+  readonly node: ScriptTarget;
+  /** Number of spaces after a colon in lncli's output. Default: 2. */
+  readonly spaces?: 1 | 2;
+  /** Whether unknown programs succeed. Default: true. */
+  readonly unknownSucceeds?: boolean;
+}
+
+/** A command of a script, and what the script does with its result. */
+export interface StartedCommand {
+  readonly command: SimpleCommand;
+  readonly use: CommandUse;
+}
+
+/** What a shell needs to run a script. */
+export interface PreparedScript {
+  readonly text: string;
+  readonly env: ReadonlyMap<string, string>;
+  /** Whether it compares anything with a variable that it expects from its environment. */
+  readonly comparesUnknown: boolean;
+  /** Its top-level functions, which background jobs can call too. */
+  readonly functions: readonly StatementNode[];
+  readonly jobs: readonly StatementNode[];
+  readonly script: ScriptNode;
+}

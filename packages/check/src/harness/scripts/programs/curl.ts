@@ -1,0 +1,79 @@
+import { ProgramFlags } from "./parse-flags.ts";
+import { type ProgramCall, programResult, type ShellProgram } from "./program.ts";
+import { parseHeaders, parseUrl, sendWebRequest, type WebOutcome } from "./web-request.ts";
+
+const flagsWithValue = `o X H d m w u b c A e x T E F K r y Y z C D Q t P U output request header data max-time connect-timeout
+  write-out user cacert cert key retry retry-delay retry-max-time proxy noproxy resolve url capath data-raw data-binary
+  user-agent interface dump-header cookie connect-to tls-max`;
+
+/** curl's exit code and message for each failure. */
+const failures = {
+  refused: [7, "Failed to connect: Couldn't connect to server"],
+  timeout: [28, "Operation timed out"],
+  garbage: [35, "TLS connect error"],
+  distrusted: [60, "SSL certificate problem: self-signed certificate"],
+} as const;
+const maxRetries = 100;
+
+/** Simulates curl for requests to lnd's REST port. */
+export const curl: ShellProgram = async (call) => {
+  const flags = new ProgramFlags(call.args, flagsWithValue);
+  const url = parseUrl(flags.value("url") ?? flags.rest[0]);
+  if (url === undefined) return programResult(flags.has("V", "version", "h", "help") ? 0 : 3);
+  const sendsAsQuery = flags.has("G", "get");
+  const data = flags.values("d", "data", "data-raw", "data-binary");
+  const request = {
+    url,
+    method: flags.value("X", "request") ?? inferMethod(flags, data.length > 0 && !sendsAsQuery),
+    headers: parseHeaders(flags.values("H", "header")),
+    body: data.join("&"),
+    trust: flags.has("k", "insecure") ? "any" : { file: flags.value("cacert") },
+    limitMs: flags.ms("m", "max-time"),
+  } as const;
+  let outcome = await sendWebRequest(call, request);
+  const retries = Math.min(Number(flags.value("retry") ?? 0), maxRetries);
+  for (let retry = 0; retry < retries && isTransient(outcome, flags); retry++) {
+    call.machine.time.pass(flags.ms("retry-delay") ?? Math.min(1000 * 2 ** retry, 600_000));
+    outcome = await sendWebRequest(call, request);
+  }
+  return outcome === "not-lnd" ? call.machine.guess(call) : writeResult(call, flags, outcome);
+};
+
+function inferMethod(flags: ProgramFlags, sendsData: boolean): string {
+  return flags.has("I", "head") ? "HEAD" : sendsData ? "POST" : "GET";
+}
+
+/** Returns whether `--retry` applies to this outcome. */
+function isTransient(outcome: WebOutcome, flags: ProgramFlags): boolean {
+  if (typeof outcome === "object") return [408, 429, 500, 502, 503, 504].includes(outcome.status);
+  if (outcome === "timeout") return true;
+  return outcome === "refused" && flags.has("retry-connrefused", "retry-all-errors");
+}
+
+async function writeResult(
+  call: ProgramCall,
+  flags: ProgramFlags,
+  outcome: Exclude<WebOutcome, "not-lnd">,
+) {
+  const reply = typeof outcome === "string" ? undefined : outcome;
+  const isRefused = (reply?.status ?? 0) >= 400 && flags.has("f", "fail", "fail-with-body");
+  const [exitCode, reason] =
+    typeof outcome === "string"
+      ? failures[outcome]
+      : isRefused
+        ? [22, `The requested URL returned error: ${outcome.status}`]
+        : [0, ""];
+  const isShown = reply !== undefined && (!isRefused || flags.has("fail-with-body"));
+  const head = flags.has("i", "include", "I", "head") ? `HTTP/1.1 ${reply?.status}\r\n\r\n` : "";
+  const body = isShown ? head + reply.body : "";
+  const output = flags.value("o", "output") ?? "-";
+  if (output !== "-") await call.writeFile(output, body);
+  const code = String(reply?.status ?? 0).padStart(3, "0");
+  const writeOut = (flags.value("w", "write-out") ?? "")
+    .replace(/%\{(http_code|response_code)\}/g, code)
+    .replace(/%\{\w+\}/g, "")
+    .replaceAll("\\n", "\n");
+  const isQuiet = exitCode === 0 || (flags.has("s", "silent") && !flags.has("S", "show-error"));
+  const error = isQuiet ? "" : `curl: (${exitCode}) ${reason}\n`;
+  return programResult(exitCode, (output === "-" ? body : "") + writeOut, error);
+}

@@ -1,0 +1,45 @@
+import { identifyLndPort } from "../lnd-addresses.ts";
+import { type ProgramCall, programResult, type ShellProgram } from "./program.ts";
+
+/**
+ * Returns whether a call targets lnd's gRPC port. One without an address does if the script
+ * mentions lnd.
+ */
+function targetsLnd({ args, machine }: ProgramCall): boolean {
+  const address = args.map((arg) => /^(?:--?addr=)?([^/]*):(\d+)$/.exec(arg)).find(Boolean);
+  if (!address) return machine.isAboutLnd;
+  return identifyLndPort(address[1] ?? "", Number(address[2]), machine.isAboutLnd) !== undefined;
+}
+
+/** Simulates grpc_health_probe, which always fails because lnd has no health service. */
+export const grpcHealthProbe: ShellProgram = async (call) => {
+  const { machine } = call;
+  if (!targetsLnd(call)) return machine.guess(call);
+  machine.queriedLnd = true;
+  const isOpen = await machine.node.connects(machine.node.ports.rpc);
+  return isOpen
+    ? programResult(3, "", "error: this server does not implement the grpc health protocol\n")
+    : programResult(2, "", "connection refused\n");
+};
+
+const dialFailure = programResult(1, "", "Failed to dial target host\n");
+
+/** Simulates grpcurl for the State service, which needs no macaroon. */
+export const grpcurl: ShellProgram = async (call) => {
+  const { machine, args } = call;
+  if (!targetsLnd(call)) return machine.guess(call);
+  machine.queriedLnd = true;
+  const method = args.at(-1) ?? "";
+  if (!/^lnrpc\.State[/.]GetState$/.test(method)) {
+    return /health/i.test(method)
+      ? programResult(76, "", "ERROR:\n  Code: Unimplemented\n")
+      : machine.guess(call);
+  }
+  // lnd's gRPC port requires TLS, with a self-signed certificate.
+  const trustsCertificate = args.some((arg) => /^--?(?:insecure|cacert)\b/.test(arg));
+  if (!trustsCertificate || args.some((arg) => /^--?plaintext$/.test(arg))) return dialFailure;
+  const request = { isTls: true, method: "GET", path: "/v1/state", headers: [], body: "" };
+  const reply = await machine.node.rest(request);
+  if (typeof reply === "string") return dialFailure;
+  return programResult(0, `${JSON.stringify(JSON.parse(reply.body), undefined, 2)}\n`);
+};

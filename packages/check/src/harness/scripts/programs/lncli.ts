@@ -1,0 +1,68 @@
+import { lndPorts } from "../lnd-addresses.ts";
+import type { ScriptTarget } from "../machine.ts";
+import { ProgramFlags } from "./parse-flags.ts";
+import { programResult, type ShellProgram } from "./program.ts";
+
+/** lncli's global flags that take a value. */
+const flagsWithValue = new Set(
+  "rpcserver lnddir tlscertpath network n macaroonpath macaroonip macaroontimeout profile socksproxy chain c macfromjar".split(
+    " ",
+  ),
+);
+
+/**
+ * Splits lncli's arguments into global flags and the subcommand. Go's flags accept one dash or two.
+ */
+export function parseLncli(args: readonly (string | undefined)[]): {
+  readonly globals: readonly (string | undefined)[];
+  readonly verb: string | undefined;
+} {
+  const globals: (string | undefined)[] = [];
+  const remaining = [...args];
+  while (remaining.length > 0) {
+    const arg = remaining.shift();
+    if (arg === undefined || !arg.startsWith("-")) return { globals, verb: arg };
+    globals.push(arg);
+    const name = arg.replace(/^--?/, "");
+    if (flagsWithValue.has(name) && remaining.length > 0) globals.push(remaining.shift());
+  }
+  return { globals, verb: undefined };
+}
+
+/** Commands whose output does not depend on the node's channels, invoices or coins. */
+const dataIndependentCommands =
+  /^(?:state|getinfo|version|help|unlock|create|changepassword|stop)$/;
+
+/**
+ * Rewrites `--rpcserver` to the node's port, unless the deployment configures a port. Without that
+ * configuration, the script's port is assumed to be correct.
+ */
+const withNodePort =
+  ({ ports }: ScriptTarget) =>
+  (arg: string) =>
+    ports.rpc === lndPorts.rpc
+      ? arg.replace(/^((?:--?rpcserver=)?[\w.-]+):\d+$/, `$1:${ports.rpc}`)
+      : arg;
+
+/** Simulates lndinit. `wait-ready` waits until lnd serves, and its other commands just succeed. */
+export const lndinit: ShellProgram = async ({ args, env, stdin, machine }) => {
+  if (!args.includes("wait-ready")) return programResult(0);
+  machine.queriedLnd = true;
+  const { stdout } = await machine.node.lncli(["state"], { env, stdin, spaces: 2 });
+  if (stdout.includes("SERVER_ACTIVE")) return programResult(0);
+  machine.time.pass(new ProgramFlags(args, "timeout").ms("timeout") ?? Number.POSITIVE_INFINITY);
+  return programResult(1);
+};
+
+/** Simulates lncli by calling the node. */
+export const lncli: ShellProgram = async ({ args, env, stdin, machine }) => {
+  const { node, spaces, time, use } = machine;
+  machine.queriedLnd = true;
+  const result = await node.lncli(args.map(withNodePort(node)), { env, stdin, spaces });
+  time.pass(result.tookMs ?? 0);
+  const { verb = "help" } = parseLncli(args);
+  if (use.isRead) machine.usedLncliOutput = true;
+  if (use.isRead && result.exitCode === 0 && !dataIndependentCommands.test(verb))
+    machine.unknownOutputs.set(`lncli ${verb}`, machine.command);
+  return result;
+};

@@ -1,0 +1,42 @@
+import { literalText } from "../../../model/scripts/syntax.ts";
+import type { ProgramResult } from "../../lab/simulated-node.ts";
+import type { Machine } from "../machine.ts";
+
+/** A call of a simulated program. */
+export interface ProgramCall {
+  /** The program's name, without its directory. */
+  readonly name: string;
+  readonly args: readonly string[];
+  readonly stdin: string;
+  readonly env: ReadonlyMap<string, string>;
+  readonly machine: Machine;
+  /** Reads a file as one character per byte. Resolves with undefined if it does not exist. */
+  readFile(path: string): Promise<string | undefined>;
+  writeFile(path: string, text: string): Promise<void>;
+  /**
+   * Runs another program, as `sudo` and `docker exec` do. It exits with 124 if it reaches
+   * `limitMs`.
+   */
+  run(argv: readonly string[], limitMs?: number): Promise<ProgramResult>;
+  /** Runs the shell's built-in program of the same name. Undefined if there is none. */
+  original?(args: readonly string[]): Promise<ProgramResult>;
+}
+
+/** A simulated program. */
+export type ShellProgram = (call: ProgramCall) => ProgramResult | Promise<ProgramResult>;
+
+/** Creates a program's result. */
+export function programResult(exitCode: number, stdout = "", stderr = ""): ProgramResult {
+  return { exitCode, stdout, stderr };
+}
+
+/**
+ * Handles any other program: runs it if the script itself wrote the file, and otherwise guesses its
+ * result.
+ */
+export const unknownProgram: ShellProgram = async (call) => {
+  const { name, args, machine } = call;
+  const path = literalText(machine.command?.words[0]) ?? "";
+  const isWritten = path.endsWith(`/${name}`) && (await call.readFile(path)) !== undefined;
+  return isWritten ? call.run(["sh", path, ...args]) : machine.guess(call);
+};

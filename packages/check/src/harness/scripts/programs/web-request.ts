@@ -1,0 +1,90 @@
+import type { HttpReply } from "../../lab/simulated-node.ts";
+import { isLndUrl } from "../lnd-addresses.ts";
+import type { ProgramCall } from "./program.ts";
+
+/** A request that curl or wget makes. */
+export interface WebRequest {
+  readonly url: URL;
+  readonly method: string;
+  readonly headers: readonly (readonly [name: string, value: string])[];
+  readonly body: string;
+  /**
+   * How the certificate is verified: not at all (`any`), against a CA file, or against the system's
+   * CAs if `file` is undefined.
+   */
+  readonly trust: "any" | { readonly file: string | undefined };
+  readonly limitMs: number | undefined;
+}
+
+/** Why there is no response. */
+export type WebFailure = "refused" | "timeout" | "garbage" | "distrusted";
+
+/** The outcome of a request: a response, a failure, or `not-lnd` if the server is not lnd. */
+export type WebOutcome = Exclude<HttpReply, string> | WebFailure | "not-lnd";
+
+/**
+ * Parses an argument as a URL, with `http://` as the default scheme. Returns undefined if it is not
+ * one.
+ */
+export function parseUrl(text: string | undefined): URL | undefined {
+  if (text === undefined || text === "") return undefined;
+  const whole = /^[a-z]+:\/\//i.test(text) ? text : `http://${text}`;
+  return URL.canParse(whole) ? new URL(whole) : undefined;
+}
+
+/** Finds the URL among the arguments of curl or wget. */
+export function findUrl(args: readonly (string | undefined)[]): URL | undefined {
+  return args
+    .map((arg) => (/^https?:\/\//i.test(arg ?? "") ? parseUrl(arg) : undefined))
+    .find(Boolean);
+}
+
+/** Parses headers in the `Name: value` form of a command line. */
+export function parseHeaders(lines: readonly string[]): WebRequest["headers"] {
+  return lines.flatMap((line) => {
+    const [, name, value = ""] = /^([^:]+):\s*(.*)$/.exec(line) ?? [];
+    return name === undefined ? [] : [[name, value] as const];
+  });
+}
+
+/** Sends a request to lnd's REST port. */
+export async function sendWebRequest(call: ProgramCall, request: WebRequest): Promise<WebOutcome> {
+  const { machine } = call;
+  const { url, method, headers, body, trust, limitMs } = request;
+  if (!isLndUrl(url, machine.isAboutLnd)) return "not-lnd";
+  const { node, time } = machine;
+  const isTls = url.protocol === "https:";
+  machine.queriedLnd = true;
+  const reply = await node.rest({
+    isTls,
+    method,
+    headers,
+    body,
+    port: (await node.connects(Number(url.port))) ? Number(url.port) : node.ports.rest,
+    path: `${url.pathname}${url.search}`,
+  });
+  const tookMs =
+    reply === "silent"
+      ? Number.POSITIVE_INFINITY
+      : typeof reply === "string"
+        ? 0
+        : (reply.tookMs ?? 0);
+  time.pass(Math.min(tookMs, limitMs ?? tookMs));
+  if (reply === "silent" || tookMs > (limitMs ?? tookMs)) return "timeout";
+  if (typeof reply === "string") return reply;
+  return isTls && !(await isTrusted(call, trust)) ? "distrusted" : reply;
+}
+
+/** lnd's certificate is self-signed, so a client only trusts it if it was given that file. */
+async function isTrusted(call: ProgramCall, trust: WebRequest["trust"]): Promise<boolean> {
+  if (trust === "any") return true;
+  const { node } = call.machine;
+  const file = trust.file ?? call.env.get("SSL_CERT_FILE") ?? call.env.get("CURL_CA_BUNDLE");
+  const given = file === undefined ? undefined : await call.readFile(file);
+  const [, certificate] = [...node.files].find(([path]) => path.endsWith("/tls.cert")) ?? [];
+  return (
+    node.state !== "tls-changed" &&
+    given !== undefined &&
+    given === new TextDecoder().decode(certificate)
+  );
+}

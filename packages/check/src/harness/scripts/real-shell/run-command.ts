@@ -1,0 +1,111 @@
+import { type ChildProcess, spawn } from "node:child_process";
+import type { Clock } from "@leaderlab/clock";
+import type { ProbeRun } from "../../../model/check-report.ts";
+
+/** A command with its environment and limits. */
+export interface BoundedCommand {
+  readonly clock: Clock;
+  readonly argv: readonly [string, ...string[]];
+  readonly cwd: string;
+  /** The complete environment. Nothing is inherited. */
+  readonly env: Readonly<Record<string, string>>;
+  readonly limitMs: number;
+  readonly signal?: AbortSignal;
+}
+
+/** The maximum number of output characters that are kept for a report. */
+const maxOutput = 1000;
+/**
+ * Output beyond this is not read, so the command blocks until its timeout, as it would under a
+ * container runtime.
+ */
+const maxRead = 16 * 1024 * 1024;
+/** How long to wait for remaining output, since another process may still hold the pipe open. */
+const drainTimeoutMs = 200;
+
+/**
+ * Runs a command in its own process group, and kills the whole group when it exits, times out or is
+ * aborted.
+ */
+export function runCommand(command: BoundedCommand): Promise<Omit<ProbeRun, "variant">> {
+  const { clock, argv, cwd, env, limitMs, signal } = command;
+  const [program, ...args] = argv;
+  const startMs = clock.now();
+  return new Promise((resolve, reject) => {
+    const child = spawn(program, args, {
+      cwd,
+      env,
+      detached: true,
+      stdio: ["ignore", "pipe", "pipe"],
+    });
+    const output = collectOutput(child);
+    let hasTimedOut = false;
+    const abort = () => killGroup(child);
+    const timer = clock.setTimer(limitMs, () => {
+      hasTimedOut = true;
+      killGroup(child);
+    });
+    signal?.addEventListener("abort", abort, { once: true });
+    if (signal?.aborted) abort();
+    const end = (exitCode: number | null, text: string) => {
+      timer.cancel();
+      signal?.removeEventListener("abort", abort);
+      if (signal?.aborted) return reject(signal.reason as Error);
+      const durationMs = clock.now() - startMs;
+      const outcome = hasTimedOut ? "timeout" : exitCode === 0 ? "success" : "failure";
+      resolve({ outcome, exitCode: hasTimedOut ? null : exitCode, durationMs, output: text });
+    };
+    child.once("error", (error: NodeJS.ErrnoException) => {
+      if (child.pid !== undefined) return;
+      const reason = error.code === "ENOENT" ? "not found" : error.message;
+      end(null, `${program}: ${reason}`);
+    });
+    child.once("exit", (code) => {
+      timer.cancel();
+      killGroup(child);
+      const drainTimer = clock.setTimer(drainTimeoutMs, () => {
+        child.stdout?.destroy();
+        child.stderr?.destroy();
+      });
+      child.once("close", () => {
+        drainTimer.cancel();
+        end(code, output());
+      });
+    });
+  });
+}
+
+/** Kills whatever remains of a command's process group. */
+function killGroup({ pid }: ChildProcess): void {
+  if (pid === undefined) return;
+  try {
+    process.kill(-pid, "SIGKILL");
+  } catch {
+    // The group has already exited.
+  }
+}
+
+/**
+ * Reads both streams, and returns a function that gives the start of the output as printable text.
+ */
+function collectOutput({ stdout, stderr }: ChildProcess): () => string {
+  const chunks: Buffer[] = [];
+  let kept = 0;
+  let read = 0;
+  for (const stream of [stdout, stderr]) {
+    stream?.on("data", (bytes: Buffer) => {
+      read += bytes.length;
+      if (read > maxRead) stream.pause();
+      if (kept >= maxOutput * 4) return;
+      chunks.push(bytes);
+      kept += bytes.length;
+    });
+    stream?.on("error", () => {});
+  }
+  return () => printable(Buffer.concat(chunks).toString("utf8").trim().slice(0, maxOutput));
+}
+
+/** Replaces control characters and invalid code points with U+FFFD. */
+function printable(text: string): string {
+  return text.replace(/(?![\t\n])[\p{Cc}\p{Cs}\ufffe\uffff]/gu, "\ufffd");
+}

@@ -1,0 +1,122 @@
+import type { HeldState } from "../../model/check-report.ts";
+import type {
+  HttpReply,
+  HttpRequest,
+  LncliCallOptions,
+  NodePool,
+  ProgramResult,
+  SimulatedNode,
+} from "../lab/simulated-node.ts";
+
+/** A call that a script makes to a node. */
+type NodeRequest =
+  | { readonly of: "lncli"; readonly argv: readonly string[]; readonly options: LncliCallOptions }
+  | { readonly of: "rest"; readonly http: HttpRequest }
+  | { readonly of: "port"; readonly port: number };
+
+type NodeResponse = ProgramResult | HttpReply | boolean;
+
+/** A call together with its response. */
+export interface Exchange {
+  readonly request: NodeRequest;
+  readonly response: NodeResponse;
+}
+
+const maxCachedResponses = 2000;
+const caches = new WeakMap<NodePool, Map<string, NodeResponse>>();
+
+/**
+ * Wraps a node, and records the calls made to it. A held node always responds the same way, so
+ * responses are cached until a call modifies the node.
+ */
+export class RecordingNode implements SimulatedNode {
+  readonly #exchanges = new Map<string, Exchange>();
+  /** Whether a script has modified the node, for example by unlocking or stopping it. */
+  isModified = false;
+  readonly #node: SimulatedNode;
+  readonly #responses: Map<string, NodeResponse>;
+  readonly #spaces: 1 | 2;
+
+  private constructor(node: SimulatedNode, responses: Map<string, NodeResponse>, spaces: 1 | 2) {
+    this.#node = node;
+    this.#responses = responses;
+    this.#spaces = spaces;
+  }
+
+  static async in(state: HeldState, nodes: NodePool, spaces: 1 | 2): Promise<RecordingNode> {
+    const responses = caches.get(nodes) ?? new Map<string, NodeResponse>();
+    caches.set(nodes, responses);
+    if (responses.size > maxCachedResponses) responses.clear();
+    return new RecordingNode(await nodes.node(state), responses, spaces);
+  }
+
+  /** The distinct calls made so far. */
+  get exchanges(): readonly Exchange[] {
+    return [...this.#exchanges.values()];
+  }
+
+  get state() {
+    return this.#node.state;
+  }
+
+  get ports() {
+    return this.#node.ports;
+  }
+
+  get files() {
+    return this.#node.files;
+  }
+
+  connects(port: number): boolean {
+    const response = this.#node.connects(port);
+    this.#exchanges.set(`port ${port}`, { request: { of: "port", port }, response });
+    return response;
+  }
+
+  async rest(request: HttpRequest): Promise<HttpReply> {
+    return (await this.#send({ of: "rest", http: request })) as HttpReply;
+  }
+
+  async lncli(argv: readonly string[], options: LncliCallOptions): Promise<ProgramResult> {
+    return (await this.#send({ of: "lncli", argv, options })) as ProgramResult;
+  }
+
+  /** Returns whether this node gives the same responses as in these recorded exchanges. */
+  async matchesExchanges(exchanges: readonly Exchange[]): Promise<boolean> {
+    for (const { request, response } of exchanges) {
+      const own = request.of === "port" ? this.connects(request.port) : await this.#send(request);
+      if (JSON.stringify(own) !== JSON.stringify(response)) return false;
+    }
+    return true;
+  }
+
+  async #send(request: Exclude<NodeRequest, { of: "port" }>): Promise<NodeResponse> {
+    if (mayModify(request)) this.isModified = true;
+    const key = JSON.stringify([this.state, this.#spaces, request, lncliVariables(request)]);
+    const before = this.isModified ? undefined : this.#responses.get(key);
+    const response = before ?? (await this.#forward(request));
+    if (!this.isModified) this.#responses.set(key, response);
+    this.#exchanges.set(key, { request, response });
+    return response;
+  }
+
+  #forward(request: Exclude<NodeRequest, { of: "port" }>): Promise<NodeResponse> {
+    return request.of === "rest"
+      ? this.#node.rest(request.http)
+      : this.#node.lncli(request.argv, { ...request.options, spaces: this.#spaces });
+  }
+}
+
+const lncliVariables = (request: NodeRequest) =>
+  request.of === "lncli" ? [...request.options.env].filter(([name]) => /^LNCLI_/.test(name)) : [];
+
+/** Returns whether a call may modify the node. */
+function mayModify(request: NodeRequest): boolean {
+  if (request.of === "rest") return request.http.method !== "GET";
+  return request.of === "lncli" && !isReadOnlyCommand(request.argv);
+}
+
+/** Returns whether an lncli command is read-only. */
+export function isReadOnlyCommand(argv: readonly (string | undefined)[]): boolean {
+  return argv.some((word = "") => /^(?:state|version|help|get\w+|list\w+|\w+balance)$/.test(word));
+}

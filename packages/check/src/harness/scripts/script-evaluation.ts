@@ -1,0 +1,341 @@
+import type { HeldState } from "../../model/check-report.ts";
+import { shellOf } from "../../model/deployment/read-probe.ts";
+import { readShellArguments } from "../../model/scripts/shell-arguments.ts";
+import {
+  type Block,
+  literalText,
+  type Range,
+  type ShellCommand,
+  ShellSyntaxError,
+  type SimpleCommand,
+} from "../../model/scripts/syntax.ts";
+import type { NodePool } from "../lab/simulated-node.ts";
+import { scriptMentionsLnd } from "./lnd-addresses.ts";
+import { lndClients } from "./programs/lnd-clients.ts";
+import { inlineScript } from "./programs/wrappers.ts";
+import { type Exchange, RecordingNode } from "./recording-node.ts";
+import type { ScriptRun } from "./script-run.ts";
+import { evaluateDaemon, hasPassed, type Judgement } from "./script-verdict.ts";
+import { commandsIn } from "./syntax/commands-in.ts";
+import { IsolatedScript } from "./worker/isolated-script.ts";
+import { ScriptAbortedError } from "./worker/shell-worker.ts";
+
+/** Options for `ScriptEvaluation.read`. */
+export interface ScriptEvaluationOptions {
+  readonly nodes: NodePool;
+  /** The script, if the command runs one in a shell. Default: the command itself. */
+  readonly text?: string | undefined;
+  /** Whether it waits for lnd, and then continues. */
+  readonly isWaiter: boolean;
+  /** The environment variables that are known. */
+  readonly env?: ReadonlyMap<string, string> | undefined;
+}
+
+interface ParseOptions extends ScriptEvaluationOptions {
+  /** The options that the shell's flags set. */
+  readonly shellOptions: readonly string[];
+}
+
+interface RunOutcome {
+  readonly run: ScriptRun;
+  readonly judgement: Judgement;
+}
+
+/** Matches programs and patterns whose result can depend on spacing. */
+const spacingSensitive =
+  /[":]\s*[ .\\[*]|\b(?:awk|cut|sed|tr|read|case|test|wc|sort|\w+sum)\b|\[ |\[\[/;
+const emptyBlock = { items: [], range: [0, 0] } as const;
+const maxNestedScripts = 50;
+const maxCachedScripts = 500;
+const cache = new WeakMap<NodePool, Map<string, Promise<ScriptEvaluation>>>();
+
+/** A command together with its results against nodes in different states. */
+export class ScriptEvaluation {
+  readonly text: string;
+  readonly syntaxError: ShellSyntaxError | undefined;
+  /** The syntax trees of its nested `sh -c` scripts, by their text. */
+  readonly inner: ReadonlyMap<string, Block>;
+  #script: IsolatedScript | undefined;
+  readonly #options: ParseOptions;
+  readonly #outcome = new Map<string, Promise<RunOutcome>>();
+  /** The final result of each run, by state and spacing. */
+  readonly #results = new Map<string, RunOutcome>();
+  /**
+   * The calls and the result of each run. If another node responds the same way, the result is
+   * reused.
+   */
+  readonly #recorded: { readonly exchanges: readonly Exchange[]; readonly outcome: RunOutcome }[] =
+    [];
+  #isDaemon = false;
+  #abortReason: string | undefined;
+
+  private constructor(
+    text: string,
+    script: IsolatedScript | ShellSyntaxError,
+    inner: ReadonlyMap<string, Block>,
+    options: ParseOptions,
+  ) {
+    this.text = text;
+    this.inner = inner;
+    this.#options = options;
+    if (script instanceof ShellSyntaxError) this.syntaxError = script;
+    else this.#script = script;
+  }
+
+  /**
+   * Parses a command. Results are cached, so a command that several probes share runs only once.
+   */
+  static read(
+    command: readonly string[],
+    options: ScriptEvaluationOptions,
+  ): Promise<ScriptEvaluation> {
+    const { nodes, text = command.map(quoted).join(" "), isWaiter, env = new Map() } = options;
+    const known = cache.get(nodes) ?? new Map<string, Promise<ScriptEvaluation>>();
+    const shellOptions = options.text === undefined ? [] : getShellOptions(command);
+    const key = JSON.stringify([text, isWaiter, [...env], shellOptions]);
+    const found = known.get(key) ?? ScriptEvaluation.#parse(text, { ...options, shellOptions });
+    if (known.size >= maxCachedScripts) known.clear();
+    cache.set(nodes, known.set(key, found));
+    return found;
+  }
+
+  static async #parse(text: string, options: ParseOptions): Promise<ScriptEvaluation> {
+    const read = (script: string) => parseWith(script, options);
+    const script = await read(text)
+      .then((whole) => {
+        const end = whole.block.items.at(-1);
+        return end !== undefined && isKeepAliveLoop(end) ? read(blankOut(end.range, text)) : whole;
+      })
+      .catch((error: unknown) => {
+        if (error instanceof ShellSyntaxError) return error;
+        throw error;
+      });
+    const inner = new Map<string, Block>();
+    if (!(script instanceof ShellSyntaxError)) await parseNested(script.block, inner);
+    return new ScriptEvaluation(text, script, inner, options);
+  }
+
+  get block(): Block {
+    return this.#script?.block ?? emptyBlock;
+  }
+
+  /** Runs the script against each of these states that it has not run against yet. */
+  async runInStates(states: readonly HeldState[]): Promise<void> {
+    try {
+      await this.#runInStates(states);
+    } catch (error) {
+      if (!(error instanceof ScriptAbortedError || error instanceof ShellSyntaxError)) throw error;
+      this.#abortReason = error.message;
+    }
+    if (this.#abortReason !== undefined) this.#results.clear();
+  }
+
+  /** Why the virtual shell gave up on the script, if it did. All of its results are unknown then. */
+  get abortReason(): string | undefined {
+    return this.#abortReason;
+  }
+
+  async #runInStates(states: readonly HeldState[]): Promise<void> {
+    if (this.#script === undefined || this.#abortReason !== undefined) return;
+    for (const state of states) {
+      const { run } = await this.at(state);
+      // lncli's spacing only matters if the script looks at more than whole words.
+      if (run.usedLncliOutput && spacingSensitive.test(this.text)) await this.at(state, 1);
+    }
+    const wait = this.#findUnrelatedWaitLoop();
+    if (wait === undefined) return this.#markUncertain();
+    const rest = blankOut(wait, this.#script.text);
+    this.#script = await parseWith(rest, this.#options);
+    for (const known of [this.#outcome, this.#results]) known.clear();
+    this.#recorded.length = 0;
+    return this.#runInStates(states);
+  }
+
+  /**
+   * Finds a loop that waits for another program, and so keeps the script from ever reaching lnd.
+   */
+  #findUnrelatedWaitLoop(): Range | undefined {
+    const { runs } = this;
+    if (!scriptMentionsLnd(this.text)) return undefined;
+    if (runs.some(({ outcome, queriedLnd }) => outcome !== "waiting" || queriedLnd))
+      return undefined;
+    const [at = 0] = [...(runs[0]?.commands ?? [])].at(-1)?.range ?? [];
+    const around = ({ kind, range }: ShellCommand) =>
+      kind === "loop" && range[0] <= at && at < range[1];
+    return [...commandsIn(this.block)].findLast(around)?.range;
+  }
+
+  /** Returns the result in a state, running the script if necessary. */
+  async at(state: HeldState, spaces: 1 | 2 = 2): Promise<RunOutcome> {
+    const key = `${state} ${spaces}`;
+    const pending = this.#outcome.get(key) ?? this.#run(state, spaces);
+    this.#outcome.set(key, pending);
+    const outcome = await pending;
+    if (!this.#results.has(key)) this.#results.set(key, outcome);
+    return outcome;
+  }
+
+  /** Returns whether the script passes in a state. A run that reaches the timeout fails. */
+  judgement(state: HeldState, spaces: 1 | 2 = 2, limitMs?: number): Judgement {
+    const found = this.#results.get(`${state} ${spaces}`) ?? this.#results.get(`${state} 2`);
+    if (found === undefined) return "unknown";
+    return limitMs !== undefined && found.run.durationMs >= limitMs ? "no" : found.judgement;
+  }
+
+  /**
+   * Returns the run in a state. Undefined if there was none, as when spacing makes no difference.
+   */
+  getRun(state: HeldState, spaces: 1 | 2 = 2): ScriptRun | undefined {
+    return this.#results.get(`${state} ${spaces}`)?.run;
+  }
+
+  get runs(): readonly ScriptRun[] {
+    return [...this.#results.values()].map(({ run }) => run);
+  }
+
+  /** Whether it queried lnd in any state. */
+  get queriedLnd(): boolean {
+    return this.runs.some((run) => run.queriedLnd);
+  }
+
+  /** Whether the script is a daemon, which never exits and reacts to lnd's responses. */
+  get isDaemon(): boolean {
+    return this.#isDaemon;
+  }
+
+  /** The unknown programs that its result depends on, each with the command that calls it. */
+  get unknown(): ReadonlyMap<string, SimpleCommand | undefined> {
+    const runs = [...this.#results.values()].filter(({ judgement }) => judgement === "unknown");
+    return new Map([
+      ...runs.flatMap(({ run }) => [...run.unknown]),
+      ...runs.flatMap(({ run }) => [...run.unknownOutputs]),
+    ]);
+  }
+
+  async #run(state: HeldState, spaces: 1 | 2): Promise<RunOutcome> {
+    const script = this.#script;
+    if (script === undefined) throw new Error("a script with a syntax error cannot be run");
+    const { nodes, isWaiter } = this.#options;
+    const similar = await RecordingNode.in(state, nodes, spaces);
+    for (const before of this.#recorded) {
+      if (await similar.matchesExchanges(before.exchanges)) return before.outcome;
+    }
+    const node = await RecordingNode.in(state, nodes, spaces);
+    const run = await script.run({ node, spaces });
+    const passes = hasPassed(script.block, run, isWaiter);
+    const outcome: RunOutcome = { run, judgement: passes ? "yes" : "no" };
+    if (!node.isModified) this.#recorded.push({ exchanges: node.exchanges, outcome });
+    if (run.unknown.size === 0 || isLastUnknown(run, isWaiter)) return outcome;
+    const other = await script.run({
+      node: await RecordingNode.in(state, nodes, spaces),
+      spaces,
+      unknownSucceeds: false,
+    });
+    if (hasPassed(script.block, other, isWaiter) === passes) return outcome;
+    if (isWaiter && waitsForOtherService(run, other)) return outcome;
+    const undecided: RunOutcome = { run, judgement: "unknown" };
+    if (!node.isModified)
+      this.#recorded[this.#recorded.length - 1] = { exchanges: node.exchanges, outcome: undecided };
+    return undecided;
+  }
+
+  /**
+   * Marks results as unknown if they use the output of an unknown program and do not vary with
+   * lnd's state, since that output may be what decides them.
+   */
+  #markUncertain(): void {
+    const guessed = [...this.#results].filter(([, { run }]) => run.usesUnknownOutput);
+    // An unknown result on a node that is not serving is no evidence of variation.
+    const known = guessed.filter(
+      ([key, { judgement }]) => judgement !== "unknown" || key.startsWith("SERVER_ACTIVE"),
+    );
+    if (new Set(known.map(([, { judgement }]) => judgement)).size === 1) {
+      for (const [key, outcome] of guessed) {
+        this.#results.set(key, { ...outcome, judgement: "unknown" });
+      }
+    }
+    const runs = new Map([...this.#results].map(([key, { run }]) => [key, run]));
+    if ([...runs.values()].some(({ outcome }) => outcome !== "waiting")) return;
+    this.#isDaemon = true;
+    const watched = evaluateDaemon(runs, "SERVER_ACTIVE 2", "nothing-listening 2");
+    for (const [key, run] of runs) {
+      this.#results.set(key, { run, judgement: watched?.get(key) ?? "unknown" });
+    }
+  }
+}
+
+function parseWith(text: string, { env, shellOptions }: ParseOptions): Promise<IsolatedScript> {
+  return IsolatedScript.parse(text, { env: env ?? new Map(), options: shellOptions });
+}
+
+/** Returns the options that a command passes to its shell, as in `sh -ec`. */
+function getShellOptions(command: readonly string[]): readonly string[] {
+  const words = command.slice(0, shellOf(command)?.index ?? 0);
+  return readShellArguments(words.slice(words.findIndex((word) => word.startsWith("-")))).options;
+}
+
+/**
+ * Replaces a range of a script with a no-op of the same length, which keeps other offsets valid.
+ */
+const blankOut = ([start, end]: Range, text: string) =>
+  `${text.slice(0, start)}${":".padEnd(end - start)}${text.slice(end)}`;
+
+/** Returns whether a loop only keeps a container alive after the script has done its work. */
+function isKeepAliveLoop(command: ShellCommand): boolean {
+  if (command.kind !== "loop") return false;
+  return [...commandsIn(command.condition, command.body)].every((item) => {
+    if (item.kind !== "simple" || item.redirects.length > 0) return false;
+    const [program = "", ...others] = item.words.map(literalText);
+    return /^(?:sleep|wait|true|:|\[|echo)$/.test(program) && !others.includes(undefined);
+  });
+}
+
+/** Programs other than lnd's clients that query a server. */
+const serverClients =
+  /^(?:telnet|wait-.*|dockerize|pg_isready|redis-cli|mysqladmin|(?:bitcoin|lightning|elements)-cli)$/;
+
+/**
+ * Returns whether a waiter that fails with unknown programs is only waiting for another service,
+ * which can be assumed to come up.
+ */
+function waitsForOtherService(run: ScriptRun, failing: ScriptRun): boolean {
+  if (run.queriedLnd && !failing.queriedLnd) return true;
+  return (
+    failing.outcome === "waiting" &&
+    [...failing.unknown.keys()].every(
+      (name) => lndClients.get(name)?.hangs || serverClients.test(name),
+    )
+  );
+}
+
+/**
+ * Returns whether the only unknown program is the one that a waiter starts last. The waiter has
+ * continued by then, whatever that program does.
+ */
+function isLastUnknown({ unknown, commands }: ScriptRun, isWaiter: boolean): boolean {
+  const [command, ...others] = unknown.values();
+  return (
+    isWaiter && others.length === 0 && command !== undefined && command === [...commands].at(-1)
+  );
+}
+
+/** Parses the nested `sh -c` scripts of a block. */
+async function parseNested(block: Block, found: Map<string, Block>): Promise<void> {
+  for (const command of commandsIn(block)) {
+    if (command.kind !== "simple") continue;
+    const words = command.words.map(literalText);
+    const shell = words.findIndex((word) => /^(?:.*\/)?(?:ba|da|a)?sh$/.test(word ?? ""));
+    const script = shell < 0 ? undefined : inlineScript(words.slice(shell + 1))?.script;
+    if (script === undefined || found.has(script) || found.size >= maxNestedScripts) continue;
+    try {
+      const { block: inner } = await IsolatedScript.parse(script);
+      found.set(script, inner);
+      await parseNested(inner, found);
+    } catch (error) {
+      if (!(error instanceof ShellSyntaxError)) throw error;
+    }
+  }
+}
+
+const quoted = (word: string) =>
+  /^[\w./:=@%+-]+$/.test(word) ? word : `'${word.replaceAll("'", "'\\''")}'`;

@@ -1,0 +1,56 @@
+import { SourcePositions } from "../../model/files/source-positions.ts";
+import type { SourceText } from "../../model/files/source-text.ts";
+import { type ScriptText, scriptFromFile, unixLines } from "../../model/scripts/script-text.ts";
+import { shebangFlags } from "../../model/scripts/shell-arguments.ts";
+import type { ParsedCommand } from "./read-command.ts";
+
+/**
+ * Looks up the script at a path that a command uses. Returns undefined if the file is not
+ * available.
+ */
+export type FindScript = (path: string) => ScriptText | undefined;
+
+/**
+ * Inlines the script file that a command runs, as in `/check.sh` or `sh /check.sh`, if it is
+ * available.
+ */
+export function withScriptFile<Command extends ParsedCommand>(
+  command: Command,
+  find: FindScript,
+): Command {
+  const words = (command.script?.text.text ?? command.argv.join(" ")).trim().split(/\s+/);
+  const called = /^(?:.*\/)?(?:ba|da|a)?sh$/.test(words[0] ?? "") ? words.slice(1) : words;
+  const [path = "", ...others] = called;
+  const text = others.length === 0 && /^[\w./-]+$/.test(path) ? find(path) : undefined;
+  if (text === undefined) return command;
+  const isBash = /^#!.*\bbash\b/.test(text.text) || /\bbash$/.test(words[0] ?? "");
+  const shell = isBash ? "bash" : "sh";
+  // A shell that is given the file as an argument ignores its shebang.
+  const flags = called === words ? shebangFlags(text.text) : [];
+  return {
+    ...command,
+    argv: [`/bin/${shell}`, ...flags, "-c", text.text],
+    script: { text, shell },
+  };
+}
+
+/**
+ * Returns a lookup that finds scripts by their base name next to `source`, wherever they are
+ * installed.
+ */
+export const createSiblingLookup =
+  (source: SourceText, readFile: (path: string) => string | undefined): FindScript =>
+  (path) =>
+    readSiblingScript(source, path.slice(path.lastIndexOf("/") + 1), readFile);
+
+/** Reads a script of the project. `path` is relative to the file that refers to it. */
+export function readSiblingScript(
+  { file }: Pick<SourceText, "file">,
+  path: string,
+  readFile: (path: string) => string | undefined,
+): ScriptText | undefined {
+  const text = path === "" ? undefined : readFile(path);
+  if (text === undefined) return undefined;
+  const source = { file: file.replace(/[^/]*$/, path.replace(/^\.\//, "")), text };
+  return scriptFromFile(source, new SourcePositions(source), unixLines());
+}

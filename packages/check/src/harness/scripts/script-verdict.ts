@@ -1,0 +1,51 @@
+import { type Block, literalText, type ShellCommand } from "../../model/scripts/syntax.ts";
+import type { ScriptRun } from "./script-run.ts";
+import { commandsIn } from "./syntax/commands-in.ts";
+
+/** Whether a probe passes against a node. `no` includes still waiting. */
+export type Judgement = "yes" | "no" | "unknown";
+
+/**
+ * Returns whether a run counts as a pass. A waiter passes once it gets past its loop, whatever its
+ * exit code.
+ */
+export function hasPassed(block: Block, run: ScriptRun, isWaiter: boolean): boolean {
+  if (run.outcome !== "ended") return false;
+  return run.exitCode === 0 || (isWaiter && hasContinued(block, run));
+}
+
+/** Returns whether a script continued after its last loop, rather than giving up there. */
+function hasContinued(block: Block, { commands }: ScriptRun): boolean {
+  const looped = new Set<ShellCommand>();
+  for (const command of commandsIn(block)) {
+    if (command.kind !== "loop" && command.kind !== "for") continue;
+    const parts = command.kind === "loop" ? [command.condition, command.body] : [command.body];
+    for (const inner of commandsIn(...parts)) looped.add(inner);
+  }
+  const ran = [...commands];
+  const afterLoop = ran.slice(ran.findLastIndex((command) => looped.has(command)) + 1);
+  const isGivingUp = /^(?:exit|return|false)$/.test(literalText(afterLoop.at(-1)?.words[0]) ?? "");
+  return looped.size > 0 && afterLoop.length > 0 && !isGivingUp;
+}
+
+/**
+ * Evaluates a script that never exits. Commands that run while lnd serves, but not while it is
+ * down, mark a pass, so the script passes in every state in which it runs all of them. Returns
+ * undefined if there are no such commands.
+ */
+export function evaluateDaemon<State>(
+  runs: ReadonlyMap<State, ScriptRun>,
+  serving: State,
+  down: State,
+): ReadonlyMap<State, Judgement> | undefined {
+  const [whenServing, whenDown] = [runs.get(serving)?.commands, runs.get(down)?.commands];
+  const servingOnly = [...(whenServing ?? [])].filter(
+    (command) => whenDown?.has(command) === false,
+  );
+  if (servingOnly.length === 0) return undefined;
+  return new Map(
+    [...runs].map(([state, { commands }]) => {
+      return [state, servingOnly.every((command) => commands.has(command)) ? "yes" : "no"] as const;
+    }),
+  );
+}

@@ -1,0 +1,257 @@
+import { literalText } from "../../model/scripts/syntax.ts";
+import type { ProgramResult } from "../lab/simulated-node.ts";
+import { adaptScript, internalPrograms, secondsVariable, wordText } from "./adapt-script.ts";
+import { visit } from "./external-variables.ts";
+import {
+  type Bash,
+  type Command,
+  type CommandContext,
+  createShell,
+  limitExitCode,
+  listBuiltInPrograms,
+  type ScriptNode,
+  type SimpleCommandNode,
+  type StatementNode,
+} from "./just-bash.ts";
+import { scriptMentionsLnd } from "./lnd-addresses.ts";
+import { LoopDetector } from "./loop-detector.ts";
+import { Machine, type ProgramRun } from "./machine.ts";
+import { machineFiles } from "./machine-files.ts";
+import { observeLine } from "./observe-line.ts";
+import type { PreparedScript, ScriptRunOptions, StartedCommand } from "./prepared-script.ts";
+import { toProgramCall } from "./program-call.ts";
+import { programResult, type ShellProgram, unknownProgram } from "./programs/program.ts";
+import { programs } from "./programs/program-table.ts";
+import type { ScriptRun } from "./script-run.ts";
+import { ScopeTimeoutError, VirtualTime } from "./virtual-time.ts";
+
+/**
+ * A placeholder command that `#prepare` replaces with the parsed script, or with one of its jobs.
+ */
+const scriptPlaceholder = "own-script";
+/** Programs that a script may end up calling without naming them. */
+const implicitPrograms: ReadonlySet<string> = new Set([
+  "sh",
+  "seq",
+  "jq",
+  ...Object.values(internalPrograms),
+]);
+const limitReached = /limit exceeded|maximum .* exceeded|too many/i;
+
+/** One run of a script in a fresh shell. */
+export class ShellSession {
+  readonly #script: PreparedScript;
+  readonly #machine: Machine;
+  readonly #loopDetector: LoopDetector;
+  readonly #programs: ProgramRun[] = [];
+  readonly #started = new Map<StartedCommand["command"], StartedCommand>();
+  readonly #jobs: StatementNode[];
+  #known: ReadonlySet<string> = new Set();
+  #shell: Bash | undefined;
+
+  private constructor(script: PreparedScript, options: ScriptRunOptions) {
+    const { node, spaces = 2, unknownSucceeds = true } = options;
+    const isAboutLnd = scriptMentionsLnd(script.text);
+    this.#script = script;
+    this.#jobs = [...script.jobs];
+    this.#loopDetector = new LoopDetector(script.text);
+    this.#machine = new Machine({ node, spaces, unknownSucceeds, isAboutLnd });
+  }
+
+  static async open(script: PreparedScript, options: ScriptRunOptions): Promise<ShellSession> {
+    const session = new ShellSession(script, options);
+    const own = await listBuiltInPrograms();
+    session.#known = new Set([...own, ...programs.keys(), internalPrograms.job]);
+    // A shell with fewer programs starts faster.
+    const text = [script.text, ...script.env.values()].join(" ");
+    const words = new Set(text.match(/[\w.+-]+/g));
+    const isNamed = (name: string) => words.has(name) || implicitPrograms.has(name);
+    session.#shell = await createShell({
+      env: {
+        ...Object.fromEntries(script.env),
+        ...(words.has("SECONDS") && { [secondsVariable]: "0" }),
+      },
+      files: machineFiles(options.node, text),
+      commands: own.filter(isNamed),
+      programs: [
+        ...[...programs].flatMap(([name, program]) =>
+          isNamed(name) ? [session.#command(name, program)] : [],
+        ),
+        { name: internalPrograms.job, execute: (args, context) => session.#runJob(args, context) },
+      ],
+      prepare: (parsed) => session.#prepare(parsed),
+    });
+    return session;
+  }
+
+  /** Records that a command is starting. Throws if its scope has timed out. */
+  begin(started?: StartedCommand): void {
+    if (this.#machine.time.hasExpired) throw new ScopeTimeoutError();
+    if (started === undefined) return;
+    this.#started.delete(started.command);
+    this.#started.set(started.command, started);
+  }
+
+  async run(): Promise<ScriptRun> {
+    const { time } = this.#machine;
+    const result = await time.within(Number.POSITIVE_INFINITY, async () =>
+      this.#shell?.exec(scriptPlaceholder, { rawScript: true }),
+    );
+    const { exitCode, stdout, stderr } =
+      result === "timeout" || !result ? programResult(124) : result;
+    const isStopped =
+      result === "timeout" || (exitCode === limitExitCode && limitReached.test(stderr));
+    const { queriedLnd, usedLncliOutput, unknown, unknownOutputs } = this.#machine;
+    return {
+      outcome: isStopped ? "waiting" : "ended",
+      exitCode,
+      stdout,
+      stderr,
+      durationMs: isStopped ? Number.POSITIVE_INFINITY : time.nowMs,
+      programs: this.#programs,
+      commands: new Set(this.#started.keys()),
+      queriedLnd,
+      usedLncliOutput,
+      unknown,
+      unknownOutputs,
+      usesUnknownOutput: unknownOutputs.size > 0 || this.#script.comparesUnknown,
+    };
+  }
+
+  /**
+   * Transforms each text that the shell parses. The placeholder becomes the prepared script, and
+   * nested scripts are adapted.
+   */
+  #prepare(parsed: ScriptNode): ScriptNode {
+    const [first] = parsed.statements[0]?.pipelines[0]?.commands ?? [];
+    if (first?.type === "SimpleCommand" && wordText(first.name) === scriptPlaceholder) {
+      const job = this.#jobs[Number(wordText(first.args[0] ?? null))];
+      const own = this.#script.script;
+      this.#register(own);
+      return job === undefined
+        ? own
+        : { type: "Script", statements: [...this.#script.functions, job] };
+    }
+    adaptScript(parsed, this.#jobs);
+    this.#register(parsed);
+    visit(parsed, (node) => observeLine(node, () => this.begin()));
+    return parsed;
+  }
+
+  /**
+   * Registers the unknown programs that a script calls. If a command name comes from a variable, it
+   * could be any word of the script.
+   */
+  #register(script: ScriptNode): void {
+    const names = new Set<string>();
+    const others = new Set<string>();
+    let isDynamic = false;
+    visit(script, (node) => {
+      if (!isCommand(node) || node.name === null) return;
+      const [first, ...rest] = [node.name, ...node.args].map(wordText);
+      if (first === "exec" && rest[0] === undefined) isDynamic = true;
+      names.add(first ?? "");
+      for (const text of rest) others.add(text ?? "");
+    });
+    for (const name of [...names, ...(isDynamic ? others : [])]) {
+      if (!/^[A-Za-z_][\w.+-]*$/.test(name) || this.#known.has(name)) continue;
+      this.#known = new Set([...this.#known, name]);
+      this.#shell?.registerCommand(this.#command(name, unknownProgram));
+    }
+  }
+
+  #command(name: string, program: ShellProgram): Command {
+    return { name, execute: (args, context) => this.#call(name, program, args, context) };
+  }
+
+  async #call(
+    name: string,
+    program: ShellProgram,
+    args: readonly string[],
+    context: CommandContext,
+  ): Promise<ProgramResult> {
+    const machine = this.#machine;
+    const { time } = machine;
+    const atMs = time.nowMs;
+    const site = findCallSite(name, [...this.#started.values()]);
+    machine.command = site?.command;
+    // Assume that the output of a nested `sh -c` script is read.
+    const isInner = site?.command.words.some((word) => /\s/.test(literalText(word) ?? "")) === true;
+    machine.use = { isTested: true, isRead: false, ...site?.use, ...(isInner && { isRead: true }) };
+    if (name !== "date") this.#fastForward(site?.command ?? name, name === "sleep", context);
+    const result = time.hasExpired
+      ? programResult(1)
+      : await program(toProgramCall(name, args, context, machine));
+    this.#advanceSeconds(context, time.nowMs - atMs);
+    if (machine.hasReadClock) this.#loopDetector.readClock();
+    machine.hasReadClock = false;
+    const { exitCode } = result;
+    this.#programs.push({ name, args, atMs, exitCode, command: site?.command });
+    return result;
+  }
+
+  /** Skips loop iterations that would repeat the previous ones. */
+  #fastForward(site: unknown, isSleep: boolean, { env }: CommandContext): void {
+    const machine = this.#machine;
+    const prediction = this.#loopDetector.predict(site, snapshotVariables(env), isSleep);
+    machine.sleepMultiplier = 1;
+    if (prediction === "endless") machine.time.pass(Number.POSITIVE_INFINITY);
+    else if (prediction !== "undecided") {
+      for (const [name, step] of prediction.steps) {
+        env.set(name, String(Number(env.get(name)) + step * prediction.rounds));
+      }
+      machine.sleepMultiplier = prediction.rounds + 1;
+    }
+  }
+
+  /** Runs a background job on its own clock, so that its waiting does not block the script. */
+  async #runJob(
+    args: readonly string[],
+    { env, cwd, exec }: CommandContext,
+  ): Promise<ProgramResult> {
+    const machine = this.#machine;
+    const { time } = machine;
+    machine.time = new VirtualTime();
+    const options = { cwd, env: Object.fromEntries(snapshotVariables(env)) };
+    const result = await machine.time.within(Number.POSITIVE_INFINITY, async () =>
+      exec?.(`${scriptPlaceholder} ${args[0]}`, options),
+    );
+    const tookMs = result === "timeout" ? Number.POSITIVE_INFINITY : machine.time.nowMs;
+    machine.jobsEndMs = Math.max(machine.jobsEndMs, time.nowMs + tookMs);
+    machine.time = time;
+    return result === "timeout" || !result ? programResult(0) : { ...result, exitCode: 0 };
+  }
+
+  /** Advances the script's `$SECONDS`. */
+  #advanceSeconds({ env }: CommandContext, ms: number): void {
+    const seconds = env.get(secondsVariable);
+    if (seconds !== undefined) env.set(secondsVariable, String(Number(seconds) + ms / 1000));
+  }
+}
+
+const isCommand = (node: object): node is SimpleCommandNode =>
+  "type" in node && node.type === "SimpleCommand";
+
+/**
+ * Finds the started command that calls a program: by name, through a variable or through a wrapper.
+ */
+function findCallSite(
+  name: string,
+  started: readonly StartedCommand[],
+): StartedCommand | undefined {
+  const word = new RegExp(`(?:^|[\\s/])${name.replace(/\W/g, "\\$&")}(?:\\s|$)`);
+  const calls = ({ command: { words } }: StartedCommand) => {
+    const [part] = words[0]?.parts ?? [];
+    if (part?.kind === "variable") return /^[A-Za-z_]/.test(part.name);
+    return words.some((item) => word.test(literalText(item) ?? ""));
+  };
+  return started.findLast(calls) ?? started.at(-1);
+}
+
+function snapshotVariables(env: CommandContext["env"]): ReadonlyMap<string, string> {
+  const variables = new Map<string, string>();
+  env.forEach((value, name) => {
+    if (name !== "?") variables.set(name, value);
+  });
+  return variables;
+}

@@ -1,0 +1,277 @@
+import {
+  type Assignment,
+  type Block,
+  type Range,
+  type Redirect,
+  type ShellCommand,
+  ShellSyntaxError,
+  type SimpleCommand,
+  type Word,
+} from "../../../model/scripts/syntax.ts";
+import {
+  type AssignmentNode,
+  type CommandNode,
+  type PipelineNode,
+  parseScript,
+  type RedirectionNode,
+  type ScriptNode,
+  type SimpleCommandNode,
+  type StatementNode,
+  type WordNode,
+} from "../just-bash.ts";
+import { ScriptScanner } from "./script-scanner.ts";
+import { WordReader } from "./word-reader.ts";
+
+/** The shell's syntax tree of a script, and our equivalent with source ranges. */
+export interface LocatedScript {
+  readonly script: ScriptNode;
+  readonly block: Block;
+  /** Maps the shell's simple commands to ours. */
+  readonly commands: ReadonlyMap<SimpleCommandNode, SimpleCommand>;
+}
+
+/** Parses a script into commands with source ranges. Rejects with a ShellSyntaxError. */
+export async function readScript(text: string): Promise<Block> {
+  return (await locateScript(text)).block;
+}
+
+/** Parses a script into both syntax trees. Rejects with a ShellSyntaxError. */
+export async function locateScript(text: string): Promise<LocatedScript> {
+  const script = await parseScript(text);
+  if ("message" in script) {
+    const { message, line, column } = script;
+    const start = new ScriptScanner(text);
+    start.toLine(line, 0);
+    throw new ShellSyntaxError(message, Math.min(text.length, start.at + column - 1));
+  }
+  const commands = new Map<SimpleCommandNode, SimpleCommand>();
+  const block = new ScriptReader(new ScriptScanner(text), commands).block(script.statements);
+  return { script, block, commands };
+}
+
+type NodeOf<Type extends CommandNode["type"]> = Extract<CommandNode, { type: Type }>;
+
+/**
+ * Recovers the source ranges that the shell's syntax tree lacks, by scanning the text alongside it.
+ */
+class ScriptReader {
+  readonly #scanner: ScriptScanner;
+  readonly #words: WordReader;
+  readonly #commands: Map<SimpleCommandNode, SimpleCommand>;
+  /** The offset that this part's line numbers are relative to. */
+  readonly #start: number;
+
+  constructor(scanner: ScriptScanner, commands: Map<SimpleCommandNode, SimpleCommand>) {
+    this.#scanner = scanner;
+    this.#commands = commands;
+    this.#start = scanner.at;
+    this.#words = new WordReader(scanner, (statements) =>
+      new ScriptReader(scanner, commands).block(statements),
+    );
+  }
+
+  block(statements: readonly StatementNode[]): Block {
+    const start = this.#scanner.at;
+    const items = statements.map((statement) => this.#statement(statement));
+    const first = items[0]?.range[0] ?? start;
+    return { items, range: [first, this.#scanner.at] };
+  }
+
+  #statement({ pipelines, operators, background }: StatementNode): ShellCommand {
+    const [first, ...others] = pipelines.map((pipeline) => this.#pipeline(pipeline));
+    if (first === undefined) return { ...noCommand, range: this.#from(this.#scanner.at) };
+    const range = this.#from(first.range[0]);
+    const rest = others.map((command, index) => {
+      return { operator: operators[index] === "||" ? "||" : "&&", command } as const;
+    });
+    const command: ShellCommand =
+      rest.length === 0 ? first : { kind: "and-or", first, rest, range };
+    return background ? { kind: "background", command, range } : command;
+  }
+
+  #pipeline({ commands, negated }: PipelineNode): ShellCommand {
+    const mark = negated ? this.#scanner.seekWord("!") : undefined;
+    const [first, ...others] = commands.map((command) => this.#command(command));
+    if (first === undefined) return { ...noCommand, range: this.#from(this.#scanner.at) };
+    if (others.length === 0 && !negated) return first;
+    const range = this.#from(mark ?? first.range[0]);
+    return { kind: "pipeline", isNegated: negated, commands: [first, ...others], range };
+  }
+
+  #command(node: CommandNode): ShellCommand {
+    switch (node.type) {
+      case "SimpleCommand":
+        return this.#simple(node);
+      case "If":
+        return this.#if(node);
+      case "While":
+      case "Until":
+        return this.#loop(node);
+      case "For":
+      case "CStyleFor":
+        return this.#for(node);
+      case "Case":
+        return this.#case(node);
+      case "Group":
+      case "Subshell": {
+        const isSubshell = node.type === "Subshell";
+        const start = this.#open(isSubshell ? "(" : "{");
+        const body = this.block(node.body);
+        this.#scanner.seekWord(isSubshell ? ")" : "}");
+        const redirects = this.#redirects(node.redirections);
+        return { kind: "group", isSubshell, body, redirects, range: this.#from(start) };
+      }
+      case "FunctionDef": {
+        const start = this.#open("function", node.name);
+        const body = this.#command(node.body);
+        return { kind: "function", name: node.name, body, range: this.#from(start) };
+      }
+      case "ConditionalCommand":
+      case "ArithmeticCommand":
+        return this.#test(node);
+    }
+  }
+
+  #simple(node: SimpleCommandNode): SimpleCommand {
+    const scanner = this.#scanner;
+    if (node.line !== undefined) scanner.toLine(node.line, this.#start);
+    const assignments: Assignment[] = [];
+    const redirects: Redirect[] = [];
+    const remaining = [...node.redirections];
+    let start: number | undefined;
+    const readInOrder = <T>(read: () => T & { readonly range: Range }): T => {
+      const isNext = () => {
+        scanner.skipBlanks();
+        return remaining[0] !== undefined && this.#words.isAtRedirect();
+      };
+      while (start !== undefined && isNext()) redirects.push(this.#redirect(remaining.shift()));
+      const found = read();
+      start ??= found.range[0];
+      return found;
+    };
+    for (const assignment of node.assignments) {
+      assignments.push(readInOrder(() => this.#assignment(assignment)));
+    }
+    const named = node.name === null ? node.args : [node.name, ...node.args];
+    const words = named.map((word) => readInOrder(() => this.#words.word(word)));
+    for (const redirection of remaining) {
+      const redirect = this.#redirect(redirection);
+      redirects.push(redirect);
+      start ??= redirect.range[0];
+    }
+    const range = this.#from(start ?? scanner.at);
+    const command: SimpleCommand = { kind: "simple", assignments, words, redirects, range };
+    this.#commands.set(node, command);
+    return command;
+  }
+
+  #assignment({ name, value, array }: AssignmentNode): Assignment & { readonly range: Range } {
+    const scanner = this.#scanner;
+    const start = scanner.seek(() => {
+      const from = scanner.at;
+      return scanner.take(name) && scanner.match(/(?:\[[^\]]*\])?\+?=/y) ? from : undefined;
+    });
+    const from = start ?? scanner.at;
+    const parts: Word[] = [];
+    if (array !== null) {
+      scanner.take("(");
+      for (const word of array) parts.push(this.#words.word(word));
+      scanner.seekWord(")");
+    } else if (value !== null) parts.push(this.#words.word(value));
+    const range = this.#from(parts[0]?.range[0] ?? scanner.at);
+    const whole: Word = { parts: parts.flatMap((word) => word.parts), range };
+    return { name, value: whole, range: this.#from(from) };
+  }
+
+  #redirects(redirections: readonly RedirectionNode[]): readonly Redirect[] {
+    return redirections.map((redirection) => this.#redirect(redirection));
+  }
+
+  #redirect(node: RedirectionNode | undefined): Redirect & { readonly range: Range } {
+    if (node === undefined) throw new Error("a redirection is missing");
+    return this.#words.redirect(node);
+  }
+
+  #if({ clauses, elseBody, redirections }: NodeOf<"If">): ShellCommand {
+    const start = this.#open("if");
+    const read = clauses.map(({ condition, body }) => {
+      return { condition: this.block(condition), body: this.block(body) };
+    });
+    const otherwise = elseBody === null ? undefined : this.block(elseBody);
+    this.#scanner.seekWord("fi");
+    const redirects = this.#redirects(redirections);
+    return { kind: "if", clauses: read, otherwise, redirects, range: this.#from(start) };
+  }
+
+  #loop(node: NodeOf<"While"> | NodeOf<"Until">): ShellCommand {
+    const isUntil = node.type === "Until";
+    const start = this.#open(isUntil ? "until" : "while");
+    const condition = this.block(node.condition);
+    const body = this.#body(node.body);
+    const redirects = this.#redirects(node.redirections);
+    return { kind: "loop", isUntil, condition, body, redirects, range: this.#from(start) };
+  }
+
+  #for(node: NodeOf<"For"> | NodeOf<"CStyleFor">): ShellCommand {
+    const start = this.#open("for");
+    const name = node.type === "For" ? node.variable : "";
+    const listed = node.type === "For" ? (node.words ?? []) : [];
+    if (listed.length > 0) this.#scanner.seekWord("in");
+    const words = listed.map((word) => this.#words.word(word));
+    const body = this.#body(node.body);
+    const redirects = this.#redirects(node.redirections);
+    return { kind: "for", name, words, body, redirects, range: this.#from(start) };
+  }
+
+  #body(statements: readonly StatementNode[]): Block {
+    this.#scanner.seekWord("do");
+    const body = this.block(statements);
+    this.#scanner.seekWord("done");
+    return body;
+  }
+
+  #case({ word, items, redirections }: NodeOf<"Case">): ShellCommand {
+    const start = this.#open("case");
+    const subject = this.#words.word(word);
+    this.#scanner.seekWord("in");
+    const clauses = items.map(({ patterns, body, terminator }) => {
+      const read = patterns.map((pattern) => this.#words.word(pattern));
+      this.#scanner.seekWord(")");
+      return { patterns: read, body: this.block(body), end: terminator };
+    });
+    this.#scanner.seekWord("esac");
+    const redirects = this.#redirects(redirections);
+    return { kind: "case", subject, clauses, redirects, range: this.#from(start) };
+  }
+
+  /** Represents `[[ … ]]` and `((…))` as simple commands. */
+  #test(node: NodeOf<"ConditionalCommand"> | NodeOf<"ArithmeticCommand">): ShellCommand {
+    const isArithmetic = node.type === "ArithmeticCommand";
+    const [open, close] = isArithmetic ? ["((", "))"] : ["[[", "]]"];
+    const start = this.#open(open);
+    const words = this.#words.wordsUntil(close, conditionWords(node));
+    const redirects = this.#redirects(node.redirections);
+    return { kind: "simple", assignments: [], words, redirects, range: this.#from(start) };
+  }
+
+  /** Consumes the keyword that opens a command, and returns its offset. */
+  #open(...words: readonly string[]): number {
+    return this.#scanner.seekWord(...words) ?? this.#scanner.at;
+  }
+
+  #from(start: number): Range {
+    return [start, this.#scanner.at];
+  }
+}
+
+const noCommand = { kind: "simple", assignments: [], words: [], redirects: [] } as const;
+
+/** Returns the operands of a test, in order. */
+function conditionWords(node: object): readonly WordNode[] {
+  return Object.values(node).flatMap((value) => {
+    if (typeof value !== "object" || value === null) return [];
+    return (value as { type?: string }).type === "Word"
+      ? [value as WordNode]
+      : conditionWords(value);
+  });
+}

@@ -1,0 +1,194 @@
+import type { Block, Range, Redirect, Word, WordPart } from "../../../model/scripts/syntax.ts";
+import type { RedirectionNode, StatementNode, WordNode, WordPartNode } from "../just-bash.ts";
+import type { ScriptScanner } from "./script-scanner.ts";
+
+const operators = /(?:\d+|\{\w+\})?(<<<|<<-?|<>|<&|<|&>>?|>>|>&|>\||>)/y;
+
+/** Recovers the source ranges of the words in the shell's syntax tree. */
+export class WordReader {
+  readonly #scanner: ScriptScanner;
+  /** Reads the commands of `$(…)`. */
+  readonly #readBlock: (statements: readonly StatementNode[]) => Block;
+
+  constructor(scanner: ScriptScanner, readBlock: (statements: readonly StatementNode[]) => Block) {
+    this.#scanner = scanner;
+    this.#readBlock = readBlock;
+  }
+
+  /** Locates the next occurrence of a word. One that is not found gets an empty range. */
+  word(node: WordNode): Word {
+    const found = this.#scanner.seek(() => this.#wordHere(node));
+    const { at } = this.#scanner;
+    return (
+      found ?? { parts: node.parts.map((part) => withoutLocation(part, [at, at])), range: [at, at] }
+    );
+  }
+
+  /**
+   * Locates the words of `[[ … ]]`, including both brackets. The opening one has already been
+   * consumed.
+   */
+  wordsUntil(close: string, nodes: readonly WordNode[]): readonly Word[] {
+    const open = this.#literal(close === "]]" ? "[[" : "((");
+    const words = nodes.map((node) => this.word(node));
+    this.#scanner.seekWord(close);
+    return [open, ...words, this.#literal(close)];
+  }
+
+  /** Returns whether a redirection comes next. */
+  isAtRedirect(): boolean {
+    const { at } = this.#scanner;
+    const isNext = this.#scanner.match(operators) !== undefined && !this.#scanner.isAt("(");
+    this.#scanner.at = at;
+    return isNext;
+  }
+
+  redirect({ operator, fd, target }: RedirectionNode): Redirect & { readonly range: Range } {
+    const scanner = this.#scanner;
+    const start = scanner.seek(() => {
+      const { at } = scanner;
+      return scanner.match(operators) === undefined ? undefined : at;
+    });
+    const known = operator === "&>>" ? "&>" : operator === "<<-" ? "<<" : operator;
+    const word = target.type === "Word" ? this.word(target) : this.#heredoc(target);
+    return {
+      descriptor: fd ?? (operator.startsWith("<") ? 0 : 1),
+      operator: known,
+      target: word,
+      range: [start ?? scanner.at, scanner.at],
+    };
+  }
+
+  /**
+   * Locates a here-document's body, which starts on the next line. The cursor stays after the
+   * delimiter.
+   */
+  #heredoc({ content }: Exclude<RedirectionNode["target"], WordNode>): Word {
+    const scanner = this.#scanner;
+    scanner.match(/[ \t]*[^\s;&|<>()]*/y);
+    const { at } = scanner;
+    scanner.at = scanner.text.indexOf("\n", at) + 1;
+    const body = this.#wordHere(content, true) ?? this.word(content);
+    scanner.at = at;
+    return body;
+  }
+
+  #literal(text: string): Word {
+    const range = [this.#scanner.at - text.length, this.#scanner.at] as const;
+    return { parts: [{ kind: "text", text, isQuoted: false, range }], range };
+  }
+
+  #wordHere({ parts }: WordNode, isHeredoc = false): Word | undefined {
+    const scanner = this.#scanner;
+    const start = scanner.at;
+    const read = this.#parts(parts, isHeredoc);
+    if (read === undefined) return undefined;
+    if (!isHeredoc && !scanner.isAtEnd && !scanner.isAt("}")) return undefined;
+    return { parts: read, range: [start, scanner.at] };
+  }
+
+  /** Consumes these word parts if they come next, and otherwise returns undefined. */
+  #parts(nodes: readonly WordPartNode[], isQuoted: boolean): readonly WordPart[] | undefined {
+    const parts: WordPart[] = [];
+    for (const node of nodes) {
+      const found = this.#part(node, isQuoted);
+      if (found === undefined) return undefined;
+      parts.push(...found);
+    }
+    return parts;
+  }
+
+  /** Consumes this word part if it comes next, and otherwise returns undefined. */
+  #part(node: WordPartNode, isQuoted: boolean): readonly WordPart[] | undefined {
+    const scanner = this.#scanner;
+    const start = scanner.at;
+    const text = (value: string): readonly WordPart[] => {
+      return [{ kind: "text", text: value, isQuoted, range: [start, scanner.at] }];
+    };
+    switch (node.type) {
+      case "Literal":
+        if (scanner.takeEscaped(node.value)) return text(node.value);
+        return scanner.match(/\$'(?:[^'\\]|\\.)*'/y) === undefined ? undefined : text(node.value);
+      case "Escaped":
+        return scanner.takeEscaped(node.value) ? text(node.value) : undefined;
+      case "Glob":
+        return scanner.takeEscaped(node.pattern) ? text(node.pattern) : undefined;
+      case "SingleQuoted": {
+        if (!scanner.take(`'${node.value}'`)) return undefined;
+        const range = [start + 1, scanner.at - 1] as const;
+        return [{ kind: "text", text: node.value, isQuoted: true, range }];
+      }
+      case "DoubleQuoted":
+        return this.#doubleQuoted(node.parts);
+      case "TildeExpansion":
+        return scanner.take(`~${node.user ?? ""}`) ? text(`~${node.user ?? ""}`) : undefined;
+      case "BraceExpansion":
+        if (!scanner.take("{")) return undefined;
+        scanner.skipToClosing("{", "}");
+        return text(scanner.text.slice(start, scanner.at));
+      default:
+        return this.#expansion(node, isQuoted);
+    }
+  }
+
+  #doubleQuoted(nodes: readonly WordPartNode[]): readonly WordPart[] | undefined {
+    const scanner = this.#scanner;
+    if (!scanner.take('"')) return undefined;
+    const start = scanner.at;
+    const parts = this.#parts(nodes, true);
+    if (parts === undefined || !scanner.take('"')) return undefined;
+    return parts.length > 0
+      ? parts
+      : [{ kind: "text", text: "", isQuoted: true, range: [start, start] }];
+  }
+
+  #expansion(
+    node: Extract<
+      WordPartNode,
+      {
+        type:
+          | "ParameterExpansion"
+          | "CommandSubstitution"
+          | "ArithmeticExpansion"
+          | "ProcessSubstitution";
+      }
+    >,
+    isQuoted: boolean,
+  ): readonly WordPart[] | undefined {
+    const scanner = this.#scanner;
+    const start = scanner.at;
+    if (node.type === "ParameterExpansion") {
+      const name = node.parameter;
+      if (scanner.match(/\$\{[#!]?/y) !== undefined) {
+        if (!scanner.take(name)) return undefined;
+        const from = scanner.at;
+        scanner.skipToClosing("{", "}");
+        const operation = scanner.text.slice(from, scanner.at - 1);
+        return [{ kind: "variable", name, operation, isQuoted, range: [start, scanner.at] }];
+      }
+      if (!scanner.take(`$${name}`)) return undefined;
+      return [{ kind: "variable", name, operation: "", isQuoted, range: [start, scanner.at] }];
+    }
+    if (node.type === "ArithmeticExpansion") {
+      if (!scanner.take("$((")) return undefined;
+      scanner.skipToClosing("(", ")");
+      const text = scanner.text.slice(start + 3, scanner.at - 1);
+      scanner.take(")");
+      return [{ kind: "arithmetic", text, range: [start, scanner.at] }];
+    }
+    const isFile = node.type === "ProcessSubstitution";
+    const open = scanner.match(isFile ? /[<>]\(/y : /\$\(|`/y);
+    if (open === undefined) return undefined;
+    const body = this.#readBlock(node.body.statements);
+    scanner.seekWord(open === "`" ? "`" : ")");
+    const range = [start, scanner.at] as const;
+    return [{ kind: "command", body, isQuoted, ...(isFile && { isFile }), range }];
+  }
+}
+
+function withoutLocation(node: WordPartNode, range: Range): WordPart {
+  const text = "value" in node ? node.value : undefined;
+  return text === undefined
+    ? { kind: "variable", name: "", operation: "unsaid", isQuoted: false, range }
+    : { kind: "text", text, isQuoted: false, range };
+}

@@ -1,0 +1,59 @@
+/**
+ * A part of a script that is terminated as a whole: the script itself, a command under `timeout`,
+ * or a background job.
+ */
+interface Scope {
+  readonly endsAtMs: number;
+  hasTimedOut: boolean;
+}
+
+/** Thrown when a command would start after its scope has timed out. */
+export class ScopeTimeoutError extends Error {}
+
+/** The virtual clock of a running script. Time passes instantly. */
+export class VirtualTime {
+  #nowMs = 0;
+  #scopes: readonly Scope[] = [];
+
+  /** Milliseconds since the script started. */
+  get nowMs(): number {
+    return this.#nowMs;
+  }
+
+  /**
+   * Advances the clock, but not past the earliest deadline of a scope, which then times out.
+   * Infinity always reaches a deadline, or ends the outermost scope.
+   */
+  pass(ms: number): void {
+    if (this.hasExpired) return;
+    const untilMs = this.#nowMs + ms;
+    const next = this.#scopes.reduce<Scope | undefined>(
+      (first, scope) => (first !== undefined && first.endsAtMs <= scope.endsAtMs ? first : scope),
+      undefined,
+    );
+    if (next !== undefined && next.endsAtMs <= untilMs) next.hasTimedOut = true;
+    this.#nowMs = Math.min(untilMs, next?.endsAtMs ?? untilMs);
+  }
+
+  /** Whether a scope has timed out, so that the running command must stop. */
+  get hasExpired(): boolean {
+    return this.#scopes.some(({ hasTimedOut }) => hasTimedOut);
+  }
+
+  /**
+   * Runs a function with a timeout in virtual time. Returns its result, or "timeout" if it timed out.
+   */
+  async within<T>(limitMs: number, run: () => Promise<T>): Promise<T | "timeout"> {
+    const scope: Scope = { endsAtMs: this.#nowMs + limitMs, hasTimedOut: false };
+    this.#scopes = [...this.#scopes, scope];
+    try {
+      const result = await run();
+      return scope.hasTimedOut ? "timeout" : result;
+    } catch (error) {
+      if (error instanceof ScopeTimeoutError && scope.hasTimedOut) return "timeout";
+      throw error;
+    } finally {
+      this.#scopes = this.#scopes.filter((item) => item !== scope);
+    }
+  }
+}

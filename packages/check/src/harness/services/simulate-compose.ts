@@ -1,0 +1,160 @@
+import type { ClusterNode } from "@leaderlab/cluster";
+import type { HeldState, Lane } from "../../model/check-report.ts";
+import type { StartCondition } from "../../model/deployment/compose-project.ts";
+import type { ProbeTimings } from "../../model/deployment/probe.ts";
+import { LaneRecorder } from "../lane-recorder.ts";
+import { startIdleCluster } from "../start-idle-cluster.ts";
+import { ContainerHealth } from "./container-health.ts";
+
+/**
+ * A service that compose starts. It holds only plain values, so equal projects are simulated only
+ * once.
+ */
+export interface PlannedService {
+  readonly name: string;
+  /** Whether it runs a node of the cluster. */
+  readonly isNode: boolean;
+  /** Its healthcheck, and the lnd states in which that passes. */
+  readonly health?: { readonly timings: ProbeTimings; readonly passesIn: readonly HeldState[] };
+  /** Whether to assume that it becomes healthy. */
+  readonly isHealthy?: boolean;
+  readonly dependsOn: readonly { readonly service: string; readonly until: StartCondition }[];
+}
+
+/** A service that never started, and why. */
+export interface MissedStart {
+  readonly service: string;
+  /** The dependencies that it was still waiting for. */
+  readonly awaited: readonly string[];
+  readonly reason: "unhealthy" | "no healthcheck" | "not started";
+  readonly atMs: number;
+}
+
+/** What happened after `docker compose up`. */
+export interface ComposeResult {
+  readonly missed: readonly MissedStart[];
+  readonly lanes: readonly Lane[];
+}
+
+/**
+ * The delay between starting two nodes, which campaign in the order that Docker happens to start
+ * them.
+ */
+const staggerMs = 1000;
+
+/** A container that is still starting after this many checks is assumed never to become healthy. */
+const maxRounds = 1000;
+
+/**
+ * Simulates `docker compose up` on an in-memory cluster. Which node wins the election is a matter
+ * of chance, so nodes that could start together do so in file order, or in reverse if `isReversed`
+ * is set.
+ */
+export async function simulateCompose(
+  services: readonly PlannedService[],
+  isReversed: boolean,
+): Promise<ComposeResult> {
+  const nodes = services.filter(({ isNode }) => isNode);
+  await using cluster = await startIdleCluster(Math.max(1, nodes.length));
+  const startMs = cluster.clock.now();
+  const lanes = new LaneRecorder();
+  const started = new Map<string, Container>();
+  const getNode = ({ name }: PlannedService) =>
+    cluster.nodes[nodes.findIndex((item) => item.name === name)];
+  const now = () => cluster.clock.now() - startMs;
+  const recordLanes = () => {
+    for (const service of services) {
+      const appearance = started.get(service.name)?.appearance ?? notStarted;
+      lanes.note(service.name, { atMs: now(), ...appearance });
+    }
+  };
+  for (let round = 0; round < maxRounds; round++) {
+    const next = services.filter(
+      (service) =>
+        !started.has(service.name) && service.dependsOn.every((item) => isMet(item, started)),
+    );
+    for (const service of isReversed ? next.toReversed() : next) {
+      const node = service.isNode ? getNode(service) : undefined;
+      void node?.start().catch(() => {});
+      started.set(service.name, new Container(service, node, now()));
+      if (node !== undefined) await cluster.time.advance(staggerMs);
+    }
+    recordLanes();
+    const starting = [...started.values()].filter(({ health }) => health?.status === "starting");
+    if (next.length > 0) continue;
+    if (starting.length === 0) break;
+    const dueMs = Math.min(...starting.map(({ health }) => health?.nextMs ?? 0));
+    await cluster.time.advance(Math.max(0, dueMs - now()));
+    for (const container of starting) container.check(now());
+  }
+  const missed = services.filter(({ name }) => !started.has(name));
+  return {
+    missed: missed.map((service) => ({
+      ...explainMissedStart(service, started),
+      service: service.name,
+      atMs: now(),
+    })),
+    lanes: lanes.lanes(0, now() + staggerMs),
+  };
+}
+
+const notStarted = { label: "not started", tone: "down" } as const;
+
+/** A started service. */
+class Container {
+  readonly health: ContainerHealth | undefined;
+  readonly #service: PlannedService;
+  readonly #node: ClusterNode | undefined;
+
+  constructor(service: PlannedService, node: ClusterNode | undefined, startedMs: number) {
+    this.#service = service;
+    this.#node = node;
+    this.health = service.health && new ContainerHealth(service.health.timings, startedMs);
+  }
+
+  check(nowMs: number): void {
+    if (this.health === undefined || this.health.nextMs > nowMs) return;
+    const state = this.#node === undefined ? "SERVER_ACTIVE" : this.#node.state;
+    this.health.record(
+      this.#service.health?.passesIn.includes(state ?? "nothing-listening") === true,
+    );
+  }
+
+  get isHealthy(): boolean {
+    return this.#service.isHealthy === true || this.health?.status === "healthy";
+  }
+
+  get appearance() {
+    const status = this.health?.status ?? "running";
+    const tone = {
+      starting: "waiting",
+      healthy: "good",
+      unhealthy: "bad",
+      running: "neutral",
+    } as const;
+    return { label: status, tone: tone[status] };
+  }
+}
+
+type Dependency = PlannedService["dependsOn"][number];
+
+function isMet({ service, until }: Dependency, started: ReadonlyMap<string, Container>): boolean {
+  const found = started.get(service);
+  return found !== undefined && (until !== "healthy" || found.isHealthy);
+}
+
+function explainMissedStart(
+  { dependsOn }: PlannedService,
+  started: ReadonlyMap<string, Container>,
+): Pick<MissedStart, "awaited" | "reason"> {
+  const unmet = dependsOn.filter((item) => !isMet(item, started));
+  const running = unmet.filter(({ service }) => started.has(service));
+  const unchecked = running.filter(({ service }) => started.get(service)?.health === undefined);
+  const [awaited, reason] =
+    unchecked.length > 0
+      ? ([unchecked, "no healthcheck"] as const)
+      : running.length > 0
+        ? ([running, "unhealthy"] as const)
+        : ([unmet, "not started"] as const);
+  return { awaited: awaited.map(({ service }) => service), reason };
+}

@@ -1,0 +1,62 @@
+import type { Lane } from "../../model/check-report.ts";
+import { LaneRecorder } from "../lane-recorder.ts";
+import { startIdleCluster } from "../start-idle-cluster.ts";
+import { SupervisedNode, type SupervisorPlan, type Termination } from "./supervised-node.ts";
+
+/** What a supervisor did to a cluster of two nodes. */
+export interface SupervisorResult {
+  /** The healthy processes that it terminated. */
+  readonly terminations: readonly Termination[];
+  /** Number of nodes that it did not restart after an etcd outage. */
+  readonly abandonedNodes: number;
+  readonly lanes: readonly Lane[];
+}
+
+const minute = 60_000;
+/** The simulation does not wait for timeouts longer than this. */
+const maxWaitMs = 12 * 60 * minute;
+
+/**
+ * Starts two nodes under a supervisor, waits past its longest timeout, and then stops etcd for two
+ * minutes.
+ */
+export async function simulateSupervisor(plan: SupervisorPlan): Promise<SupervisorResult> {
+  await using cluster = await startIdleCluster(2);
+  const { clock } = cluster;
+  const startMs = clock.now();
+  const lanes = new LaneRecorder();
+  const nodes = cluster.nodes.map((node) => new SupervisedNode(node, clock, plan));
+  cluster.timeline.onEvent((event) => {
+    const supervised = nodes.find(({ node }) => "node" in event && node.name === event.node);
+    if (supervised === undefined) return;
+    if (event.kind === "exited") supervised.onExit(event.code);
+    if (event.kind === "killed") supervised.onExit(137);
+    supervised.onStateChange();
+    const label = supervised.node.isUp
+      ? `${supervised.status}, ${supervised.node.state ?? "starting"}`
+      : supervised.status;
+    const tone = supervised.isAbandoned
+      ? "bad"
+      : supervised.node.isElected
+        ? "good"
+        : supervised.node.isUp
+          ? "waiting"
+          : "down";
+    lanes.note(supervised.node.name, { atMs: clock.now(), label, tone });
+  });
+  for (const node of nodes) {
+    node.start();
+    await cluster.time.advance(1000);
+  }
+  const limits = [plan.startLimitMs, plan.watchdogMs].filter((ms) => ms <= maxWaitMs);
+  await cluster.time.advance(Math.max(0, ...limits) + 2 * minute);
+  const terminations = nodes.flatMap((node) => node.terminations);
+  const abandonedBeforeOutage = nodes.filter(({ isAbandoned }) => isAbandoned).length;
+  await cluster.etcd.stop();
+  await cluster.time.advance(2 * minute);
+  await cluster.etcd.start();
+  await cluster.time.advance(10 * minute);
+  const abandonedNodes =
+    nodes.filter(({ isAbandoned }) => isAbandoned).length - abandonedBeforeOutage;
+  return { terminations, abandonedNodes, lanes: lanes.lanes(startMs, clock.now()) };
+}

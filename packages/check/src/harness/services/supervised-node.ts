@@ -1,0 +1,120 @@
+import type { Clock, Timer } from "@leaderlab/clock";
+import type { ClusterNode } from "@leaderlab/cluster";
+import type { Supervision } from "../../model/deployment/service-unit.ts";
+
+/** How a node is supervised. It holds only plain values, so equal plans are simulated only once. */
+export interface SupervisorPlan extends Supervision {
+  /** What the ExecStartPost commands do on a standby. */
+  readonly afterStart: "pass" | "wait" | "fail";
+}
+
+/** Why a process ended. `clean` means that it exited by itself with code 0. */
+export type ExitReason = "start timeout" | "failed command" | "watchdog" | "clean" | "exit code";
+
+/** A termination by the supervisor. */
+export interface Termination {
+  readonly reason: ExitReason;
+  /** The time since the process started. */
+  readonly afterMs: number;
+  readonly isStandby: boolean;
+}
+
+const restartsOn: { readonly [restart: string]: readonly ExitReason[] } = {
+  always: ["start timeout", "failed command", "watchdog", "clean", "exit code"],
+  "on-success": ["clean"],
+  "on-failure": ["start timeout", "failed command", "watchdog", "exit code"],
+  "on-abnormal": ["start timeout", "watchdog"],
+  "on-abort": [],
+  "on-watchdog": ["watchdog"],
+};
+
+/** How long an ExecStartPost command takes to fail on a standby. */
+const standbyMs = 5000;
+const stopTimeoutMs = 90_000;
+/** More restarts would show nothing new. */
+const maxStarts = 20;
+
+/** A node whose process a supervisor starts, terminates and restarts. */
+export class SupervisedNode {
+  /** Each time that the supervisor terminated it. */
+  readonly terminations: Termination[] = [];
+  /** Whether the supervisor has stopped restarting it. */
+  isAbandoned = false;
+  readonly node: ClusterNode;
+  readonly #clock: Clock;
+  readonly #plan: SupervisorPlan;
+  readonly #starts: number[] = [];
+  #timers: Timer[] = [];
+  #isStarted = false;
+  #reason: ExitReason | undefined;
+
+  constructor(node: ClusterNode, clock: Clock, plan: SupervisorPlan) {
+    this.node = node;
+    this.#clock = clock;
+    this.#plan = plan;
+  }
+
+  get status(): string {
+    if (this.isAbandoned) return "given up";
+    return !this.node.isUp ? "restarting" : this.#isStarted ? "active" : "activating";
+  }
+
+  start(): void {
+    const { starts, withinMs } = this.#plan.burst;
+    const nowMs = this.#clock.now();
+    const recent = this.#starts.filter((atMs) => nowMs - atMs < withinMs).length;
+    if (recent >= starts || this.#starts.length >= maxStarts) {
+      this.isAbandoned = true;
+      return;
+    }
+    this.#starts.push(nowMs);
+    this.#isStarted = false;
+    this.#reason = undefined;
+    void this.node.start().catch(() => {});
+    this.#after(this.#plan.startLimitMs, () => this.#terminate("start timeout"));
+    if (this.#plan.afterStart === "fail") {
+      this.#after(standbyMs, () => this.#isElected || this.#terminate("failed command"));
+    }
+  }
+
+  /** Call this when the node's state changes. */
+  onStateChange(): void {
+    const { startsWhen, afterStart, watchdogMs } = this.#plan;
+    if (this.#isStarted || !this.node.isUp || startsWhen === "exited") return;
+    if ((startsWhen === "notified" || afterStart !== "pass") && !this.#isElected) return;
+    this.#isStarted = true;
+    this.#cancelTimers();
+    this.#after(watchdogMs, () => this.#terminate("watchdog"));
+  }
+
+  /** Call this when the node's process exits. */
+  onExit(code: number): void {
+    const reason = this.#reason ?? (code === 0 ? "clean" : "exit code");
+    this.#cancelTimers();
+    if (restartsOn[this.#plan.restart]?.includes(reason) === true) {
+      this.#after(this.#plan.restartDelayMs, () => this.start());
+    } else this.isAbandoned = true;
+  }
+
+  /** lnd notifies systemd once it has been elected. */
+  get #isElected(): boolean {
+    return this.node.state !== undefined && this.node.state !== "WAITING_TO_START";
+  }
+
+  #terminate(reason: ExitReason): void {
+    this.#reason = reason;
+    const afterMs = this.#clock.now() - (this.#starts.at(-1) ?? 0);
+    this.terminations.push({ reason, afterMs, isStandby: !this.#isElected });
+    void this.node.stop().catch(() => {});
+    this.#after(stopTimeoutMs, () => void this.node.kill().catch(() => {}));
+  }
+
+  #after(ms: number, call: () => void): void {
+    if (Number.isFinite(ms)) this.#timers.push(this.#clock.setTimer(ms, call));
+  }
+
+  #cancelTimers(): void {
+    for (const timer of this.#timers) timer.cancel();
+    this.#timers = [];
+  }
+}

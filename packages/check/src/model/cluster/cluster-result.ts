@@ -1,0 +1,51 @@
+import type { Lane } from "../check-report.ts";
+
+/** What happened to the pods of one workload in a rolling update. */
+export interface UpdateResult {
+  /** Number of pods that kept the old version. `outdatedStandbys` counts the standbys among them. */
+  readonly outdatedPods: number;
+  readonly outdatedStandbys: number;
+}
+
+/** What happened to an evicted pod. */
+export type DrainOutcome = "evicted" | "hangs";
+
+/** The results of one scenario. */
+export interface ScenarioResult {
+  readonly lanes: readonly Lane[];
+  /** Total time without a pod that was both ready and serving. */
+  readonly outageMs: number;
+}
+
+/**
+ * The results of simulating a cluster on Kubernetes. Workloads are in the same order as in the
+ * plan.
+ */
+export interface ClusterResult {
+  readonly start: ScenarioResult & {
+    /** Number of pods created for each workload. */
+    readonly created: readonly number[];
+    /**
+     * For each Service: the number of its pods that are standbys, and how many of those are among
+     * its endpoints.
+     */
+    readonly services: readonly { readonly standbys: number; readonly reached: number }[];
+    /** Number of ready pods. */
+    readonly ready: number;
+  };
+  readonly update: ScenarioResult & {
+    readonly workloads: readonly UpdateResult[];
+    /** Whether all pods of a multi-replica workload were deleted within one second. */
+    readonly replacedAllAtOnce: boolean;
+    /** Number of ready pods after the update. */
+    readonly ready: number;
+  };
+  /** Undefined if there was no standby. */
+  readonly standbyDrain: (ScenarioResult & { readonly outcome: DrainOutcome }) | undefined;
+  readonly leaderDrain: (ScenarioResult & { readonly outcome: DrainOutcome }) | undefined;
+  /**
+   * The result of killing the leader with SIGKILL. `hasRecovered` is true if another pod became
+   * ready.
+   */
+  readonly failover: (ScenarioResult & { readonly hasRecovered: boolean }) | undefined;
+}

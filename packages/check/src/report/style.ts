@@ -1,0 +1,41 @@
+import { stripVTControlCharacters, styleText } from "node:util";
+
+/** Functions that colour text. They return it unchanged if colour is disabled. */
+export interface Style {
+  bold(text: string): string;
+  dim(text: string): string;
+  good(text: string): string;
+  bad(text: string): string;
+  warn(text: string): string;
+}
+
+export function createStyle(hasColor: boolean): Style {
+  const colorize = (format: Parameters<typeof styleText>[0]) => (text: string) =>
+    hasColor ? styleText(format, text, { validateStream: false }) : text;
+  return {
+    bold: colorize("bold"),
+    dim: colorize("dim"),
+    good: colorize("green"),
+    bad: colorize("red"),
+    warn: colorize("yellow"),
+  };
+}
+
+/** Aligns rows into columns that are two spaces apart. Cells may contain colour codes. */
+export function columns(rows: readonly (readonly string[])[]): readonly string[] {
+  const widths: number[] = [];
+  for (const row of rows) {
+    for (const [at, cell] of row.entries())
+      widths[at] = Math.max(widths[at] ?? 0, displayWidth(cell));
+  }
+  return rows.map((row) =>
+    row
+      .map((cell, at) => cell + " ".repeat((widths[at] ?? 0) - displayWidth(cell)))
+      .join("  ")
+      .trimEnd(),
+  );
+}
+
+function displayWidth(cell: string): number {
+  return [...stripVTControlCharacters(cell)].length;
+}
