@@ -147,3 +147,21 @@ test("an anonymous write cannot slip through a follower that does not know yet t
   assert.match((await on(follower)(Put, { key })).error ?? "", /user name is empty/);
   assert.deepEqual([revisions(), cluster.crashes], [[1, 1, 1], []]);
 });
+
+test("a login that overlaps a password change leaves no valid token for the old password", async () => {
+  const { cluster, leader, follower, on, enableAuth, slowDown } = await setUp();
+  const token = await enableAuth();
+  slowDown(follower);
+  const login = follower.call(Authenticate, root);
+  // The follower proposes the login, and is frozen until the password change is committed too.
+  await cluster.clock.advance(900);
+  follower.clock.pause();
+  await cluster.clock.advance(500);
+  const change = { name: "root", password: "new" };
+  await on(leader)(etcd.auth.methods.UserChangePassword, change, { token });
+  await cluster.clock.advance(500);
+  follower.clock.resume();
+  const { response } = await cluster.run(login);
+  const read = await on(follower)(Range, { key }, { token: response?.token });
+  assert.match(read.error ?? "", /user name is empty|invalid auth token/);
+});

@@ -41,7 +41,9 @@ export async function login(
     const { authRevision, raftIndex } = await (consensus.isAlone
       ? store.applyAsServer(work)
       : consensus.write(work, name.length, call));
-    if (authRevision !== checked.authRevision) continue;
+    // Compare the current revision: a password change may have been applied right after the login,
+    // and `assign` would then revive the token that it has revoked.
+    if (core.auth.revision !== checked.authRevision) continue;
     const header = store.header(core.revision);
     return {
       header,
