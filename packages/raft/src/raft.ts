@@ -165,6 +165,11 @@ export class Raft<Data, State> {
     return this.#node.members.learners;
   }
 
+  /** Whether this member is a learner. */
+  get isLearner(): boolean {
+    return this.#node.members.get(this.id)?.isLearner ?? false;
+  }
+
   /** The target of a leadership transfer. The leader drops proposals until the transfer ends. */
   get transferee(): MemberId | undefined {
     return this.#node.transferee;

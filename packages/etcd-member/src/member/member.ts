@@ -120,7 +120,7 @@ export class Member implements MemberProcess {
   }
 
   get isLearner(): boolean {
-    return this.#raft.learners.includes(this.id);
+    return this.#raft.isLearner;
   }
 
   /** The term of the last applied entry, which is what response headers report. */
@@ -179,8 +179,8 @@ export class Member implements MemberProcess {
     return this.leases.renewHere(lease);
   }
 
-  promoteHere(id: bigint): Promise<void> {
-    return this.changes.promoteHere(id);
+  promoteHere(id: bigint, context?: RequestContext): Promise<void> {
+    return this.changes.promoteHere(id, context);
   }
 
   timeToLiveHere(lease: bigint, withKeys: boolean): Promise<LeaseTimeToLiveResponse> {

@@ -152,3 +152,24 @@ test("a learner gets a snapshot, and a follower promotes it through the leader",
     [false, false],
   );
 });
+
+test("the leader forgets a forwarded promotion once the follower has given up", async () => {
+  const cluster = new SimulatedCluster();
+  const { leader, followers } = await cluster.elect();
+  const follower = followers[0]?.process ?? assert.fail();
+  await cluster.clock.advance(6000);
+  const learner = cluster.createLearner();
+  await follower.changes.add(learner.facts);
+  learner.start();
+  await cluster.clock.advance(1000);
+  // While another change is in progress, raft drops the promotion without reporting it.
+  cluster.network.link(leader.id, follower.id).delay(20);
+  cluster.network.link(leader.id, followers[1]?.id ?? assert.fail()).delay(200);
+  void leader.process.changes.update(learner.id, ["http://moved"]);
+  const { result } = await cluster.outcome(follower.changes.promote(learner.id), 10_000);
+  await cluster.clock.advance(1000);
+  assert.deepEqual(
+    [result, leader.process.stats.proposalsPending],
+    ["etcdserver: request timed out", 0],
+  );
+});

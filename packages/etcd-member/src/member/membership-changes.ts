@@ -69,7 +69,11 @@ export class MembershipChanges {
   /** Promotes a learner via the leader. Rejects with `memberNotFound`, `learnerNotReady` or `notLearner`. */
   async promote(id: bigint, context?: RequestContext): Promise<void> {
     if (this.#member.isLeader) return this.promoteHere(id, context);
-    await this.#deps.forwarder.forward((leader) => leader.promoteHere(id), context);
+    // A membership change has no timeout, so the leader must learn when nobody waits for it any more.
+    const request = new AbortController();
+    await this.#deps.forwarder
+      .forward((leader) => leader.promoteHere(id, request), context)
+      .finally(() => request.abort());
     // The response lists the members from the local store, so let it catch up first.
     await this.#member.confirmRead().catch(() => {});
   }

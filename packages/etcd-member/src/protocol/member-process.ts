@@ -50,7 +50,7 @@ export interface MemberProcess {
   /** Renews a lease on this member. Rejects with `notLeader` unless it leads and has caught up. */
   renewHere(lease: bigint): Promise<number>;
   /** Promotes a learner. Rejects with `notLeader` unless this member leads. */
-  promoteHere(id: bigint): Promise<void>;
+  promoteHere(id: bigint, context?: RequestContext): Promise<void>;
   /** Returns a lease's remaining TTL on this member. Rejects as `renewHere` does. */
   timeToLiveHere(lease: bigint, withKeys: boolean): Promise<LeaseTimeToLiveResponse>;
 }
