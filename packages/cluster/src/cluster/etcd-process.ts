@@ -60,7 +60,7 @@ export function createEtcdProcess(
       if (store !== undefined) return store;
       throw new FaultError(
         isRunning
-          ? "etcd's keys are not available, because it has no leader or is simulated"
+          ? "etcd's keys are not available, because it is simulated or all its members are down"
           : "etcd is down: start it first",
       );
     },

@@ -21,3 +21,33 @@ test("a dump restores a lab whose members have lost their disks", { timeout: 60_
   const { count } = await reader.get({ key, serializable: true }).finally(() => reader.close());
   assert.equal(count, 1);
 });
+
+test("a dump needs no quorum", { timeout: 60_000 }, async () => {
+  await using cluster = await startCluster({ nodes: 0, etcdMembers: 3 });
+  const { etcd } = cluster;
+  const dump = etcd.store.dump();
+  const survivor = etcd.members.find(({ name, leader }) => name !== leader);
+  for (const member of etcd.members) if (member !== survivor) await member.kill();
+  assert.equal(etcd.store.dump(), dump);
+  assert.throws(() => etcd.store.list(""), /has no leader/);
+});
+
+test("etcd restarts without a member that was removed", { timeout: 60_000 }, async () => {
+  await using cluster = await startCluster({ nodes: 0, etcdMembers: 3 });
+  const { etcd } = cluster;
+  const follower = etcd.members.find(({ name, leader }) => name !== leader) ?? assert.fail();
+  const other = etcd.members.find((member) => member !== follower) ?? assert.fail();
+  // Removing a member that is down needs no wait for healthy connections.
+  await follower.kill();
+  const response = await fetch(`http://${other.endpoint.address}/v3/cluster/member/remove`, {
+    method: "POST",
+    body: JSON.stringify({ ID: `${follower.id}` }),
+  });
+  assert.equal(response.status, 200, await response.text());
+  await etcd.stop();
+  await etcd.start();
+  assert.deepEqual(
+    etcd.members.filter(({ isRunning }) => !isRunning).map(({ name }) => name),
+    [follower.name],
+  );
+});

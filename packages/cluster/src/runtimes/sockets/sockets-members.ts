@@ -106,8 +106,9 @@ export class SocketsMembers implements ManagedEtcd {
   }
 
   get store(): EtcdStore | undefined {
-    const { leader } = this.#cluster;
-    return leader && readOnlyStore(leader.inspection, () => this.#cluster.dump());
+    return this.#cluster.members.some(({ isRunning }) => isRunning)
+      ? readOnlyStore(this.#cluster)
+      : undefined;
   }
 
   leaseRemainingMs(lease: bigint): number | undefined {
@@ -124,7 +125,8 @@ export class SocketsMembers implements ManagedEtcd {
     const dump = this.#nextDump;
     this.#nextDump = undefined;
     if (dump === undefined) {
-      await Promise.all(this.members.map((member) => member.start()));
+      const remaining = this.members.filter(({ isRemoved }) => !isRemoved);
+      await Promise.all(remaining.map((member) => member.start()));
       return;
     }
     await this.#cluster.load(dump);
@@ -163,20 +165,27 @@ function startMembers(
   return startEtcdCluster({ members: membership.count, ...settings, ...etcdLimits }, hooks);
 }
 
-/** Returns a read-only view of a member's store. Writing to it directly would bypass raft. */
-function readOnlyStore(inspection: Inspection, dump: () => string): EtcdStore {
+/** Returns a read-only view of the leader's store. Writing to it directly would bypass raft. */
+function readOnlyStore(cluster: EtcdClusterHandle): EtcdStore {
+  const inspectLeader = (): Inspection => {
+    if (cluster.leader !== undefined) return cluster.leader.inspection;
+    throw new FaultError(
+      "etcd's keys are not available, because it has no leader. Start a majority of its members",
+    );
+  };
   const rejectWrite = () => {
     throw new FaultError(
       "the keys of an etcd cluster can only be changed by a client, such as etcdctl. Use one, or start etcd with a single member",
     );
   };
   return {
-    list: (prefix) => inspection.list(prefix),
-    leases: () => inspection.leases(),
+    list: (prefix) => inspectLeader().list(prefix),
+    leases: () => inspectLeader().leases(),
     put: rejectWrite,
     delete: rejectWrite,
     expireLease: rejectWrite,
-    dump,
+    // A dump needs no quorum, because disaster recovery starts with one.
+    dump: () => cluster.dump(),
   };
 }
 
@@ -208,6 +217,10 @@ class SocketsMember implements ManagedMember {
 
   get isRunning(): boolean {
     return this.#member.isRunning;
+  }
+
+  get isRemoved(): boolean {
+    return this.#member.isRemoved;
   }
 
   get isPaused(): boolean {

@@ -55,6 +55,8 @@ export interface ClusterMember {
 
 /** A member as `startEtcd` returns it. `ClusterMember` stays smaller, because programs implement it. */
 export interface ClusterMemberHandle extends ClusterMember {
+  /** Whether the member has been removed from the cluster, after which it cannot be started. */
+  readonly isRemoved: boolean;
   /**
    * Kills the member and erases its data, like a lost disk. As in etcd, it usually cannot rejoin under
    * its old id: `start` rejects with "has already been bootstrapped", or the member panics if it is

@@ -232,6 +232,14 @@ class RaftCluster implements EtcdClusterHandle {
     this.#hooks.onRestore?.(state);
   }
 
+  /** Returns whether any member has applied the removal of `host`, or a restore has dropped it. */
+  #wasRemoved(host: MemberHost): boolean {
+    if (!this.#members.includes(host)) return true;
+    return this.#members.some(({ member, disk }) =>
+      (member?.core.members.export() ?? disk.state?.membership)?.removedIds.includes(host.id),
+    );
+  }
+
   /** Creates a stopped host for each member that a client has added with MemberAdd. */
   #discoverAddedMembers(): void {
     const known = new Set(this.#members.map(({ id }) => id));
@@ -263,6 +271,7 @@ class RaftCluster implements EtcdClusterHandle {
         leader: () => this.leader?.member,
         responsivePeers: () =>
           this.#members.flatMap(({ member, isPaused }) => (member && !isPaused ? [member] : [])),
+        wasRemoved: (member) => this.#wasRemoved(member),
         onWipe: () => {
           if (!this.#members.every(({ isWiped }) => isWiped)) return;
           this.#hooks.onRestore?.(exportNewestState(this.#members).state);

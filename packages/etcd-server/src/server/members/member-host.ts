@@ -48,6 +48,8 @@ export interface MemberHostOptions {
   readonly leader: () => Member | undefined;
   /** Returns the processes of the members that are running and not frozen. */
   readonly responsivePeers: () => readonly Member[];
+  /** Returns whether a member has left the cluster, even if it was stopped and has not been told. */
+  readonly wasRemoved: (member: MemberHost) => boolean;
   /** Called after this member's disk was erased. */
   readonly onWipe: () => void;
 }
@@ -124,6 +126,10 @@ export class MemberHost implements ClusterMemberHandle {
     return this.#isWiped;
   }
 
+  get isRemoved(): boolean {
+    return this.#lifecycle.isRemoved || this.#config.wasRemoved(this);
+  }
+
   get isRunning(): boolean {
     return this.#running !== undefined;
   }
@@ -166,7 +172,7 @@ export class MemberHost implements ClusterMemberHandle {
   }
 
   start(options: MemberStartOptions = {}): Promise<void> {
-    if (this.#lifecycle.isRemoved || this.#isUnknownToLeader) {
+    if (this.isRemoved) {
       return Promise.reject(new Error(`${this.name} was removed from the cluster`));
     }
     if (this.isRunning) return Promise.resolve();
@@ -317,13 +323,6 @@ export class MemberHost implements ClusterMemberHandle {
     for (const [index, endpoint] of endpoints.entries()) {
       logServing(this.#config.listen[index] ?? {}, endpoint.replace(/^\w+:\/\//, ""), this.#log);
     }
-  }
-
-  /** Whether the member was removed while it was stopped, so that it has not been told. */
-  get #isUnknownToLeader(): boolean {
-    const leader = this.#config.leader();
-    if (leader === undefined || leader.core.members.get(this.id) !== undefined) return false;
-    return leader.peers.connectedSince(this.id) !== undefined || !this.isRunning;
   }
 
   #exit(running: Running): void {
