@@ -44,6 +44,7 @@ export class RandomClient {
       () => this.#writeGarbage(),
       () => this.#writeGarbage(),
       () => this.#useLease(),
+      () => this.#readLatestWrite(),
       () => this.#call(kv.DeleteRange, { key: this.#scratchKey() }),
       () => this.#call(kv.Range, { key: this.#scratchKey(), serializable: this.#draws.isOneIn(2) }),
     ])();
@@ -61,6 +62,7 @@ export class RandomClient {
       () => this.#downgrade(),
       () => this.#raiseAlarm(),
       () => this.#replaceMember(),
+      () => this.#updateMember(),
       () => this.#call(maintenance.MoveLeader, { targetID: `${this.#pickReplica().info.id}` }),
     ])();
   }
@@ -85,6 +87,24 @@ export class RandomClient {
     this.#deps.checker.track(name, token, outcome);
   }
 
+  /** Reads the key of the last acknowledged write, which every kind of linearizable read must see. */
+  async #readLatestWrite(): Promise<void> {
+    const { checker } = this.#deps;
+    const name = checker.lastAcknowledged;
+    if (name === undefined) return;
+    const range = { key: bytes(name) };
+    const txn = { success: [{ request_range: range }] };
+    const found = await this.#draws.pick([
+      async () => (await this.#call(kv.Range, range)).response,
+      async () => (await this.#call(kv.Txn, txn)).response?.responses[0]?.response_range,
+      async () => {
+        const { response } = await this.#call(kv.Txn, { success: [{ request_txn: txn }] });
+        return response?.responses[0]?.response_txn?.responses[0]?.response_range;
+      },
+    ])();
+    if (found?.kvs.length === 0) checker.reportStaleRead(name);
+  }
+
   /** Overwrites a key with a large value, which fills the quota until the history is compacted. */
   #writeGarbage(): Promise<unknown> {
     const value = Buffer.alloc(this.#draws.between(1000, 8000));
@@ -97,7 +117,20 @@ export class RandomClient {
     const { ID } = response;
     await this.#call(kv.Put, { key: this.#scratchKey(), lease: ID });
     await this.#call(lease.LeaseTimeToLive, { ID, keys: true });
+    this.#renewLater(BigInt(ID));
     if (this.#draws.isOneIn(2)) await this.#call(lease.LeaseRevoke, { ID });
+  }
+
+  /** Renews a lease around the time when it expires. `Replica.call` cannot open a keep-alive stream. */
+  #renewLater(id: bigint): void {
+    const { clock, lifecycle } = this.#pickReplica();
+    clock.setTimer(this.#draws.between(1000, 6000), () => {
+      void lifecycle.member?.leases.renew(id).then(
+        (ttlSeconds) =>
+          this.#record(ttlSeconds > 0 ? "LeaseKeepAlive ok" : "LeaseKeepAlive: expired"),
+        (error: Error) => this.#record(`LeaseKeepAlive: ${error.message}`),
+      );
+    });
   }
 
   /** Follows etcd's recovery procedure, but skips the defragmentation of some members. */
@@ -159,6 +192,16 @@ export class RandomClient {
     await this.#call(cluster.MemberRemove, { ID: error ? ID : `${this.#pickReplica().info.id}` });
   }
 
+  #updateMember(): Promise<unknown> {
+    const peerURLs = [`http://moved-${this.#draws.below(3)}:2380`];
+    return this.#call(cluster.MemberUpdate, { ID: `${this.#pickReplica().info.id}`, peerURLs });
+  }
+
+  #record(label: string): void {
+    const { tally } = this.#deps;
+    tally.set(label, (tally.get(label) ?? 0) + 1);
+  }
+
   #scratchKey(): Buffer {
     return bytes(`scratch/${this.#draws.below(4)}`);
   }
@@ -183,9 +226,7 @@ export class RandomClient {
       timeoutMs,
       ...overrides,
     });
-    const { tally } = this.#deps;
-    const label = outcome.error ? `${method.name}: ${outcome.error}` : `${method.name} ok`;
-    tally.set(label, (tally.get(label) ?? 0) + 1);
+    this.#record(outcome.error ? `${method.name}: ${outcome.error}` : `${method.name} ok`);
     if (/user name is empty|invalid auth token/.test(outcome.error ?? "")) {
       const login = await this.#call(auth.Authenticate, { name: "root", password: "secret" });
       this.#token = login.response?.token ?? this.#token;

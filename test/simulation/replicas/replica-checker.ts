@@ -27,6 +27,7 @@ export class ReplicaChecker {
   /** Whether auth was enabled when each revision was written. */
   readonly #wasAuthEnabled = new Map<number, boolean>();
   #divergence: string | undefined;
+  #staleRead: string | undefined;
 
   constructor(cluster: ReplicaCluster) {
     this.#cluster = cluster;
@@ -47,9 +48,24 @@ export class ReplicaChecker {
     this.#writes.push({ key, isAnonymous: token === undefined, error });
   }
 
-  /** Throws a Violation if replicas have differed at the same index, or something has crashed. */
+  /** The key of the most recently acknowledged write. */
+  get lastAcknowledged(): string | undefined {
+    return this.#writes.findLast(({ error }) => error === undefined)?.key;
+  }
+
+  /** Records that a read missed a key whose write was acknowledged before the read began. */
+  reportStaleRead(key: string): void {
+    this.#staleRead ??= key;
+  }
+
+  /** Throws a Violation if replicas have differed at the same index, a read was stale, or something has crashed. */
   checkProgress(): void {
     requireRule("replicas agree", this.#divergence === undefined, () => `${this.#divergence}`);
+    requireRule(
+      "reads are linearizable",
+      this.#staleRead === undefined,
+      () => `${this.#staleRead}`,
+    );
     const [crash] = this.#cluster.crashes;
     requireRule("nothing crashes", crash === undefined, () => `${(crash as Error).stack}`);
   }

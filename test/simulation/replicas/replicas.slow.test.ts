@@ -1,6 +1,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { type Etcd, EtcdError, type MemberStore } from "@leaderlab/etcd-core";
+import { Member } from "@leaderlab/etcd-member";
 import { withMethods } from "../../../packages/etcd-member/src/testing/planted-bug.ts";
 import { seedsOf } from "../../harness/seeds.ts";
 import { runReplicas } from "./run-replicas.ts";
@@ -15,10 +16,12 @@ const { seeds, again } = seedsOf(
 /** Responses that at least one run must produce, so that the test cannot pass vacuously. */
 const exercised = [
   "Put",
+  "Range",
   "Txn",
   "DeleteRange",
   "Compact",
   "LeaseGrant",
+  "LeaseKeepAlive",
   "LeaseRevoke",
   "Defragment",
   "Alarm",
@@ -27,6 +30,7 @@ const exercised = [
   "Authenticate",
   "Downgrade",
   "MemberAdd",
+  "MemberUpdate",
   "MemberPromote",
   "MemberRemove",
 ]
@@ -36,6 +40,7 @@ const exercised = [
     "Put: etcdserver: corrupt cluster",
     "Put: etcdserver: user name is empty",
     "Put: client timeout",
+    "LeaseKeepAlive: expired",
   ]);
 
 test(`under random requests and faults, replicas agree and hold exactly the acknowledged writes: ${seeds.length} seeds`, async () => {
@@ -69,4 +74,12 @@ test("the runs detect a member that checks its own quota while it applies a put"
     }
   };
   await assert.rejects(runAll, { rule: "replicas agree" });
+});
+
+test("the runs detect a member that reads without asking the leader", async (t) => {
+  t.mock.method(Member.prototype, "confirmRead", async () => {});
+  const runAll = async () => {
+    for (let seed = 1; seed <= defaultSeeds; seed++) await runReplicas(seed, new Map());
+  };
+  await assert.rejects(runAll, { rule: "reads are linearizable" });
 });
