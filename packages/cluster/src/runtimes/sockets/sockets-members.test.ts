@@ -39,11 +39,14 @@ test("etcd restarts without a member that was removed", { timeout: 60_000 }, asy
   const other = etcd.members.find((member) => member !== follower) ?? assert.fail();
   // Removing a member that is down needs no wait for healthy connections.
   await follower.kill();
-  const response = await fetch(`http://${other.endpoint.address}/v3/cluster/member/remove`, {
-    method: "POST",
-    body: JSON.stringify({ ID: `${follower.id}` }),
-  });
-  assert.equal(response.status, 200, await response.text());
+  const post = async (action: string, body: object) => {
+    const url = `http://${other.endpoint.address}/v3/cluster/member/${action}`;
+    const response = await fetch(url, { method: "POST", body: JSON.stringify(body) });
+    assert.equal(response.status, 200);
+    return (await response.json()) as { members: { ID: string; name: string }[] };
+  };
+  const { members } = await post("list", {});
+  await post("remove", { ID: members.find(({ name }) => name === follower.name)?.ID });
   await etcd.stop();
   await etcd.start();
   assert.deepEqual(
