@@ -11,6 +11,7 @@ import (
 	"os"
 	"os/exec"
 	"path/filepath"
+	"slices"
 	"strings"
 	"sync"
 	"syscall"
@@ -38,6 +39,7 @@ type Lab struct {
 	copies     []*Copy
 	activeCuts map[string]string // Fault IDs by link name.
 	cutLinks   []string          // The name of the link for every partition so far.
+	postponed  func()            // A NeverTwo call that has to be repeated when the test ends.
 }
 
 // Copy is one copy of a program, with its own link to etcd.
@@ -126,7 +128,10 @@ func (lab *Lab) Run(program string, args ...string) *Copy {
 	}
 	cmd.Env = append(os.Environ(), "ETCD_ENDPOINTS="+etcd, "LAB_NAME="+c.Name, "PYTHONUNBUFFERED=1")
 	c.process = startProcess(lab.t, cmd, c.record)
-	lab.t.Cleanup(c.Kill)
+	lab.t.Cleanup(func() {
+		defer c.Kill()
+		lab.runPostponed()
+	})
 	lab.copies = append(lab.copies, c)
 	waitUntil(10*time.Second, func() bool { return lab.hasLeasedKey() || c.process.ended.Load() })
 	return c
@@ -137,7 +142,28 @@ func (lab *Lab) Run(program string, args ...string) *Copy {
 //
 // It also fails the test, as inconclusive, if the test could not have shown an overlap: no line matched, fewer than two
 // copies took part, a partitioned link was never used, or output was dropped. Otherwise it logs what was exercised.
+//
+// A call before the second copy has been started and before any partition is postponed until the test ends, unless a
+// later call replaces it.
 func (lab *Lab) NeverTwo(begins, ends string) {
+	lab.t.Helper()
+	lab.postponed = nil
+	if len(lab.copies) != 1 || len(lab.cutLinks) > 0 || !lab.copies[0].hasPrinted(begins) {
+		lab.checkNeverTwo(begins, ends)
+		return
+	}
+	lab.postponed = func() { lab.checkNeverTwo(begins, ends) }
+}
+
+// runPostponed runs the postponed NeverTwo call, if there is one.
+func (lab *Lab) runPostponed() {
+	if check := lab.postponed; check != nil && !lab.t.Failed() {
+		lab.postponed = nil
+		check()
+	}
+}
+
+func (lab *Lab) checkNeverTwo(begins, ends string) {
 	lab.t.Helper()
 	time.Sleep(2 * minOverlap) // An overlap may have only just begun.
 	run := history{now: time.Now(), cutLinks: lab.cutLinks, usedLinks: map[string]bool{}}
@@ -229,6 +255,12 @@ func (c *Copy) consumeUntil(text string) bool {
 		}
 	}
 	return false
+}
+
+func (c *Copy) hasPrinted(text string) bool {
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	return slices.ContainsFunc(c.events, func(e event) bool { return strings.Contains(e.line, text) })
 }
 
 func (c *Copy) lastLines() string {

@@ -2,7 +2,11 @@ package leaderlab
 
 import (
 	"fmt"
+	"io"
+	"os"
+	"os/exec"
 	"strings"
+	"syscall"
 	"testing"
 	"time"
 )
@@ -65,5 +69,51 @@ func TestLongLastLineAndUnusedLink(t *testing.T) {
 	lab.NeverTwo("go", "")
 	if !strings.Contains(recorder.errors, "copy-1 never used its link") || strings.Contains(recorder.errors, "ever worked") {
 		t.Errorf("got %q", recorder.errors)
+	}
+}
+
+func TestCheckWithSingleCopyIsRepeatedAtCleanup(t *testing.T) {
+	for _, wantsError := range []bool{true, false} {
+		recorder := &errorRecorder{}
+		t.Run(fmt.Sprint(wantsError), func(t *testing.T) {
+			recorder.TB = t
+			lab := Start(recorder)
+			lab.Run("echo", "go").Await("go")
+			lab.NeverTwo("go", "")
+			if recorder.errors != "" {
+				t.Errorf("failed before the test ended: %q", recorder.errors)
+			}
+			if !wantsError {
+				lab.Run("echo", "go").Await("go")
+			}
+		})
+		if strings.Contains(recorder.errors, "fewer than two") != wantsError {
+			t.Errorf("wantsError is %v, but got %q", wantsError, recorder.errors)
+		}
+	}
+}
+
+// The test reruns itself as a child that starts sleep and then dies. Both hold a pipe, which closes once both are gone.
+func TestWatchdogKillsGroupWhenTestProcessDies(t *testing.T) {
+	if os.Getenv("WATCHDOG_TEST_CHILD") != "" {
+		sleep := exec.Command("sleep", "120")
+		sleep.ExtraFiles = []*os.File{os.Stdout}
+		startProcess(t, sleep, func(event) {})
+		fmt.Print("started")
+		_ = syscall.Kill(os.Getpid(), syscall.SIGKILL)
+		select {}
+	}
+	reader, writer, err := os.Pipe()
+	if err != nil {
+		t.Fatal(err)
+	}
+	defer reader.Close()
+	child := exec.Command(os.Args[0], "-test.run=^"+t.Name()+"$")
+	child.Env, child.Stdout = append(os.Environ(), "WATCHDOG_TEST_CHILD=1"), writer
+	_ = child.Run()
+	writer.Close()
+	_ = reader.SetReadDeadline(time.Now().Add(time.Minute))
+	if output, err := io.ReadAll(reader); err != nil || string(output) != "started" {
+		t.Errorf("got %q and error %v", output, err)
 	}
 }

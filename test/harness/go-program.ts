@@ -14,7 +14,10 @@ export interface GoProgram extends SkipOptions {
  * Builds a program from test/interop/go into `folder`. Modules come from Go's module cache, or else
  * from the module proxy. If the build fails, the tests are skipped with Go's error message.
  */
-export function buildGo(name: "peer" | "checks" | "sarif" | "raft", folder: string): GoProgram {
+export function buildGo(
+  name: "peer" | "checks" | "sarif" | "raft" | "autosync",
+  folder: string,
+): GoProgram {
   return build({
     cwd: source,
     command: ["build", "-buildvcs=false"],

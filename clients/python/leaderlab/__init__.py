@@ -77,6 +77,7 @@ class Lab:
         self._copies: list[Copy] = []
         self._active_cuts: dict[str, str] = {}  # Fault IDs by link name.
         self._cut_links: list[str] = []
+        self._postponed: tuple[str, str] | None = None  # The arguments of a `never_two` call that `close` must repeat.
         self._folder = tempfile.TemporaryDirectory(prefix="leaderlab-")
         ready_file = os.path.join(self._folder.name, "ready.json")
         command = [
@@ -108,15 +109,22 @@ class Lab:
     def __enter__(self) -> Lab:
         return self
 
-    def __exit__(self, *_: object) -> None:
+    def __exit__(self, error_type: object = None, *_: object) -> None:
+        if error_type is not None:
+            self._postponed = None
         self.close()
 
     def close(self) -> None:
-        """Kill every copy, then stop etcd."""
-        for copy in self._copies:
-            copy.kill()
-        self._server.stop(signal.SIGTERM)
-        self._folder.cleanup()
+        """Kill every copy, then stop etcd. Raise AssertionError if a postponed `never_two` fails."""
+        postponed, self._postponed = self._postponed, None
+        try:
+            if postponed is not None:
+                self._check_never_two(*postponed)
+        finally:
+            for copy in self._copies:
+                copy.kill()
+            self._server.stop(signal.SIGTERM)
+            self._folder.cleanup()
 
     def address(self, name: str) -> str:
         """Open a named link to etcd and return its host:port, or one for each member separated by commas."""
@@ -160,8 +168,19 @@ class Lab:
 
         Raises InconclusiveError if the test could not have shown an overlap: no line matched, fewer than two copies took
         part, a partitioned link was never used, or output was dropped.
+
+        A call before the second copy has been started and before any partition is postponed until `close`, unless a
+        later call replaces it.
         """
         __tracebackhide__ = True  # Makes pytest point at the test's own line.
+        self._postponed = None
+        if len(self._copies) != 1 or self._cut_links or not any(begins in line for line in self._copies[0].lines):
+            return self._check_never_two(begins, ends)
+        self._postponed = (begins, ends)
+        return "postponed: only one copy has been started"
+
+    def _check_never_two(self, begins: str, ends: str) -> str:
+        __tracebackhide__ = True
         time.sleep(2 * MIN_OVERLAP_SECONDS)  # An overlap may have only just begun.
         now = time.monotonic()
         events = {copy.name: list(copy._recording.events) for copy in self._copies}

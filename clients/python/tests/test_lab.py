@@ -5,7 +5,7 @@ import time
 
 import pytest
 
-from leaderlab import InconclusiveError
+from leaderlab import InconclusiveError, Lab
 from leaderlab._verdict import Event, History, judge
 
 
@@ -61,3 +61,19 @@ os.kill(os.getpid(), 9)
         for _ in range(6000):
             os.kill(pid, 0)
             time.sleep(0.01)
+
+
+def test_a_check_with_a_single_copy_is_repeated_when_the_lab_closes():
+    checked = False
+    with pytest.raises(InconclusiveError, match="fewer than two"):
+        with Lab() as lab:
+            lab.run("echo", "go").wait_for("go")
+            lab.never_two("go")
+            checked = True
+    assert checked
+
+
+def test_a_check_with_a_single_copy_passes_once_another_has_run(lab):
+    lab.run("echo", "go").wait_for("go")
+    lab.never_two("go")
+    lab.run("echo", "go").wait_for("go")

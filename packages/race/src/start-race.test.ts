@@ -21,7 +21,8 @@ test("neverTwo passes a handover and reports an overlap", async () => {
   await using race = await startRace();
   const first = await race.run(...worker);
   const line = await first.awaitLine(/working=true 127\.0\.0\.1:\d+/);
-  assert.match(getComplaint(race), /^inconclusive: fewer than two copies/);
+  race.neverTwo();
+  assert.equal(race.evidence, undefined);
   await first.terminate();
   const second = await race.run(...worker);
   assert.notEqual(await second.awaitLine("working=true"), line);
@@ -41,6 +42,24 @@ test("neverTwo passes a handover and reports an overlap", async () => {
   assert.ok(process.listeners("exit").includes(killAllGroups));
   killAllGroups();
   await assert.rejects(first.awaitLine("working=true"), /copy-1 ended without/);
+});
+
+test("neverTwo with a single copy is repeated when the race stops", async () => {
+  const checkEarly = async () => {
+    const race = await startRace();
+    const first = await race.run(...worker);
+    await first.awaitLine("working=true");
+    race.neverTwo();
+    return { race, first };
+  };
+  const single = await checkEarly();
+  await assert.rejects(single.race.stop(), /inconclusive: fewer than two copies/);
+  assert.equal(single.first.isRunning, false);
+  const { race, first } = await checkEarly();
+  await first.kill();
+  await race.run("sleep", "1000");
+  await race.stop();
+  assert.equal(race.evidence, "copies: 2, partitions: 0, handovers: 0");
 });
 
 test("awaitLine sees the last line of a process that has exited", async () => {

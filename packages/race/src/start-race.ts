@@ -5,6 +5,7 @@ import { checkOptions, type OptionTable } from "@leaderlab/options";
 import { killAllGroups } from "./live/process-group.ts";
 import { type ProgramCopy, toWorkEvent } from "./live/program-copy.ts";
 import { openStage, type Stage } from "./live/stage.ts";
+import { isWorkSignal } from "./model/copy-event.ts";
 import { RaceError } from "./model/race-error.ts";
 import { type LineSign, quoteLastLines, usualLines } from "./model/work-lines.ts";
 import { assertNeverTwo } from "./verdict/never-two.ts";
@@ -67,10 +68,11 @@ export interface Race extends AsyncDisposable {
    * `working=true`) until a line with `ends` (default `working=false`) or its exit, and whenever it reports to LAB_WORK.
    *
    * It also throws, with a message that starts with `inconclusive:`, if the test could not have shown an overlap: for
-   * example, no line matched, only one copy ran, or a partitioned copy never used its link.
+   * example, no line matched, only one copy ran, or a partitioned copy never used its link. A call before
+   * the second copy has been started and before any partition is postponed: `stop` repeats it, unless a later call does.
    */
   neverTwo(begins?: string | RegExp, ends?: string | RegExp): void;
-  /** Kills every copy, then stops etcd. */
+  /** Kills every copy, then stops etcd. Rejects with a RaceError if a postponed `neverTwo` fails. */
   stop(): Promise<void>;
 }
 
@@ -97,8 +99,16 @@ export async function startRace(options: StartRaceOptions = {}): Promise<Race> {
   const stage = await openStage({ etcdMembers, clock });
   let evidence: string | undefined;
   let stopped: Promise<void> | undefined;
+  let postponed: LineSign | undefined;
+  const close = async () => {
+    try {
+      if (postponed !== undefined) evidence = checkNeverTwo(stage, postponed);
+    } finally {
+      await stage.close();
+    }
+  };
   const stop = () => {
-    stopped ??= stage.close();
+    stopped ??= close();
     return stopped;
   };
   return {
@@ -112,11 +122,23 @@ export async function startRace(options: StartRaceOptions = {}): Promise<Race> {
       return createRaceCopy(copy, clock);
     },
     neverTwo(begins = usualLines.begins, ends = usualLines.ends) {
-      evidence = checkNeverTwo(stage, { begins, ends });
+      const sign = { begins, ends };
+      postponed = stopped === undefined && isTooEarly(stage, sign) ? sign : undefined;
+      if (postponed === undefined) evidence = checkNeverTwo(stage, sign);
     },
     stop,
     [Symbol.asyncDispose]: stop,
   };
+}
+
+/** Returns true if the test has only started its first copy and seen it work. Tests often check at this point too. */
+function isTooEarly({ copies, record }: Stage, sign: LineSign): boolean {
+  const [first] = copies;
+  return (
+    copies.length === 1 &&
+    !record.events.some(({ kind }) => kind === "isolated") &&
+    (record.events.some(isWorkSignal) || first?.findLine(sign.begins, 0) !== undefined)
+  );
 }
 
 function checkNeverTwo({ copies, record }: Stage, sign: LineSign): string {

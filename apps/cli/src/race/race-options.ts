@@ -94,7 +94,7 @@ const flags = {
   }),
   gap: flag({
     placeholder: "D",
-    help: "How long all copies may be idle while one could work. Default: the TTL, plus the interval of a periodic job, plus 5 s.",
+    help: "How long all copies may be idle while one could work. Default: the TTL, plus two intervals of a periodic job, plus 5 s.",
     read: duration,
   }),
   ttl: flag({
@@ -104,7 +104,7 @@ const flags = {
   }),
   "start-timeout": flag({
     placeholder: "D",
-    help: "How long the first copy may take to start working.",
+    help: "How long the first copy may take to start working, and a periodic job to run again.",
     initial: "30s",
     read: duration,
   }),

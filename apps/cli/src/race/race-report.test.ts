@@ -1,4 +1,5 @@
 import assert from "node:assert/strict";
+import { readFileSync } from "node:fs";
 import { test } from "node:test";
 import {
   type FinishedRace,
@@ -106,6 +107,16 @@ test("the JSON keeps every field of version 1", () => {
     faults: [cut],
     fewestFaults: null,
   });
+});
+
+test("a race that an earlier release reported renders to the same JSON, plus new fields", () => {
+  const path = "../../../../test/data/leaderlab-425fbad/reports/race.json";
+  const stored = JSON.parse(readFileSync(new URL(path, import.meta.url), "utf8"));
+  const { seed, ranMs, ttlMs, faults } = stored;
+  const moments = stored.moments.map((moment: object) => ({ ...moment, cause: undefined }));
+  const race = { ...finished({ verdict: "fail", ranMs, ttlMs, faults, moments }), seed };
+  const json = JSON.parse(renderRaceJson(race));
+  assert.deepEqual({ ...json, ...stored }, json);
 });
 
 test("faults are called sufficient only after a rerun", () => {

@@ -69,7 +69,9 @@ test("a race that is too short exits with 2, and a full disk does not lose its r
     net.createServer().listen(0, "127.0.0.1");
   `;
   const flags = ["--copies=2", "--for=1s", "--timeline=/dev/full"];
-  const { ending, out } = await race(...flags, ...node(onlyFirstWorks));
+  const signals = ["--begins=working=true", "--key=working/{name}"];
+  const { ending, out } = await race(...flags, ...signals, ...node(onlyFirstWorks));
+  assert.match(out, /^Warning: --key shows only /m);
   assert.deepEqual(ending, { code: 2 });
   assert.match(out, /^Inconclusive: The race ended before these faults could take effect: cut, /m);
   assert.match(out, /^Warning: The timeline was not saved: .*ENOSPC/m);

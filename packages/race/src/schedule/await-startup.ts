@@ -13,6 +13,8 @@ const firstWriteTimeoutMs = 10_000;
 /** A program may crash a few times while its link is slow. One that keeps crashing will never work. */
 const maxFailures = 3;
 const pollIntervalMs = 50;
+/** A race that ends sooner than this after a single run is simply too short, and its verdict says so. */
+const minSuspiciousPauseMs = 5000;
 
 /** What a program's first seconds show about it. */
 export interface ProgramProfile {
@@ -26,7 +28,7 @@ export interface ProgramProfile {
 /** Waits until a copy works, and profiles the program. Rejects with a RaceError if none works, or none uses etcd. */
 export async function awaitStartup(
   harness: Harness,
-  options: Pick<ScheduleOptions, "startTimeoutMs" | "durationMs">,
+  options: Pick<ScheduleOptions, "startTimeoutMs" | "durationMs" | "longestGapMs">,
   { clock, signal }: { readonly clock: Clock; readonly signal: AbortSignal },
 ): Promise<ProgramProfile> {
   const { copies, record, etcd } = harness;
@@ -58,10 +60,22 @@ export async function awaitStartup(
     await waitUntil(usesEtcd, deadline(firstWriteTimeoutMs));
     if (!usesEtcd()) requireOverlapOnEtcd(harness);
     const listWork = () => findWorkSpans(record.events, record.nowMs);
-    const workedAgain = () => listWork().some(({ toMs }) => toMs >= firstWorkMs + continuousWorkMs);
+    const hasWorkedAfter = (runMs: number) =>
+      listWork().some(({ toMs }) => toMs >= runMs + continuousWorkMs);
+    const workedAgain = () => hasWorkedAfter(firstWorkMs);
     await waitUntil(workedAgain, deadline(startTimeoutMs));
-    const pauses = findGaps(listWork(), record.nowMs).slice(0, -1);
-    const periodMs = Math.round(Math.max(0, ...pauses.map(({ fromMs, toMs }) => toMs - fromMs)));
+    if (!workedAgain() && !signal.aborted && options.longestGapMs === undefined)
+      rejectUnknownInterval(harness, Math.min(startTimeoutMs, durationMs));
+    const listPauses = () =>
+      findGaps(listWork(), record.nowMs)
+        .slice(0, -1)
+        .map(({ fromMs, toMs }) => toMs - fromMs);
+    // A job often runs once at startup and then on a schedule, so its first pause can be shorter than its interval.
+    if (listPauses().length > 0) {
+      const secondRunMs = record.nowMs;
+      await waitUntil(() => hasWorkedAfter(secondRunMs), deadline(2 * startTimeoutMs));
+    }
+    const periodMs = Math.round(Math.max(0, ...listPauses()));
     return { firstWorkMs, ttlMs, periodMs };
   } finally {
     unsubscribe();
@@ -75,6 +89,16 @@ function requireOverlapOnEtcd({ copies, record }: Harness): void {
   const what = violation === undefined ? "a copy works" : describeMoment(violation);
   throw new RaceError(
     `${what}, but none has written to the etcd of this race. The program must hold its election at the address in ETCD_ENDPOINTS, or {etcd} in its arguments.`,
+  );
+}
+
+/** Throws if the program may be a healthy job with a long interval, which the race would wrongly report as idle. */
+function rejectUnknownInterval({ record }: Harness, waitedMs: number): void {
+  const hasExited = record.events.some(({ kind }) => kind === "ended");
+  const hasViolation = record.moments({ longestGapMs: Number.POSITIVE_INFINITY }).length > 0;
+  if (waitedMs < minSuspiciousPauseMs || hasExited || hasViolation) return;
+  throw new RaceError(
+    `${record.events.find(isWorkSignal)?.copy} worked once, and no copy worked in the next ${formatSeconds(waitedMs)}. If this is a periodic job, shorten its interval, or make --start-timeout and --for longer than the interval. Otherwise pass --gap to have the pause reported.`,
   );
 }
 

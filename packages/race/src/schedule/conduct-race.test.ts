@@ -58,38 +58,38 @@ test("each fault hits the current leader, and the next one waits for the success
       "slow all 0-1600",
       "cut a 2100-8100",
       "freeze b 6100-9100",
-      "outage all 10100-13400",
-      "terminate a 14500-14800",
-      "reset a 18500-18600",
-      "etcdAway all 19600-20100",
-      "slow all 20600-21300",
-      "kill a 21600-21900",
+      "outage all 11100-14400",
+      "terminate a 15500-15800",
+      "reset a 19500-19600",
+      "etcdAway all 20600-21100",
+      "slow all 21600-22300",
+      "kill a 22600-22900",
     ].map((fault) => `${fault} confirmed`),
   );
   assert.deepEqual(harness.actions, [
     ...onAll("0 slow"),
     ...onAll("1600 fast"),
-    "18500 reset a",
-    "18600 accept a",
-    "19600 stop etcd",
-    "20100 start etcd",
-    ...onAll("20600 slow"),
-    ...onAll("21300 fast"),
+    "19500 reset a",
+    "19600 accept a",
+    "20600 stop etcd",
+    "21100 start etcd",
+    ...onAll("21600 slow"),
+    ...onAll("22300 fast"),
   ]);
   assert.deepEqual(progress, [
     "latency was added to all links at 0.0 s",
     "TTL 3000",
     "a was partitioned from etcd at 2.1 s",
     "b was frozen at 6.1 s",
-    "all copies were partitioned from etcd at 10.1 s",
-    "a received SIGTERM at 14.5 s",
-    "a's connections to etcd were reset at 18.5 s",
-    "etcd was restarted at 19.6 s",
-    "latency was added to all links at 20.6 s",
-    "a was killed at 21.6 s",
+    "all copies were partitioned from etcd at 11.1 s",
+    "a received SIGTERM at 15.5 s",
+    "a's connections to etcd were reset at 19.5 s",
+    "etcd was restarted at 20.6 s",
+    "latency was added to all links at 21.6 s",
+    "a was killed at 22.6 s",
   ]);
   assert.deepEqual([result.plan, result.longestGapMs, result.lateMs], [plan, 8000, 0]);
-  assert.equal(result.ranMs, 26_900);
+  assert.equal(result.ranMs, 27_900);
   await harness.clock.advance(5000);
   assert.ok(
     harness.copies.every(({ isRunning, isCut, isFrozen }) => isRunning && !isCut && !isFrozen),
@@ -280,7 +280,7 @@ test("the TTL is the longest one seen, or the given one, and the gap limit allow
     });
     return [ttlMs, longestGapMs, faults[0]?.kind];
   };
-  assert.deepEqual(await limits({ jobMs: 2000 }, [2000, 4000, 3000]), [4000, 11_000, "cut"]);
+  assert.deepEqual(await limits({ jobMs: 2000 }, [2000, 4000, 3000]), [4000, 13_000, "cut"]);
   assert.deepEqual(await limits({}, []), [undefined, 8000, "kill"]);
   assert.deepEqual(await limits({}, [3000], { ttlMs: 7000 }), [7000, 12_000, "cut"]);
 });
@@ -339,4 +339,37 @@ test("the leader after the last fault is observed for long enough, however late 
     { ttlMs: 1000, longestGapMs: 12_000, plan: [planned("kill", 300)] },
   );
   assert.deepEqual([evidence.confirmedFaults, ranMs], [1, 10_650]);
+});
+
+test("a job is not blamed for the interval that a handover costs", async () => {
+  const behaviour = { jobMs: 10_000, startsTimerWhenElected: true };
+  // The leader is killed just before its next run, and its successor waits a full interval.
+  const result = await race(behaviour, { plan: [planned("kill", 300, 29_000)] });
+  assert.equal(outcome(result), "pass: ");
+});
+
+test("a job that runs once at startup and then on a schedule is measured by its schedule", async () => {
+  const harness = createSimulatedHarness({ jobMs: 10_000 });
+  harness.clock.setTimer(8500, () => harness.record.add("a", { kind: "seen" }));
+  assert.equal(outcome(await harness.race({ kinds: ["cut"] })), "pass: ");
+});
+
+test("a job whose interval is too long to measure is not reported as idle", async () => {
+  const run = (options: Partial<ScheduleOptions>) => {
+    const harness = createSimulatedHarness({ jobMs: 60_000 });
+    harness.clock.setTimer(200, () => harness.record.add("a", { kind: "seen" }));
+    return harness.race({ kinds: ["cut"], ...options });
+  };
+  await assert.rejects(run({}), {
+    name: "RaceError",
+    message: /^a worked once, and no copy worked in the next 30 s.*--start-timeout/,
+  });
+  await assert.rejects(run({ durationMs: 20_000 }), /in the next 20 s/);
+  assert.equal(outcome(await run({ startTimeoutMs: 70_000 })), "pass: ");
+  assert.equal((await run({ longestGapMs: 5000 })).verdict, "fail");
+});
+
+test("no fault is injected in the first second after a frozen copy wakes up", async () => {
+  const { faults } = await race({}, { plan: [planned("freeze", 4000), planned("kill", 300, 0)] });
+  assert.ok((faults[1]?.fromMs ?? 0) - (faults[0]?.toMs ?? 0) >= 1000);
 });

@@ -40,7 +40,8 @@ export async function conductRace(
     const { firstWorkMs, periodMs } = profile;
     const knownTtlMs = options.ttlMs ?? profile.ttlMs;
     const ttlMs = knownTtlMs ?? defaultTtlMs;
-    const { longestGapMs = ttlMs + periodMs + recoveryMarginMs } = options;
+    // The leader can fail just before a run, and its successor can wait a full interval before its own first run.
+    const { longestGapMs = ttlMs + 2 * periodMs + recoveryMarginMs } = options;
     workers.periodMs = periodMs;
     hooks.onWork?.(knownTtlMs);
     const rounds = generateRounds(options, {

@@ -13,6 +13,8 @@ const minCheckIntervalMs = 500;
 const eventsPerCheckMs = 20;
 /** How much longer than `takeoverMs` a fault may be held while it waits for a takeover. */
 const takeoverSlackMs = 2000;
+/** The fault-free time after SIGCONT. A woken copy may delete its successor's lock, which takes a while to show. */
+const afterWakeMs = 1000;
 
 /** Two of these at once would lose etcd's quorum or restart a member twice. */
 const etcdFaultKinds: readonly RaceFaultKind[] = ["etcdAway", "memberAway"];
@@ -124,6 +126,7 @@ export class FaultPlayer {
     await this.#inject(fault, leader).catch((error) => this.#fail(error));
     // What a frozen copy does on waking up shows only while its successor still works.
     await this.#waitUntil(() => !leader.isFrozen);
+    if (fault.kind === "freeze") await this.#waitFor(afterWakeMs);
   }
 
   async #inject(fault: PlannedFault, leader: Copy): Promise<void> {

@@ -15,11 +15,11 @@ export interface ScheduleOptions {
   readonly plan?: readonly PlannedFault[] | undefined;
   /** The kinds of fault to draw. A pass then needs each of them to take effect. Default: all. */
   readonly kinds?: readonly RaceFaultKind[] | undefined;
-  /** How long all copies may be idle while one could work. Default: the TTL, plus the job's interval, plus 5 s. */
+  /** How long all copies may be idle while one could work. Default: the TTL, plus two job intervals, plus 5 s. */
   readonly longestGapMs?: number | undefined;
   /** The timeout of the program's lock. Default: the longest TTL of its leases, or 3 s if it has none. */
   readonly ttlMs?: number | undefined;
-  /** How long the first copy may take to start working. Default: 30 s. */
+  /** How long the first copy may take to start working, and a periodic job to run again. Default: 30 s. */
   readonly startTimeoutMs?: number | undefined;
 }
 

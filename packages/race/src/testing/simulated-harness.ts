@@ -16,6 +16,8 @@ export interface Behaviour {
   readonly bypasses?: "always" | "renewals";
   /** Reports a job at this interval instead of printing lines. */
   readonly jobMs?: number;
+  /** Starts the job's interval when it is elected, as `setInterval` would, instead of aligning it with the clock. */
+  readonly startsTimerWhenElected?: boolean;
   /** The delay before its first request to etcd. */
   readonly connectsAfterMs?: number;
   /** Only this copy ever campaigns. */
@@ -65,6 +67,7 @@ class SimulatedCopy implements Copy {
   readonly traffic = { bytes: 0, acceptedConnections: 0, openConnections: 0 };
   readonly #world: World;
   readonly #listeners = new Set<() => void>();
+  #timerStartMs = 0;
   #process: { readonly startMs: number; validUntilMs: number; works: boolean } | undefined;
 
   constructor(name: string, world: World) {
@@ -162,7 +165,9 @@ class SimulatedCopy implements Copy {
     const works =
       behaviour.ignoresLock || process.validUntilMs > (behaviour.neverStops ? 0 : nowMs);
     if (jobMs !== undefined) {
-      if (works && nowMs % jobMs === 0) record.add(this.name, { kind: "seen", etcd: etcd.version });
+      if (behaviour.startsTimerWhenElected && !process.works) this.#timerStartMs = nowMs;
+      const isDue = nowMs > this.#timerStartMs && (nowMs - this.#timerStartMs) % jobMs === 0;
+      if (works && isDue) record.add(this.name, { kind: "seen", etcd: etcd.version });
     } else if (works !== process.works) {
       record.add(this.name, works ? { kind: "begins", etcd: etcd.version } : { kind: "rests" });
     }

@@ -224,7 +224,10 @@ test("turns with only plain writes in between are inconclusive unless a fault or
   assert.equal(verdict(turns("seen", undefined, 3951)), "pass");
   assert.equal(verdict(turns("seen", "run-")), "pass");
   assert.equal(verdict(turns("begins")), "pass");
-  assert.equal(verdict([...turns("seen"), [1000, "a", "isolated"]]), "pass");
+  assert.equal(
+    verdict([...turns("seen"), [1000, "a", "isolated"], [3000, "a", "connected"]]),
+    "pass",
+  );
 });
 
 test("neverTwo fails on an overlap, and is inconclusive if it could not have seen one", () => {

@@ -11,6 +11,8 @@ export interface WorkSignal {
   readonly run: string | undefined;
   /** The number of starts, exits, freezes and partitions before this signal. */
   readonly disruptions: number;
+  /** When its copy lost access to etcd; undefined if the copy has access. */
+  readonly isolatedSinceMs: number | undefined;
 }
 
 /** Two copies whose work signals alternate. */
@@ -30,6 +32,8 @@ export interface DuplicateRun extends Span {
 export function listWorkSignals(events: readonly CopyEvent[]): readonly WorkSignal[] {
   const runs = groupByRun(events);
   const awakeMs = new Map<string, number>();
+  // Each copy has a stack of start times, because a partition and an etcd restart can overlap.
+  const isolations = new Map<string, number[]>();
   const signals: WorkSignal[] = [];
   let disruptions = 0;
   for (const event of sortEvents(events)) {
@@ -37,11 +41,15 @@ export function listWorkSignals(events: readonly CopyEvent[]): readonly WorkSign
     if (kind === "frozen") awakeMs.set(copy, Number.POSITIVE_INFINITY);
     if (kind === "woken") awakeMs.set(copy, atMs + wakeGraceMs);
     if (kind === "started") awakeMs.delete(copy);
+    if (kind === "isolated") isolations.set(copy, [...(isolations.get(copy) ?? []), atMs]);
+    if (kind === "connected") isolations.get(copy)?.pop();
     if (kind !== "begins" && kind !== "seen") {
       if (kind !== "rests") disruptions += 1;
     } else if (event.etcd !== undefined && atMs >= (awakeMs.get(copy) ?? atMs)) {
       const job = getJob(event);
-      signals.push({ event, etcd: event.etcd, run: runs.has(job) ? job : undefined, disruptions });
+      const run = runs.has(job) ? job : undefined;
+      const isolatedSinceMs = isolations.get(copy)?.[0];
+      signals.push({ event, etcd: event.etcd, run, disruptions, isolatedSinceMs });
     }
   }
   return signals;
@@ -51,9 +59,38 @@ export function listWorkSignals(events: readonly CopyEvent[]): readonly WorkSign
 export function findInterleavings(signals: readonly WorkSignal[]): readonly Interleaving[] {
   // Without leases any write can be a handover, and a named run can be claimed with any write.
   const anyWriteCounts = signals.some(({ etcd, run }) => !etcd.usesLeases || run !== undefined);
-  return findWithinTerms(signals, ({ etcd }) =>
-    anyWriteCounts ? etcd.revision : etcd.lockVersion,
+  return [
+    ...findWorkWhilePartitioned(signals),
+    ...findWithinTerms(signals, ({ etcd }) => (anyWriteCounts ? etcd.revision : etcd.lockVersion)),
+  ];
+}
+
+/**
+ * Finds partitioned copies that worked after their successor did. Such a copy cannot have taken the lock back, even if
+ * the lock's keys change all the time, as they do when standbys poll with `TryLock`.
+ */
+function findWorkWhilePartitioned(signals: readonly WorkSignal[]): readonly Interleaving[] {
+  const connected = signals.filter(({ isolatedSinceMs }) => isolatedSinceMs === undefined);
+  // A named run may have been claimed before the partition.
+  const partitioned = signals.filter(
+    ({ isolatedSinceMs, run }) => isolatedSinceMs !== undefined && run === undefined,
   );
+  const partitions = groupBy(
+    partitioned,
+    (signal) => `${signal.event.copy} ${signal.isolatedSinceMs}`,
+  );
+  return [...partitions.values()].flatMap((group) => {
+    const { event: last, isolatedSinceMs } = group.at(-1) ?? {};
+    if (last === undefined || isolatedSinceMs === undefined) return [];
+    const successor = connected.find(({ event }) => event.atMs > isolatedSinceMs)?.event;
+    if (successor === undefined || successor.atMs >= last.atMs) return [];
+    return {
+      copies: [last.copy, successor.copy],
+      fromMs: successor.atMs,
+      toMs: last.atMs,
+      marginMs: Math.min(successor.atMs - isolatedSinceMs, last.atMs - successor.atMs),
+    };
+  });
 }
 
 /**

@@ -224,6 +224,23 @@ test("handovers between runs of a job are no violation, however short its interv
   );
 });
 
+test("a partitioned copy cannot have taken the lock back, however often the lock's keys change", () => {
+  const turns = (atMs: number, more = {}) => [
+    report(0, "a", 1, 1),
+    report(4000, "b", 2, 2),
+    report(atMs, "a", 3, 3, more),
+  ];
+  const cut = (atMs: number, copy = "a"): Row => [atMs, copy, "isolated"];
+  assert.deepEqual(find([...turns(6000), cut(1000)]), ["two a,b 4000-6000"]);
+  assert.deepEqual(find([...turns(6000), cut(1000), [5000, "a", "connected"]]), []);
+  assert.deepEqual(find([...turns(6000), cut(5000)]), []);
+  // Either report may have been delayed, and a named run may have been claimed before the partition.
+  assert.deepEqual(find([...turns(4049), cut(1000)]), []);
+  assert.deepEqual(find([...turns(6000), cut(3951)]), []);
+  assert.deepEqual(find([...turns(6000), cut(1000), cut(1000, "b")]), []);
+  assert.deepEqual(find([...turns(6000, { job: "7" }), cut(1000)]), []);
+});
+
 test("a lock that is granted to two copies at once is no handover", () => {
   const rows = [1, 2, 3].flatMap((run) => [
     report(run * 200, "a", run, run),
