@@ -1,5 +1,5 @@
 // Package leaderlab tests programs that elect a leader through etcd. It starts an in-memory etcd, runs copies of a
-// program with a separate link to it each, injects faults, and checks that two copies never work at once.
+// program that each have their own link to etcd, injects faults, and checks that two copies never work at once.
 package leaderlab
 
 import (
@@ -57,7 +57,7 @@ type Copy struct {
 }
 
 // Start starts an etcd for this test. The flags are passed to `leaderlab etcd`, for example --members=3. It runs the
-// leaderlab on PATH, or else the one that npm has installed for the current directory.
+// leaderlab on PATH, or else the version that npm has installed for the current directory.
 func Start(t testing.TB, flags ...string) *Lab {
 	t.Helper()
 	command := []string{"leaderlab"}
@@ -73,7 +73,7 @@ func Start(t testing.TB, flags ...string) *Lab {
 	lab := &Lab{Limit: 30 * time.Second, t: t, activeCuts: map[string]string{}}
 	waitUntil(time.Minute, func() bool {
 		content, _ := os.ReadFile(readyFile)
-		return json.Unmarshal(content, lab) == nil || server.process.ended.Load()
+		return json.Unmarshal(content, lab) == nil || server.process.finished.Load()
 	})
 	if lab.Control == "" {
 		server.Kill()
@@ -133,7 +133,7 @@ func (lab *Lab) Run(program string, args ...string) *Copy {
 		lab.runPostponed()
 	})
 	lab.copies = append(lab.copies, c)
-	waitUntil(10*time.Second, func() bool { return lab.hasLeasedKey() || c.process.ended.Load() })
+	waitUntil(10*time.Second, func() bool { return lab.hasLeasedKey() || c.process.finished.Load() })
 	return c
 }
 
@@ -190,13 +190,13 @@ func (lab *Lab) checkNeverTwo(begins, ends string) {
 // test on timeout, or if the process exits without printing it.
 func (c *Copy) Await(text string) {
 	c.lab.t.Helper()
-	found, ended := false, false
+	found, finished := false, false
 	waitUntil(c.lab.Limit, func() bool {
-		ended = c.process.ended.Load() // Read first, so that the search includes the last line.
+		finished = c.process.finished.Load() // Read first, so that the search includes the last line.
 		found = c.consumeUntil(text)
-		return found || ended
+		return found || finished
 	})
-	if !found && ended {
+	if !found && finished {
 		c.lab.t.Fatalf("%s exited without printing %q. Its last lines:\n%s", c.Name, text, c.lastLines())
 	} else if !found {
 		c.lab.t.Fatalf("%s printed no %q in %v. Its last lines:\n%s", c.Name, text, c.lab.Limit, c.lastLines())
@@ -206,7 +206,7 @@ func (c *Copy) Await(text string) {
 // Cut partitions the copy from etcd. Its connections stay open, but nothing gets through.
 func (c *Copy) Cut() { c.lab.Cut(c.Name) }
 
-// Heal ends the partition after one more second, because the copy must stop without being told that its lease is gone.
+// Heal ends the partition after one more second, because the copy must stop working before it can reach etcd again.
 func (c *Copy) Heal() {
 	time.Sleep(time.Second)
 	c.lab.Heal(c.Name)

@@ -13,14 +13,14 @@ import (
 	"time"
 )
 
-// keptBytes is how much of each end of an overlong line is kept.
+// keptBytes is the number of bytes kept from each end of an overlong line.
 const keptBytes = 32 << 10
 
 // processGroup is a process and its children, which are killed when it exits.
 type processGroup struct {
 	pid      int
 	exitedAt atomic.Pointer[time.Time]
-	ended    atomic.Bool // Set once the output has been read as well.
+	finished atomic.Bool // Set once the process has exited and its output has been read.
 }
 
 // startProcess starts a command in its own process group, and records its lines and its exit.
@@ -43,7 +43,7 @@ func startProcess(t testing.TB, cmd *exec.Cmd, record func(event)) *processGroup
 	go func() {
 		defer close(drained)
 		readLines(output, func(line string) {
-			// A line that is read after the exit is dated back to it, so that it cannot restart the copy's work.
+			// A line that is read after the exit gets the exit's timestamp, so that a dead copy never appears to work.
 			at := time.Now()
 			if exitedAt := group.exitedAt.Load(); exitedAt != nil {
 				at = *exitedAt
@@ -63,7 +63,7 @@ func startProcess(t testing.TB, cmd *exec.Cmd, record func(event)) *processGroup
 		}
 		output.Close()
 		record(event{kind: exited, at: exitedAt})
-		group.ended.Store(true)
+		group.finished.Store(true)
 	}()
 	return group
 }
@@ -90,9 +90,9 @@ func (group *processGroup) signal(signal syscall.Signal) {
 
 func (group *processGroup) stop(signal syscall.Signal) {
 	group.signal(signal)
-	if !waitUntil(5*time.Second, group.ended.Load) {
+	if !waitUntil(5*time.Second, group.finished.Load) {
 		group.signal(syscall.SIGKILL)
-		waitUntil(time.Minute, group.ended.Load)
+		waitUntil(time.Minute, group.finished.Load)
 	}
 }
 

@@ -8,7 +8,7 @@ import (
 )
 
 const (
-	// During a handover two copies print almost together, and their pipes can be read in either order.
+	// Shorter overlaps are ignored. During a handover two copies print almost together, and their pipes can be read in either order.
 	minOverlap = 50 * time.Millisecond
 	// The time that a copy gets after SIGCONT to notice that its lease has expired.
 	wakeGrace = 300 * time.Millisecond
@@ -57,11 +57,11 @@ func judge(run history, begins, ends string) (summary string, problems []string)
 		if c.dropped > 0 {
 			return "", []string{fmt.Sprintf("inconclusive: %s printed so much that its first lines were dropped. Make it log less.", c.name)}
 		}
-		own, running := findWorkSpans(c, begins, ends, run.now)
-		if running || len(own) > 0 || run.usedLinks[c.name] {
+		copySpans, running := findWorkSpans(c, begins, ends, run.now)
+		if running || len(copySpans) > 0 || run.usedLinks[c.name] {
 			contenders++
 		}
-		spans = append(spans, own...)
+		spans = append(spans, copySpans...)
 	}
 	sort.SliceStable(spans, func(i, j int) bool { return spans[i].from.Before(spans[j].from) })
 	handovers := 0

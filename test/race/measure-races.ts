@@ -24,6 +24,6 @@ const work = async () => {
 };
 await Promise.all(Array.from({ length: Number(concurrency) }, work));
 for (const [program, { caught, latestMs, missed }] of results) {
-  const late = (latestMs / 1000).toFixed(1);
-  console.log(`${program}: ${caught} of ${seeds}, within ${late} s; missed: ${missed}`);
+  const seconds = (latestMs / 1000).toFixed(1);
+  console.log(`${program}: ${caught} of ${seeds}, within ${seconds} s; missed: ${missed}`);
 }

@@ -3,7 +3,7 @@ import { createRealClock } from "@leaderlab/clock/real";
 import { type Moment, runRace, usualLines } from "@leaderlab/race/run";
 
 /** The outcome of a race with one seed. */
-export interface TriedRace {
+export interface RaceAttempt {
   /** The first violation, and when it was detected. */
   readonly found: { readonly moment: Moment; readonly afterMs: number } | undefined;
   /** Why the race could not run or was inconclusive. */
@@ -17,7 +17,7 @@ export interface TriedRace {
 export const untilCaughtMs = 140_000;
 
 /** Races one of the workers next to this file, such as `wrong/no_lease.py`, or a program at an absolute path. */
-export function tryRace(program: string, seed: number, durationMs?: number): Promise<TriedRace> {
+export function tryRace(program: string, seed: number, durationMs?: number): Promise<RaceAttempt> {
   const path = fileURLToPath(new URL(program, new URL("workers/", import.meta.url)));
   if (program.endsWith(".py")) return tryProgram(["python3", path], seed, durationMs);
   return tryProgram(program.endsWith(".mjs") ? [process.execPath, path] : [path], seed, durationMs);
@@ -28,10 +28,10 @@ export async function tryProgram(
   command: readonly string[],
   seed: number,
   durationMs?: number,
-): Promise<TriedRace> {
+): Promise<RaceAttempt> {
   const clock = createRealClock();
   const startMs = clock.now();
-  let found: TriedRace["found"];
+  let found: RaceAttempt["found"];
   const onMoment = (moment: Moment) => {
     found ??= { moment, afterMs: clock.now() - startMs };
     return false;

@@ -1,4 +1,4 @@
-"""A worker that stops before its lease can have expired, by its own clock, whether etcd answers or not."""
+"""A worker that stops before its lease can have expired, by its own clock, whether etcd responds or not."""
 
 import os
 import threading
@@ -17,29 +17,29 @@ def lead():
     """Wait for the lock, and work for as long as the lease is certain to be valid."""
     client = etcd3gw.client(host=host, port=int(port), timeout=1)
     lock = client.lock("worker", ttl=TTL)
-    asked = time.monotonic()
+    sent_at = time.monotonic()
     while not lock.acquire():
         time.sleep(0.2)
-        asked = time.monotonic()
-    until = asked + TTL - MARGIN
+        sent_at = time.monotonic()
+    deadline = sent_at + TTL - MARGIN
 
     def renew():
-        nonlocal until
-        while time.monotonic() < until:
-            asked = time.monotonic()
+        nonlocal deadline
+        while time.monotonic() < deadline:
+            sent_at = time.monotonic()
             try:
-                lasts = lock.refresh() > 0
+                is_valid = lock.refresh() > 0
             except Exception:
                 continue
-            if lasts and time.monotonic() < until:
-                until = asked + TTL - MARGIN
+            if is_valid and time.monotonic() < deadline:
+                deadline = sent_at + TTL - MARGIN
             time.sleep(0.3)
 
-    if time.monotonic() >= until:
+    if time.monotonic() >= deadline:
         return
     threading.Thread(target=renew, daemon=True).start()
     print("working=true")
-    while time.monotonic() < until:
+    while time.monotonic() < deadline:
         time.sleep(0.05)
     print("working=false")
 

@@ -1,7 +1,7 @@
 """Tests programs that elect a leader through etcd.
 
-A `Lab` is an in-memory etcd whose clock and links the test controls. It runs copies of a program with a separate link
-to etcd each, injects faults, and checks that two copies never work at once.
+A `Lab` is an in-memory etcd whose clock and links the test controls. It runs copies of a program, each with its own
+link to etcd, injects faults, and checks that two copies never work at once.
 """
 
 from __future__ import annotations
@@ -31,7 +31,7 @@ _opener = urllib.request.build_opener(urllib.request.ProxyHandler({}))
 
 
 class LabError(Exception):
-    """The lab did not start, or rejected a request. The message says why."""
+    """The lab did not start, or rejected a request."""
 
 
 class _Recording:
@@ -71,7 +71,7 @@ class Lab:
     def __init__(self, *flags: str, limit: float = 30) -> None:
         """Start etcd. The flags are passed to `leaderlab etcd`, and `limit` is the timeout of `wait_for` in seconds.
 
-        It runs the leaderlab on PATH, or else the one that npm has installed for the current directory.
+        It runs the leaderlab on PATH, or else the version that npm has installed for the current directory.
         """
         self.limit = limit
         self._copies: list[Copy] = []
@@ -97,7 +97,7 @@ class Lab:
         except OSError as error:
             self._folder.cleanup()
             raise LabError(f"{failure}\n{error}") from None
-        _wait_until(60, lambda: os.path.exists(ready_file) or self._server.ended.is_set())
+        _wait_until(60, lambda: os.path.exists(ready_file) or self._server.finished.is_set())
         if not os.path.exists(ready_file):
             self.close()
             raise LabError(f"{failure}\n{output.last_lines()}")
@@ -227,7 +227,7 @@ class Copy:
     @property
     def has_ended(self) -> bool:
         """Whether the process has exited and its output has been read."""
-        return self._process.ended.is_set()
+        return self._process.finished.is_set()
 
     def wait_for(self, text: str) -> None:
         """Wait for a line that contains this text, starting after the line that the previous call found."""
@@ -238,8 +238,8 @@ class Copy:
             if self._consume_until(text):
                 return
             if has_ended or time.monotonic() > deadline:
-                what = f"exited without printing {text!r}" if has_ended else f"printed no {text!r} in {self._lab.limit} s"
-                raise AssertionError(f"{self.name} {what}. Its last lines:\n{self._recording.last_lines()}")
+                reason = f"exited without printing {text!r}" if has_ended else f"printed no {text!r} in {self._lab.limit} s"
+                raise AssertionError(f"{self.name} {reason}. Its last lines:\n{self._recording.last_lines()}")
             time.sleep(0.01)
 
     def cut(self) -> None:
@@ -247,7 +247,7 @@ class Copy:
         self._lab.cut(self.name)
 
     def heal(self) -> None:
-        """End the partition after one more second: the copy must stop without being told that its lease is gone."""
+        """End the partition after one more second, because the copy must stop working before it can reach etcd again."""
         time.sleep(1)
         self._lab.heal(self.name)
 

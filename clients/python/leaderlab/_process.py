@@ -11,7 +11,7 @@ from typing import IO, Callable, Iterator, Mapping, Sequence
 
 from ._verdict import Event
 
-# How much of each end of an overlong line is kept.
+# The number of bytes kept from each end of an overlong line.
 _KEPT_BYTES = 32 * 1024
 
 
@@ -28,8 +28,8 @@ class ProcessGroup:
             start_new_session=True,
         )
         self.pid = self._popen.pid
-        # Set once the output has been read as well.
-        self.ended = threading.Event()
+        # Set once the process has exited and its output has been read.
+        self.finished = threading.Event()
         self._exited_at: float | None = None
         self._record = record
         # The watchdog's stdin closes even if this process is killed, for example by a CI timeout.
@@ -51,9 +51,9 @@ class ProcessGroup:
     def stop(self, number: int) -> None:
         """Send a signal and wait for the exit. Send SIGKILL after 5 seconds."""
         self.signal(number)
-        if not self.ended.wait(5):
+        if not self.finished.wait(5):
             self.signal(signal.SIGKILL)
-            self.ended.wait(60)
+            self.finished.wait(60)
 
     def _signal_group(self, number: int) -> None:
         try:
@@ -65,7 +65,7 @@ class ProcessGroup:
         assert self._popen.stdout is not None
         with self._popen.stdout as output:
             for line in _read_lines(output):
-                # A line that is read after the exit is dated back to it, so that it cannot restart the copy's work.
+                # A line that is read after the exit gets the exit's timestamp, so that a dead copy never appears to work.
                 self._record(Event(self._exited_at or time.monotonic(), "line", line))
 
     def _wait(self) -> None:
@@ -76,11 +76,11 @@ class ProcessGroup:
             self._watchdog.kill()
         self._reader.join(2)  # A daemon that left the group may hold the pipe open.
         self._record(Event(self._exited_at, "exited"))
-        self.ended.set()
+        self.finished.set()
 
 
 def _read_lines(output: IO[bytes]) -> Iterator[str]:
-    """Yield each line. An overlong one loses its middle, because a work marker often follows output without a newline."""
+    """Yield each line. An overlong line loses its middle, because a work marker often follows output without a newline."""
     head = tail = b""
     while True:
         chunk = output.readline(_KEPT_BYTES)

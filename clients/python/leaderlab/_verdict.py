@@ -4,14 +4,14 @@ from __future__ import annotations
 
 from typing import NamedTuple
 
-# During a handover two copies print almost together, and their pipes can be read in either order.
+# Shorter overlaps are ignored. During a handover two copies print almost together, and their pipes can be read in either order.
 MIN_OVERLAP_SECONDS = 0.05
 # The time that a copy gets after SIGCONT to notice that its lease has expired.
 WAKE_GRACE_SECONDS = 0.3
 
 
 class InconclusiveError(AssertionError):
-    """The test could not have shown an overlap. The message says what was missing."""
+    """The test could not have shown an overlap. The message names the missing evidence."""
 
 
 class Event(NamedTuple):
@@ -35,10 +35,10 @@ def judge(history: History, begins: str, ends: str) -> str:
     spans = []
     contenders = 0
     for name, events in history.events.items():
-        own = [(start, end, name) for start, end in _find_work_spans(events, begins, ends, history.now)]
+        copy_spans = [(start, end, name) for start, end in _find_work_spans(events, begins, ends, history.now)]
         is_running = all(event.kind != "exited" for event in events)
-        contenders += bool(is_running or own or name in history.used_links)
-        spans += own
+        contenders += bool(is_running or copy_spans or name in history.used_links)
+        spans += copy_spans
     spans.sort()
     overlaps = []
     earlier: list[tuple[float, str]] = []

@@ -1,12 +1,12 @@
 import { createRealClock } from "@leaderlab/clock/real";
+import { type LiveHarness, startLiveHarness } from "./live/live-harness.ts";
 import { pollWork, probeHttp } from "./live/poll-work.ts";
 import type { RacedProgram } from "./live/program-copy.ts";
-import { openStage, type Stage } from "./live/stage.ts";
 import type { LineSign } from "./model/work-lines.ts";
 import { conductRace } from "./schedule/conduct-race.ts";
 import type { RaceResult, ScheduleHooks, ScheduleOptions } from "./schedule/race-options.ts";
 
-/** How a copy shows that it is working. Reports to LAB_WORK always count as well. */
+/** The signals that show that a copy is working. Reports to LAB_WORK always count as well. */
 export interface WorkSign {
   readonly lines?: LineSign | undefined;
   /** The copy works while this path on its port responds with 200. Redirects are not followed. */
@@ -26,8 +26,8 @@ export interface RaceOptions extends ScheduleOptions {
 export interface RaceHooks extends ScheduleHooks {
   /** Called for each line that a copy prints. */
   onLine?(copy: string, line: string): void;
-  /** Called once etcd is running, before the first copy starts. */
-  onStage?(stage: Stage): void;
+  /** Called with the harness once etcd is running, before the first copy starts. */
+  onStage?(harness: LiveHarness): void;
 }
 
 /**
@@ -49,18 +49,18 @@ export async function runRace(
 ): Promise<Required<RaceResult>> {
   const { clock = createRealClock() } = hooks;
   const { lines, httpPath, key } = options.sign;
-  const stage = await openStage({
+  const harness = await startLiveHarness({
     lines,
     etcdMembers: options.etcdMembers,
     clock,
     onLine: hooks.onLine,
   });
   const polling = new AbortController();
-  const deps = { record: stage.record, clock, signal: polling.signal };
+  const deps = { record: harness.record, clock, signal: polling.signal };
   try {
-    hooks.onStage?.(stage);
+    hooks.onStage?.(harness);
     for (let count = 0; count < options.copies; count++) {
-      const copy = await stage.addCopy(options.program);
+      const copy = await harness.addCopy(options.program);
       const { name } = copy;
       if (httpPath !== undefined) {
         const probe = async () =>
@@ -68,12 +68,12 @@ export async function runRace(
         void pollWork(name, probe, deps);
       }
       if (key !== undefined) {
-        void pollWork(name, async () => stage.etcd.hasKey(key.replaceAll("{name}", name)), deps);
+        void pollWork(name, async () => harness.etcd.hasKey(key.replaceAll("{name}", name)), deps);
       }
     }
-    return await conductRace(stage, options, { ...hooks, clock });
+    return await conductRace(harness, options, { ...hooks, clock });
   } finally {
     polling.abort();
-    await stage.close();
+    await harness.close();
   }
 }

@@ -8,7 +8,7 @@ import { type Race, startRace } from "./start-race.ts";
 
 const worker = ["sh", "-c", "echo working=true $ETCD_ENDPOINTS; exec sleep 1000"] as const;
 
-function getComplaint(race: Race): string {
+function getFailure(race: Race): string {
   try {
     race.neverTwo();
     return "";
@@ -33,15 +33,15 @@ test("neverTwo passes a handover and reports an overlap", async () => {
     /inconclusive: no copy has ever worked: none printed leading/,
   );
   await second.cut();
-  assert.match(getComplaint(race), /^inconclusive: copy-2 never used its link/);
+  assert.match(getFailure(race), /^inconclusive: copy-2 never used its link/);
   await first.start();
   await first.awaitLine("working=true");
   // On a busy machine an overlap has to last longer to count.
-  while (getComplaint(race).startsWith("inconclusive")) await race.cluster.clock.sleep(20);
-  assert.match(getComplaint(race), /^copy-2 and copy-1 both work for \d+\.\d+ s/);
+  while (getFailure(race).startsWith("inconclusive")) await race.cluster.clock.sleep(20);
+  assert.match(getFailure(race), /^copy-2 and copy-1 both work for \d+\.\d+ s/);
   assert.ok(process.listeners("exit").includes(killAllGroups));
   killAllGroups();
-  await assert.rejects(first.awaitLine("working=true"), /copy-1 ended without/);
+  await assert.rejects(first.awaitLine("working=true"), /copy-1 exited without/);
 });
 
 test("neverTwo with a single copy is repeated when the race stops", async () => {
@@ -76,11 +76,11 @@ test("awaitLine returns each line once, and explains a line that never comes", a
   assert.deepEqual([await copy.awaitLine("a"), await copy.awaitLine("a")], ["a1", "a2"]);
   await assert.rejects(copy.awaitLine("a"), {
     message:
-      "copy-1 ended without another line a; its last lines:\n  a1\n  a2\n  no config for copy-1",
+      "copy-1 exited without printing a; its last lines:\n  a1\n  a2\n  no config for copy-1",
   });
   const silent = await race.run("sleep", "1000");
   await assert.rejects(silent.awaitLine("a", { limitMs: 10 }), {
-    message: "copy-2 ran for 0.01 s without another line a; it printed nothing",
+    message: "copy-2 ran for 0.01 s without printing a; it printed nothing",
   });
   assert.equal(race.cluster.etcdEndpoints.length, 1);
 });
@@ -113,7 +113,7 @@ test("runRace polls a copy's port and key, and shrinkRace reruns it", async () =
   };
   const lines: string[] = [];
   const result = await runRace(options, {
-    onStage: (stage) => lines.push(`${stage.copies.length} copies`),
+    onStage: (harness) => lines.push(`${harness.copies.length} copies`),
     onMoment: () => false,
     onLine: (copy, line) => lines.push(`${copy} ${line}`),
   });

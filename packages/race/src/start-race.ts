@@ -2,9 +2,9 @@ import { type Clock, formatSeconds } from "@leaderlab/clock";
 import { createRealClock } from "@leaderlab/clock/real";
 import type { Cluster } from "@leaderlab/cluster";
 import { checkOptions, type OptionTable } from "@leaderlab/options";
+import { type LiveHarness, startLiveHarness } from "./live/live-harness.ts";
 import { killAllGroups } from "./live/process-group.ts";
 import { type ProgramCopy, toWorkEvent } from "./live/program-copy.ts";
-import { openStage, type Stage } from "./live/stage.ts";
 import { isWorkSignal } from "./model/copy-event.ts";
 import { RaceError } from "./model/race-error.ts";
 import { type LineSign, quoteLastLines, usualLines } from "./model/work-lines.ts";
@@ -56,7 +56,7 @@ export interface RaceCopy {
 export interface Race extends AsyncDisposable {
   /** Gives access to other faults, such as `cluster.etcd.stop()` and `cluster.link("copy-1", "etcd").latency(…)`. */
   readonly cluster: Cluster;
-  /** What the last successful `neverTwo` covered, such as `copies: 2, partitions: 1, handovers: 1`. */
+  /** A summary of the last successful `neverTwo`, such as `copies: 2, partitions: 1, handovers: 1`. */
   readonly evidence?: string | undefined;
   /**
    * Starts another copy. It gets etcd's address in ETCD_ENDPOINTS, and in place of `{etcd}` in its arguments. Rejects
@@ -69,7 +69,7 @@ export interface Race extends AsyncDisposable {
    *
    * It also throws, with a message that starts with `inconclusive:`, if the test could not have shown an overlap: for
    * example, no line matched, only one copy ran, or a partitioned copy never used its link. A call before
-   * the second copy has been started and before any partition is postponed: `stop` repeats it, unless a later call does.
+   * the second copy has been started and before any partition is postponed until `stop`, unless a later call replaces it.
    */
   neverTwo(begins?: string | RegExp, ends?: string | RegExp): void;
   /** Kills every copy, then stops etcd. Rejects with a RaceError if a postponed `neverTwo` fails. */
@@ -96,15 +96,15 @@ export async function startRace(options: StartRaceOptions = {}): Promise<Race> {
   const clock = createRealClock();
   const { etcdMembers = 1, env = {} } = options;
   if (!process.listeners("exit").includes(killAllGroups)) process.on("exit", killAllGroups);
-  const stage = await openStage({ etcdMembers, clock });
+  const harness = await startLiveHarness({ etcdMembers, clock });
   let evidence: string | undefined;
   let stopped: Promise<void> | undefined;
   let postponed: LineSign | undefined;
   const close = async () => {
     try {
-      if (postponed !== undefined) evidence = checkNeverTwo(stage, postponed);
+      if (postponed !== undefined) evidence = checkNeverTwo(harness, postponed);
     } finally {
-      await stage.close();
+      await harness.close();
     }
   };
   const stop = () => {
@@ -112,39 +112,39 @@ export async function startRace(options: StartRaceOptions = {}): Promise<Race> {
     return stopped;
   };
   return {
-    cluster: stage.cluster,
+    cluster: harness.cluster,
     get evidence() {
       return evidence;
     },
     async run(...command) {
-      const copy = await stage.addCopy({ command, env });
+      const copy = await harness.addCopy({ command, env });
       await copy.start();
       return createRaceCopy(copy, clock);
     },
     neverTwo(begins = usualLines.begins, ends = usualLines.ends) {
-      const sign = { begins, ends };
-      postponed = stopped === undefined && isTooEarly(stage, sign) ? sign : undefined;
-      if (postponed === undefined) evidence = checkNeverTwo(stage, sign);
+      const markers = { begins, ends };
+      postponed = stopped === undefined && isTooEarly(harness, markers) ? markers : undefined;
+      if (postponed === undefined) evidence = checkNeverTwo(harness, markers);
     },
     stop,
     [Symbol.asyncDispose]: stop,
   };
 }
 
-/** Returns true if the test has only started its first copy and seen it work. Tests often check at this point too. */
-function isTooEarly({ copies, record }: Stage, sign: LineSign): boolean {
+/** Returns true if the test has only started its first copy and seen it work. */
+function isTooEarly({ copies, record }: LiveHarness, markers: LineSign): boolean {
   const [first] = copies;
   return (
     copies.length === 1 &&
     !record.events.some(({ kind }) => kind === "isolated") &&
-    (record.events.some(isWorkSignal) || first?.findLine(sign.begins, 0) !== undefined)
+    (record.events.some(isWorkSignal) || first?.findLine(markers.begins, 0) !== undefined)
   );
 }
 
-function checkNeverTwo({ copies, record }: Stage, sign: LineSign): string {
+function checkNeverTwo({ copies, record }: LiveHarness, markers: LineSign): string {
   const { lags, isTruncated, rejectedReport, nowMs } = record;
   const lineEvents = copies.flatMap(({ name, lines }) =>
-    lines.flatMap((line) => toWorkEvent(name, line, sign) ?? []),
+    lines.flatMap((line) => toWorkEvent(name, line, markers) ?? []),
   );
   return assertNeverTwo({
     // A copy's last lines have the same timestamp as its exit, and must sort before it.
@@ -153,7 +153,7 @@ function checkNeverTwo({ copies, record }: Stage, sign: LineSign): string {
     isTruncated,
     rejectedReport,
     nowMs,
-    begins: sign.begins,
+    begins: markers.begins,
     copies: copies.map(({ name, isRunning, traffic, droppedLines }) => ({
       name,
       isRunning,
@@ -180,13 +180,13 @@ function createRaceCopy(copy: ProgramCopy, clock: Clock): RaceCopy {
           timer.cancel();
           unsubscribe();
         };
-        const fail = (what: string) => {
+        const fail = (reason: string) => {
           cleanUp();
           const output =
             copy.lines.length === 0
               ? "it printed nothing"
               : `its last lines:\n${quoteLastLines(copy.lines)}`;
-          reject(new RaceError(`${copy.name} ${what} without another line ${pattern}; ${output}`));
+          reject(new RaceError(`${copy.name} ${reason} without printing ${pattern}; ${output}`));
         };
         const search = () => {
           const found = copy.findLine(pattern, Math.max(searched, nextLine));
@@ -195,7 +195,7 @@ function createRaceCopy(copy: ProgramCopy, clock: Clock): RaceCopy {
             cleanUp();
             nextLine = found + 1;
             resolve(copy.lines[found - copy.droppedLines]?.text ?? "");
-          } else if (!copy.isRunning) fail("ended");
+          } else if (!copy.isRunning) fail("exited");
         };
         const timer = clock.setTimer(limitMs, () => fail(`ran for ${formatSeconds(limitMs)}`));
         const unsubscribe = copy.onChange(search);

@@ -34,7 +34,7 @@ def keep_alive(lease, timeout=1.0):
 
 def put_if_absent(key, lease=0, timeout=1.0):
     """Create the key and return its revision, or return None if it already exists."""
-    answer = call(
+    response = call(
         "kv/txn",
         {
             "compare": [{"key": text(key), "target": "CREATE", "create_revision": 0}],
@@ -42,7 +42,7 @@ def put_if_absent(key, lease=0, timeout=1.0):
         },
         timeout,
     )
-    return int(answer["header"]["revision"]) if answer.get("succeeded") else None
+    return int(response["header"]["revision"]) if response.get("succeeded") else None
 
 
 def get(key):

@@ -19,36 +19,36 @@ signal.signal(signal.SIGTERM, stop)
 
 
 def lead():
-    asked = time.monotonic()
+    sent_at = time.monotonic()
     lease = etcd.grant(TTL)
-    until = asked + TTL - MARGIN
+    deadline = sent_at + TTL - MARGIN
     try:
         while etcd.put_if_absent("worker/leader", lease) is None:
             time.sleep(0.2)
-            asked = time.monotonic()
+            sent_at = time.monotonic()
             if etcd.keep_alive(lease) == 0:
                 return
-            until = asked + TTL - MARGIN
-        works = False
-        renewed = asked
+            deadline = sent_at + TTL - MARGIN
+        is_working = False
+        renewed = sent_at
         try:
-            while time.monotonic() < until:
-                if not works:
-                    works = True
+            while time.monotonic() < deadline:
+                if not is_working:
+                    is_working = True
                     print("working=true")
                 time.sleep(0.05)
-                asked = time.monotonic()
-                if asked - renewed < 0.5 or asked >= until:
+                sent_at = time.monotonic()
+                if sent_at - renewed < 0.5 or sent_at >= deadline:
                     continue
-                renewed = asked
+                renewed = sent_at
                 try:
-                    if etcd.keep_alive(lease, timeout=min(0.5, until - asked)) == 0:
+                    if etcd.keep_alive(lease, timeout=min(0.5, deadline - sent_at)) == 0:
                         return
-                    until = asked + TTL - MARGIN
+                    deadline = sent_at + TTL - MARGIN
                 except OSError:
                     pass
         finally:
-            if works:
+            if is_working:
                 print("working=false")
     finally:
         try:

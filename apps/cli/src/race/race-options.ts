@@ -53,7 +53,7 @@ const flags = {
   }),
   ends: flag({
     placeholder: "TEXT",
-    help: "A copy stops working when it prints a line with this text. Default: working=false; with --begins alone, until the process ends.",
+    help: "A copy stops working when it prints a line with this text. Default: working=false; with --begins alone, until the process exits.",
     read: readPattern,
   }),
   http: flag({
@@ -73,7 +73,7 @@ const flags = {
   }),
   "real-lnd": flag({
     placeholder: "PATH",
-    help: "Race copies of this lnd, with the flags that an election needs; yours can follow after --.",
+    help: "Race copies of this lnd, with the flags that an election needs. Extra lnd flags go after --.",
     read: anyString,
   }),
   faults: flag({
@@ -83,12 +83,12 @@ const flags = {
   }),
   seed: flag({
     placeholder: "N",
-    help: "Repeats the faults of another run. Default: different each time.",
+    help: "The random seed, to repeat the faults of an earlier run. Default: random.",
     read: integerBetween(0, 0xffff_ffff),
   }),
   "etcd-members": flag({
     placeholder: "N",
-    help: "The number of etcd members. With several, one of them is killed too.",
+    help: "The number of etcd members. With more than one, the faults include killing a member.",
     initial: "1",
     read: integerBetween(1, 7),
   }),
@@ -188,7 +188,7 @@ interface SignalFlags {
   readonly key: string | undefined;
 }
 
-/** Returns the line markers. The default ones apply only if no flag selects another signal. */
+/** Returns the line markers. The default markers apply only if no flag selects another signal. */
 function selectLines(
   { begins, ends, http, key }: SignalFlags,
   defaults: LineSign,

@@ -7,7 +7,7 @@ import {
   type SmallestRace,
 } from "@leaderlab/race/run";
 
-/** Everything that a race's report shows. */
+/** The input of a race's report. */
 export interface FinishedRace {
   readonly seed: number;
   readonly copies: number;
@@ -25,7 +25,7 @@ const maxListedViolations = 50;
 const caveat =
   "A pass is not a proof. A race cannot show other timings, clock drift, or a pause between a check and the write after it. Only fencing tokens protect against those.";
 
-const count = (number: number, noun: string) => `${number} ${noun}${number === 1 ? "" : "s"}`;
+const pluralize = (number: number, noun: string) => `${number} ${noun}${number === 1 ? "" : "s"}`;
 
 const isBusy = ({ lateMs, ranMs }: RaceResult) => lateMs >= ranMs * busyShare;
 
@@ -35,7 +35,7 @@ export function renderRace(race: FinishedRace): string {
   const { faults, ranMs, ttlMs } = result;
   const ttl = ttlMs === undefined ? "no leases" : `TTL ${formatSeconds(ttlMs)}`;
   return [
-    `${copies} copies for ${formatSeconds(ranMs, 1)}, ${count(faults.length, "fault")}, ${ttl}, seed ${seed}`,
+    `${copies} copies for ${formatSeconds(ranMs, 1)}, ${pluralize(faults.length, "fault")}, ${ttl}, seed ${seed}`,
     ...renderVerdict(race),
     ...listWarnings(race).map((warning) => `Warning: ${warning}`),
     "",
@@ -97,10 +97,10 @@ function renderVerdict({ result, smallest, seed }: FinishedRace): readonly strin
   );
   const exercised = [
     confirmedFaults === faults.length
-      ? `${count(faults.length, "fault")}, each seen to take effect`
-      : `${confirmedFaults} of ${count(faults.length, "fault")} seen to take effect`,
-    count(handovers, "handover"),
-    ...(namedJobs > 0 ? [`${count(namedJobs, "named job")}, each run once`] : []),
+      ? `${pluralize(faults.length, "fault")}, each seen to take effect`
+      : `${confirmedFaults} of ${pluralize(faults.length, "fault")} seen to take effect`,
+    pluralize(handovers, "handover"),
+    ...(namedJobs > 0 ? [`${pluralize(namedJobs, "named job")}, each run once`] : []),
   ];
   return [
     `Pass: ${exercised.join("; ")}.`,
@@ -114,15 +114,17 @@ function renderViolations({ moments, faults }: RaceResult): readonly string[] {
   const rows = moments.slice(0, maxListedViolations).map((moment) => {
     const cause = causeOf(moment, faults);
     return {
-      when: formatSeconds(moment.fromMs, 1).padStart(7),
-      what: `${describeMoment(moment)}, for ${formatSeconds(moment.toMs - moment.fromMs, 2)}`,
-      why: cause === undefined ? "no fault before it" : describeFault(cause, cause.fromMs),
+      time: formatSeconds(moment.fromMs, 1).padStart(7),
+      description: `${describeMoment(moment)}, for ${formatSeconds(moment.toMs - moment.fromMs, 2)}`,
+      reason: cause === undefined ? "no fault before it" : describeFault(cause, cause.fromMs),
     };
   });
-  const width = Math.max(...rows.map(({ what }) => what.length));
+  const width = Math.max(...rows.map(({ description }) => description.length));
   const omitted = moments.length - rows.length;
   return [
-    ...rows.map(({ when, what, why }) => `${when}  ${what.padEnd(width)}  ${why}`),
+    ...rows.map(
+      ({ time, description, reason }) => `${time}  ${description.padEnd(width)}  ${reason}`,
+    ),
     ...(omitted > 0 ? [`… and ${omitted} more. --json lists them all.`] : []),
   ];
 }
@@ -132,7 +134,7 @@ function renderSmallest(smallest: SmallestRace | undefined, seed: number): reado
   const kinds = smallest.plan.map(({ kind }) => kind);
   if (kinds.length === 0) return ["It takes no fault at all."];
   const enough = kinds.length === 1 ? "One fault is enough" : `${kinds.length} faults are enough`;
-  // Only the full schedule is known to lead to a violation that no rerun has reproduced.
+  // If no rerun reproduced the violation, only the full schedule is known to cause it.
   const faultsFlag = smallest.isTried ? ` --faults ${[...new Set(kinds)].join(",")}` : "";
   return [
     `${smallest.isTried ? enough : "The faults before it (not confirmed by a rerun)"}: ${kinds.join(", ")}`,
@@ -142,6 +144,6 @@ function renderSmallest(smallest: SmallestRace | undefined, seed: number): reado
 
 function listWarnings({ result, warnings }: FinishedRace): readonly string[] {
   const busy =
-    "This machine was busy, so short violations were not counted. Run the race again on an idle one.";
+    "This machine was busy, so short violations were not counted. Run the race again on an idle machine.";
   return isBusy(result) ? [busy, ...warnings] : warnings;
 }

@@ -80,7 +80,10 @@ test("a race that is too short exits with 2, and a full disk does not lose its r
 test("a program that always fails is shown with its last lines", async () => {
   const { ending, err } = await race("--", "sh", "-c", "echo no config file; exit 3");
   assert.deepEqual(ending, { code: 2 });
-  assert.match(err, /every copy ended before it worked, with exit code 3\n.*\n +no config file/);
+  assert.match(
+    err,
+    /every copy exited before it started working, with exit code 3\n.*\n +no config file/,
+  );
 });
 
 test("bad input is rejected with a hint", async () => {

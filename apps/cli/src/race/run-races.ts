@@ -40,11 +40,11 @@ export async function runRaces(
   const seed = options.seed ?? random.nextUint32() % 100_000;
   const race = { ...options.race, seed };
   const stopped = new AbortController();
-  let received: ShutdownSignal | undefined;
+  let receivedSignal: ShutdownSignal | undefined;
   terminal.onExit(killAllGroups);
   terminal.onSignal((signal) => {
-    if (received !== undefined) terminal.end({ signal });
-    received = signal;
+    if (receivedSignal !== undefined) terminal.end({ signal });
+    receivedSignal = signal;
     stopped.abort();
   });
   const log = (line: string) => terminal.err(`${line}\n`);
@@ -54,9 +54,9 @@ export async function runRaces(
       ...createProgressHooks(seed, options.showsOutput, log),
       clock,
       signal: stopped.signal,
-      onStage(stage) {
-        if (timelinePath !== undefined) followOnTimeline(stage, clock);
-        timeline = stage.cluster.timeline;
+      onStage(harness) {
+        if (timelinePath !== undefined) followOnTimeline(harness, clock);
+        timeline = harness.cluster.timeline;
       },
     });
     const warnings = listOptionWarnings(race);
@@ -70,20 +70,20 @@ export async function runRaces(
     }
     const failed = result.verdict === "fail";
     let smallest: SmallestRace | undefined;
-    if (failed && shrinkMs > 0 && received === undefined) {
+    if (failed && shrinkMs > 0 && receivedSignal === undefined) {
       log(`Looking for the fewest faults, for up to ${formatSeconds(shrinkMs)} …`);
       const timer = clock.setTimer(shrinkMs, () => stopped.abort());
       smallest = await shrinkRace(race, result, { clock, signal: stopped.signal });
       timer.cancel();
     }
     const finished = { seed, copies: race.copies, result, smallest, warnings };
-    if (received !== undefined) log(`The race was stopped early by ${received}.`);
+    if (receivedSignal !== undefined) log(`The race was stopped early by ${receivedSignal}.`);
     terminal.out(isJson ? `${renderRaceJson(finished)}\n` : renderRace(finished));
-    return received !== undefined && !failed
-      ? exitBySignal(received)
+    return receivedSignal !== undefined && !failed
+      ? exitBySignal(receivedSignal)
       : { code: exitCodes[result.verdict] };
   } catch (error) {
-    if (received !== undefined) return exitBySignal(received);
+    if (receivedSignal !== undefined) return exitBySignal(receivedSignal);
     if (!(error instanceof RaceError)) throw error;
     if (isJson) terminal.out(`${renderAbortedRaceJson(seed, race.copies, error.message)}\n`);
     throw new InputError(error.message);
@@ -116,7 +116,7 @@ function createProgressHooks(
 function listOptionWarnings({ sign, kinds, etcdMembers }: RaceOptions): string[] {
   return [
     sign.key !== undefined &&
-      "--key shows only what etcd knows. If the key expires with the copy's lease, a partitioned copy that keeps working goes unnoticed. Report the work to LAB_WORK as well.",
+      "--key shows only the state of etcd. If the key expires with the copy's lease, a partitioned copy that keeps working goes unnoticed. Report the work to LAB_WORK as well.",
     kinds?.includes("memberAway") === true &&
       etcdMembers === 1 &&
       "memberAway was skipped. It needs --etcd-members 3.",

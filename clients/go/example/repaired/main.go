@@ -43,14 +43,14 @@ func lead(client *clientv3.Client) error {
 	if err := concurrency.NewElection(session, "worker").Campaign(client.Ctx(), "me"); err != nil {
 		return err
 	}
-	until, err := renew(client, session, time.Now().Add(time.Second))
+	validUntil, err := renew(client, session, time.Now().Add(time.Second))
 	if err != nil {
 		return err
 	}
 	fmt.Println("working=true")
-	for time.Now().Before(until) {
-		if renewed, err := renew(client, session, until); err == nil {
-			until = renewed
+	for time.Now().Before(validUntil) {
+		if renewed, err := renew(client, session, validUntil); err == nil {
+			validUntil = renewed
 			time.Sleep(200 * time.Millisecond)
 		}
 	}
@@ -58,13 +58,13 @@ func lead(client *clientv3.Client) error {
 	return nil
 }
 
-// renew renews the lease and returns how long it is certain to be valid, counting from before the request.
-func renew(client *clientv3.Client, session *concurrency.Session, limit time.Time) (time.Time, error) {
-	asked := time.Now()
-	ctx, cancel := context.WithDeadline(client.Ctx(), limit)
+// renew renews the lease and returns the time until which it is certain to be valid, counting from before the request.
+func renew(client *clientv3.Client, session *concurrency.Session, deadline time.Time) (time.Time, error) {
+	sentAt := time.Now()
+	ctx, cancel := context.WithDeadline(client.Ctx(), deadline)
 	defer cancel()
 	if _, err := client.KeepAliveOnce(ctx, session.Lease()); err != nil {
 		return time.Time{}, err
 	}
-	return asked.Add(ttl - margin), nil
+	return sentAt.Add(ttl - margin), nil
 }

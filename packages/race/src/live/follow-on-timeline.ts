@@ -1,20 +1,24 @@
 import type { Clock, Timer } from "@leaderlab/clock";
 import { continuousWorkMs } from "../verdict/spans.ts";
-import type { Stage } from "./stage.ts";
+import type { LiveHarness } from "./live-harness.ts";
 
 /** Mirrors the copies' events onto the cluster's timeline, where a working copy appears as a serving node. */
 export function followOnTimeline(
-  { cluster, record, copies }: Pick<Stage, "cluster" | "record" | "copies">,
+  { cluster, record, copies }: Pick<LiveHarness, "cluster" | "record" | "copies">,
   clock: Clock,
 ): void {
   const { timeline } = cluster;
   const working = new Set<string>();
   const idleTimers = new Map<string, Timer>();
-  const setWorking = (node: string, works: boolean) => {
-    if (working.has(node) === works) return;
-    if (works) working.add(node);
+  const setWorking = (node: string, isWorking: boolean) => {
+    if (working.has(node) === isWorking) return;
+    if (isWorking) working.add(node);
     else working.delete(node);
-    timeline.append({ kind: "state", node, state: works ? "SERVER_ACTIVE" : "WAITING_TO_START" });
+    timeline.append({
+      kind: "state",
+      node,
+      state: isWorking ? "SERVER_ACTIVE" : "WAITING_TO_START",
+    });
   };
   record.onEvent(({ kind, copy: node }) => {
     if (kind === "started") timeline.append({ kind: "nodeStarted", node });
@@ -33,7 +37,7 @@ export function followOnTimeline(
     if (kind !== "ended") return;
     idleTimers.get(node)?.cancel();
     working.delete(node);
-    const code = copies.find(({ name }) => name === node)?.lastEnd?.code ?? null;
+    const code = copies.find(({ name }) => name === node)?.lastExit?.code ?? null;
     timeline.append(code === null ? { kind: "killed", node } : { kind: "exited", node, code });
   });
 }

@@ -1,7 +1,7 @@
 import { type AddressInfo, createServer } from "node:net";
 
 /** Returns `port` if it is free on 127.0.0.1, or any free port if `port` is 0. Rejects if it is in use. */
-export function freePort(port = 0): Promise<number> {
+export function findFreePort(port = 0): Promise<number> {
   return new Promise((resolve, reject) => {
     const server = createServer((socket) => socket.destroy());
     server.on("error", reject);

@@ -14,19 +14,19 @@ export async function probeHttp(url: string, timeoutMs = probeTimeoutMs): Promis
   return response.status === 200;
 }
 
-/** Polls whether a copy is working and records the answers, until the signal aborts. A failed probe records nothing. */
+/** Polls whether a copy is working and records the results, until the signal aborts. A failed probe records nothing. */
 export async function pollWork(
   copy: string,
-  isWorking: () => Promise<boolean>,
+  probe: () => Promise<boolean>,
   { record, clock, signal }: { record: RaceRecord; clock: Clock; signal: AbortSignal },
 ): Promise<void> {
   let wasWorking: boolean | undefined;
   while (!signal.aborted) {
     const sentMs = record.nowMs;
-    const works = await isWorking().catch(() => undefined);
-    if (works) record.add(copy, { kind: "seen" }, sentMs);
-    else if (works === false && wasWorking) record.add(copy, { kind: "rests" }, sentMs);
-    wasWorking = works ?? wasWorking;
+    const isWorking = await probe().catch(() => undefined);
+    if (isWorking) record.add(copy, { kind: "seen" }, sentMs);
+    else if (isWorking === false && wasWorking) record.add(copy, { kind: "rests" }, sentMs);
+    wasWorking = isWorking ?? wasWorking;
     await clock.sleep(pollIntervalMs, signal).catch(() => {});
   }
 }

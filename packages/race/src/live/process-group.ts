@@ -1,7 +1,7 @@
 import { type ChildProcess, spawn } from "node:child_process";
 import { createRealClock } from "@leaderlab/clock/real";
 import { RaceError } from "../model/race-error.ts";
-import type { ProcessEnd } from "../schedule/harness.ts";
+import type { ExitStatus } from "../schedule/harness.ts";
 import { findDetachedDescendants, type ProcessInfo, stillExists } from "./process-tree.ts";
 import { readLines } from "./read-lines.ts";
 
@@ -14,7 +14,7 @@ export interface ProcessGroupOptions {
   /** Called as soon as the process exits. Its last lines may still follow. */
   onExit?(): void;
   /** Called once, after the process has exited, its children have been killed and its output has been read. */
-  onEnd(end: ProcessEnd): void;
+  onEnd(end: ExitStatus): void;
 }
 
 /** A daemon that escaped the group can hold the pipes open forever, so they are closed this long after the exit. */
@@ -43,7 +43,7 @@ function startWatchdog(groupId: number): ChildProcess {
 /** A process in its own process group. Signals reach its descendants too, and they are killed when it exits. */
 export class ProcessGroup {
   readonly #child: ChildProcess;
-  /** Descendants outside the group. They are remembered because they lose their parent when it exits. */
+  /** Descendants outside the group. They are tracked here because they cannot be found once their parent has exited. */
   readonly #detached = new Map<number, ProcessInfo>();
   #hasExited = false;
 
@@ -82,7 +82,7 @@ export class ProcessGroup {
         group.signal("SIGKILL");
         group.#hasExited = true;
         running.delete(group);
-        // The second timer gives pending reads a turn, in case this process was stalled during the first.
+        // The second timer lets pending reads run first, in case the event loop was blocked.
         const clock = createRealClock();
         let timer = clock.setTimer(drainTimeoutMs, () => {
           timer = clock.setTimer(1, () => pipes.map((pipe) => pipe.destroy()));
@@ -108,7 +108,7 @@ export class ProcessGroup {
     if (pid === undefined || this.#hasExited) return;
     for (const info of findDetachedDescendants(pid)) this.#detached.set(info.pid, info);
     sendSignal(-pid, name);
-    // A program that detaches a child shuts it down itself, so only signals that cannot be caught are passed on.
+    // Detached children do not get SIGTERM, because their graceful shutdown is up to the program.
     if (!["SIGKILL", "SIGSTOP", "SIGCONT"].includes(name)) return;
     for (const info of this.#detached.values()) if (stillExists(info)) sendSignal(info.pid, name);
   }

@@ -4,7 +4,7 @@ import type { Clock } from "@leaderlab/clock";
 const reapTimeoutMs = 3000;
 const pollIntervalMs = 20;
 
-/** A process, identified by its start time as well because process IDs are reused. */
+/** A process in /proc. Process IDs are reused, so the start time is part of its identity. */
 export interface ProcessInfo {
   readonly pid: number;
   readonly parentPid: number;

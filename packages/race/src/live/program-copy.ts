@@ -2,9 +2,9 @@ import type { Clock } from "@leaderlab/clock";
 import type { ActiveFault, Cluster, ProgramLink } from "@leaderlab/cluster";
 import type { CopyEvent, EtcdVersion } from "../model/copy-event.ts";
 import { classifyLine, type LineSign, matches } from "../model/work-lines.ts";
-import type { Copy, LinkTraffic, ProcessEnd, Undo } from "../schedule/harness.ts";
+import type { Copy, ExitStatus, LinkTraffic, Undo } from "../schedule/harness.ts";
 import type { RaceRecord } from "../schedule/race-record.ts";
-import { freePort } from "./free-port.ts";
+import { findFreePort } from "./free-port.ts";
 import { expandPlaceholders, type PlaceholderValues } from "./placeholders.ts";
 import { ProcessGroup } from "./process-group.ts";
 import { type ProcessInfo, stillExists } from "./process-tree.ts";
@@ -41,10 +41,10 @@ export interface OutputLine {
   readonly etcd: EtcdVersion;
 }
 
-/** Once the lines exceed either limit, the oldest eleventh of them is dropped. */
+/** Once the lines exceed either limit, the oldest are dropped in a batch, which leaves 10,000 of 11,000. */
 const maxLines = 11_000;
 const maxCharacters = 16 * 1024 * 1024;
-const linesPerDropped = 11;
+const dropDivisor = 11;
 
 const slowLink = { latencyMs: 100, jitterMs: 100 };
 
@@ -52,9 +52,9 @@ const slowLink = { latencyMs: 100, jitterMs: 100 };
 export function toWorkEvent(
   copy: string,
   { text, atMs, etcd }: OutputLine,
-  sign: LineSign,
+  markers: LineSign,
 ): CopyEvent | undefined {
-  const kind = classifyLine(text, sign);
+  const kind = classifyLine(text, markers);
   if (kind === undefined) return undefined;
   return kind === "begins" ? { kind, copy, atMs, etcd } : { kind, copy, atMs };
 }
@@ -65,9 +65,9 @@ export class ProgramCopy implements Copy {
   /** Its value of PORT and `{port}`. It changes on a restart only if something else has taken the port. */
   port = 0;
   isFrozen = false;
-  wasAsked = false;
+  wasSignaled = false;
   failures = 0;
-  lastEnd: ProcessEnd | undefined;
+  lastExit: ExitStatus | undefined;
   readonly lines: OutputLine[] = [];
   /** The number of lines dropped from the start of `lines`. */
   droppedLines = 0;
@@ -178,14 +178,14 @@ export class ProgramCopy implements Copy {
 
   async #spawn(): Promise<void> {
     const { program, record } = this.#options;
-    this.wasAsked = false;
-    this.port = await freePort(this.port).catch(() => freePort());
+    this.wasSignaled = false;
+    this.port = await findFreePort(this.port).catch(() => findFreePort());
     const values = this.#placeholderValues();
     const env = Object.entries(program.env ?? {}).map(([name, text]) => [
       name,
       expandPlaceholders(text, values),
     ]);
-    // Lines that are read after the exit are dated back to it, so that they cannot restart the copy's work.
+    // Lines that are read after the exit get the exit's timestamp, so that a dead copy never appears to work.
     let exitMs: number | undefined;
     this.#process = await ProcessGroup.start({
       command: program.command.map((word) => expandPlaceholders(word, values)),
@@ -206,9 +206,9 @@ export class ProgramCopy implements Copy {
       onEnd: (end) => {
         this.orphans = [...this.orphans, ...(this.#process?.detached ?? [])].filter(stillExists);
         this.#process = undefined;
-        this.lastEnd = end;
+        this.lastExit = end;
         this.isFrozen = false;
-        if (!this.wasAsked && end.code !== 0) this.failures += 1;
+        if (!this.wasSignaled && end.code !== 0) this.failures += 1;
         record.add(this.name, { kind: "ended" }, exitMs);
         this.#notify();
       },
@@ -218,7 +218,7 @@ export class ProgramCopy implements Copy {
 
   async #stop(signal: NodeJS.Signals): Promise<void> {
     if (this.#starting !== undefined) await this.#starting.catch(() => {});
-    this.wasAsked = true;
+    this.wasSignaled = true;
     if (this.#process === undefined) return;
     this.#process.signal(signal);
     await new Promise<void>((resolve) => {
@@ -231,15 +231,15 @@ export class ProgramCopy implements Copy {
   }
 
   #addLine(text: string, atMs: number): void {
-    const { record, lines: sign, getEtcdVersion, onLine } = this.#options;
+    const { record, lines: markers, getEtcdVersion, onLine } = this.#options;
     const line = { text, atMs, etcd: getEtcdVersion() };
-    const event = sign && toWorkEvent(this.name, line, sign);
+    const event = markers && toWorkEvent(this.name, line, markers);
     if (event !== undefined) record.add(this.name, event, atMs);
     onLine(text);
     this.lines.push(line);
     this.#characters += text.length;
     if (this.lines.length >= maxLines || this.#characters > maxCharacters) {
-      const dropped = this.lines.splice(0, Math.ceil(this.lines.length / linesPerDropped));
+      const dropped = this.lines.splice(0, Math.ceil(this.lines.length / dropDivisor));
       this.droppedLines += dropped.length;
       for (const old of dropped) this.#characters -= old.text.length;
     }

@@ -26,7 +26,7 @@ class InvalidReportError extends Error {
 
 /**
  * Records each POST as an instant of work. The optional body is JSON such as `{"job": "backup-12:00", "token": 17}`. A
- * stale fencing token is recorded too, and answered with 409 as a database with fencing would.
+ * stale fencing token is recorded too, and rejected with 409, as a database with fencing would do.
  */
 export async function startReportServer(
   record: RaceRecord,

@@ -3,7 +3,7 @@ import type { Clock } from "@leaderlab/clock";
 const maxAttempts = 40;
 const retryDelayMs = 250;
 
-/** Restarts a server, retrying for 10 s if another program's outgoing connection has taken its port meanwhile. */
+/** Calls `start`, and retries for 10 s on EADDRINUSE. An outgoing connection can take a server's port while the server is down. */
 export async function retryWhilePortInUse(start: () => Promise<void>, clock: Clock): Promise<void> {
   for (let attempt = 1; ; attempt++) {
     try {

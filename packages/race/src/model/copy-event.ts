@@ -1,4 +1,4 @@
-/** An event in the life of one copy. `atMs` counts from the start of the race. */
+/** A recorded event of one copy of the program under test. `atMs` counts from the start of the race. */
 export type CopyEvent = CopyEventBody & {
   readonly copy: string;
   readonly atMs: number;
@@ -10,11 +10,13 @@ export type CopyEventBody =
   | { readonly kind: "started" }
   /** The process exited, and its children were killed. */
   | { readonly kind: "ended" }
-  /** The process received SIGSTOP or SIGCONT. */
+  /** The process received SIGSTOP. */
   | { readonly kind: "frozen" }
+  /** The process received SIGCONT. */
   | { readonly kind: "woken" }
-  /** The copy lost or regained access to etcd, through a partition or an etcd restart. These pairs can nest. */
+  /** The copy lost access to etcd, because of a partition or an etcd restart. The two causes can overlap. */
   | { readonly kind: "isolated" }
+  /** The cause of one earlier `isolated` event was removed. */
   | { readonly kind: "connected" }
   /** The copy announced that it started working. */
   | { readonly kind: "begins"; readonly etcd?: EtcdVersion }
@@ -25,18 +27,18 @@ export type CopyEventBody =
       readonly kind: "seen";
       /** The report's fencing token. */
       readonly token?: number;
-      /** The report's name for this run of a job. */
+      /** The unique name of the job run, if the report has one. */
       readonly job?: string;
       /** Absent for polls. */
       readonly etcd?: EtcdVersion;
     };
 
-/** etcd's state when a work signal arrived. Comparing two of these shows whether a handover fits between them. */
+/** etcd's state when a work signal arrived. Comparing two versions shows whether the lock can have changed owner between two signals. */
 export interface EtcdVersion {
   readonly revision: number;
   /** Increases whenever a lock may have changed owner, such as when a key with a lease is created or deleted. */
   readonly lockVersion: number;
-  /** Whether any key has had a lease so far. If not, any write could be a handover. */
+  /** Whether any key has had a lease so far. Without leases, any write could be a handover. */
   readonly usesLeases: boolean;
 }
 

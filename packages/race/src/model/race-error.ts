@@ -1,4 +1,4 @@
-/** Thrown when a race cannot run, is inconclusive, or (by `neverTwo`) finds a violation. The message says which. */
+/** Thrown when a race cannot run or is inconclusive, and when `neverTwo` finds a violation. */
 export class RaceError extends Error {
   override readonly name = "RaceError";
 }

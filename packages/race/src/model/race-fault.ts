@@ -3,7 +3,10 @@ import { formatSeconds } from "@leaderlab/clock";
 /** A kind of fault that a race injects into a copy, its link or etcd. */
 export type RaceFaultKind = (typeof raceFaultKinds)[number];
 
-/** All kinds of fault, as `--faults` names them. */
+/**
+ * All kinds of fault, as `--faults` names them. `cut` partitions the leader from etcd, and `outage` partitions every
+ * copy. `etcdAway` restarts etcd, and `memberAway` restarts one of its members.
+ */
 export const raceFaultKinds = [
   "cut",
   "reset",
@@ -16,15 +19,15 @@ export const raceFaultKinds = [
   "memberAway",
 ] as const;
 
-/** The faults that take out the leader alone, so that another copy has to take over. */
+/** The faults that affect only the leader, so that another copy has to take over. */
 export const leaderFaultKinds: readonly RaceFaultKind[] = ["cut", "freeze", "kill", "terminate"];
 
 /** A scheduled fault. Its target is chosen when it is injected. */
 export interface PlannedFault {
   readonly kind: RaceFaultKind;
-  /** If set, the fault is injected before the copies start, and ends `lastsMs` after the first one works. */
+  /** If set, the fault is injected before the copies start, and ends `lastsMs` after the first copy starts working. */
   readonly isAtStart?: true;
-  /** The delay before the fault, counted from when there is a leader to inject it into. */
+  /** The delay between the election of a leader and the fault. */
   readonly afterMs: number;
   /** The minimum duration. For `kill` and `terminate`, the delay until the copy is restarted. */
   readonly lastsMs: number;

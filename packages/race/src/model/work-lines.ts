@@ -2,14 +2,14 @@
 export interface LineSign {
   /** A substring or regular expression that marks the start of work. */
   readonly begins: string | RegExp;
-  /** The same for the end of work. Default: the copy works until its process exits. */
+  /** A substring or regular expression that marks the end of work. Default: the copy works until its process exits. */
   readonly ends?: string | RegExp | undefined;
 }
 
 /** The default markers, `working=true` and `working=false`. */
 export const usualLines: LineSign = { begins: "working=true", ends: "working=false" };
 
-/** Returns the kind of event that a line announces, if any. A line that matches both markers ends the work. */
+/** Returns the kind of event that a line announces, if any. A line that matches both markers counts as the end of work. */
 export function classifyLine(
   line: string,
   { begins, ends }: LineSign,

@@ -8,15 +8,15 @@ import type { Harness } from "./harness.ts";
 import type { ScheduleOptions } from "./race-options.ts";
 
 const defaultStartTimeoutMs = 30_000;
-/** How long after it starts working a program may first write to etcd. */
+/** A program must write to etcd within this time after it starts working. */
 const firstWriteTimeoutMs = 10_000;
-/** A program may crash a few times while its link is slow. One that keeps crashing will never work. */
+/** A program may crash a few times while its link is slow. After this many crashes of every copy, the race gives up. */
 const maxFailures = 3;
 const pollIntervalMs = 50;
-/** A race that ends sooner than this after a single run is simply too short, and its verdict says so. */
+/** A shorter wait for the second run means that the race is too short, which the verdict reports anyway. */
 const minSuspiciousPauseMs = 5000;
 
-/** What a program's first seconds show about it. */
+/** The timing of a program, as measured during startup. */
 export interface ProgramProfile {
   readonly firstWorkMs: number;
   /** The longest TTL of its leases; undefined if it has none. */
@@ -82,13 +82,13 @@ export async function awaitStartup(
   }
 }
 
-/** Lets a race without writes continue only if the copies do connect to its etcd and have already failed it. */
+/** Handles a program that has not written to etcd. Throws unless its copies are connected and already overlap. */
 function requireOverlapOnEtcd({ copies, record }: Harness): void {
   const [violation] = record.moments({ longestGapMs: Number.POSITIVE_INFINITY });
   if (violation !== undefined && copies.some(({ traffic }) => traffic.bytes > 0)) return;
-  const what = violation === undefined ? "a copy works" : describeMoment(violation);
+  const observation = violation === undefined ? "a copy works" : describeMoment(violation);
   throw new RaceError(
-    `${what}, but none has written to the etcd of this race. The program must hold its election at the address in ETCD_ENDPOINTS, or {etcd} in its arguments.`,
+    `${observation}, but none has written to the etcd of this race. The program must hold its election at the address in ETCD_ENDPOINTS, or {etcd} in its arguments.`,
   );
 }
 
@@ -104,11 +104,11 @@ function rejectUnknownInterval({ record }: Harness, waitedMs: number): void {
 
 function explainNoWork({ copies, record }: Harness, timeoutMs: number | undefined): string {
   const [copy] = copies.toSorted((a, b) => b.lines.length - a.lines.length);
-  const { code, signal } = copy?.lastEnd ?? {};
+  const { code, signal } = copy?.lastExit ?? {};
   const reason =
     timeoutMs === undefined
-      ? `every copy ended before it worked, with ${signal ?? `exit code ${code}`}`
-      : `no copy worked within ${formatSeconds(timeoutMs)}. Pass --start-timeout if the program needs longer, or --begins, --http or --key if it shows its work in another way.`;
+      ? `every copy exited before it started working, with ${signal ?? `exit code ${code}`}`
+      : `no copy worked within ${formatSeconds(timeoutMs)}. Pass --start-timeout if the program needs longer, or --begins, --http or --key if it signals its work in another way.`;
   return [
     reason,
     ...(record.rejectedReport

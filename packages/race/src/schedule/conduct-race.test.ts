@@ -261,7 +261,7 @@ test("a program that never works is explained", async () => {
   broken.copies[1]?.lines.push(...lines.map((text) => ({ text })));
   await assert.rejects(broken.race(), {
     message:
-      /^every copy ended before it worked, with exit code 3\nThe last lines of b:\n( {2}x\n){8} {2}y{200}\n {2}z{200}…$/,
+      /^every copy exited before it started working, with exit code 3\nThe last lines of b:\n( {2}x\n){8} {2}y{200}\n {2}z{200}…$/,
   });
   await broken.clock.advance(5000);
   assert.deepEqual(

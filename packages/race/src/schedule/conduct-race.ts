@@ -4,7 +4,7 @@ import { type PlannedFault, type RaceFaultKind, raceFaultKinds } from "../model/
 import { judgeRace } from "../verdict/judge-race.ts";
 import { awaitStartup } from "./await-startup.ts";
 import { drawRound, type RoundOptions, slowStart } from "./draw-faults.ts";
-import { FaultPlayer } from "./fault-player.ts";
+import { FaultScheduler } from "./fault-scheduler.ts";
 import type { Harness } from "./harness.ts";
 import type { RaceResult, ScheduleHooks, ScheduleOptions } from "./race-options.ts";
 import { restartCopies } from "./restart-copies.ts";
@@ -12,12 +12,12 @@ import { WorkTracker } from "./work-tracker.ts";
 
 /** The TTL that is assumed for a program without leases. */
 const defaultTtlMs = 3000;
-/** The time beyond the TTL that a standby normally needs to take over. */
+/** A standby normally takes over within the TTL plus this margin. */
 const takeoverMarginMs = 2000;
-/** The time beyond the TTL that a program may need to reconnect and win an election. */
+/** A program must reconnect and win an election within the TTL plus this margin. */
 const recoveryMarginMs = 5000;
-/** A race shorter than this many TTLs has no time for a fault-free start. */
-const minTtlsForQuietStart = 5;
+/** A race shorter than this many TTLs has no time for a fault-free warm-up. */
+const minTtlsForWarmUp = 5;
 
 /** Starts the copies, injects faults and judges the outcome. Rejects with a RaceError if the program never works. */
 export async function conductRace(
@@ -30,11 +30,11 @@ export async function conductRace(
   const { plan, etcdMembers, durationMs = Number.POSITIVE_INFINITY } = options;
   const kinds = selectKinds(options);
   const workers = new WorkTracker(record);
-  const player = new FaultPlayer({ harness, workers, clock, hooks, signal });
+  const scheduler = new FaultScheduler({ harness, workers, clock, hooks, signal });
   const stopRestarts = restartCopies(copies, clock);
   try {
     const [first] = plan ?? (kinds.includes("slow") ? [slowStart] : []);
-    if (first?.isAtStart) await player.playAtStart(first);
+    if (first?.isAtStart) await scheduler.injectAtStart(first);
     await Promise.all(copies.map((copy) => copy.start()));
     const profile = await awaitStartup(harness, options, { clock, signal });
     const { firstWorkMs, periodMs } = profile;
@@ -50,11 +50,11 @@ export async function conductRace(
       periodMs,
       etcdMembers,
       hasLeases: profile.ttlMs !== undefined,
-      startsQuietly: durationMs >= minTtlsForQuietStart * ttlMs,
+      hasWarmUp: durationMs >= minTtlsForWarmUp * ttlMs,
     });
     const takeoverMs = ttlMs + periodMs + takeoverMarginMs;
     const endMs = firstWorkMs + durationMs;
-    await player.play(rounds, { firstWorkMs, endMs, longestGapMs, takeoverMs });
+    await scheduler.run(rounds, { firstWorkMs, endMs, longestGapMs, takeoverMs });
     const { lags, isTruncated, rejectedReport, nowMs: ranMs } = record;
     const events = [...record.events];
     const { violations, ...judgement } = judgeRace({
@@ -67,16 +67,16 @@ export async function conductRace(
       longestGapMs,
       kinds,
       requiresAllKinds: (plan ?? options.kinds) !== undefined,
-      faults: player.observed,
-      ending: player.ending ?? "finished",
+      faults: scheduler.observed,
+      stopReason: scheduler.stopReason ?? "finished",
     });
-    if (player.error !== undefined && violations.length === 0) {
-      throw new RaceError(`a fault could not be injected or undone: ${player.error.message}`);
+    if (scheduler.error !== undefined && violations.length === 0) {
+      throw new RaceError(`a fault could not be injected or undone: ${scheduler.error.message}`);
     }
     return {
       ...judgement,
       moments: violations,
-      plan: player.played,
+      plan: scheduler.plan,
       events,
       ranMs,
       ttlMs: knownTtlMs,
@@ -85,7 +85,7 @@ export async function conductRace(
     };
   } finally {
     stopRestarts();
-    await player.stop();
+    await scheduler.stop();
   }
 }
 

@@ -1,31 +1,32 @@
 import type { Random } from "@leaderlab/clock";
 import type { PlannedFault, RaceFaultKind } from "../model/race-fault.ts";
 
-/** What a round of faults is tailored to. */
+/** The inputs that determine the order and durations of a round of faults. */
 export interface RoundOptions {
   /** The TTL of the program's leases. */
   readonly ttlMs: number;
   /** The interval of a periodic job, or 0. Faults are lengthened so that the job runs while they are active. */
   readonly periodMs: number;
-  /** A program without leases probably leaves its key behind when killed, so `kill` comes first. */
+  /** Whether the program uses leases. If not, it probably leaves its key behind when killed, so `kill` comes first. */
   readonly hasLeases: boolean;
   readonly etcdMembers: number;
   /** The kinds of fault to include. */
   readonly kinds: readonly RaceFaultKind[];
   readonly isFirst: boolean;
   /** Whether the first round starts with a fault-free period, which exposes leases that are never renewed. */
-  readonly startsQuietly: boolean;
+  readonly hasWarmUp: boolean;
 }
 
 /** Latency at startup lets every copy see that there is no leader yet, which exposes check-then-set elections. */
 export const slowStart: PlannedFault = { kind: "slow", isAtStart: true, afterMs: 0, lastsMs: 1000 };
 
 /**
- * Draws one fault of each selected kind, with random durations. Faults that should cause a takeover outlast the lease. The first
- * round starts with the faults that find the most bugs; later rounds are shuffled.
+ * Generates one fault of each selected kind, with random durations. Faults that should cause a
+ * takeover outlast the lease. The first round starts with the faults that find the most bugs.
+ * Later rounds are shuffled.
  */
 export function drawRound(random: Random, options: RoundOptions): readonly PlannedFault[] {
-  const { ttlMs, periodMs, hasLeases, etcdMembers, isFirst, startsQuietly } = options;
+  const { ttlMs, periodMs, hasLeases, etcdMembers, isFirst, hasWarmUp } = options;
   const between = (min: number, max: number) => Math.round(min + random.nextFloat() * (max - min));
   const draw = (kind: RaceFaultKind, minMs: number, maxMs: number, periods = 0): PlannedFault => ({
     kind,
@@ -57,7 +58,7 @@ export function drawRound(random: Random, options: RoundOptions): readonly Plann
   const ordered = [...shuffle(long, random), outage, terminate, ...shuffle(short, random)];
   const round = (hasLeases ? [...ordered, kill] : [kill, ...ordered]).filter(isSelected);
   return round.map((fault, index) =>
-    index === 0 && startsQuietly ? { ...fault, afterMs: Math.round(1.5 * ttlMs) } : fault,
+    index === 0 && hasWarmUp ? { ...fault, afterMs: Math.round(1.5 * ttlMs) } : fault,
   );
 }
 

@@ -1,6 +1,6 @@
 import type { RaceRecord } from "./race-record.ts";
 
-/** What a race runs on: real processes and sockets in production, and a simulation in this package's tests. */
+/** The environment of a race. `LiveHarness` uses real processes and sockets, and the tests use a simulation. */
 export interface Harness {
   readonly record: RaceRecord;
   readonly copies: readonly Copy[];
@@ -10,15 +10,15 @@ export interface Harness {
 /** Removes a fault. */
 export type Undo = () => Promise<void>;
 
-/** How a process exited: with an exit code, or by a signal. */
-export interface ProcessEnd {
+/** The exit code of a process, or the signal that killed it. */
+export interface ExitStatus {
   readonly code: number | null;
   readonly signal: NodeJS.Signals | null;
 }
 
 /** Counters of a copy's link to etcd. */
 export interface LinkTraffic {
-  /** Includes bytes that a fault holds back. */
+  /** The number of bytes sent over the link, including bytes that a fault has blocked. */
   readonly bytes: number;
   readonly acceptedConnections: number;
   readonly openConnections: number;
@@ -32,11 +32,11 @@ export interface Copy {
   /** Whether it is partitioned from etcd. */
   readonly isCut: boolean;
   /** Whether `kill` or `terminate` was called since the last start. */
-  readonly wasAsked: boolean;
-  /** How often its process has failed on its own. */
+  readonly wasSignaled: boolean;
+  /** The number of times that its process has crashed or exited with an error. */
   readonly failures: number;
-  /** Undefined until its process has exited once. */
-  readonly lastEnd: ProcessEnd | undefined;
+  /** The status of its latest exit, or undefined if it has not exited yet. */
+  readonly lastExit: ExitStatus | undefined;
   /** Its most recent lines of stdout and stderr. */
   readonly lines: readonly { readonly text: string }[];
   readonly traffic: LinkTraffic;
@@ -56,9 +56,9 @@ export interface Copy {
   heal(): Promise<void>;
   /** Adds latency to its link. */
   slowDown(): Promise<Undo>;
-  /** Resets its open connections to etcd, and new ones until undone. */
+  /** Resets its open connections to etcd, and keeps resetting new connections until the fault is undone. */
   resetConnections(): Promise<Undo>;
-  /** Calls back after each line and each exit. Returns a function that unsubscribes. */
+  /** Calls the listener after each line and each exit. Returns a function that unsubscribes. */
   onChange(listener: () => void): () => void;
 }
 

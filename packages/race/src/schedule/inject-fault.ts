@@ -15,7 +15,7 @@ export interface InjectedFault {
   readonly undo: Undo;
 }
 
-/** Injects a fault. `leader` is the target of those that affect a single copy. */
+/** Injects a fault. `leader` is the target if the fault affects a single copy. */
 export async function injectFault(
   { kind, member = 0 }: { readonly kind: RaceFaultKind; readonly member?: number },
   leader: Copy,
@@ -65,14 +65,14 @@ export async function injectFault(
         return { target: undefined, sawTraffic: () => false, undo: undoAll([]) };
       await victim.kill();
       const restart = () => victim.start();
-      // One of two members is not a quorum.
+      // A cluster of two members loses its quorum.
       const undo = etcd.members.length === 2 ? isolateAll(harness, restart) : restart;
       return { target: victim.name, sawTraffic: usesEtcd, undo };
     }
   }
 }
 
-/** Returns a function that tells whether any of these copies has used its link since now. */
+/** Returns a function that reports whether any of these copies has used its link since this call. */
 function watchTraffic(copies: readonly Copy[]): () => boolean {
   const count = () =>
     copies.reduce((sum, { traffic }) => sum + traffic.bytes + traffic.acceptedConnections, 0);
@@ -84,7 +84,7 @@ function undoAll(undos: readonly Undo[]): Undo {
   return async () => void (await Promise.all(undos.map((undo) => undo())));
 }
 
-/** Records that no copy can use etcd until `restore` has run, so that none is blamed for being idle. */
+/** Records that no copy can use etcd until `restore` has run, so that no copy is blamed for being idle. */
 function isolateAll({ copies, record }: Harness, restore: Undo): Undo {
   for (const { name } of copies) record.add(name, { kind: "isolated" });
   return async () => {

@@ -11,9 +11,9 @@ export interface ScheduleOptions {
   readonly etcdMembers: number;
   /** How long to race after the first copy starts working. Default: one round of faults. */
   readonly durationMs?: number | undefined;
-  /** Faults to inject instead of random ones. */
+  /** Faults to inject instead of random faults. */
   readonly plan?: readonly PlannedFault[] | undefined;
-  /** The kinds of fault to draw. A pass then needs each of them to take effect. Default: all. */
+  /** The kinds of fault to inject. If this is set, a pass requires each kind to take effect. Default: all. */
   readonly kinds?: readonly RaceFaultKind[] | undefined;
   /** How long all copies may be idle while one could work. Default: the TTL, plus two job intervals, plus 5 s. */
   readonly longestGapMs?: number | undefined;
@@ -32,7 +32,7 @@ export interface ScheduleHooks {
   /** Called once the program is working, with the TTL that the faults are scaled to. */
   onWork?(ttlMs: number | undefined): void;
   onFault?(fault: PlayedFault): void;
-  /** Called when a violation is detected, which may be before it is over. Return false to stop the race. */
+  /** Called when a violation is detected. The violation may still be ongoing. Return false to stop the race. */
   onMoment?(moment: Violation): boolean | undefined;
 }
 
@@ -40,7 +40,7 @@ export interface ScheduleHooks {
 export interface RaceResult {
   readonly verdict?: RaceVerdict;
   readonly evidence?: RaceEvidence;
-  /** The violations, in time order. An empty list is a pass only if `verdict` says so. */
+  /** The violations, in time order. An empty list is not necessarily a pass, so check `verdict`. */
   readonly moments: readonly Violation[];
   readonly faults: readonly PlayedFault[];
   /** The plan that injects the same faults again. */

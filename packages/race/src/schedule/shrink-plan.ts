@@ -6,7 +6,7 @@ import type { RaceResult } from "./race-options.ts";
 /** The shortest plan found that leads to a violation. */
 export interface SmallestRace {
   readonly plan: readonly PlannedFault[];
-  /** True if the violation was seen with exactly this plan. Otherwise it only lists the faults that preceded it. */
+  /** True if the violation was seen with exactly this plan. Otherwise the plan just lists the faults before the violation. */
   readonly isTried: boolean;
 }
 
@@ -39,7 +39,7 @@ export async function shrinkPlan(
     if (!triesEmptyFirst) await attempt([]);
     return smallest;
   }
-  // With two faults, dropping one would repeat an attempt above.
+  // With two faults, dropping either would repeat a single-fault attempt.
   for (const fault of earlier.toReversed()) {
     if (smallest.plan.length > 2) await attempt(smallest.plan.filter((other) => other !== fault));
   }

@@ -4,7 +4,7 @@ import type { RaceRecord } from "./race-record.ts";
 
 interface Activity {
   readonly sinceMs: number;
-  /** The time of its last work signal; infinite between a line that starts work and one that ends it. */
+  /** The time of the copy's last work signal. It is infinite between a start marker and an end marker. */
   readonly lastMs: number;
 }
 

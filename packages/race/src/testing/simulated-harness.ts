@@ -1,7 +1,7 @@
 import { type Clock, createVirtualClock } from "@leaderlab/clock";
 import type { EtcdVersion } from "../model/copy-event.ts";
 import { conductRace } from "../schedule/conduct-race.ts";
-import type { Copy, Harness, ProcessEnd } from "../schedule/harness.ts";
+import type { Copy, ExitStatus, Harness } from "../schedule/harness.ts";
 import type { ScheduleHooks, ScheduleOptions } from "../schedule/race-options.ts";
 import { RaceRecord } from "../schedule/race-record.ts";
 
@@ -12,7 +12,7 @@ export interface Behaviour {
   readonly neverStops?: boolean;
   /** Works without holding the lock. */
   readonly ignoresLock?: boolean;
-  /** Reaches etcd without its link, always or only to renew the lock. */
+  /** Bypasses its link to etcd, either for all requests or only for lock renewals. */
   readonly bypasses?: "always" | "renewals";
   /** Reports a job at this interval instead of printing lines. */
   readonly jobMs?: number;
@@ -60,15 +60,15 @@ class SimulatedCopy implements Copy {
   readonly name: string;
   isFrozen = false;
   isCut = false;
-  wasAsked = false;
+  wasSignaled = false;
   failures = 0;
-  lastEnd: ProcessEnd | undefined;
+  lastExit: ExitStatus | undefined;
   readonly lines: { text: string }[] = [];
   readonly traffic = { bytes: 0, acceptedConnections: 0, openConnections: 0 };
   readonly #world: World;
   readonly #listeners = new Set<() => void>();
   #timerStartMs = 0;
-  #process: { readonly startMs: number; validUntilMs: number; works: boolean } | undefined;
+  #process: { readonly startMs: number; validUntilMs: number; isWorking: boolean } | undefined;
 
   constructor(name: string, world: World) {
     this.name = name;
@@ -81,26 +81,26 @@ class SimulatedCopy implements Copy {
 
   async start(): Promise<void> {
     if (this.isRunning) return;
-    this.wasAsked = false;
-    this.#process = { startMs: this.#world.record.nowMs, validUntilMs: 0, works: false };
+    this.wasSignaled = false;
+    this.#process = { startMs: this.#world.record.nowMs, validUntilMs: 0, isWorking: false };
     this.#world.record.add(this.name, { kind: "started" });
   }
 
   async kill(): Promise<void> {
-    this.wasAsked = true;
+    this.wasSignaled = true;
     this.exit({ code: null, signal: "SIGKILL" });
   }
 
   async terminate(graceMs: number): Promise<void> {
-    this.wasAsked = true;
+    this.wasSignaled = true;
     if (this.#world.behaviour.ignoresSigterm) await this.#world.clock.sleep(graceMs);
     this.exit({ code: null, signal: "SIGTERM" });
   }
 
-  exit(end: ProcessEnd): void {
+  exit(end: ExitStatus): void {
     this.#process = undefined;
-    this.lastEnd = end;
-    if (!this.wasAsked) this.failures += 1;
+    this.lastExit = end;
+    if (!this.wasSignaled) this.failures += 1;
     this.#world.record.add(this.name, { kind: "ended" });
     for (const listener of this.#listeners) listener();
   }
@@ -162,16 +162,16 @@ class SimulatedCopy implements Copy {
         etcd.isUp && (!this.isCut || bypasses !== undefined) && onlyCandidate === this.name;
       if (canLock && etcd.lock(process, nowMs, ttlMs)) process.validUntilMs = nowMs + ttlMs - 1000;
     }
-    const works =
+    const isWorking =
       behaviour.ignoresLock || process.validUntilMs > (behaviour.neverStops ? 0 : nowMs);
     if (jobMs !== undefined) {
-      if (behaviour.startsTimerWhenElected && !process.works) this.#timerStartMs = nowMs;
+      if (behaviour.startsTimerWhenElected && !process.isWorking) this.#timerStartMs = nowMs;
       const isDue = nowMs > this.#timerStartMs && (nowMs - this.#timerStartMs) % jobMs === 0;
-      if (works && isDue) record.add(this.name, { kind: "seen", etcd: etcd.version });
-    } else if (works !== process.works) {
-      record.add(this.name, works ? { kind: "begins", etcd: etcd.version } : { kind: "rests" });
+      if (isWorking && isDue) record.add(this.name, { kind: "seen", etcd: etcd.version });
+    } else if (isWorking !== process.isWorking) {
+      record.add(this.name, isWorking ? { kind: "begins", etcd: etcd.version } : { kind: "rests" });
     }
-    process.works = works;
+    process.isWorking = isWorking;
   }
 }
 

@@ -6,7 +6,7 @@ import { findAmbiguousInterleavings, listWorkSignals } from "./periodic-jobs.ts"
 import { wakeGraceMs } from "./spans.ts";
 import { findViolations, minOverlapMs } from "./violations.ts";
 
-/** Everything that was recorded about the copies, including what could not be. */
+/** The recorded events of a race, and any known gaps in the recording. */
 export interface Recording {
   readonly events: readonly CopyEvent[];
   readonly lags: readonly Lag[];
@@ -16,7 +16,7 @@ export interface Recording {
   readonly rejectedReport: string | undefined;
 }
 
-/** Returns the reasons why a recording without violations might still hide one, each with what to do about it. */
+/** Returns the reasons why a recording without violations might have missed a violation, each with a remedy. */
 export function findBlindSpots(recording: Recording, nowMs: number): readonly string[] {
   const { isTruncated, rejectedReport } = recording;
   return [
@@ -24,7 +24,7 @@ export function findBlindSpots(recording: Recording, nowMs: number): readonly st
     rejectedReport !== undefined &&
       `A request to LAB_WORK was rejected, so its work was not counted: ${rejectedReport}.`,
     describeAmbiguousTurns(recording),
-    describeExcusedViolation(recording, nowMs),
+    describeSuppressedViolation(recording, nowMs),
   ].filter((reason) => typeof reason === "string");
 }
 
@@ -33,11 +33,11 @@ function describeAmbiguousTurns({ events, lags }: Recording): string | undefined
     (turns) => turns.marginMs >= minOverlapMs + lagAllowanceMs(turns, lags),
   );
   if (found === undefined) return undefined;
-  return `${found.copies.join(" and ")} took turns from ${formatSeconds(found.fromMs, 1)} on, and their writes to etcd do not show whether those were handovers. Name each run in the report to LAB_WORK: {"job": "backup-12:00"}.`;
+  return `${found.copies.join(" and ")} took turns from ${formatSeconds(found.fromMs, 1)} on, and their writes to etcd do not show whether the lock changed owner. Name each run in the report to LAB_WORK: {"job": "backup-12:00"}.`;
 }
 
-/** Describes a violation that only the lag allowance excuses. Waking up late is normal on a busy machine. */
-function describeExcusedViolation({ events }: Recording, nowMs: number): string | undefined {
+/** Describes a violation that was suppressed because of event loop lag. A late stop after SIGCONT is ignored, because it is normal on a busy machine. */
+function describeSuppressedViolation({ events }: Recording, nowMs: number): string | undefined {
   const graceEnds = events
     .filter(({ kind }) => kind === "woken")
     .map(({ atMs }) => atMs + wakeGraceMs);

@@ -14,8 +14,8 @@ export function describeMoment({ kind, copies, job }: Violation): string {
 }
 
 /**
- * Returns the fault that most likely caused a violation: the latest one before it that hit the copy that should have
- * stopped, or else the latest one before it.
+ * Returns the fault that most likely caused a violation. Among the earlier faults, it
+ * prefers the latest fault on the copy that should have stopped, and falls back to the latest fault.
  */
 export function causeOf(
   { copies, fromMs }: Violation,

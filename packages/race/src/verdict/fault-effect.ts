@@ -2,7 +2,7 @@ import { type CopyEvent, isWorkSignal } from "../model/copy-event.ts";
 import { type FaultEffect, leaderFaultKinds, type PlayedFault } from "../model/race-fault.ts";
 import { continuousWorkMs, findWorkSpans } from "./spans.ts";
 
-/** An injected fault, with what was measured while it was active. */
+/** An injected fault and the measurements taken while it was active. */
 export interface ObservedFault extends PlayedFault {
   readonly toMs: number;
   /** Whether it was injected before the copies started, so that it cannot have hit a leader. */
@@ -13,7 +13,7 @@ export interface ObservedFault extends PlayedFault {
   readonly sawTraffic: boolean;
 }
 
-/** The part of a finished race that shows what its faults did. */
+/** The data of a finished race that is needed to assess its faults. */
 export interface RaceHistory {
   /** In time order. */
   readonly events: readonly CopyEvent[];

@@ -35,7 +35,7 @@ function judge(faults: readonly ObservedFault[], more: Partial<RaceLog> = {}, ro
     events: toEvents(rows),
     faults,
     kinds,
-    ending: "finished",
+    stopReason: "finished",
     ...more,
   });
 }
@@ -67,7 +67,7 @@ test("a pass states what was exercised and what was not", () => {
 });
 
 test("a violation fails the race whatever else is missing", () => {
-  const { verdict, evidence } = judge([], { ending: "aborted" }, [
+  const { verdict, evidence } = judge([], { stopReason: "aborted" }, [
     [0, "a", "begins"],
     [0, "b", "begins"],
   ]);
@@ -179,8 +179,8 @@ test("a race whose faults tested nothing is inconclusive", () => {
     judge([fault("kill")], {}, [...alone, [8000, "a", "begins"]]),
     /^Only one copy ever worked/,
   );
-  assertInconclusive(judge([fault("cut")], { ending: "aborted" }), /stopped early/);
-  assertInconclusive(judge([fault("cut")], { ending: "stalled" }), /gave up at 10\.0 s/);
+  assertInconclusive(judge([fault("cut")], { stopReason: "aborted" }), /stopped early/);
+  assertInconclusive(judge([fault("cut")], { stopReason: "stalled" }), /gave up at 10\.0 s/);
   assert.equal(judge([fault("reset")], { requiresAllKinds: true }, alone).verdict, "pass");
   assert.equal(judge([fault("cut"), fault("cut", { fromMs: 5000 })]).verdict, "pass");
 });

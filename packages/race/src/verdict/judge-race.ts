@@ -15,7 +15,7 @@ import { findViolations, type Violation } from "./violations.ts";
 /** `inconclusive` means that there was no violation, but also not enough evidence for a pass. */
 export type RaceVerdict = "pass" | "fail" | "inconclusive";
 
-/** What a race exercised, and what it lacked. */
+/** The coverage of a race, and the evidence that was missing for a pass. */
 export interface RaceEvidence {
   /** The number of faults that were seen to take effect. */
   readonly confirmedFaults: number;
@@ -37,10 +37,10 @@ export interface RaceLog extends Recording {
   readonly faults: readonly ObservedFault[];
   /** The kinds of fault that the race meant to inject. */
   readonly kinds: readonly RaceFaultKind[];
-  /** Whether the user chose `kinds`, in which case a pass needs every one of them. */
+  /** Whether the user chose `kinds`, in which case a pass requires every kind to take effect. */
   readonly requiresAllKinds: boolean;
   /** `aborted`: the caller stopped the race. `stalled`: it gave up waiting for a copy to work again. */
-  readonly ending: "finished" | "aborted" | "stalled";
+  readonly stopReason: "finished" | "aborted" | "stalled";
 }
 
 /** The outcome of `judgeRace`. */
@@ -89,17 +89,17 @@ export function judgeRace(log: RaceLog): Judgement {
   };
 }
 
-/** Returns the reasons why the faults did not put the election to the test. */
+/** Returns the reasons why the faults were not enough to test the election. */
 function findUntested(
-  { kinds, requiresAllKinds, ending, ranMs }: RaceLog,
+  { kinds, requiresAllKinds, stopReason, ranMs }: RaceLog,
   faults: readonly AssessedFault[],
   tested: readonly RaceFaultKind[],
   handovers: number,
 ): readonly string[] {
-  if (ending === "aborted") return ["The race was stopped early. Let it run to the end."];
-  if (ending === "stalled") {
+  if (stopReason === "aborted") return ["The race was stopped early. Let it run to the end."];
+  if (stopReason === "stalled") {
     return [
-      `No copy was working when the race gave up at ${formatSeconds(ranMs, 1)}, and none stayed up long enough to be blamed. Pass --output to see why the copies exit.`,
+      `No copy was working when the race gave up at ${formatSeconds(ranMs, 1)}, and no copy stayed up long enough to count as idle. Pass --output to see why the copies exit.`,
     ];
   }
   const ineffective = faults.filter(({ kind, effect, isAtStart }) => {
@@ -127,12 +127,12 @@ function findUntested(
 }
 
 function explainIneffective(fault: AssessedFault): string {
-  const what = describeFault(fault, fault.fromMs);
+  const description = describeFault(fault, fault.fromMs);
   if (fault.effect === "noTraffic") {
-    return `The fault had no effect: ${what}, but no traffic was affected. Each copy must reach etcd through its own address in ETCD_ENDPOINTS.`;
+    return `The fault had no effect: ${description}, but no traffic was affected. Each copy must reach etcd through its own address in ETCD_ENDPOINTS.`;
   }
   if (fault.effect === "ignored") {
-    return `The fault had no effect: ${what}, but it kept working and no other copy took over. Each copy must hold its lock through its own address in ETCD_ENDPOINTS. If the lock's timeout is not an etcd lease, pass it as --ttl.`;
+    return `The fault had no effect: ${description}, but it kept working and no other copy took over. Each copy must hold its lock through its own address in ETCD_ENDPOINTS. If the lock's timeout is not an etcd lease, pass it as --ttl.`;
   }
-  return `No overlap was possible: ${what}, but no other copy took over. Pass --output to see why, or a longer --ttl if the standbys need more time.`;
+  return `No overlap was possible: ${description}, but no other copy took over. Pass --output to see why, or a longer --ttl if the standbys need more time.`;
 }

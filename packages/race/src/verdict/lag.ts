@@ -13,7 +13,7 @@ const ignoredLagMs = 20;
 
 /**
  * Measures event loop lag until the returned function is called. On an overloaded machine the copies are delayed about
- * as much as this process, so even a correct one may stop late.
+ * as much as this process, so even a correct copy may stop late.
  */
 export function measureLag(clock: Clock, onLag: (lateMs: number) => void): () => void {
   let dueMs = clock.now() + sampleIntervalMs;

@@ -6,7 +6,7 @@ import { describeMoment } from "./describe-violation.ts";
 import { countHandovers } from "./fault-effect.ts";
 import { findViolations } from "./violations.ts";
 
-/** What a hand-written race has recorded so far. */
+/** The recording of a race whose faults a test injects by hand. */
 export interface ManualRace extends Recording {
   readonly nowMs: number;
   /** The marker that starts work, for error messages. */

@@ -1,5 +1,5 @@
-// A periodic job works only for an instant, so two copies that both run it never overlap. What gives them away is that
-// they take turns while the lock in etcd does not change hands, or that they report the same run of the job.
+// A periodic job works only for an instant, so two copies that both run it never overlap. Instead, this file detects
+// copies that take turns while the lock in etcd keeps its owner, and copies that report the same run of the job.
 import { type CopyEvent, type EtcdVersion, groupBy, sortEvents } from "../model/copy-event.ts";
 import { type Span, wakeGraceMs } from "./spans.ts";
 
@@ -18,7 +18,7 @@ export interface WorkSignal {
 /** Two copies whose work signals alternate. */
 export interface Interleaving extends Span {
   readonly copies: readonly string[];
-  /** How far a signal would have to be displaced in time for the order to be explained by late delivery. */
+  /** The smallest delivery delay that could explain this order of signals without a violation. */
   readonly marginMs: number;
 }
 
@@ -28,24 +28,24 @@ export interface DuplicateRun extends Span {
   readonly copies: readonly string[];
 }
 
-/** Returns the work signals in time order, without those of copies that are frozen or have only just woken up. */
+/** Returns the work signals in time order, ignoring copies that are frozen or have only just woken up. */
 export function listWorkSignals(events: readonly CopyEvent[]): readonly WorkSignal[] {
   const runs = groupByRun(events);
-  const awakeMs = new Map<string, number>();
+  const graceEndMs = new Map<string, number>();
   // Each copy has a stack of start times, because a partition and an etcd restart can overlap.
   const isolations = new Map<string, number[]>();
   const signals: WorkSignal[] = [];
   let disruptions = 0;
   for (const event of sortEvents(events)) {
     const { kind, copy, atMs } = event;
-    if (kind === "frozen") awakeMs.set(copy, Number.POSITIVE_INFINITY);
-    if (kind === "woken") awakeMs.set(copy, atMs + wakeGraceMs);
-    if (kind === "started") awakeMs.delete(copy);
+    if (kind === "frozen") graceEndMs.set(copy, Number.POSITIVE_INFINITY);
+    if (kind === "woken") graceEndMs.set(copy, atMs + wakeGraceMs);
+    if (kind === "started") graceEndMs.delete(copy);
     if (kind === "isolated") isolations.set(copy, [...(isolations.get(copy) ?? []), atMs]);
     if (kind === "connected") isolations.get(copy)?.pop();
     if (kind !== "begins" && kind !== "seen") {
       if (kind !== "rests") disruptions += 1;
-    } else if (event.etcd !== undefined && atMs >= (awakeMs.get(copy) ?? atMs)) {
+    } else if (event.etcd !== undefined && atMs >= (graceEndMs.get(copy) ?? atMs)) {
       const job = getJob(event);
       const run = runs.has(job) ? job : undefined;
       const isolatedSinceMs = isolations.get(copy)?.[0];
@@ -94,7 +94,7 @@ function findWorkWhilePartitioned(signals: readonly WorkSignal[]): readonly Inte
 }
 
 /**
- * Finds copies that took turns with only plain writes in between and no fault to explain it. Those writes may be
+ * Finds copies that took turns with no fault and only writes without a lease in between. Such writes may be
  * handovers, or the results of duplicate jobs.
  */
 export function findAmbiguousInterleavings(

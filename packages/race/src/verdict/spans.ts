@@ -26,7 +26,7 @@ export function findWorkSpans(
   nowMs: number,
   termStarts: ReadonlySet<CopyEvent> = new Set(),
 ): readonly CopySpan[] {
-  return mapCopies(events, (own) => findOwnWorkSpans(own, nowMs, termStarts));
+  return mapCopies(events, (copyEvents) => findCopyWorkSpans(copyEvents, nowMs, termStarts));
 }
 
 /** Returns the intervals in which each copy could have worked: it was running, not frozen, and able to reach etcd. */
@@ -34,7 +34,7 @@ export function findEligibleSpans(
   events: readonly CopyEvent[],
   nowMs: number,
 ): readonly CopySpan[] {
-  return mapCopies(events, (own) => findOwnEligibleSpans(own, nowMs));
+  return mapCopies(events, (copyEvents) => findCopyEligibleSpans(copyEvents, nowMs));
 }
 
 /** Merges spans that overlap or touch, and sorts the result. */
@@ -58,14 +58,14 @@ export function findGaps(spans: readonly Span[], nowMs: number): readonly Span[]
 
 function mapCopies(
   events: readonly CopyEvent[],
-  findSpans: (own: readonly CopyEvent[]) => readonly Span[],
+  findSpans: (copyEvents: readonly CopyEvent[]) => readonly Span[],
 ): readonly CopySpan[] {
-  return [...groupBy(sortEvents(events), ({ copy }) => copy)].flatMap(([copy, own]) =>
-    findSpans(own).map((span) => ({ ...span, copy })),
+  return [...groupBy(sortEvents(events), ({ copy }) => copy)].flatMap(([copy, copyEvents]) =>
+    findSpans(copyEvents).map((span) => ({ ...span, copy })),
   );
 }
 
-function findOwnWorkSpans(
+function findCopyWorkSpans(
   events: readonly CopyEvent[],
   nowMs: number,
   termStarts: ReadonlySet<CopyEvent>,
@@ -75,7 +75,7 @@ function findOwnWorkSpans(
   let sinceMs: number | undefined;
   let lastSeenMs = Number.NEGATIVE_INFINITY;
   // Work before this time does not count. It is infinite while the copy is frozen.
-  let awakeMs = Number.NEGATIVE_INFINITY;
+  let graceEndMs = Number.NEGATIVE_INFINITY;
   const closeSpan = (toMs: number) => {
     if (sinceMs !== undefined && toMs >= sinceMs) spans.push({ fromMs: sinceMs, toMs });
     sinceMs = undefined;
@@ -85,18 +85,18 @@ function findOwnWorkSpans(
     const { kind, atMs } = event;
     if (kind === "begins") {
       claimsToWork = true;
-      sinceMs ??= Math.max(atMs, awakeMs);
+      sinceMs ??= Math.max(atMs, graceEndMs);
     } else if (kind === "rests" || kind === "ended") {
       closeSpan(atMs);
       claimsToWork = false;
-      if (kind === "ended") awakeMs = atMs;
+      if (kind === "ended") graceEndMs = atMs;
     } else if (kind === "frozen") {
       closeSpan(atMs);
-      awakeMs = Number.POSITIVE_INFINITY;
+      graceEndMs = Number.POSITIVE_INFINITY;
     } else if (kind === "woken") {
-      awakeMs = atMs + wakeGraceMs;
-      if (claimsToWork) sinceMs = awakeMs;
-    } else if (kind === "seen" && atMs >= awakeMs) {
+      graceEndMs = atMs + wakeGraceMs;
+      if (claimsToWork) sinceMs = graceEndMs;
+    } else if (kind === "seen" && atMs >= graceEndMs) {
       const continues = atMs - lastSeenMs <= continuousWorkMs && !termStarts.has(event);
       spans.push({ fromMs: continues ? lastSeenMs : atMs, toMs: atMs });
       lastSeenMs = atMs;
@@ -106,7 +106,7 @@ function findOwnWorkSpans(
   return mergeSpans(spans);
 }
 
-function findOwnEligibleSpans(events: readonly CopyEvent[], nowMs: number): readonly Span[] {
+function findCopyEligibleSpans(events: readonly CopyEvent[], nowMs: number): readonly Span[] {
   const spans: Span[] = [];
   let isAwake = false;
   // A partition and an etcd restart can overlap.

@@ -20,12 +20,12 @@ import {
 export interface Violation extends Span {
   /**
    * - `two`: several copies worked at once, or took turns without a handover (split brain).
-   * - `none`: no copy worked, although these were running and could reach etcd.
+   * - `none`: no copy worked, although `copies` were running and could reach etcd.
    * - `oldToken`: a copy worked with a stale fencing token.
    * - `duplicate`: several copies reported the same run of a job.
    */
   readonly kind: "two" | "none" | "oldToken" | "duplicate";
-  /** The copies involved. For `two` and `duplicate`, the one that worked first comes first. */
+  /** The copies involved. For `two` and `duplicate`, they are in the order in which they started working. */
   readonly copies: readonly string[];
   /** For `duplicate`, the name of the run. */
   readonly job?: string;
@@ -39,7 +39,7 @@ export interface ViolationLimits {
   readonly lags?: readonly Lag[];
 }
 
-/** During a handover two copies print almost together, and their pipes can be read in either order. */
+/** Shorter overlaps are ignored. During a handover two copies print almost together, and their pipes can be read in either order. */
 export const minOverlapMs = 50;
 
 /** A single stale token is a violation, unless the lag allowance exceeds this. */
@@ -63,7 +63,7 @@ export function findViolations(
   );
   const idle = findIdleTime(findGaps(work, nowMs), findEligibleSpans(events, nowMs), longestGapMs);
   const withKind = (kind: Violation["kind"], found: readonly Overlap[]) =>
-    found.map((one) => ({ ...one, kind }));
+    found.map((overlap) => ({ ...overlap, kind }));
   return [
     ...withKind("duplicate", findDuplicateRuns(events)),
     ...withKind("two", mergeOverlaps([...overlaps, ...interleavings])),
@@ -97,7 +97,7 @@ function mergeOverlaps(overlaps: readonly Overlap[]): readonly Overlap[] {
   });
 }
 
-/** A gap counts only if one copy was eligible for more than `maxMs` of it, because each fault restarts its wait. */
+/** A gap counts only if one copy was eligible for more than `maxMs` of it, because a fault interrupts its campaign. */
 function findIdleTime(
   gaps: readonly Span[],
   eligible: readonly CopySpan[],
@@ -115,16 +115,16 @@ function findIdleTime(
 }
 
 function findStaleTokens(events: readonly CopyEvent[]): readonly Overlap[] {
-  const awakeMs = new Map<string, number>();
+  const graceEndMs = new Map<string, number>();
   const found = new Map<string, Overlap>();
   let newest: { token: number; atMs: number; copy: string } | undefined;
   for (const event of sortEvents(events)) {
     const { copy, atMs } = event;
-    if (event.kind === "woken") awakeMs.set(copy, atMs + wakeGraceMs);
+    if (event.kind === "woken") graceEndMs.set(copy, atMs + wakeGraceMs);
     if (event.kind !== "seen" || event.token === undefined) continue;
     const { token } = event;
     if (newest === undefined || token > newest.token) newest = { token, atMs, copy };
-    const wasInFlight = atMs - newest.atMs < minOverlapMs || atMs < (awakeMs.get(copy) ?? atMs);
+    const wasInFlight = atMs - newest.atMs < minOverlapMs || atMs < (graceEndMs.get(copy) ?? atMs);
     if (token === newest.token || wasInFlight) continue;
     const key = `${copy} ${token}`;
     const fromMs = found.get(key)?.fromMs ?? atMs;

@@ -16,21 +16,21 @@ def finish(token):
 
 
 def work():
-    asked = time.monotonic()
+    sent_at = time.monotonic()
     lease = etcd.grant(3)
     token = etcd.put_if_absent("worker/lock", lease)
     if token is None:
         etcd.revoke(lease)
         return
     print("working=true")
-    until = asked + 2.3
-    while time.monotonic() < until:
+    deadline = sent_at + 2.3
+    while time.monotonic() < deadline:
         etcd.report(token)
         time.sleep(0.1)
-        asked = time.monotonic()
+        sent_at = time.monotonic()
         try:
-            if asked < until and etcd.keep_alive(lease, timeout=0.5) > 0:
-                until = asked + 2.3
+            if sent_at < deadline and etcd.keep_alive(lease, timeout=0.5) > 0:
+                deadline = sent_at + 2.3
         except OSError as error:
             print(error, file=sys.stderr)
     print("working=false")

@@ -9,18 +9,18 @@ import etcd_json as etcd
 
 lease = etcd.grant(3)
 renewed = time.monotonic()
-works = False
+is_working = False
 while True:
-    asked = time.monotonic()
+    sent_at = time.monotonic()
     try:
         if etcd.keep_alive(lease, timeout=0.5) > 0:
-            renewed = asked
-            if not works and etcd.put_if_absent("worker/lock", lease) is not None:
-                works = True
+            renewed = sent_at
+            if not is_working and etcd.put_if_absent("worker/lock", lease) is not None:
+                is_working = True
                 print("working=true")
     except OSError as error:
         print(error, file=sys.stderr)
-    if works and time.monotonic() - renewed > 1.5:
-        works = False
+    if is_working and time.monotonic() - renewed > 1.5:
+        is_working = False
         print("working=false")
     time.sleep(0.3)

@@ -11,17 +11,17 @@ import etcd_json as etcd
 def work():
     if etcd.get("worker/leader") is not None:
         return
-    asked = time.monotonic()
+    sent_at = time.monotonic()
     lease = etcd.grant(3)
     etcd.put("worker/leader", lease)
     print("working=true")
-    until = asked + 2.3
+    deadline = sent_at + 2.3
     try:
-        while time.monotonic() < until:
+        while time.monotonic() < deadline:
             time.sleep(0.3)
-            asked = time.monotonic()
-            if asked < until and etcd.keep_alive(lease, timeout=0.5) > 0:
-                until = asked + 2.3
+            sent_at = time.monotonic()
+            if sent_at < deadline and etcd.keep_alive(lease, timeout=0.5) > 0:
+                deadline = sent_at + 2.3
     finally:
         print("working=false")
 

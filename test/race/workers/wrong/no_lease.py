@@ -10,19 +10,19 @@ import etcd_json as etcd
 
 
 def end(*_):
-    if works:
+    if is_working:
         print("working=false")
         etcd.delete("worker/lock")
     sys.exit(0)
 
 
-works = False
+is_working = False
 signal.signal(signal.SIGTERM, end)
 while True:
     try:
         # If this timed out after succeeding, the lock would be lost before any copy had worked.
-        if not works and etcd.put_if_absent("worker/lock", timeout=60) is not None:
-            works = True
+        if not is_working and etcd.put_if_absent("worker/lock", timeout=60) is not None:
+            is_working = True
             print("working=true")
     except OSError as error:
         print(error, file=sys.stderr)

@@ -13,13 +13,13 @@ const minCheckIntervalMs = 500;
 const eventsPerCheckMs = 20;
 /** How much longer than `takeoverMs` a fault may be held while it waits for a takeover. */
 const takeoverSlackMs = 2000;
-/** The fault-free time after SIGCONT. A woken copy may delete its successor's lock, which takes a while to show. */
+/** The fault-free time after SIGCONT. A woken copy may delete its successor's lock, which takes a while to cause an overlap. */
 const afterWakeMs = 1000;
 
-/** Two of these at once would lose etcd's quorum or restart a member twice. */
+/** Two of these faults at once would lose etcd's quorum or restart a member twice. */
 const etcdFaultKinds: readonly RaceFaultKind[] = ["etcdAway", "memberAway"];
 
-export interface FaultPlayerDeps {
+export interface FaultSchedulerDeps {
   readonly harness: Harness;
   readonly workers: WorkTracker;
   readonly clock: Clock;
@@ -45,17 +45,18 @@ interface ActiveFault {
 }
 
 /** Injects faults one after another, each into the current leader, and undoes them when they are due. */
-export class FaultPlayer {
+export class FaultScheduler {
   /** The injected faults in order. Complete once `stop` has resolved. */
   readonly observed: ObservedFault[] = [];
-  readonly played: PlannedFault[] = [];
-  ending: RaceLog["ending"] | undefined;
-  /** The first failure to inject or undo a fault. It ends the race. */
+  /** The planned faults that have been injected, which can be used to repeat the race. */
+  readonly plan: PlannedFault[] = [];
+  stopReason: RaceLog["stopReason"] | undefined;
+  /** The first error from injecting or undoing a fault, which aborts the race. */
   error: Error | undefined;
-  readonly #deps: FaultPlayerDeps;
+  readonly #deps: FaultSchedulerDeps;
   readonly #active = new Set<ActiveFault>();
   readonly #reported = new Set<string>();
-  /** Nothing is due until `play` sets the real limits. */
+  /** The limits are infinite until `run` sets them. */
   #timing: RaceTiming = {
     firstWorkMs: Number.POSITIVE_INFINITY,
     endMs: Number.POSITIVE_INFINITY,
@@ -63,24 +64,24 @@ export class FaultPlayer {
     takeoverMs: Number.POSITIVE_INFINITY,
   };
   #lastCheckMs = Number.NEGATIVE_INFINITY;
-  /** When the last fault that ends a leader's term was injected. */
+  /** The time of the latest fault that should depose the leader. */
   #lastDeposedMs = Number.NEGATIVE_INFINITY;
 
-  constructor(deps: FaultPlayerDeps) {
+  constructor(deps: FaultSchedulerDeps) {
     this.#deps = deps;
   }
 
   /** Injects a fault before the copies start. */
-  async playAtStart(fault: PlannedFault): Promise<void> {
+  async injectAtStart(fault: PlannedFault): Promise<void> {
     const [copy] = this.#deps.harness.copies;
     if (copy !== undefined) await this.#inject(fault, copy);
   }
 
-  /** Plays the rounds until they or the time run out. */
-  async play(rounds: Iterable<readonly PlannedFault[]>, timing: RaceTiming): Promise<void> {
+  /** Injects each round of faults, until there are no more rounds or the time is up. */
+  async run(rounds: Iterable<readonly PlannedFault[]>, timing: RaceTiming): Promise<void> {
     this.#timing = timing;
     for (const round of rounds) {
-      for (const fault of round) await this.#playFault(fault);
+      for (const fault of round) await this.#runFault(fault);
       if (this.#isOver() || round.length === 0) break;
     }
     await this.#waitUntil(() => this.#active.size === 0);
@@ -93,9 +94,9 @@ export class FaultPlayer {
     await this.stop();
   }
 
-  /** Ends the race and undoes the active faults. */
+  /** Stops the race and undoes the active faults. */
   async stop(): Promise<void> {
-    this.#end("finished");
+    this.#finish("finished");
     await Promise.all([...this.#active].map(({ undone }) => undone));
   }
 
@@ -103,13 +104,13 @@ export class FaultPlayer {
     return this.#deps.harness.record.nowMs;
   }
 
-  async #playFault(fault: PlannedFault): Promise<void> {
+  async #runFault(fault: PlannedFault): Promise<void> {
     const { workers } = this.#deps;
-    const isFirst = this.played.every(({ isAtStart }) => isAtStart);
+    const isFirst = this.plan.every(({ isAtStart }) => isAtStart);
     if (!isFirst) await this.#findLeader();
-    // The new leader works for a while, and so does the old one if it is buggy.
+    // Let the new leader work for a while, so that it overlaps with an old leader that fails to stop.
     await this.#waitFor(fault.afterMs, isFirst ? this.#timing.firstWorkMs : this.#nowMs);
-    // The next fault could end an overlap before it is long enough to count. Once the race has failed, it may.
+    // Wait for an overlap to end, or this fault could cut it too short to count. Skip the wait once the race has failed.
     if (isFirst || this.#reported.size === 0) {
       await this.#waitUntil(
         () => workers.active.length <= 1,
@@ -124,7 +125,7 @@ export class FaultPlayer {
     const leader = await this.#findLeader();
     if (leader === undefined) return;
     await this.#inject(fault, leader).catch((error) => this.#fail(error));
-    // What a frozen copy does on waking up shows only while its successor still works.
+    // A frozen copy's bugs show only if its successor is still working when the copy wakes up.
     await this.#waitUntil(() => !leader.isFrozen);
     if (fault.kind === "freeze") await this.#waitFor(afterWakeMs);
   }
@@ -136,7 +137,7 @@ export class FaultPlayer {
     if (kind === "outage" || leaderFaultKinds.includes(kind)) this.#lastDeposedMs = fromMs;
     const injected = await injectFault(fault, leader, harness);
     const { target } = injected;
-    const index = this.played.push(fault) - 1;
+    const index = this.plan.push(fault) - 1;
     const undoWhenDue = async () => {
       await this.#hold(fault, injected, fromMs);
       const completed = !this.#isOver();
@@ -169,7 +170,7 @@ export class FaultPlayer {
     await this.#waitFor(lastsMs);
     const { takeoverMs } = this.#timing;
     if (kind === "reset") return this.#waitUntil(injected.sawTraffic, fromMs + takeoverMs);
-    // A copy that restarts quickly may win the election again, so until the first handover it stays down.
+    // A copy that restarts quickly may win the election again, so it stays down until the first handover.
     const needsTakeover =
       kind === "cut" ||
       kind === "freeze" ||
@@ -180,7 +181,7 @@ export class FaultPlayer {
   }
 
   /**
-   * Waits for a working copy that has no active fault. After a fault that ends a term it waits for the successor,
+   * Waits for a working copy that has no active fault. After a leader was deposed, it waits for the successor,
    * because the old leader's bugs show only then. Returns undefined if the race ends first.
    */
   async #findLeader(): Promise<Copy | undefined> {
@@ -200,7 +201,7 @@ export class FaultPlayer {
     await this.#waitUntil(() => findCandidate() || this.#active.size === 0);
     // Copies that stay up are reported as idle within `longestGapMs`. Only a crash loop reaches this deadline.
     await this.#waitUntil(findCandidate, this.#nowMs + 2 * (longestGapMs + takeoverMs));
-    if (leader === undefined) this.#end("stalled");
+    if (leader === undefined) this.#finish("stalled");
     return this.#isOver() ? undefined : leader;
   }
 
@@ -217,19 +218,19 @@ export class FaultPlayer {
   }
 
   #isOver(): boolean {
-    if (this.#deps.signal.aborted) this.#end("aborted");
-    if (this.#nowMs >= this.#timing.endMs) this.#end("finished");
-    return this.ending !== undefined;
+    if (this.#deps.signal.aborted) this.#finish("aborted");
+    if (this.#nowMs >= this.#timing.endMs) this.#finish("finished");
+    return this.stopReason !== undefined;
   }
 
   #fail(error: Error): void {
     this.error ??= error;
-    this.#end("aborted");
+    this.#finish("aborted");
   }
 
-  /** Only the first reason counts. */
-  #end(reason: RaceLog["ending"]): void {
-    this.ending ??= reason;
+  /** Marks the race as over. Later calls do not change the reason. */
+  #finish(reason: RaceLog["stopReason"]): void {
+    this.stopReason ??= reason;
   }
 
   #checkForViolations(): void {
@@ -243,8 +244,9 @@ export class FaultPlayer {
       const key = `${violation.kind} ${violation.fromMs}`;
       if (this.#reported.has(key)) continue;
       this.#reported.add(key);
-      // Once no copy works any more, there is nothing else to find.
-      if (hooks.onMoment?.(violation) === false || violation.kind === "none") this.#end("aborted");
+      // If every copy has stopped working, further faults cannot find anything.
+      if (hooks.onMoment?.(violation) === false || violation.kind === "none")
+        this.#finish("aborted");
     }
   }
 }

@@ -14,7 +14,7 @@ import { ProgramCopy, type RacedProgram } from "./program-copy.ts";
 import { startReportServer } from "./report-server.ts";
 import { retryWhilePortInUse } from "./retry-port.ts";
 
-export interface StageOptions {
+export interface LiveHarnessOptions {
   readonly etcdMembers: number;
   readonly clock: Clock;
   /** The lines that are recorded as work events, if any. */
@@ -23,8 +23,8 @@ export interface StageOptions {
   readonly onLine?: ((copy: string, line: string) => void) | undefined;
 }
 
-/** The harness for real programs: an etcd in this process, and copies that each have their own link to it. */
-export interface Stage extends Harness {
+/** The harness for real programs. It runs etcd in this process, and gives each copy its own link to etcd. */
+export interface LiveHarness extends Harness {
   readonly cluster: Cluster;
   readonly copies: readonly ProgramCopy[];
   /** `hasKey` throws while etcd is down. */
@@ -36,12 +36,12 @@ export interface Stage extends Harness {
 }
 
 /** Starts etcd and the LAB_WORK server. If that fails, nothing is left running. */
-export async function openStage({
+export async function startLiveHarness({
   etcdMembers,
   clock,
   lines,
   onLine,
-}: StageOptions): Promise<Stage> {
+}: LiveHarnessOptions): Promise<LiveHarness> {
   const observer = new EtcdObserver();
   const getEtcdVersion = () => observer.readVersion();
   const cluster = await startCluster({
@@ -54,7 +54,7 @@ export async function openStage({
     await cluster.stop();
     throw error;
   });
-  const stopMeasuring = measureLag(clock, (lateMs) => record.noteLag(lateMs));
+  const stopMeasuring = measureLag(clock, (lateMs) => record.recordLag(lateMs));
   const copies: ProgramCopy[] = [];
   let copyCount = 0;
   let root: string | undefined;
@@ -65,7 +65,8 @@ export async function openStage({
     copies,
     etcd: controlEtcd(cluster, observer, clock),
     async addCopy(program) {
-      if (isClosed) throw new RaceError("the race has been stopped. Call startRace for a new one.");
+      if (isClosed)
+        throw new RaceError("the race has been stopped. Call startRace to start another.");
       const name = `copy-${++copyCount}`;
       root ??= mkdtempSync(join(tmpdir(), "leaderlab-race-"));
       const folder = join(root, name);
@@ -99,13 +100,13 @@ export async function openStage({
       try {
         if (root !== undefined) rmSync(root, { recursive: true, force: true });
       } catch {
-        // A leftover temporary folder must not cost the verdict.
+        // A leftover temporary folder must not prevent the verdict from being reported.
       }
     },
   };
 }
 
-function controlEtcd({ etcd }: Cluster, observer: EtcdObserver, clock: Clock): Stage["etcd"] {
+function controlEtcd({ etcd }: Cluster, observer: EtcdObserver, clock: Clock): LiveHarness["etcd"] {
   return {
     members: etcd.members.map((member) => ({
       name: member.name,

@@ -4,17 +4,17 @@ import { type TestContext, test } from "node:test";
 import { createVirtualClock } from "@leaderlab/clock";
 import { createRealClock } from "@leaderlab/clock/real";
 import { usualLines } from "../model/work-lines.ts";
+import { startLiveHarness } from "./live-harness.ts";
 import { findDetachedDescendants, stillExists, waitUntilGone } from "./process-tree.ts";
 import type { ProgramCopy } from "./program-copy.ts";
-import { openStage } from "./stage.ts";
 
 const clock = createRealClock();
 
 async function open(t: TestContext, etcdMembers = 1) {
-  const stage = await openStage({ clock, etcdMembers, lines: usualLines });
-  t.after(() => stage.close());
+  const harness = await startLiveHarness({ clock, etcdMembers, lines: usualLines });
+  t.after(() => harness.close());
   const run = async (script: string) => {
-    const copy = await stage.addCopy({
+    const copy = await harness.addCopy({
       command: ["sh", "-c", script],
       env: { EXTRA: "{name} {other}" },
     });
@@ -22,7 +22,7 @@ async function open(t: TestContext, etcdMembers = 1) {
     return copy;
   };
   const call = async (path: string, body: object) => {
-    const url = `${stage.cluster.etcdEndpoints[0]}/v3/${path}`;
+    const url = `${harness.cluster.etcdEndpoints[0]}/v3/${path}`;
     const reply = await fetch(url, {
       method: "POST",
       body: JSON.stringify(body),
@@ -30,7 +30,7 @@ async function open(t: TestContext, etcdMembers = 1) {
     });
     assert.equal(reply.status, 200, await reply.text());
   };
-  return { stage, run, call };
+  return { harness, run, call };
 }
 
 async function until(isDone: () => boolean): Promise<void> {
@@ -41,26 +41,26 @@ const exited = (copy: ProgramCopy) => until(() => !copy.isRunning);
 
 for (const etcdMembers of [1, 3]) {
   test(`work signals carry the version of an etcd with ${etcdMembers} member(s)`, async (t) => {
-    const { stage, run, call } = await open(t, etcdMembers);
+    const { harness, run, call } = await open(t, etcdMembers);
     const version = async () => {
       const copy = await run("echo working=true");
       await exited(copy);
       return Object.values(copy.lines[0]?.etcd ?? {}).join();
     };
     const [a, b] = [btoa("a"), btoa("ab")];
-    assert.equal(stage.etcd.hasWrites, false);
+    assert.equal(harness.etcd.hasWrites, false);
     await call("kv/put", { key: b });
-    assert.deepEqual([await version(), stage.etcd.hasWrites], ["2,0,false", true]);
-    assert.deepEqual([stage.etcd.hasKey("a"), stage.etcd.hasKey("ab")], [false, true]);
+    assert.deepEqual([await version(), harness.etcd.hasWrites], ["2,0,false", true]);
+    assert.deepEqual([harness.etcd.hasKey("a"), harness.etcd.hasKey("ab")], [false, true]);
     await call("kv/deleterange", { key: b });
     assert.equal(await version(), "3,1,false");
     await call("lease/grant", { ID: 7, TTL: 600 });
     await call("kv/put", { key: a, lease: 7 });
-    assert.deepEqual([await version(), stage.etcd.listLeaseTtls()], ["4,2,true", [600_000]]);
+    assert.deepEqual([await version(), harness.etcd.listLeaseTtls()], ["4,2,true", [600_000]]);
     if (etcdMembers > 1) return;
-    await stage.etcd.stop();
-    assert.deepEqual(stage.etcd.listLeaseTtls(), []);
-    await stage.etcd.start();
+    await harness.etcd.stop();
+    assert.deepEqual(harness.etcd.listLeaseTtls(), []);
+    await harness.etcd.start();
     await call("kv/put", { key: a, lease: 7 });
     await call("kv/put", { key: b });
     await call("kv/deleterange", { key: b });
@@ -75,7 +75,7 @@ for (const etcdMembers of [1, 3]) {
 }
 
 test("a copy gets its addresses, and its lines on stderr and its exit are recorded in order", async (t) => {
-  const { stage, run } = await open(t);
+  const { harness, run } = await open(t);
   const copy = await run(
     'echo "$LAB_NAME|$EXTRA|$ETCD_ENDPOINTS|{etcd-host}:{etcd-port}|$PORT|{work}|{folder}"; printf working=true >&2; exit 3',
   );
@@ -88,29 +88,29 @@ test("a copy gets its addresses, and its lines on stderr and its exit are record
     ),
   );
   assert.deepEqual(
-    stage.record.events.map(({ kind }) => kind),
+    harness.record.events.map(({ kind }) => kind),
     ["started", "begins", "ended"],
   );
   assert.deepEqual(
-    [copy.failures, copy.lastEnd, copy.wasAsked],
+    [copy.failures, copy.lastExit, copy.wasSignaled],
     [1, { code: 3, signal: null }, false],
   );
   const folder = line.split("|").at(-1) ?? "";
   assert.ok(existsSync(folder));
-  await stage.close();
+  await harness.close();
   assert.ok(!existsSync(folder));
   await assert.rejects(run("true"), /the race has been stopped/);
 });
 
 test("faults are applied and recorded once, and a copy that ignores SIGTERM is killed", async (t) => {
-  const { stage, run } = await open(t);
+  const { harness, run } = await open(t);
   const copy = await run("trap '' TERM; echo ready; sleep 1000");
   await until(() => copy.lines.length > 0);
-  const faults = () => stage.cluster.faults.length;
+  const faults = () => harness.cluster.faults.length;
   await Promise.all([copy.cut(), copy.cut(), copy.start()]);
   const undos = [await copy.slowDown(), await copy.resetConnections()];
   assert.deepEqual([faults(), copy.isCut], [3, true]);
-  assert.match(JSON.stringify(stage.cluster.faults), /"latencyMs":100,"jitterMs":100\b/);
+  assert.match(JSON.stringify(harness.cluster.faults), /"latencyMs":100,"jitterMs":100\b/);
   await Promise.all([copy.heal(), copy.heal(), ...undos.map((undo) => undo())]);
   assert.deepEqual([faults(), copy.isCut], [0, false]);
   copy.wake();
@@ -119,11 +119,11 @@ test("faults are applied and recorded once, and a copy that ignores SIGTERM is k
   await copy.terminate(1);
   copy.freeze();
   assert.deepEqual(
-    [copy.lastEnd?.signal, copy.failures, copy.isFrozen, copy.wasAsked],
+    [copy.lastExit?.signal, copy.failures, copy.isFrozen, copy.wasSignaled],
     ["SIGKILL", 0, false, true],
   );
   assert.deepEqual(
-    stage.record.events.map(({ kind }) => kind),
+    harness.record.events.map(({ kind }) => kind),
     ["started", "isolated", "connected", "frozen", "woken", "ended"],
   );
 });
@@ -138,7 +138,7 @@ test("a copy ends even if a daemon that it left behind holds its output open", {
     `(setsid sh -c '${daemon}' &); until [ -e {folder}/up ]; do sleep 0.01; done`,
   );
   await exited(copy);
-  assert.deepEqual([copy.lastEnd?.code, copy.failures], [0, 0]);
+  assert.deepEqual([copy.lastExit?.code, copy.failures], [0, 0]);
 });
 
 test("a copy keeps a limited amount of output", async (t) => {
