@@ -8,8 +8,8 @@ const staleTokenTexts: readonly string[] = [
 ];
 
 /**
- * The token that is sent with every request when a user is given. It is fetched before the first call, and again for
- * each stream, since a stream may outlive a token by hours and breaks with it.
+ * Caches the auth token that is sent with every request. The token is fetched before the first
+ * call, and again for each new stream, because a stream fails when its token expires.
  *
  * Mirrors: etcd clientv3, retry_interceptor.go and client.go getToken.
  */
@@ -35,7 +35,7 @@ export class AuthToken {
 
   /** Fetches a new token. Concurrent callers share one request. */
   renew(): Promise<string> {
-    this.#renewing ??= this.#fresh().finally(() => {
+    this.#renewing ??= this.#fetchToken().finally(() => {
       this.#renewing = undefined;
     });
     this.#token = this.#renewing;
@@ -51,7 +51,7 @@ export class AuthToken {
     return cached === stale ? await this.renew() : cached;
   }
 
-  async #fresh(): Promise<string> {
+  async #fetchToken(): Promise<string> {
     try {
       return await this.#fetch();
     } catch (error) {
@@ -62,7 +62,10 @@ export class AuthToken {
   }
 }
 
-/** Whether a failed request can be repeated with a new token: etcd refused it before processing it. */
+/**
+ * Returns true if etcd rejected the request's token, in which case it is safe to retry with a new
+ * token.
+ */
 export function isStaleToken(error: unknown): boolean {
   return error instanceof EtcdClientError && staleTokenTexts.includes(error.message);
 }

@@ -17,11 +17,9 @@ export function equalBytes(left: Bytes, right: Bytes): boolean {
 }
 
 /**
- * The `rangeEnd` that makes a range of every key with this prefix: the prefix with its last byte raised by one.
- * A byte 0xff cannot be raised: it is dropped and the one before it is raised; when none is left, the range is open (a
- * single zero byte), which means every key from the prefix on.
- *
- * Example: `lock/` (… 0x2f) ends before `lock0` (… 0x30).
+ * Returns the `rangeEnd` that selects every key with this prefix, by incrementing the prefix's last
+ * byte. For example, `lock/` gives `lock0`. Trailing 0xff bytes are dropped first. If no byte is
+ * left, the result is a single zero byte, which means "no upper bound".
  *
  * Mirrors: etcd clientv3 GetPrefixRangeEnd.
  */

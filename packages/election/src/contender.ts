@@ -40,7 +40,7 @@ export function oldestContender(prefix: Bytes): RangeRequest {
  * Builds the request for the newest key created at or before `maxCreateRevision`. Mirrors: etcd
  * clientv3 WithLastCreate.
  */
-export function youngestContender(prefix: Bytes, maxCreateRevision: number): RangeRequest {
+export function newestContender(prefix: Bytes, maxCreateRevision: number): RangeRequest {
   const order = { limit: 1, sortOrder: "descend", sortTarget: "create" } as const;
   return { ...contenders(prefix), ...order, maxCreateRevision };
 }

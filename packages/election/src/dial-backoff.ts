@@ -8,8 +8,9 @@ const jitter = 0.2;
 export const longestReconnectMs = maxDelayMs * (1 + jitter);
 
 /**
- * When a client may dial a server that refused it. Without jitter, the attempts come 1, 2.6, 5.2, 9.3, 15.8, 26.3 and
- * 43.1 s after the first refusal, so a server that returns after 32 s goes unnoticed for another 11 s.
+ * Decides when a client may redial a server that refused its connection. Without jitter, the
+ * attempts come 1, 2.6, 5.2, 9.3, 15.8, 26.3 and 43.1 s after the first refusal. A server that is
+ * back after 32 s therefore goes unnoticed for another 11 s.
  *
  * Mirrors: grpc-go's default connection backoff, which etcd's client and lnd use.
  */
@@ -33,7 +34,10 @@ export class DialBackoff {
     return this.#nextAttemptMs !== undefined && this.#clock.now() < this.#nextAttemptMs;
   }
 
-  /** Schedules the next attempt. Go also dials while no call waits, so attempts that were missed count as refused. */
+  /**
+   * Records a refused connection and schedules the next attempt. Go also redials while no call is
+   * pending, so attempts that fell due in the meantime count as refused.
+   */
   refused(): void {
     const nowMs = this.#clock.now();
     this.#nextAttemptMs ??= nowMs + this.#delays.next();
@@ -43,7 +47,7 @@ export class DialBackoff {
     }
   }
 
-  /** The next outage starts with the shortest delay again. */
+  /** Records a successful connection, which resets the backoff. */
   connected(): void {
     this.#delays.reset();
     this.#nextAttemptMs = undefined;

@@ -16,9 +16,10 @@ export interface CampaignOptions {
   /** Aborts the campaign. */
   readonly signal?: AbortSignal | undefined;
   /**
-   * What happens to the key when the signal aborts. "resign" (the default) deletes it, trying for at most 5 s, so that
-   * successors move up at once. "leave" keeps it until the lease ends, and successors wait for that: this is what a
-   * waiting lnd does when it is stopped, because it cancels Go's whole client and the deletion with it.
+   * What happens to the contender's key when the signal aborts. "resign" (the default) deletes the
+   * key, with a 5 s timeout, so that the next contender moves up immediately. "leave" keeps the key
+   * until its lease expires. A standby lnd behaves like "leave" when it is stopped, because it
+   * closes its etcd client before the key can be deleted.
    */
   readonly onAbort?: "resign" | "leave";
 }
@@ -31,8 +32,9 @@ export interface ResumedLeader {
 }
 
 /**
- * One contender in an election: the oldest key under `name/` leads, and each contender's key lives as long as its
- * session's lease. An election does not watch its session; see `campaign`. Only one call at a time, as in Go.
+ * One contender in an election. The contender with the oldest key under `name/` is the leader. Each
+ * key lives as long as its session's lease. An election does not monitor its session (see
+ * `campaign`). As in Go, calls must not overlap.
  *
  * Mirrors: etcd clientv3/concurrency Election, byte for byte on the wire.
  */
@@ -79,20 +81,20 @@ export class Election<Holder extends LeaseHolder = Session> {
   }
 
   /**
-   * Puts the contender's key, unless it already exists, and resolves when no older one is left: then it leads. An
-   * existing key with another value is updated.
+   * Creates the contender's key and resolves once no older key is left, which makes this contender
+   * the leader. If the key already exists with another value, it is updated.
    *
-   * It waits as long as it takes and survives etcd outages. It does *not* end with the session: a contender whose key
-   * has expired finds no older key and leads without a key in etcd, as Go's and lnd's do. To avoid that, pass
-   * `AbortSignal.any([signal, session.signal])`.
+   * The campaign has no timeout and survives etcd outages. It does *not* end when the session
+   * expires. As in Go and lnd, a contender whose key has expired can therefore become the leader
+   * without having a key in etcd. To avoid that, pass `AbortSignal.any([signal, session.signal])`.
    *
-   * Rejects with the signal's reason, with an ElectionError, or with an EtcdClientError that waiting does not fix
-   * (including UNAVAILABLE when the connection breaks while the key is being put).
+   * Rejects with the signal's reason, an ElectionError, or a non-retryable EtcdClientError. This
+   * includes UNAVAILABLE if the connection breaks while the key is being created.
    */
   async campaign(value: string | Bytes, options: CampaignOptions = {}): Promise<void> {
     const { signal = neverAborts(), onAbort = "resign" } = options;
     const bytes = toBytes(value);
-    const { existing, revision, key, headerRevision } = await this.#enter(bytes, signal);
+    const { existing, revision, key, headerRevision } = await this.#createKey(bytes, signal);
     this.#contend(key, revision);
     if (existing !== undefined && !equalBytes(existing.value, bytes)) {
       await this.#proclaimOrResign(bytes, signal);
@@ -169,8 +171,11 @@ export class Election<Holder extends LeaseHolder = Session> {
     return observeLeader({ client, clock, name: this.#name, signal });
   }
 
-  /** Puts the contender's key, or finds the one from an earlier campaign of this session. */
-  async #enter(value: Bytes, signal: AbortSignal) {
+  /**
+   * Creates the contender's key, or returns the existing key from an earlier campaign of this
+   * session.
+   */
+  async #createKey(value: Bytes, signal: AbortSignal) {
     const { lease } = this.session;
     const key = contenderKey(this.#prefix, lease);
     const result = await this.#txn(

@@ -30,7 +30,8 @@ export const texts = {
   lockedByAnother: "mutex: Locked by another session",
   lockSessionExpired: "mutex: session is expired",
   lockReleased: "mutex: lock has already been released",
-  // These are our own, because Go's session closes a channel without giving a reason.
+  // These are specific to this client, because Go's session closes a channel without giving a
+  // reason.
   sessionStopped: "session: no longer kept alive",
   sessionExpired: "session: etcd says that the lease is gone",
   sessionUnanswered: "session: no keep-alive was answered within the lease's TTL",
@@ -38,12 +39,13 @@ export const texts = {
   // These match Go's clients exactly.
   deadlineExceeded: "context deadline exceeded",
   clientClosed: "grpc: the client connection is closing",
-  // These are our own, because Go waits for a connection until its context ends.
+  // These are specific to this client, because Go waits for a connection until its context ends.
   refused: "No connection established",
   noConnection: "no connection to etcd within the dial timeout",
   streamEnded: "etcd ended the stream",
   watchCanceled: "etcd canceled the watch",
-  // These match etcd's server exactly. The client recognises errors by them.
+  // These match the etcd server's messages exactly, because the client identifies errors by their
+  // text.
   compacted: "etcdserver: mvcc: required revision has been compacted",
   leaseNotFound: "etcdserver: requested lease not found",
   invalidAuthToken: "etcdserver: invalid auth token",
@@ -83,11 +85,11 @@ export interface EtcdClientErrorOptions extends ErrorOptions {
   readonly notSent?: boolean;
 }
 
-/** An error from etcd or the connection to it: gRPC's code by name and etcd's own text. */
+/** An error from etcd or from the connection, with the gRPC status name and etcd's message. */
 export class EtcdClientError extends Error {
   override readonly name = "EtcdClientError";
   readonly code: StatusCode;
-  /** True when the request was certainly not sent; false when it was or when that is unknown. */
+  /** True if the request was definitely not sent. False if it was, or may have been. */
   readonly notSent: boolean;
 
   constructor(code: StatusCode, message: string, options: EtcdClientErrorOptions = {}) {
@@ -97,12 +99,12 @@ export class EtcdClientError extends Error {
   }
 }
 
-/** Whether etcd refused because a revision has been compacted. */
+/** Returns true if the error means that the requested revision has been compacted. */
 export function isCompacted(error: unknown): boolean {
   return error instanceof EtcdClientError && error.message === texts.compacted;
 }
 
-/** Whether etcd refused because the lease does not exist. */
+/** Returns true if the error means that the lease does not exist. */
 export function isLeaseNotFound(error: unknown): boolean {
   return error instanceof EtcdClientError && error.message === texts.leaseNotFound;
 }

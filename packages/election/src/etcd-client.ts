@@ -1,29 +1,30 @@
 import type { Bytes } from "./bytes.ts";
 
 /**
- * The etcd client that elections, locks and lnd's database need. Keys and values are bytes (`toBytes` converts text); a
- * revision is a number (a safe integer); a lease id is a bigint, because etcd uses any int64. The shapes are those of
- * etcd-core's requests, with bytes for its byte strings.
+ * The etcd client interface that elections, locks and lnd's database use. Keys and values are bytes
+ * (`toBytes` converts text). Revisions are numbers, and lease ids are bigints, because they can be
+ * any int64. The types match etcd-core's, except that they use bytes instead of latin1 strings.
  *
- * Every method makes one attempt and never retries; it rejects with an EtcdClientError, or with the signal's reason
- * when the signal aborts first. After either it is unknown whether a write took place, unless the error says `notSent`.
+ * No method retries. Each rejects with an EtcdClientError, or with the signal's reason if the
+ * signal aborts first. A write that rejects may still have been applied, unless the error has
+ * `notSent` set.
  */
 export interface EtcdClient {
   get(request: RangeRequest, signal?: AbortSignal): Promise<RangeResult>;
   txn(request: TxnRequest, signal?: AbortSignal): Promise<TxnResult>;
   deleteRange(range: KeyRange, signal?: AbortSignal): Promise<DeleteRangeResult>;
   /**
-   * Changes to the keys of a range from a revision on (0: from now on). The first result confirms the watch and has no
-   * events; each later one has the changes of one or more revisions, complete and in order. The iteration throws when
-   * the stream breaks or etcd cancels the watch (`isCompacted` recognises a compacted revision), and throws the
-   * signal's reason on abort. Leaving the iteration closes the stream.
+   * Watches a key range, starting at `startRevision` (0 means now). The first result confirms the
+   * watch and has no events. Each later result has the events of one or more whole revisions, in
+   * order. The iteration throws if the stream breaks, if etcd cancels the watch (see
+   * `isCompacted`), or if the signal aborts. Breaking out of the iteration closes the stream.
    */
   watch(range: KeyRange, startRevision: number, signal: AbortSignal): AsyncIterable<WatchResult>;
   /** Grants a lease of at least `ttlSeconds`; etcd chooses the id. */
   grant(ttlSeconds: number, signal?: AbortSignal): Promise<Lease>;
   /** Opens a keep-alive stream for a lease. Nothing is sent before the first `send`. */
   keepAlive(lease: LeaseId, signal: AbortSignal): KeepAliveStream;
-  /** Ends a lease and deletes its keys. */
+  /** Revokes a lease and deletes its keys. */
   revoke(lease: LeaseId, signal?: AbortSignal): Promise<void>;
   /**
    * A callback-based variant of `watch`, which avoids a promise per message and an AbortSignal per
@@ -39,8 +40,8 @@ export interface EtcdClient {
 }
 
 /**
- * Receives the messages of a stream. Both methods may return `nothingSettled`, like a timer
- * callback.
+ * Receives the messages of a stream. Both methods may return `nothingSettled` to tell a virtual
+ * clock that they resolved no promise.
  */
 export interface StreamListener<T> {
   onMessage(message: T): unknown;
@@ -69,7 +70,10 @@ export interface CallbackKeepAlive extends CallbackStream {
 /** A lease id; 0n means "no lease". */
 export type LeaseId = bigint;
 
-/** One key (`rangeEnd` absent), all from `key` on (`rangeEnd` a zero byte), or those from `key` up to `rangeEnd`. */
+/**
+ * The keys from `key` up to, but excluding, `rangeEnd`. Without `rangeEnd`, it is the single key
+ * `key`. If `rangeEnd` is a zero byte, there is no upper bound.
+ */
 export interface KeyRange {
   readonly key: Bytes;
   readonly rangeEnd?: Bytes;
@@ -81,7 +85,7 @@ export interface RangeRequest extends KeyRange {
   /** Absent or 0: the current revision. */
   readonly revision?: number;
   readonly serializable?: boolean;
-  /** Absent: by key, which is what etcd's clients send for "ascending by key". */
+  /** The sort order. Default: ascending by key. */
   readonly sortOrder?: "ascend" | "descend";
   readonly sortTarget?: SortTarget;
   /** Only keys created up to this revision; absent or 0: all. */
@@ -97,7 +101,7 @@ export interface PutRequest {
   readonly lease?: LeaseId;
 }
 
-/** A condition on a key; for a missing key all three fields are 0. */
+/** A condition on a key. For a missing key, the version and both revisions are 0. */
 export interface Compare {
   readonly key: Bytes;
   readonly target: "create" | "mod" | "version";
@@ -110,7 +114,7 @@ export type RequestOp =
   | { readonly kind: "put"; readonly request: PutRequest }
   | { readonly kind: "deleteRange"; readonly request: KeyRange };
 
-/** Runs `success` when every compare holds, else `failure`; everything at one revision. */
+/** Atomically runs `success` if every compare holds, and `failure` otherwise. */
 export interface TxnRequest {
   readonly compare: readonly Compare[];
   readonly success: readonly RequestOp[];
@@ -176,19 +180,20 @@ export interface Lease {
   readonly ttlSeconds: number;
 }
 
-/** The response to a keep-alive; 0 seconds: the lease is gone. */
+/** The response to a keep-alive. A TTL of 0 means that the lease has expired. */
 export interface KeepAlive {
   readonly ttlSeconds: number;
 }
 
 /**
- * A keep-alive stream: `send` sends a request, responses are iterated. The two are separate because a Go client sends
- * again every 500 ms while a response is missing. The iteration throws when the stream breaks, and throws the signal's
- * reason on abort. Leaving it closes the stream.
+ * A keep-alive stream. Call `send` to send a request, and iterate to receive the responses. Sending
+ * is separate from receiving because Go's client resends every 500 ms until it gets a response. The
+ * iteration throws if the stream breaks or the signal aborts. Breaking out of the iteration closes
+ * the stream.
  */
 export interface KeepAliveStream extends AsyncIterable<KeepAlive> {
   /** Sends a keep-alive; has no effect on a closed stream. */
   send(): void;
-  /** @deprecated Nothing calls it: see `EtcdClient.openKeepAlive`. */
+  /** @deprecated This method is no longer called. Use `EtcdClient.openKeepAlive`. */
   hear?(onAnswer: (answer: KeepAlive) => unknown): Promise<never>;
 }

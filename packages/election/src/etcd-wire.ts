@@ -80,8 +80,8 @@ export function txnMessage(request: TxnRequest): Message {
 }
 
 function compareMessage({ key, target, result, operand }: Compare): Message {
-  const comparing = { result: compareResults[result], target: compareTargets[target], key };
-  return { ...withoutDefaults(comparing), [operandFields[target]]: operand };
+  const fields = { result: compareResults[result], target: compareTargets[target], key };
+  return { ...withoutDefaults(fields), [operandFields[target]]: operand };
 }
 
 function requestOpMessage(operation: RequestOp): Message {
@@ -224,7 +224,10 @@ function cancellation(reason: string): EtcdClientError {
 /** grpc-js's errors for a request that was never sent because the server could not be reached. */
 const notSentTexts = [texts.refused, "Name resolution failed", "Channel closed"];
 
-/** Converts an error of grpc-js: its code becomes a name, etcd's text stays. Anything else becomes UNKNOWN. */
+/**
+ * Converts a grpc-js error to an EtcdClientError with the same status and message. Other errors get
+ * the status UNKNOWN.
+ */
 export function toEtcdClientError(thrown: unknown): EtcdClientError {
   const { code, details, message } = thrown as {
     code?: unknown;

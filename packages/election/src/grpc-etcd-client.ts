@@ -120,7 +120,8 @@ export class GrpcEtcdClient implements EtcdClient {
       service: "Lease",
       method: "leaseKeepAlive",
       signal,
-      // etcd then ends the stream while it has no leader, and we try another endpoint. Go's client does the same.
+      // With this metadata, a member that has no leader ends the stream, so that the client tries
+      // another endpoint. Go's client does the same.
       metadata: requireLeaderMetadata,
       onOpen: (writeNow) => {
         write = () => writeNow(request);
@@ -238,12 +239,12 @@ async function* keepAlives(messages: AsyncIterable<unknown>): AsyncGenerator<Kee
 /**
  * Awaits a shared promise, but rejects early if `signal` aborts. The shared work is not cancelled.
  */
-function abortable<T>(waited: Promise<T> | undefined, signal?: AbortSignal) {
-  if (waited === undefined || signal === undefined) return waited;
+function abortable<T>(promise: Promise<T> | undefined, signal?: AbortSignal) {
+  if (promise === undefined || signal === undefined) return promise;
   return new Promise<T>((resolve, reject) => {
     const onAbort = () => reject(signal.reason);
     const release = () => signal.removeEventListener("abort", onAbort);
-    waited.then(resolve, reject).finally(release);
+    promise.then(resolve, reject).finally(release);
     if (signal.aborted) onAbort();
     else signal.addEventListener("abort", onAbort, { once: true });
   });

@@ -12,8 +12,9 @@ import { openKeepAlive } from "./open-keep-alive.ts";
 const tickMs = 500;
 
 /**
- * How early a keep-alive may be sent. Go's ticks are each a fraction of a millisecond late, which hides the travel time
- * of a response: TTL 90 gives one every 30.04 s, not every 30.5 s. Ours are exact.
+ * How early a keep-alive may be sent. Go's ticks each fire a fraction of a millisecond late, which
+ * offsets the response latency, so a 90 s TTL gives a keep-alive every 30.04 s instead of every
+ * 30.5 s. The ticks here are exact, so they need this tolerance to keep the same pace.
  */
 const tickToleranceMs = 50;
 
@@ -33,20 +34,23 @@ export interface LeaseKeeperOptions {
   readonly client: EtcdClient;
   readonly clock: Clock;
   readonly lease: LeaseId;
-  /** How long to wait for the first response; after that, the TTL in the last response counts. */
+  /**
+   * How long to wait for the first response. After that, the timeout is the TTL in the latest
+   * response.
+   */
   readonly firstAnswerTimeoutMs: number;
 }
 
 /**
- * Keeps one lease alive, at the pace of Go's client. The first request is sent at once, the next at the first tick that
- * comes a third of the TTL after the response; while a response is missing, one is sent each tick:
+ * Keeps one lease alive, with the same timing as Go's client. The first request is sent immediately. The next is sent at
+ * the first tick at least TTL/3 after the response. Until a response arrives, the request is resent on every tick:
  *
  *     TTL 5 s     0.0          0.5  1.0  1.5  2.0          2.5 …
- *                 send answer                 send answer
+ *                 send reply                  send reply
  *                      └── due 1.67 s later ──┘ rounded up to a tick
  *
- * A broken stream is reopened after 500 ms, whatever the error. It gives up when the TTL has passed since the last
- * response, checked once a second; so at most TTL / 0.5 s requests and as many streams are pending.
+ * A broken stream is reopened after 500 ms, whatever the error. The keeper gives up once a full TTL passes without a
+ * response, which it checks once a second. This also bounds the number of pending requests and streams.
  *
  * Mirrors: etcd clientv3 lease.go. Deviates: one stream per lease, where Go's client shares one among its leases.
  */
@@ -95,7 +99,10 @@ export class LeaseKeeper implements StreamListener<KeepAlive> {
     if (this.#end !== undefined) this.#timer.cancel();
   }
 
-  /** When the lease may have expired if no further response comes, in the clock's milliseconds. */
+  /**
+   * The time, on the session's clock, at which the lease may expire unless another response
+   * arrives.
+   */
   get deadlineMs(): number {
     return this.#deadlineMs;
   }
@@ -116,10 +123,10 @@ export class LeaseKeeper implements StreamListener<KeepAlive> {
     const ttlMs = ttlSeconds * 1000;
     const nowMs = this.#clock.now();
     this.#nextDueMs = nowMs + ttlMs / 3;
-    const isEarlier = nowMs + ttlMs < this.#deadlineMs;
+    const isDeadlineEarlier = nowMs + ttlMs < this.#deadlineMs;
     this.#deadlineMs = nowMs + ttlMs;
     // The timeout for the first response may be longer than the TTL.
-    if (isEarlier) this.#deadlineTimer.reset(this.#delayToDeadlineMs());
+    if (isDeadlineEarlier) this.#deadlineTimer.reset(this.#delayToDeadlineMs());
     if (!this.#isSending) this.#timer.reset(this.#delayToTickMs());
     return nothingSettled;
   }

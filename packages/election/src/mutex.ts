@@ -14,8 +14,8 @@ const cleanUpTimeoutMs = 5000;
 const emptyBytes = new Uint8Array();
 
 /**
- * A lock shared by sessions: the oldest key under `name/` holds it. The same session may lock twice, and holds it once.
- * Only one call at a time, as in Go.
+ * A distributed lock. The session with the oldest key under `name/` holds it. Locking again from
+ * the same session has no effect. As in Go, calls must not overlap.
  *
  * Mirrors: etcd clientv3/concurrency Mutex, byte for byte on the wire.
  */
@@ -48,8 +48,9 @@ export class Mutex<Holder extends LeaseHolder = Session> {
   }
 
   /**
-   * A compare that holds while the lock is held, for a transaction that must not run without it. Mirrors: IsOwner.
-   * Throws "mutex: lock has already been released" when there is no key to compare.
+   * Returns a compare that succeeds only while this session holds the lock. Use it to fence a
+   * transaction. Throws "mutex: lock has already been released" if there is no key. Mirrors:
+   * IsOwner.
    */
   isOwner(): Compare {
     if (this.#key === undefined) throw new ElectionError("lockReleased");
@@ -57,33 +58,33 @@ export class Mutex<Holder extends LeaseHolder = Session> {
   }
 
   /**
-   * Resolves when the lock is held. Waits as long as it takes; when aborted, it deletes its key, trying for at most 5
-   * s. Rejects with the signal's reason; with "mutex: session is expired" when the key disappeared while waiting; with
-   * an EtcdClientError that waiting does not fix.
+   * Resolves once the lock is acquired, with no timeout. If the signal aborts, deletes the key
+   * (with a 5 s timeout) and rejects with the signal's reason. Rejects with "mutex: session is
+   * expired" if the key disappears during the wait, or with a non-retryable EtcdClientError.
    */
   async lock(signal: AbortSignal = neverAborts()): Promise<void> {
-    if (await this.#enter(signal)) return;
+    if (await this.#tryAcquire(signal)) return;
     const { client, clock } = this.session;
     const maxCreateRevision = this.#revision - 1;
     const key = this.#key ?? emptyBytes;
-    let own: RangeResult;
+    let ownKey: RangeResult;
     try {
       await waitDeletes({ client, clock, prefix: this.#prefix, maxCreateRevision, signal });
       const read = { clock, signal, repeatable: true };
-      own = await untilAvailable(read, () => client.get({ key }, signal));
+      ownKey = await untilAvailable(read, () => client.get({ key }, signal));
     } catch (error) {
       await withDeadline(clock, cleanUpTimeoutMs, (deadline) => this.unlock(deadline)).catch(
         () => {},
       );
       throw error;
     }
-    if (own.kvs.length === 0) throw new ElectionError("lockSessionExpired");
-    this.#headerRevision = own.revision;
+    if (ownKey.kvs.length === 0) throw new ElectionError("lockSessionExpired");
+    this.#headerRevision = ownKey.revision;
   }
 
   /** Acquires the lock if it is free; otherwise rejects at once with "mutex: Locked by another session". */
   async tryLock(signal?: AbortSignal): Promise<void> {
-    if (await this.#enter(signal)) return;
+    if (await this.#tryAcquire(signal)) return;
     await this.unlock(signal);
     throw new ElectionError("lockedByAnother");
   }
@@ -103,7 +104,7 @@ export class Mutex<Holder extends LeaseHolder = Session> {
   /**
    * Joins the queue, or finds this session's existing key. Returns true if that key holds the lock.
    */
-  async #enter(signal: AbortSignal | undefined): Promise<boolean> {
+  async #tryAcquire(signal: AbortSignal | undefined): Promise<boolean> {
     const { client, clock, lease } = this.session;
     const key = contenderKey(this.#prefix, lease);
     const owner = { kind: "range", request: oldestContender(this.#prefix) } as const;

@@ -23,13 +23,14 @@ export interface ObserveLeaderOptions {
 }
 
 /**
- * Yields every leader of an election and every value that it proclaims, in order, beginning with the current one.
- * Values that were replaced while etcd was away, or before a compaction, may be missing; the latest one never is.
- * Nothing is buffered: a slow reader delays the stream. Ends silently when the signal aborts; throws an EtcdClientError
- * that waiting does not fix.
+ * Yields each leader of an election and each value that it proclaims, in order, starting with the
+ * current leader. Values that were overwritten during an etcd outage or before a compaction may be
+ * skipped, but the latest value is always delivered. There is no buffer, so a slow reader applies
+ * backpressure. Returns when the signal aborts, and throws on a non-retryable EtcdClientError.
  *
- * Mirrors: etcd clientv3/concurrency Election.Observe. Deviates: Go's channel closes when the watched revision has been
- * compacted; this looks up the leader again and continues, without repeating values.
+ * Mirrors: etcd clientv3/concurrency Election.Observe. Deviates: Go closes its channel if the
+ * watched revision has been compacted. This function looks up the leader again and continues,
+ * without repeating values.
  */
 export async function* observeLeader(
   options: ObserveLeaderOptions,
@@ -89,7 +90,8 @@ async function waitForFirstPut(
 ): Promise<ObservedLeader> {
   for await (const result of resumeWatch({ ...options, range, startRevision })) {
     const put = result.events.find((event) => event.type === "put");
-    // A result may contain later revisions, too: the watch of the key must continue after the key's own revision.
+    // Use the key's own revision. The result may include later revisions, which the next watch must
+    // not skip.
     if (put !== undefined) return { kv: put.kv, revision: put.kv.modRevision };
   }
   throw new Error("resumeWatch ended without an error");

@@ -19,9 +19,9 @@ export function openKeepAlive(
   const { signal } = closing;
   const stream = client.keepAlive(lease, signal);
   const read = async () => {
-    for await (const answer of stream) {
+    for await (const response of stream) {
       if (signal.aborted) return;
-      listener.onMessage(answer);
+      listener.onMessage(response);
     }
   };
   read().then(

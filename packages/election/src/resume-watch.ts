@@ -7,16 +7,16 @@ export interface ResumeWatchOptions {
   readonly client: EtcdClient;
   readonly clock: Clock;
   readonly range: KeyRange;
-  /** The first revision to report; 0: from now on. */
+  /** The first revision to report, or 0 to start now. */
   readonly startRevision: number;
   readonly signal: AbortSignal;
 }
 
 /**
- * Watches a range across broken connections: whenever the stream breaks it is reopened, after a backoff, from the
- * revision after the last one seen, so that no change is missed or repeated. Continues until the signal aborts (throws
- * its reason) or etcd refuses (throws the EtcdClientError, for example for a compacted revision). Each new stream
- * yields a result with `created` and no events.
+ * Watches a range and reconnects whenever the stream breaks. After a backoff, the watch resumes
+ * from the next unseen revision, so no change is missed or repeated. Each new stream first yields a
+ * result with `created` set and no events. Throws the signal's reason on abort, or an
+ * EtcdClientError if etcd rejects the watch, for example because the revision was compacted.
  *
  * Mirrors: etcd clientv3's watcher, which resumes its substreams the same way.
  */
@@ -50,7 +50,10 @@ export function revisionAfter(result: WatchResult, nextRevision: number): number
   return nextRevision === 0 ? result.revision + 1 : nextRevision;
 }
 
-/** Whether a watch is resumed after this error. Go also treats INTERNAL as temporary: for example a truncated frame. */
+/**
+ * Returns true if a watch should resume after this error. Like Go, it treats INTERNAL (a truncated
+ * frame, for example) as transient.
+ */
 export function isTransient(error: unknown): boolean {
   if (!(error instanceof EtcdClientError)) return false;
   return error.code === "UNAVAILABLE" || error.code === "INTERNAL";

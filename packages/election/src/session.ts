@@ -24,11 +24,11 @@ export interface LeaseHolder {
 
 export interface SessionOptions {
   readonly clock: Clock;
-  /** The requested TTL; if absent, 0 or negative: 60, silently, as in Go. */
+  /** The requested TTL in seconds. As in Go, a missing, zero or negative value means 60. */
   readonly ttlSeconds?: number;
   /** An existing lease to adopt instead of granting one, as after a restart of the process. */
   readonly lease?: LeaseId;
-  /** How long the session lives without a first response to its keep-alives. Default 5000. */
+  /** How long to wait for the first keep-alive response before the session ends. Default: 5000. */
   readonly firstAnswerTimeoutMs?: number;
   /** The client's dial timeout. If set, `firstAnswerTimeoutMs` defaults to this plus one second. */
   readonly dialTimeoutMs?: number;
@@ -46,9 +46,9 @@ const sessionOptionTable: OptionTable<SessionOptions> = {
 };
 
 /**
- * Opens a session: grants a lease, or adopts one, and keeps it alive. While etcd is away it keeps trying, forever
- * unless the signal aborts (then it rejects with the signal's reason); any other error rejects with the
- * EtcdClientError.
+ * Opens a session by granting a lease, or adopting an existing lease, and keeping it alive. Retries
+ * for as long as etcd is unavailable. Rejects with the signal's reason on abort, and with an
+ * EtcdClientError on any other error.
  *
  * Mirrors: etcd clientv3/concurrency NewSession.
  */
@@ -64,10 +64,12 @@ export async function openSession(client: EtcdClient, options: SessionOptions): 
 }
 
 /**
- * A session without keep-alives: with the given lease, or for 0n a new one of 60 seconds. The caller must keep the
- * lease alive, or loses the key with it. Rejects as `openSession` does.
+ * Opens a session that sends no keep-alives. It uses the given lease, or grants a 60-second lease
+ * if `lease` is 0n. The caller must keep the lease alive, or its keys are deleted. Rejects as
+ * `openSession` does.
  *
- * Mirrors: the sessions of etcd's election and lock services, which are orphaned as soon as they are open.
+ * Mirrors: the sessions of etcd's election and lock services, which are orphaned as soon as they
+ * are open.
  */
 export async function orphanedSession(
   client: EtcdClient,
@@ -81,8 +83,8 @@ export async function orphanedSession(
 }
 
 /**
- * A lease that is kept alive. `signal` and `done` report its end; nothing else reacts to it: as in Go, an election
- * continues without its session unless the caller checks here.
+ * A lease that is kept alive in the background. `signal` and `done` report when it ends. As in Go,
+ * elections and locks do not stop when their session ends, so the caller must watch for that.
  *
  * Mirrors: etcd clientv3/concurrency Session.
  */
@@ -105,7 +107,7 @@ export class Session implements LeaseHolder, AsyncDisposable {
     options: SessionOptions & { lease: LeaseId; ttlSeconds: number },
   ) {
     const { clock, lease, ttlSeconds, dialTimeoutMs = 0 } = options;
-    const { firstAnswerTimeoutMs = firstAnswerTimeoutFor(dialTimeoutMs) } = options;
+    const { firstAnswerTimeoutMs = computeFirstResponseTimeout(dialTimeoutMs) } = options;
     this.client = client;
     this.clock = clock;
     this.lease = lease;
@@ -127,7 +129,10 @@ export class Session implements LeaseHolder, AsyncDisposable {
     return this.#abortController.signal;
   }
 
-  /** When the lease may have expired if no further keep-alive is answered, in the clock's milliseconds. */
+  /**
+   * The time, on the session's clock, at which the lease may expire unless another keep-alive
+   * succeeds.
+   */
   get deadlineMs(): number {
     return this.#keeper.deadlineMs;
   }
@@ -143,8 +148,9 @@ export class Session implements LeaseHolder, AsyncDisposable {
   }
 
   /**
-   * Stops the keep-alives and revokes the lease, which deletes its keys. Tries for at most one TTL, since the lease has
-   * expired after that anyway; rejects with an EtcdClientError, for example when the lease is already gone.
+   * Stops the keep-alives and revokes the lease, which deletes its keys. Retries for at most one
+   * TTL, after which the lease has expired anyway. Rejects with an EtcdClientError, for example if
+   * the lease no longer exists.
    */
   async close(): Promise<void> {
     await this.orphan();
@@ -163,7 +169,7 @@ export class Session implements LeaseHolder, AsyncDisposable {
 }
 
 /** Mirrors: etcd clientv3 NewLease. */
-function firstAnswerTimeoutFor(dialTimeoutMs: number): number {
+function computeFirstResponseTimeout(dialTimeoutMs: number): number {
   return dialTimeoutMs > 0 ? dialTimeoutMs + dialTimeoutMarginMs : defaultFirstAnswerTimeoutMs;
 }
 

@@ -34,8 +34,8 @@ export interface UntilAvailableOptions {
   /** Stops retrying. Without it, the call is retried for as long as etcd is unavailable. */
   readonly signal?: AbortSignal | undefined;
   /**
-   * Whether the request is idempotent. If not, it is repeated only when it certainly never reached etcd; a connection
-   * that breaks half-way is then an error, as with Go.
+   * Whether the request is idempotent. A non-idempotent request is retried only if it definitely
+   * never reached etcd. As in Go, it fails if the connection breaks mid-request.
    */
   readonly repeatable: boolean;
 }

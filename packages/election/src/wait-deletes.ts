@@ -1,6 +1,6 @@
 import type { Clock } from "@leaderlab/clock";
 import type { Bytes } from "./bytes.ts";
-import { youngestContender } from "./contender.ts";
+import { newestContender } from "./contender.ts";
 import { DeleteWait } from "./delete-wait.ts";
 import type { EtcdClient } from "./etcd-client.ts";
 import { resumeWatch } from "./resume-watch.ts";
@@ -16,20 +16,20 @@ export interface WaitDeletesOptions {
 }
 
 /**
- * Resolves when no contender is left that was created up to a revision. It watches only one key, the youngest of them,
- * so that a deletion wakes one waiter and not all; when that key is deleted, it asks again, because the key may have
- * belonged to a waiter in the middle of the queue that was cancelled.
+ * Resolves once every contender key created at or before `maxCreateRevision` has been deleted. It
+ * watches only the newest of those keys, so that a deletion wakes a single waiter. After that key
+ * is deleted, it queries again, because older keys may remain.
  *
- * It ignores the caller's own key. A caller that has lost that key while waiting still learns that there is no older
- * one: an lnd whose lease expired while etcd was away becomes leader without a key in etcd.
+ * It never checks the caller's own key. This is why an lnd node whose lease expired during an etcd
+ * outage can become the leader without having a key in etcd.
  *
- * Rejects with the signal's reason, or with an EtcdClientError that waiting does not fix.
+ * Rejects with the signal's reason, or with a non-retryable EtcdClientError.
  *
  * Mirrors: etcd clientv3/concurrency waitDeletes.
  */
 export async function waitDeletes(options: WaitDeletesOptions): Promise<void> {
   const { client, clock, prefix, maxCreateRevision, signal } = options;
-  const request = youngestContender(prefix, maxCreateRevision);
+  const request = newestContender(prefix, maxCreateRevision);
   const read = { clock, signal, repeatable: true };
   for (;;) {
     const found = await untilAvailable(read, () => client.get(request, signal));

@@ -88,7 +88,7 @@ class InMemoryEtcd implements MemberStore {
     const self = options.member ?? defaultMember;
     this.#time = new MonotonicTime(startMs);
     this.#lessor = new Lessor({
-      isCounting: options.peers === undefined,
+      tracksDeadlines: options.peers === undefined,
       minTtlSeconds: options.minLeaseTtlSeconds ?? 2,
       nextId: options.nextLeaseId ?? createLeaseIds({ memberId: self.id, startMs }),
       time: this.#time,
@@ -306,7 +306,7 @@ class InMemoryEtcd implements MemberStore {
   }
 
   catchUpWith(state: EtcdState): void {
-    this.#watches.fallBehind();
+    this.#watches.markAllUnsynced();
     this.#restore(state);
   }
 
@@ -349,9 +349,9 @@ class InMemoryEtcd implements MemberStore {
     const { nowMs } = this.#time;
     if (this.#store.sweepPending || this.#watches.hasWork) return nowMs;
     const { isAlone } = this.members;
-    const expires = isAlone && !this.#alarms.isCorrupt;
+    const canExpireLeases = isAlone && !this.#alarms.isCorrupt;
     const nextMs = Math.min(
-      expires ? (this.#lessor.nextExpiryMs ?? Infinity) : Infinity,
+      canExpireLeases ? (this.#lessor.nextExpiryMs ?? Infinity) : Infinity,
       this.#watches.nextTickMs ?? Infinity,
       isAlone ? (this.clusterVersion.nextChangeMs ?? Infinity) : Infinity,
     );
@@ -363,10 +363,10 @@ class InMemoryEtcd implements MemberStore {
     this.#size.update(this.#store.index.pageBytes);
   }
 
-  /** Counts a request that goes through the log, even when it is refused there. */
+  /** Counts a request as a proposal, even if it is then rejected, and applies it. */
   #propose<R>(operation: EtcdOperation | undefined, apply: () => R): R {
     this.#watches.assertNotPushing();
-    this.access.requireNoBadToken();
+    this.access.rejectInvalidToken();
     this.#proposals += 1;
     if (operation === undefined) return apply();
     return this.#counted(() => this.#meter(operation, apply));

@@ -48,10 +48,12 @@ export interface EtcdCounts {
 }
 
 /**
- * etcd as a state machine: requests and the current time go in, responses and watch messages come out. No call waits or
- * reads a clock; a refused request throws an `EtcdError` and has no effect.
+ * etcd as a state machine. Its inputs are requests and the current time, and its outputs are
+ * responses and watch messages. No method blocks or reads a clock. A rejected request throws an
+ * `EtcdError` and has no effect.
  *
- * The caller drives it: it calls `advance` with the time before each request, and whenever `nextDeadline` is reached.
+ * The caller must call `advance` with the current time before each request, and whenever
+ * `nextDeadline` is reached.
  */
 export interface Etcd {
   /** The newest revision; 1 while nothing was written. */
@@ -66,9 +68,11 @@ export interface Etcd {
   readonly proposals: number;
   readonly counts: EtcdCounts;
   readonly totals: EtcdTotals;
-  /** How large etcd's file would be after the same requests, in steps of 4096. */
+  /**
+   * The size that etcd's database file would have after the same requests, in multiples of 4096.
+   */
   readonly sizeBytes: number;
-  /** How much of that is in use. */
+  /** The part of `sizeBytes` that is in use. */
   readonly sizeInUseBytes: number;
   /** The size limit; negative: no limit. */
   readonly quotaBytes: number;
@@ -87,12 +91,16 @@ export interface Etcd {
   /** Reads keys. Throws `emptyKey`, `invalidSortOption`, `futureRevision` and `compacted`. */
   range(request: RangeRequest): RangeResponse;
   /**
-   * Writes a key. Throws `emptyKey`, `valueProvided`, `leaseProvided`, `leaseNotFound`, `keyNotFound`, and `noSpace`
-   * when it would exceed the quota. This and all other writes throw `noSpace` or `corrupt` while such an alarm is
-   * active; deletions, revocations and compactions still work without space.
+   * Writes a key. Throws `emptyKey`, `valueProvided`, `leaseProvided`, `leaseNotFound`,
+   * `keyNotFound`, or `noSpace` if the write would exceed the quota. All writes throw `noSpace` or
+   * `corrupt` while the corresponding alarm is active, except that deletions, revocations and
+   * compactions ignore a NOSPACE alarm.
    */
   put(request: PutRequest): PutResponse;
-  /** Deletes keys; the revision moves only when there were some. Throws `emptyKey`. */
+  /**
+   * Deletes the keys in a range. The revision increases only if a key was deleted. Throws
+   * `emptyKey`.
+   */
   deleteRange(request: DeleteRangeRequest): DeleteRangeResponse;
   /**
    * Runs a transaction completely or not at all. Throws `tooManyOps`, `duplicateKey`, `keyNotFound` (also for an empty
@@ -122,13 +130,12 @@ export interface Etcd {
    */
   leaseRemainingMs(id: LeaseId): number | undefined;
 
-  /**
-   * Raises an alarm, disarms one, or lists those of one kind (undefined: of all kinds). Returns the alarms concerned.
-   */
+  /** Raises, disarms or lists alarms. Returns the affected or listed alarms. */
   alarm(request: AlarmRequest): readonly Alarm[];
   /**
-   * The checksum of the history up to a revision (0: up to now), equal to that of an etcd with the same history. Reads
-   * the whole history. Throws `compacted` and `futureRevision`.
+   * Returns the hash of the history up to `revision` (0 means the current revision). It matches the
+   * hash from a real etcd with the same history. Reads the whole history. Throws `compacted` or
+   * `futureRevision`.
    */
   hashKv(revision: number): KvHash;
   /** Releases the space that compaction freed: `sizeBytes` goes down to what is in use. */
@@ -137,20 +144,21 @@ export interface Etcd {
   /** The whole state as plain values. Costs as much as reading all of it. */
   exportState(): EtcdState;
   /**
-   * Replaces the whole state by an exported one; leases continue with the time they had left. Throws an Error while a
-   * watch stream is open, and for an impossible state; nothing is changed then.
+   * Replaces the whole state with an exported state. Leases keep their remaining TTL. Throws an
+   * Error, and changes nothing, if a watch stream is open or the state is inconsistent.
    */
   importState(state: EtcdState): void;
 
   /** Opens a watch stream whose messages go to the outbox. */
   openWatchStream(outbox: Outbox): WatchStream;
-  /** Every watcher, by stream and age. */
+  /** Lists all watchers, grouped by stream, oldest first. */
   watchers(): readonly WatcherFacts[];
 
   /**
-   * Sets the time, in milliseconds since some fixed moment, and does what is due: expires leases, frees compacted
-   * history, sends progress notifications and catches up watchers that are behind. The work of one call is bounded; if
-   * some is left, `nextDeadline` says so. Throws an Error when time goes backwards.
+   * Sets the current time in milliseconds and runs the work that is due: it expires leases, frees
+   * compacted history, sends progress notifications and catches up unsynced watchers. Each call
+   * does a bounded amount of work. If work remains, `nextDeadline` returns the current time. Throws
+   * an Error if time goes backwards.
    */
   advance(nowMs: number): void;
   /** When `advance` next has something to do, never in the past; undefined when nothing is pending. */
@@ -163,7 +171,10 @@ export interface Etcd {
  */
 export interface ReplicatedEtcd extends Etcd {
   readonly leaseCounter: LeaseCounter;
-  /** Replaces the state by a later one of the same cluster; watchers receive what they missed. */
+  /**
+   * Replaces the state with a newer snapshot of the same cluster. Watchers receive the events that
+   * they missed.
+   */
   catchUpWith(state: EtcdState): void;
 }
 
@@ -196,17 +207,19 @@ export interface EtcdOptions {
   /** A shorter TTL is raised to this. Default 2, which results from an election timeout of 1 s. */
   readonly minLeaseTtlSeconds?: number;
   /**
-   * Generates the id of a lease when the client gives none; only the lowest 63 bits are used, and a taken id is
-   * generated again. By default ids follow from the member's id and the start time, as in etcd.
+   * Generates a lease id when the client does not supply one. Only the lowest 63 bits are used, and
+   * the function is called again if the id is in use. By default, ids derive from the member id and
+   * the start time, as in etcd.
    */
   readonly nextLeaseId?: () => LeaseId;
   /**
-   * How large etcd's file could become before writes are refused, in bytes. Default (and 0) 2 GiB; negative: no limit.
+   * The backend quota in bytes. Writes are rejected once etcd's database file would exceed it.
+   * Default (or 0): 2 GiB. A negative value disables the quota.
    */
   readonly quotaBytes?: number;
   /**
-   * How much memory keys, values, leases and their history may take, in bytes; more is refused as beyond the quota,
-   * which is at most this. Default: no limit.
+   * The memory limit for keys, values, leases and their history, in bytes. Writes beyond it fail
+   * with `noSpace`. It also caps `quotaBytes`. Default: no limit.
    */
   readonly maxMemoryBytes?: number;
   /** The member that owns this store. Default: a member with id 1 and no URLs. */
@@ -224,7 +237,10 @@ export interface EtcdOptions {
    * and a replica does nothing, since its alarm must go through the log.
    */
   readonly onFull?: () => void;
-  /** How often a watcher that asks for it gets a progress notification while nothing happens. Default 10 minutes. */
+  /**
+   * The interval of progress notifications for idle watchers that request them. Default: 10
+   * minutes.
+   */
   readonly watchProgressIntervalMs?: number;
   /** Runs the work of each operation, so that its time can be measured. Must return or throw what the work does. */
   readonly meter?: <R>(operation: EtcdOperation, work: () => R) => R;
@@ -238,6 +254,6 @@ export interface EtcdOptions {
    * when all do (auth disabled, state imported).
    */
   readonly onLoginsEnd?: OnLoginsEnd;
-  /** Called when a user has logged in with a secret that every member has to know. */
+  /** Called when a user logs in with a token secret that every member must store. */
   readonly onLogin?: OnLogin;
 }

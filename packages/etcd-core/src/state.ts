@@ -6,16 +6,17 @@ import type { LeaseState } from "./lease/lease.ts";
 import type { History } from "./mvcc/restored-history.ts";
 
 /**
- * The whole content of a store as plain values that never change: the content of a snapshot, a file or a dump. A store
- * that imports it answers every request like the one that exported it; only the watchers are not included.
+ * The complete contents of a store as immutable plain values, used for snapshots, files and dumps.
+ * A store that imports the state responds to every request exactly like the store that exported it.
+ * Watchers are not included.
  */
 export interface EtcdState extends History {
-  /** In the order of their grants, which decides the order of those that expire together. */
+  /** The leases in grant order, which breaks ties between leases that expire at the same time. */
   readonly leases: readonly LeaseState[];
   readonly alarms: readonly Alarm[];
   readonly membership: MembershipState;
   readonly clusterVersion: ClusterVersionState;
-  /** Users and roles, and whether auth is on; without logins. */
+  /** The users, roles and auth status. Tokens are not included. */
   readonly auth: AuthState;
   /** How many requests went through the log. */
   readonly proposals: number;

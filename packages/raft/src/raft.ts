@@ -27,7 +27,7 @@ export interface RaftOptions<Data, State> {
   readonly electionTicks?: number;
   /** The heartbeat interval in ticks. Default 1. */
   readonly heartbeatTicks?: number;
-  /** 1 MiB by default. A larger entry is sent alone. */
+  /** The size limit for an append message. A larger entry is sent on its own. Default: 1 MiB. */
   readonly maxMessageBytes?: number;
   /** Limit on the appends in flight to one member. Default 512. */
   readonly maxInflight?: number;
@@ -37,7 +37,10 @@ export interface RaftOptions<Data, State> {
   readonly drawTicks: () => number;
   /** Whether a pre-vote precedes each election. Default true. */
   readonly preVote?: boolean;
-  /** A leader without a quorum steps down, and members that hear from a leader elect no other. True by default. */
+  /**
+   * Whether a leader steps down when it loses its quorum, and followers reject votes while they
+   * have an active leader. Default: true.
+   */
   readonly checkQuorum?: boolean;
   /**
    * Whether a leader replicates all proposals since the last `take` in one append per follower,
@@ -59,7 +62,7 @@ export interface RaftBatch<Data, State> {
    * The entries that were just saved. A follower may send its messages only once they are durable.
    */
   readonly saved: readonly RaftEntry<Data>[];
-  /** The application's state is to be replaced by this one. */
+  /** A snapshot that must replace the application's state. */
   readonly snapshot: Snapshot<State> | undefined;
   readonly messages: readonly RaftMessage<Data, State>[];
   /** Entries to apply. Call `applyChange` for each with a change. */
@@ -80,7 +83,7 @@ export interface MemberProgress {
   readonly isPaused: boolean;
   /** The number of appends in flight to the member. */
   readonly inflight: number;
-  /** The last entry of the snapshot that it is to install; 0 if there is none. */
+  /** The index of the snapshot that the member is being sent, or 0 if there is none. */
   readonly pendingSnapshot: number;
 }
 
@@ -313,10 +316,10 @@ export class Raft<Data, State> {
     for (const response of node.messagesAfterSave) {
       (response.to === node.id ? this.#selfResponses : messages).push(response);
     }
-    const reads = node.answeredReads;
+    const reads = node.readyReads;
     node.outbox = [];
     node.messagesAfterSave = [];
-    node.answeredReads = [];
+    node.readyReads = [];
     return { saved, snapshot, messages, committed, reads };
   }
 
@@ -349,11 +352,11 @@ export class Raft<Data, State> {
   }
 
   #hasWork(): boolean {
-    const { log, outbox, messagesAfterSave, answeredReads } = this.#node;
+    const { log, outbox, messagesAfterSave, readyReads } = this.#node;
     return (
       outbox.length > 0 ||
       messagesAfterSave.length > 0 ||
-      answeredReads.length > 0 ||
+      readyReads.length > 0 ||
       log.hasUnsaved ||
       log.applied < log.commit ||
       this.#isHardStateNew()

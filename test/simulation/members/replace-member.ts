@@ -26,7 +26,7 @@ export async function replaceMember(
   };
   if (!(await succeeds(({ changes }) => changes.remove(replaced.id)))) return;
   const learner = cluster.createLearner();
-  const isAdded = await succeeds(({ changes }) => changes.add(learner.facts));
+  const isAdded = await succeeds(({ changes }) => changes.add(learner.info));
   if (!isAdded) return;
   learner.start();
   for (let tried = 0; tried < promotionAttempts; tried++) {

@@ -20,14 +20,14 @@ type Fault = (cluster: ReplicaCluster, target: Replica, draws: Draws) => () => v
 
 const faults: readonly Fault[] = [
   function isolate(cluster, target) {
-    const links = cluster.linksOf(target);
+    const links = cluster.peerLinks(target);
     for (const link of links) link.cut();
     return () => {
       for (const link of links) link.heal();
     };
   },
   function slowDown(cluster, target, draws) {
-    const links = cluster.linksOf(target);
+    const links = cluster.peerLinks(target);
     for (const link of links) link.delay(draws.between(20, 400));
     return () => {
       for (const link of links) link.delay(0);

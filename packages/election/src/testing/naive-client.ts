@@ -14,8 +14,9 @@ import type {
 import { contains, type NaiveEtcd, type ReceivedRequest } from "./naive-etcd.ts";
 
 /**
- * The state of a client's connection to etcd. "refused": every call and stream fails at once. "silent": nothing fails
- * and nothing arrives, as on a link that swallows packets; what was sent arrives when the link is up again.
+ * The state of a client's connection to etcd. With "refused", every call and stream fails
+ * immediately. With "silent", the link is partitioned: nothing fails, and messages are held until
+ * it is up again.
  */
 export type Link = "up" | "refused" | "silent";
 
@@ -137,13 +138,13 @@ export class NaiveClient implements EtcdClient {
   async #call<R>(
     call: Pick<ReceivedRequest, "method" | "request">,
     signal: AbortSignal | undefined,
-    answer: () => R,
+    execute: () => R,
   ): Promise<R> {
     signal?.throwIfAborted();
     await this.#waitForLink(signal);
     if (this.#link === "refused") throw unavailable("connection refused", true);
     this.#record(call);
-    const result = answer();
+    const result = execute();
     const lost = this.#dropNext;
     this.#dropNext = false;
     await this.#waitForLink(signal);

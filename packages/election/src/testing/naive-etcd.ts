@@ -101,7 +101,7 @@ export class NaiveEtcd {
   }
 
   txn({ compare, success, failure }: TxnRequest): TxnResult {
-    const succeeded = compare.every((one) => this.#holds(one));
+    const succeeded = compare.every((condition) => this.#holds(condition));
     const responses = this.#write((record) =>
       (succeeded ? success : failure).map((operation) => this.#apply(operation, record)),
     );
@@ -173,9 +173,9 @@ export class NaiveEtcd {
       this.revision -= 1;
       return result;
     }
-    const made = { revision: this.revision, events };
-    this.#history.push(made);
-    for (const report of [...this.watchers]) report(made);
+    const entry = { revision: this.revision, events };
+    this.#history.push(entry);
+    for (const report of [...this.watchers]) report(entry);
     return result;
   }
 
@@ -183,9 +183,12 @@ export class NaiveEtcd {
     if (operation.kind === "range")
       return { kind: "range", response: this.range(operation.request) };
     if (operation.kind === "deleteRange") {
-      const doomed = this.#sorted().filter((kv) => contains(operation.request, kv.key));
-      for (const { key } of doomed) this.#delete(key, record);
-      return { kind: "deleteRange", response: { revision: this.revision, deleted: doomed.length } };
+      const matching = this.#sorted().filter((kv) => contains(operation.request, kv.key));
+      for (const { key } of matching) this.#delete(key, record);
+      return {
+        kind: "deleteRange",
+        response: { revision: this.revision, deleted: matching.length },
+      };
     }
     const { key, value, lease = 0n } = operation.request;
     if (lease !== 0n && !this.#leases.has(lease)) {
@@ -202,8 +205,8 @@ export class NaiveEtcd {
 
   #delete(key: Uint8Array, record: (event: WatchEvent) => void): void {
     this.#keys.delete(text(key));
-    const gone = { createRevision: 0, version: 0, lease: 0n, value: new Uint8Array() };
-    record({ type: "delete", kv: { ...gone, key, modRevision: this.revision } });
+    const tombstone = { createRevision: 0, version: 0, lease: 0n, value: new Uint8Array() };
+    record({ type: "delete", kv: { ...tombstone, key, modRevision: this.revision } });
   }
 
   #holds({ key, target, result, operand }: Compare): boolean {

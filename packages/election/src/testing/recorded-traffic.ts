@@ -1,7 +1,7 @@
 import { readFileSync } from "node:fs";
 import type { GrpcAnswer, GrpcRequest } from "./grpc-server.ts";
 
-/** One recorded call: the messages to etcd and those that came back, as base64. */
+/** One recorded call, with its requests and responses in base64. */
 export interface RecordedCall {
   readonly method: string;
   readonly requests: readonly string[];
@@ -22,26 +22,29 @@ export function recordedTraffic(name: string): readonly RecordedCall[] {
   return found;
 }
 
-/** Answers each request once, as in the recording; `unexpected` has those that were never recorded. */
+/**
+ * Replays each recorded response once. `unexpected` collects the requests that are not in the
+ * recording.
+ */
 export class Replay {
   readonly unexpected: string[] = [];
-  readonly #left: RecordedCall[];
+  readonly #remaining: RecordedCall[];
 
   constructor(name: string) {
-    this.#left = [...recordedTraffic(name)];
+    this.#remaining = [...recordedTraffic(name)];
   }
 
   /** Recorded calls that have not been made yet. */
   get left(): readonly string[] {
-    return this.#left.map((call) => `${call.method} ${call.requests}`);
+    return this.#remaining.map((call) => `${call.method} ${call.requests}`);
   }
 
   readonly answer = ({ method, body }: GrpcRequest): GrpcAnswer => {
     const sent = body.toString("base64");
-    const index = this.#left.findIndex(
+    const index = this.#remaining.findIndex(
       (call) => call.method === method && call.requests[0] === sent,
     );
-    const [call] = index < 0 ? [] : this.#left.splice(index, 1);
+    const [call] = index < 0 ? [] : this.#remaining.splice(index, 1);
     if (call === undefined) {
       this.unexpected.push(`${method} ${sent}`);
       return { status: 2, text: "never recorded" };

@@ -12,7 +12,10 @@ export type AdmittedRequest = RequestOp | { readonly kind: "leaseGrant" };
 export interface Admission {
   /** Throws an `EtcdError` if the request is malformed, whatever the store contains. */
   validate(request: AdmittedRequest): void;
-  /** Returns whether the request fits into this member's quota. Members may disagree on that. */
+  /**
+   * Returns whether the request fits within this member's quota. The result can differ between
+   * members.
+   */
   hasRoomFor(request: AdmittedRequest): boolean;
 }
 

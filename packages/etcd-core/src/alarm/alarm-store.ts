@@ -8,10 +8,11 @@ export interface Alarm {
 }
 
 /**
- * The active alarms. A member has at most one of each kind; whether the member exists is not checked.
+ * Stores the active alarms. Each member has at most one alarm of each type. Member ids are not
+ * validated.
  *
- * Mirrors: AlarmStore in etcd server/etcdserver/api/v3alarm/alarms.go. Deviates: alarms are listed in the order in
- * which they were raised, etcd lists them in any order.
+ * Mirrors: AlarmStore in etcd server/etcdserver/api/v3alarm/alarms.go. Deviates: alarms are listed
+ * in the order in which they were raised, whereas etcd's order is undefined.
  */
 export class AlarmStore {
   #alarms: readonly Alarm[] = [];
@@ -56,7 +57,7 @@ export class AlarmStore {
     return wasActive;
   }
 
-  /** Applies an alarm request and returns the alarms that it concerns. */
+  /** Applies an alarm request and returns the affected alarms. */
   apply({ action, memberId, type }: AlarmRequest): readonly Alarm[] {
     if (action === "get") return this.list(type);
     if (type === undefined) return [];

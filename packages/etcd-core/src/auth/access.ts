@@ -36,13 +36,14 @@ export class Access {
   }
 
   /**
-   * Runs some work on behalf of a caller. Work outside of this is done by the server itself, which may do everything.
+   * Runs `work` with the permissions of `caller`. Outside such a call, the server itself is the
+   * caller and has full access.
    */
   as<T>(caller: Caller, work: () => T): T {
     return this.#within(caller, work);
   }
 
-  /** Runs some work as the server, in the middle of a caller's request. */
+  /** Runs `work` with the server's full access, even during a caller's request. */
   asServer<T>(work: () => T): T {
     return this.#within(undefined, work);
   }
@@ -57,28 +58,34 @@ export class Access {
     }
   }
 
-  /** The calling user; empty for every other caller. */
+  /**
+   * The calling user's name. Empty if the caller is anonymous, has an invalid token, or is the
+   * server.
+   */
   get userName(): string {
     return typeof this.#caller === "object" ? this.#caller.userName : "";
   }
 
   /** Rejects an invalid token. Anonymous callers pass. */
-  requireNoBadToken(): void {
+  rejectInvalidToken(): void {
     if (this.#isUnrestricted()) return;
     if (this.#caller === "invalidToken") throw new EtcdError("invalidAuthToken");
   }
 
-  /** Any named user passes, even one that no longer exists. */
+  /** Requires an authenticated user. The user does not have to exist any more. */
   requireLogin(): void {
     if (this.#isUnrestricted()) return;
-    this.requireNoBadToken();
+    this.rejectInvalidToken();
     if (this.#caller === "anonymous") throw new EtcdError("userNameEmpty");
   }
 
-  /** Users with the root role pass, however old their token is. Throws `userNotFound` and `permissionDenied`. */
+  /**
+   * Requires the root role, regardless of the token's auth revision. Throws `userNotFound` or
+   * `permissionDenied`.
+   */
   requireRoot(): void {
     if (this.#isUnrestricted()) return;
-    this.requireNoBadToken();
+    this.rejectInvalidToken();
     if (this.userName === "") throw new EtcdError("userNameEmpty");
     const user = this.#auth.requireUser(this.userName);
     if (!this.#auth.isRoot(user)) throw new EtcdError("permissionDenied");
@@ -98,7 +105,10 @@ export class Access {
       throw new EtcdError("permissionDenied");
   }
 
-  /** A key can be attached to a lease only by a caller who may write every key that is already attached to it. */
+  /**
+   * Checks a put. To attach a key to a lease, the caller needs write access to all of that lease's
+   * keys.
+   */
   requirePut({ key, lease, prevKv }: PutRequest): void {
     if (this.#isUnrestricted()) return;
     this.requireWrite(singleKey(key));
@@ -111,16 +121,22 @@ export class Access {
     if (request.prevKv) this.requireRead(request);
   }
 
-  /** Both branches are checked, whichever will run; an empty transaction is allowed. */
+  /**
+   * Checks both branches of a transaction, regardless of which will run. An empty transaction is
+   * allowed.
+   */
   requireTxn(request: TxnRequest): void {
     if (this.#isUnrestricted()) return;
-    this.requireNoBadToken();
+    this.rejectInvalidToken();
     for (const compare of request.compare) this.requireRead(compare);
     for (const op of request.success) this.#requireOp(op);
     for (const op of request.failure) this.#requireOp(op);
   }
 
-  /** Root always passes, even with an old token; others when they may write each key on the lease. */
+  /**
+   * Requires write access to every key attached to the lease. Root always passes, even with an
+   * outdated token.
+   */
   requireWriteLease(lease: LeaseId): void {
     this.#requireLeaseKeys(lease, (key) => this.requireWrite(singleKey(key)));
   }

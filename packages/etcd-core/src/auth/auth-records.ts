@@ -3,7 +3,7 @@ import type { Permission } from "./permission.ts";
 /** A user, as stored. */
 export interface UserRecord {
   readonly name: string;
-  /** The hash that passwords are compared with; undefined for a user who can only log in by certificate. */
+  /** The password hash. Undefined for a user who can only authenticate with a certificate. */
   readonly passwordHash: string | undefined;
   /** Names of roles, ascending. */
   readonly roles: readonly string[];
@@ -16,7 +16,7 @@ export interface RoleRecord {
   readonly permissions: readonly Permission[];
 }
 
-/** The whole content of an auth store as plain values, ready for JSON. Logins are not included. */
+/** The contents of an auth store as JSON-compatible values. Tokens are not included. */
 export interface AuthState {
   readonly isEnabled: boolean;
   readonly revision: number;

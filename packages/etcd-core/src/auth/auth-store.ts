@@ -143,9 +143,10 @@ export class AuthStore {
   }
 
   /**
-   * Grants a permission. It replaces the one on the same range if that is the first with its key; otherwise it is
-   * inserted after those with its key, so that a range can appear twice. Throws `permissionNotGiven`,
-   * `invalidAuthManagement` for a range that cannot be granted, and `roleNotFound`.
+   * Grants a permission. As in etcd, only the first existing permission with the same start key is
+   * compared: it is replaced if its range is identical. Otherwise the new permission is inserted in
+   * key order, so a range can appear twice. Throws `permissionNotGiven`, `roleNotFound`, or
+   * `invalidAuthManagement` for an invalid range.
    */
   grantPermission(roleName: string, permission: Permission | undefined): void {
     if (permission === undefined) throw new EtcdError("permissionNotGiven");
@@ -153,8 +154,8 @@ export class AuthStore {
     const role = this.requireRole(roleName);
     const permissions = [...role.permissions];
     const first = permissions.findIndex(({ key }) => key >= permission.key);
-    const at = permissions[first];
-    if (at?.key === permission.key && at.rangeEnd === permission.rangeEnd) {
+    const existing = permissions[first];
+    if (existing?.key === permission.key && existing.rangeEnd === permission.rangeEnd) {
       permissions[first] = permission;
     } else {
       const next = permissions.findIndex(({ key }) => key > permission.key);
@@ -193,7 +194,9 @@ export class AuthStore {
     return role;
   }
 
-  /** The permissions that are reported for a role: for root everything, whatever was granted. Throws `roleNotFound`. */
+  /**
+   * Returns a role's permissions. The root role always reports full access. Throws `roleNotFound`.
+   */
   permissionsOf(roleName: string): readonly Permission[] {
     const { permissions } = this.requireRole(roleName);
     return roleName === rootRole ? [rootPermission] : permissions;
@@ -216,8 +219,8 @@ export class AuthStore {
 
   /** The permissions of all roles of a user, merged. Deleted roles grant nothing. */
   mergedPermissions(user: UserRecord): RangePermissions {
-    const known = this.#permissionCache.get(user.name);
-    if (known !== undefined) return known;
+    const cached = this.#permissionCache.get(user.name);
+    if (cached !== undefined) return cached;
     const granted = user.roles.flatMap((role) => this.#roles.get(role)?.permissions ?? []);
     const merged = new RangePermissions(granted);
     this.#permissionCache.set(user.name, merged);

@@ -27,9 +27,10 @@ export type AuthOperation =
   | "AuthRoleDelete";
 
 /**
- * Users, roles and permissions. Requests are refused like those of the store: while auth is on, all except `passwordOf`
- * and `authenticate` need the root role (`invalidAuthToken`, `userNameEmpty`, `userNotFound`, `permissionDenied`),
- * unless users ask about themselves. Each request is a proposal, including reads. Names are text; hashes are opaque.
+ * Manages users, roles and permissions. While auth is enabled, every method except `passwordOf` and
+ * `authenticate` requires the root role, and otherwise throws `invalidAuthToken`, `userNameEmpty`,
+ * `userNotFound` or `permissionDenied`. Users may always query their own roles and permissions.
+ * Every request counts as a proposal, including reads. Password hashes are opaque strings.
  */
 export interface Auth {
   readonly isEnabled: boolean;
@@ -42,13 +43,14 @@ export interface Auth {
   status(): { readonly isEnabled: boolean; readonly revision: number };
 
   /**
-   * The hash to compare the password of a login with; not a proposal. Throws `authNotEnabled`, `authFailed` for an
-   * unknown user, and `passwordOfNoPasswordUser`.
+   * Returns the hash against which to verify a user's password. This is not a proposal. Throws
+   * `authNotEnabled`, `authFailed` for an unknown user, or `passwordOfNoPasswordUser`.
    */
   passwordOf(userName: string): PasswordToCheck;
   /**
-   * Logs in a user whose password was compared; returns the auth revision of the login. Throws `authNotEnabled` and
-   * `authFailed`. `secret` is the random part of a token that every member has to know: see `EtcdOptions.onLogin`.
+   * Logs in a user whose password has been verified, and returns the current auth revision.
+   * `secret` is the random part of a token that all members must store (see `EtcdOptions.onLogin`).
+   * Throws `authNotEnabled` or `authFailed`.
    */
   authenticate(userName: string, secret?: string): number;
 
@@ -73,7 +75,7 @@ export interface Auth {
   addRole(name: string): void;
   /** Throws `roleNotFound`, and `invalidAuthManagement` for root while auth is on. */
   deleteRole(name: string): void;
-  /** The permissions of a role; users may ask for those of their own roles. Throws `roleNotFound`. */
+  /** Returns a role's permissions. Users may query their own roles. Throws `roleNotFound`. */
   permissionsOf(roleName: string): readonly Permission[];
   roleNames(): readonly string[];
   /** Throws `permissionNotGiven`, `invalidAuthManagement` for a range without keys, and `roleNotFound`. */
@@ -81,7 +83,7 @@ export interface Auth {
   /** Throws `roleNotFound` and `permissionNotGranted`. */
   revokePermission(roleName: string, range: Pick<Permission, "key" | "rangeEnd">): void;
 
-  /** Everything except the logins, for a dump; needs no permission. */
+  /** Exports the auth state, without tokens. Requires no permission. */
   exportState(): AuthState;
   /** Imports an exported state and invalidates all tokens. */
   importState(state: AuthState): void;

@@ -1,12 +1,12 @@
 /**
- * Who makes a request: a user, with the revision of the auth store at login; an anonymous caller; or one with an
+ * The identity behind a request: an authenticated user, an anonymous caller, or a caller with an
  * invalid token.
  */
 export type Caller = KnownCaller | "anonymous" | "invalidToken";
 
-/** A user. The name may be empty: that of a client certificate can be. */
+/** An authenticated user. The name is empty for a client certificate without a common name. */
 export interface KnownCaller {
   readonly userName: string;
-  /** A request that is older than the last change of the auth store is refused. */
+  /** The auth revision at login. Requests are rejected once the auth store has a newer revision. */
   readonly authRevision: number;
 }

@@ -1,6 +1,6 @@
 /**
- * Compares names by their UTF-8 bytes: negative when a comes first, 0 when they are equal. For characters beyond U+FFFF
- * this differs from `<`.
+ * Compares names by their UTF-8 bytes, as Go does. Returns a negative number if `a` sorts first,
+ * and 0 if the names are equal. The order differs from `<` for characters beyond U+FFFF.
  */
 export function compareNames(a: string, b: string): number {
   const [charsA, charsB] = [a[Symbol.iterator](), b[Symbol.iterator]()];

@@ -11,7 +11,10 @@ export type OnLogin = (userName: string, secret: string) => void;
 export interface GuardedAuthDeps {
   readonly store: AuthStore;
   readonly access: Access;
-  /** Counts a request as a proposal and runs it; one with an invalid token is refused without being counted. */
+  /**
+   * Counts a request as a proposal and runs it. A request with an invalid token is rejected and not
+   * counted.
+   */
   readonly propose: <R>(operation: AuthOperation | undefined, apply: () => R) => R;
   /** Default: no callback. */
   readonly onLogin?: OnLogin;

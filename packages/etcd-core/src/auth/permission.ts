@@ -6,12 +6,13 @@ export type PermissionType = "read" | "write" | "readWrite";
 
 /** Allows access to a range of keys. */
 export interface Permission extends KeyRange {
-  /** A number is a type unknown to etcd: it is stored, and grants nothing. */
+  /** The access type. An unknown type is stored as its number and grants nothing. */
   readonly type: PermissionType | number;
 }
 
 /**
- * Whether a range can be granted: it needs a first key and at least one key.
+ * Returns true if the range is valid for a permission: its start key is set and the range is not
+ * empty.
  *
  * Mirrors: isValidPermissionRange in etcd server/auth/range_perm_cache.go.
  */

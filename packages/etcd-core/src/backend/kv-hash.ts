@@ -5,7 +5,7 @@ import { RecordEncoder, type StoredRecord } from "./stored-record.ts";
 /** A hash of the history up to a revision, used to compare the members of a cluster. */
 export interface KvHash {
   readonly hash: number;
-  /** The compaction that it is based on; -1 for none. */
+  /** The compact revision at the time of hashing, or -1 if the store was never compacted. */
   readonly compactRevision: number;
   /** The last revision that it covers. */
   readonly revision: number;
@@ -34,8 +34,8 @@ export class KvHasher {
   }
 
   /**
-   * Adds the next change. `isNeeded` returns whether a read at the end of the history finds it; it is called only for
-   * what compaction left.
+   * Adds the next record to the hash. `isNeeded` returns whether the record is still visible at the
+   * hashed revision. It is called only for records at or below the compact revision.
    */
   write(stored: StoredRecord, isNeeded: (stored: StoredRecord) => boolean): void {
     const { record } = stored;

@@ -3,7 +3,7 @@ import { recordWireBytes } from "../common/record-wire-bytes.ts";
 import type { ByteString } from "../common/requests.ts";
 import type { KeyValue } from "../common/responses.ts";
 
-/** The length of a record's key in etcd's file; that of a deletion has one byte more. */
+/** The length of a record's key in etcd's database file. A tombstone's key is one byte longer. */
 export const recordKeyBytes = 17;
 
 const separator = 0x5f;
@@ -11,8 +11,8 @@ const tombstoneMark = 0x74;
 const two32 = 2 ** 32;
 
 /**
- * A change as it is in etcd's file, in the bucket "key": the revision and the position within it as the key, the record
- * as the value.
+ * A record as etcd stores it in the "key" bucket, where it is keyed by its revision and
+ * sub-revision.
  */
 export interface StoredRecord {
   readonly record: KeyValue;
@@ -27,8 +27,8 @@ export function storedValueBytes(record: KeyValue): number {
 }
 
 /**
- * The bytes that etcd stores for a record, written into a buffer that grows and is used again: what
- * a call returns is a view that the next call overwrites.
+ * Encodes records as etcd stores them. The encoder reuses its buffers, so each returned view is
+ * valid only until the next call.
  *
  * Example: the second change of revision 5 deletes "a":
  *
@@ -52,7 +52,7 @@ export class RecordEncoder {
     return key.subarray(0, isTombstone(record) ? recordKeyBytes + 1 : recordKeyBytes);
   }
 
-  /** The record as protobuf; for a deletion only its key. */
+  /** Encodes the record as protobuf. A tombstone contains only the key. */
   value(record: KeyValue): Uint8Array {
     this.#length = 0;
     this.#reserve(record.key.length + record.value.length + 64);
@@ -88,7 +88,7 @@ export class RecordEncoder {
     this.#varint(value);
   }
 
-  /** A negative id takes ten bytes, as every negative int64 of protobuf. */
+  /** Writes the lease id. Like any negative int64 in protobuf, a negative id takes ten bytes. */
   #leaseField(lease: bigint): void {
     if (lease === 0n) return;
     this.#byte(6 << 3);

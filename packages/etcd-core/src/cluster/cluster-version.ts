@@ -12,7 +12,7 @@ interface Version {
 
 /** The cluster's version, as plain values. */
 export interface ClusterVersionState {
-  /** `3.6.0` */
+  /** The cluster version, such as `3.6.0`. */
   readonly version: string;
   /** The target version, such as `3.5.0`, while a downgrade is enabled. */
   readonly downgradeTarget: string | undefined;
@@ -20,9 +20,9 @@ export interface ClusterVersionState {
 
 export interface ClusterVersionOptions {
   readonly time: CurrentTime;
-  /** The version of this member: the highest that the cluster can work at. */
+  /** This member's version, which is the highest version that the cluster can run at. */
   readonly own: Version;
-  /** Counts a change that goes through the log, and applies it. */
+  /** Counts a change as a proposal and applies it. */
   readonly propose: (apply: () => void) => void;
 }
 
@@ -46,17 +46,17 @@ export class ClusterVersion {
     this.#current = options.own;
   }
 
-  /** `3.6.0` */
+  /** The cluster version, such as `3.6.0`. */
   get version(): string {
     return formatVersion(this.#current);
   }
 
-  /** `3.5.0` while a downgrade is enabled. */
+  /** The target version, such as `3.5.0`, while a downgrade is enabled. */
   get downgradeTarget(): string | undefined {
     return this.#target && formatVersion(this.#target);
   }
 
-  /** When the version changes next, if it does. */
+  /** The time of the next version change, or undefined if none is scheduled. */
   get nextChangeMs(): number | undefined {
     return this.#dueMs;
   }

@@ -2,7 +2,7 @@
 export interface Member {
   /** An unsigned 64-bit integer. */
   readonly id: bigint;
-  /** Empty for one that was added and has not started. */
+  /** The member's name. Empty if the member was added but has not started yet. */
   readonly name: string;
   readonly peerUrls: readonly string[];
   readonly clientUrls: readonly string[];

@@ -11,16 +11,17 @@ export interface MembershipOptions {
   readonly peers?: readonly Member[];
   /** Default 1. */
   readonly maxLearners?: number;
-  /** Counts a change that goes through the log, and applies it. */
+  /** Counts a change as a proposal and applies it. */
   readonly propose: (apply: () => void) => void;
 }
 
 /**
- * The members of a cluster. A standalone store can add and remove others, but they never start. So
- * none can be promoted, and the store's own member cannot be removed.
+ * Tracks the members of a cluster. A standalone store can add and remove other members, but those
+ * members never start. They therefore cannot be promoted, and the store's own member cannot be
+ * removed.
  *
- * Mirrors: RaftCluster in etcd server/etcdserver/api/membership/cluster.go, and the checks before
- * it in server.go.
+ * Mirrors: RaftCluster in etcd server/etcdserver/api/membership/cluster.go, and the related checks
+ * in server.go.
  */
 export class Membership {
   readonly #options: MembershipOptions;
@@ -121,13 +122,15 @@ export class Membership {
     }
     const self = this.#members.get(this.#options.self.id) ?? this.#options.self;
     const others = members.filter(({ id }) => id !== self.id);
-    const own = members.find(({ id }) => id === self.id);
-    const peerUrls = own?.peerUrls ?? self.peerUrls;
-    this.#members = new Map([...others, { ...self, peerUrls }].map((one) => [one.id, one]));
+    const restoredSelf = members.find(({ id }) => id === self.id);
+    const peerUrls = restoredSelf?.peerUrls ?? self.peerUrls;
+    this.#members = new Map(
+      [...others, { ...self, peerUrls }].map((member) => [member.id, member]),
+    );
     this.#removed = new Set(removedIds);
   }
 
-  /** Whether the store is standalone. */
+  /** Whether the store is standalone, as opposed to one replica of a cluster. */
   get isAlone(): boolean {
     return this.#options.peers === undefined;
   }

@@ -6,10 +6,10 @@ export interface Deadline<T> {
 
 class Entry<T> implements Deadline<T> {
   readonly item: T;
-  /** Orders equal deadlines: the one that was added first comes first, however often it moved since. */
+  /** The insertion order, which breaks ties between equal deadlines. */
   readonly order: number;
   dueMs: number;
-  /** The time it is sorted by in the heap: its deadline, or an earlier one that it had before. */
+  /** The heap's sort key. It is earlier than `dueMs` if the deadline was postponed. */
   heapMs: number;
   /** Its position in the heap, or -1 when it is not in it. */
   index: number;
@@ -28,12 +28,12 @@ class Entry<T> implements Deadline<T> {
 }
 
 /**
- * Items with a deadline, the earliest first; equal deadlines in the order in which they were added.
+ * A priority queue ordered by deadline. Items with equal deadlines keep their insertion order.
  *
- * A binary heap in an array: the children of position i are at 2i+1 and 2i+2, and no child is due before its parent.
- * Each entry knows its position, so that a renewed lease leaves no stale entry behind. An entry that is postponed, as
- * leases are over and over, keeps its position until it reaches the front: it moves once per TTL, however often it is
- * renewed. Example: add 30, 10 and 20, postpone the 10 to 40, and look at the first:
+ * It is a binary min-heap whose entries track their own index, so updates leave no stale entries.
+ * Postponing is lazy: an entry stays in place until it reaches the front. A lease therefore moves
+ * once per TTL, however often it is renewed.
+ * Example: add 30, 10 and 20, postpone the 10 to 40, and then peek:
  *
  *     [30]  →  [10, 30]  →  [10, 30, 20]  →  [10 (40), 30, 20]  →  [20, 30, 40]
  */

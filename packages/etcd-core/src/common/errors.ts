@@ -68,7 +68,7 @@ export const etcdErrors = {
     code: "FAILED_PRECONDITION",
     text: "etcdserver: too many learner members in cluster",
   },
-  // etcd returns this one without its code.
+  // etcd returns this error without a gRPC code.
   notEnoughStarted: {
     code: "UNKNOWN",
     text: "etcdserver: re-configuration failed due to not enough started members",
@@ -169,7 +169,8 @@ export const etcdErrors = {
 export type EtcdErrorName = keyof typeof etcdErrors;
 
 /**
- * Why a watcher was not created. This is a message on the stream, which stays open; it has a text and no code.
+ * The reasons for rejecting a watch request. Each is sent as a cancel reason, without a status
+ * code, and the stream stays open.
  *
  * Mirrors: etcd server/storage/mvcc/watcher.go.
  */

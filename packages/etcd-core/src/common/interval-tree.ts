@@ -12,16 +12,16 @@ interface Node<T> {
   left: Node<T> | undefined;
   right: Node<T> | undefined;
   height: number;
-  /** The greatest end in the subtree; undefined when one has none. */
+  /** The largest end in the subtree, or undefined if an interval in it is unbounded. */
   maxEnd: ByteString | undefined;
 }
 
 /**
- * Items, each with an interval of keys. Adding and deleting cost O(log n); finding the m items whose interval contains
- * a key costs O(log n + m), so that a change costs nothing for watchers of other keys.
+ * Maps key intervals to items. Adding and deleting take O(log n). Finding the m items whose interval contains a key
+ * takes O(log n + m), so watchers of unrelated keys do not slow down a write.
  *
- * An AVL tree ordered by (begin, end), where each node knows the greatest end below it and so which subtrees cannot
- * contain a key. Example: who watches "d"?
+ * It is an AVL tree ordered by (begin, end). Each node stores the largest end in its subtree, so that a search can skip
+ * subtrees that cannot contain the key. Example: find the watchers of "d".
  *
  *               [c, f) max z          "d" is in [c, f): found
  *              /            \
@@ -131,7 +131,10 @@ function remove<T>(node: Node<T> | undefined, interval: Interval): Node<T> | und
   return balance(node);
 }
 
-/** Joins the two subtrees that a deleted node leaves: the first node of the right one takes its place. */
+/**
+ * Joins the subtrees of a deleted node. The leftmost node of the right subtree becomes the new
+ * root.
+ */
 function join<T>(left: Node<T> | undefined, right: Node<T> | undefined): Node<T> | undefined {
   if (right === undefined) return left;
   let first = right;

@@ -8,7 +8,7 @@ export function isSingleKey(range: KeyRange): boolean {
   return range.rangeEnd === "";
 }
 
-/** The first key after a range of several keys; undefined when it has no end. */
+/** Returns the exclusive end of a multi-key range, or undefined if the range is unbounded. */
 export function upperBound(range: KeyRange): ByteString | undefined {
   return range.rangeEnd === unbounded ? undefined : range.rangeEnd;
 }

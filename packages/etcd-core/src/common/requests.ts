@@ -11,7 +11,10 @@ export type ByteString = string;
 /** A lease id; 0n means "no lease". */
 export type LeaseId = bigint;
 
-/** Not a valid lease id. On a key: no lease; in a grant: the store chooses. */
+/**
+ * The zero lease id. On a key it means "no lease". In a grant request it lets the store choose an
+ * id.
+ */
 export const noLease: LeaseId = 0n;
 
 /** Whether and in which direction the records of a range are sorted. */
@@ -19,7 +22,10 @@ export type SortOrder = "none" | "ascend" | "descend";
 /** What the records of a range are sorted by. */
 export type SortTarget = "key" | "version" | "create" | "mod" | "value";
 
-/** Which keys: one (`rangeEnd` empty), all from `key` on (`rangeEnd` "\0"), or those from `key` up to `rangeEnd`. */
+/**
+ * The keys from `key` up to, but excluding, `rangeEnd`. An empty `rangeEnd` selects the single key
+ * `key`, and "\0" means no upper bound.
+ */
 export interface KeyRange {
   readonly key: ByteString;
   readonly rangeEnd: ByteString;
@@ -31,7 +37,7 @@ export interface RangeRequest extends KeyRange {
   readonly limit?: number;
   /** 0 or less: the current revision. */
   readonly revision?: number;
-  /** A number is an order unknown to etcd, which is refused. */
+  /** The sort order. An unknown enum value is passed as a number, and is rejected. */
   readonly sortOrder?: SortOrder | number;
   readonly sortTarget?: SortTarget | number;
   readonly keysOnly?: boolean;
@@ -67,8 +73,8 @@ export interface DeleteRangeRequest extends KeyRange {
 export type CompareResult = "equal" | "greater" | "less" | "notEqual";
 
 /**
- * What a compare checks on each key in its range. A target without a value compares with 0, or with no bytes; a target
- * that is unknown to etcd (a number) compares as equal.
+ * The field that a compare checks on each key in its range. A missing operand is 0 or empty. An
+ * unknown target is passed as a number, and always compares as equal.
  */
 export type CompareTarget =
   | { readonly target: "version" | "create" | "mod"; readonly operand: number }
@@ -96,7 +102,9 @@ export interface TxnRequest {
 
 /** Watches a range. */
 export interface WatchCreateRequest extends KeyRange {
-  /** 0: from now on; a negative one is refused as compacted. */
+  /**
+   * The first revision to report, or 0 to start now. A negative revision is rejected as compacted.
+   */
   readonly startRevision?: number;
   /** Whether to send progress notifications at intervals while nothing happens. */
   readonly progressNotify?: boolean;
@@ -105,7 +113,7 @@ export interface WatchCreateRequest extends KeyRange {
   readonly withoutDeletes?: boolean;
   /** Whether events contain the previous record. */
   readonly prevKv?: boolean;
-  /** 0: the stream chooses. An int64 chosen by the client, so a bigint. */
+  /** The watch id, which can be any int64. With 0, the stream assigns an id. */
   readonly watchId?: bigint;
   /** Whether large messages may be split. */
   readonly fragment?: boolean;
@@ -119,6 +127,6 @@ export interface AlarmRequest {
   readonly action: "get" | "activate" | "deactivate";
   /** The member concerned; ignored by `get`. */
   readonly memberId: bigint;
-  /** If absent: all kinds for `get`, none for the others. */
+  /** The alarm type. If absent, `get` lists all alarms and the other actions do nothing. */
   readonly type?: AlarmType | undefined;
 }

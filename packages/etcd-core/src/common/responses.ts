@@ -1,6 +1,6 @@
 import type { ByteString, LeaseId } from "./requests.ts";
 
-/** A record after some change. Never modified: history, watchers and responses share it. */
+/** One version of a key. It is immutable, because the history, watchers and responses share it. */
 export interface KeyValue {
   readonly key: ByteString;
   readonly value: ByteString;
@@ -18,7 +18,7 @@ export interface RangeResponse {
   readonly kvs: readonly KeyValue[];
   /** Whether the limit left records out. */
   readonly more: boolean;
-  /** How many keys the range contains, whatever limit and bounds leave out. */
+  /** The number of keys in the range, ignoring the limit and the revision filters. */
   readonly count: number;
 }
 
@@ -85,7 +85,7 @@ export interface WatchEvent {
 export interface WatchResponse {
   /** For the header: the store's revision when the message was created; 0 where etcd sends none. */
   readonly revision: number;
-  /** -1n on messages that concern no watcher. */
+  /** The watcher's id, or -1n if the message is not for a specific watcher. */
   readonly watchId: bigint;
   readonly created?: boolean;
   readonly canceled?: boolean;

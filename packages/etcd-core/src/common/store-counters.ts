@@ -3,14 +3,14 @@ export interface EtcdTotals {
   /** Reads: requests, compares, and lookups of previous records before a write. */
   readonly ranges: number;
   readonly puts: number;
-  /** Requested deletions, also of missing keys; one for each key of an expired lease. */
+  /** Delete requests, even if the key did not exist, plus one for each key of an expired lease. */
   readonly deletes: number;
-  /** Groups of more than one of the above. */
+  /** Transactions with more than one read, put or delete. */
   readonly txns: number;
   /** Bytes of keys and values in puts. */
   readonly putBytes: number;
   readonly leasesGranted: number;
-  /** Including those that expired. */
+  /** Revoked leases, including expired leases. */
   readonly leasesRevoked: number;
   readonly leasesExpired: number;
   readonly leasesRenewed: number;

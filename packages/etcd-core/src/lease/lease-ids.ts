@@ -11,8 +11,9 @@ const timeBits = 40;
 const countBits = 8n;
 
 /**
- * Generates lease ids for clients that give none: two bytes of the member's id, then the time of the start and a count,
- * so that each id is larger than the last. Mirrors: etcd idutil.Generator, which also counts other requests.
+ * Returns a generator of increasing lease ids. Each id consists of two bytes of the member id, the
+ * start time and a counter. Mirrors: etcd idutil.Generator, except that etcd's counter also
+ * advances for other requests.
  */
 export function createLeaseIds({ memberId, startMs }: LeaseIdSource): () => LeaseId {
   const suffixBits = timeBits + Number(countBits);

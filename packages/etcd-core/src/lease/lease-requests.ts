@@ -17,7 +17,7 @@ export interface LeaseRequestsDeps {
   readonly write: <R>(apply: (txn: WriteTxn) => R) => R;
 }
 
-/** The lease requests of clients: counted, and checked against the caller's permissions. */
+/** Handles clients' lease requests. It checks the caller's permissions and updates the counters. */
 export class LeaseRequests {
   readonly #deps: LeaseRequestsDeps;
 

@@ -13,7 +13,10 @@ export interface Lease {
 /** A lease's entry in the expiry queue. */
 export type LeaseDeadline = Deadline<Lease>;
 
-/** A lease as a plain value. Its keys are those whose newest records name it. */
+/**
+ * A lease as a plain value. Its keys are not listed, because each key's latest record holds the
+ * lease id.
+ */
 export interface LeaseState {
   readonly id: LeaseId;
   readonly grantedTtlSeconds: number;

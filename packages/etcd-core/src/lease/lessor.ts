@@ -10,7 +10,7 @@ import type { Lease, LeaseCounter, LeaseDeadline, LeaseState } from "./lease.ts"
 /** The longest TTL that etcd grants: some 285 years, far from overflowing its clock. */
 const maxTtlSeconds = 9_000_000_000;
 
-/** How often an id is generated before the generator counts as exhausted. */
+/** The maximum number of attempts to generate an unused id. */
 const maxIdAttempts = 16;
 
 export interface LessorOptions {
@@ -20,12 +20,12 @@ export interface LessorOptions {
   readonly nextId: () => LeaseId;
   readonly time: CurrentTime;
   /** Whether deadlines are tracked from the start. Default true. See `count`. */
-  readonly isCounting?: boolean;
+  readonly tracksDeadlines?: boolean;
 }
 
 /**
- * Keeps track of leases, their deadlines and the keys attached to them. It does not know the store: ending a lease
- * returns its keys, and the caller deletes them as a client would.
+ * Tracks leases, their deadlines and the keys attached to them. It has no access to the store, so the caller must
+ * delete a lease's keys when the lease ends.
  *
  * Example: grant 7 for 10 s at 0, grant 8 for 4 s at 1, keep 8 alive at 3:
  *
@@ -38,22 +38,22 @@ export class Lessor implements LeaseAttachments, LeaseKeys, LeaseCounter {
   readonly #options: LessorOptions;
   readonly #leases = new Map<LeaseId, LeaseDeadline>();
   readonly #byExpiry = new DeadlineQueue<Lease>();
-  #isCounting: boolean;
+  #tracksDeadlines: boolean;
 
   constructor(options: LessorOptions) {
     this.#options = options;
-    this.#isCounting = options.isCounting ?? true;
+    this.#tracksDeadlines = options.tracksDeadlines ?? true;
   }
 
   count(extraMs: number): void {
-    this.#isCounting = true;
+    this.#tracksDeadlines = true;
     for (const deadline of this.#leases.values()) {
       this.#byExpiry.move(deadline, this.#computeExpiry(deadline.item) + extraMs);
     }
   }
 
   stopCounting(): void {
-    this.#isCounting = false;
+    this.#tracksDeadlines = false;
     for (const deadline of this.#leases.values()) this.#byExpiry.move(deadline, Infinity);
   }
 
@@ -72,7 +72,9 @@ export class Lessor implements LeaseAttachments, LeaseKeys, LeaseCounter {
     return this.#byExpiry.peek()?.dueMs;
   }
 
-  /** The lease that expired first; of several with the same deadline, the one that was granted first. */
+  /**
+   * The id of the lease that expired first, if any. Ties go to the lease that was granted first.
+   */
   get expired(): LeaseId | undefined {
     const first = this.#byExpiry.peek();
     return first && first.dueMs <= this.#options.time.nowMs ? first.item.id : undefined;
@@ -148,7 +150,7 @@ export class Lessor implements LeaseAttachments, LeaseKeys, LeaseCounter {
     return [...this.#leases.values()].map((deadline) => ({
       id: deadline.item.id,
       grantedTtlSeconds: deadline.item.grantedTtlSeconds,
-      remainingMs: this.#isCounting
+      remainingMs: this.#tracksDeadlines
         ? this.#remainingMs(deadline)
         : deadline.item.grantedTtlSeconds * 1000,
     }));
@@ -159,7 +161,7 @@ export class Lessor implements LeaseAttachments, LeaseKeys, LeaseCounter {
     for (const deadline of this.#leases.values()) this.#byExpiry.remove(deadline);
     this.#leases.clear();
     for (const { id, grantedTtlSeconds, remainingMs } of leases) {
-      const dueMs = this.#isCounting ? this.#options.time.nowMs + remainingMs : Infinity;
+      const dueMs = this.#tracksDeadlines ? this.#options.time.nowMs + remainingMs : Infinity;
       const lease: Lease = { id, grantedTtlSeconds, keys: new Set() };
       this.#leases.set(id, this.#byExpiry.add(dueMs, lease));
     }
@@ -178,7 +180,7 @@ export class Lessor implements LeaseAttachments, LeaseKeys, LeaseCounter {
   }
 
   #computeExpiry(lease: Lease): number {
-    if (!this.#isCounting) return Infinity;
+    if (!this.#tracksDeadlines) return Infinity;
     return this.#options.time.nowMs + lease.grantedTtlSeconds * 1000;
   }
 

@@ -5,9 +5,9 @@ import type { KeyValue } from "../common/responses.ts";
 type Changes = KeyValue | readonly KeyValue[];
 
 /**
- * History by revision: which records each revision made. Watchers that start in the past are served from it.
+ * The history indexed by revision. It serves watchers that start at a past revision.
  *
- * An array whose position i belongs to revision first + i, as each revision made at least one record. Example: put a at
+ * Index i holds the records of revision first + i, since every revision has at least one record. Example: put a at
  * 2, a transaction that puts b and deletes a at 3:
  *
  *                             first = 2   [ a@2 ] [ [b@3, a@3 ✝] ]
@@ -17,8 +17,8 @@ export class ChangeLog {
   #first: number;
   #entries: (Changes | undefined)[] = [];
   /**
-   * Entries before this position are already dropped; the array itself is trimmed only occasionally, as that costs its
-   * length.
+   * The index of the first live entry. Dropped entries are trimmed from the array only
+   * occasionally, because trimming is O(n).
    */
   #head = 0;
 
@@ -39,7 +39,7 @@ export class ChangeLog {
 
   /** Adds the next revision's changes. */
   append(changes: readonly KeyValue[]): void {
-    // A copy is exactly as long as needed; a list that grew by pushes is not.
+    // Copy the list to release the spare capacity that it gained while growing.
     this.#entries.push(changes.length === 1 ? changes[0] : changes.slice());
   }
 
@@ -62,9 +62,9 @@ export class ChangeLog {
   }
 
   /**
-   * Drops the records of a revision that the revision itself replaced: a put whose key the same transaction deleted
-   * later. That is what compaction at exactly this revision leaves of it. A deletion before a put stays, and so does
-   * the put. Deviates: etcd 3.6 loses that put, and panics at the next read of its key.
+   * Drops each put in a revision whose key was deleted later in the same transaction, as a
+   * compaction at exactly this revision does. A delete followed by a put is kept. Deviates: etcd
+   * 3.6 loses such a put, and panics on the next read of its key.
    */
   dropSuperseded(revision: number): void {
     const changes = this.at(revision);

@@ -7,18 +7,18 @@ import type { KeyIndex } from "./key-index.ts";
 export interface HistorySweepOptions {
   readonly index: KeyIndex;
   readonly log: ChangeLog;
-  /** What the previous compaction kept. */
+  /** The records that the previous compaction kept. */
   readonly kept: KeptRecords;
   readonly previousRevision: number;
   readonly revision: number;
 }
 
 /**
- * Frees what one compaction made unreachable, in batches: first what the previous compaction had kept, then the log up
- * to the compacted revision. On the way it computes the checksum of the compacted revision, which can be requested
- * later.
+ * Frees the records that one compaction made unreachable, in batches. It first sweeps the records that the previous
+ * compaction kept, and then the log up to the compact revision. It also computes the hash at that revision, for later
+ * HashKV requests.
  *
- * Example, compacting at 4 what was never compacted, and then at 6:
+ * Example: a first compaction at 4, and a second at 6:
  *
  *     kept                  log                                    kept            log
  *     –                     [a@2] [a@3] [b@4] [b@5] [a@6 ✝]   →    [a@3 b@4]       [b@4] [b@5] [a@6 ✝]
@@ -30,7 +30,7 @@ export class HistorySweep {
   readonly revision: number;
   readonly #options: HistorySweepOptions;
   readonly #hasher: KvHasher;
-  /** What this compaction keeps; complete when it is done. */
+  /** The records that this compaction keeps. The list is complete once `isDone` is true. */
   readonly kept = new KeptRecords();
   #keptIndex = 0;
   #isDone = false;
@@ -73,7 +73,8 @@ export class HistorySweep {
       this.#isDone = true;
       return;
     }
-    // The compacted revision stays in the log for watchers; its records were kept before.
+    // The previous compact revision is still in the log for watchers, but its records were already
+    // handled through `kept`.
     if (first > previousRevision) {
       for (const [subRevision, record] of log.at(first).entries()) {
         this.#sweepRecord(record, subRevision);

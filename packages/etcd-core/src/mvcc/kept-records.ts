@@ -2,8 +2,8 @@ import type { StoredRecord } from "../backend/stored-record.ts";
 import type { KeyValue } from "../common/responses.ts";
 
 /**
- * What compaction kept of the history up to the compacted revision, in the order of the changes. Each record's position
- * in its revision is stored with it, since its neighbours may be gone.
+ * The records at or below the compact revision that survived compaction, in write order. Each
+ * record's sub-revision is stored explicitly, because other records of its revision may be gone.
  */
 export class KeptRecords {
   readonly #records: KeyValue[] = [];

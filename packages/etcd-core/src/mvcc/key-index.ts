@@ -18,8 +18,8 @@ function isList(records: Records | undefined): records is KeyVersions {
 
 function recordAt(records: Records, revision?: number): KeyValue | undefined {
   if (isList(records)) return versionAt(records, revision);
-  const isLater = revision !== undefined && records.modRevision > revision;
-  return isLater || isTombstone(records) ? undefined : records;
+  const isAfterRevision = revision !== undefined && records.modRevision > revision;
+  return isAfterRevision || isTombstone(records) ? undefined : records;
 }
 
 /** The result of reading a range. */
@@ -31,10 +31,10 @@ export interface RangeResult {
 }
 
 /**
- * Every key with all its versions that history still contains.
+ * Indexes every key with all of its uncompacted versions.
  *
- * Mirrors: treeIndex in etcd server/storage/mvcc/index.go, which points into bbolt; here the index itself contains the
- * records.
+ * Mirrors: treeIndex in etcd server/storage/mvcc/index.go. etcd's index points into bbolt, whereas
+ * this index holds the records themselves.
  */
 export class KeyIndex {
   readonly #keys = new KeyTree<Records>();
@@ -119,7 +119,7 @@ export class KeyIndex {
     this.#pageBytes += pageShareBytes(record);
   }
 
-  /** Drops what no read of this key at or above the revision needs. */
+  /** Drops the key's versions that are not visible at or after `revision`. */
   compact(key: ByteString, revision: number): void {
     const records = this.#keys.get(key);
     if (records === undefined) return;

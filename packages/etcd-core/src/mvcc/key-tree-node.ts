@@ -1,11 +1,14 @@
 import type { ByteString } from "../common/requests.ts";
 
-/** The most entries of a node. 64 keeps both the depth and the cost of shifting an array small. */
+/**
+ * The maximum number of entries per node. 64 keeps both the tree depth and the cost of array shifts
+ * low.
+ */
 export const maxEntries = 64;
 
 /**
- * A node with fewer entries is merged with its neighbour. A quarter, so that alternating adds and deletes do not split
- * and merge each time.
+ * A node with fewer entries is merged with its neighbor. The limit is a quarter of the maximum, so
+ * that alternating inserts and deletes do not split and merge a node each time.
  */
 export const minEntries = 16;
 
@@ -40,7 +43,10 @@ export class Leaf<V> {
     return this.keys[index] === key ? this.values[index] : undefined;
   }
 
-  /** Whether a key lies between the first and the last one: then it is here or nowhere. */
+  /**
+   * Returns true if `key` lies between this leaf's first and last key, so that no other leaf can
+   * hold it.
+   */
   spans(key: ByteString): boolean {
     const { keys } = this;
     return keys.length > 0 && (keys[0] as ByteString) <= key && key <= (keys.at(-1) as ByteString);
@@ -90,7 +96,8 @@ export class Leaf<V> {
 }
 
 /**
- * Children in the order of their keys; separators[i] is above all of children[i] and not above any of children[i+1].
+ * An inner node. `separators[i]` is greater than every key in `children[i]`, and at most the
+ * smallest key in `children[i + 1]`.
  */
 export class Branch<V> {
   readonly separators: ByteString[];
@@ -147,7 +154,7 @@ export class Branch<V> {
     this.children.push(...right.children);
   }
 
-  /** Merges the child at `index` with the next one, and splits them again when that is too much for one. */
+  /** Merges the child at `index` with the next child, and splits the result if it is too large. */
   #rebalance(index: number): void {
     const [left, right] = [this.#child(index), this.#child(index + 1)];
     if (left instanceof Leaf) left.absorb(right as Leaf<V>);

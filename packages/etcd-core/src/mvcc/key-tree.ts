@@ -15,8 +15,8 @@ import { Branch, Leaf, maxEntries, type TreeNode, type Visitor } from "./key-tre
 export class KeyTree<V> {
   #root: TreeNode<V> = new Leaf();
   /**
-   * The leaf that was used last. A put looks for its key before it changes it, and a transaction's keys are often
-   * neighbours, so it is mostly the one that is needed next.
+   * Caches the most recently used leaf. It often saves a lookup, because a put reads its key before
+   * writing it, and a transaction's keys tend to be adjacent.
    */
   #recent: Leaf<V> | undefined;
   #size = 0;

@@ -17,14 +17,17 @@ import { type LeaseAttachments, WriteTxn } from "./write-txn.ts";
 /** The revision of an unused store. */
 const firstRevision = 1;
 
-/** The compacted revision of a store that was never compacted; negative, as revision 0 itself can be compacted. */
+/**
+ * The compact revision of a store that was never compacted. It is negative because 0 is a valid
+ * compact revision.
+ */
 const neverCompacted = -1;
 
 const everything: KeyRange = { key: "\0", rangeEnd: "\0" };
 
 /**
- * Keys with their whole history: by key for reads, by revision for watchers. Both contain the same records, which never
- * change, so that a version costs one object.
+ * Stores keys with their history, indexed by key for reads and by revision for watchers. Both indexes share the same
+ * immutable records, so each version costs one object.
  *
  * Example: put a, put a, delete a, put b, then compaction at 4:
  *
@@ -90,7 +93,7 @@ export class MvccStore implements ReadView {
     return this.#index.count(range, revision);
   }
 
-  /** Begins a write. One at a time: the next begins after this one's `commit`. */
+  /** Begins a write transaction. It must be committed before the next transaction begins. */
   begin(): WriteTxn {
     return new WriteTxn(this);
   }
@@ -103,7 +106,10 @@ export class MvccStore implements ReadView {
     this.#log.append(txn.changes);
   }
 
-  /** Discards what only reads below the revision could see. Throws `compacted` and `futureRevision`. */
+  /**
+   * Discards the versions that are only visible below `revision`. Throws `compacted` or
+   * `futureRevision`.
+   */
   compact(revision: number): void {
     if (revision <= this.#compactRevision) throw new EtcdError("compacted");
     if (revision > this.#revision) throw new EtcdError("futureRevision");

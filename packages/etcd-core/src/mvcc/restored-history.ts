@@ -13,7 +13,10 @@ export interface History {
   readonly records: readonly StoredRecord[];
 }
 
-/** How many consecutive revisions may lack their changes: each costs an empty entry in the log. */
+/**
+ * The maximum number of consecutive revisions without records. Each such revision needs an empty
+ * log entry.
+ */
 const maxGap = 1_000_000;
 
 /** A history in the form that the store uses. */
@@ -26,8 +29,9 @@ export interface RestoredHistory {
 }
 
 /**
- * Builds index and log from a history. Throws an Error for an impossible one: changes that are out of order or after
- * the last revision, a compaction in the future, or too many revisions without changes.
+ * Builds the key index and the change log from a history. Throws an Error if the history is
+ * inconsistent: its records are out of order or beyond its revision, its compact revision is in the
+ * future, or it has too large a gap.
  */
 export function restoreHistory(history: History): RestoredHistory {
   validateHistory(history);
@@ -65,9 +69,9 @@ function validateHistory({ revision, compactRevision, records }: History): void 
   let last = { revision: 0, sub: -1 };
   for (const { record, subRevision } of records) {
     const { modRevision } = record;
-    const isLater =
+    const isInOrder =
       modRevision > last.revision || (modRevision === last.revision && subRevision > last.sub);
-    if (!isLater || modRevision > revision) {
+    if (!isInOrder || modRevision > revision) {
       throw new Error(`a change of revision ${modRevision} is out of order`);
     }
     last = { revision: modRevision, sub: subRevision };

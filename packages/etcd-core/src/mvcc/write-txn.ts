@@ -12,7 +12,7 @@ export interface LeaseAttachments {
   detach(lease: LeaseId, key: ByteString): void;
 }
 
-/** What a write transaction needs of the store that it writes to. */
+/** The part of the store that a write transaction uses. */
 export interface WritableStore {
   readonly revision: number;
   readonly compactRevision: number;
@@ -22,9 +22,9 @@ export interface WritableStore {
 }
 
 /**
- * The only way in which keys change: a client's put, a transaction and the expiry of a lease all write through one of
- * these, and all its writes share one revision. It reads its own writes. Nothing can fail here: the caller has checked
- * everything before, so there is no rollback.
+ * A write transaction. Every key change goes through this class, including lease expiries. All
+ * writes of a transaction share one revision, and it reads its own writes. There is no rollback,
+ * because the caller validates everything first.
  */
 export class WriteTxn implements ReadView {
   readonly compactRevision: number;
@@ -43,7 +43,7 @@ export class WriteTxn implements ReadView {
     this.#leases = store.leases;
   }
 
-  /** The store's revision before the first write, the next one after it. */
+  /** The store's revision until the first write, and the next revision after that. */
   get revision(): number {
     return this.changes.length === 0 ? this.#beginRevision : this.#beginRevision + 1;
   }

@@ -21,19 +21,20 @@ export type Operation =
   | { readonly kind: "advance"; readonly ms: number };
 
 /**
- * Few keys and leases, so that operations overlap; including the lowest and highest byte, and prefixes of each other.
+ * The sets of keys and leases are small, so that operations often collide. The keys include the
+ * lowest and highest byte, and keys that are prefixes of other keys.
  */
 const key = fc.constantFrom("a", "aa", "ab", "b", "c", "\0", "\xff", "a\0");
 const value = fc.constantFrom("", "1", "2", "\xff");
 const lease = fc.constantFrom(1n, 2n, 3n, -4n);
-/** None, or one near the beginning of a history; sometimes an invalid one. */
+/** Generates 0, a low revision, or occasionally an invalid revision. */
 const revision = fc.oneof(
   { arbitrary: fc.constant(0), weight: 3 },
   { arbitrary: fc.integer({ min: 1, max: 12 }), weight: 6 },
   { arbitrary: fc.constantFrom(-2, -1, 40), weight: 1 },
 );
 
-/** One key, a range (possibly an empty one), or all keys from one on. */
+/** Generates a single key, a possibly empty range, or an unbounded range. */
 export const arbitraryRange: fc.Arbitrary<KeyRange> = fc.record({
   key,
   rangeEnd: fc.oneof({ arbitrary: fc.constant(""), weight: 2 }, key),

@@ -7,7 +7,10 @@ interface Writes {
   readonly deletes: KeyRange[];
 }
 
-/** The checks that need no store, each written as in etcd's documentation and sources. */
+/**
+ * Runs the request checks that need no store, transcribed directly from etcd's documentation and
+ * source.
+ */
 export function checkNaively(op: RequestOp, maxOps = 128): void {
   checkShape(op, maxOps);
   if (op.kind !== "txn") return;
@@ -63,7 +66,7 @@ function collectWrites(ops: readonly RequestOp[]): Writes {
   return { puts, deletes };
 }
 
-/** An open range counts as one that deletes nothing: etcd compares with its end literally. */
+/** As in etcd, the range end is compared literally, so an unbounded range covers no keys. */
 function deletesKey({ key: begin, rangeEnd }: KeyRange, key: ByteString): boolean {
   return rangeEnd === "" ? key === begin : begin <= key && key < rangeEnd;
 }

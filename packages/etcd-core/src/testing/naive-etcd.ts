@@ -35,8 +35,8 @@ interface Draft {
 }
 
 /**
- * etcd written to be obvious: it keeps a copy of the whole store for every revision, forever. The oracle of the
- * property tests; it shares only types and error names with the store.
+ * A deliberately simple model of etcd that keeps a full copy of the store for every revision. It is
+ * the oracle for the property tests, and shares only types and error names with the real store.
  */
 export class NaiveEtcd {
   /** The store at each revision; revision 0 does not exist and is empty. */
@@ -95,11 +95,11 @@ export class NaiveEtcd {
     return { revision: this.revision };
   }
 
-  leaseGrant(id: LeaseId, askedSeconds: number): { id: LeaseId; ttlSeconds: number } {
+  leaseGrant(id: LeaseId, requestedSeconds: number): { id: LeaseId; ttlSeconds: number } {
     this.proposals += 1;
-    if (askedSeconds > 9_000_000_000) reject("leaseTtlTooLarge");
+    if (requestedSeconds > 9_000_000_000) reject("leaseTtlTooLarge");
     if (this.#leases.some((lease) => lease.id === id)) reject("leaseExists");
-    const ttlSeconds = Math.max(2, askedSeconds);
+    const ttlSeconds = Math.max(2, requestedSeconds);
     this.#leases.push({ id, ttlSeconds, expiresMs: this.#nowMs + ttlSeconds * 1000 });
     return { id, ttlSeconds };
   }
@@ -209,8 +209,8 @@ export class NaiveEtcd {
       if (revision > this.revision) reject("futureRevision");
       if (revision !== 0 && revision < this.compactRevision) reject("compacted");
     } else if (op.kind === "put") {
-      const keeps = op.request.ignoreValue || op.request.ignoreLease;
-      if (keeps && !before.has(op.request.key)) reject("keyNotFound");
+      const needsPrevious = op.request.ignoreValue || op.request.ignoreLease;
+      if (needsPrevious && !before.has(op.request.key)) reject("keyNotFound");
       this.#requireLease(op.request);
     }
   }
@@ -261,8 +261,8 @@ function readRange(state: State, request: RangeRequest): Omit<RangeResponse, "re
       ? [(kv: KeyValue) => kv.createRevision <= max(request, "Create")]
       : []),
   ];
-  const isCutFirst = limit > 0 && sortOrder === "none" && bounds.length === 0;
-  const candidates = isCutFirst ? found.slice(0, limit + 1) : found;
+  const limitsBeforeSort = limit > 0 && sortOrder === "none" && bounds.length === 0;
+  const candidates = limitsBeforeSort ? found.slice(0, limit + 1) : found;
   const kept = candidates.filter((kv) => bounds.every((bound) => bound(kv)));
   const field = {
     key: (kv: KeyValue) => kv.key,
@@ -276,8 +276,8 @@ function readRange(state: State, request: RangeRequest): Omit<RangeResponse, "re
     return sortOrder === "descend" ? -order : order;
   });
   const kvs = limit > 0 ? sorted.slice(0, limit) : sorted;
-  const shown = request.keysOnly ? kvs.map((kv) => ({ ...kv, value: "" })) : kvs;
-  return { kvs: shown, more: limit > 0 && sorted.length > limit, count };
+  const returned = request.keysOnly ? kvs.map((kv) => ({ ...kv, value: "" })) : kvs;
+  return { kvs: returned, more: limit > 0 && sorted.length > limit, count };
 }
 
 function min(request: RangeRequest, what: "Mod" | "Create"): number {
@@ -291,8 +291,15 @@ function max(request: RangeRequest, what: "Mod" | "Create"): number {
 function holds(state: State, compare: Compare): boolean {
   const found = inRange(state, compare);
   if (found.length === 0 && compare.target === "value") return false;
-  const nothing = { key: "", value: "", createRevision: 0, modRevision: 0, version: 0, lease: 0n };
-  return (found.length === 0 ? [nothing] : found).every((kv) => {
+  const missingKey = {
+    key: "",
+    value: "",
+    createRevision: 0,
+    modRevision: 0,
+    version: 0,
+    lease: 0n,
+  };
+  return (found.length === 0 ? [missingKey] : found).every((kv) => {
     if (typeof compare.target === "number") return evaluate(0, 0, compare.result);
     const actual = {
       value: kv.value,

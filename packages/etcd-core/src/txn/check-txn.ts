@@ -6,21 +6,23 @@ import { checkPut } from "./put.ts";
 import { checkRange } from "./range.ts";
 
 /**
- * How deep transactions may nest, as each level costs stack. etcd's only bound is the number of operations, and a limit
- * of 128 operations is reached first. Deeper ones are refused as too many operations.
+ * The maximum nesting depth of a transaction, which protects the stack. etcd limits only the number
+ * of operations, and its default of 128 is reached first. Deeper transactions are rejected with
+ * `tooManyOps`.
  */
 const maxDepth = 256;
 
 /**
- * Refuses an invalid transaction. `maxOps` bounds, at each level, the longest of the three lists; a nested transaction
- * may use what that leaves. Throws `tooManyOps`, `emptyKey`, `keyNotFound` (an empty operation), `duplicateKey`, and
- * what `checkRange`, `checkPut` and `checkDeleteRange` throw.
+ * Validates a transaction. At each level, `maxOps` limits the longest of the compare, success and
+ * failure lists. A nested transaction gets the remainder as its limit. Throws `tooManyOps`,
+ * `emptyKey`, `keyNotFound` (for an empty operation), `duplicateKey`, or the errors of
+ * `checkRange`, `checkPut` and `checkDeleteRange`.
  *
  * Mirrors: checkTxnRequest in etcd server/etcdserver/api/v3rpc/key.go.
  */
 export function checkTxn(request: TxnRequest, maxOps: number): void {
   checkLevel(request, maxOps, maxDepth);
-  // After the count, so that no client can make it slow.
+  // Check for overlaps only after the size check, which bounds the cost.
   checkOverlap(request.success);
   checkOverlap(request.failure);
 }

@@ -10,11 +10,12 @@ const predicates: { readonly [R in CompareResult]: (order: number) => boolean } 
 };
 
 /**
- * Whether a compare holds: for every key of its range, or, when that is empty, for a missing key (version and revisions
- * 0). For the value of a missing key nothing holds, not even "notEqual".
+ * Returns true if the compare holds for every key in its range. An empty range is treated as one
+ * missing key, whose version and revisions are 0. A value compare on a missing key always fails,
+ * even with "notEqual".
  *
- * Mirrors: applyCompare in etcd server/etcdserver/txn/txn.go, including unknown results (they hold) and targets (they
- * compare as equal).
+ * Mirrors: applyCompare in etcd server/etcdserver/txn/txn.go. As there, an unknown result always
+ * holds, and an unknown target compares as equal.
  */
 export function compareHolds(view: ReadView, compare: Compare): boolean {
   view.counters.countRange();

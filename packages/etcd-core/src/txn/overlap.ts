@@ -9,12 +9,12 @@ interface Writes {
 }
 
 /**
- * Refuses a list of operations that could put a key twice, or put a key and delete it. Only one branch of a nested
- * transaction runs, so both may put the same key. Throws `duplicateKey`.
+ * Throws `duplicateKey` if the operations could put a key twice, or both put and delete a key. The
+ * two branches of a nested transaction may put the same key, because only one branch runs.
  *
- * Mirrors: checkIntervals in etcd server/etcdserver/api/v3rpc/key.go, whose gaps clients can see: the operations of a
- * nested transaction are only compared with later ones, so that a nested put followed by a nested delete of the same
- * key passes; and a deletion without an end (`rangeEnd` "\0") is treated as empty.
+ * Mirrors: checkIntervals in etcd server/etcdserver/api/v3rpc/key.go, including two quirks. A
+ * nested put followed by a nested delete of the same key is accepted, and an unbounded delete
+ * (`rangeEnd` "\0") is treated as empty.
  */
 export function checkOverlap(ops: readonly RequestOp[]): void {
   collectWrites(ops);
@@ -42,7 +42,10 @@ function addPut(key: ByteString, puts: Set<ByteString>, deletes: Deletes): void 
   puts.add(key);
 }
 
-/** The deleted keys, in a tree, as a transaction of n puts and n deletes would cost n² steps otherwise. */
+/**
+ * The deleted key ranges. An interval tree avoids O(n²) checks for a transaction with n puts and n
+ * deletes.
+ */
 class Deletes {
   readonly #tree = new IntervalTree<true>();
 

@@ -25,13 +25,13 @@ export function checkRange(request: RangeRequest): void {
 }
 
 /**
- * Reads a range. `count` is the number of keys in it, whatever limit and bounds leave out; `more` says that the limit
- * left some out. Throws `futureRevision` and `compacted`.
+ * Reads a range. `count` is the number of keys in the range before the limit and filters apply, and
+ * `more` is true if the limit truncated the result. Throws `futureRevision` or `compacted`.
  *
- * Mirrors: executeRange in etcd server/etcdserver/txn/txn.go. A limit without an order is applied before the sort, so
- * that a limit of 2 by value returns two of the first *three* keys: etcd reads one more to know about `more`. Deviates:
- * records that are equal in the sort target stay in the order of their keys; in etcd the order of more than twelve of
- * them is undefined.
+ * Mirrors: executeRange in etcd server/etcdserver/txn/txn.go. Without a sort order, etcd reads only
+ * `limit + 1` keys before it sorts. For example, a limit of 2 sorted by value returns two of the
+ * first three keys. Deviates: records that tie on the sort target stay in key order, whereas etcd's
+ * sort is unstable above twelve records.
  */
 export function applyRange(view: ReadView, request: RangeRequest): RangeResponse {
   view.counters.countRange();
@@ -59,7 +59,10 @@ function revisionToRead(view: ReadView, requested = 0): number {
   return requested;
 }
 
-/** The records of the request, in its order; one more than its limit, if there are enough. */
+/**
+ * Reads and sorts the matching records. The result may exceed the limit, so that the caller can set
+ * `more`.
+ */
 function read(view: ReadView, request: RangeRequest, revision: number): RangeResult {
   const { sortOrder = "none", sortTarget = "key", limit = 0 } = request;
   const needsAll = sortOrder !== "none" || hasBounds(request);
@@ -73,7 +76,9 @@ function read(view: ReadView, request: RangeRequest, revision: number): RangeRes
   return { kvs: sorted, count: result.count };
 }
 
-/** A bound of 0 means none; any other counts, also a negative one. */
+/**
+ * Returns true if any revision filter is set. Only 0 means "no filter", so negative values count.
+ */
 function hasBounds(request: RangeRequest): boolean {
   const { minModRevision, maxModRevision, minCreateRevision, maxCreateRevision } = request;
   return !!(minModRevision || maxModRevision || minCreateRevision || maxCreateRevision);

@@ -20,7 +20,9 @@ import {
 } from "./put.ts";
 import { applyRange } from "./range.ts";
 
-/** A transaction whose compares are decided: it contains only the operations that will run. */
+/**
+ * A transaction whose compares have been evaluated. It contains only the operations that will run.
+ */
 interface DecidedTxn {
   readonly succeeded: boolean;
   readonly ops: readonly DecidedOp[];
@@ -30,7 +32,7 @@ type DecidedOp =
   | Exclude<RequestOp, { readonly kind: "txn" | "none" }>
   | { readonly kind: "txn"; readonly txn: DecidedTxn };
 
-/** Whether a transaction only reads. One that contains another counts as writing. */
+/** Returns true if a transaction only reads. As in etcd, a nested transaction counts as a write. */
 export function isReadOnly(request: TxnRequest): boolean {
   const isRange = (op: RequestOp) => op.kind === "range";
   return request.success.every(isRange) && request.failure.every(isRange);
@@ -47,7 +49,7 @@ export function isReadOnly(request: TxnRequest): boolean {
 export function applyTxn(txn: WriteTxn, request: TxnRequest, leases: LeaseLookup): TxnResponse {
   const decided = decide(txn, request);
   requireDecided(txn, decided, leases);
-  // The reads for the compares are a group of their own, unless nothing is written.
+  // For the metrics, a write transaction's compares count as a separate group of reads.
   if (!isReadOnly(request)) txn.counters.endGroup();
   return { ...run(txn, decided), revision: txn.revision };
 }
@@ -81,7 +83,9 @@ function requireDecided(view: ReadView, decided: DecidedTxn, leases: LeaseLookup
   requireUndeleted(decided);
 }
 
-/** Unlike outside of a transaction, a negative revision counts: it is below the compacted one. */
+/**
+ * Checks a range's revision. Inside a transaction, a negative revision is rejected as compacted.
+ */
 function requireRevision(view: ReadView, { revision = 0 }: RangeRequest): void {
   if (revision === 0) return;
   if (revision > view.revision) throw new EtcdError("futureRevision");
@@ -103,7 +107,10 @@ function requireUndeleted(decided: DecidedTxn): void {
   }
 }
 
-/** A nested transaction's answer has an empty header, so its revision is 0. */
+/**
+ * Runs the chosen operations. The revision is 0, because a nested transaction's response has an
+ * empty header.
+ */
 function run(txn: WriteTxn, decided: DecidedTxn): TxnResponse {
   const responses = decided.ops.map((op) => runOp(txn, op));
   return { revision: 0, succeeded: decided.succeeded, responses };

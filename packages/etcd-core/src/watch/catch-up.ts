@@ -18,10 +18,12 @@ export interface Batch {
 }
 
 /**
- * Returns the next batch of history that a watcher has not received, up to and including `revision`. It ends after 1000
- * revisions with events for it, or after 100,000 without; a revision is never split.
+ * Returns the next batch of events that a watcher has not received, up to and including `revision`.
+ * A batch ends after 1000 matching revisions or 100,000 scanned revisions. A revision is never
+ * split.
  *
- * Mirrors: eventBatch in etcd server/storage/mvcc/watcher_group.go: events that the watcher filters out count, too.
+ * Mirrors: eventBatch in etcd server/storage/mvcc/watcher_group.go. As there, events that the
+ * watcher's filters drop still count toward the limit.
  */
 export function nextBatch(
   watcher: Watcher,

@@ -6,8 +6,8 @@ import type { KeyValue, WatchEvent } from "../common/responses.ts";
 export type ReadKeyAtRevision = (key: ByteString, revision: number) => KeyValue | undefined;
 
 /**
- * A change on its way to watchers. Its two forms are created once, however many watchers receive it: all share one
- * object, so that an encoder can cache the result for each.
+ * A change that is being delivered to watchers, with or without the previous record. Each variant
+ * is created once and shared by all watchers, so that an encoder can cache its encoding.
  */
 export class ChangeEvent {
   readonly plain: WatchEvent;
@@ -19,7 +19,7 @@ export class ChangeEvent {
     this.#readAt = readAt;
   }
 
-  /** With the record of one revision before; without one when the key is new, or that revision is compacted. */
+  /** The event with `prevKv` set, unless the key is new or its previous revision was compacted. */
   get withPrevious(): WatchEvent {
     this.#withPrevious ??= this.#addPrevious();
     return this.#withPrevious;

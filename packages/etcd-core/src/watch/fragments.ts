@@ -2,8 +2,8 @@ import type { WatchEvent, WatchResponse } from "../common/responses.ts";
 import { emptyResponseWireBytes, eventWireBytes, responseWireBytes } from "./wire-size.ts";
 
 /**
- * Splits a response into fragments below `maxBytes` on the wire, each marked except the last, for a watcher that asked
- * for that. An event is never split: a fragment with one event may be larger.
+ * Splits a response into fragments whose wire size is below `maxBytes`. All but the last have
+ * `fragment` set. An event is never split, so a fragment with a single event may exceed the limit.
  *
  * Mirrors: sendFragments in etcd server/etcdserver/api/v3rpc/watch.go.
  */

@@ -9,17 +9,17 @@ import { splitIntoFragments } from "./fragments.ts";
 import type { Outbox, WatchStream } from "./watch-stream.ts";
 import { Watcher, type WatchingStream } from "./watcher.ts";
 
-/** The id on messages that concern no watcher, or all. */
+/** The watch id of messages that are not for a specific watcher. */
 const noWatcher = -1n;
 
-/** The smallest key; a watcher of the empty key watches it. */
+/** The smallest valid key. A watch on the empty key watches this key instead. */
 const smallestKey = "\0";
 
-/** What a stream needs of its hub. */
+/** The part of `WatchHub` that a stream uses. */
 export interface StreamHub {
   /** The store's revision. */
   readonly revision: number;
-  /** The size below which fragments stay. */
+  /** The size limit for a response fragment. */
   readonly maxResponseBytes: number;
   /** What the current caller may do. */
   readonly access: Pick<Access, "requireRead">;
@@ -40,9 +40,9 @@ export interface StreamHub {
 }
 
 /**
- * A watch stream of a hub: it answers its consumer's requests and delivers the events of its watchers.
+ * One watch stream. It handles its consumer's requests and delivers its watchers' events.
  *
- * Mirrors: serverWatchStream in etcd server/etcdserver/api/v3rpc/watch.go, and watchStream below it.
+ * Mirrors: serverWatchStream in etcd server/etcdserver/api/v3rpc/watch.go, and mvcc's watchStream.
  */
 export class HubStream implements WatchStream, WatchingStream {
   readonly openedMs: number;
@@ -157,7 +157,10 @@ export class HubStream implements WatchStream, WatchingStream {
     return undefined;
   }
 
-  /** Checked once, when the watcher is created: later changes of the user's permissions do not end it. */
+  /**
+   * Returns the cancel reason if the caller may not read the range. Permissions are checked only
+   * when a watcher is created.
+   */
   #permissionError(range: KeyRange): string | undefined {
     try {
       this.#hub.access.requireRead(range);

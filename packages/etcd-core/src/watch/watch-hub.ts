@@ -165,7 +165,7 @@ export class WatchHub implements StreamHub {
    * Marks all watchers as unsynced before a snapshot replaces the store, so that they receive the
    * history in between.
    */
-  fallBehind(): void {
+  markAllUnsynced(): void {
     const { revision } = this.#store;
     for (const stream of this.#streams.keys()) {
       for (const watcher of stream.watchers) {
@@ -179,7 +179,10 @@ export class WatchHub implements StreamHub {
     }
   }
 
-  /** Notifies the watchers of the changed keys of the newest revision; the cost only depends on their number. */
+  /**
+   * Delivers the newest revision's changes to the matching watchers. The cost is independent of the
+   * number of other watchers.
+   */
   notify(changes: readonly KeyValue[]): void {
     const batches = new Map<Watcher, ChangeEvent[]>();
     for (const record of changes) {
@@ -195,7 +198,10 @@ export class WatchHub implements StreamHub {
     for (const [watcher, events] of batches) this.#report(watcher, events);
   }
 
-  /** Catches up watchers in turn, one response each, within the limit of one call. */
+  /**
+   * Catches up unsynced watchers round-robin, one response at a time, until the scan budget is used
+   * up.
+   */
   sync(): void {
     let budget = maxScannedPerSync;
     for (const watcher of this.#behind) {
@@ -273,7 +279,7 @@ export class WatchHub implements StreamHub {
     stream.tick = undefined;
   }
 
-  /** The first moment after now that is a whole number of intervals after the given one. */
+  /** Returns the first time after now that is a whole number of intervals after `fromMs`. */
   #nextTickMs(fromMs: number): number {
     const { progressIntervalMs, time } = this.#options;
     const passed = Math.floor((time.nowMs - fromMs) / progressIntervalMs);

@@ -1,38 +1,39 @@
 import type { WatchCreateRequest } from "../common/requests.ts";
 import type { WatchResponse } from "../common/responses.ts";
 
-/** Receives the messages of a watch stream: a consumer with limited room. */
+/** The consumer of a watch stream's messages. It can apply backpressure. */
 export interface Outbox {
   /**
-   * Accepts a message, always; returns false when it wants no more for now. Events then stay in history, without a
-   * buffer, until `WatchStream.resume` is called. Responses to the consumer's own requests (created, canceled) are
-   * still pushed: one per request, so the consumer must limit its requests.
+   * Accepts a message, and returns false to apply backpressure. Events are then held back (they are
+   * read from history later, not buffered) until `WatchStream.resume` is called. Responses to
+   * create and cancel requests are still pushed, one per request, so the consumer must limit those
+   * requests.
    *
-   * Must neither throw nor call back into the store that pushes; reading from it is allowed.
+   * This method must not throw or modify the store. It may read from the store.
    */
   push(response: WatchResponse): boolean;
 }
 
 /**
- * Many watchers that share one consumer. Every request is answered by messages, including a refused one. Each watcher
- * receives every change of its keys once, in the order of revisions, all changes of a revision in one message; after
- * `close` nothing has an effect.
+ * A set of watchers that share one consumer. Responses and rejections are delivered as messages.
+ * Each watcher receives every change to its keys exactly once, in revision order, with all changes
+ * of a revision in one message. After `close`, all methods do nothing.
  */
 export interface WatchStream {
   /**
-   * Creates a watcher. The response says that it was created; the events that it has missed follow. A refused one is
-   * answered as created and canceled at once, with watch id -1.
+   * Creates a watcher. A `created` response is sent first, followed by any historical events. A
+   * rejected request gets one response with both `created` and `canceled` set, and watch id -1.
    */
   create(request: WatchCreateRequest): void;
-  /** Ends a watcher; an unknown id is not answered. */
+  /** Cancels a watcher. An unknown id is ignored. */
   cancel(watchId: bigint): void;
   /**
-   * Asks for the progress of the stream. Answered, with the store's revision and watch id -1, only when there are
-   * watchers, all of them are up to date, none waits for a future revision, and the consumer accepts messages;
-   * otherwise there is no answer.
+   * Requests a progress notification, which carries the store's revision and watch id -1. It is
+   * sent only if the stream has watchers, all of them are synced, none starts at a future revision,
+   * and the consumer is not applying backpressure.
    */
   requestProgress(): void;
-  /** The consumer accepts messages again; the events that its watchers have missed follow. */
+  /** Releases backpressure. The watchers then receive the events that they missed. */
   resume(): void;
   /** Ends the stream and all its watchers silently. */
   close(): void;

@@ -38,7 +38,10 @@ export interface WatchingStream {
 
 /** The current state of a watcher, for inspection. */
 export interface WatcherFacts extends KeyRange {
-  /** 1 for the stream that was opened first. */
+  /**
+   * The number of the watcher's stream. Streams are numbered from 1, in the order in which they
+   * were opened.
+   */
   readonly stream: number;
   readonly id: bigint;
   readonly startRevision: number;
@@ -60,9 +63,12 @@ export class Watcher implements KeyRange {
   readonly #withoutDeletes: boolean;
 
   state: WatcherState;
-  /** The next revision for an unsynced watcher; a synced one receives nothing below it. */
+  /** The next revision to deliver. Earlier revisions are skipped. */
   nextRevision: number;
-  /** Whether the next tick sends progress: not when there were events since the last one. */
+  /**
+   * Whether the next tick sends a progress notification. False if events were sent since the last
+   * tick.
+   */
   progressDue = true;
 
   constructor(stream: WatchingStream, id: bigint, request: WatchCreateRequest, revision: number) {
@@ -85,7 +91,7 @@ export class Watcher implements KeyRange {
     return rangeContains(this, key);
   }
 
-  /** Those of the events that match the watcher, in the form that it wants. */
+  /** Applies the watcher's filters to the events, and adds `prevKv` if it was requested. */
   select(events: readonly ChangeEvent[]): WatchEvent[] {
     const selected: WatchEvent[] = [];
     for (const event of events) {

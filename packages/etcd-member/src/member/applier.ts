@@ -10,7 +10,7 @@ interface ApplierDeps extends Pick<MemberOptions, "core" | "disk" | "onOperation
   readonly raft: Raft<Operation, SnapshotState>;
   readonly proposals: Proposals;
   readonly maxLogBytes: number;
-  /** Called for the empty entry with which the current term's leader begins. */
+  /** Called when the empty entry that starts the current leader's term is applied. */
   readonly onFirstCommitInTerm: () => void;
 }
 
@@ -80,7 +80,7 @@ export class Applier {
       return true;
     } catch (error) {
       proposal?.reject(error);
-      // Every member rejects the request alike. Any other error is a bug.
+      // Every member rejects the request with the same EtcdError. Any other error is a bug.
       if (error instanceof EtcdError) return false;
       throw error;
     }

@@ -23,8 +23,8 @@ const maxRevocations = 500;
 const staleAfterTicks = 3;
 
 /**
- * Renews and expires leases. Only the leader's lessor, the primary, tracks deadlines, so followers
- * forward these calls to it. A new leader restarts every lease with its full TTL.
+ * Renews and expires leases. Only the leader's lessor (the "primary") tracks deadlines, so
+ * followers forward these calls to the leader. A new leader resets every lease to its full TTL.
  *
  * Mirrors: LeaseRenew and LeaseTimeToLive in etcd server/etcdserver/v3_server.go.
  */
@@ -108,7 +108,8 @@ export class ClusterLeases {
     this.#lastTickMs = nowMs;
     if (!this.#member.isLeader || nowMs - this.#lastCheckMs < expiryCheckMs) return;
     this.#lastCheckMs = nowMs;
-    // After a pause another member may lead and have renewed the leases. The next check will know.
+    // After a pause, another member may have become the leader and renewed the leases. Skip this
+    // check, so that raft can detect the new leader first.
     if (wasStale) return;
     const { core } = this.#deps;
     core.advance(nowMs);
@@ -131,8 +132,8 @@ export class ClusterLeases {
 
   /** Proposes to revoke a lease. Resolves even if that fails, since the next check retries. */
   #revokeExpired(id: bigint): Promise<void> {
-    const running = this.#revocations.get(id);
-    if (running !== undefined) return running;
+    const pending = this.#revocations.get(id);
+    if (pending !== undefined) return pending;
     const revocation = this.#member
       .propose((core) => core.leaseRevoke(id))
       .then(() => {

@@ -11,7 +11,10 @@ interface LeaderTrackerDeps {
   readonly timeouts: Timeouts;
   /** Schedules the processing of raft's output. */
   readonly flush: () => void;
-  /** Returns whether this member has been connected to the leader (or as leader, to a quorum) since then. */
+  /**
+   * Returns whether this member has been connected to the leader since `sinceMs`. A leader must
+   * have been connected to a quorum.
+   */
   readonly isConnected: (leader: bigint, sinceMs: number) => boolean;
 }
 

@@ -19,7 +19,10 @@ class ReadBatch {
 }
 
 interface Round {
-  /** The context of each ReadIndex request sent so far. A response to any of them will do. */
+  /**
+   * The contexts of the ReadIndex requests sent so far. A response to any of them confirms the
+   * round.
+   */
   readonly attempts: Set<unknown>;
   readonly batch: ReadBatch;
   readonly startMs: number;
@@ -101,7 +104,10 @@ export class LinearizableReads {
     this.#endRound();
   }
 
-  /** Retries at once, because a leader answers only after the first commit of its term. */
+  /**
+   * Retries immediately, because a leader defers ReadIndex requests until the first commit of its
+   * term.
+   */
   onFirstCommitInTerm(): void {
     const round = this.#unconfirmedRound;
     if (round !== undefined) this.#attempt(round);

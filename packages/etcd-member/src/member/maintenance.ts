@@ -2,8 +2,9 @@ import type { Etcd } from "@leaderlab/etcd-core";
 import type { MemberProcess } from "../protocol/member-process.ts";
 
 /**
- * Proposes the changes that a standalone store makes by itself. They are triggered by one member's
- * disk usage or clock, so they must go through the log for all members to agree on them.
+ * Proposes NOSPACE alarms and cluster version changes. A standalone store applies these directly.
+ * In a cluster they depend on one member's disk usage or clock, so they must go through the raft
+ * log to keep all members consistent.
  */
 export class Maintenance {
   readonly #member: MemberProcess;

@@ -53,7 +53,7 @@ test("a leader hands over to the voter that has been connected longest", async (
   await first.lifecycle.handOver();
   await clock.advance(6000);
   const learner = cluster.createLearner();
-  await leader.process.changes.add(learner.facts);
+  await leader.process.changes.add(learner.info);
   learner.start();
   for (const member of [second, first]) {
     await clock.advance(1000);

@@ -28,8 +28,8 @@ export interface ProcessOptions
 }
 
 /**
- * Starts, announces, stops and restarts a member. The server on sockets and the simulation both use
- * it, and add only their way of serving clients.
+ * Starts, publishes, stops and restarts a member. The socket server and the simulation share this
+ * class, and differ only in how they serve clients.
  *
  * @example
  * lifecycle.start({ core: createEtcd({ member, peers }), disk, clock: createHostClock(clock) });

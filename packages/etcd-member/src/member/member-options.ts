@@ -22,8 +22,9 @@ export interface MemberOptions {
   /** Whether membership changes that could cost the quorum are rejected. Default true. */
   readonly hasStrictReconfigCheck?: boolean;
   /**
-   * Limit in bytes on each of: this member's proposals in progress, a leader's uncommitted entries,
-   * and the applied entries that the log retains (at most 64 MiB). Default 256 MiB.
+   * The size limit, in bytes, for this member's pending proposals. The same limit applies to a
+   * leader's uncommitted entries, and to the applied entries retained in the log (capped at 64
+   * MiB). Default: 256 MiB.
    */
   readonly maxLogBytes?: number;
   /**
@@ -41,8 +42,9 @@ export interface MemberOptions {
   /** Called when this member has been removed from the cluster. The caller must then end it. */
   readonly onRemoved?: () => void;
   /**
-   * Called after the member has ended itself where etcd would panic: a raft invariant was violated,
-   * or applying an entry threw something other than an `EtcdError`. Default: the error is rethrown.
+   * Called after the member has stopped on an error that would make etcd panic: a violated raft
+   * invariant, or an exception other than `EtcdError` while applying an entry. By default, the
+   * error is rethrown.
    */
   readonly onPanic?: (error: unknown) => void;
 }

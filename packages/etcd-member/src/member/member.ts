@@ -97,7 +97,7 @@ export class Member implements MemberProcess {
     });
     const createSnapshot = () => this.#applier.createSnapshot();
     this.#sender = new RaftSender({ raft, peers, createSnapshot });
-    // Real processes never tick in step. Members that did would often split the vote.
+    // Offset each member's ticks. Members that ticked in lockstep would often split the vote.
     const phaseMs = Number((id * 37n) % BigInt(timeouts.tickMs));
     this.#timer = clock.setTimer(timeouts.tickMs + phaseMs, () => this.#tick());
     this.#scheduleFlush();

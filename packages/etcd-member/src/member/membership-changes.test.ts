@@ -130,7 +130,7 @@ test("a learner gets a snapshot, and a follower promotes it through the leader",
   await cluster.clock.advance(6000);
   await leader.process.propose((core) => core.put({ key: "a", value: "1" }));
   const learner = cluster.createLearner();
-  await follower.changes.add(learner.facts);
+  await follower.changes.add(learner.info);
   learner.start();
   await cluster.clock.advance(1000);
   const { process } = learner;
@@ -159,7 +159,7 @@ test("the leader forgets a forwarded promotion once the follower has given up", 
   const follower = followers[0]?.process ?? assert.fail();
   await cluster.clock.advance(6000);
   const learner = cluster.createLearner();
-  await follower.changes.add(learner.facts);
+  await follower.changes.add(learner.info);
   learner.start();
   await cluster.clock.advance(1000);
   // While another change is in progress, raft drops the promotion without reporting it.

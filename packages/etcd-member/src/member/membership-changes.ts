@@ -87,7 +87,7 @@ export class MembershipChanges {
     if (learner === undefined) throw new EtcdError("memberNotFound");
     if (learner.match < readyFraction * raft.lastIndex) throw new EtcdError("learnerNotReady");
     const voters = this.#voters();
-    // The learner has evidently started, and will be one more voter.
+    // Count the learner as a started voter, since it has caught up with the log.
     if (isStrict && countStarted(voters) + 1 < quorumSize(voters.length + 1)) {
       throw new EtcdError("notEnoughStarted");
     }
@@ -99,7 +99,10 @@ export class MembershipChanges {
     counters.learnerPromotions += 1;
   }
 
-  /** Returns whether this member has been connected to the leader (or as leader, to a quorum) since then. */
+  /**
+   * Returns whether this member has been connected to the leader since `sinceMs`. A leader must
+   * have been connected to a quorum.
+   */
   isConnected(leader: bigint, sinceMs: number): boolean {
     if (leader !== this.#member.id) return this.#isConnectedSince(leader, sinceMs);
     const members = this.#member.core.members.list();
@@ -109,7 +112,8 @@ export class MembershipChanges {
   #requireSafeToAdd({ isLearner }: Member): void {
     const voters = this.#voters();
     const newQuorum = quorumSize(voters.length + 1);
-    // A single member may always add a second one, or no cluster could grow from a restore.
+    // A single member may always add a second member. Otherwise a restored cluster could never
+    // grow.
     const mayLoseQuorum = voters.length > 1 && countStarted(voters) < newQuorum;
     if (!isLearner && mayLoseQuorum) throw new EtcdError("notEnoughStarted");
     if (this.#countHealthy(voters) < Math.min(newQuorum, voters.length)) {

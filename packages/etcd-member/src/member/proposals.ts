@@ -47,7 +47,7 @@ export interface ProposalsDeps {
 export class Proposals {
   readonly #deps: ProposalsDeps;
   readonly #inProgress = new Map<Operation, Proposal>();
-  /** The subset that waits for a leader, each with its deadline timer. */
+  /** The proposals that are waiting for a leader, each with its deadline timer. */
   readonly #held = new Map<Proposal, Timer | undefined>();
   #bytes = 0;
 
@@ -87,7 +87,10 @@ export class Proposals {
     }
   }
 
-  /** Stops tracking an operation. Returns undefined if it is another member's or has timed out. */
+  /**
+   * Stops tracking an operation and returns its proposal. Returns undefined if another member
+   * proposed the operation, or if the proposal has timed out.
+   */
   take(operation: Operation): Pick<Proposal, "resolve" | "reject"> | undefined {
     const proposal = this.#inProgress.get(operation);
     if (proposal === undefined) return undefined;
@@ -101,7 +104,7 @@ export class Proposals {
     const { timeouts, timeoutError } = this.#deps;
     for (const proposal of this.#inProgress.values()) {
       const { startMs, request } = proposal;
-      // The rest are newer. Leave their lazily created signals alone.
+      // The remaining proposals are newer. Stop here to avoid creating their lazy abort signals.
       if (nowMs - startMs < timeouts.tickMs) break;
       const isOverdue = request.change === undefined && nowMs - startMs >= timeouts.requestMs;
       if (isCanceled(proposal)) this.#fail(proposal, new EtcdError("canceled"));

@@ -7,7 +7,10 @@ import type { DialEvents, Packet, PeerHost, PeerTransport } from "./transport.ts
 export interface PeerLink {
   /** Holds back all traffic, like a firewall that drops packets. */
   cut(): void;
-  /** Releases held traffic. After a cut of 5 seconds the connections have timed out and lost it. */
+  /**
+   * Releases the held traffic. If the cut lasted 5 seconds or more, the connections have timed out
+   * and that traffic is lost.
+   */
   heal(): void;
   /** Sets the one-way latency in milliseconds. */
   delay(ms: number): void;

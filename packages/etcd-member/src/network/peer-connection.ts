@@ -28,8 +28,8 @@ export class PeerConnection {
   readonly #deps: PeerConnectionDeps;
   /** Packets that are in transit or wait for the dial, oldest first. */
   #undelivered: QueuedPacket[] = [];
-  /** Closes the connection or cancels the dial. Undefined when there is neither. */
-  #hangUp: (() => void) | undefined;
+  /** Closes the connection or cancels the pending dial. Undefined while disconnected. */
+  #disconnect: (() => void) | undefined;
   #established: { readonly sinceMs: number; readonly write: (packet: Packet) => void } | undefined;
 
   constructor(from: bigint, to: bigint, deps: PeerConnectionDeps) {
@@ -49,15 +49,15 @@ export class PeerConnection {
   open(): void {
     const sender = this.#deps.findHost(this.#from);
     if (sender === undefined || this.#established !== undefined) return;
-    this.#hangUp?.();
+    this.#disconnect?.();
     const receiver = this.#deps.findHost(this.#to);
     if (receiver?.clock.isPaused) {
       // A frozen process cannot complete the handshake. Its timers fire once it resumes.
       const timer = receiver.clock.setTimer(0, () => this.open());
-      this.#hangUp = () => timer.cancel();
+      this.#disconnect = () => timer.cancel();
       return;
     }
-    this.#hangUp = this.#deps.transport.dial(sender, this.#to, {
+    this.#disconnect = this.#deps.transport.dial(sender, this.#to, {
       onOpen: (write) => {
         this.#established = { sinceMs: sender.clock.now(), write };
         for (const packet of this.#undelivered) write(packet);
@@ -72,7 +72,7 @@ export class PeerConnection {
     if (sender === undefined) return;
     const nowMs = sender.clock.now();
     if (this.#hasTimedOut(nowMs)) {
-      this.#hangUp?.();
+      this.#disconnect?.();
       this.#reset({ redial: true });
     }
     if (this.#undelivered.length >= maxUndelivered) {
@@ -82,12 +82,12 @@ export class PeerConnection {
     const packet = this.#createPacket(envelope, nowMs);
     this.#undelivered.push(packet);
     if (this.#established !== undefined) this.#established.write(packet);
-    else if (this.#hangUp === undefined) this.open();
+    else if (this.#disconnect === undefined) this.open();
   }
 
   /** Closes the connection because the sender has exited. */
   close(): void {
-    this.#hangUp?.();
+    this.#disconnect?.();
     this.#reset({ redial: false });
   }
 
@@ -118,7 +118,7 @@ export class PeerConnection {
 
   #reset({ redial }: { readonly redial: boolean }): void {
     this.#established = undefined;
-    this.#hangUp = undefined;
+    this.#disconnect = undefined;
     const receiver = redial ? this.#deps.findHost(this.#to) : undefined;
     const lost: Envelope[] = [];
     for (const packet of this.#undelivered.splice(0)) {

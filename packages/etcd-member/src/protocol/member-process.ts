@@ -21,7 +21,7 @@ export interface MemberProcess {
   /** The local store. Write to it only from a proposed operation. */
   readonly core: Etcd;
   readonly hasEnded: boolean;
-  /** The id of the current leader, or undefined if this member knows none. */
+  /** The id of the current leader, or undefined if this member has no leader. */
   readonly leader: bigint | undefined;
   readonly isLeader: boolean;
   readonly peers: MemberPeers;
@@ -73,13 +73,16 @@ export interface MemberNetwork {
   leave(process: MemberProcess): void;
 }
 
-/** A message in transit to a peer. Members share one process, so a callback replaces the encoding. */
+/**
+ * A message in transit to a peer. All members run in one process, so the message is a callback
+ * instead of encoded bytes.
+ */
 export interface Envelope {
   /** The size that the message would have on the wire. */
   readonly bytes: number;
   /**
-   * Whether the message survives one reconnect. etcd forwards lease calls as separate HTTP
-   * requests, which keep hanging after the raft stream has timed out. Default false.
+   * Whether the message is resent after one reconnect. This models etcd's forwarded lease calls,
+   * which are separate HTTP requests that outlive a timed-out raft stream. Default: false.
    */
   readonly isPatient?: boolean;
   readonly deliver: (receiver: MemberProcess) => void;

@@ -11,7 +11,7 @@ export class SimulatedCluster {
   readonly clock: VirtualClock = createVirtualClock(undefined, { settle: "microtasks" });
   readonly network = new PeerNetwork(this.clock);
   readonly seed: number;
-  readonly founders: readonly MemberInfo[];
+  readonly initialMembers: readonly MemberInfo[];
   readonly bug: PlantedBug | undefined;
   readonly memberOptions: Partial<MemberLifecycleOptions>;
   readonly #members: SimulatedMember[];
@@ -25,10 +25,10 @@ export class SimulatedCluster {
     this.seed = seed;
     this.bug = bug;
     this.memberOptions = memberOptions;
-    this.founders = Array.from({ length: size }, (_, index) => memberInfo(index + 1, false));
-    const voters = this.founders.map(({ id }) => id);
-    this.#members = this.founders.map(
-      (facts) => new SimulatedMember(this, facts, foundingDisk(voters)),
+    this.initialMembers = Array.from({ length: size }, (_, index) => memberInfo(index + 1, false));
+    const voters = this.initialMembers.map(({ id }) => id);
+    this.#members = this.initialMembers.map(
+      (info) => new SimulatedMember(this, info, foundingDisk(voters)),
     );
     for (const member of this.members) member.start();
   }
@@ -40,8 +40,8 @@ export class SimulatedCluster {
 
   /** Creates a learner. The caller adds it to the cluster and starts it. */
   createLearner(): SimulatedMember {
-    const facts = memberInfo(this.#members.length + 1, true);
-    const member = new SimulatedMember(this, facts, joiningDisk());
+    const info = memberInfo(this.#members.length + 1, true);
+    const member = new SimulatedMember(this, info, joiningDisk());
     this.#members.push(member);
     return member;
   }

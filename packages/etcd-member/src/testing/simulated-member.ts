@@ -13,7 +13,7 @@ import type { SimulatedCluster } from "./simulated-cluster.ts";
 
 /** A member of a `SimulatedCluster`. Its disk outlives its processes. */
 export class SimulatedMember {
-  readonly facts: MemberInfo;
+  readonly info: MemberInfo;
   readonly lifecycle: MemberLifecycle;
   disk: MemberDisk;
   readonly #cluster: SimulatedCluster;
@@ -24,16 +24,16 @@ export class SimulatedMember {
   #random: Random;
   #starts = 0;
 
-  constructor(cluster: SimulatedCluster, facts: MemberInfo, disk: MemberDisk) {
+  constructor(cluster: SimulatedCluster, info: MemberInfo, disk: MemberDisk) {
     const { clock, network, bug, memberOptions } = cluster;
     this.#cluster = cluster;
-    this.facts = facts;
+    this.info = info;
     this.disk = disk;
     this.#random = this.#createRandom();
     this.lifecycle = new MemberLifecycle({
       ...memberOptions,
-      id: facts.id,
-      name: facts.name,
+      id: info.id,
+      name: info.name,
       baseClock: clock,
       network: bug?.alterMessage === undefined ? network : alterMessages(network, bug.alterMessage),
       random: { ...this.#random, nextUint32: () => this.#random.nextUint32() },
@@ -42,19 +42,19 @@ export class SimulatedMember {
   }
 
   get id(): bigint {
-    return this.facts.id;
+    return this.info.id;
   }
 
   /** The running process. Throws while the member is stopped. */
   get process(): Member {
     const { member } = this.lifecycle;
-    if (member === undefined) throw new Error(`${this.facts.name} is not running`);
+    if (member === undefined) throw new Error(`${this.info.name} is not running`);
     return member;
   }
 
   /** The store of the current or most recent process. */
   get core(): ReplicatedEtcd {
-    if (this.#core === undefined) throw new Error(`${this.facts.name} was never started`);
+    if (this.#core === undefined) throw new Error(`${this.info.name} was never started`);
     return this.#core;
   }
 
@@ -76,17 +76,17 @@ export class SimulatedMember {
   }
 
   start(): void {
-    const { clock: baseClock, founders, bug } = this.#cluster;
+    const { clock: baseClock, initialMembers, bug } = this.#cluster;
     const clock = createHostClock(baseClock);
-    const peers = founders.filter(({ id }) => id !== this.id);
+    const peers = initialMembers.filter(({ id }) => id !== this.id);
     if (this.#starts > 0) bug?.corruptDisk?.(this.disk);
-    const core = createEtcd({ nowMs: clock.now(), member: this.facts, peers });
+    const core = createEtcd({ nowMs: clock.now(), member: this.info, peers });
     this.#core = bug?.wrapStore?.(core) ?? core;
     this.#clock = clock;
     this.#random = this.#createRandom();
     this.#starts += 1;
     this.lifecycle.start({ core: this.#core, disk: this.disk, clock });
-    void this.lifecycle.publish(this.facts.clientUrls);
+    void this.lifecycle.publish(this.info.clientUrls);
   }
 
   kill(): void {

@@ -26,8 +26,8 @@ const clientUrls = (config: EtcdConfig) => [
 ];
 
 /**
- * Throws FlagError if a TLS URL has no certificate, and warns about plain URLs that ignore one.
- * Mirrors: etcd embed configureClientListeners.
+ * Throws FlagError if there is a TLS URL but no certificate. Warns if a certificate is set but a
+ * URL is plaintext. Mirrors: etcd embed configureClientListeners.
  */
 export function checkClientUrls(config: EtcdConfig, hasCertificate: boolean, log: Log): void {
   for (const url of clientUrls(config)) {
@@ -59,14 +59,15 @@ export function planListeners(
   const add = (url: EtcdUrl, serves: ServedTraffic) => {
     const isSecure = isSecureUrl(url);
     const address = toBindAddress(url);
-    const known = planned.get(address);
-    if (known === undefined) {
+    const existing = planned.get(address);
+    if (existing === undefined) {
       planned.set(address, { url, serves, isSecure, isPlain: !isSecure });
       return;
     }
-    if (known.serves !== serves) throw new FlagError(configTexts.bothOnOneUrl(url.text), "start");
-    known.isSecure ||= isSecure;
-    known.isPlain ||= !isSecure;
+    if (existing.serves !== serves)
+      throw new FlagError(configTexts.bothOnOneUrl(url.text), "start");
+    existing.isSecure ||= isSecure;
+    existing.isPlain ||= !isSecure;
   };
   for (const url of config.listenClientUrls) add(url, isSplit ? "grpc" : "grpc+http");
   for (const url of config.listenClientHttpUrls) add(url, "http");

@@ -126,14 +126,14 @@ function reportFlagError(
 }
 
 async function serve(
-  { config, settings, withoutEffect }: ServeCommand,
+  { config, settings, ignoredFlags }: ServeCommand,
   commandLine: readonly string[],
   { log }: ServerLog,
   process: EtcdProcess,
 ): Promise<EtcdExit> {
   const isSingleMember = config.members === 1;
   if (isSingleMember) logDataDir(config, settings, log);
-  if (withoutEffect.length > 0) log("info", "flags without effect here", { flags: withoutEffect });
+  if (ignoredFlags.length > 0) log("info", "flags without effect here", { flags: ignoredFlags });
   logPersistence(config, log);
   // etcd validates the settings a second time here, which repeats its warnings.
   validateSettings({ settings, log, isFile: true });

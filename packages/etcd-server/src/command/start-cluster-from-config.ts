@@ -27,7 +27,7 @@ export async function startClusterFromConfig(
   const members = memberConfigs(config, settings);
   const combined = {
     ...config,
-    listenClientUrls: members.flatMap((each) => each.listenClientUrls),
+    listenClientUrls: members.flatMap((member) => member.listenClientUrls),
   };
   // All members share one certificate.
   const tlsConfig = await resolveTlsConfig(combined, deps);

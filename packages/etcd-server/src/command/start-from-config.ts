@@ -16,13 +16,13 @@ import { bufferLog, warnAboutQuota, warnAboutRequestLimit } from "./start-warnin
 import { loadTls, persistenceOptions, resolveTlsConfig, type StartupDeps } from "./startup.ts";
 import { toListenError, toStartupError, withStartupErrors } from "./startup-errors.ts";
 
-/** What the control API sets for each process of a standalone etcd. */
+/** The settings that the control API supplies each time it starts a standalone etcd. */
 export interface ControlledProcess {
   /** The clock of the store and its leases. */
   readonly clock: Clock;
   readonly wrapCore: (core: Etcd) => Etcd;
   readonly mapClientUrls?: ClientUrlMapper | undefined;
-  /** Holds the state between processes, unless --snapshot-on-exit provides a file. */
+  /** The file that preserves the state across restarts. Not used with --snapshot-on-exit. */
   readonly stateFile: string;
   /** The previous process's endpoints, so that its ports are reused. Empty at the first start. */
   readonly endpoints: readonly string[];
@@ -64,7 +64,7 @@ export async function startEtcdFromConfig(
     clientCertAuth: tlsConfig.clientCertAuth,
     commandLine: deps.commandLine,
   }).catch((error) => {
-    // etcd binds its ports first, so it logs nothing more if one is in use.
+    // etcd binds its ports first, so it logs nothing more if a port is in use.
     if (toListenError(error) === error) buffered.release();
     throw toStartupError(error, log);
   });

@@ -43,8 +43,9 @@ export function warnAboutQuota(bytes: number, effectiveBytes: number, log: Log):
 }
 
 /**
- * Buffers log lines until `release`, because etcd binds its ports before it logs them. The buffer
- * is also flushed when startup begins to wait for the data directory lock.
+ * Buffers log lines until `release` is called. This matches etcd, which logs these lines only after
+ * it has bound its ports. The buffer is also flushed when startup begins to wait for the data
+ * directory lock.
  */
 export function bufferLog(log: Log): { readonly log: Log; release(): void } {
   const buffered: Parameters<Log>[] = [];

@@ -13,7 +13,7 @@ import { makeAutoTls } from "./tls/auto-tls.ts";
 import { openSslCiphers } from "./tls/cipher-suites.ts";
 import { clientTls, describeTls } from "./tls/client-tls.ts";
 
-/** What a standalone server and a cluster both need to start from the command line. */
+/** The dependencies for starting a standalone server or a cluster from the command line. */
 export interface StartupDeps {
   readonly clock: Clock;
   readonly random: Random;
@@ -67,7 +67,7 @@ export function loadTls(config: EtcdConfig, tls: TlsConfig, log: Log): MuxTls | 
 
 const hasCertificate = (tls: TlsConfig) => tls.certFile !== "" || tls.keyFile !== "";
 
-/** Reads the key files. If one is unusable, it logs the lines that etcd logs when it starts to serve. */
+/** Reads the key files. If a file is unusable, logs the same lines as etcd and throws FlagError. */
 function loadKeys({ hasGateway }: EtcdConfig, tls: TlsConfig, log: Log): MuxTls {
   try {
     return clientTls(tls, log);

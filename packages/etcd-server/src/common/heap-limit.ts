@@ -35,8 +35,8 @@ export class HeapLimitError extends Error {
 }
 
 /**
- * The in-memory overhead of a record, and how far a restored state may exceed the limit for new
- * writes.
+ * The estimated in-memory overhead per record. A restored state may exceed the write limit by the
+ * factor `restoreTolerance`.
  */
 const recordOverheadBytes = 150;
 const restoreTolerance = 1.1;

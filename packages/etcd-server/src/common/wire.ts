@@ -1,21 +1,21 @@
-/** Converts between the wire (snake_case, decimal strings, Buffers) and the core. */
+/** Converts between gRPC messages (snake_case, decimal strings, Buffers) and etcd-core's types. */
 import type * as core from "@leaderlab/etcd-core";
 import type * as etcd from "@leaderlab/proto/etcd";
 import { SelfWritingMessage, type WireWriter } from "@leaderlab/proto/wire";
 
-/** Converts bytes for the core: one character per byte. */
+/** Converts bytes to a latin1 string, which is how etcd-core represents them. */
 export function fromBytes(bytes: Buffer): core.ByteString {
   return bytes.toString("latin1");
 }
 
-/** Converts a byte string of the core to bytes. */
+/** Converts a latin1 string from etcd-core to bytes. */
 export function toBytes(text: core.ByteString): Buffer {
   return Buffer.from(text, "latin1");
 }
 
 /**
  * Converts an int64 string to a number. Precision is lost above 2^53, so use it only for revisions,
- * versions and limits, where any such value is out of reach anyway.
+ * versions and limits, which never get that large in practice.
  */
 export function toNumber(digits: string): number {
   return Number(digits);

@@ -20,11 +20,11 @@ async function setUp(options?: EtcdOptions) {
     (...args) =>
       cluster.run(replica.call(...args));
   const isolate = async (replica: Replica) => {
-    for (const link of cluster.linksOf(replica)) link.cut();
+    for (const link of cluster.peerLinks(replica)) link.cut();
     await cluster.clock.advance(3000);
   };
   const heal = async (replica: Replica) => {
-    for (const link of cluster.linksOf(replica)) link.heal();
+    for (const link of cluster.peerLinks(replica)) link.heal();
     await cluster.clock.advance(3000);
   };
   const enableAuth = async () => {

@@ -20,13 +20,13 @@ import { createStore, type Store } from "../storage/store.ts";
 import { createTicker, type Ticker } from "../storage/ticker.ts";
 import type { EtcdOptions } from "./etcd-options.ts";
 
-/** What differs between a standalone server and a cluster member. */
+/** The dependencies that differ between a standalone server and a cluster member. */
 export interface BackendDeps {
   readonly clock: Clock;
   readonly random: Random;
   readonly identity: MemberIdentity;
   readonly self: Member;
-  /** The other founding members. Undefined for a standalone server. */
+  /** The cluster's other initial members. Undefined for a standalone server. */
   readonly peers?: readonly Member[];
   /** Creates the `Consensus` through which requests reach the new core. */
   readonly connect: (core: ConnectedCore) => Consensus;
@@ -37,7 +37,7 @@ export interface BackendDeps {
 /** A new core, before any request has reached it. */
 export interface ConnectedCore {
   readonly core: MemberStore;
-  /** The core as wrapped by `EtcdOptions.wrapCore`. Requests run on this one. */
+  /** The core as wrapped by `EtcdOptions.wrapCore`. Requests must use this instead of `core`. */
   readonly observed: Etcd;
   readonly ticker: Ticker;
 }
@@ -46,7 +46,7 @@ export interface ConnectedCore {
 export interface Backend {
   readonly store: Store;
   readonly services: readonly Implementation[];
-  /** Run before each call's handler. */
+  /** Checks that run before each call's handler. */
   readonly guards: readonly Guard[];
   readonly ticker: Ticker;
 }
@@ -60,7 +60,7 @@ export function createBackend(
   const { maxRequestBytes = defaultMaxRequestBytes, mapClientUrls, electionTimeoutMs } = options;
   const { clock, identity } = deps;
   const core = createCore(options, deps, {
-    onLoginsEnd: (userName) => tokens.endLogins(userName),
+    onLoginsEnd: (userName) => tokens.invalidateTokens(userName),
     onLogin(userName, secret) {
       const { appliedIndex: raftIndex } = consensus.position;
       void tokens.assign({ userName, authRevision: core.auth.revision, raftIndex, secret });
@@ -77,13 +77,13 @@ export function createBackend(
   );
   // A member that is behind would reject a token that another member has just issued.
   const catchUpWithToken: Guard = (call) =>
-    callers.isAheadOf(call, consensus.position.appliedIndex, core.auth.revision)
+    callers.hasTokenAheadOf(call, consensus.position.appliedIndex, core.auth.revision)
       ? consensus.confirmRead()
       : undefined;
   return {
     store,
     services: withLeaderRules(services, consensus, clock, electionTimeoutMs),
-    guards: consensus.isAlone ? guards : [...guards, catchUpWithToken],
+    guards: consensus.isStandalone ? guards : [...guards, catchUpWithToken],
     ticker,
   };
 }

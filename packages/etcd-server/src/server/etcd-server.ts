@@ -5,7 +5,7 @@ import type { RequestHistory } from "@leaderlab/rpc";
 import { silentLog } from "../common/log.ts";
 import { memberIdentity } from "../common/member-identity.ts";
 import { adaptState } from "../storage/backend/adapt-state.ts";
-import type { DurableState, StateOwner } from "../storage/durable-state.ts";
+import type { DurableState, StateHolder } from "../storage/durable-state.ts";
 import { serverTime } from "../storage/server-time.ts";
 import { snapshotPosition } from "../storage/snapshot-position.ts";
 import { standaloneConsensus } from "../storage/standalone-consensus.ts";
@@ -30,7 +30,7 @@ export interface EtcdServer extends Inspection, Control, AsyncDisposable {
   readonly endpoints: readonly string[];
   /** The recorded requests and responses. Using it throws if `history` was false. */
   readonly history: RequestHistory;
-  /** The underlying store, for reading only. Its clock is as of the last request. */
+  /** The underlying store, for reading only. Its time reflects the last request. */
   readonly core: Etcd;
   /**
    * Closes the ports and all connections, and saves the state if `stateFile` is set. Rejects with
@@ -71,22 +71,22 @@ async function startStandalone(options: EtcdOptions): Promise<EtcdServer> {
   const identity = memberIdentity(peerUrls, options.clusterToken ?? "etcd-cluster");
   const self = { id: identity.memberId, name, peerUrls, clientUrls: [], isLearner: false };
   let durable: DurableState | undefined;
-  const served = await startServer(options, {
+  const server = await startServer(options, {
     clock,
     random,
     identity,
     self,
     connect: ({ observed }) => standaloneConsensus(observed, self.id),
     load: async (store) => {
-      durable = await openState(options, toStateOwner(store, options));
+      durable = await openState(options, toStateHolder(store, options));
       return durable;
     },
   });
-  const { store, endpoints, history, faults } = served;
+  const { store, endpoints, history, faults } = server;
   const { core } = store;
   core.members.publish(name, options.advertiseClientUrls ?? endpoints);
-  const stop = async (how?: StopOptions) => {
-    await served.stop(how);
+  const stop = async (stopOptions?: StopOptions) => {
+    await server.stop(stopOptions);
     await durable?.save();
   };
   return mergeObjects(
@@ -96,7 +96,7 @@ async function startStandalone(options: EtcdOptions): Promise<EtcdServer> {
   );
 }
 
-function toStateOwner(store: Store, { electionTimeoutMs }: EtcdOptions): StateOwner {
+function toStateHolder(store: Store, { electionTimeoutMs }: EtcdOptions): StateHolder {
   return {
     restore(restored) {
       const state = adaptState(restored, { memberId: store.memberId, electionTimeoutMs });

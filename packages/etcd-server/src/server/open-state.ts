@@ -1,7 +1,7 @@
 import { createRealClock } from "@leaderlab/clock/real";
 import { type ListenersOptions, requireFreePorts } from "../api/listeners/listeners.ts";
 import { silentLog } from "../common/log.ts";
-import { type DurableState, openDurableState, type StateOwner } from "../storage/durable-state.ts";
+import { type DurableState, openDurableState, type StateHolder } from "../storage/durable-state.ts";
 import type { EtcdOptions } from "./etcd-options.ts";
 
 /**
@@ -10,7 +10,7 @@ import type { EtcdOptions } from "./etcd-options.ts";
  */
 export function openState(
   options: EtcdOptions,
-  owner: StateOwner,
+  owner: StateHolder,
   listeners: ListenersOptions = options,
 ): Promise<DurableState> {
   const { stateFile: path, dataDir, startSignal: signal, log = silentLog } = options;

@@ -16,16 +16,16 @@ import type { EtcdOptions, StopOptions } from "./etcd-options.ts";
 const secrets: ReadonlySet<string> = new Set(["password", "hashedPassword", "token"]);
 
 export interface ServerDeps extends BackendDeps {
-  /** Fills the store before the ports open. Its result is released if the start fails. */
+  /** Loads the store's data before the ports open. `release` is called if startup fails. */
   readonly load: (store: Store) => Promise<{ release(): void }>;
-  /** Stalls clients while the process is frozen. Omit it if the process never is. */
+  /** Stalls clients while the process is frozen. Omit it for a process that cannot be frozen. */
   readonly freezer?: Freezer;
   /** Connections are accepted but not served until this resolves. */
   readonly untilReady?: Promise<void>;
 }
 
 /** A store whose client ports are open. */
-export interface ServedStore {
+export interface RunningServer {
   readonly store: Store;
   readonly endpoints: readonly string[];
   readonly history: RequestHistory;
@@ -35,7 +35,7 @@ export interface ServedStore {
 }
 
 /** Creates a store and serves all of etcd's gRPC services and HTTP endpoints on it. */
-export async function startServer(options: EtcdOptions, deps: ServerDeps): Promise<ServedStore> {
+export async function startServer(options: EtcdOptions, deps: ServerDeps): Promise<RunningServer> {
   const { log = silentLog } = options;
   const { clock, random, untilReady, freezer } = deps;
   const metrics = createMetrics({ isExtensive: options.hasExtensiveMetrics ?? false });
@@ -44,7 +44,7 @@ export async function startServer(options: EtcdOptions, deps: ServerDeps): Promi
   const { store, services, guards, ticker } = createBackend(options, { ...deps, meter }, auth);
   const loaded = await deps.load(store);
   const endpoints: string[] = [];
-  const implementations = metrics.grpc.counted(services);
+  const implementations = metrics.grpc.withByteCounters(services);
   const methods = implementations.flatMap(({ endpoints }) => endpoints.map(({ method }) => method));
   const faults = createFaults({ clock, random: createSeededRandom(random.nextUint32()), methods });
   const history = createRequestHistory({ clock, limits: options.history, secrets });
@@ -65,9 +65,9 @@ export async function startServer(options: EtcdOptions, deps: ServerDeps): Promi
     commandLine: options.commandLine ?? ["etcd"],
     metrics,
   });
-  const namesUsers = () => options.clientCertAuth === true && store.core.auth.isEnabled;
-  const served = { router, handlers, endpoints, namesUsers, untilReady, freezer };
-  const listeners = await startListeners(served, options).catch((error) => {
+  const usesCommonNameAuth = () => options.clientCertAuth === true && store.core.auth.isEnabled;
+  const listenerDeps = { router, handlers, endpoints, usesCommonNameAuth, untilReady, freezer };
+  const listeners = await startListeners(listenerDeps, options).catch((error) => {
     ticker.stop();
     loaded.release();
     throw error;

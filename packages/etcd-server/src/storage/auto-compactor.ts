@@ -26,7 +26,7 @@ const revisionIntervalMs = 300_000;
 const samplesPerPeriod = 10;
 
 /**
- * Starts compacting on etcd's schedule. In a cluster only the leader does. Mirrors: etcd
+ * Starts compacting on etcd's schedule. In a cluster, only the leader compacts. Mirrors: etcd
  * server/etcdserver/api/v3compactor.
  */
 export function startAutoCompactor(policy: AutoCompaction, deps: AutoCompactorDeps): AutoCompactor {
@@ -36,11 +36,12 @@ export function startAutoCompactor(policy: AutoCompaction, deps: AutoCompactorDe
 }
 
 /**
- * Records the revision ten times per period (at most an hour), and after a full period compacts what is older than the
- * period; from then on once an hour, or once per period if that is shorter.
+ * Discards history that is older than `periodMs`. The first compaction runs after one full period.
+ * Later compactions run every hour, or every period if that is shorter. The revision is sampled ten
+ * times between two compactions.
  *
- * With a period of 5 hours it checks every 6 minutes, keeps the last 51 revisions it saw, and compacts for the first
- * time after 5 hours at the revision of its start, then each hour at that of 5 hours ago.
+ * For example, with a period of 5 hours, the revision is sampled every 6 minutes and the last 51
+ * samples are kept. Each compaction uses the oldest sample.
  */
 function startPeriodic(periodMs: number, { store, clock, log }: AutoCompactorDeps): AutoCompactor {
   const intervalMs = Math.min(periodMs, hourMs);
@@ -66,7 +67,7 @@ function startPeriodic(periodMs: number, { store, clock, log }: AutoCompactorDep
   });
 }
 
-/** Compacts all but the last revisions every five minutes. */
+/** Every five minutes, compacts all history except the last `revisions` revisions. */
 function startRevision(revisions: number, { store, clock, log }: AutoCompactorDeps): AutoCompactor {
   let last = 0;
   return repeat(clock, revisionIntervalMs, async () => {

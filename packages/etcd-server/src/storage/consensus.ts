@@ -7,7 +7,7 @@ export interface LogPosition {
   readonly term: number;
   readonly commitIndex: number;
   readonly appliedIndex: number;
-  /** 0n while the member knows no leader. */
+  /** The leader's id, or 0n if this member has no leader. */
   readonly leaderId: bigint;
   readonly isLearner: boolean;
   /** The number of leader changes that the member has seen. */
@@ -20,7 +20,7 @@ export interface LogPosition {
  */
 export interface Consensus {
   /** Whether the server is standalone. If so, every method returns synchronously. */
-  readonly isAlone: boolean;
+  readonly isStandalone: boolean;
   readonly position: LogPosition;
   /** Raft counters for the metrics. Undefined on a standalone server. */
   readonly stats?: MemberStats;
@@ -42,7 +42,9 @@ export interface Consensus {
     withKeys: boolean,
     context: RequestContext,
   ): Awaitable<LeaseTimeToLiveResponse>;
-  /** Generates an id for a lease whose client chose none. 0n leaves the choice to the store. */
+  /**
+   * Generates an id for a lease that was requested without one. Returns 0n to let the store choose.
+   */
   nextLeaseId(): bigint;
   moveLeader(target: bigint, signal: AbortSignal): Awaitable<void>;
   addMember(member: Member, context: RequestContext): Awaitable<void>;

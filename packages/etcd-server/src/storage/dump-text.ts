@@ -11,9 +11,9 @@ const lists = ["records", "leases"] as const;
 const byteFields: ReadonlySet<string> = new Set(["key", "value", "rangeEnd"]);
 
 /**
- * Serialises a state as deterministic JSON lines: a header with the scalar values, one line for each revision of a key
- * and for each lease, and a trailer that counts them. Bytes that are valid UTF-8 are written as text, others as
- * `{"base64":…}`; a 64-bit integer is `{"int64":"…"}`.
+ * Serializes a state as deterministic JSON lines: a header, one line per key revision, one line per
+ * lease, and a trailer with the counts. Valid UTF-8 is written as text, other bytes as
+ * `{"base64":…}`, and 64-bit integers as `{"int64":"…"}`.
  *
  *     {"format":"leaderlab etcd dump","version":1,"revision":2,"compactRevision":-1,…}
  *     {"record":{"key":"a","value":"1","createRevision":2,"modRevision":2,"version":1,"lease":{"int64":"0"}},…}

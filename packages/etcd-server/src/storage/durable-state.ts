@@ -22,7 +22,7 @@ export interface StateSnapshot {
 }
 
 /** The server or cluster whose state is persisted. */
-export interface StateOwner {
+export interface StateHolder {
   /** Adopts a state from a file, and returns its number of keys. Throws if it is inconsistent. */
   restore(restored: RestoredState): number;
   snapshot(): StateSnapshot;
@@ -33,10 +33,10 @@ export interface DurableStateOptions extends StateFileLockOptions {
   readonly path: string | undefined;
   /** A real etcd's data directory, which is loaded if `path` does not exist yet. */
   readonly dataDir: string | undefined;
-  readonly owner: StateOwner;
+  readonly owner: StateHolder;
 }
 
-/** A locked state file, which is written when its owner stops. */
+/** A locked state file, which is written when the server or cluster stops. */
 export interface DurableState {
   /** Saves the state and releases the lock. Later calls have no effect. Rejects with StateFileError. */
   save(): Promise<void>;
@@ -45,8 +45,9 @@ export interface DurableState {
 }
 
 /**
- * Locks the state file and loads it, or else a real etcd's data directory. Rejects with
- * StateFileError if the state is corrupt, the directory is not writable, or the lock times out.
+ * Locks and loads the state file. If it does not exist, loads a real etcd's data directory instead.
+ * Rejects with StateFileError if the state is corrupt, the directory is not writable, or the lock
+ * times out.
  */
 export async function openDurableState(options: DurableStateOptions): Promise<DurableState> {
   if (options.path === undefined) {
@@ -103,8 +104,8 @@ async function loadDataDir(
   return true;
 }
 
-/** Hands the state to its owner, and returns the fields to log. */
-function restore(restored: RestoredState, path: string, owner: StateOwner) {
+/** Restores the state into `owner`, and returns the fields to log. */
+function restore(restored: RestoredState, path: string, owner: StateHolder) {
   try {
     return { revision: restored.state.revision, keys: owner.restore(restored) };
   } catch (error) {
@@ -114,12 +115,15 @@ function restore(restored: RestoredState, path: string, owner: StateOwner) {
   }
 }
 
-/** Resolves symlinks and checks that the directory is writable, so that startup fails rather than shutdown. */
+/**
+ * Resolves symlinks and checks that the directory is writable, so that a problem is reported at
+ * startup instead of at shutdown.
+ */
 async function resolveStateFile(path: string): Promise<string> {
   try {
-    const found = realPathForWriting(path);
-    await access(dirname(found), constants.W_OK | constants.X_OK);
-    return found;
+    const realPath = realPathForWriting(path);
+    await access(dirname(realPath), constants.W_OK | constants.X_OK);
+    return realPath;
   } catch (error) {
     const reason = errorMessage(error);
     throw new StateFileError(`no snapshot can be written into ${dirname(path)}: ${reason}`);

@@ -10,7 +10,7 @@ export function raftConsensus(
 ): Consensus {
   const { changes, leases, leadership } = member;
   return {
-    isAlone: false,
+    isStandalone: false,
     position: {
       get term() {
         return member.term;

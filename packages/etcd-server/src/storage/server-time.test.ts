@@ -1,7 +1,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { createVirtualClock, settle } from "@leaderlab/clock";
-import { serverTime, whileTimePasses } from "./server-time.ts";
+import { advanceUntilSettled, serverTime } from "./server-time.ts";
 import { createTicker } from "./ticker.ts";
 
 test("time has a mode for each speed, and only stopped time can be advanced", async () => {
@@ -13,14 +13,14 @@ test("time has a mode for each speed, and only stopped time can be advanced", as
   assert.deepEqual(modes, ["scaled", "real", "paused"]);
   assert.equal(serverTime(time.clock).mode, "paused");
   const before = time.clock.now();
-  await whileTimePasses(time, time.clock.sleep(10));
+  await advanceUntilSettled(time, time.clock.sleep(10));
   assert.equal(Math.round(time.clock.now() - before), 50);
   const { now, unixNow, setTimer, sleep } = createVirtualClock();
   const foreign = serverTime({ now, unixNow, setTimer, sleep });
   await assert.rejects(foreign.advance(1), /advance: the clock that was given cannot do that/);
   assert.throws(() => foreign.setSpeed(0), /setSpeed: the clock/);
   assert.equal(
-    await whileTimePasses(
+    await advanceUntilSettled(
       foreign,
       settle().then(() => "done"),
     ),

@@ -32,19 +32,19 @@ export interface ServerTime {
  * Creates a server's time from the `clock` option. A clock that is passed in is used as is, and can
  * be advanced only if it is virtual or scaled.
  */
-export function serverTime(given: Clock | "real" | "virtual" = "real"): ServerTime {
-  if (given === "virtual") return virtualTime(createVirtualClock());
-  if (given === "real") return scaledTime(createScaledClock(createRealClock()));
-  if (isVirtual(given)) return virtualTime(given);
-  if (isScaled(given)) return scaledTime(given);
-  return externalTime(given);
+export function serverTime(option: Clock | "real" | "virtual" = "real"): ServerTime {
+  if (option === "virtual") return virtualTime(createVirtualClock());
+  if (option === "real") return scaledTime(createScaledClock(createRealClock()));
+  if (isVirtual(option)) return virtualTime(option);
+  if (isScaled(option)) return scaledTime(option);
+  return externalTime(option);
 }
 
-/** The step by which `whileTimePasses` advances a stopped clock. */
+/** The step by which `advanceUntilSettled` advances a stopped clock. */
 const stepMs = 50;
 
 /** Awaits `work`. If the clock is stopped, it is advanced until the work settles. */
-export async function whileTimePasses<T>(
+export async function advanceUntilSettled<T>(
   time: Pick<ServerTime, "mode" | "advance">,
   work: Promise<T>,
 ): Promise<T> {

@@ -15,7 +15,7 @@ export const raftTerm = 2;
  */
 export function standaloneConsensus(core: Etcd, memberId: bigint): Consensus {
   return {
-    isAlone: true,
+    isStandalone: true,
     position: {
       term: raftTerm,
       get commitIndex() {
@@ -36,7 +36,7 @@ export function standaloneConsensus(core: Etcd, memberId: bigint): Consensus {
     renewLease: (lease) => core.leaseKeepAlive(lease),
     leaseTimeToLive: (lease, withKeys) => core.leaseTimeToLive(lease, withKeys),
     nextLeaseId: () => 0n,
-    /** The only possible leader already leads. */
+    /** A transfer to this member is a no-op, and there is no other valid target. */
     moveLeader(target) {
       if (target !== memberId) throw new EtcdError("badLeaderTransferee");
     },

@@ -27,7 +27,7 @@ export interface Store {
    * that no read sees an expired lease, and reschedules the ticker afterwards.
    */
   apply<T>(call: Call, work: (core: Etcd) => T): T;
-  /** Runs a permission check against the local auth state before a cluster member involves the others. */
+  /** Checks permissions against the local auth state before a request is sent to other members. */
   authorize(call: Call, check: (access: Etcd["access"]) => void): void;
   /** Like `apply`, but without permission checks. Never use it for a client's request. */
   applyAsServer<T>(work: (core: Etcd) => T): T;
@@ -80,22 +80,23 @@ export function createStore(deps: StoreDeps): Store {
     core,
     consensus,
     write(call, work, bytes = 0) {
-      if (consensus.isAlone) return apply(call, work);
+      if (consensus.isStandalone) return apply(call, work);
       const caller = identify(call);
       if (caller === "invalidToken" && core.auth.isEnabled) throw new EtcdError("invalidAuthToken");
-      // The entry names its caller even while auth is off here, since an earlier entry may enable it.
+      // Record the caller even if auth is disabled now, since a pending entry may enable it first.
       return consensus.write(asCaller(caller, work), bytes, call);
     },
     read: (call, work) =>
-      consensus.isAlone
+      consensus.isStandalone
         ? apply(call, work)
         : after(consensus.confirmRead(), () => apply(call, work)),
     apply,
     authorize(call, check) {
-      if (!consensus.isAlone && core.auth.isEnabled) apply(call, () => check(core.access));
+      if (!consensus.isStandalone && core.auth.isEnabled) apply(call, () => check(core.access));
     },
     applyAsServer,
-    writeAsServer: (work) => (consensus.isAlone ? applyAsServer(work) : consensus.write(work, 0)),
+    writeAsServer: (work) =>
+      consensus.isStandalone ? applyAsServer(work) : consensus.write(work, 0),
     get isLeader() {
       return position.leaderId === identity.memberId;
     },

@@ -27,7 +27,7 @@ export async function eventually(condition: () => boolean): Promise<void> {
 }
 
 /** Resolves with `OK`, or with the status code and message of a failed call. */
-export function outcomeOf(call: Promise<unknown>): Promise<string> {
+export function callOutcome(call: Promise<unknown>): Promise<string> {
   return call.then(
     () => "OK",
     (error: RpcError) => `${error.code} ${error.message}`,

@@ -8,7 +8,7 @@ export interface HttpReply {
 }
 
 /** Sends a request such as `GET /health` with its target unchanged. After an upgrade the connection is closed. */
-export function askHttp(
+export function sendHttpRequest(
   endpoint: string,
   line: string,
   { body = "", ...options }: RequestOptions & { readonly body?: string } = {},

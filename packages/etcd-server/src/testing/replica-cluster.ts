@@ -48,7 +48,7 @@ export class ReplicaCluster {
   readonly clock: VirtualClock = createVirtualClock(undefined, { settle: "microtasks" });
   readonly network = new PeerNetwork(this.clock);
   readonly options: EtcdOptions;
-  readonly founders: readonly MemberInfo[];
+  readonly initialMembers: readonly MemberInfo[];
   readonly replicas: Replica[];
   /** Unexpected errors of handlers, and panics of members. */
   readonly crashes: unknown[] = [];
@@ -57,13 +57,15 @@ export class ReplicaCluster {
 
   constructor(options: EtcdOptions = {}) {
     this.options = { seed: 1, members: 3, ...options };
-    this.founders = Array.from({ length: this.options.members ?? 3 }, (_, index) => {
+    this.initialMembers = Array.from({ length: this.options.members ?? 3 }, (_, index) => {
       const name = `etcd-${index + 1}`;
       const peerUrls = [`http://${name}:2380`];
       return { id: BigInt(index + 1), name, peerUrls, clientUrls: [], isLearner: false };
     });
-    const voters = this.founders.map(({ id }) => id);
-    this.replicas = this.founders.map((info) => new Replica(this, info, foundingDisk(voters)));
+    const voters = this.initialMembers.map(({ id }) => id);
+    this.replicas = this.initialMembers.map(
+      (info) => new Replica(this, info, foundingDisk(voters)),
+    );
     for (const replica of this.replicas) replica.start();
   }
 
@@ -98,7 +100,7 @@ export class ReplicaCluster {
   }
 
   /** Returns the links between a replica and all the others. */
-  linksOf(replica: Replica) {
+  peerLinks(replica: Replica) {
     const others = this.replicas.filter((other) => other !== replica);
     return others.map(({ info }) => this.network.link(replica.info.id, info.id));
   }
@@ -110,7 +112,7 @@ export class Replica {
   readonly disk: MemberDisk;
   readonly lifecycle: MemberLifecycle;
   isPublished = false;
-  /** These belong to the current or most recent process. */
+  /** The clock and store of the current or most recent process. */
   clock!: HostClock;
   core!: Etcd;
   #router!: Router;
@@ -141,12 +143,21 @@ export class Replica {
   }
 
   start(): void {
-    const { options, founders, crashes } = this.#cluster;
-    const { lifecycle, disk, info: facts } = this;
+    const { options, initialMembers, crashes } = this.#cluster;
+    const { lifecycle, disk, info } = this;
     const clock = createHostClock(this.#cluster.clock);
     const random = this.#random;
     const auth = createServerAuth(options, { clock, random, log: silentLog });
-    const run = { lifecycle, facts, founders, clusterId: 1n, disk, clock, random, onLeader() {} };
+    const run = {
+      lifecycle,
+      info,
+      initialMembers,
+      clusterId: 1n,
+      disk,
+      clock,
+      random,
+      onLeader() {},
+    };
     const { store, services, guards } = createBackend(options, toBackendDeps(run), {
       ...auth,
       passwords: plainPasswords,

@@ -23,12 +23,12 @@ export async function startRunningEtcd(
 ): Promise<RunningEtcd> {
   let err = "";
   let signal = (_: "SIGTERM") => {};
-  let serving = () => {};
-  const serves = new Promise<void>((resolve) => {
-    serving = resolve;
+  let markServing = () => {};
+  const whenServing = new Promise<void>((resolve) => {
+    markServing = resolve;
   });
   const urls = [`--listen-client-urls=${listen}`, "--advertise-client-urls=http://127.0.0.1:1"];
-  const ended = runEtcd([...urls, ...args], {
+  const exited = runEtcd([...urls, ...args], {
     variables: {},
     clock: createRealClock(),
     random: createSystemRandom(),
@@ -36,18 +36,18 @@ export async function startRunningEtcd(
     err: (text) => {
       err += text;
       // The remaining startup lines are logged in the same event loop turn.
-      if (text.includes('"serving client traffic')) setImmediate(serving);
+      if (text.includes('"serving client traffic')) setImmediate(markServing);
     },
     untilSignal: () =>
       new Promise((resolve) => {
         signal = resolve;
       }),
   });
-  const early = ended.then(() => {
+  const exitedEarly = exited.then(() => {
     throw new Error(`etcd ended before it served: ${err}`);
   });
-  await Promise.race([serves, early]);
-  early.catch(() => {});
+  await Promise.race([whenServing, exitedEarly]);
+  exitedEarly.catch(() => {});
   const lines = () =>
     err
       .split("\n")
@@ -55,7 +55,7 @@ export async function startRunningEtcd(
       .map((line) => JSON.parse(line));
   const stop = () => {
     signal("SIGTERM");
-    return ended;
+    return exited;
   };
   const addresses = lines()
     .filter(({ msg }) => msg.startsWith("serving client traffic"))

@@ -2,14 +2,17 @@ import * as etcd from "@leaderlab/proto/etcd";
 import { createRpcClient } from "@leaderlab/rpc/client";
 import type { ClusterMember } from "../server/members/cluster-member.ts";
 import type { EtcdCluster } from "../server/members/etcd-cluster.ts";
-import { whileTimePasses as advanceUntil } from "../storage/server-time.ts";
+import { advanceUntilSettled as advanceUntil } from "../storage/server-time.ts";
 
 /** The size of a step of virtual time, and the step limit. It is high because sockets take real time. */
 const stepMs = 50;
 const maxSteps = 100_000;
 
-/** Advances a cluster's virtual time until the work settles. Throws when that takes hours of it. */
-export function whileTimePasses<T>(cluster: EtcdCluster, work: Promise<T>): Promise<T> {
+/**
+ * Advances a cluster's virtual clock until `work` settles. Throws if that takes more than
+ * `maxSteps` steps.
+ */
+export function advanceUntilSettled<T>(cluster: EtcdCluster, work: Promise<T>): Promise<T> {
   let steps = 0;
   const advance = (duration: number | string) => {
     if (++steps > maxSteps) throw new Error("nothing has happened for hours of virtual time");
@@ -23,7 +26,7 @@ export function untilTrue(cluster: EtcdCluster, condition: () => boolean): Promi
   const poll = async (): Promise<void> => {
     while (!condition()) await cluster.advance(stepMs);
   };
-  return whileTimePasses(cluster, poll());
+  return advanceUntilSettled(cluster, poll());
 }
 
 /** Runs `work` with a client of one member, and closes the client afterwards. */

@@ -4,17 +4,18 @@ export type MemberId = bigint;
 /** A configuration change. Only one may be in progress at a time. */
 export interface MembershipChange {
   /**
-   * `addVoter` promotes a learner. `update` changes nothing for raft: etcd sends a member's new addresses with it.
+   * The type of change. `addVoter` also promotes a learner. `update` does not affect raft; etcd
+   * uses it to replicate a member's new addresses.
    */
   readonly kind: "addVoter" | "addLearner" | "remove" | "update";
   readonly memberId: MemberId;
-  /** For the application: raft does not look at it. */
+  /** Opaque data for the application. */
   readonly context?: unknown;
 }
 
 /**
- * One entry of the log. It is never changed, so that members share it. With neither data nor a change, it is a new
- * leader's first one.
+ * One log entry. Entries are immutable, so members can share them. An entry with neither `data` nor
+ * `change` is the empty entry that starts a leader's term.
  */
 export interface RaftEntry<Data> {
   readonly term: number;

@@ -9,7 +9,7 @@ interface MessageHeader {
    * to a leader, which belong to no term.
    */
   readonly term: number;
-  /** The size of the entries or the snapshot; the few dozen bytes of everything else are not counted. */
+  /** The size of the entries or the snapshot in bytes, excluding the message header. */
   readonly bytes: number;
 }
 
@@ -46,7 +46,7 @@ export interface VoteMessage extends MessageHeader {
   readonly kind: "vote" | "preVote";
   readonly index: number;
   readonly logTerm: number;
-  /** Set for a leadership transfer, in which members vote even though they know a leader. */
+  /** Set for a leadership transfer, in which members vote even if they have a current leader. */
   readonly isTransfer: boolean;
 }
 

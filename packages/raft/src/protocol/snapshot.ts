@@ -6,12 +6,15 @@ export interface RaftMembership {
   readonly learners: readonly MemberId[];
 }
 
-/** The application's state after an entry. It replaces the log up to there. */
+/**
+ * The application's state after applying the entry at `index`. It replaces the log up to that
+ * entry.
+ */
 export interface Snapshot<State> extends RaftMembership {
   /** The last entry that it contains. */
   readonly index: number;
   readonly term: number;
-  /** Undefined in the snapshot that a cluster begins with: nothing was applied yet. */
+  /** The application's state. Undefined in a new cluster's initial snapshot. */
   readonly state: State | undefined;
   readonly bytes: number;
 }

@@ -2,7 +2,7 @@ import { RaftError } from "../protocol/errors.ts";
 import type { RaftMessage } from "../protocol/message.ts";
 import type { Node } from "../state/node.ts";
 import { countVote } from "./elections.ts";
-import { followLeader } from "./follower.ts";
+import { handleLeaderMessage } from "./follower.ts";
 
 /**
  * Handles a message as a candidate or pre-candidate. The two differ only in which votes they count.
@@ -18,7 +18,7 @@ export function stepCandidate<Data, State>(
     case "heartbeat":
     case "snapshot":
       node.becomeFollower(message.term, message.from);
-      followLeader(node, message);
+      handleLeaderMessage(node, message);
       break;
     case "voteResponse":
       if (node.role === "candidate") countVote(node, message);

@@ -27,7 +27,10 @@ function requestVotes<Data, State>(node: Node<Data, State>, election: ElectionKi
 }
 
 /** Grants a vote if the candidate's log is up to date, and at most one per term. */
-export function answerVote<Data, State>(node: Node<Data, State>, message: VoteMessage): void {
+export function handleVoteRequest<Data, State>(
+  node: Node<Data, State>,
+  message: VoteMessage,
+): void {
   const { from: to, term, index, logTerm } = message;
   const canVote =
     node.vote === to ||

@@ -20,7 +20,7 @@ export function stepFollower<Data, State>(
     case "snapshot":
       node.electionElapsed = 0;
       node.leader = message.from;
-      followLeader(node, message);
+      handleLeaderMessage(node, message);
       break;
     case "propose":
       if (node.leader === undefined) throw new RaftError("proposalDropped");
@@ -34,7 +34,7 @@ export function stepFollower<Data, State>(
       node.send({ kind: message.kind, to: node.leader, target: message.target });
       break;
     case "readIndexResponse":
-      node.answeredReads.push({ index: message.index, context: message.context });
+      node.readyReads.push({ index: message.index, context: message.context });
       break;
     case "timeoutNow":
       // Skip the pre-vote, because the leader itself has chosen this member.
@@ -43,7 +43,7 @@ export function stepFollower<Data, State>(
 }
 
 /** Handles an append, heartbeat or snapshot from the current leader. */
-export function followLeader<Data, State>(
+export function handleLeaderMessage<Data, State>(
   node: Node<Data, State>,
   message: AppendMessage<Data> | Heartbeat | SnapshotMessage<State>,
 ): void {

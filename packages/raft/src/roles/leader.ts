@@ -3,7 +3,7 @@ import { RaftError } from "../protocol/errors.ts";
 import type { AppendResponse, HeartbeatResponse, RaftMessage } from "../protocol/message.ts";
 import type { Node } from "../state/node.ts";
 import type { ReplicationProgress } from "../state/progress.ts";
-import { answerRead, releaseEarlyReads, requestRead } from "./reads.ts";
+import { releasePostponedReads, requestRead, respondToRead } from "./reads.ts";
 import {
   advanceCommit,
   broadcastAppend,
@@ -35,8 +35,8 @@ export function stepLeader<Data, State>(
       if (member === undefined) return;
       member.recentlyActive = true;
       if (message.kind === "heartbeatResponse") handleHeartbeatResponse(node, member, message);
-      else if (message.reject) appendRejected(node, member, message);
-      else appendAccepted(node, member, message.index);
+      else if (message.reject) handleAppendRejected(node, member, message);
+      else handleAppendAccepted(node, member, message.index);
     }
   }
 }
@@ -73,7 +73,7 @@ function proposeToLeader<Data, State>(node: Node<Data, State>, proposal: Proposa
   }
   // While another configuration change is in progress, this one is silently replaced by an empty
   // entry.
-  node.appendOwn(isBlocked ? { bytes: 0 } : proposal);
+  node.appendAsLeader(isBlocked ? { bytes: 0 } : proposal);
   if (node.options.batchAppends) node.hasUnsentProposals = true;
   else replicateProposals(node);
 }
@@ -95,7 +95,7 @@ function transferLeadership<Data, State>(node: Node<Data, State>, target: Member
   else sendAppend(node, member, { evenIfEmpty: true });
 }
 
-function appendRejected<Data, State>(
+function handleAppendRejected<Data, State>(
   node: Node<Data, State>,
   member: ReplicationProgress,
   { index, hint, logTerm }: AppendResponse,
@@ -106,25 +106,25 @@ function appendRejected<Data, State>(
   sendAppend(node, member, { evenIfEmpty: true });
 }
 
-function appendAccepted<Data, State>(
+function handleAppendAccepted<Data, State>(
   node: Node<Data, State>,
   member: ReplicationProgress,
   index: number,
 ): void {
-  const isProbed = member.state === "probe" && member.match === index;
-  if (!member.matched(index) && !isProbed) return;
+  const confirmsProbe = member.state === "probe" && member.match === index;
+  if (!member.matched(index) && !confirmsProbe) return;
   if (member.state === "replicate") member.freeInflight(index);
   // A member whose log reaches the leader's first entry needs no snapshot any more.
   else if (member.state === "probe" || member.match + 1 >= node.log.firstIndex) member.replicate();
 
-  const isOther = member.id !== node.id;
+  const isFollower = member.id !== node.id;
   if (advanceCommit(node)) {
-    releaseEarlyReads(node);
+    releasePostponedReads(node);
     broadcastAppend(node);
-  } else if (isOther && member.lacksCommit(node.log.commit)) {
+  } else if (isFollower && member.lacksCommit(node.log.commit)) {
     sendAppend(node, member, { evenIfEmpty: true });
   }
-  if (!isOther) return;
+  if (!isFollower) return;
   while (sendAppend(node, member, { evenIfEmpty: false }));
   if (member.id === node.transferee && member.match === node.log.lastIndex) {
     sendTimeoutNow(node, member.id);
@@ -143,5 +143,6 @@ function handleHeartbeatResponse<Data, State>(
   if (context === undefined) return;
   const confirmedBy = node.reads.confirm(context, member.id);
   if (confirmedBy === undefined || !node.members.includesQuorum(confirmedBy)) return;
-  for (const { request, index } of node.reads.takeUpTo(context)) answerRead(node, request, index);
+  for (const { request, index } of node.reads.takeUpTo(context))
+    respondToRead(node, request, index);
 }

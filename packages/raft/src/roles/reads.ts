@@ -4,26 +4,26 @@ import { broadcastHeartbeat } from "./replication.ts";
 
 /** Handles a ReadIndex request, which is answered once a quorum has confirmed the leadership. */
 export function requestRead<Data, State>(node: Node<Data, State>, request: ReadIndexMessage): void {
-  if (node.members.voters.length === 1) answerRead(node, request, node.log.commit);
+  if (node.members.voters.length === 1) respondToRead(node, request, node.log.commit);
   else if (hasCommittedInTerm(node)) confirmRead(node, request);
-  else node.earlyReads.push(request);
+  else node.postponedReads.push(request);
 }
 
 /** Processes the postponed reads once the leader has committed an entry of its own term. */
-export function releaseEarlyReads<Data, State>(node: Node<Data, State>): void {
-  if (node.earlyReads.length === 0 || !hasCommittedInTerm(node)) return;
-  const requests = node.earlyReads;
-  node.earlyReads = [];
+export function releasePostponedReads<Data, State>(node: Node<Data, State>): void {
+  if (node.postponedReads.length === 0 || !hasCommittedInTerm(node)) return;
+  const requests = node.postponedReads;
+  node.postponedReads = [];
   for (const request of requests) confirmRead(node, request);
 }
 
 /** Delivers a read index, locally or to the member that forwarded the read. */
-export function answerRead<Data, State>(
+export function respondToRead<Data, State>(
   node: Node<Data, State>,
   { from, context }: ReadIndexMessage,
   index: number,
 ): void {
-  if (from === node.id) node.answeredReads.push({ index, context });
+  if (from === node.id) node.readyReads.push({ index, context });
   else node.send({ kind: "readIndexResponse", to: from, index, context });
 }
 

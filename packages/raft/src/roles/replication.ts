@@ -17,10 +17,10 @@ export function sendAppend<Data, State>(
   const logTerm = log.term(index);
   if (logTerm === undefined) return sendSnapshot(node, member);
   // With the in-flight window full, an empty append still detects whether messages were lost.
-  const isHeld = member.state === "replicate" && member.isFull;
+  const isWindowFull = member.state === "replicate" && member.isFull;
   const { entries, bytes } = log.slice(
     member.next,
-    isHeld ? index : log.lastIndex,
+    isWindowFull ? index : log.lastIndex,
     node.options.maxMessageBytes,
   );
   if (entries.length === 0 && !evenIfEmpty) return false;
@@ -47,7 +47,7 @@ export function broadcastAppend<Data, State>(node: Node<Data, State>): void {
 /** Starts to replicate the proposals that this leader has appended. */
 export function replicateProposals<Data, State>(node: Node<Data, State>): void {
   node.hasUnsentProposals = false;
-  node.acknowledgeOwn();
+  node.acknowledgeOwnLog();
   for (const member of otherMembers(node)) {
     sendAppend(node, member, { evenIfEmpty: true });
     // A batch may not fit into one message.

@@ -1,7 +1,7 @@
 import type { RaftMessage } from "../protocol/message.ts";
 import type { Node } from "../state/node.ts";
 import { stepCandidate } from "./candidate.ts";
-import { answerVote, campaign } from "./elections.ts";
+import { campaign, handleVoteRequest } from "./elections.ts";
 import { stepFollower } from "./follower.ts";
 import { stepLeader, tickLeader } from "./leader.ts";
 
@@ -22,12 +22,12 @@ export function step<Data, State>(
   node: Node<Data, State>,
   message: RaftMessage<Data, State>,
 ): void {
-  if (message.term > node.term && !isAcceptedFromLaterTerm(node, message)) return;
+  if (message.term > node.term && !handleHigherTerm(node, message)) return;
   if (message.term !== 0 && message.term < node.term) {
-    answerEarlierTerm(node, message);
+    handleLowerTerm(node, message);
     return;
   }
-  if (message.kind === "vote" || message.kind === "preVote") answerVote(node, message);
+  if (message.kind === "vote" || message.kind === "preVote") handleVoteRequest(node, message);
   else if (node.role === "leader") stepLeader(node, message);
   else if (node.role === "follower") stepFollower(node, message);
   else stepCandidate(node, message);
@@ -37,7 +37,7 @@ export function step<Data, State>(
  * Handles a message from a later term, and returns false if it is ignored. The member becomes a
  * follower, except for a pre-vote, whose term has not begun.
  */
-function isAcceptedFromLaterTerm<Data, State>(
+function handleHigherTerm<Data, State>(
   node: Node<Data, State>,
   message: RaftMessage<Data, State>,
 ): boolean {
@@ -62,7 +62,7 @@ function isAcceptedFromLaterTerm<Data, State>(
 }
 
 /** Tells a stale leader or pre-candidate about the current term, so that it stops retrying. */
-function answerEarlierTerm<Data, State>(
+function handleLowerTerm<Data, State>(
   node: Node<Data, State>,
   { kind, from: to }: RaftMessage<Data, State>,
 ): void {

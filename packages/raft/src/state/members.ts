@@ -45,15 +45,15 @@ export class Members implements Iterable<ReplicationProgress> {
   }
 
   apply({ kind, memberId }: MembershipChange, lastIndex: number): void {
-    const known = this.#byId.get(memberId);
-    const isLastVoter = this.#voters.length === 1 && known?.isLearner === false;
+    const existing = this.#byId.get(memberId);
+    const isLastVoter = this.#voters.length === 1 && existing?.isLearner === false;
     if (isLastVoter && (kind === "remove" || kind === "addLearner")) {
       throw new RaftError("removedAllVoters");
     }
     if (kind === "update") return;
     if (kind === "remove") this.#byId.delete(memberId);
-    else if (known === undefined) this.#add(memberId, kind === "addLearner", lastIndex);
-    else known.isLearner = kind === "addLearner";
+    else if (existing === undefined) this.#add(memberId, kind === "addLearner", lastIndex);
+    else existing.isLearner = kind === "addLearner";
     this.#sort();
   }
 
@@ -64,7 +64,7 @@ export class Members implements Iterable<ReplicationProgress> {
   }
 
   get hasActiveQuorum(): boolean {
-    return this.#isQuorum(this.#voters.filter((each) => each.recentlyActive).length);
+    return this.#isQuorum(this.#voters.filter((voter) => voter.recentlyActive).length);
   }
 
   /** Whether a quorum is among these members. */

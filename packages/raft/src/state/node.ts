@@ -59,7 +59,7 @@ export class Node<Data, State> {
   uncommittedBytes = 0;
   reads = new ReadQueue();
   /** Reads that arrived before this leader's first entry was committed. */
-  earlyReads: ReadIndexMessage[] = [];
+  postponedReads: ReadIndexMessage[] = [];
 
   /** Messages for the next batch. */
   outbox: RaftMessage<Data, State>[] = [];
@@ -68,7 +68,7 @@ export class Node<Data, State> {
    * member itself.
    */
   messagesAfterSave: RaftMessage<Data, State>[] = [];
-  answeredReads: Read[] = [];
+  readyReads: Read[] = [];
 
   constructor(options: NodeOptions<Data, State>) {
     const { id, log, applied, maxInflight } = options;
@@ -142,12 +142,12 @@ export class Node<Data, State> {
     // The unapplied entries may include a configuration change. Waiting for all of them avoids a
     // scan.
     this.pendingChangeIndex = this.log.lastIndex;
-    this.appendOwn({ bytes: 0 });
-    this.acknowledgeOwn();
+    this.appendAsLeader({ bytes: 0 });
+    this.acknowledgeOwnLog();
   }
 
   /** Appends an entry to this leader's log. */
-  appendOwn({ bytes, data, change }: Proposal<Data>): void {
+  appendAsLeader({ bytes, data, change }: Proposal<Data>): void {
     const { term } = this;
     const index = this.log.lastIndex + 1;
     // Entries are built without a spread, which is slow in V8, and without undefined fields.
@@ -157,7 +157,7 @@ export class Node<Data, State> {
   }
 
   /** Makes this leader count its own copy of the log towards the quorum, once that is saved. */
-  acknowledgeOwn(): void {
+  acknowledgeOwnLog(): void {
     const index = this.log.lastIndex;
     this.send({ kind: "appendResponse", to: this.id, index, reject: false, hint: 0, logTerm: 0 });
   }

@@ -95,7 +95,7 @@ export class ReplicationProgress {
     this.#sentCommit = commit;
   }
 
-  /** Whether the member could commit more if it knew this commit. */
+  /** Returns true if sending this commit index would let the member commit more entries. */
   lacksCommit(commit: number): boolean {
     return commit > this.#sentCommit && this.#sentCommit < this.next - 1;
   }

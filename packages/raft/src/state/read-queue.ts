@@ -9,7 +9,7 @@ export interface WaitingRead {
   readonly confirmedBy: Set<MemberId>;
 }
 
-/** A leader's reads, in order. Each one is known by its context. */
+/** A leader's pending reads, in arrival order, keyed by their context. */
 export class ReadQueue {
   readonly #waiting = new Map<unknown, WaitingRead>();
   #newest: unknown;
@@ -33,10 +33,10 @@ export class ReadQueue {
   /** Removes a read and all earlier ones, since its confirmation covers them too. */
   takeUpTo(context: unknown): readonly WaitingRead[] {
     const done: WaitingRead[] = [];
-    for (const [each, read] of this.#waiting) {
-      this.#waiting.delete(each);
+    for (const [key, read] of this.#waiting) {
+      this.#waiting.delete(key);
       done.push(read);
-      if (each === context) break;
+      if (key === context) break;
     }
     return done;
   }

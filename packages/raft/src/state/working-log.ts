@@ -2,7 +2,10 @@ import { limitSize, type RaftEntry } from "../protocol/entry.ts";
 import type { Snapshot } from "../protocol/snapshot.ts";
 import type { RaftLog } from "./raft-log.ts";
 
-/** The last entry of a log: it decides which of two logs is newer. */
+/**
+ * The index and term of a log's last entry, which determine whether one log is more up to date than
+ * another.
+ */
 export interface LastEntry {
   readonly index: number;
   readonly term: number;
@@ -14,10 +17,13 @@ export interface LastEntry {
  */
 export class WorkingLog<Data, State> {
   readonly #saved: RaftLog<Data, State>;
-  /** The entries from `#firstUnsaved` on. They hide what is saved at the same index or after it. */
+  /**
+   * The unsaved entries, starting at `#firstUnsaved`. They supersede saved entries from that index
+   * on.
+   */
   #unsaved: RaftEntry<Data>[] = [];
   #firstUnsaved: number;
-  /** A leader's snapshot that is not saved yet. It hides everything that is saved. */
+  /** An unsaved snapshot from the leader. It supersedes the whole saved log. */
   #pendingSnapshot: Snapshot<State> | undefined;
   commit: number;
   /** The last entry handed to the application. */
@@ -89,7 +95,7 @@ export class WorkingLog<Data, State> {
     return false;
   }
 
-  /** Adds entries at the end, or from an earlier index on, whose entries they replace. */
+  /** Appends entries, first truncating the log if they start at an existing index. */
   append(entries: readonly RaftEntry<Data>[]): void {
     const first = entries[0];
     if (first === undefined) return;
@@ -108,8 +114,9 @@ export class WorkingLog<Data, State> {
    */
   merge(previous: LastEntry, entries: readonly RaftEntry<Data>[]): number | undefined {
     if (this.term(previous.index) !== previous.term) return undefined;
-    const known = entries.findIndex(({ index, term }) => this.term(index) !== term);
-    if (known >= 0) this.append(known === 0 ? entries : entries.slice(known));
+    const firstConflict = entries.findIndex(({ index, term }) => this.term(index) !== term);
+    if (firstConflict >= 0)
+      this.append(firstConflict === 0 ? entries : entries.slice(firstConflict));
     return previous.index + entries.length;
   }
 

@@ -13,8 +13,8 @@ type Rules = { readonly [path: string]: Rule | ((request: AnyRequest) => Rule) }
 const { maintenance, cluster } = etcd;
 
 /**
- * The rules for methods that do not involve keys, leases or users, whose permissions the store
- * checks itself. A method that is not listed is open.
+ * Access rules by method. The store itself checks permissions for keys, leases and users, so those
+ * methods are not listed. Unlisted methods have no rule here.
  *
  * Mirrors: authMaintenanceServer in etcd server/etcdserver/api/v3rpc/maintenance.go, and
  * checkMembershipOperationPermission.
@@ -45,7 +45,7 @@ export function withAccessRules(
 ): Implementation[] {
   return implementations.map((implementation) => ({
     ...implementation,
-    endpoints: implementation.endpoints.map((endpoint) => guarded(endpoint, store)),
+    endpoints: implementation.endpoints.map((endpoint) => withAccessRule(endpoint, store)),
   }));
 }
 
@@ -58,7 +58,7 @@ function areValidPeerUrls(urls: readonly string[]): boolean {
   }
 }
 
-function guarded(endpoint: Endpoint, store: Store): Endpoint {
+function withAccessRule(endpoint: Endpoint, store: Store): Endpoint {
   const rule = rules[endpoint.method.path];
   const { handler } = endpoint;
   if (rule === undefined || handler === undefined) return endpoint;

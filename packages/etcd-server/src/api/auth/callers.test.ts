@@ -2,21 +2,21 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import type { Call } from "@leaderlab/rpc";
 import { Callers } from "./callers.ts";
-import type { Bearer, TokenProvider } from "./token-provider.ts";
+import type { CallerResolver, TokenProvider } from "./token-provider.ts";
 
 const alice = { userName: "alice", authRevision: 7 };
 
 /** Tokens, of which `good` belongs to alice. */
-function tokens(readsAtOnce = true): TokenProvider {
+function tokens(verifiesSync = true): TokenProvider {
   const bearer =
-    (token: string): Bearer =>
+    (token: string): CallerResolver =>
     () =>
       token === "good" ? alice : undefined;
   return {
-    readsAtOnce,
+    verifiesSync,
     assign: () => "good",
-    read: (token) => (readsAtOnce ? bearer(token) : Promise.resolve(bearer(token))),
-    endLogins() {},
+    read: (token) => (verifiesSync ? bearer(token) : Promise.resolve(bearer(token))),
+    invalidateTokens() {},
   };
 }
 

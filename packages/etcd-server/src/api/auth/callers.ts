@@ -1,6 +1,6 @@
 import type { Caller } from "@leaderlab/etcd-core";
 import type { Call } from "@leaderlab/rpc";
-import type { Bearer, TokenProvider } from "./token-provider.ts";
+import type { CallerResolver, TokenProvider } from "./token-provider.ts";
 
 export interface CallersOptions {
   readonly tokens: TokenProvider;
@@ -15,8 +15,8 @@ export interface CallersOptions {
  */
 export class Callers {
   readonly #options: CallersOptions;
-  /** The results of `prepare`, for tokens that are verified asynchronously. */
-  readonly #bearers = new WeakMap<Call, Bearer>();
+  /** Caches the results of `prepare`, for tokens that are verified asynchronously. */
+  readonly #resolvers = new WeakMap<Call, CallerResolver>();
 
   constructor(options: CallersOptions) {
     this.#options = options;
@@ -25,15 +25,16 @@ export class Callers {
   /** Verifies a call's token. Await it before `identify` if the provider is asynchronous. */
   async prepare(call: Call): Promise<void> {
     const token = readToken(call);
-    if (token !== undefined) this.#bearers.set(call, await this.#options.tokens.read(token));
+    if (token !== undefined) this.#resolvers.set(call, await this.#options.tokens.read(token));
   }
 
   /** Returns the caller. Call it for each request, because a token can expire during a stream. */
   identify(call: Call, authRevision: number): Caller {
     const token = readToken(call);
     if (token !== undefined) {
-      const bearer = this.#bearers.get(call.origin ?? call) ?? this.#options.tokens.read(token);
-      const caller = typeof bearer === "function" ? bearer(authRevision) : undefined;
+      const resolveCaller =
+        this.#resolvers.get(call.origin ?? call) ?? this.#options.tokens.read(token);
+      const caller = typeof resolveCaller === "function" ? resolveCaller(authRevision) : undefined;
       return caller ?? "invalidToken";
     }
     const userName = this.#options.usesCertificates ? call.commonName : undefined;
@@ -45,10 +46,10 @@ export class Callers {
    * issued it. A simple token ends in the log index of its login, and a JWT carries the auth
    * revision. Mirrors: the wait for the token's index in isValidSimpleToken.
    */
-  isAheadOf(call: Call, appliedIndex: number, authRevision: number): boolean {
+  hasTokenAheadOf(call: Call, appliedIndex: number, authRevision: number): boolean {
     const token = readToken(call);
     if (token === undefined) return false;
-    const verified = this.#bearers.get(call)?.(authRevision);
+    const verified = this.#resolvers.get(call)?.(authRevision);
     if (verified !== undefined) return verified.authRevision > authRevision;
     return Number(/^[^.]*\.(\d+)$/.exec(token)?.[1]) > appliedIndex;
   }

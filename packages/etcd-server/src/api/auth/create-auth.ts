@@ -38,13 +38,15 @@ export function createServerAuth(
   const callers = new Callers({ tokens, usesCertificates: options.clientCertAuth ?? false });
   return {
     tokens,
-    passwords: createBcryptPasswords(usableCost(options.bcryptCost ?? bcryptCosts.default, log)),
+    passwords: createBcryptPasswords(
+      validCostOrDefault(options.bcryptCost ?? bcryptCosts.default, log),
+    ),
     callers,
-    guards: tokens.readsAtOnce ? [] : [(call) => callers.prepare(call)],
+    guards: tokens.verifiesSync ? [] : [(call) => callers.prepare(call)],
   };
 }
 
-function usableCost(cost: number, log: Log): number {
+function validCostOrDefault(cost: number, log: Log): number {
   if (cost >= bcryptCosts.min && cost <= bcryptCosts.max) return cost;
   log("warn", "use default bcrypt cost instead of the invalid given cost", {
     "min-cost": bcryptCosts.min,

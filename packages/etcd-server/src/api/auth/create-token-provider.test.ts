@@ -38,7 +38,7 @@ test("options are name=value, each once, also for simple tokens, which ignore th
     assert.equal(refusal, invalid, text);
     assert.equal(said[0]?.[0], "invalid token option");
   }
-  assert.ok(provided("simple,foo=bar").tokens?.readsAtOnce);
+  assert.ok(provided("simple,foo=bar").tokens?.verifiesSync);
 });
 
 test("mistakes in the options of a JWT are only logged", () => {
@@ -70,7 +70,7 @@ test("an unknown option of a JWT is logged", () => {
     const file = join(folder, "key");
     writeFileSync(file, "secret", { mode: 0o600 });
     const { tokens, said } = provided(`jwt,sign-method=HS256,priv-key=${file},what=ever`);
-    assert.equal(tokens?.readsAtOnce, false);
+    assert.equal(tokens?.verifiesSync, false);
     assert.deepEqual(said, [["unknown JWT options", { keys: ["what"] }]]);
   } finally {
     rmSync(folder, { recursive: true });

@@ -2,7 +2,7 @@ import { createPrivateKey, createPublicKey, type KeyObject, X509Certificate } fr
 import { FlagError } from "../../common/flag-error.ts";
 import { keyTexts } from "./key-texts.ts";
 
-/** The keys of JWT tokens. Without `sign` tokens can only be verified. */
+/** The keys for signing and verifying JWTs. Without `sign`, tokens can only be verified. */
 export interface JwtKeys {
   readonly sign: KeyObject | Uint8Array | undefined;
   readonly verify: KeyObject | Uint8Array;
@@ -39,16 +39,19 @@ export function jwtKeys(
   publicPem: Buffer | undefined,
 ): JwtKeys {
   const family = families[method.slice(0, 2)];
-  const isGiven = (pem: Buffer | undefined) => pem !== undefined && pem.length > 0;
+  const isPresent = (pem: Buffer | undefined) => pem !== undefined && pem.length > 0;
   if (family === undefined) {
-    if (privatePem === undefined || !isGiven(privatePem)) throw keyError(keyTexts.missingKey);
+    if (privatePem === undefined || !isPresent(privatePem)) throw keyError(keyTexts.missingKey);
     return { sign: privatePem, verify: privatePem };
   }
-  const sign = isGiven(privatePem) ? privateKey(family, pemToDer(privatePem)) : undefined;
-  const given = isGiven(publicPem) ? publicKey(family, pemToDer(publicPem)) : undefined;
-  const verify = sign === undefined ? given : createPublicKey(sign);
+  const sign = isPresent(privatePem) ? privateKey(family, pemToDer(privatePem)) : undefined;
+  const suppliedPublicKey = isPresent(publicPem)
+    ? publicKey(family, pemToDer(publicPem))
+    : undefined;
+  const verify = sign === undefined ? suppliedPublicKey : createPublicKey(sign);
   if (verify === undefined) throw keyError(keyTexts.missingKey);
-  if (given !== undefined && !given.equals(verify)) throw keyError(keyTexts.keyMismatch);
+  if (suppliedPublicKey !== undefined && !suppliedPublicKey.equals(verify))
+    throw keyError(keyTexts.keyMismatch);
   const { modulusLength = minRsaBits } = verify.asymmetricKeyDetails ?? {};
   if (modulusLength < minRsaBits) throw keyError(keyTexts.rsaTooShort);
   return { sign, verify };

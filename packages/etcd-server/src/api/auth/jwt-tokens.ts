@@ -3,7 +3,7 @@ import { RpcError } from "@leaderlab/rpc";
 import type { JWTPayload } from "jose";
 import type { JwtKeys } from "./jwt-keys.ts";
 import { keyTexts } from "./key-texts.ts";
-import type { Bearer, Login, TokenProvider } from "./token-provider.ts";
+import type { CallerResolver, Login, TokenProvider } from "./token-provider.ts";
 
 /** Loads jose on first use, because most servers never handle a JWT. */
 const loadJose = () => import("jose");
@@ -24,7 +24,7 @@ export interface JwtTokensOptions {
  * Mirrors: tokenJWT in etcd server/auth/jwt.go.
  */
 export class JwtTokens implements TokenProvider {
-  readonly readsAtOnce = false;
+  readonly verifiesSync = false;
   readonly #options: JwtTokensOptions;
 
   constructor(options: JwtTokensOptions) {
@@ -46,7 +46,7 @@ export class JwtTokens implements TokenProvider {
     }
   }
 
-  async read(token: string): Promise<Bearer> {
+  async read(token: string): Promise<CallerResolver> {
     const { keys, method, unixNow } = this.#options;
     const { jwtVerify } = await loadJose();
     try {
@@ -58,7 +58,7 @@ export class JwtTokens implements TokenProvider {
     }
   }
 
-  endLogins(): void {}
+  invalidateTokens(): void {}
 
   #toCaller({ exp, username, revision }: JWTPayload) {
     const isExpired = exp !== undefined && Math.floor(this.#options.unixNow() / 1000) >= exp;

@@ -35,10 +35,10 @@ export async function login(
       throw new EtcdError("authFailed");
     }
     // The secret goes into the log entry, so that every member derives the same token from it.
-    const secret = consensus.isAlone ? undefined : tokens.drawSecret?.();
+    const secret = consensus.isStandalone ? undefined : tokens.generateSecret?.();
     const work = applyLogin(name, secret, consensus);
     // A login ignores the call's token, which may have expired.
-    const { authRevision, raftIndex } = await (consensus.isAlone
+    const { authRevision, raftIndex } = await (consensus.isStandalone
       ? store.applyAsServer(work)
       : consensus.write(work, name.length, call));
     // Compare the current revision: a password change may have been applied right after the login,

@@ -10,6 +10,6 @@ export const noTokens: TokenProvider = {
     throw new EtcdError("authFailed");
   },
   read: () => () => undefined,
-  readsAtOnce: true,
-  endLogins() {},
+  verifiesSync: true,
+  invalidateTokens() {},
 };

@@ -48,10 +48,10 @@ test("a lifetime of 0 seconds means 300", async () => {
 test("the tokens of one user end together, those of others stay valid", () => {
   const { tokens, login, bearer } = lab();
   const [first, second, other] = [login("alice"), login("alice"), login("bob")];
-  tokens.endLogins("alice");
+  tokens.invalidateTokens("alice");
   assert.deepEqual([bearer(first), bearer(second)], [undefined, undefined]);
   assert.ok(bearer(other));
-  tokens.endLogins(undefined);
+  tokens.invalidateTokens(undefined);
   assert.equal(bearer(other), undefined);
 });
 

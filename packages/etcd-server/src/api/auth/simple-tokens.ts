@@ -1,5 +1,5 @@
 import type { Clock, Random } from "@leaderlab/clock";
-import type { Bearer, Login, TokenProvider } from "./token-provider.ts";
+import type { CallerResolver, Login, TokenProvider } from "./token-provider.ts";
 
 const letters = "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ";
 const letterCount = 16;
@@ -23,15 +23,16 @@ interface SimpleToken {
 }
 
 /**
- * etcd's simple tokens: 16 random letters and a raft index, such as `nhmxiVquuLNoPdWo.8`. They live
- * in memory, so a member that was down at login does not know them. They always carry the current
- * auth revision, so changes to users and roles do not invalidate them.
+ * Issues etcd's simple tokens, which consist of 16 random letters and a raft index, such as
+ * `nhmxiVquuLNoPdWo.8`. Tokens are kept in memory, so a member that was down during a login rejects
+ * that login's token. A token always resolves to the current auth revision, so changes to users and
+ * roles do not invalidate it.
  *
- * Mirrors: tokenSimple in etcd server/auth/simple_token.go. Deviates: a token expires on time
- * rather than up to a second late, and one with a future index is rejected rather than awaited.
+ * Mirrors: tokenSimple in etcd server/auth/simple_token.go. Deviates: tokens expire on time instead
+ * of up to a second late, and a token with a future index is rejected instead of awaited.
  */
 export class SimpleTokens implements TokenProvider {
-  readonly readsAtOnce = true;
+  readonly verifiesSync = true;
   readonly #options: SimpleTokensOptions;
   readonly #ttlMs: number;
   /** Ordered by expiry time. Each use moves a token to the end. */
@@ -42,30 +43,30 @@ export class SimpleTokens implements TokenProvider {
     this.#ttlMs = (options.ttlSeconds || defaultTtlSeconds) * 1000;
   }
 
-  assign({ userName, raftIndex, secret = this.drawSecret() }: Login): string {
+  assign({ userName, raftIndex, secret = this.generateSecret() }: Login): string {
     this.#evictExpired();
     const token = `${secret}.${raftIndex}`;
     this.#tokens.set(token, { userName, expiresAtMs: this.#options.clock.now() + this.#ttlMs });
     return token;
   }
 
-  read(token: string): Bearer {
+  read(token: string): CallerResolver {
     return (authRevision) => {
-      const found = this.#tokens.get(token);
-      if (found === undefined) return undefined;
+      const entry = this.#tokens.get(token);
+      if (entry === undefined) return undefined;
       const nowMs = this.#options.clock.now();
       this.#tokens.delete(token);
-      if (nowMs > found.expiresAtMs) return undefined;
-      found.expiresAtMs = nowMs + this.#ttlMs;
-      this.#tokens.set(token, found);
-      return { userName: found.userName, authRevision };
+      if (nowMs > entry.expiresAtMs) return undefined;
+      entry.expiresAtMs = nowMs + this.#ttlMs;
+      this.#tokens.set(token, entry);
+      return { userName: entry.userName, authRevision };
     };
   }
 
-  endLogins(userName: string | undefined): void {
+  invalidateTokens(userName: string | undefined): void {
     if (userName === undefined) this.#tokens.clear();
-    for (const [token, found] of this.#tokens) {
-      if (found.userName === userName) this.#tokens.delete(token);
+    for (const [token, entry] of this.#tokens) {
+      if (entry.userName === userName) this.#tokens.delete(token);
     }
   }
 
@@ -77,7 +78,7 @@ export class SimpleTokens implements TokenProvider {
     }
   }
 
-  drawSecret(): string {
+  generateSecret(): string {
     let secret = "";
     while (secret.length < letterCount) {
       // Rejection sampling: values from 52 to 63 are discarded, so that all letters are equally

@@ -17,23 +17,23 @@ export interface Login {
  * Returns a token's user, or undefined if the token is invalid or has expired. Call it for each
  * request, with the current auth revision.
  */
-export type Bearer = (authRevision: number) => KnownCaller | undefined;
+export type CallerResolver = (authRevision: number) => KnownCaller | undefined;
 
 /** Creates tokens for logins, and verifies them. */
 export interface TokenProvider {
   /** Generates the random part of a stateful token. Stateless providers such as JWT omit this. */
-  drawSecret?(): string;
+  generateSecret?(): string;
   /**
    * Issues a token, or throws an EtcdError. The same login and secret always produce the same
    * token.
    */
   assign(login: Login): string | Promise<string>;
-  /** Verifies a token. The result is synchronous if `readsAtOnce` is true. */
-  read(token: string): Bearer | Promise<Bearer>;
-  readonly readsAtOnce: boolean;
+  /** Verifies a token. The result is synchronous if `verifiesSync` is true. */
+  read(token: string): CallerResolver | Promise<CallerResolver>;
+  readonly verifiesSync: boolean;
   /**
    * Invalidates a user's tokens, or all tokens if `userName` is undefined. Stateless providers
    * ignore this.
    */
-  endLogins(userName: string | undefined): void;
+  invalidateTokens(userName: string | undefined): void;
 }

@@ -10,9 +10,7 @@ export interface AccessRules {
    * The Host header values accepted on connections without TLS. An empty list or `*` allows all.
    */
   readonly hostWhitelist: readonly string[];
-  /**
-   * Rejects a request with 403 if it returns true. This is an extension that etcd does not have.
-   */
+  /** Returns true to reject a request with 403. This is a leaderlab extension. */
   readonly isRefused?: (headers: IncomingHttpHeaders) => boolean;
 }
 
@@ -75,12 +73,12 @@ const commonNameMessage =
   "CommonName of client sending a request against gateway will be ignored and not used as expected";
 
 /** Sets the CORS headers on a response. */
-export function allowOrigin(
+export function setCorsHeaders(
   request: IncomingMessage,
   response: ServerResponse,
   rules: AccessRules,
 ): void {
-  for (const [name, value] of Object.entries(originHeaders(request.headers, rules))) {
+  for (const [name, value] of Object.entries(corsHeaders(request.headers, rules))) {
     response.setHeader(name, value);
   }
 }
@@ -88,7 +86,7 @@ export function allowOrigin(
 /**
  * Returns the CORS headers in the order that Go sends them, or none if the origin is not allowed.
  */
-export function originHeaders(
+export function corsHeaders(
   { origin = "" }: IncomingHttpHeaders,
   { cors }: AccessRules,
 ): Readonly<Record<string, string>> {

@@ -1,13 +1,13 @@
 import { fileDescriptorLimit } from "../../common/process-stats.ts";
 import type { Store } from "../../storage/store.ts";
-import { type HttpHandler, onGet, send } from "./exchange.ts";
+import { getOnly, type HttpHandler, send } from "./exchange.ts";
 
 /**
  * Serves /debug/vars, with only those memory statistics that have a Node equivalent. Mirrors: etcd
  * server/etcdserver/api/etcdhttp/debug.go.
  */
 export function debugVarsEndpoint(store: Store, commandLine: readonly string[]): HttpHandler {
-  return onGet((exchange) => {
+  return getOnly((exchange) => {
     const variables = {
       cmdline: commandLine,
       file_descriptor_limit: fileDescriptorLimit(),

@@ -29,7 +29,7 @@ export function createEndpointHandlers(
     {
       alarms: () => store.core.alarms.map(alarmName),
       read,
-      confirmedRead: () => after(consensus.confirmRead(), read),
+      linearizableRead: () => after(consensus.confirmRead(), read),
       get hasLeader() {
         return consensus.position.leaderId !== 0n;
       },

@@ -45,7 +45,7 @@ export function sendNotFound(exchange: Exchange): void {
 }
 
 /** Restricts a handler to GET. As in etcd, even HEAD gets 405. */
-export function onGet(handler: HttpHandler): HttpHandler {
+export function getOnly(handler: HttpHandler): HttpHandler {
   return (exchange) => {
     if (exchange.request.method === "GET") handler(exchange);
     else sendError(exchange, 405, "Method Not Allowed", { Allow: "GET" });

@@ -9,7 +9,7 @@ import { createHttpEndpoints } from "./http-endpoints.ts";
 
 const healthy: HealthSource = {
   alarms: () => [],
-  confirmedRead: () => {},
+  linearizableRead: () => {},
   hasLeader: true,
   isLearner: false,
   read: () => {},
@@ -78,7 +78,7 @@ test("an unreadable store is neither healthy nor live nor ready, and says why", 
   const read = () => {
     throw new Error("etcdserver: request timed out");
   };
-  const source = { read, confirmedRead: read };
+  const source = { read, linearizableRead: read };
   assert.equal(
     (await ask(source, "/health")).body,
     '{"health":"false","reason":"RANGE ERROR:etcdserver: request timed out"}\n',

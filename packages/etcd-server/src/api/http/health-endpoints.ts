@@ -2,8 +2,8 @@ import type { Awaitable } from "@leaderlab/rpc";
 import { errorMessage } from "../../common/log.ts";
 import {
   type Exchange,
+  getOnly,
   type HttpHandler,
-  onGet,
   plainText,
   plainTextNoSniff,
   send,
@@ -17,7 +17,7 @@ export interface HealthSource {
   /** Performs a serializable read, and throws if it fails. */
   read(): void;
   /** Performs a linearizable read, and throws or rejects if it fails. */
-  confirmedRead(): Awaitable<void>;
+  linearizableRead(): Awaitable<void>;
   readonly hasLeader: boolean;
   readonly isLearner: boolean;
 }
@@ -35,8 +35,8 @@ export type CheckType = "livez" | "readyz";
 type Check = () => Awaitable<string | undefined>;
 
 /**
- * Returns the handlers for /health, /livez and /readyz, and for each individual check below the
- * latter two.
+ * Returns the handlers for /health, /livez and /readyz, and for individual checks such as
+ * /readyz/linearizable_read.
  *
  * Mirrors: etcd server/etcdserver/api/etcdhttp/health.go.
  */
@@ -45,22 +45,22 @@ export function healthEndpoints(
   observer: HealthObserver,
 ): ReadonlyMap<string, HttpHandler> {
   const read: Check = () => runCheck(source.read);
-  const confirmedRead: Check = () => runCheck(source.confirmedRead);
-  const isCorrupt: Check = () =>
+  const linearizableRead: Check = () => runCheck(source.linearizableRead);
+  const checkCorruption: Check = () =>
     source.alarms().includes("CORRUPT") ? "alarm activated: CORRUPT" : undefined;
   const checks: Readonly<Record<CheckType, Readonly<Record<string, Check>>>> = {
     livez: { serializable_read: read },
     readyz: {
-      data_corruption: isCorrupt,
+      data_corruption: checkCorruption,
       serializable_read: read,
-      linearizable_read: confirmedRead,
+      linearizable_read: linearizableRead,
       non_learner: () => (source.isLearner ? "not supported for learner" : undefined),
     },
   };
   const handlers = new Map<string, HttpHandler>();
   handlers.set(
     "/health",
-    onGet((exchange) => void serveHealth(exchange, source, observer)),
+    getOnly((exchange) => void serveHealth(exchange, source, observer)),
   );
   for (const type of ["livez", "readyz"] as const) {
     const run = async (exchange: Exchange, names: readonly string[]) => {
@@ -75,7 +75,7 @@ export function healthEndpoints(
     const names = Object.keys(checks[type]);
     handlers.set(
       `/${type}`,
-      onGet((exchange) => {
+      getOnly((exchange) => {
         const excluded = exchange.query.getAll("exclude");
         void run(
           exchange,
@@ -86,7 +86,7 @@ export function healthEndpoints(
     for (const name of names) {
       handlers.set(
         `/${type}/${name}`,
-        onGet((exchange) => void run(exchange, [name])),
+        getOnly((exchange) => void run(exchange, [name])),
       );
     }
   }
@@ -117,7 +117,7 @@ async function healthProblem(
   const alarm = source.alarms().find((name) => !excluded.includes(name));
   if (alarm !== undefined) return `ALARM ${alarm}`;
   if (!isSerializable && !source.hasLeader) return "RAFT NO LEADER";
-  const problem = await runCheck(isSerializable ? source.read : source.confirmedRead);
+  const problem = await runCheck(isSerializable ? source.read : source.linearizableRead);
   return problem && `RANGE ERROR:${problem}`;
 }
 

@@ -7,8 +7,8 @@ import { test } from "node:test";
 import { gunzipSync } from "node:zlib";
 import * as etcd from "@leaderlab/proto/etcd";
 import { startEtcd } from "../../server/etcd-server.ts";
-import { embeddedEtcd, outcomeOf } from "../../testing/embedded-etcd.ts";
-import { askHttp } from "../../testing/http-reply.ts";
+import { callOutcome, embeddedEtcd } from "../../testing/embedded-etcd.ts";
+import { sendHttpRequest } from "../../testing/http-reply.ts";
 import { untilTrue } from "../../testing/virtual-cluster.ts";
 import { defaultAccessRules } from "./access-control.ts";
 import { createHttpEndpoints } from "./http-endpoints.ts";
@@ -37,7 +37,7 @@ test("paths are cleaned by redirects, /v3beta is /v3, and endpoints take only GE
     ["POST /version", 405, "Method Not Allowed\n"],
     ["OPTIONS /anything", 200, ""],
   ] as const) {
-    const reply = await askHttp(server.endpoint, line);
+    const reply = await sendHttpRequest(server.endpoint, line);
     assert.deepEqual(
       [reply.status, reply.body, reply.headers.location],
       [status, body, location],
@@ -52,14 +52,14 @@ test("paths are cleaned by redirects, /v3beta is /v3, and endpoints take only GE
 test("without a gateway /v3 is an unknown path", async () => {
   await using server = await startEtcd({ clock, hasGateway: false });
   for (const line of ["GET /v3", "POST /v3/kv/range"]) {
-    assert.equal((await askHttp(server.endpoint, line)).body, "404 page not found\n");
+    assert.equal((await sendHttpRequest(server.endpoint, line)).body, "404 page not found\n");
   }
 });
 
 test("the gateway ignores unknown fields, leaves out defaults, and reads a token from two headers", async () => {
   await using server = await embeddedEtcd({ clock, bcryptCost: 4 });
   const post = async (path: string, body = "", headers = {}) =>
-    (await askHttp(server.etcd.endpoint, `POST /v3/${path}`, { body, headers })).body;
+    (await sendHttpRequest(server.etcd.endpoint, `POST /v3/${path}`, { body, headers })).body;
   assert.match(
     await post("lease/keepalive", '{"ID":1,"more":1}'),
     /^{"result":{"header":{[^}]*},"ID":"1"}}\n$/,
@@ -92,21 +92,23 @@ test("only listed hosts are served, and only listed origins may read the reply",
     [listed, "lab", "http://foreign", 403],
     [open, "other", "http://other", 200, "*"],
   ] as const) {
-    const reply = await askHttp(server.endpoint, "GET /version", { headers: { host, origin } });
+    const reply = await sendHttpRequest(server.endpoint, "GET /version", {
+      headers: { host, origin },
+    });
     assert.deepEqual(
       [reply.status, reply.headers["access-control-allow-origin"]],
       [status, allowed],
       host,
     );
     if (status === 421) assert.match(reply.body, /etcd --host-whitelist "other"\n/);
-    const socket = await askHttp(server.endpoint, "GET /v3/watch", {
+    const socket = await sendHttpRequest(server.endpoint, "GET /v3/watch", {
       headers: { host, origin, ...upgrade },
     });
     assert.equal(socket.status, status === 200 ? 101 : status);
   }
   const headers = { ...upgrade, "sec-websocket-protocol": "Bearer, token" };
-  assert.equal((await askHttp(open.endpoint, "GET /version", { headers })).status, 200);
-  const accepted = await askHttp(open.endpoint, "GET /v3beta/watch", { headers });
+  assert.equal((await sendHttpRequest(open.endpoint, "GET /version", { headers })).status, 200);
+  const accepted = await sendHttpRequest(open.endpoint, "GET /v3beta/watch", { headers });
   assert.equal(accepted.headers["sec-websocket-protocol"], "Bearer");
 });
 
@@ -126,14 +128,14 @@ test("an address for metrics serves only metrics and health, and is not an endpo
     "/version": 404,
   };
   for (const [path, status] of Object.entries(expected)) {
-    const reply = await askHttp("http://localhost", `GET ${path}`, { socketPath });
+    const reply = await sendHttpRequest("http://localhost", `GET ${path}`, { socketPath });
     assert.deepEqual([reply.status, reply.headers.connection], [status, undefined], path);
   }
 });
 
 /** The samples of /metrics by their names with labels. */
 async function samplesOf(endpoint: string): Promise<Readonly<Record<string, number>>> {
-  const { body } = await askHttp(endpoint, "GET /metrics");
+  const { body } = await sendHttpRequest(endpoint, "GET /metrics");
   return Object.fromEntries(
     [...body.matchAll(/^(\w.*) (\S+)$/gm)].map(([, name, value]) => [name, Number(value)]),
   );
@@ -188,9 +190,9 @@ test("calls are counted by method and status, with their messages and bytes", as
   } = server;
   const { Put } = etcd.kv.methods;
   const done = await client.unary(Put, { key }, { metadata: { "client-api-version": "3.6" } });
-  await askHttp(endpoint, "POST /v3/kv/put", { body: '{"key":"aw=="}' });
-  await outcomeOf(client.unary(Put, {}));
-  await outcomeOf(client.unary(etcd.election.methods.Leader, {}));
+  await sendHttpRequest(endpoint, "POST /v3/kv/put", { body: '{"key":"aw=="}' });
+  await callOutcome(client.unary(Put, {}));
+  await callOutcome(client.unary(etcd.election.methods.Leader, {}));
   const [put, leader] = [
     labelsOf("etcdserverpb.KV", "Put"),
     labelsOf("v3electionpb.Election", "Leader"),
@@ -220,7 +222,7 @@ test("calls are counted by method and status, with their messages and bytes", as
     "0.005,0.01,0.025,0.05,0.1,0.25,0.5,1,2.5,5,10,+Inf",
   );
 
-  await askHttp(endpoint, "POST /v3/lease/keepalive", { body: "{}" });
+  await sendHttpRequest(endpoint, "POST /v3/lease/keepalive", { body: "{}" });
   const renewal = labelsOf("etcdserverpb.Lease", "LeaseKeepAlive", "bidi_stream");
   assertSamples(await samplesOf(endpoint), {
     // The end of a stream of requests counts as a message.
@@ -234,9 +236,9 @@ test("operations are counted by their outcome, and compacting twice is not a fai
   await using server = await embeddedEtcd({ clock });
   const { client } = server;
   const { Put, Range, Compact } = etcd.kv.methods;
-  for (const lease of [0, 5, 0]) await outcomeOf(client.unary(Put, { key, lease }));
-  await outcomeOf(client.unary(Range, { key, revision: 99 }));
-  for (const revision of [2, 2]) await outcomeOf(client.unary(Compact, { revision }));
+  for (const lease of [0, 5, 0]) await callOutcome(client.unary(Put, { key, lease }));
+  await callOutcome(client.unary(Range, { key, revision: 99 }));
+  for (const revision of [2, 2]) await callOutcome(client.unary(Compact, { revision }));
   await client.unary(etcd.lease.methods.LeaseGrant, { TTL: 60 });
   await client.unary(etcd.maintenance.methods.HashKV, {});
   await client.unary(etcd.maintenance.methods.Defragment, {});
@@ -264,7 +266,7 @@ test("health checks and scrapes are counted, and the page is compressed on reque
   const { endpoint } = server.etcd;
   const check = async () => {
     for (const path of ["/health", "/readyz/data_corruption"])
-      await askHttp(endpoint, `GET ${path}`);
+      await sendHttpRequest(endpoint, `GET ${path}`);
     return samplesOf(endpoint);
   };
   const last = 'etcd_server_healthcheck{name="data_corruption",type="readyz"}';
@@ -288,7 +290,7 @@ test("health checks and scrapes are counted, and the page is compressed on reque
     [scrapes(503)]: 0,
     promhttp_metric_handler_requests_in_flight: 1,
   });
-  const zipped = await askHttp(endpoint, "GET /metrics", {
+  const zipped = await sendHttpRequest(endpoint, "GET /metrics", {
     headers: { "accept-encoding": "br, gzip" },
   });
   assert.deepEqual([zipped.status, zipped.headers["content-encoding"]], [200, "gzip"]);
@@ -305,7 +307,7 @@ test("metrics, health and /debug/vars show who leads, and when no member does", 
   assert.ok(leader && follower);
   const roleOf = async ({ endpoint }: typeof leader) => {
     const samples = await samplesOf(endpoint);
-    const { status, body } = await askHttp(endpoint, "GET /debug/vars");
+    const { status, body } = await sendHttpRequest(endpoint, "GET /debug/vars");
     const { raftState, progress, commit } = JSON.parse(body)["raft.status"];
     const ahead = Object.values<{ next: number }>(progress).map(({ next }) => next - commit);
     const gauges = ["has_leader", "is_leader", "is_learner"].map(
@@ -318,7 +320,7 @@ test("metrics, health and /debug/vars show who leads, and when no member does", 
   await leader.kill();
   await untilTrue(cluster, () => follower.leaderId === undefined);
   assert.deepEqual(await roleOf(follower), [200, "StateFollower", [], [0, 0, 0]]);
-  const bodyOf = async (line: string) => (await askHttp(follower.endpoint, line)).body;
+  const bodyOf = async (line: string) => (await sendHttpRequest(follower.endpoint, line)).body;
   assert.equal(await bodyOf("GET /health"), '{"health":"false","reason":"RAFT NO LEADER"}\n');
   assert.equal(await bodyOf("GET /health?serializable=true"), '{"health":"true","reason":""}');
   assert.deepEqual(JSON.parse(await bodyOf("POST /v3/maintenance/status")).errors, [
@@ -327,7 +329,7 @@ test("metrics, health and /debug/vars show who leads, and when no member does", 
 });
 
 test("where certificates name users, the gateway refuses a client whose certificate has a name", () => {
-  const statusOf = (url: string, CN: string, namesUsers?: () => boolean) => {
+  const statusOf = (url: string, CN: string, usesCommonNameAuth?: () => boolean) => {
     const socket = {
       encrypted: true,
       authorized: true,
@@ -341,7 +343,7 @@ test("where certificates name users, the gateway refuses a client whose certific
       gateway: () => true,
       access: defaultAccessRules,
       handlers: new Map(),
-      ...(namesUsers && { namesUsers }),
+      ...(usesCommonNameAuth && { usesCommonNameAuth }),
     });
     answer(
       { url, socket, headers: {} } as unknown as IncomingMessage,

@@ -1,6 +1,11 @@
 import type { IncomingMessage, ServerResponse } from "node:http";
 import type { JsonGateway } from "@leaderlab/rpc";
-import { type AccessRules, allowOrigin, checkAccess, checkCommonName } from "./access-control.ts";
+import {
+  type AccessRules,
+  checkAccess,
+  checkCommonName,
+  setCorsHeaders,
+} from "./access-control.ts";
 import { type Exchange, type HttpHandler, send, sendError, sendNotFound } from "./exchange.ts";
 import { serveGateway } from "./gateway-endpoint.ts";
 import { cleanPath, redirect, requestPath } from "./request-path.ts";
@@ -10,7 +15,7 @@ export interface HttpEndpointsOptions {
   readonly gateway?: JsonGateway | undefined;
   readonly access: AccessRules;
   /** Returns whether certificate common names currently identify users. Default: false. */
-  readonly namesUsers?: () => boolean;
+  readonly usesCommonNameAuth?: () => boolean;
   /** The other endpoints, by path. */
   readonly handlers: ReadonlyMap<string, HttpHandler>;
 }
@@ -20,7 +25,7 @@ export interface HttpEndpointsOptions {
  * createAccessController, createMux.
  */
 export function createHttpEndpoints(options: HttpEndpointsOptions) {
-  const { gateway, access, handlers, namesUsers = () => false } = options;
+  const { gateway, access, handlers, usesCommonNameAuth = () => false } = options;
   const route = (exchange: Exchange) => {
     const path = exchange.path.replace(/^\/v3beta\//, "/v3/");
     const clean = gateway !== undefined && path === "/v3" ? "/v3/" : cleanPath(path);
@@ -39,12 +44,13 @@ export function createHttpEndpoints(options: HttpEndpointsOptions) {
       return;
     }
     const isForGateway = gateway !== undefined && /^\/v3(beta)?\//.test(exchange.path);
-    const commonNameError = isForGateway && namesUsers() ? checkCommonName(request) : undefined;
+    const commonNameError =
+      isForGateway && usesCommonNameAuth() ? checkCommonName(request) : undefined;
     if (commonNameError !== undefined) {
       sendError(exchange, 400, commonNameError);
       return;
     }
-    allowOrigin(request, response, access);
+    setCorsHeaders(request, response, access);
     if (request.method === "OPTIONS") send(exchange, 200, {}, "");
     else route(exchange);
   };

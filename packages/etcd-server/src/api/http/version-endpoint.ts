@@ -1,10 +1,13 @@
 import { version } from "../../common/version.ts";
 import type { Store } from "../../storage/store.ts";
-import { type HttpHandler, onGet, send } from "./exchange.ts";
+import { getOnly, type HttpHandler, send } from "./exchange.ts";
 
-/** Reports the versions of the server, its cluster and its storage; a downgrade lowers the last two. */
+/**
+ * Serves /version, which reports the server, cluster and storage versions. A downgrade lowers the
+ * cluster and storage versions.
+ */
 export function versionEndpoint(store: Store): HttpHandler {
-  return onGet((exchange) => {
+  return getOnly((exchange) => {
     const cluster = store.applyAsServer((core) => core.clusterVersion.version);
     const versions = { etcdserver: version, etcdcluster: cluster, storage: cluster };
     send(exchange, 200, { "Content-Type": "application/json" }, JSON.stringify(versions));

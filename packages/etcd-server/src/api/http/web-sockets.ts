@@ -6,9 +6,9 @@ import { serveGateway } from "./gateway-endpoint.ts";
 const realClock = createRealClock();
 
 /**
- * Accepts WebSocket upgrades under /v3, so that browsers can watch. Each incoming message is a
+ * Accepts WebSocket upgrades under /v3, so that browsers can watch keys. Each incoming message is a
  * stream request, and each response line is sent as a message. As in etcd, a unary call gets no
- * response, because its request body only ends with the socket.
+ * response, because its request body does not end until the socket closes.
  *
  * Mirrors: grpc-websocket-proxy as etcd embed createMux configures it.
  */

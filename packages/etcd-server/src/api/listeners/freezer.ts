@@ -3,8 +3,8 @@ import type { Socket } from "node:net";
 import type { Accept, CreateInterceptor } from "@leaderlab/rpc";
 
 /**
- * Simulates SIGSTOP for a member's clients. While it is frozen, connections stay open but nothing
- * is read or answered.
+ * Makes a member look to its clients as if it had received SIGSTOP. While it is frozen, connections
+ * stay open, but no requests are read and no responses are sent.
  */
 export class Freezer {
   readonly #sockets = new Set<Socket>();
@@ -24,7 +24,7 @@ export class Freezer {
     for (const socket of this.#sockets) socket.pause();
   }
 
-  thaw(): void {
+  unfreeze(): void {
     const frozen = this.#frozen;
     this.#frozen = undefined;
     if (frozen === undefined) return;
@@ -41,13 +41,13 @@ export class Freezer {
   /**
    * Defers new connections while frozen. gRPC sockets are also paused, so that pings go unanswered.
    */
-  accepting(accept: Accept, protocol: "grpc" | "http"): Accept {
+  wrapAccept(accept: Accept, protocol: "grpc" | "http"): Accept {
     return (socket) => {
-      // It may have closed while it waited here or for the member to become ready. A listener would
-      // never see its `close` event, and its timers would keep the process alive.
+      // The socket may have closed while it was deferred. A handler would never see its `close`
+      // event, so the handler's timers would keep the process alive.
       if (socket.destroyed) return;
       if (this.#frozen !== undefined) {
-        void this.#frozen.until.then(() => this.accepting(accept, protocol)(socket));
+        void this.#frozen.until.then(() => this.wrapAccept(accept, protocol)(socket));
         return;
       }
       if (protocol === "grpc") {
@@ -59,10 +59,10 @@ export class Freezer {
   }
 
   /** Defers HTTP requests on existing connections while frozen. */
-  answering(handler: RequestListener): RequestListener {
+  wrapHandler(handler: RequestListener): RequestListener {
     return (request, response) => {
       if (this.#frozen === undefined) handler(request, response);
-      else void this.#frozen.until.then(() => this.answering(handler)(request, response));
+      else void this.#frozen.until.then(() => this.wrapHandler(handler)(request, response));
     };
   }
 }

@@ -10,7 +10,7 @@ import {
   startPortMux,
 } from "@leaderlab/rpc";
 import { describeError, type Log, silentLog } from "../../common/log.ts";
-import { type AccessRules, defaultAccessRules, originHeaders } from "../http/access-control.ts";
+import { type AccessRules, corsHeaders, defaultAccessRules } from "../http/access-control.ts";
 import type { HttpHandler } from "../http/exchange.ts";
 import { etcdDialect } from "../http/gateway-endpoint.ts";
 import { createHttpEndpoints } from "../http/http-endpoints.ts";
@@ -70,15 +70,15 @@ export const defaultMaxRequestBytes = 1.5 * 1024 * 1024;
  */
 const grpcOverheadBytes = 512 * 1024;
 
-/** The handlers behind every listener, and the gates in front of them. */
+/** The request handlers for all listeners, and the conditions that delay serving. */
 export interface ListenerDeps {
   readonly router: Router;
-  /** HTTP endpoints beside the gateway, by path. */
+  /** The HTTP endpoints other than the gateway, by path. */
   readonly handlers: ReadonlyMap<string, HttpHandler>;
   /** Receives each client endpoint's URL once it is listening. */
   readonly endpoints: string[];
   /** See `HttpEndpointsOptions`. */
-  readonly namesUsers?: () => boolean;
+  readonly usesCommonNameAuth?: () => boolean;
   /**
    * Until this resolves, client connections are accepted but not served. Metrics listeners are
    * exempt.
@@ -93,7 +93,7 @@ export interface ListenerDeps {
  * it closes the others and rejects with Node's error.
  */
 export async function startListeners(
-  { router, handlers, endpoints, namesUsers, ...gate }: ListenerDeps,
+  { router, handlers, endpoints, usesCommonNameAuth, ...gate }: ListenerDeps,
   options: ListenersOptions,
 ): Promise<Listeners> {
   const { log = silentLog, maxRequestBytes = defaultMaxRequestBytes } = options;
@@ -104,21 +104,21 @@ export async function startListeners(
   const handleHttp = createHttpEndpoints({
     gateway,
     access,
-    ...(namesUsers && { namesUsers }),
+    ...(usesCommonNameAuth && { usesCommonNameAuth }),
     handlers,
   });
   const onFault = (error: unknown) =>
     log("error", "an HTTP request failed", { error: describeError(error) });
-  const gatedHttp = gate.freezer?.answering(handleHttp) ?? handleHttp;
+  const gatedHttp = gate.freezer?.wrapHandler(handleHttp) ?? handleHttp;
   const http = createHttpListener(gatedHttp, onFault, gateway && etcdWebSockets(gateway, access));
   const metrics = createHttpListener(createMonitoringEndpoints(handlers), onFault);
   const grpcOptions = toGrpcOptions(options, maxMessageBytes);
   const grpcOnly = createGrpcListener(router, grpcOptions);
   const grpc = createGrpcListener(router, {
     ...grpcOptions,
-    http: { headers: (request) => originHeaders(request, access), serve: http.serve },
+    http: { headers: (request) => corsHeaders(request, access), serve: http.serve },
   });
-  const accepts = {
+  const acceptors = {
     grpc: gated(grpc.accept, "grpc", gate),
     grpcOnly: gated(grpcOnly.accept, "grpc", gate),
     http: gated(http.accept, "http", gate),
@@ -138,7 +138,7 @@ export async function startListeners(
     for (const address of resolveAddresses(options)) {
       const mux = await startPortMux({
         ...address,
-        ...selectHandlers(address, accepts),
+        ...selectHandlers(address, acceptors),
         closesPlain: true,
         onTlsError: (error, peer, socket) => logRejected(log, { error, peer, socket }),
       });
@@ -173,10 +173,10 @@ function gated(
   protocol: "grpc" | "http",
   { untilReady, freezer }: Pick<ListenerDeps, "untilReady" | "freezer">,
 ): Accept {
-  const running = freezer?.accepting(accept, protocol) ?? accept;
+  const whenUnfrozen = freezer?.wrapAccept(accept, protocol) ?? accept;
   return untilReady === undefined
-    ? running
-    : (socket) => void untilReady.then(() => running(socket));
+    ? whenUnfrozen
+    : (socket) => void untilReady.then(() => whenUnfrozen(socket));
 }
 
 /** Probes the configured ports, and rejects with Node's error if one is in use. */
@@ -192,11 +192,11 @@ const resolveAddresses = ({ listen, host = "127.0.0.1", port = 0 }: ListenersOpt
 /** Selects the protocol handlers for an address. */
 function selectHandlers(
   { serves = "grpc+http" }: ListenAddress,
-  accepts: Readonly<Record<"grpc" | "grpcOnly" | "http" | "metrics", Accept>>,
+  acceptors: Readonly<Record<"grpc" | "grpcOnly" | "http" | "metrics", Accept>>,
 ): { readonly grpc?: Accept; readonly http?: Accept } {
-  if (serves === "metrics") return { http: accepts.metrics };
-  if (serves === "grpc") return { grpc: accepts.grpcOnly };
-  return { http: accepts.http, ...(serves !== "http" && { grpc: accepts.grpc }) };
+  if (serves === "metrics") return { http: acceptors.metrics };
+  if (serves === "grpc") return { grpc: acceptors.grpcOnly };
+  return { http: acceptors.http, ...(serves !== "http" && { grpc: acceptors.grpc }) };
 }
 
 function formatEndpoint(address: ListenAddress, mux: PortMux): string {

@@ -82,8 +82,8 @@ export class GrpcMetrics {
     return new CountedCall(call, counts);
   };
 
-  /** Wraps the services to count the bytes of their messages wherever they are encoded and decoded. */
-  counted(implementations: readonly Implementation[]): readonly Implementation[] {
+  /** Wraps the services' codecs to count the bytes sent and received. */
+  withByteCounters(implementations: readonly Implementation[]): readonly Implementation[] {
     return implementations.map(({ service, endpoints }) => ({
       service,
       endpoints: endpoints.map((endpoint) => {
@@ -165,8 +165,8 @@ export class GrpcMetrics {
   }
 
   #getCounts({ path, kind }: Pick<MethodDefinition, "path" | "kind">, isPreregistered = false) {
-    const known = this.#methods.get(path);
-    if (known !== undefined) return known;
+    const existing = this.#methods.get(path);
+    if (existing !== undefined) return existing;
     const [, service = "", name = ""] = path.split("/");
     const labels = { grpc_service: service, grpc_method: name, grpc_type: kindNames[kind] };
     const durations = this.#isExtensive ? new Histogram(durationBounds) : undefined;

@@ -21,8 +21,8 @@ export class LabelledCounter {
 
   #sample(labels: Labels) {
     const key = toKey(labels);
-    const known = this.#samples.get(key);
-    if (known !== undefined || this.#samples.size >= maxLabelSets) return known;
+    const existing = this.#samples.get(key);
+    if (existing !== undefined || this.#samples.size >= maxLabelSets) return existing;
     const sample = { labels, value: 0 };
     this.#samples.set(key, sample);
     return sample;
@@ -64,8 +64,8 @@ export class LabelledHistogram {
   /** Returns the histogram for these labels, or undefined if the cardinality limit is reached. */
   at(labels: Labels): Histogram | undefined {
     const key = toKey(labels);
-    const known = this.#histograms.get(key);
-    if (known !== undefined) return known.histogram;
+    const existing = this.#histograms.get(key);
+    if (existing !== undefined) return existing.histogram;
     if (this.#histograms.size >= maxLabelSets) return undefined;
     const histogram = new Histogram(this.#bounds);
     this.#histograms.set(key, { labels, histogram });

@@ -2,8 +2,8 @@ import type { MetricFamily } from "@leaderlab/golang";
 import type { Store } from "../../storage/store.ts";
 import { GrpcMetrics } from "./grpc-metrics.ts";
 import { HealthMetrics } from "./health-metrics.ts";
-import { idleFamilies } from "./idle-families.ts";
 import { OperationMetrics } from "./operation-metrics.ts";
+import { placeholderFamilies } from "./placeholder-families.ts";
 import { processFamilies } from "./process-metrics.ts";
 import { raftFamilies } from "./raft-families.ts";
 import { storeFamilies } from "./store-families.ts";
@@ -32,7 +32,7 @@ export function createMetrics(options: { readonly isExtensive?: boolean } = {}):
       ...health.families(),
       ...storeFamilies(store),
       ...raftFamilies(store),
-      ...idleFamilies(),
+      ...placeholderFamilies(),
       ...processFamilies(),
     ],
   };

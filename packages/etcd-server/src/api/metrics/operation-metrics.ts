@@ -55,33 +55,33 @@ export class OperationMetrics {
         help: "Latency of range requests.",
         distributions: this.#ranges.distributions,
       },
-      oneHistogram(
+      histogramFamily(
         "etcd_debugging_mvcc_index_compaction_pause_duration_milliseconds",
         "Pause caused by index compaction.",
         this.#indexPauses,
       ),
-      oneHistogram(
+      histogramFamily(
         "etcd_debugging_mvcc_db_compaction_pause_duration_milliseconds",
         "Pause caused by database compaction.",
         this.#pauses,
       ),
-      oneHistogram(
+      histogramFamily(
         "etcd_debugging_mvcc_db_compaction_total_duration_milliseconds",
         "Total duration of compactions.",
         this.#compactions,
       ),
-      oneHistogram(
+      histogramFamily(
         "etcd_debugging_lease_ttl_total",
         "TTLs of granted leases, in seconds.",
         this.#leaseTtls,
       ),
-      oneHistogram("etcd_mvcc_hash_rev_duration_seconds", "Latency of HashKV.", this.#hashes),
-      oneHistogram(
+      histogramFamily("etcd_mvcc_hash_rev_duration_seconds", "Latency of HashKV.", this.#hashes),
+      histogramFamily(
         "etcd_mvcc_hash_duration_seconds",
         "Latency of Hash. Not measured by leaderlab.",
         new Histogram(exponentialBounds(0.01, 2, 15)),
       ),
-      oneHistogram(
+      histogramFamily(
         "etcd_disk_backend_defrag_duration_seconds",
         "Latency of defragmentation.",
         this.#defragmentations,
@@ -96,8 +96,8 @@ export class OperationMetrics {
   }
 
   #observe(operation: EtcdOperation, isSuccess: boolean, seconds: number): void {
-    const known = isSuccess ? this.#successHistograms.get(operation) : undefined;
-    const histogram = known ?? this.#findHistogram(operation, isSuccess);
+    const cached = isSuccess ? this.#successHistograms.get(operation) : undefined;
+    const histogram = cached ?? this.#findHistogram(operation, isSuccess);
     if (isSuccess && histogram !== undefined) this.#successHistograms.set(operation, histogram);
     histogram?.observe(seconds);
   }
@@ -122,6 +122,6 @@ export class OperationMetrics {
   }
 }
 
-function oneHistogram(name: string, help: string, histogram: Histogram): MetricFamily {
+function histogramFamily(name: string, help: string, histogram: Histogram): MetricFamily {
   return { type: "histogram", name, help, distributions: [histogram.distribution()] };
 }

@@ -3,7 +3,7 @@ import { test } from "node:test";
 import { createSeededRandom, createVirtualClock } from "@leaderlab/clock";
 import { EtcdClientError } from "@leaderlab/election";
 import * as etcd from "@leaderlab/proto/etcd";
-import { embeddedEtcd, eventually, outcomeOf } from "../../testing/embedded-etcd.ts";
+import { callOutcome, embeddedEtcd, eventually } from "../../testing/embedded-etcd.ts";
 import { createSizeCheck } from "./request-size.ts";
 import { withUnknownStatus } from "./unknown-status.ts";
 
@@ -35,10 +35,10 @@ test("the request limit applies to every kind of write, and not to reads or inva
   const { client } = server;
   const large = Buffer.alloc(10_000, 1);
   const [put, read] = [{ request_put: { key } }, { request_range: { key: large } }];
-  const txn = (request: etcd.TxnRequestInput) => outcomeOf(client.unary(Txn, request));
+  const txn = (request: etcd.TxnRequestInput) => callOutcome(client.unary(Txn, request));
   const writes = [
-    outcomeOf(client.unary(DeleteRange, { key, range_end: large })),
-    outcomeOf(client.unary(etcd.auth.methods.RoleAdd, { name: "r".repeat(10_000) })),
+    callOutcome(client.unary(DeleteRange, { key, range_end: large })),
+    callOutcome(client.unary(etcd.auth.methods.RoleAdd, { name: "r".repeat(10_000) })),
     txn({ success: [{ request_put: { key, value: large } }] }),
     txn({ failure: [{ request_delete_range: { key: large } }] }),
     txn({ success: [{ request_txn: { failure: [put, read] } }] }),
@@ -198,7 +198,8 @@ test("a lone member leads in term 2, takes learners, and refuses a second voter"
   // An id depends on the URLs and the second.
   await server.etcd.advance("1s");
   await assert.rejects(client.unary(MemberAdd, { peerURLs }), /Peer URLs already exists/);
-  const update = (ID = "") => outcomeOf(client.unary(MemberUpdate, { ID, peerURLs: ["nonsense"] }));
+  const update = (ID = "") =>
+    callOutcome(client.unary(MemberUpdate, { ID, peerURLs: ["nonsense"] }));
   assert.match(await update(member?.ID), /URLs are invalid/);
   assert.match(await update("1"), /member not found/);
   assert.equal(await update(leader), "OK");
@@ -217,9 +218,9 @@ test("a leader proclaims, is observed and resigns, and a lock is held until it i
   const observed = await client.serverStream(Observe, { name })[Symbol.asyncIterator]().next();
   assert.equal(String(observed.value.kv.value), "second");
   await client.unary(Resign, { leader });
-  assert.equal(await outcomeOf(client.unary(Leader, { name })), "UNKNOWN election: no leader");
+  assert.equal(await callOutcome(client.unary(Leader, { name })), "UNKNOWN election: no leader");
   assert.equal(
-    await outcomeOf(client.unary(Resign, {})),
+    await callOutcome(client.unary(Resign, {})),
     'UNKNOWN "leader" field must be provided',
   );
   const held = await client.unary(etcd.lock.methods.Lock, { name, lease });
@@ -230,7 +231,7 @@ test("a leader proclaims, is observed and resigns, and a lock is held until it i
 
 test("errors of the server's own client lose their code, except an exceeded deadline", async () => {
   const passed = (code: EtcdClientError["code"]) =>
-    outcomeOf(withUnknownStatus(() => Promise.reject(new EtcdClientError(code, "text"))));
+    callOutcome(withUnknownStatus(() => Promise.reject(new EtcdClientError(code, "text"))));
   assert.deepEqual(
     [await passed("NOT_FOUND"), await passed("DEADLINE_EXCEEDED")],
     ["UNKNOWN text", "DEADLINE_EXCEEDED text"],
@@ -242,7 +243,7 @@ test("the health service knows only the whole server", async () => {
   const { Check, Watch } = etcd.health.methods;
   assert.equal((await server.client.unary(Check, {})).status, "SERVING");
   assert.equal(
-    await outcomeOf(server.client.unary(Check, { service: "kv" })),
+    await callOutcome(server.client.unary(Check, { service: "kv" })),
     "NOT_FOUND unknown service",
   );
   for (const [service, status] of [
@@ -261,7 +262,7 @@ test("the limits of startEtcd apply, and have etcd's defaults", async () => {
   const grant = { TTL: 1 };
   await using usual = await start();
   const put = (bytes: number) =>
-    outcomeOf(usual.client.unary(Put, { key, value: Buffer.alloc(bytes) }));
+    callOutcome(usual.client.unary(Put, { key, value: Buffer.alloc(bytes) }));
   assert.deepEqual([await put(1.5 * 2 ** 20 - 100), await put(1.5 * 2 ** 20)], ["OK", tooLarge]);
   const leases = [
     await usual.client.unary(etcd.lease.methods.LeaseGrant, grant),

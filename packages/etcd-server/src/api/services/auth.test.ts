@@ -4,7 +4,7 @@ import { createSeededRandom, createVirtualClock } from "@leaderlab/clock";
 import { auth, cluster, kv, lease, maintenance, watch } from "@leaderlab/proto/etcd";
 import { type CallSettings, createRpcClient, type RpcClient } from "@leaderlab/rpc/client";
 import { startEtcd } from "../../server/etcd-server.ts";
-import { embeddedEtcd, outcomeOf } from "../../testing/embedded-etcd.ts";
+import { callOutcome, embeddedEtcd } from "../../testing/embedded-etcd.ts";
 import { recordingLog } from "../../testing/parsed-flags.ts";
 import { createServerAuth } from "../auth/create-auth.ts";
 
@@ -65,7 +65,7 @@ for (const members of [1, 3]) {
         client.unary(Range, { key }, alice),
         client.unary(Put, { key }, alice),
       ];
-      return [...(await Promise.all([outcomeOf(read), outcomeOf(write)])), !created.canceled];
+      return [...(await Promise.all([callOutcome(read), callOutcome(write)])), !created.canceled];
     };
     /** A linearizable read shows that the member has applied the change. */
     const revoke = async (perm: typeof single) => {
@@ -111,9 +111,9 @@ test("status and lists need a login, and maintenance and changes of members need
   ];
   for (const [forAlice, call] of calls) {
     const outcomes = [
-      await outcomeOf(call({})),
-      await outcomeOf(call(alice)),
-      await outcomeOf(call(root)),
+      await callOutcome(call({})),
+      await callOutcome(call(alice)),
+      await callOutcome(call(root)),
     ];
     assert.deepEqual(
       outcomes,
@@ -155,10 +155,10 @@ test("on a member of several, a lease is renewed and shown only to users who may
   const renew = (as: CallSettings, id = ID) => {
     const stream = client.bidi(lease.methods.LeaseKeepAlive, as);
     stream.send({ ID: id });
-    return outcomeOf(stream[Symbol.asyncIterator]().next());
+    return callOutcome(stream[Symbol.asyncIterator]().next());
   };
   const show = (keys: boolean, as: CallSettings) =>
-    outcomeOf(client.unary(lease.methods.LeaseTimeToLive, { ID, keys }, as));
+    callOutcome(client.unary(lease.methods.LeaseTimeToLive, { ID, keys }, as));
   assert.deepEqual([await renew(root), await renew(alice)], ["OK", denied]);
   assert.deepEqual(
     [await show(true, root), await show(true, alice), await show(false, alice)],

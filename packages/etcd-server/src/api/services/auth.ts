@@ -6,7 +6,7 @@ import type { Store } from "../../storage/store.ts";
 import type { Passwords } from "../auth/bcrypt-passwords.ts";
 import { login } from "../auth/login.ts";
 import type { TokenProvider } from "../auth/token-provider.ts";
-import { createSizeCheck, withBoundedRequests } from "./request-size.ts";
+import { createSizeCheck, withSizeLimit } from "./request-size.ts";
 
 export interface AuthServiceDeps {
   readonly store: Store;
@@ -64,10 +64,11 @@ export function createAuthService(deps: AuthServiceDeps): Implementation {
       auth.revokePermission(role, { key: fromBytes(key), rangeEnd: fromBytes(range_end) }),
     ),
   });
-  return withBoundedRequests(service, createSizeCheck(maxRequestBytes, store.memberId));
+  return withSizeLimit(service, createSizeCheck(maxRequestBytes, store.memberId));
 }
 
-// These two build the log entries outside the handlers, so that the log does not retain the calls.
+// These helpers create the raft entries' closures outside the handlers, so that the raft log does
+// not keep the calls alive.
 function onAuthStore<T>(work: (auth: Auth) => T) {
   return (core: Etcd) => work(core.auth);
 }

@@ -6,7 +6,7 @@ import { addedMemberId } from "../../common/member-identity.ts";
 import { parsePeerUrls } from "../../common/peer-urls.ts";
 import type { Store } from "../../storage/store.ts";
 
-/** Returns the client URLs that the client at `peer` (`host:port`) is told for a member. */
+/** Returns the client URLs of `member` to report to the client at `peer` (`host:port`). */
 export type ClientUrlMapper = (
   member: Pick<Member, "name" | "clientUrls">,
   peer: string,

@@ -88,5 +88,5 @@ export function createElectionService(
 
 const missingLeader = '"leader" field must be provided';
 
-/** An observer has no lease. Mirrors: v3election, which uses -1. */
+/** The placeholder lease for calls that only read the election. etcd's v3election also uses -1. */
 const noLease = -1n;

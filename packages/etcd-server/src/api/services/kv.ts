@@ -21,8 +21,8 @@ import {
 import type { Store } from "../../storage/store.ts";
 import { createSizeCheck } from "./request-size.ts";
 
-// These build the log entries. A closure created in a handler would keep the whole call alive for as
-// long as its entry stays in the log.
+// These helpers create the closures for raft entries. A closure created inside a handler would keep
+// the whole call alive for as long as its entry stays in the raft log.
 const applyPut = (request: PutRequest) => (core: Etcd) => core.put(request);
 const applyDelete = (request: DeleteRangeRequest) => (core: Etcd) => core.deleteRange(request);
 const applyTxn = (request: TxnRequest) => (core: Etcd) => core.txn(request);
@@ -44,7 +44,8 @@ export function createKvService(store: Store, maxRequestBytes: number): Implemen
     },
     Put(message, call) {
       const bytes = message.key.length + message.value.length;
-      // etcd reports an invalid request as such, whatever its size.
+      // etcd validates a request before it checks the size, so skip the size check for invalid
+      // requests.
       if (message.key.length > 0 && !message.ignore_value) {
         checkSize(bytes, () => methods.Put.encodeRequest(message).length);
       }

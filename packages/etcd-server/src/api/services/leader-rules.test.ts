@@ -30,7 +30,7 @@ function member() {
   const steps: string[] = [];
   const consensus: Consensus = {
     ...lone,
-    isAlone: false,
+    isStandalone: false,
     position,
     confirmRead: () => void steps.push("confirmed"),
     write<T>(work: (each: Etcd) => T) {

@@ -9,9 +9,9 @@ import { withSignal } from "./with-signal.ts";
 const maxLeaderlessChecks = 3;
 
 /**
- * Rejects the calls that a member cannot serve: nearly all of them on a learner, and those with the
- * `hasleader` metadata while there is no leader. Streams with that metadata end once the member has
- * been without a leader for two to three election timeouts.
+ * Rejects the calls that a member cannot serve. A learner rejects nearly all calls. A member
+ * without a leader rejects calls that have the `hasleader` metadata, and closes such streams after
+ * two to three election timeouts.
  *
  * Mirrors: etcd server/etcdserver/api/v3rpc/interceptor.go.
  */
@@ -21,7 +21,7 @@ export function withLeaderRules(
   clock: Clock,
   electionTimeoutMs = 1000,
 ): readonly Implementation[] {
-  if (consensus.isAlone) return implementations;
+  if (consensus.isStandalone) return implementations;
   const { position } = consensus;
   const monitorLeader = (onLost: () => void): Timer => {
     let leaderlessChecks = 0;

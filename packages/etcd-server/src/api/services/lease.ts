@@ -4,7 +4,8 @@ import { after, answerEach, type Call, type Implementation, implement } from "@l
 import { toBytes, toNumber } from "../../common/wire.ts";
 import type { Store } from "../../storage/store.ts";
 
-// These build the log entries outside the handlers, so that the log does not retain the calls.
+// These helpers create the raft entries' closures outside the handlers, so that the raft log does
+// not keep the calls alive.
 const applyGrant = (id: bigint, ttlSeconds: number) => (core: Etcd) =>
   core.leaseGrant(id, ttlSeconds);
 const applyRevoke = (id: bigint) => (core: Etcd) => core.leaseRevoke(id);
@@ -35,7 +36,7 @@ export function createLeaseService(store: Store): Implementation {
         header: header(core.revision),
       }));
     },
-    LeaseKeepAlive: consensus.isAlone
+    LeaseKeepAlive: consensus.isStandalone
       ? answerEach((request, call) =>
           renewed(
             request,
@@ -45,14 +46,14 @@ export function createLeaseService(store: Store): Implementation {
       : (requests, call) => keepAlive(store, requests, call, renewed),
     LeaseTimeToLive(request, call) {
       const id = BigInt(request.ID);
-      const respond = (found: LeaseTimeToLiveResponse) => ({
+      const respond = (result: LeaseTimeToLiveResponse) => ({
         header: header(core.revision),
-        ID: found.id.toString(),
-        TTL: found.ttlSeconds,
-        grantedTTL: found.grantedTtlSeconds,
-        keys: found.keys.map(toBytes),
+        ID: result.id.toString(),
+        TTL: result.ttlSeconds,
+        grantedTTL: result.grantedTtlSeconds,
+        keys: result.keys.map(toBytes),
       });
-      if (consensus.isAlone) {
+      if (consensus.isStandalone) {
         return respond(apply(call, () => core.leaseTimeToLive(id, request.keys)));
       }
       const authRevision = core.auth.revision;
@@ -60,11 +61,11 @@ export function createLeaseService(store: Store): Implementation {
         access.requireLogin();
         if (request.keys) access.requireReadLease(id);
       });
-      return after(consensus.leaseTimeToLive(id, request.keys, call), (found) => {
-        // Permissions may have changed while the leader was asked.
+      return after(consensus.leaseTimeToLive(id, request.keys, call), (result) => {
+        // Permissions may have changed while the request was forwarded to the leader.
         const isOutdated = core.auth.isEnabled && core.auth.revision !== authRevision;
         if (request.keys && isOutdated) throw new EtcdError("authRevisionOld");
-        return respond(found);
+        return respond(result);
       });
     },
     LeaseLeases(_request, call) {

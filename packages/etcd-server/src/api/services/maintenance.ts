@@ -5,7 +5,10 @@ import { alarmRequest, alarmText, wireAlarm } from "../../common/alarm-wire.ts";
 import { version } from "../../common/version.ts";
 import { toNumber } from "../../common/wire.ts";
 import { backendHash } from "../../storage/backend/backend-hash.ts";
-import { encodeBuckets, firstNamedVersion } from "../../storage/backend/encode-buckets.ts";
+import {
+  encodeBuckets,
+  firstVersionWithStorageVersion,
+} from "../../storage/backend/encode-buckets.ts";
 import { encodeSnapshot } from "../../storage/backend/snapshot-file.ts";
 import { snapshotPosition } from "../../storage/snapshot-position.ts";
 import type { Store } from "../../storage/store.ts";
@@ -46,8 +49,8 @@ export function createMaintenanceService(store: Store): Implementation {
     async *Snapshot(_request, call) {
       const state = apply(call, () => core.exportState());
       const { version: storageVersion } = state.clusterVersion;
-      const named = storageVersion < firstNamedVersion ? "" : storageVersion;
-      yield* snapshotMessages(encodeSnapshot(state, snapshotPosition(store)), named);
+      const reportedVersion = storageVersion < firstVersionWithStorageVersion ? "" : storageVersion;
+      yield* snapshotMessages(encodeSnapshot(state, snapshotPosition(store)), reportedVersion);
     },
     MoveLeader: ({ targetID }, call) =>
       after(consensus.moveLeader(BigInt(targetID), call.signal), () => ({})),

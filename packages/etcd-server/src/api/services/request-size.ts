@@ -29,7 +29,7 @@ function varintBytes(value: number): number {
 }
 
 /** Applies a size check to a service whose methods are all unary and all go through the log. */
-export function withBoundedRequests(
+export function withSizeLimit(
   implementation: Implementation,
   checkSize: SizeCheck,
 ): Implementation {

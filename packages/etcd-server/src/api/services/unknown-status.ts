@@ -2,8 +2,8 @@ import { ElectionError, EtcdClientError } from "@leaderlab/election";
 import { RpcError } from "@leaderlab/rpc";
 
 /**
- * Runs `work` and reports its errors with status UNKNOWN. etcd's election and lock services pass on
- * Go client errors, which have lost their codes. gRPC recovers only DEADLINE_EXCEEDED.
+ * Runs `work` and reports its errors with status UNKNOWN, except for DEADLINE_EXCEEDED. This
+ * matches etcd, whose election and lock services return plain Go errors without a gRPC status.
  */
 export async function withUnknownStatus<Result>(work: () => Promise<Result>): Promise<Result> {
   try {

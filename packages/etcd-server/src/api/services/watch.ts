@@ -6,8 +6,8 @@ import { watchCreateRequest, watchResponse } from "../../common/wire.ts";
 import type { Store, WatchTraffic } from "../../storage/store.ts";
 
 /**
- * Limit on the responses queued for a slow client. Beyond it, its watchers fall behind and later
- * catch up from history.
+ * The maximum number of responses queued for a slow client. When the queue is full, the client's
+ * watchers become unsynced and later catch up from history.
  */
 const outboxLimit = 1024;
 
@@ -38,8 +38,9 @@ export function createWatchService(store: Store): Implementation {
 }
 
 /**
- * Handles the client's requests, with backpressure from its unread responses. A client that
- * half-closes keeps watching. Resolves with the error if an invalid request ends the stream.
+ * Handles the client's requests, pausing while the response queue is full. Watches continue after
+ * the client half-closes the stream. If a request is invalid, ends the stream and resolves with the
+ * error.
  */
 async function readRequests(
   requests: AsyncIterable<etcd.WatchRequest>,
@@ -75,7 +76,7 @@ function applyRequest(stream: WatchStream, request: etcd.WatchRequest): void {
 class ResponseQueue implements Outbox {
   readonly #limit: number;
   readonly #traffic: WatchTraffic;
-  readonly #waiting: WatchResponse[] = [];
+  readonly #queue: WatchResponse[] = [];
   #wasFull = false;
   #ended = false;
   readonly #readable = new Wakeup();
@@ -87,22 +88,22 @@ class ResponseQueue implements Outbox {
   }
 
   push(response: WatchResponse): boolean {
-    this.#waiting.push(response);
+    this.#queue.push(response);
     this.#traffic.queuedEvents += response.events.length;
     this.#readable.wake();
-    if (this.#waiting.length < this.#limit) return true;
+    if (this.#queue.length < this.#limit) return true;
     this.#wasFull = true;
     return false;
   }
 
   /** Waits for the next response; undefined when the stream has ended. */
   async next(): Promise<WatchResponse | undefined> {
-    while (!this.#ended && this.#waiting.length === 0) await this.#readable.wait();
+    while (!this.#ended && this.#queue.length === 0) await this.#readable.wait();
     return this.#ended ? undefined : this.#take();
   }
 
   get isFull(): boolean {
-    return !this.#ended && this.#waiting.length >= this.#limit;
+    return !this.#ended && this.#queue.length >= this.#limit;
   }
 
   /** Waits until the queue has room, or has ended. */
@@ -112,7 +113,7 @@ class ResponseQueue implements Outbox {
 
   /** Returns true once after a full queue has drained, which is when watchers can catch up. */
   takeDrained(): boolean {
-    if (!this.#wasFull || this.#waiting.length > 0) return false;
+    if (!this.#wasFull || this.#queue.length > 0) return false;
     this.#wasFull = false;
     return true;
   }
@@ -120,12 +121,12 @@ class ResponseQueue implements Outbox {
   end(): void {
     this.#ended = true;
     // As in etcd, discarded events count as sent.
-    while (this.#waiting.length > 0) this.#take();
+    while (this.#queue.length > 0) this.#take();
     this.#readable.wake();
   }
 
   #take(): WatchResponse | undefined {
-    const response = this.#waiting.shift();
+    const response = this.#queue.shift();
     this.#traffic.sentEvents += response?.events.length ?? 0;
     this.#writable.wake();
     return response;

@@ -59,12 +59,12 @@ export function buildConfig(settings: Settings): EtcdConfig {
 }
 
 /**
- * Returns --initial-cluster. If only --name is set, the default follows it. Mirrors: etcd embed
- * UpdateDefaultClusterFromName.
+ * Returns --initial-cluster. If the flag has its default value, it is derived from --name. Mirrors:
+ * etcd embed UpdateDefaultClusterFromName.
  */
 function initialCluster(settings: Settings, name: string, peerUrls: readonly string[]): string {
-  const given = settings.text("initial-cluster");
-  if (name === "default" || given !== defaultCluster) return given;
+  const value = settings.text("initial-cluster");
+  if (name === "default" || value !== defaultCluster) return value;
   return peerUrls.map((url) => `${name}=${url}`).join(",");
 }
 
@@ -72,8 +72,8 @@ function initialCluster(settings: Settings, name: string, peerUrls: readonly str
  * Falls back to grpc-go's default of 5 minutes when the flag is 0. Mirrors: grpc-go
  * defaultMinPingInterval.
  */
-function minPingIntervalMs(givenMs: number): number {
-  return givenMs > 0 ? givenMs : 300_000;
+function minPingIntervalMs(flagMs: number): number {
+  return flagMs > 0 ? flagMs : 300_000;
 }
 
 function tlsConfig(settings: Settings): TlsConfig {

@@ -1,6 +1,6 @@
 import { configTexts } from "../../common/config-texts.ts";
 import { FlagError } from "../../common/flag-error.ts";
-import { maxMembers } from "../../common/founders.ts";
+import { maxMembers } from "../../common/initial-members.ts";
 import type { Settings } from "./settings.ts";
 
 /** The flags that apply only to a standalone server, with the reason. */

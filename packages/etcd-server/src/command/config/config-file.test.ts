@@ -52,8 +52,8 @@ test("a file configures the same etcd as the corresponding flags", async () => {
     ].join(" "),
   );
   assert.deepEqual(
-    [fromFile.config, fromFile.withoutEffect],
-    [fromFlags.config, fromFlags.withoutEffect],
+    [fromFile.config, fromFile.ignoredFlags],
+    [fromFlags.config, fromFlags.ignoredFlags],
   );
 });
 

@@ -33,7 +33,7 @@ test("the guide's command line works unchanged", async () => {
 });
 
 test("without flags etcd's defaults apply", async () => {
-  const { config, withoutEffect } = await serve([]);
+  const { config, ignoredFlags } = await serve([]);
   assert.equal(config.listenClientUrls[0]?.text, "http://localhost:2379");
   assert.deepEqual(config.peerUrls, ["http://localhost:2380"]);
   assert.equal(config.cluster.initial, "default=http://localhost:2380");
@@ -46,7 +46,7 @@ test("without flags etcd's defaults apply", async () => {
     intervalMs: 7_200_000,
     timeoutMs: 20_000,
   });
-  assert.deepEqual(withoutEffect, []);
+  assert.deepEqual(ignoredFlags, []);
 });
 
 test("one dash, a separate value and the consequences of a name work as in etcd", async () => {
@@ -89,8 +89,8 @@ test("URLs are sorted, without duplicates", async () => {
 });
 
 test("a flag without effect is named, one that would be missed is refused", async () => {
-  const { withoutEffect } = await serve(["--snapshot-count=5"]);
-  assert.deepEqual(withoutEffect, ["--snapshot-count"]);
+  const { ignoredFlags } = await serve(["--snapshot-count=5"]);
+  assert.deepEqual(ignoredFlags, ["--snapshot-count"]);
   await assert.rejects(serve(["--discovery-srv=x"]), /does not simulate --discovery-srv/);
 });
 

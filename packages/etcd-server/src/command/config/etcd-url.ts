@@ -13,8 +13,8 @@ export interface EtcdUrl {
 }
 
 /** Parses one URL. Throws GoValueError with etcd's text. Mirrors: etcd client/pkg/types NewURLs. */
-export function parseEtcdUrl(given: string): EtcdUrl {
-  const trimmed = given.trim();
+export function parseEtcdUrl(input: string): EtcdUrl {
+  const trimmed = input.trim();
   const { scheme, host, path, text } = parseGoUrl(trimmed);
   if (scheme === "unix" || scheme === "unixs") return { scheme, host, path, text };
   if (scheme !== "http" && scheme !== "https") {
@@ -28,7 +28,7 @@ export function parseEtcdUrl(given: string): EtcdUrl {
 /** Parses a comma-separated list of URLs and sorts it as etcd does. Throws GoValueError. */
 export function parseEtcdUrls(text: string): readonly EtcdUrl[] {
   const urls = text.split(",").map(parseEtcdUrl);
-  return urls.sort((one, other) => (one.text < other.text ? -1 : one.text > other.text ? 1 : 0));
+  return urls.sort((a, b) => (a.text < b.text ? -1 : a.text > b.text ? 1 : 0));
 }
 
 function isHostPort(host: string): boolean {

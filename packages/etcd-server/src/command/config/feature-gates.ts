@@ -47,8 +47,8 @@ export function parseFeatureGates(text: string): ReadonlyMap<string, boolean> {
     if (stage === undefined && !gates.has(gate)) {
       throw new GoValueError(configTexts.unknownGate(gate));
     }
-    for (const [name, known] of gates)
-      if (known.stage === stage && !set.has(name)) set.set(name, isOn);
+    for (const [name, definition] of gates)
+      if (definition.stage === stage && !set.has(name)) set.set(name, isOn);
   }
   return set;
 }

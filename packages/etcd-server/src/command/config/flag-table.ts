@@ -24,7 +24,8 @@ export type FlagKind =
 
 /**
  * How leaderlab treats a flag. A `noEffect` flag configures something that clients cannot observe,
- * so it is accepted and logged. A `refused` flag would change what clients see, so it is an error.
+ * so it is accepted and logged. A `refused` flag needs client-visible behavior that is not
+ * simulated, so using it is an error.
  */
 export type FlagEffect = "used" | "noEffect" | "refused";
 
@@ -181,7 +182,7 @@ export const flagTable: readonly (readonly [string, FlagKind, string, FlagEffect
 ];
 
 /** Flags of older versions, which etcd 3.6 accepts and ignores. Mirrors: etcd etcdmain `ignored`. */
-export const formerFlags: readonly string[] = [
+export const legacyFlags: readonly string[] = [
   "cluster-active-size",
   "cluster-remove-delay",
   "cluster-sync-interval",

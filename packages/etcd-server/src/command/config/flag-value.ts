@@ -15,7 +15,10 @@ import type { FlagKind } from "./flag-table.ts";
 /** A parsed flag value. Durations are in milliseconds, and URL lists are arrays of strings. */
 export type FlagValue = string | boolean | number | readonly string[];
 
-/** Parses a flag's value as its kind. Throws GoValueError with the reason that Go's flag package gives. */
+/**
+ * Parses a flag's value according to its kind. Throws GoValueError with the message of Go's flag
+ * package.
+ */
 export function parseFlagValue(kind: FlagKind, text: string): FlagValue {
   const parse = parsers[kind];
   if (!builtInKinds.has(kind)) return parse(text);

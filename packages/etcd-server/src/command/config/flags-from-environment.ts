@@ -2,7 +2,7 @@ import { GoValueError, goQuote } from "@leaderlab/golang";
 import { configTexts } from "../../common/config-texts.ts";
 import { FlagError } from "../../common/flag-error.ts";
 import type { Log } from "../../common/log.ts";
-import { type FlagKind, flagTable, formerFlags } from "./flag-table.ts";
+import { type FlagKind, flagTable, legacyFlags } from "./flag-table.ts";
 import { type FlagValue, parseFlagValue } from "./flag-value.ts";
 
 /** Environment variables. */
@@ -11,7 +11,7 @@ export type Variables = Readonly<Record<string, string | undefined>>;
 /** The kind of every flag that etcd accepts. */
 export const flagKinds: ReadonlyMap<string, FlagKind> = new Map<string, FlagKind>([
   ...flagTable.map(([name, kind]) => [name, kind] as const),
-  ...formerFlags.map((name) => [name, "former"] as const),
+  ...legacyFlags.map((name) => [name, "former"] as const),
 ]);
 
 /** Returns a flag's environment variable, such as ETCD_MAX_TXN_OPS for `max-txn-ops`. */
@@ -25,7 +25,7 @@ export const toVariableName = (flag: string): string =>
  */
 export function flagsFromEnvironment(
   variables: Variables,
-  given: ReadonlySet<string>,
+  commandLineFlags: ReadonlySet<string>,
   log: Log,
 ): ReadonlyMap<string, FlagValue> {
   const { ETCD_VERSION: version = "", ...environment } = variables;
@@ -35,10 +35,10 @@ export function flagsFromEnvironment(
   const set = new Map<string, FlagValue>();
   const used = new Set<string>();
   let lastError: FlagError | undefined;
-  for (const [name, kind] of [...flagKinds].sort(([one], [other]) => (one < other ? -1 : 1))) {
+  for (const [name, kind] of [...flagKinds].sort(([a], [b]) => (a < b ? -1 : 1))) {
     const variable = toVariableName(name);
     const text = environment[variable] ?? "";
-    if (given.has(name) || text === "") continue;
+    if (commandLineFlags.has(name) || text === "") continue;
     used.add(variable);
     try {
       set.set(name, parseFlagValue(kind, text));
@@ -50,7 +50,7 @@ export function flagsFromEnvironment(
       lastError = new FlagError(configTexts.invalidVariable(goQuote(text), variable, message));
     }
   }
-  const shadowed = new Set([...given].map(toVariableName));
+  const shadowed = new Set([...commandLineFlags].map(toVariableName));
   for (const [variable, text = ""] of Object.entries(environment)) {
     if (used.has(variable)) continue;
     if (shadowed.has(variable)) {
@@ -59,8 +59,10 @@ export function flagsFromEnvironment(
     }
     if (!variable.startsWith("ETCD_")) continue;
     // Unlike etcd, keep secrets such as Bitnami's ETCD_ROOT_PASSWORD out of the log.
-    const shown = /PASSWORD|SECRET/.test(variable) ? "[redacted]" : text;
-    log("warn", configTexts.unknownVariable, { "environment-variable": `${variable}=${shown}` });
+    const loggedValue = /PASSWORD|SECRET/.test(variable) ? "[redacted]" : text;
+    log("warn", configTexts.unknownVariable, {
+      "environment-variable": `${variable}=${loggedValue}`,
+    });
   }
   if (lastError !== undefined) throw lastError;
   return set;

@@ -7,14 +7,14 @@ import { type FlagValue, parseFlagValue } from "./flag-value.ts";
  * A flag from the command line, written as `--name=value` or `--name value`, with one or two
  * dashes.
  */
-export interface GivenFlag {
+export interface ParsedFlag {
   readonly name: string;
   readonly value: FlagValue;
 }
 
 /** A parsed command line. */
 export interface GoFlags {
-  readonly flags: readonly GivenFlag[];
+  readonly flags: readonly ParsedFlag[];
   /** The first argument that is not a flag, and everything after it. */
   readonly rest: readonly string[];
   /** Whether help was requested. Parsing stops at that argument. */
@@ -29,7 +29,7 @@ export function parseGoFlags(
   argv: readonly string[],
   lookUpKind: (name: string) => FlagKind | undefined,
 ): GoFlags {
-  const flags: GivenFlag[] = [];
+  const flags: ParsedFlag[] = [];
   let index = 0;
   while (index < argv.length) {
     const argument = argv[index] ?? "";

@@ -1,7 +1,7 @@
 import { splitGoHostPort } from "@leaderlab/golang";
 import { configTexts } from "../../common/config-texts.ts";
 import { FlagError } from "../../common/flag-error.ts";
-import { listFounders } from "../../common/founders.ts";
+import { listInitialMembers } from "../../common/initial-members.ts";
 import type { EtcdConfig } from "./etcd-config.ts";
 import { type EtcdUrl, isUnixUrl, parseEtcdUrl } from "./etcd-url.ts";
 import type { Settings } from "./settings.ts";
@@ -10,8 +10,8 @@ import type { Settings } from "./settings.ts";
 const defaultPorts = [2379, 22379, 32379, 42379, 52379, 62379, 12379];
 
 /**
- * Returns the configuration that each member would have as a separate process. Throws FlagError if
- * a URL flag has neither one URL nor one per member.
+ * Returns the configuration that each member would have as a separate process. Throws FlagError
+ * unless each URL flag has either a single URL or one URL per member.
  */
 export function memberConfigs(config: EtcdConfig, settings: Settings): readonly EtcdConfig[] {
   const { members, cluster } = config;
@@ -23,9 +23,9 @@ export function memberConfigs(config: EtcdConfig, settings: Settings): readonly 
   const http = memberUrls("listen-client-http-urls", settings, members) ?? [];
   const metrics = memberUrls("listen-metrics-urls", settings, members) ?? [];
   const advertised = memberUrls("advertise-client-urls", settings, members) ?? listen;
-  const founders = listFounders(members);
-  const initial = founders.map(({ name, peerUrl }) => `${name}=${peerUrl}`).join();
-  return founders.map(({ name, peerUrl }, index) => ({
+  const initialMembers = listInitialMembers(members);
+  const initial = initialMembers.map(({ name, peerUrl }) => `${name}=${peerUrl}`).join();
+  return initialMembers.map(({ name, peerUrl }, index) => ({
     ...config,
     name,
     peerUrls: [peerUrl],
@@ -38,7 +38,10 @@ export function memberConfigs(config: EtcdConfig, settings: Settings): readonly 
   }));
 }
 
-/** Returns one URL per member, using consecutive ports if the flag has only one. Undefined if it is unset. */
+/**
+ * Returns one URL per member, or undefined if the flag is not set. A single URL is expanded to
+ * consecutive ports.
+ */
 function memberUrls(
   flag: string,
   settings: Settings,

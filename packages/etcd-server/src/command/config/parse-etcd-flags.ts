@@ -14,7 +14,9 @@ import { parseGoFlags } from "./go-flags.ts";
 import { Settings } from "./settings.ts";
 import { checkGateFlags, checkRenamedFlags, validateSettings } from "./validate.ts";
 
-/** What the command line asks for: to serve, or to print the version or help. */
+/**
+ * The action that the command line selects: run the server, or print the version or the help text.
+ */
 export type EtcdCommand =
   | { readonly kind: "version" }
   | { readonly kind: "help" }
@@ -23,7 +25,7 @@ export type EtcdCommand =
       readonly config: EtcdConfig;
       readonly settings: Settings;
       /** The given flags that have no effect in leaderlab. */
-      readonly withoutEffect: readonly string[];
+      readonly ignoredFlags: readonly string[];
     };
 
 /** Subcommands of the real etcd binary that are not simulated. */
@@ -49,11 +51,13 @@ export async function parseEtcdFlags(
   const { flags, rest, isHelp } = parseGoFlags(argv, (name) => flagKinds.get(name));
   if (isHelp) return { kind: "help" };
   if (rest[0] !== undefined) throw new FlagError(configTexts.notAFlag(goQuote(rest[0])));
-  const given = new Map(flags.map((flag) => [flag.name, flag.value]));
-  if (given.get("version") === true) return { kind: "version" };
-  const file = String(given.get("config-file") || variables["ETCD_CONFIG_FILE"] || "");
+  const flagValues = new Map(flags.map((flag) => [flag.name, flag.value]));
+  if (flagValues.get("version") === true) return { kind: "version" };
+  const file = String(flagValues.get("config-file") || variables["ETCD_CONFIG_FILE"] || "");
   const settings =
-    file === "" ? fromCommandLine(given, variables, serverLog) : await fromFile(file, serverLog);
+    file === ""
+      ? fromCommandLine(flagValues, variables, serverLog)
+      : await fromFile(file, serverLog);
   rejectUnsupportedFlags(settings);
   checkMembers(settings);
   checkControl(settings);
@@ -61,17 +65,17 @@ export async function parseEtcdFlags(
     kind: "serve",
     config: buildConfig(settings),
     settings,
-    withoutEffect: withoutEffect(settings),
+    ignoredFlags: ignoredFlags(settings),
   };
 }
 
 function fromCommandLine(
-  given: ReadonlyMap<string, FlagValue>,
+  flagValues: ReadonlyMap<string, FlagValue>,
   variables: Variables,
   serverLog: ServerLog,
 ): Settings {
-  const set = flagsFromEnvironment(variables, new Set(given.keys()), serverLog.log);
-  const values = new Map([...set, ...given]);
+  const set = flagsFromEnvironment(variables, new Set(flagValues.keys()), serverLog.log);
+  const values = new Map([...set, ...flagValues]);
   const settings = new Settings(values, new Set(values.keys()));
   checkGateFlags(settings);
   const fallback = settings.text("discovery-fallback");
@@ -142,7 +146,7 @@ function rejectUnsupportedFlags(settings: Settings): void {
   }
 }
 
-function withoutEffect(settings: Settings): string[] {
+function ignoredFlags(settings: Settings): string[] {
   return flagTable
     .filter(([name, , , effect]) => effect === "noEffect" && settings.has(name))
     .map(([name]) => `--${name}`);

@@ -1,6 +1,6 @@
 import { parseDocument, type YAMLError } from "yaml";
 
-/** Invalid YAML; the message says where and why. */
+/** Thrown for invalid YAML. The message includes the position and the reason. */
 export class YamlError extends Error {
   override readonly name = "YamlError";
 }

@@ -50,8 +50,8 @@ export class Settings {
 
   /** Returns a flag's URLs, or its default if the value is empty. */
   urls(name: string): readonly EtcdUrl[] {
-    const given = this.list(name);
-    const texts = given.length > 0 ? given : (this.#default(name) as readonly string[]);
+    const values = this.list(name);
+    const texts = values.length > 0 ? values : (this.#default(name) as readonly string[]);
     return texts.map(parseEtcdUrl);
   }
 

@@ -50,9 +50,9 @@ export function helpText(): string {
     .map(([name, kind, value, effect]) => {
       const group = groups.get(name);
       const heading = group === undefined ? "" : `\n${group}:\n`;
-      const shown = name === "data-dir" ? "NAME.etcd" : value;
+      const defaultValue = name === "data-dir" ? "NAME.etcd" : value;
       const description = flagDescriptions[name] ?? `A value of type ${kind}.`;
-      return `${heading}  --${name} '${shown}'\n    ${description}${effects[effect]}\n`;
+      return `${heading}  --${name} '${defaultValue}'\n    ${description}${effects[effect]}\n`;
     });
   return flags.join("");
 }

@@ -68,15 +68,15 @@ function createKeyPair(certFile: string, keyFile: string, log: Log) {
       .map((stats) => `${stats.mtimeMs}/${stats.size}/${stats.ino}`)
       .join();
   let pair = readPair(certFile, keyFile);
-  let seen = fingerprint();
+  let lastFingerprint = fingerprint();
   return {
     read: () => pair,
     refresh: (): KeyPair | undefined => {
       try {
-        const now = fingerprint();
-        if (now === seen) return undefined;
+        const currentFingerprint = fingerprint();
+        if (currentFingerprint === lastFingerprint) return undefined;
         pair = readPair(certFile, keyFile);
-        seen = now;
+        lastFingerprint = currentFingerprint;
         return pair;
       } catch (error) {
         const isMissing = (error as NodeJS.ErrnoException).code === "ENOENT";

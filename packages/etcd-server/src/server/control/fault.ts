@@ -2,12 +2,12 @@ import type { MethodDefinition } from "@leaderlab/proto";
 import { type StatusCode, statusCodes } from "@leaderlab/rpc";
 
 /**
- * A fault in the messages between clients and the server, over gRPC and JSON. It affects requests (which then have no
- * effect) or, with `at: "response"`, responses (of requests that took effect). In a stream each message is affected
- * separately.
+ * A fault in the gRPC and JSON traffic between clients and the server. By default it affects
+ * requests, before they are executed. With `at: "response"`, it affects the responses of requests
+ * that were executed. Each message of a stream is affected separately.
  *
  *     { method: "Put", code: "UNAVAILABLE", text: "etcdserver: leader changed", count: 1 }   fails the next put
- *     { method: "Put", at: "response", drop: true }                  puts succeed, but their clients never learn of it
+ *     { method: "Put", at: "response", drop: true }                  puts succeed, but clients get no response
  *     { method: "LeaseKeepAlive", drop: true }                       keep-alives do not arrive: leases expire
  *     { method: "Watch", at: "response", hang: true }                no more events, until the fault is undone
  *     { delayMs: 200, rate: 0.1 }                                    one request in ten is slow
@@ -59,7 +59,7 @@ export function matchMethods(
   { method = "*" }: Fault,
   served: readonly MethodDefinition[],
 ): ReadonlySet<string> {
-  const wanted = method.replace(/^\//, "");
+  const pattern = method.replace(/^\//, "");
   const matches = (path: string) => {
     const [, packageName = "", service = "", name = ""] =
       /^\/(.*\.)?(\w+)\/(\w+)$/.exec(path) ?? [];
@@ -67,7 +67,7 @@ export function matchMethods(
       `${service}/${last}`,
       `${packageName}${service}/${last}`,
     ]);
-    return ["*", name, ...names].includes(wanted);
+    return ["*", name, ...names].includes(pattern);
   };
   return new Set(served.map(({ path }) => path).filter(matches));
 }

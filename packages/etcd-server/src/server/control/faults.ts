@@ -9,7 +9,10 @@ import {
 } from "@leaderlab/rpc";
 import { type Fault, matchMethods, validateFault } from "./fault.ts";
 
-/** A fault that is active until it is undone, or has reached its count. Disposing of it undoes it. */
+/**
+ * A fault that stays active until it is undone or has affected `count` messages. Disposing of it
+ * undoes it.
+ */
 export interface InjectedFault extends Disposable {
   readonly fault: Fault;
   /** The number of messages affected so far. */

@@ -90,7 +90,7 @@ export function createInspection({ applyAsServer }: Pick<Store, "applyAsServer">
   };
 }
 
-/** Converts a key for the core: text becomes UTF-8. */
+/** Converts a key to etcd-core's latin1 representation. Strings are encoded as UTF-8 first. */
 export function byteString(key: string | Uint8Array): string {
   return Buffer.from(key as string).toString("latin1");
 }

@@ -4,22 +4,22 @@ import { configTexts } from "../../common/config-texts.ts";
 
 /**
  * Returns the disk that a member starts with after it has lost its data, or throws etcd's error.
- * `state` defaults to the value that the member was first started with.
+ * `state` is its --initial-cluster-state, and defaults to the value used at its first start.
  *
- * With "new", the member refuses to start if a peer remembers it, because it has forgotten its
- * votes and the entries that it acknowledged. With "existing" there is no such check, and raft
- * panics when the leader refers to one of those entries.
+ * With "new", the member refuses to start if a peer has seen it run, because it has lost its votes
+ * and the entries that it acknowledged. With "existing" there is no such check, and raft panics
+ * when the leader refers to one of those entries.
  *
  * Mirrors: bootstrapNewClusterNoWAL and bootstrapExistingClusterNoWAL in etcd
  * server/etcdserver/bootstrap.go.
  */
 export function bootstrapEmptyDisk(
   id: bigint,
-  founders: readonly MemberInfo[],
+  initialMembers: readonly MemberInfo[],
   peers: readonly Member[],
   state: "new" | "existing" | undefined,
 ): MemberDisk {
-  const voters = founders.map((founder) => founder.id);
+  const voters = initialMembers.map((member) => member.id);
   if (state === "existing" || (state === undefined && !voters.includes(id))) {
     if (peers.length === 0) throw new Error(configTexts.noPeers);
     return joiningDisk();

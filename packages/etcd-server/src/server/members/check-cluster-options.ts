@@ -1,4 +1,4 @@
-import { maxMembers } from "../../common/founders.ts";
+import { maxMembers } from "../../common/initial-members.ts";
 import type { EtcdOptions } from "../etcd-options.ts";
 import { checkMemberAddresses } from "./member-addresses.ts";
 

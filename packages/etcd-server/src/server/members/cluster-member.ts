@@ -23,10 +23,13 @@ export interface ClusterMember {
   readonly isRunning: boolean;
   /** Whether the member is frozen by `pause`. */
   readonly isPaused: boolean;
-  /** Whether the member believes that it is the leader. After a partition, two briefly may. */
+  /**
+   * Whether the member believes that it is the leader. After a partition, two members may briefly
+   * both believe this.
+   */
   readonly isLeader: boolean;
   readonly isLearner: boolean;
-  /** The id of the leader as this member knows it, or undefined if it knows none. */
+  /** The leader's id according to this member, or undefined if it has no leader. */
   readonly leaderId: bigint | undefined;
   /** The member's current raft term, or 0 while it is stopped. */
   readonly term: number;
@@ -43,7 +46,7 @@ export interface ClusterMember {
    * clients as soon as there is a quorum. Rejects if the member was removed or its port is in use.
    */
   start(options?: MemberStartOptions): Promise<void>;
-  /** Freezes the member like SIGSTOP. Its connections stay open, but it answers nothing. */
+  /** Freezes the member like SIGSTOP. Its connections stay open, but it sends no responses. */
   pause(): void;
   /** Resumes a frozen member, like SIGCONT. */
   resume(): void;
@@ -53,7 +56,10 @@ export interface ClusterMember {
   injectFault(fault: Fault): InjectedFault;
 }
 
-/** A member as `startEtcd` returns it. `ClusterMember` stays smaller, because programs implement it. */
+/**
+ * A member as returned by `startEtcd`. It is a separate type so that existing implementations of
+ * `ClusterMember` still compile.
+ */
 export interface ClusterMemberHandle extends ClusterMember {
   /** Whether the member has been removed from the cluster, after which it cannot be started. */
   readonly isRemoved: boolean;

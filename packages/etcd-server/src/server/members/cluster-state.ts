@@ -8,7 +8,7 @@ import type { MemberHost } from "./member-host.ts";
  */
 export function exportNewestState(members: readonly MemberHost[]): StateSnapshot {
   const [newest] = members.toSorted(
-    // Among equals prefer the leader, since only it knows how long leases have left.
+    // Break ties in favor of the leader, since only the leader tracks the leases' remaining TTLs.
     (a, b) => b.disk.appliedIndex - a.disk.appliedIndex || Number(b.isLeader) - Number(a.isLeader),
   );
   const state = newest?.exportState() ?? createEtcd().exportState();
@@ -22,16 +22,16 @@ export function exportNewestState(members: readonly MemberHost[]): StateSnapshot
 }
 
 /**
- * Turns a saved state into the initial state of a new cluster of `founders`, as `etcdutl snapshot
+ * Turns a saved state into the initial state of a new cluster of `initialMembers`, as `etcdutl snapshot
  * restore` does. Throws if the state is inconsistent.
  */
 export function toBootstrapState(
   saved: Omit<EtcdState, "proposals">,
-  founders: readonly Member[],
+  initialMembers: readonly Member[],
 ): { readonly state: EtcdState; readonly keyCount: number } {
   const core = createEtcd({ peers: [] });
   const { clusterVersion } = core.exportState();
-  const membership = { members: founders, removedIds: [] };
+  const membership = { members: initialMembers, removedIds: [] };
   const state = { ...saved, membership, clusterVersion, proposals: 0 };
   core.importState(state);
   return { state, keyCount: core.counts.keys };

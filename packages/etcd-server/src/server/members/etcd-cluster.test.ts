@@ -2,7 +2,12 @@ import assert from "node:assert/strict";
 import { createServer } from "node:net";
 import { test } from "node:test";
 import * as etcd from "@leaderlab/proto/etcd";
-import { putOn, untilTrue, whileTimePasses, withClient } from "../../testing/virtual-cluster.ts";
+import {
+  advanceUntilSettled,
+  putOn,
+  untilTrue,
+  withClient,
+} from "../../testing/virtual-cluster.ts";
 import type { EtcdOptions } from "../etcd-options.ts";
 import { startEtcd } from "../etcd-server.ts";
 import type { EtcdCluster } from "./etcd-cluster.ts";
@@ -106,7 +111,7 @@ test("a frozen member answers nothing until it continues", async () => {
     await cluster.advance("20s");
     assert.deepEqual(answered, []);
     member.resume();
-    await whileTimePasses(cluster, Promise.all(waiting));
+    await advanceUntilSettled(cluster, Promise.all(waiting));
     assert.equal(answered.length, 3);
   });
 });

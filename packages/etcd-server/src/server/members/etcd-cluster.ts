@@ -8,16 +8,16 @@ import {
   PeerNetwork,
 } from "@leaderlab/etcd-member";
 import { checkOptions } from "@leaderlab/options";
-import { listFounders, memberName } from "../../common/founders.ts";
+import { listInitialMembers, memberName } from "../../common/initial-members.ts";
 import { computeClusterId, memberIdentity } from "../../common/member-identity.ts";
 import { computeMinLeaseTtl } from "../../common/min-lease-ttl.ts";
 import { formatDump, parseDump } from "../../storage/dump-text.ts";
-import type { DurableState, StateOwner } from "../../storage/durable-state.ts";
+import type { DurableState, StateHolder } from "../../storage/durable-state.ts";
 import {
+  advanceUntilSettled,
   type ServerTime,
   serverTime,
   type TimeMode,
-  whileTimePasses,
 } from "../../storage/server-time.ts";
 import { etcdOptionTable } from "../etcd-option-table.ts";
 import type { EtcdOptions, StopOptions } from "../etcd-options.ts";
@@ -94,7 +94,7 @@ class RaftCluster implements EtcdClusterHandle {
   readonly #time: ServerTime;
   readonly #hooks: ClusterHooks;
   readonly #links: PeerNetwork;
-  readonly #founders: readonly MemberInfo[];
+  readonly #initialMembers: readonly MemberInfo[];
   readonly #members: MemberHost[] = [];
   readonly #stopped = new AbortController();
   #durableState: DurableState | undefined;
@@ -109,13 +109,13 @@ class RaftCluster implements EtcdClusterHandle {
     this.#time = time;
     this.#links = new PeerNetwork(time.clock);
     const token = options.clusterToken ?? "etcd-cluster";
-    this.#founders = listFounders(options.members).map(({ name, peerUrl }) => {
+    this.#initialMembers = listInitialMembers(options.members).map(({ name, peerUrl }) => {
       const peerUrls = [peerUrl];
       const { memberId: id } = memberIdentity(peerUrls, token);
       return { id, name, peerUrls, clientUrls: [], isLearner: false };
     });
-    const voters = this.#founders.map(({ id }) => id);
-    for (const founder of this.#founders) this.#add(founder, foundingDisk(voters));
+    const voters = this.#initialMembers.map(({ id }) => id);
+    for (const member of this.#initialMembers) this.#add(member, foundingDisk(voters));
   }
 
   get members(): readonly MemberHost[] {
@@ -163,7 +163,7 @@ class RaftCluster implements EtcdClusterHandle {
   }
 
   async load(text: string): Promise<void> {
-    const { state } = toBootstrapState(parseDump(text), this.#founders);
+    const { state } = toBootstrapState(parseDump(text), this.#initialMembers);
     const { signal } = this.#stopped;
     const loading = this.#loading.then(async () => {
       await Promise.all(this.#members.map((member) => member.kill()));
@@ -179,9 +179,9 @@ class RaftCluster implements EtcdClusterHandle {
   async start(): Promise<void> {
     const options = this.#options;
     options.startSignal?.throwIfAborted();
-    const owner: StateOwner = {
+    const owner: StateHolder = {
       restore: (restored) => {
-        const { state, keyCount } = toBootstrapState(restored.state, this.#founders);
+        const { state, keyCount } = toBootstrapState(restored.state, this.#initialMembers);
         this.#restore(state);
         return keyCount;
       },
@@ -202,7 +202,7 @@ class RaftCluster implements EtcdClusterHandle {
     this.#stopped.abort(new Error("the cluster is stopped"));
     await this.#loading;
     const stopMember = (member: MemberHost) =>
-      options.graceMs === undefined ? member.kill() : member.leave(options);
+      options.graceMs === undefined ? member.kill() : member.stopWithoutTransfer(options);
     await Promise.all(this.#members.map(stopMember));
     await this.#durableState?.save();
   }
@@ -221,12 +221,17 @@ class RaftCluster implements EtcdClusterHandle {
       throw new Error(`no leader for ${timeoutMs / 1000} seconds`);
     });
     const ready = Promise.all(this.#members.map(({ untilReady }) => untilReady));
-    await whileTimePasses(this.#time, Promise.race([ready, timeout])).finally(() => done.abort());
+    await advanceUntilSettled(this.#time, Promise.race([ready, timeout])).finally(() =>
+      done.abort(),
+    );
   }
 
-  /** Gives the initial members new disks with `state`, and forgets the others. All must be stopped. */
+  /**
+   * Gives each initial member a new disk with `state`, and drops the members that were added later.
+   * All members must be stopped.
+   */
   #restore(state: EtcdState): void {
-    const voters = this.#founders.map(({ id }) => id);
+    const voters = this.#initialMembers.map(({ id }) => id);
     this.#members.length = voters.length;
     for (const member of this.#members) member.reset(foundingDisk(voters, state));
     this.#hooks.onRestore?.(state);
@@ -251,16 +256,16 @@ class RaftCluster implements EtcdClusterHandle {
     }
   }
 
-  #add(facts: MemberInfo, disk: MemberDisk): void {
+  #add(info: MemberInfo, disk: MemberDisk): void {
     const { seed, random, advertiseClientUrls } = this.#options;
     const index = this.#members.length;
-    const founders = this.#founders;
+    const initialMembers = this.#initialMembers;
     this.#members.push(
       new MemberHost({
-        facts,
+        info,
         disk,
-        founders,
-        clusterId: computeClusterId(founders.map(({ id }) => id)),
+        initialMembers,
+        clusterId: computeClusterId(initialMembers.map(({ id }) => id)),
         options: this.#options,
         listen: memberAddresses(this.#options, index),
         advertisedUrl: advertiseClientUrls?.[index],

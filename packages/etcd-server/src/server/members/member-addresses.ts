@@ -16,9 +16,9 @@ function resolveListen({ listen, host = "127.0.0.1", port = 0, ports }: EtcdOpti
 }
 
 /**
- * Returns the addresses of the member at `index`. For each kind of traffic, the options give either
- * one address per member, or only the first member's, in which case the others use the following
- * ports. A member that was added later gets a free port in the first case.
+ * Returns the listen addresses of the member at `index`. For each kind of traffic, the options list
+ * either one address per member or only the first member's address. A single address is expanded to
+ * consecutive ports. With a per-member list, members that are added later get free ports.
  */
 export function memberAddresses(options: EtcdOptions, index: number): readonly ListenAddress[] {
   return groupByTraffic(resolveListen(options)).map((group) => {

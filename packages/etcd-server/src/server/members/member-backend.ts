@@ -7,7 +7,7 @@ import type { ServerTime } from "../../storage/server-time.ts";
 import type { BackendDeps } from "../create-backend.ts";
 import type { EtcdOptions } from "../etcd-options.ts";
 
-/** The log may take as much memory as the store, up to this. */
+/** The raft log may use as much memory as the store, up to this limit. */
 const maxLogBytes = 256 * 1024 * 1024;
 
 /** Translates a server's options into those of its raft member. */
@@ -23,8 +23,8 @@ export function toMemberOptions(
     timing: { heartbeatMs, electionTimeoutMs },
     hasStrictReconfigCheck: options.hasStrictReconfigCheck ?? true,
     maxLogBytes: Math.min(maxLogBytes, computeContentLimit(options.members ?? 1)),
-    // Requests read from the sockets in one turn of the event loop share a raft round. Stopped time
-    // must not depend on those turns, or it could be advanced past a round that is still due.
+    // Batch the requests read in one event loop turn into one raft round. A paused or virtual clock
+    // uses a microtask instead, because it could otherwise be advanced past a pending round.
     scheduleBatch(flush) {
       if (time.mode === "virtual" || time.mode === "paused") queueMicrotask(flush);
       else void settle().then(flush);
@@ -32,12 +32,12 @@ export function toMemberOptions(
   };
 }
 
-/** One run of a member's process. */
+/** The state of one member process, from its start until it exits. */
 export interface MemberRun {
   readonly lifecycle: MemberLifecycle;
-  readonly facts: MemberInfo;
+  readonly info: MemberInfo;
   /** The members that bootstrapped the cluster. */
-  readonly founders: readonly MemberInfo[];
+  readonly initialMembers: readonly MemberInfo[];
   readonly disk: MemberDisk;
   readonly clusterId: bigint;
   readonly clock: HostClock;
@@ -47,14 +47,14 @@ export interface MemberRun {
 
 /** Returns the dependencies with which `createBackend` starts the member's raft process. */
 export function toBackendDeps(run: MemberRun): BackendDeps {
-  const { lifecycle, facts, founders, clusterId, disk, clock, random, onLeader } = run;
-  const memberId = facts.id;
+  const { lifecycle, info, initialMembers, clusterId, disk, clock, random, onLeader } = run;
+  const memberId = info.id;
   return {
     clock,
     random,
     identity: { memberId, clusterId },
-    self: facts,
-    peers: founders.filter(({ id }) => id !== memberId),
+    self: info,
+    peers: initialMembers.filter(({ id }) => id !== memberId),
     onFull: () => void lifecycle.member?.raiseNoSpaceAlarm(),
     connect({ core, observed: observedCore, ticker }) {
       const onApplied = () => ticker.arm();

@@ -70,7 +70,7 @@ test("a member logs each change of its leader in raft's words", () => {
   const { log, messages } = recordingLog();
   const leaders = new LeaderLog(10n, log);
   for (const [term, leader] of [undefined, 11n, 11n, 10n, undefined].entries())
-    leaders.note(leader, term);
+    leaders.update(leader, term);
   assert.deepEqual(messages(), [
     "raft.node: a elected leader b at term 1",
     "a became leader at term 3",
@@ -84,21 +84,21 @@ test("a frozen process accepts, reads and answers nothing until it is thawed", a
   const done: string[] = [];
   const connect = (protocol: "grpc" | "http") => {
     const socket = new Socket();
-    freezer.accepting(() => done.push(protocol), protocol)(socket);
+    freezer.wrapAccept(() => done.push(protocol), protocol)(socket);
     return socket;
   };
   const sockets = [connect("grpc"), connect("http")];
   assert.deepEqual(done.splice(0), ["grpc", "http"]);
   freezer.freeze();
   connect("grpc");
-  freezer.answering(() => done.push("request"))({} as never, {} as never);
+  freezer.wrapHandler(() => done.push("request"))({} as never, {} as never);
   void Promise.resolve(freezer.interceptor({} as Call)?.response?.({})).then((outcome) =>
     done.push(String(outcome)),
   );
   freezer.freeze();
   await settle();
   assert.deepEqual([done.length, sockets.map((socket) => socket.isPaused())], [0, [true, false]]);
-  freezer.thaw();
+  freezer.unfreeze();
   await settle();
   assert.deepEqual([done.sort(), sockets[0]?.isPaused()], [["grpc", "pass", "request"], false]);
 });

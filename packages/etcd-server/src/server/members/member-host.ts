@@ -13,25 +13,25 @@ import type { RequestHistory } from "@leaderlab/rpc";
 import { Freezer } from "../../api/listeners/freezer.ts";
 import type { ListenAddress } from "../../api/listeners/listeners.ts";
 import { describeError, errorMessage, type Log, silentLog } from "../../common/log.ts";
-import { type ServerTime, whileTimePasses } from "../../storage/server-time.ts";
+import { advanceUntilSettled, type ServerTime } from "../../storage/server-time.ts";
 import type { Fault } from "../control/fault.ts";
 import type { InjectedFault } from "../control/faults.ts";
 import { createInspection, type Inspection } from "../control/inspection.ts";
 import type { EtcdOptions, StopOptions } from "../etcd-options.ts";
 import { pinPorts } from "../pin-ports.ts";
 import { logPublished, logServing } from "../ready-log.ts";
-import { type ServedStore, startServer } from "../start-server.ts";
+import { type RunningServer, startServer } from "../start-server.ts";
 import { bootstrapEmptyDisk } from "./bootstrap-empty-disk.ts";
 import type { ClusterMember, ClusterMemberHandle, MemberStartOptions } from "./cluster-member.ts";
 import { toBackendDeps, toMemberOptions } from "./member-backend.ts";
 import { LeaderLog, memberLog } from "./member-log.ts";
 
 export interface MemberHostOptions {
-  readonly facts: MemberInfo;
+  readonly info: MemberInfo;
   readonly clusterId: bigint;
   readonly disk: MemberDisk;
   /** The members that bootstrapped the cluster. */
-  readonly founders: readonly MemberInfo[];
+  readonly initialMembers: readonly MemberInfo[];
   readonly options: EtcdOptions;
   /** Port 0 is replaced with a free port at the first start, which restarts then reuse. */
   readonly listen: readonly ListenAddress[];
@@ -55,10 +55,10 @@ export interface MemberHostOptions {
 }
 
 /** The state that exists only while a member is running. */
-interface Running {
+interface RunningProcess {
   readonly clock: HostClock;
   readonly member: Member;
-  readonly served: ServedStore;
+  readonly server: RunningServer;
   readonly freezer: Freezer;
 }
 
@@ -71,7 +71,7 @@ export class MemberHost implements ClusterMemberHandle {
   #lifecycle: MemberLifecycle;
   #disk: MemberDisk;
   #isWiped = false;
-  #running: Running | undefined;
+  #running: RunningProcess | undefined;
   #starting: Promise<void> | undefined;
   #stopping: Promise<void> = Promise.resolve();
   #endpoints: readonly string[] = [];
@@ -79,8 +79,8 @@ export class MemberHost implements ClusterMemberHandle {
 
   constructor(config: MemberHostOptions) {
     this.#config = config;
-    this.name = config.facts.name;
-    this.id = config.facts.id;
+    this.name = config.info.name;
+    this.id = config.info.id;
     this.#log = memberLog(this.name, config.options.log ?? silentLog);
     this.#disk = config.disk;
     this.#lifecycle = this.#createLifecycle();
@@ -160,15 +160,15 @@ export class MemberHost implements ClusterMemberHandle {
   }
 
   get core(): Etcd {
-    return this.#requireRunning().served.store.core;
+    return this.#requireRunning().server.store.core;
   }
 
   get inspection(): Inspection {
-    return createInspection(this.#requireRunning().served.store);
+    return createInspection(this.#requireRunning().server.store);
   }
 
   get history(): RequestHistory {
-    return this.#requireRunning().served.history;
+    return this.#requireRunning().server.history;
   }
 
   start(options: MemberStartOptions = {}): Promise<void> {
@@ -183,20 +183,20 @@ export class MemberHost implements ClusterMemberHandle {
   }
 
   async kill(): Promise<void> {
-    const running = await this.#afterStart();
+    const running = await this.#awaitStartup();
     if (running === undefined) return this.#stopping;
     this.#exit(running);
-    this.#stopping = running.served.stop();
+    this.#stopping = running.server.stop();
     await this.#stopping;
   }
 
   async stop(options: StopOptions = {}): Promise<void> {
-    const running = await this.#afterStart();
+    const running = await this.#awaitStartup();
     if (running === undefined) return this.#stopping;
     this.resume();
-    await running.served.stop(options);
+    await running.server.stop(options);
     if (this.#running === running && running.member.isLeader) {
-      await whileTimePasses(this.#config.time, this.#lifecycle.handOver());
+      await advanceUntilSettled(this.#config.time, this.#lifecycle.handOver());
     }
     this.#exit(running);
   }
@@ -209,7 +209,10 @@ export class MemberHost implements ClusterMemberHandle {
     this.#config.onWipe();
   }
 
-  /** Gives a stopped member the disk of a new cluster, even if the old one had removed it. */
+  /**
+   * Replaces a stopped member's disk with one from a new cluster. This also clears an earlier
+   * removal.
+   */
   reset(disk: MemberDisk): void {
     this.#disk = disk;
     this.#isWiped = false;
@@ -218,14 +221,14 @@ export class MemberHost implements ClusterMemberHandle {
 
   /** Returns the member's store as it is now or was when it stopped, or undefined if it has none. */
   exportState(): EtcdState | undefined {
-    const store = this.#running?.served.store;
+    const store = this.#running?.server.store;
     return store?.applyAsServer((core) => core.exportState()) ?? this.#disk.state;
   }
 
   /** Stops the member without a leadership transfer, for when the whole cluster shuts down. */
-  async leave(options: StopOptions): Promise<void> {
-    const running = await this.#afterStart();
-    await running?.served.stop(options);
+  async stopWithoutTransfer(options: StopOptions): Promise<void> {
+    const running = await this.#awaitStartup();
+    await running?.server.stop(options);
     if (running !== undefined) this.#exit(running);
   }
 
@@ -236,7 +239,7 @@ export class MemberHost implements ClusterMemberHandle {
   }
 
   resume(): void {
-    this.#running?.freezer.thaw();
+    this.#running?.freezer.unfreeze();
     this.#running?.clock.resume();
     this.#notifyChange();
   }
@@ -246,22 +249,22 @@ export class MemberHost implements ClusterMemberHandle {
     const { time } = this.#config;
     const leader = this.#config.leader();
     const transfer = transferLeadership(leader, this.id, time.clock);
-    // Stopped time is advanced only if there is a transfer to wait for.
+    // Advance a paused or virtual clock only if there is a transfer to wait for.
     const isImmediate = leader === undefined || leader.id === this.id;
-    await (isImmediate ? transfer : whileTimePasses(time, transfer));
+    await (isImmediate ? transfer : advanceUntilSettled(time, transfer));
   }
 
   injectFault(fault: Fault): InjectedFault {
-    return this.#requireRunning().served.faults.inject(fault);
+    return this.#requireRunning().server.faults.inject(fault);
   }
 
-  #requireRunning(): Running {
+  #requireRunning(): RunningProcess {
     if (this.#running === undefined) throw new Error(`${this.name} is not running`);
     return this.#running;
   }
 
-  /** Waits for a start in progress, and returns what is running afterwards. */
-  async #afterStart(): Promise<Running | undefined> {
+  /** Waits for any start in progress, and returns the running process, if there is one. */
+  async #awaitStartup(): Promise<RunningProcess | undefined> {
     // A failed start is reported to the caller of `start`.
     await this.#starting?.catch(() => {});
     return this.#running;
@@ -276,14 +279,14 @@ export class MemberHost implements ClusterMemberHandle {
     const freezer = new Freezer();
     const leaderLog = new LeaderLog(this.id, this.#log);
     const onLeader = (term: number) => {
-      leaderLog.note(lifecycle.member?.leader, term);
+      leaderLog.update(lifecycle.member?.leader, term);
       this.#notifyChange();
     };
     let markReady = () => {};
     this.#untilReady = new Promise((resolve) => {
       markReady = resolve;
     });
-    const served = await startServer(
+    const server = await startServer(
       { ...options, listen: pinPorts(this.#config.listen, this.#endpoints), log: this.#log },
       {
         ...toBackendDeps({ ...this.#config, disk: this.#disk, lifecycle, clock, onLeader }),
@@ -294,16 +297,16 @@ export class MemberHost implements ClusterMemberHandle {
     );
     const { member } = lifecycle;
     if (member === undefined) throw new Error(`${this.name} started without a raft process`);
-    this.#endpoints = served.endpoints;
-    this.#running = { clock, member, served, freezer };
+    this.#endpoints = server.endpoints;
+    this.#running = { clock, member, server, freezer };
     this.#notifyChange();
-    void this.#publish(served.endpoints).then(markReady);
+    void this.#publish(server.endpoints).then(markReady);
   }
 
   #bootstrapEmptyDisk(state: MemberStartOptions["initialClusterState"]): void {
-    const { founders, responsivePeers } = this.#config;
+    const { initialMembers, responsivePeers } = this.#config;
     try {
-      this.#disk = bootstrapEmptyDisk(this.id, founders, responsivePeers(), state);
+      this.#disk = bootstrapEmptyDisk(this.id, initialMembers, responsivePeers(), state);
       this.#isWiped = false;
     } catch (error) {
       this.#log("error", "bootstrap failed", { error: errorMessage(error) });
@@ -325,12 +328,12 @@ export class MemberHost implements ClusterMemberHandle {
     }
   }
 
-  #exit(running: Running): void {
+  #exit(running: RunningProcess): void {
     // The member may have been killed, and even restarted, during a graceful stop.
     if (this.#running !== running) return;
     this.#running = undefined;
     this.#lifecycle.kill();
-    running.freezer.thaw();
+    running.freezer.unfreeze();
     this.#notifyChange();
   }
 

@@ -1,7 +1,8 @@
 import type { Log } from "../../common/log.ts";
 
 /**
- * Logs leader changes in raft's own words. Mirrors: node.run and becomeLeader in go.etcd.io/raft.
+ * Logs leader changes with the same messages as etcd's raft library. Mirrors: node.run and
+ * becomeLeader in go.etcd.io/raft.
  */
 export class LeaderLog {
   readonly #log: Log;
@@ -13,19 +14,19 @@ export class LeaderLog {
     this.#self = memberId.toString(16);
   }
 
-  /** Logs that the member now sees this leader, or none. */
-  note(leaderId: bigint | undefined, term: number): void {
-    const before = this.#lastLeader;
+  /** Logs the member's current leader if it has changed. */
+  update(leaderId: bigint | undefined, term: number): void {
+    const previous = this.#lastLeader;
     const leader = leaderId?.toString(16);
-    if (leader === before) return;
+    if (leader === previous) return;
     this.#lastLeader = leader;
     if (leader === this.#self) this.#log("info", `${this.#self} became leader at term ${term}`);
     const change =
       leader === undefined
-        ? `lost leader ${before}`
-        : before === undefined
+        ? `lost leader ${previous}`
+        : previous === undefined
           ? `elected leader ${leader}`
-          : `changed leader from ${before} to ${leader}`;
+          : `changed leader from ${previous} to ${leader}`;
     this.#log("info", `raft.node: ${this.#self} ${change} at term ${term}`);
   }
 }

@@ -17,7 +17,7 @@ export interface SnapshotPosition {
 }
 
 /** The first etcd version that records its storage version in the database. */
-export const firstNamedVersion = "3.6.0";
+export const firstVersionWithStorageVersion = "3.6.0";
 
 /**
  * Encodes a state as the buckets of etcd's database, sorted by name.
@@ -111,7 +111,9 @@ function metaEntries(state: EtcdState, { raftIndex, raftTerm }: SnapshotPosition
     { key: text("confState"), value: text(confState(membership.members)) },
     { key: text("consistent_index"), value: uint64(BigInt(raftIndex)) },
     ...compacted.map((name) => ({ key: text(name), value: revisionBytes(compactRevision) })),
-    ...(version < firstNamedVersion ? [] : [{ key: text("storageVersion"), value: text(version) }]),
+    ...(version < firstVersionWithStorageVersion
+      ? []
+      : [{ key: text("storageVersion"), value: text(version) }]),
     { key: text("term"), value: uint64(BigInt(raftTerm)) },
   ];
 }

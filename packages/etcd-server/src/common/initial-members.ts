@@ -2,7 +2,7 @@
 export const maxMembers = 7;
 
 /** One of the initial members of an in-process cluster. */
-export interface Founder {
+export interface InitialMember {
   /** The member's name, such as `etcd-1`. */
   readonly name: string;
   /** The peer URL shown in the member list. Nothing listens on it. */
@@ -13,7 +13,7 @@ const firstPeerPort = 2380;
 const peerPortStep = 10_000;
 
 /** Returns the initial members of a cluster of this size. */
-export function listFounders(members: number): readonly Founder[] {
+export function listInitialMembers(members: number): readonly InitialMember[] {
   return Array.from({ length: members }, (_, index) => ({
     name: memberName(index),
     peerUrl: `http://localhost:${firstPeerPort + index * peerPortStep}`,

@@ -5,9 +5,9 @@ import { exponentialBounds, Histogram } from "./instruments.ts";
  * Returns etcd's metrics for components that do not exist here, such as the disk and the v2 store.
  * They are exported as 0, so that dashboards and alerts still find them.
  */
-export function idleFamilies(): readonly MetricFamily[] {
-  const numbers = idleNumbers.map(([type, name, help]) => singleMetric(type, name, help, 0));
-  const histograms = idleHistograms.map(
+export function placeholderFamilies(): readonly MetricFamily[] {
+  const numbers = zeroMetrics.map(([type, name, help]) => singleMetric(type, name, help, 0));
+  const histograms = emptyHistograms.map(
     ([name, help, bounds]) =>
       ({
         type: "histogram",
@@ -24,7 +24,7 @@ const noStoreV2 = "Always 0: there is no v2 store.";
 const noProxy = "Always 0: not a proxy.";
 const notSimulated = "Always 0: not simulated.";
 
-const idleNumbers: readonly (readonly ["counter" | "gauge", string, string])[] = [
+const zeroMetrics: readonly (readonly ["counter" | "gauge", string, string])[] = [
   ["gauge", "etcd_disk_defrag_inflight", noDisk],
   ["gauge", "etcd_disk_wal_write_bytes_total", noDisk],
   ["gauge", "etcd_mvcc_db_open_read_transactions", "Always 0: reads are synchronous."],
@@ -41,19 +41,19 @@ const idleNumbers: readonly (readonly ["counter" | "gauge", string, string])[] =
   ["gauge", "etcd_server_snapshot_apply_in_progress_total", notSimulated],
 ];
 
-const commits = exponentialBounds(0.001, 2, 14);
+const commitBounds = exponentialBounds(0.001, 2, 14);
 
-const idleHistograms: readonly (readonly [string, string, readonly number[]])[] = [
-  ["etcd_disk_wal_fsync_duration_seconds", noDisk, commits],
-  ["etcd_disk_wal_write_duration_seconds", noDisk, commits],
-  ["etcd_disk_backend_commit_duration_seconds", noDisk, commits],
+const emptyHistograms: readonly (readonly [string, string, readonly number[]])[] = [
+  ["etcd_disk_wal_fsync_duration_seconds", noDisk, commitBounds],
+  ["etcd_disk_wal_write_duration_seconds", noDisk, commitBounds],
+  ["etcd_disk_backend_commit_duration_seconds", noDisk, commitBounds],
   ["etcd_disk_backend_snapshot_duration_seconds", noDisk, exponentialBounds(0.01, 2, 17)],
-  ["etcd_debugging_disk_backend_commit_rebalance_duration_seconds", noDisk, commits],
-  ["etcd_debugging_disk_backend_commit_spill_duration_seconds", noDisk, commits],
-  ["etcd_debugging_disk_backend_commit_write_duration_seconds", noDisk, commits],
-  ["etcd_debugging_snap_save_marshalling_duration_seconds", noDisk, commits],
-  ["etcd_debugging_snap_save_total_duration_seconds", noDisk, commits],
-  ["etcd_snap_fsync_duration_seconds", noDisk, commits],
-  ["etcd_snap_db_fsync_duration_seconds", noDisk, commits],
+  ["etcd_debugging_disk_backend_commit_rebalance_duration_seconds", noDisk, commitBounds],
+  ["etcd_debugging_disk_backend_commit_spill_duration_seconds", noDisk, commitBounds],
+  ["etcd_debugging_disk_backend_commit_write_duration_seconds", noDisk, commitBounds],
+  ["etcd_debugging_snap_save_marshalling_duration_seconds", noDisk, commitBounds],
+  ["etcd_debugging_snap_save_total_duration_seconds", noDisk, commitBounds],
+  ["etcd_snap_fsync_duration_seconds", noDisk, commitBounds],
+  ["etcd_snap_db_fsync_duration_seconds", noDisk, commitBounds],
   ["etcd_snap_db_save_total_duration_seconds", noDisk, exponentialBounds(0.1, 2, 10)],
 ];
