@@ -18,6 +18,11 @@ import { encodeHeaders, encodeTableSize } from "./hpack-encoder.ts";
 const socketHighWaterMark = 64 * 1024;
 /** Payloads of at least this size are written to the socket without copying. */
 const zeroCopyMinBytes = 4 * 1024;
+/**
+ * A batch is flushed early once it has this many buffers, so that the client can process the first
+ * responses while the server produces the rest.
+ */
+const maxBatchParts = 32;
 
 /**
  * The payload of the pings that grpc-go uses to estimate the bandwidth-delay product (BDP). grpc-go
@@ -243,7 +248,7 @@ export class FrameWriter {
   }
 
   /**
-   * Runs `work`, then flushes everything it wrote at once. If it wrote only control frames, they
+   * Runs `work`, then flushes what it wrote in few writes. If it wrote only control frames, they
    * wait briefly for a response to share the write, because gRPC clients ping after almost every
    * response.
    */
@@ -308,6 +313,7 @@ export class FrameWriter {
   };
 
   #markReply(): void {
+    if (this.#isBatching && this.#parts.length >= maxBatchParts) this.flush();
     this.#hasReply = true;
     this.#listener.onSend();
   }
