@@ -1,7 +1,7 @@
 import { type Clock, nothingSettled, sleepWith, type Timer } from "./clock.ts";
 
 /** The maximum drift in parts per million, which is 50%. */
-const maxDrift = 500_000;
+const maxDriftPpm = 500_000;
 
 /** Options for `createHostClock`. */
 export interface HostClockOptions {
@@ -94,7 +94,7 @@ class DriftingClock implements HostClock {
   #drainTimer: Timer | undefined;
   /** The readings of both clocks at the last drift change, or undefined if there was none. */
   #anchor: { baseMs: number; nowMs: number } | undefined;
-  #drift = 0;
+  #driftPpm = 0;
   #isPaused = false;
   #hasEnded = false;
 
@@ -111,11 +111,11 @@ class DriftingClock implements HostClock {
   }
 
   get driftPartsPerMillion(): number {
-    return this.#drift;
+    return this.#driftPpm;
   }
 
   get #rate(): number {
-    return 1 + this.#drift / 1_000_000;
+    return 1 + this.#driftPpm / 1_000_000;
   }
 
   now(): number {
@@ -160,14 +160,14 @@ class DriftingClock implements HostClock {
   }
 
   setDrift(partsPerMillion: number): void {
-    if (!(Math.abs(partsPerMillion) <= maxDrift)) {
-      const bounds = `between -${maxDrift} and ${maxDrift} parts per million`;
+    if (!(Math.abs(partsPerMillion) <= maxDriftPpm)) {
+      const bounds = `between -${maxDriftPpm} and ${maxDriftPpm} parts per million`;
       throw new RangeError(`setDrift: ${partsPerMillion} is not ${bounds}`);
     }
-    if (partsPerMillion === this.#drift) return;
+    if (partsPerMillion === this.#driftPpm) return;
     const nowMs = this.now();
     this.#anchor = { baseMs: this.#base.now(), nowMs };
-    this.#drift = partsPerMillion;
+    this.#driftPpm = partsPerMillion;
     for (let timer = this.#first; timer !== undefined; timer = timer.next) {
       this.#scheduleOnBase(timer, (timer.dueMs - nowMs) / this.#rate);
     }

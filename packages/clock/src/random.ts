@@ -9,10 +9,12 @@ export interface Random {
 }
 
 /** Fills an array with random numbers. */
-type Fill = (into: Uint32Array<ArrayBuffer>) => unknown;
+type RandomFill = (array: Uint32Array<ArrayBuffer>) => unknown;
 
 /** Creates a cryptographically secure generator, suitable for IDs and keys. */
-export function createSystemRandom(fill: Fill = (into) => crypto.getRandomValues(into)): Random {
+export function createSystemRandom(
+  fill: RandomFill = (array) => crypto.getRandomValues(array),
+): Random {
   const word = new Uint32Array(1);
   return fromUint32(() => {
     fill(word);

@@ -21,9 +21,9 @@ function setLongTimer(delayMs: number, callback: () => unknown): Timer {
   let remainingMs = delayMs;
   let handle: NodeJS.Timeout;
   const arm = () => {
-    const partMs = Math.min(remainingMs, maxDelayMs);
-    remainingMs -= partMs;
-    handle = setTimeout(() => (remainingMs > 0 ? arm() : callback()), partMs);
+    const chunkMs = Math.min(remainingMs, maxDelayMs);
+    remainingMs -= chunkMs;
+    handle = setTimeout(() => (remainingMs > 0 ? arm() : callback()), chunkMs);
   };
   const cancel = () => clearTimeout(handle);
   const reset = (newDelayMs: number) => {

@@ -18,11 +18,11 @@ export interface ScaledClock extends Clock {
   /** Changes the speed from now on. Throws a RangeError unless it is between 0 and 1000. */
   setSpeed(speed: number): void;
   /**
-   * Advances a paused clock and fires due timers, like `VirtualClock.advance`. Awaits `untilQuiet`
+   * Advances a paused clock and fires due timers, like `VirtualClock.advance`. Awaits `waitForIdle`
    * at the start and after each timer. By default that waits for pending promises to settle.
    * Rejects if the clock is running.
    */
-  advance(ms: number, untilQuiet?: () => Promise<void>): Promise<void>;
+  advance(ms: number, waitForIdle?: () => Promise<void>): Promise<void>;
   /**
    * Advances a paused clock to its next timer and fires it. Resolves to false if there is none.
    * Rejects if the clock is running.
@@ -51,8 +51,8 @@ class AdjustableClock implements ScaledClock {
   /** The readings of both clocks when the speed last changed. */
   #anchor: { readonly baseMs: number; readonly nowMs: number };
   #speed = 1;
-  #armed: { readonly dueMs: number; readonly timer: Timer } | undefined;
-  #suspensions: SuspensionDetector | undefined;
+  #baseTimer: { readonly dueMs: number; readonly timer: Timer } | undefined;
+  #suspensionDetector: SuspensionDetector | undefined;
   #onSuspension: (durationMs: number) => void = () => {};
 
   constructor(base: Clock) {
@@ -69,9 +69,9 @@ class AdjustableClock implements ScaledClock {
   now(): number {
     if (this.#speed === 0) return this.#anchor.nowMs;
     const baseMs = this.#base.now();
-    const missedMs = this.#suspensions?.read(baseMs) ?? 0;
-    if (missedMs > 0) {
-      this.#anchor = { baseMs: this.#anchor.baseMs + missedMs, nowMs: this.#anchor.nowMs };
+    const suspendedMs = this.#suspensionDetector?.read(baseMs) ?? 0;
+    if (suspendedMs > 0) {
+      this.#anchor = { baseMs: this.#anchor.baseMs + suspendedMs, nowMs: this.#anchor.nowMs };
     }
     return this.#anchor.nowMs + (baseMs - this.#anchor.baseMs) * this.#speed;
   }
@@ -81,15 +81,15 @@ class AdjustableClock implements ScaledClock {
   }
 
   setTimer(delayMs: number, callback: () => unknown): Timer {
-    const pending = this.#timers.add(this.now() + Math.max(0, delayMs), callback);
+    const pendingTimer = this.#timers.add(this.now() + Math.max(0, delayMs), callback);
     this.#arm();
     return {
       cancel: () => {
-        pending.cancel();
+        pendingTimer.cancel();
         this.#arm();
       },
       reset: (newDelayMs) => {
-        pending.reset(newDelayMs);
+        pendingTimer.reset(newDelayMs);
         this.#arm();
       },
     };
@@ -105,20 +105,20 @@ class AdjustableClock implements ScaledClock {
     }
     this.#moveTo(this.now());
     this.#speed = speed;
-    this.#suspensions?.setSpeed(speed);
+    this.#suspensionDetector?.setSpeed(speed);
     this.#disarm();
     this.#arm();
   }
 
-  async advance(ms: number, untilQuiet = settle): Promise<void> {
+  async advance(ms: number, waitForIdle = settle): Promise<void> {
     this.#requirePaused("advance");
     const untilMs = this.now() + ms;
-    await untilQuiet();
+    await waitForIdle();
     for (let fired = 0; this.#speed === 0; fired++) {
       const next = this.#timers.first;
       if (next === undefined || next.dueMs > untilMs) break;
       if (fired >= maxTimersPerAdvance) throw new Error("advance: timers keep setting timers");
-      await this.#jumpToAndFire(next, untilQuiet);
+      await this.#jumpToAndFire(next, waitForIdle);
     }
     if (this.#speed === 0) this.#moveTo(untilMs);
   }
@@ -134,8 +134,8 @@ class AdjustableClock implements ScaledClock {
 
   skipStandstills(listener: (durationMs: number) => void): void {
     this.#onSuspension = listener;
-    this.#suspensions = new SuspensionDetector(this.#base.now(), this.#base.unixNow());
-    this.#suspensions.setSpeed(this.#speed);
+    this.#suspensionDetector = new SuspensionDetector(this.#base.now(), this.#base.unixNow());
+    this.#suspensionDetector.setSpeed(this.#speed);
     this.#disarm();
     this.#arm();
   }
@@ -144,42 +144,42 @@ class AdjustableClock implements ScaledClock {
     if (this.#speed !== 0) throw new Error(`${method}: time runs automatically; stop it first`);
   }
 
-  async #jumpToAndFire(next: PendingTimer, untilQuiet = settle): Promise<void> {
+  async #jumpToAndFire(next: PendingTimer, waitForIdle = settle): Promise<void> {
     this.#moveTo(Math.max(this.now(), next.dueMs));
     this.#fire(next);
-    await untilQuiet();
+    await waitForIdle();
   }
 
   #moveTo(nowMs: number): void {
     this.#anchor = { baseMs: this.#base.now(), nowMs };
   }
 
-  #fire(pending: PendingTimer): void {
-    this.#timers.remove(pending);
-    pending.callback();
+  #fire(pendingTimer: PendingTimer): void {
+    this.#timers.remove(pendingTimer);
+    pendingTimer.callback();
   }
 
   /** Schedules this clock's next timer on the base clock. */
   #arm(): void {
     const dueMs = this.#speed === 0 ? undefined : this.#timers.first?.dueMs;
-    if (dueMs === this.#armed?.dueMs) return;
+    if (dueMs === this.#baseTimer?.dueMs) return;
     this.#disarm();
     if (dueMs === undefined) return;
     const dueInMs = (dueMs - this.now()) / this.#speed;
-    const delayMs = Math.min(dueInMs, this.#suspensions?.maxTimerMs ?? dueInMs);
-    this.#armed = { dueMs, timer: this.#base.setTimer(delayMs, () => this.#wake()) };
+    const delayMs = Math.min(dueInMs, this.#suspensionDetector?.maxTimerMs ?? dueInMs);
+    this.#baseTimer = { dueMs, timer: this.#base.setTimer(delayMs, () => this.#wake()) };
     const baseMs = this.#base.now();
-    this.#suspensions?.expect(baseMs, baseMs + Math.max(0, delayMs));
+    this.#suspensionDetector?.expect(baseMs, baseMs + Math.max(0, delayMs));
   }
 
   #disarm(): void {
-    this.#armed?.timer.cancel();
-    this.#armed = undefined;
-    this.#suspensions?.expect(this.#base.now(), undefined);
+    this.#baseTimer?.timer.cancel();
+    this.#baseTimer = undefined;
+    this.#suspensionDetector?.expect(this.#base.now(), undefined);
   }
 
   #reportSuspension(): void {
-    const durationMs = this.#suspensions?.take(this.#base.now(), this.#base.unixNow()) ?? 0;
+    const durationMs = this.#suspensionDetector?.take(this.#base.now(), this.#base.unixNow()) ?? 0;
     if (durationMs === 0) return;
     this.#unixOffsetMs += durationMs;
     this.#onSuspension(durationMs);
@@ -190,9 +190,9 @@ class AdjustableClock implements ScaledClock {
    * pass in between.
    */
   #wake(): void {
-    this.#armed = undefined;
+    this.#baseTimer = undefined;
     const nowMs = this.now();
-    this.#suspensions?.expect(this.#base.now(), undefined);
+    this.#suspensionDetector?.expect(this.#base.now(), undefined);
     try {
       this.#reportSuspension();
       const { nextOrder } = this.#timers;

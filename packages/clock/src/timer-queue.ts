@@ -21,13 +21,13 @@ const slotMs = 16;
  * and most cancelled timers never enter a heap.
  */
 export class TimerQueue {
-  readonly #near: Entry[] = [];
+  readonly #nearHeap: Entry[] = [];
   /** Timers in slots up to and including this slot number are in the near heap. */
-  #nearSlot = Number.NEGATIVE_INFINITY;
-  readonly #far: Slot[] = [];
+  #lastNearSlot = Number.NEGATIVE_INFINITY;
+  readonly #farHeap: Slot[] = [];
   readonly #slots = new Map<number, Slot>();
   readonly #now: () => number;
-  #order = 0;
+  #nextOrder = 0;
   #size = 0;
 
   /** `now` supplies the current time when a timer is reset. */
@@ -41,36 +41,36 @@ export class TimerQueue {
 
   /** The sequence number that the next timer will get. */
   get nextOrder(): number {
-    return this.#order;
+    return this.#nextOrder;
   }
 
   /** The next timer to fire. */
   get first(): PendingTimer | undefined {
-    while (this.#near.length === 0 && this.#far.length > 0) this.#promoteSlot();
-    return this.#near[0];
+    while (this.#nearHeap.length === 0 && this.#farHeap.length > 0) this.#promoteSlot();
+    return this.#nearHeap[0];
   }
 
   add(dueMs: number, callback: () => unknown): PendingTimer {
-    const entry = new Entry(this, dueMs, this.#order++, callback);
+    const entry = new Entry(this, dueMs, this.#nextOrder++, callback);
     this.#insert(entry);
     return entry;
   }
 
   /** Reschedules a timer as if it were set now, even if it has already left the queue. */
-  reset(pending: PendingTimer, delayMs: number): void {
-    this.remove(pending);
-    const entry = pending as Entry;
+  reset(timer: PendingTimer, delayMs: number): void {
+    this.remove(timer);
+    const entry = timer as Entry;
     entry.dueMs = this.#now() + Math.max(0, delayMs);
-    entry.order = this.#order++;
+    entry.order = this.#nextOrder++;
     this.#insert(entry);
   }
 
   /** Removes a timer if it is still queued. */
-  remove(pending: PendingTimer): void {
-    const entry = pending as Entry;
+  remove(timer: PendingTimer): void {
+    const entry = timer as Entry;
     const { slot } = entry;
     if (slot !== undefined) slot.remove(entry);
-    else if (this.#near[entry.index] === entry) removeFromHeap(this.#near, entry);
+    else if (this.#nearHeap[entry.index] === entry) removeFromHeap(this.#nearHeap, entry);
     else return;
     this.#size -= 1;
   }
@@ -78,7 +78,7 @@ export class TimerQueue {
   #insert(entry: Entry): void {
     const slot = Math.floor(entry.dueMs / slotMs);
     this.#size += 1;
-    if (slot <= this.#nearSlot) push(this.#near, entry);
+    if (slot <= this.#lastNearSlot) push(this.#nearHeap, entry);
     else this.#getSlot(slot).add(entry);
   }
 
@@ -87,19 +87,19 @@ export class TimerQueue {
     if (existing !== undefined) return existing;
     const slot = new Slot(number);
     this.#slots.set(number, slot);
-    push(this.#far, slot);
+    push(this.#farHeap, slot);
     return slot;
   }
 
   /** Moves the timers of the earliest slot into the near heap. */
   #promoteSlot(): void {
-    const slot = this.#far[0] as Slot;
-    removeFromHeap(this.#far, slot);
+    const slot = this.#farHeap[0] as Slot;
+    removeFromHeap(this.#farHeap, slot);
     this.#slots.delete(slot.dueMs);
-    this.#nearSlot = slot.dueMs;
+    this.#lastNearSlot = slot.dueMs;
     for (const entry of slot.entries) {
       entry.slot = undefined;
-      push(this.#near, entry);
+      push(this.#nearHeap, entry);
     }
   }
 }

@@ -32,6 +32,6 @@ export async function* partsInTurns<T>(items: readonly T[]): AsyncGenerator<read
 /** Maps a list, yielding to the event loop between batches. */
 export async function mapInTurns<T, R>(items: readonly T[], map: (item: T) => R): Promise<R[]> {
   const mapped: R[] = [];
-  for await (const part of partsInTurns(items)) for (const item of part) mapped.push(map(item));
+  for await (const batch of partsInTurns(items)) for (const item of batch) mapped.push(map(item));
   return mapped;
 }

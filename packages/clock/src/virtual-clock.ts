@@ -50,15 +50,16 @@ export function createVirtualClock(
   options: VirtualClockOptions = {},
 ): VirtualClock {
   let nowMs = 0;
-  let fired = 0;
+  let firedCount = 0;
   let firedThisInstant = 0;
   const timers = new TimerQueue(() => nowMs);
   const microtasksOnly = options.settle === "microtasks";
   /** Whether the last timer returned `nothingSettled`. */
-  let settledNothing = false;
+  let lastTimerSettledNothing = false;
   const afterTimer = () =>
-    microtasksOnly && fired % timersPerTurn !== 0 ? settleMicrotasks() : settle();
-  const canSkipSettling = () => microtasksOnly && settledNothing && fired % timersPerTurn !== 0;
+    microtasksOnly && firedCount % timersPerTurn !== 0 ? settleMicrotasks() : settle();
+  const canSkipSettling = () =>
+    microtasksOnly && lastTimerSettledNothing && firedCount % timersPerTurn !== 0;
 
   const setTimer = (delayMs: number, callback: () => unknown): Timer =>
     timers.add(nowMs + Math.max(0, delayMs), callback);
@@ -73,8 +74,8 @@ export function createVirtualClock(
     if (firedThisInstant >= maxTimersPerInstant)
       throw new Error("advance: timers keep setting timers");
     nowMs = Math.max(nowMs, next.dueMs);
-    fired += 1;
-    settledNothing = next.callback() === nothingSettled;
+    firedCount += 1;
+    lastTimerSettledNothing = next.callback() === nothingSettled;
     return true;
   };
   const clock: VirtualClock = {

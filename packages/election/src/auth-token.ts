@@ -16,7 +16,7 @@ const staleTokenTexts: readonly string[] = [
 export class AuthToken {
   readonly #fetch: () => Promise<string>;
   #token: Promise<string> | undefined;
-  #renewing: Promise<string> | undefined;
+  #pendingRenewal: Promise<string> | undefined;
 
   /**
    * `fetch` requests a token from etcd. Calls to it never overlap, and it must time out on its own.
@@ -35,20 +35,20 @@ export class AuthToken {
 
   /** Fetches a new token. Concurrent callers share one request. */
   renew(): Promise<string> {
-    this.#renewing ??= this.#fetchToken().finally(() => {
-      this.#renewing = undefined;
+    this.#pendingRenewal ??= this.#fetchToken().finally(() => {
+      this.#pendingRenewal = undefined;
     });
-    this.#token = this.#renewing;
-    return this.#renewing;
+    this.#token = this.#pendingRenewal;
+    return this.#pendingRenewal;
   }
 
   /**
    * Returns a replacement for a token that etcd has rejected, unless another caller already renewed
    * it.
    */
-  async replace(stale: string): Promise<string> {
+  async replace(staleToken: string): Promise<string> {
     const cached = await this.current();
-    return cached === stale ? await this.renew() : cached;
+    return cached === staleToken ? await this.renew() : cached;
   }
 
   async #fetchToken(): Promise<string> {

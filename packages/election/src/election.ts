@@ -61,21 +61,29 @@ export class Election<Holder extends LeaseHolder = Session> {
     leader: ResumedLeader,
   ): Election<Holder> {
     const election = new Election(session, name);
-    election.#contend(toBytes(leader.key), leader.revision);
+    election.#enterElection(toBytes(leader.key), leader.revision);
     return election;
   }
 
-  /** The contender's key; undefined before a campaign, after resigning and after losing the leadership. */
+  /**
+   * The contender's key. It is undefined before a campaign, after resigning and after losing the
+   * leadership.
+   */
   get key(): Bytes | undefined {
     return this.#key;
   }
 
-  /** The create revision of the contender's key, which decides its place in the queue; 0 before a campaign. */
+  /**
+   * The create revision of the contender's key, which decides its place in the queue. It is 0
+   * before the first campaign.
+   */
   get revision(): number {
     return this.#revision;
   }
 
-  /** The store's revision in etcd's response to the last successful write; 0 before. Mirrors: Header. */
+  /**
+   * The store's revision after the last successful write, or 0 if there was none. Mirrors: Header.
+   */
   get headerRevision(): number {
     return this.#headerRevision;
   }
@@ -95,7 +103,7 @@ export class Election<Holder extends LeaseHolder = Session> {
     const { signal = neverAborts(), onAbort = "resign" } = options;
     const bytes = toBytes(value);
     const { existing, revision, key, headerRevision } = await this.#createKey(bytes, signal);
-    this.#contend(key, revision);
+    this.#enterElection(key, revision);
     if (existing !== undefined && !equalBytes(existing.value, bytes)) {
       await this.#proclaimOrResign(bytes, signal);
     }
@@ -105,7 +113,7 @@ export class Election<Holder extends LeaseHolder = Session> {
       await waitDeletes({ client, clock, prefix: this.#prefix, maxCreateRevision, signal });
     } catch (error) {
       if (signal.aborted && onAbort === "resign") await this.#resignQuietly();
-      this.#withdraw({ keepKey: !signal.aborted });
+      this.#leaveElection({ keepKey: !signal.aborted });
       throw error;
     }
     this.#headerRevision = headerRevision;
@@ -140,7 +148,7 @@ export class Election<Holder extends LeaseHolder = Session> {
     const key = this.#key;
     const contending = this.#contending;
     const revision = this.#revision;
-    this.#withdraw({ keepKey: false });
+    this.#leaveElection({ keepKey: false });
     if (!contending || key === undefined) return;
     const result = await this.#txn(
       {
@@ -157,12 +165,12 @@ export class Election<Holder extends LeaseHolder = Session> {
   async leader(signal?: AbortSignal): Promise<ObservedLeader> {
     const { client, clock } = this.session;
     const request = oldestContender(this.#prefix);
-    const found = await untilAvailable({ clock, signal, repeatable: true }, () =>
+    const result = await untilAvailable({ clock, signal, repeatable: true }, () =>
       client.get(request, signal),
     );
-    const kv = found.kvs[0];
+    const kv = result.kvs[0];
     if (kv === undefined) throw new ElectionError("noLeader");
-    return { kv, revision: found.revision };
+    return { kv, revision: result.revision };
   }
 
   /** Yields the current leader, then each new leader and proclaimed value. See `observeLeader`. */
@@ -190,7 +198,7 @@ export class Election<Holder extends LeaseHolder = Session> {
     if (result.succeeded) {
       return { key, revision: headerRevision, headerRevision, existing: undefined };
     }
-    const existing = onlyKey(result);
+    const existing = firstKeyValue(result);
     return { key, revision: existing.createRevision, headerRevision, existing };
   }
 
@@ -218,20 +226,20 @@ export class Election<Holder extends LeaseHolder = Session> {
     return untilAvailable({ clock, signal, repeatable: false }, () => client.txn(request, signal));
   }
 
-  #contend(key: Bytes, revision: number): void {
+  #enterElection(key: Bytes, revision: number): void {
     this.#key = key;
     this.#revision = revision;
     this.#contending = true;
   }
 
-  #withdraw({ keepKey }: { keepKey: boolean }): void {
+  #leaveElection({ keepKey }: { keepKey: boolean }): void {
     if (!keepKey) this.#key = undefined;
     this.#contending = false;
   }
 }
 
 /** Returns the key from the transaction's first response, which must be a range with a result. */
-function onlyKey(result: TxnResult): KeyValue {
+function firstKeyValue(result: TxnResult): KeyValue {
   const first = result.responses[0];
   const kv = first?.kind === "range" ? first.response.kvs[0] : undefined;
   if (kv === undefined) throw new ElectionError("unexpectedResponse");

@@ -80,15 +80,15 @@ export interface KeyRange {
 }
 
 export interface RangeRequest extends KeyRange {
-  /** Absent or 0: no limit. */
+  /** The maximum number of keys to return. Default, or 0: no limit. */
   readonly limit?: number;
-  /** Absent or 0: the current revision. */
+  /** The revision to read at. Default, or 0: the current revision. */
   readonly revision?: number;
   readonly serializable?: boolean;
   /** The sort order. Default: ascending by key. */
   readonly sortOrder?: "ascend" | "descend";
   readonly sortTarget?: SortTarget;
-  /** Only keys created up to this revision; absent or 0: all. */
+  /** Excludes keys that were created after this revision. Default, or 0: no limit. */
   readonly maxCreateRevision?: number;
 }
 

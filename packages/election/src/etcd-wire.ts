@@ -179,10 +179,10 @@ function toResponseOp(wire: WireTxn["responses"][number]): ResponseOp {
   return { kind: "put", response: { revision: toRevision(header) } };
 }
 
-/** Converts a message of a watch; throws an EtcdClientError for a cancellation. */
+/** Converts a WatchResponse. Throws an EtcdClientError if etcd canceled the watch. */
 export function toWatchResult(wire: WireWatch): WatchResult {
   if (wire.compact_revision !== "0") throw new EtcdClientError("OUT_OF_RANGE", texts.compacted);
-  if (wire.canceled) throw cancellation(wire.cancel_reason);
+  if (wire.canceled) throw toCancelError(wire.cancel_reason);
   return {
     revision: toRevision(wire.header),
     created: wire.created,
@@ -211,7 +211,7 @@ function toRevision(header: WireHeader | null): number {
 }
 
 /** Converts a watch's cancel reason, which is either a gRPC error as Go prints it or plain text. */
-function cancellation(reason: string): EtcdClientError {
+function toCancelError(reason: string): EtcdClientError {
   const parts = /^rpc error: code = (\w+) desc = (.*)$/s.exec(reason);
   const code = statusCodeNames.find(
     (name) => name.replaceAll("_", "") === parts?.[1]?.toUpperCase(),

@@ -140,7 +140,7 @@ class Etcd3Connection implements Connection {
     Etcd3 ??= loadEtcd3();
     return new Etcd3({
       hosts: requiresTls ? `https://${address}` : address,
-      faultHandling: { host: () => noPolicy, global: noPolicy },
+      faultHandling: { host: () => passThroughPolicy, global: passThroughPolicy },
       ...(tls && { credentials: toCredentials(tls) }),
       grpcOptions: {
         // Callers do their own retries, so a call without a connection must fail fast.
@@ -182,14 +182,14 @@ function loadEtcd3() {
 type FaultHandling = NonNullable<npmEtcd3.IOptions["faultHandling"]>;
 type Policy = NonNullable<FaultHandling["global"]>;
 
-const noEvent = () => ({ dispose() {} });
-const noSignal = new AbortController().signal;
+const noopEvent = () => ({ dispose() {} });
+const neverAbortedSignal = new AbortController().signal;
 
 /** Never repeats calls and never opens a circuit, unlike npm etcd3's defaults. */
-const noPolicy = {
-  onSuccess: noEvent,
-  onFailure: noEvent,
-  execute: async (call) => await call({ signal: noSignal }),
+const passThroughPolicy = {
+  onSuccess: noopEvent,
+  onFailure: noopEvent,
+  execute: async (call) => await call({ signal: neverAbortedSignal }),
 } as Partial<Policy> as Policy;
 
 function toCredentials(tls: NonNullable<Etcd3ClientOptions["tls"]>) {

@@ -74,7 +74,7 @@ export const isConnected = (channel: GrpcChannel) =>
  */
 export class GrpcCalls {
   readonly #options: GrpcCallsOptions;
-  readonly #active = new Set<ActiveCall>();
+  readonly #activeCalls = new Set<ActiveCall>();
 
   constructor(options: GrpcCallsOptions) {
     this.#options = options;
@@ -85,12 +85,12 @@ export class GrpcCalls {
     return new Promise((resolve, reject) => {
       if (signal?.aborted) return reject(signal.reason);
       const call = service.unary[method]?.(request, metadata, {}, (error, response) => {
-        active.release();
+        activeCall.release();
         if (error === null) resolve(response);
-        else reject(active.failure ?? toEtcdClientError(error));
+        else reject(activeCall.failure ?? toEtcdClientError(error));
       });
-      const active = this.#start(target, call);
-      active.setDeadline(this.#options.requestTimeoutMs);
+      const activeCall = this.#start(target, call);
+      activeCall.setDeadline(this.#options.requestTimeoutMs);
     });
   }
 
@@ -98,36 +98,41 @@ export class GrpcCalls {
     target.signal?.throwIfAborted();
     const call = target.service.duplex[target.method]?.(target.metadata, {});
     if (call === undefined) throw new TypeError(`no such method: ${target.method}`);
-    const active = this.#start(target, call);
+    const activeCall = this.#start(target, call);
     // grpc-js emits the error again after the iteration has ended, when no listener is left.
     call.on("error", () => {});
-    return { write: (message) => void call.write(message), messages: read(call, active) };
+    return {
+      write: (message) => void call.write(message),
+      messages: readMessages(call, activeCall),
+    };
   }
 
   close(): void {
-    for (const active of this.#active) {
-      active.fail(new EtcdClientError("CANCELLED", texts.clientClosed));
+    for (const activeCall of this.#activeCalls) {
+      activeCall.fail(new EtcdClientError("CANCELLED", texts.clientClosed));
     }
   }
 
   #start(target: CallTarget, call: GrpcCall | undefined): ActiveCall {
     if (call === undefined) throw new TypeError(`no such method: ${target.method}`);
-    const active = new ActiveCall(this.#options, target, call, () => this.#active.delete(active));
-    this.#active.add(active);
-    return active;
+    const activeCall = new ActiveCall(this.#options, target, call, () =>
+      this.#activeCalls.delete(activeCall),
+    );
+    this.#activeCalls.add(activeCall);
+    return activeCall;
   }
 }
 
-async function* read(call: GrpcDuplex, active: ActiveCall): AsyncGenerator<unknown> {
+async function* readMessages(call: GrpcDuplex, activeCall: ActiveCall): AsyncGenerator<unknown> {
   try {
     for await (const message of call) yield message;
   } catch (error) {
-    throw active.failure ?? toEtcdClientError(error);
+    throw activeCall.failure ?? toEtcdClientError(error);
   } finally {
-    active.release();
+    activeCall.release();
     call.cancel();
   }
-  throw active.failure ?? new EtcdClientError("UNAVAILABLE", texts.streamEnded);
+  throw activeCall.failure ?? new EtcdClientError("UNAVAILABLE", texts.streamEnded);
 }
 
 /** An in-flight call with its timers. `failure` holds the reason if this side cancelled it. */
@@ -151,7 +156,7 @@ class ActiveCall {
     this.#signal = signal;
     this.#onRelease = onRelease;
     signal?.addEventListener("abort", this.#onAbort, { once: true });
-    this.#after(dialTimeoutMs, () => {
+    this.#setTimer(dialTimeoutMs, () => {
       if (isConnected(service.channel)) return;
       this.fail(new EtcdClientError("UNAVAILABLE", texts.noConnection, { notSent: true }));
     });
@@ -160,7 +165,7 @@ class ActiveCall {
   setDeadline(timeoutMs: number): void {
     const onTimeout = () =>
       this.fail(new EtcdClientError("DEADLINE_EXCEEDED", texts.deadlineExceeded));
-    this.#after(timeoutMs, onTimeout);
+    this.#setTimer(timeoutMs, onTimeout);
   }
 
   fail(reason: unknown): void {
@@ -174,7 +179,7 @@ class ActiveCall {
     this.#onRelease();
   }
 
-  #after(delayMs: number, callback: () => void): void {
+  #setTimer(delayMs: number, callback: () => void): void {
     this.#timers.push(this.#clock.setTimer(delayMs, callback));
   }
 }

@@ -55,8 +55,8 @@ export class GrpcEtcdClient implements EtcdClient {
     this.#requireLeader = options.requireLeader ?? false;
     if (user === undefined) return;
     this.#token = new AuthToken(async () => {
-      const reply = await this.#call("Auth", "authenticate", user, { token: undefined });
-      return (reply as { token: string }).token;
+      const response = await this.#call("Auth", "authenticate", user, { token: undefined });
+      return (response as { token: string }).token;
     });
   }
 
@@ -69,23 +69,28 @@ export class GrpcEtcdClient implements EtcdClient {
   }
 
   async get(request: Parameters<EtcdClient["get"]>[0], signal?: AbortSignal) {
-    const reply = await this.#request("KV", "range", wire.rangeMessage(request), signal);
-    return wire.toRangeResult(reply as wire.WireRange);
+    const response = await this.#request("KV", "range", wire.rangeMessage(request), signal);
+    return wire.toRangeResult(response as wire.WireRange);
   }
 
   async txn(request: Parameters<EtcdClient["txn"]>[0], signal?: AbortSignal) {
-    const reply = await this.#request("KV", "txn", wire.txnMessage(request), signal);
-    return wire.toTxnResult(reply as wire.WireTxn);
+    const response = await this.#request("KV", "txn", wire.txnMessage(request), signal);
+    return wire.toTxnResult(response as wire.WireTxn);
   }
 
   async deleteRange(range: Parameters<EtcdClient["deleteRange"]>[0], signal?: AbortSignal) {
-    const reply = await this.#request("KV", "deleteRange", wire.deleteRangeMessage(range), signal);
-    return wire.toDeleteRangeResult(reply as wire.WireDeleteRange);
+    const response = await this.#request(
+      "KV",
+      "deleteRange",
+      wire.deleteRangeMessage(range),
+      signal,
+    );
+    return wire.toDeleteRangeResult(response as wire.WireDeleteRange);
   }
 
   async grant(ttlSeconds: number, signal?: AbortSignal) {
-    const reply = await this.#request("Lease", "leaseGrant", { TTL: ttlSeconds }, signal);
-    const { ID, TTL } = reply as { ID: string; TTL: string };
+    const response = await this.#request("Lease", "leaseGrant", { TTL: ttlSeconds }, signal);
+    const { ID, TTL } = response as { ID: string; TTL: string };
     return { id: BigInt(ID), ttlSeconds: Number(TTL) };
   }
 
@@ -128,7 +133,7 @@ export class GrpcEtcdClient implements EtcdClient {
         if (hasPendingSend) write();
       },
     });
-    return { send: () => write(), [Symbol.asyncIterator]: () => keepAlives(stream) };
+    return { send: () => write(), [Symbol.asyncIterator]: () => toKeepAlives(stream) };
   }
 
   /** Ends every call and stream (CANCELLED) and closes the connections. Calls made afterwards reject the same way. */
@@ -230,7 +235,7 @@ interface StreamOptions {
   onOpen(write: (message: wire.Message) => void): void;
 }
 
-async function* keepAlives(messages: AsyncIterable<unknown>): AsyncGenerator<KeepAlive> {
+async function* toKeepAlives(messages: AsyncIterable<unknown>): AsyncGenerator<KeepAlive> {
   for await (const message of messages) {
     yield { ttlSeconds: Number((message as { TTL: string }).TTL) };
   }

@@ -77,7 +77,7 @@ export class LeaseKeeper implements StreamListener<KeepAlive> {
    * resets it afterwards.
    */
   #isSending = true;
-  #end: KeepAliveEnd | undefined;
+  #endReason: KeepAliveEnd | undefined;
   #lastError: unknown;
   #resolveEnded: (end: KeepAliveEnd) => void = () => {};
 
@@ -96,7 +96,7 @@ export class LeaseKeeper implements StreamListener<KeepAlive> {
     this.#open();
     this.#timer = clock.setTimer(this.#delayToTickMs(), () => this.#onTimer());
     this.#isSending = false;
-    if (this.#end !== undefined) this.#timer.cancel();
+    if (this.#endReason !== undefined) this.#timer.cancel();
   }
 
   /**
@@ -107,7 +107,7 @@ export class LeaseKeeper implements StreamListener<KeepAlive> {
     return this.#deadlineMs;
   }
 
-  /** The last error of a stream; undefined when there was none. */
+  /** The most recent stream error, or undefined if there was none. */
   get lastError(): unknown {
     return this.#lastError;
   }
@@ -143,7 +143,7 @@ export class LeaseKeeper implements StreamListener<KeepAlive> {
     this.#isSending = true;
     const outcome = this.#stream === undefined ? this.#open() : this.#sendAtTick(this.#stream);
     this.#isSending = false;
-    if (this.#end === undefined) this.#timer.reset(this.#delayToTickMs());
+    if (this.#endReason === undefined) this.#timer.reset(this.#delayToTickMs());
     return outcome;
   }
 
@@ -182,8 +182,8 @@ export class LeaseKeeper implements StreamListener<KeepAlive> {
   }
 
   #finish(end: KeepAliveEnd): void {
-    if (this.#end !== undefined) return;
-    this.#end = end;
+    if (this.#endReason !== undefined) return;
+    this.#endReason = end;
     this.#deadlineTimer.cancel();
     this.#timer?.cancel();
     this.#stream?.close();

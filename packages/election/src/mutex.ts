@@ -32,17 +32,17 @@ export class Mutex<Holder extends LeaseHolder = Session> {
     this.#prefix = contenderPrefix(name);
   }
 
-  /** The key in the queue; undefined when neither holding nor waiting for the lock. */
+  /** This session's key, or undefined if it neither holds nor waits for the lock. */
   get key(): Bytes | undefined {
     return this.#key;
   }
 
-  /** The create revision of the key, usable as a fencing token; 0 when there is no key. */
+  /** The key's create revision, or 0 if there is no key. It can serve as a fencing token. */
   get revision(): number {
     return this.#revision;
   }
 
-  /** The store's revision when etcd confirmed the lock; 0 before. Mirrors: Header. */
+  /** The store's revision when the lock was acquired, or 0 until then. Mirrors: Header. */
   get headerRevision(): number {
     return this.#headerRevision;
   }
@@ -70,8 +70,8 @@ export class Mutex<Holder extends LeaseHolder = Session> {
     let ownKey: RangeResult;
     try {
       await waitDeletes({ client, clock, prefix: this.#prefix, maxCreateRevision, signal });
-      const read = { clock, signal, repeatable: true };
-      ownKey = await untilAvailable(read, () => client.get({ key }, signal));
+      const retryOptions = { clock, signal, repeatable: true };
+      ownKey = await untilAvailable(retryOptions, () => client.get({ key }, signal));
     } catch (error) {
       await withDeadline(clock, cleanUpTimeoutMs, (deadline) => this.unlock(deadline)).catch(
         () => {},
@@ -107,19 +107,19 @@ export class Mutex<Holder extends LeaseHolder = Session> {
   async #tryAcquire(signal: AbortSignal | undefined): Promise<boolean> {
     const { client, clock, lease } = this.session;
     const key = contenderKey(this.#prefix, lease);
-    const owner = { kind: "range", request: oldestContender(this.#prefix) } as const;
+    const getOwner = { kind: "range", request: oldestContender(this.#prefix) } as const;
     const request = {
       compare: [createdAt(key, 0)],
-      success: [{ kind: "put", request: { key, value: emptyBytes, lease } } as const, owner],
-      failure: [{ kind: "range", request: { key } } as const, owner],
+      success: [{ kind: "put", request: { key, value: emptyBytes, lease } } as const, getOwner],
+      failure: [{ kind: "range", request: { key } } as const, getOwner],
     };
     const result = await untilAvailable({ clock, signal, repeatable: false }, () =>
       client.txn(request, signal),
     );
     this.#key = key;
     this.#revision = result.succeeded ? result.revision : createRevisionAt(result, 0);
-    const oldest = createRevisionAt(result, 1);
-    if (oldest !== this.#revision) return false;
+    const oldestRevision = createRevisionAt(result, 1);
+    if (oldestRevision !== this.#revision) return false;
     this.#headerRevision = result.revision;
     return true;
   }
@@ -127,8 +127,8 @@ export class Mutex<Holder extends LeaseHolder = Session> {
 
 /** Returns the create revision of the key in the transaction's response at `index`. */
 function createRevisionAt(result: TxnResult, index: number): number {
-  const found = result.responses[index];
-  const kv = found?.kind === "range" ? found.response.kvs[0] : undefined;
+  const responseOp = result.responses[index];
+  const kv = responseOp?.kind === "range" ? responseOp.response.kvs[0] : undefined;
   if (kv === undefined) throw new ElectionError("unexpectedResponse");
   return kv.createRevision;
 }

@@ -35,12 +35,12 @@ export interface ObserveLeaderOptions {
 export async function* observeLeader(
   options: ObserveLeaderOptions,
 ): AsyncGenerator<ObservedLeader> {
-  let reported: KeyValue | undefined;
+  let lastReported: KeyValue | undefined;
   while (!options.signal.aborted) {
     try {
       for await (const change of observeTerm(options)) {
-        if (reported !== undefined && isNoNewerThan(change.kv, reported)) continue;
-        reported = change.kv;
+        if (lastReported !== undefined && isNoNewerThan(change.kv, lastReported)) continue;
+        lastReported = change.kv;
         yield change;
       }
     } catch (error) {
@@ -54,8 +54,8 @@ export async function* observeLeader(
  * Compares revisions only within one key, because a successor's key may predate its predecessor's
  * last value.
  */
-function isNoNewerThan(kv: KeyValue, reported: KeyValue): boolean {
-  return equalBytes(kv.key, reported.key) && kv.modRevision <= reported.modRevision;
+function isNoNewerThan(kv: KeyValue, lastReported: KeyValue): boolean {
+  return equalBytes(kv.key, lastReported.key) && kv.modRevision <= lastReported.modRevision;
 }
 
 /** Yields the current or next leader, then its new values until its key is deleted. */
@@ -74,12 +74,12 @@ async function* observeTerm(options: ObserveLeaderOptions): AsyncGenerator<Obser
 async function findLeader(options: ObserveLeaderOptions): Promise<ObservedLeader> {
   const { client, clock, signal } = options;
   const prefix = contenderPrefix(options.name);
-  const found = await untilAvailable({ clock, signal, repeatable: true }, () =>
+  const result = await untilAvailable({ clock, signal, repeatable: true }, () =>
     client.get(oldestContender(prefix), signal),
   );
-  const leader = found.kvs[0];
-  if (leader !== undefined) return { kv: leader, revision: found.revision };
-  return await waitForFirstPut(options, contenders(prefix), found.revision);
+  const leader = result.kvs[0];
+  if (leader !== undefined) return { kv: leader, revision: result.revision };
+  return await waitForFirstPut(options, contenders(prefix), result.revision);
 }
 
 /** Waits for the first put in an empty election. That key becomes the leader. */

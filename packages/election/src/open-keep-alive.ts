@@ -15,8 +15,8 @@ export function openKeepAlive(
   listener: StreamListener<KeepAlive>,
 ): CallbackKeepAlive {
   if (client.openKeepAlive !== undefined) return client.openKeepAlive(lease, listener);
-  const closing = new AbortController();
-  const { signal } = closing;
+  const closeController = new AbortController();
+  const { signal } = closeController;
   const stream = client.keepAlive(lease, signal);
   const read = async () => {
     for await (const response of stream) {
@@ -28,5 +28,5 @@ export function openKeepAlive(
     () => signal.aborted || listener.onEnd(undefined),
     (error: unknown) => signal.aborted || listener.onEnd(error),
   );
-  return { send: () => stream.send(), close: () => closing.abort() };
+  return { send: () => stream.send(), close: () => closeController.abort() };
 }

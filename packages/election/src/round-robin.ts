@@ -35,8 +35,8 @@ export class RoundRobinBalancer {
   pick(backends: readonly Backend[], signal: AbortSignal | undefined): Promise<number> {
     return new Promise((resolve, reject) => {
       signal?.throwIfAborted();
-      const immediate = this.#tryPick(backends);
-      if (immediate !== undefined) return resolve(immediate);
+      const immediateIndex = this.#tryPick(backends);
+      if (immediateIndex !== undefined) return resolve(immediateIndex);
       const settle = (complete: () => void) => {
         timer.cancel();
         this.#waiters.delete(retry);
@@ -60,9 +60,9 @@ export class RoundRobinBalancer {
   #tryPick(backends: readonly Backend[]): number | undefined {
     const states = backends.map((backend) => this.#connect(backend));
     const rotation = backends.map((_, offset) => (this.#lastIndex + 1 + offset) % backends.length);
-    const ready = rotation.find((index) => states[index] === "ready");
-    if (ready === undefined && states.includes("connecting")) return undefined;
-    this.#lastIndex = ready ?? rotation[0] ?? 0;
+    const readyIndex = rotation.find((index) => states[index] === "ready");
+    if (readyIndex === undefined && states.includes("connecting")) return undefined;
+    this.#lastIndex = readyIndex ?? rotation[0] ?? 0;
     return this.#lastIndex;
   }
 

@@ -32,7 +32,7 @@ export interface SessionOptions {
   readonly firstAnswerTimeoutMs?: number;
   /** The client's dial timeout. If set, `firstAnswerTimeoutMs` defaults to this plus one second. */
   readonly dialTimeoutMs?: number;
-  /** Stops trying to get a lease; has no effect on an open session. */
+  /** Aborts the attempt to get a lease. It has no effect once the session is open. */
   readonly signal?: AbortSignal | undefined;
 }
 
@@ -54,13 +54,14 @@ const sessionOptionTable: OptionTable<SessionOptions> = {
  */
 export async function openSession(client: EtcdClient, options: SessionOptions): Promise<Session> {
   checkOptions("openSession", options, sessionOptionTable);
-  const { clock, signal, lease: adopted = 0n } = options;
+  const { clock, signal, lease: existingLease = 0n } = options;
   const requestedTtl = options.ttlSeconds ?? 0;
   const ttlSeconds = requestedTtl > 0 ? requestedTtl : defaultTtlSeconds;
-  if (adopted !== 0n) return new Session(client, { ...options, lease: adopted, ttlSeconds });
-  const retry = { clock, signal, repeatable: true };
-  const granted = await untilAvailable(retry, () => client.grant(ttlSeconds, signal));
-  return new Session(client, { ...options, lease: granted.id, ttlSeconds });
+  if (existingLease !== 0n)
+    return new Session(client, { ...options, lease: existingLease, ttlSeconds });
+  const retryOptions = { clock, signal, repeatable: true };
+  const grantedLease = await untilAvailable(retryOptions, () => client.grant(ttlSeconds, signal));
+  return new Session(client, { ...options, lease: grantedLease.id, ttlSeconds });
 }
 
 /**
@@ -77,9 +78,11 @@ export async function orphanedSession(
 ): Promise<LeaseHolder> {
   const { clock, signal, lease = 0n } = options;
   if (lease !== 0n) return { client, clock, lease };
-  const retry = { clock, signal, repeatable: true };
-  const granted = await untilAvailable(retry, () => client.grant(defaultTtlSeconds, signal));
-  return { client, clock, lease: granted.id };
+  const retryOptions = { clock, signal, repeatable: true };
+  const grantedLease = await untilAvailable(retryOptions, () =>
+    client.grant(defaultTtlSeconds, signal),
+  );
+  return { client, clock, lease: grantedLease.id };
 }
 
 /**
@@ -97,7 +100,7 @@ export class Session implements LeaseHolder, AsyncDisposable {
   /** Resolves, never rejects, when the lease is no longer kept alive. */
   readonly done: Promise<KeepAliveEnd>;
   readonly #keeper: LeaseKeeper;
-  #end: KeepAliveEnd | undefined;
+  #endReason: KeepAliveEnd | undefined;
   /** Created lazily, on the first access to `signal`. */
   #abortController: AbortController | undefined;
 
@@ -114,8 +117,8 @@ export class Session implements LeaseHolder, AsyncDisposable {
     this.ttlSeconds = ttlSeconds;
     this.#keeper = new LeaseKeeper({ client, clock, lease, firstAnswerTimeoutMs });
     this.done = this.#keeper.ended.then((end) => {
-      this.#end = end;
-      this.#abortController?.abort(this.#reason(end));
+      this.#endReason = end;
+      this.#abortController?.abort(this.#toAbortReason(end));
       return end;
     });
   }
@@ -124,7 +127,8 @@ export class Session implements LeaseHolder, AsyncDisposable {
   get signal(): AbortSignal {
     if (this.#abortController === undefined) {
       this.#abortController = new AbortController();
-      if (this.#end !== undefined) this.#abortController.abort(this.#reason(this.#end));
+      if (this.#endReason !== undefined)
+        this.#abortController.abort(this.#toAbortReason(this.#endReason));
     }
     return this.#abortController.signal;
   }
@@ -137,8 +141,8 @@ export class Session implements LeaseHolder, AsyncDisposable {
     return this.#keeper.deadlineMs;
   }
 
-  #reason(end: KeepAliveEnd): ElectionError {
-    return new ElectionError(reasons[end], { cause: this.#keeper.lastError });
+  #toAbortReason(end: KeepAliveEnd): ElectionError {
+    return new ElectionError(errorKinds[end], { cause: this.#keeper.lastError });
   }
 
   /** Stops the keep-alives and leaves the lease to expire. Has no effect the second time. */
@@ -173,7 +177,7 @@ function computeFirstResponseTimeout(dialTimeoutMs: number): number {
   return dialTimeoutMs > 0 ? dialTimeoutMs + dialTimeoutMarginMs : defaultFirstAnswerTimeoutMs;
 }
 
-const reasons = {
+const errorKinds = {
   stopped: "sessionStopped",
   expired: "sessionExpired",
   unanswered: "sessionUnanswered",

@@ -30,12 +30,12 @@ export interface WaitDeletesOptions {
 export async function waitDeletes(options: WaitDeletesOptions): Promise<void> {
   const { client, clock, prefix, maxCreateRevision, signal } = options;
   const request = newestContender(prefix, maxCreateRevision);
-  const read = { clock, signal, repeatable: true };
+  const retryOptions = { clock, signal, repeatable: true };
   for (;;) {
-    const found = await untilAvailable(read, () => client.get(request, signal));
-    const predecessor = found.kvs[0];
+    const result = await untilAvailable(retryOptions, () => client.get(request, signal));
+    const predecessor = result.kvs[0];
     if (predecessor === undefined) return;
-    await waitDelete(options, predecessor.key, found.revision);
+    await waitDelete(options, predecessor.key, result.revision);
   }
 }
 

@@ -16,13 +16,13 @@ export async function withDeadline<Result>(
     controller.abort(new EtcdClientError("DEADLINE_EXCEEDED", texts.deadlineExceeded));
   });
   // AbortSignal.any would do the same, at several times the cost.
-  const stop = () => controller.abort(signal?.reason);
-  if (signal?.aborted) stop();
-  else signal?.addEventListener("abort", stop, { once: true });
+  const onAbort = () => controller.abort(signal?.reason);
+  if (signal?.aborted) onAbort();
+  else signal?.addEventListener("abort", onAbort, { once: true });
   try {
     return await call(controller.signal);
   } finally {
     timer.cancel();
-    signal?.removeEventListener("abort", stop);
+    signal?.removeEventListener("abort", onAbort);
   }
 }

@@ -42,7 +42,7 @@ export class FileReplacement {
 
   append(content: string | Uint8Array): void {
     const bytes = typeof content === "string" ? Buffer.from(content) : content;
-    this.#attempt(() => this.#write(bytes, this.#start + this.#bytes));
+    this.#runOrDiscard(() => this.#write(bytes, this.#stagingOffset + this.#bytes));
     this.#bytes += bytes.length;
   }
 
@@ -54,13 +54,13 @@ export class FileReplacement {
 
   /** Like `finish`, but returns the open file descriptor, which the caller must close. */
   publish(): number {
-    const { strategy, path, target, old, descriptor } = this.#staging;
-    this.#attempt(() => {
+    const { strategy, path, target, oldStats, descriptor } = this.#staging;
+    this.#runOrDiscard(() => {
       if (strategy === "append") this.#moveToFront();
       if (strategy !== "rename") return;
-      if (old !== undefined) {
-        if (old.uid !== process.getuid?.()) chownSync(path, old.uid, old.gid);
-        chmodSync(path, old.mode);
+      if (oldStats !== undefined) {
+        if (oldStats.uid !== process.getuid?.()) chownSync(path, oldStats.uid, oldStats.gid);
+        chmodSync(path, oldStats.mode);
       }
       renameSync(path, target);
     });
@@ -77,13 +77,13 @@ export class FileReplacement {
     this.#isDone = true;
     const { strategy, path, descriptor } = this.#staging;
     if (strategy === "rename") rmSync(path, { force: true });
-    if (strategy === "append") ftruncateSync(descriptor, this.#start);
+    if (strategy === "append") ftruncateSync(descriptor, this.#stagingOffset);
     this.#close();
   }
 
   /** The offset at which the new content is staged. */
-  get #start(): number {
-    return this.#staging.strategy === "append" ? (this.#staging.old?.size ?? 0) : 0;
+  get #stagingOffset(): number {
+    return this.#staging.strategy === "append" ? (this.#staging.oldStats?.size ?? 0) : 0;
   }
 
   #close(): void {
@@ -103,16 +103,16 @@ export class FileReplacement {
     const { descriptor } = this.#staging;
     const chunk = Buffer.allocUnsafe(chunkBytes);
     for (let moved = 0; moved < this.#bytes; ) {
-      const read = readSync(descriptor, chunk, 0, chunkBytes, this.#start + moved);
-      if (read === 0) throw new Error("another program truncated it");
-      this.#write(chunk.subarray(0, read), moved);
-      moved += read;
+      const bytesRead = readSync(descriptor, chunk, 0, chunkBytes, this.#stagingOffset + moved);
+      if (bytesRead === 0) throw new Error("another program truncated it");
+      this.#write(chunk.subarray(0, bytesRead), moved);
+      moved += bytesRead;
     }
     ftruncateSync(descriptor, this.#bytes);
   }
 
   /** Runs `work`, and discards the new content if it throws. */
-  #attempt(work: () => void): void {
+  #runOrDiscard(work: () => void): void {
     if (this.#isDone)
       throw new Error(`${this.#path} could not be written: the replacement has already ended`);
     try {

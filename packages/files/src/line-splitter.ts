@@ -39,10 +39,10 @@ export class LineSplitter {
 
   #append(bytes: Uint8Array): void {
     if (this.#discarding) return;
-    const room = this.#maxLineBytes - this.#bufferedBytes;
-    this.#chunks.push(bytes.subarray(0, room));
-    this.#bufferedBytes += Math.min(bytes.length, room);
-    if (bytes.length <= room) return;
+    const remainingBytes = this.#maxLineBytes - this.#bufferedBytes;
+    this.#chunks.push(bytes.subarray(0, remainingBytes));
+    this.#bufferedBytes += Math.min(bytes.length, remainingBytes);
+    if (bytes.length <= remainingBytes) return;
     this.#discarding = true;
     this.#emit(true);
   }

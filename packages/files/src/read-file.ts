@@ -40,10 +40,10 @@ export function* readParts(path: string): Generator<Buffer> {
   try {
     for (let hasRead = false; ; hasRead = true) {
       const chunk = Buffer.allocUnsafe(mib);
-      const read = isPipe ? readPipe(file, chunk, hasRead) : readSync(file, chunk);
-      if (read === 0) return;
+      const bytesRead = isPipe ? readPipe(file, chunk, hasRead) : readSync(file, chunk);
+      if (bytesRead === 0) return;
       // Copy short reads, so that a pipe that delivers single bytes does not cost 1 MiB for each.
-      yield read === mib ? chunk : Buffer.from(chunk.subarray(0, read));
+      yield bytesRead === mib ? chunk : Buffer.from(chunk.subarray(0, bytesRead));
     }
   } finally {
     closeSync(file);
@@ -62,10 +62,16 @@ export function readDatabaseFile(path: string): Buffer {
     const stats = fstatSync(file);
     if (!stats.isFile()) throw new FileLimitError("not a regular file");
     const bytes = Buffer.allocUnsafeSlow(stats.size);
-    for (let done = 0; done < bytes.length; ) {
-      const read = readSync(file, bytes, done, Math.min(maxReadBytes, bytes.length - done), done);
-      if (read === 0) return bytes.subarray(0, done);
-      done += read;
+    for (let offset = 0; offset < bytes.length; ) {
+      const bytesRead = readSync(
+        file,
+        bytes,
+        offset,
+        Math.min(maxReadBytes, bytes.length - offset),
+        offset,
+      );
+      if (bytesRead === 0) return bytes.subarray(0, offset);
+      offset += bytesRead;
     }
     return bytes;
   } finally {
@@ -81,8 +87,8 @@ function readPipe(file: number, chunk: Buffer, hasRead: boolean): number {
     polls++
   ) {
     try {
-      const read = readSync(file, chunk);
-      if (read > 0 || hasRead) return read;
+      const bytesRead = readSync(file, chunk);
+      if (bytesRead > 0 || hasRead) return bytesRead;
       pollsWithoutWriter += 1;
     } catch (error) {
       if ((error as NodeJS.ErrnoException).code !== "EAGAIN") throw error;

@@ -26,7 +26,7 @@ export interface StagingFile {
   /** The destination, with symbolic links resolved. */
   readonly target: string;
   /** The destination's stats before the write, or undefined if it did not exist. */
-  readonly old: Stats | undefined;
+  readonly oldStats: Stats | undefined;
   /** Whether the descriptor was inherited, and so must not be closed. */
   readonly isInherited: boolean;
 }
@@ -46,26 +46,31 @@ const maxNameAttempts = 1000;
  * Opens the file in which to stage new content. `mode` applies to a new file. Throws Node's error.
  */
 export function openStagingFile(path: string, mode: number): StagingFile {
-  const old = statSync(path, { throwIfNoEntry: false });
-  if (old !== undefined) accessSync(path, constants.W_OK);
-  const common = { path, target: path, old, isInherited: false };
-  if (old !== undefined && !old.isFile()) {
-    return { ...common, strategy: "direct", descriptor: openSync(path, "w") };
+  const oldStats = statSync(path, { throwIfNoEntry: false });
+  if (oldStats !== undefined) accessSync(path, constants.W_OK);
+  const commonFields = { path, target: path, oldStats, isInherited: false };
+  if (oldStats !== undefined && !oldStats.isFile()) {
+    return { ...commonFields, strategy: "direct", descriptor: openSync(path, "w") };
   }
-  const inherited = parseDescriptorPath(path);
-  if (inherited !== undefined && old !== undefined && old.size > 0) {
-    return { ...common, strategy: "direct", descriptor: inherited, isInherited: true };
+  const inheritedDescriptor = parseDescriptorPath(path);
+  if (inheritedDescriptor !== undefined && oldStats !== undefined && oldStats.size > 0) {
+    return {
+      ...commonFields,
+      strategy: "direct",
+      descriptor: inheritedDescriptor,
+      isInherited: true,
+    };
   }
   const target = resolveLinks(path);
-  if (isReplaceable(old)) {
+  if (isReplaceable(oldStats)) {
     try {
-      return { ...common, ...createTempFile(dirname(target), mode), target };
+      return { ...commonFields, ...createTempFile(dirname(target), mode), target };
     } catch (error) {
       const { code } = error as NodeJS.ErrnoException;
-      if (old === undefined || !readOnlyDirectoryErrors.has(code)) throw error;
+      if (oldStats === undefined || !readOnlyDirectoryErrors.has(code)) throw error;
     }
   }
-  return { ...common, strategy: "append", descriptor: openSync(target, "r+"), target };
+  return { ...commonFields, strategy: "append", descriptor: openSync(target, "r+"), target };
 }
 
 /** Creates a temporary file with a unique name. */
@@ -82,10 +87,10 @@ function createTempFile(folder: string, mode: number) {
 }
 
 /** Whether renaming over the file would preserve its hard links and its owner. */
-function isReplaceable(old: Stats | undefined): boolean {
-  if (old === undefined) return true;
+function isReplaceable(oldStats: Stats | undefined): boolean {
+  if (oldStats === undefined) return true;
   const user = process.getuid?.();
-  return old.nlink === 1 && (user === 0 || user === undefined || user === old.uid);
+  return oldStats.nlink === 1 && (user === 0 || user === undefined || user === oldStats.uid);
 }
 
 /** Follows symbolic links to a file that may not exist yet. */

@@ -15,15 +15,15 @@ const alphabets = {
  */
 export function parseGoBase64(text: string, alphabet: GoBase64Alphabet = "standard"): Buffer {
   const bytes = Buffer.from(text).toString("latin1");
-  const invalidAt = (at: number) => new GoValueError(goTexts.base64(at));
+  const invalidAt = (index: number) => new GoValueError(goTexts.base64(index));
   let digits = "";
-  for (const [at, byte] of [...bytes].entries()) {
+  for (const [index, byte] of [...bytes].entries()) {
     if (alphabets[alphabet].test(byte)) digits += byte;
     else if (byte === "=") {
-      const offset = findInvalidPadding(bytes, at + 1, digits.length % 4);
+      const offset = findInvalidPadding(bytes, index + 1, digits.length % 4);
       if (offset !== undefined) throw invalidAt(offset);
       return Buffer.from(digits, "base64url");
-    } else if (!/[\r\n]/.test(byte)) throw invalidAt(at);
+    } else if (!/[\r\n]/.test(byte)) throw invalidAt(index);
   }
   const rest = digits.length % 4;
   if (rest !== 0) throw invalidAt(bytes.length - rest);
@@ -32,17 +32,17 @@ export function parseGoBase64(text: string, alphabet: GoBase64Alphabet = "standa
 
 /**
  * Returns the offset of invalid padding, if any. `from` is the offset after the first `=`, and
- * `used` the number of digits in the last group of four.
+ * `groupDigits` the number of digits in the last group of four.
  */
-function findInvalidPadding(bytes: string, from: number, used: number): number | undefined {
-  if (used < 2) return from - 1;
+function findInvalidPadding(bytes: string, from: number, groupDigits: number): number | undefined {
+  if (groupDigits < 2) return from - 1;
   const skipLineEnds = (start: number) => {
-    let at = start;
-    while (/[\r\n]/.test(bytes[at] ?? "")) at += 1;
-    return at;
+    let index = start;
+    while (/[\r\n]/.test(bytes[index] ?? "")) index += 1;
+    return index;
   };
   let end = from;
-  if (used === 2) {
+  if (groupDigits === 2) {
     end = skipLineEnds(end);
     if (end === bytes.length) return end;
     if (bytes[end] !== "=") return end - 1;

@@ -12,7 +12,7 @@ const unitNanoseconds: { readonly [unit: string]: bigint } = {
   h: 3_600_000_000_000n,
 };
 
-const limit = 2n ** 63n;
+const maxMagnitude = 2n ** 63n;
 
 /**
  * Parses a Go duration such as `1h30m`, `500ms`, `-1.5s` or `0` into nanoseconds. Throws
@@ -22,37 +22,38 @@ export function parseGoDuration(text: string): bigint {
   const sign = /^[+-]/.test(text) ? text.charAt(0) : "";
   let rest = text.slice(sign.length);
   if (rest === "0") return 0n;
-  if (rest === "") throw invalid(text);
+  if (rest === "") throw invalidDurationError(text);
   let total = 0n;
   while (rest !== "") {
     const { nanoseconds, length } = parsePart(rest, text);
     total += nanoseconds;
-    if (total > limit) throw invalid(text);
+    if (total > maxMagnitude) throw invalidDurationError(text);
     rest = rest.slice(length);
   }
   if (sign === "-") return -total;
-  if (total === limit) throw invalid(text);
+  if (total === maxMagnitude) throw invalidDurationError(text);
   return total;
 }
 
 /** Parses the number and unit at the start of `rest`. */
 function parsePart(rest: string, text: string): { nanoseconds: bigint; length: number } {
-  const [, whole = "", point = "", fraction = ""] = /^([0-9]*)(\.?)([0-9]*)/.exec(rest) ?? [];
-  if ((whole === "" && fraction === "") || BigInt(whole) > limit) {
-    throw invalid(text);
+  const [, integerDigits = "", point = "", fraction = ""] =
+    /^([0-9]*)(\.?)([0-9]*)/.exec(rest) ?? [];
+  if ((integerDigits === "" && fraction === "") || BigInt(integerDigits) > maxMagnitude) {
+    throw invalidDurationError(text);
   }
-  const numberLength = whole.length + point.length + fraction.length;
+  const numberLength = integerDigits.length + point.length + fraction.length;
   const [unit = ""] = /^[^.0-9]*/.exec(rest.slice(numberLength)) ?? [];
   if (unit === "") throw new GoValueError(goTexts.missingUnit(goTimeQuote(text)));
   const scale = Object.hasOwn(unitNanoseconds, unit) ? unitNanoseconds[unit] : undefined;
   if (scale === undefined) {
     throw new GoValueError(goTexts.unknownUnit(goTimeQuote(unit), goTimeQuote(text)));
   }
-  const nanoseconds = BigInt(whole) * scale + scaleFraction(fraction, scale);
+  const nanoseconds = BigInt(integerDigits) * scale + scaleFraction(fraction, scale);
   return { nanoseconds, length: numberLength + unit.length };
 }
 
-function invalid(text: string): GoValueError {
+function invalidDurationError(text: string): GoValueError {
   return new GoValueError(goTexts.invalidDuration(goTimeQuote(text)));
 }
 
@@ -65,7 +66,7 @@ function scaleFraction(digits: string, scale: bigint): bigint {
   let count = 0;
   for (const digit of digits) {
     const next = value * 10n + BigInt(digit);
-    if (value > (limit - 1n) / 10n || next > limit) break;
+    if (value > (maxMagnitude - 1n) / 10n || next > maxMagnitude) break;
     value = next;
     count += 1;
   }
@@ -86,16 +87,16 @@ export function formatGoDuration(nanoseconds: bigint): string {
   const magnitude = nanoseconds < 0n ? -nanoseconds : nanoseconds;
   if (magnitude === 0n) return "0s";
   if (magnitude < 1_000n) return `${sign}${magnitude}ns`;
-  if (magnitude < 1_000_000n) return `${sign}${decimal(magnitude, 1_000n)}µs`;
-  if (magnitude < 1_000_000_000n) return `${sign}${decimal(magnitude, 1_000_000n)}ms`;
+  if (magnitude < 1_000_000n) return `${sign}${formatDecimal(magnitude, 1_000n)}µs`;
+  if (magnitude < 1_000_000_000n) return `${sign}${formatDecimal(magnitude, 1_000_000n)}ms`;
   const minutes = magnitude / 60_000_000_000n;
-  const seconds = `${decimal(magnitude % 60_000_000_000n, 1_000_000_000n)}s`;
+  const seconds = `${formatDecimal(magnitude % 60_000_000_000n, 1_000_000_000n)}s`;
   if (minutes === 0n) return `${sign}${seconds}`;
   if (minutes < 60n) return `${sign}${minutes}m${seconds}`;
   return `${sign}${minutes / 60n}h${minutes % 60n}m${seconds}`;
 }
 
-function decimal(value: bigint, unit: bigint): string {
+function formatDecimal(value: bigint, unit: bigint): string {
   const fraction = (value % unit).toString().padStart(unit.toString().length - 1, "0");
   const trimmed = fraction.replace(/0+$/, "");
   return trimmed === "" ? `${value / unit}` : `${value / unit}.${trimmed}`;

@@ -3,8 +3,11 @@ import { goTexts } from "./go-texts.ts";
 
 /** Decodes hexadecimal digits of either case. Throws GoValueError. Mirrors: Go hex.DecodeString. */
 export function parseGoHex(text: string): Buffer {
-  const invalid = Buffer.from(text).find((byte) => !/[0-9a-fA-F]/.test(String.fromCharCode(byte)));
-  if (invalid !== undefined) throw new GoValueError(goTexts.invalidHexByte(describeByte(invalid)));
+  const invalidByte = Buffer.from(text).find(
+    (byte) => !/[0-9a-fA-F]/.test(String.fromCharCode(byte)),
+  );
+  if (invalidByte !== undefined)
+    throw new GoValueError(goTexts.invalidHexByte(describeByte(invalidByte)));
   if (text.length % 2 !== 0) throw new GoValueError(goTexts.oddHexLength);
   return Buffer.from(text, "hex");
 }

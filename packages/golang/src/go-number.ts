@@ -72,11 +72,11 @@ export function parseGoFloat(text: string): number {
   if (/^[+-]?inf(inity)?$/i.test(text)) {
     return text.startsWith("-") ? Number.NEGATIVE_INFINITY : Number.POSITIVE_INFINITY;
   }
-  const plain = text.replace(/(?<=[0-9])_(?=[0-9])/g, "");
-  if (!/^[+-]?([0-9]+(\.[0-9]*)?|\.[0-9]+)(e[+-]?[0-9]+)?$/i.test(plain)) {
+  const withoutUnderscores = text.replace(/(?<=[0-9])_(?=[0-9])/g, "");
+  if (!/^[+-]?([0-9]+(\.[0-9]*)?|\.[0-9]+)(e[+-]?[0-9]+)?$/i.test(withoutUnderscores)) {
     throw new GoNumberError("ParseFloat", text, goTexts.invalidSyntax);
   }
-  const value = Number(plain);
+  const value = Number(withoutUnderscores);
   if (!Number.isFinite(value)) throw new GoNumberError("ParseFloat", text, goTexts.outOfRange);
   return value;
 }

@@ -3,14 +3,14 @@
 /** Normalizes a path by removing `.`, `..` and repeated slashes where possible. */
 export function goCleanPath(path: string): string {
   const isRooted = path.startsWith("/");
-  const kept: string[] = [];
+  const segments: string[] = [];
   for (const part of path.split("/")) {
     if (part === "" || part === ".") continue;
-    if (part !== "..") kept.push(part);
-    else if (kept.length > 0 && kept.at(-1) !== "..") kept.pop();
-    else if (!isRooted) kept.push(part);
+    if (part !== "..") segments.push(part);
+    else if (segments.length > 0 && segments.at(-1) !== "..") segments.pop();
+    else if (!isRooted) segments.push(part);
   }
-  const clean = kept.join("/");
+  const clean = segments.join("/");
   if (isRooted) return `/${clean}`;
   return clean === "" ? "." : clean;
 }

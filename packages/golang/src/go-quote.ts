@@ -75,38 +75,38 @@ const escapePattern =
  * hold raw bytes. Single quotes and backquotes are rejected.
  */
 export function goUnquote(text: string): string {
-  if (text.length < 2 || !text.startsWith('"') || !text.endsWith('"')) throw invalid();
+  if (text.length < 2 || !text.startsWith('"') || !text.endsWith('"')) throw syntaxError();
   let unquoted = "";
   const end = text.length - 1;
-  for (let at = 1; at < end; ) {
-    const character = text.charAt(at);
-    if (character === '"' || character === "\n") throw invalid();
+  for (let index = 1; index < end; ) {
+    const character = text.charAt(index);
+    if (character === '"' || character === "\n") throw syntaxError();
     if (character !== "\\") {
       unquoted += character;
-      at += 1;
+      index += 1;
       continue;
     }
-    escapePattern.lastIndex = at;
+    escapePattern.lastIndex = index;
     const match = escapePattern.exec(text);
-    if (match === null || escapePattern.lastIndex > end) throw invalid();
+    if (match === null || escapePattern.lastIndex > end) throw syntaxError();
     unquoted += decodeEscape(match);
-    at = escapePattern.lastIndex;
+    index = escapePattern.lastIndex;
   }
   return unquoted;
 }
 
 function decodeEscape(match: RegExpExecArray): string {
-  const [, letter, byte, short, long, octal] = match;
+  const [, letter, byte, shortUnicode, longUnicode, octal] = match;
   if (letter !== undefined) return escapedCharacters[letter] ?? letter;
-  const hex = byte ?? short ?? long;
+  const hex = byte ?? shortUnicode ?? longUnicode;
   const code = hex === undefined ? Number.parseInt(octal ?? "0", 8) : Number.parseInt(hex, 16);
   const isSurrogate = code >= 0xd800 && code <= 0xdfff;
   const isByte = byte !== undefined || octal !== undefined;
-  if (code > 0x10ffff || (isSurrogate && !isByte) || (isByte && code > 0xff)) throw invalid();
+  if (code > 0x10ffff || (isSurrogate && !isByte) || (isByte && code > 0xff)) throw syntaxError();
   return String.fromCodePoint(code);
 }
 
-function invalid(): GoValueError {
+function syntaxError(): GoValueError {
   return new GoValueError(goTexts.invalidSyntax);
 }
 

@@ -73,14 +73,15 @@ function validateHost(host: string): void {
   if (!/^(:[0-9]*)?$/.test(portSuffix))
     throw new GoValueError(goTexts.invalidUrlPort(goQuote(portSuffix)));
   validateEscapes(host, /^%(?:25|[89a-fA-F])/);
-  const invalid = /[^A-Za-z0-9\-._~!$&'()*+,;=:[\]<>"%\u0080-\uffff]/.exec(host)?.[0];
-  if (invalid !== undefined) throw new GoValueError(goTexts.invalidHostCharacter(goQuote(invalid)));
+  const invalidCharacter = /[^A-Za-z0-9\-._~!$&'()*+,;=:[\]<>"%\u0080-\uffff]/.exec(host)?.[0];
+  if (invalidCharacter !== undefined)
+    throw new GoValueError(goTexts.invalidHostCharacter(goQuote(invalidCharacter)));
 }
 
-/** Throws for a malformed percent-escape, or one that does not match `allowed`. */
-function validateEscapes(text: string, allowed = /^%/): void {
-  for (const { 0: found } of text.matchAll(/%.{0,2}/gs)) {
-    if (/^%[0-9a-fA-F]{2}$/.test(found) && allowed.test(found)) continue;
-    throw new GoValueError(goTexts.invalidUrlEscape(goQuote(found)));
+/** Throws for a malformed percent-escape, or one that does not match `allowedPattern`. */
+function validateEscapes(text: string, allowedPattern = /^%/): void {
+  for (const { 0: escapeSequence } of text.matchAll(/%.{0,2}/gs)) {
+    if (/^%[0-9a-fA-F]{2}$/.test(escapeSequence) && allowedPattern.test(escapeSequence)) continue;
+    throw new GoValueError(goTexts.invalidUrlEscape(goQuote(escapeSequence)));
   }
 }

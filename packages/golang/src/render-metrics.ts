@@ -18,11 +18,11 @@ function renderFamily(family: MetricFamily): string[] {
   const samples =
     family.type === "histogram"
       ? family.distributions
-          .toSorted(byLabels)
+          .toSorted(compareByLabels)
           .flatMap((series) => renderDistribution(name, series))
       : family.samples
-          .toSorted(byLabels)
-          .map(({ labels, value }) => `${name}${labelText(labels)} ${formatGoFloat(value)}`);
+          .toSorted(compareByLabels)
+          .map(({ labels, value }) => `${name}${formatLabels(labels)} ${formatGoFloat(value)}`);
   if (samples.length === 0) return [];
   return [`# HELP ${name} ${escapeHelp(help)}`, `# TYPE ${name} ${type}`, ...samples];
 }
@@ -33,29 +33,29 @@ function renderDistribution(name: string, distribution: Distribution): string[] 
   const buckets = counts.map((count, index) => {
     cumulative += count;
     const bound = formatGoFloat(bounds[index] ?? Number.POSITIVE_INFINITY);
-    return `${name}_bucket${labelText(labels, `le="${bound}"`)} ${formatGoFloat(cumulative)}`;
+    return `${name}_bucket${formatLabels(labels, `le="${bound}"`)} ${formatGoFloat(cumulative)}`;
   });
   return [
     ...buckets,
-    `${name}_sum${labelText(labels)} ${formatGoFloat(sum)}`,
-    `${name}_count${labelText(labels)} ${formatGoFloat(cumulative)}`,
+    `${name}_sum${formatLabels(labels)} ${formatGoFloat(sum)}`,
+    `${name}_count${formatLabels(labels)} ${formatGoFloat(cumulative)}`,
   ];
 }
 
-function labelText(labels: Labels, last?: string): string {
-  const pairs = sorted(labels).map(([name, value]) => `${name}="${escapeValue(value)}"`);
-  if (last !== undefined) pairs.push(last);
+function formatLabels(labels: Labels, extraPair?: string): string {
+  const pairs = sortLabels(labels).map(([name, value]) => `${name}="${escapeValue(value)}"`);
+  if (extraPair !== undefined) pairs.push(extraPair);
   return pairs.length === 0 ? "" : `{${pairs.join(",")}}`;
 }
 
-function sorted(labels: Labels): [string, string][] {
+function sortLabels(labels: Labels): [string, string][] {
   return Object.entries(labels).toSorted(([a], [b]) => (a < b ? -1 : 1));
 }
 
 /** Compares label values in the order of their names. */
-function byLabels(a: { readonly labels: Labels }, b: { readonly labels: Labels }): number {
-  const values = sorted(b.labels).map(([, value]) => value);
-  for (const [index, [, value]] of sorted(a.labels).entries()) {
+function compareByLabels(a: { readonly labels: Labels }, b: { readonly labels: Labels }): number {
+  const values = sortLabels(b.labels).map(([, value]) => value);
+  for (const [index, [, value]] of sortLabels(a.labels).entries()) {
     const other = values[index] ?? "";
     if (value !== other) return value < other ? -1 : 1;
   }

@@ -7,7 +7,7 @@ import type { Timeouts } from "../protocol/timing.ts";
 const retryMs = 50;
 
 /** The approximate size of the HTTP request or response that etcd would send. */
-const httpBytes = 200;
+const httpMessageBytes = 200;
 
 /** Errors that mean the request did not reach a working leader. */
 const retryableErrors: ReadonlySet<EtcdErrorName> = new Set([
@@ -81,7 +81,7 @@ export class LeaderForwarder {
       }
       const onLost = () => fail(new EtcdError("noLeader"));
       const send = (from: MemberProcess, to: bigint, deliver: (peer: MemberProcess) => void) =>
-        from.peers.send(to, { bytes: httpBytes, isPatient: true, deliver, onLost });
+        from.peers.send(to, { bytes: httpMessageBytes, isPatient: true, deliver, onLost });
       send(self, leader, (peer) => {
         const respond = (deliver: () => void) =>
           peer.hasEnded ? onLost() : send(peer, self.id, deliver);

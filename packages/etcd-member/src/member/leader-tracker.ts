@@ -26,7 +26,7 @@ export class LeaderTracker {
   #lastLeader: bigint | undefined;
   /** When this member last became leader. */
   #electedMs = -Infinity;
-  #changes = 0;
+  #changeCount = 0;
 
   constructor(member: MemberProcess, deps: LeaderTrackerDeps) {
     this.#member = member;
@@ -35,7 +35,7 @@ export class LeaderTracker {
 
   /** The number of leader changes that this member has seen. */
   get changes(): number {
-    return this.#changes;
+    return this.#changeCount;
   }
 
   /** Returns whether the leader has changed or been lost since the last call. */
@@ -44,7 +44,7 @@ export class LeaderTracker {
     if (leader === this.#lastLeader) return false;
     this.#lastLeader = leader;
     if (isLeader) this.#electedMs = this.#deps.clock.now();
-    if (leader !== undefined) this.#changes += 1;
+    if (leader !== undefined) this.#changeCount += 1;
     return true;
   }
 

@@ -49,7 +49,7 @@ export interface LinearizableReadsDeps {
  */
 export class LinearizableReads {
   readonly #deps: LinearizableReadsDeps;
-  #queued: ReadBatch | undefined;
+  #queuedBatch: ReadBatch | undefined;
   #round: Round | undefined;
 
   constructor(deps: LinearizableReadsDeps) {
@@ -58,26 +58,26 @@ export class LinearizableReads {
 
   /** Queues a read. Rejects with `leaderChanged`, `timedOut`, `tooManyRequests` or `stopped`. */
   enqueue(): Promise<void> {
-    if (this.#queued === undefined) {
-      this.#queued = new ReadBatch();
+    if (this.#queuedBatch === undefined) {
+      this.#queuedBatch = new ReadBatch();
       this.#deps.flush();
     }
-    if (this.#queued.size >= maxQueuedReads) {
+    if (this.#queuedBatch.size >= maxQueuedReads) {
       return Promise.reject(new EtcdError("tooManyRequests"));
     }
-    this.#queued.size += 1;
-    return this.#queued.confirmed;
+    this.#queuedBatch.size += 1;
+    return this.#queuedBatch.confirmed;
   }
 
   /** Starts a round for the queued reads, unless one is running. */
   startRound(): void {
-    const batch = this.#queued;
+    const batch = this.#queuedBatch;
     if (batch === undefined || this.#round !== undefined) return;
-    this.#queued = undefined;
+    this.#queuedBatch = undefined;
     const startMs = this.#deps.now();
     const attempts = new Set();
     this.#round = { attempts, batch, startMs, lastAttemptMs: startMs, readIndex: undefined };
-    this.#attempt(this.#round);
+    this.#sendReadIndex(this.#round);
   }
 
   /** Handles a ReadIndex response. Responses to earlier rounds are ignored. */
@@ -110,7 +110,7 @@ export class LinearizableReads {
    */
   onFirstCommitInTerm(): void {
     const round = this.#unconfirmedRound;
-    if (round !== undefined) this.#attempt(round);
+    if (round !== undefined) this.#sendReadIndex(round);
   }
 
   tick(nowMs: number): void {
@@ -120,22 +120,22 @@ export class LinearizableReads {
       this.#deps.counters.slowReadIndexes += 1;
       round.batch.reject(new EtcdError("timedOut"));
       this.#endRound();
-    } else if (nowMs - round.lastAttemptMs >= retryMs) this.#attempt(round);
+    } else if (nowMs - round.lastAttemptMs >= retryMs) this.#sendReadIndex(round);
   }
 
   /** Rejects all reads because the process exits. */
   stop(): void {
     this.#round?.batch.reject(new EtcdError("stopped"));
-    this.#queued?.reject(new EtcdError("stopped"));
+    this.#queuedBatch?.reject(new EtcdError("stopped"));
     this.#round = undefined;
-    this.#queued = undefined;
+    this.#queuedBatch = undefined;
   }
 
   get #unconfirmedRound(): Round | undefined {
     return this.#round?.readIndex === undefined ? this.#round : undefined;
   }
 
-  #attempt(round: Round): void {
+  #sendReadIndex(round: Round): void {
     const context = {};
     round.attempts.add(context);
     round.lastAttemptMs = this.#deps.now();

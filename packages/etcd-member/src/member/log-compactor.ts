@@ -1,7 +1,7 @@
 import type { MemberDisk } from "../protocol/operation.ts";
 
 /** The log is compacted at every index divisible by this. Mirrors: memorySnapshotCount in etcd's server.go. */
-const compactEvery = 100;
+const compactionInterval = 100;
 /** Applied entries retained for slow followers. Mirrors: DefaultSnapshotCatchUpEntries. */
 const retainedEntries = 5000;
 /** Fewer entries are retained if they are large, to bound the log's memory. */
@@ -26,7 +26,7 @@ export class LogCompactor {
   /** Call this after applying each entry. */
   onApplied(index: number): void {
     this.#bytes += this.#entryBytes(index);
-    if (index % compactEvery !== 0 && !this.#isTooLarge) return;
+    if (index % compactionInterval !== 0 && !this.#isTooLarge) return;
     const { firstIndex } = this.#log;
     let first = firstIndex;
     while (first < index && (index - first >= retainedEntries || this.#isTooLarge)) {

@@ -122,12 +122,12 @@ export class MemberLifecycle {
     const { member } = this;
     if (!member?.isLeader) return;
     let transferee: bigint | undefined;
-    let oldestMs = Infinity;
+    let earliestConnectedMs = Infinity;
     for (const { id, isLearner } of member.core.members.list()) {
       const sinceMs = id === member.id || isLearner ? undefined : member.peers.connectedSince(id);
-      if (sinceMs === undefined || sinceMs >= oldestMs) continue;
+      if (sinceMs === undefined || sinceMs >= earliestConnectedMs) continue;
       transferee = id;
-      oldestMs = sinceMs;
+      earliestConnectedMs = sinceMs;
     }
     if (transferee === undefined) return;
     // The shutdown continues whether or not the transfer succeeds.

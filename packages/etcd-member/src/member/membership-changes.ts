@@ -36,12 +36,12 @@ export class MembershipChanges {
   }
 
   /** Adds a member. Rejects with `notEnoughStarted`, `unhealthy`, or the errors of `Membership.add`. */
-  async add(added: Member, context?: RequestContext): Promise<void> {
-    if (this.#deps.isStrict) this.#requireSafeToAdd(added);
-    const kind = added.isLearner ? "addLearner" : "addVoter";
+  async add(newMember: Member, context?: RequestContext): Promise<void> {
+    if (this.#deps.isStrict) this.#requireSafeToAdd(newMember);
+    const kind = newMember.isLearner ? "addLearner" : "addVoter";
     await this.#member.proposeChange(
-      { kind, memberId: added.id },
-      ({ members }) => members.add(added),
+      { kind, memberId: newMember.id },
+      ({ members }) => members.add(newMember),
       context,
     );
   }
@@ -123,8 +123,8 @@ export class MembershipChanges {
 
   #requireSafeToRemove(id: bigint): void {
     const voters = this.#voters();
-    const remaining = voters.filter((voter) => voter.id !== id);
-    if (countStarted(remaining) < quorumSize(remaining.length)) {
+    const remainingVoters = voters.filter((voter) => voter.id !== id);
+    if (countStarted(remainingVoters) < quorumSize(remainingVoters.length)) {
       throw new EtcdError("notEnoughStarted");
     }
     // Removing a member that is already down cannot cost the quorum.

@@ -48,7 +48,7 @@ export class Proposals {
   readonly #deps: ProposalsDeps;
   readonly #inProgress = new Map<Operation, Proposal>();
   /** The proposals that are waiting for a leader, each with its deadline timer. */
-  readonly #held = new Map<Proposal, Timer | undefined>();
+  readonly #awaitingLeader = new Map<Proposal, Timer | undefined>();
   #bytes = 0;
 
   constructor(deps: ProposalsDeps) {
@@ -57,7 +57,7 @@ export class Proposals {
 
   /** The number of proposals that raft has accepted and this member has not applied yet. */
   get pending(): number {
-    return this.#inProgress.size - this.#held.size;
+    return this.#inProgress.size - this.#awaitingLeader.size;
   }
 
   /** Resolves with the operation's result once it has been applied on this member. */
@@ -72,16 +72,16 @@ export class Proposals {
       const proposal = { request, startMs, resolve: resolve as Proposal["resolve"], reject };
       this.#inProgress.set(request.operation, proposal);
       this.#bytes += request.bytes;
-      if (raft.leader === undefined) this.#hold(proposal);
+      if (raft.leader === undefined) this.#waitForLeader(proposal);
       else this.#propose(proposal);
     });
   }
 
   /** Proposes the held requests whose clients are still waiting, if a leader is known. */
   releaseHeld(): void {
-    if (this.#held.size === 0 || this.#deps.raft.leader === undefined) return;
-    for (const proposal of this.#held.keys()) {
-      this.#unhold(proposal);
+    if (this.#awaitingLeader.size === 0 || this.#deps.raft.leader === undefined) return;
+    for (const proposal of this.#awaitingLeader.keys()) {
+      this.#stopWaitingForLeader(proposal);
       if (isCanceled(proposal)) this.#fail(proposal, new EtcdError("canceled"));
       else this.#propose(proposal);
     }
@@ -108,28 +108,32 @@ export class Proposals {
       if (nowMs - startMs < timeouts.tickMs) break;
       const isOverdue = request.change === undefined && nowMs - startMs >= timeouts.requestMs;
       if (isCanceled(proposal)) this.#fail(proposal, new EtcdError("canceled"));
-      else if (isOverdue && !this.#held.has(proposal)) this.#fail(proposal, timeoutError(startMs));
+      else if (isOverdue && !this.#awaitingLeader.has(proposal))
+        this.#fail(proposal, timeoutError(startMs));
     }
   }
 
   /** Rejects all proposals because the process exits. */
   stop(): void {
     for (const proposal of this.#inProgress.values()) {
-      this.#unhold(proposal);
+      this.#stopWaitingForLeader(proposal);
       this.take(proposal.request.operation)?.reject(new EtcdError("stopped"));
     }
   }
 
-  #hold(proposal: Proposal): void {
+  #waitForLeader(proposal: Proposal): void {
     const { clock, timeouts } = this.#deps;
     const expire = () => this.#fail(proposal, new EtcdError("deadlineExceeded"));
     const hasTimeout = proposal.request.change === undefined;
-    this.#held.set(proposal, hasTimeout ? clock.setTimer(timeouts.requestMs, expire) : undefined);
+    this.#awaitingLeader.set(
+      proposal,
+      hasTimeout ? clock.setTimer(timeouts.requestMs, expire) : undefined,
+    );
   }
 
-  #unhold(proposal: Proposal): void {
-    this.#held.get(proposal)?.cancel();
-    this.#held.delete(proposal);
+  #stopWaitingForLeader(proposal: Proposal): void {
+    this.#awaitingLeader.get(proposal)?.cancel();
+    this.#awaitingLeader.delete(proposal);
   }
 
   #propose(proposal: Proposal): void {
@@ -146,7 +150,7 @@ export class Proposals {
 
   #fail(proposal: Proposal, error: unknown): void {
     this.#deps.counters.proposalsFailed += 1;
-    this.#unhold(proposal);
+    this.#stopWaitingForLeader(proposal);
     this.take(proposal.request.operation)?.reject(error);
   }
 }

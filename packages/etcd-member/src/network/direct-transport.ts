@@ -17,7 +17,7 @@ export interface PeerLink {
 }
 
 interface LinkState {
-  isCut: boolean;
+  isPartitioned: boolean;
   delayMs: number;
   readonly sockets: Set<Socket>;
 }
@@ -45,39 +45,39 @@ export class DirectTransport implements PeerTransport {
 
   dial(from: PeerHost, to: bigint, events: DialEvents): () => void {
     const receiver = this.#listeners.get(to);
-    if (receiver === undefined) return refuse(events);
-    const link = this.#state(from.process.id, to);
+    if (receiver === undefined) return refuseConnection(events);
+    const link = this.#getLinkState(from.process.id, to);
     const socket = new Socket({ receiver, link, events, clock: this.#clock });
     link.sockets.add(socket);
-    socket.linkChanged();
+    socket.onLinkChange();
     return () => socket.close();
   }
 
   link(one: bigint, other: bigint): PeerLink {
-    const link = this.#state(one, other);
-    const setCut = (isCut: boolean) => {
-      if (link.isCut === isCut) return;
-      link.isCut = isCut;
-      for (const socket of [...link.sockets]) socket.linkChanged();
+    const link = this.#getLinkState(one, other);
+    const setPartitioned = (isPartitioned: boolean) => {
+      if (link.isPartitioned === isPartitioned) return;
+      link.isPartitioned = isPartitioned;
+      for (const socket of [...link.sockets]) socket.onLinkChange();
     };
     return {
-      cut: () => setCut(true),
-      heal: () => setCut(false),
+      cut: () => setPartitioned(true),
+      heal: () => setPartitioned(false),
       delay: (ms) => {
         link.delayMs = ms;
       },
     };
   }
 
-  #state(one: bigint, other: bigint): LinkState {
+  #getLinkState(one: bigint, other: bigint): LinkState {
     const key = [one, other].sort().join(":");
-    const link = this.#links.get(key) ?? { isCut: false, delayMs: 0, sockets: new Set() };
+    const link = this.#links.get(key) ?? { isPartitioned: false, delayMs: 0, sockets: new Set() };
     this.#links.set(key, link);
     return link;
   }
 }
 
-function refuse(events: DialEvents): () => void {
+function refuseConnection(events: DialEvents): () => void {
   let isCanceled = false;
   queueMicrotask(() => {
     if (!isCanceled) events.onClose();
@@ -100,7 +100,7 @@ class Socket {
   readonly #deps: SocketDeps;
   readonly #inbox: Inbox;
   /** Packets written while the link is cut. */
-  readonly #held: Packet[] = [];
+  readonly #bufferedPackets: Packet[] = [];
   #isOpen = false;
   #readTimeout: Timer | undefined;
 
@@ -110,14 +110,14 @@ class Socket {
     this.#inbox = new Inbox(deps.receiver);
   }
 
-  linkChanged(): void {
+  onLinkChange(): void {
     const { link, clock, events } = this.#deps;
-    if (link.isCut) {
+    if (link.isPartitioned) {
       // etcd sends keep-alives on idle peer connections, so those time out too.
       if (this.#isOpen) this.#readTimeout = clock.setTimer(connectionMs, () => this.reset());
     } else if (this.#isOpen) {
       this.#readTimeout?.cancel();
-      for (const packet of this.#held.splice(0)) this.#write(packet);
+      for (const packet of this.#bufferedPackets.splice(0)) this.#write(packet);
     } else {
       this.#isOpen = true;
       events.onOpen(this.#write);
@@ -139,7 +139,7 @@ class Socket {
 
   readonly #write = (packet: Packet): void => {
     const { link } = this.#deps;
-    if (link.isCut) this.#held.push(packet);
+    if (link.isPartitioned) this.#bufferedPackets.push(packet);
     else this.#inbox.push(packet, link.delayMs);
   };
 }

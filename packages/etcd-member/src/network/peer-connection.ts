@@ -27,7 +27,7 @@ export class PeerConnection {
   readonly #to: bigint;
   readonly #deps: PeerConnectionDeps;
   /** Packets that are in transit or wait for the dial, oldest first. */
-  #undelivered: QueuedPacket[] = [];
+  #undeliveredPackets: QueuedPacket[] = [];
   /** Closes the connection or cancels the pending dial. Undefined while disconnected. */
   #disconnect: (() => void) | undefined;
   #established: { readonly sinceMs: number; readonly write: (packet: Packet) => void } | undefined;
@@ -60,7 +60,7 @@ export class PeerConnection {
     this.#disconnect = this.#deps.transport.dial(sender, this.#to, {
       onOpen: (write) => {
         this.#established = { sinceMs: sender.clock.now(), write };
-        for (const packet of this.#undelivered) write(packet);
+        for (const packet of this.#undeliveredPackets) write(packet);
       },
       // A refused dial is not retried until the next message, so that it cannot spin.
       onClose: () => this.#reset({ redial: this.#established !== undefined }),
@@ -75,12 +75,12 @@ export class PeerConnection {
       this.#disconnect?.();
       this.#reset({ redial: true });
     }
-    if (this.#undelivered.length >= maxUndelivered) {
+    if (this.#undeliveredPackets.length >= maxUndelivered) {
       reportLost([envelope]);
       return;
     }
     const packet = this.#createPacket(envelope, nowMs);
-    this.#undelivered.push(packet);
+    this.#undeliveredPackets.push(packet);
     if (this.#established !== undefined) this.#established.write(packet);
     else if (this.#disconnect === undefined) this.open();
   }
@@ -102,9 +102,9 @@ export class PeerConnection {
         // A resent packet can arrive on both the old and the new connection.
         if (isDelivered) return;
         isDelivered = true;
-        const index = this.#undelivered.indexOf(packet);
-        if (index === 0) this.#undelivered.shift();
-        else if (index > 0) this.#undelivered.splice(index, 1);
+        const index = this.#undeliveredPackets.indexOf(packet);
+        if (index === 0) this.#undeliveredPackets.shift();
+        else if (index > 0) this.#undeliveredPackets.splice(index, 1);
         envelope.deliver(receiver);
       },
     };
@@ -112,7 +112,7 @@ export class PeerConnection {
   }
 
   #hasTimedOut(nowMs: number): boolean {
-    const oldest = this.#undelivered[0];
+    const oldest = this.#undeliveredPackets[0];
     return oldest !== undefined && nowMs - oldest.sentMs >= connectionMs;
   }
 
@@ -120,15 +120,15 @@ export class PeerConnection {
     this.#established = undefined;
     this.#disconnect = undefined;
     const receiver = redial ? this.#deps.findHost(this.#to) : undefined;
-    const lost: Envelope[] = [];
-    for (const packet of this.#undelivered.splice(0)) {
+    const lostEnvelopes: Envelope[] = [];
+    for (const packet of this.#undeliveredPackets.splice(0)) {
       if (receiver !== undefined && packet.canResend) {
         packet.canResend = false;
         packet.sentMs = receiver.clock.now();
-        this.#undelivered.push(packet);
-      } else lost.push(packet.envelope);
+        this.#undeliveredPackets.push(packet);
+      } else lostEnvelopes.push(packet.envelope);
     }
-    reportLost(lost);
+    reportLost(lostEnvelopes);
     if (receiver !== undefined) this.open();
   }
 }

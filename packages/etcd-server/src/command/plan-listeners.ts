@@ -54,7 +54,7 @@ export function planListeners(
   config: EtcdConfig,
   tls: MuxTls | undefined,
 ): readonly ListenAddress[] {
-  const isSplit = config.listenClientHttpUrls.length > 0;
+  const hasSeparateHttpUrls = config.listenClientHttpUrls.length > 0;
   const planned = new Map<string, PlannedListener>();
   const add = (url: EtcdUrl, serves: ServedTraffic) => {
     const isSecure = isSecureUrl(url);
@@ -69,7 +69,7 @@ export function planListeners(
     existing.isSecure ||= isSecure;
     existing.isPlain ||= !isSecure;
   };
-  for (const url of config.listenClientUrls) add(url, isSplit ? "grpc" : "grpc+http");
+  for (const url of config.listenClientUrls) add(url, hasSeparateHttpUrls ? "grpc" : "grpc+http");
   for (const url of config.listenClientHttpUrls) add(url, "http");
   const listeners = [...planned.values()];
   for (const url of config.listenMetricsUrls) {

@@ -140,11 +140,11 @@ async function serve(
   const readyFile = openReadyFile(config, process);
   const signal = process.untilSignal();
   const { clock, random } = process;
-  const starting = new AbortController();
-  void signal.then(() => starting.abort());
-  const deps = { clock, random, log, settings, commandLine, signal: starting.signal };
+  const startupController = new AbortController();
+  void signal.then(() => startupController.abort());
+  const deps = { clock, random, log, settings, commandLine, signal: startupController.signal };
   const server = await start(config, deps, process).catch((error) => {
-    if (error !== starting.signal.reason) throw error;
+    if (error !== startupController.signal.reason) throw error;
   });
   // A signal arrived while startup was waiting for the data directory lock or for a leader.
   if (server === undefined) return { signal: await signal };

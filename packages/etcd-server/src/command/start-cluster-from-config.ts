@@ -25,17 +25,17 @@ export async function startClusterFromConfig(
 ): Promise<EtcdClusterHandle> {
   const { clock, random, log, settings, commandLine, signal } = deps;
   const members = memberConfigs(config, settings);
-  const combined = {
+  const combinedConfig = {
     ...config,
     listenClientUrls: members.flatMap((member) => member.listenClientUrls),
   };
   // All members share one certificate.
-  const tlsConfig = await resolveTlsConfig(combined, deps);
-  const tls = loadTls(combined, tlsConfig, log);
+  const tlsConfig = await resolveTlsConfig(combinedConfig, deps);
+  const tls = loadTls(combinedConfig, tlsConfig, log);
   const listen = members.flatMap((member) => planListeners(member, tls));
-  const advertised = members.flatMap(({ advertiseClientUrls }) => advertiseClientUrls);
+  const advertisedUrls = members.flatMap(({ advertiseClientUrls }) => advertiseClientUrls);
   // With port 0, each member advertises the port that it is given.
-  const hasFixedPorts = !advertised.some((url) => url.endsWith(":0"));
+  const hasFixedPorts = !advertisedUrls.some((url) => url.endsWith(":0"));
   const options = withStartupErrors(() => serverOptions(config));
   warnAboutRequestLimit(config.maxRequestBytes, log);
   for (const member of members) logStarting(member, settings, log);
@@ -48,7 +48,7 @@ export async function startClusterFromConfig(
       log,
       members: config.members,
       listen,
-      ...(hasFixedPorts && { advertiseClientUrls: advertised }),
+      ...(hasFixedPorts && { advertiseClientUrls: advertisedUrls }),
       clientCertAuth: tlsConfig.clientCertAuth,
       commandLine,
       startSignal: signal,

@@ -49,11 +49,11 @@ export async function startEtcdFromConfig(
   const listen = pinPorts(planListeners(config, tls), controlled?.endpoints);
   for (const address of listen) removeStaleSocket(address);
   logStarting(config, deps.settings, log);
-  const buffered = bufferLog(log);
+  const bufferedLog = bufferLog(log);
   const server = await startEtcd({
     clock,
     random,
-    log: buffered.log,
+    log: bufferedLog.log,
     ...serverOptions(config),
     listen,
     name: config.name,
@@ -65,11 +65,11 @@ export async function startEtcdFromConfig(
     commandLine: deps.commandLine,
   }).catch((error) => {
     // etcd binds its ports first, so it logs nothing more if a port is in use.
-    if (toListenError(error) === error) buffered.release();
+    if (toListenError(error) === error) bufferedLog.release();
     throw toStartupError(error, log);
   });
   if (/^simple(,|$)/.test(config.authToken)) log("warn", configTexts.simpleToken);
-  buffered.release();
+  bufferedLog.release();
   warnAboutQuota(config.quotaBytes, server.core.quotaBytes, log);
   announce(config, server, listen, log);
   return server;

@@ -1,7 +1,7 @@
 import { getHeapStatistics } from "node:v8";
 
 /** Heap reserved for V8's young generation and for the program itself. */
-const youngBytes = 48 * 1024 ** 2;
+const youngGenerationBytes = 48 * 1024 ** 2;
 const programBytes = 16 * 1024 ** 2;
 /**
  * The share of the usable heap that stored data may take. The rest is for requests, responses and
@@ -14,8 +14,8 @@ const contentShare = 0.7;
  * the limit follows from the heap size, which `--max-old-space-size` sets.
  */
 export function maxContentBytes(heapBytes = getHeapStatistics().heap_size_limit): number {
-  const usable = Math.max(programBytes, heapBytes - youngBytes - programBytes);
-  return Math.floor(usable * contentShare);
+  const usableBytes = Math.max(programBytes, heapBytes - youngGenerationBytes - programBytes);
+  return Math.floor(usableBytes * contentShare);
 }
 
 /** Returns the limit for each member when several share one heap. */

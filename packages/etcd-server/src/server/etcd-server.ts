@@ -70,7 +70,7 @@ async function startStandalone(options: EtcdOptions): Promise<EtcdServer> {
   const peerUrls = options.peerUrls ?? ["http://localhost:2380"];
   const identity = memberIdentity(peerUrls, options.clusterToken ?? "etcd-cluster");
   const self = { id: identity.memberId, name, peerUrls, clientUrls: [], isLearner: false };
-  let durable: DurableState | undefined;
+  let durableState: DurableState | undefined;
   const server = await startServer(options, {
     clock,
     random,
@@ -78,8 +78,8 @@ async function startStandalone(options: EtcdOptions): Promise<EtcdServer> {
     self,
     connect: ({ observed }) => standaloneConsensus(observed, self.id),
     load: async (store) => {
-      durable = await openState(options, toStateHolder(store, options));
-      return durable;
+      durableState = await openState(options, toStateHolder(store, options));
+      return durableState;
     },
   });
   const { store, endpoints, history, faults } = server;
@@ -87,7 +87,7 @@ async function startStandalone(options: EtcdOptions): Promise<EtcdServer> {
   core.members.publish(name, options.advertiseClientUrls ?? endpoints);
   const stop = async (stopOptions?: StopOptions) => {
     await server.stop(stopOptions);
-    await durable?.save();
+    await durableState?.save();
   };
   return mergeObjects(
     { endpoint: endpoints[0] ?? "", endpoints, history, core, stop, [Symbol.asyncDispose]: stop },

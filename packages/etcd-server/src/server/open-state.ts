@@ -5,16 +5,16 @@ import { type DurableState, openDurableState, type StateHolder } from "../storag
 import type { EtcdOptions } from "./etcd-options.ts";
 
 /**
- * Loads `stateFile` or `dataDir` into `owner`. If another server holds the file, the ports in
+ * Loads `stateFile` or `dataDir` into `stateHolder`. If another server holds the file, the ports in
  * `listeners` are probed first, so that a port conflict fails at once instead of after the wait.
  */
 export function openState(
   options: EtcdOptions,
-  owner: StateHolder,
+  stateHolder: StateHolder,
   listeners: ListenersOptions = options,
 ): Promise<DurableState> {
   const { stateFile: path, dataDir, startSignal: signal, log = silentLog } = options;
   const beforeWait = () => requireFreePorts(listeners);
   const waitClock = createRealClock();
-  return openDurableState({ path, dataDir, owner, log, waitClock, signal, beforeWait });
+  return openDurableState({ path, dataDir, stateHolder, log, waitClock, signal, beforeWait });
 }

@@ -42,7 +42,7 @@ export async function startServer(options: EtcdOptions, deps: ServerDeps): Promi
   const auth = createServerAuth(options, { clock, random, log });
   const { meter } = metrics.operations;
   const { store, services, guards, ticker } = createBackend(options, { ...deps, meter }, auth);
-  const loaded = await deps.load(store);
+  const loadedState = await deps.load(store);
   const endpoints: string[] = [];
   const implementations = metrics.grpc.withByteCounters(services);
   const methods = implementations.flatMap(({ endpoints }) => endpoints.map(({ method }) => method));
@@ -69,7 +69,7 @@ export async function startServer(options: EtcdOptions, deps: ServerDeps): Promi
   const listenerDeps = { router, handlers, endpoints, usesCommonNameAuth, untilReady, freezer };
   const listeners = await startListeners(listenerDeps, options).catch((error) => {
     ticker.stop();
-    loaded.release();
+    loadedState.release();
     throw error;
   });
   const { autoCompaction } = options;

@@ -69,13 +69,14 @@ function startPeriodic(periodMs: number, { store, clock, log }: AutoCompactorDep
 
 /** Every five minutes, compacts all history except the last `revisions` revisions. */
 function startRevision(revisions: number, { store, clock, log }: AutoCompactorDeps): AutoCompactor {
-  let last = 0;
+  let lastRevision = 0;
   return repeat(clock, revisionIntervalMs, async () => {
     const revision = store.core.revision - revisions;
-    if (revision <= 0 || revision === last || !store.isLeader) return;
+    if (revision <= 0 || revision === lastRevision || !store.isLeader) return;
     const fields = { revision, "revision-compaction-retention": revisions };
     const retryMs = revisionIntervalMs;
-    if (await compact(store, log, { kind: "revision", revision, fields, retryMs })) last = revision;
+    if (await compact(store, log, { kind: "revision", revision, fields, retryMs }))
+      lastRevision = revision;
   });
 }
 
@@ -112,12 +113,12 @@ async function compact(
 
 function repeat(clock: Clock, intervalMs: number, work: () => Promise<void>): AutoCompactor {
   let timer: Timer | undefined;
-  const next = () => {
+  const scheduleNext = () => {
     timer = clock.setTimer(intervalMs, () => {
-      next();
+      scheduleNext();
       return work();
     });
   };
-  next();
+  scheduleNext();
   return { stop: () => timer?.cancel() };
 }

@@ -22,9 +22,9 @@ const byteFields: ReadonlySet<string> = new Set(["key", "value", "rangeEnd"]);
  * It contains everything in the store, including the hashes of passwords.
  */
 export function formatDump(state: EtcdState): string {
-  const { records, leases, ...head } = state;
+  const { records, leases, ...header } = state;
   const lines = [
-    { format, version, ...head },
+    { format, version, ...header },
     ...records.map(({ record, ...rest }) => ({ record, ...rest })),
     ...leases.map((lease) => ({ lease })),
     { end: { records: records.length, leases: leases.length } },
@@ -51,8 +51,8 @@ export function parseDump(text: string): EtcdState {
     if (counts[list] === end[list]) continue;
     throw new Error(`load: ${String(end[list])} ${list} were written, ${counts[list]} are there`);
   }
-  const { format: _, version: __, ...head } = first;
-  return { ...head, records, leases } as unknown as EtcdState;
+  const { format: _, version: __, ...header } = first;
+  return { ...header, records, leases } as unknown as EtcdState;
 }
 
 type Line = Readonly<Record<string, unknown>>;

@@ -33,7 +33,7 @@ export interface DurableStateOptions extends StateFileLockOptions {
   readonly path: string | undefined;
   /** A real etcd's data directory, which is loaded if `path` does not exist yet. */
   readonly dataDir: string | undefined;
-  readonly owner: StateHolder;
+  readonly stateHolder: StateHolder;
 }
 
 /** A locked state file, which is written when the server or cluster stops. */
@@ -58,7 +58,7 @@ export async function openDurableState(options: DurableStateOptions): Promise<Du
   let lock = await lockStateFile(path, options);
   const release = () => lock.release();
   try {
-    await loadPrevious(path, options);
+    await loadPreviousState(path, options);
   } catch (error) {
     release();
     throw error;
@@ -67,25 +67,25 @@ export async function openDurableState(options: DurableStateOptions): Promise<Du
     // The directory may have been deleted while the server ran. Recreate it rather than lose the state.
     await resolveStateFile(path);
     lock = await ensureStateFileLock(path, lock, options.waitClock);
-    const { state, position } = options.owner.snapshot();
+    const { state, position } = options.stateHolder.snapshot();
     await saveStateFile(path, state, position);
     options.log("info", "wrote the snapshot for the next run", { path, revision: state.revision });
   };
-  let saving: Promise<void> | undefined;
+  let pendingSave: Promise<void> | undefined;
   return {
     save() {
-      saving ??= save().finally(release);
-      return saving;
+      pendingSave ??= save().finally(release);
+      return pendingSave;
     },
     release,
   };
 }
 
-async function loadPrevious(path: string, options: DurableStateOptions): Promise<void> {
-  const { owner, log, dataDir = dirname(options.path ?? path) } = options;
-  const previous = await loadStateFile(path);
-  if (previous !== undefined) {
-    const fields = restore(previous, path, owner);
+async function loadPreviousState(path: string, options: DurableStateOptions): Promise<void> {
+  const { stateHolder, log, dataDir = dirname(options.path ?? path) } = options;
+  const previousState = await loadStateFile(path);
+  if (previousState !== undefined) {
+    const fields = restore(previousState, path, stateHolder);
     log("info", "restored the snapshot of the last run", { path, ...fields });
   } else if (!(await loadDataDir(dataDir, options))) {
     log("info", "no snapshot yet: starting empty", { path });
@@ -95,19 +95,19 @@ async function loadPrevious(path: string, options: DurableStateOptions): Promise
 /** Loads a real etcd's data directory, and returns whether there was one. */
 async function loadDataDir(
   dataDir: string | undefined,
-  { owner, log }: DurableStateOptions,
+  { stateHolder, log }: DurableStateOptions,
 ): Promise<boolean> {
   if (dataDir === undefined || !hasMemberFolder(dataDir)) return false;
-  const fields = restore(await loadMemberFolder(dataDir), dataDir, owner);
+  const fields = restore(await loadMemberFolder(dataDir), dataDir, stateHolder);
   const message = "restored the state of a real etcd, whose files stay as they are";
   log("info", message, { "data-dir": dataDir, ...fields });
   return true;
 }
 
-/** Restores the state into `owner`, and returns the fields to log. */
-function restore(restored: RestoredState, path: string, owner: StateHolder) {
+/** Restores the state into `stateHolder`, and returns the fields to log. */
+function restore(restored: RestoredState, path: string, stateHolder: StateHolder) {
   try {
-    return { revision: restored.state.revision, keys: owner.restore(restored) };
+    return { revision: restored.state.revision, keys: stateHolder.restore(restored) };
   } catch (error) {
     throw new StateFileError(
       `${path} holds an inconsistent state: ${errorMessage(error)}. It was left as it is`,

@@ -33,12 +33,12 @@ export async function lockStateFile(
   const startMs = clock.now();
   const lock = (timeoutMs: number) =>
     lockForOwner(path, { clock, timeoutMs, ...(signal && { signal }) });
-  const immediate = await lock(1);
-  if (immediate !== undefined) return immediate;
+  const uncontendedLock = await lock(1);
+  if (uncontendedLock !== undefined) return uncontendedLock;
   await beforeWait();
   log("warn", configTexts.waitingForOwner, { path });
-  const afterWait = await lock(lockTimeoutMs);
-  if (afterWait !== undefined) return afterWait;
+  const awaitedLock = await lock(lockTimeoutMs);
+  if (awaitedLock !== undefined) return awaitedLock;
   if (signal === undefined) throw new StateFileError(configTexts.stateFileInUse(path));
   log("info", configTexts.lockedByAnother, { path, took: formatGoMs(clock.now() - startMs) });
   return (await lock(0)) as FileLock;

@@ -64,23 +64,23 @@ function withAccessRule(endpoint: Endpoint, store: Store): Endpoint {
   if (rule === undefined || handler === undefined) return endpoint;
   const check = (request: object, call: Call) => {
     if (!store.core.auth.isEnabled) return;
-    const required = typeof rule === "function" ? rule(request as AnyRequest) : rule;
-    store.apply(call, (core) => enforce(core, required));
+    const requiredRule = typeof rule === "function" ? rule(request as AnyRequest) : rule;
+    store.apply(call, (core) => enforce(core, requiredRule));
   };
   if (endpoint.method.kind === "unary") {
     const unary = handler as Unary<object, object>;
-    const checked: Unary<object, object> = (request, call) => {
+    const checkedHandler: Unary<object, object> = (request, call) => {
       check(request, call);
       return unary(request, call);
     };
-    return { ...endpoint, handler: checked as never };
+    return { ...endpoint, handler: checkedHandler as never };
   }
   const stream = handler as ServerStream<object, object>;
-  const checked: ServerStream<object, object> = (request, call) => {
+  const checkedHandler: ServerStream<object, object> = (request, call) => {
     check(request, call);
     return stream(request, call);
   };
-  return { ...endpoint, handler: checked as never };
+  return { ...endpoint, handler: checkedHandler as never };
 }
 
 function enforce(core: Etcd, rule: Rule): void {

@@ -53,18 +53,18 @@ export function createBcryptPasswords(cost: number): Passwords {
     tasks.clear();
   };
   const start = () => {
-    const started = new Worker(workerCode, {
+    const newWorker = new Worker(workerCode, {
       eval: true,
       execArgv: [],
       workerData: { bcrypt: createRequire(import.meta.url).resolve("bcryptjs") },
     });
-    started.on("message", ({ id, result }: { id: number; result: unknown }) => {
+    newWorker.on("message", ({ id, result }: { id: number; result: unknown }) => {
       tasks.get(id)?.resolve(result);
       tasks.delete(id);
-      if (tasks.size === 0) started.unref();
+      if (tasks.size === 0) newWorker.unref();
     });
-    started.on("error", (error) => started === worker && terminate(error));
-    return started;
+    newWorker.on("error", (error) => newWorker === worker && terminate(error));
+    return newWorker;
   };
   const run = (task: { password: string; hash?: string; cost?: number }): Promise<unknown> =>
     new Promise((resolve, reject) => {

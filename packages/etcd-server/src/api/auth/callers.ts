@@ -49,8 +49,8 @@ export class Callers {
   hasTokenAheadOf(call: Call, appliedIndex: number, authRevision: number): boolean {
     const token = readToken(call);
     if (token === undefined) return false;
-    const verified = this.#resolvers.get(call)?.(authRevision);
-    if (verified !== undefined) return verified.authRevision > authRevision;
+    const verifiedCaller = this.#resolvers.get(call)?.(authRevision);
+    if (verifiedCaller !== undefined) return verifiedCaller.authRevision > authRevision;
     return Number(/^[^.]*\.(\d+)$/.exec(token)?.[1]) > appliedIndex;
   }
 }

@@ -56,9 +56,9 @@ function splitOptions(text: string, log: Log): [string, ReadonlyMap<string, stri
   const [type = "", ...pairs] = text.split(",");
   const settings = new Map<string, string>();
   for (const pair of pairs) {
-    const [name = "", value = "", ...more] = pair.split("=");
+    const [name = "", value = "", ...extraParts] = pair.split("=");
     const isDuplicate = settings.has(name);
-    if (more.length > 0 || !pair.includes("=") || isDuplicate) {
+    if (extraParts.length > 0 || !pair.includes("=") || isDuplicate) {
       const duplicateField = isDuplicate ? { "duplicate-parameter": name } : {};
       log("error", "invalid token option", { option: text, ...duplicateField });
       throw new FlagError(keyTexts.invalidOptions, "start");
@@ -88,7 +88,7 @@ function createJwtTokens(
     if (!signMethodPattern.test(method)) throw new Error(keyTexts.invalidMethod);
     return { method, ttlMs, publicPem, privatePem };
   };
-  const { method, ttlMs, publicPem, privatePem } = orInvalidOptions(load, log);
+  const { method, ttlMs, publicPem, privatePem } = loadOrThrow(load, log);
   const unknown = [...settings.keys()].filter((name) => !knownOptions.includes(name));
   if (unknown.length > 0) log("warn", "unknown JWT options", { keys: unknown });
   if (method === "none") throw new FlagError(keyTexts.noMethod, "start");
@@ -96,7 +96,7 @@ function createJwtTokens(
   return new JwtTokens({ method, keys, ttlMs, unixNow: () => clock.unixNow() });
 }
 
-function orInvalidOptions<T>(load: () => T, log: Log): T {
+function loadOrThrow<T>(load: () => T, log: Log): T {
   try {
     return load();
   } catch (error) {

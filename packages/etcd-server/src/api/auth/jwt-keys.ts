@@ -23,7 +23,7 @@ const privateKeyFormats = {
   ECDSA: ["sec1", "pkcs8"],
   Ed25519: ["pkcs8"],
 } as const;
-const otherParsers = { pkcs1: "ParsePKCS1PrivateKey", sec1: "ParseECPrivateKey" } as const;
+const goParserNames = { pkcs1: "ParsePKCS1PrivateKey", sec1: "ParseECPrivateKey" } as const;
 const minRsaBits = 2048;
 
 /**
@@ -44,9 +44,9 @@ export function jwtKeys(
     if (privatePem === undefined || !isPresent(privatePem)) throw keyError(keyTexts.missingKey);
     return { sign: privatePem, verify: privatePem };
   }
-  const sign = isPresent(privatePem) ? privateKey(family, pemToDer(privatePem)) : undefined;
+  const sign = isPresent(privatePem) ? parsePrivateKey(family, pemToDer(privatePem)) : undefined;
   const suppliedPublicKey = isPresent(publicPem)
-    ? publicKey(family, pemToDer(publicPem))
+    ? parsePublicKey(family, pemToDer(publicPem))
     : undefined;
   const verify = sign === undefined ? suppliedPublicKey : createPublicKey(sign);
   if (verify === undefined) throw keyError(keyTexts.missingKey);
@@ -63,23 +63,23 @@ function pemToDer(pem: Buffer | undefined): Buffer {
   return Buffer.from((block[2] ?? "").replace(/^.*:.*$/gm, ""), "base64");
 }
 
-function privateKey(family: Family, der: Buffer): KeyObject {
+function parsePrivateKey(family: Family, der: Buffer): KeyObject {
   for (const type of privateKeyFormats[family]) {
-    const key = readPrivate(der, type);
+    const key = tryParsePrivateKey(der, type);
     if (key?.asymmetricKeyType === keyTypes[family]) return key;
     if (key !== undefined) throw keyError(keyTexts.otherKind(family, "private"));
   }
   for (const type of ["pkcs1", "sec1"] as const) {
-    if (readPrivate(der, type)) throw keyError(keyTexts.otherFormat(otherParsers[type]));
+    if (tryParsePrivateKey(der, type)) throw keyError(keyTexts.otherFormat(goParserNames[type]));
   }
   throw keyError(keyTexts.unreadable);
 }
 
-function readPrivate(der: Buffer, type: "pkcs1" | "pkcs8" | "sec1"): KeyObject | undefined {
+function tryParsePrivateKey(der: Buffer, type: "pkcs1" | "pkcs8" | "sec1"): KeyObject | undefined {
   return tryParse(() => createPrivateKey({ key: der, format: "der", type }));
 }
 
-function publicKey(family: Family, der: Buffer): KeyObject {
+function parsePublicKey(family: Family, der: Buffer): KeyObject {
   const acceptsCertificate = family !== "Ed25519";
   const key =
     tryParse(() => createPublicKey({ key: der, format: "der", type: "spki" })) ??

@@ -50,8 +50,8 @@ export class JwtTokens implements TokenProvider {
     const { keys, method, unixNow } = this.#options;
     const { jwtVerify } = await loadJose();
     try {
-      const rules = { algorithms: [method], currentDate: new Date(unixNow()) };
-      const { payload } = await jwtVerify(token, keys.verify, rules);
+      const verifyOptions = { algorithms: [method], currentDate: new Date(unixNow()) };
+      const { payload } = await jwtVerify(token, keys.verify, verifyOptions);
       return () => this.#toCaller(payload);
     } catch {
       return () => undefined;

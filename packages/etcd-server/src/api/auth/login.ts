@@ -30,8 +30,8 @@ export async function login(
   // A follower may not have applied the latest change to this user yet.
   await consensus.confirmRead();
   for (let attempt = 0; attempt < maxAttempts; attempt++) {
-    const checked = core.auth.passwordOf(name);
-    if (!(await passwords.matches(password, checked.passwordHash))) {
+    const credentials = core.auth.passwordOf(name);
+    if (!(await passwords.matches(password, credentials.passwordHash))) {
       throw new EtcdError("authFailed");
     }
     // The secret goes into the log entry, so that every member derives the same token from it.
@@ -43,7 +43,7 @@ export async function login(
       : consensus.write(work, name.length, call));
     // Compare the current revision: a password change may have been applied right after the login,
     // and `assign` would then revive the token that it has revoked.
-    if (core.auth.revision !== checked.authRevision) continue;
+    if (core.auth.revision !== credentials.authRevision) continue;
     const header = store.header(core.revision);
     return {
       header,

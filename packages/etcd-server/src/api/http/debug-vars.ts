@@ -17,8 +17,8 @@ export function debugVarsEndpoint(store: Store, commandLine: readonly string[]):
     const lines = Object.entries(variables).map(
       ([name, value]) => `${JSON.stringify(name)}: ${JSON.stringify(value)}`,
     );
-    const type = { "Content-Type": "application/json; charset=utf-8" };
-    send(exchange, 200, type, `{\n${lines.join(",\n")}\n}\n`);
+    const headers = { "Content-Type": "application/json; charset=utf-8" };
+    send(exchange, 200, headers, `{\n${lines.join(",\n")}\n}\n`);
   });
 }
 

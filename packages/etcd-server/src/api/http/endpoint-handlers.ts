@@ -16,7 +16,7 @@ export interface EndpointHandlersOptions {
 }
 
 /** The range request that health checks use to probe the store. */
-const anyKey = { key: "\0", rangeEnd: "", limit: 1, keysOnly: true };
+const probeRequest = { key: "\0", rangeEnd: "", limit: 1, keysOnly: true };
 
 /** Returns the handlers for all HTTP endpoints except the gateway, by path. */
 export function createEndpointHandlers(
@@ -24,7 +24,7 @@ export function createEndpointHandlers(
 ): ReadonlyMap<string, HttpHandler> {
   const { store, commandLine, metrics } = options;
   const { consensus } = store;
-  const read = () => void store.applyAsServer((core) => core.range(anyKey));
+  const read = () => void store.applyAsServer((core) => core.range(probeRequest));
   const health = healthEndpoints(
     {
       alarms: () => store.core.alarms.map(alarmName),

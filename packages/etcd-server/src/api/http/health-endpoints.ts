@@ -66,9 +66,9 @@ export function healthEndpoints(
     const run = async (exchange: Exchange, names: readonly string[]) => {
       const results: CheckResult[] = [];
       for (const name of names) {
-        const problem = await checks[type][name]?.();
-        observer.check(type, name, problem === undefined);
-        results.push({ name, problem });
+        const failure = await checks[type][name]?.();
+        observer.check(type, name, failure === undefined);
+        results.push({ name, failure });
       }
       sendCheckResults(exchange, results);
     };
@@ -101,7 +101,7 @@ async function serveHealth(
   const { query } = exchange;
   const isSerializable = query.get("serializable") === "true";
   const excluded = query.getAll("exclude");
-  const reason = (await healthProblem(source, excluded, isSerializable)) ?? "";
+  const reason = (await findHealthFailure(source, excluded, isSerializable)) ?? "";
   const isHealthy = reason === "";
   observer.health(isHealthy);
   const body = JSON.stringify({ health: String(isHealthy), reason });
@@ -109,7 +109,7 @@ async function serveHealth(
   else sendError(exchange, 503, body);
 }
 
-async function healthProblem(
+async function findHealthFailure(
   source: HealthSource,
   excluded: readonly string[],
   isSerializable: boolean,
@@ -117,20 +117,20 @@ async function healthProblem(
   const alarm = source.alarms().find((name) => !excluded.includes(name));
   if (alarm !== undefined) return `ALARM ${alarm}`;
   if (!isSerializable && !source.hasLeader) return "RAFT NO LEADER";
-  const problem = await runCheck(isSerializable ? source.read : source.linearizableRead);
-  return problem && `RANGE ERROR:${problem}`;
+  const failure = await runCheck(isSerializable ? source.read : source.linearizableRead);
+  return failure && `RANGE ERROR:${failure}`;
 }
 
 interface CheckResult {
   readonly name: string;
-  readonly problem: string | undefined;
+  readonly failure: string | undefined;
 }
 
 function sendCheckResults(exchange: Exchange, results: readonly CheckResult[]): void {
-  const lines = results.map(({ name, problem }) =>
-    problem === undefined ? `[+]${name} ok\n` : `[-]${name} failed: ${problem}\n`,
+  const lines = results.map(({ name, failure }) =>
+    failure === undefined ? `[+]${name} ok\n` : `[-]${name} failed: ${failure}\n`,
   );
-  if (results.some(({ problem }) => problem !== undefined)) {
+  if (results.some(({ failure }) => failure !== undefined)) {
     sendError(exchange, 503, lines.join(""));
     return;
   }

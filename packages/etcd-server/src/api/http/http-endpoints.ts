@@ -28,9 +28,9 @@ export function createHttpEndpoints(options: HttpEndpointsOptions) {
   const { gateway, access, handlers, usesCommonNameAuth = () => false } = options;
   const route = (exchange: Exchange) => {
     const path = exchange.path.replace(/^\/v3beta\//, "/v3/");
-    const clean = gateway !== undefined && path === "/v3" ? "/v3/" : cleanPath(path);
+    const canonicalPath = gateway !== undefined && path === "/v3" ? "/v3/" : cleanPath(path);
     const handler = handlers.get(path);
-    if (clean !== path) redirect(exchange, clean);
+    if (canonicalPath !== path) redirect(exchange, canonicalPath);
     else if (handler !== undefined) handler(exchange);
     else if (gateway !== undefined && path.startsWith("/v3/")) serveGateway(gateway, exchange);
     else sendNotFound(exchange);

@@ -13,8 +13,8 @@ export function createMonitoringEndpoints(handlers: ReadonlyMap<string, HttpHand
     response.removeHeader("Connection");
     const exchange: Exchange = { request, response, ...requestPath(request.url ?? "/") };
     const handler = monitoringPaths.test(exchange.path) ? handlers.get(exchange.path) : undefined;
-    const clean = cleanPath(exchange.path);
-    if (clean !== exchange.path) redirect(exchange, clean);
+    const canonicalPath = cleanPath(exchange.path);
+    if (canonicalPath !== exchange.path) redirect(exchange, canonicalPath);
     else if (handler !== undefined) handler(exchange);
     else sendNotFound(exchange);
   };

@@ -32,6 +32,6 @@ export function redirect(exchange: Exchange, path: string): void {
   const hasBody = method === "GET" || method === "HEAD";
   const escaped = location.replace(/[&<>"']/g, (character) => `&#${character.charCodeAt(0)};`);
   const link = `<a href="${escaped}">Temporary Redirect</a>.\n\n`;
-  const type = hasBody ? { "Content-Type": "text/html; charset=utf-8" } : undefined;
-  send(exchange, 307, { ...type, Location: location }, hasBody ? link : "");
+  const contentType = hasBody ? { "Content-Type": "text/html; charset=utf-8" } : undefined;
+  send(exchange, 307, { ...contentType, Location: location }, hasBody ? link : "");
 }

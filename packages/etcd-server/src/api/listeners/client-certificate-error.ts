@@ -12,9 +12,9 @@ export class ClientCertificateError extends Error {
   /** The certificate's names, if it was signed by a trusted CA. */
   readonly names: CertificateNames | undefined;
 
-  constructor(reason: string, trusted?: X509Certificate) {
+  constructor(reason: string, trustedCertificate?: X509Certificate) {
     super(reason);
-    this.names = trusted && readAlternativeNames(trusted);
+    this.names = trustedCertificate && readAlternativeNames(trustedCertificate);
   }
 }
 

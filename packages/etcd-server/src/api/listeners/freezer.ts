@@ -8,33 +8,35 @@ import type { Accept, CreateInterceptor } from "@leaderlab/rpc";
  */
 export class Freezer {
   readonly #sockets = new Set<Socket>();
-  #frozen: { readonly until: Promise<void>; readonly end: () => void } | undefined;
+  #freezeState:
+    | { readonly unfrozen: Promise<void>; readonly resolveUnfrozen: () => void }
+    | undefined;
 
   get isFrozen(): boolean {
-    return this.#frozen !== undefined;
+    return this.#freezeState !== undefined;
   }
 
   freeze(): void {
-    if (this.#frozen !== undefined) return;
-    let end = () => {};
-    const until = new Promise<void>((resolve) => {
-      end = resolve;
+    if (this.#freezeState !== undefined) return;
+    let resolveUnfrozen = () => {};
+    const unfrozen = new Promise<void>((resolve) => {
+      resolveUnfrozen = resolve;
     });
-    this.#frozen = { until, end };
+    this.#freezeState = { unfrozen, resolveUnfrozen };
     for (const socket of this.#sockets) socket.pause();
   }
 
   unfreeze(): void {
-    const frozen = this.#frozen;
-    this.#frozen = undefined;
-    if (frozen === undefined) return;
+    const freezeState = this.#freezeState;
+    this.#freezeState = undefined;
+    if (freezeState === undefined) return;
     for (const socket of this.#sockets) socket.resume();
-    frozen.end();
+    freezeState.resolveUnfrozen();
   }
 
   /** Suspends in-flight calls while frozen. */
   readonly interceptor: CreateInterceptor = () => {
-    const pass = () => this.#frozen?.until.then(() => "pass" as const) ?? "pass";
+    const pass = () => this.#freezeState?.unfrozen.then(() => "pass" as const) ?? "pass";
     return { request: pass, response: pass };
   };
 
@@ -46,8 +48,8 @@ export class Freezer {
       // The socket may have closed while it was deferred. A handler would never see its `close`
       // event, so the handler's timers would keep the process alive.
       if (socket.destroyed) return;
-      if (this.#frozen !== undefined) {
-        void this.#frozen.until.then(() => this.wrapAccept(accept, protocol)(socket));
+      if (this.#freezeState !== undefined) {
+        void this.#freezeState.unfrozen.then(() => this.wrapAccept(accept, protocol)(socket));
         return;
       }
       if (protocol === "grpc") {
@@ -61,8 +63,8 @@ export class Freezer {
   /** Defers HTTP requests on existing connections while frozen. */
   wrapHandler(handler: RequestListener): RequestListener {
     return (request, response) => {
-      if (this.#frozen === undefined) handler(request, response);
-      else void this.#frozen.until.then(() => this.wrapHandler(handler)(request, response));
+      if (this.#freezeState === undefined) handler(request, response);
+      else void this.#freezeState.unfrozen.then(() => this.wrapHandler(handler)(request, response));
     };
   }
 }

@@ -46,10 +46,10 @@ export interface ListenersOptions {
   /** How long a gRPC connection may be idle before the server pings it. Default: no pings. */
   readonly keepaliveIntervalMs?: number;
   readonly keepaliveTimeoutMs?: number;
-  /** A gRPC client that pings more often is disconnected; default: no limit. */
+  /** Disconnects a gRPC client that pings more often than this. Default: no limit. */
   readonly minPingIntervalMs?: number;
   readonly hasGateway?: boolean;
-  /** Which HTTP requests are allowed; default: all. */
+  /** Which HTTP requests are allowed. Default: all. */
   readonly access?: AccessRules;
   readonly log?: Log;
 }
@@ -119,9 +119,9 @@ export async function startListeners(
     http: { headers: (request) => corsHeaders(request, access), serve: http.serve },
   });
   const acceptors = {
-    grpc: gated(grpc.accept, "grpc", gate),
-    grpcOnly: gated(grpcOnly.accept, "grpc", gate),
-    http: gated(http.accept, "http", gate),
+    grpc: gateAccept(grpc.accept, "grpc", gate),
+    grpcOnly: gateAccept(grpcOnly.accept, "grpc", gate),
+    http: gateAccept(http.accept, "http", gate),
     metrics: metrics.accept,
   };
   const muxes: PortMux[] = [];
@@ -168,7 +168,7 @@ function toGrpcOptions(options: ListenersOptions, maxRequestBytes: number): Grpc
 }
 
 /** Wraps `accept` so that connections wait until the server is ready and not frozen. */
-function gated(
+function gateAccept(
   accept: Accept,
   protocol: "grpc" | "http",
   { untilReady, freezer }: Pick<ListenerDeps, "untilReady" | "freezer">,

@@ -170,17 +170,19 @@ export class GrpcMetrics {
     const [, service = "", name = ""] = path.split("/");
     const labels = { grpc_service: service, grpc_method: name, grpc_type: kindNames[kind] };
     const durations = this.#isExtensive ? new Histogram(durationBounds) : undefined;
-    const numbers = { started: 0, received: 0, sent: 0, handled: new Map() };
-    const counts: MethodCounts = { labels, isPreregistered, durations, ...numbers };
+    const initialCounts = { started: 0, received: 0, sent: 0, handled: new Map() };
+    const counts: MethodCounts = { labels, isPreregistered, durations, ...initialCounts };
     this.#methods.set(path, counts);
     return counts;
   }
 
   #countRequest(call: Call): void {
     const counts = this.#requests[call.method.kind === "unary" ? "unary" : "stream"];
-    const reported = call.metadata("client-api-version")[0] ?? unknownVersion;
+    const reportedVersion = call.metadata("client-api-version")[0] ?? unknownVersion;
     const version =
-      counts.has(reported) || counts.size < maxClientVersions ? reported : unknownVersion;
+      counts.has(reportedVersion) || counts.size < maxClientVersions
+        ? reportedVersion
+        : unknownVersion;
     counts.set(version, (counts.get(version) ?? 0) + 1);
   }
 }

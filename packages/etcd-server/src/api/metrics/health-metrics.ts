@@ -4,7 +4,7 @@ import { LabelledCounter } from "./instruments.ts";
 
 /** Counts health checks and their results. Mirrors: etcd server/etcdserver/api/etcdhttp/health.go. */
 export class HealthMetrics implements HealthObserver {
-  readonly #last = new Map<string, Sample>();
+  readonly #latestResults = new Map<string, Sample>();
   readonly #checks = new LabelledCounter();
   #successes = 0;
   #failures = 0;
@@ -15,7 +15,10 @@ export class HealthMetrics implements HealthObserver {
   }
 
   check(type: CheckType, name: string, isHealthy: boolean): void {
-    this.#last.set(`${type}/${name}`, { labels: { type, name }, value: isHealthy ? 1 : 0 });
+    this.#latestResults.set(`${type}/${name}`, {
+      labels: { type, name },
+      value: isHealthy ? 1 : 0,
+    });
     this.#checks.add({ type, name, status: isHealthy ? "success" : "error" });
   }
 
@@ -37,7 +40,7 @@ export class HealthMetrics implements HealthObserver {
         type: "gauge",
         name: "etcd_server_healthcheck",
         help: "The latest result of each /livez and /readyz check: 1 for success.",
-        samples: [...this.#last.values()],
+        samples: [...this.#latestResults.values()],
       },
       {
         type: "counter",

@@ -10,16 +10,16 @@ export class LabelledCounter {
   readonly #samples = new Map<string, { readonly labels: Labels; value: number }>();
 
   /** Increments the counter for these labels. Adding 0 exports the series without changing it. */
-  add(labels: Labels, by = 1): void {
-    const sample = this.#sample(labels);
-    if (sample !== undefined) sample.value += by;
+  add(labels: Labels, amount = 1): void {
+    const sample = this.#getSample(labels);
+    if (sample !== undefined) sample.value += amount;
   }
 
   get samples(): readonly Sample[] {
     return [...this.#samples.values()];
   }
 
-  #sample(labels: Labels) {
+  #getSample(labels: Labels) {
     const key = toKey(labels);
     const existing = this.#samples.get(key);
     if (existing !== undefined || this.#samples.size >= maxLabelSets) return existing;

@@ -9,17 +9,17 @@ const latencyBounds = exponentialBounds(0.0001, 2, 20);
  * Mirrors: etcd server/etcdserver/txn/metrics.go.
  */
 export class OperationMetrics {
-  readonly #applied = new LabelledHistogram(latencyBounds);
-  readonly #ranges = new LabelledHistogram(latencyBounds);
+  readonly #applyDurations = new LabelledHistogram(latencyBounds);
+  readonly #rangeDurations = new LabelledHistogram(latencyBounds);
   /**
    * Caches the histogram for each successful operation, to avoid a label lookup on the hot path.
    */
   readonly #successHistograms = new Map<EtcdOperation, Histogram>();
   readonly #indexPauses = new Histogram(exponentialBounds(0.5, 2, 14));
-  readonly #pauses = new Histogram(exponentialBounds(1, 2, 13));
-  readonly #compactions = new Histogram(exponentialBounds(100, 2, 14));
-  readonly #hashes = new Histogram(exponentialBounds(0.01, 2, 15));
-  readonly #defragmentations = new Histogram(exponentialBounds(0.1, 2, 13));
+  readonly #dbPauses = new Histogram(exponentialBounds(1, 2, 13));
+  readonly #compactionDurations = new Histogram(exponentialBounds(100, 2, 14));
+  readonly #hashDurations = new Histogram(exponentialBounds(0.01, 2, 15));
+  readonly #defragDurations = new Histogram(exponentialBounds(0.1, 2, 13));
   readonly #leaseTtls = new Histogram(exponentialBounds(1, 2, 24));
   #lastCompactionSeconds = 0;
 
@@ -47,13 +47,13 @@ export class OperationMetrics {
         type: "histogram",
         name: "etcd_server_apply_duration_seconds",
         help: "Latency of applying raft entries.",
-        distributions: this.#applied.distributions,
+        distributions: this.#applyDurations.distributions,
       },
       {
         type: "histogram",
         name: "etcd_server_range_duration_seconds",
         help: "Latency of range requests.",
-        distributions: this.#ranges.distributions,
+        distributions: this.#rangeDurations.distributions,
       },
       histogramFamily(
         "etcd_debugging_mvcc_index_compaction_pause_duration_milliseconds",
@@ -63,19 +63,23 @@ export class OperationMetrics {
       histogramFamily(
         "etcd_debugging_mvcc_db_compaction_pause_duration_milliseconds",
         "Pause caused by database compaction.",
-        this.#pauses,
+        this.#dbPauses,
       ),
       histogramFamily(
         "etcd_debugging_mvcc_db_compaction_total_duration_milliseconds",
         "Total duration of compactions.",
-        this.#compactions,
+        this.#compactionDurations,
       ),
       histogramFamily(
         "etcd_debugging_lease_ttl_total",
         "TTLs of granted leases, in seconds.",
         this.#leaseTtls,
       ),
-      histogramFamily("etcd_mvcc_hash_rev_duration_seconds", "Latency of HashKV.", this.#hashes),
+      histogramFamily(
+        "etcd_mvcc_hash_rev_duration_seconds",
+        "Latency of HashKV.",
+        this.#hashDurations,
+      ),
       histogramFamily(
         "etcd_mvcc_hash_duration_seconds",
         "Latency of Hash. Not measured by leaderlab.",
@@ -84,7 +88,7 @@ export class OperationMetrics {
       histogramFamily(
         "etcd_disk_backend_defrag_duration_seconds",
         "Latency of defragmentation.",
-        this.#defragmentations,
+        this.#defragDurations,
       ),
       singleMetric(
         "gauge",
@@ -104,10 +108,10 @@ export class OperationMetrics {
 
   #findHistogram(operation: EtcdOperation, isSuccess: boolean): Histogram | undefined {
     const success = String(isSuccess);
-    if (operation === "HashKV") return this.#hashes;
-    if (operation === "Defragment") return this.#defragmentations;
-    if (operation === "Range") return this.#ranges.at({ success });
-    return this.#applied.at({ version: "v3", op: operation, success });
+    if (operation === "HashKV") return this.#hashDurations;
+    if (operation === "Defragment") return this.#defragDurations;
+    if (operation === "Range") return this.#rangeDurations.at({ success });
+    return this.#applyDurations.at({ version: "v3", op: operation, success });
   }
 
   #recordResult(operation: EtcdOperation, result: unknown, durationMs: number): void {
@@ -115,7 +119,7 @@ export class OperationMetrics {
       this.#leaseTtls.observe((result as { readonly ttlSeconds: number }).ttlSeconds);
     }
     if (operation !== "Compaction") return;
-    for (const histogram of [this.#indexPauses, this.#pauses, this.#compactions]) {
+    for (const histogram of [this.#indexPauses, this.#dbPauses, this.#compactionDurations]) {
       histogram.observe(Math.floor(durationMs));
     }
     this.#lastCompactionSeconds = Math.floor((performance.timeOrigin + performance.now()) / 1000);

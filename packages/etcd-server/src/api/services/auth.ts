@@ -90,16 +90,16 @@ function decodeBase64(base64: string): string | undefined {
   return bytes.toString("base64") === base64.replace(/[\r\n]/g, "") ? fromBytes(bytes) : undefined;
 }
 
-const typesOnWire = { read: "READ", write: "WRITE", readWrite: "READWRITE" } as const;
-const types = { READ: "read", WRITE: "write", READWRITE: "readWrite" } as const;
+const wirePermissionTypes = { read: "READ", write: "WRITE", readWrite: "READWRITE" } as const;
+const corePermissionTypes = { READ: "read", WRITE: "write", READWRITE: "readWrite" } as const;
 
 function toWire({ type, key, rangeEnd }: Permission): etcd.PermissionInput {
-  const permType = typeof type === "number" ? (type as never) : typesOnWire[type];
+  const permType = typeof type === "number" ? (type as never) : wirePermissionTypes[type];
   return { permType, key: toBytes(key), range_end: toBytes(rangeEnd) };
 }
 
 /** An unknown permission type is passed on as its number. */
 function fromWire({ permType, key, range_end }: etcd.Permission): Permission {
-  const type = types[permType] ?? Number(permType);
+  const type = corePermissionTypes[permType] ?? Number(permType);
   return { type, key: fromBytes(key), rangeEnd: fromBytes(range_end) };
 }

@@ -19,37 +19,41 @@ export function createClusterService(
   mapClientUrls: ClientUrlMapper = ({ clientUrls }) => clientUrls,
 ): Implementation {
   const { consensus, core } = store;
-  const list = ({ peer }: Call) => ({
+  const memberListResponse = ({ peer }: Call) => ({
     header: store.bareHeader,
     members: core.members
       .list()
-      .map((member) => wireMember({ ...member, clientUrls: mapClientUrls(member, peer) })),
+      .map((member) => toWireMember({ ...member, clientUrls: mapClientUrls(member, peer) })),
   });
   return implement(etcd.cluster, {
     MemberList: ({ linearizable }, call) =>
-      linearizable ? after(consensus.confirmRead(), () => list(call)) : list(call),
+      linearizable
+        ? after(consensus.confirmRead(), () => memberListResponse(call))
+        : memberListResponse(call),
     MemberAdd(request, call) {
       const peerUrls = parsePeerUrls(request.peerURLs);
       const id = addedMemberId(peerUrls, Math.floor(clock.unixNow() / 1000));
       const member = { id, name: "", peerUrls, clientUrls: [], isLearner: request.isLearner };
       return after(consensus.addMember(member, call), () => ({
-        ...list(call),
-        member: wireMember(member),
+        ...memberListResponse(call),
+        member: toWireMember(member),
       }));
     },
     MemberRemove: ({ ID }, call) =>
-      after(consensus.removeMember(BigInt(ID), call), () => list(call)),
+      after(consensus.removeMember(BigInt(ID), call), () => memberListResponse(call)),
     MemberUpdate({ ID, peerURLs }, call) {
       // etcd accepts any URLs for the local member, but validates those of other members.
       if (BigInt(ID) !== store.memberId && core.members.get(BigInt(ID))) parsePeerUrls(peerURLs);
-      return after(consensus.updateMember(BigInt(ID), peerURLs, call), () => list(call));
+      return after(consensus.updateMember(BigInt(ID), peerURLs, call), () =>
+        memberListResponse(call),
+      );
     },
     MemberPromote: ({ ID }, call) =>
-      after(consensus.promoteMember(BigInt(ID), call), () => list(call)),
+      after(consensus.promoteMember(BigInt(ID), call), () => memberListResponse(call)),
   });
 }
 
-function wireMember(member: Member): etcd.MemberInput {
+function toWireMember(member: Member): etcd.MemberInput {
   return {
     ID: member.id.toString(),
     name: member.name,

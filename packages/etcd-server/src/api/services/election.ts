@@ -27,18 +27,18 @@ export function createElectionService(
   connect: LocalClientFactory,
 ): Implementation {
   const { header } = store;
-  const sessionFor = (lease: string, call: Call) =>
+  const createSession = (lease: string, call: Call) =>
     orphanedSession(connect(call), { clock, signal: call.signal, lease: BigInt(lease) });
   const resumeElection = async (leader: etcd.LeaderKey | null, call: Call) => {
-    if (leader === null) throw new RpcError("UNKNOWN", missingLeader);
-    const session: LeaseHolder = await sessionFor(leader.lease, call);
+    if (leader === null) throw new RpcError("UNKNOWN", missingLeaderMessage);
+    const session: LeaseHolder = await createSession(leader.lease, call);
     const { name, key, rev } = leader;
     return Election.resume(session, name, { key, revision: Number(rev) });
   };
   return implement(etcd.election, {
     Campaign: ({ name, lease, value }, call) =>
       withUnknownStatus(async () => {
-        const session = await sessionFor(lease, call);
+        const session = await createSession(lease, call);
         const election = new Election(session, name);
         await election.campaign(value, { signal: call.signal });
         return {
@@ -86,7 +86,7 @@ export function createElectionService(
   }
 }
 
-const missingLeader = '"leader" field must be provided';
+const missingLeaderMessage = '"leader" field must be provided';
 
 /** The placeholder lease for calls that only read the election. etcd's v3election also uses -1. */
 const noLease = -1n;

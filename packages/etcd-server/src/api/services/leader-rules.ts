@@ -43,20 +43,20 @@ export function withLeaderRules(
     };
     if (method.kind === "unary") {
       const unary = handler as Unary<object, object>;
-      const checked: Unary<object, object> = (request, call) => {
+      const checkedHandler: Unary<object, object> = (request, call) => {
         check(call, request);
         return unary(request, call);
       };
-      return { ...endpoint, handler: checked as never };
+      return { ...endpoint, handler: checkedHandler as never };
     }
     const stream = handler as Bidi<object, object>;
-    const checked: Bidi<object, object> = (requests, call) => {
+    const checkedHandler: Bidi<object, object> = (requests, call) => {
       check(call);
       if (!requiresLeader(call)) return stream(requests, call);
       const open = (signal: AbortSignal) => stream(requests, withSignal(call, signal));
       return untilLeaderLost(open, call.signal, monitorLeader);
     };
-    return { ...endpoint, handler: checked as never };
+    return { ...endpoint, handler: checkedHandler as never };
   };
   return implementations.map((implementation) => ({
     ...implementation,
@@ -70,16 +70,18 @@ async function* untilLeaderLost(
   callSignal: AbortSignal,
   monitorLeader: (onLost: () => void) => Timer,
 ): AsyncGenerator<object> {
-  const ended = new AbortController();
-  const responses = open(AbortSignal.any([callSignal, ended.signal]))[Symbol.asyncIterator]();
-  let isLost = false;
+  const streamController = new AbortController();
+  const responses = open(AbortSignal.any([callSignal, streamController.signal]))[
+    Symbol.asyncIterator
+  ]();
+  let isLeaderLost = false;
   let interrupt: (error: Error) => void = () => {};
   const monitor = monitorLeader(() => {
-    isLost = true;
+    isLeaderLost = true;
     interrupt(new EtcdError("noLeader"));
   });
   try {
-    while (!isLost) {
+    while (!isLeaderLost) {
       // Promise.race against one long-lived promise would retain every response until the stream ends.
       const next = await new Promise<IteratorResult<object>>((resolve, reject) => {
         interrupt = reject;
@@ -91,7 +93,7 @@ async function* untilLeaderLost(
     throw new EtcdError("noLeader");
   } finally {
     monitor.cancel();
-    ended.abort();
+    streamController.abort();
     // Lets the handler clean up. It is not awaited, because the handler may still wait for a request.
     responses.return?.().catch(() => {});
   }

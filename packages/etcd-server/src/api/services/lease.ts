@@ -13,7 +13,7 @@ const applyRevoke = (id: bigint) => (core: Etcd) => core.leaseRevoke(id);
 /** Creates etcd's Lease service. */
 export function createLeaseService(store: Store): Implementation {
   const { apply, authorize, write, core, header, consensus } = store;
-  const renewed = ({ ID }: etcd.LeaseKeepAliveRequest, ttlSeconds: number) => ({
+  const keepAliveResponse = ({ ID }: etcd.LeaseKeepAliveRequest, ttlSeconds: number) => ({
     header: header(core.revision),
     ID,
     TTL: ttlSeconds,
@@ -38,12 +38,12 @@ export function createLeaseService(store: Store): Implementation {
     },
     LeaseKeepAlive: consensus.isStandalone
       ? answerEach((request, call) =>
-          renewed(
+          keepAliveResponse(
             request,
             apply(call, () => core.leaseKeepAlive(BigInt(request.ID))),
           ),
         )
-      : (requests, call) => keepAlive(store, requests, call, renewed),
+      : (requests, call) => keepAlive(store, requests, call, keepAliveResponse),
     LeaseTimeToLive(request, call) {
       const id = BigInt(request.ID);
       const respond = (result: LeaseTimeToLiveResponse) => ({

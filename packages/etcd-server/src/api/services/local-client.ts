@@ -77,7 +77,7 @@ export function createLocalClient(
       );
       return {
         send: () => void requests.push({ ID: id.toString() }),
-        [Symbol.asyncIterator]: () => keepAlives(responses),
+        [Symbol.asyncIterator]: () => toKeepAlives(responses),
       };
     },
     async revoke(id, signal) {
@@ -106,7 +106,7 @@ async function* watch(services: LocalServices, create: object, signal: AbortSign
   for await (const response of responses) yield toWatchResult(response);
 }
 
-async function* keepAlives(
+async function* toKeepAlives(
   responses: AsyncIterable<etcd.LeaseKeepAliveResponse>,
 ): AsyncGenerator<KeepAlive> {
   for await (const { TTL } of responses) yield { ttlSeconds: Number(TTL) };
@@ -148,20 +148,23 @@ class LocalServices {
   ): AsyncGenerator<Response> {
     signal.throwIfAborted();
     const { codec, handler } = this.#endpoint<Bidi<unknown, unknown>>(method);
-    const closed = new AbortController();
-    const combined = AbortSignal.any([signal, closed.signal]);
-    async function* decoded() {
+    const closeController = new AbortController();
+    const combinedSignal = AbortSignal.any([signal, closeController.signal]);
+    async function* decodeRequests() {
       for await (const request of requests) yield codec.decodeRequest(codec.encodeRequest(request));
     }
     try {
-      for await (const response of handler(decoded(), withSignal(this.#call, combined))) {
+      for await (const response of handler(
+        decodeRequests(),
+        withSignal(this.#call, combinedSignal),
+      )) {
         yield codec.decodeResponse(codec.encodeResponse(response)) as Response;
       }
     } catch (thrown) {
       signal.throwIfAborted();
       throw toClientError(thrown);
     } finally {
-      closed.abort();
+      closeController.abort();
     }
     signal.throwIfAborted();
   }

@@ -55,10 +55,10 @@ export function createMaintenanceService(store: Store): Implementation {
     MoveLeader: ({ targetID }, call) =>
       after(consensus.moveLeader(BigInt(targetID), call.signal), () => ({})),
     Downgrade(request, call) {
-      const before = apply(call, () => core.clusterVersion.version);
+      const previousVersion = apply(call, () => core.clusterVersion.version);
       return after(downgrade(store, call, request), () => ({
         header: header(core.revision),
-        version: before.replace(/\.0$/, ""),
+        version: previousVersion.replace(/\.0$/, ""),
       }));
     },
   });
@@ -66,7 +66,7 @@ export function createMaintenanceService(store: Store): Implementation {
 
 function buildStatus({ core, header, consensus }: Store): etcd.StatusResponseInput {
   const { leaderId, commitIndex, appliedIndex, term, isLearner } = consensus.position;
-  const problems = leaderId === 0n ? ["etcdserver: no leader"] : [];
+  const leaderErrors = leaderId === 0n ? ["etcdserver: no leader"] : [];
   const { downgradeTarget, version: clusterVersion } = core.clusterVersion;
   return {
     header: header(core.revision),
@@ -80,7 +80,7 @@ function buildStatus({ core, header, consensus }: Store): etcd.StatusResponseInp
     raftAppliedIndex: appliedIndex,
     raftTerm: term,
     isLearner,
-    errors: [...problems, ...core.alarms.map(alarmText)],
+    errors: [...leaderErrors, ...core.alarms.map(alarmText)],
     downgradeInfo:
       downgradeTarget === undefined ? {} : { enabled: true, targetVersion: downgradeTarget },
   };

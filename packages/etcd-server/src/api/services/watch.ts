@@ -18,7 +18,7 @@ export function createWatchService(store: Store): Implementation {
       const outbox = new ResponseQueue(outboxLimit, store.watchTraffic);
       const stream = store.apply(call, (core) => core.openWatchStream(outbox));
       call.signal.addEventListener("abort", () => outbox.end(), { once: true });
-      const reading = readRequests(requests, outbox, (request) =>
+      const requestLoop = readRequests(requests, outbox, (request) =>
         store.apply(call, () => applyRequest(stream, request)),
       );
       try {
@@ -28,7 +28,7 @@ export function createWatchService(store: Store): Implementation {
           yield watchResponse(response, store.header);
           if (outbox.takeDrained()) store.apply(call, () => stream.resume());
         }
-        await rethrowRequestError(reading, call);
+        await rethrowRequestError(requestLoop, call);
       } finally {
         stream.close();
         outbox.end();
@@ -60,9 +60,9 @@ async function readRequests(
 }
 
 /** Rethrows the error of an invalid request, so that the client receives it. */
-async function rethrowRequestError(reading: Promise<unknown>, call: Call): Promise<void> {
+async function rethrowRequestError(requestLoop: Promise<unknown>, call: Call): Promise<void> {
   if (call.signal.aborted) return;
-  const error = await reading;
+  const error = await requestLoop;
   if (error !== undefined) throw error;
 }
 
@@ -96,7 +96,7 @@ class ResponseQueue implements Outbox {
     return false;
   }
 
-  /** Waits for the next response; undefined when the stream has ended. */
+  /** Resolves with the next response, or with undefined once the stream has ended. */
   async next(): Promise<WatchResponse | undefined> {
     while (!this.#ended && this.#queue.length === 0) await this.#readable.wait();
     return this.#ended ? undefined : this.#take();

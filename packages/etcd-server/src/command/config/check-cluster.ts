@@ -23,26 +23,26 @@ export function checkCluster(config: EtcdConfig, log: Log): void {
   }
   if (config.maxLearners < 0) throw bootstrapError(configTexts.tooManyLearners);
   const cluster = [...ownUrls].sort();
-  const advertised = [...config.peerUrls].sort();
-  if (sameUrls(cluster, advertised)) return;
-  const text = advertised.join(",");
-  const missing = cluster.filter((url) => !advertised.includes(url));
-  const member = missing.map((url) => `${config.name}=${url}`).join(",");
+  const advertisedUrls = [...config.peerUrls].sort();
+  if (sameUrls(cluster, advertisedUrls)) return;
+  const text = advertisedUrls.join(",");
+  const missingUrls = cluster.filter((url) => !advertisedUrls.includes(url));
+  const missingMembers = missingUrls.map((url) => `${config.name}=${url}`).join(",");
   throw bootstrapError(
-    missing.length > 0
-      ? configTexts.clusterMismatch(member, text, cluster.join(","))
+    missingUrls.length > 0
+      ? configTexts.clusterMismatch(missingMembers, text, cluster.join(","))
       : configTexts.advertisedMismatch(text, config.name, cluster.join(",")),
   );
 }
 
 /** Compares two URL lists. etcd resolves host names first; this only resolves `localhost`. */
 function sameUrls(left: readonly string[], right: readonly string[]): boolean {
-  const resolved = (urls: readonly string[]) =>
+  const normalize = (urls: readonly string[]) =>
     urls
       .map((url) => url.replace("//localhost:", "//127.0.0.1:"))
       .sort()
       .join();
-  return resolved(left) === resolved(right);
+  return normalize(left) === normalize(right);
 }
 
 function parseCluster(text: string): ReadonlyMap<string, readonly string[]> {

@@ -39,21 +39,21 @@ const goTypeByKind: { readonly [kind in FlagKind]?: string } = {
  * Matches flags that have no top-level key, because they are nested in a block or exist only on the
  * command line.
  */
-const withoutTopLevelKey =
+const noTopLevelKeyPattern =
   /^(cert-file|key-file|client-.*|trusted-ca-file|auto-tls|peer-.*|raft-.*|socket-.*|version|config-file|discovery-(?!proxy$|srv$|srv-name$).*|experimental-snapshot-catchup-entries)$/;
 
-const inConfigJson = (name: string, kind: FlagKind): boolean =>
+const isInConfigJson = (name: string, kind: FlagKind): boolean =>
   name !== "listen-metrics-urls" &&
   (["urls", "origins", "featureGates"].includes(kind) || name === "host-whitelist");
 
 /** All top-level keys. Mirrors: etcd embed Config and configJSON. */
 export const fileFields: ReadonlyMap<string, FileField> = new Map<string, FileField>([
   ...flagTable
-    .filter(([name]) => !withoutTopLevelKey.test(name))
+    .filter(([name]) => !noTopLevelKeyPattern.test(name))
     .map(([name, kind]): [string, FileField] => [
       name,
       {
-        struct: inConfigJson(name, kind) ? "configJSON" : "Config",
+        struct: isInConfigJson(name, kind) ? "configJSON" : "Config",
         type: name === "host-whitelist" ? "string" : (goTypeByKind[kind] ?? "string"),
         flag: name,
       },

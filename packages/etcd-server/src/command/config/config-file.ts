@@ -144,9 +144,9 @@ class FieldReader {
 
   #setList(flag: string, value: unknown, fieldPath: string): void {
     const items = Array.isArray(value) ? (value as unknown[]) : undefined;
-    const wrong = items?.find((item) => typeof item !== "string");
+    const invalidItem = items?.find((item) => typeof item !== "string");
     if (items === undefined) this.#fail(jsonTypeName(value), fieldPath, "[]string");
-    else if (wrong !== undefined) this.#fail(jsonTypeName(wrong), fieldPath, "string");
+    else if (invalidItem !== undefined) this.#fail(jsonTypeName(invalidItem), fieldPath, "string");
     else this.#values.set(flag, items as string[]);
   }
 

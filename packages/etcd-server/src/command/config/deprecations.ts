@@ -1,9 +1,9 @@
-const removedIn37 = (flag: string, use: string) =>
-  `--${flag} is deprecated in v3.6 and will be decommissioned in v3.7. Use '${use}' instead.`;
-const removedIn37Short = (flag: string, use: string) =>
-  `--${flag} is deprecated in 3.6 and will be decommissioned in 3.7. Use ${use} instead.`;
+const removedIn37 = (flag: string, replacement: string) =>
+  `--${flag} is deprecated in v3.6 and will be decommissioned in v3.7. Use '${replacement}' instead.`;
+const removedIn37Short = (flag: string, replacement: string) =>
+  `--${flag} is deprecated in 3.6 and will be decommissioned in 3.7. Use ${replacement} instead.`;
 
-const renamed = [
+const renamedFlagNames = [
   "corrupt-check-time",
   "compaction-batch-limit",
   "watch-progress-notify-interval",
@@ -13,7 +13,7 @@ const renamed = [
   "snapshot-catchup-entries",
   "downgrade-check-time",
 ];
-const tracing = [
+const tracingFlagNames = [
   "enable-distributed-tracing",
   "distributed-tracing-address",
   "distributed-tracing-service-name",
@@ -28,10 +28,10 @@ export const deprecations: ReadonlyMap<string, string> = new Map([
     "v2-deprecation",
     "--v2-deprecation is deprecated and scheduled for removal in v3.8. The default value is enforced, ignoring user input.",
   ],
-  ...renamed.map(
+  ...renamedFlagNames.map(
     (name) => [`experimental-${name}`, removedIn37(`experimental-${name}`, `--${name}`)] as const,
   ),
-  ...tracing.map(
+  ...tracingFlagNames.map(
     (name) =>
       [`experimental-${name}`, removedIn37Short(`experimental-${name}`, `--${name}`)] as const,
   ),
@@ -68,7 +68,7 @@ export const renamedFlags: ReadonlyMap<string, string> = new Map(
     "compact-hash-check-time",
     "compaction-sleep-interval",
     "peer-skip-client-san-verification",
-    ...renamed,
-    ...tracing,
+    ...renamedFlagNames,
+    ...tracingFlagNames,
   ].map((name) => [`experimental-${name}`, name]),
 );

@@ -35,22 +35,22 @@ export const gateFlags: ReadonlyMap<string, string> = new Map([
  * message.
  */
 export function parseFeatureGates(text: string): ReadonlyMap<string, boolean> {
-  const set = new Map<string, boolean>();
+  const overrides = new Map<string, boolean>();
   for (const pair of text.split(",").filter((part) => part !== "")) {
     const [, name = "", value] = /^([^=]*)(?:=(.*))?$/s.exec(pair) ?? [];
     const gate = name.trim();
     if (value === undefined) throw new GoValueError(configTexts.missingGateValue(gate));
-    set.set(gate, readBool(gate, value.trim()));
+    overrides.set(gate, readBool(gate, value.trim()));
   }
-  for (const [gate, isOn] of [...set]) {
+  for (const [gate, isOn] of [...overrides]) {
     const stage = stages.get(gate);
     if (stage === undefined && !gates.has(gate)) {
       throw new GoValueError(configTexts.unknownGate(gate));
     }
     for (const [name, definition] of gates)
-      if (definition.stage === stage && !set.has(name)) set.set(name, isOn);
+      if (definition.stage === stage && !overrides.has(name)) overrides.set(name, isOn);
   }
-  return set;
+  return overrides;
 }
 
 function readBool(gate: string, text: string): boolean {
@@ -63,6 +63,6 @@ function readBool(gate: string, text: string): boolean {
 }
 
 /** Returns whether a gate is enabled, falling back to its default. */
-export function isGateOn(set: ReadonlyMap<string, boolean>, gate: string): boolean {
-  return set.get(gate) ?? gates.get(gate)?.isOn ?? false;
+export function isGateOn(overrides: ReadonlyMap<string, boolean>, gate: string): boolean {
+  return overrides.get(gate) ?? gates.get(gate)?.isOn ?? false;
 }

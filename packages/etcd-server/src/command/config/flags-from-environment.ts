@@ -32,16 +32,16 @@ export function flagsFromEnvironment(
   if (version !== "") {
     log("warn", configTexts.specialVariable, { key: "ETCD_VERSION", value: version });
   }
-  const set = new Map<string, FlagValue>();
-  const used = new Set<string>();
+  const values = new Map<string, FlagValue>();
+  const usedVariables = new Set<string>();
   let lastError: FlagError | undefined;
   for (const [name, kind] of [...flagKinds].sort(([a], [b]) => (a < b ? -1 : 1))) {
     const variable = toVariableName(name);
     const text = environment[variable] ?? "";
     if (commandLineFlags.has(name) || text === "") continue;
-    used.add(variable);
+    usedVariables.add(variable);
     try {
-      set.set(name, parseFlagValue(kind, text));
+      values.set(name, parseFlagValue(kind, text));
       log("info", configTexts.usedVariable, { "variable-name": variable, "variable-value": text });
     } catch (error) {
       if (!(error instanceof GoValueError)) throw error;
@@ -50,10 +50,10 @@ export function flagsFromEnvironment(
       lastError = new FlagError(configTexts.invalidVariable(goQuote(text), variable, message));
     }
   }
-  const shadowed = new Set([...commandLineFlags].map(toVariableName));
+  const shadowedVariables = new Set([...commandLineFlags].map(toVariableName));
   for (const [variable, text = ""] of Object.entries(environment)) {
-    if (used.has(variable)) continue;
-    if (shadowed.has(variable)) {
+    if (usedVariables.has(variable)) continue;
+    if (shadowedVariables.has(variable)) {
       log("fatal", configTexts.shadowedVariable, { "environment-variable": variable });
       throw new FlagError(configTexts.shadowedVariable, "logged");
     }
@@ -65,5 +65,5 @@ export function flagsFromEnvironment(
     });
   }
   if (lastError !== undefined) throw lastError;
-  return set;
+  return values;
 }

@@ -36,14 +36,14 @@ export function parseGoFlags(
     if (!/^-./.test(argument)) break;
     index += 1;
     if (argument === "--") break;
-    const [, name = "", hasValue, inline = ""] = /^--?([^=]*)(=)?(.*)$/s.exec(argument) ?? [];
+    const [, name = "", hasValue, inlineValue = ""] = /^--?([^=]*)(=)?(.*)$/s.exec(argument) ?? [];
     if (name === "" || name.startsWith("-"))
       throw new FlagError(goTexts.badFlagSyntax(argument), "usage");
     const kind = lookUpKind(name);
     if (kind === undefined && (name === "help" || name === "h"))
       return { flags, rest: [], isHelp: true };
     if (kind === undefined) throw new FlagError(goTexts.unknownFlag(name), "usage");
-    let text = inline;
+    let text = inlineValue;
     if (!hasValue && (kind === "bool" || kind === "former")) text = "true";
     else if (!hasValue) {
       const next = argv[index];

@@ -15,14 +15,14 @@ const defaultPorts = [2379, 22379, 32379, 42379, 52379, 62379, 12379];
  */
 export function memberConfigs(config: EtcdConfig, settings: Settings): readonly EtcdConfig[] {
   const { members, cluster } = config;
-  const listen =
+  const listenUrls =
     memberUrls("listen-client-urls", settings, members) ??
     defaultPorts.slice(0, members).map((port) => parseEtcdUrl(`http://127.0.0.1:${port}`));
-  const isOneHost = new Set(listen.map((url) => splitGoHostPort(url.host).host)).size === 1;
-  if (!isOneHost) throw new FlagError(configTexts.memberUrls("listen-client-urls", members));
-  const http = memberUrls("listen-client-http-urls", settings, members) ?? [];
-  const metrics = memberUrls("listen-metrics-urls", settings, members) ?? [];
-  const advertised = memberUrls("advertise-client-urls", settings, members) ?? listen;
+  const hasSingleHost = new Set(listenUrls.map((url) => splitGoHostPort(url.host).host)).size === 1;
+  if (!hasSingleHost) throw new FlagError(configTexts.memberUrls("listen-client-urls", members));
+  const httpUrls = memberUrls("listen-client-http-urls", settings, members) ?? [];
+  const metricsUrls = memberUrls("listen-metrics-urls", settings, members) ?? [];
+  const advertisedUrls = memberUrls("advertise-client-urls", settings, members) ?? listenUrls;
   const initialMembers = listInitialMembers(members);
   const initial = initialMembers.map(({ name, peerUrl }) => `${name}=${peerUrl}`).join();
   return initialMembers.map(({ name, peerUrl }, index) => ({
@@ -30,10 +30,10 @@ export function memberConfigs(config: EtcdConfig, settings: Settings): readonly 
     name,
     peerUrls: [peerUrl],
     listenPeerUrls: [],
-    listenClientUrls: listen.slice(index, index + 1),
-    listenClientHttpUrls: http.slice(index, index + 1),
-    listenMetricsUrls: metrics.slice(index, index + 1),
-    advertiseClientUrls: advertised.slice(index, index + 1).map(({ text }) => text),
+    listenClientUrls: listenUrls.slice(index, index + 1),
+    listenClientHttpUrls: httpUrls.slice(index, index + 1),
+    listenMetricsUrls: metricsUrls.slice(index, index + 1),
+    advertiseClientUrls: advertisedUrls.slice(index, index + 1).map(({ text }) => text),
     cluster: { ...cluster, initial },
   }));
 }

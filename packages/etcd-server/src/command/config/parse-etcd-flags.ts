@@ -46,8 +46,8 @@ export async function parseEtcdFlags(
   argv: readonly string[],
   { variables, serverLog }: EtcdEnvironment,
 ): Promise<EtcdCommand> {
-  const [program = ""] = argv;
-  if (subcommands.includes(program)) throw new FlagError(configTexts.notSimulated(program));
+  const [subcommand = ""] = argv;
+  if (subcommands.includes(subcommand)) throw new FlagError(configTexts.notSimulated(subcommand));
   const { flags, rest, isHelp } = parseGoFlags(argv, (name) => flagKinds.get(name));
   if (isHelp) return { kind: "help" };
   if (rest[0] !== undefined) throw new FlagError(configTexts.notAFlag(goQuote(rest[0])));
@@ -74,8 +74,12 @@ function fromCommandLine(
   variables: Variables,
   serverLog: ServerLog,
 ): Settings {
-  const set = flagsFromEnvironment(variables, new Set(flagValues.keys()), serverLog.log);
-  const values = new Map([...set, ...flagValues]);
+  const environmentValues = flagsFromEnvironment(
+    variables,
+    new Set(flagValues.keys()),
+    serverLog.log,
+  );
+  const values = new Map([...environmentValues, ...flagValues]);
   const settings = new Settings(values, new Set(values.keys()));
   checkGateFlags(settings);
   const fallback = settings.text("discovery-fallback");

@@ -33,20 +33,21 @@ export function readYaml(text: string): unknown {
  */
 function toGoYamlMessage(error: YAMLError, text: string): string {
   const line = error.linePos?.[0].line ?? 1;
-  const at = line > 1 ? `line ${line}: ` : "";
+  const linePrefix = line > 1 ? `line ${line}: ` : "";
   const message = plainMessage(error);
-  const closing = /must .*end with a ([\]}])/.exec(message)?.[1];
-  if (closing !== undefined) {
-    return `line ${text.trimEnd().split("\n").length}: did not find expected ',' or '${closing}'`;
+  const closingBracket = /must .*end with a ([\]}])/.exec(message)?.[1];
+  if (closingBracket !== undefined) {
+    return `line ${text.trimEnd().split("\n").length}: did not find expected ',' or '${closingBracket}'`;
   }
-  if (error.code === "TAB_AS_INDENT") return `${at}found character that cannot start any token`;
+  if (error.code === "TAB_AS_INDENT")
+    return `${linePrefix}found character that cannot start any token`;
   if (/quote/.test(message)) return "found unexpected end of stream";
   if (/^(Nested mappings|Implicit keys? need|Implicit map keys need)/.test(message)) {
     const colon = text.indexOf(":", error.pos[0]);
     const lines = text.slice(0, colon).split("\n").length;
     return `${lines > 1 ? `line ${lines}: ` : ""}mapping values are not allowed in this context`;
   }
-  return `${at}${message}`;
+  return `${linePrefix}${message}`;
 }
 
 function plainMessage({ message }: Error): string {

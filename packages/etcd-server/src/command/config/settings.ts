@@ -7,7 +7,7 @@ import { type FlagValue, parseFlagValue } from "./flag-value.ts";
 /** List settings that exist only in the configuration file. */
 const fileOnlyLists: readonly string[] = ["client-cert-allowed-cn"];
 
-const rows = new Map(flagTable.map((row) => [row[0], row]));
+const flagDefinitions = new Map(flagTable.map((definition) => [definition[0], definition]));
 
 /** The settings from flags, environment variables or a file, with etcd's defaults for the rest. */
 export class Settings {
@@ -57,17 +57,17 @@ export class Settings {
 
   /** Returns the `experimental-` name of a renamed flag if that was set, and otherwise `name`. */
   current(name: string): string {
-    const old = `experimental-${name}`;
-    return renamedFlags.has(old) && this.has(old) ? old : name;
+    const oldName = `experimental-${name}`;
+    return renamedFlags.has(oldName) && this.has(oldName) ? oldName : name;
   }
 
   /**
    * Returns the feature gates set by --feature-gates and by the deprecated flags that they replace.
    */
   gates(): ReadonlyMap<string, boolean> {
-    const set = new Map(parseFeatureGates(this.text("feature-gates")));
-    for (const [flag, gate] of gateFlags) if (this.has(flag)) set.set(gate, this.flag(flag));
-    return set;
+    const overrides = new Map(parseFeatureGates(this.text("feature-gates")));
+    for (const [flag, gate] of gateFlags) if (this.has(flag)) overrides.set(gate, this.flag(flag));
+    return overrides;
   }
 
   isGateOn(gate: string): boolean {
@@ -80,9 +80,9 @@ export class Settings {
 
   #default(name: string): FlagValue {
     if (fileOnlyLists.includes(name)) return [];
-    const row = rows.get(name);
-    if (row === undefined) throw new Error(`no flag ${name} in the table`);
-    const [, kind, text] = row;
+    const definition = flagDefinitions.get(name);
+    if (definition === undefined) throw new Error(`no flag ${name} in the table`);
+    const [, kind, text] = definition;
     const isEmptyList = text === "" && (kind === "strings" || kind === "uniqueStrings");
     return isEmptyList ? [] : parseFlagValue(kind, text);
   }

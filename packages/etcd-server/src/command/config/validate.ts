@@ -25,19 +25,19 @@ interface ValidationContext {
  */
 export function checkGateFlags(settings: Settings): void {
   const text = settings.text("feature-gates");
-  const set = parseFeatureGates(text);
+  const gateOverrides = parseFeatureGates(text);
   for (const [flag, gate] of gateFlags) {
     if (!settings.has(flag) || !text.includes(gate)) continue;
-    const isOn = isGateOn(set, gate);
+    const isOn = isGateOn(gateOverrides, gate);
     throw new FlagError(configTexts.bothFlagAndGate(flag, settings.flag(flag), gate, isOn));
   }
 }
 
 /** Rejects a flag that is set under both its old and its new name. */
 export function checkRenamedFlags({ explicit }: Settings): void {
-  for (const [old, renamed] of renamedFlags) {
-    if (explicit.has(old) && explicit.has(renamed)) {
-      throw new FlagError(configTexts.bothOldAndNew(old, renamed));
+  for (const [oldName, newName] of renamedFlags) {
+    if (explicit.has(oldName) && explicit.has(newName)) {
+      throw new FlagError(configTexts.bothOldAndNew(oldName, newName));
     }
   }
 }
@@ -99,13 +99,13 @@ function checkBootstrap(settings: Settings): void {
     settings.text("discovery-srv") !== "",
     endpoints.length > 0,
   ];
-  if (bootstrapMethods.filter((isGiven) => isGiven).length > 1) {
+  if (bootstrapMethods.filter((isSet) => isSet).length > 1) {
     throw new FlagError(configTexts.severalBootstraps);
   }
   const hasToken = settings.text("discovery-token") !== "";
-  const hasV3 =
+  const usesV3Discovery =
     endpoints.length > 0 || hasToken || discoveryFlags.some((name) => settings.text(name) !== "");
-  if (settings.text("discovery-proxy") !== "" && hasV3) {
+  if (settings.text("discovery-proxy") !== "" && usesV3Discovery) {
     throw new FlagError(configTexts.bothDiscoveries);
   }
   if (hasToken !== endpoints.length > 0) throw new FlagError(configTexts.incompleteDiscovery);

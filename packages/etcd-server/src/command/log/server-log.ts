@@ -38,8 +38,8 @@ const levelOrder: readonly (LogLevel | "none")[] = [
 /** The minimum level, format and outputs of the log. */
 interface Destination {
   readonly minLevel: LogLevel | "none";
-  readonly line: typeof jsonLogLine;
-  readonly write: readonly ((text: string) => void)[];
+  readonly formatLine: typeof jsonLogLine;
+  readonly writers: readonly ((text: string) => void)[];
 }
 
 /**
@@ -47,22 +47,26 @@ interface Destination {
  * configured.
  */
 export function createServerLog(streams: LogStreams, clock: Pick<Clock, "unixNow">): ServerLog {
-  const defaults: Destination = { minLevel: "info", line: jsonLogLine, write: [streams.err] };
+  const defaults: Destination = {
+    minLevel: "info",
+    formatLine: jsonLogLine,
+    writers: [streams.err],
+  };
   const files = new Set<number>();
   let destination = defaults;
   return {
     log(level, message, fields = {}) {
-      const { minLevel, line, write } = destination;
+      const { minLevel, formatLine, writers } = destination;
       if (levelOrder.indexOf(level) < levelOrder.indexOf(minLevel)) return;
-      const text = line({ level, message, fields, unixMs: clock.unixNow() });
-      for (const writeTo of write) writeTo(text);
+      const text = formatLine({ level, message, fields, unixMs: clock.unixNow() });
+      for (const write of writers) write(text);
     },
     configure(settings) {
       checkLogger(settings);
       const minLevel = readLevel(settings.text("log-level"));
-      const line = readFormat(settings.text("log-format"));
+      const formatLine = readFormat(settings.text("log-format"));
       const outputs = mergeOutputs(settings.list("log-outputs"));
-      destination = { minLevel, line, write: openOutputs(outputs, streams, files) };
+      destination = { minLevel, formatLine, writers: openOutputs(outputs, streams, files) };
     },
     close() {
       destination = defaults;

@@ -25,7 +25,7 @@ export interface AutoTlsDeps {
  */
 export async function makeAutoTls(config: EtcdConfig, deps: AutoTlsDeps): Promise<TlsConfig> {
   try {
-    return await selfSigned(config, deps);
+    return await loadOrCreateCertificate(config, deps);
   } catch (error) {
     if (!(error instanceof FlagError)) throw error;
     deps.log("fatal", "failed to get client self-signed certs", { error: error.message });
@@ -33,7 +33,7 @@ export async function makeAutoTls(config: EtcdConfig, deps: AutoTlsDeps): Promis
   }
 }
 
-async function selfSigned(config: EtcdConfig, { clock, random, log }: AutoTlsDeps) {
+async function loadOrCreateCertificate(config: EtcdConfig, { clock, random, log }: AutoTlsDeps) {
   const { tls } = config;
   const folder = autoTlsFolder(config.dataDir);
   const [certFile, keyFile] = [resolve(folder, "cert.pem"), resolve(folder, "key.pem")];
@@ -51,7 +51,7 @@ async function selfSigned(config: EtcdConfig, { clock, random, log }: AutoTlsDep
     log("warn", "cannot generate cert", { error: configTexts.selfSignedValidity });
     throw new FlagError(configTexts.selfSignedValidity);
   }
-  makeFolder(folder, log);
+  createDirectories(folder, log);
   if (existsSync(certFile) && existsSync(keyFile)) return autoTls;
   const notAfter = clock.unixNow() + tls.selfSignedValidityYears * 365 * dayMs;
   log("warn", "automatically generate certificates", {
@@ -85,12 +85,12 @@ export function autoTlsFolder(dataDir: string): string {
  * Creates directories one by one, because Node's recursive mkdir can loop forever on paths such as
  * /proc.
  */
-function makeFolder(folder: string, log: Log): void {
+function createDirectories(folder: string, log: Log): void {
   const path = resolve(folder);
-  const missing: string[] = [];
+  const missingDirectories: string[] = [];
   for (let current = path; !existsSync(current); current = dirname(current))
-    missing.unshift(current);
-  for (const directory of missing) {
+    missingDirectories.unshift(current);
+  for (const directory of missingDirectories) {
     try {
       mkdirSync(directory, { mode: 0o700 });
     } catch (thrown) {

@@ -20,7 +20,7 @@ export function clientTls(config: TlsConfig, log: Log): MuxTls {
   const { certFile, keyFile } = config;
   if (certFile === "" || keyFile === "")
     throw new FlagError(configTexts.incompleteKeyPair(keyFile, certFile));
-  const files = createKeyPair(certFile, keyFile, log);
+  const keyPair = createKeyPair(certFile, keyFile, log);
   checkClientPair(config);
   const names = config.allowedCommonNames;
   if (names.length > 0 && config.allowedHostnames.length > 0) {
@@ -32,8 +32,8 @@ export function clientTls(config: TlsConfig, log: Log): MuxTls {
   const requestsClientCert = config.clientCertAuth || config.trustedCaFile !== "";
   const ciphers = openSslCiphers(config.cipherSuites);
   return {
-    ...files.read(),
-    refresh: files.refresh,
+    ...keyPair.read(),
+    refresh: keyPair.refresh,
     minVersion: toNodeVersion(config.minVersion) ?? "TLSv1.2",
     ...(config.maxVersion !== "" && { maxVersion: toNodeVersion(config.maxVersion) ?? "TLSv1.3" }),
     ...(ciphers !== undefined && { ciphers }),
@@ -81,10 +81,10 @@ function createKeyPair(certFile: string, keyFile: string, log: Log) {
       } catch (error) {
         const isMissing = (error as NodeJS.ErrnoException).code === "ENOENT";
         const reason = error instanceof FlagError ? error.message : goReadError(certFile, error);
-        const what = isMissing
+        const description = isMissing
           ? "failed to find peer cert files"
           : "failed to create peer certificate";
-        log("warn", what, { "cert-file": certFile, "key-file": keyFile, error: reason });
+        log("warn", description, { "cert-file": certFile, "key-file": keyFile, error: reason });
         throw new Error(reason);
       }
     },
@@ -104,15 +104,15 @@ function readPair(certFile: string, keyFile: string): KeyPair {
 
 /** Returns Go's message for an invalid key pair. Mirrors: Go tls.X509KeyPair. */
 function describeKeyPairError({ cert, key }: KeyPair, error: Error): string {
-  const pem = (what: string, data: Buffer, type: RegExp) =>
+  const checkPem = (description: string, data: Buffer, type: RegExp) =>
     /-----BEGIN /.test(data.toString("latin1"))
       ? type.test(data.toString("latin1"))
         ? undefined
-        : `tls: failed to find ${what}`
-      : `tls: failed to find any PEM data in ${what.replace(/.* in /, "")}`;
+        : `tls: failed to find ${description}`
+      : `tls: failed to find any PEM data in ${description.replace(/.* in /, "")}`;
   return (
-    pem('"CERTIFICATE" PEM block in certificate input', cert, /BEGIN CERTIFICATE/) ??
-    pem('PEM block with type ending in "PRIVATE KEY" in key input', key, /PRIVATE KEY/) ??
+    checkPem('"CERTIFICATE" PEM block in certificate input', cert, /BEGIN CERTIFICATE/) ??
+    checkPem('PEM block with type ending in "PRIVATE KEY" in key input', key, /PRIVATE KEY/) ??
     (/mismatch/.test(error.message) ? "tls: private key does not match public key" : error.message)
   );
 }

@@ -21,14 +21,14 @@ interface DerValue {
  */
 export function revokedSerials(der: Buffer): ReadonlySet<string> {
   const [list] = readChildren(der, { tag: sequenceTag, from: 0, to: der.length });
-  const [signed] = list === undefined ? [] : readChildren(der, list);
-  if (list?.tag !== sequenceTag || signed?.tag !== sequenceTag) {
+  const [tbsCertList] = list === undefined ? [] : readChildren(der, list);
+  if (list?.tag !== sequenceTag || tbsCertList?.tag !== sequenceTag) {
     throw new RevocationListError("x509: malformed crl");
   }
   // The fields are version?, signature, issuer, thisUpdate, nextUpdate? and revokedCertificates?.
-  const parts = readChildren(der, signed);
-  const lastTime = parts.findLastIndex(({ tag }) => timeTags.includes(tag));
-  const revoked = parts[lastTime + 1];
+  const parts = readChildren(der, tbsCertList);
+  const lastTimeIndex = parts.findLastIndex(({ tag }) => timeTags.includes(tag));
+  const revoked = parts[lastTimeIndex + 1];
   if (revoked?.tag !== sequenceTag) return new Set();
   const serials = readChildren(der, revoked).map((entry) => {
     const [serial] = readChildren(der, entry);
@@ -42,10 +42,10 @@ export function revokedSerials(der: Buffer): ReadonlySet<string> {
 export const normalizeHex = (hex: string): string => hex.toLowerCase().replace(/^0+(?=.)/, "");
 
 /** Parses the children of a constructed DER value. */
-function readChildren(der: Buffer, outer: DerValue): readonly DerValue[] {
+function readChildren(der: Buffer, parent: DerValue): readonly DerValue[] {
   const values: DerValue[] = [];
-  for (let offset = outer.from; offset < outer.to; ) {
-    const value = readValue(der, offset, outer.to);
+  for (let offset = parent.from; offset < parent.to; ) {
+    const value = readValue(der, offset, parent.to);
     values.push(value);
     offset = value.to;
   }

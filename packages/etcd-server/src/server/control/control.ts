@@ -75,9 +75,9 @@ export function createControl({ store, time, faults }: ControlDeps): Control {
     },
     dump: () => formatDump(store.applyAsServer((core) => core.exportState())),
     load(text) {
-      const dumped = parseDump(text);
+      const dumpedState = parseDump(text);
       const membership = { members: [], removedIds: [] };
-      const state = hasSeveralVoters(dumped) ? { ...dumped, membership } : dumped;
+      const state = hasSeveralVoters(dumpedState) ? { ...dumpedState, membership } : dumpedState;
       store.applyAsServer((core) => core.importState(state));
     },
     put: (key, value) =>

@@ -23,7 +23,7 @@ export interface Fault {
   readonly delayMs?: number;
   /** Fails the call or stream with this status code. */
   readonly code?: StatusCode;
-  /** The error text; default "injected fault". */
+  /** The error message. Default: "injected fault". */
   readonly text?: string;
   /**
    * Holds messages until the fault is undone. A held message is discarded if its client cancels.
@@ -57,7 +57,7 @@ export function validateFault(fault: Fault): string | undefined {
 /** Returns the paths of the methods that a fault matches. */
 export function matchMethods(
   { method = "*" }: Fault,
-  served: readonly MethodDefinition[],
+  servedMethods: readonly MethodDefinition[],
 ): ReadonlySet<string> {
   const pattern = method.replace(/^\//, "");
   const matches = (path: string) => {
@@ -69,5 +69,5 @@ export function matchMethods(
     ]);
     return ["*", name, ...names].includes(pattern);
   };
-  return new Set(served.map(({ path }) => path).filter(matches));
+  return new Set(servedMethods.map(({ path }) => path).filter(matches));
 }

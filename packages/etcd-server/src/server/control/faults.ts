@@ -84,7 +84,7 @@ class ActiveFault implements InjectedFault {
   readonly #methods: ReadonlySet<string>;
   readonly #clock: Clock;
   readonly #random: Random;
-  readonly #undone = new AbortController();
+  readonly #undoController = new AbortController();
   #affectedCount = 0;
   #active = true;
   onEnd: () => void = () => {};
@@ -130,7 +130,7 @@ class ActiveFault implements InjectedFault {
 
   undo(): void {
     this.#end();
-    this.#undone.abort();
+    this.#undoController.abort();
   }
 
   [Symbol.dispose](): void {
@@ -144,16 +144,16 @@ class ActiveFault implements InjectedFault {
 
   /** Resolves when the fault is undone, or rejects when the client cancels. */
   async #waitUntilUndone(signal: AbortSignal): Promise<void> {
-    const undone = this.#undone.signal;
+    const undoSignal = this.#undoController.signal;
     await new Promise<void>((resolve) => {
-      if (signal.aborted || undone.aborted) return resolve();
+      if (signal.aborted || undoSignal.aborted) return resolve();
       const release = () => {
         signal.removeEventListener("abort", release);
-        undone.removeEventListener("abort", release);
+        undoSignal.removeEventListener("abort", release);
         resolve();
       };
       signal.addEventListener("abort", release);
-      undone.addEventListener("abort", release);
+      undoSignal.addEventListener("abort", release);
     });
     if (signal.aborted) fail("CANCELLED");
   }

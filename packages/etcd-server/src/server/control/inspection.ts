@@ -62,13 +62,13 @@ export function createInspection({ applyAsServer }: Pick<Store, "applyAsServer">
     get(key) {
       const request = { key: byteString(key), rangeEnd: "" };
       const [kv] = applyAsServer((core) => core.range(request)).kvs;
-      return kv && inspectedKey(kv);
+      return kv && toInspectedKey(kv);
     },
     list(prefix = "") {
       const key = byteString(prefix);
       const rangeEnd = prefixEnd(key);
       const { kvs } = applyAsServer((core) => core.range({ key: key || "\0", rangeEnd }));
-      return kvs.map(inspectedKey);
+      return kvs.map(toInspectedKey);
     },
     get revision() {
       return applyAsServer((core) => core.revision);
@@ -78,13 +78,13 @@ export function createInspection({ applyAsServer }: Pick<Store, "applyAsServer">
         core.leases().map((id) => {
           const { grantedTtlSeconds, keys } = core.leaseTimeToLive(id, true);
           const remainingMs = core.leaseRemainingMs(id) ?? 0;
-          return { id, grantedTtlSeconds, remainingMs, keys: keys.map(text) };
+          return { id, grantedTtlSeconds, remainingMs, keys: keys.map(toUtf8) };
         }),
       ),
     watchers: () =>
       applyAsServer((core) =>
         core.watchers().map(({ stream, id, key, rangeEnd, startRevision, state }) => {
-          return { stream, id, key: text(key), rangeEnd: text(rangeEnd), startRevision, state };
+          return { stream, id, key: toUtf8(key), rangeEnd: toUtf8(rangeEnd), startRevision, state };
         }),
       ),
   };
@@ -102,11 +102,11 @@ function prefixEnd(prefix: string): string {
   return head.slice(0, -1) + String.fromCharCode(head.charCodeAt(head.length - 1) + 1);
 }
 
-function inspectedKey(kv: KeyValue): InspectedKey {
+function toInspectedKey(kv: KeyValue): InspectedKey {
   const { createRevision, modRevision, version, lease } = kv;
   return {
-    key: text(kv.key),
-    value: text(kv.value),
+    key: toUtf8(kv.key),
+    value: toUtf8(kv.value),
     keyBytes: toBytes(kv.key),
     valueBytes: toBytes(kv.value),
     createRevision,
@@ -116,6 +116,6 @@ function inspectedKey(kv: KeyValue): InspectedKey {
   };
 }
 
-function text(bytes: string): string {
+function toUtf8(bytes: string): string {
   return toBytes(bytes).toString();
 }

@@ -40,7 +40,7 @@ export interface EtcdCluster extends AsyncDisposable {
   /** The initial members, followed by those that clients have added. */
   readonly members: readonly ClusterMember[];
   /** Returns a member by name or by number, counting from 1. Throws a RangeError if there is none. */
-  member(which: number | string): ClusterMember;
+  member(nameOrNumber: number | string): ClusterMember;
   /** The current leader, or undefined during an election and without a quorum. */
   readonly leader: ClusterMember | undefined;
   /** Returns the network link between two members, given by number or name. */
@@ -57,7 +57,7 @@ export interface EtcdCluster extends AsyncDisposable {
 /** A cluster as `startEtcd` returns it, with backup and restore. */
 export interface EtcdClusterHandle extends EtcdCluster {
   readonly members: readonly ClusterMemberHandle[];
-  member(which: number | string): ClusterMemberHandle;
+  member(nameOrNumber: number | string): ClusterMemberHandle;
   readonly leader: ClusterMemberHandle | undefined;
   /** Serialises the state of the most up-to-date member, like `EtcdServer.dump`. It needs no quorum. */
   dump(): string;
@@ -93,13 +93,13 @@ class RaftCluster implements EtcdClusterHandle {
   readonly #options: EtcdClusterOptions;
   readonly #time: ServerTime;
   readonly #hooks: ClusterHooks;
-  readonly #links: PeerNetwork;
+  readonly #peerNetwork: PeerNetwork;
   readonly #initialMembers: readonly MemberInfo[];
   readonly #members: MemberHost[] = [];
-  readonly #stopped = new AbortController();
+  readonly #stopController = new AbortController();
   #durableState: DurableState | undefined;
   /** Settles when every pending `load` has finished. */
-  #loading: Promise<unknown> = Promise.resolve();
+  #pendingLoads: Promise<unknown> = Promise.resolve();
 
   constructor(options: EtcdClusterOptions, time: ServerTime, hooks: ClusterHooks) {
     const { heartbeatIntervalMs, electionTimeoutMs } = options;
@@ -107,7 +107,7 @@ class RaftCluster implements EtcdClusterHandle {
     this.#hooks = hooks;
     this.#options = { mapClientUrls: hooks.mapClientUrls, minLeaseTtlSeconds, ...options };
     this.#time = time;
-    this.#links = new PeerNetwork(time.clock);
+    this.#peerNetwork = new PeerNetwork(time.clock);
     const token = options.clusterToken ?? "etcd-cluster";
     this.#initialMembers = listInitialMembers(options.members).map(({ name, peerUrl }) => {
       const peerUrls = [peerUrl];
@@ -137,17 +137,21 @@ class RaftCluster implements EtcdClusterHandle {
     return this.#time.mode;
   }
 
-  member(which: number | string): MemberHost {
+  member(nameOrNumber: number | string): MemberHost {
     const { members } = this;
-    const found =
-      typeof which === "number" ? members[which - 1] : members.find(({ name }) => name === which);
-    if (found !== undefined) return found;
+    const match =
+      typeof nameOrNumber === "number"
+        ? members[nameOrNumber - 1]
+        : members.find(({ name }) => name === nameOrNumber);
+    if (match !== undefined) return match;
     const names = members.map(({ name }) => name).join(", ");
-    throw new RangeError(`there is no member ${which}: the members are ${names}, numbered from 1`);
+    throw new RangeError(
+      `there is no member ${nameOrNumber}: the members are ${names}, numbered from 1`,
+    );
   }
 
   peerLink(one: number | string, other: number | string): PeerLink {
-    return this.#links.link(this.member(one).id, this.member(other).id);
+    return this.#peerNetwork.link(this.member(one).id, this.member(other).id);
   }
 
   advance(duration: number | string): Promise<void> {
@@ -164,14 +168,14 @@ class RaftCluster implements EtcdClusterHandle {
 
   async load(text: string): Promise<void> {
     const { state } = toBootstrapState(parseDump(text), this.#initialMembers);
-    const { signal } = this.#stopped;
-    const loading = this.#loading.then(async () => {
+    const { signal } = this.#stopController;
+    const loading = this.#pendingLoads.then(async () => {
       await Promise.all(this.#members.map((member) => member.kill()));
       signal.throwIfAborted();
       this.#restore(state);
       await this.#startMembers(signal);
     });
-    this.#loading = loading.catch(() => {});
+    this.#pendingLoads = loading.catch(() => {});
     await loading;
   }
 
@@ -179,7 +183,7 @@ class RaftCluster implements EtcdClusterHandle {
   async start(): Promise<void> {
     const options = this.#options;
     options.startSignal?.throwIfAborted();
-    const owner: StateHolder = {
+    const stateHolder: StateHolder = {
       restore: (restored) => {
         const { state, keyCount } = toBootstrapState(restored.state, this.#initialMembers);
         this.#restore(state);
@@ -188,7 +192,7 @@ class RaftCluster implements EtcdClusterHandle {
       snapshot: () => exportNewestState(this.#members),
     };
     const listen = this.#members.flatMap((_, index) => memberAddresses(options, index));
-    const durableState = await openState(options, owner, { listen });
+    const durableState = await openState(options, stateHolder, { listen });
     try {
       await this.#startMembers(options.startSignal);
     } catch (error) {
@@ -199,8 +203,8 @@ class RaftCluster implements EtcdClusterHandle {
   }
 
   async stop(options: StopOptions = {}): Promise<void> {
-    this.#stopped.abort(new Error("the cluster is stopped"));
-    await this.#loading;
+    this.#stopController.abort(new Error("the cluster is stopped"));
+    await this.#pendingLoads;
     const stopMember = (member: MemberHost) =>
       options.graceMs === undefined ? member.kill() : member.stopWithoutTransfer(options);
     await Promise.all(this.#members.map(stopMember));
@@ -215,14 +219,17 @@ class RaftCluster implements EtcdClusterHandle {
   async #startMembers(abortSignal: AbortSignal | undefined): Promise<void> {
     await Promise.all(this.#members.map((member) => member.start()));
     const timeoutMs = Math.max(60_000, 20 * (this.#options.electionTimeoutMs ?? 0));
-    const done = new AbortController();
-    const signal = AbortSignal.any([done.signal, ...(abortSignal ? [abortSignal] : [])]);
+    const timeoutController = new AbortController();
+    const signal = AbortSignal.any([
+      timeoutController.signal,
+      ...(abortSignal ? [abortSignal] : []),
+    ]);
     const timeout = this.#time.clock.sleep(timeoutMs, signal).then(() => {
       throw new Error(`no leader for ${timeoutMs / 1000} seconds`);
     });
     const ready = Promise.all(this.#members.map(({ untilReady }) => untilReady));
     await advanceUntilSettled(this.#time, Promise.race([ready, timeout])).finally(() =>
-      done.abort(),
+      timeoutController.abort(),
     );
   }
 
@@ -247,12 +254,12 @@ class RaftCluster implements EtcdClusterHandle {
 
   /** Creates a stopped host for each member that a client has added with MemberAdd. */
   #discoverAddedMembers(): void {
-    const known = new Set(this.#members.map(({ id }) => id));
-    const listed = this.#members.flatMap(({ member }) => member?.core.members.list() ?? []);
-    for (const added of listed) {
-      if (known.has(added.id)) continue;
-      known.add(added.id);
-      this.#add({ ...added, name: memberName(this.#members.length) }, joiningDisk());
+    const knownIds = new Set(this.#members.map(({ id }) => id));
+    const listedMembers = this.#members.flatMap(({ member }) => member?.core.members.list() ?? []);
+    for (const addedMember of listedMembers) {
+      if (knownIds.has(addedMember.id)) continue;
+      knownIds.add(addedMember.id);
+      this.#add({ ...addedMember, name: memberName(this.#members.length) }, joiningDisk());
     }
   }
 
@@ -271,7 +278,7 @@ class RaftCluster implements EtcdClusterHandle {
         advertisedUrl: advertiseClientUrls?.[index],
         time: this.#time,
         random: random ?? createMemberRandom(seed, index),
-        network: this.#links,
+        network: this.#peerNetwork,
         ...this.#hooks,
         leader: () => this.leader?.member,
         responsivePeers: () =>

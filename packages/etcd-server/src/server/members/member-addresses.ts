@@ -12,7 +12,7 @@ function groupByTraffic(listen: readonly ListenAddress[]): ListenAddress[][] {
 }
 
 function resolveListen({ listen, host = "127.0.0.1", port = 0, ports }: EtcdOptions) {
-  return listen ?? (ports ?? [port]).map((each) => ({ host, port: each }));
+  return listen ?? (ports ?? [port]).map((memberPort) => ({ host, port: memberPort }));
 }
 
 /**

@@ -6,12 +6,12 @@ import type { Log } from "../../common/log.ts";
  */
 export class LeaderLog {
   readonly #log: Log;
-  readonly #self: string;
+  readonly #memberId: string;
   #lastLeader: string | undefined;
 
   constructor(memberId: bigint, log: Log) {
     this.#log = log;
-    this.#self = memberId.toString(16);
+    this.#memberId = memberId.toString(16);
   }
 
   /** Logs the member's current leader if it has changed. */
@@ -20,14 +20,15 @@ export class LeaderLog {
     const leader = leaderId?.toString(16);
     if (leader === previous) return;
     this.#lastLeader = leader;
-    if (leader === this.#self) this.#log("info", `${this.#self} became leader at term ${term}`);
+    if (leader === this.#memberId)
+      this.#log("info", `${this.#memberId} became leader at term ${term}`);
     const change =
       leader === undefined
         ? `lost leader ${previous}`
         : previous === undefined
           ? `elected leader ${leader}`
           : `changed leader from ${previous} to ${leader}`;
-    this.#log("info", `raft.node: ${this.#self} ${change} at term ${term}`);
+    this.#log("info", `raft.node: ${this.#memberId} ${change} at term ${term}`);
   }
 }
 

@@ -2,7 +2,11 @@ import type { Bucket } from "@leaderlab/bbolt";
 import { Crc32c } from "@leaderlab/etcd-core";
 
 /** Keys in the meta bucket that may differ between healthy members. */
-const ignored: ReadonlySet<string> = new Set(["consistent_index", "term", "storageVersion"]);
+const ignoredMetaKeys: ReadonlySet<string> = new Set([
+  "consistent_index",
+  "term",
+  "storageVersion",
+]);
 
 /**
  * Computes the checksum of the whole database, which is used to compare members. Mirrors: Hash in
@@ -13,7 +17,7 @@ export function backendHash(buckets: readonly Bucket[]): number {
   for (const { name, entries } of buckets) {
     crc.update(Buffer.from(name));
     for (const { key, value } of entries()) {
-      if (name === "meta" && ignored.has(Buffer.from(key).toString())) continue;
+      if (name === "meta" && ignoredMetaKeys.has(Buffer.from(key).toString())) continue;
       crc.update(key);
       crc.update(value);
     }

@@ -27,19 +27,19 @@ export function decodeBuckets(database: DatabaseReader): RestoredState {
   for (const name of ["key", "meta"]) {
     if (!database.bucketNames.includes(name)) throw new Error(`no bucket ${name}: not etcd's`);
   }
-  const meta = byName(database.entries("meta"));
-  const cluster = byName(database.entries("cluster"));
+  const meta = indexByKey(database.entries("meta"));
+  const cluster = indexByKey(database.entries("cluster"));
   const compactions = ["finishedCompactRev", "scheduledCompactRev"].map((name) => meta.get(name));
   const compactRevision = Math.max(
     -1,
     ...compactions.map((bytes) => (bytes ? revision(bytes) : -1)),
   );
-  assertFitsInHeap(lengths(database.entries("key")));
-  const { records, last } = readRecords(database.entries("key"));
+  assertFitsInHeap(valueLengths(database.entries("key")));
+  const { records, lastRevision } = readRecords(database.entries("key"));
   return {
     raftIndex: Number(uint64(meta.get("consistent_index") ?? Buffer.alloc(8))),
     state: {
-      revision: Math.max(1, last, compactRevision),
+      revision: Math.max(1, lastRevision, compactRevision),
       compactRevision,
       records,
       leases: Array.from(database.entries("lease"), decodeLease),
@@ -61,31 +61,31 @@ export function decodeBuckets(database: DatabaseReader): RestoredState {
   };
 }
 
-function* lengths(entries: Iterable<Entry>): Iterable<number> {
+function* valueLengths(entries: Iterable<Entry>): Iterable<number> {
   for (const { value } of entries) yield value.length;
 }
 
-function byName(entries: Iterable<Entry>): ReadonlyMap<string, Buffer> {
-  const named = Array.from(entries, ({ key, value }) => {
+function indexByKey(entries: Iterable<Entry>): ReadonlyMap<string, Buffer> {
+  const pairs = Array.from(entries, ({ key, value }) => {
     return [Buffer.from(key).toString(), Buffer.from(value)] as const;
   });
-  return new Map(named);
+  return new Map(pairs);
 }
 
 /**
  * Decodes the key bucket. Records with an empty key, written by `etcdutl snapshot restore
  * --bump-revision`, only raise the revision.
  */
-function readRecords(entries: Iterable<Entry>): { records: StoredRecord[]; last: number } {
+function readRecords(entries: Iterable<Entry>): { records: StoredRecord[]; lastRevision: number } {
   const records: StoredRecord[] = [];
   const keys = new Map<string, string>();
-  let last = 0;
+  let lastRevision = 0;
   for (const { key, value } of entries) {
     const stored = decodeRecord(Buffer.from(key), value, keys);
-    last = stored.record.modRevision;
+    lastRevision = stored.record.modRevision;
     if (stored.record.key !== "") records.push(stored);
   }
-  return { records, last };
+  return { records, lastRevision };
 }
 
 /** Decodes one record. `keys` interns key strings, so that all versions of a key share one. */

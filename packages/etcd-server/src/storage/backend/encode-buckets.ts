@@ -45,14 +45,14 @@ export function encodeBuckets(state: EtcdState, position: SnapshotPosition): rea
     ),
     smallBucket(
       "members_removed",
-      state.membership.removedIds.map((id) => ({ key: memberKey(id), value: text("removed") })),
+      state.membership.removedIds.map((id) => ({ key: memberKey(id), value: utf8("removed") })),
     ),
     smallBucket("meta", metaEntries(state, position)),
   ];
 }
 
 const emptyValue = new Uint8Array();
-const text = (value: string) => Buffer.from(value);
+const utf8 = (value: string) => Buffer.from(value);
 
 /** Builds a small bucket from unsorted entries. */
 function smallBucket(name: string, entries: readonly Entry[]): Bucket {
@@ -98,23 +98,23 @@ function clusterEntries({ clusterVersion }: EtcdState): Entry[] {
   const { version, downgradeTarget } = clusterVersion;
   const downgrade = JSON.stringify({ "target-version": downgradeTarget, enabled: true });
   return [
-    { key: text("clusterVersion"), value: text(version) },
-    ...(downgradeTarget === undefined ? [] : [{ key: text("downgrade"), value: text(downgrade) }]),
+    { key: utf8("clusterVersion"), value: utf8(version) },
+    ...(downgradeTarget === undefined ? [] : [{ key: utf8("downgrade"), value: utf8(downgrade) }]),
   ];
 }
 
 function metaEntries(state: EtcdState, { raftIndex, raftTerm }: SnapshotPosition): Entry[] {
   const { compactRevision, clusterVersion, membership } = state;
-  const compacted = compactRevision < 0 ? [] : ["finishedCompactRev", "scheduledCompactRev"];
+  const compactionKeys = compactRevision < 0 ? [] : ["finishedCompactRev", "scheduledCompactRev"];
   const version = clusterVersion.version;
   return [
-    { key: text("confState"), value: text(confState(membership.members)) },
-    { key: text("consistent_index"), value: uint64(BigInt(raftIndex)) },
-    ...compacted.map((name) => ({ key: text(name), value: revisionBytes(compactRevision) })),
+    { key: utf8("confState"), value: utf8(confState(membership.members)) },
+    { key: utf8("consistent_index"), value: uint64(BigInt(raftIndex)) },
+    ...compactionKeys.map((name) => ({ key: utf8(name), value: revisionBytes(compactRevision) })),
     ...(version < firstVersionWithStorageVersion
       ? []
-      : [{ key: text("storageVersion"), value: text(version) }]),
-    { key: text("term"), value: uint64(BigInt(raftTerm)) },
+      : [{ key: utf8("storageVersion"), value: utf8(version) }]),
+    { key: utf8("term"), value: uint64(BigInt(raftTerm)) },
   ];
 }
 
@@ -122,12 +122,12 @@ function confState(members: EtcdState["membership"]["members"]): string {
   const ids = (isLearner: boolean) =>
     members.filter((member) => member.isLearner === isLearner).map(({ id }) => id);
   const learners = ids(true);
-  const withLearners = learners.length > 0 ? `,"learners":[${learners}]` : "";
-  return `{"voters":[${ids(false)}]${withLearners},"auto_leave":false}`;
+  const learnersField = learners.length > 0 ? `,"learners":[${learners}]` : "";
+  return `{"voters":[${ids(false)}]${learnersField},"auto_leave":false}`;
 }
 
 function revisionBytes(revision: number): Buffer {
-  return Buffer.concat([uint64(BigInt(revision)), text("_"), uint64(0n)]);
+  return Buffer.concat([uint64(BigInt(revision)), utf8("_"), uint64(0n)]);
 }
 
 function uint64(value: bigint): Buffer {

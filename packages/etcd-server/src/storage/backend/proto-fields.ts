@@ -24,10 +24,11 @@ export function decodeFields(message: Uint8Array): ProtoField[] {
   const reader = new Reader(message);
   const fields: ProtoField[] = [];
   while (!reader.isAtEnd) {
-    const head = Number(reader.varint());
-    const type = head & 7;
-    if (type === varintType) fields.push([head >>> 3, reader.varint()]);
-    else if (type === bytesType) fields.push([head >>> 3, reader.bytes(Number(reader.varint()))]);
+    const fieldTag = Number(reader.varint());
+    const type = fieldTag & 7;
+    if (type === varintType) fields.push([fieldTag >>> 3, reader.varint()]);
+    else if (type === bytesType)
+      fields.push([fieldTag >>> 3, reader.bytes(Number(reader.varint()))]);
     else throw new Error(`unsupported protobuf wire type ${type}`);
   }
   return fields;
