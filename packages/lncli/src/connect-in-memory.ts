@@ -55,25 +55,25 @@ export function connectInMemory(
       metadata: (key) => [options.metadata[key] ?? []].flat(),
     };
     const message = endpoint.method.decodeRequest(method.encodeRequest(request as object));
-    const read = (reply: unknown): T["response"] =>
+    const decodeReply = (reply: unknown): T["response"] =>
       method.decodeResponse(endpoint.method.encodeResponse(reply as object));
-    return { endpoint, message, call, read };
+    return { endpoint, message, call, decodeReply };
   };
   return {
     async unary(method, request) {
-      const { endpoint, message, call, read } = await prepare(method, request);
-      return read(
+      const { endpoint, message, call, decodeReply } = await prepare(method, request);
+      return decodeReply(
         await node.during(Promise.resolve(node.router.answerUnary(endpoint, message, call))),
       );
     },
     async *serverStream(method, request) {
-      const { endpoint, message, call, read } = await prepare(method, request);
+      const { endpoint, message, call, decodeReply } = await prepare(method, request);
       const replies = node.router.answerServerStream(endpoint, message, call);
       const iterator = replies[Symbol.asyncIterator]();
       for (;;) {
         const { done, value } = await node.during(iterator.next());
         if (done) return;
-        yield read(value);
+        yield decodeReply(value);
       }
     },
     close: () => closing.abort(),

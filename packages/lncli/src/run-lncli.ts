@@ -71,14 +71,15 @@ function runHelp(argv: readonly string[], terminal: LncliTerminal, help: () => v
  * `wallet psbt fund`.
  */
 function findCommand(words: readonly string[]): Command | undefined {
-  return commands.find(({ name }) => name.split(" ").every((word, at) => word === words[at]));
+  return commands.find(({ name }) => name.split(" ").every((word, index) => word === words[index]));
 }
 
 function failUnknownCommand(name: string, terminal: LncliTerminal): number {
-  const known = commands
+  const subcommandNames = commands
     .map((command) => command.name)
     .filter((other) => other.startsWith(`${name} `));
-  if (known.length > 0) return fail(terminal, lncliTexts.subcommands(name, known));
+  if (subcommandNames.length > 0)
+    return fail(terminal, lncliTexts.subcommands(name, subcommandNames));
   if (unsupportedCommands.has(name)) return fail(terminal, lncliTexts.notSimulated(name));
   terminal.err(`${lncliTexts.noHelpTopic(name)}\n`);
   return unknownCommandCode;
@@ -134,13 +135,13 @@ async function executeCommand(
     ? await import("./core/bound-macaroon.ts")
     : { readMacaroon: undefined };
   const connect = await machine.loadConnect();
-  let opened: Connection | undefined;
+  let openConnection: Connection | undefined;
   const connection = () => {
     const deps = { env, clock, machine, readMacaroon };
-    opened ??= connect(connectionOptions(parsed.flags, deps), clock);
-    return opened;
+    openConnection ??= connect(connectionOptions(parsed.flags, deps), clock);
+    return openConnection;
   };
-  if (command.connectsLate !== true) connection();
+  if (command.connectsLazily !== true) connection();
   const run = await command.load();
   try {
     await run({
@@ -156,6 +157,6 @@ async function executeCommand(
       },
     });
   } finally {
-    opened?.close();
+    openConnection?.close();
   }
 }

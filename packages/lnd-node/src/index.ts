@@ -93,7 +93,7 @@ export type {
   UnlockedWallet,
 } from "./lifecycle/server.ts";
 export { type LndNode, type NodeOptions, startNode } from "./lifecycle/start-node.ts";
-export { DebugLevelError, servedSubsystems } from "./log/debug-level.ts";
+export { DebugLevelError, simulatedSubsystems } from "./log/debug-level.ts";
 export { createTextLog, type Log, type LogLevel, silentLog } from "./log/log.ts";
 export { LogLevels } from "./log/log-levels.ts";
 export { defaultRootKeyId } from "./macaroon/bake.ts";

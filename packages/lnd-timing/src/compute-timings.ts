@@ -68,7 +68,7 @@ function leaseTimings(settings: TimingSettings): readonly Timing[] {
   const latestMs = ttlMs + fixedTimes.expiryTickMs;
   const readyMs = probe.periodMs * probe.successThreshold + probe.timeoutMs;
   const lease = `TTL ${seconds(ttlMs)} + etcd's expiry tick ${seconds(fixedTimes.expiryTickMs)}`;
-  const serving = `takeover ${seconds(takeover.maxMs)}`;
+  const takeoverText = `takeover ${seconds(takeover.maxMs)}`;
   return [
     {
       name: "leaseEnd",
@@ -83,7 +83,7 @@ function leaseTimings(settings: TimingSettings): readonly Timing[] {
       minMs: takeover.minMs,
       maxMs: latestMs + takeover.maxMs,
       formula:
-        `stop ${seconds(fixedTimes.stopMs)} + ${serving} if the next candidate is alive; a stopped follower's key ` +
+        `stop ${seconds(fixedTimes.stopMs)} + ${takeoverText} if the next candidate is alive; a stopped follower's key ` +
         `blocks the candidates behind it for ${lease}`,
     },
     {
@@ -91,7 +91,7 @@ function leaseTimings(settings: TimingSettings): readonly Timing[] {
       title: "outage after a crash, kill -9 or pause of the leader",
       minMs: earliestMs + takeover.minMs,
       maxMs: latestMs + takeover.maxMs,
-      formula: `${lease} + ${serving}`,
+      formula: `${lease} + ${takeoverText}`,
     },
     {
       name: "outageSeen",
@@ -99,7 +99,7 @@ function leaseTimings(settings: TimingSettings): readonly Timing[] {
       minMs: earliestMs + takeover.minMs,
       maxMs: latestMs + takeover.maxMs + readyMs,
       formula:
-        `${lease} + ${serving} + ready after ${probe.successThreshold} × period ${seconds(probe.periodMs)} ` +
+        `${lease} + ${takeoverText} + ready after ${probe.successThreshold} × period ${seconds(probe.periodMs)} ` +
         `+ timeout ${seconds(probe.timeoutMs)}`,
     },
   ];
@@ -120,24 +120,24 @@ export function failedCheckDurations({ leaderCheck }: Pick<TimingSettings, "lead
 function detectionTimings(settings: TimingSettings): readonly Timing[] {
   const { leaderCheck, probe } = settings;
   const { intervalMs, attempts, timeoutMs, backoffMs } = leaderCheck;
-  const check = failedCheckDurations(settings);
+  const checkDurations = failedCheckDurations(settings);
   const interval = `check interval ${seconds(intervalMs)}`;
   const backoffs = attempts > 1 ? ` + ${attempts - 1} × backoff ${seconds(backoffMs)}` : "";
   const disabledNote = attempts <= 0 ? "0 attempts: the leader never checks" : undefined;
-  const missed = `${probe.failureThreshold} × period ${seconds(probe.periodMs)}`;
+  const failedProbesText = `${probe.failureThreshold} × period ${seconds(probe.periodMs)}`;
   return [
     {
       name: "detectDeposed",
       title: "a deposed leader notices, if it can reach etcd",
-      minMs: check.deposedMs,
-      maxMs: intervalMs + check.deposedMs,
+      minMs: checkDurations.deposedMs,
+      maxMs: intervalMs + checkDurations.deposedMs,
       formula: disabledNote ?? `${interval}${backoffs}`,
     },
     {
       name: "detectCut",
       title: "a leader notices that it is cut off from etcd",
-      minMs: check.unreachableMs,
-      maxMs: intervalMs + check.unreachableMs,
+      minMs: checkDurations.unreachableMs,
+      maxMs: intervalMs + checkDurations.unreachableMs,
       formula:
         disabledNote ?? `${interval} + ${attempts} × timeout ${seconds(timeoutMs)}${backoffs}`,
     },
@@ -146,21 +146,24 @@ function detectionTimings(settings: TimingSettings): readonly Timing[] {
       title: "the probe marks a failing node as not ready",
       minMs: (probe.failureThreshold - 1) * probe.periodMs,
       maxMs: probe.failureThreshold * probe.periodMs + probe.timeoutMs,
-      formula: `${missed} + timeout ${seconds(probe.timeoutMs)}`,
+      formula: `${failedProbesText} + timeout ${seconds(probe.timeoutMs)}`,
     },
   ];
 }
 
 function overlapTimings(settings: TimingSettings): readonly Timing[] {
   const { takeover, probe, leaderCheck } = settings;
-  const check = failedCheckDurations(settings);
+  const checkDurations = failedCheckDurations(settings);
   const { intervalMs } = leaderCheck;
   const successorReadyMs = grantedTtlMs(settings) - keepAliveMs(settings) + takeover.minMs;
   const hangMs = fixedTimes.databaseTimeoutMs + fixedTimes.resignTimeoutMs;
-  const pausedMs = Math.max(0, intervalMs + check.deposedMs + fixedTimes.stopMs);
-  const cutMs = Math.max(0, intervalMs + check.unreachableMs + hangMs - successorReadyMs);
+  const pausedMs = Math.max(0, intervalMs + checkDurations.deposedMs + fixedTimes.stopMs);
+  const partitionedMs = Math.max(
+    0,
+    intervalMs + checkDurations.unreachableMs + hangMs - successorReadyMs,
+  );
   const probeDelayMs = probe.failureThreshold * probe.periodMs + probe.timeoutMs;
-  const minus = `minus at least ${seconds(successorReadyMs)} until its successor serves`;
+  const successorText = `minus at least ${seconds(successorReadyMs)} until its successor serves`;
   return [
     {
       name: "overlapPaused",
@@ -173,16 +176,16 @@ function overlapTimings(settings: TimingSettings): readonly Timing[] {
       name: "overlapCut",
       title: "two leaders while the old one is cut off from etcd",
       minMs: 0,
-      maxMs: cutMs,
+      maxMs: partitionedMs,
       formula:
         `until the old leader notices (see above) + its shutdown, which hangs on database reads ` +
-        `${seconds(fixedTimes.databaseTimeoutMs)} and on resigning ${seconds(fixedTimes.resignTimeoutMs)}, ${minus}`,
+        `${seconds(fixedTimes.databaseTimeoutMs)} and on resigning ${seconds(fixedTimes.resignTimeoutMs)}, ${successorText}`,
     },
     {
       name: "overlapSeen",
       title: "the longer of the two as the readiness probe sees it",
       minMs: 0,
-      maxMs: Math.max(pausedMs, cutMs) + probeDelayMs,
+      maxMs: Math.max(pausedMs, partitionedMs) + probeDelayMs,
       formula: `the same + probe failure detection ${seconds(probeDelayMs)}`,
     },
   ];

@@ -73,15 +73,15 @@ export function readConfLines(text: string): ConfLines {
     if (equals < 0) throw fail({ kind: "noEquals", text: trimmed });
     const name = goTrimSpace(trimmed.slice(0, equals));
     const rawValue = goTrimSpace(trimmed.slice(equals + 1));
-    const valueFrom = range[1] - rawValue.length;
+    const valueStart = range[1] - rawValue.length;
     lines.push({
       name,
-      value: unquoted(rawValue, (message) => fail({ kind: "value", message })),
+      value: unquoteOrThrow(rawValue, (message) => fail({ kind: "value", message })),
       line: index + 1,
       section,
       range,
       nameRange: [start, start + name.length],
-      valueRange: [valueFrom, range[1]],
+      valueRange: [valueStart, range[1]],
     });
   }
   return { lines, sections: [...sections] };
@@ -95,7 +95,7 @@ export function unquoteIfPossible(text: string): string {
   return text.startsWith('"') ? goUnquote(text) : text;
 }
 
-function unquoted(value: string, fail: (message: string) => ConfLineError): string {
+function unquoteOrThrow(value: string, fail: (message: string) => ConfLineError): string {
   try {
     return unquoteIfPossible(value);
   } catch (error) {

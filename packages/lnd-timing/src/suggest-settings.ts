@@ -74,10 +74,10 @@ export function worstCaseOf(settings: TimingSettings): { outageMs: number; overl
 
 /** Returns the current health check and faster alternatives, grouped by attempts and timeout. */
 function candidateChecks(current: LeaderCheck): readonly (readonly LeaderCheck[])[] {
-  const faster = [current.timeoutMs, ...timeoutsMs].map((ms) => {
+  const fasterChecks = [current.timeoutMs, ...timeoutsMs].map((ms) => {
     return { ...current, attempts: 1, timeoutMs: Math.min(current.timeoutMs, ms) };
   });
-  return [current, ...faster.slice(current.attempts === 1 ? 1 : 0)].map((check) => [
+  return [current, ...fasterChecks.slice(current.attempts === 1 ? 1 : 0)].map((check) => [
     check,
     ...intervalsMs
       .filter((ms) => ms < check.intervalMs)
@@ -115,12 +115,12 @@ function withEachTtl(
  * conflict.
  */
 function explainUnmetTarget(
-  fastest: readonly TimingSettings[],
+  fastestSettings: readonly TimingSettings[],
   { maxOutageMs = Infinity, maxOverlapMs = Infinity }: TimingTarget,
 ): string[] {
-  const cases = fastest.map(worstCaseOf);
-  const minimum = (name: "outageMs" | "overlapMs", among = cases) =>
-    Math.min(...among.map((candidate) => candidate[name]));
+  const cases = fastestSettings.map(worstCaseOf);
+  const minimum = (name: "outageMs" | "overlapMs", candidates = cases) =>
+    Math.min(...candidates.map((candidate) => candidate[name]));
   const remarks: string[] = [];
   if (maxOutageMs < minimum("outageMs")) {
     remarks.push(

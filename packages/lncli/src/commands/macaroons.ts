@@ -32,7 +32,7 @@ export const macaroonCommands: readonly Command[] = [
       stringFlag("root_key", "the root key in hex, to bake the macaroon offline"),
     ],
     needsMacaroon,
-    connectsLate: true,
+    connectsLazily: true,
     load: async () => (await import("../handlers/bake-macaroon.ts")).runBakeMacaroon,
   },
   {
@@ -62,7 +62,7 @@ export const macaroonCommands: readonly Command[] = [
     argsUsage: "[macaroon_content_hex]",
     flags: [stringFlag("macaroon_file", "the file to read the macaroon from")],
     needsMacaroon: false,
-    connectsLate: true,
+    connectsLazily: true,
     load: async () => (await import("../handlers/print-macaroon.ts")).runPrintMacaroon,
   },
   {
@@ -72,7 +72,7 @@ export const macaroonCommands: readonly Command[] = [
     argsUsage: "input-macaroon-file constrained-macaroon-file",
     flags: restrictions,
     needsMacaroon: false,
-    connectsLate: true,
+    connectsLazily: true,
     load: async () => (await import("../handlers/constrain-macaroon.ts")).runConstrainMacaroon,
   },
 ];

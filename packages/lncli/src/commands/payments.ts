@@ -59,8 +59,8 @@ export const paymentCommands: readonly Command[] = [
       stringFlag("route_hints", "hints on how to reach the payee, as JSON"),
     ],
     needsMacaroon,
-    connectsLate: true,
-    isUndecorated: true,
+    connectsLazily: true,
+    printsRawErrors: true,
     load: async () => (await import("../handlers/send-payment.ts")).runSendPayment,
   },
   {

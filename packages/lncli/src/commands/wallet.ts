@@ -17,7 +17,7 @@ export const walletCommands: readonly Command[] = [
       booleanFlag("unused", "return the last address again if it is still unused"),
     ],
     needsMacaroon,
-    connectsLate: true,
+    connectsLazily: true,
     load: async () => (await import("../handlers/wallet.ts")).runNewAddress,
   },
   {

@@ -27,18 +27,18 @@ export type ReadMacaroon = (
  * rejected here, whereas lncli sends it for lnd to reject.
  */
 export const readMacaroon: ReadMacaroon = (path, files) => {
-  const macaroon = decode(path, files);
+  const macaroon = loadMacaroon(path, files);
   return (flags, clock) => {
     const name = flags.string("macfromjar");
     if (flags.isSet("macfromjar") && name !== path.slice(path.lastIndexOf("/") + 1)) {
       throw new LncliError(lncliTexts.macaroonNotInJar(name));
     }
-    const bound = caveats(flags, clock).reduce(addCaveat, macaroon);
-    return serialiseMacaroon(bound).toString("hex");
+    const constrained = buildCallCaveats(flags, clock).reduce(addCaveat, macaroon);
+    return serialiseMacaroon(constrained).toString("hex");
   };
 };
 
-function decode(path: string, files: Pick<Files, "read">): Macaroon {
+function loadMacaroon(path: string, files: Pick<Files, "read">): Macaroon {
   const optionsError = (reason: string) => new LncliError(lncliTexts.globalOptions(reason));
   let bytes: Buffer;
   try {
@@ -54,7 +54,7 @@ function decode(path: string, files: Pick<Files, "read">): Macaroon {
   }
 }
 
-function caveats(flags: FlagValues, clock: Pick<Clock, "unixNow">): readonly string[] {
+function buildCallCaveats(flags: FlagValues, clock: Pick<Clock, "unixNow">): readonly string[] {
   const address = flags.string("macaroonip");
   if (address !== "" && parseIp(address) === undefined)
     throw new LncliError(lncliTexts.invalidMacaroonIp);

@@ -11,7 +11,7 @@ export interface CommandContext {
   readonly args: readonly string[];
   /**
    * The connection to the node. It is created before the command runs, or on first access if the
-   * command `connectsLate`. Creating it throws an LncliError if the global flags are invalid.
+   * command `connectsLazily`. Creating it throws an LncliError if the global flags are invalid.
    */
   readonly connection: Connection;
   /** Prints the command's help. Call it when the arguments are wrong. */
@@ -39,12 +39,12 @@ export interface Command {
    * Set if the command validates its arguments before reading the macaroon and certificate, or does
    * not need them.
    */
-  readonly connectsLate?: true;
+  readonly connectsLazily?: true;
   /**
    * Set if the node's errors are printed verbatim, because lncli's actionDecorator does not wrap
    * this command.
    */
-  readonly isUndecorated?: true;
+  readonly printsRawErrors?: true;
   /**
    * Loads the handler lazily, so that a probe that runs every second does not load every command.
    */

@@ -27,7 +27,7 @@ export function connectionOptions(flags: FlagValues, deps: ConnectionDeps): Conn
   const environment = machine.environment(deps.env);
   const expandFlagPath = (name: string) => cleanAndExpandPath(flags.string(name), environment);
   const network = flags.string("network").toLowerCase();
-  if (!networks.some((known) => known === network)) {
+  if (!networks.some((candidate) => candidate === network)) {
     throw optionsError(lncliTexts.unknownNetwork(network));
   }
   const folder = expandFlagPath("lnddir");
@@ -70,8 +70,8 @@ function readCertificate(path: string, { files }: LncliTerminal["machine"]): Buf
 function readMetadata(pairs: readonly string[]): Record<string, string> {
   return Object.fromEntries(
     pairs.map((pair) => {
-      const [key = "", value, ...more] = pair.split(":");
-      if (value === undefined || more.length > 0) throw optionsError(lncliTexts.invalidMetadata);
+      const [key = "", value, ...extra] = pair.split(":");
+      if (value === undefined || extra.length > 0) throw optionsError(lncliTexts.invalidMetadata);
       return [key, value] as const;
     }),
   );

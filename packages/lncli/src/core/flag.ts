@@ -56,20 +56,20 @@ export const helpFlag: Flag = { names: ["help", "h"], kind: "boolean", usage: "s
 export class FlagValues {
   readonly #flags: readonly Flag[];
   readonly #values: ReadonlyMap<string, FlagValue>;
-  readonly #given: ReadonlySet<string>;
+  readonly #setFlags: ReadonlySet<string>;
 
   /**
-   * `values` is keyed by long name. `given` lists the flags that were set on the command line or in
-   * the environment.
+   * `values` is keyed by long name. `setFlags` lists the flags that were set on the command line or
+   * in the environment.
    */
   constructor(
     flags: readonly Flag[],
     values: ReadonlyMap<string, FlagValue>,
-    given: ReadonlySet<string>,
+    setFlags: ReadonlySet<string>,
   ) {
     this.#flags = flags;
     this.#values = values;
-    this.#given = given;
+    this.#setFlags = setFlags;
   }
 
   string(name: string): string {
@@ -106,12 +106,12 @@ export class FlagValues {
    * value.
    */
   isSet(name: string): boolean {
-    return this.#given.has(name);
+    return this.#setFlags.has(name);
   }
 
   /** The number of flags that were given. */
   get count(): number {
-    return this.#given.size;
+    return this.#setFlags.size;
   }
 
   #value(name: string, kind: Flag["kind"]): FlagValue {

@@ -58,15 +58,15 @@ class FlagReader {
   readonly #values = new Map<string, FlagValue>();
   /** The spellings used on the command line for each flag, keyed by long name. */
   readonly #spellings = new Map<string, Set<string>>();
-  readonly #given = new Set<string>();
+  readonly #setFlags = new Set<string>();
 
   constructor(flags: readonly Flag[], variables: LncliTerminal["env"]) {
     this.#flags = flags;
     for (const flag of flags) {
       const text = flag.variable === undefined ? undefined : variables[flag.variable];
       if (text === undefined) continue;
-      this.#values.set(flag.names[0], variableValue(flag, text));
-      this.#given.add(flag.names[0]);
+      this.#values.set(flag.names[0], parseEnvValue(flag, text));
+      this.#setFlags.add(flag.names[0]);
     }
   }
 
@@ -77,7 +77,7 @@ class FlagReader {
     const flag = this.#flags.find(({ names }) => names.includes(name));
     if (flag === undefined) throw new FlagError(goTexts.unknownFlag(name), "argument");
     if (flag.kind === "boolean") {
-      this.#store(flag, name, booleanValue(inlineValue ?? "true", name));
+      this.#store(flag, name, parseBoolean(inlineValue ?? "true", name));
       return false;
     }
     const text = inlineValue ?? next;
@@ -88,16 +88,16 @@ class FlagReader {
 
   #parseValue(flag: Flag, name: string, text: string): FlagValue {
     if (flag.kind === "string") return text;
-    if (flag.kind !== "list") return numberValue(flag.kind, text, name);
+    if (flag.kind !== "list") return parseNumber(flag.kind, text, name);
     return [...((this.#values.get(flag.names[0]) ?? []) as readonly string[]), text];
   }
 
   #store(flag: Flag, name: string, value: FlagValue): void {
     const [longName] = flag.names;
     this.#values.set(longName, value);
-    this.#given.add(longName);
-    const used = this.#spellings.get(longName) ?? new Set();
-    this.#spellings.set(longName, used.add(name));
+    this.#setFlags.add(longName);
+    const spellings = this.#spellings.get(longName) ?? new Set();
+    this.#spellings.set(longName, spellings.add(name));
   }
 
   values(): FlagValues {
@@ -107,16 +107,16 @@ class FlagReader {
         throw new FlagError(lncliTexts.twoForms(second, first), "twoForms");
       }
     }
-    return new FlagValues(this.#flags, this.#values, this.#given);
+    return new FlagValues(this.#flags, this.#values, this.#setFlags);
   }
 }
 
-const integer = { isSigned: true, bits: 64, anyBase: true } as const;
+const int64Kind = { isSigned: true, bits: 64, anyBase: true } as const;
 
-function variableValue(flag: Flag, text: string): FlagValue {
+function parseEnvValue(flag: Flag, text: string): FlagValue {
   if (flag.kind !== "integer") return text;
   try {
-    return parseGoInteger(text, integer);
+    return parseGoInteger(text, int64Kind);
   } catch (error) {
     const reason = (error as Error).message;
     throw new FlagError(lncliTexts.invalidVariable(text, flag.names[0], reason), "environment");
@@ -126,18 +126,21 @@ function variableValue(flag: Flag, text: string): FlagValue {
 /**
  * Parses a number or duration. Like Go's flag package, it gives no reason for an invalid duration.
  */
-function numberValue(kind: FlagKind, text: string, name: string): FlagValue {
+function parseNumber(kind: FlagKind, text: string, name: string): FlagValue {
   try {
     if (kind === "duration") return parseGoDuration(text);
     if (kind === "float") return parseGoFloat(text);
-    return parseGoInteger(text, kind === "unsigned" ? { ...integer, isSigned: false } : integer);
+    return parseGoInteger(
+      text,
+      kind === "unsigned" ? { ...int64Kind, isSigned: false } : int64Kind,
+    );
   } catch (error) {
     const reason = kind === "duration" ? goTexts.parseError : goFlagReason(error);
     throw new FlagError(goTexts.invalidFlag(goQuote(text), name, reason), "argument");
   }
 }
 
-function booleanValue(text: string, name: string): boolean {
+function parseBoolean(text: string, name: string): boolean {
   try {
     return parseGoBool(text);
   } catch (error) {

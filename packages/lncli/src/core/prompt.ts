@@ -45,17 +45,17 @@ export class Prompt {
     const { input } = this.#terminal;
     try {
       if (!input.isTerminal) throw new LncliError(lncliTexts.noTerminal);
-      const typed = await this.#orCanceled(input.readHiddenLine(this.#signal));
-      if (typed === undefined) throw new LncliError(lncliTexts.endOfInput);
-      return typed;
+      const password = await this.#orCanceled(input.readHiddenLine(this.#signal));
+      if (password === undefined) throw new LncliError(lncliTexts.endOfInput);
+      return password;
     } finally {
       this.print();
     }
   }
 
-  async #orCanceled<T>(reading: Promise<T>): Promise<T> {
+  async #orCanceled<T>(pendingRead: Promise<T>): Promise<T> {
     try {
-      return await reading;
+      return await pendingRead;
     } catch (error) {
       if (this.#signal.aborted) throw new RpcError("CANCELLED", lncliTexts.canceled);
       throw error;

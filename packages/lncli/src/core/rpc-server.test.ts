@@ -2,7 +2,12 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { parseRpcServer } from "./rpc-server.ts";
 
-const tcp = (host: string, port: number, shown: string) => ({ kind: "tcp", host, port, shown });
+const tcp = (host: string, port: number, displayAddress: string) => ({
+  kind: "tcp",
+  host,
+  port,
+  displayAddress,
+});
 
 test("a server is a host and a port, and either may be left out", () => {
   const places = [

@@ -7,7 +7,7 @@ export type RpcServer =
       readonly host: string;
       readonly port: number;
       /** The address as Go prints it in errors: `127.0.0.1:10009`, `[::1]:10009`, `:10009`. */
-      readonly shown: string;
+      readonly displayAddress: string;
     }
   | { readonly kind: "unix"; readonly path: string }
   /** An address that cannot be dialled, with Go's reason. */
@@ -34,8 +34,13 @@ export function parseRpcServer(text: string): RpcServer {
   if (Number(port) > maxPort) {
     return { kind: "none", reason: goTexts.address(port, goTexts.invalidPort) };
   }
-  const shown = `${host.includes(":") ? `[${host}]` : host}:${port}`;
-  return { kind: "tcp", host: host === "" ? "localhost" : host, port: Number(port), shown };
+  const displayAddress = `${host.includes(":") ? `[${host}]` : host}:${port}`;
+  return {
+    kind: "tcp",
+    host: host === "" ? "localhost" : host,
+    port: Number(port),
+    displayAddress,
+  };
 }
 
 function hostAndPort(text: string): readonly [host: string, port: string] {

@@ -35,7 +35,7 @@ export function toExitError(
   command: Pick<Command, "name" | "isUndecorated">,
 ): unknown {
   if (!(error instanceof RpcError)) return error;
-  if (command.isUndecorated === true) return new LncliError(describeStatus(error));
+  if (command.printsRawErrors === true) return new LncliError(describeStatus(error));
   const hasMessage = (text: string) => error.code === "UNKNOWN" && error.message.includes(text);
   if (hasMessage(lndTexts.walletUnlocked) && startupCommands.includes(command.name)) {
     return new LncliError(lncliTexts.alreadyUnlocked);

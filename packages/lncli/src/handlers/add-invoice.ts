@@ -44,8 +44,8 @@ export const runAddHoldInvoice = callAndPrint(
 /** Returns the amount and the remaining arguments. */
 function takeAmount(flags: FlagValues, args: readonly string[]) {
   const [first, ...remaining] = args;
-  const isGiven = flags.isSet("amt") || flags.isSet("amt_msat");
-  if (isGiven || first === undefined) {
+  const hasAmountFlag = flags.isSet("amt") || flags.isSet("amt_msat");
+  if (hasAmountFlag || first === undefined) {
     return { amt: String(flags.integer("amt")), remaining: args };
   }
   return { amt: String(parseInteger(first, lncliTexts.undecodableAmount)), remaining };

@@ -18,10 +18,13 @@ export const runBakeMacaroon: CommandHandler = async (call) => {
   const { flags, args, terminal, showHelp } = call;
   if (args.length === 0) return showHelp();
   const permissions = args.map(parsePermission);
-  const baked = flags.isSet("root_key")
+  const bakedBytes = flags.isSet("root_key")
     ? bakeOffline(call, permissions)
     : await bakeOnNode(call, permissions);
-  const constrained = buildCaveats(flags, terminal.clock).reduce(addCaveat, parseMacaroon(baked));
+  const constrained = buildCaveats(flags, terminal.clock).reduce(
+    addCaveat,
+    parseMacaroon(bakedBytes),
+  );
   const bytes = serialiseMacaroon(constrained);
   if (flags.string("save_to") === "") return terminal.out(`${bytes.toString("hex")}\n`);
   const path = expandPath(flags.string("save_to"), terminal);

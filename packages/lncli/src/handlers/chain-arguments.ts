@@ -43,8 +43,8 @@ export function spendingFields(flags: FlagValues) {
 
 /** Parses an outpoint of the form `txid:index`. */
 export function parseOutpoint(text: string) {
-  const [txid_str = "", index, more] = text.split(":");
-  if (index === undefined || more !== undefined) throw new LncliError(lncliTexts.invalidOutpoint);
+  const [txid_str = "", index, extra] = text.split(":");
+  if (index === undefined || extra !== undefined) throw new LncliError(lncliTexts.invalidOutpoint);
   return { txid_str, output_index: Number(parseUnsigned(index)) };
 }
 

@@ -11,8 +11,8 @@ export const runChangePassword: CommandHandler = async (call) => {
   const prompt = new Prompt(terminal, signal);
   const current_password = await prompt.askHidden("Input current wallet password: ");
   const new_password = await prompt.askHidden("Input new wallet password: ");
-  const confirmed = await prompt.askHidden("Confirm new wallet password: ");
-  if (!confirmed.equals(new_password)) throw new LncliError(lncliTexts.newPasswordMismatch);
+  const confirmation = await prompt.askHidden("Confirm new wallet password: ");
+  if (!confirmation.equals(new_password)) throw new LncliError(lncliTexts.newPasswordMismatch);
   checkSaveTo(call);
   const request = {
     current_password,

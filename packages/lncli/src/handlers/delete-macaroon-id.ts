@@ -6,10 +6,10 @@ import { callAndPrint } from "./call-and-print.ts";
 export const runDeleteMacaroonId = callAndPrint(
   ({ lightning }) => lightning.methods.DeleteMacaroonID,
   ({ args, showHelp }) => {
-    const [number = "", ...others] = args;
+    const [idText = "", ...others] = args;
     if (args.length === 0 || others.length > 0) return showHelp();
-    const id = parseUnsigned(number, () => lncliTexts.rootKeyIdNotPositive);
-    if (number === "0") throw new LncliError(lncliTexts.defaultRootKeyId);
+    const id = parseUnsigned(idText, () => lncliTexts.rootKeyIdNotPositive);
+    if (idText === "0") throw new LncliError(lncliTexts.defaultRootKeyId);
     return { root_key_id: String(id) };
   },
 );

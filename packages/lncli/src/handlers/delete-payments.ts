@@ -16,8 +16,8 @@ const deleteAll = callAndPrint(
   ({ flags, terminal }) => {
     const all_payments = flags.boolean("include_non_failed");
     const failed_htlcs_only = flags.boolean("failed_htlcs_only");
-    const what = `${failed_htlcs_only ? "failed HTLCs from " : ""}${all_payments ? "all" : "failed"}`;
-    terminal.out(`Removing ${what} payments, this might take a while...\n`);
+    const scope = `${failed_htlcs_only ? "failed HTLCs from " : ""}${all_payments ? "all" : "failed"}`;
+    terminal.out(`Removing ${scope} payments, this might take a while...\n`);
     return { all_payments, failed_payments_only: !all_payments, failed_htlcs_only };
   },
 );

@@ -16,11 +16,11 @@ type Request = lnd.routerrpc.SendPaymentRequestInput;
 export async function executePayment(call: CommandContext, payment: Request): Promise<void> {
   const { connection, flags, terminal } = call;
   const signal = terminal.cancelOnSignal();
-  const withFlags = applyPaymentFlags(flags, payment);
+  const baseRequest = applyPaymentFlags(flags, payment);
   const isJson = flags.boolean("json");
   const request = {
-    ...withFlags,
-    fee_limit_sat: String(await confirmFeeLimit(call, withFlags, signal)),
+    ...baseRequest,
+    fee_limit_sat: String(await confirmFeeLimit(call, baseRequest, signal)),
     time_pref: flags.float("time_pref"),
     no_inflight_updates: !flags.boolean("inflight_updates") && isJson,
   };
@@ -57,10 +57,10 @@ function applyPaymentFlags(flags: FlagValues, payment: Request): Request {
 
 /** Returns the maximum size of a payment part in millisatoshis, or 0 for no limit. */
 function readMaxShardSize(flags: FlagValues): bigint {
-  const inMsat = flags.unsigned("max_shard_size_msat");
-  const inSatoshis = flags.unsigned("max_shard_size_sat");
-  if (inMsat !== 0n && inSatoshis !== 0n) throw new LncliError(lncliTexts.bothShardSizes);
-  return inMsat !== 0n ? inMsat : BigInt.asUintN(64, inSatoshis * 1000n);
+  const sizeMsat = flags.unsigned("max_shard_size_msat");
+  const sizeSat = flags.unsigned("max_shard_size_sat");
+  if (sizeMsat !== 0n && sizeSat !== 0n) throw new LncliError(lncliTexts.bothShardSizes);
+  return sizeMsat !== 0n ? sizeMsat : BigInt.asUintN(64, sizeSat * 1000n);
 }
 
 /** Parses custom records of the form `ID=HEX,ID=HEX`. */
@@ -111,14 +111,14 @@ async function confirmFeeLimit(
 }
 
 /** By default, fees may reach 100% of amounts up to this many satoshis, and 5% of larger ones. */
-const smallAmount = 1000n;
+const fullFeeThresholdSat = 1000n;
 
 function readFeeLimit(flags: FlagValues, amount: bigint): bigint {
   const [isFixed, isPercent] = [flags.isSet("fee_limit"), flags.isSet("fee_limit_percent")];
   if (isFixed && isPercent) throw new LncliError(lncliTexts.bothFeeLimits);
   if (isFixed) return flags.integer("fee_limit");
   if (isPercent) return (amount * flags.integer("fee_limit_percent") + 99n) / 100n;
-  return amount <= smallAmount ? amount : (amount * 5n) / 100n;
+  return amount <= fullFeeThresholdSat ? amount : (amount * 5n) / 100n;
 }
 
 /** Prompts until the answer is yes or no. End of input counts as no. */

@@ -17,11 +17,11 @@ export async function showLivePayment(
   payments: AsyncIterable<lnd.Payment>,
   { isJson, signal }: { readonly isJson: boolean; readonly signal: AbortSignal },
 ): Promise<lnd.Payment> {
-  const names = new Map<string, string>();
+  const aliases = new Map<string, string>();
   const getAlias = async (pub_key: string) => {
-    const name = names.get(pub_key) ?? (await lookUpAlias(connection, pub_key, signal));
-    names.set(pub_key, name);
-    return name;
+    const alias = aliases.get(pub_key) ?? (await lookUpAlias(connection, pub_key, signal));
+    aliases.set(pub_key, alias);
+    return alias;
   };
   let printedLines: number | undefined;
   for await (const payment of payments) {

@@ -163,12 +163,12 @@ async function askForFunding(
       signal,
     );
     const text = (await prompt.ask("Signed PSBT (base64) or transaction (hex): ")).trim();
-    const signed = /^[0-9a-f]+$/i.test(text)
+    const signedFields = /^[0-9a-f]+$/i.test(text)
       ? { final_raw_tx: parseHex(text) }
       : { signed_psbt: Buffer.from(text, "base64") };
     await connection.unary(
       FundingStateStep,
-      { psbt_finalize: { pending_chan_id, ...signed } },
+      { psbt_finalize: { pending_chan_id, ...signedFields } },
       signal,
     );
   } catch (error) {
@@ -195,10 +195,13 @@ function readTarget({ flags, args }: CommandContext) {
     const next = remaining.shift();
     return next === undefined ? undefined : parseInteger(next, lncliTexts.undecodableAmount);
   };
-  const local = readAmount("local_amt");
+  const localAmount = readAmount("local_amt");
   const isFundMax = flags.boolean("fundmax");
-  if (local === undefined && !isFundMax) throw new LncliError(lncliTexts.noLocalAmount);
-  if (local && isFundMax) throw new LncliError(lncliTexts.notWithFundMax("local amount"));
-  const pushed = readAmount("push_amt") ?? 0n;
-  return { node, amounts: { local_funding_amount: String(local ?? 0n), push_sat: String(pushed) } };
+  if (localAmount === undefined && !isFundMax) throw new LncliError(lncliTexts.noLocalAmount);
+  if (localAmount && isFundMax) throw new LncliError(lncliTexts.notWithFundMax("local amount"));
+  const pushAmount = readAmount("push_amt") ?? 0n;
+  return {
+    node,
+    amounts: { local_funding_amount: String(localAmount ?? 0n), push_sat: String(pushAmount) },
+  };
 }

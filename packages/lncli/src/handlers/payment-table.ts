@@ -53,20 +53,21 @@ async function attemptRow(
   getAlias: GetAlias,
 ): Promise<string[]> {
   const hops = route?.hops ?? [];
-  const names: string[] = [];
-  for (const { pub_key } of hops) names.push(await getAlias(pub_key));
-  const since = (ns: string) => (ns === "0" ? "-" : secondsBetween(payment.creation_time_ns, ns));
+  const aliases: string[] = [];
+  for (const { pub_key } of hops) aliases.push(await getAlias(pub_key));
+  const formatElapsed = (ns: string) =>
+    ns === "0" ? "-" : secondsBetween(payment.creation_time_ns, ns);
   const state =
     failure === null ? status : `${failure.code} @ ${ordinal(failure.failure_source_index)} hop`;
   return [
     state,
-    since(attempt_time_ns),
-    since(resolve_time_ns),
+    formatElapsed(attempt_time_ns),
+    formatElapsed(resolve_time_ns),
     formatSatoshis(BigInt(hops.at(-1)?.amt_to_forward_msat ?? 0)),
     formatSatoshis(BigInt(route?.total_fees_msat ?? 0)),
     String(route?.total_time_lock ?? 0),
     hops[0]?.chan_id ?? "",
-    names.join("->"),
+    aliases.join("->"),
   ];
 }
 
@@ -87,16 +88,16 @@ function ordinal(number: number): string {
 }
 
 function drawTable(rows: readonly (readonly string[])[]): readonly string[] {
-  const widths = columns.map(({ title }, at) =>
-    Math.max(title.length, ...rows.map((row) => row[at]?.length ?? 0)),
+  const widths = columns.map(({ title }, index) =>
+    Math.max(title.length, ...rows.map((row) => row[index]?.length ?? 0)),
   );
-  const line = `+${widths.map((width) => "-".repeat(width + 2)).join("+")}+`;
-  const draw = (cells: readonly string[]) =>
+  const border = `+${widths.map((width) => "-".repeat(width + 2)).join("+")}+`;
+  const drawRow = (cells: readonly string[]) =>
     `|${cells
-      .map((cell, at) => {
-        const width = widths[at] ?? 0;
-        return ` ${columns[at]?.alignRight ? cell.padStart(width) : cell.padEnd(width)} `;
+      .map((cell, index) => {
+        const width = widths[index] ?? 0;
+        return ` ${columns[index]?.alignRight ? cell.padStart(width) : cell.padEnd(width)} `;
       })
       .join("|")}|`;
-  return [line, draw(columns.map(({ title }) => title)), line, ...rows.map(draw), line];
+  return [border, drawRow(columns.map(({ title }) => title)), border, ...rows.map(drawRow), border];
 }

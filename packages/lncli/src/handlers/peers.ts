@@ -5,8 +5,8 @@ import { callAndPrint } from "./call-and-print.ts";
 export const runConnect = callAndPrint(
   ({ lightning }) => lightning.methods.ConnectPeer,
   ({ flags, args }) => {
-    const [pubkey, host, ...more] = (args[0] ?? "").split("@");
-    if (pubkey === undefined || host === undefined || more.length > 0) {
+    const [pubkey, host, ...extra] = (args[0] ?? "").split("@");
+    if (pubkey === undefined || host === undefined || extra.length > 0) {
       throw new LncliError(lncliTexts.peerAddress);
     }
     const timeout = String(flags.duration("timeout") / 1_000_000_000n);

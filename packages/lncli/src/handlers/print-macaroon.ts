@@ -49,7 +49,7 @@ function decodeId(id: Buffer) {
 
 /** Escapes HTML-sensitive characters in JSON, as Go does. */
 function escapeHtml(json: string): string {
-  const escaped = (character: string) =>
+  const escapeCharacter = (character: string) =>
     `\\u${character.charCodeAt(0).toString(16).padStart(4, "0")}`;
-  return json.replace(/[<>&\u2028\u2029]/g, escaped);
+  return json.replace(/[<>&\u2028\u2029]/g, escapeCharacter);
 }

@@ -57,13 +57,13 @@ export const runForwardingHistory = callAndPrint(
   ({ flags, args, terminal }) => {
     const remaining = [...args];
     const now = Math.floor(terminal.clock.unixNow() / 1000);
-    const time = (name: string, defaultValue: string) =>
+    const readTime = (name: string, defaultValue: string) =>
       parseTime(flags.isSet(name) ? flags.string(name) : (remaining.shift() ?? defaultValue), now);
     const count = (name: string) =>
       Number(flags.isSet(name) ? flags.integer(name) : parseInteger(remaining.shift() ?? "0"));
     return {
-      start_time: time("start_time", "-1d"),
-      end_time: time("end_time", "0"),
+      start_time: readTime("start_time", "-1d"),
+      end_time: readTime("end_time", "0"),
       index_offset: count("index_offset"),
       num_max_events: count("max_events"),
       peer_alias_lookup: !flags.boolean("skip_peer_alias_lookup"),

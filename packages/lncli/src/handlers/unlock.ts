@@ -53,19 +53,19 @@ function recoveryWindow({ flags, args }: CommandContext): number {
 }
 
 /**
- * Waits indefinitely for one of the `wanted` states, printing every state that the node reports.
+ * Waits indefinitely for one of `targetStates`, printing every state that the node reports.
  * Returns at once if the node has no State service.
  */
 async function waitForState(
   { connection, terminal }: CommandContext,
   signal: AbortSignal,
-  wanted: readonly lnd.WalletState[],
+  targetStates: readonly lnd.WalletState[],
 ): Promise<void> {
   try {
     const states = connection.serverStream(lnd.state.methods.SubscribeState, {}, signal);
     for await (const { state } of states) {
       terminal.out(`wallet state: ${state}\n`);
-      if (wanted.includes(state)) return;
+      if (targetStates.includes(state)) return;
       if (state === "NON_EXISTING") throw new LncliError(lncliTexts.notInitialized);
       if (unlockedStates.includes(state)) throw new LncliError(lncliTexts.alreadyUnlocked);
     }

@@ -11,7 +11,7 @@ export function connect(options: ConnectionOptions, clock: Clock): Connection {
   const { server, tls, metadata } = options;
   const client = createRpcClient(grpcTarget(server), tls);
   const metadataError = validateMetadata(metadata);
-  const settings = (signal: AbortSignal | undefined) => {
+  const callOptions = (signal: AbortSignal | undefined) => {
     if (signal?.aborted) throw new RpcError("CANCELLED", lncliTexts.canceled);
     if (metadataError !== undefined) throw new RpcError("INTERNAL", metadataError);
     return { metadata, ...(signal !== undefined && { signal }) };
@@ -21,14 +21,14 @@ export function connect(options: ConnectionOptions, clock: Clock): Connection {
   return {
     async unary(method, request, signal) {
       try {
-        return await client.unary(method, request, settings(signal));
+        return await client.unary(method, request, callOptions(signal));
       } catch (error) {
         throw await translate(error, signal);
       }
     },
     async *serverStream(method, request, signal) {
       try {
-        yield* client.serverStream(method, request, settings(signal));
+        yield* client.serverStream(method, request, callOptions(signal));
       } catch (error) {
         throw await translate(error, signal);
       }

@@ -54,7 +54,7 @@ async function dial(server: RpcServer, clock: Clock, sockets: Socket[]): Promise
     await waitForEvent(socket, "connect", clock);
     return socket;
   } catch (error) {
-    const isTimeout = error === timedOut;
+    const isTimeout = error === timeoutError;
     throw dialError(
       isTimeout ? goTexts.socket("dial", target, goTexts.ioTimeout) : goDialError(target, error),
     );
@@ -65,14 +65,14 @@ async function dial(server: RpcServer, clock: Clock, sockets: Socket[]): Promise
 async function resolveHost(host: string): Promise<string> {
   if (isIP(host) !== 0) return host;
   try {
-    const found = await lookup(host, { all: true });
-    return (found.find(({ family }) => family === 4) ?? found[0])?.address ?? host;
+    const addresses = await lookup(host, { all: true });
+    return (addresses.find(({ family }) => family === 4) ?? addresses[0])?.address ?? host;
   } catch (error) {
-    const isUnknown = (error as NodeJS.ErrnoException).code === "ENOTFOUND";
+    const isNotFound = (error as NodeJS.ErrnoException).code === "ENOTFOUND";
     const [server] = getServers();
     const serverSuffix =
       server !== undefined && /^[\w.-]+$/.test(host) ? ` on ${withPort(server)}` : "";
-    const reason = isUnknown ? goTexts.noSuchHost : goTexts.serverMisbehaving;
+    const reason = isNotFound ? goTexts.noSuchHost : goTexts.serverMisbehaving;
     throw new DialError(lncliTexts.dialing(goTexts.lookup(`${host}${serverSuffix}`, reason)));
   }
 }
@@ -82,7 +82,7 @@ function withPort(server: string): string {
 }
 
 function formatAddress(server: RpcServer & { readonly kind: "tcp" }, address: string): string {
-  if (server.shown.startsWith(":")) return server.shown;
+  if (server.displayAddress.startsWith(":")) return server.displayAddress;
   return `${address.includes(":") ? `[${address}]` : address}:${server.port}`;
 }
 
@@ -95,7 +95,7 @@ interface Handshake {
 
 async function tlsHandshake(socket: Socket, { server, tls, clock, sockets }: Handshake) {
   const host = server.kind === "tcp" ? server.host : "localhost";
-  const secure = connectTls({
+  const tlsSocket = connectTls({
     socket,
     ALPNProtocols: ["h2"],
     rejectUnauthorized: false,
@@ -103,56 +103,56 @@ async function tlsHandshake(socket: Socket, { server, tls, clock, sockets }: Han
     ...(tls.ca !== undefined && { ca: tls.ca }),
     ...(isIP(host) === 0 && { servername: host }),
   });
-  sockets.push(secure);
+  sockets.push(tlsSocket);
   try {
-    await waitForEvent(secure, "secureConnect", clock);
+    await waitForEvent(tlsSocket, "secureConnect", clock);
   } catch (error) {
     throw new DialError(lncliTexts.handshake(handshakeReason(error)));
   }
-  const certificateError = verifyPeer(secure, { host, tls, clock });
+  const certificateError = verifyPeer(tlsSocket, { host, tls, clock });
   if (certificateError !== undefined) {
     throw new DialError(
       lncliTexts.handshake(`${lncliTexts.unverifiedCertificate}${certificateError}`),
     );
   }
-  if (secure.alpnProtocol !== "h2") throw new DialError(lncliTexts.noHttp2);
+  if (tlsSocket.alpnProtocol !== "h2") throw new DialError(lncliTexts.noHttp2);
 }
 
 function verifyPeer(
-  secure: TLSSocket,
+  tlsSocket: TLSSocket,
   {
     host,
     tls,
     clock,
   }: { readonly host: string; readonly tls: Handshake["tls"]; readonly clock: Clock },
 ): string | undefined {
-  const certificate = secure.getPeerX509Certificate();
+  const certificate = tlsSocket.getPeerX509Certificate();
   if (certificate === undefined) return undefined;
   return verifyCertificate(certificate, {
     trusted: tls.ca === undefined ? [] : pemCertificates(tls.ca),
-    isAuthorized: secure.authorized,
+    isAuthorized: tlsSocket.authorized,
     host,
     nowUnixMs: clock.unixNow(),
   });
 }
 
 function handshakeReason(error: unknown): string {
-  if (error === timedOut) return "context deadline exceeded";
+  if (error === timeoutError) return "context deadline exceeded";
   const { code } = error as NodeJS.ErrnoException;
   if (code === "ERR_SSL_WRONG_VERSION_NUMBER") return lncliTexts.notTls;
   return code === "ECONNRESET" ? "EOF" : goErrorReason(error);
 }
 
-const timedOut = new Error("timed out");
+const timeoutError = new Error("timed out");
 
-/** Waits for a socket event. Rejects with the socket's error or with `timedOut`. */
+/** Waits for a socket event. Rejects with the socket's error or with `timeoutError`. */
 function waitForEvent(
   socket: Socket,
   event: "connect" | "secureConnect",
   clock: Clock,
 ): Promise<void> {
   return new Promise((resolve, reject) => {
-    const timer = clock.setTimer(stepTimeoutMs, () => reject(timedOut));
+    const timer = clock.setTimer(stepTimeoutMs, () => reject(timeoutError));
     socket.once(event, () => {
       timer.cancel();
       resolve();

@@ -39,13 +39,13 @@ export interface FakeTerminal extends LncliTerminal {
 
 /** Creates a fake terminal. */
 export function createFakeTerminal(options: FakeTerminalOptions = {}): FakeTerminal {
-  const written = { stdout: "", stderr: "", seen: "" };
+  const output = { stdout: "", stderr: "", seen: "" };
   const signalListeners: ((signal: TerminationSignal) => void)[] = [];
   const watchers = new Set<() => void>();
   let forced: ProcessExit | undefined;
   const write = (stream: "stdout" | "stderr", text: string) => {
-    written[stream] += text;
-    written.seen += text;
+    output[stream] += text;
+    output.seen += text;
     for (const watcher of watchers) watcher();
   };
   return {
@@ -56,16 +56,16 @@ export function createFakeTerminal(options: FakeTerminalOptions = {}): FakeTermi
     hasColor: false,
     machine: thisMachine,
     input: fakeInput(options, (echo) => {
-      written.seen += echo;
+      output.seen += echo;
     }),
     out: (text) => write("stdout", text),
     err: (text) => write("stderr", text),
     onSignal: (listener) => signalListeners.push(listener),
     onExit: () => {},
     cancelOnSignal: () => {
-      const cancelled = new AbortController();
-      signalListeners.push(() => cancelled.abort());
-      return cancelled.signal;
+      const controller = new AbortController();
+      signalListeners.push(() => controller.abort());
+      return controller.signal;
     },
     end: (ending) => {
       forced ??= ending;
@@ -74,13 +74,13 @@ export function createFakeTerminal(options: FakeTerminalOptions = {}): FakeTermi
       return forced;
     },
     get stdout() {
-      return written.stdout;
+      return output.stdout;
     },
     get stderr() {
-      return written.stderr;
+      return output.stderr;
     },
     get seen() {
-      return written.seen;
+      return output.seen;
     },
     signal: (signal) => {
       for (const listener of signalListeners) listener(signal);
@@ -88,7 +88,7 @@ export function createFakeTerminal(options: FakeTerminalOptions = {}): FakeTermi
     shows: (text) =>
       new Promise((resolve) => {
         const watcher = () => {
-          if (!written.stdout.includes(text)) return;
+          if (!output.stdout.includes(text)) return;
           watchers.delete(watcher);
           resolve();
         };

@@ -27,8 +27,10 @@ export const checksBeforeNetwork: readonly ConfigCheck[] = [
       ? texts.revocationLog
       : undefined,
   (values) => {
-    const share = values.get("max-channel-fee-allocation");
-    return share <= 0 || share > 1 ? texts.feeAllocation(formatGoFloat(share)) : undefined;
+    const allocation = values.get("max-channel-fee-allocation");
+    return allocation <= 0 || allocation > 1
+      ? texts.feeAllocation(formatGoFloat(allocation))
+      : undefined;
   },
   (values) => {
     const rate = values.get("max-commit-fee-rate-anchors");
@@ -51,8 +53,8 @@ export const checksBeforeDatabase: readonly ConfigCheck[] = [
     const max = values.get("default-remote-max-htlcs");
     return max > 483 ? texts.remoteHtlcs(max) : undefined;
   },
-  (values) => commitInterval(values, "channel-commit-interval", minutes(60n)),
-  (values) => commitInterval(values, "pending-commit-interval", minutes(5n)),
+  (values) => checkCommitInterval(values, "channel-commit-interval", minutes(60n)),
+  (values) => checkCommitInterval(values, "pending-commit-interval", minutes(5n)),
   (values) => checkDeprecatedPair(values, "cpuprofile", "pprof.cpuprofile"),
   (values) => checkDeprecatedPair(values, "profile", "pprof.profile"),
   (values) => checkDeprecatedPair(values, "blockingprofile", "pprof.blockingprofile"),
@@ -64,8 +66,8 @@ export const checksBeforeDatabase: readonly ConfigCheck[] = [
   (values) => checkWorkers(values, "read"),
   (values) => checkWorkers(values, "write"),
   (values) => checkWorkers(values, "sig"),
-  (values) => cacheSize("reject", values.get("caches.reject-cache-size"), 5000),
-  (values) => cacheSize("channel", values.get("caches.channel-cache-size"), 1000),
+  (values) => checkCacheSize("reject", values.get("caches.reject-cache-size"), 5000),
+  (values) => checkCacheSize("channel", values.get("caches.channel-cache-size"), 1000),
   (values) => checkTowerSetting(values, "sweep-fee-rate"),
   (values) => checkTowerSetting(values, "max-updates"),
   (values) => checkTowerSetting(values, "max-tasks-in-mem-queue"),
@@ -125,7 +127,7 @@ function checkChannelSizes(values: FlagValues): string | undefined {
   return !isWumbo && maxSize > maxChannelSize ? texts.channelTooLarge(maxSize) : undefined;
 }
 
-function commitInterval(
+function checkCommitInterval(
   values: FlagValues,
   name: "channel-commit-interval" | "pending-commit-interval",
   max: bigint,
@@ -142,12 +144,12 @@ type ProfileFlag = "cpuprofile" | "profile" | "blockingprofile" | "mutexprofile"
  */
 function checkDeprecatedPair(
   values: FlagValues,
-  old: ProfileFlag,
-  current: `pprof.${ProfileFlag}`,
+  deprecatedFlag: ProfileFlag,
+  replacementFlag: `pprof.${ProfileFlag}`,
 ) {
   const isSet = (value: string | number) => value !== "" && value !== 0;
-  return isSet(values.get(old)) && isSet(values.get(current))
-    ? texts.oldAndNew(old, current)
+  return isSet(values.get(deprecatedFlag)) && isSet(values.get(replacementFlag))
+    ? texts.oldAndNew(deprecatedFlag, replacementFlag)
     : undefined;
 }
 
@@ -156,7 +158,7 @@ function checkWorkers(values: FlagValues, kind: "read" | "write" | "sig") {
   return count <= 0 ? texts.workers(kind, count) : undefined;
 }
 
-function cacheSize(kind: string, size: number, min: number) {
+function checkCacheSize(kind: string, size: number, min: number) {
   return size < min ? texts.cacheSize(kind, size, min) : undefined;
 }
 

@@ -9,7 +9,7 @@ const requiredBits = [0, 5, 7, 8, 12, 14, 17, 31, 44];
  */
 export function announcedFeatures(values: FlagValues): readonly number[] {
   const hasAnchors = !values.get("protocol.no-anchors");
-  const optional: readonly (readonly [isEnabled: boolean, ...bits: number[]])[] = [
+  const optionalFeatures: readonly (readonly [isEnabled: boolean, ...bits: number[]])[] = [
     [values.get("protocol.wumbo-channels"), 19],
     [hasAnchors, 23],
     [!values.get("protocol.no-route-blinding"), 25],
@@ -23,6 +23,6 @@ export function announcedFeatures(values: FlagValues): readonly number[] {
     [!values.get("protocol.no-experimental-accountability"), 261],
     [hasAnchors && !values.get("protocol.no-script-enforced-lease"), 2023],
   ];
-  const chosen = optional.flatMap(([isEnabled, ...bits]) => (isEnabled ? bits : []));
-  return [...requiredBits, ...chosen].sort((a, b) => a - b);
+  const enabledBits = optionalFeatures.flatMap(([isEnabled, ...bits]) => (isEnabled ? bits : []));
+  return [...requiredBits, ...enabledBits].sort((a, b) => a - b);
 }

@@ -29,47 +29,51 @@ export function checkChainBackend(
   if (backend === "bitcoind" && values.get("bitcoin.simnet")) {
     throw new ConfigError(configTexts.bitcoindSimnet);
   }
-  const fail = (reason: string) => new ConfigError(configTexts.credentials(backend, reason));
+  const createError = (reason: string) => new ConfigError(configTexts.credentials(backend, reason));
   const hasFlagCredentials = backend === "btcd" ? hasBtcdCredentials : hasBitcoindCredentials;
-  if (hasFlagCredentials(values, environment, fail)) return;
-  if (values.get("bitcoin.simnet")) throw fail(configTexts.simnetCredentials);
+  if (hasFlagCredentials(values, environment, createError)) return;
+  if (values.get("bitcoin.simnet")) throw createError(configTexts.simnetCredentials);
   print(`Attempting automatic RPC configuration to ${backend}`);
-  const missing = checkBackendConfigFile(backend, values, environment);
-  if (missing !== undefined) throw fail(missing);
+  const configFileError = checkBackendConfigFile(backend, values, environment);
+  if (configFileError !== undefined) throw createError(configFileError);
   print(`Automatically obtained ${backend}'s RPC credentials`);
 }
 
-type Fail = (reason: string) => ConfigError;
+type CreateError = (reason: string) => ConfigError;
 
-function hasBtcdCredentials(values: FlagValues, environment: LndEnvironment, fail: Fail): boolean {
+function hasBtcdCredentials(
+  values: FlagValues,
+  environment: LndEnvironment,
+  createError: CreateError,
+): boolean {
   const user = expandEnvValue(values.get("btcd.rpcuser"), environment);
   const pass = expandEnvValue(values.get("btcd.rpcpass"), environment);
-  if ((user === "") !== (pass === "")) throw fail(configTexts.bothCredentials("btcd"));
+  if ((user === "") !== (pass === "")) throw createError(configTexts.bothCredentials("btcd"));
   return user !== "";
 }
 
 function hasBitcoindCredentials(
   values: FlagValues,
   environment: LndEnvironment,
-  fail: Fail,
+  createError: CreateError,
 ): boolean {
   const [block, tx] = [values.get("bitcoind.zmqpubrawblock"), values.get("bitcoind.zmqpubrawtx")];
-  if (block !== "" && block === tx) throw fail(configTexts.sameZmqAddress);
+  if (block !== "" && block === tx) throw createError(configTexts.sameZmqAddress);
   if (!["", "ECONOMICAL", "CONSERVATIVE"].includes(values.get("bitcoind.estimatemode"))) {
-    throw fail(configTexts.estimateMode);
+    throw createError(configTexts.estimateMode);
   }
   const user = expandEnvValue(values.get("bitcoind.rpcuser"), environment);
   const pass = expandEnvValue(values.get("bitcoind.rpcpass"), environment);
   const cookie = values.get("bitcoind.rpccookie");
   if (cookie !== "" && (user !== "" || pass !== "")) {
-    throw fail(configTexts.cookieOrCredentials("bitcoind"));
+    throw createError(configTexts.cookieOrCredentials("bitcoind"));
   }
   const hasCredentials = cookie !== "" || (user !== "" && pass !== "");
   if (hasCredentials && ((block !== "" && tx !== "") || values.get("bitcoind.rpcpolling"))) {
     return true;
   }
   if (hasCredentials || user !== "" || pass !== "" || block !== "" || tx !== "") {
-    throw fail(configTexts.credentialsWithZmq("bitcoind"));
+    throw createError(configTexts.credentialsWithZmq("bitcoind"));
   }
   return false;
 }
@@ -81,10 +85,12 @@ function checkBackendConfigFile(
   environment: LndEnvironment,
 ): string | undefined {
   const configFile = configFiles[backend];
-  const given = backend === "bitcoind" ? values.get("bitcoind.config") : "";
+  const configuredPath = backend === "bitcoind" ? values.get("bitcoind.config") : "";
   const folder = cleanAndExpandPath(values.get(`${backend}.dir`), environment);
   const path =
-    given === "" ? goJoinPath(folder, configFile.file) : cleanAndExpandPath(given, environment);
+    configuredPath === ""
+      ? goJoinPath(folder, configFile.file)
+      : cleanAndExpandPath(configuredPath, environment);
   let text: string;
   try {
     text = environment.readTextFile(path);

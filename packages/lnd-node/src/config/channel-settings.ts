@@ -19,8 +19,8 @@ export const channelSizes = {
 } as const;
 
 /**
- * The flags that affect channels and coin selection. JSON-serializable, like the rest of the
- * config.
+ * The flags that affect channels and coin selection. Like the rest of the config, these settings
+ * are JSON-serializable.
  */
 export interface ChannelSettings {
   readonly allowsWumbo: boolean;

@@ -12,16 +12,19 @@ export function cleanAndExpandPath(
   environment: Pick<LndEnvironment, "homeDir" | "variables">,
 ): string {
   if (path === "") return "";
-  const home = path.startsWith("~") ? environment.homeDir + path.slice(1) : path;
-  return goCleanPath(expandVariables(home, environment.variables));
+  const homeExpandedPath = path.startsWith("~") ? environment.homeDir + path.slice(1) : path;
+  return goCleanPath(expandVariables(homeExpandedPath, environment.variables));
 }
 
 /** Matches `${NAME}`, an unclosed brace, the shell's one-character variables, and `$NAME`. */
-const variable = /\$(?:\{([^}]*)\}|\{|([*#$@!?\-0-9])|([A-Za-z_][A-Za-z0-9_]*))/g;
+const variablePattern = /\$(?:\{([^}]*)\}|\{|([*#$@!?\-0-9])|([A-Za-z_][A-Za-z0-9_]*))/g;
 
 /** Expands `$NAME` and `${NAME}`; unset variables become empty. Mirrors: Go os.ExpandEnv. */
 export function expandVariables(text: string, variables: LndEnvironment["variables"]): string {
-  return text.replace(variable, (_whole, braced?: string, special?: string, name?: string) => {
-    return variables[braced ?? special ?? name ?? ""] ?? "";
-  });
+  return text.replace(
+    variablePattern,
+    (_whole, braced?: string, special?: string, name?: string) => {
+      return variables[braced ?? special ?? name ?? ""] ?? "";
+    },
+  );
 }

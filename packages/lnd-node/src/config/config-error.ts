@@ -1,6 +1,6 @@
 interface ConfigErrorOptions {
   readonly isLogged?: boolean;
-  readonly isUsage?: boolean;
+  readonly showsUsageHint?: boolean;
 }
 
 /** An invalid configuration. The message is the one that lnd prints. */
@@ -9,11 +9,11 @@ export class ConfigError extends Error {
   /** Whether lnd also logs the error, which it does once its log is open. */
   readonly isLogged: boolean;
   /** Whether lnd also prints its usage hint. */
-  readonly isUsage: boolean;
+  readonly showsUsageHint: boolean;
 
   constructor(message: string, options: ConfigErrorOptions = {}) {
     super(message);
     this.isLogged = options.isLogged ?? false;
-    this.isUsage = options.isUsage ?? false;
+    this.showsUsageHint = options.showsUsageHint ?? false;
   }
 }

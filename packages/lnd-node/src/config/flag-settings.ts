@@ -78,11 +78,11 @@ export function setFlag(settings: FlagSettings, row: FlagRow, text: string): voi
     throw new ChoiceError(flagTexts.invalidChoice(text, flagLabel(row), row.choices));
   }
   const value = parsers[row.type](text);
-  const earlier = settings.get(row.name);
+  const existingValue = settings.get(row.name);
   // Append in place, because copying for each value would take quadratic time.
-  if (Array.isArray(earlier) && Array.isArray(value)) earlier.push(...value);
-  else if (earlier instanceof Map && value instanceof Map) {
-    for (const [key, number] of value) earlier.set(key, number);
+  if (Array.isArray(existingValue) && Array.isArray(value)) existingValue.push(...value);
+  else if (existingValue instanceof Map && value instanceof Map) {
+    for (const [key, number] of value) existingValue.set(key, number);
   } else settings.set(row.name, value);
 }
 

@@ -63,8 +63,8 @@ export function parseIpRange(text: string): IpRange | undefined {
 
 /** Returns whether a range contains an address. */
 export function isInRange(address: IpAddress, range: IpRange): boolean {
-  const rest = BigInt(128 - range.bits);
-  return address >> rest === range.first >> rest;
+  const hostBits = BigInt(128 - range.bits);
+  return address >> hostBits === range.first >> hostBits;
 }
 
 function mustParseRange(text: string): IpRange {

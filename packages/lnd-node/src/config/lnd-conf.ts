@@ -39,9 +39,9 @@ export function readLndConf(path: string, text: string, flags: FlagGroup): FlagS
 
 /** Finds the group for a section title, ignoring case. If several match, the last one wins. */
 function findGroup(flags: FlagGroup, title: string): readonly FlagGroup[] {
-  const lower = title.toLowerCase();
+  const lowercaseTitle = title.toLowerCase();
   return flatten(flags)
-    .filter((group) => group.title.toLowerCase() === lower)
+    .filter((group) => group.title.toLowerCase() === lowercaseTitle)
     .slice(-1);
 }
 
@@ -74,9 +74,9 @@ function unquoteValue(row: FlagRow, value: string): string {
 function readSections(path: string, text: string): Sections {
   try {
     const { lines, sections } = readConfLines(text);
-    const found = new Map(sections.map((title) => [title, [] as ConfLine[]]));
-    for (const line of lines) found.get(line.section)?.push(line);
-    return found;
+    const linesBySection = new Map(sections.map((title) => [title, [] as ConfLine[]]));
+    for (const line of lines) linesBySection.get(line.section)?.push(line);
+    return linesBySection;
   } catch (error) {
     if (!(error instanceof ConfLineError)) throw error;
     throw new ConfError(flagTexts.atLine(path, error.line, describeProblem(error.problem)));

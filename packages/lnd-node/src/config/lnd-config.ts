@@ -23,7 +23,7 @@ import type { OverrideSettings } from "./override-settings.ts";
 import { readOverrides } from "./override-settings.ts";
 import { type PaymentConfig, readPaymentConfig } from "./payment-config.ts";
 import { readRelease } from "./read-release.ts";
-import type { CheckedSettings } from "./validate-config.ts";
+import type { ValidatedSettings } from "./validate-config.ts";
 
 /** The defaults that grpc-go substitutes for 0. */
 const grpcDefaults = { intervalMs: 7_200_000, timeoutMs: 20_000, minIntervalMs: 300_000 } as const;
@@ -52,7 +52,7 @@ export interface MacaroonPaths {
 /** How to connect to etcd. */
 export interface EtcdBackendConfig {
   /**
-   * `--db.etcd.host`. The elector treats it as one address; only the database splits it at commas.
+   * `--db.etcd.host`. The database splits the value at commas, but the elector does not.
    */
   readonly host: string;
   /** The user name, or empty to connect without authentication. */
@@ -199,10 +199,10 @@ function readNetworkDir(values: FlagValues, environment: LndEnvironment): string
  */
 export function buildLndConfig(
   values: FlagValues,
-  checked: CheckedSettings,
+  validated: ValidatedSettings,
   environment: LndEnvironment,
 ): ResolvedLndConfig {
-  const { network } = checked;
+  const { network } = validated;
   const ttlSeconds = values.get("cluster.leader-session-ttl");
   const config: ResolvedLndConfig = {
     strict: values.get("sim.strict"),
@@ -224,11 +224,11 @@ export function buildLndConfig(
     holdExpiryDelta: values.get("invoices.holdexpirydelta"),
     alias: values.get("alias"),
     color: values.get("color"),
-    debugLevels: checked.debugLevels,
+    debugLevels: validated.debugLevels,
     ...buildPaths(values, network, environment),
-    rpc: buildRpc(values, checked),
+    rpc: buildRpc(values, validated),
     rest: {
-      listeners: checked.restListeners,
+      listeners: validated.restListeners,
       isTls: !values.get("no-rest-tls"),
       corsOrigins: values.get("restcors"),
       wsPingIntervalMs: toMs(values.get("ws-ping-interval")),
@@ -263,7 +263,7 @@ export function buildLndConfig(
 
 /** The flag values that each configuration was built from. */
 const flagValues = new WeakMap<LndConfig, FlagValues>();
-const secretFlag = /pass|dsn|pw$|macaroonrootkey/i;
+const secretFlagPattern = /pass|dsn|pw$|macaroonrootkey/i;
 
 /** Returns every flag's value as a string, with passwords redacted. */
 export function describeFlags(config: LndConfig): Readonly<Record<string, string>> {
@@ -273,7 +273,7 @@ export function describeFlags(config: LndConfig): Readonly<Record<string, string
     lndFlagRows.map(({ name }) => {
       const value = values.get(name as FlagName);
       const text = Array.isArray(value) ? `[${value.join(" ")}]` : String(value ?? "");
-      return [name, secretFlag.test(name) && text !== "" ? "[redacted]" : text];
+      return [name, secretFlagPattern.test(name) && text !== "" ? "[redacted]" : text];
     }),
   );
 }
@@ -346,9 +346,9 @@ function buildPaths(values: FlagValues, network: Network, environment: LndEnviro
   };
 }
 
-function buildRpc(values: FlagValues, checked: CheckedSettings): LndConfig["rpc"] {
+function buildRpc(values: FlagValues, validated: ValidatedSettings): LndConfig["rpc"] {
   return {
-    listeners: checked.rpcListeners,
+    listeners: validated.rpcListeners,
     keepalive: {
       intervalMs: toMs(values.get("grpc.server-ping-time")) || grpcDefaults.intervalMs,
       timeoutMs: toMs(values.get("grpc.server-ping-timeout")) || grpcDefaults.timeoutMs,

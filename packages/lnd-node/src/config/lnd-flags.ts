@@ -85,7 +85,7 @@ export const lndFlags: FlagGroup = group("Application Options", applicationRows.
 type RowsIn<T extends Readonly<Record<string, readonly FlagRow[]>>> = T[keyof T][number];
 
 /** The union of all flag definitions, with their literal names and types. */
-type KnownRow =
+type DefinedFlagRow =
   | RowsIn<typeof applicationRows>
   | RowsIn<typeof chain>
   | RowsIn<typeof cluster>
@@ -96,10 +96,10 @@ type KnownRow =
   | RowsIn<typeof subserver>;
 
 /** The name of a flag. */
-export type FlagName = KnownRow["name"];
+export type FlagName = DefinedFlagRow["name"];
 
 /** The Go type of a flag. */
-export type TypeOfFlag<N extends FlagName> = Extract<KnownRow, { readonly name: N }>["type"];
+export type TypeOfFlag<N extends FlagName> = Extract<DefinedFlagRow, { readonly name: N }>["type"];
 
 /** All flags, in lnd's order. */
 export const lndFlagRows: readonly FlagRow[] = flatten(lndFlags).flatMap((group) => group.rows);
@@ -121,8 +121,10 @@ export function lookUpLndFlags(options: { readonly allowGuideSpellings: boolean 
   return {
     byName: (name) => {
       if (name === helpRow.name) return helpRow;
-      const spelled = options.allowGuideSpellings ? leaderGuideSpellings.get(name) : undefined;
-      return rowsByName.get(spelled ?? name);
+      const canonicalName = options.allowGuideSpellings
+        ? leaderGuideSpellings.get(name)
+        : undefined;
+      return rowsByName.get(canonicalName ?? name);
     },
     byShort: (letter) => rowsByShort.get(letter),
   };

@@ -17,22 +17,22 @@ export function lndHelp(environment: LndEnvironment): string {
     .map(({ title, rows }) => ({ title, rows: rows.filter((row) => row.effect !== "hidden") }))
     .filter(({ rows }) => rows.length > 0)
     .map(({ title, rows }) =>
-      [`${title}:`, ...rows.map((row) => line(row, environment))].join("\n"),
+      [`${title}:`, ...rows.map((row) => formatRow(row, environment))].join("\n"),
     );
   return [`Usage:\n  ${environment.programName} [OPTIONS]`, ...parts].join("\n\n");
 }
 
-function line(row: FlagRow, environment: LndEnvironment): string {
+function formatRow(row: FlagRow, environment: LndEnvironment): string {
   const short = row.short === undefined ? "    " : `-${row.short}, `;
   const choices = row.choices.length === 0 ? "" : `[${row.choices.join("|")}]`;
   const flag = `  ${short}--${row.name}${row.type === "bool" ? "" : `=${choices}`}`;
-  const gap = flag.length < descriptionColumn ? flag.padEnd(descriptionColumn) : `${flag}  `;
-  return `${gap}${describe(row, environment)}`;
+  const paddedFlag = flag.length < descriptionColumn ? flag.padEnd(descriptionColumn) : `${flag}  `;
+  return `${paddedFlag}${describe(row, environment)}`;
 }
 
 function describe(row: FlagRow, environment: LndEnvironment): string {
   if (row.effect === "testBuild") return "Only in test builds of lnd; no effect here";
-  const what = row.effect === "used" ? row.description : `No effect here: ${row.type}`;
+  const description = row.effect === "used" ? row.description : `No effect here: ${row.type}`;
   const value = resolveDefault(row, environment);
-  return value === "" || row.type === "bool" ? what : `${what} (default: ${value})`;
+  return value === "" || row.type === "bool" ? description : `${description} (default: ${value})`;
 }

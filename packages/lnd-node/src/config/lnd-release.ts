@@ -31,9 +31,13 @@ export function parseLndRelease(text: string): LndRelease | undefined {
   if (text === "master") return masterRelease;
   const [, minor, patch] = /^v?0\.(\d\d)(?:\.(\d\d?)(?:-beta)?)?$/.exec(text) ?? [];
   const api = `0.${minor}`;
-  const known = lndReleases[lndVersions.indexOf(api)];
-  if (known === undefined) return undefined;
-  const release = { api, minor: Number(minor), patch: Number(patch ?? known.split(".")[2]) };
+  const referenceRelease = lndReleases[lndVersions.indexOf(api)];
+  if (referenceRelease === undefined) return undefined;
+  const release = {
+    api,
+    minor: Number(minor),
+    patch: Number(patch ?? referenceRelease.split(".")[2]),
+  };
   return describeBuild(release).version === lndBuild.version ? masterRelease : release;
 }
 

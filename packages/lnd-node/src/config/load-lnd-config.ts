@@ -136,18 +136,22 @@ function readConfig(
   if (values.get("debuglevel") === "show") {
     return exitWith(`Supported subsystems [${subsystems.join(" ")}]`);
   }
-  const checked = validateConfig(values, environment, { strict, output });
+  const validated = validateConfig(values, environment, { strict, output });
   if (file.problem !== undefined) output.log("WRN", file.problem);
   logDeprecations(values, output);
-  const assumed = checked.isNetworkAssumed ? [simulationTexts.assumedNetwork] : [];
+  const networkWarnings = validated.isNetworkAssumed ? [simulationTexts.assumedNetwork] : [];
   return {
     outcome: "config",
-    config: buildLndConfig(values, checked, environment),
+    config: buildLndConfig(values, validated, environment),
     stdout: output.stdout,
     log: output.lines,
     warnings: strict
       ? []
-      : [...guideWarnings(argv), ...assumed, ...testFlags.map(simulationTexts.testBuildFlag)],
+      : [
+          ...guideWarnings(argv),
+          ...networkWarnings,
+          ...testFlags.map(simulationTexts.testBuildFlag),
+        ],
     notices: listSetFlags(values, "accepted").map(simulationTexts.noEffect),
   };
 }
@@ -213,9 +217,9 @@ function logDeprecations(values: FlagValues, output: CollectedOutput): void {
 }
 
 function listSetFlags(values: FlagValues, effect: FlagRow["effect"]): readonly string[] {
-  const set = values.namesSet();
+  const setNames = values.namesSet();
   return lndFlagRows
-    .filter((row) => row.effect === effect && set.has(row.name))
+    .filter((row) => row.effect === effect && setNames.has(row.name))
     .map((row) => row.name);
 }
 
@@ -229,7 +233,7 @@ function toErrorExit(
   output: CollectedOutput,
 ): ConfigExit {
   const stderr: string[] = [];
-  if (error instanceof ConfigError && error.isUsage) {
+  if (error instanceof ConfigError && error.showsUsageHint) {
     const usage = configTexts.incorrectUsage(environment.programName);
     stderr.push(usage);
     output.log("WRN", `Incorrect usage: ${usage}`);

@@ -9,10 +9,10 @@ const networks = ["mainnet", "testnet", "testnet4", "regtest", "simnet", "signet
 export type Network = (typeof networks)[number];
 
 /** Returns the configured network, if any. Throws a `ConfigError` if several are set. */
-export function chosenNetwork(values: FlagValues): Network | undefined {
-  const chosen = networks.filter((network) => values.get(`bitcoin.${network}`));
-  if (chosen.length > 1) throw new ConfigError(configTexts.severalNetworks);
-  return chosen[0];
+export function readNetwork(values: FlagValues): Network | undefined {
+  const enabledNetworks = networks.filter((network) => values.get(`bitcoin.${network}`));
+  if (enabledNetworks.length > 1) throw new ConfigError(configTexts.severalNetworks);
+  return enabledNetworks[0];
 }
 
 /** Returns a network's BIP 44 coin type. Mirrors: lnd chainreg/chainparams.go. */

@@ -35,13 +35,13 @@ export const noOverrides = Object.fromEntries(
 
 /** Reads the `--sim.*` flags. Throws a `ConfigError` that lists the allowed values. */
 export function readOverrides(values: FlagValues): OverrideSettings {
-  const given = definitions.map(([name, { flag, defaultValue, fromFlag }]) => {
+  const entries = definitions.map(([name, { flag, defaultValue, fromFlag }]) => {
     const flagName = flag.name as Parameters<FlagValues["get"]>[0];
     if (!values.isSet(flagName)) return [name, defaultValue];
     const value = values.get(flagName);
     return [name, [value].flat().length === 0 ? defaultValue : readFlag(flagName, value, fromFlag)];
   });
-  return Object.fromEntries(given);
+  return Object.fromEntries(entries);
 }
 
 function readFlag(name: string, value: unknown, read: (value: never) => unknown): unknown {

@@ -14,11 +14,11 @@ import {
  * invalid.
  */
 export function readRelease(values: FlagValues, { variables }: LndEnvironment): LndRelease {
-  const given = values.get("sim.version");
-  const text = given || variables[versionVariable] || "master";
+  const flagValue = values.get("sim.version");
+  const text = flagValue || variables[versionVariable] || "master";
   const release = parseLndRelease(text);
   if (release !== undefined) return release;
-  const source = given === "" ? ` (the value comes from ${versionVariable})` : "";
+  const source = flagValue === "" ? ` (the value comes from ${versionVariable})` : "";
   throw new ConfigError(
     configTexts.simulation("sim.version", text, `expected ${versionChoices}${source}`),
   );

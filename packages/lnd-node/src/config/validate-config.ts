@@ -21,10 +21,10 @@ import {
   normalizeAddresses,
 } from "./listen-address.ts";
 import type { LndEnvironment } from "./lnd-environment.ts";
-import { chosenNetwork, type Network } from "./network.ts";
+import { type Network, readNetwork } from "./network.ts";
 
 /** Values computed during validation that `buildLndConfig` needs. */
-export interface CheckedSettings {
+export interface ValidatedSettings {
   readonly network: Network;
   /** Whether regtest was assumed because no network was set. */
   readonly isNetworkAssumed: boolean;
@@ -55,11 +55,11 @@ export function validateConfig(
   values: FlagValues,
   environment: LndEnvironment,
   options: { readonly strict: boolean; readonly output: ConfigOutput },
-): CheckedSettings {
+): ValidatedSettings {
   const { strict, output } = options;
   runChecks(checksBeforeNetwork, values, false);
-  const chosen = chosenNetwork(values);
-  if (chosen === undefined && strict) throw new ConfigError(configTexts.noNetwork);
+  const configuredNetwork = readNetwork(values);
+  if (configuredNetwork === undefined && strict) throw new ConfigError(configTexts.noNetwork);
   if (values.get("bitcoin.timelockdelta") < 18) throw new ConfigError(configTexts.timeLockDelta);
   if (values.get("bitcoin.maxlocaldelay") < 144) throw new ConfigError(configTexts.maxLocalDelay);
   if (strict) checkChainBackend(values, environment, (line) => output.print(line));
@@ -75,8 +75,8 @@ export function validateConfig(
   runChecks(checksAfterHealth, values, true);
   runChecks([checkColor], values, true);
   return {
-    network: chosen ?? "regtest",
-    isNetworkAssumed: chosen === undefined,
+    network: configuredNetwork ?? "regtest",
+    isNetworkAssumed: configuredNetwork === undefined,
     ...listeners,
     debugLevels,
   };
@@ -94,11 +94,11 @@ function readDebugLevels(values: FlagValues): DebugLevels {
     return parseDebugLevels(values.get("debuglevel"));
   } catch (error) {
     if (!(error instanceof DebugLevelError)) throw error;
-    throw new ConfigError(error.message, { isLogged: true, isUsage: true });
+    throw new ConfigError(error.message, { isLogged: true, showsUsageHint: true });
   }
 }
 
-type Listeners = Pick<CheckedSettings, "rpcListeners" | "restListeners">;
+type Listeners = Pick<ValidatedSettings, "rpcListeners" | "restListeners">;
 
 function readListeners(values: FlagValues): Listeners {
   const rpc = orDefault(values.get("rpclisten"), `localhost:${defaultRpcPort}`);

@@ -66,13 +66,13 @@ export function viewBuckets<T>(
       get: (path, name) => raw.get(valueKey(path, name)),
       async scan(path, { from, to, ...options }) {
         const start = bucketPrefix(path);
-        const found = await raw.scan(
+        const entries = await raw.scan(
           Buffer.concat([start, nameBytes(from)]),
           Buffer.concat([start, nameBytes(to)]),
           options,
         );
-        return found
-          .filter(({ key }) => key.at(-1) === valueMark[0])
+        return entries
+          .filter(({ key }) => key.at(-1) === valueSuffix[0])
           .map(({ key, value }) => ({
             name: key.subarray(start.length, -1).toString("latin1"),
             value,
@@ -82,8 +82,8 @@ export function viewBuckets<T>(
   );
 }
 
-const valueMark = Buffer.from([0x00]);
-const bucketMark = Buffer.from([0xff]);
+const valueSuffix = Buffer.from([0x00]);
+const bucketSuffix = Buffer.from([0xff]);
 const rootId = sha256(Buffer.from("@"));
 
 /** How many bucket prefixes are cached. Computing one takes a hash for each level of its path. */
@@ -112,22 +112,22 @@ function pathName(path: BucketPath): string {
 }
 
 function valueKey(path: BucketPath, name: string): Buffer {
-  return Buffer.concat([bucketPrefix(path), nameBytes(name), valueMark]);
+  return Buffer.concat([bucketPrefix(path), nameBytes(name), valueSuffix]);
 }
 
 function createBucketTx(raw: KeyValueTx): BucketTx {
-  const created = new Set<string>();
+  const ensuredPaths = new Set<string>();
   const ensureBuckets = async (path: BucketPath): Promise<void> => {
     const name = pathName(path);
-    if (created.has(name)) return;
-    created.add(name);
+    if (ensuredPaths.has(name)) return;
+    ensuredPaths.add(name);
     const [database, ...buckets] = path;
     let parent = rootId;
     for (const bucket of buckets) {
       const key = bucketKey(parent, bucket);
       const id = sha256(key);
-      const stored = Buffer.concat([Buffer.from(database), key]);
-      if ((await raw.get(stored)) === undefined) raw.put(stored, id);
+      const storeKey = Buffer.concat([Buffer.from(database), key]);
+      if ((await raw.get(storeKey)) === undefined) raw.put(storeKey, id);
       parent = id;
     }
   };
@@ -147,7 +147,7 @@ function createBucketTx(raw: KeyValueTx): BucketTx {
 }
 
 function bucketKey(parent: Buffer, name: string): Buffer {
-  return Buffer.concat([parent, nameBytes(name), bucketMark]);
+  return Buffer.concat([parent, nameBytes(name), bucketSuffix]);
 }
 
 /** Names are latin1 strings, so that they can hold binary data. */

@@ -17,15 +17,15 @@ export interface CallTimeoutOptions {
 export class CallTimeout {
   readonly #options: CallTimeoutOptions;
   /** Controllers that are ready for reuse. */
-  readonly #idle: AbortController[] = [];
+  readonly #idleControllers: AbortController[] = [];
   /** All controllers that have not been aborted. They share one listener on `options.signal`. */
-  readonly #live = new Set<AbortController>();
+  readonly #liveControllers = new Set<AbortController>();
 
   constructor(options: CallTimeoutOptions) {
     this.#options = options;
     const { signal } = options;
     signal.addEventListener("abort", () => {
-      for (const controller of this.#live) controller.abort(signal.reason);
+      for (const controller of this.#liveControllers) controller.abort(signal.reason);
     });
   }
 
@@ -35,7 +35,7 @@ export class CallTimeout {
    */
   async run<T>(call: (signal: AbortSignal) => Promise<T>): Promise<T> {
     const { clock, timeoutMs } = this.#options;
-    const controller = this.#idle.pop() ?? this.#create();
+    const controller = this.#idleControllers.pop() ?? this.#create();
     const timer = clock.setTimer(timeoutMs, () =>
       controller.abort(new EtcdClientError("DEADLINE_EXCEEDED", "context deadline exceeded")),
     );
@@ -43,8 +43,8 @@ export class CallTimeout {
       return await call(controller.signal);
     } finally {
       timer.cancel();
-      if (controller.signal.aborted) this.#live.delete(controller);
-      else this.#idle.push(controller);
+      if (controller.signal.aborted) this.#liveControllers.delete(controller);
+      else this.#idleControllers.push(controller);
     }
   }
 
@@ -52,7 +52,7 @@ export class CallTimeout {
     const { signal } = this.#options;
     const controller = new AbortController();
     if (signal.aborted) controller.abort(signal.reason);
-    else this.#live.add(controller);
+    else this.#liveControllers.add(controller);
     return controller;
   }
 }

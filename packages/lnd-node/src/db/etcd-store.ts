@@ -19,7 +19,7 @@ import {
 
 /** lnd's timeout for each call to etcd. */
 const callTimeoutMs = 30_000;
-/** How often a conflicting transaction is attempted before it fails. lnd itself has no limit. */
+/** The maximum number of attempts for a conflicting transaction. lnd itself has no limit. */
 const maxAttempts = 100;
 
 /** A read that etcd rejected, or that timed out. */
@@ -63,7 +63,8 @@ export function createEtcdStore(storeOptions: EtcdStoreOptions): KeyValueStore {
         try {
           return await work(new EtcdView(options));
         } catch (error) {
-          const isCompacted = error instanceof DatabaseError && compacted.test(error.message);
+          const isCompacted =
+            error instanceof DatabaseError && compactedPattern.test(error.message);
           if (!isCompacted || attempt === maxAttempts) throw error;
         }
       }
@@ -78,7 +79,7 @@ interface OpenStoreOptions extends EtcdStoreOptions {
 }
 
 /** Matches etcd's error for a compacted revision. A view that fails with it is retried. */
-const compacted = /required revision has been compacted/;
+const compactedPattern = /required revision has been compacted/;
 
 /** Reads etcd at the revision of the first read. */
 class Snapshot {
@@ -115,14 +116,14 @@ class EtcdView implements KeyValueView {
   }
 
   async get(key: Buffer): Promise<Buffer | undefined> {
-    const [found] = await this.#range({ key: prefixed(this.#options, key) });
+    const [found] = await this.#range({ key: addPrefix(this.#options, key) });
     return found?.value;
   }
 
   scan(start: Buffer, end: Buffer, { limit, isReversed = false }: ScanOptions) {
     return this.#range({
-      key: prefixed(this.#options, start),
-      rangeEnd: prefixed(this.#options, end),
+      key: addPrefix(this.#options, start),
+      rangeEnd: addPrefix(this.#options, end),
       limit,
       ...(isReversed && ({ sortOrder: "descend", sortTarget: "key" } as const)),
     });
@@ -137,7 +138,7 @@ class EtcdView implements KeyValueView {
   }
 }
 
-function prefixed({ prefix }: OpenStoreOptions, key: Buffer): Buffer {
+function addPrefix({ prefix }: OpenStoreOptions, key: Buffer): Buffer {
   return Buffer.concat([Buffer.from(prefix), key]);
 }
 
@@ -157,8 +158,8 @@ async function callEtcd<T>(
     );
   } catch (error) {
     const text = error instanceof Error ? error.message : String(error);
-    const Failure = repeatable ? EtcdReadError : DatabaseError;
-    throw new Failure(`etcd error: ${step} failed - ${text}`, { cause: error });
+    const ErrorClass = repeatable ? EtcdReadError : DatabaseError;
+    throw new ErrorClass(`etcd error: ${step} failed - ${text}`, { cause: error });
   }
 }
 
@@ -188,8 +189,8 @@ class EtcdTx implements KeyValueTx {
 
   async get(key: Buffer): Promise<Buffer | undefined> {
     const name = key.toString("latin1");
-    const written = this.#writes.get(name);
-    if (written !== undefined) return written.value;
+    const pendingWrite = this.#writes.get(name);
+    if (pendingWrite !== undefined) return pendingWrite.value;
     const entry = this.#reads.get(name) ?? (await this.#fetch(key));
     return entry.value;
   }
@@ -200,12 +201,12 @@ class EtcdTx implements KeyValueTx {
     const [first, last] = [sorted[0], sorted.at(-1)];
     if (first === undefined || last === undefined) return;
     const kvs = await this.#snapshot.range({
-      key: prefixed(this.#options, first),
-      rangeEnd: Buffer.concat([prefixed(this.#options, last), Buffer.alloc(1)]),
+      key: addPrefix(this.#options, first),
+      rangeEnd: Buffer.concat([addPrefix(this.#options, last), Buffer.alloc(1)]),
     });
     const found = new Map(kvs.map((kv) => [Buffer.from(kv.key).toString("latin1"), kv]));
     for (const key of keys) {
-      this.#recordRead(key, found.get(prefixed(this.#options, key).toString("latin1")));
+      this.#recordRead(key, found.get(addPrefix(this.#options, key).toString("latin1")));
     }
   }
 
@@ -223,7 +224,7 @@ class EtcdTx implements KeyValueTx {
     const compare: Compare[] = [
       ...[...this.#reads.values()].map(
         (read): Compare => ({
-          key: prefixed(this.#options, read.key),
+          key: addPrefix(this.#options, read.key),
           target: "mod",
           result: "equal",
           operand: read.modRevision,
@@ -231,7 +232,7 @@ class EtcdTx implements KeyValueTx {
       ),
       ...[...this.#writes.values()].map(
         (write): Compare => ({
-          key: prefixed(this.#options, write.key),
+          key: addPrefix(this.#options, write.key),
           target: "mod",
           result: "less",
           operand: revisionBound,
@@ -241,7 +242,7 @@ class EtcdTx implements KeyValueTx {
     if (compare.length === 0) return true;
     const success = [...this.#writes.values()].map((write) => this.#writeOp(write));
     const failure = [...this.#reads.values()].map(
-      ({ key }): RequestOp => ({ kind: "range", request: { key: prefixed(this.#options, key) } }),
+      ({ key }): RequestOp => ({ kind: "range", request: { key: addPrefix(this.#options, key) } }),
     );
     const result = await callEtcd(this.#options, "stm.Commit()", (signal) =>
       this.#options.client.txn({ compare, success, failure }, signal),
@@ -250,7 +251,7 @@ class EtcdTx implements KeyValueTx {
   }
 
   async #fetch(key: Buffer): Promise<ReadEntry> {
-    const [kv] = await this.#snapshot.range({ key: prefixed(this.#options, key) });
+    const [kv] = await this.#snapshot.range({ key: addPrefix(this.#options, key) });
     return this.#recordRead(key, kv);
   }
 
@@ -262,7 +263,7 @@ class EtcdTx implements KeyValueTx {
   }
 
   #writeOp({ key, value }: WriteEntry): RequestOp {
-    const prefixedKey = prefixed(this.#options, key);
+    const prefixedKey = addPrefix(this.#options, key);
     if (value === undefined) return { kind: "deleteRange", request: { key: prefixedKey } };
     return { kind: "put", request: { key: prefixedKey, value } };
   }

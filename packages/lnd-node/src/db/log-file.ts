@@ -152,17 +152,17 @@ async function openLog(
   bytes: Buffer,
   onNotice: (text: string) => void,
 ): Promise<OpenedLog> {
-  const found = new Map<string, Buffer>();
+  const values = new Map<string, Buffer>();
   const end = readLog(bytes, (writes) => {
     for (const [name, value] of writes) {
-      if (value === undefined) found.delete(name);
-      else found.set(name, value);
+      if (value === undefined) values.delete(name);
+      else values.set(name, value);
     }
   });
-  const entries = SortedEntries.from(found);
+  const entries = SortedEntries.from(values);
   if (end.isLegacy) {
     if (end.length < bytes.length) {
-      onNotice(boltTexts.unfinished(path, end.length, await keepCopy(disk, path, bytes)));
+      onNotice(boltTexts.unfinished(path, end.length, await saveBackup(disk, path, bytes)));
     }
     return { log: new LogFile(disk, path, await writeCompacted(disk, path, entries)), entries };
   }
@@ -173,12 +173,12 @@ async function openLog(
     await file.close();
     throw error;
   }
-  const opened = { file, end, compactAtLength: compactAtLength(estimateLength(entries)) };
-  return { log: new LogFile(disk, path, opened), entries };
+  const openFile = { file, end, compactAtLength: compactAtLength(estimateLength(entries)) };
+  return { log: new LogFile(disk, path, openFile), entries };
 }
 
 /** Saves a copy of a file that may have been truncated, and returns the copy's path. */
-async function keepCopy(disk: StoreDisk, path: string, bytes: Buffer): Promise<string> {
+async function saveBackup(disk: StoreDisk, path: string, bytes: Buffer): Promise<string> {
   const copy = `${path}.unfinished`;
   const file = await disk.create(copy);
   try {

@@ -129,15 +129,16 @@ function writeLine(text: string, end: LogEnd) {
 /**
  * Returns the payload of the first line, or undefined if it is incomplete or fails its checksum.
  */
-function readLine(bytes: Buffer, previous: string): string | undefined {
+function readLine(bytes: Buffer, previousChecksum: string): string | undefined {
   const length = bytes.indexOf(newline);
-  return length < 0 ? undefined : readChecked(bytes.subarray(0, length), previous);
+  return length < 0 ? undefined : verifyLine(bytes.subarray(0, length), previousChecksum);
 }
 
-function readChecked(line: Buffer, previous: string): string | undefined {
+function verifyLine(line: Buffer, previousChecksum: string): string | undefined {
   const text = line.toString("latin1", checksumDigits + 1);
   const isIntact =
-    line.toString("latin1", 0, checksumDigits + 1) === `${computeChecksum(text, previous)}:`;
+    line.toString("latin1", 0, checksumDigits + 1) ===
+    `${computeChecksum(text, previousChecksum)}:`;
   return isIntact ? text : undefined;
 }
 
@@ -147,11 +148,11 @@ function readChecked(line: Buffer, previous: string): string | undefined {
  * count. A single flipped bit cannot produce a zero, since every character used has at least two
  * bits set.
  */
-function isTornWrite(rest: Buffer, previous: string): boolean {
+function isTornWrite(rest: Buffer, previousChecksum: string): boolean {
   const lineEnd = rest.indexOf(newline);
   if (lineEnd >= 0 && lineEnd < rest.length - 1) return false;
   if (rest.includes(0)) return true;
-  return lineEnd < 0 && readChecked(rest.subarray(0, -1), previous) === undefined;
+  return lineEnd < 0 && verifyLine(rest.subarray(0, -1), previousChecksum) === undefined;
 }
 
 function readTransaction(text: string): Writes {
@@ -164,7 +165,7 @@ function readTransaction(text: string): Writes {
   );
 }
 
-function computeChecksum(text: string, previous: string): string {
-  const hash = createHash("sha256").update(previous).update(text, "latin1");
+function computeChecksum(text: string, previousChecksum: string): string {
+  const hash = createHash("sha256").update(previousChecksum).update(text, "latin1");
   return hash.digest("hex").slice(0, checksumDigits);
 }

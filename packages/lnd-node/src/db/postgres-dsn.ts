@@ -16,9 +16,9 @@ export interface PostgresDsn {
 }
 
 const defaults = { host: "localhost", port: "5432", user: "postgres" } as const;
-const schemes = /^postgres(?:ql)?:\/\//;
+const schemePattern = /^postgres(?:ql)?:\/\//;
 /** Matches one `name=value` pair. A value may be single-quoted, with backslash escapes. */
-const pair = /\s*([a-z_]+)\s*=\s*(?:'((?:\\.|[^'\\])*)'|([^\s']*))\s*/y;
+const pairPattern = /\s*([a-z_]+)\s*=\s*(?:'((?:\\.|[^'\\])*)'|([^\s']*))\s*/y;
 
 /**
  * Parses `--db.postgres.dsn`, which is either
@@ -27,7 +27,7 @@ const pair = /\s*([a-z_]+)\s*=\s*(?:'((?:\\.|[^'\\])*)'|([^\s']*))\s*/y;
  * the password is redacted. Mirrors: pgx v5 pgconn.ParseConfig.
  */
 export function parsePostgresDsn(dsn: string): PostgresDsn {
-  const settings = schemes.test(dsn) ? fromUrl(dsn) : fromPairs(dsn);
+  const settings = schemePattern.test(dsn) ? fromUrl(dsn) : fromPairs(dsn);
   const { host, port, user } = { ...defaults, ...settings };
   return {
     host,
@@ -53,11 +53,11 @@ type Settings = Readonly<Record<string, string>>;
 function fromUrl(dsn: string): Settings {
   let url: URL;
   try {
-    url = new URL(dsn.replace(schemes, "postgres://"));
+    url = new URL(dsn.replace(schemePattern, "postgres://"));
   } catch {
     throw parseError(dsn, "URL", `parse ${goQuote(redact(dsn))}: ${goTexts.invalidSyntax}`);
   }
-  const given: [string, string][] = [
+  const entries: [string, string][] = [
     ["host", decode(url.hostname).replace(/^\[|\]$/g, "")],
     ["port", url.port],
     ["user", decode(url.username)],
@@ -65,17 +65,17 @@ function fromUrl(dsn: string): Settings {
     ["dbname", decode(url.pathname.slice(1))],
     ...url.searchParams,
   ];
-  return Object.fromEntries(given.filter(([, value]) => value !== ""));
+  return Object.fromEntries(entries.filter(([, value]) => value !== ""));
 }
 
 function fromPairs(dsn: string): Settings {
   const settings: Record<string, string> = {};
-  pair.lastIndex = 0;
-  for (let at = 0; at < dsn.length; at = pair.lastIndex) {
-    pair.lastIndex = at;
-    const found = pair.exec(dsn);
-    if (found === null) throw parseError(dsn, "keyword/value", "invalid keyword/value");
-    const [, name = "", quoted, plain = ""] = found;
+  pairPattern.lastIndex = 0;
+  for (let offset = 0; offset < dsn.length; offset = pairPattern.lastIndex) {
+    pairPattern.lastIndex = offset;
+    const match = pairPattern.exec(dsn);
+    if (match === null) throw parseError(dsn, "keyword/value", "invalid keyword/value");
+    const [, name = "", quoted, plain = ""] = match;
     settings[name] = quoted?.replaceAll(/\\(.)/g, "$1") ?? plain;
   }
   return settings;
@@ -84,7 +84,7 @@ function fromPairs(dsn: string): Settings {
 function readPort(dsn: string, text: string): number {
   const port = /^\d+$/.test(text) ? Number(text) : 0;
   if (port > 0 && port <= 65535) return port;
-  throw parseError(dsn, schemes.test(dsn) ? "URL" : "keyword/value", "invalid port");
+  throw parseError(dsn, schemePattern.test(dsn) ? "URL" : "keyword/value", "invalid port");
 }
 
 function decode(text: string): string {

@@ -3,9 +3,9 @@ import { postgresTexts } from "../errors/postgres-texts.ts";
 import type { PostgresDsn } from "./postgres-dsn.ts";
 
 /** The SQLSTATEs for serialization failure and deadlock. The transaction can safely be retried. */
-const retryable = new Set(["40001", "40P01"]);
+const retryableCodes = new Set(["40001", "40P01"]);
 /** The SQLSTATEs for invalid authorization and invalid password. */
-const authentication = new Set(["28000", "28P01"]);
+const authenticationCodes = new Set(["28000", "28P01"]);
 
 interface PostgresError extends Error {
   /** SQLSTATE, or Node's code for a socket error. */
@@ -17,7 +17,7 @@ interface PostgresError extends Error {
 
 /** Returns whether a transaction failed only because of a concurrent one. */
 export function isConflict(error: unknown): boolean {
-  return retryable.has((error as PostgresError).code ?? "");
+  return retryableCodes.has((error as PostgresError).code ?? "");
 }
 
 /** Returns whether the driver gave up waiting for a response. Its error has no code. */
@@ -37,8 +37,8 @@ export function formatConnectError(error: unknown, dsn: PostgresDsn): string {
   const { user, database, host, port } = dsn;
   // Node reports an error for each address of a host name. pgx tries IPv4 first, so it reports the
   // IPv4 error.
-  const found = error instanceof AggregateError ? (error.errors as PostgresError[]) : [];
-  const ipv4 = found.find(({ address }) => address?.includes(".")) ?? found[0];
+  const addressErrors = error instanceof AggregateError ? (error.errors as PostgresError[]) : [];
+  const ipv4 = addressErrors.find(({ address }) => address?.includes(".")) ?? addressErrors[0];
   const failure = ipv4 ?? (error as PostgresError);
   const reason =
     failure.code === "ENOTFOUND"
@@ -53,7 +53,7 @@ function describeFailure(failure: PostgresError, { host, port }: PostgresDsn): s
   if (failure.severity === undefined) {
     return postgresTexts.dialing(goDialError(`tcp ${failure.address ?? host}:${port}`, failure));
   }
-  const isAuthentication = authentication.has(failure.code ?? "");
+  const isAuthentication = authenticationCodes.has(failure.code ?? "");
   const text = isAuthentication ? postgresTexts.authentication : postgresTexts.server;
   return text(formatStatementError(failure));
 }
@@ -62,6 +62,6 @@ function certificateProblem(code: string, host: string): string | undefined {
   if (code === "ERR_TLS_CERT_ALTNAME_INVALID") return `certificate is not valid for ${host}`;
   if (/^CERT_(HAS_EXPIRED|NOT_YET)/.test(code))
     return "certificate has expired or is not yet valid";
-  const isUnknown = /SELF_SIGNED|^UNABLE_TO_|^CERT_SIGNATURE/.test(code);
-  return isUnknown ? "certificate signed by unknown authority" : undefined;
+  const isUnknownAuthority = /SELF_SIGNED|^UNABLE_TO_|^CERT_SIGNATURE/.test(code);
+  return isUnknownAuthority ? "certificate signed by unknown authority" : undefined;
 }

@@ -14,19 +14,19 @@ export interface PostgresPool {
 export function createPostgresPool(config: pg.PoolConfig): PostgresPool {
   // Loaded lazily, because most nodes use another backend.
   const { Client, Pool } = createRequire(import.meta.url)("pg") as typeof pg;
-  const open = new Set<pg.Client>();
-  const loggingIn = new Set<pg.Client>();
+  const openClients = new Set<pg.Client>();
+  const connectingClients = new Set<pg.Client>();
 
   class TrackedClient extends Client {
     constructor(options?: pg.ClientConfig) {
       super(options);
       const { connection } = this;
-      open.add(this);
-      loggingIn.add(this);
-      this.once("connect", () => loggingIn.delete(this));
+      openClients.add(this);
+      connectingClients.add(this);
+      this.once("connect", () => connectingClients.delete(this));
       connection.once("end", () => {
-        open.delete(this);
-        loggingIn.delete(this);
+        openClients.delete(this);
+        connectingClients.delete(this);
       });
       // Without a listener, a lost connection would crash the process. The pool listens only while
       // a client is idle; in a transaction, the pending or next query rejects.
@@ -43,10 +43,10 @@ export function createPostgresPool(config: pg.PoolConfig): PostgresPool {
     connect: () => pool.connect(),
     async close() {
       const ended = pool.end();
-      for (const client of loggingIn) client.connection.stream.destroy();
+      for (const client of connectingClients) client.connection.stream.destroy();
       await ended;
       // The driver waits for the server to hang up, which a frozen server never does.
-      for (const client of open) client.connection.stream.destroy();
+      for (const client of openClients) client.connection.stream.destroy();
     },
   };
 }

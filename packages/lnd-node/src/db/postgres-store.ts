@@ -14,8 +14,8 @@ import { retryConflicts } from "./retry-conflicts.ts";
 /** How long to wait for a connection. */
 const connectTimeoutMs = 30_000;
 /**
- * The driver's timeouts fire this much later than ours. They exist only to drop connections to an
- * unresponsive server, so they must not preempt our more specific errors.
+ * The driver's timeouts fire this much later than the store's. They exist only to drop connections
+ * to an unresponsive server, so they must not preempt the store's more specific errors.
  */
 const driverGraceMs = 1000;
 /** The longest delay that Node's timers support. */
@@ -72,14 +72,14 @@ class PostgresStore implements KeyValueStore {
   readonly #dsn: PostgresDsn;
   readonly #options: PostgresStoreOptions;
   /** The clients that are in a transaction. */
-  readonly #active = new Set<pg.PoolClient>();
+  readonly #activeClients = new Set<pg.PoolClient>();
   #closed: Promise<void> | undefined;
 
   constructor(pool: PostgresPool, dsn: PostgresDsn, options: PostgresStoreOptions) {
     this.#pool = pool;
     this.#dsn = dsn;
     this.#options = options;
-    options.signal.addEventListener("abort", () => this.#dropActive(), { once: true });
+    options.signal.addEventListener("abort", () => this.#dropActiveClients(), { once: true });
   }
 
   async createTables(): Promise<void> {
@@ -119,7 +119,7 @@ class PostgresStore implements KeyValueStore {
 
   async #transactOnce<T>(work: (client: pg.PoolClient) => Promise<T>): Promise<T> {
     const client = await this.#connect();
-    this.#active.add(client);
+    this.#activeClients.add(client);
     let isBroken = false;
     try {
       await client.query("BEGIN ISOLATION LEVEL SERIALIZABLE");
@@ -130,7 +130,7 @@ class PostgresStore implements KeyValueStore {
       isBroken = isQueryTimeout(error) || !(await tryRollback(client));
       throw isBroken ? this.#connectionError(error) : error;
     } finally {
-      if (this.#active.delete(client)) client.release(isBroken);
+      if (this.#activeClients.delete(client)) client.release(isBroken);
     }
   }
 
@@ -147,13 +147,13 @@ class PostgresStore implements KeyValueStore {
    * Closes the connections of open transactions, so that an unresponsive server cannot block a
    * shutdown.
    */
-  #dropActive(): void {
-    for (const client of this.#active) client.release(true);
-    this.#active.clear();
+  #dropActiveClients(): void {
+    for (const client of this.#activeClients) client.release(true);
+    this.#activeClients.clear();
   }
 
   async #connect(): Promise<pg.PoolClient> {
-    const { clock, signal: stopped } = this.#options;
+    const { clock, signal: stopSignal } = this.#options;
     if (this.#closed !== undefined) throw new DatabaseError(postgresTexts.closed);
     const connecting = this.#pool.connect();
     try {
@@ -161,14 +161,14 @@ class PostgresStore implements KeyValueStore {
         clock,
         connectTimeoutMs,
         (signal) => Promise.race([connecting, rejectOnAbort(signal)]),
-        stopped,
+        stopSignal,
       );
     } catch (error) {
       connecting.then(
         (client) => client.release(true),
         () => {},
       );
-      if (stopped.aborted) throw new DatabaseError((stopped.reason as Error).message);
+      if (stopSignal.aborted) throw new DatabaseError((stopSignal.reason as Error).message);
       throw new DatabaseError(formatConnectError(error, this.#dsn), { cause: error });
     }
   }

@@ -44,9 +44,9 @@ export class SortedEntries implements KeyValueView {
       const index = findLeaf(leaves, name);
       const leaf = leaves[index] ?? [];
       const position = findPosition(leaf, name);
-      const replaced = leaf[position]?.name === name ? 1 : 0;
-      const added = value === undefined ? [] : [{ name, text: value.toString("latin1") }];
-      leaves.splice(index, 1, ...splitLeaf(leaf.toSpliced(position, replaced, ...added)));
+      const deleteCount = leaf[position]?.name === name ? 1 : 0;
+      const newEntries = value === undefined ? [] : [{ name, text: value.toString("latin1") }];
+      leaves.splice(index, 1, ...splitLeaf(leaf.toSpliced(position, deleteCount, ...newEntries)));
     }
     return new SortedEntries(leaves);
   }
@@ -61,12 +61,12 @@ export class SortedEntries implements KeyValueView {
   async scan(start: Buffer, end: Buffer, options: ScanOptions): Promise<readonly KeyValue[]> {
     const { limit, isReversed = false } = options;
     const [first, last] = [start.toString("latin1"), end.toString("latin1")];
-    const isOutside = isReversed
+    const isOutOfRange = isReversed
       ? ({ name }: Entry) => name < first
       : ({ name }: Entry) => name >= last;
     const found: KeyValue[] = [];
-    for (const entry of isReversed ? this.#before(last) : this.#from(first)) {
-      if (found.length >= limit || isOutside(entry)) break;
+    for (const entry of isReversed ? this.#iterateBefore(last) : this.#iterateFrom(first)) {
+      if (found.length >= limit || isOutOfRange(entry)) break;
       found.push(toKeyValue(entry));
     }
     return found;
@@ -77,7 +77,7 @@ export class SortedEntries implements KeyValueView {
   }
 
   /** Iterates over the entries from a key onwards. */
-  *#from(name: string): Iterable<Entry> {
+  *#iterateFrom(name: string): Iterable<Entry> {
     const first = findLeaf(this.#leaves, name);
     for (let index = first; index < this.#leaves.length; index++) {
       const leaf = this.#leaves[index] as Leaf;
@@ -92,7 +92,7 @@ export class SortedEntries implements KeyValueView {
   }
 
   /** Iterates backwards over the entries before a key. */
-  *#before(name: string): Iterable<Entry> {
+  *#iterateBefore(name: string): Iterable<Entry> {
     const first = findLeaf(this.#leaves, name);
     for (let index = first; index >= 0; index--) {
       const leaf = this.#leaves[index] ?? [];

@@ -61,7 +61,7 @@ export interface ListenersOptions extends Pick<GrpcListenerOptions, "keepalive" 
 /** A port could not be opened. The message is the one that lnd prints. */
 export class ListenError extends Error {
   override readonly name = "ListenError";
-  /** The address that could not be opened, and the flag that set it. */
+  /** The listen address that could not be bound, and the flag that set that address. */
   readonly place: { readonly address: string; readonly flag: "rpclisten" | "restlisten" };
 
   constructor(message: string, place: ListenError["place"]) {

@@ -6,7 +6,7 @@ import type { Files } from "./files.ts";
  */
 export function createMemoryFiles(files: Map<string, Uint8Array> = new Map()): Files {
   const write = (path: string, content: Uint8Array) => void files.set(path, Buffer.from(content));
-  const missing = (syscall: string, path: string) =>
+  const notFoundError = (syscall: string, path: string) =>
     Object.assign(new Error(`ENOENT: no such file or directory, ${syscall} '${path}'`), {
       code: "ENOENT",
       syscall,
@@ -16,13 +16,13 @@ export function createMemoryFiles(files: Map<string, Uint8Array> = new Map()): F
     exists: (path) => files.has(path),
     read(path) {
       const content = files.get(path);
-      if (content === undefined) throw missing("open", path);
+      if (content === undefined) throw notFoundError("open", path);
       return Buffer.from(content);
     },
     write,
     replace: write,
     remove(path) {
-      if (!files.delete(path)) throw missing("unlink", path);
+      if (!files.delete(path)) throw notFoundError("unlink", path);
     },
     makeFolder() {},
   };

@@ -5,10 +5,10 @@ import type { Router } from "@leaderlab/rpc";
  * building lnd's services would be a large part of their startup time.
  */
 export function createLazyRouter(create: () => Router): Router {
-  let created: Router | undefined;
+  let instance: Router | undefined;
   const router = () => {
-    created ??= create();
-    return created;
+    instance ??= create();
+    return instance;
   };
   return {
     get endpoints() {

@@ -54,15 +54,15 @@ export interface MacaroonServiceDeps {
  * the wallet was unlocked with `stateless_init`.
  */
 export async function openMacaroonService(
-  unlocked: UnlockResult,
+  unlockResult: UnlockResult,
   deps: MacaroonServiceDeps,
 ): Promise<MacaroonService> {
   const { config, clock, random } = deps;
-  const rootKeys = await openRootKeys(unlocked, deps.store, random);
+  const rootKeys = await openRootKeys(unlockResult, deps.store, random);
   const rootKey = await rootKeys.findOrCreate(defaultRootKeyId);
   const bake = (name: MacaroonFileName) =>
     bakeMacaroon({ rootKey, permissions: macaroonFiles[name].permissions, random });
-  if (config.isEnabled && !unlocked.statelessInit) writeFiles(deps, bake);
+  if (config.isEnabled && !unlockResult.statelessInit) writeFiles(deps, bake);
   const hasMiddleware = (caveat: string) => deps.middleware.findHandler(caveat) !== undefined;
   let isLocked = false;
   const findRootKey = async (id: string) => {

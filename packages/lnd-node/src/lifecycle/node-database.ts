@@ -10,8 +10,8 @@ import { type OpenStoreDeps, openStore } from "./open-store.ts";
 const openDurationMs = 25;
 
 /** These errors are shared by all nodes, because capturing stack traces slows simulations down. */
-const canceled = new Error(startupTexts.contextCanceled);
-const closed = new Error("the database is closed");
+const canceledError = new Error(startupTexts.contextCanceled);
+const closedError = new Error("the database is closed");
 
 /** Options for opening a node's database. */
 export interface NodeDatabaseDeps extends OpenStoreDeps {
@@ -67,8 +67,8 @@ export class NodeDatabase {
 
   /** Cancels pending work, and closes files and connections. */
   async close(): Promise<void> {
-    this.abort(canceled);
-    this.#opened.reject(closed);
+    this.abort(canceledError);
+    this.#opened.reject(closedError);
     const store = await this.#opened.promise.catch(() => undefined);
     await store?.close();
   }

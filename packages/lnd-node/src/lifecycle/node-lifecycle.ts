@@ -34,7 +34,7 @@ const postgresStopTimeoutMs = 30_000;
 const stopDelayMs = 10;
 const killedExitCode = 137;
 /** The abort reason during shutdown. Shared, because its stack trace is of no use. */
-const canceled = new Error(startupTexts.contextCanceled);
+const canceledError = new Error(startupTexts.contextCanceled);
 
 /** The dependencies of a `NodeLifecycle`. */
 export interface NodeLifecycleDeps {
@@ -73,7 +73,7 @@ export class NodeLifecycle {
   #hasServerStarted = false;
   readonly #serverStarted = new Deferred<void>();
   /** Set once the wallet is unlocked and the server's services exist. */
-  #unlocked: { readonly macaroons: MacaroonService; readonly hooks: ServerHooks } | undefined;
+  #services: { readonly macaroons: MacaroonService; readonly hooks: ServerHooks } | undefined;
 
   constructor(config: LndConfig, deps: NodeLifecycleDeps) {
     this.#config = config;
@@ -92,8 +92,8 @@ export class NodeLifecycle {
   /** Rejects with an `LndError` unless the call's macaroon authorizes it. */
   async checkMacaroon(call: Call): Promise<void> {
     if (!this.#config.macaroons.isEnabled) return;
-    if (this.#unlocked === undefined) throw new LndError("serviceNotReady");
-    await this.#unlocked.macaroons.check(call);
+    if (this.#services === undefined) throw new LndError("serviceNotReady");
+    await this.#services.macaroons.check(call);
   }
 
   /** Begins a graceful shutdown. Later calls only log a message. */
@@ -105,21 +105,21 @@ export class NodeLifecycle {
       return;
     }
     log("INF", "LTND", "Shutting down...");
-    clock.setTimer(stopDelayMs, () => this.#stopping.abort(canceled));
+    clock.setTimer(stopDelayMs, () => this.#stopping.abort(canceledError));
   }
 
   /** Stops everything immediately, without logging or resigning. */
   kill(): void {
-    const killed = new Error("killed");
-    this.#killed.abort(killed);
-    this.#stopping.abort(killed);
-    this.#database.abort(killed);
+    const killedError = new Error("killed");
+    this.#killed.abort(killedError);
+    this.#stopping.abort(killedError);
+    this.#database.abort(killedError);
   }
 
   /** Runs the node and resolves when it has exited. Never rejects. */
   async run(server: Server, closePorts: () => Promise<void>): Promise<NodeExit> {
     let exit = await this.#startAndServe(server);
-    if (!this.#isKilled) await Promise.race([this.#shutDown(), aborted(this.#killed.signal)]);
+    if (!this.#isKilled) await Promise.race([this.#shutDown(), waitForAbort(this.#killed.signal)]);
     if (this.#isKilled) exit = { code: killedExitCode };
     await this.#cleanUp("close the ports", closePorts);
     await this.#disconnect();
@@ -192,7 +192,7 @@ export class NodeLifecycle {
   /** Waits until the wallet is unlocked. Rejects if the node shuts down first. */
   async #awaitWallet(): Promise<UnlockResult> {
     const { loader, hub } = this;
-    const stopped = aborted(this.#stopping.signal).then(() => {
+    const stopped = waitForAbort(this.#stopping.signal).then(() => {
       throw new Error(startupTexts.walletListeners(startupTexts.shuttingDown));
     });
     const unlockResult = awaitWallet({
@@ -213,8 +213,8 @@ export class NodeLifecycle {
     const { clock } = this.#deps;
     const { signal } = this.#stopping;
     this.hub.move("UNLOCKED");
-    this.#unlocked = await this.#openServer(server, unlockResult);
-    const { macaroons, hooks } = this.#unlocked;
+    this.#services = await this.#openServer(server, unlockResult);
+    const { macaroons, hooks } = this.#services;
     unlockResult.reply(macaroons.adminMacaroon);
     try {
       await this.#beforeLeaving("UNLOCKED");
@@ -222,7 +222,7 @@ export class NodeLifecycle {
       this.hub.move("RPC_ACTIVE");
       await this.#beforeLeaving("RPC_ACTIVE");
       // neutrino has no peers here, so lnd waits forever for its first block headers.
-      if (this.#config.chainBackend === "neutrino") await aborted(signal);
+      if (this.#config.chainBackend === "neutrino") await waitForAbort(signal);
       signal.throwIfAborted();
       this.#hasServerStarted = true;
       await clock.sleep(stepMs.startServer, signal);
@@ -230,7 +230,7 @@ export class NodeLifecycle {
       hooks.onStarting?.();
       this.hub.move("SERVER_ACTIVE");
       hooks.onServing?.();
-      await Promise.race([this.#watchLeadership(), aborted(signal)]);
+      await Promise.race([this.#watchLeadership(), waitForAbort(signal)]);
     } catch (error) {
       if (!signal.aborted) throw error;
     }
@@ -258,14 +258,14 @@ export class NodeLifecycle {
   async #watchLeadership(): Promise<void> {
     const { clock, log } = this.#deps;
     const { signal } = this.#stopping;
-    if (this.#elector === undefined) return aborted(signal);
+    if (this.#elector === undefined) return waitForAbort(signal);
     const deps = { elector: this.#elector, clock, log, signal };
     if ((await watchLeadership(this.#config.leaderCheck, deps)) === "lost") {
       this.#report({ kind: "leadershipLost" });
       log("INF", "SRVR", "Sending request for shutdown");
       this.requestShutdown("Received shutdown request.");
     }
-    await aborted(signal);
+    await waitForAbort(signal);
   }
 
   /** Shuts down in lnd's order: stops the server, closes the database, then resigns. */
@@ -273,13 +273,13 @@ export class NodeLifecycle {
     const { clock, log } = this.#deps;
     if (this.#hasServerStarted) {
       this.#serverStarted.resolve();
-      const giveUp = () => this.#database.abort(new Error(postgresTexts.deadlineExceeded));
+      const abortDatabase = () => this.#database.abort(new Error(postgresTexts.deadlineExceeded));
       const usesPostgres = this.#config.db.backend === "postgres";
-      const timer = usesPostgres ? clock.setTimer(postgresStopTimeoutMs, giveUp) : undefined;
-      await this.#cleanUp("stop the server", async () => this.#unlocked?.hooks.onStopping?.());
+      const timer = usesPostgres ? clock.setTimer(postgresStopTimeoutMs, abortDatabase) : undefined;
+      await this.#cleanUp("stop the server", async () => this.#services?.hooks.onStopping?.());
       timer?.cancel();
     }
-    this.#unlocked?.macaroons.lock();
+    this.#services?.macaroons.lock();
     await this.#closeDatabase();
     const elector = this.#elector;
     if (!this.#wasElected || elector === undefined || this.#isKilled) return;
@@ -337,7 +337,7 @@ export class NodeLifecycle {
   }
 }
 
-function aborted(signal: AbortSignal): Promise<void> {
+function waitForAbort(signal: AbortSignal): Promise<void> {
   return new Promise((resolve) => {
     if (signal.aborted) resolve();
     else signal.addEventListener("abort", () => resolve(), { once: true });

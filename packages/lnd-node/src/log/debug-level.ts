@@ -21,7 +21,7 @@ export const subsystems: readonly string[] = (
 ).split(" ");
 
 /** The subsystems of the simulated lnd version, which has two more than v0.20.1. */
-export const servedSubsystems: readonly string[] = [...subsystems, "CHST", "OMSG"].sort();
+export const simulatedSubsystems: readonly string[] = [...subsystems, "CHST", "OMSG"].sort();
 
 const levelAbbreviations: { readonly [L in DebugLevel]: string } = {
   trace: "TRC",
@@ -35,7 +35,7 @@ const levelAbbreviations: { readonly [L in DebugLevel]: string } = {
 
 /** Formats every subsystem's level as the DebugLevel RPC does: `ACSM=INF, ARPC=INF, …`. */
 export function describeLevels({ level, subsystems: overrides }: DebugLevels): string {
-  return servedSubsystems
+  return simulatedSubsystems
     .map((name) => `${name}=${levelAbbreviations[overrides[name] ?? level]}`)
     .join(", ");
 }
@@ -54,7 +54,10 @@ export class DebugLevelError extends Error {
  * Parses `info`, `info,SRVR=debug` or `SRVR=debug,CLUS=trace`. Throws a `DebugLevelError` for
  * invalid input. Mirrors: lnd build.ParseAndSetDebugLevels.
  */
-export function parseDebugLevels(text: string, known: readonly string[] = subsystems): DebugLevels {
+export function parseDebugLevels(
+  text: string,
+  validSubsystems: readonly string[] = subsystems,
+): DebugLevels {
   const pairs = text.split(",");
   const first = pairs[0] ?? "";
   const hasGlobalLevel = !first.includes("=");
@@ -62,10 +65,10 @@ export function parseDebugLevels(text: string, known: readonly string[] = subsys
   const overrides: Record<string, DebugLevel> = {};
   for (const pair of hasGlobalLevel ? pairs.slice(1) : pairs) {
     if (!pair.includes("=")) throw new DebugLevelError(configTexts.debugLevelPair(pair));
-    const [subsystem = "", subsystemLevel = "", ...more] = pair.split("=");
-    if (more.length > 0) throw new DebugLevelError(configTexts.debugLevelFormat(pair));
-    if (!known.includes(subsystem)) {
-      throw new DebugLevelError(configTexts.debugSubsystem(subsystem, known));
+    const [subsystem = "", subsystemLevel = "", ...extra] = pair.split("=");
+    if (extra.length > 0) throw new DebugLevelError(configTexts.debugLevelFormat(pair));
+    if (!validSubsystems.includes(subsystem)) {
+      throw new DebugLevelError(configTexts.debugSubsystem(subsystem, validSubsystems));
     }
     overrides[subsystem] = toLevel(subsystemLevel);
   }

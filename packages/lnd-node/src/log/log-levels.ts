@@ -3,7 +3,7 @@ import {
   type DebugLevels,
   describeLevels,
   parseDebugLevels,
-  servedSubsystems,
+  simulatedSubsystems,
 } from "./debug-level.ts";
 import type { Log, LogLevel } from "./log.ts";
 
@@ -40,12 +40,12 @@ export class LogLevels {
    * `DebugLevelError`.
    */
   set(specification: string): string {
-    const changed = parseDebugLevels(specification, servedSubsystems);
+    const newLevels = parseDebugLevels(specification, simulatedSubsystems);
     const { level, subsystems } = this.#levels;
     // Without a global level, subsystems that are not named keep their levels.
     this.#levels = /^[^,=]*=/.test(specification)
-      ? { level, subsystems: { ...subsystems, ...changed.subsystems } }
-      : changed;
+      ? { level, subsystems: { ...subsystems, ...newLevels.subsystems } }
+      : newLevels;
     return describeLevels(this.#levels);
   }
 }

@@ -27,13 +27,13 @@ export type FindRootKey = (id: string) => Promise<Buffer | undefined> | Buffer |
  * AuthChecker.Allow.
  */
 export async function authorizeCall(call: MacaroonCall, findRootKey: FindRootKey): Promise<void> {
-  const needed = getRequiredPermissions(call.path);
-  if (needed === undefined) throw new LndError("unservedMethod", call.path);
-  const [hex, ...more] = call.macaroons;
-  if (hex === undefined || more.length > 0) {
+  const methodPermissions = getRequiredPermissions(call.path);
+  if (methodPermissions === undefined) throw new LndError("unservedMethod", call.path);
+  const [hex, ...extra] = call.macaroons;
+  if (hex === undefined || extra.length > 0) {
     throw new LndError("expectedOneMacaroon", call.macaroons.length);
   }
-  const required = { ...call, permissions: needed };
+  const required = { ...call, permissions: methodPermissions };
   await authorizeMacaroon(readHex(hex), required, findRootKey);
 }
 

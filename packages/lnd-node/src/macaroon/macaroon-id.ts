@@ -33,10 +33,10 @@ export function encodeMacaroonId(id: MacaroonId): Buffer {
 }
 
 /** Caches encoded permission lists, because every node start bakes the same default macaroons. */
-const encoded = new WeakMap<readonly Permission[], Buffer>();
+const encodedOpsCache = new WeakMap<readonly Permission[], Buffer>();
 
 function encodeOps(permissions: readonly Permission[]): Buffer {
-  const cached = encoded.get(permissions);
+  const cached = encodedOpsCache.get(permissions);
   if (cached !== undefined) return cached;
   const actions = new Map<string, string[]>();
   for (const { entity, action } of canonical(permissions)) {
@@ -51,7 +51,7 @@ function encodeOps(permissions: readonly Permission[]): Buffer {
     ),
   );
   const bytes = Buffer.concat(ops);
-  encoded.set(permissions, bytes);
+  encodedOpsCache.set(permissions, bytes);
   return bytes;
 }
 
@@ -109,10 +109,11 @@ function readMessage(bytes: Buffer): readonly MessageField[] {
   const fields: MessageField[] = [];
   let offset = 0;
   const readNumber = () => {
-    const read = readVarint(bytes, offset);
-    if (read === undefined || read.value >= 2n ** 64n) throw new LndError("invalidMacaroonIdBytes");
-    offset = read.end;
-    return read.value;
+    const decoded = readVarint(bytes, offset);
+    if (decoded === undefined || decoded.value >= 2n ** 64n)
+      throw new LndError("invalidMacaroonIdBytes");
+    offset = decoded.end;
+    return decoded.value;
   };
   const take = (length: bigint) => {
     if (length > BigInt(bytes.length - offset)) throw new LndError("invalidMacaroonIdBytes");

@@ -88,7 +88,7 @@ export function parseMacaroon(bytes: Buffer): Macaroon {
 }
 
 /**
- * Validates the first packet of a V1 macaroon. It starts with its own total length, as four hex
+ * Validates the first packet of a V1 macaroon. A packet starts with its total length, as four hex
  * digits.
  */
 function checkV1Packet(bytes: Buffer): void {
@@ -112,8 +112,8 @@ class MacaroonReader {
   read(): Macaroon {
     const header = this.readSection();
     const location = header[0]?.kind === field.location ? header.shift()?.bytes : undefined;
-    const [identifier, ...more] = header;
-    if (identifier?.kind !== field.identifier || more.length > 0) {
+    const [identifier, ...extra] = header;
+    if (identifier?.kind !== field.identifier || extra.length > 0) {
       throw unmarshalError(macaroonReasons.invalidHeader);
     }
     const caveats: Caveat[] = [];
@@ -170,13 +170,13 @@ class MacaroonReader {
 function toCaveat(section: readonly Field[]): Caveat {
   const hasLocation = section[0]?.kind === field.location;
   const location = hasLocation ? (section[0]?.bytes.toString() ?? "") : "";
-  const [identifier, verification, ...more] = hasLocation ? section.slice(1) : section;
+  const [identifier, verification, ...extra] = hasLocation ? section.slice(1) : section;
   if (identifier?.kind !== field.identifier) throw unmarshalError(macaroonReasons.noCaveatId);
   if (verification === undefined) {
     if (location !== "") throw unmarshalError(macaroonReasons.caveatLocation);
     return { id: identifier.bytes, verificationId: Buffer.alloc(0), location };
   }
-  if (more.length > 0) throw unmarshalError(macaroonReasons.caveatExtraFields);
+  if (extra.length > 0) throw unmarshalError(macaroonReasons.caveatExtraFields);
   if (verification.kind !== field.verificationId)
     throw unmarshalError(macaroonReasons.caveatInvalidField);
   return { id: identifier.bytes, verificationId: verification.bytes, location };

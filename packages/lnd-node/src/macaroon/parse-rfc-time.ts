@@ -33,7 +33,7 @@ const parts = [
  */
 export function parseRfcTime(text: string): number {
   const quoted = goTimeQuote(text);
-  const found: string[] = [];
+  const components: string[] = [];
   let rest = text;
   for (const part of parts) {
     const match = part.pattern.exec(rest);
@@ -45,23 +45,23 @@ export function parseRfcTime(text: string): number {
     if ("label" in part && (value < part.min || value > part.max)) {
       throw new RfcTimeError(macaroonReasons.timeOutOfRange(quoted, part.label));
     }
-    found.push(match[0]);
+    components.push(match[0]);
     rest = rest.slice(match[0].length);
   }
   if (rest !== "") throw new RfcTimeError(macaroonReasons.timeExtraText(quoted, goTimeQuote(rest)));
-  return toUnixMs(found, quoted);
+  return toUnixMs(components, quoted);
 }
 
-function toUnixMs(found: readonly string[], quoted: string): number {
-  const at = (index: number) => Number(found[index]);
-  const [year, month, day] = [at(0), at(2) - 1, at(4)];
+function toUnixMs(components: readonly string[], quoted: string): number {
+  const numberAt = (index: number) => Number(components[index]);
+  const [year, month, day] = [numberAt(0), numberAt(2) - 1, numberAt(4)];
   const daysInMonth = (Date.UTC(year, month + 1, 1) - Date.UTC(year, month, 1)) / dayMs;
   if (day < 1 || day > daysInMonth) {
     throw new RfcTimeError(macaroonReasons.timeOutOfRange(quoted, "day"));
   }
-  const fractionMs = Number(`0${(found[11] ?? "").replace(",", ".")}`) * 1000;
-  const zone = found[12] ?? "Z";
+  const fractionMs = Number(`0${(components[11] ?? "").replace(",", ".")}`) * 1000;
+  const zone = components[12] ?? "Z";
   const sign = zone.startsWith("-") ? -1 : 1;
   const minutes = zone === "Z" ? 0 : sign * (Number(zone.slice(1, 3)) * 60 + Number(zone.slice(4)));
-  return Date.UTC(year, month, day, at(6), at(8) - minutes, at(10)) + fractionMs;
+  return Date.UTC(year, month, day, numberAt(6), numberAt(8) - minutes, numberAt(10)) + fractionMs;
 }

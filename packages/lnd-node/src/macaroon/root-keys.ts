@@ -5,7 +5,7 @@ import { decrypt, encrypt } from "../wallet/wallet.ts";
 import type { UnlockResult } from "../wallet/wallet-loader.ts";
 import { defaultRootKeyId, rootKeyBytes } from "./bake.ts";
 
-const rootKeys: BucketPath = ["macaroondb", "macrootkeys"];
+const rootKeysBucket: BucketPath = ["macaroondb", "macrootkeys"];
 /** The maximum number of ids that `list` returns. */
 const maxIds = 10_000;
 
@@ -28,42 +28,42 @@ export interface RootKeys {
  * it if the unlock call requested a new key.
  */
 export async function openRootKeys(
-  unlocked: UnlockResult,
+  unlockResult: UnlockResult,
   store: KeyValueStore,
   random: Random,
 ): Promise<RootKeys> {
-  const { dataKey } = unlocked.wallet;
+  const { dataKey } = unlockResult.wallet;
   const findOrCreate = (
     id: string,
     options?: { readonly key?: Buffer; readonly replace?: boolean },
   ) =>
     updateBuckets(store, async (tx) => {
-      const stored = await tx.get(rootKeys, id);
+      const stored = await tx.get(rootKeysBucket, id);
       const keepsExisting = stored !== undefined && !options?.replace && options?.key === undefined;
       if (keepsExisting) return decrypt(dataKey, stored);
       const key = options?.key ?? Buffer.from(random.nextBytes(rootKeyBytes));
-      await tx.put(rootKeys, id, encrypt(dataKey, key, random));
+      await tx.put(rootKeysBucket, id, encrypt(dataKey, key, random));
       return key;
     });
   await findOrCreate(defaultRootKeyId, {
-    ...(unlocked.rootKey !== undefined && { key: unlocked.rootKey }),
-    replace: unlocked.replaceRootKey === true,
+    ...(unlockResult.rootKey !== undefined && { key: unlockResult.rootKey }),
+    replace: unlockResult.replaceRootKey === true,
   });
   return {
     async find(id) {
-      const stored = await viewBuckets(store, (view) => view.get(rootKeys, id));
+      const stored = await viewBuckets(store, (view) => view.get(rootKeysBucket, id));
       return stored && decrypt(dataKey, stored);
     },
     findOrCreate: (id) => findOrCreate(id),
     list: () =>
       viewBuckets(store, async (view) => {
-        const found = await view.scan(rootKeys, { from: "0", to: ":", limit: maxIds });
-        return found.map(({ name }) => name);
+        const entries = await view.scan(rootKeysBucket, { from: "0", to: ":", limit: maxIds });
+        return entries.map(({ name }) => name);
       }),
     delete: (id) =>
       updateBuckets(store, async (tx) => {
-        const stored = await tx.get(rootKeys, id);
-        if (stored !== undefined) tx.delete(rootKeys, id);
+        const stored = await tx.get(rootKeysBucket, id);
+        if (stored !== undefined) tx.delete(rootKeysBucket, id);
         return stored !== undefined;
       }),
   };

@@ -27,7 +27,7 @@ export async function interceptCall(
   const messageInfo = { method_full_uri: method.path, stream_rpc: method.kind !== "unary" };
 
   /** Sends an intercept request to one middleware, and resolves with its replacement, if any. */
-  async function consult(client: MiddlewareClient, request: lnd.RPCMiddlewareRequestInput) {
+  async function sendTo(client: MiddlewareClient, request: lnd.RPCMiddlewareRequestInput) {
     const { read_only_mode: isReadOnly, custom_macaroon_caveat_name: name } = client.registration;
     const prefix = `lnd-custom ${name}`;
     if (!isReadOnly && !caveats.some((caveat) => caveat.startsWith(prefix))) return undefined;
@@ -51,14 +51,14 @@ export async function interceptCall(
     let serialized = original;
     for (const client of clients.values()) {
       const message = { ...messageInfo, type_name, serialized, is_error: type_name === "error" };
-      serialized = (await consult(client, { [direction]: message, metadata_pairs })) ?? serialized;
+      serialized = (await sendTo(client, { [direction]: message, metadata_pairs })) ?? serialized;
     }
     return serialized;
   }
 
   if (messageInfo.stream_rpc) {
     for (const client of clients.values())
-      await consult(client, { stream_auth: { method_full_uri: method.path } });
+      await sendTo(client, { stream_auth: { method_full_uri: method.path } });
   }
   return {
     request: async (message) =>

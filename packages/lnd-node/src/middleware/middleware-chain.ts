@@ -9,7 +9,7 @@ import { interceptCall } from "./intercept-call.ts";
 import { MiddlewareClient } from "./middleware-client.ts";
 
 const minNameBytes = 5;
-const disabled: MiddlewareConfig = { isEnabled: false, timeoutMs: 0, mandatory: [] };
+const disabledConfig: MiddlewareConfig = { isEnabled: false, timeoutMs: 0, mandatory: [] };
 
 /**
  * The middlewares registered through RegisterRPCMiddleware, in order. Mirrors: lnd
@@ -21,7 +21,7 @@ export class MiddlewareChain {
   readonly #clients = new Map<string, MiddlewareClient>();
   #lastRequestId = 0;
 
-  constructor(clock: Clock, config = disabled) {
+  constructor(clock: Clock, config = disabledConfig) {
     this.#clock = clock;
     this.#config = config;
   }
@@ -83,7 +83,8 @@ export class MiddlewareChain {
     if (!isReadOnly && Buffer.byteLength(caveat) < minNameBytes)
       throw new LndError("middlewareNoMode");
     if (this.#clients.has(name)) throw new LndError("middlewareNameTaken", name);
-    const other = isReadOnly ? undefined : this.findHandler(caveat);
-    if (other !== undefined) throw new LndError("middlewareCaveatTaken", caveat, other);
+    const existingHandler = isReadOnly ? undefined : this.findHandler(caveat);
+    if (existingHandler !== undefined)
+      throw new LndError("middlewareCaveatTaken", caveat, existingHandler);
   }
 }

@@ -50,12 +50,12 @@ export class MiddlewareClient {
     signal: AbortSignal,
   ): AsyncIterable<lnd.RPCMiddlewareRequestInput> {
     const requests = this.#requests.subscribe(signal);
-    const reading = this.#read(responses);
-    reading.catch(requests.stop);
+    const readLoop = this.#read(responses);
+    readLoop.catch(requests.stop);
     try {
       yield { reg_complete: true };
       yield* requests;
-      if (!signal.aborted) await reading;
+      if (!signal.aborted) await readLoop;
     } finally {
       requests.stop();
       for (const response of this.#pending.values())

@@ -2,7 +2,7 @@ import { HARDENED_OFFSET, HDKey } from "@scure/bip32";
 import { hmacSha512, publicKeyOf } from "#crypto";
 
 /** The order of secp256k1's group. */
-const order = 0xfffffffffffffffffffffffffffffffebaaedce6af48a03bbfd25e8cd0364141n;
+const curveOrder = 0xfffffffffffffffffffffffffffffffebaaedce6af48a03bbfd25e8cd0364141n;
 
 /** One step of a derivation path, such as `84'`. */
 export interface PathStep {
@@ -55,14 +55,14 @@ export class ExtendedKey {
 
   derive({ number, isHardened = false, isUnpadded = false }: PathStep): ExtendedKey {
     const index = isHardened ? number + HARDENED_OFFSET : number;
-    const hashed = Buffer.alloc(37);
+    const hmacInput = Buffer.alloc(37);
     if (isHardened) {
       const zeros = isUnpadded ? this.privateKey.findIndex((byte) => byte !== 0) : 0;
-      hashed.set(this.privateKey.subarray(zeros), 1);
-    } else hashed.set(this.publicKey);
-    hashed.writeUInt32BE(index, 33);
-    const hmac = hmacSha512(this.#chainCode, hashed);
-    const sum = (toBigInt(hmac.subarray(0, 32)) + toBigInt(this.privateKey)) % order;
+      hmacInput.set(this.privateKey.subarray(zeros), 1);
+    } else hmacInput.set(this.publicKey);
+    hmacInput.writeUInt32BE(index, 33);
+    const hmac = hmacSha512(this.#chainCode, hmacInput);
+    const sum = (toBigInt(hmac.subarray(0, 32)) + toBigInt(this.privateKey)) % curveOrder;
     return new ExtendedKey(hmac, sum, this, index);
   }
 

@@ -8,8 +8,8 @@ export interface TestPostgres extends AsyncDisposable {
 
 /** Returns the server in LEADERLAB_TEST_POSTGRES, or starts an empty one in this process. */
 export async function startTestPostgres(): Promise<TestPostgres> {
-  const real = process.env["LEADERLAB_TEST_POSTGRES"];
-  if (real !== undefined) return { dsn: real, [Symbol.asyncDispose]: async () => {} };
+  const externalDsn = process.env["LEADERLAB_TEST_POSTGRES"];
+  if (externalDsn !== undefined) return { dsn: externalDsn, [Symbol.asyncDispose]: async () => {} };
   const db = await PGlite.create();
   const server = new PGLiteSocketServer({ db, host: "127.0.0.1", port: 0, maxConnections: 20 });
   await server.start();

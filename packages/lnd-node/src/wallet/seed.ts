@@ -101,8 +101,14 @@ export async function decipherSeed(
   }
   const salt = bytes.subarray(saltOffset, checksumOffset);
   const key = await deriveSeedKey(passphrase, salt, deriveKey);
-  const additional = Buffer.concat([bytes.subarray(0, 1), salt]);
-  const plaintext = aez.decrypt(key, null, [additional], tagBytes, bytes.subarray(1, saltOffset));
+  const additionalData = Buffer.concat([bytes.subarray(0, 1), salt]);
+  const plaintext = aez.decrypt(
+    key,
+    null,
+    [additionalData],
+    tagBytes,
+    bytes.subarray(1, saltOffset),
+  );
   if (plaintext === null) throw new LndError("wrongSeedPassphrase");
   return {
     entropy: Buffer.from(plaintext.subarray(3)),
@@ -115,7 +121,7 @@ export async function decipherSeed(
  * Caches the last derived key, because GenSeed is usually followed by InitWallet with the same
  * seed.
  */
-let cached:
+let lastDerivedKey:
   | { readonly name: string; readonly kdf: DeriveKey; readonly key: Promise<Buffer> }
   | undefined;
 
@@ -127,8 +133,8 @@ function deriveSeedKey(
   const secret =
     passphrase === undefined || passphrase.length === 0 ? defaultPassphrase : passphrase;
   const name = `${salt.toString("hex")} ${secret.toString("hex")}`;
-  if (cached?.name !== name || cached.kdf !== deriveKey) {
-    cached = { name, kdf: deriveKey, key: deriveKey(secret, salt, scryptCost) };
+  if (lastDerivedKey?.name !== name || lastDerivedKey.kdf !== deriveKey) {
+    lastDerivedKey = { name, kdf: deriveKey, key: deriveKey(secret, salt, scryptCost) };
   }
-  return cached.key;
+  return lastDerivedKey.key;
 }

@@ -134,7 +134,7 @@ export class WalletLoader {
 
   /** Hands the wallet to the node and waits for the admin macaroon. */
   async #handOver(wallet: WalletSecrets, isNew: boolean, options: UnlockOptions): Promise<Buffer> {
-    const replied = new Promise<Buffer>((resolve, reject) => {
+    const adminMacaroonPromise = new Promise<Buffer>((resolve, reject) => {
       const timer = this.#deps.clock.setTimer(replyTimeoutMs, () =>
         reject(new LndError("unlockTimeout")),
       );
@@ -145,7 +145,7 @@ export class WalletLoader {
       this.#isUnlocked = true;
       this.#unlocked.resolve({ wallet, isNew, reply, ...options });
     });
-    return replied;
+    return adminMacaroonPromise;
   }
 
   /**

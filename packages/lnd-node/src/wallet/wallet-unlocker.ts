@@ -69,10 +69,10 @@ export function createWalletUnlockerService(
     async ChangePassword(request) {
       if (!(await loader.exists())) throw new LndError("walletNotFound");
       if (request.new_password.length < minPasswordBytes) throw new LndError("passwordTooShort");
-      const given = request.current_password;
-      const current = given.length === 0 ? defaultPassword : given;
+      const requestPassword = request.current_password;
+      const currentPassword = requestPassword.length === 0 ? defaultPassword : requestPassword;
       const { stateless_init: statelessInit, new_macaroon_root_key: replaceRootKey } = request;
-      const adminMacaroon = await loader.changePassword(current, request.new_password, {
+      const adminMacaroon = await loader.changePassword(currentPassword, request.new_password, {
         statelessInit,
         replaceRootKey,
         beforeChange: () => {

@@ -30,7 +30,7 @@ export interface NewWallet {
   readonly birthday: number;
 }
 
-const main: BucketPath = ["walletdb", "waddrmgr", "main"];
+const mainBucket: BucketPath = ["walletdb", "waddrmgr", "main"];
 const versionName = "mgrver";
 const wrappedKeyName = "cpriv";
 const entropyName = "mhdpriv";
@@ -58,7 +58,7 @@ const addressReads = 514;
 
 /** Returns whether the store contains a wallet. */
 export function walletExists(store: KeyValueStore): Promise<boolean> {
-  return updateBuckets(store, async (tx) => (await tx.get(main, versionName)) !== undefined);
+  return updateBuckets(store, async (tx) => (await tx.get(mainBucket, versionName)) !== undefined);
 }
 
 /**
@@ -76,16 +76,16 @@ export async function createWallet(
   const birthday = Buffer.alloc(8);
   birthday.writeBigUInt64BE(BigInt(wallet.birthday));
   await updateBuckets(store, async (tx) => {
-    if ((await tx.get(main, versionName)) !== undefined) throw new LndError("walletExists");
-    await tx.put(main, wrappedKeyName, wrappedKey);
-    await tx.put(main, entropyName, encrypt(dataKey, wallet.entropy, random));
-    await tx.put(main, birthdayName, birthday);
+    if ((await tx.get(mainBucket, versionName)) !== undefined) throw new LndError("walletExists");
+    await tx.put(mainBucket, wrappedKeyName, wrappedKey);
+    await tx.put(mainBucket, entropyName, encrypt(dataKey, wallet.entropy, random));
+    await tx.put(mainBucket, birthdayName, birthday);
   });
   await updateBuckets(store, async (tx) => {
-    const wonRace = (await tx.get(main, wrappedKeyName))?.equals(wrappedKey) === true;
+    const wonRace = (await tx.get(mainBucket, wrappedKeyName))?.equals(wrappedKey) === true;
     if (!wonRace) throw new LndError("walletExists");
     await putAddresses(tx, wallet.entropy);
-    await tx.put(main, versionName, walletVersion);
+    await tx.put(mainBucket, versionName, walletVersion);
   });
   return { entropy: wallet.entropy, dataKey };
 }
@@ -97,8 +97,8 @@ export async function unlockWallet(
   deps: Pick<WalletCryptoDeps, "deriveKey">,
 ): Promise<WalletSecrets | undefined> {
   const [wrappedKey, entropy] = await updateBuckets(store, async (tx) => [
-    await tx.get(main, wrappedKeyName),
-    await tx.get(main, entropyName),
+    await tx.get(mainBucket, wrappedKeyName),
+    await tx.get(mainBucket, entropyName),
   ]);
   if (wrappedKey === undefined || entropy === undefined) return undefined;
   const dataKey = await unwrapDataKey(password, wrappedKey, deps);
@@ -113,7 +113,7 @@ export async function changeWalletPassword(
   deps: WalletCryptoDeps,
 ): Promise<void> {
   const wrappedKey = await wrapDataKey(password, wallet.dataKey, deps);
-  await updateBuckets(store, (tx) => tx.put(main, wrappedKeyName, wrappedKey));
+  await updateBuckets(store, (tx) => tx.put(mainBucket, wrappedKeyName, wrappedKey));
 }
 
 /** Encrypts with AES-256-GCM. Returns a 12-byte nonce, the ciphertext and a 16-byte tag. */
@@ -123,9 +123,9 @@ export function encrypt(key: Buffer, plaintext: Buffer, random: Pick<Random, "ne
 }
 
 /** Reverses `encrypt`. Throws a `DatabaseError` if the value is corrupt. */
-export function decrypt(key: Buffer, sealed: Buffer): Buffer {
+export function decrypt(key: Buffer, ciphertext: Buffer): Buffer {
   try {
-    return decryptAesGcm(key, sealed.subarray(0, 12), sealed.subarray(12));
+    return decryptAesGcm(key, ciphertext.subarray(0, 12), ciphertext.subarray(12));
   } catch (error) {
     throw new DatabaseError(corruptWallet, { cause: error });
   }
@@ -139,9 +139,9 @@ async function wrapDataKey(
 ): Promise<Buffer> {
   const { random, deriveKey } = deps;
   const salt = Buffer.from(random.nextBytes(32));
-  const derived = await deriveKey(password, salt, scryptCost);
-  const sealed = encrypt(derived.subarray(verifierBytes), dataKey, random);
-  return Buffer.concat([salt, computeVerifier(derived), sealed]);
+  const derivedKey = await deriveKey(password, salt, scryptCost);
+  const ciphertext = encrypt(derivedKey.subarray(verifierBytes), dataKey, random);
+  return Buffer.concat([salt, computeVerifier(derivedKey), ciphertext]);
 }
 
 async function unwrapDataKey(
@@ -149,19 +149,19 @@ async function unwrapDataKey(
   wrappedKey: Buffer,
   { deriveKey }: Pick<WalletCryptoDeps, "deriveKey">,
 ): Promise<Buffer | undefined> {
-  const [salt, verifier, sealed] = [
+  const [salt, verifier, ciphertext] = [
     wrappedKey.subarray(0, 32),
     wrappedKey.subarray(32, 64),
     wrappedKey.subarray(64),
   ];
-  if (sealed.length === 0) throw new DatabaseError(corruptWallet);
-  const derived = await deriveKey(password, salt, scryptCost);
-  if (!isSameSecret(computeVerifier(derived), verifier)) return undefined;
-  return decrypt(derived.subarray(verifierBytes), sealed);
+  if (ciphertext.length === 0) throw new DatabaseError(corruptWallet);
+  const derivedKey = await deriveKey(password, salt, scryptCost);
+  if (!isSameSecret(computeVerifier(derivedKey), verifier)) return undefined;
+  return decrypt(derivedKey.subarray(verifierBytes), ciphertext);
 }
 
-function computeVerifier(derived: Buffer): Buffer {
-  return sha256(derived.subarray(0, verifierBytes));
+function computeVerifier(derivedKey: Buffer): Buffer {
+  return sha256(derivedKey.subarray(0, verifierBytes));
 }
 
 async function putAddresses(tx: BucketTx, entropy: Buffer): Promise<void> {

@@ -1,5 +1,5 @@
 import type { Channel } from "@leaderlab/ledger";
-import { DebugLevelError, LndError, servedSubsystems, versionText } from "@leaderlab/lnd-node";
+import { DebugLevelError, LndError, simulatedSubsystems, versionText } from "@leaderlab/lnd-node";
 import type * as lnd from "@leaderlab/proto/lnd";
 import { describeNode } from "../../node/describe-node.ts";
 import type { HandlerDeps, LightningHandlers } from "../handler-deps.ts";
@@ -21,7 +21,7 @@ export function nodeHandlers(deps: HandlerDeps): LightningHandlers {
       return { status: "shutdown initiated, check logs for progress" };
     },
     DebugLevel({ show, level_spec }) {
-      if (show) return { sub_systems: servedSubsystems.join(" ") };
+      if (show) return { sub_systems: simulatedSubsystems.join(" ") };
       try {
         return { sub_systems: deps.logLevels.set(level_spec) };
       } catch (error) {
