@@ -32,7 +32,7 @@ const startupCommands = ["create", "createwatchonly", "unlock", "changepassword"
  */
 export function toExitError(
   error: unknown,
-  command: Pick<Command, "name" | "isUndecorated">,
+  command: Pick<Command, "name" | "printsRawErrors">,
 ): unknown {
   if (!(error instanceof RpcError)) return error;
   if (command.printsRawErrors === true) return new LncliError(describeStatus(error));
