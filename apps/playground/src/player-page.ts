@@ -7,11 +7,11 @@ import { securityHeaders } from "./http/security-headers.ts";
 import { serveApp } from "./http/serve-app.ts";
 
 /** The folder of the built web page. */
-export const playerFolder = fileURLToPath(new URL("../../../dist/site", import.meta.url));
+export const pageFolder = fileURLToPath(new URL("../../../dist/site", import.meta.url));
 
 /** Serves the web page alongside a cluster's API. `apiUrl` is relative to the page. */
-export function servePlayer(apiUrl: string, initialView: "live" | "simulation"): RequestHandler[] {
-  const html = readFileSync(join(playerFolder, "index.html"), "utf8").replace(
+export function servePage(apiUrl: string, initialView: "live" | "simulation"): RequestHandler[] {
+  const html = readFileSync(join(pageFolder, "index.html"), "utf8").replace(
     "<html ",
     `<html data-api="${apiUrl}" data-opens="${initialView}" `,
   );
@@ -21,7 +21,7 @@ export function servePlayer(apiUrl: string, initialView: "live" | "simulation"):
         response.type("html").send(html);
       } else next();
     },
-    express.static(playerFolder, { cacheControl: false }),
+    express.static(pageFolder, { cacheControl: false }),
   ];
 }
 
@@ -42,7 +42,7 @@ export async function startRecordingPage(text: string, port: number): Promise<Re
   app.get("/recording.jsonl", (_request, response) => {
     response.type("application/jsonl").send(text);
   });
-  app.use(express.static(playerFolder, { cacheControl: false }));
+  app.use(express.static(pageFolder, { cacheControl: false }));
   app.use(handleError);
   const server = await serveApp(app, "127.0.0.1", port);
   const url = `http://127.0.0.1:${server.port}/#file=recording.jsonl`;

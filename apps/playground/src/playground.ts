@@ -5,7 +5,7 @@ import { handleError } from "./http/handle-error.ts";
 import { rejectCrossSite } from "./http/reject-cross-site.ts";
 import { securityHeaders } from "./http/security-headers.ts";
 import { serveApp } from "./http/serve-app.ts";
-import { servePlayer } from "./player-page.ts";
+import { servePage } from "./player-page.ts";
 import { createApi } from "./routes/api.ts";
 import { serviceRoutes } from "./routes/service-routes.ts";
 
@@ -46,8 +46,8 @@ export async function startPlayground(options: PlaygroundOptions): Promise<Playg
   app.use("/api", api.router);
   app.use(serviceRoutes(cluster));
   if (hasPage) {
-    app.use("/learn", servePlayer("../api/", "simulation"));
-    app.use(servePlayer("api/", "live"));
+    app.use("/learn", servePage("../api/", "simulation"));
+    app.use(servePage("api/", "live"));
   }
   app.use((_request, response) => {
     // Express's default 404 page would override the security headers.

@@ -1,7 +1,7 @@
 import type { Clock } from "@leaderlab/clock";
 import { ConflictError } from "./conflict-error.ts";
 
-/** Waits up to `timeoutMs` for `work`, then rejects with a ConflictError. The work continues. */
+/** Waits up to `timeoutMs` for `work`, then rejects with a ConflictError. `work` is not cancelled. */
 export function withTimeout<T>(
   work: Promise<T>,
   {

@@ -333,10 +333,10 @@ export function describeApi() {
     security: [],
     paths: Object.fromEntries(
       Object.entries(paths).map(([path, operations]) => {
-        const withIds = Object.entries(operations).map(([method, operation]) => {
+        const operationsWithIds = Object.entries(operations).map(([method, operation]) => {
           return [method, { operationId: toOperationId(method, path), ...operation }] as const;
         });
-        return [path, Object.fromEntries(withIds)] as const;
+        return [path, Object.fromEntries(operationsWithIds)] as const;
       }),
     ),
     components: { schemas },

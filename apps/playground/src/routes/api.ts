@@ -22,7 +22,7 @@ import { timeRoutes } from "./time-routes.ts";
 /** How long a request waits for a node action. A partitioned leader takes 35 s to stop. */
 const actionTimeoutMs = 60_000;
 /** The request body limit, in Express's notation. */
-const maxBody = "16kb";
+const maxBodySize = "16kb";
 /** The maximum number of concurrent event streams. */
 const maxEventStreams = 100;
 
@@ -97,7 +97,7 @@ export function createApi(cluster: Cluster, clock: Clock, network?: LabNetwork):
     }
     response.json(cluster.snapshot());
   });
-  router.patch("/nodes/:name/knobs", express.json({ limit: maxBody }), (request, response) => {
+  router.patch("/nodes/:name/knobs", express.json({ limit: maxBodySize }), (request, response) => {
     const node = findNode(cluster, request.params["name"] ?? "");
     node.update(parseOverrides(request.body));
     response.json(cluster.snapshot());

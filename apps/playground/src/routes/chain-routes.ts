@@ -36,14 +36,18 @@ export function chainRoutes(
   router.post("/chain/mine", json, async (request, response) => {
     const { blocks = 1 } = (request.body ?? {}) as { readonly blocks?: unknown };
     response.json(
-      await asBadRequest(() => requireNetwork().mineInTurns(requireInteger("blocks", blocks))),
+      await mapRefusalToBadRequest(() =>
+        requireNetwork().mineInTurns(requireInteger("blocks", blocks)),
+      ),
     );
   });
   router.post("/chain/fund", json, async (request, response) => {
     const { to, satoshis } = (request.body ?? {}) as Record<string, unknown>;
     const amount = requireInteger("satoshis", satoshis);
     response.json({
-      txid: await asBadRequest(() => requireNetwork().fund(requireName("to", to), amount)),
+      txid: await mapRefusalToBadRequest(() =>
+        requireNetwork().fund(requireName("to", to), amount),
+      ),
     });
   });
   router.post("/channels", json, async (request, response) => {
@@ -54,7 +58,7 @@ export function chainRoutes(
       capacity: requireInteger("capacity", body["capacity"]),
       pushed: requireInteger("pushed", body["pushed"] ?? 0),
     };
-    const channel = await asBadRequest(() => requireNetwork().openChannel(params));
+    const channel = await mapRefusalToBadRequest(() => requireNetwork().openChannel(params));
     const { txid, index } = channel.terms.point;
     response.status(201).json({ channelPoint: `${txid}:${index}`, id: channel.id });
   });
@@ -70,7 +74,9 @@ export function chainRoutes(
       satoshis: requireInteger("satoshis", satoshis),
     };
     if (params.satoshis === 0) throw new BadRequestError("satoshis must be 1 or more");
-    const payment = asBadRequest(() => new ScenarioNetwork(cluster, requireNetwork()).pay(params));
+    const payment = mapRefusalToBadRequest(() =>
+      new ScenarioNetwork(cluster, requireNetwork()).pay(params),
+    );
     const message = "the payment has no result yet; the timeline will show it";
     response.json(await withTimeout(payment, { clock, timeoutMs: paymentTimeoutMs, message }));
   });
@@ -78,7 +84,7 @@ export function chainRoutes(
 }
 
 /** Runs `work`, and turns a rejection by the ledger or a node into a 400. */
-async function asBadRequest<T>(work: () => T | Promise<T>): Promise<T> {
+async function mapRefusalToBadRequest<T>(work: () => T | Promise<T>): Promise<T> {
   try {
     return await work();
   } catch (error) {

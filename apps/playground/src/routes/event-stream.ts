@@ -12,7 +12,7 @@ const maxBacklogBytes = 1024 * 1024;
 /** A client whose write buffer exceeds this size is disconnected immediately. */
 const maxBurstBytes = 16 * 1024 * 1024;
 /** The number of past events that a new client receives. */
-const maxReplayed = 2000;
+const maxReplayedEvents = 2000;
 
 /** Sends `timeline` and `snapshot` server-sent events until the response closes. */
 export function streamEvents(cluster: Cluster, clock: Clock, response: Response): void {
@@ -27,7 +27,7 @@ export function streamEvents(cluster: Cluster, clock: Clock, response: Response)
     pendingSnapshot = undefined;
     send("snapshot", cluster.snapshot());
   };
-  for (const event of cluster.timeline.events.slice(-maxReplayed)) send("timeline", event);
+  for (const event of cluster.timeline.events.slice(-maxReplayedEvents)) send("timeline", event);
   sendSnapshot();
   const unsubscribeTimeline = cluster.timeline.onEvent((event) => send("timeline", event));
   // A burst of changes results in one snapshot.

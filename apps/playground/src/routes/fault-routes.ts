@@ -11,7 +11,7 @@ import express, { type Router } from "express";
 import { NotFoundError } from "../http/not-found-error.ts";
 
 /** The request body limit, in Express's notation. */
-const maxBody = "16kb";
+const maxBodySize = "16kb";
 
 /**
  * Routes for fault injection:
@@ -36,7 +36,7 @@ export function faultRoutes(cluster: Cluster): Router {
   router.get("/faults", (_request, response) => {
     response.json(cluster.faults.map(describeActive));
   });
-  router.post("/faults", express.json({ limit: maxBody }), async (request, response) => {
+  router.post("/faults", express.json({ limit: maxBodySize }), async (request, response) => {
     const { forMs, ...spec } = (request.body ?? {}) as { readonly forMs?: unknown };
     const fault = await cluster.inject(parseFaultSpec(spec), parseInjectOptions(forMs));
     response.status(201).json(describeActive(fault));

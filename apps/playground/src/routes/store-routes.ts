@@ -7,8 +7,8 @@ import { NotFoundError } from "../http/not-found-error.ts";
 /** The maximum number of keys in a response. */
 const maxKeys = 1000;
 /** Body limits for a value and for a dump, in Express's notation. */
-const maxValue = "2mb";
-const maxDump = "256mb";
+const maxValueSize = "2mb";
+const maxDumpSize = "256mb";
 /** The limit on concurrent dump uploads, each of which is held in memory. */
 const maxPendingLoads = 8;
 
@@ -34,7 +34,7 @@ export function storeRoutes({ etcd }: Cluster): Router {
       }),
     );
   });
-  router.put("/etcd/keys", express.json({ limit: maxValue }), (request, response) => {
+  router.put("/etcd/keys", express.json({ limit: maxValueSize }), (request, response) => {
     const { key, value } = (request.body ?? {}) as Readonly<Record<string, unknown>>;
     const revision = etcd.store.put(requireKey(key), requireString("value", value));
     response.json({ revision });
@@ -67,26 +67,26 @@ export function storeRoutes({ etcd }: Cluster): Router {
  * Loads uploaded dumps one at a time, so that each response reflects the dump from its own request.
  */
 function loadDump(etcd: Cluster["etcd"]): RequestHandler[] {
-  let pending = 0;
-  let last: Promise<unknown> = Promise.resolve();
+  let pendingLoads = 0;
+  let lastLoad: Promise<unknown> = Promise.resolve();
   return [
     (_request, response, next) => {
-      if (pending >= maxPendingLoads)
+      if (pendingLoads >= maxPendingLoads)
         throw new ConflictError(`${maxPendingLoads} dumps are already being loaded; retry later`);
-      pending += 1;
+      pendingLoads += 1;
       response.on("close", () => {
-        pending -= 1;
+        pendingLoads -= 1;
       });
       next();
     },
-    express.text({ limit: maxDump, type: () => true }),
+    express.text({ limit: maxDumpSize, type: () => true }),
     async (request, response) => {
-      const loaded = last.then(async () => {
+      const loaded = lastLoad.then(async () => {
         await etcd.load(typeof request.body === "string" ? request.body : "");
         // Another request may have stopped etcd right after the load.
         return etcd.isRunning ? listLeases(etcd) : [];
       });
-      last = loaded.catch(() => {});
+      lastLoad = loaded.catch(() => {});
       response.json(await loaded);
     },
   ];

@@ -41,8 +41,10 @@ export function timeRoutes(cluster: Cluster): Router {
     const handler =
       typeof action === "string" && Object.hasOwn(actions, action) ? actions[action] : undefined;
     if (handler === undefined) {
-      const known = Object.keys(actions).join(", ");
-      throw new BadRequestError(`action is ${JSON.stringify(action)}; expected one of ${known}`);
+      const actionNames = Object.keys(actions).join(", ");
+      throw new BadRequestError(
+        `action is ${JSON.stringify(action)}; expected one of ${actionNames}`,
+      );
     }
     await handler(cluster.time, body);
     response.json(getStatus());

@@ -1,6 +1,6 @@
 import type { Clock } from "@leaderlab/clock";
 import type { Cluster } from "../cluster/running-cluster.ts";
-import { type InvoiceWorkload, invoiceEvent, startInvoiceWorkload } from "./invoice-workload.ts";
+import { type InvoiceWorkload, startInvoiceWorkload, toInvoiceEvent } from "./invoice-workload.ts";
 
 const timeoutMs = 3000;
 
@@ -13,22 +13,25 @@ export function startDryRuns(cluster: Cluster, realClock: Clock): () => void {
   const { timeline, time, nodes, proxy } = cluster;
   let workload: InvoiceWorkload | undefined;
   /** Returns the serving node. In a split brain, returns the most recently elected node. */
-  const leader = () =>
+  const findLeader = () =>
     nodes
       .filter(({ state }) => state === "SERVER_ACTIVE")
       .toSorted((a, b) => b.keyRevision - a.keyRevision)[0];
   const start = () => {
-    const started = startInvoiceWorkload({
+    const newWorkload = startInvoiceWorkload({
       clock: realClock,
-      target: () => proxy ?? leader(),
+      target: () => proxy ?? findLeader(),
       timeoutMs,
       isDryRun: true,
       onResult(result, hungMs) {
-        if (workload !== started) return;
-        timeline.append({ ...invoiceEvent(result, hungMs && hungMs * time.speed), isDryRun: true });
+        if (workload !== newWorkload) return;
+        timeline.append({
+          ...toInvoiceEvent(result, hungMs && hungMs * time.speed),
+          isDryRun: true,
+        });
       },
     });
-    workload = started;
+    workload = newWorkload;
   };
   const pause = () => {
     if (workload === undefined) return;
@@ -38,7 +41,7 @@ export function startDryRuns(cluster: Cluster, realClock: Clock): () => void {
   };
   const syncWithCluster = () => {
     if (time.speed === 0) pause();
-    else if (workload === undefined && leader() !== undefined) start();
+    else if (workload === undefined && findLeader() !== undefined) start();
   };
   const unsubscribe = timeline.onEvent(syncWithCluster);
   syncWithCluster();

@@ -50,7 +50,7 @@ export class EtcdProgram {
   readonly #fences = new Map<string, Compare>();
   readonly #connections = new Map<string, ClosableEtcdClient>();
   readonly #sessions = new Set<Session>();
-  readonly #killed = new AbortController();
+  readonly #killController = new AbortController();
 
   constructor(deps: EtcdProgramDeps) {
     this.name = deps.name;
@@ -70,14 +70,14 @@ export class EtcdProgram {
    * expire.
    */
   kill(): void {
-    if (this.#killed.signal.aborted) return;
+    if (this.#killController.signal.aborted) return;
     this.#deps.timeline.append({ kind: "clientKilled", client: this.name });
     this.close();
   }
 
   /** Shuts the client down without recording an event. */
   close(): void {
-    this.#killed.abort(new Error(`${this.name} was closed`));
+    this.#killController.abort(new Error(`${this.name} was closed`));
     for (const session of this.#sessions) void session.orphan();
     for (const connection of this.#connections.values()) connection.close();
   }
@@ -98,7 +98,7 @@ export class EtcdProgram {
   }
 
   async #sendWithRetries(request: EtcdRequest, members: readonly string[]): Promise<void> {
-    const { signal } = this.#killed;
+    const { signal } = this.#killController;
     const { attempts = 1 } = request;
     for (let attempt = 0; attempt < attempts && !signal.aborted; attempt++) {
       const member = members[attempt % members.length] as string;
@@ -110,9 +110,9 @@ export class EtcdProgram {
   /** Makes one attempt. Returns true if no retry is needed. */
   async #sendOnce(request: EtcdRequest, member: string): Promise<boolean> {
     const { clock, timeline, nextRequestId } = this.#deps;
-    const { signal } = this.#killed;
+    const { signal } = this.#killController;
     const startMs = clock.now();
-    const call = { client: this.name, member, call: nextRequestId(), ...describe(request) };
+    const call = { client: this.name, member, call: nextRequestId(), ...toEventFields(request) };
     timeline.append({ kind: "etcdAsked", ...call });
     const recordResponse = (
       response: ResponseDetails & { readonly code: StatusCode; readonly message?: string },
@@ -139,7 +139,12 @@ export class EtcdProgram {
       if ("get" in request) return getValue(client, request, signal);
       return this.#lock(request, client, signal);
     };
-    return withDeadline(this.#deps.clock, parseSpan(deadline) ?? 0, run, this.#killed.signal);
+    return withDeadline(
+      this.#deps.clock,
+      parseSpan(deadline) ?? 0,
+      run,
+      this.#killController.signal,
+    );
   }
 
   #fence(lock: string | undefined): readonly Compare[] {
@@ -156,7 +161,11 @@ export class EtcdProgram {
   ): Promise<ResponseDetails> {
     const { timeline } = this.#deps;
     const client = this.#connection(member, requireLeader);
-    for await (const { events } of client.watch({ key: toBytes(key) }, 0, this.#killed.signal)) {
+    for await (const { events } of client.watch(
+      { key: toBytes(key) },
+      0,
+      this.#killController.signal,
+    )) {
       for (const { type, kv } of events) {
         const value = type === "put" ? Buffer.from(kv.value).toString("utf8") : null;
         timeline.append({ kind: "changeSeen", client: this.name, member, key, value });
@@ -183,16 +192,16 @@ export class EtcdProgram {
       void session.orphan();
       throw error;
     }
-    void session.done.then((end) => {
-      if (end !== "stopped") timeline.append({ kind: "lockLost", client: this.name, key });
+    void session.done.then((endReason) => {
+      if (endReason !== "stopped") timeline.append({ kind: "lockLost", client: this.name, key });
     });
     return {};
   }
 
   #connection(member: string, requireLeader = false): ClosableEtcdClient {
     const name = `${member}${requireLeader ? " with a leader" : ""}`;
-    const cached = this.#connections.get(name);
-    if (cached !== undefined) return cached;
+    const cachedConnection = this.#connections.get(name);
+    if (cachedConnection !== undefined) return cachedConnection;
     const connection = this.#deps.connect(this.name, { member, requireLeader, dialTimeoutMs });
     this.#connections.set(name, connection);
     return connection;
@@ -200,7 +209,7 @@ export class EtcdProgram {
 }
 
 /** Returns the request's fields for its timeline events. */
-function describe(request: EtcdRequest) {
+function toEventFields(request: EtcdRequest) {
   if ("put" in request) return { request: "put", key: request.put, value: request.value } as const;
   if ("watch" in request) return { request: "watch", key: request.watch } as const;
   if ("lock" in request) return { request: "lock", key: request.lock } as const;

@@ -7,7 +7,7 @@ const defaultName = "app";
 /** A scenario's etcd clients, by name. Each is created on its first request. */
 export class EtcdPrograms {
   readonly #cluster: Cluster;
-  readonly #running = new Map<string, EtcdProgram>();
+  readonly #programs = new Map<string, EtcdProgram>();
   #requestCount = 0;
 
   constructor(cluster: Cluster) {
@@ -21,31 +21,31 @@ export class EtcdPrograms {
 
   /** Kills a client. Returns false if no client has this name. */
   kill(name: string): boolean {
-    this.#running.get(name)?.kill();
-    return this.#running.delete(name);
+    this.#programs.get(name)?.kill();
+    return this.#programs.delete(name);
   }
 
   /** Pauses or resumes a client. Returns false if no client has this name. */
   setPaused(name: string, isPaused: boolean): boolean {
-    this.#running.get(name)?.setPaused(isPaused);
-    return this.#running.has(name);
+    this.#programs.get(name)?.setPaused(isPaused);
+    return this.#programs.has(name);
   }
 
   /** Shuts down all clients. */
   close(): void {
-    for (const program of this.#running.values()) program.close();
-    this.#running.clear();
+    for (const program of this.#programs.values()) program.close();
+    this.#programs.clear();
   }
 
   #getOrCreate(name: string): EtcdProgram {
-    const existing = this.#running.get(name);
+    const existing = this.#programs.get(name);
     if (existing !== undefined) return existing;
     const { clock, timeline, etcd, connectEtcd: connect } = this.#cluster;
     const members =
       etcd.members.length === 0 ? ["etcd"] : etcd.members.map((member) => member.name);
     const nextRequestId = () => ++this.#requestCount;
     const program = new EtcdProgram({ name, clock, timeline, connect, members, nextRequestId });
-    this.#running.set(name, program);
+    this.#programs.set(name, program);
     return program;
   }
 }

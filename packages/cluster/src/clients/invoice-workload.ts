@@ -77,7 +77,7 @@ class PeriodicInvoices implements InvoiceWorkload {
   readonly acknowledged: AcknowledgedInvoice[] = [];
   readonly failed: FailedInvoice[] = [];
   readonly #options: InvoiceWorkloadParts;
-  readonly #stopping = new AbortController();
+  readonly #stopController = new AbortController();
 
   constructor(options: InvoiceWorkloadParts) {
     this.#options = options;
@@ -86,7 +86,7 @@ class PeriodicInvoices implements InvoiceWorkload {
   /** Runs until `stop` is called. Never rejects. */
   async run(): Promise<void> {
     const { clock, periodMs = 1000, timeoutMs = 5000, isDryRun, onResult } = this.#options;
-    const { signal } = this.#stopping;
+    const { signal } = this.#stopController;
     let dueMs = clock.now();
     while (!signal.aborted && this.acknowledged.length + this.failed.length < maxInvoices) {
       const sentMs = clock.now();
@@ -115,7 +115,7 @@ class PeriodicInvoices implements InvoiceWorkload {
   }
 
   stop(): void {
-    this.#stopping.abort();
+    this.#stopController.abort();
   }
 
   async #attempt(timeoutMs: number): Promise<AcknowledgedInvoice | FailedInvoice> {
@@ -166,9 +166,9 @@ async function hasInvoice(
 }
 
 /** Converts the result of an attempt to a timeline event. */
-export function invoiceEvent(result: AcknowledgedInvoice | FailedInvoice, hungMs?: number) {
-  const hung = hungMs !== undefined && { hungMs: Math.round(hungMs) };
+export function toInvoiceEvent(result: AcknowledgedInvoice | FailedInvoice, hungMs?: number) {
+  const hungField = hungMs !== undefined && { hungMs: Math.round(hungMs) };
   return "reason" in result
-    ? ({ kind: "invoiceFailed", target: result.node, reason: result.reason, ...hung } as const)
-    : ({ kind: "invoiceAdded", target: result.node, ...hung } as const);
+    ? ({ kind: "invoiceFailed", target: result.node, reason: result.reason, ...hungField } as const)
+    : ({ kind: "invoiceAdded", target: result.node, ...hungField } as const);
 }

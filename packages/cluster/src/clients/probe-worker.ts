@@ -47,9 +47,9 @@ export class ProbeWorker {
   readonly #options: ProbeWorkerParts;
   readonly #successThreshold: number;
   #timer: Timer | undefined;
-  #isOnHold = false;
+  #isSuspended = false;
   #lastResult: boolean | undefined;
-  #consecutive = 0;
+  #consecutiveResults = 0;
   #generation = 0;
   #isStopped = false;
 
@@ -73,9 +73,9 @@ export class ProbeWorker {
   /** Resets the worker for a new container, discarding results from the old one. */
   renew(): void {
     this.#generation += 1;
-    this.#isOnHold = false;
+    this.#isSuspended = false;
     this.#lastResult = undefined;
-    this.#consecutive = 0;
+    this.#consecutiveResults = 0;
   }
 
   #scheduleTick(dueMs: number): void {
@@ -87,13 +87,13 @@ export class ProbeWorker {
   #tick(dueMs: number): void {
     const { clock, timings } = this.#options;
     const { initialDelayMs, timeoutMs, periodMs } = timings;
-    const next = (tookMs: number): void => {
+    const scheduleNext = (tookMs: number): void => {
       this.#scheduleTick(dueMs + Math.max(1, Math.ceil(tookMs / periodMs)) * periodMs);
     };
     const startedMs = this.#options.startedMs();
     const isInInitialDelay = startedMs === undefined || clock.now() - startedMs < initialDelayMs;
-    if (isInInitialDelay || this.#isOnHold || !this.#options.hasTurn()) {
-      next(0);
+    if (isInInitialDelay || this.#isSuspended || !this.#options.hasTurn()) {
+      scheduleNext(0);
       return;
     }
     const generation = this.#generation;
@@ -102,7 +102,7 @@ export class ProbeWorker {
       void result.then(({ isSuccess }) => {
         if (this.#isStopped) return;
         if (generation === this.#generation) this.#recordResult(isSuccess);
-        next(clock.now() - dueMs);
+        scheduleNext(clock.now() - dueMs);
       });
       return;
     }
@@ -111,20 +111,20 @@ export class ProbeWorker {
     clock.setTimer(tookMs, () => {
       if (generation === this.#generation) this.#recordResult(isSuccess && durationMs < timeoutMs);
     });
-    next(tookMs);
+    scheduleNext(tookMs);
   }
 
   #recordResult(isSuccess: boolean): void {
     const { role, timings, clock } = this.#options;
     const uptimeMs = clock.now() - (this.#options.startedMs() ?? 0);
     if (!isSuccess && this.#lastResult === undefined && uptimeMs < (timings.graceMs ?? 0)) return;
-    this.#consecutive = isSuccess === this.#lastResult ? this.#consecutive + 1 : 1;
+    this.#consecutiveResults = isSuccess === this.#lastResult ? this.#consecutiveResults + 1 : 1;
     this.#lastResult = isSuccess;
     const threshold = isSuccess ? this.#successThreshold : timings.failureThreshold;
-    if (this.#consecutive < threshold) return;
+    if (this.#consecutiveResults < threshold) return;
     if (!isSuccess && role !== "readiness") {
-      this.#isOnHold = true;
-      this.#consecutive = 0;
+      this.#isSuspended = true;
+      this.#consecutiveResults = 0;
     }
     this.#options.turn(isSuccess);
   }

@@ -31,12 +31,13 @@ export class ClusterPeers {
     const node = create(name, timeline);
     this.#nodes.push(node);
     await node.start();
-    const last = await awaitEvent(
+    const startupEvent = await awaitEvent(
       timeline,
       (event) =>
         event.kind === "exited" || (event.kind === "state" && event.state === "SERVER_ACTIVE"),
     );
-    if (last.kind === "exited") throw new Error(`${name} exited: ${last.message ?? last.code}`);
+    if (startupEvent.kind === "exited")
+      throw new Error(`${name} exited: ${startupEvent.message ?? startupEvent.code}`);
     return node;
   }
 }

@@ -128,15 +128,15 @@ export class ClusterProxy {
  * should not get traffic.
  */
 function checkRouting({ nodes, timeline, settings, checks }: ClusterProxyDeps) {
-  const byName = new Map(nodes.map((node) => [node.name, node]));
+  const nodesByName = new Map(nodes.map((node) => [node.name, node]));
   const { contract = "serving" } = settings;
-  let reported = 0;
+  let violationCount = 0;
   return (name: string) => {
-    const state = byName.get(name)?.state;
+    const state = nodesByName.get(name)?.state;
     if (state === undefined) return;
     checks.proxyReachesLeader = (checks.proxyReachesLeader ?? 0) + 1;
-    if (getsTraffic(state, contract) || reported >= maxViolations) return;
-    reported += 1;
+    if (getsTraffic(state, contract) || violationCount >= maxViolations) return;
+    violationCount += 1;
     const message = `a request through the proxy has reached ${name}, which is ${state}`;
     timeline.append({ kind: "violation", invariant: "proxyReachesLeader", message });
   };

@@ -38,7 +38,7 @@ export class ElectionQueue {
   readonly #prefix: Uint8Array;
   /** The keys by their raw bytes, oldest first. */
   readonly #keys = new Map<string, ElectionKey>();
-  #watch = new AbortController();
+  #watchController = new AbortController();
   #isStopped = false;
 
   constructor(options: ElectionQueueOptions) {
@@ -56,8 +56,8 @@ export class ElectionQueue {
   /** Mirrors the keys until `stop` is called, across etcd outages and compactions. Never rejects. */
   async run(client: EtcdClient): Promise<void> {
     while (!this.#isStopped) {
-      this.#watch = new AbortController();
-      const { signal } = this.#watch;
+      this.#watchController = new AbortController();
+      const { signal } = this.#watchController;
       try {
         await this.#listAndWatch(client, signal);
       } catch (error) {
@@ -70,12 +70,12 @@ export class ElectionQueue {
 
   /** Lists the keys again. This is needed after a dump has replaced etcd's revisions. */
   resync(): void {
-    this.#watch.abort();
+    this.#watchController.abort();
   }
 
   stop(): void {
     this.#isStopped = true;
-    this.#watch.abort();
+    this.#watchController.abort();
   }
 
   async #listAndWatch(client: EtcdClient, signal: AbortSignal): Promise<void> {

@@ -100,12 +100,12 @@ function findMember(members: readonly ManagedMember[], name: string): ManagedMem
 
 /** Returns a function that runs tasks one at a time. A task starts synchronously if none is pending. */
 function createSerializer(): (task: () => Promise<void>) => Promise<void> {
-  let last: Promise<void> | undefined;
+  let lastTask: Promise<void> | undefined;
   return (task) => {
-    const result = last === undefined ? task() : last.then(task, task);
-    last = result;
+    const result = lastTask === undefined ? task() : lastTask.then(task, task);
+    lastTask = result;
     const release = () => {
-      if (last === result) last = undefined;
+      if (lastTask === result) lastTask = undefined;
     };
     result.then(release, release);
     return result;

@@ -32,11 +32,11 @@ export function createFaultTargets(deps: FaultTargetsDeps): FaultTargets {
     },
     driftClock(name, partsPerMillion, skewMs = 0) {
       const node = deps.node(name);
-      const before = node.driftPartsPerMillion;
+      const previousDrift = node.driftPartsPerMillion;
       node.drift(partsPerMillion);
       node.shiftClock(skewMs);
       return () => {
-        node.drift(before);
+        node.drift(previousDrift);
         node.shiftClock(-skewMs);
       };
     },

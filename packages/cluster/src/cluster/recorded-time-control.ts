@@ -11,17 +11,17 @@ interface SteppedTime extends TimeControl {
  * Wraps a time control so that its changes are recorded on the timeline. Virtual time is not
  * recorded, because a simulation advances it constantly.
  */
-export function recordedTimeControl(
+export function createRecordingTimeControl(
   time: SteppedTime,
   clock: Clock,
   timeline: Timeline,
 ): TimeControl {
   if (time.mode === "virtual") return time;
   const recordSpeed = (change: () => void) => {
-    const before = time.speed;
+    const previousSpeed = time.speed;
     change();
     const { speed } = time;
-    if (speed !== before) timeline.append({ kind: "timeChanged", speed });
+    if (speed !== previousSpeed) timeline.append({ kind: "timeChanged", speed });
   };
   const recordAdvance = async (advanceClock: () => Promise<void>) => {
     const fromMs = clock.now();

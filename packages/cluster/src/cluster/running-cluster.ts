@@ -5,7 +5,7 @@ import type { ActiveFault, InjectOptions } from "../faults/active-fault.ts";
 import { createFaultBoard, type FaultBoard } from "../faults/fault-board.ts";
 import { FaultError } from "../faults/fault-kind.ts";
 import type { FaultSpec } from "../faults/fault-table.ts";
-import { type ClusterLink, linkShorthand } from "../faults/link-shorthand.ts";
+import { type ClusterLink, createLinkShorthand } from "../faults/link-shorthand.ts";
 import { type InvariantReport, trackInvariants } from "../invariants/invariant-report.ts";
 import { observeWindows } from "../invariants/windows.ts";
 import type { ClusterRuntime, ConnectEtcd, ManagedEtcd } from "../runtimes/cluster-runtime.ts";
@@ -23,7 +23,7 @@ import { ClusterProxy } from "./cluster-proxy.ts";
 import { type ElectionKey, ElectionQueue } from "./election-queue.ts";
 import { createEtcdProcess, type EtcdProcess } from "./etcd-process.ts";
 import { createFaultTargets } from "./fault-targets.ts";
-import { recordedTimeControl } from "./recorded-time-control.ts";
+import { createRecordingTimeControl } from "./recorded-time-control.ts";
 import { type ClusterSnapshot, describeCluster } from "./snapshot.ts";
 import { stopCluster } from "./stop-cluster.ts";
 
@@ -149,12 +149,12 @@ export class RunningCluster implements Cluster {
    * The node that campaigned with each lease. Keys alone are ambiguous, because two nodes can share
    * a `cluster.id`.
    */
-  readonly #holders = new Map<string, string>();
+  readonly #leaseHolders = new Map<string, string>();
   readonly #listeners = new Set<() => void>();
   /** Aborts when `stop` begins. */
   readonly #stopController = new AbortController();
-  #stopping: Promise<void> | undefined;
-  readonly #observing: Promise<void>;
+  #stopPromise: Promise<void> | undefined;
+  readonly #queueWatch: Promise<void>;
 
   constructor(deps: RunningClusterDeps) {
     const { timeline, database, endpoints, nodes, runtime } = deps;
@@ -172,7 +172,7 @@ export class RunningCluster implements Cluster {
     this.sessionTtlSeconds = deps.sessionTtlSeconds;
     this.#electionPrefix = deps.electionPrefix;
     this.#endpoints = endpoints;
-    this.time = recordedTimeControl(runtime.time, runtime.clock, timeline);
+    this.time = createRecordingTimeControl(runtime.time, runtime.clock, timeline);
     this.#checks = deps.checks;
     this.#queue = new ElectionQueue({
       clock: runtime.clock,
@@ -194,7 +194,7 @@ export class RunningCluster implements Cluster {
       onChange: ({ kind, fault: { id: fault, spec } }) =>
         timeline.append(kind === "faultInjected" ? { kind, fault, spec } : { kind, fault }),
     });
-    this.#observing = this.#observeQueue(deps.watchesElection ? endpoints[0] : undefined);
+    this.#queueWatch = this.#observeQueue(deps.watchesElection ? endpoints[0] : undefined);
     runtime.onSuspension?.((durationMs) =>
       timeline.append({ kind: "stoodStill", durationMs: Math.round(durationMs) }),
     );
@@ -206,7 +206,7 @@ export class RunningCluster implements Cluster {
       counts: this.#checks,
     }));
     timeline.onEvent((event) => {
-      if (event.kind === "campaigning") this.#holders.set(event.lease, event.node);
+      if (event.kind === "campaigning") this.#leaseHolders.set(event.lease, event.node);
       this.#notifyListeners();
     });
   }
@@ -245,19 +245,19 @@ export class RunningCluster implements Cluster {
   }
 
   link(from: string, to: string): ClusterLink {
-    return linkShorthand(from, to, (spec, options) => this.inject(spec, options));
+    return createLinkShorthand(from, to, (spec, options) => this.inject(spec, options));
   }
 
   async openProgramLink(name: string): Promise<ProgramLink> {
-    const opened = await this.#runtime.openProgramLink?.(name, this.#endpoints);
-    if (opened === undefined)
+    const programLink = await this.#runtime.openProgramLink?.(name, this.#endpoints);
+    if (programLink === undefined)
       throw new FaultError("a simulated cluster has no network addresses; use the sockets runtime");
     this.#programLinkNames.push(`${name}:etcd`);
     return {
-      ...opened,
+      ...programLink,
       close: async () => {
         this.#programLinkNames = this.#programLinkNames.filter((link) => link !== `${name}:etcd`);
-        await opened.close();
+        await programLink.close();
       },
     };
   }
@@ -312,7 +312,7 @@ export class RunningCluster implements Cluster {
 
   stop(): Promise<void> {
     this.#stopController.abort();
-    this.#stopping ??= stopCluster({
+    this.#stopPromise ??= stopCluster({
       runtime: this.#runtime,
       nodes: [...this.nodes, ...this.peers.nodes],
       process: this.etcd,
@@ -322,10 +322,10 @@ export class RunningCluster implements Cluster {
       undoFaults: () => this.#faultRegistry.undoAll(),
       stopWatching: () => {
         this.#queue.stop();
-        return this.#observing;
+        return this.#queueWatch;
       },
     });
-    return this.#stopping;
+    return this.#stopPromise;
   }
 
   async [Symbol.asyncDispose](): Promise<void> {
@@ -344,12 +344,12 @@ export class RunningCluster implements Cluster {
    * resigned.
    */
   #recordKeyChange(change: "added" | "updated" | "removed", { lease, id }: ElectionKey): void {
-    const node = this.#holders.get(lease) ?? id;
+    const node = this.#leaseHolders.get(lease) ?? id;
     if (change === "added") this.timeline.append({ kind: "queued", node, lease });
     if (change === "removed") {
       if (!this.#hasResigned(node, lease))
         this.timeline.append({ kind: "leaseExpired", node, lease });
-      this.#holders.delete(lease);
+      this.#leaseHolders.delete(lease);
     }
     this.#notifyListeners();
   }

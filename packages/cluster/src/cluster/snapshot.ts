@@ -131,13 +131,13 @@ export function describeCluster(
   remainingMs: LeaseLookup,
 ): ClusterSnapshot {
   const nodes = cluster.nodes.map((node) => describeNode(node, remainingMs));
-  const remaining = new Map(nodes.map((node) => [node.lease, node.leaseRemainingMs]));
+  const remainingMsByLease = new Map(nodes.map((node) => [node.lease, node.leaseRemainingMs]));
   return {
     unixMs: cluster.unixMs,
     queue: cluster.keys.map(({ lease, id, leaseId }) => ({
       lease,
       node: id,
-      leaseRemainingMs: roundOrNull(remainingMs?.(leaseId) ?? remaining.get(lease)),
+      leaseRemainingMs: roundOrNull(remainingMs?.(leaseId) ?? remainingMsByLease.get(lease)),
     })),
     electionPrefix: cluster.electionPrefix,
     etcdEndpoints: cluster.etcdEndpoints,

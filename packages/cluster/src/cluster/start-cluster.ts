@@ -80,7 +80,11 @@ export async function startClusterOn(
   options: CommonClusterOptions,
   settings: RuntimeSettings = {},
 ): Promise<Cluster> {
-  const { etcd: external, openDatabase = useEtcdAsDatabase, watchesElection = true } = settings;
+  const {
+    etcd: externalEndpoints,
+    openDatabase = useEtcdAsDatabase,
+    watchesElection = true,
+  } = settings;
   const timeline = createTimeline(runtime.clock);
   const { sessionTtlSeconds = defaultSessionTtlSeconds } = options;
   const prefix = `${options.namespace ?? ""}${options.electionPrefix ?? defaultElectionPrefix}`;
@@ -92,25 +96,25 @@ export async function startClusterOn(
     return checker(settings.wrapEtcd?.(core) ?? core);
   };
   const retention = createHistoryRetention(() => nodes, sessionTtlSeconds);
-  const start = { runtime, timeline, retention, wrapCore, members: options.etcdMembers ?? 1 };
-  const etcd = external === undefined ? await startManagedEtcd(start) : undefined;
-  const endpoints = external ?? listEndpoints(etcd);
-  recordEndpoints(timeline, external ?? endpoints.slice(0, 1));
-  let started: StartedDatabase | undefined;
+  const etcdOptions = { runtime, timeline, retention, wrapCore, members: options.etcdMembers ?? 1 };
+  const etcd = externalEndpoints === undefined ? await startManagedEtcd(etcdOptions) : undefined;
+  const endpoints = externalEndpoints ?? listEndpoints(etcd);
+  recordEndpoints(timeline, externalEndpoints ?? endpoints.slice(0, 1));
+  let startedDatabase: StartedDatabase | undefined;
   let cluster: RunningCluster | undefined;
   try {
-    started = await openDatabase(timeline);
-    const { database } = started;
+    startedDatabase = await openDatabase(timeline);
+    const { database } = startedDatabase;
     const { createLightning = createPrivateNetwork } = options;
     const lightning = options.lightning ?? (await createLightning(runtime.clock));
-    const shared = { endpoints, members: etcd?.members ?? [], timeline, lightning };
+    const sharedContext = { endpoints, members: etcd?.members ?? [], timeline, lightning };
     nodes = Array.from({ length: options.nodes ?? 3 }, (_value, index) =>
-      createNode(runtime, options, { ...shared, name: `lnd-${index + 1}`, index, database }),
+      createNode(runtime, options, { ...sharedContext, name: `lnd-${index + 1}`, index, database }),
     );
     forwardLeaseExpiries(timeline, nodes);
-    const peers = createPeers(runtime, options, { ...shared, index: nodes.length });
+    const peers = createPeers(runtime, options, { ...sharedContext, index: nodes.length });
     cluster = new RunningCluster({
-      ...started,
+      ...startedDatabase,
       runtime,
       timeline,
       etcd,
@@ -129,7 +133,7 @@ export async function startClusterOn(
   } catch (error) {
     // Ignore cleanup errors, so that they do not hide the startup error.
     await Promise.allSettled(
-      cluster ? [cluster.stop()] : [started?.postgres?.stop(), etcd?.close()],
+      cluster ? [cluster.stop()] : [startedDatabase?.postgres?.stop(), etcd?.close()],
     );
     throw error;
   }

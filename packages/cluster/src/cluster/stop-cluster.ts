@@ -61,14 +61,18 @@ async function restartAndResumeAll({ process, nodes }: StopClusterDeps): Promise
 
 async function stopNodes(runtime: ClusterRuntime, nodes: readonly ClusterNode[]): Promise<void> {
   if (runtime.kind === "memory") {
-    const running = nodes.filter(({ status }) => status === "running");
-    await runtime.finish(Promise.all(running.map((node) => node.stop())));
+    const runningNodes = nodes.filter(({ status }) => status === "running");
+    await runtime.finish(Promise.all(runningNodes.map((node) => node.stop())));
     return;
   }
   const { clock, time } = runtime;
-  const done = new AbortController();
-  const deadline = clock.sleep(gracePeriodMs * Math.max(1, time.speed), done.signal).catch(ignore);
-  await Promise.all(nodes.map((node) => node.end(deadline))).finally(() => done.abort());
+  const deadlineController = new AbortController();
+  const deadline = clock
+    .sleep(gracePeriodMs * Math.max(1, time.speed), deadlineController.signal)
+    .catch(ignore);
+  await Promise.all(nodes.map((node) => node.end(deadline))).finally(() =>
+    deadlineController.abort(),
+  );
 }
 
 function ignore(): void {}

@@ -65,16 +65,16 @@ export function createFaultBoard(
   const { clock } = options;
   const onChange = "tell" in options ? options.tell : options.onChange;
   const targets = upgradeTargets(options.targets);
-  const active = new Map<string, ActiveFault>();
-  let injected = 0;
+  const activeFaults = new Map<string, ActiveFault>();
+  let injectedCount = 0;
   const track = (spec: FaultSpec, undo: Undo, forMs?: number, meter?: FaultMeter): ActiveFault => {
-    injected += 1;
-    const id = `fault-${injected}`;
-    let undone: Promise<void> | undefined;
+    injectedCount += 1;
+    const id = `fault-${injectedCount}`;
+    let undoPromise: Promise<void> | undefined;
     const expiresAtMs = forMs === undefined ? undefined : clock.now() + forMs;
     const deactivate = async () => {
       timer?.cancel();
-      active.delete(id);
+      activeFaults.delete(id);
       meter?.stop();
       await undo();
       onChange({ kind: "faultUndone", fault });
@@ -89,8 +89,8 @@ export function createFaultBoard(
         return meter?.hits;
       },
       undo: () => {
-        undone ??= deactivate();
-        return undone;
+        undoPromise ??= deactivate();
+        return undoPromise;
       },
       [Symbol.asyncDispose]: () => fault.undo(),
     };
@@ -99,18 +99,18 @@ export function createFaultBoard(
       forMs === undefined
         ? undefined
         : clock.setTimer(forMs, () => void fault.undo().catch(() => {}));
-    active.set(id, fault);
+    activeFaults.set(id, fault);
     onChange({ kind: "faultInjected", fault });
     return fault;
   };
   return {
     get faults() {
-      return [...active.values()];
+      return [...activeFaults.values()];
     },
     async inject(input, { forMs } = {}) {
       const spec = parseFaultSpec(input);
       checkInjection(spec, forMs, targets.fabric);
-      if (active.size >= maxFaults) {
+      if (activeFaults.size >= maxFaults) {
         throw new FaultError(`${maxFaults} faults are already active; undo some first`);
       }
       const meter =
@@ -120,7 +120,7 @@ export function createFaultBoard(
     },
     async undoAll() {
       const errors: unknown[] = [];
-      for (const fault of [...active.values()].toReversed()) {
+      for (const fault of [...activeFaults.values()].toReversed()) {
         await fault.undo().catch((error) => errors.push(error));
       }
       if (errors.length > 0) throw errors[0];

@@ -39,7 +39,7 @@ export type ClusterLink = { readonly [Name in LinkFaultName]: InjectLinkFault<Na
 /**
  * Creates the shorthand for a link. The link's existence is not checked until a fault is injected.
  */
-export function linkShorthand(
+export function createLinkShorthand(
   from: string,
   to: string,
   inject: (spec: FaultSpec, options?: InjectOptions) => Promise<ActiveFault>,

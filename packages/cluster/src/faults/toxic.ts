@@ -36,7 +36,8 @@ export type Judge = (chunk: LinkChunk) => Verdict;
  */
 export interface Toxic {
   /**
-   * Creates the judge for one connection. If absent, every chunk passes. The link supplies the
+   * Creates the function that decides what happens to each chunk of one connection.
+   * If it is absent, every chunk passes. The link supplies the
    * randomness, so that runs are reproducible.
    */
   readonly openJudge?: (random: Random) => Judge;

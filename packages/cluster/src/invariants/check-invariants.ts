@@ -22,10 +22,10 @@ const maxViolations = 100;
  */
 export function checkInvariants(options: CheckInvariantsOptions): (core: Etcd) => Etcd {
   const { timeline, prefix, nodes, checks = {} } = options;
-  let reported = 0;
+  let violationCount = 0;
   const report = ({ invariant, message }: DetectedViolation) => {
-    reported += 1;
-    if (reported <= maxViolations) timeline.append({ kind: "violation", invariant, message });
+    violationCount += 1;
+    if (violationCount <= maxViolations) timeline.append({ kind: "violation", invariant, message });
   };
   const onExercised = (name: InvariantName) => {
     checks[name] = (checks[name] ?? 0) + 1;

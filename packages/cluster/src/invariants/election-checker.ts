@@ -55,7 +55,9 @@ export class ElectionChecker {
   readonly #options: ElectionCheckerOptions;
   #lastCheckMs = Number.NEGATIVE_INFINITY;
   /** The first key in the queue while its holder is not yet elected, and when the wait began. */
-  #waiting: { readonly key: string; readonly sinceMs: number; isReported: boolean } | undefined;
+  #pendingElection:
+    | { readonly key: string; readonly sinceMs: number; isReported: boolean }
+    | undefined;
   /** The first key in the queue, once its holder has been elected. */
   #leaderKey: string | undefined;
   #activeFaults = 0;
@@ -75,28 +77,34 @@ export class ElectionChecker {
     if (this.#hasEtcdRestarted) this.#reconnectedByMs = nowMs + longestReconnectMs;
     this.#hasEtcdRestarted = false;
     const { oldest, nodes, report } = this.#options;
-    const first = oldest();
-    if (first !== undefined && first.key === this.#leaderKey) return;
-    const holder = nodes().find(({ leaseId }) => leaseId !== undefined && leaseId === first?.lease);
+    const oldestKey = oldest();
+    if (oldestKey !== undefined && oldestKey.key === this.#leaderKey) return;
+    const holder = nodes().find(
+      ({ leaseId }) => leaseId !== undefined && leaseId === oldestKey?.lease,
+    );
     const shouldBeElected =
-      first !== undefined &&
+      oldestKey !== undefined &&
       holder?.status === "running" &&
       !holder.isElected &&
       !holder.isPaused &&
       this.#activeFaults === 0 &&
       this.#options.isBlocked?.() !== true;
-    if (holder?.isElected === true) this.#leaderKey = first?.key;
+    if (holder?.isElected === true) this.#leaderKey = oldestKey?.key;
     if (!shouldBeElected) {
-      this.#waiting = undefined;
+      this.#pendingElection = undefined;
       return;
     }
-    if (this.#waiting?.key !== first.key) {
-      this.#waiting = { key: first.key, sinceMs: nowMs, isReported: false };
+    if (this.#pendingElection?.key !== oldestKey.key) {
+      this.#pendingElection = { key: oldestKey.key, sinceMs: nowMs, isReported: false };
     }
-    const waitedMs = nowMs - this.#waiting.sinceMs;
-    if (waitedMs < electionTimeoutMs || nowMs <= this.#reconnectedByMs || this.#waiting.isReported)
+    const waitedMs = nowMs - this.#pendingElection.sinceMs;
+    if (
+      waitedMs < electionTimeoutMs ||
+      nowMs <= this.#reconnectedByMs ||
+      this.#pendingElection.isReported
+    )
       return;
-    this.#waiting.isReported = true;
+    this.#pendingElection.isReported = true;
     report({
       invariant: "firstInLineLeads",
       message: `${holder.name} is first in the queue for ${formatSeconds(waitedMs, 0)} and not elected`,
@@ -108,23 +116,23 @@ export class ElectionChecker {
     if (event.kind === "faultUndone") this.#activeFaults -= 1;
     if (event.kind === "etcdStarted" || event.kind === "memberStarted")
       this.#hasEtcdRestarted = true;
-    if (disruptions.has(event.kind)) this.#waiting = undefined;
+    if (disruptions.has(event.kind)) this.#pendingElection = undefined;
     if (event.kind === "elected") this.#checkOrder(event.node);
   }
 
   #checkOrder(name: string): void {
     const { nodes, oldest, report } = this.#options;
-    const first = oldest();
+    const oldestKey = oldest();
     const revision = nodes().find((node) => node.name === name)?.keyRevision ?? 0;
-    if (first === undefined || revision === 0) return;
+    if (oldestKey === undefined || revision === 0) return;
     this.#options.onExercised?.("electedInOrder");
     this.#options.onExercised?.("firstInLineLeads");
-    if (first.createRevision >= revision) return;
+    if (oldestKey.createRevision >= revision) return;
     report({
       invariant: "electedInOrder",
       message:
-        `${name} was elected with a key created at revision ${revision}, while ${first.key} of ` +
-        `${first.value}, created at ${first.createRevision}, is in the election`,
+        `${name} was elected with a key created at revision ${revision}, while ${oldestKey.key} of ` +
+        `${oldestKey.value}, created at ${oldestKey.createRevision}, is in the election`,
     });
   }
 }

@@ -52,11 +52,11 @@ export class EtcdChecker {
   /** The lease that each key was originally attached to. */
   readonly #originalLeases = new Map<string, LeaseId>();
   #nowMs = 0;
-  #lastOldest: KeyRecord | undefined;
+  #lastOldestKey: KeyRecord | undefined;
   #cause: ChangeCause | undefined;
   /** The revision and hash of the store when etcd last shut down. */
   #lastShutdown: { readonly revision: number; readonly hash: number } | undefined;
-  #reported = new Set<string>();
+  #reportedKeys = new Set<string>();
 
   constructor(options: EtcdCheckerOptions) {
     this.#options = options;
@@ -190,14 +190,20 @@ export class EtcdChecker {
     const { lease } = record;
     this.#options.onExercised?.("ownKeyOnly");
     if (this.#cause === "client" && this.#options.isHeldByLiveNode(lease)) {
-      this.#report("ownKeyOnly", `${describe(record)} was deleted, and its holder did not resign`);
+      this.#report(
+        "ownKeyOnly",
+        `${describeKey(record)} was deleted, and its holder did not resign`,
+      );
     }
     const expected = this.#leases.get(lease);
     if (this.#cause !== "expiry" || expected === undefined) return;
     this.#options.onExercised?.("leaseKept");
     const earlyMs = Math.round(expected.dueMs - this.#nowMs);
     if (earlyMs > toleranceMs) {
-      this.#report("leaseKept", `${describe(record)} went ${earlyMs} ms before its lease expired`);
+      this.#report(
+        "leaseKept",
+        `${describeKey(record)} went ${earlyMs} ms before its lease expired`,
+      );
     }
     this.#leases.delete(lease);
   }
@@ -205,8 +211,8 @@ export class EtcdChecker {
   #checkOldest(core: Etcd): void {
     const { oldest } = this.keys;
     if (oldest === undefined) return;
-    if (oldest !== this.#lastOldest) this.#options.onExercised?.("leaderKeyHasLease");
-    this.#lastOldest = oldest;
+    if (oldest !== this.#lastOldestKey) this.#options.onExercised?.("leaderKeyHasLease");
+    this.#lastOldestKey = oldest;
     const remainingMs = core.leaseRemainingMs(oldest.lease);
     if (remainingMs !== undefined && remainingMs > -overdueMs) return;
     const leaseStatus =
@@ -214,22 +220,22 @@ export class EtcdChecker {
     this.#reportOnce(
       `${oldest.key} ${oldest.createRevision}`,
       "leaderKeyHasLease",
-      `${describe(oldest)} leads the queue although its lease ${leaseStatus}`,
+      `${describeKey(oldest)} leads the queue although its lease ${leaseStatus}`,
     );
   }
 
   /** Returns true if the restarted etcd has every write that it acknowledged before it stopped. */
   #checkDurability(core: Etcd): boolean {
-    const previous = this.#lastShutdown;
-    if (previous === undefined) return false;
+    const lastShutdown = this.#lastShutdown;
+    if (lastShutdown === undefined) return false;
     // An empty store, which is at revision 1, has no writes to lose.
-    if (previous.revision > 1) this.#options.onExercised?.("acknowledgedWriteKept");
+    if (lastShutdown.revision > 1) this.#options.onExercised?.("acknowledgedWriteKept");
     const { hash } = core.hashKv(0);
-    if (core.revision >= previous.revision && hash === previous.hash) return true;
+    if (core.revision >= lastShutdown.revision && hash === lastShutdown.hash) return true;
     this.#report(
       "acknowledgedWriteKept",
-      `etcd stopped at revision ${previous.revision} and started with revision ${core.revision}` +
-        (core.revision >= previous.revision ? " and another history" : ""),
+      `etcd stopped at revision ${lastShutdown.revision} and started with revision ${core.revision}` +
+        (core.revision >= lastShutdown.revision ? " and another history" : ""),
     );
     return false;
   }
@@ -280,13 +286,13 @@ export class EtcdChecker {
   }
 
   #reportOnce(dedupeKey: string, invariant: InvariantName, message: string): void {
-    if (this.#reported.size > 10_000) this.#reported = new Set();
-    if (this.#reported.has(dedupeKey)) return;
-    this.#reported.add(dedupeKey);
+    if (this.#reportedKeys.size > 10_000) this.#reportedKeys = new Set();
+    if (this.#reportedKeys.has(dedupeKey)) return;
+    this.#reportedKeys.add(dedupeKey);
     this.#report(invariant, message);
   }
 }
 
-function describe({ key, value }: KeyRecord): string {
+function describeKey({ key, value }: KeyRecord): string {
   return `the key ${key} of ${value}`;
 }

@@ -59,7 +59,7 @@ export interface InvariantReport {
 }
 
 /** How many violations to keep per invariant, and how many closed windows per kind. */
-const maxKept = 100;
+const maxRetainedEntries = 100;
 
 /** Which checks run in a cluster. */
 export interface EnabledChecks {
@@ -69,31 +69,31 @@ export interface EnabledChecks {
   readonly counts: Readonly<InvariantChecks>;
 }
 
-const externalEtcd = "it cannot be checked with an external etcd; use the built-in one";
-const onlyInSimulations = "it is only checked at the end of a simulation; run `leaderlab sim`";
-const noElection = "no node has been elected yet; start one";
+const externalEtcdHint = "it cannot be checked with an external etcd; use the built-in one";
+const simulationOnlyHint = "it is only checked at the end of a simulation; run `leaderlab sim`";
+const noElectionHint = "no node has been elected yet; start one";
 
 /** Why an invariant has not been exercised, and what would exercise it. */
 const unexercisedHints: Readonly<Record<InvariantName, string>> = {
   leaderKeyHasLease: "no election key has been created yet; start a node",
   leaseKept: "no election key has expired yet; kill a node and wait for its TTL",
   ownKeyOnly: "no election key has been deleted yet; stop the leader",
-  electedInOrder: noElection,
-  firstInLineLeads: noElection,
-  clusterRecovers: onlyInSimulations,
+  electedInOrder: noElectionHint,
+  firstInLineLeads: noElectionHint,
+  clusterRecovers: simulationOnlyHint,
   proxyReachesLeader: "no request has gone through the proxy yet; send one",
-  proxyFindsLeader: onlyInSimulations,
+  proxyFindsLeader: simulationOnlyHint,
   acknowledgedWriteKept:
     "etcd has not been restarted with data yet; stop and start a single-member etcd",
   watchComplete: "no watcher has received a change yet; stop the leader",
 };
 
 function explainMissing(name: InvariantName, { isEtcdObserved, hasProxy }: EnabledChecks): string {
-  if (unexercisedHints[name] === onlyInSimulations) return onlyInSimulations;
+  if (unexercisedHints[name] === simulationOnlyHint) return simulationOnlyHint;
   if (name === "proxyReachesLeader") {
     return hasProxy ? unexercisedHints[name] : "this cluster has no proxy; start it with one";
   }
-  return isEtcdObserved ? unexercisedHints[name] : externalEtcd;
+  return isEtcdObserved ? unexercisedHints[name] : externalEtcdHint;
 }
 
 /** Returns the verdict on a cluster's invariants. */
@@ -118,9 +118,9 @@ export function trackInvariants(
   timeline.onEvent((event) => {
     if (event.kind === "violation") {
       const { invariant, seq, atMs, message } = event;
-      const recorded = violations.get(invariant) ?? [];
-      if (recorded.length < maxKept)
-        violations.set(invariant, [...recorded, { seq, atMs, message }]);
+      const recordedViolations = violations.get(invariant) ?? [];
+      if (recordedViolations.length < maxRetainedEntries)
+        violations.set(invariant, [...recordedViolations, { seq, atMs, message }]);
     } else if (event.kind === "windowClosed") {
       const { window, nodes, durationMs } = event;
       const { count, totalMs, longestMs, closed } =
@@ -130,23 +130,30 @@ export function trackInvariants(
         count: count + 1,
         totalMs: totalMs + durationMs,
         longestMs: Math.max(longestMs, durationMs),
-        closed: [...closed.slice(1 - maxKept), { window, nodes, durationMs }],
+        closed: [...closed.slice(1 - maxRetainedEntries), { window, nodes, durationMs }],
       });
     }
   });
-  const getStatus = (name: InvariantName, enabled: EnabledChecks): InvariantStatus => {
-    const recorded = violations.get(name) ?? [];
-    const checks = enabled.counts[name] ?? 0;
-    const holds = recorded.length > 0 ? false : checks > 0 ? true : null;
-    const missing = holds === null && { missing: explainMissing(name, enabled) };
-    return { name, says: invariantTable[name], holds, violations: recorded, checks, ...missing };
+  const getStatus = (name: InvariantName, enabledChecks: EnabledChecks): InvariantStatus => {
+    const recordedViolations = violations.get(name) ?? [];
+    const checks = enabledChecks.counts[name] ?? 0;
+    const holds = recordedViolations.length > 0 ? false : checks > 0 ? true : null;
+    const missing = holds === null && { missing: explainMissing(name, enabledChecks) };
+    return {
+      name,
+      says: invariantTable[name],
+      holds,
+      violations: recordedViolations,
+      checks,
+      ...missing,
+    };
   };
   return () => {
     const open = windows.open();
-    const enabled = getChecks();
-    const invariants = invariantNames.map((name) => getStatus(name, enabled));
+    const enabledChecks = getChecks();
+    const invariants = invariantNames.map((name) => getStatus(name, enabledChecks));
     return {
-      ...computeVerdict(invariants, enabled),
+      ...computeVerdict(invariants, enabledChecks),
       invariants,
       windows: windowNames.map((name) => ({
         ...(closedWindows.get(name) ?? emptySummary(name)),

@@ -44,9 +44,12 @@ export class WatchChecker {
    * Responses sent during the current request. They are compared after the request finishes,
    * because a change may reach a watcher before it reaches the key log.
    */
-  #sent: { readonly watcher: TrackedWatcher; readonly response: WatchResponse }[] = [];
+  #sentResponses: { readonly watcher: TrackedWatcher; readonly response: WatchResponse }[] = [];
   /** Watchers with undelivered events. */
-  readonly #waiting = new Set<{ readonly stream: Stream; readonly watcher: TrackedWatcher }>();
+  readonly #pendingWatchers = new Set<{
+    readonly stream: Stream;
+    readonly watcher: TrackedWatcher;
+  }>();
 
   constructor(log: KeyLog, report: (message: string) => void, onCompared = () => {}) {
     this.#onCompared = onCompared;
@@ -58,30 +61,31 @@ export class WatchChecker {
   /** Discards all streams, as when etcd restarts. */
   clear(): void {
     this.#streams.clear();
-    this.#waiting.clear();
-    this.#sent = [];
+    this.#pendingWatchers.clear();
+    this.#sentResponses = [];
   }
 
   /** Starts tracking a new stream. `prefix` is the election's key prefix. */
   open(prefix: string): StreamTracker {
     const stream: Stream = { watchers: new Map(), hasBackpressure: false };
     this.#streams.add(stream);
-    let requested: TrackedWatcher | undefined;
+    let requestedWatcher: TrackedWatcher | undefined;
     return {
       onCreate: (request, revision) => {
-        requested = this.#createWatcher(request, revision, prefix);
+        requestedWatcher = this.#createWatcher(request, revision, prefix);
       },
       onResponse: (response, acceptsMore) => {
         const { watchId, created, canceled } = response;
         stream.hasBackpressure = !acceptsMore;
-        if (created && !canceled && requested !== undefined) {
-          stream.watchers.set(watchId, requested);
-          if (requested.expected.length > 0) this.#waiting.add({ stream, watcher: requested });
+        if (created && !canceled && requestedWatcher !== undefined) {
+          stream.watchers.set(watchId, requestedWatcher);
+          if (requestedWatcher.expected.length > 0)
+            this.#pendingWatchers.add({ stream, watcher: requestedWatcher });
         }
-        if (created) requested = undefined;
+        if (created) requestedWatcher = undefined;
         const watcher = stream.watchers.get(watchId);
         if (watcher !== undefined && response.events.length > 0) {
-          this.#sent.push({ watcher, response });
+          this.#sentResponses.push({ watcher, response });
         }
         if (canceled) stream.watchers.delete(watchId);
       },
@@ -98,20 +102,20 @@ export class WatchChecker {
 
   /** Compares the delivered events with the expected ones. Called after each request. */
   verify(nowMs: number): void {
-    if (this.#sent.length > 0) {
-      for (const { watcher, response } of this.#sent) this.#compare(watcher, response);
-      this.#sent = [];
+    if (this.#sentResponses.length > 0) {
+      for (const { watcher, response } of this.#sentResponses) this.#compare(watcher, response);
+      this.#sentResponses = [];
     }
-    if (this.#waiting.size === 0) return;
-    for (const waiting of this.#waiting) {
-      const { stream, watcher } = waiting;
-      const [first] = watcher.expected;
-      if (first === undefined || ![...stream.watchers.values()].includes(watcher)) {
-        this.#waiting.delete(waiting);
-      } else if (!stream.hasBackpressure && nowMs - first.atMs > deliveryTimeoutMs) {
-        this.#waiting.delete(waiting);
+    if (this.#pendingWatchers.size === 0) return;
+    for (const pendingWatcher of this.#pendingWatchers) {
+      const { stream, watcher } = pendingWatcher;
+      const [oldestChange] = watcher.expected;
+      if (oldestChange === undefined || ![...stream.watchers.values()].includes(watcher)) {
+        this.#pendingWatchers.delete(pendingWatcher);
+      } else if (!stream.hasBackpressure && nowMs - oldestChange.atMs > deliveryTimeoutMs) {
+        this.#pendingWatchers.delete(pendingWatcher);
         this.#report(
-          `a watcher of ${watcher.range.key} did not receive revision ${first.revision}`,
+          `a watcher of ${watcher.range.key} did not receive revision ${oldestChange.revision}`,
         );
       }
     }
@@ -125,10 +129,14 @@ export class WatchChecker {
     const { key, rangeEnd = "", startRevision = 0, withoutPuts, withoutDeletes } = request;
     if (!key.startsWith(prefix) || withoutPuts || withoutDeletes) return undefined;
     const fromRevision = startRevision === 0 ? revision + 1 : startRevision;
-    const missed = fromRevision > revision ? [] : this.#log.since(fromRevision);
-    if (missed === undefined) return undefined;
+    const missedChanges = fromRevision > revision ? [] : this.#log.since(fromRevision);
+    if (missedChanges === undefined) return undefined;
     const range = { key, rangeEnd };
-    return { range, fromRevision, expected: missed.filter((change) => covers(range, change.key)) };
+    return {
+      range,
+      fromRevision,
+      expected: missedChanges.filter((change) => covers(range, change.key)),
+    };
   }
 
   #expect(change: KeyChange): void {
@@ -136,7 +144,7 @@ export class WatchChecker {
       for (const watcher of stream.watchers.values()) {
         if (!covers(watcher.range, change.key) || change.revision < watcher.fromRevision) continue;
         watcher.expected.push(change);
-        this.#waiting.add({ stream, watcher });
+        this.#pendingWatchers.add({ stream, watcher });
       }
     }
   }

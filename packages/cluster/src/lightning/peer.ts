@@ -96,9 +96,9 @@ export async function startPeer(options: PeerOptions): Promise<Peer> {
 }
 
 function readFlags(flags: readonly string[]): LndConfig {
-  const outcome = parseLndConfig(flags);
-  if (outcome.outcome === "config") return outcome.config;
-  throw new Error(outcome.stderr.at(-1) ?? "the peer's flags were refused");
+  const result = parseLndConfig(flags);
+  if (result.outcome === "config") return result.config;
+  throw new Error(result.stderr.at(-1) ?? "the peer's flags were refused");
 }
 
 /** The options of `startPeer`. */

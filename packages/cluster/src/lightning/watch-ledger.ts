@@ -43,32 +43,32 @@ function recordChanges(
   { timeline }: Recorder,
   resolveName: NameResolver,
 ): (event: LedgerEvent) => void {
-  const recorded = new WeakMap<Channel, ChannelBalances>();
-  const changed = new Set<Channel>();
+  const recordedBalances = new WeakMap<Channel, ChannelBalances>();
+  const changedChannels = new Set<Channel>();
   const nothingMined = { blocks: 0, height: 0, transactions: 0 };
-  let mined = nothingMined;
+  let minedTotals = nothingMined;
   const flush = () => {
-    if (mined.blocks > 0) timeline.append({ kind: "blocksMined", ...mined });
-    mined = nothingMined;
-    for (const channel of changed) {
-      const [before, now] = [recorded.get(channel), getBalances(channel, resolveName)];
-      if (JSON.stringify(before) === JSON.stringify(now)) continue;
-      recorded.set(channel, now);
-      const hasOpened = now.status === "open" && before?.status !== "open";
-      timeline.append({ kind: hasOpened ? "channelOpened" : "channelChanged", ...now });
+    if (minedTotals.blocks > 0) timeline.append({ kind: "blocksMined", ...minedTotals });
+    minedTotals = nothingMined;
+    for (const channel of changedChannels) {
+      const [before, after] = [recordedBalances.get(channel), getBalances(channel, resolveName)];
+      if (JSON.stringify(before) === JSON.stringify(after)) continue;
+      recordedBalances.set(channel, after);
+      const hasOpened = after.status === "open" && before?.status !== "open";
+      timeline.append({ kind: hasOpened ? "channelOpened" : "channelChanged", ...after });
     }
-    changed.clear();
+    changedChannels.clear();
   };
   return (event) => {
     if (event.kind !== "channel" && event.kind !== "block") return;
-    if (changed.size === 0 && mined.blocks === 0) queueMicrotask(flush);
-    if (event.kind === "channel") changed.add(event.channel);
+    if (changedChannels.size === 0 && minedTotals.blocks === 0) queueMicrotask(flush);
+    if (event.kind === "channel") changedChannels.add(event.channel);
     else {
       const { height, transactions } = event.block;
-      mined = {
-        blocks: mined.blocks + 1,
+      minedTotals = {
+        blocks: minedTotals.blocks + 1,
         height,
-        transactions: mined.transactions + transactions.length - 1,
+        transactions: minedTotals.transactions + transactions.length - 1,
       };
     }
   };
@@ -104,46 +104,49 @@ function recordPayments(
    * `paymentSent` and `paymentEnded` events.
    */
   const inFlightPayments = new Set<string>();
-  const tracked = new Map<string, { attempts: number; failureTimer?: Timer }>();
+  const trackedPayments = new Map<string, { attempts: number; failureTimer?: Timer }>();
   timeline.onEvent((event) => {
     if (event.kind === "paymentSent") inFlightPayments.add(event.payment);
     if (event.kind === "paymentEnded") inFlightPayments.delete(event.payment);
   });
-  const end = (payment: string, isSettled: boolean) => {
-    tracked.delete(payment);
+  const endPayment = (payment: string, isSettled: boolean) => {
+    trackedPayments.delete(payment);
     timeline.append({ kind: "paymentEnded", payment, isSettled });
   };
-  const begin = (payment: string, { from, whole, route: { hops, totalMsat } }: AttemptChange) => {
-    const last = hops.at(-1);
-    if (last === undefined) return;
+  const recordAttempt = (
+    payment: string,
+    { from, whole, route: { hops, totalMsat } }: AttemptChange,
+  ) => {
+    const lastHop = hops.at(-1);
+    if (lastHop === undefined) return;
     if (!inFlightPayments.has(payment)) {
-      tracked.set(payment, { attempts: 0 });
-      const satoshis = toSatoshis(whole?.amountMsat ?? last.forwardMsat);
+      trackedPayments.set(payment, { attempts: 0 });
+      const satoshis = toSatoshis(whole?.amountMsat ?? lastHop.forwardMsat);
       timeline.append({
         kind: "paymentSent",
         payment,
         from: resolveName(from),
-        to: resolveName(last.to),
+        to: resolveName(lastHop.to),
         satoshis,
       });
     }
     const route = [from, ...hops.map(({ to }) => to)].map(resolveName);
     const amounts = {
-      satoshis: toSatoshis(last.forwardMsat),
-      feeMsat: Number(totalMsat - last.forwardMsat),
+      satoshis: toSatoshis(lastHop.forwardMsat),
+      feeMsat: Number(totalMsat - lastHop.forwardMsat),
     };
     timeline.append({ kind: "paymentRouted", payment, route, ...amounts });
   };
   return (change) => {
     const { status } = change;
     const { hash } = change.whole ?? change;
-    if (status === "sent") begin(hash, change);
-    const payment = tracked.get(hash);
+    if (status === "sent") recordAttempt(hash, change);
+    const payment = trackedPayments.get(hash);
     if (payment === undefined) return;
     payment.failureTimer?.cancel();
     payment.attempts += status === "sent" ? 1 : -1;
     if (payment.attempts > 0) return;
-    if (status === "settled") end(hash, true);
-    else payment.failureTimer = clock.setTimer(retryWindowMs, () => end(hash, false));
+    if (status === "settled") endPayment(hash, true);
+    else payment.failureTimer = clock.setTimer(retryWindowMs, () => endPayment(hash, false));
   };
 }

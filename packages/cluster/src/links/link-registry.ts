@@ -30,8 +30,8 @@ export class LinkRegistry {
     const links = this.#links.filter(({ name }) => isLinkMeant(name, selector));
     if (links.length === 0) {
       const { names } = this;
-      const known = names.length === 0 ? "there are no links" : `there are ${names.join(", ")}`;
-      throw new FaultError(`unknown link ${formatLinkName(selector)}; ${known}`);
+      const hint = names.length === 0 ? "there are no links" : `there are ${names.join(", ")}`;
+      throw new FaultError(`unknown link ${formatLinkName(selector)}; ${hint}`);
     }
     const applied = { toxic, direction };
     for (const link of links) link.check(applied);

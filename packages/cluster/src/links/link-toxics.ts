@@ -18,23 +18,23 @@ export interface DirectedToxic {
 
 /** The toxics of one link, which change while connections are open. */
 export class LinkToxics {
-  readonly #applied = new Set<DirectedToxic>();
+  readonly #toxics = new Set<DirectedToxic>();
   readonly #listeners = new Set<() => void>();
 
   get isEmpty(): boolean {
-    return this.#applied.size === 0;
+    return this.#toxics.size === 0;
   }
 
   get applied(): Iterable<DirectedToxic> {
-    return this.#applied;
+    return this.#toxics;
   }
 
   add(applied: DirectedToxic): Undo {
     const entry = { ...applied };
-    this.#applied.add(entry);
+    this.#toxics.add(entry);
     this.#notifyListeners();
     return () => {
-      if (this.#applied.delete(entry)) this.#notifyListeners();
+      if (this.#toxics.delete(entry)) this.#notifyListeners();
     };
   }
 
@@ -49,7 +49,7 @@ export class LinkToxics {
   /** Returns the total FIN delay in the given direction. */
   closeDelayMs(direction: Direction): number {
     let sumMs = 0;
-    for (const applied of this.#applied) {
+    for (const applied of this.#toxics) {
       const { closeDelayMs = 0, onHit } = applied.toxic;
       if (closeDelayMs === 0 || !appliesTo(applied, direction)) continue;
       sumMs += closeDelayMs;
@@ -60,7 +60,7 @@ export class LinkToxics {
 
   /** Calls `onHit` on every toxic that has the given property. */
   reportHit(property: "resetsConnections" | "holdsNewConnections"): void {
-    for (const { toxic } of this.#applied) if (toxic[property] === true) toxic.onHit?.();
+    for (const { toxic } of this.#toxics) if (toxic[property] === true) toxic.onHit?.();
   }
 
   /** Calls `listener` after each change. Returns a function that unsubscribes. */
@@ -70,7 +70,7 @@ export class LinkToxics {
   }
 
   #some(predicate: (applied: DirectedToxic) => boolean): boolean {
-    return [...this.#applied].some(predicate);
+    return [...this.#toxics].some(predicate);
   }
 
   #notifyListeners(): void {
@@ -82,7 +82,7 @@ export class LinkToxics {
 export class ConnectionToxics {
   readonly #toxics: LinkToxics;
   readonly #random: Random;
-  readonly #connectionToxics = new WeakMap<DirectedToxic, Judge>();
+  readonly #judges = new WeakMap<DirectedToxic, Judge>();
 
   constructor(toxics: LinkToxics, random: Random) {
     this.#toxics = toxics;
@@ -122,13 +122,12 @@ export class ConnectionToxics {
   }
 
   #getJudge(applied: DirectedToxic): Judge | undefined {
-    const chunkJudge =
-      this.#connectionToxics.get(applied) ?? applied.toxic.openJudge?.(this.#random);
-    if (chunkJudge !== undefined) this.#connectionToxics.set(applied, chunkJudge);
+    const chunkJudge = this.#judges.get(applied) ?? applied.toxic.openJudge?.(this.#random);
+    if (chunkJudge !== undefined) this.#judges.set(applied, chunkJudge);
     return chunkJudge;
   }
 }
 
-function appliesTo({ direction }: DirectedToxic, actual: Direction): boolean {
-  return direction === "both" || direction === actual;
+function appliesTo({ direction }: DirectedToxic, chunkDirection: Direction): boolean {
+  return direction === "both" || direction === chunkDirection;
 }

@@ -55,7 +55,7 @@ export class Link {
     return this.#toxics.add(applied);
   }
 
-  /** The number of bytes that its relays have received. */
+  /** The number of bytes that the relays have received. */
   get traffic(): number {
     let bytes = 0;
     for (const relay of this.#relays) bytes += relay.traffic;

@@ -49,7 +49,7 @@ export interface Relay extends AsyncDisposable {
   poison(applied: DirectedToxic): Undo;
   /** Throws a FaultError if the relay cannot parse its traffic. */
   requireReadable(): void;
-  /** Stops listening, so that new connections are refused. Open connections are not affected. */
+  /** Closes the listener, so that new connections are refused. Open connections are not affected. */
   shut(): void;
   /**
    * Starts listening again. Rejects with Node's error if the port has been taken in the meantime.
@@ -80,7 +80,7 @@ class SocketRelay implements Relay {
   readonly #toxics: LinkToxics;
   readonly #connections = new Set<RelayedConnection>();
   #traffic = 0;
-  #accepted = 0;
+  #acceptedCount = 0;
   #address: Address;
   #server: Server | undefined;
 
@@ -103,7 +103,7 @@ class SocketRelay implements Relay {
   }
 
   get acceptedConnections(): number {
-    return this.#accepted;
+    return this.#acceptedCount;
   }
 
   isUpstreamPeer(peer: string): boolean {
@@ -170,7 +170,7 @@ class SocketRelay implements Relay {
   }
 
   #accept(client: Socket): void {
-    this.#accepted += 1;
+    this.#acceptedCount += 1;
     if (this.#connections.size >= maxConnections) {
       client.on("error", () => {});
       resetSocket(client);

@@ -159,7 +159,7 @@ export function describeImpossibleField({ kind, ...pattern }: EventPattern): str
   return undefined;
 }
 
-function suggest(name: string, known: readonly string[]): string {
-  const suggestion = nearest(name, known);
+function suggest(name: string, candidates: readonly string[]): string {
+  const suggestion = nearest(name, candidates);
   return suggestion === undefined ? "" : `; did you mean ${suggestion}?`;
 }

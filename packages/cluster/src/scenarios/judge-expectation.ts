@@ -124,20 +124,20 @@ function explainVacuous(expectation: Expectation, record: ScenarioRecord): strin
   }
   if (!("window" in expectation)) return undefined;
   const { window, nodes, lasts } = expectation;
-  const stillOpen = "it was still open when the run ended; add a step that waits for its end";
+  const stillOpenHint = "it was still open when the run ended; add a step that waits for its end";
   if (window === "noInvoice") {
     const { outages } = measureService(events);
-    return outages.some(({ toMs }) => toMs === undefined) ? stillOpen : undefined;
+    return outages.some(({ toMs }) => toMs === undefined) ? stillOpenHint : undefined;
   }
-  const matching = findWindows(expectation, record);
-  if (matching.length === 0)
+  const matchingWindows = findWindows(expectation, record);
+  if (matchingWindows.length === 0)
     return explainUnmatchable({ kind: "windowOpened", window, ...(nodes && { nodes }) }, events);
-  const isClosedWithinRange = ({ isOngoing, durationMs }: (typeof matching)[number]) =>
+  const isClosedWithinRange = ({ isOngoing, durationMs }: (typeof matchingWindows)[number]) =>
     !isOngoing && checkDuration(durationMs, lasts, record.slackMs) === undefined;
   const hasEnded = isUpperBound(lasts)
-    ? matching.every(isClosedWithinRange)
-    : matching.some(isClosedWithinRange);
-  return hasEnded ? undefined : stillOpen;
+    ? matchingWindows.every(isClosedWithinRange)
+    : matchingWindows.some(isClosedWithinRange);
+  return hasEnded ? undefined : stillOpenHint;
 }
 
 /** Returns what happened instead if the expectation failed, or undefined if it did not. */
@@ -167,19 +167,20 @@ function judgeEvent(
 ): string | undefined {
   const found = events.filter((candidate) => matches(candidate, event));
   const sinceSeq = since && events.find((candidate) => matches(candidate, since))?.seq;
-  const first = found.find(({ seq }) => seq > (sinceSeq ?? 0)) ?? found[0];
-  if (first === undefined) return "it did not happen";
+  const firstMatch = found.find(({ seq }) => seq > (sinceSeq ?? 0)) ?? found[0];
+  if (firstMatch === undefined) return "it did not happen";
   if (times !== undefined && found.length !== times) return `it happened ${found.length} times`;
   if (within === undefined && since === undefined) return undefined;
   const after =
     since &&
     events.findLast(
-      ({ seq, ...rest }) => seq < first.seq && matches({ seq, ...rest } as TimelineEvent, since),
+      ({ seq, ...rest }) =>
+        seq < firstMatch.seq && matches({ seq, ...rest } as TimelineEvent, since),
     );
   if (since !== undefined && after === undefined) {
     return `there was no ${describePattern(since)} before it`;
   }
-  return checkDuration(first.atMs - (after?.atMs ?? 0), within, slackMs);
+  return checkDuration(firstMatch.atMs - (after?.atMs ?? 0), within, slackMs);
 }
 
 function judgeOrder(
@@ -205,13 +206,15 @@ function judgeWindow(
     if (!service.hasServed) return "no invoice ever got through";
     return checkDuration(service.longestMs(getEndMs(record)), lasts, slackMs);
   }
-  const matching = findWindows({ window, ...(nodes && { nodes }) }, record);
+  const matchingWindows = findWindows({ window, ...(nodes && { nodes }) }, record);
   if (isUpperBound(lasts)) {
-    const longestMs = matching.reduce((max, { durationMs }) => Math.max(max, durationMs), 0);
+    const longestMs = matchingWindows.reduce((max, { durationMs }) => Math.max(max, durationMs), 0);
     return checkDuration(longestMs, lasts, slackMs);
   }
-  if (matching.length === 0) return "there was none";
-  const problems = matching.map(({ durationMs }) => checkDuration(durationMs, lasts, slackMs));
+  if (matchingWindows.length === 0) return "there was none";
+  const problems = matchingWindows.map(({ durationMs }) =>
+    checkDuration(durationMs, lasts, slackMs),
+  );
   return problems.includes(undefined) ? undefined : problems[0];
 }
 

@@ -66,12 +66,12 @@ const minObservedMs = 100;
 export function judgeScenario(run: FinishedScenario): Required<ScenarioOutcome> {
   const evidence = collectEvidence(run);
   const invariants = judgeInvariants(run.events);
-  const wereChecked =
+  const wereInvariantsChecked =
     invariants.problem !== undefined || Object.keys(evidence.invariantChecks).length > 0;
   const verdicts = [
     ...run.problems.map((problem) => ({ expectation: "every step succeeds", problem })),
     ...run.results,
-    ...(wereChecked ? [invariants] : []),
+    ...(wereInvariantsChecked ? [invariants] : []),
   ];
   const missing = [
     ...run.results.flatMap(({ expectation, missing }) =>
@@ -135,13 +135,16 @@ function findMissingObservations({ scenario, log, problems }: FinishedScenario):
   if (scenario.expect.length === 0)
     return ["the scenario has no expectations; add one under `expect`"];
   if (problems.length > 0 || log.observedMs >= minObservedMs) return [];
-  const last = log.disruptions.at(-1);
+  const lastDisruption = log.disruptions.at(-1);
   const expectsNoChange = (expectation: Expectation) =>
     "state" in expectation &&
-    (last === undefined || !Object.values(expectation.state).includes("down"));
+    (lastDisruption === undefined || !Object.values(expectation.state).includes("down"));
   // The remaining kinds of expectation assert that something happened, so they need no final wait.
   if (!scenario.expect.some(assertsAbsence) && !scenario.expect.every(expectsNoChange)) return [];
-  const when = last === undefined ? "as soon as it started" : `right after step ${last.step}`;
+  const when =
+    lastDisruption === undefined
+      ? "as soon as it started"
+      : `right after step ${lastDisruption.step}`;
   return [
     `the run ended ${when}, before anything could go wrong; end with a wait, such as \`- after: 1m\``,
   ];

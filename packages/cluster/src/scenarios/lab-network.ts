@@ -5,7 +5,7 @@ import type { Cluster } from "../cluster/running-cluster.ts";
 import { parseSpan } from "../time/parse-span.ts";
 import { periodSchema } from "../time/span-schema.ts";
 import { readYaml } from "./read-scenario.ts";
-import { channelSchema, peerName } from "./scenario.ts";
+import { channelSchema, peerNameSchema } from "./scenario.ts";
 
 /** Creates the Lightning network (chain and channels) of a cluster and its peers. */
 export function networkOf(ledger: Ledger, cluster: Cluster, peers: readonly LabNode[]): LabNetwork {
@@ -26,7 +26,7 @@ export function findLeader({ nodes }: Pick<Cluster, "nodes">): readonly LabNode[
 
 /** The schema of the file passed to `leaderlab up --network`. */
 const networkSchema = z.strictObject({
-  peers: z.array(peerName).max(10).default([]).describe("nodes outside the cluster"),
+  peers: z.array(peerNameSchema).max(10).default([]).describe("nodes outside the cluster"),
   channels: z.array(channelSchema).max(50).default([]),
   mineEvery: periodSchema.exactOptional().describe("mines a block at this interval of lab time"),
 });

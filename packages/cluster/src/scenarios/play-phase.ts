@@ -4,7 +4,12 @@ import type { TimelineEvent } from "../timeline/timeline-event.ts";
 import type { ExpectationResult } from "./judge-expectation.ts";
 import type { ScenarioOutcome } from "./judge-scenario.ts";
 import { ScenarioError } from "./read-scenario.ts";
-import { isDisruptive, scenarioCluster, stepsLimitMs, stepsTooLong } from "./run-scenario.ts";
+import {
+  isDisruptive,
+  scenarioCluster,
+  stepsLimitMs,
+  stepsTooLongMessage,
+} from "./run-scenario.ts";
 import type { Scenario, ScenarioStep } from "./scenario.ts";
 import { ScenarioRun, type ScenarioRunOptions } from "./scenario-run.ts";
 
@@ -46,7 +51,7 @@ export async function playPhase(
     isDryRun: scenario.invoices === undefined,
   });
   await run.runToEnd(stepsLimitMs);
-  if (!run.isDone) throw new ScenarioError(stepsTooLong);
+  if (!run.isDone) throw new ScenarioError(stepsTooLongMessage);
   const results = run.judge(scenario.expect);
   const recoveryMs = Math.min(stepsLimitMs, 2 * (ttlMs + checkMs + shutdownMs));
   const harm = await runUntilRecovered(run, Math.max(ttlMs, shutdownMs) + stepMs, recoveryMs);

@@ -88,8 +88,8 @@ function checkLimits(text: string): string | undefined {
     if (nodes > maxNodes) return `it has more than ${maxNodes} keys and values`;
     if (depth > maxDepth) return `it is nested more than ${maxDepth} levels deep`;
     const items = "items" in token ? token.items.flatMap(({ key, value }) => [key, value]) : [];
-    for (const inner of token.type === "document" ? [token.value] : items) {
-      if (inner != null) stack.push({ token: inner, depth: depth + 1 });
+    for (const child of token.type === "document" ? [token.value] : items) {
+      if (child != null) stack.push({ token: child, depth: depth + 1 });
     }
   }
   return undefined;
@@ -105,7 +105,7 @@ type Issue = z.core.$ZodIssue;
 function closestIssues(issue: Issue): readonly Issue[] {
   if (issue.code !== "invalid_union" || issue.errors.length === 0) return [issue];
   const nearest = issue.errors.toSorted((a, b) => scoreMismatch(a) - scoreMismatch(b))[0] ?? [];
-  return nearest.map((inner) => ({ ...inner, path: [...issue.path, ...inner.path] }));
+  return nearest.map((child) => ({ ...child, path: [...issue.path, ...child.path] }));
 }
 
 /**
@@ -125,9 +125,9 @@ function formatIssue(issue: Issue, schema: z.ZodType): string {
       .replace(/^Invalid input: expected \w+, received undefined$/, "is missing")
       .replace(/^Invalid input: (expected \w+), received (\w+)$/, "$1, not $2");
   }
-  const known = fieldsAt(z.toJSONSchema(schema, { io: "input" }), issue.path);
+  const knownFields = fieldsAt(z.toJSONSchema(schema, { io: "input" }), issue.path);
   const fields = issue.keys.map((key) => {
-    const suggestion = nearest(key, known);
+    const suggestion = nearest(key, knownFields);
     return suggestion === undefined ? key : `${key} (did you mean ${suggestion}?)`;
   });
   return `unknown field ${fields.join(", ")}`;
@@ -140,6 +140,6 @@ function fieldsAt(schema: z.core.JSONSchema._JSONSchema, path: Issue["path"]): r
     return schema.anyOf.flatMap((alternative) => fieldsAt(alternative, path));
   const [first, ...rest] = path;
   if (first === undefined) return Object.keys(schema.properties ?? {});
-  const inner = typeof first === "number" ? schema.items : schema.properties?.[String(first)];
-  return inner === undefined || Array.isArray(inner) ? [] : fieldsAt(inner, rest);
+  const child = typeof first === "number" ? schema.items : schema.properties?.[String(first)];
+  return child === undefined || Array.isArray(child) ? [] : fieldsAt(child, rest);
 }

@@ -71,8 +71,9 @@ export async function runScenario(
   programs.close();
   stopSupervising();
   unsubscribe();
-  const last = events.at(-1);
-  const endMs = last === undefined ? 0 : last.atMs + cluster.clock.unixNow() - last.unixMs;
+  const lastEvent = events.at(-1);
+  const endMs =
+    lastEvent === undefined ? 0 : lastEvent.atMs + cluster.clock.unixNow() - lastEvent.unixMs;
   const record = {
     events,
     states: walletStates(cluster.nodes),
@@ -88,7 +89,7 @@ export async function runScenario(
 export const stepsLimitMs = 86_400_000;
 
 /** The error of a simulated scenario that exceeds `stepsLimitMs`. */
-export const stepsTooLong = "the steps take more than a day; shorten them";
+export const stepsTooLongMessage = "the steps take more than a day; shorten them";
 
 /** Waits for the steps in slices, because `cluster.finish` gives up after a virtual hour. */
 async function finishSteps(steps: Promise<void>, cluster: Cluster): Promise<void> {
@@ -102,7 +103,7 @@ async function finishSteps(steps: Promise<void>, cluster: Cluster): Promise<void
   };
   steps.then(onSettled, onSettled);
   for (let elapsedMs = 0; !isDone; elapsedMs += sliceMs) {
-    if (elapsedMs >= stepsLimitMs) throw new Error(stepsTooLong);
+    if (elapsedMs >= stepsLimitMs) throw new Error(stepsTooLongMessage);
     const slice = new Promise<void>((resolve) => {
       endSlice = resolve;
     });
@@ -134,7 +135,7 @@ export async function runSteps(
   const { faults = new Map<string, ActiveFault>(), network } = options;
   const { programs = new EtcdPrograms(cluster), log = new StepLog() } = options;
   let afterSeq = 0;
-  let disruptedMs = cluster.clock.now();
+  let lastDisruptionMs = cluster.clock.now();
   for (const [index, step] of steps.entries()) {
     try {
       if (step.after !== undefined) await cluster.clock.sleep(parseSpan(step.after) ?? 0);
@@ -149,11 +150,11 @@ export async function runSteps(
       const fault = await performActions(step, cluster, { faults, programs });
       if (isDisruptive(step) && reason === undefined) {
         log.disruptions.push({ step: index + 1, ...(fault && { fault }) });
-        disruptedMs = actionStartMs;
+        lastDisruptionMs = actionStartMs;
       }
       await performLightningActions(step, network);
       log.completed += 1;
-      log.observedMs = cluster.clock.now() - disruptedMs;
+      log.observedMs = cluster.clock.now() - lastDisruptionMs;
     } catch (error) {
       throw new Error(`step ${index + 1}: ${(error as Error).message}`);
     }
@@ -231,12 +232,12 @@ async function performActions(
   }
   if (step.moveLeader !== undefined) await cluster.etcd.member(step.moveLeader).moveLeader();
   if (step.etcd !== undefined) programs.send(step.etcd);
-  const injected = step.inject && (await cluster.inject(step.inject as FaultSpec));
-  if (injected !== undefined) faults.set(step.as ?? injected.id, injected);
+  const injectedFault = step.inject && (await cluster.inject(step.inject as FaultSpec));
+  if (injectedFault !== undefined) faults.set(step.as ?? injectedFault.id, injectedFault);
   if (step.undo !== undefined) {
     const fault = faults.get(step.undo);
     if (fault === undefined) throw new Error(`undo: there is no fault named ${step.undo}`);
     await fault.undo();
   }
-  return injected;
+  return injectedFault;
 }

@@ -2,8 +2,8 @@ import type { ProbeSettings } from "@leaderlab/lnd-timing";
 import {
   type InvoiceWorkload,
   type InvoiceWorkloadParts,
-  invoiceEvent,
   startInvoiceWorkload,
+  toInvoiceEvent,
 } from "../clients/invoice-workload.ts";
 import { startLivenessProbes } from "../clients/liveness-probes.ts";
 import type { StatePredicate } from "../clients/probe-state.ts";
@@ -62,7 +62,7 @@ function addInvoices(
   readiness: ReadinessProbes | undefined,
 ): () => void {
   let workload: InvoiceWorkload | undefined;
-  let next = 0;
+  let nextIndex = 0;
   /**
    * Picks the proxy if there is one, and otherwise round-robins over the ready nodes, like a
    * Kubernetes Service.
@@ -71,7 +71,7 @@ function addInvoices(
     if (proxy !== undefined) return proxy;
     if (readiness === undefined) return nodes.find(({ state }) => state === "SERVER_ACTIVE");
     const ready = nodes.filter(({ name }) => readiness.isReady(name));
-    return ready[next++ % Math.max(1, ready.length)];
+    return ready[nextIndex++ % Math.max(1, ready.length)];
   };
   const unsubscribe = timeline.onEvent((event) => {
     if (workload !== undefined || event.kind !== "state" || event.state !== "SERVER_ACTIVE") return;
@@ -79,7 +79,7 @@ function addInvoices(
       clock,
       ...options,
       target,
-      onResult: (result, hungMs) => timeline.append(invoiceEvent(result, hungMs)),
+      onResult: (result, hungMs) => timeline.append(toInvoiceEvent(result, hungMs)),
     });
   });
   return () => {

@@ -17,13 +17,13 @@ const startTimeoutMs = 120_000;
 /** A scenario's peers and channels, which its `pay` and `mine` steps act on. */
 export class ScenarioNetwork {
   readonly #cluster: Cluster;
-  readonly #lab: LabNetwork;
+  readonly #network: LabNetwork;
   /** Invoices by the name given in `pay.invoice`. */
   readonly #invoices = new Map<string | undefined, lnd.AddInvoiceResponse>();
 
-  constructor(cluster: Cluster, lab: LabNetwork) {
+  constructor(cluster: Cluster, network: LabNetwork) {
     this.#cluster = cluster;
-    this.#lab = lab;
+    this.#network = network;
   }
 
   /**
@@ -46,14 +46,14 @@ export class ScenarioNetwork {
       event.kind === "state" && event.state === "SERVER_ACTIVE";
     await awaitEvent(timeline, isServing, { signal: timeout.signal });
     timer.cancel();
-    const lab = networkOf(ledger, cluster, cluster.peers.nodes);
+    const network = networkOf(ledger, cluster, cluster.peers.nodes);
     await watchLedger(ledger, cluster, cluster.peers.nodes);
-    await lab.openChannels(channels);
-    return new ScenarioNetwork(cluster, lab);
+    await network.openChannels(channels);
+    return new ScenarioNetwork(cluster, network);
   }
 
   mine(blocks: number): void {
-    this.#lab.mine(blocks);
+    this.#network.mine(blocks);
   }
 
   /**
@@ -91,12 +91,12 @@ export class ScenarioNetwork {
 
   /** Looks up a node by name. The name `lnd` means the current leader. */
   #node(name: string): LabNode {
-    const all = [...this.#lab.nodes, ...this.#cluster.nodes];
-    const found = all.find((node) => node.name === name);
+    const allNodes = [...this.#network.nodes, ...this.#cluster.nodes];
+    const found = allNodes.find((node) => node.name === name);
     if (found !== undefined) return found;
     if (name === clusterName) throw new NodeStateError("no node of the cluster leads now");
     throw new TypeError(
-      `there is no node ${name}, only ${all.map((node) => node.name).join(", ")}`,
+      `there is no node ${name}, only ${allNodes.map((node) => node.name).join(", ")}`,
     );
   }
 }

@@ -1,7 +1,7 @@
 import * as z from "zod";
 import { etcdRequestSchema } from "../clients/etcd-request.ts";
 import { type FaultSpec, faultSchema } from "../faults/fault-table.ts";
-import { periodSchema, spanRange, spanSchema } from "../time/span-schema.ts";
+import { durationRangeSchema, periodSchema, spanSchema } from "../time/span-schema.ts";
 import { windowNames } from "../timeline/window-table.ts";
 
 const node = z.string().min(1).describe("a node's name: lnd-1, lnd-2 …");
@@ -16,16 +16,16 @@ export const eventPatternSchema = z
   })
   .describe("an event of the timeline with these fields");
 
-/** The name of a node outside the cluster. */
-export const peerName = z
+/** The schema of a peer's name. A peer is a node outside the cluster. */
+export const peerNameSchema = z
   .string()
   .regex(/^[a-z][a-z0-9-]{0,30}$/, { error: "may only contain a-z, 0-9 and -" });
 const satoshis = z.int().min(0).max(16_777_215);
 
 /** A channel to open when the scenario starts. */
 export const channelSchema = z.strictObject({
-  from: peerName.describe("a peer, or lnd for the cluster"),
-  to: peerName,
+  from: peerNameSchema.describe("a peer, or lnd for the cluster"),
+  to: peerNameSchema,
   capacity: satoshis.min(20_000).describe("in satoshis"),
   pushed: satoshis.exactOptional().describe("the other side's initial balance"),
 });
@@ -83,7 +83,7 @@ export const expectationSchema = z.union([
   z.strictObject({
     event: eventPatternSchema,
     since: eventPatternSchema.exactOptional().describe("the last such event before it"),
-    within: spanRange
+    within: durationRangeSchema
       .exactOptional()
       .describe("the minimum and maximum time after that event, or after the start"),
     times: z.int().min(1).exactOptional().describe("the exact number"),
@@ -102,7 +102,7 @@ export const expectationSchema = z.union([
         "noInvoice is the longest time in which no invoice got through; it requires invoices",
       ),
     nodes: z.array(node).exactOptional(),
-    lasts: spanRange.describe("minimum and maximum"),
+    lasts: durationRangeSchema.describe("minimum and maximum"),
   }),
   z.strictObject({ state: z.record(node, z.string()).describe("a wallet state of lnd, or down") }),
 ]);
@@ -154,7 +154,7 @@ export const scenarioSchema = z.strictObject({
       "a client adds an invoice at this interval, through the proxy or else round-robin on the ready nodes",
     ),
   peers: z
-    .array(peerName)
+    .array(peerNameSchema)
     .max(10)
     .default([])
     .describe("nodes outside the cluster, on the same chain"),

@@ -78,12 +78,12 @@ export function explainUnmatchable(
   if (pattern.kind === "nodeStarted" && /^lnd-\d+$/.test(String(pattern["node"]))) {
     return describeImpossibleField(pattern);
   }
-  const unmet = preconditions.find(
+  const unmetPrecondition = preconditions.find(
     ({ kinds, isMet }) => kinds.test(pattern.kind) && !events.some(isMet),
   );
   return (
     describeImpossibleField(pattern) ??
-    unmet?.advice ??
+    unmetPrecondition?.advice ??
     explainUnknownName(pattern, events) ??
     explainWrongRole(pattern, events) ??
     explainImpossibleWindow(pattern, events) ??
@@ -98,18 +98,20 @@ function explainUnknownName(
   pattern: EventPattern,
   events: readonly TimelineEvent[],
 ): string | undefined {
-  const known = new Set(["etcd", "proxy", "lnd"]);
+  const knownNames = new Set(["etcd", "proxy", "lnd"]);
   for (const event of events) {
-    if (event.kind === "nodeStarted") known.add(event.node);
-    if (event.kind === "memberStarted") known.add(event.member);
-    if ("client" in event) known.add(event.client);
+    if (event.kind === "nodeStarted") knownNames.add(event.node);
+    if (event.kind === "memberStarted") knownNames.add(event.member);
+    if ("client" in event) knownNames.add(event.client);
     if (event.kind === "channelOpened" || event.kind === "paymentSent")
-      known.add(event.from).add(event.to);
+      knownNames.add(event.from).add(event.to);
   }
-  const unknown = ["node", "nodes", "member", "leader", "client", "from", "to", "by", "target"]
+  const unknownName = ["node", "nodes", "member", "leader", "client", "from", "to", "by", "target"]
     .flatMap((field) => pattern[field])
-    .find((name) => typeof name === "string" && !known.has(name));
-  return unknown === undefined ? undefined : `${unknown} never ran; check the name, or start it`;
+    .find((name) => typeof name === "string" && !knownNames.has(name));
+  return unknownName === undefined
+    ? undefined
+    : `${unknownName} never ran; check the name, or start it`;
 }
 
 /** Finds a name that is used in the wrong field, such as an etcd member's name under `node`. */
@@ -125,10 +127,11 @@ function explainWrongRole(
   ] as const;
   for (const [role, description, fields] of roles) {
     const names = new Set(events.map((event) => Reflect.get(event, role)));
-    const wrong = fields
+    const misplacedName = fields
       .flatMap((field) => pattern[field])
       .find((name) => typeof name === "string" && !names.has(name));
-    if (wrong !== undefined) return `${wrong} is not ${description}; check the name and the kind`;
+    if (misplacedName !== undefined)
+      return `${misplacedName} is not ${description}; check the name and the kind`;
   }
   return undefined;
 }
@@ -141,8 +144,8 @@ function explainUncheckedInvariant(
     return `${invariant} is only checked by \`leaderlab sim\`; expect a \`state\` instead`;
   }
   if (invariant !== "proxyReachesLeader") return undefined;
-  const has = (kind: TimelineEvent["kind"]) => events.some((event) => event.kind === kind);
-  return has("proxyStarted") && has("invoiceAdded")
+  const hasEvent = (kind: TimelineEvent["kind"]) => events.some((event) => event.kind === kind);
+  return hasEvent("proxyStarted") && hasEvent("invoiceAdded")
     ? undefined
     : "no request went through the proxy; set `proxy: true` and `invoices`";
 }
@@ -168,10 +171,10 @@ function explainImpossibleWindow(
   { window, nodes }: EventPattern,
   events: readonly TimelineEvent[],
 ): string | undefined {
-  const started = new Set(
+  const startedNodes = new Set(
     events.flatMap((event) => (event.kind === "nodeStarted" ? event.node : [])),
   );
-  if (window === "overlap" && started.size < 2)
+  if (window === "overlap" && startedNodes.size < 2)
     return "an overlap takes two nodes; start another one";
   if (!Array.isArray(nodes)) return undefined;
   if (window === "noLeader" && nodes.length > 0) return "noLeader has no nodes; remove `nodes`";

@@ -45,14 +45,14 @@ export function drawSchedule(options: ScheduleOptions): readonly ScheduledFault[
       kill: leaderPlaceholder,
     }));
   }
-  const scheduled = generateChaos(options);
+  const schedule = generateChaos(options);
   const { etcdMembers: members = 1 } = options;
-  const extra = [
+  const extraFaults = [
     ...(options.hasProxy === true ? generateProxyChaos(options) : []),
     ...(members > 1 ? generateMemberChaos({ ...options, members }) : []),
   ];
-  if (extra.length === 0) return scheduled;
-  return [...scheduled, ...extra].sort((a, b) => a.atMs - b.atMs);
+  if (extraFaults.length === 0) return schedule;
+  return [...schedule, ...extraFaults].sort((a, b) => a.atMs - b.atMs);
 }
 
 function generateChaos({
@@ -63,16 +63,16 @@ function generateChaos({
 }: ScheduleOptions): readonly ScheduledFault[] {
   const random = forkRandom(seed, "schedule");
   const generator = new FaultGenerator(random, nodes, ttlSeconds * 1000);
-  const scheduled: ScheduledFault[] = [];
+  const schedule: ScheduledFault[] = [];
   let atMs = 5000;
-  while (scheduled.length < maxFaults) {
+  while (schedule.length < maxFaults) {
     atMs += Math.round(-Math.log(1 - random.nextFloat()) * meanGapMs);
     if (atMs >= durationMs) break;
     const lastsMs = Math.min(generator.duration(), durationMs - atMs);
     for (const disruption of generator.nextFaults())
-      scheduled.push({ atMs, lastsMs, ...disruption });
+      schedule.push({ atMs, lastsMs, ...disruption });
   }
-  return scheduled;
+  return schedule;
 }
 
 type Disruption =
@@ -95,40 +95,42 @@ class FaultGenerator {
   /** Returns a duration. 40% are shorter than the TTL; the rest are up to four times as long. */
   duration(): number {
     const isShort = this.#random.nextFloat() < 0.4;
-    return Math.round(this.#ttlMs * (isShort ? this.#between(0.05, 1) : this.#between(1, 4)));
+    return Math.round(
+      this.#ttlMs * (isShort ? this.#randomBetween(0.05, 1) : this.#randomBetween(1, 4)),
+    );
   }
 
   /** Returns a single fault, or a group of faults that start at the same time. */
   nextFaults(): readonly Disruption[] {
     const generators: readonly (readonly [
       weight: number,
-      make: () => Disruption | readonly Disruption[],
+      generate: () => Disruption | readonly Disruption[],
     ])[] = [
       [4, () => this.#partition()],
-      [4, () => ({ kill: this.#node() })],
-      [2, () => ({ stop: this.#node() })],
-      [4, () => ({ fault: { kind: "pause", node: this.#node() } })],
+      [4, () => ({ kill: this.#randomTarget() })],
+      [2, () => ({ stop: this.#randomTarget() })],
+      [4, () => ({ fault: { kind: "pause", node: this.#randomTarget() } })],
       [3, () => ({ fault: { kind: "etcdDown" } })],
-      [4, () => this.#link("blackhole")],
-      [2, () => this.#link("reset")],
-      [2, () => this.#link("dropKeepAlives")],
-      [3, () => this.#link("latency", { latencyMs: this.#integerUpTo(2000), jitterMs: 50 })],
-      [2, () => this.#link("loss", { rate: this.#between(0.05, 0.5) })],
-      [1, () => this.#link("reorder", { rate: this.#between(0.1, 0.9), delayMs: 200 })],
-      [1, () => this.#link("duplicate", { rate: this.#between(0.1, 0.9) })],
-      [1, () => this.#link("bandwidth", { bytesPerSecond: this.#integerUpTo(50_000) + 4000 })],
-      [1, () => this.#link("slowClose", { delayMs: this.#integerUpTo(2 * this.#ttlMs) })],
-      [2, () => this.#link("dropWatchEvents")],
-      [1, () => this.#drift()],
+      [4, () => this.#linkFault("blackhole")],
+      [2, () => this.#linkFault("reset")],
+      [2, () => this.#linkFault("dropKeepAlives")],
+      [3, () => this.#linkFault("latency", { latencyMs: this.#integerUpTo(2000), jitterMs: 50 })],
+      [2, () => this.#linkFault("loss", { rate: this.#randomBetween(0.05, 0.5) })],
+      [1, () => this.#linkFault("reorder", { rate: this.#randomBetween(0.1, 0.9), delayMs: 200 })],
+      [1, () => this.#linkFault("duplicate", { rate: this.#randomBetween(0.1, 0.9) })],
+      [1, () => this.#linkFault("bandwidth", { bytesPerSecond: this.#integerUpTo(50_000) + 4000 })],
+      [1, () => this.#linkFault("slowClose", { delayMs: this.#integerUpTo(2 * this.#ttlMs) })],
+      [2, () => this.#linkFault("dropWatchEvents")],
+      [1, () => this.#driftFault()],
       [1, () => this.#rpcFault()],
     ];
     const total = generators.reduce((sum, [weight]) => sum + weight, 0);
     let remainingWeight = this.#random.nextFloat() * total;
-    for (const [weight, make] of generators) {
+    for (const [weight, generate] of generators) {
       remainingWeight -= weight;
-      if (remainingWeight < 0) return [make()].flat();
+      if (remainingWeight < 0) return [generate()].flat();
     }
-    return [{ kill: this.#node() }];
+    return [{ kill: this.#randomTarget() }];
   }
 
   /**
@@ -137,7 +139,7 @@ class FaultGenerator {
    */
   #partition(): readonly Disruption[] {
     const withCrash = this.#random.nextFloat() < 0.5;
-    const name = withCrash ? this.#anyNode() : this.#node();
+    const name = withCrash ? this.#randomNode() : this.#randomTarget();
     const link = `${name}:etcd`;
     const partitionFaults: readonly Disruption[] = [
       { fault: { kind: "blackhole", link } },
@@ -146,24 +148,24 @@ class FaultGenerator {
     return withCrash ? [...partitionFaults, { kill: leaderPlaceholder }] : partitionFaults;
   }
 
-  #anyNode(): string {
+  #randomNode(): string {
     return `lnd-${1 + Math.floor(this.#random.nextFloat() * this.#nodes)}`;
   }
 
-  #between(min: number, max: number): number {
+  #randomBetween(min: number, max: number): number {
     return Number((min + (max - min) * this.#random.nextFloat()).toFixed(3));
   }
 
   #integerUpTo(max: number): number {
-    return Math.round(this.#between(1, max));
+    return Math.round(this.#randomBetween(1, max));
   }
 
-  #node(): string {
-    return this.#random.nextFloat() < 0.4 ? leaderPlaceholder : this.#anyNode();
+  #randomTarget(): string {
+    return this.#random.nextFloat() < 0.4 ? leaderPlaceholder : this.#randomNode();
   }
 
-  #link(kind: string, fields: Readonly<Record<string, number>> = {}): Disruption {
-    const from = this.#random.nextFloat() < 0.15 ? "*" : this.#node();
+  #linkFault(kind: string, fields: Readonly<Record<string, number>> = {}): Disruption {
+    const from = this.#random.nextFloat() < 0.15 ? "*" : this.#randomTarget();
     const roll = this.#random.nextFloat();
     const direction = roll < 0.25 ? "toServer" : roll < 0.5 ? "toClient" : "both";
     const isDirected = !["reset", "dropKeepAlives", "dropWatchEvents"].includes(kind);
@@ -177,13 +179,13 @@ class FaultGenerator {
     };
   }
 
-  #drift(): Disruption {
-    const partsPerMillion = Math.round(this.#between(-200_000, 200_000));
-    return { fault: { kind: "clockDrift", node: this.#node(), partsPerMillion } };
+  #driftFault(): Disruption {
+    const partsPerMillion = Math.round(this.#randomBetween(-200_000, 200_000));
+    return { fault: { kind: "clockDrift", node: this.#randomTarget(), partsPerMillion } };
   }
 
   #rpcFault(): Disruption {
-    const rate = this.#between(0.05, 0.5);
+    const rate = this.#randomBetween(0.05, 0.5);
     if (this.#random.nextFloat() < 0.5) {
       return { fault: { kind: "rpcDelay", method: "*", delayMs: this.#integerUpTo(1000), rate } };
     }

@@ -21,23 +21,23 @@ const maxFaults = 100_000;
 export function generateMemberChaos(options: MemberChaosOptions): readonly ScheduledFault[] {
   const { seed, members, durationMs } = options;
   const random = forkRandom(seed, "schedule of the members");
-  const scheduled: ScheduledFault[] = [];
+  const schedule: ScheduledFault[] = [];
   let atMs = 5000;
-  while (scheduled.length < maxFaults) {
+  while (schedule.length < maxFaults) {
     atMs += Math.round(-Math.log(1 - random.nextFloat()) * meanGapMs);
     if (atMs >= durationMs) break;
     const lastsMs = Math.min(Math.round(500 + 20_000 * random.nextFloat()), durationMs - atMs);
-    for (const fault of randomFaults(random, members)) scheduled.push({ atMs, lastsMs, fault });
+    for (const fault of randomFaults(random, members)) schedule.push({ atMs, lastsMs, fault });
   }
-  return scheduled;
+  return schedule;
 }
 
 /** Returns one fault, or the set of partitions that isolates one member. */
 function randomFaults(random: Random, members: number): readonly FaultSpec[] {
   const randomInt = (bound: number) => Math.floor(random.nextFloat() * bound);
-  const number = 1 + randomInt(members);
-  const member = `etcd-${number}`;
-  const linkTo = (step: number) => `${member}:etcd-${1 + ((number - 1 + step) % members)}`;
+  const memberNumber = 1 + randomInt(members);
+  const member = `etcd-${memberNumber}`;
+  const linkTo = (step: number) => `${member}:etcd-${1 + ((memberNumber - 1 + step) % members)}`;
   const roll = random.nextFloat();
   if (roll < 0.25) return [{ kind: "etcdDown", member }];
   if (roll < 0.4) return [{ kind: "pause", node: member }];

@@ -21,16 +21,16 @@ const maxFaults = 100_000;
 export function generateProxyChaos(options: ProxyChaosOptions): readonly ScheduledFault[] {
   const { seed, ttlSeconds, durationMs } = options;
   const random = forkRandom(seed, "schedule of the proxy");
-  const scheduled: ScheduledFault[] = [];
+  const schedule: ScheduledFault[] = [];
   let atMs = 5000;
-  while (scheduled.length < maxFaults) {
+  while (schedule.length < maxFaults) {
     atMs += Math.round(-Math.log(1 - random.nextFloat()) * meanGapMs);
     if (atMs >= durationMs) break;
     const lastsMs = Math.round(ttlSeconds * 1000 * (0.05 + 2 * random.nextFloat()));
     const fault = randomFault(random, options.nodes);
-    scheduled.push({ atMs, lastsMs: Math.min(lastsMs, durationMs - atMs), fault });
+    schedule.push({ atMs, lastsMs: Math.min(lastsMs, durationMs - atMs), fault });
   }
-  return scheduled;
+  return schedule;
 }
 
 function randomFault(random: Random, nodes: number): FaultSpec {

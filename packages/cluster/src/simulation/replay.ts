@@ -63,11 +63,11 @@ export function recordedRun(
   if (seed < 0) throw new TimelineFileError(`${name}:1:1: "seed" must not be negative`);
   const options = optionsSchema.safeParse(header.options);
   if (!options.success) throw headerError(name, "options", options.error);
-  const scheduled = z.array(scheduledFaultSchema).safeParse(schedule);
-  if (!scheduled.success) throw headerError(name, "schedule", scheduled.error);
+  const parsedSchedule = z.array(scheduledFaultSchema).safeParse(schedule);
+  if (!parsedSchedule.success) throw headerError(name, "schedule", parsedSchedule.error);
   return {
     options: { seed, ...options.data },
-    schedule: scheduled.data as readonly ScheduledFault[],
+    schedule: parsedSchedule.data as readonly ScheduledFault[],
   };
 }
 
@@ -87,22 +87,22 @@ export async function replay(file: TimelineReading, name: string): Promise<Repla
   let difference: ReplayOutcome["difference"];
   let recordedEvents = 0;
   /** Read errors are deferred, because they must not be thrown into the running simulation. */
-  let failure: Error | undefined;
-  const next = () => {
+  let readError: Error | undefined;
+  const readNextEvent = () => {
     try {
       const { done, value } = recording.next();
       if (done === true) return undefined;
       recordedEvents += 1;
       return value;
     } catch (error) {
-      failure = error as Error;
+      readError = error as Error;
       return undefined;
     }
   };
   const result = await simulate(options, schedule, {
     onEvent: (event) => {
-      if (difference !== undefined || failure !== undefined) return;
-      const recorded = next();
+      if (difference !== undefined || readError !== undefined) return;
+      const recorded = readNextEvent();
       const [recordedLine, replayedLine] = [
         recorded && timelineEventLine(recorded),
         timelineEventLine(event),
@@ -115,18 +115,18 @@ export async function replay(file: TimelineReading, name: string): Promise<Repla
         };
       }
     },
-    onProgress: () => failure === undefined && difference === undefined,
+    onProgress: () => readError === undefined && difference === undefined,
   });
-  const leftover = difference === undefined ? next() : undefined;
-  if (leftover !== undefined) {
+  const leftoverEvent = difference === undefined ? readNextEvent() : undefined;
+  if (leftoverEvent !== undefined) {
     difference = {
-      seq: leftover.seq,
-      recorded: timelineEventLine(leftover).trimEnd(),
+      seq: leftoverEvent.seq,
+      recorded: timelineEventLine(leftoverEvent).trimEnd(),
       replayed: undefined,
     };
   }
-  while (failure === undefined && next() !== undefined);
-  if (failure !== undefined) throw failure;
+  while (readError === undefined && readNextEvent() !== undefined);
+  if (readError !== undefined) throw readError;
   const isSameRevision = (file.header.revision ?? 1) === simulationRevision;
   const isComparable = recordedEvents > 0 && (isSameRevision || difference === undefined);
   const verdict = !isComparable ? "inconclusive" : difference === undefined ? "pass" : "fail";

@@ -21,14 +21,14 @@ type AppliedEntry = Pick<ActiveFault, "hits">;
  * entries that have had an effect.
  */
 export function runSchedule(cluster: Cluster, schedule: readonly ScheduledFault[]): () => number {
-  const applied: AppliedEntry[] = [];
+  const appliedEntries: AppliedEntry[] = [];
   for (const entry of schedule) {
     cluster.clock.setTimer(
       entry.atMs,
-      () => void runEntry(cluster, entry, applied).catch(ignoreStateError),
+      () => void runEntry(cluster, entry, appliedEntries).catch(ignoreStateError),
     );
   }
-  return () => applied.filter(({ hits = 0 }) => hits > 0).length;
+  return () => appliedEntries.filter(({ hits = 0 }) => hits > 0).length;
 }
 
 /**
@@ -56,14 +56,14 @@ export function supervise(cluster: Cluster): () => void {
 async function runEntry(
   cluster: Cluster,
   entry: ScheduledFault,
-  applied: AppliedEntry[],
+  appliedEntries: AppliedEntry[],
 ): Promise<void> {
   const { clock } = cluster;
   if ("fault" in entry) {
     const spec = resolveLeader(entry.fault, cluster);
     if (spec === undefined) return;
     const fault: ActiveFault = await cluster.inject(spec);
-    applied.push(fault);
+    appliedEntries.push(fault);
     await clock.sleep(entry.lastsMs);
     await fault.undo();
     if (spec.kind === "dropWatchEvents") await resetConnections(cluster, spec.link);
@@ -72,7 +72,7 @@ async function runEntry(
   const name = "kill" in entry ? entry.kill : entry.stop;
   const node = name === leaderPlaceholder ? findLeader(cluster) : cluster.node(name);
   if (node === undefined) return;
-  if ("kill" in entry ? node.isUp : node.status === "running") applied.push({ hits: 1 });
+  if ("kill" in entry ? node.isUp : node.status === "running") appliedEntries.push({ hits: 1 });
   if ("kill" in entry) await node.kill();
   else void node.stop().catch(ignoreStateError);
   await clock.sleep(entry.lastsMs);

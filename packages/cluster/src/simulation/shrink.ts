@@ -52,16 +52,18 @@ class Search {
 
   async dropLaterFaults(): Promise<void> {
     const { schedule, violation, options } = this.smallest;
-    const before = schedule.filter(({ atMs }) => atMs <= violation.atMs);
-    const durationMs = Math.min(options.durationMs, scheduleEndMs(before));
-    await this.#stillFails({ durationMs }, before);
+    const earlierFaults = schedule.filter(({ atMs }) => atMs <= violation.atMs);
+    const durationMs = Math.min(options.durationMs, scheduleEndMs(earlierFaults));
+    await this.#stillFails({ durationMs }, earlierFaults);
   }
 
   async useFewerNodes(): Promise<void> {
     const { nodes } = this.smallest.options;
     for (let count = 1; count < nodes; count = count < 4 ? count + 1 : count * 2) {
-      const applicable = this.smallest.schedule.filter((entry) => fitsClusterSize(entry, count));
-      if (await this.#stillFails({ nodes: count }, applicable)) return;
+      const applicableFaults = this.smallest.schedule.filter((entry) =>
+        fitsClusterSize(entry, count),
+      );
+      if (await this.#stillFails({ nodes: count }, applicableFaults)) return;
     }
   }
 
@@ -88,12 +90,15 @@ class Search {
       for (const field of ["lastsMs", "atMs"] as const) {
         for (let shouldContinue = true; shouldContinue && !this.#isDone; ) {
           const { schedule } = this.smallest;
-          const halved = schedule.map((entry, position) =>
+          const halvedSchedule = schedule.map((entry, position) =>
             position === index ? { ...entry, [field]: Math.floor(entry[field] / 2) } : entry,
           );
           const canShorten = (schedule[index]?.[field] ?? 0) > 500;
-          const durationMs = Math.min(this.smallest.options.durationMs, scheduleEndMs(halved));
-          shouldContinue = canShorten && (await this.#stillFails({ durationMs }, halved));
+          const durationMs = Math.min(
+            this.smallest.options.durationMs,
+            scheduleEndMs(halvedSchedule),
+          );
+          shouldContinue = canShorten && (await this.#stillFails({ durationMs }, halvedSchedule));
         }
       }
     }

@@ -49,9 +49,9 @@ export const plantedBugs: readonly PlantedBug[] = [
           const state = core.exportState();
           const last = state.records.at(-1);
           if (last === undefined || state.revision < 10) return state;
-          const lost = last.record.modRevision;
-          const records = state.records.filter(({ record }) => record.modRevision !== lost);
-          return { ...state, records, revision: lost - 1 };
+          const lostRevision = last.record.modRevision;
+          const records = state.records.filter(({ record }) => record.modRevision !== lostRevision);
+          return { ...state, records, revision: lostRevision - 1 };
         },
       }),
   },
@@ -83,8 +83,8 @@ export const plantedBugs: readonly PlantedBug[] = [
         txn(request, signal) {
           const [first] = request.success;
           if (first?.kind !== "deleteRange") return connection.txn(request, signal);
-          const everything = { key: Buffer.from(prefix), rangeEnd: Buffer.from("cluster-leader0") };
-          const success = [{ kind: "deleteRange", request: everything }] as const;
+          const allKeys = { key: Buffer.from(prefix), rangeEnd: Buffer.from("cluster-leader0") };
+          const success = [{ kind: "deleteRange", request: allKeys }] as const;
           return connection.txn({ ...request, success }, signal);
         },
       }),

@@ -7,16 +7,16 @@ function formatExpected(expected: string, input: unknown): string {
   return `takes ${expected}, not ${JSON.stringify(input)}`;
 }
 
-const spanError = ({ input }: { readonly input?: unknown }) => {
+const durationError = ({ input }: { readonly input?: unknown }) => {
   const example = /^\d{1,9}$/.test(String(input)) ? `${input}s` : "5s";
   return formatExpected(`a duration such as ${example}, 500ms or 1m30s`, input);
 };
 
-/** A duration such as `1m30s`. */
+/** The schema of a time span, which is a duration string such as `1m30s`. */
 export const spanSchema = z
-  .string({ error: spanError })
-  .regex(/^(\d+(\.\d+)?(ms|s|m|h))+$/, { error: spanError });
-/** The shortest allowed period. A periodic action without a pause would starve everything else. */
+  .string({ error: durationError })
+  .regex(/^(\d+(\.\d+)?(ms|s|m|h))+$/, { error: durationError });
+/** The shortest allowed period. A zero period would starve all other timers. */
 export const shortestPeriodMs = 10;
 
 /** A duration that is used as a period. */
@@ -25,7 +25,7 @@ export const periodSchema = spanSchema.refine(
   { error: `takes ${shortestPeriodMs}ms or longer` },
 );
 /** A pair of durations: the minimum and the maximum. */
-export const spanRange = z.tuple([spanSchema, spanSchema], {
+export const durationRangeSchema = z.tuple([spanSchema, spanSchema], {
   error: ({ input }) =>
     formatExpected("the shortest and the longest time, such as [0s, 5s]", input),
 });

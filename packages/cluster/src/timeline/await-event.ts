@@ -19,8 +19,8 @@ export function awaitEvent(
 ): Promise<TimelineEvent> {
   // Sequence numbers have no gaps, so the index of the first event to check can be computed.
   const firstSeq = timeline.events[0]?.seq ?? 0;
-  const past = timeline.events.slice(Math.max(0, afterSeq + 1 - firstSeq)).find(predicate);
-  if (past !== undefined) return Promise.resolve(past);
+  const pastEvent = timeline.events.slice(Math.max(0, afterSeq + 1 - firstSeq)).find(predicate);
+  if (pastEvent !== undefined) return Promise.resolve(pastEvent);
   return new Promise((resolve, reject) => {
     if (signal?.aborted) return reject(signal.reason as Error);
     const cleanUp = () => {

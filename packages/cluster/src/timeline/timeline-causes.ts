@@ -84,7 +84,9 @@ const rules: { readonly [kind: string]: Rule } = {
     const { campaigning } = getNode(history, node);
     const { keyDeleted, leaderProblem } = history;
     // A key that was deleted before this node queued is not the cause.
-    return latest(after(keyDeleted, campaigning), after(leaderProblem, campaigning)) ?? campaigning;
+    return (
+      latest(ifAfter(keyDeleted, campaigning), ifAfter(leaderProblem, campaigning)) ?? campaigning
+    );
   },
   paused: ({ node }, { injected }) => (injected?.spec?.node === node ? injected : undefined),
   resumed: ({ node }, history) => getNode(history, node).paused,
@@ -164,9 +166,9 @@ export function causesOf<Event extends CausedEvent>(
   event: Event,
 ): Event[] {
   const chain = [event];
-  const first = events[0]?.seq ?? 1;
+  const firstSeq = events[0]?.seq ?? 1;
   for (let { cause } = event; cause !== undefined; ) {
-    const found = events[cause - first];
+    const found = events[cause - firstSeq];
     if (found === undefined) break;
     chain.push(found);
     cause = found.cause;
@@ -195,8 +197,8 @@ function recordFault(event: EventFields, history: History): void {
   if (link !== undefined && isProxyLink(link)) history.proxyProblem = event;
   if (link?.includes(":etcd-")) history.memberProblem = event;
   if (from === "proxy") return;
-  const affected = from === "*" ? [...history.nodes.keys()] : from === undefined ? [] : [from];
-  for (const name of affected) recordProblem(event, name, history);
+  const affectedNodes = from === "*" ? [...history.nodes.keys()] : from === undefined ? [] : [from];
+  for (const name of affectedNodes) recordProblem(event, name, history);
 }
 
 function recordFaultUndone(event: EventFields, history: History): void {
@@ -258,16 +260,16 @@ function recordNodeEvent(event: EventFields, name: string, history: History): vo
 function getNode({ nodes }: History, name = ""): NodeHistory {
   const existing = nodes.get(name);
   if (existing !== undefined) return existing;
-  const fresh: NodeHistory = {};
-  if (nodes.size < maxNodes) nodes.set(name, fresh);
-  return fresh;
+  const nodeHistory: NodeHistory = {};
+  if (nodes.size < maxNodes) nodes.set(name, nodeHistory);
+  return nodeHistory;
 }
 
 function getLeaseOwner({ node, lease = "" }: EventFields, history: History): NodeHistory {
   return history.leases.get(lease) ?? getNode(history, node);
 }
 
-function after(
+function ifAfter(
   event: EventFields | undefined,
   other: EventFields | undefined,
 ): EventFields | undefined {

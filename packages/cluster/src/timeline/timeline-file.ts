@@ -81,13 +81,16 @@ export interface TimelineReading {
  * lines are skipped.
  */
 export function readTimeline(lines: Iterable<string>, name: string): TimelineReading {
-  const rest = lines[Symbol.iterator]();
-  const first = rest.next();
-  const header = parseHeader(parseLine(first.done === true ? "" : first.value, 1, name), name);
+  const lineIterator = lines[Symbol.iterator]();
+  const firstLine = lineIterator.next();
+  const header = parseHeader(
+    parseLine(firstLine.done === true ? "" : firstLine.value, 1, name),
+    name,
+  );
   function* events() {
     let previous: TimelineEvent | undefined;
     for (let lineNumber = 2; ; lineNumber++) {
-      const { done, value: line } = rest.next();
+      const { done, value: line } = lineIterator.next();
       if (done === true) return;
       if (line.trim() === "") continue;
       previous = asEvent(parseLine(line, lineNumber, name), previous, `${name}:${lineNumber}:1`);

@@ -28,7 +28,7 @@ export function createTimeline(clock: Clock): Timeline {
   const startMs = clock.now();
   const events: TimelineEvent[] = [];
   const listeners = new Set<(event: TimelineEvent) => void>();
-  const undelivered: TimelineEvent[] = [];
+  const pendingEvents: TimelineEvent[] = [];
   const causes = new CauseTracker();
   let seq = 0;
   let before = initialState();
@@ -37,9 +37,9 @@ export function createTimeline(clock: Clock): Timeline {
    * seen the current one.
    */
   const deliver = (event: TimelineEvent) => {
-    if (undelivered.push(event) > 1) return;
+    if (pendingEvents.push(event) > 1) return;
     const errors: unknown[] = [];
-    for (let next = undelivered[0]; next !== undefined; next = undelivered[0]) {
+    for (let next = pendingEvents[0]; next !== undefined; next = pendingEvents[0]) {
       for (const listener of listeners) {
         // Catch listener errors, so that the other listeners still receive every event.
         try {
@@ -48,21 +48,21 @@ export function createTimeline(clock: Clock): Timeline {
           errors.push(error);
         }
       }
-      undelivered.shift();
+      pendingEvents.shift();
     }
     if (errors.length > 0) throw errors[0];
   };
-  const drop = () => {
+  const dropOldEvents = () => {
     const excess = events.length - maxEvents;
     if (excess > 0) before = events.splice(0, excess).reduce(nextState, before);
   };
   return {
     get events() {
-      drop();
+      dropOldEvents();
       return events;
     },
     get before() {
-      drop();
+      dropOldEvents();
       return before;
     },
     append(body) {
@@ -76,7 +76,7 @@ export function createTimeline(clock: Clock): Timeline {
       const cause = causes.next(event);
       if (cause !== undefined) event.cause = cause;
       events.push(event);
-      if (events.length >= maxEvents + dropBatchSize) drop();
+      if (events.length >= maxEvents + dropBatchSize) dropOldEvents();
       deliver(event);
       return event;
     },

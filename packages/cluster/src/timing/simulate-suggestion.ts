@@ -18,16 +18,16 @@ export async function simulateSuggestion(
   const suggestion = suggestSettings(current, target);
   const { settings, changes, remarks } = suggestion;
   if (changes.length === 0 || !canSimulate(settings, "outageAfterCrash")) return suggestion;
-  const worst = await simulateWorstCase(settings);
-  const { outageAfterCrash = Infinity, detectCut = Infinity, overlapCut = Infinity } = worst;
+  const worstCase = await simulateWorstCase(settings);
+  const { outageAfterCrash = Infinity, detectCut = Infinity, overlapCut = Infinity } = worstCase;
   const formatRounded = (ms: number) => seconds(Math.round(ms / 100) * 100);
-  const measured =
+  const simulationRemark =
     `simulated at the worst moments, no node serves for ${formatRounded(outageAfterCrash)} after a crash. A leader that is ` +
     `cut off from etcd notices after ${formatRounded(detectCut)}, and two nodes serve for ${formatRounded(overlapCut)}`;
   const meetsTarget =
     detectCut < grantedTtlMs(settings) &&
     outageAfterCrash <= (target.maxOutageMs ?? Infinity) &&
     overlapCut <= (target.maxOverlapMs ?? Infinity);
-  if (meetsTarget) return { ...suggestion, remarks: [...remarks, measured] };
-  return { settings: current, isMet: false, changes: [], remarks: [measured] };
+  if (meetsTarget) return { ...suggestion, remarks: [...remarks, simulationRemark] };
+  return { settings: current, isMet: false, changes: [], remarks: [simulationRemark] };
 }

@@ -201,15 +201,15 @@ class Trial {
   async crash(record: RecordTiming): Promise<void> {
     const leader = await this.#awaitRandomPhase();
     await this.#awaitCycleEnd(leader, keepAliveMs(this.#settings), isCampaign);
-    const since = this.#seq;
+    const sinceSeq = this.#seq;
     await leader.kill();
     await this.#advance(this.#leaseMs + this.#takeoverMs);
-    const killed = this.#findSince(since, ({ kind }) => kind === "killed");
+    const killed = this.#findSince(sinceSeq, ({ kind }) => kind === "killed");
     record(
       "leaseEnd",
       this.#timeUntil(killed, ({ kind }) => kind === "leaseExpired"),
     );
-    record("outageAfterCrash", this.#outageSince(since));
+    record("outageAfterCrash", this.#outageSince(sinceSeq));
     await leader.start();
   }
 
@@ -220,28 +220,29 @@ class Trial {
   async stop(record: RecordTiming, stopSuccessorFirst: boolean): Promise<void> {
     const leader = await this.#awaitRandomPhase();
     const next = this.#cluster.snapshot().queue[1]?.node;
-    const stopped = stopSuccessorFirst && next !== undefined ? [this.#cluster.node(next)] : [];
-    for (const follower of stopped) {
+    const stoppedFollowers =
+      stopSuccessorFirst && next !== undefined ? [this.#cluster.node(next)] : [];
+    for (const follower of stoppedFollowers) {
       await this.#cluster.finish(follower.stop());
       await this.#advance(this.#randomFraction() * grantedTtlMs(this.#settings));
     }
-    const since = this.#seq;
+    const sinceSeq = this.#seq;
     await this.#cluster.finish(leader.stop());
     await this.#advance(this.#leaseMs + this.#takeoverMs);
-    record("outageAfterStop", this.#outageSince(since));
-    for (const node of [leader, ...stopped]) await node.start();
+    record("outageAfterStop", this.#outageSince(sinceSeq));
+    for (const node of [leader, ...stoppedFollowers]) await node.start();
   }
 
   /** Drops the leader's keep-alives, so that it loses its lease while etcd is still reachable. */
   async depose(record: RecordTiming): Promise<void> {
     const leader = await this.#awaitRandomPhase();
-    const since = this.#seq;
+    const sinceSeq = this.#seq;
     const fault = await this.#cluster.inject({
       kind: "dropKeepAlives",
       link: `${leader.name}:etcd`,
     });
     await this.#advance(this.#leaseMs + upperBoundMs(this.#settings, "detectDeposed") + slackMs);
-    const expired = this.#findSince(since, ({ kind }) => kind === "leaseExpired");
+    const expired = this.#findSince(sinceSeq, ({ kind }) => kind === "leaseExpired");
     record("detectDeposed", this.#timeUntil(expired, isLeadershipLost));
     await fault.undo();
     await this.#restart(leader);
@@ -250,16 +251,16 @@ class Trial {
   /** Pauses the leader until the next one is serving, and for up to one more TTL. */
   async pause(record: RecordTiming): Promise<void> {
     const leader = await this.#awaitRandomPhase();
-    const since = this.#seq;
+    const sinceSeq = this.#seq;
     await leader.pause();
     for (let ms = 0; ms < this.#leaseMs + this.#takeoverMs; ms += stepMs) {
-      if (this.#outageSince(since) !== undefined) break;
+      if (this.#outageSince(sinceSeq) !== undefined) break;
       await this.#advance(stepMs);
     }
     await this.#advance(this.#randomFraction() * grantedTtlMs(this.#settings));
     await leader.resume();
     await this.#advance(upperBoundMs(this.#settings, "overlapPaused") + slackMs);
-    record("overlapPaused", this.#overlapSince(since));
+    record("overlapPaused", this.#overlapSince(sinceSeq));
     await this.#restart(leader);
   }
 
@@ -267,14 +268,14 @@ class Trial {
   async partition(record: RecordTiming): Promise<void> {
     const leader = await this.#awaitRandomPhase();
     await this.#awaitCycleEnd(leader, this.#settings.leaderCheck.intervalMs, isServing);
-    const since = this.#seq;
+    const sinceSeq = this.#seq;
     const fault = await this.#cluster.inject({ kind: "blackhole", link: `${leader.name}:etcd` });
     const { databaseTimeoutMs, resignTimeoutMs } = fixedTimes;
     const endMs = upperBoundMs(this.#settings, "detectCut") + databaseTimeoutMs + resignTimeoutMs;
     await this.#advance(Math.max(endMs, this.#leaseMs + this.#takeoverMs) + slackMs);
-    const injected = this.#findSince(since, ({ kind }) => kind === "faultInjected");
+    const injected = this.#findSince(sinceSeq, ({ kind }) => kind === "faultInjected");
     record("detectCut", this.#timeUntil(injected, isLeadershipLost));
-    record("overlapCut", this.#overlapSince(since));
+    record("overlapCut", this.#overlapSince(sinceSeq));
     await fault.undo();
     await this.#restart(leader);
   }
@@ -340,12 +341,12 @@ class Trial {
 
   /** Returns the time from `begin` to the first matching event after it. */
   #timeUntil(
-    begin: TimelineEvent | undefined,
+    startEvent: TimelineEvent | undefined,
     predicate: (event: TimelineEvent) => boolean,
   ): number | undefined {
-    if (begin === undefined) return undefined;
-    const end = this.#findSince(begin.seq, predicate);
-    return end === undefined ? undefined : end.atMs - begin.atMs;
+    if (startEvent === undefined) return undefined;
+    const endEvent = this.#findSince(startEvent.seq, predicate);
+    return endEvent === undefined ? undefined : endEvent.atMs - startEvent.atMs;
   }
 
   #outageSince(seq: number): number | undefined {

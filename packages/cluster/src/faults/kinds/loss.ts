@@ -11,8 +11,8 @@ const maxRetransmissions = 10;
  */
 function retransmissionMs(rate: number, random: Random): number {
   let waitedMs = 0;
-  for (let tries = 0; tries < maxRetransmissions && random.nextFloat() < rate; tries++) {
-    waitedMs += firstRetransmissionMs * 2 ** tries;
+  for (let attempt = 0; attempt < maxRetransmissions && random.nextFloat() < rate; attempt++) {
+    waitedMs += firstRetransmissionMs * 2 ** attempt;
   }
   return waitedMs;
 }

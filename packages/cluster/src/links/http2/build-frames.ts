@@ -3,7 +3,7 @@ import { defaultFrameBytes, flags, frameOf, frameTypes, uint32 } from "@leaderla
 /**
  * Splits a payload into DATA frames. Returns no frames if it is empty and does not end the stream.
  */
-export function streamFrames(stream: number, payload: Buffer, endsStream: boolean): Buffer[] {
+export function buildDataFrames(stream: number, payload: Buffer, endsStream: boolean): Buffer[] {
   const frames: Buffer[] = [];
   let offset = 0;
   do {
@@ -18,7 +18,7 @@ export function streamFrames(stream: number, payload: Buffer, endsStream: boolea
 }
 
 /** Builds the WINDOW_UPDATE frames that refund `bytes` of credit to a stream and its connection. */
-export function windowUpdates(stream: number, bytes: number): Buffer {
+export function buildWindowUpdates(stream: number, bytes: number): Buffer {
   const { windowUpdate: type } = frameTypes;
   return Buffer.concat([stream, 0].map((id) => frameOf({ type, stream: id }, uint32(bytes))));
 }

@@ -9,7 +9,7 @@ import {
   withoutPadding,
 } from "@leaderlab/rpc/http2";
 import type { ChunkContent, Direction } from "../../faults/index.ts";
-import { streamFrames, windowUpdates } from "./build-frames.ts";
+import { buildDataFrames, buildWindowUpdates } from "./build-frames.ts";
 import { relevantStreams } from "./etcd-messages.ts";
 import { GrpcMessageFilter } from "./grpc-message-filter.ts";
 
@@ -45,10 +45,10 @@ export class GrpcFilter {
     toServer: new FrameCursor(preface),
     toClient: new FrameCursor(Buffer.alloc(0)),
   };
-  readonly #headers = new HpackDecoder(headerBounds);
+  readonly #headerDecoder = new HpackDecoder(headerBounds);
   readonly #messageFilters = new Map<number, { direction: Direction; filter: GrpcMessageFilter }>();
   /** A header block that is waiting for CONTINUATION frames. */
-  #block: { readonly stream: number; readonly parts: Buffer[]; bytes: number } | undefined;
+  #headerBlock: { readonly stream: number; readonly parts: Buffer[]; bytes: number } | undefined;
   #isPassthrough = false;
 
   constructor(options: GrpcFilterOptions) {
@@ -66,14 +66,14 @@ export class GrpcFilter {
     const bytes = cursor.take(chunk);
     if (!this.#isPassthrough && !cursor.matchesPreface(bytes)) this.#isPassthrough = true;
     if (this.#isPassthrough) return [bytes];
-    const out: Buffer[] = [];
+    const output: Buffer[] = [];
     let offset = cursor.skip(bytes.length);
     /** The start of the unchanged bytes that have not been output yet. */
-    let passedFrom = 0;
+    let unchangedStart = 0;
     const replace = (frameStart: number, frameEnd: number, replacement: readonly Buffer[]) => {
-      if (frameStart > passedFrom) out.push(bytes.subarray(passedFrom, frameStart));
-      out.push(...replacement);
-      passedFrom = frameEnd;
+      if (frameStart > unchangedStart) output.push(bytes.subarray(unchangedStart, frameStart));
+      output.push(...replacement);
+      unchangedStart = frameEnd;
     };
     while (!this.#isPassthrough && offset < bytes.length) {
       if (bytes.length - offset < frameHeadBytes) break;
@@ -94,10 +94,10 @@ export class GrpcFilter {
       if (end > bytes.length) cursor.passThrough(end - bytes.length);
       offset = Math.min(end, bytes.length);
     }
-    const passedTo = this.#isPassthrough ? bytes.length : offset;
-    if (passedTo > passedFrom) out.push(bytes.subarray(passedFrom, passedTo));
-    if (passedTo < bytes.length) cursor.buffer(bytes.subarray(passedTo));
-    return cursor.isBetweenFrames ? [...out, ...cursor.takeQueued()] : out;
+    const unchangedEnd = this.#isPassthrough ? bytes.length : offset;
+    if (unchangedEnd > unchangedStart) output.push(bytes.subarray(unchangedStart, unchangedEnd));
+    if (unchangedEnd < bytes.length) cursor.buffer(bytes.subarray(unchangedEnd));
+    return cursor.isBetweenFrames ? [...output, ...cursor.takeQueued()] : output;
   }
 
   #isRelevant(direction: Direction, { type, flag, stream }: FrameHead): boolean {
@@ -131,27 +131,27 @@ export class GrpcFilter {
   #inspectHeaders(head: FrameHead, payload: Buffer): void {
     try {
       const isFirst = head.type === frameTypes.headers;
-      if (isFirst) this.#block = { stream: head.stream, parts: [], bytes: 0 };
-      if (this.#block === undefined) throw new Error("CONTINUATION without HEADERS");
-      this.#block.bytes += frameHeadBytes + payload.length;
-      if (this.#block.bytes > maxFrameBytes) throw new Error("the header block is too large");
-      this.#block.parts.push(isFirst ? headerBlockPart({ ...head, payload }) : payload);
+      if (isFirst) this.#headerBlock = { stream: head.stream, parts: [], bytes: 0 };
+      if (this.#headerBlock === undefined) throw new Error("CONTINUATION without HEADERS");
+      this.#headerBlock.bytes += frameHeadBytes + payload.length;
+      if (this.#headerBlock.bytes > maxFrameBytes) throw new Error("the header block is too large");
+      this.#headerBlock.parts.push(isFirst ? headerBlockPart({ ...head, payload }) : payload);
       if ((head.flag & flags.endHeaders) === 0) return;
-      const { stream, parts } = this.#block;
-      this.#block = undefined;
-      const { raw } = this.#headers.decode(Buffer.concat(parts));
+      const { stream, parts } = this.#headerBlock;
+      this.#headerBlock = undefined;
+      const { raw } = this.#headerDecoder.decode(Buffer.concat(parts));
       const path = raw.findIndex((text, offset) => offset % 2 === 0 && text === ":path");
-      if (path >= 0) this.#open(stream, raw[path + 1] ?? "");
+      if (path >= 0) this.#trackStream(stream, raw[path + 1] ?? "");
     } catch {
-      this.#block = undefined;
+      this.#headerBlock = undefined;
       this.#isPassthrough = true;
     }
   }
 
-  #open(stream: number, path: string): void {
-    const relevant = relevantStreams.get(path);
-    if (relevant === undefined || this.#messageFilters.size >= maxStreams) return;
-    const { direction, classify } = relevant;
+  #trackStream(stream: number, path: string): void {
+    const streamRule = relevantStreams.get(path);
+    if (streamRule === undefined || this.#messageFilters.size >= maxStreams) return;
+    const { direction, classify } = streamRule;
     const filter = new GrpcMessageFilter(classify, (content) =>
       this.#options.shouldDrop(direction, content),
     );
@@ -166,13 +166,13 @@ export class GrpcFilter {
   ): void {
     const { stream } = head;
     const filter = this.#messageFilters.get(stream)?.filter;
-    const messages = filter && unpadded(head, payload);
+    const messages = filter && stripPadding(head, payload);
     if (messages === undefined || filter === undefined) return;
-    const isUntouched = filter.isEmpty;
+    const wasBufferEmpty = filter.isEmpty;
     const { kept, droppedMessageBytes } = filter.apply(messages);
     const endsStream = (head.flag & flags.endStream) !== 0;
-    if (isUntouched && kept.length === messages.length) return;
-    replace(streamFrames(stream, kept, endsStream));
+    if (wasBufferEmpty && kept.length === messages.length) return;
+    replace(buildDataFrames(stream, kept, endsStream));
     const droppedBytes = droppedMessageBytes + payload.length - messages.length;
     if (droppedBytes > 0) this.#refundCredit(direction, stream, droppedBytes);
   }
@@ -181,14 +181,14 @@ export class GrpcFilter {
   #refundCredit(direction: Direction, stream: number, bytes: number): void {
     const reverse = direction === "toServer" ? "toClient" : "toServer";
     const cursor = this.#cursors[reverse];
-    const update = windowUpdates(stream, bytes);
+    const update = buildWindowUpdates(stream, bytes);
     if (cursor.isBetweenFrames) this.#options.send(reverse, update);
     else cursor.enqueue(update);
   }
 }
 
 /** Strips a frame's padding. Returns undefined if the padding is invalid. */
-function unpadded(head: FrameHead, payload: Buffer): Buffer | undefined {
+function stripPadding(head: FrameHead, payload: Buffer): Buffer | undefined {
   try {
     return withoutPadding({ ...head, payload });
   } catch {
@@ -199,7 +199,7 @@ function unpadded(head: FrameHead, payload: Buffer): Buffer | undefined {
 /** The framing state of one direction. */
 class FrameCursor {
   /** How many upcoming bytes pass through without inspection. */
-  #passingBytes: number;
+  #passthroughBytes: number;
   #buffered: Buffer | undefined;
   readonly #queued: Buffer[] = [];
   /** The part of the connection preface that is still expected. */
@@ -207,7 +207,7 @@ class FrameCursor {
 
   constructor(preface: Buffer) {
     this.#preface = preface;
-    this.#passingBytes = preface.length;
+    this.#passthroughBytes = preface.length;
   }
 
   /** Returns true if `bytes` matches the rest of the preface. */
@@ -226,13 +226,13 @@ class FrameCursor {
 
   /** Consumes up to `length` pass-through bytes and returns how many. */
   skip(length: number): number {
-    const skipped = Math.min(length, this.#passingBytes);
-    this.#passingBytes -= skipped;
+    const skipped = Math.min(length, this.#passthroughBytes);
+    this.#passthroughBytes -= skipped;
     return skipped;
   }
 
   passThrough(bytes: number): void {
-    this.#passingBytes = bytes;
+    this.#passthroughBytes = bytes;
   }
 
   buffer(bytes: Buffer): void {
@@ -241,7 +241,7 @@ class FrameCursor {
 
   /** Whether the output so far ends on a frame boundary. */
   get isBetweenFrames(): boolean {
-    return this.#passingBytes === 0;
+    return this.#passthroughBytes === 0;
   }
 
   enqueue(bytes: Buffer): void {

@@ -2,7 +2,7 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { flags, frameOf, frameTypes, preface, readFrameHead, uint32 } from "@leaderlab/rpc/http2";
 import type { ChunkContent, Direction } from "../../faults/toxic.ts";
-import { streamFrames } from "./build-frames.ts";
+import { buildDataFrames } from "./build-frames.ts";
 import { relevantStreams } from "./etcd-messages.ts";
 import { GrpcFilter } from "./grpc-filter.ts";
 import { type Classify, GrpcMessageFilter } from "./grpc-message-filter.ts";
@@ -97,7 +97,7 @@ test("a message that cannot be classified is held until it is whole, or for 4,09
 
 test("a payload is sent in frames of 16,384 bytes, of which only the last ends the stream", () => {
   const framesOf = (bytes: number, endsStream: boolean) =>
-    streamFrames(3, Buffer.alloc(bytes), endsStream).map((frame) => {
+    buildDataFrames(3, Buffer.alloc(bytes), endsStream).map((frame) => {
       const { length, flag } = readFrameHead(frame, 0);
       return `${length}/${flag}`;
     });

@@ -64,8 +64,8 @@ export class GrpcMessageFilter {
       this.#remainingBytes -= part.length;
       rest = rest.subarray(part.length);
     }
-    const [only = Buffer.alloc(0), ...more] = kept;
-    return { kept: more.length === 0 ? only : Buffer.concat(kept), droppedMessageBytes };
+    const [firstPart = Buffer.alloc(0), ...otherParts] = kept;
+    return { kept: otherParts.length === 0 ? firstPart : Buffer.concat(kept), droppedMessageBytes };
   }
 
   /** Classifies the message at the start of `rest`. Returns false if more bytes are needed. */

@@ -30,30 +30,30 @@ class MemoryTransport implements PeerTransport {
     for (const { id, name } of process.core.members.list()) {
       if (name !== "") this.#names.set(id, name);
     }
-    const accepted = new Set<ConnectionEnd>();
+    const acceptedEndpoints = new Set<ConnectionEnd>();
     const stopListening = this.#network.listen(
       this.#address(process.id),
       this.#host(peer),
-      (end) => {
-        accepted.add(end);
-        end.onClose = () => {
-          accepted.delete(end);
+      (endpoint) => {
+        acceptedEndpoints.add(endpoint);
+        endpoint.onClose = () => {
+          acceptedEndpoints.delete(endpoint);
           return nothingSettled;
         };
-        end.onMessage = (packet) => (packet as Packet).deliver(process);
+        endpoint.onMessage = (packet) => (packet as Packet).deliver(process);
       },
     );
     return () => {
       stopListening();
-      for (const end of accepted) end.close();
+      for (const endpoint of acceptedEndpoints) endpoint.close();
     };
   }
 
   dial(from: PeerHost, to: bigint, { onOpen, onClose }: DialEvents): () => void {
     return this.#network.dial(this.#host(from), this.#address(to), {
-      onOpen: (end) => {
-        end.onClose = onClose;
-        onOpen((packet) => end.send(packet));
+      onOpen: (endpoint) => {
+        endpoint.onClose = onClose;
+        onOpen((packet) => endpoint.send(packet));
         return nothingSettled;
       },
       onRefused: onClose,

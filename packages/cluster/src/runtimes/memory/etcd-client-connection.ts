@@ -69,7 +69,7 @@ export class EtcdClientConnection {
    * Abort controllers for the pending calls. Aborting a call prevents it from being proposed to
    * raft.
    */
-  readonly #cancelable = new Map<number, AbortController>();
+  readonly #abortControllers = new Map<number, AbortController>();
 
   constructor(etcd: EtcdBackend, endpoint: ConnectionEnd) {
     this.#etcd = etcd;
@@ -87,8 +87,8 @@ export class EtcdClientConnection {
     for (const unsubscribe of this.#leaderSubscriptions.values()) unsubscribe();
     this.#leaderSubscriptions.clear();
     this.#renewals.clear();
-    for (const controller of this.#cancelable.values()) controller.abort();
-    this.#cancelable.clear();
+    for (const controller of this.#abortControllers.values()) controller.abort();
+    this.#abortControllers.clear();
   }
 
   #onRequest(request: EtcdRequest): unknown {
@@ -121,7 +121,7 @@ export class EtcdClientConnection {
         const { call } = request;
         const answer = this.#etcd.execute(request, this.#context(call));
         if (answer instanceof Promise) {
-          const finished = answer.finally(() => this.#cancelable.delete(call));
+          const finished = answer.finally(() => this.#abortControllers.delete(call));
           this.#replyLater(call, finished, (result) => ({ answer: result }));
         } else this.#reply({ call, answer });
       }
@@ -203,7 +203,7 @@ export class EtcdClientConnection {
       core.openWatchStream({
         push: (response) => {
           const { canceled, cancelReason = "", compactRevision = 0, events } = response;
-          if (compactRevision > 0) this.#reply({ call, refused: compacted });
+          if (compactRevision > 0) this.#reply({ call, refused: compactedError });
           else if (canceled) {
             this.#reply({ call, refused: { code: "FAILED_PRECONDITION", text: cancelReason } });
           } else {
@@ -224,16 +224,16 @@ export class EtcdClientConnection {
     this.#leaderSubscriptions.get(call)?.();
     this.#leaderSubscriptions.delete(call);
     this.#renewals.delete(call);
-    this.#cancelable.get(call)?.abort();
-    this.#cancelable.delete(call);
+    this.#abortControllers.get(call)?.abort();
+    this.#abortControllers.delete(call);
     return nothingSettled;
   }
 
   /** Returns a call's cancellation context. A standalone etcd never waits, and needs none. */
   #context(call: number): RequestContext | undefined {
     if (this.#etcd.monitor === undefined) return undefined;
-    const controller = this.#cancelable.get(call) ?? new AbortController();
-    this.#cancelable.set(call, controller);
+    const controller = this.#abortControllers.get(call) ?? new AbortController();
+    this.#abortControllers.set(call, controller);
     return controller;
   }
 
@@ -250,7 +250,7 @@ function toWireError(error: unknown) {
 
 type RequestOf<M extends EtcdRequest["method"]> = Extract<EtcdRequest, { method: M }>;
 
-const compacted = {
+const compactedError = {
   code: "OUT_OF_RANGE",
   text: "etcdserver: mvcc: required revision has been compacted",
 } as const;

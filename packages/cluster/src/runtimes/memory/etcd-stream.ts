@@ -24,7 +24,7 @@ export interface EtcdStreamOptions<T> {
 export class EtcdStream<T> implements CallbackKeepAlive, RunningCall, ChannelCall {
   readonly #calls: EtcdCalls;
   readonly #options: EtcdStreamOptions<T>;
-  readonly #waiting: WaitingCall | undefined;
+  readonly #waitingCall: WaitingCall | undefined;
   #endpoint: ConnectionEnd | undefined;
   #hasPendingSend = false;
   #isClosed = false;
@@ -32,7 +32,7 @@ export class EtcdStream<T> implements CallbackKeepAlive, RunningCall, ChannelCal
   constructor(calls: EtcdCalls, options: EtcdStreamOptions<T>) {
     this.#calls = calls;
     this.#options = options;
-    this.#waiting = calls.channel.connect(this);
+    this.#waitingCall = calls.channel.connect(this);
   }
 
   send(): unknown {
@@ -87,7 +87,7 @@ export class EtcdStream<T> implements CallbackKeepAlive, RunningCall, ChannelCal
 
   #cleanUp(): void {
     this.#isClosed = true;
-    this.#waiting?.cancel();
+    this.#waitingCall?.cancel();
     this.#calls.running.delete(this.#options.request.call);
   }
 }

@@ -19,7 +19,7 @@ export class EtcdUnaryCall implements RunningCall, ChannelCall {
   readonly #request: EtcdRequest;
   readonly #signal: AbortSignal | undefined;
   readonly #timer: Timer;
-  readonly #waiting: WaitingCall | undefined;
+  readonly #waitingCall: WaitingCall | undefined;
   readonly #onAbort = () => void this.#abandon(this.#signal?.reason);
   #endpoint: ConnectionEnd | undefined;
   #resolve: (response: EtcdUnaryResponse) => void = () => {};
@@ -37,7 +37,7 @@ export class EtcdUnaryCall implements RunningCall, ChannelCall {
       this.#abandon(callFailures.deadlineExceeded),
     );
     signal?.addEventListener("abort", this.#onAbort, { once: true });
-    this.#waiting = calls.channel.connect(this);
+    this.#waitingCall = calls.channel.connect(this);
   }
 
   onOpen(endpoint: ConnectionEnd): unknown {
@@ -72,7 +72,7 @@ export class EtcdUnaryCall implements RunningCall, ChannelCall {
 
   #cleanUp(): void {
     this.#timer.cancel();
-    this.#waiting?.cancel();
+    this.#waitingCall?.cancel();
     this.#calls.running.delete(this.#request.call);
     this.#signal?.removeEventListener("abort", this.#onAbort);
   }

@@ -15,10 +15,12 @@ export function createHistoryLimit(
   let checkpoints: { readonly atMs: number; readonly revision: number }[] = [];
   return (core) => {
     const nowMs = clock.now();
-    const expired = checkpoints.findLast(({ atMs }) => atMs <= nowMs - retentionMs);
-    checkpoints = checkpoints.filter(({ atMs }) => expired === undefined || atMs > expired.atMs);
+    const expiredCheckpoint = checkpoints.findLast(({ atMs }) => atMs <= nowMs - retentionMs);
+    checkpoints = checkpoints.filter(
+      ({ atMs }) => expiredCheckpoint === undefined || atMs > expiredCheckpoint.atMs,
+    );
     checkpoints.push({ atMs: nowMs, revision: Math.min(core.revision, ...keyRevisions()) });
-    const compactRevision = (expired?.revision ?? 0) - 1;
+    const compactRevision = (expiredCheckpoint?.revision ?? 0) - 1;
     if (compactRevision > Math.max(0, core.compactRevision)) core.compact(compactRevision);
   };
 }

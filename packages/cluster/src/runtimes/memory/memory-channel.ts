@@ -32,7 +32,9 @@ export interface ChannelCall {
 export class MemoryChannel {
   readonly #options: MemoryChannelOptions;
   #endpoint: ConnectionEnd | undefined;
-  #dialing: { readonly waiting: Set<WaitingCall>; readonly cancelDial: () => void } | undefined;
+  #dialing:
+    | { readonly waitingCalls: Set<WaitingCall>; readonly cancelDial: () => void }
+    | undefined;
   #isClosed = false;
 
   constructor(options: MemoryChannelOptions) {
@@ -48,7 +50,7 @@ export class MemoryChannel {
     else {
       this.#dialing ??= this.#dial();
       const { host, dialTimeoutMs } = this.#options;
-      return new WaitingCall(caller, this.#dialing.waiting, { host, dialTimeoutMs });
+      return new WaitingCall(caller, this.#dialing.waitingCalls, { host, dialTimeoutMs });
     }
     return undefined;
   }
@@ -57,39 +59,42 @@ export class MemoryChannel {
   close(): void {
     if (this.#isClosed) return;
     this.#isClosed = true;
-    const { waiting, cancelDial } = this.#dialing ?? { waiting: [], cancelDial: () => {} };
+    const { waitingCalls, cancelDial } = this.#dialing ?? {
+      waitingCalls: [],
+      cancelDial: () => {},
+    };
     this.#dialing = undefined;
     cancelDial();
     this.#endpoint?.close();
     this.#endpoint = undefined;
-    for (const pending of waiting) pending.onFailure("closed");
+    for (const waitingCall of waitingCalls) waitingCall.onFailure("closed");
   }
 
   #dial() {
-    const waiting = new Set<WaitingCall>();
+    const waitingCalls = new Set<WaitingCall>();
     const { host, backoff } = this.#options;
     const refuse = () => {
       this.#dialing = undefined;
-      return forEachCall(waiting, (pending) => pending.onFailure("refused"));
+      return forEachCall(waitingCalls, (waitingCall) => waitingCall.onFailure("refused"));
     };
     if (backoff?.isWaiting) {
       const timer = host.clock.setTimer(0, refuse);
-      return { waiting, cancelDial: () => timer.cancel() };
+      return { waitingCalls, cancelDial: () => timer.cancel() };
     }
     const cancelDial = this.#options.dial({
       onOpen: (endpoint) => {
         backoff?.connected();
-        return this.#opened(endpoint, waiting);
+        return this.#onOpen(endpoint, waitingCalls);
       },
       onRefused: () => {
         backoff?.refused();
         return refuse();
       },
     });
-    return { waiting, cancelDial };
+    return { waitingCalls, cancelDial };
   }
 
-  #opened(endpoint: ConnectionEnd, waiting: Iterable<WaitingCall>): unknown {
+  #onOpen(endpoint: ConnectionEnd, waitingCalls: Iterable<WaitingCall>): unknown {
     this.#dialing = undefined;
     this.#endpoint = endpoint;
     endpoint.onMessage = this.#options.onMessage;
@@ -97,7 +102,7 @@ export class MemoryChannel {
       this.#endpoint = undefined;
       return this.#options.onBroken();
     };
-    return forEachCall(waiting, (pending) => pending.onOpen(endpoint));
+    return forEachCall(waitingCalls, (waitingCall) => waitingCall.onOpen(endpoint));
   }
 }
 
@@ -139,7 +144,7 @@ export class WaitingCall implements ChannelCall {
 
 /** Calls `call` for each item. Returns `nothingSettled` if every call did. */
 export function forEachCall<T>(items: Iterable<T>, call: (item: T) => unknown): unknown {
-  let outcome: unknown = nothingSettled;
-  for (const item of items) if (call(item) !== nothingSettled) outcome = undefined;
-  return outcome;
+  let result: unknown = nothingSettled;
+  for (const item of items) if (call(item) !== nothingSettled) result = undefined;
+  return result;
 }

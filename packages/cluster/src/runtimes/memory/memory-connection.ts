@@ -270,7 +270,7 @@ class Flow {
   readonly #connection: MemoryConnection;
   readonly #direction: Direction;
   /** Packets held by a toxic, and those queued behind them. */
-  readonly #waiting: Packet[] = [];
+  readonly #heldPackets: Packet[] = [];
   /** Packets in transit. Whichever timer fires delivers the oldest one, which preserves order. */
   readonly #inFlight: Packet[] = [];
   #lastDueMs = 0;
@@ -292,13 +292,13 @@ class Flow {
   }
 
   push(packet: Packet): void {
-    if (this.#waiting.length > 0 || !this.#trySend(packet)) this.#waiting.push(packet);
+    if (this.#heldPackets.length > 0 || !this.#trySend(packet)) this.#heldPackets.push(packet);
   }
 
   release(): void {
-    for (let next = this.#waiting[0]; next !== undefined; next = this.#waiting[0]) {
+    for (let next = this.#heldPackets[0]; next !== undefined; next = this.#heldPackets[0]) {
       if (!this.#trySend(next)) return;
-      this.#waiting.shift();
+      this.#heldPackets.shift();
     }
   }
 

@@ -22,7 +22,7 @@ import { StreamInbox } from "./stream-inbox.ts";
 export interface MemoryEtcdClientOptions {
   readonly host: NetworkHost;
   /** Opens a connection. See `MemoryNetwork.dial`. */
-  dial(outcome: DialCallbacks): () => void;
+  dial(callbacks: DialCallbacks): () => void;
   /**
    * How long a call waits for a connection before failing with UNAVAILABLE. Default: 10 s, as in
    * lnd.
@@ -60,7 +60,7 @@ export class MemoryEtcdClient implements EtcdConnection {
     const running = new Map<number, RunningCall>();
     const channel = new MemoryChannel({
       host,
-      dial: (outcome) => options.dial(outcome),
+      dial: (callbacks) => options.dial(callbacks),
       dialTimeoutMs,
       backoff: options.backoff,
       onMessage: (message) => {
@@ -99,7 +99,7 @@ export class MemoryEtcdClient implements EtcdConnection {
   watch(range: KeyRange, startRevision: number, signal: AbortSignal): AsyncIterable<WatchResult> {
     const open = (listener: StreamListener<WatchResult>) =>
       this.openWatch(range, startRevision, listener);
-    return iterate(signal, open).inbox;
+    return toAsyncStream(signal, open).inbox;
   }
 
   openWatch(
@@ -118,7 +118,7 @@ export class MemoryEtcdClient implements EtcdConnection {
   }
 
   keepAlive(lease: LeaseId, signal: AbortSignal): KeepAliveStream {
-    const { inbox, stream } = iterate(signal, (listener: StreamListener<KeepAlive>) =>
+    const { inbox, stream } = toAsyncStream(signal, (listener: StreamListener<KeepAlive>) =>
       this.openKeepAlive(lease, listener),
     );
     return { send: () => stream.send(), [Symbol.asyncIterator]: () => inbox };
@@ -157,7 +157,7 @@ export class MemoryEtcdClient implements EtcdConnection {
 }
 
 /** Adapts a callback stream to an async iterator that ends when `signal` aborts. */
-function iterate<T, Stream extends CallbackStream>(
+function toAsyncStream<T, Stream extends CallbackStream>(
   signal: AbortSignal,
   open: (listener: StreamListener<T>) => Stream,
 ) {

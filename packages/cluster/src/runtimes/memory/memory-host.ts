@@ -90,9 +90,9 @@ export class MemoryHost implements Host, NetworkHost {
   readConfig(flags: readonly string[]): LndConfig {
     const files = { [this.passwordFile]: "" };
     const environment = createFakeEnvironment({ hostName: this.name, files });
-    const outcome = loadLndConfig(flags, environment);
-    if (outcome.outcome === "config") return outcome.config;
-    throw new Error(outcome.stderr.at(-1) ?? "the node's flags were refused");
+    const result = loadLndConfig(flags, environment);
+    if (result.outcome === "config") return result.config;
+    throw new Error(result.stderr.at(-1) ?? "the node's flags were refused");
   }
 
   readFile(path: string): Buffer {

@@ -188,12 +188,12 @@ export class MemoryMember implements NetworkHost, EtcdBackend {
     const member = this.#requireRunning();
     const { admission } = this.#core;
     if (request.method === "Range") {
-      admission.validate(toAdmitted(request));
+      admission.validate(toAdmittedRequest(request));
       if (request.request.serializable !== true) await member.confirmRead();
       return this.apply((core) => executeRequest(core, request));
     }
-    const noSpace = admitWrite(member, admission, toAdmitted(request));
-    if (noSpace !== undefined) return noSpace;
+    const noSpaceRejection = admitWrite(member, admission, toAdmittedRequest(request));
+    if (noSpaceRejection !== undefined) return noSpaceRejection;
     if (request.method !== "LeaseGrant") {
       return member.propose((core) => executeRequest(core, request), 0, context);
     }
@@ -235,7 +235,7 @@ export class MemoryMember implements NetworkHost, EtcdBackend {
   }
 }
 
-function toAdmitted({ method, request }: EtcdUnaryRequest): AdmittedRequest {
+function toAdmittedRequest({ method, request }: EtcdUnaryRequest): AdmittedRequest {
   switch (method) {
     case "Range":
       return { kind: "range", request: toCoreRead(request) };

@@ -30,7 +30,7 @@ export class MemoryMembers implements ManagedEtcd {
   readonly members: readonly ManagedMember[];
   readonly endpoint: EtcdEndpoint;
   readonly #hosts: readonly MemoryMember[];
-  readonly #committed: CommittedStore;
+  readonly #committedStore: CommittedStore;
 
   constructor({
     clock,
@@ -40,7 +40,7 @@ export class MemoryMembers implements ManagedEtcd {
     wrapCore,
     membership,
   }: MemoryMembersOptions) {
-    const committed = new CommittedStore(clock, maxTxnOps, wrapCore);
+    const committedStore = new CommittedStore(clock, maxTxnOps, wrapCore);
     const peers = new PeerConnections(network);
     const initialMembers = Array.from({ length: membership.count }, (_, index) => {
       const name = `etcd-${index + 1}`;
@@ -61,7 +61,7 @@ export class MemoryMembers implements ManagedEtcd {
         maxTxnOps,
         disk: foundingDisk(voters),
         random: createRandom(info.name),
-        onOperation: committed.apply,
+        onOperation: committedStore.apply,
         onChange: () => {
           const member = members[index];
           if (member !== undefined) membership.onChange(member);
@@ -70,7 +70,7 @@ export class MemoryMembers implements ManagedEtcd {
       members.push(new SimulatedMember(host, address, clock, () => this.#leader));
       return host;
     });
-    this.#committed = committed;
+    this.#committedStore = committedStore;
     this.members = members;
     this.endpoint = (members[0] as SimulatedMember).endpoint;
     for (const host of this.#hosts) host.start();
@@ -82,7 +82,7 @@ export class MemoryMembers implements ManagedEtcd {
   }
 
   observe(): ClosableEtcdClient {
-    return this.#committed.observe();
+    return this.#committedStore.observe();
   }
 
   leaseRemainingMs(lease: bigint): number | undefined {

@@ -83,11 +83,11 @@ export class MemoryNetwork {
     const listener = this.#listeners.get(address);
     const { clock } = from;
     if (listener === undefined)
-      return toCancel(clock.setTimer(2 * this.#latencyMs, callbacks.onRefused));
+      return toCancelFunction(clock.setTimer(2 * this.#latencyMs, callbacks.onRefused));
     const options = this.#connectionOptions(from, listener.host);
     const connection = new MemoryConnection(options);
     this.#connections.add(connection);
-    for (const applied of this.#appliedToxics) this.#apply(applied, connection);
+    for (const applied of this.#appliedToxics) this.#applyToxic(applied, connection);
     const { clientSide, serverSide } = connection;
     clientSide.onClose = () => callbacks.onRefused();
     connection.open(() => {
@@ -112,7 +112,7 @@ export class MemoryNetwork {
 
   /** Opens a connection for the lab's own use, with no latency and no faults. */
   dialDirect(from: NetworkHost, address: string, callbacks: DialCallbacks): () => void {
-    return toCancel(
+    return toCancelFunction(
       from.clock.setTimer(0, () => {
         const listener = this.#listeners.get(address);
         if (listener === undefined) return callbacks.onRefused();
@@ -138,25 +138,25 @@ export class MemoryNetwork {
    */
   addToxic(applied: AppliedToxic): () => void {
     this.#appliedToxics.add(applied);
-    for (const connection of [...this.#connections]) this.#apply(applied, connection);
+    for (const connection of [...this.#connections]) this.#applyToxic(applied, connection);
     return () => {
       if (!this.#appliedToxics.delete(applied)) return;
       for (const connection of this.#connections) connection.removeToxic(applied);
     };
   }
 
-  #apply(applied: AppliedToxic, connection: MemoryConnection): void {
+  #applyToxic(applied: AppliedToxic, connection: MemoryConnection): void {
     const { link, toxic, direction } = applied;
     const { from, to } = connection.link;
     if (isLinkMeant(connection.link, link)) connection.addToxic(applied, toxic, direction);
     else if (isPeerLink(link) && isLinkMeant({ from: to, to: from }, link)) {
-      connection.addToxic(applied, toxic, opposite[direction]);
+      connection.addToxic(applied, toxic, oppositeDirection[direction]);
     }
   }
 
   #connectionOptions(client: NetworkHost, server: NetworkHost): ConnectionOptions {
     const link = { from: client.name, to: server.name };
-    const { latency, random } = this.#link(link);
+    const { latency, random } = this.#getLink(link);
     return {
       link,
       client,
@@ -169,7 +169,7 @@ export class MemoryNetwork {
     };
   }
 
-  #link({ from, to }: LinkName): Link {
+  #getLink({ from, to }: LinkName): Link {
     const name = `${from}:${to}`;
     const existing = this.#links.get(name);
     if (existing !== undefined) return existing;
@@ -185,7 +185,7 @@ export class MemoryNetwork {
 }
 
 /** Maps a direction to its equivalent on a connection that was dialed from the other end. */
-const opposite = { toServer: "toClient", toClient: "toServer", both: "both" } as const;
+const oppositeDirection = { toServer: "toClient", toClient: "toServer", both: "both" } as const;
 
 /** One-way latencies up to this are negligible for keep-alives, which are at least 500 ms apart. */
 const maxLowLatencyMs = 1;
@@ -201,6 +201,6 @@ function quantize(ms: number): number {
   return Math.round(ms * 8) / 8;
 }
 
-function toCancel(timer: Timer): () => void {
+function toCancelFunction(timer: Timer): () => void {
   return () => timer.cancel();
 }

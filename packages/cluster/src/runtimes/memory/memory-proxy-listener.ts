@@ -53,7 +53,7 @@ class ProxiedConnection {
   readonly #options: MemoryProxyListenerOptions;
   readonly #onClosed: () => void;
   /** Messages that the client sent before forwarding started. */
-  #buffered: object[] = [];
+  #bufferedMessages: object[] = [];
   #leader: ConnectionEnd | undefined;
   #isClosed = false;
 
@@ -63,8 +63,8 @@ class ProxiedConnection {
     this.#onClosed = onClosed;
     client.onClose = () => this.close();
     client.onMessage = (message) => {
-      this.#buffered.push(message);
-      if (this.#buffered.length > maxBufferedMessages) this.close();
+      this.#bufferedMessages.push(message);
+      if (this.#bufferedMessages.length > maxBufferedMessages) this.close();
     };
   }
 
@@ -86,7 +86,7 @@ class ProxiedConnection {
   close(): void {
     this.#leader?.close();
     this.#client.close();
-    this.#buffered = [];
+    this.#bufferedMessages = [];
     if (this.#isClosed) return;
     this.#isClosed = true;
     this.#onClosed();
@@ -95,7 +95,7 @@ class ProxiedConnection {
   #forward(leader: ConnectionEnd): void {
     leader.onMessage = (message) => this.#client.send(message);
     this.#client.onMessage = (message) => leader.send(message);
-    for (const message of this.#buffered.splice(0)) leader.send(message);
+    for (const message of this.#bufferedMessages.splice(0)) leader.send(message);
   }
 
   #dial({ grpcAddress }: Backend): Promise<ConnectionEnd | undefined> {

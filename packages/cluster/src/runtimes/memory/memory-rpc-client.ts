@@ -13,7 +13,7 @@ export interface MemoryRpcClientOptions {
   dial(callbacks: DialCallbacks): () => void;
 }
 
-/** grpc-js's timeout for connecting. */
+/** The connection timeout of grpc-js. */
 const dialTimeoutMs = 20_000;
 
 /**
@@ -44,7 +44,7 @@ export function createMemoryRpcClient(options: MemoryRpcClientOptions): RpcClien
 class RpcCalls {
   readonly #host: NetworkHost;
   readonly #channel: MemoryChannel;
-  readonly #running = new Map<number, CallInbox>();
+  readonly #activeCalls = new Map<number, CallInbox>();
   #nextCallId = 0;
 
   constructor({ host, dial }: MemoryRpcClientOptions) {
@@ -69,11 +69,11 @@ class RpcCalls {
     const inbox: CallInbox = new StreamInbox(() => {});
     const body = method.encodeRequest(request);
     const fail = (code: StatusCode, text: string) => inbox.fail(new RpcError(code, text));
-    const waiting = this.#channel.connect({
-      onOpen: (open) => {
-        endpoint = open;
-        this.#running.set(call, inbox);
-        open.send({ call, path: method.path, body, metadata } satisfies RpcRequest);
+    const waitingCall = this.#channel.connect({
+      onOpen: (openedEndpoint) => {
+        endpoint = openedEndpoint;
+        this.#activeCalls.set(call, inbox);
+        openedEndpoint.send({ call, path: method.path, body, metadata } satisfies RpcRequest);
       },
       onFailure: (failure) => fail(...toStatus(failure)),
     });
@@ -101,10 +101,10 @@ class RpcCalls {
         yield next.value as Uint8Array;
       }
     } finally {
-      waiting?.cancel();
+      waitingCall?.cancel();
       timer?.cancel();
       signal?.removeEventListener("abort", onAbort);
-      this.#running.delete(call);
+      this.#activeCalls.delete(call);
       if (!isFinished) endpoint?.send({ call, cancel: true } satisfies RpcRequest);
     }
   }
@@ -115,7 +115,7 @@ class RpcCalls {
   }
 
   #onReply(reply: RpcReply): void {
-    const inbox = this.#running.get(reply.call);
+    const inbox = this.#activeCalls.get(reply.call);
     if (inbox === undefined) return;
     if ("body" in reply) inbox.push(reply.body);
     else if ("end" in reply) inbox.push(endOfStream);
@@ -123,7 +123,7 @@ class RpcCalls {
   }
 
   #failAll(code: StatusCode, text: string): void {
-    for (const inbox of [...this.#running.values()]) inbox.fail(new RpcError(code, text));
+    for (const inbox of [...this.#activeCalls.values()]) inbox.fail(new RpcError(code, text));
   }
 }
 

@@ -53,14 +53,14 @@ export class MemoryRuntime implements ClusterRuntime {
   readonly #time: VirtualTime;
   readonly #network: MemoryNetwork;
   /** The host that clients and probes run on. */
-  readonly #client: NetworkHost;
+  readonly #clientHost: NetworkHost;
   readonly #hosts = new Map<string, MemoryHost>();
   /** Called for each request that reaches a node through the proxy. */
   #onProxied: (node: string) => void = () => {};
   #hasProxy = false;
   #members: readonly ManagedMember[] = [];
   /** The host that the lab's own observer runs on. */
-  readonly #observer: NetworkHost;
+  readonly #observerHost: NetworkHost;
 
   constructor(options: MemoryRuntimeOptions) {
     const { seed, network: speed = {} } = options;
@@ -69,8 +69,8 @@ export class MemoryRuntime implements ClusterRuntime {
     this.time = this.#time;
     this.#options = options;
     this.#network = new MemoryNetwork({ clock: this.clock, seed, speed });
-    this.#client = { name: "client", clock: createHostClock(this.clock) };
-    this.#observer = { name: "observer", clock: createHostClock(this.clock) };
+    this.#clientHost = { name: "client", clock: createHostClock(this.clock) };
+    this.#observerHost = { name: "observer", clock: createHostClock(this.clock) };
   }
 
   async startEtcd(
@@ -116,7 +116,7 @@ export class MemoryRuntime implements ClusterRuntime {
   createHost(name: string, index: number, { unlockPassword }: ResolvedHostOptions): MemoryHost {
     const { seed, wrapConnection = (connection) => connection } = this.#options;
     const { clock } = this;
-    const networking = { network: this.#network, clientHost: this.#client };
+    const networking = { network: this.#network, clientHost: this.#clientHost };
     const shared = { clock, seed, password: unlockPassword, wrapConnection, ...networking };
     const onProxied = () => this.#onProxied(name);
     const host = new MemoryHost({ name, index, ...shared, onProxied });
@@ -125,7 +125,7 @@ export class MemoryRuntime implements ClusterRuntime {
   }
 
   connectObserver(): MemoryEtcdClient {
-    const observer = this.#observer;
+    const observer = this.#observerHost;
     return new MemoryEtcdClient({
       host: observer,
       dial: (callbacks) => this.#network.dialDirect(observer, etcdAddress, callbacks),
@@ -144,7 +144,7 @@ export class MemoryRuntime implements ClusterRuntime {
     return startMemoryProxy({
       network: this.#network,
       host: { name: "proxy", clock: createHostClock(this.clock) },
-      clientHost: this.#client,
+      clientHost: this.#clientHost,
       resolveAddress: (node) => this.#hosts.get(node)?.rpcAddress ?? "",
       options,
     });
@@ -185,6 +185,6 @@ export class MemoryRuntime implements ClusterRuntime {
 
 /** Lists the first few node names. */
 function formatNodeNames(names: readonly string[]): string {
-  const [shown, more] = [names.slice(0, 3).join(", "), names.length > 3 ? " …" : ""];
-  return `${shown}${more}`;
+  const [shownNames, ellipsis] = [names.slice(0, 3).join(", "), names.length > 3 ? " …" : ""];
+  return `${shownNames}${ellipsis}`;
 }

@@ -27,7 +27,7 @@ const services: Readonly<Record<string, string>> = {
  */
 export class RpcFaults {
   readonly #random: Random;
-  readonly #active = new Map<RpcFault, { hits: number }>();
+  readonly #activeFaults = new Map<RpcFault, { hits: number }>();
 
   constructor(random: Random) {
     this.#random = random;
@@ -39,24 +39,24 @@ export class RpcFaults {
    */
   injectFault(fault: RpcFault): Undo {
     const counter = { hits: 0 };
-    this.#active.set(fault, counter);
+    this.#activeFaults.set(fault, counter);
     fault.addHitCounter?.(() => counter.hits);
-    return () => void this.#active.delete(fault);
+    return () => void this.#activeFaults.delete(fault);
   }
 
   get isActive(): boolean {
-    return this.#active.size > 0;
+    return this.#activeFaults.size > 0;
   }
 
   evaluate(method: string): RequestEffect {
-    if (this.#active.size === 0) return noEffect;
+    if (this.#activeFaults.size === 0) return noEffect;
     let delayMs = 0;
-    for (const [fault, counter] of this.#active) {
+    for (const [fault, counter] of this.#activeFaults) {
       const { rate = 1, count = Number.POSITIVE_INFINITY } = fault;
       if (!matchesMethod(fault.method, method)) continue;
       if (rate < 1 && this.#random.nextFloat() >= rate) continue;
       counter.hits += 1;
-      if (counter.hits >= count) this.#active.delete(fault);
+      if (counter.hits >= count) this.#activeFaults.delete(fault);
       delayMs += fault.delayMs ?? 0;
       if (fault.code === undefined) continue;
       const rejection = { code: fault.code as StatusCode, text: fault.text ?? "injected fault" };
@@ -68,6 +68,6 @@ export class RpcFaults {
 
 function matchesMethod(pattern: string, method: string): boolean {
   const service = services[method] ?? "";
-  const bare = pattern.replace(/^\//, "").replace(/^etcdserverpb\./, "");
-  return ["*", method, `${service}/${method}`, `${service}/*`].includes(bare);
+  const shortPattern = pattern.replace(/^\//, "").replace(/^etcdserverpb\./, "");
+  return ["*", method, `${service}/${method}`, `${service}/*`].includes(shortPattern);
 }

@@ -10,7 +10,7 @@ export interface MemoryProxyDeps {
   readonly network: MemoryNetwork;
   /** The proxy's own host. */
   readonly host: NetworkHost;
-  /** The host of its clients. */
+  /** The host that the proxy's clients run on. */
   readonly clientHost: NetworkHost;
   /** Returns a node's gRPC address. */
   readonly resolveAddress: (node: string) => string;

@@ -15,7 +15,7 @@ import {
 export class LabCertificate {
   /** The TLS configuration of each node, by name. */
   readonly #nodes = new Map<string, LndConfig["tls"]>();
-  #last: Promise<unknown> = Promise.resolve();
+  #lastCreation: Promise<unknown> = Promise.resolve();
 
   /** Registers a node's certificate paths and host names. */
   setNode(name: string, tls: LndConfig["tls"]): void {
@@ -27,8 +27,10 @@ export class LabCertificate {
    * covers all nodes' names.
    */
   create(request: CertificateRequest, nowMs: number): Promise<CertificateFiles> {
-    const created = this.#last.then(() => this.#find(request, nowMs) ?? this.#createNew(request));
-    this.#last = created.catch(() => {});
+    const created = this.#lastCreation.then(
+      () => this.#find(request, nowMs) ?? this.#createNew(request),
+    );
+    this.#lastCreation = created.catch(() => {});
     return created;
   }
 
@@ -42,7 +44,7 @@ export class LabCertificate {
   }
 
   #createNew(request: CertificateRequest): Promise<CertificateFiles> {
-    const all = [...this.#nodes.values()];
+    const tlsConfigs = [...this.#nodes.values()];
     const union = (requested: readonly string[], extra: readonly string[]) => [
       ...new Set([...requested, ...extra]),
     ];
@@ -50,11 +52,11 @@ export class LabCertificate {
       ...request,
       dnsNames: union(
         request.dnsNames,
-        all.flatMap(({ extraDomains }) => extraDomains),
+        tlsConfigs.flatMap(({ extraDomains }) => extraDomains),
       ),
       ipAddresses: union(
         request.ipAddresses,
-        all.flatMap(({ extraIps }) => extraIps),
+        tlsConfigs.flatMap(({ extraIps }) => extraIps),
       ),
     });
   }

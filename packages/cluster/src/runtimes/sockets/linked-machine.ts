@@ -54,7 +54,7 @@ export class LinkedMachine {
   readonly #ports = new Map<string, { relay: Relay; to: Address }>();
   /** The relays through which the proxy reaches the node. */
   #proxyPort: ProxyPort | undefined;
-  #frozen: readonly Undo[] = [];
+  #freezeUndos: readonly Undo[] = [];
 
   constructor(options: LinkedMachineOptions) {
     this.#options = options;
@@ -92,18 +92,18 @@ export class LinkedMachine {
    * Simulates a paused process: connections are still accepted, but incoming data is left unread.
    */
   freeze(): void {
-    if (this.#frozen.length > 0) return;
+    if (this.#freezeUndos.length > 0) return;
     const toxic = faultKinds.blackhole.toxic({});
     const links = [this.#clientLink, this.#etcdLink, this.#proxyPort?.link].filter(
       (link) => link !== undefined,
     );
-    this.#frozen = links.map((link) => link.addToxic({ toxic, direction: "both" }));
+    this.#freezeUndos = links.map((link) => link.addToxic({ toxic, direction: "both" }));
   }
 
   /** Reverts `freeze`. */
   async unfreeze(): Promise<void> {
-    const undos = this.#frozen;
-    this.#frozen = [];
+    const undos = this.#freezeUndos;
+    this.#freezeUndos = [];
     for (const undo of undos) await undo();
   }
 
@@ -153,12 +153,12 @@ export class LinkedMachine {
       rest: { ...rest, listeners: rest.listeners.map(() => internalListener) },
     };
     const { certificate, clock } = this.#options;
-    const inner = await thisMachine.openPorts(router, {
+    const internalPorts = await thisMachine.openPorts(router, {
       ...options,
       config,
       createCertificate: (request) => certificate.create(request, clock.unixNow()),
     });
-    const opened: Relay[] = [...(this.#proxyPort?.relays ?? [])];
+    const openedRelays: Relay[] = [...(this.#proxyPort?.relays ?? [])];
     const open = async (
       flag: Flag,
       listeners: typeof rpc.listeners,
@@ -169,27 +169,27 @@ export class LinkedMachine {
         relays.push(
           await this.#openPort(flag, `${flag} ${index}`, listeners[index], parseAddress(address)),
         );
-        opened.push(...relays.slice(-1));
+        openedRelays.push(...relays.slice(-1));
       }
       return relays.map(({ address: { host, port } }) => `${host}:${port}`);
     };
     const closeRelays = () => {
-      for (const relay of opened) relay.shut();
+      for (const relay of openedRelays) relay.shut();
     };
     try {
-      const rpcAddresses = await open("rpclisten", rpc.listeners, inner.rpcAddresses);
-      const restAddresses = await open("restlisten", rest.listeners, inner.restAddresses);
-      await this.#openProxyPort(inner);
+      const rpcAddresses = await open("rpclisten", rpc.listeners, internalPorts.rpcAddresses);
+      const restAddresses = await open("restlisten", rest.listeners, internalPorts.restAddresses);
+      await this.#openProxyPort(internalPorts);
       const stop = async () => {
         closeRelays();
-        await inner.stop();
+        await internalPorts.stop();
         // Unfreeze the links, so that clients see a paused process exit like any other.
         await this.unfreeze();
       };
       return { rpcAddresses, restAddresses, stop };
     } catch (error) {
       closeRelays();
-      await inner.stop();
+      await internalPorts.stop();
       throw error;
     }
   }

@@ -92,7 +92,7 @@ export class SocketsEtcd implements ManagedEtcd {
     if (this.#nextDump !== undefined) server.load(this.#nextDump);
     this.#nextDump = undefined;
     this.#server = server;
-    for (const injected of this.#faults) injected.undo = injectInto(server, injected.fault);
+    for (const injected of this.#faults) injected.undo = injectServerFault(server, injected.fault);
     await this.#options.onStart();
   }
 
@@ -108,7 +108,7 @@ export class SocketsEtcd implements ManagedEtcd {
   injectFault(fault: RpcFault): Undo {
     if (this.#server === undefined)
       throw new FaultError("etcd is stopped, so the fault would have no effect; start etcd first");
-    const injected = { fault, undo: injectInto(this.#server, fault) };
+    const injected = { fault, undo: injectServerFault(this.#server, fault) };
     this.#faults.add(injected);
     return () => {
       this.#faults.delete(injected);
@@ -126,7 +126,7 @@ export class SocketsEtcd implements ManagedEtcd {
  * Injects a fault into a server and returns its undo function. Throws a FaultError if the fault is
  * invalid.
  */
-export function injectInto(
+export function injectServerFault(
   server: Pick<EtcdServer, "injectFault">,
   { code, addHitCounter, ...rest }: RpcFault,
 ): () => void {

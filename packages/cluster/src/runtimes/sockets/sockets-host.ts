@@ -47,17 +47,17 @@ export class SocketsHost implements Host {
   readConfig(flags: readonly string[]): LndConfig {
     const environment = systemEnvironment();
     const folder = cleanAndExpandPath(this.folder, environment);
-    const outcome = parseLndConfig(flags, {
+    const result = parseLndConfig(flags, {
       ...environment,
       // Make this folder the default one, because lnd ignores --tlscertpath and --tlskeypath when
       // --lnddir is not the default.
       appDir: (name) => (name === "lnd" ? folder : environment.appDir(name)),
     });
-    if (outcome.outcome === "config") {
-      this.machine.configure(outcome.config);
-      return outcome.config;
+    if (result.outcome === "config") {
+      this.machine.configure(result.config);
+      return result.config;
     }
-    throw new Error(outcome.stderr.at(-1) ?? "the node's flags were refused");
+    throw new Error(result.stderr.at(-1) ?? "the node's flags were refused");
   }
 
   pause(): void {

@@ -23,7 +23,7 @@ import { CommittedStore } from "../members/committed-store.ts";
 import { PeerConnections } from "../members/peer-connections.ts";
 import type { MemoryNetwork } from "../memory/memory-network.ts";
 import type { EtcdEndpoint } from "../node-flags.ts";
-import { etcdAccess, etcdLimits, graceMs, injectInto } from "./sockets-etcd.ts";
+import { etcdAccess, etcdLimits, graceMs, injectServerFault } from "./sockets-etcd.ts";
 
 export interface SocketsMembersOptions {
   readonly clock: Clock;
@@ -52,17 +52,17 @@ export class SocketsMembers implements ManagedEtcd {
   readonly endpoint: EtcdEndpoint;
   readonly #members = new WeakMap<ClusterMemberHandle, SocketsMember>();
   readonly #cluster: EtcdClusterHandle;
-  readonly #committed: CommittedStore;
+  readonly #committedStore: CommittedStore;
   readonly #options: SocketsMembersOptions;
   #nextDump: string | undefined;
 
   private constructor(
     cluster: EtcdClusterHandle,
-    committed: CommittedStore,
+    committedStore: CommittedStore,
     options: SocketsMembersOptions,
   ) {
     this.#cluster = cluster;
-    this.#committed = committed;
+    this.#committedStore = committedStore;
     this.#options = options;
     this.endpoint = (this.members[0] as SocketsMember).endpoint;
   }
@@ -84,25 +84,25 @@ export class SocketsMembers implements ManagedEtcd {
   static async start(options: SocketsMembersOptions): Promise<SocketsMembers> {
     const { clock, network, wrapCore, membership, custom } = options;
     const { maxTxnOps } = custom ?? etcdLimits;
-    const committed = new CommittedStore(clock, maxTxnOps, wrapCore);
-    let started: SocketsMembers | undefined;
+    const committedStore = new CommittedStore(clock, maxTxnOps, wrapCore);
+    let instance: SocketsMembers | undefined;
     const hooks: ClusterHooks = {
       network: new PeerConnections(network),
       mapClientUrls: options.mapClientUrls,
-      onOperation: committed.apply,
-      onRestore: committed.restore,
+      onOperation: committedStore.apply,
+      onRestore: committedStore.restore,
       onChange: ({ id }) => {
-        const member = started?.members.find((candidate) => candidate.id === id);
+        const member = instance?.members.find((candidate) => candidate.id === id);
         if (member !== undefined) membership.onChange(member);
       },
     };
     const cluster = await (custom?.startMembers(clock, hooks) ?? startMembers(options, hooks));
-    started = new SocketsMembers(cluster, committed, options);
-    return started;
+    instance = new SocketsMembers(cluster, committedStore, options);
+    return instance;
   }
 
   observe(): ClosableEtcdClient {
-    return this.#committed.observe();
+    return this.#committedStore.observe();
   }
 
   get store(): EtcdStore | undefined {
@@ -113,8 +113,8 @@ export class SocketsMembers implements ManagedEtcd {
 
   leaseRemainingMs(lease: bigint): number | undefined {
     const { leader } = this.#cluster;
-    const found = leader?.inspection.leases().find(({ id }) => id === lease);
-    return found?.remainingMs;
+    const leaseInfo = leader?.inspection.leases().find(({ id }) => id === lease);
+    return leaseInfo?.remainingMs;
   }
 
   async stop(): Promise<void> {
@@ -125,8 +125,8 @@ export class SocketsMembers implements ManagedEtcd {
     const dump = this.#nextDump;
     this.#nextDump = undefined;
     if (dump === undefined) {
-      const remaining = this.members.filter(({ isRemoved }) => !isRemoved);
-      await Promise.all(remaining.map((member) => member.start()));
+      const currentMembers = this.members.filter(({ isRemoved }) => !isRemoved);
+      await Promise.all(currentMembers.map((member) => member.start()));
       return;
     }
     await this.#cluster.load(dump);
@@ -146,7 +146,7 @@ export class SocketsMembers implements ManagedEtcd {
     const running = this.#cluster.members.filter(({ isRunning }) => isRunning);
     if (running.length === 0)
       throw new FaultError("etcd is stopped, so the fault would have no effect; start etcd first");
-    const undos = running.map((member) => injectInto(member, fault));
+    const undos = running.map((member) => injectServerFault(member, fault));
     return () => {
       for (const undo of undos) undo();
     };

@@ -7,7 +7,7 @@ import { createScaledClock, createSeededRandom, createVirtualClock } from "@lead
 import { createRealClock } from "@leaderlab/clock/real";
 import { createLightningNetwork } from "@leaderlab/lnd-sim";
 import * as lnd from "@leaderlab/proto/lnd";
-import { recordedTimeControl } from "../../cluster/recorded-time-control.ts";
+import { createRecordingTimeControl } from "../../cluster/recorded-time-control.ts";
 import { callNode } from "../../lightning/call-node.ts";
 import { type Peer, startPeer } from "../../lightning/peer.ts";
 import { watchPayments } from "../../lightning/watch-payments.ts";
@@ -96,7 +96,7 @@ test("time moves only when traffic has ceased and pending work is done, and endl
 test("a step goes to the next event or two minutes ahead, and changes of time are recorded once", async () => {
   const { clock, time: inner } = controlled();
   const timeline = createTimeline(clock);
-  const time = recordedTimeControl(inner, clock, timeline);
+  const time = createRecordingTimeControl(inner, clock, timeline);
   for (const _ of [1, 2]) time.pause();
   for (const atMs of [1, 120_001, 120_002, 120_003]) clock.setTimer(atMs, () => {});
   clock.setTimer(2, () => timeline.append({ kind: "invoicesPaused" }));

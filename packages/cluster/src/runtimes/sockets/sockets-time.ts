@@ -122,9 +122,9 @@ export class SocketsTime implements TimeControl {
     for (let turn = 0, idleTurns = 0; turn < maxTurns && idleTurns < idleTurnsRequired; turn++) {
       await work.settled();
       await new Promise<void>((resolve) => setImmediate(resolve));
-      const now = traffic();
-      idleTurns = now === lastTraffic && !hasPendingFileIo() ? idleTurns + 1 : 0;
-      lastTraffic = now;
+      const currentTraffic = traffic();
+      idleTurns = currentTraffic === lastTraffic && !hasPendingFileIo() ? idleTurns + 1 : 0;
+      lastTraffic = currentTraffic;
     }
   }
 

@@ -28,7 +28,7 @@ export class ServiceMeter {
   readonly #outages: Outage[] = [];
   #lastSuccessMs: number | undefined;
   /** The first failure since the last success. */
-  #failure: InvoiceEvent | undefined;
+  #firstFailure: InvoiceEvent | undefined;
   #hasServed = false;
 
   /** The outages so far, oldest first. */
@@ -43,14 +43,14 @@ export class ServiceMeter {
 
   /** Processes the next timeline event. */
   add(event: TimelineEvent): void {
-    if (event.kind === "invoiceFailed") this.#fail(event);
+    if (event.kind === "invoiceFailed") this.#recordFailure(event);
     else if (event.kind === "invoiceAdded") {
-      if (event.hungMs !== undefined) this.#fail(event);
-      this.#close(event.atMs);
+      if (event.hungMs !== undefined) this.#recordFailure(event);
+      this.#closeOutage(event.atMs);
       this.#lastSuccessMs = event.atMs;
       this.#hasServed = true;
     } else if (event.kind === "invoicesPaused") {
-      this.#close(event.atMs);
+      this.#closeOutage(event.atMs);
       this.#lastSuccessMs = undefined;
     }
   }
@@ -83,9 +83,9 @@ export class ServiceMeter {
     return countFirst(this.#outages, ({ failedMs }) => failedMs <= atMs);
   }
 
-  #fail(event: InvoiceEvent): void {
-    this.#failure ??= event;
-    const first = this.#failure;
+  #recordFailure(event: InvoiceEvent): void {
+    this.#firstFailure ??= event;
+    const first = this.#firstFailure;
     if (this.#outages.at(-1)?.first === first) return;
     const failedMs = Math.max(first.atMs - (first.hungMs ?? 0), this.#lastSuccessMs ?? 0);
     // Ignore failures during startup. Dry runs are exempt, since they start whenever a page is
@@ -99,11 +99,11 @@ export class ServiceMeter {
     });
   }
 
-  #close(toMs: number): void {
+  #closeOutage(toMs: number): void {
     const last = this.#outages.at(-1);
     if (last !== undefined && last.toMs === undefined)
       this.#outages.splice(-1, 1, { ...last, toMs });
-    this.#failure = undefined;
+    this.#firstFailure = undefined;
   }
 }
 
