@@ -17,14 +17,14 @@ import { ChannelIndex } from "./channels/channel-index.ts";
 import { type CommitmentType, commitmentFormats, defaultLimits } from "./channels/channel-terms.ts";
 import { channelKeys } from "./channels/channel-transactions.ts";
 import type { ChannelPolicy } from "./channels/policy.ts";
-import { type CloseOrder, Closings } from "./network/closings.ts";
+import { type CloseRequest, Closings } from "./network/closings.ts";
 import type { LedgerEvent } from "./network/events.ts";
 import type { LedgerNode } from "./network/ledger-node.ts";
 import { Openings, type OpenOrder } from "./network/openings.ts";
 import { OutdatedChannels } from "./network/outdated-channels.ts";
 import { Payments } from "./network/payments.ts";
 import { Peers } from "./network/peers.ts";
-import { buildRoute, type FixedRouteOrder } from "./routes/build-route.ts";
+import { type BuildRouteRequest, buildRoute } from "./routes/build-route.ts";
 import { type FoundRoute, findRoute, type RouteOrder } from "./routes/find-route.ts";
 
 const initialBlocks = 100;
@@ -203,7 +203,7 @@ export class Ledger {
     this.#online.set(identity, node);
     this.#nodes.set(identity, node);
     if (isNew) this.announce(identity);
-    for (const peer of this.peers.comeBack(identity, (id) => this.#online.has(id))) {
+    for (const peer of this.peers.reconnect(identity, (id) => this.#online.has(id))) {
       this.#onConnected(identity, peer);
     }
     this.#closeOutdated(node);
@@ -231,8 +231,8 @@ export class Ledger {
 
   /** Adds a transaction to the mempool and notifies all nodes. Throws if it is invalid. */
   broadcast(transaction: Transaction): ChainTransaction {
-    const known = this.chain.transaction(transaction.txid);
-    if (known !== undefined) return known;
+    const existing = this.chain.transaction(transaction.txid);
+    if (existing !== undefined) return existing;
     const accepted = this.chain.broadcast(transaction);
     this.#emitAll({ kind: "transaction", transaction: accepted });
     return accepted;
@@ -240,10 +240,10 @@ export class Ledger {
 
   /** Pays satoshis from the faucet to a script, and mines a block to confirm the payment. */
   fund(script: string, amount: bigint): ChainTransaction {
-    const paid = this.#faucet.pay(script, amount);
-    this.#emitAll({ kind: "transaction", transaction: paid });
+    const transaction = this.#faucet.pay(script, amount);
+    this.#emitAll({ kind: "transaction", transaction });
     this.mine(1);
-    return paid;
+    return transaction;
   }
 
   /** Mines blocks. Throws a LedgerError if `count` is out of range. */
@@ -272,7 +272,7 @@ export class Ledger {
   }
 
   /** Closes a channel cooperatively or by force, and returns the closing transaction. */
-  closeChannel(order: CloseOrder): Transaction {
+  closeChannel(order: CloseRequest): Transaction {
     const { point } = order.channel.terms;
     if (!this.chain.outputOf(point)) throw new LedgerError("missingInput", pointText(point));
     const transaction = this.#closings.close(order);
@@ -322,7 +322,7 @@ export class Ledger {
     return findRoute(this, order);
   }
 
-  buildRoute(order: FixedRouteOrder): ReturnType<typeof buildRoute> {
+  buildRoute(order: BuildRouteRequest): ReturnType<typeof buildRoute> {
     return buildRoute(this, order);
   }
 

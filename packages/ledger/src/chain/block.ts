@@ -75,7 +75,12 @@ export function subsidyAt(height: number): bigint {
 
 /** Builds a coinbase transaction. */
 export function buildCoinbase(height: number, output: TxOutput): Transaction {
-  const number = new Uint8Array([height & 0xff, (height >> 8) & 0xff, (height >> 16) & 0xff, 0]);
+  const heightBytes = new Uint8Array([
+    height & 0xff,
+    (height >> 8) & 0xff,
+    (height >> 16) & 0xff,
+    0,
+  ]);
   const raw = RawTx.encode({
     version: 2,
     segwitFlag: undefined,
@@ -84,7 +89,7 @@ export function buildCoinbase(height: number, output: TxOutput): Transaction {
         txid: new Uint8Array(32),
         index: 0xffffffff,
         // BIP 34: including the height makes each coinbase unique.
-        finalScriptSig: new Uint8Array([number.length, ...number]),
+        finalScriptSig: new Uint8Array([heightBytes.length, ...heightBytes]),
         sequence: 0xffffffff,
       },
     ],
@@ -102,10 +107,10 @@ export function encodeBlock({ header, transactions }: ChainBlock): Uint8Array {
   const length = count < 0xfd ? [count] : [0xfd, count & 0xff, count >> 8];
   const parts = [header, new Uint8Array(length), ...transactions.map(({ raw }) => raw)];
   const bytes = new Uint8Array(parts.reduce((sum, part) => sum + part.length, 0));
-  let at = 0;
+  let offset = 0;
   for (const part of parts) {
-    bytes.set(part, at);
-    at += part.length;
+    bytes.set(part, offset);
+    offset += part.length;
   }
   return bytes;
 }

@@ -101,8 +101,8 @@ export class Chain {
    * insufficient.
    */
   broadcast(transaction: Transaction): ChainTransaction {
-    const known = this.#transactions.get(transaction.txid);
-    if (known !== undefined) return known;
+    const existing = this.#transactions.get(transaction.txid);
+    if (existing !== undefined) return existing;
     this.checkSpend(transaction);
     const timestamp = Math.floor(this.#unixNow() / 1000);
     this.#mempool.push(transaction.txid);

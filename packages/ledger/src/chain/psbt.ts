@@ -44,9 +44,9 @@ export interface PsbtTemplate {
   readonly psbt: Uint8Array;
   /** Whether to sort inputs and outputs according to BIP 69. */
   readonly isSorted: boolean;
-  readonly coinOf: (outpoint: Outpoint) => OwnCoin | undefined;
+  readonly findCoin: (outpoint: Outpoint) => OwnCoin | undefined;
   /** Returns a previous transaction in serialized form. */
-  readonly rawOf: (txid: string) => Uint8Array | undefined;
+  readonly getRawTx: (txid: string) => Uint8Array | undefined;
 }
 
 /** Parses a PSBT. Throws if it is invalid. */
@@ -55,17 +55,17 @@ export function readPsbt(bytes: Uint8Array): Required<PsbtParts> {
   return {
     isFinal: transaction.inputsLength > 0 && transaction.isFinal,
     unsigned: transaction.unsignedTx,
-    spent: indexes(transaction.inputsLength).map((at) => {
-      const { witnessUtxo, nonWitnessUtxo, index = 0 } = transaction.getInput(at);
+    spent: indexes(transaction.inputsLength).map((position) => {
+      const { witnessUtxo, nonWitnessUtxo, index = 0 } = transaction.getInput(position);
       const output = witnessUtxo ?? nonWitnessUtxo?.outputs[index];
       return output && { amount: output.amount, script: bytesToHex(output.script) };
     }),
-    inputs: indexes(transaction.inputsLength).map((at) => {
-      const { txid = new Uint8Array(), index = 0 } = transaction.getInput(at);
+    inputs: indexes(transaction.inputsLength).map((position) => {
+      const { txid = new Uint8Array(), index = 0 } = transaction.getInput(position);
       return { txid: bytesToHex(txid), index };
     }),
-    outputs: indexes(transaction.outputsLength).map((at) => {
-      const { amount = 0n, script = new Uint8Array() } = transaction.getOutput(at);
+    outputs: indexes(transaction.outputsLength).map((position) => {
+      const { amount = 0n, script = new Uint8Array() } = transaction.getOutput(position);
       return { amount, script: bytesToHex(script) };
     }),
   };
@@ -94,34 +94,34 @@ export function fundPsbt(order: SpendOrder, template?: PsbtTemplate): FundedPsbt
   const bytes = template?.psbt ?? createPsbt({ inputs: [], outputs: order.outputs });
   const base = Transaction.fromPSBT(bytes, options);
   const existingInputs = readPsbt(bytes).inputs;
-  const present = new Set(existingInputs.map(pointText));
+  const existingOutpoints = new Set(existingInputs.map(pointText));
   const inputs = [
-    ...existingInputs.map((point, at) => ({
+    ...existingInputs.map((point, position) => ({
       point,
-      fields: base.getInput(at),
-      coin: template?.coinOf(point),
+      fields: base.getInput(position),
+      coin: template?.findCoin(point),
     })),
     ...selection.coins
-      .filter((coin) => !present.has(pointText(coin)))
+      .filter((coin) => !existingOutpoints.has(pointText(coin)))
       .map((coin) => ({ point: coin, fields: {}, coin })),
   ];
-  const outputs = selection.outputs.map((output, at) => ({ ...output, at }));
+  const outputs = selection.outputs.map((output, position) => ({ ...output, position }));
   if (template?.isSorted) {
     inputs.sort(({ point: a }, { point: b }) => compare(a.txid, b.txid) || a.index - b.index);
     outputs.sort((a, b) => compare(a.amount, b.amount) || compare(a.script, b.script));
   }
   const funded = new Transaction({ ...options, version: base.version, lockTime: base.lockTime });
-  for (const { amount, script, at } of outputs) {
-    const fields = at < base.outputsLength ? base.getOutput(at) : {};
+  for (const { amount, script, position } of outputs) {
+    const fields = position < base.outputsLength ? base.getOutput(position) : {};
     funded.addOutput({ ...fields, amount, script: hexToBytes(script) });
   }
   for (const { fields, coin } of inputs) {
     funded.addInput(
-      { ...fields, ...(coin && describeInput(coin, template?.rawOf(coin.txid))) },
+      { ...fields, ...(coin && describeInput(coin, template?.getRawTx(coin.txid))) },
       true,
     );
   }
-  const changeIndex = outputs.findIndex(({ at }) => at === selection.changeIndex);
+  const changeIndex = outputs.findIndex(({ position }) => position === selection.changeIndex);
   return { psbt: funded.toPSBT(0), coins: selection.coins, changeIndex };
 }
 
@@ -140,31 +140,31 @@ function describeInput(coin: OwnCoin, parent: Uint8Array | undefined): InputFiel
  */
 export function signPsbt(
   bytes: Uint8Array,
-  coinOf: (outpoint: Outpoint) => OwnCoin | undefined,
+  findCoin: (outpoint: Outpoint) => OwnCoin | undefined,
   findSecretKey?: (path: readonly number[], publicKey: Uint8Array) => Uint8Array | undefined,
 ): { readonly psbt: Uint8Array; readonly signed: readonly number[] } {
   const transaction = Transaction.fromPSBT(bytes, options);
   // Taproot signatures commit to all previous outputs, so fill those in first.
-  const secrets = readPsbt(bytes).inputs.map((outpoint, at) => {
-    if (isFinalInput(transaction, at)) return undefined;
-    const coin = coinOf(outpoint);
+  const secrets = readPsbt(bytes).inputs.map((outpoint, position) => {
+    if (isFinalInput(transaction, position)) return undefined;
+    const coin = findCoin(outpoint);
     if (coin !== undefined) {
-      const { txid: _txid, index: _index, ...known } = toBuilderInput(coin);
-      transaction.updateInput(at, known, true);
+      const { txid: _txid, index: _index, ...coinFields } = toBuilderInput(coin);
+      transaction.updateInput(position, coinFields, true);
       return coin.privateKey();
     }
-    const { bip32Derivation, tapBip32Derivation, tapLeafScript } = transaction.getInput(at);
+    const { bip32Derivation, tapBip32Derivation, tapLeafScript } = transaction.getInput(position);
     const [publicKey, origin] = bip32Derivation?.[0] ?? [];
     const secret = publicKey && origin && findSecretKey?.(origin.path, publicKey);
     if (publicKey && secret && tapBip32Derivation && !tapLeafScript) {
-      transaction.updateInput(at, { tapInternalKey: publicKey.subarray(1) }, true);
+      transaction.updateInput(position, { tapInternalKey: publicKey.subarray(1) }, true);
     }
     return secret;
   });
-  const signed = secrets.flatMap((secret, at) => {
-    const { sighashType } = transaction.getInput(at);
-    const allowed = sighashType === undefined ? undefined : [sighashType];
-    return secret && transaction.signIdx(secret, at, allowed) ? [at] : [];
+  const signed = secrets.flatMap((secret, position) => {
+    const { sighashType } = transaction.getInput(position);
+    const allowedSighashes = sighashType === undefined ? undefined : [sighashType];
+    return secret && transaction.signIdx(secret, position, allowedSighashes) ? [position] : [];
   });
   return { psbt: transaction.toPSBT(0), signed };
 }
@@ -175,14 +175,14 @@ export function finalizePsbt(bytes: Uint8Array): {
   readonly transaction: Signed;
 } {
   const transaction = Transaction.fromPSBT(bytes, options);
-  for (const at of indexes(transaction.inputsLength)) {
-    if (!isFinalInput(transaction, at)) transaction.finalizeIdx(at);
+  for (const position of indexes(transaction.inputsLength)) {
+    if (!isFinalInput(transaction, position)) transaction.finalizeIdx(position);
   }
   return { psbt: transaction.toPSBT(0), transaction: readTransaction(transaction.extract()) };
 }
 
-function isFinalInput(transaction: Transaction, at: number): boolean {
-  const { finalScriptWitness, finalScriptSig } = transaction.getInput(at);
+function isFinalInput(transaction: Transaction, position: number): boolean {
+  const { finalScriptWitness, finalScriptSig } = transaction.getInput(position);
   return Boolean(finalScriptWitness?.length || finalScriptSig?.length);
 }
 

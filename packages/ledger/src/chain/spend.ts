@@ -4,7 +4,7 @@ import type { Coin } from "./chain.ts";
 import { LedgerError } from "./ledger-error.ts";
 import { readTransaction, type Transaction as Signed, type TxOutput } from "./transaction.ts";
 
-/** lnd's address types: P2WPKH, P2WPKH nested in P2SH, and P2TR. */
+/** The type of a coin's locking script, which is P2WPKH, P2WPKH nested in P2SH, or P2TR. */
 export type CoinLock = "witness" | "nested" | "taproot";
 
 /** A wallet coin, with the keys needed to spend it. */
@@ -23,7 +23,7 @@ export interface SpendOrder {
   readonly satPerVbyte: bigint;
   /** The change script. If `outputs` is empty, it receives everything. */
   readonly change: string;
-  /** Sweeps all coins to `change`. */
+  /** Whether to spend every coin in `coins` instead of selecting only as many as are needed. */
   readonly isAll?: boolean;
   /** The fee rate in satoshis per 1000 weight units. Overrides `satPerVbyte`. */
   readonly satPerKw?: bigint;
@@ -89,32 +89,33 @@ export function* spendInSteps(order: SpendOrder): Generator<undefined, Signed> {
  * the coins are insufficient.
  */
 export function selectCoins(order: SpendOrder): Selection {
-  const { outputs, change, given = [], isAll = false, changeIndex = outputs.length } = order;
+  const { outputs, change, changeIndex = outputs.length } = order;
+  const { given: existingInputs = [], isAll: spendAll = false } = order;
   const { satPerKw = order.satPerVbyte * 250n } = order;
   const target = sumAmounts(outputs);
   const sorted = order.isOrdered
     ? order.coins
     : order.coins.toSorted((a, b) => Number(b.amount - a.amount));
   const coins: OwnCoin[] = [];
-  let total = sumAmounts(given);
+  let total = sumAmounts(existingInputs);
   let weight: bigint = weights.base;
-  for (const { script } of given) weight += inputWeight(script);
+  for (const { script } of existingInputs) weight += inputWeight(script);
   for (const { script } of outputs) weight += outputWeight(script);
-  const existing = outputs[changeIndex];
-  const changeWeight = existing === undefined ? outputWeight(change) : 0n;
+  const existingChange = outputs[changeIndex];
+  const changeWeight = existingChange === undefined ? outputWeight(change) : 0n;
   const feeWith = (extraWeight: bigint) => (((weight + extraWeight + 3n) / 4n) * satPerKw) / 250n;
   for (const coin of sorted) {
-    if (!isAll && total >= target + feeWith(changeWeight)) break;
+    if (!spendAll && total >= target + feeWith(changeWeight)) break;
     coins.push(coin);
     total += coin.amount;
     weight += weights[coin.lock];
   }
   const fee = feeWith(changeWeight);
   const remainder = total - target - fee;
-  if (remainder > (existing === undefined ? dustLimit : 0n)) {
+  if (remainder > (existingChange === undefined ? dustLimit : 0n)) {
     const changeOutput = {
-      amount: remainder + (existing?.amount ?? 0n),
-      script: existing?.script ?? change,
+      amount: remainder + (existingChange?.amount ?? 0n),
+      script: existingChange?.script ?? change,
     };
     return { coins, outputs: outputs.toSpliced(changeIndex, 1, changeOutput), changeIndex, fee };
   }
@@ -152,12 +153,13 @@ export interface BuilderInput {
 export function toBuilderInput({ txid, index, amount, lock, publicKey }: OwnCoin): BuilderInput {
   const base = { txid: hexToBytes(txid), index };
   if (lock === "taproot") {
-    const internal = publicKey.subarray(1);
-    const { script } = p2tr(internal);
-    return { ...base, witnessUtxo: { script, amount }, tapInternalKey: internal };
+    const internalKey = publicKey.subarray(1);
+    const { script } = p2tr(internalKey);
+    return { ...base, witnessUtxo: { script, amount }, tapInternalKey: internalKey };
   }
-  const inner = p2wpkh(publicKey);
-  if (lock === "witness") return { ...base, witnessUtxo: { script: inner.script, amount } };
-  const { script } = p2sh(inner);
-  return { ...base, witnessUtxo: { script, amount }, redeemScript: inner.script };
+  const witnessPayment = p2wpkh(publicKey);
+  if (lock === "witness")
+    return { ...base, witnessUtxo: { script: witnessPayment.script, amount } };
+  const { script } = p2sh(witnessPayment);
+  return { ...base, witnessUtxo: { script, amount }, redeemScript: witnessPayment.script };
 }

@@ -24,19 +24,26 @@ export interface Transaction {
   readonly weight: number;
 }
 
-const noTxid = "00".repeat(32);
+const zeroTxid = "00".repeat(32);
 
 /** Parses a transaction. Throws if the bytes are invalid. */
 export function readTransaction(raw: Uint8Array): Transaction {
   const { version, inputs, outputs, lockTime } = RawTx.decode(raw);
-  const bare = { version, inputs, outputs, lockTime, segwitFlag: undefined, witnesses: undefined };
-  const stripped = RawTx.encode(bare);
+  const withoutWitnesses = {
+    version,
+    inputs,
+    outputs,
+    lockTime,
+    segwitFlag: undefined,
+    witnesses: undefined,
+  };
+  const stripped = RawTx.encode(withoutWitnesses);
   return {
     txid: formatHash(doubleSha256(stripped)),
     raw,
     inputs: inputs
       .map(({ txid, index }) => ({ txid: bytesToHex(txid), index }))
-      .filter(({ txid }) => txid !== noTxid),
+      .filter(({ txid }) => txid !== zeroTxid),
     outputs: outputs.map(({ amount, script }) => ({ amount, script: bytesToHex(script) })),
     weight: stripped.length * 3 + raw.length,
   };
@@ -51,6 +58,6 @@ export function pointText({ txid, index }: Outpoint): string {
 export function findUnsignedInput({ raw }: Transaction): number {
   const { inputs, witnesses } = RawTx.decode(raw);
   return inputs.findIndex(
-    ({ finalScriptSig }, at) => finalScriptSig.length === 0 && !witnesses?.[at]?.length,
+    ({ finalScriptSig }, index) => finalScriptSig.length === 0 && !witnesses?.[index]?.length,
   );
 }

@@ -19,7 +19,7 @@ export interface ChannelLimits {
 
 /** The parameters that one side chooses when a channel is opened. */
 export interface SideTerms {
-  /** The constraints on the other side. */
+  /** The constraints that this side imposes on its peer. */
   readonly demands: ChannelLimits;
   /** The hex-encoded upfront shutdown script, to which a cooperative close must pay this side. */
   readonly closeScript: string | undefined;
@@ -34,6 +34,7 @@ export interface ChannelTerms {
   readonly capacity: bigint;
   readonly funder: string;
   readonly fundee: string;
+  /** The push amount, which the funder gives to the fundee when the channel opens. */
   readonly pushed: bigint;
   readonly isPrivate: boolean;
   readonly memo: string;

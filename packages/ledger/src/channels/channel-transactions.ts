@@ -90,15 +90,15 @@ export function spendFunding(
  * Mirrors: BOLT 3, to_local.
  */
 export function delayedScript({ secrets }: ChannelKeys, delay: number): Uint8Array {
-  const [own, other] = secrets.map((secret) => secp256k1.getPublicKey(secret, true));
+  const [localKey, remoteKey] = secrets.map((secret) => secp256k1.getPublicKey(secret, true));
   return Script.encode([
     "IF",
-    other as Uint8Array,
+    remoteKey as Uint8Array,
     "ELSE",
     delay,
     "CHECKSEQUENCEVERIFY",
     "DROP",
-    own as Uint8Array,
+    localKey as Uint8Array,
     "ENDIF",
     "CHECKSIG",
   ]);

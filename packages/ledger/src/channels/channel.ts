@@ -86,6 +86,7 @@ export class Channel {
   /** Whether the channel rejects new HTLCs because it will close once the pending HTLCs resolve. */
   isDraining = false;
   closing: Closing | undefined;
+  /** The number of commitment updates so far. */
   updates = 0;
   /** The highest value of `updates` that each side has persisted. */
   readonly saved: Map<string, number> = new Map();
@@ -172,9 +173,12 @@ export class Channel {
     const { reserve, maxHtlcs, maxInFlightMsat } = this.limitsOf(identity);
     const offered = this.htlcs.filter(({ from }) => from === identity);
     if (this.isDraining || offered.length >= maxHtlcs) return 0n;
-    const allowed = offered.reduce((rest, { amountMsat }) => rest - amountMsat, maxInFlightMsat);
-    const owned = this.balanceOf(identity) - (reserve + fee) * 1000n;
-    const remaining = owned < allowed ? owned : allowed;
+    const inFlightRoomMsat = offered.reduce(
+      (rest, { amountMsat }) => rest - amountMsat,
+      maxInFlightMsat,
+    );
+    const aboveReserveMsat = this.balanceOf(identity) - (reserve + fee) * 1000n;
+    const remaining = aboveReserveMsat < inFlightRoomMsat ? aboveReserveMsat : inFlightRoomMsat;
     return remaining > 0n ? remaining : 0n;
   }
 

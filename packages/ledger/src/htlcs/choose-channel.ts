@@ -2,7 +2,7 @@ import type { Channel } from "../channels/channel.ts";
 import { forwardingFee } from "../routes/route.ts";
 import type { ChannelLookup } from "../routes/route-graph.ts";
 import type { Forwarder, HtlcAmount } from "./htlc-progress.ts";
-import { type HtlcRefusal, linkRefusals, plainRefusal } from "./htlc-refusal.ts";
+import { type HtlcRefusal, linkRefusals, refusalFromCode } from "./htlc-refusal.ts";
 
 /** An HTLC that a node is about to offer. */
 export interface HtlcOffer {
@@ -29,22 +29,25 @@ export function chooseChannel(lookup: ChannelLookup, offer: HtlcOffer): Channel 
   const { node, incoming, forwarder } = offer;
   if (incoming && forwarder?.rejectsForwards) return linkRefusals.forwardsDisabled;
   const requested = lookup.channelOf(offer.channelId);
-  if (requested?.has(node) !== true || !isUp(requested)) return plainRefusal("UNKNOWN_NEXT_PEER");
+  if (requested?.has(node) !== true || !isUsable(requested))
+    return refusalFromCode("UNKNOWN_NEXT_PEER");
   const isCircular = (channel: Channel) =>
     channel === incoming?.channel && !forwarder?.allowsCircularRoutes;
   if (isCircular(requested)) return linkRefusals.circular;
   const refusal = checkChannel(requested, offer);
   if (refusal === undefined) return requested;
   if (incoming === undefined) return refusal;
-  const parallel = lookup.channelsOf(node).filter((channel) => channel.has(requested.peerOf(node)));
+  const parallelChannels = lookup
+    .channelsOf(node)
+    .filter((channel) => channel.has(requested.peerOf(node)));
   return (
-    parallel.find(
-      (channel) => isUp(channel) && !isCircular(channel) && !checkChannel(channel, offer),
+    parallelChannels.find(
+      (channel) => isUsable(channel) && !isCircular(channel) && !checkChannel(channel, offer),
     ) ?? refusal
   );
 }
 
-function isUp(channel: Channel): boolean {
+function isUsable(channel: Channel): boolean {
   return channel.status === "open" && channel.isActive;
 }
 
@@ -53,19 +56,19 @@ function checkChannel(channel: Channel, offer: HtlcOffer): HtlcRefusal | undefin
   const { node, incoming, height } = offer;
   const { amountMsat, timeLock } = offer.outgoing;
   const policy = channel.policies.get(node);
-  if (policy === undefined) return plainRefusal("UNKNOWN_NEXT_PEER");
+  if (policy === undefined) return refusalFromCode("UNKNOWN_NEXT_PEER");
   if (incoming !== undefined) {
     const feeMsat = forwardingFee(incoming.channel.policies.get(node), policy, amountMsat);
-    if (incoming.amountMsat < amountMsat + feeMsat) return plainRefusal("FEE_INSUFFICIENT");
+    if (incoming.amountMsat < amountMsat + feeMsat) return refusalFromCode("FEE_INSUFFICIENT");
   }
   if (amountMsat <= 0n || amountMsat < policy.minHtlcMsat) {
-    return plainRefusal("AMOUNT_BELOW_MINIMUM");
+    return refusalFromCode("AMOUNT_BELOW_MINIMUM");
   }
   if (amountMsat > policy.maxHtlcMsat) return linkRefusals.exceedsMax;
-  if (timeLock <= height + expiryBlocks.min) return plainRefusal("EXPIRY_TOO_SOON");
-  if (timeLock > height + expiryBlocks.max) return plainRefusal("EXPIRY_TOO_FAR");
+  if (timeLock <= height + expiryBlocks.min) return refusalFromCode("EXPIRY_TOO_SOON");
+  if (timeLock > height + expiryBlocks.max) return refusalFromCode("EXPIRY_TOO_FAR");
   if (amountMsat > channel.spendableOf(node)) return linkRefusals.noBandwidth;
   const isDeltaTooSmall =
     incoming !== undefined && incoming.timeLock < timeLock + policy.timeLockDelta;
-  return isDeltaTooSmall ? plainRefusal("INCORRECT_CLTV_EXPIRY") : undefined;
+  return isDeltaTooSmall ? refusalFromCode("INCORRECT_CLTV_EXPIRY") : undefined;
 }

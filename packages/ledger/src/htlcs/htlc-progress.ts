@@ -14,7 +14,7 @@ export interface SentPayment {
   readonly from: string;
   readonly hash: string;
   readonly route: Route;
-  /** The multi-part payment that this belongs to, if any. */
+  /** The hash and total amount of the whole payment, of which this attempt may be one part. */
   readonly whole?: { readonly hash: string; readonly amountMsat: bigint };
   /** Custom records for the first hop, sent outside the onion. */
   readonly wireRecords?: CustomRecords;

@@ -54,7 +54,7 @@ export interface HtlcRefusal {
  * Creates a rejection without a detail. Its text is the code in Go's spelling, such as
  * `UnknownNextPeer`.
  */
-export function plainRefusal(code: WireFailure): HtlcRefusal {
+export function refusalFromCode(code: WireFailure): HtlcRefusal {
   const words = code.split("_").map((word) => word[0] + word.slice(1).toLowerCase());
   return { code, detail: "NO_DETAIL", text: words.join("") };
 }

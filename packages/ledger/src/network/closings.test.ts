@@ -13,7 +13,7 @@ import {
   sweepDelayed,
 } from "../channels/channel-transactions.ts";
 import { namedScript, TestNetwork, termsWithLimits } from "../testing/test-network.ts";
-import { type CloseOrder, channelPoint } from "./closings.ts";
+import { type CloseRequest, channelPoint } from "./closings.ts";
 import type { OpenOrder } from "./openings.ts";
 
 /** An announced channel at height 106. After a force close alice waits for 5 blocks, and bob for 4. */
@@ -26,7 +26,7 @@ function opened(order: Partial<OpenOrder> = {}) {
   ]);
   const channel = network.open("alice", "bob", { pushed: 200_000n, sides, ...order });
   ledger.mine(6);
-  const close = (by: string, more: Partial<CloseOrder> = {}) =>
+  const close = (by: string, more: Partial<CloseRequest> = {}) =>
     ledger.closeChannel({ channel, by, isForced: false, satPerVbyte: 2n, ...more });
   const mine = (count: number) =>
     Array.from({ length: count }, () => network.captureEvents(() => ledger.mine(1)));
@@ -71,7 +71,7 @@ test("a close whose transaction is not in a block has no confirmations", () => {
 test("a cooperative close pays to an upfront script, else where the closing side asks", () => {
   const paidTo = (by: string, order: Partial<OpenOrder> = {}) =>
     opened(order)
-      .close(by, { deliverTo: namedScript("asked") })
+      .close(by, { deliveryScript: namedScript("asked") })
       .outputs.map(({ script }) => script);
   const sides = new Map([["bob", termsWithLimits({}, { closeScript: namedScript("upfront") })]]);
   assert.deepEqual(paidTo("alice"), ["asked", "bob"].map(namedScript));

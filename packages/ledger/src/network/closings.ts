@@ -15,7 +15,7 @@ import type { LedgerEvent } from "./events.ts";
 import type { Payments } from "./payments.ts";
 
 /** A request to close a channel. */
-export interface CloseOrder {
+export interface CloseRequest {
   readonly channel: Channel;
   readonly by: string;
   /**
@@ -24,7 +24,7 @@ export interface CloseOrder {
   readonly isForced: boolean;
   readonly satPerVbyte: bigint;
   /** The script to which a cooperative close pays the initiator. Defaults to its wallet. */
-  readonly deliverTo?: string | undefined;
+  readonly deliveryScript?: string | undefined;
 }
 
 /** The ledger functions that `Closings` needs. */
@@ -48,11 +48,11 @@ export class Closings {
     this.#deps = deps;
   }
 
-  close(order: CloseOrder): Transaction {
+  close(order: CloseRequest): Transaction {
     const { channel, by, isForced } = order;
     const { point, capacity } = channel.terms;
     // Fail pending HTLCs first, because simulated commitments have no HTLC outputs.
-    this.#deps.payments.failThrough(channel);
+    this.#deps.payments.failAttemptsInChannel(channel);
     const { outputs, payouts } = isForced
       ? this.#forcedOutputs(channel, by)
       : this.#cooperativeOutputs(order);
@@ -90,8 +90,8 @@ export class Closings {
     if (channel.status === "closing" && height - closing.height + 1 >= channel.closeConfirmations) {
       channel.status = "closed";
       if (closing.isForced) this.#notifyClosed(channel);
-      const resolved = closing.isForced ? [channel.peerOf(closing.by)] : bothSides(channel);
-      for (const side of resolved) this.#notifyResolved(channel, side);
+      const resolvedSides = closing.isForced ? [channel.peerOf(closing.by)] : bothSides(channel);
+      for (const side of resolvedSides) this.#notifyResolved(channel, side);
     }
     if (
       channel.status === "closed" &&
@@ -104,7 +104,7 @@ export class Closings {
   }
 
   /** Returns the outputs of a cooperative close. The funder pays the fee. */
-  #cooperativeOutputs({ channel, by, satPerVbyte, deliverTo }: CloseOrder) {
+  #cooperativeOutputs({ channel, by, satPerVbyte, deliveryScript }: CloseRequest) {
     const fee = satPerVbyte * vbytes.close;
     const { funder, fundee, capacity, sides } = channel.terms;
     const fundeeAmount = channel.balanceOf(fundee) / 1000n;
@@ -116,7 +116,7 @@ export class Closings {
     ] as const;
     return this.#payOut(
       shares,
-      (side) => sides?.get(side)?.closeScript ?? (side === by ? deliverTo : undefined),
+      (side) => sides?.get(side)?.closeScript ?? (side === by ? deliveryScript : undefined),
     );
   }
 
@@ -124,14 +124,14 @@ export class Closings {
     shares: readonly (readonly [identity: string, amount: bigint])[],
     getScript?: (identity: string) => string | undefined,
   ) {
-    const paid = shares.filter(([, amount]) => amount >= dustLimit);
-    const outputs = paid.map(
+    const nonDustShares = shares.filter(([, amount]) => amount >= dustLimit);
+    const outputs = nonDustShares.map(
       ([identity, amount]): TxOutput => ({
         amount,
         script: getScript?.(identity) ?? this.#deps.getPayoutScript(identity),
       }),
     );
-    return { outputs, payouts: new Map(paid) };
+    return { outputs, payouts: new Map(nonDustShares) };
   }
 
   /** Returns the outputs of a force close. The initiator's output is delayed. */
@@ -141,12 +141,12 @@ export class Closings {
     const toRemote = this.#payOut([
       [channel.peerOf(by), channel.balanceOf(channel.peerOf(by)) / 1000n],
     ]);
-    const delayed = {
+    const delayedOutput = {
       amount: toLocal,
       script: lockScript(delayedScript(keys, channel.limitsOf(by).delay)),
     };
     const outputs = [
-      ...(toLocal >= dustLimit ? [delayed] : []),
+      ...(toLocal >= dustLimit ? [delayedOutput] : []),
       ...toRemote.outputs,
       ...anchorOutputs(keys, channel.anchor),
     ];

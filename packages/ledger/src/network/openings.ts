@@ -55,11 +55,11 @@ export class Openings {
     const channel = new Channel({ ...terms, point: { txid: transaction.txid, index } });
     this.#deps.channels.add(channel);
     const { funder, fundee } = terms;
-    const pending = { kind: "channel", change: "PENDING_OPEN_CHANNEL", channel } as const;
-    this.#deps.emit(fundee, pending);
+    const pendingEvent = { kind: "channel", change: "PENDING_OPEN_CHANNEL", channel } as const;
+    this.#deps.emit(fundee, pendingEvent);
     if (!isWithheld) this.#deps.broadcast(transaction);
     this.#deps.emit(fundee, { kind: "backup" });
-    this.#deps.emit(funder, pending);
+    this.#deps.emit(funder, pendingEvent);
     this.#deps.emit(funder, { kind: "backup" });
     if (terms.confirmations === 0) this.#start(channel, channel.aliases.get(funder) ?? "0");
     return channel;

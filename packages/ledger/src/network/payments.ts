@@ -9,7 +9,7 @@ import type {
   HtlcProgress,
   SentPayment,
 } from "../htlcs/htlc-progress.ts";
-import { type HtlcRefusal, plainRefusal, type WireFailure } from "../htlcs/htlc-refusal.ts";
+import { type HtlcRefusal, refusalFromCode, type WireFailure } from "../htlcs/htlc-refusal.ts";
 import { type CustomRecords, directionOf, type RouteHop } from "../routes/route.ts";
 import type { ChannelLookup } from "../routes/route-graph.ts";
 import type { HtlcNotice, LedgerEvent } from "./events.ts";
@@ -80,8 +80,8 @@ export class Payments {
 
   /** Sends an attempt as far as it can go. If the ID is known, only returns its current state. */
   send(sent: SentPayment): HtlcProgress {
-    const known = this.#progress.get(sent.id);
-    if (known !== undefined) return known;
+    const existing = this.#progress.get(sent.id);
+    if (existing !== undefined) return existing;
     if (this.#progress.size >= maxHistory) this.#evictOldest();
     this.onChange({ ...sent, status: "sent" });
     const attempt = { ...sent, legs: [], watchers: new Set<() => void>() };
@@ -90,7 +90,7 @@ export class Payments {
 
   /** Whether an HTLC is still pending at its node. */
   has(key: HtlcKey): boolean {
-    return this.#waiting.has(this.#resolve(key));
+    return this.#waiting.has(this.#resolveKey(key));
   }
 
   /**
@@ -98,7 +98,7 @@ export class Payments {
    * unsubscribes.
    */
   watch(key: HtlcKey, onMoved: () => void): () => void {
-    const watchers = this.#waiting.get(this.#resolve(key))?.watchers.add(onMoved);
+    const watchers = this.#waiting.get(this.#resolveKey(key))?.watchers.add(onMoved);
     return () => watchers?.delete(onMoved);
   }
 
@@ -112,12 +112,12 @@ export class Payments {
 
   /** Forwards a held HTLC. */
   resume(held: HeldForward, changes: ForwardChanges = {}): void {
-    this.#move(keyText(held), (attempt) => this.#offer(attempt, changes));
+    this.#advance(formatHtlcKey(held), (attempt) => this.#offer(attempt, changes));
   }
 
   /** Settles a pending HTLC and all earlier HTLCs on its route. A second call has no effect. */
   settle(key: HtlcKey, preimage: string): void {
-    this.#move(this.#resolve(key), (attempt) =>
+    this.#advance(this.#resolveKey(key), (attempt) =>
       this.#finish(attempt, { status: "settled", preimage }),
     );
   }
@@ -127,27 +127,27 @@ export class Payments {
    * passes only a failure code.
    */
   fail(key: HtlcKey, refusal: HtlcRefusal | WireFailure): void {
-    this.#move(this.#resolve(key), (attempt) => this.#refuse(attempt, refusal));
+    this.#advance(this.#resolveKey(key), (attempt) => this.#refuse(attempt, refusal));
   }
 
   /** Fails all attempts with an HTLC in a channel that is closing. */
-  failThrough(channel: Channel): void {
+  failAttemptsInChannel(channel: Channel): void {
     for (const [key, { legs }] of [...this.#waiting]) {
       const sourceIndex = legs.findIndex((leg) => leg.channel === channel);
       if (sourceIndex < 0) continue;
-      this.#move(key, (attempt) =>
+      this.#advance(key, (attempt) =>
         this.#finish(attempt, failureAt(attempt, sourceIndex, "PERMANENT_CHANNEL_FAILURE")),
       );
     }
   }
 
-  #move(key: string, move: (attempt: Attempt) => void): void {
+  #advance(key: string, step: (attempt: Attempt) => void): void {
     const attempt = this.#waiting.get(key);
     if (attempt === undefined) return;
     this.#waiting.delete(key);
     const watchers = [...attempt.watchers];
     attempt.watchers.clear();
-    move(attempt);
+    step(attempt);
     for (const onMoved of watchers) onMoved();
   }
 
@@ -207,23 +207,23 @@ export class Payments {
       return verdict === "hold" ? this.#wait(attempt, held) : this.#refuse(attempt, verdict);
     }
     if (received.amountMsat < hop.forwardMsat) {
-      return this.#refuse(attempt, plainRefusal("FINAL_INCORRECT_HTLC_AMOUNT"));
+      return this.#refuse(attempt, refusalFromCode("FINAL_INCORRECT_HTLC_AMOUNT"));
     }
     if (received.timeLock < hop.expiry) {
-      return this.#refuse(attempt, plainRefusal("FINAL_INCORRECT_CLTV_EXPIRY"));
+      return this.#refuse(attempt, refusalFromCode("FINAL_INCORRECT_CLTV_EXPIRY"));
     }
     return this.#wait(attempt, { ...received, status: "arrived" });
   }
 
   /** Returns the key into `#waiting`. Without a node, tries both sides of the channel. */
-  #resolve({ node, channelId, htlcIndex }: HtlcKey): string {
-    if (node !== undefined) return keyText({ node, channelId, htlcIndex });
+  #resolveKey({ node, channelId, htlcIndex }: HtlcKey): string {
+    if (node !== undefined) return formatHtlcKey({ node, channelId, htlcIndex });
     const suffix = `:${channelId}:${htlcIndex}`;
     return [...this.#waiting.keys()].find((key) => key.endsWith(suffix)) ?? suffix;
   }
 
   #wait(attempt: Attempt, progress: HtlcProgress & Required<HtlcKey>): HtlcProgress {
-    this.#waiting.set(keyText(progress), attempt);
+    this.#waiting.set(formatHtlcKey(progress), attempt);
     this.#progress.set(attempt.id, progress);
     return progress;
   }
@@ -239,14 +239,14 @@ export class Payments {
   }
 
   /** Propagates the result back to the payer and removes the HTLCs. */
-  #finish(attempt: Attempt, outcome: Outcome, atLastNode?: Change): Outcome {
+  #finish(attempt: Attempt, outcome: Outcome, lastNodeChange?: Change): Outcome {
     const { legs, watchers: _watchers, ...sent } = attempt;
     const isSettled = outcome.status === "settled";
     const change: Change = isSettled
       ? { kind: "settle", preimage: outcome.preimage }
       : { kind: "forwardFail" };
     this.#progress.set(sent.id, outcome);
-    this.#notify(attempt, legs.length, atLastNode ?? change);
+    this.#notify(attempt, legs.length, lastNodeChange ?? change);
     for (let position = legs.length - 1; position >= 0; position--) {
       this.#notify(attempt, position, change);
       if (isSettled && position > 0) this.#recordForward(attempt, position);
@@ -298,7 +298,7 @@ export class Payments {
   }
 }
 
-function keyText({ node, channelId, htlcIndex }: Required<HtlcKey>): string {
+function formatHtlcKey({ node, channelId, htlcIndex }: Required<HtlcKey>): string {
   return `${node}:${channelId}:${htlcIndex}`;
 }
 

@@ -66,8 +66,9 @@ export function findRoute(lookup: ChannelLookup, order: RouteOrder): FoundRoute 
     for (const edge of edgesTo(lookup, best.node, order)) {
       const next =
         visited.has(edge.from) || !isAllowed(edge, order) ? undefined : extend(best, edge, order);
-      const known = frontier.get(edge.from);
-      if (next && (known === undefined || next.cost < known.cost)) frontier.set(edge.from, next);
+      const existing = frontier.get(edge.from);
+      if (next && (existing === undefined || next.cost < existing.cost))
+        frontier.set(edge.from, next);
     }
     if (frontier.size === 0) return "noRoute";
     best = [...frontier.values()].reduce((a, b) => (b.cost < a.cost ? b : a));
@@ -82,8 +83,8 @@ export function findRoute(lookup: ChannelLookup, order: RouteOrder): FoundRoute 
 function lacksBalance(lookup: ChannelLookup, order: RouteOrder): boolean {
   const { from, viewer = from } = order;
   if (from !== viewer) return false;
-  const own = lookup.channelsOf(from).map((channel) => toEdge(channel, from, order));
-  return own.reduce((sum, edge) => sum + (edge?.bandwidthMsat ?? 0n), 0n) < order.amountMsat;
+  const localEdges = lookup.channelsOf(from).map((channel) => toEdge(channel, from, order));
+  return localEdges.reduce((sum, edge) => sum + (edge?.bandwidthMsat ?? 0n), 0n) < order.amountMsat;
 }
 
 function isAllowed({ channelId, from, to }: RouteEdge, { excluded, through }: RouteOrder): boolean {
@@ -92,17 +93,17 @@ function isAllowed({ channelId, from, to }: RouteEdge, { excluded, through }: Ro
 }
 
 /** Extends a candidate by one edge, or returns undefined if that would violate a limit. */
-function extend(reached: Candidate, edge: RouteEdge, order: RouteOrder): Candidate | undefined {
+function extend(candidate: Candidate, edge: RouteEdge, order: RouteOrder): Candidate | undefined {
   const { amountMsat, lastHop = edge.from, maxHops = 20, maxExpiry = Infinity } = order;
-  if (reached.tail.hops.length === 0 && edge.from !== lastHop) return undefined;
-  const tail = prepend(edge, reached.tail);
+  if (candidate.tail.hops.length === 0 && edge.from !== lastHop) return undefined;
+  const tail = prepend(edge, candidate.tail);
   const { totalMsat, totalTimeLock } = tail;
   const isFirst = edge.from === order.from;
   const expiry = totalTimeLock + (isFirst ? 0 : edge.policy.timeLockDelta);
   const feeMsat = totalMsat - amountMsat;
   if (feeMsat > order.feeLimitMsat || expiry > maxExpiry) return undefined;
   if (tail.hops.length > maxHops || !canCarry(edge, totalMsat)) return undefined;
-  const probability = reached.probability * (order.probability?.(edge, totalMsat) ?? 1);
+  const probability = candidate.probability * (order.probability?.(edge, totalMsat) ?? 1);
   if (probability === 0) return undefined;
   const fees = Number(feeMsat + (isFirst ? 0n : feeOf(edge.policy, totalMsat)));
   const risk = Number(totalMsat) * (expiry - order.finalExpiry) * riskFactor;

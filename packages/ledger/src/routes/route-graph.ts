@@ -30,22 +30,22 @@ const hintedCapacity = 1_000_000_000n;
 /** Returns the edges into a node. The viewer's own channels come first, by descending balance. */
 export function edgesTo(lookup: ChannelLookup, node: string, scope: GraphScope): RouteEdge[] {
   const { viewer = scope.from, hints = [] } = scope;
-  const hintsHere = hints.filter(({ from, to }) => to === node && from !== viewer);
-  const hinted = hintsHere.map(({ channelId }) => lookup.channelOf(channelId));
+  const incomingHints = hints.filter(({ from, to }) => to === node && from !== viewer);
+  const hintedChannels = incomingHints.map(({ channelId }) => lookup.channelOf(channelId));
   const isVisible = (channel: Channel) =>
     channel.isAnnounced ||
     channel.has(viewer) ||
-    hinted.includes(channel) ||
+    hintedChannels.includes(channel) ||
     (node === scope.to && !channel.terms.isPrivate);
   const balance = (channel: Channel) =>
     channel.has(viewer) ? Number(channel.balanceOf(channel.peerOf(node))) : 0;
-  const known = lookup
+  const graphEdges = lookup
     .channelsOf(node)
     .filter(isVisible)
     .sort((a, b) => balance(b) - balance(a))
     .flatMap((channel) => toEdge(channel, channel.peerOf(node), scope) ?? []);
-  const unknown = hintsHere
-    .filter((_hint, index) => hinted[index]?.has(node) !== true)
+  const hintEdges = incomingHints
+    .filter((_hint, index) => hintedChannels[index]?.has(node) !== true)
     .map((hint) => ({
       ...hint,
       policy: { ...defaultPolicy(hintedCapacity, 0), minHtlcMsat: 0n, ...hint.policy },
@@ -53,15 +53,15 @@ export function edgesTo(lookup: ChannelLookup, node: string, scope: GraphScope):
       capacityMsat: hintedCapacity * 1000n,
       bandwidthMsat: undefined,
     }));
-  return [...known, ...unknown];
+  return [...graphEdges, ...hintEdges];
 }
 
 /** Returns the edge that leaves `from` over a channel, or undefined if it is unusable. */
 export function toEdge(channel: Channel, from: string, scope: GraphScope): RouteEdge | undefined {
   const policy = channel.policies.get(from);
   if (channel.status !== "open" || !channel.isActive || policy === undefined) return undefined;
-  const isOwn = from === (scope.viewer ?? scope.from);
-  if (isOwn && scope.firstChannels?.includes(channel.id) === false) return undefined;
+  const isLocal = from === (scope.viewer ?? scope.from);
+  if (isLocal && scope.firstChannels?.includes(channel.id) === false) return undefined;
   const to = channel.peerOf(from);
   return {
     channelId: channel.id,
@@ -70,6 +70,6 @@ export function toEdge(channel: Channel, from: string, scope: GraphScope): Route
     policy,
     inbound: channel.policies.get(to),
     capacityMsat: channel.terms.capacity * 1000n,
-    bandwidthMsat: isOwn ? channel.spendableOf(from) : undefined,
+    bandwidthMsat: isLocal ? channel.spendableOf(from) : undefined,
   };
 }

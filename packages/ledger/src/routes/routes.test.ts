@@ -2,7 +2,7 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { Channel } from "../channels/channel.ts";
 import { type ChannelPolicy, defaultPolicy } from "../channels/policy.ts";
-import { buildRoute, type FixedRouteOrder } from "./build-route.ts";
+import { type BuildRouteRequest, buildRoute } from "./build-route.ts";
 import { findRoute, type RouteOrder } from "./find-route.ts";
 import { directionOf, forwardingFee } from "./route.ts";
 import { type ChannelLookup, edgesTo } from "./route-graph.ts";
@@ -42,7 +42,7 @@ function graphOf(policies: Readonly<Record<string, Partial<ChannelPolicy>>>, sec
   const usual = { from: "a", amountMsat: 10_000_000n, finalExpiry: 200 };
   const find = (to: string, order: Partial<RouteOrder> = {}) =>
     findRoute(lookup, { ...usual, to, feeLimitMsat: 10n ** 9n, ...order });
-  const build = (nodes: string, order: Partial<FixedRouteOrder> = {}) =>
+  const build = (nodes: string, order: Partial<BuildRouteRequest> = {}) =>
     buildRoute(lookup, { ...usual, nodes: [...nodes], ...order });
   const idsOf = (route: ReturnType<typeof find | typeof build>) =>
     typeof route === "object" ? route.hops.map(({ channelId }) => channelId).join(" ") : route;

@@ -48,12 +48,12 @@ export function writeMulti(singles: readonly Buffer[]): Buffer {
 export function readChannelPoints(bytes: Buffer, kind: "single" | "multi"): readonly string[] {
   // Earlier leaderlab versions exported an empty multi-channel backup for a single channel too.
   if (bytes.equals(writeMulti([]))) return [];
-  const invalid = new LndError("refusedValue", "unexpected EOF");
-  if ((bytes[0] === 0) !== (kind === "multi")) throw invalid;
+  const eofError = new LndError("refusedValue", "unexpected EOF");
+  if ((bytes[0] === 0) !== (kind === "multi")) throw eofError;
   const points: string[] = [];
   let rest = bytes.subarray(kind === "multi" ? multiHeaderBytes : 0);
   while (rest.length > 0) {
-    if (rest.length < offsets.end) throw invalid;
+    if (rest.length < offsets.end) throw eofError;
     const txid = Buffer.from(rest.subarray(offsets.txid, offsets.index)).reverse().toString("hex");
     points.push(`${txid}:${rest.readUInt16BE(offsets.index)}`);
     rest = rest.subarray(offsets.isFunder + rest.readUInt16BE(offsets.length));

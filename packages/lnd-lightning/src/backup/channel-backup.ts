@@ -61,15 +61,15 @@ export function createChannelBackup(
   return {
     channels,
     encrypt(channel) {
-      const plain = channel ? Buffer.concat(write([channel])) : writeMulti(write(channels()));
+      const plaintext = channel ? Buffer.concat(write([channel])) : writeMulti(write(channels()));
       const nonce = random.nextBytes(nonceBytes);
-      return Buffer.concat([nonce, xchacha20poly1305(key, nonce, nonce).encrypt(plain)]);
+      return Buffer.concat([nonce, xchacha20poly1305(key, nonce, nonce).encrypt(plaintext)]);
     },
     decrypt(ciphertext, kind) {
       if (ciphertext.length < nonceBytes) throw new LndError("backupTooShort", nonceBytes);
-      const plain = tryDecrypt(ciphertext);
-      if (plain === undefined) throw new LndError("foreignBackup");
-      return readChannelPoints(plain, kind);
+      const plaintext = tryDecrypt(ciphertext);
+      if (plaintext === undefined) throw new LndError("foreignBackup");
+      return readChannelPoints(plaintext, kind);
     },
     belongsToWallet: (ciphertext) => tryDecrypt(ciphertext) !== undefined,
   };

@@ -31,10 +31,10 @@ export function publicKeyToAddress(
 
 /** Returns the output key of a taproot output without a script tree. Mirrors: BIP 86. */
 function taprootOutputKey(publicKey: Uint8Array): Buffer {
-  const internal = publicKey.subarray(1);
-  const tweak = schnorr.utils.taggedHash("TapTweak", internal);
-  const even = secp256k1.Point.fromBytes(Buffer.concat([Buffer.from([0x02]), internal]));
-  const output = even.add(
+  const internalKey = publicKey.subarray(1);
+  const tweak = schnorr.utils.taggedHash("TapTweak", internalKey);
+  const evenPoint = secp256k1.Point.fromBytes(Buffer.concat([Buffer.from([0x02]), internalKey]));
+  const output = evenPoint.add(
     secp256k1.Point.BASE.multiply(BigInt(`0x${Buffer.from(tweak).toString("hex")}`)),
   );
   return Buffer.from(output.toBytes(true).subarray(1));
@@ -77,8 +77,8 @@ export function decodeAddress(text: string, network: NetworkParams): DecodedAddr
 
 function readBase58(text: string, network: NetworkParams): FallbackAddress {
   const bytes = decodeBase58(text);
-  const sum = sha256(sha256(bytes.subarray(0, -4))).subarray(0, 4);
-  if (!bytes.subarray(-4).equals(sum)) throw new LndError("refusedValue", "checksum mismatch");
+  const checksum = sha256(sha256(bytes.subarray(0, -4))).subarray(0, 4);
+  if (!bytes.subarray(-4).equals(checksum)) throw new LndError("refusedValue", "checksum mismatch");
   const [version, program] = [bytes[0], bytes.subarray(1, -4)];
   if (program.length !== 20) {
     throw new LndError("refusedValue", "decoded address is of unknown size");

@@ -27,23 +27,23 @@ export function looksLikeSegwit(text: string): boolean {
 export function readSegwitAddress(text: string): SegwitAddress {
   const { prefix, words, kind } = readBech32(text);
   const [version, ...rest] = words;
-  if (version === undefined) throw invalid("no witness version");
-  if (version > 16) throw invalid(`invalid witness version: ${version}`);
+  if (version === undefined) throw addressError("no witness version");
+  if (version > 16) throw addressError(`invalid witness version: ${version}`);
   const program = toBytes(rest);
   const { length } = program;
-  if (length < 2 || length > 40) throw invalid("invalid data length");
+  if (length < 2 || length > 40) throw addressError("invalid data length");
   if (version === 0 && length !== 20 && length !== 32) {
-    throw invalid(`invalid data length for witness version 0: ${length}`);
+    throw addressError(`invalid data length for witness version 0: ${length}`);
   }
   const expectedKind = version === 0 ? "bech32" : "bech32m";
   if (version <= 1 && kind !== expectedKind) {
-    throw invalid(
+    throw addressError(
       `invalid checksum expected ${expectedKind} encoding for address with witness version ${version}`,
     );
   }
-  if (version > 1) throw invalid(`unsupported witness version: ${version}`);
+  if (version > 1) throw addressError(`unsupported witness version: ${version}`);
   if (length !== 20 && length !== 32) {
-    throw invalid(`unsupported witness program length: ${length}`);
+    throw addressError(`unsupported witness program length: ${length}`);
   }
   // btcutil treats any 20-byte program as P2WPKH.
   return { version: length === 20 ? 0 : version, program, prefix };
@@ -51,39 +51,39 @@ export function readSegwitAddress(text: string): SegwitAddress {
 
 function readBech32(text: string) {
   if (text.length < minLength || text.length > maxLength) {
-    throw invalid(`invalid bech32 string length ${text.length}`);
+    throw addressError(`invalid bech32 string length ${text.length}`);
   }
   const invalidChar = /[^\x21-\x7e]/.exec(text);
-  if (invalidChar !== null) throw invalid(`invalid character in string: '${invalidChar[0]}'`);
+  if (invalidChar !== null) throw addressError(`invalid character in string: '${invalidChar[0]}'`);
   const lower = text.toLowerCase();
   if (text !== lower && text !== text.toUpperCase()) {
-    throw invalid("string not all lowercase or all uppercase");
+    throw addressError("string not all lowercase or all uppercase");
   }
   const separator = lower.lastIndexOf("1");
   if (separator + 1 + checksumLength > lower.length)
-    throw invalid(`invalid separator index ${separator}`);
+    throw addressError(`invalid separator index ${separator}`);
   const prefix = lower.slice(0, separator);
   const values = toValues(lower.slice(separator + 1));
   const invalidIndex = values.indexOf(-1);
   if (invalidIndex >= 0) {
-    throw invalid(
+    throw addressError(
       `invalid character not part of charset: ${lower.charCodeAt(separator + 1 + invalidIndex)}`,
     );
   }
   const words = values.slice(0, -checksumLength);
-  const given = lower.slice(-checksumLength);
+  const actualChecksum = lower.slice(-checksumLength);
   const [bech32Checksum, bech32mChecksum] = [
     checksumText(prefix, words, "bech32"),
     checksumText(prefix, words, "bech32m"),
   ];
-  if (given === bech32Checksum) return { prefix, words, kind: "bech32" } as const;
-  if (given === bech32mChecksum) return { prefix, words, kind: "bech32m" } as const;
+  if (actualChecksum === bech32Checksum) return { prefix, words, kind: "bech32" } as const;
+  if (actualChecksum === bech32mChecksum) return { prefix, words, kind: "bech32m" } as const;
   // btcutil's message prints both checksums after `bech32m=`. This reproduces that bug.
-  throw invalid(
-    `invalid checksum (expected (bech32=${bech32Checksum}, bech32m=${bech32Checksum}${bech32mChecksum}), got ${given})`,
+  throw addressError(
+    `invalid checksum (expected (bech32=${bech32Checksum}, bech32m=${bech32Checksum}${bech32mChecksum}), got ${actualChecksum})`,
   );
 }
 
-function invalid(reason: string): LndError {
+function addressError(reason: string): LndError {
   return new LndError("refusedValue", reason);
 }

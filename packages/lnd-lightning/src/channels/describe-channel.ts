@@ -111,7 +111,7 @@ export function describeClosed(
   const { closing, terms } = channel;
   const initiator = (side: string | undefined) =>
     side === identity ? "INITIATOR_LOCAL" : "INITIATOR_REMOTE";
-  const settled = closing?.payouts.get(identity) ?? 0n;
+  const settledSat = closing?.payouts.get(identity) ?? 0n;
   const isLocalForceClose = closing?.isForced === true && closing.by === identity;
   return {
     channel_point: getChannelPoint(channel),
@@ -122,8 +122,8 @@ export function describeClosed(
     capacity: String(terms.capacity),
     zero_conf_confirmed_scid: zeroConfId(channel),
     close_height: channel.abandonedAt.get(identity) ?? closing?.height ?? 0,
-    settled_balance: String(settled),
-    time_locked_balance: isLocalForceClose ? String(settled) : 0,
+    settled_balance: String(settledSat),
+    time_locked_balance: isLocalForceClose ? String(settledSat) : 0,
     close_type: getCloseType(channel, identity),
     open_initiator: initiator(terms.funder),
     close_initiator: initiator(closing?.by ?? identity),

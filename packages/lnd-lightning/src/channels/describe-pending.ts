@@ -11,30 +11,30 @@ export function describePending(
   identity: string,
   includeRawTx: boolean,
 ): lnd.PendingChannelsResponseInput {
-  const all = ledger.channelsOf(identity);
+  const channels = ledger.channelsOf(identity);
   const { height } = ledger.chain.tip;
   // Once a force close has confirmed, the other side has nothing left to wait for.
-  const waiting = all.filter(
+  const waitingClose = channels.filter(
     ({ status, closing }) =>
       status === "closing" &&
       !(closing?.isForced && closing.by !== identity && closing.height !== undefined),
   );
-  const forced = all.filter(
+  const forceClosing = channels.filter(
     ({ status, closing }) => status === "closed" && closing?.by === identity && !closing.isSwept,
   );
-  const limbo =
-    sum(waiting.map((channel) => localBalance(channel, identity))) +
-    sum(forced.map((channel) => limboBalance(channel, identity)));
+  const limboSat =
+    sum(waitingClose.map((channel) => localBalance(channel, identity))) +
+    sum(forceClosing.map((channel) => limboBalance(channel, identity)));
   return {
-    total_limbo_balance: String(limbo),
-    pending_open_channels: all
+    total_limbo_balance: String(limboSat),
+    pending_open_channels: channels
       .filter(({ status }) => status === "pending")
       .map((channel) => {
         const { commitFee, commitWeight } = channel.viewOf(identity);
         const { fundingHeight, terms } = channel;
         const confirmations = fundingHeight === undefined ? 0 : height - fundingHeight + 1;
         return {
-          channel: describe(channel, identity),
+          channel: describePendingChannel(channel, identity),
           commit_fee: String(commitFee),
           commit_weight: String(commitWeight),
           fee_per_kw: 500,
@@ -43,11 +43,11 @@ export function describePending(
           confirmation_height: fundingHeight ?? 0,
         };
       }),
-    waiting_close_channels: waiting.map((channel) => {
+    waiting_close_channels: waitingClose.map((channel) => {
       const { closing } = channel;
       const confirmations = closing?.height === undefined ? 0 : height - closing.height + 1;
       return {
-        channel: describe(channel, identity),
+        channel: describePendingChannel(channel, identity),
         limbo_balance: String(localBalance(channel, identity)),
         closing_txid: closing?.txid ?? "",
         blocks_til_close_confirmed: channel.closeConfirmations - confirmations,
@@ -56,12 +56,12 @@ export function describePending(
         commitments: describeCommitments(channel, identity),
       };
     }),
-    pending_force_closing_channels: forced.map((channel) => {
+    pending_force_closing_channels: forceClosing.map((channel) => {
       const { closing } = channel;
       const maturity = closing?.maturity ?? 0;
       return {
         channel: {
-          ...describe(channel, identity),
+          ...describePendingChannel(channel, identity),
           local_chan_reserve_sat: 0,
           remote_chan_reserve_sat: 0,
           chan_status_flags: "",
@@ -116,7 +116,7 @@ function limboBalance({ closing, anchor }: Channel, identity: string): bigint {
   return (closing?.payouts.get(identity) ?? 0n) + anchor;
 }
 
-function describe(
+function describePendingChannel(
   channel: Channel,
   identity: string,
 ): lnd.PendingChannelsResponse_PendingChannelInput {

@@ -14,9 +14,9 @@ interface Visit {
 /** Returns the graph's diameter: the longest shortest path, in hops. */
 export function computeDiameter(channels: readonly Channel[]): number {
   const neighbours = buildAdjacency(channels);
-  const farthest = (start: string) =>
+  const eccentricity = (start: string) =>
     [...breadthFirstSearch(neighbours, start).values()].at(-1)?.distance ?? 0;
-  return Math.max(0, ...[...neighbours.keys()].map(farthest));
+  return Math.max(0, ...[...neighbours.keys()].map(eccentricity));
 }
 
 /** Returns each node's betweenness centrality, using Brandes' algorithm. */
@@ -37,20 +37,20 @@ export function computeBetweenness(channels: readonly Channel[]): ReadonlyMap<st
 
 /** Runs a breadth-first search, and returns the reachable nodes in order of distance. */
 function breadthFirstSearch(neighbours: Neighbours, start: string): ReadonlyMap<string, Visit> {
-  const reached = new Map<string, Visit>([
+  const visits = new Map<string, Visit>([
     [start, { distance: 0, paths: 1, dependency: 0, parents: [] }],
   ]);
-  for (const [node, parent] of reached) {
+  for (const [node, parent] of visits) {
     const distance = parent.distance + 1;
     for (const next of neighbours.get(node) ?? []) {
-      const visit: Visit = reached.get(next) ?? { distance, paths: 0, dependency: 0, parents: [] };
+      const visit: Visit = visits.get(next) ?? { distance, paths: 0, dependency: 0, parents: [] };
       if (visit.distance !== distance) continue;
       visit.paths += parent.paths;
       visit.parents.push(parent);
-      reached.set(next, visit);
+      visits.set(next, visit);
     }
   }
-  return reached;
+  return visits;
 }
 
 function buildAdjacency(channels: readonly Channel[]): Neighbours {

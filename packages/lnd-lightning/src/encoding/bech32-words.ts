@@ -33,14 +33,14 @@ export function decodeBech32(text: string): Bech32 {
   if (separator < 1 || separator + 1 + checksumWords > lower.length)
     throw new LndError("bech32Separator", separator);
   const prefix = lower.slice(0, separator);
-  const all = [...lower.slice(separator + 1)].map((character) => {
+  const values = [...lower.slice(separator + 1)].map((character) => {
     const value = charset.indexOf(character);
     if (value < 0) throw new LndError("bech32Charset", character.charCodeAt(0));
     return value;
   });
-  const words = all.slice(0, -checksumWords);
-  const [expected, given] = [toChars(computeChecksum(prefix, words)), lower.slice(-checksumWords)];
-  if (expected !== given) throw new LndError("bech32Checksum", expected, given);
+  const words = values.slice(0, -checksumWords);
+  const [expected, actual] = [toChars(computeChecksum(prefix, words)), lower.slice(-checksumWords)];
+  if (expected !== actual) throw new LndError("bech32Checksum", expected, actual);
   return { prefix, words };
 }
 

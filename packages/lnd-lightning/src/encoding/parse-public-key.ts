@@ -15,7 +15,7 @@ export function parsePublicKey(bytes: Buffer): Buffer {
 
 function parseCompressed(bytes: Buffer): Buffer {
   const format = bytes[0] ?? 0;
-  if (format !== 2 && format !== 3) throw unsupported(format);
+  if (format !== 2 && format !== 3) throw unsupportedFormatError(format);
   checkSize(bytes.subarray(1), "x");
   if (!secp256k1.utils.isValidPublicKey(bytes, true)) {
     const x = bytes.toString("hex", 1);
@@ -30,7 +30,7 @@ function parseCompressed(bytes: Buffer): Buffer {
  */
 function parseUncompressed(bytes: Buffer): Buffer {
   const format = bytes[0] ?? 0;
-  if (format !== 4 && format !== 6 && format !== 7) throw unsupported(format);
+  if (format !== 4 && format !== 6 && format !== 7) throw unsupportedFormatError(format);
   const [x, y] = [bytes.subarray(1, 33), bytes.subarray(33)];
   checkSize(x, "x");
   checkSize(y, "y");
@@ -40,8 +40,8 @@ function parseUncompressed(bytes: Buffer): Buffer {
     const text = `y oddness does not match specified value of ${claimsOdd}`;
     throw new LndError("publicKeyInvalid", text);
   }
-  const plain = Buffer.concat([Buffer.from([4]), x, y]);
-  if (!secp256k1.utils.isValidPublicKey(plain, false)) {
+  const uncompressed = Buffer.concat([Buffer.from([4]), x, y]);
+  if (!secp256k1.utils.isValidPublicKey(uncompressed, false)) {
     const point = `[${x.toString("hex")},${y.toString("hex")}]`;
     throw new LndError("publicKeyInvalid", `${point} not on secp256k1 curve`);
   }
@@ -53,6 +53,6 @@ function checkSize(coordinate: Buffer, name: "x" | "y"): void {
   throw new LndError("publicKeyInvalid", `${name} >= field prime`);
 }
 
-function unsupported(format: number): LndError {
+function unsupportedFormatError(format: number): LndError {
   return new LndError("publicKeyInvalid", `unsupported format: ${format.toString(16)}`);
 }

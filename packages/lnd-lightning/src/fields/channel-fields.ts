@@ -6,8 +6,8 @@ const unsupportedTypes = [
   "commitment_type=SIMPLE_TAPROOT_OVERLAY",
 ] as const;
 const ignoredByLnd = "lnd ignores it too";
-const unsigned = "channel announcements are not signed, so no edge has an `auth_proof`";
-const inBackup = "the channels are read from the backup itself";
+const noAuthProof = "channel announcements are not signed, so no edge has an `auth_proof`";
+const readFromBackup = "the channels are read from the backup itself";
 
 /**
  * Unsupported and ignored request fields for channels, peers, the graph and the on-chain wallet.
@@ -41,16 +41,16 @@ export const channelFields = [
     },
     VerifyChanBackup: {
       noEffect: {
-        "single_chan_backups.chan_backups.chan_point": inBackup,
-        "multi_chan_backup.chan_points": inBackup,
+        "single_chan_backups.chan_backups.chan_point": readFromBackup,
+        "multi_chan_backup.chan_points": readFromBackup,
       },
     },
-    RestoreChannelBackups: { noEffect: { "chan_backups.chan_backups.chan_point": inBackup } },
+    RestoreChannelBackups: { noEffect: { "chan_backups.chan_backups.chan_point": readFromBackup } },
     ConnectPeer: { noEffect: { timeout: "a connection succeeds or fails at once" } },
     ListPeers: { noEffect: { latest_error: "peer errors are not recorded" } },
-    DescribeGraph: { noEffect: { include_auth_proof: unsigned } },
-    GetChanInfo: { noEffect: { include_auth_proof: unsigned } },
-    GetNodeInfo: { noEffect: { include_auth_proof: unsigned } },
+    DescribeGraph: { noEffect: { include_auth_proof: noAuthProof } },
+    GetChanInfo: { noEffect: { include_auth_proof: noAuthProof } },
+    GetNodeInfo: { noEffect: { include_auth_proof: noAuthProof } },
   }),
   ...fieldRules(lnd.walletKit, {
     DeriveNextKey: { noEffect: { key_finger_print: ignoredByLnd } },

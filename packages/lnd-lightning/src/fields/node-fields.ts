@@ -1,24 +1,24 @@
 import * as lnd from "@leaderlab/proto/lnd";
 import { fieldRules } from "./field-rules.ts";
 
-const recovery = {
+const recoveryFields = {
   recovery_window: "the chain is not rescanned",
   "channel_backups.single_chan_backups.chan_backups.chan_point": "lnd ignores it too",
   "channel_backups.multi_chan_backup.chan_points": "lnd ignores it too",
 };
-const fromAddress = "as in lnd, the output's address determines the key and script";
+const derivedFromAddress = "as in lnd, the output's address determines the key and script";
 
 /** Unsupported and ignored request fields for the wallet unlocker, the signer and debug calls. */
 export const nodeFields = [
   ...fieldRules(lnd.walletUnlocker, {
     InitWallet: {
       noEffect: {
-        ...recovery,
+        ...recoveryFields,
         extended_master_key_birthday_timestamp: "`extended_master_key` is refused",
         watch_only: "ignored if there is a seed, as in lnd; refused otherwise",
       },
     },
-    UnlockWallet: { noEffect: recovery },
+    UnlockWallet: { noEffect: recoveryFields },
   }),
   ...fieldRules(lnd.lightning, {
     GetDebugInfo: { noEffect: { include_log: "there is no log file" } },
@@ -26,12 +26,12 @@ export const nodeFields = [
   ...fieldRules(lnd.signer, {
     ComputeInputScript: {
       noEffect: {
-        "sign_descs.key_desc": fromAddress,
-        "sign_descs.single_tweak": fromAddress,
-        "sign_descs.double_tweak": fromAddress,
-        "sign_descs.tap_tweak": fromAddress,
-        "sign_descs.witness_script": fromAddress,
-        "sign_descs.sign_method": fromAddress,
+        "sign_descs.key_desc": derivedFromAddress,
+        "sign_descs.single_tweak": derivedFromAddress,
+        "sign_descs.double_tweak": derivedFromAddress,
+        "sign_descs.tap_tweak": derivedFromAddress,
+        "sign_descs.witness_script": derivedFromAddress,
+        "sign_descs.sign_method": derivedFromAddress,
       },
     },
     MuSig2CombineKeys: { refused: ["version=MUSIG2_VERSION_V040"] },

@@ -3,7 +3,7 @@ import { fieldRules } from "./field-rules.ts";
 
 const outputOnly = "output only, as in lnd";
 const notStored = "the call fails, as in lnd without --store-final-htlc-resolutions";
-const derived = "lnd does not read it from a route either";
+const ignoredInRoute = "lnd does not read it from a route either";
 
 /** Unsupported and ignored request fields for payments, invoices, routes and forwarding. */
 export const paymentFields = [
@@ -34,15 +34,15 @@ export const paymentFields = [
     HtlcInterceptor: { refused: ["failure_message"] },
     SendToRouteV2: {
       noEffect: {
-        "route.total_fees": derived,
-        "route.total_fees_msat": derived,
-        "route.first_hop_amount_msat": derived,
-        "route.custom_channel_data": derived,
-        "route.hops.chan_capacity": derived,
-        "route.hops.fee": derived,
-        "route.hops.fee_msat": derived,
-        "route.hops.tlv_payload": derived,
-        "route.hops.metadata": derived,
+        "route.total_fees": ignoredInRoute,
+        "route.total_fees_msat": ignoredInRoute,
+        "route.first_hop_amount_msat": ignoredInRoute,
+        "route.custom_channel_data": ignoredInRoute,
+        "route.hops.chan_capacity": ignoredInRoute,
+        "route.hops.fee": ignoredInRoute,
+        "route.hops.fee_msat": ignoredInRoute,
+        "route.hops.tlv_payload": ignoredInRoute,
+        "route.hops.metadata": ignoredInRoute,
       },
     },
   }),

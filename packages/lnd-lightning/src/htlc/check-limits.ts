@@ -23,8 +23,8 @@ export function readVertex(key: Buffer): string {
  * Returns a payment address in hex, truncated or padded to 32 bytes as in lnd. An empty address
  * stays empty.
  */
-export function readPaymentAddr(given: Buffer): string {
-  return given.length === 0 ? "" : given.toString("hex", 0, 32).padEnd(64, "0");
+export function readPaymentAddr(bytes: Buffer): string {
+  return bytes.length === 0 ? "" : bytes.toString("hex", 0, 32).padEnd(64, "0");
 }
 
 /** Returns whether `dest_features` has the optional or the required bit of a feature. */

@@ -33,9 +33,7 @@ export function readRecords(
 
 /** Encodes custom records as a TLV stream. Mirrors: BOLT 1, lnd's custom_channel_data. */
 export function encodeRecords(records: CustomRecords): Buffer {
-  const sorted = Object.entries(records).sort(([one], [other]) =>
-    Number(BigInt(one) - BigInt(other)),
-  );
+  const sorted = Object.entries(records).sort(([a], [b]) => Number(BigInt(a) - BigInt(b)));
   return Buffer.concat(
     sorted.flatMap(([type, hex]) => {
       const value = Buffer.from(hex, "hex");

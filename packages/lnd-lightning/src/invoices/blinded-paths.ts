@@ -39,9 +39,9 @@ const defaultPolicy = { baseFeeMsat: 1000n, feeRate: 1n, timeLockDelta: 80 } as 
  */
 export function buildBlindedPaths(options: BlindedPathOptions): readonly BlindedPaymentPath[] {
   const limits = readLimits(options.config);
-  const found = findRelays(options, limits).slice(0, limits.maxPaths);
-  if (found.length === 0) throw new LndError("noBlindedRoutes");
-  return found.map((relays) => blind(relays, limits.hops, options));
+  const relayPaths = findRelays(options, limits).slice(0, limits.maxPaths);
+  if (relayPaths.length === 0) throw new LndError("noBlindedRoutes");
+  return relayPaths.map((relays) => blind(relays, limits.hops, options));
 }
 
 function readLimits(config: lnd.BlindedPathConfig | null) {
@@ -72,14 +72,14 @@ function findRelays(
   { identity, ledger, amountMsat }: BlindedPathOptions,
   { realHops, hops, omitted, incomingChannels }: ReturnType<typeof readLimits>,
 ): readonly (readonly Relay[])[] {
-  const knownChannels = (node: string) =>
+  const graphChannels = (node: string) =>
     ledger?.channelsOf(node).filter((channel) => isInGraph(channel, identity)) ?? [];
   const candidates: (readonly Relay[])[] = [[]];
   for (const relays of candidates) {
     if (relays.length >= hops || candidates.length >= maxCandidates) break;
     const next = relays[0]?.node ?? identity;
     const requiredChannel = incomingChannels[relays.length];
-    const channels = knownChannels(next).filter(
+    const channels = graphChannels(next).filter(
       ({ id }) => requiredChannel === undefined || id === requiredChannel,
     );
     if (requiredChannel !== undefined && channels.length === 0)
@@ -97,7 +97,7 @@ function findRelays(
   return candidates.filter(
     ({ length, 0: first }) =>
       length >= realHops &&
-      (length === incomingChannels.length || knownChannels(first?.node ?? "").length > 1),
+      (length === incomingChannels.length || graphChannels(first?.node ?? "").length > 1),
   );
 }
 

@@ -92,14 +92,14 @@ function describeSets({
   return Object.fromEntries(
     [...setIds].map((setId) => {
       const set = htlcs.filter(({ amp }) => amp?.setId === setId);
-      const live = set.find(({ state }) => state !== "CANCELED");
-      const described = {
-        state: live?.state ?? "CANCELED",
+      const activeHtlc = set.find(({ state }) => state !== "CANCELED");
+      const setState = {
+        state: activeHtlc?.state ?? "CANCELED",
         settle_index: settledSets?.[setId] ?? 0,
-        settle_time: live?.resolveUnix || goZeroTimeUnix,
+        settle_time: activeHtlc?.resolveUnix || goZeroTimeUnix,
         amt_paid_msat: String(paidMsat(set)),
       };
-      return [setId, described];
+      return [setId, setState];
     }),
   );
 }

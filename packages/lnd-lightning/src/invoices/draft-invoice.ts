@@ -153,12 +153,13 @@ function buildRoutingFields(
       features: blindedInvoiceFeatures,
     };
   }
-  const generated = options.private && ledger ? privateHints(ledger, identity, amountMsat) : [];
-  const added = generated.filter(
+  const generatedHints =
+    options.private && ledger ? privateHints(ledger, identity, amountMsat) : [];
+  const newHints = generatedHints.filter(
     ([hop]) => !routeHints.flat().some((hint) => hint.channelId === hop?.channelId),
   );
   return {
-    routeHints: [...routeHints, ...added].slice(0, invoiceLimits.routeHints),
+    routeHints: [...routeHints, ...newHints].slice(0, invoiceLimits.routeHints),
     paymentAddr,
     minFinalCltvDelta: cltvDelta,
     features: options.is_amp ? ampInvoiceFeatures : invoiceFeatures,

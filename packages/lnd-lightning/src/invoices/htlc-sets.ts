@@ -36,8 +36,8 @@ export function pendingSet(invoice: InvoiceRecord, setId?: string): readonly Inv
 
 /** Returns the total of the HTLCs that are not canceled. */
 export function paidMsat(htlcs: readonly InvoiceHtlc[]): bigint {
-  const counted = htlcs.filter(({ state }) => state !== "CANCELED");
-  return counted.reduce((sum, { amountMsat }) => sum + BigInt(amountMsat), 0n);
+  const activeHtlcs = htlcs.filter(({ state }) => state !== "CANCELED");
+  return activeHtlcs.reduce((sum, { amountMsat }) => sum + BigInt(amountMsat), 0n);
 }
 
 /** Returns whether an HTLC carries the preimage of its own hash. */
@@ -68,17 +68,17 @@ export function addHtlc(
     records: { ...payment.records, ...payment.wireRecords },
     ...(amp && { amp: { ...amp, hash, preimage: "" } }),
   };
-  const added = withHtlcs(invoice, [...invoice.htlcs, htlc]);
-  const set = pendingSet(added, amp?.setId);
-  if (paidMsat(set) < mppTotal(payment)) return { changed: added };
+  const withNewHtlc = withHtlcs(invoice, [...invoice.htlcs, htlc]);
+  const set = pendingSet(withNewHtlc, amp?.setId);
+  if (paidMsat(set) < mppTotal(payment)) return { changed: withNewHtlc };
   if (amp !== undefined) {
-    const changed = settleAmpSet(added, amp.setId, nowMs);
+    const changed = settleAmpSet(withNewHtlc, amp.setId, nowMs);
     return changed ? { changed } : refuseSet(invoice, payment, "AMP_RECONSTRUCTION", nowMs);
   }
   if (invoice.isHold && invoice.state !== "SETTLED") {
-    return { changed: withHtlcs({ ...added, state: "ACCEPTED" }, added.htlcs) };
+    return { changed: withHtlcs({ ...withNewHtlc, state: "ACCEPTED" }, withNewHtlc.htlcs) };
   }
-  return { changed: settleInvoice(added, invoice.preimage, nowMs) };
+  return { changed: settleInvoice(withNewHtlc, invoice.preimage, nowMs) };
 }
 
 /** Rejects a new HTLC and cancels the earlier ones in its set. */

@@ -38,7 +38,7 @@ export class InvoiceRegistry {
   readonly #events = createBroadcast<InvoiceEvent>();
   readonly #queue = new KeyedQueue();
   /** HTLCs that are waiting for the rest of their set, or for a hold invoice to be resolved. */
-  readonly #held = new Set<IncomingPayment>();
+  readonly #heldHtlcs = new Set<IncomingPayment>();
 
   /**
    * Notifications wait until `serverStarted` resolves. A change made before then is stored
@@ -95,7 +95,7 @@ export class InvoiceRegistry {
   }
 
   /**
-   * Cancels an invoice; does nothing if it is already canceled. Rejects with an `LndError` if it is
+   * Cancels an invoice, unless it is already canceled. Rejects with an `LndError` if the invoice is
    * settled or missing.
    */
   async cancel(hash: string): Promise<void> {
@@ -107,8 +107,8 @@ export class InvoiceRegistry {
   }
 
   /**
-   * Settles an accepted hold invoice; does nothing if it is already settled. Otherwise rejects with
-   * an `LndError`.
+   * Settles an accepted hold invoice, unless it is already settled. Rejects with an `LndError` if
+   * the invoice is open, canceled or missing.
    */
   async settle(hash: string, preimage: string): Promise<void> {
     const found = await this.#update(hash, (stored) => {
@@ -129,8 +129,8 @@ export class InvoiceRegistry {
   async receive(payment: IncomingPayment, signal: AbortSignal): Promise<PaymentOutcome> {
     const events = this.#events.subscribe(signal);
     let timer: Timer | undefined;
-    let expiring: Promise<unknown> | undefined;
-    this.#held.add(payment);
+    let expiryWrite: Promise<unknown> | undefined;
+    this.#heldHtlcs.add(payment);
     try {
       const { changed: accepted, refusal = "UNKNOWN_INVOICE" } = await this.#apply(
         payment,
@@ -143,8 +143,10 @@ export class InvoiceRegistry {
       if (accepted.state === "OPEN") {
         const untilMs = Math.min(htlc.acceptUnix * 1000 + htlcHoldMs, expiresAtUnixMs(accepted));
         const expire = () => {
-          expiring = this.#apply(payment, (invoice, nowMs) => expirePart(invoice, payment, nowMs));
-          expiring.catch(events.stop);
+          expiryWrite = this.#apply(payment, (invoice, nowMs) =>
+            expirePart(invoice, payment, nowMs),
+          );
+          expiryWrite.catch(events.stop);
         };
         const remainingMs = untilMs - this.#clock.unixNow();
         if (remainingMs > 0) timer = this.#clock.setTimer(remainingMs, expire);
@@ -156,11 +158,11 @@ export class InvoiceRegistry {
           return toOutcome(invoice, current);
       }
       // If the timeout could not be stored, this rejects, and the HTLC stays in flight.
-      await expiring;
+      await expiryWrite;
       return { outcome: "refused" };
     } finally {
       timer?.cancel();
-      this.#held.delete(payment);
+      this.#heldHtlcs.delete(payment);
       events.stop();
     }
   }
@@ -188,7 +190,7 @@ export class InvoiceRegistry {
    * invoices.InvoiceExpiryWatcher.
    */
   async cancelHeld(byHeight: number): Promise<void> {
-    for (const payment of [...this.#held]) {
+    for (const payment of [...this.#heldHtlcs]) {
       if (payment.htlc.expiryHeight <= byHeight) await this.cancelHtlc(payment);
     }
   }

@@ -112,20 +112,20 @@ async function updateInvoice(
   if (before === undefined) return undefined;
   const changed = change(before);
   if (changed === undefined) return before;
-  const link = (path: BucketPath, name: string) =>
+  const putIndexEntry = (path: BucketPath, name: string) =>
     tx.put(path, name, Buffer.from(number, "latin1"));
   const takeSettleIndex = async () => {
     const index = await nextIndex(tx, "settle");
-    await link(bySettleIndex, numberKey(index));
+    await putIndexEntry(bySettleIndex, numberKey(index));
     return index;
   };
   const isSettling = changed.state === "SETTLED" && before.state !== "SETTLED";
   let after = isSettling ? { ...changed, settleIndex: await takeSettleIndex() } : changed;
-  const added = changed.htlcs[before.htlcs.length];
-  if (added?.amp !== undefined) {
-    const { setId } = added.amp;
-    await link(bySetId, hexKey(setId));
-    if (added.state === "SETTLED") {
+  const newHtlc = changed.htlcs[before.htlcs.length];
+  if (newHtlc?.amp !== undefined) {
+    const { setId } = newHtlc.amp;
+    await putIndexEntry(bySetId, hexKey(setId));
+    if (newHtlc.state === "SETTLED") {
       after = { ...after, settledSets: { ...after.settledSets, [setId]: await takeSettleIndex() } };
     }
   }

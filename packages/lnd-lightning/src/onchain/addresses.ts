@@ -63,7 +63,7 @@ export function createAddressBook(
   let queue: Promise<unknown> = Promise.resolve();
   /** Advances a counter by `step`, but to at least 0, and returns the new index. */
   const advance = (counter: string, step: 0 | 1): Promise<number> => {
-    const advanced = queue.then(async () => {
+    const newIndex = queue.then(async () => {
       const path: BucketPath = ["walletdb", "waddrmgr", "scope", `last-${counter}`];
       const cached = lastIndexes.get(counter);
       const index = await updateBuckets(store, async (tx) => {
@@ -77,8 +77,8 @@ export function createAddressBook(
       lastIndexes.set(counter, index);
       return index;
     });
-    queue = advanced.catch(() => {});
-    return advanced;
+    queue = newIndex.catch(() => {});
+    return newIndex;
   };
   /** Returns a counter's last index, or -1 if nothing has been issued. */
   const getLastIndex = async (counter: string): Promise<number> => {
@@ -140,10 +140,10 @@ function createIssuedList(
   const list = async (kind: AddressKind, branch: 0 | 1): Promise<readonly IssuedAddress[]> => {
     const counter = `${purposes[kind]}-${branch}`;
     const last = await getLastIndex(counter);
-    const all = cached.get(counter) ?? [];
-    cached.set(counter, all);
-    await workInTurns(derive(all, last, kind, branch), derivationBatchSize);
-    return all.slice(0, last + 1);
+    const addresses = cached.get(counter) ?? [];
+    cached.set(counter, addresses);
+    await workInTurns(derive(addresses, last, kind, branch), derivationBatchSize);
+    return addresses.slice(0, last + 1);
   };
   return async () => {
     const kinds = Object.keys(purposes) as AddressKind[];

@@ -68,7 +68,7 @@ const maxReserve = 100_000n;
  */
 export class Coins {
   readonly #deps: CoinsDeps;
-  #owned = new Map<string, IssuedAddress>();
+  #addressesByScript = new Map<string, IssuedAddress>();
   #queue: Promise<unknown> = Promise.resolve();
   /** Watch-only scripts. */
   readonly imported: Set<string>;
@@ -83,24 +83,24 @@ export class Coins {
     const { ledger, addresses } = this.#deps;
     if (ledger === undefined) return;
     const issued = await addresses.issued();
-    if (issued.length === this.#owned.size) return;
-    this.#owned = new Map(issued.map((entry) => [entry.script, entry] as const));
+    if (issued.length === this.#addressesByScript.size) return;
+    this.#addressesByScript = new Map(issued.map((entry) => [entry.script, entry] as const));
   }
 
   /** Returns the wallet's address for a script, as of the last `refresh`. */
   findAddress(script: string): IssuedAddress | undefined {
-    return this.#owned.get(script);
+    return this.#addressesByScript.get(script);
   }
 
   /** Returns whether a script belongs to the wallet or is watch-only. */
   watches(script: string): boolean {
-    return this.#owned.has(script) || this.imported.has(script);
+    return this.#addressesByScript.has(script) || this.imported.has(script);
   }
 
   /** Returns the wallet's own coins, including leased ones. */
   async list(): Promise<readonly WalletCoin[]> {
     await this.refresh();
-    return [...this.#owned].flatMap(([script, issued]) =>
+    return [...this.#addressesByScript].flatMap(([script, issued]) =>
       this.listByScript(script).map((coin) => ({ ...coin, issued })),
     );
   }
@@ -129,9 +129,10 @@ export class Coins {
     if (ledger === undefined) return [];
     await this.refresh();
     const found = new Map<string, ChainTransaction>();
-    const own = account === "" || account === "default" ? this.#owned.keys() : [];
+    const ownScripts =
+      account === "" || account === "default" ? this.#addressesByScript.keys() : [];
     const imported = account === "" || account === "imported" ? this.imported : [];
-    for (const script of [...own, ...imported]) {
+    for (const script of [...ownScripts, ...imported]) {
       for (const tx of ledger.chain.historyOf(script)) found.set(tx.txid, tx);
     }
     const sortHeight = ({ height = Number.MAX_SAFE_INTEGER }: ChainTransaction) => height;
@@ -165,7 +166,7 @@ export class Coins {
   ): Promise<bigint> {
     const spent = new Set(inputs.map(formatOutpoint));
     const kept = (await this.listAvailable(0)).filter((coin) => !spent.has(formatOutpoint(coin)));
-    const received = outputs.filter(({ script }) => this.#owned.has(script));
+    const received = outputs.filter(({ script }) => this.#addressesByScript.has(script));
     const missing = this.reserveWith(newChannels) - sumAmounts(kept) - sumAmounts(received);
     return missing > 0n ? missing : 0n;
   }
@@ -186,8 +187,8 @@ export class Coins {
     isRandom,
     from = [],
   }: CoinSelectionOptions): Promise<readonly WalletCoin[]> {
-    const all = await this.listAvailable(minConfirmations);
-    const byPoint = new Map(all.map((coin) => [formatOutpoint(coin), coin]));
+    const coins = await this.listAvailable(minConfirmations);
+    const byPoint = new Map(coins.map((coin) => [formatOutpoint(coin), coin]));
     const requested = from.map(formatOutpoint).map((point) => {
       const coin = byPoint.get(point);
       if (coin === undefined) throw new LndError("coinNotEligible", point);
@@ -195,8 +196,8 @@ export class Coins {
     });
     if (new Set(requested).size < requested.length) throw new LndError("duplicateOutpoints");
     if (requested.length > 0) return requested;
-    if (!isRandom) return all;
-    const shuffled = all.map((coin) => ({ coin, rank: this.#deps.random.nextFloat() }));
+    if (!isRandom) return coins;
+    const shuffled = coins.map((coin) => ({ coin, rank: this.#deps.random.nextFloat() }));
     return shuffled.sort((a, b) => a.rank - b.rank).map(({ coin }) => coin);
   }
 
@@ -238,11 +239,11 @@ export class Coins {
 
   /** Returns a function that looks up the wallet's coins, with their keys, by outpoint. */
   async createCoinLookup(): Promise<(outpoint: Outpoint) => OwnCoin | undefined> {
-    const all = new Map(
+    const coins = new Map(
       (await this.list()).map((coin) => [`${coin.txid}:${coin.index}`, coin] as const),
     );
     return ({ txid, index }) => {
-      const coin = all.get(`${txid}:${index}`);
+      const coin = coins.get(`${txid}:${index}`);
       return coin === undefined ? undefined : this.#withKeys(coin);
     };
   }
@@ -276,14 +277,14 @@ export class Coins {
   send(params: SpendParams, label: string): Promise<Transaction> {
     return this.withCoinSelectLock(async () => {
       const isSweep = params.remainderScript !== undefined;
-      const transaction = await this.build(isSweep ? await this.#keepReserve(params) : params);
+      const transaction = await this.build(isSweep ? await this.#addReserveOutput(params) : params);
       this.publish(transaction, label);
       return transaction;
     });
   }
 
   /** Adds an output for the reserve if a sweep would otherwise spend it. */
-  async #keepReserve(params: SpendParams): Promise<SpendParams> {
+  async #addReserveOutput(params: SpendParams): Promise<SpendParams> {
     const { coins: inputs, outputs } = await this.plan(params);
     if ((await this.shortfall({ inputs, outputs })) === 0n) return params;
     const kept = {

@@ -72,10 +72,10 @@ export class Sweeper {
   #publish(sweep: Sweep): void {
     const { coin, script, budget, published } = sweep;
     const { chain } = this.#ledger;
-    const spare = coin.amount - minOutput;
-    const affordable = (budget < spare ? budget : spare) / vbytes[coin.lock];
-    const requested = sweep.requestedRate || 1n;
-    const rate = requested < affordable ? requested : affordable;
+    const spendableSat = coin.amount - minOutput;
+    const maxRate = (budget < spendableSat ? budget : spendableSat) / vbytes[coin.lock];
+    const targetRate = sweep.requestedRate || 1n;
+    const rate = targetRate < maxRate ? targetRate : maxRate;
     if (rate <= (published?.rate ?? 0n) || chain.outputOf(coin) === undefined) return;
     if (published !== undefined) chain.evict(published.txid);
     if (chain.spenderOf(coin) !== undefined) return;

@@ -85,9 +85,9 @@ async function queryAcceptors(
     proposal.pendingId,
     describeProposal(proposal, ledger),
   )) {
-    const before = Object.entries(merged);
+    const previousEntries = Object.entries(merged);
     merged = withOverrides(merged, readAcceptorResponse(response, network));
-    const hasConflict = before.some(
+    const hasConflict = previousEntries.some(
       ([name, value]) => merged[name as keyof AcceptorParams] !== value,
     );
     if (hasConflict || (merged.isZeroConf && merged.depth)) throw new LndError("channelRejected");
@@ -100,13 +100,13 @@ function readAcceptorResponse(
   response: lnd.ChannelAcceptResponse | undefined,
   network: NetworkParams,
 ): AcceptorParams {
-  const rejected = new LndError("channelRejected");
-  if (response === undefined || Buffer.byteLength(response.error) > maxErrorBytes) throw rejected;
+  const rejection = new LndError("channelRejected");
+  if (response === undefined || Buffer.byteLength(response.error) > maxErrorBytes) throw rejection;
   if (!response.accept)
-    throw response.error === "" ? rejected : new LndError("refusedValue", response.error);
+    throw response.error === "" ? rejection : new LndError("refusedValue", response.error);
   const reserve = BigInt(response.reserve_sat);
-  if (response.error !== "" || response.max_htlc_count > htlcCounts.max) throw rejected;
-  if (reserve !== 0n && reserve < dustLimit) throw rejected;
+  if (response.error !== "" || response.max_htlc_count > htlcCounts.max) throw rejection;
+  if (reserve !== 0n && reserve < dustLimit) throw rejection;
   try {
     return {
       closeScript: readOptionalScript(response.upfront_shutdown, network),
@@ -119,7 +119,7 @@ function readAcceptorResponse(
       isZeroConf: response.zero_conf,
     };
   } catch {
-    throw rejected;
+    throw rejection;
   }
 }
 

@@ -10,8 +10,8 @@ export const htlcCounts = { min: 5, max: 483 } as const;
 
 /** Applies layers of overrides to the defaults. Zero and undefined values count as unset. */
 export function withOverrides<T extends object>(defaults: T, ...layers: readonly Partial<T>[]): T {
-  const set = layers.flatMap((layer) => Object.entries(layer)).filter(([, value]) => value);
-  return { ...defaults, ...Object.fromEntries(set) };
+  const overrides = layers.flatMap((layer) => Object.entries(layer)).filter(([, value]) => value);
+  return { ...defaults, ...Object.fromEntries(overrides) };
 }
 
 /**

@@ -8,7 +8,7 @@ import { type Agreement, fundChannel } from "./agreement.ts";
 
 /** How long a peer waits for the funding. Mirrors: lnd chanfunding.DefaultReservationTimeout. */
 const reservationMs = 600_000;
-const maxWaiting = 1000;
+const maxPendingFundings = 1000;
 
 interface Funding {
   readonly agreement: Agreement;
@@ -35,7 +35,7 @@ export interface PsbtFundingsDeps {
 export class PsbtFundings {
   readonly #deps: PsbtFundingsDeps;
   /** Pending fundings by pending channel id. */
-  readonly #waiting = new Map<string, Funding>();
+  readonly #fundings = new Map<string, Funding>();
 
   constructor(deps: PsbtFundingsDeps) {
     this.#deps = deps;
@@ -46,8 +46,8 @@ export class PsbtFundings {
   begin(agreement: Agreement, isWithheld: boolean): Promise<Channel> {
     const { pendingId: id, fundee } = agreement.terms;
     if (this.#deps.signal.aborted) throw new LndError("peerNotOnline", fundee);
-    if (this.#waiting.has(id)) throw new LndError("pendingIdTaken", id);
-    if (this.#waiting.size >= maxWaiting) throw new LndError("tooManyPending");
+    if (this.#fundings.has(id)) throw new LndError("pendingIdTaken", id);
+    if (this.#fundings.size >= maxPendingFundings) throw new LndError("tooManyPending");
     const channel = new Deferred<Channel>();
     const timer = this.#deps.clock.setTimer(reservationMs, () => {
       const refusal = new LndError(
@@ -58,7 +58,7 @@ export class PsbtFundings {
       );
       this.#take(id).channel.reject(new LndError("peerCanceled", refusal.message));
     });
-    this.#waiting.set(id, { agreement, isWithheld, channel, timer });
+    this.#fundings.set(id, { agreement, isWithheld, channel, timer });
     return channel.promise;
   }
 
@@ -68,7 +68,7 @@ export class PsbtFundings {
 
   /** Cancels the fundings with a peer that has disconnected, or with all peers. */
   dropPeer(peer?: string): void {
-    for (const [id, { agreement }] of this.#waiting) {
+    for (const [id, { agreement }] of this.#fundings) {
       const { fundee } = agreement.terms;
       if ((peer ?? fundee) === fundee)
         this.#take(id).channel.reject(new LndError("peerNotOnline", fundee));
@@ -84,7 +84,7 @@ export class PsbtFundings {
     const psbt = wrapError("fundingPsbtUnreadable", () => readPsbt(funded_psbt, ledger));
     const shortfall = await coins.shortfall(psbt, 1);
     const id = pending_chan_id.toString("hex");
-    const funding = this.#waiting.get(id);
+    const funding = this.#fundings.get(id);
     if (funding === undefined) throw new LndError("noReservation", id);
     if (skip_finalize && !funding.isWithheld) throw new LndError("skipFinalizeAlone");
     wrapError("psbtUnverified", () => checkFundingPsbt(psbt, funding));
@@ -122,7 +122,7 @@ export class PsbtFundings {
   }
 
   #find(id: string): Funding {
-    const funding = this.#waiting.get(id);
+    const funding = this.#fundings.get(id);
     if (funding === undefined) throw new LndError("noFundingIntent", id);
     return funding;
   }
@@ -130,7 +130,7 @@ export class PsbtFundings {
   #take(id: string): Funding {
     const funding = this.#find(id);
     funding.timer.cancel();
-    this.#waiting.delete(id);
+    this.#fundings.delete(id);
     return funding;
   }
 }
@@ -143,10 +143,10 @@ function checkFundingPsbt(
   if (!outputs.some((output) => isSameOutput(output, agreement.output)))
     throw new LndError("noFundingOutput");
   if (spent.length === 0) throw new LndError("noFundingInputs");
-  const known = spent.filter((output) => output !== undefined);
-  if (known.length < spent.length)
+  const prevOutputs = spent.filter((output) => output !== undefined);
+  if (prevOutputs.length < spent.length)
     throw new LndError("fundingInputUnknown", spent.indexOf(undefined));
-  if (sumAmounts(known) <= sumAmounts(outputs)) throw new LndError("fundingWithoutFee");
+  if (sumAmounts(prevOutputs) <= sumAmounts(outputs)) throw new LndError("fundingWithoutFee");
 }
 
 function checkUnchanged(signed: Transaction, verified: Required<PsbtParts>): void {
@@ -163,6 +163,6 @@ function checkUnchanged(signed: Transaction, verified: Required<PsbtParts>): voi
   if (input >= 0) throw new LndError("fundingInputDiffers", input);
 }
 
-function isSameOutput(one: TxOutput, other: TxOutput | undefined): boolean {
-  return one.amount === other?.amount && one.script === other.script;
+function isSameOutput(a: TxOutput, b: TxOutput | undefined): boolean {
+  return a.amount === b?.amount && a.script === b.script;
 }

@@ -10,10 +10,10 @@ const msatPerUnit = { m: 100_000_000n, u: 100_000n, n: 100n } as const;
 export function encodeAmount(msat: bigint): string {
   if (msat % msatPerBtc === 0n) return String(msat / msatPerBtc);
   const pico = `${msat * 10n}p`;
-  const others = Object.entries(msatPerUnit)
+  const candidates = Object.entries(msatPerUnit)
     .filter(([, size]) => msat % size === 0n)
     .map(([unit, size]) => `${msat / size}${unit}`);
-  return others.reduce((best, text) => (text.length < best.length ? text : best), pico);
+  return candidates.reduce((best, text) => (text.length < best.length ? text : best), pico);
 }
 
 /** Parses a BOLT 11 amount to millisatoshis. Throws an `LndError` if it is invalid. */

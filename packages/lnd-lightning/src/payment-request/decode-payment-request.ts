@@ -41,9 +41,9 @@ export function decodePaymentRequest(text: string, network: RequestNetwork): Dec
   if (signedWords.length < timestampWords)
     throw new LndError("shortRequestData", signedWords.length);
   const fields = readRequestFields(signedWords.slice(timestampWords));
-  const signed = Buffer.concat([Buffer.from(prefix), toBytes(signedWords, true)]);
+  const signedBytes = Buffer.concat([Buffer.from(prefix), toBytes(signedWords, true)]);
   const signature = toBytes(words.slice(-signatureWords), true);
-  const digest = sha256(signed);
+  const digest = sha256(signedBytes);
   const destination = verifyPayee(fields.destination, digest, signature);
   const { paymentHash, description, descriptionHash } = fields;
   if (paymentHash === undefined) throw new LndError("requestWithoutHash");
@@ -66,13 +66,13 @@ export function decodePaymentRequest(text: string, network: RequestNetwork): Dec
   };
 }
 
-function verifyPayee(declared: Buffer | undefined, digest: Buffer, signature: Buffer): Buffer {
+function verifyPayee(declaredKey: Buffer | undefined, digest: Buffer, signature: Buffer): Buffer {
   const compact = signature.subarray(0, 64);
-  if (declared !== undefined) {
-    if (!verifyDigest(compact, digest, declared)) throw new LndError("requestSignature");
-    return declared;
+  if (declaredKey !== undefined) {
+    if (!verifyDigest(compact, digest, declaredKey)) throw new LndError("requestSignature");
+    return declaredKey;
   }
-  const recovered = recoverPublicKey(compact, signature[64] ?? 0, digest);
-  if (recovered === undefined) throw new LndError("requestSignature");
-  return recovered;
+  const recoveredKey = recoverPublicKey(compact, signature[64] ?? 0, digest);
+  if (recoveredKey === undefined) throw new LndError("requestSignature");
+  return recoveredKey;
 }

@@ -23,8 +23,8 @@ export function encodePaymentRequest(request: PaymentRequest, sign: SignDigest):
     ...timestamp,
     ...encodeFields(request),
   ];
-  const signed = Buffer.concat([Buffer.from(prefix), toBytes(words, true)]);
-  const { signature, recoveryId } = sign(sha256(signed));
+  const signedBytes = Buffer.concat([Buffer.from(prefix), toBytes(words, true)]);
+  const { signature, recoveryId } = sign(sha256(signedBytes));
   const signatureWords = toWords(Buffer.concat([signature, Buffer.from([recoveryId])]));
   return encodeBech32({ prefix, words: [...words, ...signatureWords] });
 }

@@ -44,9 +44,9 @@ export function createFolderNetwork(folder: string, clock: Clock): LightningNetw
       if (probe === undefined) return undefined;
       probe.destroy();
       return async (payment, signal) => {
-        const before = getInode(path);
+        const originalInode = getInode(path);
         const waitUntilReplaced = async (stopPolling: AbortSignal) => {
-          while (getInode(path) === before) await clock.sleep(pollIntervalMs, stopPolling);
+          while (getInode(path) === originalInode) await clock.sleep(pollIntervalMs, stopPolling);
         };
         return sendPayment(path, payment, { signal, waitUntilReplaced });
       };

@@ -51,7 +51,7 @@ export class HtlcInterceptor implements Forwarder {
     this.allowsCircularRoutes = deps.config.allowsCircularRoutes;
   }
 
-  get #held(): readonly HeldForward[] {
+  get #heldForwards(): readonly HeldForward[] {
     return this.#deps.ledger?.payments.heldAt(this.#deps.identity) ?? [];
   }
 
@@ -74,7 +74,7 @@ export class HtlcInterceptor implements Forwarder {
     return this.#client.serve(responses, signal, {
       createBusyError: () => new LndError("interceptorExists"),
       onConnect: () => {
-        for (const forward of this.#held) this.#client.send(describeForward(forward));
+        for (const forward of this.#heldForwards) this.#client.send(describeForward(forward));
       },
       onResponse: (response) => this.#resolve(response),
       onDisconnect: () => this.release(),
@@ -88,12 +88,12 @@ export class HtlcInterceptor implements Forwarder {
   release(): void {
     const { config, ledger, signal } = this.#deps;
     if (config.requiresInterceptor || signal.aborted) return;
-    for (const forward of this.#held) ledger?.payments.resume(forward);
+    for (const forward of this.#heldForwards) ledger?.payments.resume(forward);
   }
 
   /** Fails the held HTLCs that have reached their `auto_fail_height`. */
   failExpiring(height: number): void {
-    for (const forward of this.#held) {
+    for (const forward of this.#heldForwards) {
       if (forward.timeLock - rejectDelta > height) continue;
       this.#deps.ledger?.payments.fail(forward, "TEMPORARY_CHANNEL_FAILURE");
     }
@@ -103,7 +103,7 @@ export class HtlcInterceptor implements Forwarder {
     const { incoming_circuit_key: key, action } = response;
     if (key === null) throw new LndError("circuitKeyMissing");
     const payments = this.#deps.ledger?.payments;
-    const held = this.#held.find(
+    const held = this.#heldForwards.find(
       ({ channelId, htlcIndex }) => channelId === key.chan_id && String(htlcIndex) === key.htlc_id,
     );
     if (!payments || !held)

@@ -76,7 +76,7 @@ export class HtlcSender {
     const isDirect = route.hops[0]?.chanId === directChannel(identity, getLastHop(route).pubKey);
     if (ledger === undefined || isDirect) return this.#sendDirectly(delivery);
     this.#deps.connect();
-    const sent = sentPayment(identity, delivery);
+    const sent = toSentPayment(identity, delivery);
     return (
       this.#toResult(ledger.payments.send(sent), attempt) ??
       this.#awaitResult(ledger, sent, delivery)
@@ -102,7 +102,7 @@ export class HtlcSender {
       if (result !== undefined) return result;
       if (progress.status === "held") await waitForProgress(ledger, progress, signal);
       if (progress.status !== "arrived") continue;
-      const reply = await receive?.(this.#incoming(delivery, progress), signal);
+      const reply = await receive?.(this.#toIncomingPayment(delivery, progress), signal);
       signal.throwIfAborted();
       if (reply === undefined || reply.outcome === "lost") await clock.sleep(reconnectMs, signal);
       // Normally the payee has already settled the HTLC. If `decidePayments` supplied the result,
@@ -124,7 +124,7 @@ export class HtlcSender {
       channelId !== directChannel(identity, pubKey) &&
       !(await network.find(pubKey))
     ) {
-      return this.#failed({ code: "UNKNOWN_NEXT_PEER", sourceIndex: 0 }, attempt);
+      return this.#toFailedResult({ code: "UNKNOWN_NEXT_PEER", sourceIndex: 0 }, attempt);
     }
     const outgoing = { amountMsat: BigInt(forwardMsat), timeLock: expiry };
     const htlc = {
@@ -142,7 +142,10 @@ export class HtlcSender {
     const notify = (change: HtlcNotice["change"]) => onHtlc({ ...circuit, type: "SEND", change });
     notify({ kind: "forward", incoming: { amountMsat: 0n, timeLock: 0 }, outgoing });
     for (; ; await clock.sleep(reconnectMs, signal)) {
-      const reply = await (await network.find(pubKey))?.(this.#incoming(delivery, htlc), signal);
+      const reply = await (await network.find(pubKey))?.(
+        this.#toIncomingPayment(delivery, htlc),
+        signal,
+      );
       signal.throwIfAborted();
       if (reply === undefined || reply.outcome === "lost") continue;
       notify(
@@ -162,7 +165,7 @@ export class HtlcSender {
     return AbortSignal.any([this.#deps.signal]);
   }
 
-  #incoming(
+  #toIncomingPayment(
     { payment, attempt, route }: Delivery,
     htlc: Omit<ArrivedHtlc, "status" | "node">,
   ): IncomingPayment {
@@ -183,7 +186,7 @@ export class HtlcSender {
 
   #toResult(progress: HtlcProgress, attempt: PaymentAttempt): AttemptResult | undefined {
     if (progress.status === "settled") return { preimage: progress.preimage };
-    return progress.status === "failed" ? this.#failed(progress, attempt) : undefined;
+    return progress.status === "failed" ? this.#toFailedResult(progress, attempt) : undefined;
   }
 
   #replyToResult(
@@ -195,10 +198,10 @@ export class HtlcSender {
       return { reason: reply.reason };
     }
     const { code } = toPayeeFailure(reply.outcome === "refused" ? reply.detail : undefined);
-    return this.#failed({ code, sourceIndex: attempt.route.hops.length }, attempt);
+    return this.#toFailedResult({ code, sourceIndex: attempt.route.hops.length }, attempt);
   }
 
-  #failed(
+  #toFailedResult(
     { code, sourceIndex }: Pick<FailedHtlc, "code" | "sourceIndex">,
     { route }: PaymentAttempt,
   ): AttemptResult {
@@ -207,7 +210,7 @@ export class HtlcSender {
   }
 }
 
-function sentPayment(from: string, { payment, attempt, route }: Delivery): SentPayment {
+function toSentPayment(from: string, { payment, attempt, route }: Delivery): SentPayment {
   const hops = route.hops.map(({ chanId, pubKey, forwardMsat, expiry, records }, index) => ({
     channelId: chanId,
     to: pubKey,

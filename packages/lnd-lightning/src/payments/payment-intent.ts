@@ -116,11 +116,11 @@ function directIntent(request: routerrpc.SendPaymentRequest, amountMsat: bigint)
   const { amp: isAmp, dest_features: features, payment_hash: hash } = request;
   const destination = readVertex(request.dest);
   if (amountMsat === 0n) throw new LndError("amountUnspecified");
-  const missing = missingFeature(features);
-  if (missing !== undefined) throw new LndError("featureMissing", missing);
-  const lacks = (name: "AMP" | "PAYMENT_ADDR") =>
+  const missingBit = missingFeature(features);
+  if (missingBit !== undefined) throw new LndError("featureMissing", missingBit);
+  const lacksFeature = (name: "AMP" | "PAYMENT_ADDR") =>
     features.length > 0 && !hasFeature(features, name);
-  if (isAmp && lacks("AMP")) throw new LndError("ampUnsupported");
+  if (isAmp && lacksFeature("AMP")) throw new LndError("ampUnsupported");
   if (!isAmp && hash.length !== 32) throw new LndError("hashLength", hash.length);
   const paymentAddr = readPaymentAddr(request.payment_addr);
   const supportsMpp =
@@ -131,7 +131,7 @@ function directIntent(request: routerrpc.SendPaymentRequest, amountMsat: bigint)
     paymentAddr,
     isAmp,
     limits: {
-      isUnroutable: paymentAddr !== "" && lacks("PAYMENT_ADDR"),
+      isUnroutable: paymentAddr !== "" && lacksFeature("PAYMENT_ADDR"),
       ...(!supportsMpp && { maxParts: 1 }),
     },
     valueMsat: String(amountMsat),
@@ -143,8 +143,8 @@ function directIntent(request: routerrpc.SendPaymentRequest, amountMsat: bigint)
 }
 
 function checkExpiry(request: DecodedRequest, nowUnixMs: number): void {
-  const untilMs = (request.timestampUnix + request.expirySeconds) * 1000;
-  if (nowUnixMs <= untilMs) return;
-  const [day = "", time = ""] = new Date(untilMs).toISOString().split("T");
+  const expiresAtMs = (request.timestampUnix + request.expirySeconds) * 1000;
+  if (nowUnixMs <= expiresAtMs) return;
+  const [day = "", time = ""] = new Date(expiresAtMs).toISOString().split("T");
   throw new LndError("requestExpired", `${day} ${time.slice(0, 8)} +0000 UTC`);
 }

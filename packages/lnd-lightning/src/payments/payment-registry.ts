@@ -46,29 +46,29 @@ export class PaymentRegistry {
   readonly #events = createBroadcast<PaymentRecord>();
   readonly #queue = new KeyedQueue();
   /** The indexes of the payments that this process is working on. */
-  readonly #active = new Set<number>();
+  readonly #activeIndexes = new Set<number>();
 
   constructor(deps: PaymentRegistryDeps) {
     this.#deps = deps;
   }
 
   /**
-   * Starts a payment, which continues in the background. No new attempts start once `canceled`
-   * aborts. Rejects with an `LndError` if the payment cannot start.
+   * Starts a payment, which continues in the background. No new attempts start once
+   * `cancelSignal` aborts. Rejects with an `LndError` if the payment cannot start.
    */
-  async begin(payment: NewPayment, canceled?: AbortSignal): Promise<PaymentRecord> {
+  async begin(payment: NewPayment, cancelSignal?: AbortSignal): Promise<PaymentRecord> {
     const { store, random } = this.#deps;
-    const secret = () => Buffer.from(random.nextBytes(32)).toString("hex");
-    const complete = payment.isAmp
+    const randomHex = () => Buffer.from(random.nextBytes(32)).toString("hex");
+    const fullPayment = payment.isAmp
       ? {
           ...payment,
-          hash: secret(),
-          ampRoot: secret(),
-          paymentAddr: payment.paymentAddr || secret(),
+          hash: randomHex(),
+          ampRoot: randomHex(),
+          paymentAddr: payment.paymentAddr || randomHex(),
         }
       : payment;
-    const started = await this.#change(complete, () => store.begin(complete));
-    this.#start(started, canceled);
+    const started = await this.#change(fullPayment, () => store.begin(fullPayment));
+    this.#start(started, cancelSignal);
     return started;
   }
 
@@ -111,7 +111,7 @@ export class PaymentRegistry {
   async resume(): Promise<void> {
     for await (const payment of this.list({ offset: 0, isReversed: false })) {
       for (const attempt of payment.attempts) this.#deps.missionControl.reportResult(attempt);
-      const isActive = this.#active.has(payment.index);
+      const isActive = this.#activeIndexes.has(payment.index);
       if (payment.status === "IN_FLIGHT" && !isActive) this.#start(payment);
     }
   }
@@ -171,12 +171,12 @@ export class PaymentRegistry {
   }
 
   async *#stream(
-    first: () => Promise<PaymentRecord | undefined>,
+    getInitial: () => Promise<PaymentRecord | undefined>,
     signal: AbortSignal,
   ): AsyncIterable<PaymentRecord> {
     const events = this.#events.subscribe(signal);
     try {
-      let last = await first();
+      let last = await getInitial();
       if (last !== undefined) yield last;
       if (last?.status !== "IN_FLIGHT") return;
       for await (const payment of events) {
@@ -192,36 +192,36 @@ export class PaymentRegistry {
     }
   }
 
-  #start(payment: PaymentRecord, canceled?: AbortSignal): void {
-    this.#active.add(payment.index);
-    this.#runPayment(payment, canceled)
+  #start(payment: PaymentRecord, cancelSignal?: AbortSignal): void {
+    this.#activeIndexes.add(payment.index);
+    this.#runPayment(payment, cancelSignal)
       .catch((error) => {
         if (!this.#deps.signal.aborted) this.#deps.onFault(error);
       })
-      .finally(() => this.#active.delete(payment.index));
+      .finally(() => this.#activeIndexes.delete(payment.index));
   }
 
   /** Sends attempts until they add up to the payment's amount, and retries failed attempts. */
-  async #runPayment(started: PaymentRecord, canceled: AbortSignal | undefined): Promise<void> {
+  async #runPayment(started: PaymentRecord, cancelSignal: AbortSignal | undefined): Promise<void> {
     const { sender, signal } = this.#deps;
-    const waiting = new Map<number, Promise<readonly [id: number, AttemptResult]>>();
+    const pendingResults = new Map<number, Promise<readonly [id: number, AttemptResult]>>();
     let payment = started;
     while (payment.status === "IN_FLIGHT" && !signal.aborted) {
-      const unsent = liveAttempts(payment).find(
-        ({ id, status }) => status === "IN_FLIGHT" && !waiting.has(id),
+      const unsentAttempt = liveAttempts(payment).find(
+        ({ id, status }) => status === "IN_FLIGHT" && !pendingResults.has(id),
       );
-      if (unsent !== undefined) {
-        const result = sender.send(payment, unsent);
+      if (unsentAttempt !== undefined) {
+        const result = sender.send(payment, unsentAttempt);
         if (result instanceof Promise) {
-          const outcome = result.then((settled) => [unsent.id, settled] as const);
+          const outcome = result.then((settled) => [unsentAttempt.id, settled] as const);
           // If the node shuts down, this may reject before it is awaited.
           outcome.catch(() => {});
-          waiting.set(unsent.id, outcome);
-        } else payment = await this.#resolveAttempt(payment, unsent.id, result);
-      } else if (needsAttempt(payment)) payment = await this.#addAttempt(payment, canceled);
-      else if (waiting.size > 0) {
-        const [id, result] = await Promise.race(waiting.values());
-        waiting.delete(id);
+          pendingResults.set(unsentAttempt.id, outcome);
+        } else payment = await this.#resolveAttempt(payment, unsentAttempt.id, result);
+      } else if (needsAttempt(payment)) payment = await this.#addAttempt(payment, cancelSignal);
+      else if (pendingResults.size > 0) {
+        const [id, result] = await Promise.race(pendingResults.values());
+        pendingResults.delete(id);
         payment = await this.#resolveAttempt(payment, id, result);
       } else payment = await this.#fail(payment, "FAILURE_REASON_NO_ROUTE");
     }
@@ -229,11 +229,11 @@ export class PaymentRegistry {
 
   async #addAttempt(
     payment: PaymentRecord,
-    canceled: AbortSignal | undefined,
+    cancelSignal: AbortSignal | undefined,
   ): Promise<PaymentRecord> {
     const { store, clock } = this.#deps;
     const startUnixMs = clock.unixNow();
-    if (canceled?.aborted) return this.#fail(payment, "FAILURE_REASON_CANCELED");
+    if (cancelSignal?.aborted) return this.#fail(payment, "FAILURE_REASON_CANCELED");
     if (startUnixMs - payment.createdUnixMs >= (payment.limits?.timeoutMs ?? Infinity)) {
       return this.#fail(payment, "FAILURE_REASON_TIMEOUT");
     }
@@ -254,8 +254,8 @@ export class PaymentRegistry {
   ): Promise<PaymentRecord> {
     const { store, clock, missionControl } = this.#deps;
     // lnd reports the failure reason before it resolves the attempt.
-    const failing = withReason(payment, result.reason);
-    if (failing !== payment && !payment.isManual) this.#events.publish(failing);
+    const failingPayment = withReason(payment, result.reason);
+    if (failingPayment !== payment && !payment.isManual) this.#events.publish(failingPayment);
     return this.#change(payment, async () => {
       const resolved = await store.update(payment.hash, (current) =>
         withResult(current, id, result, clock.unixNow()),

@@ -10,7 +10,7 @@ import type { ReceivePayment, Reply } from "../htlc/lightning-network.ts";
 const maxBytes = 256 * 1024;
 /** How long a payer may take to send its payment after connecting. */
 const requestTimeoutMs = 10_000;
-const lost: Reply = { outcome: "lost" };
+const lostReply: Reply = { outcome: "lost" };
 
 /** Connects to a unix socket. Resolves with undefined if nothing is listening. */
 export function dial(path: string): Promise<Socket | undefined> {
@@ -39,7 +39,7 @@ export async function sendPayment(
   { signal, waitUntilReplaced }: SendPaymentOptions,
 ): Promise<Reply> {
   const socket = await dial(path);
-  if (socket === undefined) return lost;
+  if (socket === undefined) return lostReply;
   const stopPolling = new AbortController();
   const disconnect = () => socket.destroy();
   if (signal.aborted) disconnect();
@@ -70,7 +70,7 @@ export async function handlePayment(
   const payment = parsePayment(await readLine(socket));
   timer.cancel();
   if (payment !== undefined) {
-    const reply = await receive(payment, closed.signal).catch(() => lost);
+    const reply = await receive(payment, closed.signal).catch(() => lostReply);
     if (!socket.destroyed) socket.end(`${JSON.stringify(reply)}\n`);
   } else socket.destroy();
 }
@@ -95,7 +95,7 @@ function parseReply(line: string | undefined): Reply {
   if (outcome === "refused")
     return detail === "MPP_INVOICE_TIMEOUT" ? { outcome, detail } : { outcome };
   if (outcome === "settled" && isHash(preimage)) return { outcome, preimage };
-  return lost;
+  return lostReply;
 }
 
 /**

@@ -47,14 +47,15 @@ export function checkAttempt(payment: PaymentRecord, route: PaymentRoute): void 
   if (payment.preimage !== "") throw new LndError("paymentHasSettled");
   if (payment.failureReason !== "FAILURE_REASON_NONE") throw new LndError("paymentHasFailed");
   if (payment.attempts.length >= maxAttempts) throw new LndError("tooManyAttempts", maxAttempts);
-  const last = getLastHop(route);
-  const other = getLastHop(liveAttempts(payment)[0]?.route ?? route);
-  if (last.totalMsat && !other.totalMsat) throw new LndError("paymentNotInParts");
-  if (last.paymentAddr !== other.paymentAddr) throw new LndError("partAddressMismatch");
-  if (last.totalMsat !== other.totalMsat) throw new LndError("partTotalMismatch");
-  const excess = BigInt(last.forwardMsat) - remainingMsat(payment);
+  const finalHop = getLastHop(route);
+  const earlierFinalHop = getLastHop(liveAttempts(payment)[0]?.route ?? route);
+  if (finalHop.totalMsat && !earlierFinalHop.totalMsat) throw new LndError("paymentNotInParts");
+  if (finalHop.paymentAddr !== earlierFinalHop.paymentAddr)
+    throw new LndError("partAddressMismatch");
+  if (finalHop.totalMsat !== earlierFinalHop.totalMsat) throw new LndError("partTotalMismatch");
+  const excess = BigInt(finalHop.forwardMsat) - remainingMsat(payment);
   const value = BigInt(payment.valueMsat);
-  if (excess < 0n && !last.totalMsat) throw new LndError("partWithoutAddress");
+  if (excess < 0n && !finalHop.totalMsat) throw new LndError("partWithoutAddress");
   if (excess > 0n) throw new LndError("partsExceedAmount", value + excess, value);
 }
 

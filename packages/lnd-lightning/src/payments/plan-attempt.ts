@@ -43,9 +43,9 @@ export async function planAttempt(
   if (isUnroutable || payment.attempts.length >= maxAttempts) return "FAILURE_REASON_NO_ROUTE";
   const query = buildQuery(payment, deps);
   const maySplit = liveAttempts(payment).length + 1 < maxParts;
-  const [remaining, largest] = [remainingMsat(payment), BigInt(maxPartMsat)];
+  const [remaining, partLimitMsat] = [remainingMsat(payment), BigInt(maxPartMsat)];
   for (
-    let amountMsat = largest > 0n && largest < remaining ? largest : remaining;
+    let amountMsat = partLimitMsat > 0n && partLimitMsat < remaining ? partLimitMsat : remaining;
     ;
     amountMsat /= 2n
   ) {
@@ -91,12 +91,12 @@ function addPayload(payment: PaymentRecord, found: PaymentRoute): PlannedAttempt
   if (ampRoot === undefined) return { hash, route };
   // Shares are derived from the stored record alone, so that the next leader can complete the set.
   const childIndex = payment.attempts.length;
-  const sent = liveAttempts(payment).flatMap(
+  const sentShares = liveAttempts(payment).flatMap(
     (attempt) => getLastHop(attempt.route).amp?.share ?? [],
   );
   const share =
     BigInt(forwardMsat) === remainingMsat(payment)
-      ? combineShares([ampRoot, ...sent])
+      ? combineShares([ampRoot, ...sentShares])
       : sha256Hex(ampRoot + childIndex.toString(16).padStart(8, "0"));
   const amp = { setId: hash, share, childIndex };
   return { hash: sha256Hex(childPreimage(ampRoot, amp)), route: withPayload(route, { amp }) };

@@ -33,7 +33,7 @@ export interface ReceiveDeps extends SpontaneousSettings {
  */
 export function createPaymentReceiver(stopping: AbortSignal, deps: ReceiveDeps): ReceivePayment {
   return async (payment, signal) => {
-    const combined = AbortSignal.any([signal, stopping]);
+    const combinedSignal = AbortSignal.any([signal, stopping]);
     const { chanId: channelId, htlcIndex } = payment.htlc;
     const key: HtlcKey = { node: deps.identity, channelId, htlcIndex };
     const payments = deps.ledger?.payments.has(key) ? deps.ledger.payments : undefined;
@@ -44,14 +44,14 @@ export function createPaymentReceiver(stopping: AbortSignal, deps: ReceiveDeps):
     });
     try {
       const wasRemoved = () => payments?.has(key) === false;
-      const outcome = await processHtlc(payment, deps, combined, wasRemoved).finally(unwatch);
-      if (combined.aborted) return { outcome: "lost" };
+      const outcome = await processHtlc(payment, deps, combinedSignal, wasRemoved).finally(unwatch);
+      if (combinedSignal.aborted) return { outcome: "lost" };
       if (payments === undefined) notifyDirect(payment, outcome, deps);
       else if (outcome.outcome === "settled") payments.settle(key, outcome.preimage);
       else payments.fail(key, toPayeeFailure(outcome.detail));
       return outcome;
     } catch (error) {
-      if (!combined.aborted) deps.onFault(error);
+      if (!combinedSignal.aborted) deps.onFault(error);
       return { outcome: "lost" };
     }
   };

@@ -115,9 +115,9 @@ export class MissionControl {
     const siblings = [...(this.#pairs.get(from)?.values() ?? [])];
     const successes = siblings.filter(hasSucceeded).length;
     const failures = siblings.reduce((sum, pair) => sum + penalty(pair), 0);
-    const untried = apriori.hopProbability * capacityFactor(amountMsat, capacityMsat);
+    const aprioriProbability = apriori.hopProbability * capacityFactor(amountMsat, capacityMsat);
     const nodeProbability =
-      (untried + successes * prevSuccessProbability) / (1 + successes + failures);
+      (aprioriProbability + successes * prevSuccessProbability) / (1 + successes + failures);
     return nodeProbability * (1 - (history ? penalty(history) : 0));
   };
 

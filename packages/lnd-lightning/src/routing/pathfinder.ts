@@ -64,14 +64,14 @@ export class Pathfinder {
 
   async find(query: RouteQuery): Promise<FoundPath> {
     const { blindedPaths = [], records } = query;
-    const all =
+    const results =
       blindedPaths.length === 0
         ? [await this.#findUnblinded(query)]
         : await Promise.all(blindedPaths.map((path) => this.#findBlinded(query, path)));
-    const [cheapest] = all
+    const [cheapest] = results
       .filter((found) => typeof found !== "string")
       .sort((a, b) => Number(a.route.totalMsat) - Number(b.route.totalMsat));
-    if (cheapest === undefined) return all[0] as FoundPath;
+    if (cheapest === undefined) return results[0] as FoundPath;
     return { ...cheapest, route: withPayload(cheapest.route, { records }) };
   }
 

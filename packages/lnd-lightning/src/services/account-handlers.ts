@@ -28,7 +28,7 @@ const compactHeader = 31;
 export function accountHandlers({
   getServices,
 }: HandlerDeps): Handlers<lnd.walletrpc.WalletKitService> {
-  const find = async (address: string): Promise<IssuedAddress> => {
+  const requireIssuedAddress = async (address: string): Promise<IssuedAddress> => {
     const issued = (await getServices().addresses.issued()).find(
       (entry) => entry.address === address,
     );
@@ -42,14 +42,14 @@ export function accountHandlers({
         (name === "" || account.name === name) &&
         (address_type === "UNKNOWN" || account.address_type === address_type);
       const defaults = kinds.map((kind) => {
-        const used = (branch: number) =>
+        const countIssued = (branch: number) =>
           issued.filter((entry) => entry.kind === kind && entry.branch === branch).length;
         return {
           ...describeAccount(purposes[kind], 0, 0),
           name: "default",
           address_type: accountTypes[kind],
-          external_key_count: used(0),
-          internal_key_count: used(1),
+          external_key_count: countIssued(0),
+          internal_key_count: countIssued(1),
         };
       });
       const { coinType } = getServices().keys;
@@ -96,7 +96,7 @@ export function accountHandlers({
       };
     },
     async SignMessageWithAddr({ msg, addr }) {
-      const { kind, branch, index } = await find(addr);
+      const { kind, branch, index } = await requireIssuedAddress(addr);
       const path = { purpose: purposes[kind], coinType: 0, account: 0 };
       const secret = getServices().keys.addressSecretKey(path, branch, index);
       const { signature, recoveryId } = signDigest(secret, messageDigest(msg));

@@ -8,13 +8,13 @@ import { untilStopped } from "../streams/until-stopped.ts";
 import type { HandlerDeps } from "./handler-deps.ts";
 
 /** The size of a block header, and the offset of its timestamp. */
-const headerBytes = { all: 80, time: 68 } as const;
+const headerLayout = { size: 80, timestampOffset: 68 } as const;
 const maxConfirmations = 144;
 const shutdownMessage = "chain notifier shutting down";
 
 /** Hashes are displayed in reverse byte order. */
-const hashBytes = (hash: string) => Buffer.from(hash, "hex").reverse();
-const hashText = (bytes: Uint8Array) => Buffer.from(bytes).reverse().toString("hex");
+const hashToBytes = (hash: string) => Buffer.from(hash, "hex").reverse();
+const formatHash = (bytes: Uint8Array) => Buffer.from(bytes).reverse().toString("hex");
 
 /**
  * Creates the ChainKit service. A node without a ledger returns one fake, empty block for every
@@ -22,26 +22,26 @@ const hashText = (bytes: Uint8Array) => Buffer.from(bytes).reverse().toString("h
  */
 export function createChainKit({ getNodeInfo, getServices }: HandlerDeps): Implementation {
   const fakeHeader = () => {
-    const bytes = Buffer.alloc(headerBytes.all);
-    bytes.writeUInt32LE(getNodeInfo().tip.timestamp, headerBytes.time);
+    const bytes = Buffer.alloc(headerLayout.size);
+    bytes.writeUInt32LE(getNodeInfo().tip.timestamp, headerLayout.timestampOffset);
     return bytes;
   };
   const requireBlock = (ledger: Ledger, hash: Uint8Array): ChainBlock => {
-    const block = ledger.chain.blockOf(hashText(hash));
+    const block = ledger.chain.blockOf(formatHash(hash));
     if (block === undefined) throw new LndError("blockNotFound");
     return block;
   };
   return implement(lnd.chainKit, {
     GetBestBlock: () => ({
-      block_hash: hashBytes(getNodeInfo().tip.hash),
+      block_hash: hashToBytes(getNodeInfo().tip.hash),
       block_height: getNodeInfo().tip.height,
     }),
     GetBlockHash({ block_height }) {
       const { ledger } = getServices();
-      if (ledger === undefined) return { block_hash: hashBytes(getNodeInfo().tip.hash) };
+      if (ledger === undefined) return { block_hash: hashToBytes(getNodeInfo().tip.hash) };
       const block = ledger.chain.blockAt(Number(block_height));
       if (block === undefined) throw new LndError("blockOutOfRange");
-      return { block_hash: hashBytes(block.hash) };
+      return { block_hash: hashToBytes(block.hash) };
     },
     GetBlockHeader({ block_hash }) {
       const { ledger } = getServices();
@@ -71,12 +71,13 @@ export function createChainNotifier({ getNodeInfo, getServices }: HandlerDeps): 
       const { tip, isSyncedToChain } = getNodeInfo();
       const newBlocks = subscribeBlocks(call.signal);
       if (hash.length > 0 && ledger !== undefined) {
-        for await (const missed of partsInTurns(ledger.chain.blocksAfter(height))) {
-          for (const block of missed) yield { hash: hashBytes(block.hash), height: block.height };
+        for await (const missedBlocks of partsInTurns(ledger.chain.blocksAfter(height))) {
+          for (const block of missedBlocks)
+            yield { hash: hashToBytes(block.hash), height: block.height };
         }
-      } else if (isSyncedToChain) yield { hash: hashBytes(tip.hash), height: tip.height };
+      } else if (isSyncedToChain) yield { hash: hashToBytes(tip.hash), height: tip.height };
       for await (const block of newBlocks)
-        yield { hash: hashBytes(block.hash), height: block.height };
+        yield { hash: hashToBytes(block.hash), height: block.height };
     },
     async *RegisterConfirmationsNtfn(
       { txid, script, height_hint, num_confs, include_block },
@@ -90,7 +91,7 @@ export function createChainNotifier({ getNodeInfo, getServices }: HandlerDeps): 
       const hasTxid = txid.some((byte) => byte !== 0);
       const find = () =>
         hasTxid
-          ? ledger.chain.transaction(hashText(txid))
+          ? ledger.chain.transaction(formatHash(txid))
           : findPayment(ledger, script.toString("hex"), height_hint);
       const isConfirmed = (found: ChainTransaction | undefined) =>
         found?.height !== undefined && ledger.chain.tip.height - found.height + 1 >= num_confs;
@@ -137,7 +138,7 @@ function describeConfirmed(
   const block = ledger.chain.blockAt(height) as ChainBlock;
   return {
     raw_tx: raw,
-    block_hash: hashBytes(block.hash),
+    block_hash: hashToBytes(block.hash),
     block_height: height,
     tx_index: block.transactions.findIndex((tx) => tx.txid === txid),
     ...(includeBlock && { raw_block: ledger.encode(block) }),
@@ -157,21 +158,21 @@ function findSpend(
   const { chain } = ledger;
   const hasTxid = outpoint?.hash.some((byte) => byte !== 0) === true;
   const spenders = hasTxid
-    ? [chain.spenderOf({ txid: hashText(outpoint.hash), index: outpoint.index })]
+    ? [chain.spenderOf({ txid: formatHash(outpoint.hash), index: outpoint.index })]
     : chain.historyOf(script).filter(({ height = -1 }) => height >= minHeight);
   for (const spender of spenders) {
     if (spender?.height === undefined) continue;
     const inputIndex = spender.inputs.findIndex((input) =>
       hasTxid
-        ? input.txid === hashText(outpoint.hash) && input.index === outpoint.index
+        ? input.txid === formatHash(outpoint.hash) && input.index === outpoint.index
         : chain.outputOf(input)?.script === script,
     );
     const spent = spender.inputs[inputIndex];
     if (spent === undefined) continue;
     return {
-      spending_outpoint: { hash: hashBytes(spent.txid), index: spent.index },
+      spending_outpoint: { hash: hashToBytes(spent.txid), index: spent.index },
       raw_spending_tx: spender.raw,
-      spending_tx_hash: hashBytes(spender.txid),
+      spending_tx_hash: hashToBytes(spender.txid),
       spending_input_index: inputIndex,
       spending_height: spender.height,
     };

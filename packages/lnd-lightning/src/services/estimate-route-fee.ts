@@ -67,8 +67,9 @@ async function probe(
   };
   for await (const { status, failureReason, attempts } of payments.send(payment, signal)) {
     if (status === "IN_FLIGHT") continue;
-    const arrived = failureReason === "FAILURE_REASON_INCORRECT_PAYMENT_DETAILS" && attempts.at(-1);
-    return arrived ? describeFee(arrived.route) : { failure_reason: failureReason };
+    const probeAttempt =
+      failureReason === "FAILURE_REASON_INCORRECT_PAYMENT_DETAILS" && attempts.at(-1);
+    return probeAttempt ? describeFee(probeAttempt.route) : { failure_reason: failureReason };
   }
   return { failure_reason: "FAILURE_REASON_CANCELED" };
 }

@@ -26,14 +26,15 @@ export function leaseHandlers({
       const services = requireLedger(getServices(), "LeaseOutput");
       const { ledger, coins } = services;
       if (id.length !== lockIdBytes || id.every((byte) => byte === 0)) throw new LndError("lockId");
-      const owner = id.toString("hex");
-      if (owner === internalLockId) throw new LndError("reservedLockId");
+      const leaseId = id.toString("hex");
+      if (leaseId === internalLockId) throw new LndError("reservedLockId");
       const point = readOutpoint(outpoint);
       return coins.withCoinSelectLock(async () => {
         if (!(await coins.list()).some((entry) => isSameOutpoint(entry, point)))
           throw new LndError("outputNotFound");
-        if ((ledger.leases.of(point)?.id ?? owner) !== owner) throw new LndError("outputLocked");
-        const lease = leaseOutput(services, point, owner, Number(expiration_seconds));
+        if ((ledger.leases.of(point)?.id ?? leaseId) !== leaseId)
+          throw new LndError("outputLocked");
+        const lease = leaseOutput(services, point, leaseId, Number(expiration_seconds));
         return { expiration: Math.floor(lease.untilMs / 1000) };
       });
     },
@@ -43,16 +44,17 @@ export function leaseHandlers({
       const point = readOutpoint(outpoint);
       if (!coins.watches(ledger.chain.outputOf(point)?.script ?? ""))
         throw new LndError("outputNotFound");
-      const owner = id.toString("hex");
-      if ((ledger.leases.of(point)?.id ?? owner) !== owner) throw new LndError("unlockNotAllowed");
+      const leaseId = id.toString("hex");
+      if ((ledger.leases.of(point)?.id ?? leaseId) !== leaseId)
+        throw new LndError("unlockNotAllowed");
       ledger.leases.release(point);
       return { status: `output ${formatOutpoint(point)} released` };
     },
     async ListLeases() {
       const { ledger, coins } = getServices();
-      const all = ledger === undefined ? [] : await coins.list();
+      const utxos = ledger === undefined ? [] : await coins.list();
       return {
-        locked_utxos: all.flatMap((coin) => {
+        locked_utxos: utxos.flatMap((coin) => {
           const lease = ledger?.leases.of(coin);
           return lease === undefined ? [] : [describeLease(coin, lease)];
         }),

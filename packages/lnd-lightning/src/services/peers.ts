@@ -50,8 +50,8 @@ function updateAddresses(
       updates.filter(({ action }) => action === kind).map(({ address }) => readAddress(address)),
     );
   const [toAdd, toRemove] = [[...addressesFor("ADD")], addressesFor("REMOVE")];
-  const both = toAdd.find((address) => toRemove.has(address));
-  if (both !== undefined) throw new LndError("addressAddedAndRemoved", both);
+  const conflicting = toAdd.find((address) => toRemove.has(address));
+  if (conflicting !== undefined) throw new LndError("addressAddedAndRemoved", conflicting);
   const added = toAdd.filter((address) => !current.includes(address));
   const removed = current.filter((address) => toRemove.has(address));
   const addresses = [...current.filter((address) => !toRemove.has(address)), ...added];

@@ -64,9 +64,9 @@ export function psbtHandlers({
       const { spent } = wrapError("psbtUnreadable", () => readPsbt(funded_psbt, ledger));
       if (spent.includes(undefined))
         throw new LndError("inputWithoutUtxo", spent.indexOf(undefined));
-      const coinOf = await coins.createCoinLookup();
+      const findCoin = await coins.createCoinLookup();
       const { psbt, signed } = wrapError("psbtUnsigned", () =>
-        ledger.psbt.sign(funded_psbt, coinOf, (path, key) => findPrivateKey(keys, path, key)),
+        ledger.psbt.sign(funded_psbt, findCoin, (path, key) => findPrivateKey(keys, path, key)),
       );
       return { signed_psbt: psbt, signed_inputs: signed };
     },
@@ -75,9 +75,9 @@ export function psbtHandlers({
       const { isFinal } = wrapError("psbtUnreadable", () => readPsbt(funded_psbt, ledger));
       if (isFinal) throw new LndError("psbtComplete");
       checkAccount(account);
-      const coinOf = await coins.createCoinLookup();
+      const findCoin = await coins.createCoinLookup();
       const { psbt, transaction } = wrapError("psbtUnfinished", () =>
-        ledger.psbt.finalize(ledger.psbt.sign(funded_psbt, coinOf).psbt),
+        ledger.psbt.finalize(ledger.psbt.sign(funded_psbt, findCoin).psbt),
       );
       return { signed_psbt: psbt, raw_final_tx: transaction.raw };
     },
@@ -108,10 +108,10 @@ async function fundFromWallet(
   const { inputs, outputs } = wrapError("psbtTemplate", () => readPsbt(psbt, services.ledger));
   if (inputs.length + outputs.length === 0) rethrowAs("psbtFunds")(new LndError("psbtEmpty"));
   const available = await services.coins.listAvailable(selection.minConfirmations);
-  const missing = inputs.findIndex(
+  const missingIndex = inputs.findIndex(
     (input) => !available.some((coin) => isSameOutpoint(coin, input)),
   );
-  if (missing >= 0) throw new LndError("psbtInput", missing);
+  if (missingIndex >= 0) throw new LndError("psbtInput", missingIndex);
   const params = { ...selection, outputs, from: inputs, isAll: inputs.length > 0 };
   return fund(services, params, { psbt, isSorted: true }).catch(
     rethrowAs(params.isAll ? "psbtFunds" : "psbtWithoutCoins"),
@@ -136,15 +136,15 @@ async function addCoins(
   if (changeIndex !== undefined && outputs[changeIndex] === undefined)
     throw new LndError("changeIndexRange", changeIndex);
   const available = await coins.listAvailable(selection.minConfirmations);
-  const coinOf = await coins.createCoinLookup();
-  const given = inputs.map((input, index) => {
+  const findCoin = await coins.createCoinLookup();
+  const prevOutputs = inputs.map((input, index) => {
     if (available.some((coin) => isSameOutpoint(coin, input)))
       throw new LndError("inputNotLocked", formatOutpoint(input));
-    const output = coinOf(input) ?? spent[index];
+    const output = findCoin(input) ?? spent[index];
     if (output === undefined) throw new LndError("inputWeightUnknown");
     return output;
   });
-  const params = { ...selection, outputs, given, changeIndex };
+  const params = { ...selection, outputs, given: prevOutputs, changeIndex };
   await checkFunding(coins, params, maxFeeRatio || undefined).catch(rethrowAs("psbtCoinSelection"));
   return fund(services, params, { psbt, isSorted: false }).catch(rethrowAs("psbtCoinSelection"));
 }
@@ -154,11 +154,11 @@ async function fund(
   params: SpendParams,
   template: { readonly psbt: Uint8Array; readonly isSorted: boolean },
 ): Promise<FundedPsbt> {
-  const rawOf = (txid: string) => ledger.chain.transaction(txid)?.raw;
+  const getRawTx = (txid: string) => ledger.chain.transaction(txid)?.raw;
   return ledger.psbt.fund(await coins.prepareSpend(params), {
     ...template,
-    rawOf,
-    coinOf: await coins.createCoinLookup(),
+    getRawTx,
+    findCoin: await coins.createCoinLookup(),
   });
 }
 

@@ -14,9 +14,9 @@ import { routeHandlers } from "./route-handlers.ts";
 /** Creates lnd's Router service: payments, routes and mission control. */
 export function createRouterService(deps: HandlerDeps): Implementation {
   const { getServices } = deps;
-  async function* describeAll(payments: AsyncIterable<PaymentRecord>, isFinalOnly: boolean) {
+  async function* describeAll(payments: AsyncIterable<PaymentRecord>, finalOnly: boolean) {
     for await (const payment of payments) {
-      if (!isFinalOnly || payment.status !== "IN_FLIGHT") yield describePayment(payment);
+      if (!finalOnly || payment.status !== "IN_FLIGHT") yield describePayment(payment);
     }
   }
   return implement(lnd.router, {

@@ -32,13 +32,15 @@ export function createSigner({ getServices }: HandlerDeps): Implementation {
     VerifyMessage: (request) => ({ valid: verifyMessage(request) }),
     DeriveSharedKey({ ephemeral_pubkey: key, key_loc, key_desc }) {
       if (key.length === 0) throw new LndError("noEphemeralKey");
-      const other = withErrorContext("error in ephemeral pubkey", () => parseCompressedKey(key));
+      const ephemeralKey = withErrorContext("error in ephemeral pubkey", () =>
+        parseCompressedKey(key),
+      );
       if (key_loc !== null && key_desc !== null) throw new LndError("keyLocatorTwice");
       const { keys } = getServices();
       const secret = key_desc
         ? scanFamily(keys, key_desc)
         : getPrivateKey(keys, key_loc ?? identityKey);
-      return { shared_key: sha256(secp256k1.getSharedSecret(secret, other, true)) };
+      return { shared_key: sha256(secp256k1.getSharedSecret(secret, ephemeralKey, true)) };
     },
   });
 }

@@ -42,15 +42,15 @@ export function sweepHandlers({
       if (ledger === undefined)
         return verbose ? { transaction_details: {} } : { transaction_ids: {} };
       // A start height of -1 selects only unconfirmed sweeps.
-      const all = (await coins.history()).filter(
+      const history = (await coins.history()).filter(
         ({ height }) => height === undefined || (start_height >= 0 && height >= start_height),
       );
-      const sweeps = all.filter(({ txid }) => ledger.labelOf(identity, txid) === sweepLabel);
+      const sweeps = history.filter(({ txid }) => ledger.labelOf(identity, txid) === sweepLabel);
       if (!verbose) return { transaction_ids: { transaction_ids: sweeps.map(({ txid }) => txid) } };
       const transactions = await mapInTurns(sweeps.reverse(), (tx) =>
         describeTransaction(tx, { ...getServices(), ledger }),
       );
-      return { transaction_details: { transactions, last_index: Math.max(0, all.length - 1) } };
+      return { transaction_details: { transactions, last_index: Math.max(0, history.length - 1) } };
     },
   };
 }
@@ -60,7 +60,7 @@ async function bumpFee(
   request: lnd.walletrpc.BumpFeeRequest,
 ): Promise<lnd.walletrpc.BumpFeeResponseInput> {
   const outpoint = readOutpoint(request.outpoint);
-  const { rate, budget, delta, isImmediate } = readBump(request);
+  const { rate, budget, delta, isImmediate } = readBumpFeeRequest(request);
   const existing = sweeper?.find(outpoint);
   const coin = existing?.coin ?? (await coins.createCoinLookup())(outpoint);
   if (!coin || !ledger || !sweeper) throw new LndError("foreignOutput");
@@ -80,7 +80,7 @@ async function bumpFee(
 }
 
 /** Validates a BumpFee request. Mirrors: lnd walletrpc validateBumpFeeRequest. */
-function readBump(request: lnd.walletrpc.BumpFeeRequest) {
+function readBumpFeeRequest(request: lnd.walletrpc.BumpFeeRequest) {
   const {
     sat_per_byte,
     sat_per_vbyte,

@@ -19,13 +19,14 @@ export function tapscriptHandlers({
   return {
     ImportTapscript(request) {
       const { coins, network } = getServices();
-      const { internal_public_key: internal, full_key_only } = request;
+      const { internal_public_key: internalKey, full_key_only } = request;
       const point = wrapError("invalidInternalKey", () => {
-        if (internal.length !== hashBytes) throw new LndError("schnorrKeyLength", internal.length);
-        return parsePublicKey(Buffer.concat([Buffer.of(2), internal]));
+        if (internalKey.length !== hashBytes)
+          throw new LndError("schnorrKeyLength", internalKey.length);
+        return parsePublicKey(Buffer.concat([Buffer.of(2), internalKey]));
       });
       const key = full_key_only
-        ? internal.toString("hex")
+        ? internalKey.toString("hex")
         : outputKey(point, readMerkleRoot(request));
       const script = `5120${key}`;
       if (coins.watches(script)) throw new LndError("scriptImported", key);
@@ -38,10 +39,10 @@ export function tapscriptHandlers({
 }
 
 /** Returns the tweaked output key in hex. Mirrors: BIP 341. */
-function outputKey(internal: Buffer, root: Buffer): string {
+function outputKey(internalKey: Buffer, root: Buffer): string {
   const { Point } = schnorr;
-  const tweak = BigInt(`0x${hash("TapTweak", internal.subarray(1), root).toString("hex")}`);
-  return Point.fromBytes(internal).add(Point.BASE.multiply(tweak)).toHex(true).slice(2);
+  const tweak = BigInt(`0x${hash("TapTweak", internalKey.subarray(1), root).toString("hex")}`);
+  return Point.fromBytes(internalKey).add(Point.BASE.multiply(tweak)).toHex(true).slice(2);
 }
 
 function readMerkleRoot({

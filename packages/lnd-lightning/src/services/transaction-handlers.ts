@@ -22,8 +22,8 @@ export function transactionHandlers({
       const { ledger, coins } = requireLedger(getServices(), "PublishTransaction");
       if (tx_hex.length === 0) throw new LndError("nothingToPublish");
       const transaction = readTransaction(tx_hex, ledger);
-      const unsigned = ledger.findUnsignedInput(transaction);
-      if (unsigned >= 0) throw new LndError("fundingUnsigned", unsigned);
+      const unsignedIndex = ledger.findUnsignedInput(transaction);
+      if (unsignedIndex >= 0) throw new LndError("fundingUnsigned", unsignedIndex);
       await coins.withCoinSelectLock(async () => coins.publish(transaction, readLabel(label)));
       return {};
     },

@@ -94,9 +94,9 @@ function checkMethod({ sign_method: method, script }: Input): void {
 /** Signs an input. The signature has no trailing sighash byte. */
 function signInput(input: Input, base: Uint8Array): Uint8Array {
   const { witness_script: script, single_tweak, double_tweak, tap_tweak } = input;
-  const revoked = () =>
+  const deriveRevocationKey = () =>
     withErrorContext("invalid double_tweak", () => revocationSecret(base, double_tweak));
-  const secret = addTweak(double_tweak.length > 0 ? revoked() : base, single_tweak);
+  const secret = addTweak(double_tweak.length > 0 ? deriveRevocationKey() : base, single_tweak);
   switch (input.sign_method) {
     case "SIGN_METHOD_WITNESS_V0":
       if (script.length === 0) throw new LndError("witnessScriptMissing", "segwit v0 sign");
@@ -118,14 +118,15 @@ function spendAddress(
   { kind, publicKey }: IssuedAddress,
   secret: Uint8Array,
 ): signrpc.InputScriptInput {
-  const withType = (signature: Uint8Array) => Buffer.concat([signature, Buffer.of(input.sighash)]);
+  const appendSighashType = (signature: Uint8Array) =>
+    Buffer.concat([signature, Buffer.of(input.sighash)]);
   if (kind === "taproot") {
     const signature = signSchnorr(taprootSecret(secret, Buffer.of()), taprootDigest(input));
-    return { witness: [input.sighash === 0 ? signature : withType(signature)] };
+    return { witness: [input.sighash === 0 ? signature : appendSighashType(signature)] };
   }
   const program = Buffer.of(0, 20, ...ripemd160(sha256(publicKey)));
   return {
-    witness: [withType(signDer(secret, segwitDigest(input, program))), publicKey],
+    witness: [appendSighashType(signDer(secret, segwitDigest(input, program))), publicKey],
     ...(kind === "nested" && { sig_script: Buffer.of(program.length, ...program) }),
   };
 }

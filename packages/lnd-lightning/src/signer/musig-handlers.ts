@@ -87,8 +87,9 @@ async function createSession(
   } = request;
   const keys = await combineKeys(request);
   if (key_loc === null) throw new LndError("musigNoLocator");
-  const others = keys.signers.length - 1;
-  if (nonces.length > others) throw new LndError("musigManyNonces", nonces.length, others);
+  const otherSigners = keys.signers.length - 1;
+  if (nonces.length > otherSigners)
+    throw new LndError("musigManyNonces", nonces.length, otherSigners);
   if (![0, secretNonceBytes].includes(localNonce.length))
     throw new LndError("musigLocalNonce", localNonce.length);
   checkNonces(nonces);
@@ -97,7 +98,7 @@ async function createSession(
   const combined_key = keys.combinedKey.subarray(1);
   const { nonceGen, IndividualPubkey } = keys.library;
   const entropy = node.invoiceDeps.random.nextBytes(32);
-  const fresh = nonceGen(
+  const freshNonce = nonceGen(
     IndividualPubkey(secret),
     secret,
     combined_key,
@@ -109,7 +110,7 @@ async function createSession(
     const session = new MusigSession(
       keys,
       secret,
-      localNonce.length > 0 ? localNonce : fresh.secret,
+      localNonce.length > 0 ? localNonce : freshNonce.secret,
     );
     const have_all_nonces = session.addNonces(nonces);
     sessions.set(session.id.toString("hex"), session);
@@ -139,11 +140,11 @@ function checkPartials(partials: readonly Buffer[]): void {
   }
 }
 
-function checkSize(what: string, { length }: Buffer, expected: number): void {
-  if (length !== expected) throw new LndError("musigSize", what, length, expected);
+function checkSize(label: string, { length }: Buffer, expected: number): void {
+  if (length !== expected) throw new LndError("musigSize", label, length, expected);
 }
 
 /** Like `checkSize`, for the cases in which lnd words the error differently. */
-function checkLength(what: string, { length }: Buffer, expected: number): void {
-  if (length !== expected) throw new LndError("musigLength", what, length, expected);
+function checkLength(label: string, { length }: Buffer, expected: number): void {
+  if (length !== expected) throw new LndError("musigLength", label, length, expected);
 }

@@ -32,9 +32,9 @@ export async function combineKeys(request: signrpc.MuSig2CombineKeysRequest): Pr
   if (request.tweaks.some(({ tweak }) => tweak.length === 0)) throw new LndError("musigEmptyTweak");
   const { musig2: library } = await import("@leaderlab/ledger/signing");
   const internalKey = library.keyAggExport(library.keyAggregate(signers));
-  const applied = taproot === null ? request.tweaks : [taprootTweak(internalKey, taproot)];
-  const tweaks = applied.map(({ tweak }) => Buffer.concat([tweak], 32));
-  const isXOnly = applied.map(({ is_x_only }) => is_x_only);
+  const tweakDescs = taproot === null ? request.tweaks : [taprootTweak(internalKey, taproot)];
+  const tweaks = tweakDescs.map(({ tweak }) => Buffer.concat([tweak], 32));
+  const isXOnly = tweakDescs.map(({ is_x_only }) => is_x_only);
   const { aggPublicKey } = withErrorContext("error combining keys", () =>
     library.keyAggregate(signers, tweaks, isXOnly),
   );

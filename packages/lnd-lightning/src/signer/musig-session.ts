@@ -14,7 +14,7 @@ export class MusigSession {
   readonly #partials: Uint8Array[] = [];
   #nonces: Uint8Array[];
   #combinedNonce: Uint8Array | undefined;
-  #signed: { readonly digest: Buffer; readonly session: musig2.Session } | undefined;
+  #signingState: { readonly digest: Buffer; readonly session: musig2.Session } | undefined;
 
   constructor(keys: MusigKeys, secret: Uint8Array, secretNonce: Uint8Array) {
     const publicKey = secp256k1.getPublicKey(secret);
@@ -39,9 +39,10 @@ export class MusigSession {
     if (this.#combinedNonce !== undefined) throw new LndError("musigHasNonces");
     const missing = this.#keys.signers.length - this.#nonces.length;
     if (nonces.length > missing) throw new LndError("musigExtraNonces", missing, nonces.length);
-    const all = [...this.#nonces, ...nonces];
-    if (nonces.length === missing) this.#combinedNonce = this.#keys.library.nonceAggregate(all);
-    this.#nonces = all;
+    const allNonces = [...this.#nonces, ...nonces];
+    if (nonces.length === missing)
+      this.#combinedNonce = this.#keys.library.nonceAggregate(allNonces);
+    this.#nonces = allNonces;
     return nonces.length === missing;
   }
 
@@ -56,10 +57,10 @@ export class MusigSession {
     if (this.#combinedNonce === undefined) {
       throw new LndError("musigFewNonces", this.#nonces.length, signers.length);
     }
-    if (this.#signed !== undefined) throw new LndError("musigNonceUsed");
+    if (this.#signingState !== undefined) throw new LndError("musigNonceUsed");
     const session = new library.Session(this.#combinedNonce, signers, digest, tweaks, isXOnly);
     const partial = session.sign(this.#secretNonce, this.#secret);
-    this.#signed = { digest, session };
+    this.#signingState = { digest, session };
     this.#partials.push(partial);
     return partial;
   }
@@ -71,9 +72,10 @@ export class MusigSession {
     if (partials.length > missing) throw new LndError("musigHasSignatures");
     this.#partials.push(...partials);
     if (partials.length < missing) return undefined;
-    if (this.#signed === undefined) throw new LndError("musigNotSigned");
-    const signature = this.#signed.session.partialSigAgg(this.#partials);
-    if (schnorr.verify(signature, this.#signed.digest, combinedKey.subarray(1))) return signature;
+    if (this.#signingState === undefined) throw new LndError("musigNotSigned");
+    const signature = this.#signingState.session.partialSigAgg(this.#partials);
+    if (schnorr.verify(signature, this.#signingState.digest, combinedKey.subarray(1)))
+      return signature;
     throw new LndError("musigInvalidSignature");
   }
 }

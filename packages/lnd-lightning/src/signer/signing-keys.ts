@@ -64,11 +64,11 @@ export function addTweak(secret: Uint8Array, tweak: Uint8Array): Uint8Array {
 
 /** Derives the revocation key from a base key and a per-commitment secret. Mirrors: BOLT 3. */
 export function revocationSecret(base: Uint8Array, commitment: Uint8Array): Uint8Array {
-  const half = (own: Uint8Array, other: Uint8Array) => {
+  const term = (own: Uint8Array, other: Uint8Array) => {
     const points = [own, other].map((secret) => secp256k1.getPublicKey(secret));
     return Fn.mul(toScalar(own), toScalar(sha256(Buffer.concat(points))));
   };
-  return Fn.toBytes(Fn.add(half(base, commitment), half(commitment, base)));
+  return Fn.toBytes(Fn.add(term(base, commitment), term(commitment, base)));
 }
 
 /**
@@ -77,8 +77,8 @@ export function revocationSecret(base: Uint8Array, commitment: Uint8Array): Uint
  */
 export function taprootSecret(secret: Uint8Array, scriptRoot: Uint8Array): Uint8Array {
   const point = secp256k1.getPublicKey(secret);
-  const even = point[0] === 2 ? secret : Fn.toBytes(Fn.neg(toScalar(secret)));
-  return addTweak(even, schnorr.utils.taggedHash("TapTweak", point.subarray(1), scriptRoot));
+  const evenSecret = point[0] === 2 ? secret : Fn.toBytes(Fn.neg(toScalar(secret)));
+  return addTweak(evenSecret, schnorr.utils.taggedHash("TapTweak", point.subarray(1), scriptRoot));
 }
 
 /** Creates a Schnorr signature without auxiliary randomness, so that runs are reproducible. */

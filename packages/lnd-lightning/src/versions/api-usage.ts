@@ -177,7 +177,7 @@ export class UsageCounter {
     // A REST client cannot avoid a field that is part of the path.
     const route = transport === "json" ? routeName(method) : "";
     const keysByPath = new Map([["", methodKey(method.path)]]);
-    const used = new Set<ApiKey>();
+    const usedKeys = new Set<ApiKey>();
     for (const { path, messageType, field, value } of listPopulatedFields(
       method.requestType,
       request,
@@ -185,12 +185,12 @@ export class UsageCounter {
       const key: ApiKey = `field ${messageType}.${field.name}`;
       keysByPath.set(path, key);
       const parent = keysByPath.get(path.replace(/\.?\w+$/, "")) ?? key;
-      if (hasOwnHistory(key, parent) && !route.includes(`{${path}}`)) used.add(key);
+      if (hasOwnHistory(key, parent) && !route.includes(`{${path}}`)) usedKeys.add(key);
       if (field.kind !== "enum") continue;
       const valueKey: ApiKey = `value ${field.type}.${value}`;
-      if (hasOwnHistory(valueKey, key)) used.add(valueKey);
+      if (hasOwnHistory(valueKey, key)) usedKeys.add(valueKey);
     }
-    for (const key of used) this.#countField(key);
+    for (const key of usedKeys) this.#countField(key);
     for (const { method: changed, when, since, note, applies } of behaviourChanges) {
       if (changed.path !== method.path || !applies(request)) continue;
       const name = `${route || methodName(method)} ${when}`;

@@ -20,16 +20,18 @@ export function adaptToVersion(version: string, endpoint: Endpoint): Endpoint {
   const bindings = method.bindings.filter(
     ({ verb, path }) => apiStatus(`route ${verb} ${path}`, version) !== "absent",
   );
-  const routed = { ...endpoint, method: { ...method, bindings } };
+  const routedEndpoint = { ...endpoint, method: { ...method, bindings } };
   const changes = behaviourChanges.filter(
     (change) => change.method === method && isOlder(version, change.since),
   );
   if (version === "master" && !schema.differs(requestType) && !schema.differs(responseType))
-    return routed;
-  return mapMessages(routed, () => ({
-    request(sent) {
+    return routedEndpoint;
+  return mapMessages(routedEndpoint, () => ({
+    request(original) {
       // Decoding fills in the defaults that handlers rely on.
-      let request = method.decodeRequest(method.encodeRequest(schema.restrict(requestType, sent)));
+      let request = method.decodeRequest(
+        method.encodeRequest(schema.restrict(requestType, original)),
+      );
       for (const change of changes)
         if (change.applies(request)) request = change.emulateOlderVersion(request);
       return withChannelList(request as OutgoingChannels);
@@ -47,8 +49,8 @@ interface OutgoingChannels {
  * Moves the removed `outgoing_chan_id` into `outgoing_chan_ids`, for request types that have both.
  */
 function withChannelList(request: OutgoingChannels): OutgoingChannels {
-  const { outgoing_chan_id: single = "0", outgoing_chan_ids: list } = request;
-  if (single === "0" || list === undefined) return request;
+  const { outgoing_chan_id: channelId = "0", outgoing_chan_ids: list } = request;
+  if (channelId === "0" || list === undefined) return request;
   if (list.length > 0) throw new LndError("channelAndChannels");
-  return { ...request, outgoing_chan_ids: [single] };
+  return { ...request, outgoing_chan_ids: [channelId] };
 }

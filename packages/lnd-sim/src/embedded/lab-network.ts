@@ -88,9 +88,9 @@ export class LabNetwork {
   /** Opens channels one after another, as `openChannel` does. */
   openChannels(orders: readonly ChannelOrder[]): Promise<readonly Channel[]> {
     return this.#withClients(async (callNode) => {
-      const opened: Channel[] = [];
-      for (const order of orders) opened.push(await this.#open(order, callNode));
-      return opened;
+      const channels: Channel[] = [];
+      for (const order of orders) channels.push(await this.#open(order, callNode));
+      return channels;
     });
   }
 

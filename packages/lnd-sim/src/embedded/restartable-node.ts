@@ -28,13 +28,13 @@ export class RestartableNode {
   #queue: Promise<unknown> = Promise.resolve();
   #isDisposed = false;
 
-  private constructor(options: RestartableNodeOptions, first: LndNode) {
-    const { rpcAddresses, restAddresses, overrides } = first;
+  private constructor(options: RestartableNodeOptions, initialProcess: LndNode) {
+    const { rpcAddresses, restAddresses, overrides } = initialProcess;
     this.ports = { rpc: rpcAddresses[0] ?? freePort, rest: restAddresses[0] ?? freePort };
     this.config = options.configure(this.ports);
     this.#options = options;
     this.#overrides = overrides.settings;
-    this.#process = first;
+    this.#process = initialProcess;
   }
 
   /** Resolves when the node is serving or held in a state. Rejects if it exits before then. */

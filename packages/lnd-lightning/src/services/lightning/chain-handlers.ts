@@ -80,7 +80,7 @@ async function describeBalance(
   const { coins, ledger } = services;
   const accounts = await coinsByAccount(services, account);
   const all = [...accounts.values()].flat();
-  const split = (utxos: Readonly<typeof all>) => {
+  const splitByConfirmation = (utxos: Readonly<typeof all>) => {
     const confirmed = sumAmounts(
       utxos.filter((coin) => coin.confirmations >= Math.max(1, min_confs)),
     );
@@ -91,12 +91,14 @@ async function describeBalance(
   };
   return {
     total_balance: String(sumAmounts(all)),
-    ...split(all),
+    ...splitByConfirmation(all),
     locked_balance: String(
       sumAmounts((await coins.list()).filter((coin) => ledger?.leases.of(coin))),
     ),
     reserved_balance_anchor_chan: String(coins.reserve),
-    account_balance: Object.fromEntries([...accounts].map(([name, utxos]) => [name, split(utxos)])),
+    account_balance: Object.fromEntries(
+      [...accounts].map(([name, utxos]) => [name, splitByConfirmation(utxos)]),
+    ),
   };
 }
 

@@ -90,7 +90,7 @@ function describeBalance(services: NodeServices): lnd.ChannelBalanceResponseInpu
   };
   const localMsat = (channel: Channel) => channel.balanceOf(identity);
   const remoteMsat = (channel: Channel) => channel.balanceOf(channel.peerOf(identity));
-  const locked = (isOutgoing: boolean) => (channel: Channel) =>
+  const pendingHtlcMsat = (isOutgoing: boolean) => (channel: Channel) =>
     channel.htlcs
       .filter(({ from }) => (from === identity) === isOutgoing)
       .reduce((total, { amountMsat }) => total + amountMsat, 0n);
@@ -105,8 +105,8 @@ function describeBalance(services: NodeServices): lnd.ChannelBalanceResponseInpu
     pending_open_balance: pendingLocal.sat,
     local_balance: local,
     remote_balance: amount(open, remoteMsat),
-    unsettled_local_balance: amount(open, locked(false)),
-    unsettled_remote_balance: amount(open, locked(true)),
+    unsettled_local_balance: amount(open, pendingHtlcMsat(false)),
+    unsettled_remote_balance: amount(open, pendingHtlcMsat(true)),
     pending_open_local_balance: pendingLocal,
     pending_open_remote_balance: amount(pending, remoteMsat),
     custom_channel_data: Buffer.from(emptyCustomData),

@@ -76,20 +76,20 @@ function cooperativeClose(
   const rate = readFeeRate(request);
   const { htlcs } = channel;
   if (htlcs.length > 0 && !request.no_wait) throw new LndError("closeWithHtlcs", htlcs.length);
-  const deliverTo = wrapError("invalidDeliveryAddress", () =>
+  const deliveryScript = wrapError("invalidDeliveryAddress", () =>
     readOptionalScript(request.delivery_address, network),
   );
   const max = BigInt(request.max_fee_per_vbyte) * oneSatPerVbyte;
   if (max !== 0n && max < rate) throw new LndError("maxCloseFee", max, rate);
   const upfrontScript = channel.terms.sides?.get(identity)?.closeScript;
-  if (upfrontScript && deliverTo && upfrontScript !== deliverTo)
+  if (upfrontScript && deliveryScript && upfrontScript !== deliveryScript)
     throw new LndError("closeAddressMismatch");
   const order = {
     channel,
     by: identity,
     isForced: false,
     satPerVbyte: rate / oneSatPerVbyte,
-    deliverTo,
+    deliveryScript,
   };
   if (htlcs.length === 0) return ledger.closeChannel(order);
   if (channel.isDraining) throw new LndError("alreadyClosing");

@@ -20,7 +20,7 @@ function reportFees(services: NodeServices): lnd.FeeReportResponseInput {
   const { ledger, identity, invoiceDeps } = services;
   const nowMs = invoiceDeps.clock.unixNow();
   const forwards = ledger?.payments.forwardings.filter(({ node }) => node === identity) ?? [];
-  const earned = (days: number) =>
+  const feesEarned = (days: number) =>
     String(
       forwards
         .filter(({ atMs }) => atMs > nowMs - days * dayMs)
@@ -41,9 +41,9 @@ function reportFees(services: NodeServices): lnd.FeeReportResponseInput {
         fee_rate: Number(rate) / 1_000_000,
       };
     }),
-    day_fee_sum: earned(1),
-    week_fee_sum: earned(7),
-    month_fee_sum: earned(30),
+    day_fee_sum: feesEarned(1),
+    week_fee_sum: feesEarned(7),
+    month_fee_sum: feesEarned(30),
   };
 }
 
@@ -57,7 +57,7 @@ async function listForwardings(
   const endMs = request.end_time === "0" ? nowMs : Number(request.end_time) * 1000;
   const matchesFilter = (ids: readonly string[], id: string) =>
     ids.length === 0 || ids.includes(id);
-  const all =
+  const forwards =
     ledger?.payments.forwardings.filter(
       ({ node, atMs, incomingChannel, outgoingChannel }) =>
         node === identity &&
@@ -66,7 +66,7 @@ async function listForwardings(
         matchesFilter(request.incoming_chan_ids, incomingChannel) &&
         matchesFilter(request.outgoing_chan_ids, outgoingChannel),
     ) ?? [];
-  const page = all.slice(offset, offset + (num_max_events || defaultListLength));
+  const page = forwards.slice(offset, offset + (num_max_events || defaultListLength));
   const peerAlias = (id: string) =>
     includeAliases
       ? (ledger?.nodeOf(ledger.channelOf(id)?.peerOf(identity) ?? "")?.alias ?? "")

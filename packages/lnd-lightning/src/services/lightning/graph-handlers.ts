@@ -9,26 +9,28 @@ import type { HandlerDeps, LightningHandlers } from "../handler-deps.ts";
 
 /** Returns the graph handlers. Without a ledger, the graph contains only this node. */
 export function graphHandlers({ getNodeInfo, getServices }: HandlerDeps): LightningHandlers {
-  const filterKnown = (channels: readonly Channel[] = []) =>
+  const filterInGraph = (channels: readonly Channel[] = []) =>
     channels.filter((channel) => isInGraph(channel, getServices().identity));
   const nodes = (): readonly lnd.LightningNodeInput[] => {
     const { ledger } = getServices();
-    const all = ledger?.nodes.flatMap(({ identity }) => describeLedgerNode(ledger, identity) ?? []);
-    return all ?? [describeGraphNode(getNodeInfo())];
+    const ledgerNodes = ledger?.nodes.flatMap(
+      ({ identity }) => describeLedgerNode(ledger, identity) ?? [],
+    );
+    return ledgerNodes ?? [describeGraphNode(getNodeInfo())];
   };
   return {
     async DescribeGraph({ include_unannounced }) {
-      const visible = filterKnown(getServices().ledger?.channels).filter(
+      const visibleChannels = filterInGraph(getServices().ledger?.channels).filter(
         ({ terms }) => include_unannounced || !terms.isPrivate,
       );
-      return { nodes: nodes(), edges: await mapInTurns(visible, describeEdge) };
+      return { nodes: nodes(), edges: await mapInTurns(visibleChannels, describeEdge) };
     },
     GetNetworkInfo: () =>
-      describeNetwork(nodes().length, filterKnown(getServices().ledger?.channels)),
+      describeNetwork(nodes().length, filterInGraph(getServices().ledger?.channels)),
     GetNodeMetrics({ types }) {
       if (!types.includes("BETWEENNESS_CENTRALITY")) return {};
       return {
-        betweenness_centrality: describeCentrality(filterKnown(getServices().ledger?.channels)),
+        betweenness_centrality: describeCentrality(filterInGraph(getServices().ledger?.channels)),
       };
     },
     async GetNodeInfo({ pub_key, include_channels, include_auth_proof }) {
@@ -37,7 +39,7 @@ export function graphHandlers({ getNodeInfo, getServices }: HandlerDeps): Lightn
       const key = readHex(pub_key).toString("hex");
       const node = nodes().find((node) => node.pub_key === key);
       if (node === undefined) throw new LndError("nodeNotFound");
-      const nodeChannels = filterKnown(getServices().ledger?.channelsOf(key));
+      const nodeChannels = filterInGraph(getServices().ledger?.channelsOf(key));
       return {
         node,
         num_channels: nodeChannels.length,

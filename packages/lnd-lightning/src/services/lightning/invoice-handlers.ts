@@ -43,7 +43,7 @@ export function invoiceHandlers({ getServices }: HandlerDeps): LightningHandlers
     },
     async ListInvoices(request) {
       const { invoices, network } = getServices();
-      const found = await collect(invoices.list(readListCursor(request)), request);
+      const found = await collectPage(invoices.list(readListCursor(request)), request);
       if (request.reversed) found.reverse();
       return {
         invoices: await mapInTurns(found, (invoice) => describeInvoice(invoice, network)),
@@ -81,7 +81,7 @@ export function checkDateRange(request: {
   }
 }
 
-async function collect(
+async function collectPage(
   invoices: AsyncIterable<InvoiceRecord>,
   request: lnd.ListInvoiceRequest,
 ): Promise<InvoiceRecord[]> {
@@ -90,9 +90,9 @@ async function collect(
   const [start, end] = [Number(request.creation_date_start), Number(request.creation_date_end)];
   const found: InvoiceRecord[] = [];
   for await (const invoice of invoices) {
-    const created = Math.floor(invoice.createdUnixMs / 1000);
+    const createdUnix = Math.floor(invoice.createdUnixMs / 1000);
     if (request.pending_only && !isPending(invoice)) continue;
-    if (created < start || (end !== 0 && created > end)) continue;
+    if (createdUnix < start || (end !== 0 && createdUnix > end)) continue;
     found.push(invoice);
     if (found.length >= max) break;
   }

@@ -28,8 +28,10 @@ export async function openFromWallet(
   const available = new Set(
     (await coins.listAvailable(selection.minConfirmations)).map(formatOutpoint),
   );
-  const missing = selection.from?.map(formatOutpoint).find((point) => !available.has(point));
-  if (missing !== undefined) throw new LndError("fundingCoinUnavailable", missing);
+  const missingOutpoint = selection.from
+    ?.map(formatOutpoint)
+    .find((point) => !available.has(point));
+  if (missingOutpoint !== undefined) throw new LndError("fundingCoinUnavailable", missingOutpoint);
   const capacity =
     requested.capacity ||
     clampCapacity(services, requested, await computeMaxFunding(coins, selection, newChannels));
@@ -56,15 +58,15 @@ export async function openBatch(
   label: string,
 ): Promise<readonly Channel[]> {
   const { ledger, coins } = services;
-  const agreed = new Map<string, Agreement>();
+  const agreementsById = new Map<string, Agreement>();
   for (const item of requested) {
-    if (agreed.has(item.pendingId)) throw new LndError("pendingIdTaken", item.pendingId);
-    agreed.set(
+    if (agreementsById.has(item.pendingId)) throw new LndError("pendingIdTaken", item.pendingId);
+    agreementsById.set(
       item.pendingId,
       await negotiate(services, item).catch(rethrowAs("batchNegotiation")),
     );
   }
-  const agreements = [...agreed.values()];
+  const agreements = [...agreementsById.values()];
   const outputs = agreements.map(({ output }) => output);
   const newChannels = agreements.filter(({ needsReserve }) => needsReserve).length;
   return coins.withCoinSelectLock(async () => {
@@ -103,10 +105,17 @@ export async function negotiate(
     requested.demands,
   );
   checkLimits(demands, capacity, maxDelay);
-  const shared = { funder, pendingId, capacity, pushed, isPrivate, commitment: type.commitment };
+  const commonTerms = {
+    funder,
+    pendingId,
+    capacity,
+    pushed,
+    isPrivate,
+    commitment: type.commitment,
+  };
   const response = await ledger
     .nodeOf(fundee)
-    ?.negotiate?.({ ...shared, ...type, demands })
+    ?.negotiate?.({ ...commonTerms, ...type, demands })
     .catch((error) => {
       throw error instanceof LndError
         ? new LndError("peerRefused", fundee, pendingId, error.message)
@@ -122,7 +131,7 @@ export async function negotiate(
     [fundee, remoteTerms],
   ]);
   return {
-    terms: { ...shared, fundee, memo, confirmations, sides },
+    terms: { ...commonTerms, fundee, memo, confirmations, sides },
     output: ledger.fundingOf(pendingId, capacity, type.commitment),
     needsReserve,
   };

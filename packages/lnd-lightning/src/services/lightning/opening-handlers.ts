@@ -39,10 +39,11 @@ export function openingHandlers(deps: HandlerDeps): LightningHandlers {
     async BatchOpenChannel(request) {
       const services = requireStarted(deps);
       if (request.channels.length === 0) throw new LndError("emptyBatch");
-      const opened = await openAll(requireLedger(services, "BatchOpenChannel"), request).catch(
-        rethrowAs("batchFailed"),
-      );
-      return { pending_channels: opened.map(({ terms }) => pendingUpdate(terms.point)) };
+      const channels = await openBatchRequest(
+        requireLedger(services, "BatchOpenChannel"),
+        request,
+      ).catch(rethrowAs("batchFailed"));
+      return { pending_channels: channels.map(({ terms }) => pendingUpdate(terms.point)) };
     },
     async FundingStateStep({ shim_register, shim_cancel, psbt_verify, psbt_finalize }) {
       const { psbtFundings } = requireLedger(deps.getServices(), "FundingStateStep");
@@ -71,7 +72,7 @@ function openSingle(
   );
 }
 
-async function openAll(
+async function openBatchRequest(
   services: OnChainServices,
   request: lnd.BatchOpenChannelRequest,
 ): Promise<readonly Channel[]> {

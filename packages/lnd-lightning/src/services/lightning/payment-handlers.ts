@@ -18,9 +18,9 @@ export function paymentHandlers({ getServices }: HandlerDeps): LightningHandlers
       const [start, end] = [Number(request.creation_date_start), Number(request.creation_date_end)];
       const found: PaymentRecord[] = [];
       for await (const payment of getServices().payments.list(readListCursor(request))) {
-        const created = Math.floor(payment.createdUnixMs / 1000);
+        const createdUnix = Math.floor(payment.createdUnixMs / 1000);
         if (!request.include_incomplete && payment.status !== "SUCCEEDED") continue;
-        if (created < start || (end !== 0 && created > end)) continue;
+        if (createdUnix < start || (end !== 0 && createdUnix > end)) continue;
         found.push(payment);
         if (found.length >= max) break;
       }
@@ -29,7 +29,9 @@ export function paymentHandlers({ getServices }: HandlerDeps): LightningHandlers
         payments: await mapInTurns(found, (payment) => describePayment(payment, request.omit_hops)),
         first_index_offset: found.at(0)?.index ?? 0,
         last_index_offset: found.at(-1)?.index ?? 0,
-        total_num_payments: request.count_total_payments ? await count(getServices().payments) : 0,
+        total_num_payments: request.count_total_payments
+          ? await countPayments(getServices().payments)
+          : 0,
       };
     },
     QueryRoutes: (request) => queryRoutes(getServices(), request),
@@ -59,7 +61,7 @@ export function paymentHandlers({ getServices }: HandlerDeps): LightningHandlers
   };
 }
 
-async function count(payments: {
+async function countPayments(payments: {
   list(from: { offset: number; isReversed: boolean }): AsyncIterable<PaymentRecord>;
 }): Promise<number> {
   let total = 0;

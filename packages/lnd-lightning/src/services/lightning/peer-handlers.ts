@@ -27,7 +27,7 @@ export function peerHandlers(deps: HandlerDeps): LightningHandlers {
       if (ledger.peers.has(identity, peer)) throw new LndError("peerAlreadyConnected", peerAddress);
       if (ledger.isOnline(peer)) ledger.connect(identity, peer);
       else if (!perm) throw new LndError("connectionRefused", withPort(addr.host));
-      else if (ledger.nodeOf(peer) !== undefined) ledger.peers.want(identity, peer);
+      else if (ledger.nodeOf(peer) !== undefined) ledger.peers.addPersistent(identity, peer);
       return { status: `connection to ${peerAddress} initiated` };
     },
     DisconnectPeer({ pub_key }) {
@@ -55,11 +55,16 @@ export function peerHandlers(deps: HandlerDeps): LightningHandlers {
 }
 
 function describePeer(ledger: Ledger, identity: string, localKey: string): lnd.PeerInput {
-  const shared = ledger
+  const sharedChannels = ledger
     .channelsOf(localKey)
     .filter((channel) => channel.status === "open" && channel.has(identity));
   const sentBy = (side: string) =>
-    String(shared.reduce((total, { sentMsat }) => total + (sentMsat.get(side) ?? 0n) / 1000n, 0n));
+    String(
+      sharedChannels.reduce(
+        (total, { sentMsat }) => total + (sentMsat.get(side) ?? 0n) / 1000n,
+        0n,
+      ),
+    );
   return {
     pub_key: identity,
     address: ledger.nodeOf(identity)?.address ?? "",

@@ -83,15 +83,18 @@ function updatePolicy(
   changes: Partial<ChannelPolicy>,
 ): readonly lnd.FailedUpdateInput[] {
   const { point } = channel.terms;
-  const before = channel.policies.get(identity);
-  if (before === undefined) return failure(point, "UPDATE_FAILURE_PENDING", "not yet confirmed");
-  const policy = { ...before, ...changes };
+  const currentPolicy = channel.policies.get(identity);
+  if (currentPolicy === undefined)
+    return failure(point, "UPDATE_FAILURE_PENDING", "not yet confirmed");
+  const policy = { ...currentPolicy, ...changes };
   const { minHtlcMsat: min, maxHtlcMsat: max } = policy;
   const { minHtlcMsat, maxInFlightMsat } = channel.limitsOf(identity);
-  const invalid = (text: string) => failure(point, "UPDATE_FAILURE_INVALID_PARAMETER", text);
-  if (min < minHtlcMsat) return invalid(lndErrors.policyMinHtlc.text(min, minHtlcMsat));
-  if (max > maxInFlightMsat) return invalid(lndErrors.policyMaxHtlc.text(max, maxInFlightMsat));
-  if (min > max) return invalid(lndErrors.policyHtlcRange.text(min, max));
+  const invalidParameter = (text: string) =>
+    failure(point, "UPDATE_FAILURE_INVALID_PARAMETER", text);
+  if (min < minHtlcMsat) return invalidParameter(lndErrors.policyMinHtlc.text(min, minHtlcMsat));
+  if (max > maxInFlightMsat)
+    return invalidParameter(lndErrors.policyMaxHtlc.text(max, maxInFlightMsat));
+  if (min > max) return invalidParameter(lndErrors.policyHtlcRange.text(min, max));
   ledger?.setPolicy(channel, identity, policy);
   return [];
 }
