@@ -23,7 +23,7 @@ const timeoutMs = 120_000;
  * The worker's code. It works as CommonJS and as an ES module, because a worker inherits `--input-type` from its
  * process. `posted` counts the messages that each side has sent, so that the other side can block on it.
  */
-const program = `{
+const workerSource = `{
   const threads = process.getBuiltinModule("node:worker_threads");
   threads.parentPort.on("message", async ({ name, args, canRead, port, posted }) => {
     const send = (message) => {
@@ -87,7 +87,7 @@ export function callInThread(
 
 function startWorker(url: string): Worker {
   const { Worker } = process.getBuiltinModule("node:worker_threads");
-  const worker = new Worker(program, { eval: true, workerData: url });
+  const worker = new Worker(workerSource, { eval: true, workerData: url });
   worker.on("error", () => workers.delete(url)).unref();
   workers.set(url, worker);
   return worker;

@@ -26,9 +26,9 @@ export {
   type WordPart,
 } from "./model/scripts/syntax.ts";
 
-type Read = Block | { readonly message: string; readonly offset: number };
+type ParseResult = Block | { readonly message: string; readonly offset: number };
 
-const texts = new WeakMap<Block, string>();
+const sourceByBlock = new WeakMap<Block, string>();
 
 /**
  * Parses a shell script, or a range of a text that holds one. Throws a ShellSyntaxError.
@@ -37,18 +37,18 @@ const texts = new WeakMap<Block, string>();
  */
 export function readScript(text: string, [from, to]: Range = [0, text.length]): Block {
   // Blank out the text before the range, so that offsets refer to the whole text.
-  const part = text.slice(0, from).replace(/[^\n]/g, " ") + text.slice(from, to);
-  const read = callInThread("tryReadScript", [part], {
+  const paddedText = text.slice(0, from).replace(/[^\n]/g, " ") + text.slice(from, to);
+  const result = callInThread("tryReadScript", [paddedText], {
     modules: ["@leaderlab/check/shell"],
-  }) as Read;
-  if ("message" in read) throw new ShellSyntaxError(read.message, read.offset);
-  texts.set(read, part);
-  return read;
+  }) as ParseResult;
+  if ("message" in result) throw new ShellSyntaxError(result.message, result.offset);
+  sourceByBlock.set(result, paddedText);
+  return result;
 }
 
 /** Returns the source text of a script that `readScript` parsed. */
 export function textOfScript(script: Block | string): string {
-  const text = typeof script === "string" ? script : texts.get(script);
+  const text = typeof script === "string" ? script : sourceByBlock.get(script);
   if (text === undefined) throw new Error("this script was not read with readScript");
   return text;
 }

@@ -18,7 +18,7 @@ export const commandFile = "command";
 export async function checkCommand(command: string, settings: CheckSettings): Promise<CheckReport> {
   checkOptions("checkCommand", settings, checkSettingTable);
   const { role = "readiness" } = settings;
-  const asScript = { ...settings, role, kind: "script" };
-  const report = await checkSource({ file: commandFile, text: command }, asScript, "command");
+  const scriptSettings = { ...settings, role, kind: "script" };
+  const report = await checkSource({ file: commandFile, text: command }, scriptSettings, "command");
   return { ...report, target: redactText(command) };
 }

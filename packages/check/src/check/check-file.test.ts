@@ -263,7 +263,7 @@ test("scenarios only run probes whose results are known and matter on a standby"
     const containers = [{ name: "c", probes, ...(standbys && { standbys }) }];
     const signal = AbortSignal.abort("played");
     const run = runContainers(
-      { containers, tables, onMachine: [], guessed: [] },
+      { containers, tables, realShellContainers: [], guessedProbes: [] },
       { ...settings, signal },
     );
     return run.then(({ notices }) => notices.map(({ message }) => message).join(), String);

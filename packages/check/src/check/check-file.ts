@@ -32,7 +32,7 @@ export function checkFile(source: SourceText, settings: CheckSettings): Promise<
   return checkSource(source, settings, target);
 }
 
-/** Checks a file, or a command or URL in the form of one. */
+/** Checks a file, or a command or URL that has been wrapped as a file. */
 export async function checkSource(
   source: SourceText,
   settings: CheckSettings,
@@ -46,12 +46,16 @@ export async function checkSource(
     if (text !== undefined) redactor.learn({ file: path, text });
     return text;
   };
-  const announce = (commands: readonly string[]) => {
+  const redactAndReportRun = (commands: readonly string[]) => {
     redactor.learn(source);
     onRun?.(commands.map((command) => redactor.redact(command)));
   };
-  const redacting = { ...settings, readFile: readAndCollectSecrets, onRun: announce };
-  return redactReport(await createReport(source, redacting, target), source, redactor);
+  const redactingSettings = {
+    ...settings,
+    readFile: readAndCollectSecrets,
+    onRun: redactAndReportRun,
+  };
+  return redactReport(await createReport(source, redactingSettings, target), source, redactor);
 }
 
 async function createReport(
@@ -60,7 +64,7 @@ async function createReport(
   target: TargetKind,
 ): Promise<CheckReport> {
   const { contract = "serving", kind, role, timeoutMs, readFile, kubernetes, signal } = settings;
-  const empty: CheckReport = { target: source.file, contract, ...emptyResult };
+  const emptyReport: CheckReport = { target: source.file, contract, ...emptyResult };
   const shell = settings.shells?.[0];
   const lintSettings = { contract, kind, role, timeoutMs, readFile, kubernetes, shell };
   const isAboutLnd = target !== "other-file";
@@ -68,7 +72,7 @@ async function createReport(
     // Like any other file with nothing to check, a blank file is skipped if another file has
     // something to check.
     const problems = [`${source.file} is empty or has only comments, so there is nothing to check`];
-    return { ...empty, problems, isUnjudged: true, isEmpty: true };
+    return { ...emptyReport, problems, isUnjudged: true, isEmpty: true };
   }
   let linted: LintedFile;
   try {
@@ -78,15 +82,15 @@ async function createReport(
     const problems = [describeSourceError(error)];
     // A folder usually has other files too, in formats that are not supported.
     return kind === undefined && !isAboutLnd
-      ? { ...empty, isUnrelated: true }
-      : { ...empty, problems };
+      ? { ...emptyReport, isUnrelated: true }
+      : { ...emptyReport, problems };
   }
   const { containers, notices, tables = [], scenarios = [], survivals = [] } = linted;
   const findings = settings.hasNoFixes
     ? linted.findings.map(({ edits: _unverified, ...finding }) => finding)
     : await unlessAborted(signal, withFixes(source, linted.findings, lintSettings));
   const report: CheckReport = {
-    ...empty,
+    ...emptyReport,
     probes: containers.flatMap(({ probes }) => probes),
     findings,
     notices,
@@ -121,13 +125,13 @@ async function runFile(
   const { runContainers } = await import("./run-containers.ts");
   const { timeoutMs, isOnMachine } = settings;
   const plan = planProbes(linted, target, settings);
-  const guessed = (linted.unsimulated ?? []).flatMap(({ probes }) => probes);
+  const guessedProbes = (linted.unsimulated ?? []).flatMap(({ probes }) => probes);
   const run = await runContainers(
     {
       containers: linted.containers.length > 0 ? linted.containers : plan.containers,
       tables: isOnMachine === true ? [] : (linted.tables ?? []),
-      onMachine: plan.containers,
-      guessed: guessed.map(({ name }) => name),
+      realShellContainers: plan.containers,
+      guessedProbes: guessedProbes.map(({ name }) => name),
     },
     { ...settings, ...(timeoutMs !== undefined && { waiterLimitMs: timeoutMs }) },
   );

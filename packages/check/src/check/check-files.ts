@@ -35,10 +35,10 @@ export async function checkFiles(
   for (const source of sources) {
     settings.signal?.throwIfAborted();
     const readFile = filesBeside?.(source.file);
-    const perFile = { ...(together && { together }), ...(readFile && { readFile }) };
+    const fileSettings = { ...(together && { together }), ...(readFile && { readFile }) };
     const hasNoFixes =
       reports.filter(hasFixes).length >= maxFilesWithFixes || settings.hasNoFixes === true;
-    reports.push(await checkFile(source, { ...settings, ...perFile, hasNoFixes }));
+    reports.push(await checkFile(source, { ...settings, ...fileSettings, hasNoFixes }));
   }
   return skipEmptyFiles(reports);
 }
@@ -59,9 +59,9 @@ function skipEmptyFiles(reports: readonly CheckReport[]): readonly CheckReport[]
       return { ...report, isUnrelated: false, isUnjudged: true, problems };
     }
     if (report.isEmpty !== true || report.target === "-") return report;
-    const { problems, isUnjudged: _isUnjudged, ...others } = report;
+    const { problems, isUnjudged: _isUnjudged, ...rest } = report;
     const notices = [...report.notices, ...problems.map((message) => ({ message }))];
-    return { ...others, problems: [], notices };
+    return { ...rest, problems: [], notices };
   });
 }
 

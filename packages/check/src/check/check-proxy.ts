@@ -101,8 +101,8 @@ export async function checkProxies(
   if (options.scenarios !== undefined) validateScenarios(options.scenarios);
   const isRunning = proxies.some(({ proxy }) => proxy.kind === "running");
   // The idle scenario shortens the proxy's timeouts, which requires starting it ourselves.
-  const all = labScenarioNames.filter((name) => !(isRunning && name === "idle"));
-  const { scenarios = all } = options;
+  const defaultScenarios = labScenarioNames.filter((name) => !(isRunning && name === "idle"));
+  const { scenarios = defaultScenarios } = options;
   const limit = new ConcurrencyLimit(
     isRunning ? 1 : Math.ceil(maxConcurrentScenarios / Math.max(1, proxies.length)),
   );
@@ -166,7 +166,7 @@ async function runScenario(
  * A placeholder address for configurations that do not use `leaderlab proxy`. Nothing listens
  * there.
  */
-const absentProxy = { host: "127.0.0.1", grpcPort: 1, restPort: 1, adminPort: 1 };
+const placeholderProxy = { host: "127.0.0.1", grpcPort: 1, restPort: 1, adminPort: 1 };
 
 /** Starts a proxy and whatever it depends on, and returns the endpoints for its clients. */
 async function startProxy(
@@ -175,7 +175,7 @@ async function startProxy(
   { scenario, started }: { readonly scenario: LabScenario; readonly started: Stoppable[] },
 ): Promise<ProxyEndpoints> {
   if (proxy.kind === "running") return proxy.entrances;
-  let leaderProxy = absentProxy;
+  let leaderProxy = placeholderProxy;
   if (proxy.kind === "leader-proxy" || isLeaderProxy(proxy.source.text)) {
     const process = await startLeaderProxyProcess(lab);
     started.push(process);

@@ -10,7 +10,7 @@ import { emptyResult } from "./run-results.ts";
 /** The probe's name in reports. */
 const name = "GET";
 
-const fields: { readonly [Role in ProbeRole]: string } = {
+const probeFieldByRole: { readonly [Role in ProbeRole]: string } = {
   readiness: "readinessProbe",
   liveness: "livenessProbe",
   startup: "startupProbe",
@@ -43,12 +43,12 @@ export async function checkUrl(text: string, settings: CheckSettings): Promise<C
     path: `${url.pathname}${url.search}`,
   };
   const probe = { httpGet, ...(timeoutMs !== undefined && { timeoutSeconds: timeoutMs / 1000 }) };
-  const container = { name: "lnd", image: "lnd", [fields[role]]: probe };
+  const container = { name: "lnd", image: "lnd", [probeFieldByRole[role]]: probe };
   const metadata = { name: "lnd" };
   const pod = { apiVersion: "v1", kind: "Pod", metadata, spec: { containers: [container] } };
   const source = { file: "url", text: JSON.stringify(pod) };
-  const asPod = { ...settings, kind: "kubernetes", hasNoFixes: true };
-  return { ...withoutManifest(await checkSource(source, asPod, "lnd-file")), target };
+  const podSettings = { ...settings, kind: "kubernetes", hasNoFixes: true };
+  return { ...withoutManifest(await checkSource(source, podSettings, "lnd-file")), target };
 }
 
 /** Removes the names and positions that refer to the generated manifest. */

@@ -46,13 +46,13 @@ async function lintAsKind(
   settings: LintSettings,
 ): Promise<Linted> {
   const deployment = kind.read(source, settings);
-  const own = await lintDeployment(deployment, settings);
-  if (!readsYaml(kind)) return own;
-  const inner = await lintEmbeddedFiles(source, settings, deployment);
+  const outer = await lintDeployment(deployment, settings);
+  if (!readsYaml(kind)) return outer;
+  const embedded = await lintEmbeddedFiles(source, settings, deployment);
   return {
-    ...own,
-    findings: [...own.findings, ...inner.findings],
-    notices: [...own.notices, ...inner.notices],
-    judged: own.judged + inner.judged,
+    ...outer,
+    findings: [...outer.findings, ...embedded.findings],
+    notices: [...outer.notices, ...embedded.notices],
+    judged: outer.judged + embedded.judged,
   };
 }

@@ -13,7 +13,7 @@ import type { Edit, Finding, Notice, Position } from "../model/finding.ts";
 
 /**
  * Lints the files embedded in a YAML file, such as those in a ConfigMap, and reports positions in
- * the outer file. They never run on this machine.
+ * the outer file. Embedded files never run on this machine.
  */
 export async function lintEmbeddedFiles(
   source: SourceText,
@@ -21,14 +21,16 @@ export async function lintEmbeddedFiles(
   { containers }: Deployment,
 ): Promise<EmbeddedResult> {
   // A script that one of the file's probes runs has already been checked as part of that probe.
-  const known = containers.flatMap(({ probes }) => probes.map((item) => item.script?.text.text));
+  const probeScripts = containers.flatMap(({ probes }) =>
+    probes.map((item) => item.script?.text.text),
+  );
   const findings: Finding[] = [];
   const notices: Notice[] = [];
   const isInLndsFile = mentionsLnd(source.text);
   let judged = 0;
   const files = embeddedFiles(source);
   for (const file of files) {
-    if (known.includes(file.text.text)) continue;
+    if (probeScripts.includes(file.text.text)) continue;
     const inner = { file: file.name, text: file.text.text, isInLndsFile };
     const linted = await lintEmbedded(inner, settings);
     if (linted === undefined) continue;
@@ -114,12 +116,13 @@ function toOuterFile({ name, text }: EmbeddedFile, inner: SourceText, linted: Em
     .filter(({ rule, severity }) => rule !== "TIME002" || severity === "error")
     .map((finding): Finding => {
       const { edits, ...rest } = relocate(finding);
-      const moved = edits?.map((edit) => text.edit(toRange(edit.position), edit.text));
-      const isComplete = moved?.every((edit): edit is Edit => edit !== undefined) === true;
+      const outerEdits = edits?.map((edit) => text.edit(toRange(edit.position), edit.text));
+      const areAllEditsMapped =
+        outerEdits?.every((edit): edit is Edit => edit !== undefined) === true;
       return {
         ...rest,
         subject: qualifySubject(name, rest.subject),
-        ...(isComplete && { edits: moved }),
+        ...(areAllEditsMapped && { edits: outerEdits }),
       };
     });
   return { findings, notices: linted.notices.map(relocate), judged: linted.judged };

@@ -6,7 +6,7 @@ import type { LintedFile } from "./judge-file.ts";
 /** Which probes also run in a real shell on this machine. */
 export interface ProbePlan {
   readonly containers: readonly ProbedContainer[];
-  /** Why the other probes are not run there. */
+  /** Explains why the other probes do not run in a real shell. */
   readonly notices: readonly Notice[];
 }
 

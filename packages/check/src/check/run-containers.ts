@@ -21,9 +21,9 @@ export interface ContainerRunInput {
   /** The probes' results in the virtual shell. */
   readonly tables: readonly TruthTable[];
   /** The containers whose probes also run in a real shell. */
-  readonly onMachine: readonly ProbedContainer[];
+  readonly realShellContainers: readonly ProbedContainer[];
   /** Names of the probes for which the virtual shell had to guess what a program does. A real run replaces the guess. */
-  readonly guessed: readonly string[];
+  readonly guessedProbes: readonly string[];
 }
 
 /**
@@ -31,31 +31,33 @@ export interface ContainerRunInput {
  * its truth tables. Rejects with the signal's reason when it aborts.
  */
 export async function runContainers(
-  { containers, tables: simulated, onMachine, guessed }: ContainerRunInput,
+  { containers, tables: simulated, realShellContainers, guessedProbes }: ContainerRunInput,
   settings: CheckSettings,
 ): Promise<RunResults> {
   const probes = containers.flatMap((container) => container.probes);
   if (probes.length === 0) return emptyResult;
-  const real =
-    onMachine.length === 0 ? emptyResult : await runOnMachine(onMachine, simulated, settings);
+  const realResults =
+    realShellContainers.length === 0
+      ? emptyResult
+      : await runInRealShells(realShellContainers, simulated, settings);
   const isReplaced = ({ probe }: TruthTable) =>
-    guessed.includes(probe) && real.tables.some((table) => table.probe === probe);
+    guessedProbes.includes(probe) && realResults.tables.some((table) => table.probe === probe);
   const kept = simulated.filter((table) => !isReplaced(table));
-  const tables = mergeTables(kept, real.tables);
+  const tables = mergeTables(kept, realResults.tables);
   // If a probe relies on the user's own program and always passes, nothing shows that it queries
   // lnd.
-  const unproven = real.tables
-    .filter((table) => guessed.includes(table.probe) && !table.rows.some(breaks))
+  const alwaysPassingProblems = realResults.tables
+    .filter((table) => guessedProbes.includes(table.probe) && !table.rows.some(breaks))
     .filter(({ rows }) => rows.every(({ verdict }) => verdict === "yes"))
     .map(({ probe }) => `${probe} passes in every state, even without lnd: make it query the node`);
   const scenarios = settings.hasNoScenarios ? [] : await runScenarios(containers, tables, settings);
   return {
-    ...real,
+    ...realResults,
     probes,
     tables,
-    notices: [...real.notices, ...containers.flatMap(trafficNotice)],
+    notices: [...realResults.notices, ...containers.flatMap(trafficNotice)],
     scenarios,
-    problems: [...real.problems, ...unproven],
+    problems: [...realResults.problems, ...alwaysPassingProblems],
   };
 }
 
@@ -65,22 +67,22 @@ export async function runContainers(
  */
 function mergeTables(
   simulated: readonly TruthTable[],
-  real: readonly TruthTable[],
+  realTables: readonly TruthTable[],
 ): readonly TruthTable[] {
-  const both = simulated.map((table) => {
-    const other = real.find(({ probe }) => probe === table.probe);
-    if (other === undefined) return table;
+  const merged = simulated.map((table) => {
+    const realTable = realTables.find(({ probe }) => probe === table.probe);
+    if (realTable === undefined) return table;
     const rows = table.rows.map((row) => {
-      const second = other.rows.find(({ state }) => state === row.state);
-      if (second === undefined) return row;
-      const verdict = second.verdict === row.verdict ? row.verdict : ("mixed" as const);
-      return { ...row, verdict, runs: [...row.runs, ...second.runs] };
+      const realRow = realTable.rows.find(({ state }) => state === row.state);
+      if (realRow === undefined) return row;
+      const verdict = realRow.verdict === row.verdict ? row.verdict : ("mixed" as const);
+      return { ...row, verdict, runs: [...row.runs, ...realRow.runs] };
     });
     return { ...table, rows };
   });
   return [
-    ...both,
-    ...real.filter(({ probe }) => !simulated.some((table) => table.probe === probe)),
+    ...merged,
+    ...realTables.filter(({ probe }) => !simulated.some((table) => table.probe === probe)),
   ];
 }
 
@@ -88,7 +90,7 @@ function mergeTables(
  * Runs each probe against every state with this machine's programs. A probe that cannot run here
  * becomes a problem in the report.
  */
-async function runOnMachine(
+async function runInRealShells(
   containers: readonly ProbedContainer[],
   simulated: readonly TruthTable[],
   settings: CheckSettings,
@@ -142,11 +144,11 @@ async function runScenarios(
   const verdicts: ScenarioVerdict[] = [];
   for (const { standbys, ...item } of containers) {
     if (standbys === "none") continue;
-    const restarting = item.probes.filter(({ role }) => role !== "readiness");
-    const container = standbys === "ready" ? { ...item, probes: restarting } : item;
+    const nonReadinessProbes = item.probes.filter(({ role }) => role !== "readiness");
+    const container = standbys === "ready" ? { ...item, probes: nonReadinessProbes } : item;
     if (container.probes.length === 0) continue;
-    const isKnown = ({ name }: Probe) => tables.some(({ probe }) => probe === name);
-    if (!container.probes.every(isKnown)) continue;
+    const hasTable = ({ name }: Probe) => tables.some(({ probe }) => probe === name);
+    if (!container.probes.every(hasTable)) continue;
     settings.onProgress?.(`${container.name}, over time`);
     const options = { contract: getContract(settings), tables, seed, signal };
     verdicts.push(...(await probeOverTime(container, options)));

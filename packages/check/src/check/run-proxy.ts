@@ -27,7 +27,7 @@ export async function runProxyFile(
     const problem = `${source.file} names one node, so there is nothing to fail over to: name each node of the cluster, or \`leaderlab proxy\``;
     return { ...emptyResult, problems: [problem], isUnjudged: true };
   }
-  if (!isEngine(kind)) return { ...emptyResult, notices: [notRun(kind)] };
+  if (!isEngine(kind)) return { ...emptyResult, notices: [createNotRunNotice(kind)] };
   const { onlyRead } = proxyEngines[kind];
   if (onlyRead?.pattern.test(source.text) === true) {
     return { ...emptyResult, notices: [{ message: `${source.file} ${onlyRead.reason}` }] };
@@ -52,7 +52,7 @@ function findProgramDirective({ text }: SourceText, engine: ProxyEngineName): st
   return found[0];
 }
 
-const notRun = (kind: string): Notice => ({
+const createNotRunNotice = (kind: string): Notice => ({
   message:
     `${kind} is not started here, so only its rules are checked; ` +
     "run it yourself and check it with --url",

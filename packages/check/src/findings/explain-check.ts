@@ -71,7 +71,7 @@ export async function explainRejections(
   port: number | undefined,
   nodes: NodePool,
 ): Promise<{ readonly found: readonly RuleViolation[]; readonly accepted: CheckRequest }> {
-  const serving = await nodes.node("SERVER_ACTIVE");
+  const activeNode = await nodes.node("SERVER_ACTIVE");
   const { transport = "tls", method, path, hasMacaroon, requestPosition: position } = check;
   let request: CheckRequest = {
     transport,
@@ -80,16 +80,16 @@ export async function explainRejections(
     hasMacaroon,
     targetsGrpcPort: isGrpcPort(port),
   };
-  let reply = await sendCheck(request, serving);
+  let reply = await sendCheck(request, activeNode);
   const found: RuleViolation[] = [];
   for (const { rule, correct, describe } of rejections) {
-    const other = correct(request);
-    if (other === undefined || isSuccessReply(reply)) continue;
-    const next = await sendCheck(other, serving);
+    const corrected = correct(request);
+    if (corrected === undefined || isSuccessReply(reply)) continue;
+    const next = await sendCheck(corrected, activeNode);
     if (summarizeReply(next) === summarizeReply(reply)) continue;
     const message = `${describe(request, summarizeReply(reply))}: every server is down`;
     found.push({ rule, message, position, severity: "error" });
-    [request, reply] = [other, next];
+    [request, reply] = [corrected, next];
   }
   return { found, accepted: request };
 }
@@ -104,29 +104,30 @@ export async function explainStates(
   { nodes, contract }: Pick<LintSettings, "contract"> & { readonly nodes: NodePool },
 ): Promise<readonly RuleViolation[]> {
   const { position, bodies } = check;
-  const passed: string[] = [];
+  const passingStates: string[] = [];
   try {
     for (const state of lndStates) {
-      if (passesWith(check, await sendCheck(request, await nodes.node(state)))) passed.push(state);
+      if (passesWith(check, await sendCheck(request, await nodes.node(state))))
+        passingStates.push(state);
     }
   } catch (error) {
     if (error instanceof SyntaxError) return [];
     throw error;
   }
-  const what = bodies.map(({ pattern }) => pattern).join(", ") || "the status";
-  if (passed.length === 0) {
-    const rule = /"?State"?/.test(what) ? "PROBE001" : "PROXY001";
-    return [{ rule, position, message: `${what} does not match lnd's response in any state` }];
+  const matcher = bodies.map(({ pattern }) => pattern).join(", ") || "the status";
+  if (passingStates.length === 0) {
+    const rule = /"?State"?/.test(matcher) ? "PROBE001" : "PROXY001";
+    return [{ rule, position, message: `${matcher} does not match lnd's response in any state` }];
   }
-  if (passed.includes("WAITING_TO_START")) {
+  if (passingStates.includes("WAITING_TO_START")) {
     const message =
       bodies.length === 0
         ? "only the HTTP status is checked, and a standby returns 200 too"
-        : `${what} also matches a standby's response (WAITING_TO_START)`;
+        : `${matcher} also matches a standby's response (WAITING_TO_START)`;
     return [{ rule: "PROXY001", position, message }];
   }
-  const early = passed.filter((state) => state !== "SERVER_ACTIVE");
-  if (contract === "leader" || early.length === 0) return [];
-  const message = `${what} also matches in ${early.join(", ")}, before lnd serves`;
+  const earlyStates = passingStates.filter((state) => state !== "SERVER_ACTIVE");
+  if (contract === "leader" || earlyStates.length === 0) return [];
+  const message = `${matcher} also matches in ${earlyStates.join(", ")}, before lnd serves`;
   return [{ rule: "PROBE012", position, message }];
 }

@@ -22,10 +22,10 @@ export async function lintDeployment(
   const clusters =
     kubernetes &&
     (settings.together ?? (await evaluateClusters(kubernetes, probeResults, settings)));
-  const probed = relaxStandbyRules(probeLint, deployment, clusters?.objects);
+  const relaxed = relaxStandbyRules(probeLint, deployment, clusters?.objects);
   const linted = addRolloutResults(
     deployment,
-    await addStartupResults(deployment, probed),
+    await addStartupResults(deployment, relaxed),
     clusters,
   );
   const { pools, nodes: lnds = [] } = deployment;
@@ -74,9 +74,9 @@ export async function simulateJointDeployment(
   deployments: readonly Deployment[],
   settings: LintSettings,
 ): Promise<EvaluatedObjects | undefined> {
-  const whole = joinDeployments(deployments);
-  if (whole.kubernetes === undefined) return undefined;
+  const jointDeployment = joinDeployments(deployments);
+  if (jointDeployment.kubernetes === undefined) return undefined;
   const probeResults = new Map<ParsedProbe, ProbeResults>();
-  await lintProbes(whole, settings, probeResults);
-  return evaluateClusters(whole.kubernetes, probeResults, settings);
+  await lintProbes(jointDeployment, settings, probeResults);
+  return evaluateClusters(jointDeployment.kubernetes, probeResults, settings);
 }

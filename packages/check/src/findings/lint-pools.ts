@@ -26,31 +26,31 @@ export async function lintPools(
   flags: readonly string[] = [],
 ): Promise<Pick<Linted, "findings" | "notices" | "unjudged" | "judged" | "nodes">> {
   const lndBackends = lndPools(pools);
-  const direct = lndBackends.filter((pool) => !leadsToLeaderProxy(pool));
-  const nodes = Math.max(0, ...direct.map(({ servers }) => servers.length));
+  const directPools = lndBackends.filter((pool) => !leadsToLeaderProxy(pool));
+  const nodes = Math.max(0, ...directPools.map(({ servers }) => servers.length));
   const nodePool = getSharedNodePool(flags);
   const findings: Finding[] = [];
   for (const pool of lndBackends) {
-    const broken = await findViolations(pool, settings, nodePool);
-    findings.push(...broken.map((item) => poolFinding(pool, item)));
+    const violations = await findViolations(pool, settings, nodePool);
+    findings.push(...violations.map((item) => poolFinding(pool, item)));
   }
   // If the proxy has to find the leader itself, a health check that cannot be evaluated makes the
   // result inconclusive.
-  const loadBalanced = direct.filter(({ servers }) => servers.length > 1);
-  const others = pools.filter((pool) => !lndBackends.includes(pool));
+  const loadBalanced = directPools.filter(({ servers }) => servers.length > 1);
+  const otherPools = pools.filter((pool) => !lndBackends.includes(pool));
   return {
     findings,
     notices: [
-      ...others.map(({ subject, position }) => ({
+      ...otherPools.map(({ subject, position }) => ({
         message: `${subject} is not checked: it does not appear to point at lnd's gRPC or REST port`,
         position,
       })),
       ...lndBackends.filter((pool) => !loadBalanced.includes(pool)).flatMap(noticeUnknownCheck),
-      ...(nodes === 1 ? direct.slice(0, 1).map(noticeSingleNode) : []),
+      ...(nodes === 1 ? directPools.slice(0, 1).map(noticeSingleNode) : []),
     ],
     unjudged: loadBalanced.flatMap(noticeUnknownCheck),
     judged: lndBackends.length,
-    nodes: direct.length === 0 ? undefined : nodes,
+    nodes: directPools.length === 0 ? undefined : nodes,
   };
 }
 
@@ -58,8 +58,11 @@ function noticeSingleNode({ subject, position }: ProxiedPool): Notice {
   return { message: `${subject} names one node: there is nothing to fail over to`, position };
 }
 
-function poolFinding({ subject, fixes }: ProxiedPool, { rule, ...broken }: RuleViolation): Finding {
-  return createFinding(rule, { ...broken, ...fixes[rule], subject });
+function poolFinding(
+  { subject, fixes }: ProxiedPool,
+  { rule, ...violation }: RuleViolation,
+): Finding {
+  return createFinding(rule, { ...violation, ...fixes[rule], subject });
 }
 
 async function findViolations(
@@ -159,8 +162,8 @@ function noticeUnknownCheck(pool: ProxiedPool): readonly Notice[] {
     const message = `${subject}: its health check cannot be evaluated (${unsupported}); simplify the pattern`;
     return [{ message, position }];
   }
-  const isOther = check.kind === "http" && findCheckTarget(check, pool) === "other";
-  if (check.kind !== "unknown" && !isOther) return [];
+  const targetsOtherProgram = check.kind === "http" && findCheckTarget(check, pool) === "other";
+  if (check.kind !== "unknown" && !targetsOtherProgram) return [];
   const reason = check.kind === "unknown" ? check.reason : `asks another program for ${check.path}`;
   return [{ message: `${subject} ${reason}, so leader detection cannot be verified`, position }];
 }

@@ -40,9 +40,9 @@ export async function lintHttpCheck(
   const port = check.port ?? pool.servers[0]?.port;
   const { found, accepted } = await explainRejections(check, port, nodes);
   const severity = tlsSeverity(pool, port, check.transport);
-  const refused = found.map((item) => (item.rule === "PROXY007" ? { ...item, severity } : item));
-  if (contract === undefined) return refused;
-  return [...refused, ...(await explainStates(check, accepted, { nodes, contract }))];
+  const rejections = found.map((item) => (item.rule === "PROXY007" ? { ...item, severity } : item));
+  if (contract === undefined) return rejections;
+  return [...rejections, ...(await explainStates(check, accepted, { nodes, contract }))];
 }
 
 /** Plain HTTP to a local REST port is only a warning, because lnd can disable TLS there. */

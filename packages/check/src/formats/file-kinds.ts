@@ -47,22 +47,22 @@ const findKind = (name: string | undefined) => fileKinds.find((kind) => kind.nam
 export function fileKindOf(source: SourceText, name?: string): FileKind {
   assertSizeLimit(source);
   if (name !== undefined) {
-    const named = findKind(name);
-    if (named === undefined)
+    const namedKind = findKind(name);
+    if (namedKind === undefined)
       throw new SourceError(`unknown kind "${name}"; the kinds are ${names}`);
-    return named;
+    return namedKind;
   }
   if (hasShellShebang(source.text)) return scriptKind;
   const byName = kindsByName(source.file);
-  const refusal = explainUnsupportedFile(source);
-  const isDocument = byName === undefined && refusal !== undefined;
+  const unsupportedReason = explainUnsupportedFile(source);
+  const isDocument = byName === undefined && unsupportedReason !== undefined;
   const candidates = fileKinds.filter(
     (kind) => byName?.among.includes(kind.name) ?? !(isDocument && kind === scriptKind),
   );
   const found = candidates.find((kind) => kind.recognises(source)) ?? findKind(byName?.otherwise);
   if (found !== undefined) return found;
-  const what = refusal === undefined ? "" : ` (it looks like ${refusal})`;
+  const hint = unsupportedReason === undefined ? "" : ` (it looks like ${unsupportedReason})`;
   throw new SourceError(
-    `${source.file} looks like none of the kinds that can be checked${what}; name one with --kind: ${names}`,
+    `${source.file} looks like none of the kinds that can be checked${hint}; name one with --kind: ${names}`,
   );
 }

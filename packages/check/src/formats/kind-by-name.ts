@@ -9,16 +9,16 @@ export interface NamedKinds {
 }
 
 const byName: readonly (readonly [RegExp, NamedKinds])[] = [
-  [/(^|\/)(docker|container)file[^/]*$|\.(docker|container)file$/i, only("dockerfile")],
+  [/(^|\/)(docker|container)file[^/]*$|\.(docker|container)file$/i, exactKind("dockerfile")],
   ...allProxyFormats.flatMap(({ name, fileNames }) =>
-    fileNames === undefined ? [] : [[fileNames, only(name)] as const],
+    fileNames === undefined ? [] : [[fileNames, exactKind(name)] as const],
   ),
-  [/\.(sh|bash|dash|ash)$/, only("script")],
+  [/\.(sh|bash|dash|ash)$/, exactKind("script")],
   [/compose[^/]*\.ya?ml$/, { among: yamlKinds(), otherwise: "compose" }],
   [/\.(ya?ml|json)$/i, { among: yamlKinds() }],
   [/\.toml$/, { among: proxiesUsing("toml") }],
-  [/\.service(\.d\/.*\.conf)?$/, only("systemd")],
-  [/(^|\/)keepalived[^/]*\.conf$/, only("keepalived")],
+  [/\.service(\.d\/.*\.conf)?$/, exactKind("systemd")],
+  [/(^|\/)keepalived[^/]*\.conf$/, exactKind("keepalived")],
   [
     // Matches `lnd.conf`, `lnd-1.conf` and `sample-lnd.conf`. An nginx site file can have such a
     // name too.
@@ -27,7 +27,7 @@ const byName: readonly (readonly [RegExp, NamedKinds])[] = [
   ],
 ];
 
-function only(name: string): NamedKinds {
+function exactKind(name: string): NamedKinds {
   return { among: [], otherwise: name };
 }
 

@@ -32,17 +32,17 @@ export function conclusionOf(report: CheckReport): string {
   if (report.isUnrelated === true) return "Unrelated to lnd.";
   if (isSkipped(report)) return "Nothing to judge.";
   if (outcome === "could-not-run") {
-    const head = report.isUnjudged === true ? "Not judged" : "Could not run";
-    return `${head}: ${shortText(problems[0] ?? "nothing was checked", 300)}`;
+    const prefix = report.isUnjudged === true ? "Not judged" : "Could not run";
+    return `${prefix}: ${shortText(problems[0] ?? "nothing was checked", 300)}`;
   }
   if (outcome === "broken")
     return `Broken: ${listFailures(report).join(", ")}. ${nextStep(report)}`;
   const warnings = findings.filter(({ severity }) => severity === "warning").length;
-  const remark =
+  const warningNote =
     warnings === 0
       ? ""
       : ` ${count(warnings, "warning")} above ${warnings === 1 ? "is" : "are"} worth a look.`;
-  return `The contract "${contract}" holds: ${describeEvidence(report)}.${remark}`;
+  return `The contract "${contract}" holds: ${describeEvidence(report)}.${warningNote}`;
 }
 
 function listFailures({ findings, tables, scenarios, problems }: CheckReport): readonly string[] {
@@ -50,11 +50,11 @@ function listFailures({ findings, tables, scenarios, problems }: CheckReport): r
     findings.filter(({ severity }) => severity === "error").map(({ rule }) => rule),
   );
   const rows = tables.flatMap((table) => table.rows);
-  const wrong = rows.filter(breaks).length;
+  const wrongStates = rows.filter(breaks).length;
   const failed = scenarios.filter(({ holds }) => !holds).length;
   return [
     ...(errors.size > 0 ? [[...errors].join(" and ")] : []),
-    ...(wrong > 0 ? [`${wrong} of ${count(rows.length, "state")} wrong`] : []),
+    ...(wrongStates > 0 ? [`${wrongStates} of ${count(rows.length, "state")} wrong`] : []),
     ...(failed > 0 ? [`${failed} of ${count(scenarios.length, "scenario")} broken`] : []),
     ...(problems.length > 0 ? [`${count(problems.length, "part")} not judged`] : []),
   ];
@@ -97,8 +97,8 @@ function describeEvidence({ probes, tables, scenarios, evidence }: CheckReport):
 }
 
 /** Formats a number with its noun, such as `1 state` or `13 states`. */
-export function count(number: number, what: string): string {
-  return `${number} ${what}${number === 1 ? "" : "s"}`;
+export function count(number: number, noun: string): string {
+  return `${number} ${noun}${number === 1 ? "" : "s"}`;
 }
 
 /** Quotes a word for a shell if it needs it. */

@@ -51,11 +51,11 @@ ${findings.map((finding) => renderFinding(finding, context))}
 ${tables.map((table) => renderTable(table, report))}
 ${scenarios.length > 0 ? html`<h2>Over time</h2>` : html``}
 ${scenarios.map(renderScenario)}
-${list(
+${renderList(
   "Not checked",
   notices.map(({ message }) => message),
 )}
-${list("Could not run", problems)}
+${renderList("Could not run", problems)}
 ${probes.length > 0 ? html`<details><summary>What was run</summary><dl>${probes.map((probe) => html`<dt>${probe.name}</dt><dd><code>${actionWord(probe.action)}</code></dd>`)}</dl></details>` : html``}
 </article>`;
 }
@@ -65,14 +65,14 @@ function renderFinding(finding: Finding, context: ReportContext): Markup {
   const location = position === undefined ? subject : formatPosition(position);
   const excerpt =
     position === undefined ? undefined : getExcerpt(context.sourceOf(position.file), position);
-  const shown =
+  const excerptMarkup =
     excerpt === undefined
       ? html``
       : html`<pre><span class="gutter">${excerpt.line} </span>${excerpt.text.slice(0, excerpt.at)}<mark>${excerpt.text.slice(excerpt.at, excerpt.at + excerpt.length)}</mark>${excerpt.text.slice(excerpt.at + excerpt.length)}</pre>`;
   return html`<section class="${`finding ${severity}`}">
 <p><b>${rule}</b> <span class="badge">${severity}</span> ${message}</p>
 <p class="place">${location}${position === undefined ? "" : `, ${subject}`}</p>
-${shown}
+${excerptMarkup}
 <p><b>Do:</b> ${advice}</p>
 </section>
 `;
@@ -123,7 +123,7 @@ ${measures.map(
 `;
 }
 
-function list(title: string, texts: readonly string[]): Markup {
+function renderList(title: string, texts: readonly string[]): Markup {
   if (texts.length === 0) return html``;
   return html`<h2>${title}</h2><ul>${texts.map((text) => html`<li>${text}</li>`)}</ul>`;
 }

@@ -37,7 +37,7 @@ export type ReportFormatName = keyof typeof formats;
 export const reportFormats = Object.keys(formats) as readonly ReportFormatName[];
 
 /** The formats that mention files unrelated to lnd. The others omit them. */
-const listsUnrelated: ReadonlySet<ReportFormatName> = new Set(["table", "json", "sarif"]);
+const formatsListingUnrelated: ReadonlySet<ReportFormatName> = new Set(["table", "json", "sarif"]);
 
 /**
  * Formats reports as text. Secrets in source excerpts are masked.
@@ -51,17 +51,19 @@ export function formatReports(
   context: Partial<ReportContext> = {},
 ): string {
   const { version = "0", hasColor = false, sourceOf = () => undefined } = context;
-  const listed = listsUnrelated.has(format)
+  const listed = formatsListingUnrelated.has(format)
     ? reports
     : reports.filter((report) => report.isUnrelated !== true);
-  const shown = reports.every(isSkipped) ? [...listed, nothingChecked(reports)] : listed;
+  const reportsToFormat = reports.every(isSkipped)
+    ? [...listed, createNothingCheckedReport(reports)]
+    : listed;
   const masked = maskSources(sourceOf, reports);
-  const text = formats[format](shown, { version, hasColor, sourceOf: masked });
+  const text = formats[format](reportsToFormat, { version, hasColor, sourceOf: masked });
   return withoutLogCommands(text, format);
 }
 
 /** Returns a report that makes a run without any evidence show up as an error in every format. */
-function nothingChecked(skipped: readonly CheckReport[]): CheckReport {
+function createNothingCheckedReport(skipped: readonly CheckReport[]): CheckReport {
   const { target = "no files", contract = "serving" } = skipped[0] ?? {};
   return {
     target: skipped.length > 1 ? count(skipped.length, "file") : target,

@@ -29,8 +29,8 @@ function renderSuite(report: CheckReport): string {
 }
 
 function renderCounts(cases: readonly ReportCase[]): string {
-  const getCount = (wanted: ReportCase["outcome"]) =>
-    cases.filter(({ outcome }) => outcome === wanted).length;
+  const getCount = (countedOutcome: ReportCase["outcome"]) =>
+    cases.filter(({ outcome }) => outcome === countedOutcome).length;
   const totalMs = cases.reduce((sum, { durationMs = 0 }) => sum + durationMs, 0);
   return (
     ` tests="${cases.length}" failures="${getCount("failed")}" errors="${getCount("errored")}"` +

@@ -47,8 +47,8 @@ function findingTable({ findings }: CheckReport): string {
   );
 }
 
-function stateCells(truth: TruthTable, { contract }: CheckReport): string {
-  const { head, rows } = stateTable(truth, contract);
+function stateCells(truthTable: TruthTable, { contract }: CheckReport): string {
+  const { head, rows } = stateTable(truthTable, contract);
   return table(
     ["", ...head],
     rows.map(({ isBroken, state, verdict, others }) => [

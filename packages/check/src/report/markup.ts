@@ -19,8 +19,8 @@ type Part = string | number | Markup | readonly Markup[];
  * A template for HTML: every inserted text is escaped, in elements and in quoted attributes, and invisible characters
  * are made visible. Only other Markup is inserted unchanged.
  */
-export function html(fixed: TemplateStringsArray, ...parts: readonly Part[]): Markup {
-  const texts = fixed.map((text, index) => text + getText(parts[index] ?? ""));
+export function html(literals: TemplateStringsArray, ...parts: readonly Part[]): Markup {
+  const texts = literals.map((text, index) => text + getText(parts[index] ?? ""));
   return { html: texts.join("") };
 }
 

@@ -68,18 +68,20 @@ export function casesOf(report: CheckReport): readonly ReportCase[] {
 function ruleCases({ target, probes, findings, tables }: CheckReport): readonly ReportCase[] {
   const subjectsWithFindings = new Set(findings.map(({ subject }) => subject));
   const subjects = probes.length > 0 ? probes.map(({ name }) => name) : [target];
-  const clean = subjects.filter((subject) => !subjectsWithFindings.has(subject));
+  const cleanSubjects = subjects.filter((subject) => !subjectsWithFindings.has(subject));
   const isLinted = findings.length > 0 || probes.length > 0 || tables.length > 0;
   return [
     ...findings.map(findingCase),
-    ...(isLinted && (probes.length > 0 || findings.length === 0) ? clean : []).map((subject) => ({
-      id: `rules/${subject}`,
-      group: "rules",
-      name: `${subject} breaks no rule`,
-      outcome: "passed" as const,
-      message: "",
-      detail: [],
-    })),
+    ...(isLinted && (probes.length > 0 || findings.length === 0) ? cleanSubjects : []).map(
+      (subject) => ({
+        id: `rules/${subject}`,
+        group: "rules",
+        name: `${subject} breaks no rule`,
+        outcome: "passed" as const,
+        message: "",
+        detail: [],
+      }),
+    ),
   ];
 }
 

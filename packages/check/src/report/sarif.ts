@@ -170,7 +170,7 @@ function toUri(file: string): string {
 }
 
 function notifications({ target, notices, problems, ...report }: CheckReport): Notification[] {
-  const isBad = outcomeOf({ target, notices, problems, ...report }) === "could-not-run";
+  const couldNotRun = outcomeOf({ target, notices, problems, ...report }) === "could-not-run";
   return [
     ...notices.map(({ message, position }) => ({
       level: "note" as const,
@@ -186,7 +186,7 @@ function notifications({ target, notices, problems, ...report }: CheckReport): N
         ],
       }),
     })),
-    ...(isBad
+    ...(couldNotRun
       ? problems.map((problem) => ({
           level: "error" as const,
           message: { text: `${visibleText(target)}: ${problem}` },

@@ -15,13 +15,16 @@ export function scenarioTables(
 ): readonly string[] {
   const subjects = [...new Set(scenarios.map(({ subject }) => subject))];
   return subjects.map((subject) => {
-    const own = scenarios.filter((item) => item.subject === subject);
-    const table = renderTable(own, style);
+    const subjectScenarios = scenarios.filter((item) => item.subject === subject);
+    const table = renderTable(subjectScenarios, style);
     const width = Math.max(...table.map((line) => [...line].length));
-    const body = width <= maxTableWidth ? table : own.flatMap((item) => renderList(item, style));
-    return [`${visibleText(subject)}, over time`, ...body, ...renderFailures(own, style)].join(
-      "\n",
-    );
+    const body =
+      width <= maxTableWidth ? table : subjectScenarios.flatMap((item) => renderList(item, style));
+    return [
+      `${visibleText(subject)}, over time`,
+      ...body,
+      ...renderFailures(subjectScenarios, style),
+    ].join("\n");
   });
 }
 
@@ -68,16 +71,19 @@ function renderList(
 
 /** Lists each failed requirement once, with the scenarios in which it failed. */
 function renderFailures(scenarios: readonly ScenarioVerdict[], style: Style): readonly string[] {
-  const seenIn = new Map<string, string[]>();
+  const scenariosByFailure = new Map<string, string[]>();
   for (const { scenario, demands } of scenarios) {
     for (const { name, detail } of demands.filter(({ holds }) => !holds)) {
       const text = `${visibleText(detail)} ${style.dim(`(required: ${visibleText(name)})`)}`;
-      seenIn.set(text, [...(seenIn.get(text) ?? []), visibleText(scenario)]);
+      scenariosByFailure.set(text, [
+        ...(scenariosByFailure.get(text) ?? []),
+        visibleText(scenario),
+      ]);
     }
   }
   const describeScenarios = (names: readonly string[]) =>
     names.length > 1 && names.length === scenarios.length ? "everywhere" : names.join(", ");
-  return [...seenIn].map(
+  return [...scenariosByFailure].map(
     ([text, names]) => `  ${style.bad("✗")} ${describeScenarios(names)}: ${text}`,
   );
 }

@@ -12,7 +12,7 @@ const plotWidth = width - nameWidth;
  * The approximate width of a character, used to omit labels that do not fit. They still appear on
  * hover.
  */
-const letterWidth = 6.6;
+const charWidth = 6.6;
 
 /**
  * Draws a scenario's lanes on a shared time axis. Returns undefined if there is nothing to draw.
@@ -30,18 +30,18 @@ export function swimlanes({ scenario, lanes }: ScenarioVerdict): Markup | undefi
     (plotWidth * (Math.min(Math.max(ms, beginMs), endMs) - beginMs)) / (endMs - beginMs);
   const height = lanes.length * (laneHeight + gap) + axisHeight;
   return html`<svg viewBox="0 0 ${width} ${height}" role="img" aria-label="${`Lanes of ${scenario}`}">
-${lanes.map((lane, index) => row(lane, index, toX))}
-${axis(beginMs, endMs, height, toX)}
+${lanes.map((lane, index) => renderLane(lane, index, toX))}
+${renderAxis(beginMs, endMs, height, toX)}
 </svg>`;
 }
 
-function row({ name, segments }: Lane, index: number, toX: (ms: number) => number): Markup {
+function renderLane({ name, segments }: Lane, index: number, toX: (ms: number) => number): Markup {
   const y = index * (laneHeight + gap);
   return html`<g><text class="lane" x="0" y="${y + 17}">${name}<title>${name}</title></text>
-${segments.map((segment) => bar(segment, y, toX))}</g>`;
+${segments.map((segment) => renderBar(segment, y, toX))}</g>`;
 }
 
-function bar(
+function renderBar(
   { fromMs, toMs, label, tone }: LaneSegment,
   y: number,
   toX: (ms: number) => number,
@@ -49,14 +49,19 @@ function bar(
   const x = toX(fromMs);
   const barWidth = Math.max(1, toX(toMs) - x);
   const tooltip = `${label}, ${spanWord(toMs - fromMs)} from ${spanWord(fromMs)} on`;
-  const fits = [...label].length * letterWidth + 8 <= barWidth;
+  const fits = [...label].length * charWidth + 8 <= barWidth;
   const text = fits ? html`<text x="${round(x + 5)}" y="${y + 17}">${label}</text>` : html``;
   return html`<g class="${`bar ${tone}`}"><title>${tooltip}</title><rect x="${round(x)}" y="${y}" width="${round(barWidth)}" height="${laneHeight}" rx="3"/>${text}</g>
 `;
 }
 
 /** Draws the time axis with about five ticks at round values. */
-function axis(beginMs: number, endMs: number, height: number, toX: (ms: number) => number): Markup {
+function renderAxis(
+  beginMs: number,
+  endMs: number,
+  height: number,
+  toX: (ms: number) => number,
+): Markup {
   const stepMs = niceStep((endMs - beginMs) / 5);
   const ticks: Markup[] = [];
   for (

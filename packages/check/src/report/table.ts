@@ -23,12 +23,15 @@ export const formatTable: ReportFormat = (reports, context) => {
   const style = createStyle(context.hasColor);
   const related = reports.filter((report) => report.isUnrelated !== true);
   const parts = related.map((report) => renderReport(report, context, style));
-  const counted = related.filter((report) => !isSkipped(report));
-  if (related.length > 1 && counted.length > 0) parts.push(renderSummary(counted, style));
-  const others = reports.length - related.length;
-  if (others > 0) {
+  const checkedReports = related.filter((report) => !isSkipped(report));
+  if (related.length > 1 && checkedReports.length > 0)
+    parts.push(renderSummary(checkedReports, style));
+  const unrelatedCount = reports.length - related.length;
+  if (unrelatedCount > 0) {
     parts.push(
-      style.dim(`${count(others, "file")} ${others === 1 ? "has" : "have"} nothing to do with lnd`),
+      style.dim(
+        `${count(unrelatedCount, "file")} ${unrelatedCount === 1 ? "has" : "have"} nothing to do with lnd`,
+      ),
     );
   }
   return `${parts.join("\n\n")}\n`;
@@ -70,9 +73,9 @@ function noticeLines({ notices }: CheckReport, style: Style): readonly string[] 
 }
 
 function renderSummary(reports: readonly CheckReport[], style: Style): string {
-  const bad = reports.filter((report) => outcomeOf(report) !== "holds").length;
+  const failedCount = reports.filter((report) => outcomeOf(report) !== "holds").length;
   if (overallOutcome(reports) === "holds") return style.good(`✓ All ${reports.length} hold.`);
-  return style.bad(`✗ ${bad} of ${count(reports.length, "target")} failed.`);
+  return style.bad(`✗ ${failedCount} of ${count(reports.length, "target")} failed.`);
 }
 
 /** Renders whether a cluster survives a failover, a rollout and a drain. */
@@ -129,12 +132,17 @@ function tableLines(table: TruthTable, { contract }: CheckReport, style: Style):
     style.dim(shortText((runs.find(({ output }) => output !== "")?.output ?? "").trim(), 60)),
   ]);
   const [first = "", ...rest] = columns([["", ...head, ""], ...cells]);
-  const differing = table.rows.flatMap(({ state, verdict, runs }) =>
+  const mixedVerdictLines = table.rows.flatMap(({ state, verdict, runs }) =>
     verdict === "mixed"
       ? [
           `  ${state}: ${runs.map(({ variant, outcome }) => `${visibleText(variant)}: ${outcome}`).join(", ")}`,
         ]
       : [],
   );
-  return [`${visibleText(table.probe)}, as ${table.role}`, style.dim(first), ...rest, ...differing];
+  return [
+    `${visibleText(table.probe)}, as ${table.role}`,
+    style.dim(first),
+    ...rest,
+    ...mixedVerdictLines,
+  ];
 }

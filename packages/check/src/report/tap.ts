@@ -42,12 +42,12 @@ function point(item: ReportCase, number: number): readonly string[] {
     ["duration_ms", durationMs],
     ["detail", detail.length === 0 ? undefined : detail],
   ];
-  const diagnosis = fields.flatMap(([key, value]) =>
+  const diagnostics = fields.flatMap(([key, value]) =>
     value === undefined || value === "" ? [] : [`  ${key}: ${yaml(value)}`],
   );
   return [
     `${isOk ? "ok" : "not ok"} ${number} - ${escapeDescription(name)}${directive}`,
-    ...(isOk && message === "" ? [] : ["  ---", ...diagnosis, "  ..."]),
+    ...(isOk && message === "" ? [] : ["  ---", ...diagnostics, "  ..."]),
   ];
 }
 

@@ -103,7 +103,7 @@ export async function proposeFixes(
     diff,
     isDiffRedacted: isRedacted,
     mended: before
-      .filter((finding) => !problems.some((left) => isSame(left, finding)))
+      .filter((finding) => !problems.some((remaining) => isSame(remaining, finding)))
       .map((finding) =>
         redact({ ...finding, edits: selection?.getEdits(finding.subject) ?? lineEdits }),
       ),
@@ -244,9 +244,9 @@ function listCandidates(
   const findingEdits = findings
     .filter((item) => item.subject === subject)
     .flatMap(({ edits }) => edits ?? []);
-  const own = findingEdits.length === 0 ? [] : [findingEdits];
+  const ownFixes = findingEdits.length === 0 ? [] : [findingEdits];
   const others = rewrite?.candidates ?? [];
-  return rewrite?.isPreferred === true ? [...others, ...own] : [...own, ...others];
+  return rewrite?.isPreferred === true ? [...others, ...ownFixes] : [...ownFixes, ...others];
 }
 
 interface Proposal {
@@ -283,22 +283,23 @@ async function tryRound(
  */
 class FixSelection {
   readonly #before: readonly Finding[];
-  readonly #best = new Map<string, { readonly edits: Candidate; readonly left: number }>();
+  readonly #best = new Map<string, { readonly edits: Candidate; readonly remaining: number }>();
 
   constructor(before: readonly Finding[]) {
     this.#before = before;
   }
 
   isDone(subject: string): boolean {
-    return this.#best.get(subject)?.left === 0;
+    return this.#best.get(subject)?.remaining === 0;
   }
 
   offer({ subject, edits }: Proposal, after: readonly Finding[]): void {
     const isForSubject = (finding: Finding) => finding.subject === subject;
-    const [own, previous] = [after.filter(isForSubject), this.#before.filter(isForSubject)];
-    const left = score(own);
-    const bestScore = this.#best.get(subject)?.left ?? score(previous);
-    if (isBetter(own, previous) && left < bestScore) this.#best.set(subject, { edits, left });
+    const [current, previous] = [after.filter(isForSubject), this.#before.filter(isForSubject)];
+    const remaining = score(current);
+    const bestScore = this.#best.get(subject)?.remaining ?? score(previous);
+    if (isBetter(current, previous) && remaining < bestScore)
+      this.#best.set(subject, { edits, remaining });
   }
 
   getEdits(subject: string): Candidate | undefined {

@@ -15,12 +15,12 @@ export function buildTruthTable(probe: ProbeResults): TruthTable | undefined {
   const expectations = expectationsOf(role, probe.settings.contract);
   // A script that waits for getinfo may continue about 50 ms early. PROBE010 already reports that.
   const mayPassEarly = probe.limitMs === undefined && probe.stateCommand() === undefined;
-  const rows = expectations.map(({ state, expected: wanted }) => {
+  const rows = expectations.map(({ state, expected: contractExpectation }) => {
     // A script that unlocks the wallet may accept any of a leader's states.
     const acceptsEither = probe.unlocksWallet
       ? getsTraffic(state, "leader")
       : mayPassEarly && state === "RPC_ACTIVE";
-    const expected = acceptsEither ? "either" : wanted;
+    const expected = acceptsEither ? "either" : contractExpectation;
     const runs = ([2, 1] as const).flatMap((spaces) => toProbeRun(probe, state, spaces) ?? []);
     return { state, expected, runs, verdict: combineRuns(runs) };
   });

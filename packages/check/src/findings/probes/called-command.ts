@@ -42,8 +42,8 @@ export function listCalledCommands(
 ): readonly CalledCommand[] {
   const { action } = probe;
   if (script === undefined) return action.kind === "exec" ? calledDirectly(action.command) : [];
-  const ran = new Set(evaluation.runs.flatMap(({ commands }) => [...commands]));
-  const collector = new CommandCollector(script.text, script.shell, evaluation.inner, ran);
+  const executed = new Set(evaluation.runs.flatMap(({ commands }) => [...commands]));
+  const collector = new CommandCollector(script.text, script.shell, evaluation.inner, executed);
   collector.block(evaluation.block);
   const found = collector.found.map((called) => resolveArguments(called, evaluation));
   return [...found, ...calledThroughVariables(evaluation, found, script)];
@@ -67,15 +67,15 @@ function calledThroughVariables(
   found: readonly CalledCommand[],
   { text, shell }: NonNullable<ParsedProbe["script"]>,
 ): readonly CalledCommand[] {
-  const others = new Map<string, CalledCommand>();
+  const indirectCalls = new Map<string, CalledCommand>();
   for (const { name, args, command } of runs.flatMap(({ programs }) => programs)) {
     const isWrapper = innerCommand(name, args) !== undefined;
     if (command === undefined || isWrapper || found.some((entry) => entry.name === name)) continue;
     const { range } = command;
     const ranges = { range, innerRange: range, pipeline: range };
-    others.set(`${name} ${range[0]}`, { name, args, words: [], text, shell, ...ranges });
+    indirectCalls.set(`${name} ${range[0]}`, { name, args, words: [], text, shell, ...ranges });
   }
-  return [...others.values()];
+  return [...indirectCalls.values()];
 }
 
 /** Describes a command that runs without a shell. */
@@ -93,15 +93,15 @@ function calledDirectly(argv: readonly string[]): readonly CalledCommand[] {
  * Reports whether a command queries lnd's state (`state`), or something that needs an unlocked
  * wallet (`info`).
  */
-export function queries({ name, args }: CalledCommand, what: "state" | "info"): boolean {
+export function queries({ name, args }: CalledCommand, queryKind: "state" | "info"): boolean {
   if (name === "lncli") {
     const { verb } = parseLncli(args);
-    if (what === "state") return verb === "state";
+    if (queryKind === "state") return verb === "state";
     return verb !== undefined && !/^(?:state|unlock|create|help|version|stop)$/.test(verb);
   }
   if (!lndClients.get(name)?.isHttp) return false;
   const path = findUrl(args)?.pathname ?? findPath(args) ?? "";
-  if (what === "state") return /^\/v1\/state\/?$/.test(path);
+  if (queryKind === "state") return /^\/v1\/state\/?$/.test(path);
   return /^\/v1\/(?!state|unlockwallet|initwallet|genseed)\w/.test(path);
 }
 
@@ -115,58 +115,58 @@ class CommandCollector {
   readonly #text: ScriptText;
   readonly #shell: ShellProgram;
   /** The parsed scripts of `sh -c` calls, by source text. */
-  readonly #inner: ReadonlyMap<string, Block>;
+  readonly #inlineScripts: ReadonlyMap<string, Block>;
   /**
    * The commands that actually ran. Undefined in a nested script, where every command is collected.
    */
-  readonly #ran: ReadonlySet<SimpleCommand> | undefined;
+  readonly #executed: ReadonlySet<SimpleCommand> | undefined;
 
   constructor(
     text: ScriptText,
     shell: ShellProgram,
     inner: ReadonlyMap<string, Block>,
-    ran?: ReadonlySet<SimpleCommand>,
+    executed?: ReadonlySet<SimpleCommand>,
   ) {
     this.#text = text;
     this.#shell = shell;
-    this.#inner = inner;
-    this.#ran = ran;
+    this.#inlineScripts = inner;
+    this.#executed = executed;
   }
 
   block({ items }: Block): void {
-    for (const item of items) this.#command(item);
+    for (const item of items) this.#visitCommand(item);
   }
 
-  #command(command: ShellCommand, pipeline?: Range): void {
+  #visitCommand(command: ShellCommand, pipeline?: Range): void {
     if (this.found.length > maxCommands) return;
     if (command.kind === "simple") {
-      this.#simple(command, pipeline ?? command.range);
+      this.#visitSimpleCommand(command, pipeline ?? command.range);
       return;
     }
-    if (command.kind === "for") for (const word of command.words) this.#word(word, word.range);
-    if (command.kind === "case") this.#word(command.subject, command.subject.range);
-    const around = command.kind === "pipeline" ? (pipeline ?? command.range) : undefined;
-    for (const part of childCommands(command)) this.#command(part, around);
+    if (command.kind === "for") for (const word of command.words) this.#visitWord(word, word.range);
+    if (command.kind === "case") this.#visitWord(command.subject, command.subject.range);
+    const enclosingPipeline = command.kind === "pipeline" ? (pipeline ?? command.range) : undefined;
+    for (const part of childCommands(command)) this.#visitCommand(part, enclosingPipeline);
   }
 
-  #simple(command: SimpleCommand, pipeline: Range): void {
-    if (this.#ran?.has(command) === false) return;
+  #visitSimpleCommand(command: SimpleCommand, pipeline: Range): void {
+    if (this.#executed?.has(command) === false) return;
     const { assignments, words, redirects } = command;
-    for (const { value } of assignments) this.#word(value, pipeline);
-    for (const word of words) this.#word(word, pipeline);
-    for (const { target } of redirects) this.#word(target, pipeline);
-    this.#called(command, words, pipeline);
+    for (const { value } of assignments) this.#visitWord(value, pipeline);
+    for (const word of words) this.#visitWord(word, pipeline);
+    for (const { target } of redirects) this.#visitWord(target, pipeline);
+    this.#collectCall(command, words, pipeline);
   }
 
-  #word({ parts }: Word, pipeline: Range): void {
+  #visitWord({ parts }: Word, pipeline: Range): void {
     for (const part of parts) {
       if (part.kind === "command") {
-        for (const item of part.body.items) this.#command(item, pipeline);
+        for (const item of part.body.items) this.#visitCommand(item, pipeline);
       }
     }
   }
 
-  #called(command: SimpleCommand, words: readonly Word[], pipeline: Range): void {
+  #collectCall(command: SimpleCommand, words: readonly Word[], pipeline: Range): void {
     const [first, ...rest] = words;
     const program = literalText(first);
     if (first === undefined || program === undefined) return;
@@ -174,7 +174,7 @@ class CommandCollector {
     const args = rest.map(literalText);
     const inner = innerCommand(name, args);
     if (inner !== undefined && inner.length > 0) {
-      this.#called(command, words.slice(words.length - inner.length), pipeline);
+      this.#collectCall(command, words.slice(words.length - inner.length), pipeline);
       return;
     }
     this.found.push({
@@ -188,25 +188,25 @@ class CommandCollector {
       pipeline,
     });
     if (["sh", "bash", "dash", "ash"].includes(name))
-      this.#inline(name as ShellProgram, rest, args);
+      this.#visitInlineScript(name as ShellProgram, rest, args);
   }
 
-  #inline(
+  #visitInlineScript(
     shell: ShellProgram,
     words: readonly Word[],
     args: readonly (string | undefined)[],
   ): void {
     const inline = inlineScript(args);
     const word = inline === undefined ? undefined : words[inline.index];
-    const [part, ...others] = word?.parts ?? [];
+    const [part, ...otherParts] = word?.parts ?? [];
     if (inline === undefined || part?.kind !== "text") return;
-    const start = others.length === 0 ? part.range[0] : -1;
-    const isSingle = this.#text.text[start - 1] === "'";
-    const encode = (text: string) => (isSingle && text.includes("'") ? undefined : text);
-    const text = this.#text.within(inline.script, start, isSingle ? encode : () => undefined);
-    const block = this.#inner.get(inline.script);
+    const start = otherParts.length === 0 ? part.range[0] : -1;
+    const isSingleQuoted = this.#text.text[start - 1] === "'";
+    const encode = (text: string) => (isSingleQuoted && text.includes("'") ? undefined : text);
+    const text = this.#text.within(inline.script, start, isSingleQuoted ? encode : () => undefined);
+    const block = this.#inlineScripts.get(inline.script);
     if (block === undefined) return;
-    const collector = new CommandCollector(text, shell, this.#inner);
+    const collector = new CommandCollector(text, shell, this.#inlineScripts);
     collector.block(block);
     this.found.push(...collector.found);
   }
@@ -217,15 +217,15 @@ class CommandCollector {
  * escapes or expansions.
  */
 export function rangeInWord(word: Word, start: number, length: number): Range | undefined {
-  let before = 0;
+  let partOffset = 0;
   for (const part of word.parts) {
     if (part.kind !== "text") return undefined;
-    const at = start - before;
+    const at = start - partOffset;
     if (at >= 0 && at + length <= part.text.length) {
       const isVerbatim = part.range[1] - part.range[0] === part.text.length;
       return isVerbatim ? [part.range[0] + at, part.range[0] + at + length] : undefined;
     }
-    before += part.text.length;
+    partOffset += part.text.length;
   }
   return undefined;
 }

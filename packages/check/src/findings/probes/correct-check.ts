@@ -33,10 +33,10 @@ function buildQuery(probe: ProbeResults): string | undefined {
   );
   if (lncli?.text !== undefined) return toStateCommand(lncli);
   const isInContainer = probe.parsed.fields.size > 0 || probe.parsed.image !== undefined;
-  const web = probe.commands.find(
+  const httpCommand = probe.commands.find(
     (command) => queries(command, "state") && command.name !== "lncli",
   );
-  if (!isInContainer && web !== undefined) return buildHttpQuery(web);
+  if (!isInContainer && httpCommand !== undefined) return buildHttpQuery(httpCommand);
   return ["lncli", ...(probe.parsed.lncliFlags ?? []), "state"].join(" ");
 }
 
@@ -53,8 +53,8 @@ function buildHttpQuery({ name, args }: CalledCommand): string | undefined {
   const url = findUrl(args)?.href;
   if (url === undefined || !/^[\w:/.-]+$/.test(url)) return undefined;
   if (name === "wget") return `wget -q -O - --no-check-certificate ${url}`;
-  const certificate = args.indexOf("--cacert");
-  const file = certificate < 0 ? undefined : args[certificate + 1];
-  if (certificate >= 0 && (file === undefined || !/^[\w/.-]+$/.test(file))) return undefined;
+  const caFlagIndex = args.indexOf("--cacert");
+  const file = caFlagIndex < 0 ? undefined : args[caFlagIndex + 1];
+  if (caFlagIndex >= 0 && (file === undefined || !/^[\w/.-]+$/.test(file))) return undefined;
   return `curl -s ${file === undefined ? "-k" : `--cacert ${file}`} ${url}`;
 }

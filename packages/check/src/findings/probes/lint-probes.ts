@@ -78,8 +78,8 @@ function settingsFor(
   { probe }: ParsedProbe,
   nodes: readonly LndSettings[],
 ): LndSettings["entries"] {
-  const own = nodes.find(({ subject }) => probe.name.startsWith(`${subject},`));
-  return (own ?? (nodes.length === 1 ? nodes[0] : undefined))?.entries ?? [];
+  const containerLnd = nodes.find(({ subject }) => probe.name.startsWith(`${subject},`));
+  return (containerLnd ?? (nodes.length === 1 ? nodes[0] : undefined))?.entries ?? [];
 }
 
 /** Keeps only the first note of each rule, since notes are about style. */

@@ -24,11 +24,11 @@ export const evaluatedStates = [...lndStates, "nothing-listening"] as const;
 export class ProbeResults {
   readonly parsed: ParsedProbe;
   readonly settings: LintSettings;
-  /** The programs that it called in any state. */
+  /** The programs that the probe called in any state. */
   readonly commands: readonly CalledCommand[];
   /** The script of an exec probe. Undefined for other probe types. */
   readonly script: ScriptEvaluation | undefined;
-  /** The syntax error in its script, if any. */
+  /** The syntax error in the probe's script, if any. */
   readonly syntaxError: { readonly message: string; readonly position: Position } | undefined;
   readonly #outcomes: ReadonlyMap<HeldState, NetworkOutcome>;
 
@@ -143,31 +143,31 @@ export class ProbeResults {
     );
   }
 
-  /** Whether it calls lncli with a command that is not read-only. */
+  /** Whether the probe calls lncli with a command that is not read-only. */
   get modifiesLnd(): boolean {
     return this.commands.some(({ name, args }) => name === "lncli" && !isReadOnlyCommand(args));
   }
 
-  /** Whether it unlocks or creates the wallet, in which case it may pass before lnd serves. */
+  /** Whether the probe unlocks or creates the wallet, in which case it may pass before lnd serves. */
   get unlocksWallet(): boolean {
-    return this.#called.some(({ name, args }) =>
+    return this.#programRuns.some(({ name, args }) =>
       name === "lncli"
         ? /^(?:unlock|create|init|changepassword)/.test(parseLncli(args).verb ?? "")
         : args.some((arg) => /\/v1\/(?:unlockwallet|initwallet)\b/.test(arg)),
     );
   }
 
-  /** Whether it stops lnd for maintenance, in which case it is not waiting for a leader. */
+  /** Whether the probe stops lnd for maintenance, in which case it is not waiting for a leader. */
   get stopsLnd(): boolean {
-    return this.#called.some(({ name, args }) => {
+    return this.#programRuns.some(({ name, args }) => {
       if (name === "lncli") return parseLncli(args).verb === "stop";
       if (/^(?:pkill|killall)$/.test(name)) return args.includes("lnd") && !args.includes("-0");
-      const isStopping = /^(?:systemctl|service|docker|podman|docker-compose)$/.test(name);
-      return isStopping && args.includes("stop") && args.some((arg) => /\blnd\b/.test(arg));
+      const isServiceManager = /^(?:systemctl|service|docker|podman|docker-compose)$/.test(name);
+      return isServiceManager && args.includes("stop") && args.some((arg) => /\blnd\b/.test(arg));
     });
   }
 
-  get #called() {
+  get #programRuns() {
     return (this.script?.runs ?? []).flatMap(({ programs }) => programs);
   }
 

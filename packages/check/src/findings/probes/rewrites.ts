@@ -26,7 +26,7 @@ function proposeRewrite(probe: ProbeResults): Rewrite {
   const obstacle = findObstacle(probe);
   const edits: readonly (Edit | undefined)[] = [
     ...conditionEdits(probe, check),
-    ...(obstacle === undefined ? [wholeEdit(probe, check), handlerEdit(probe, check)] : []),
+    ...(obstacle === undefined ? [replaceScript(probe, check), replaceHandler(probe, check)] : []),
   ];
   const candidates = edits.flatMap((edit) => (edit === undefined ? [] : [[edit]]));
   return {
@@ -97,20 +97,20 @@ function queriesLnd({ commands }: ProbeResults, { range: [start, end] }: Block):
   );
 }
 
-function wholeEdit(probe: ProbeResults, check: string): Edit | undefined {
+function replaceScript(probe: ProbeResults, check: string): Edit | undefined {
   const { script } = probe.parsed;
   const range = probe.block === undefined ? undefined : getRange(probe.block);
   if (script === undefined || range === undefined) return undefined;
-  return script.text.edit(range, scriptWith(probe, check));
+  return script.text.edit(range, buildScript(probe, check));
 }
 
-function handlerEdit(probe: ProbeResults, check: string): Edit | undefined {
+function replaceHandler(probe: ProbeResults, check: string): Edit | undefined {
   const { handler } = probe.parsed;
   if (handler === undefined) return undefined;
-  return { position: handler.position, text: handler.write(scriptWith(probe, check)) };
+  return { position: handler.position, text: handler.write(buildScript(probe, check)) };
 }
 
-function scriptWith({ role }: ProbeResults, check: string): string {
+function buildScript({ role }: ProbeResults, check: string): string {
   return role === "waiter" ? `until ${check}; do sleep 1; done` : check;
 }
 

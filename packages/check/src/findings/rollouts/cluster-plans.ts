@@ -48,7 +48,7 @@ export function planClusters(
     const mayElect = workload.replicas > 1 && clientServices(workload, objects).length > 0;
     if (election === "no" || (election === "unknown" && !mayElect)) continue;
     let key = election === "yes" ? electionKey(workload, objects) : workload.name;
-    while (groups.get(key)?.some((item) => isSame(item, workload))) key += "'";
+    while (groups.get(key)?.some((item) => isSameObject(item, workload))) key += "'";
     groups.set(key, [...(groups.get(key) ?? []), workload]);
   }
   const countNodes = (workloads: readonly Workload[]) =>
@@ -64,7 +64,7 @@ export function planClusters(
   });
 }
 
-const isSame = (a: KubernetesObject, b: KubernetesObject) =>
+const isSameObject = (a: KubernetesObject, b: KubernetesObject) =>
   a.name === b.name && a.namespace === b.namespace;
 
 /** Returns a key that identifies the election that a workload takes part in. */
@@ -85,23 +85,24 @@ function planCluster(
   { contract, kubernetes = defaultKubernetesVersion }: LintSettings,
 ): PlannedCluster | undefined {
   const version = kubernetesVersion(kubernetes) ?? "one by one";
-  const serving = new Set(workloads.flatMap((item) => clientServices(item, objects)));
+  const clientFacing = new Set(workloads.flatMap((item) => clientServices(item, objects)));
   const services = objects.services.filter(
     (service) =>
-      serving.has(service) || workloads.some((item) => isGoverningService(service, item)),
+      clientFacing.has(service) || workloads.some((item) => isGoverningService(service, item)),
   );
-  const selected = (selecting: Service | DisruptionBudget) =>
-    workloads.flatMap((workload, index) => (selects(selecting, workload) ? [index] : []));
+  const selectedWorkloads = (selectorOwner: Service | DisruptionBudget) =>
+    workloads.flatMap((workload, index) => (selects(selectorOwner, workload) ? [index] : []));
   // Two files may define the same object for different environments.
   const budgets = objects.budgets.filter(
     (budget, index, all) =>
-      selected(budget).length > 0 && all.findIndex((item) => isSame(item, budget)) === index,
+      selectedWorkloads(budget).length > 0 &&
+      all.findIndex((item) => isSameObject(item, budget)) === index,
   );
   const planned = workloads.flatMap(({ replicas, control, minReadyMs, graceMs, containers }) => {
     const probes = containers.map((container) => plannedProbes(container, probeResults));
-    const known = probes.flatMap((item) => (item === undefined ? [] : [item]));
-    if (known.length < probes.length) return [];
-    return [{ replicas, control, minReadyMs, graceMs, containers: known }];
+    const evaluatedProbes = probes.flatMap((item) => (item === undefined ? [] : [item]));
+    if (evaluatedProbes.length < probes.length) return [];
+    return [{ replicas, control, minReadyMs, graceMs, containers: evaluatedProbes }];
   });
   if (planned.length < workloads.length) return undefined;
   return {
@@ -116,13 +117,13 @@ function planCluster(
       contract,
       workloads: planned,
       budgets: budgets.map((budget) => ({
-        workloads: selected(budget),
+        workloads: selectedWorkloads(budget),
         ...(budget.minAvailable !== undefined && { minAvailable: budget.minAvailable }),
         ...(budget.maxUnavailable !== undefined && { maxUnavailable: budget.maxUnavailable }),
         evictsUnready: budget.evictsUnready,
       })),
       services: services.map((service) => ({
-        workloads: selected(service),
+        workloads: selectedWorkloads(service),
         publishesNotReady: service.publishesNotReady,
       })),
     },

@@ -36,17 +36,21 @@ export function selectRolloutResults(
   // A Service or disruption budget in its own file counts as checked along with the pods it
   // selects.
   const isPartOfDeployment = objects !== kubernetes && objects.workloads.length > 0;
-  const parts = isPartOfDeployment
+  const supportingObjects = isPartOfDeployment
     ? [...(kubernetes?.services ?? []), ...(kubernetes?.budgets ?? [])]
     : [];
-  const elected = results.filter(({ cluster }) => cluster.election === "yes");
+  const electionClusters = results.filter(({ cluster }) => cluster.election === "yes");
   const proxied = kubernetes?.workloads.flatMap(({ containers }) =>
     containers.flatMap((container) => container.proxied),
   );
   return {
-    judged: results.length + parts.length + (proxied?.length ?? 0),
+    judged: results.length + supportingObjects.length + (proxied?.length ?? 0),
     findings: results.flatMap(({ faults }) => faults.map(({ finding }) => finding)),
-    scenarios: elected.flatMap(({ cluster, run, faults }) => buildVerdicts(cluster, run, faults)),
-    survivals: elected.map(({ cluster, run, faults }) => summarizeSurvival(cluster, run, faults)),
+    scenarios: electionClusters.flatMap(({ cluster, run, faults }) =>
+      buildVerdicts(cluster, run, faults),
+    ),
+    survivals: electionClusters.map(({ cluster, run, faults }) =>
+      summarizeSurvival(cluster, run, faults),
+    ),
   };
 }

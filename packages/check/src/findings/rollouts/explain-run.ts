@@ -78,10 +78,10 @@ function updateFindings(
     return [createScenarioFinding("update", "ROLLOUT002", workload, message, { edits, advice })];
   }
   const nodes = plan.workloads.reduce((sum, item) => sum + item.replicas, 0);
-  const waiting = control.update === "OnDelete" ? 0 : nodes - update.ready;
-  const note = `${waiting} of ${nodes} pods are not ready after an update, so tools that wait for all of them time out`;
+  const unreadyPods = control.update === "OnDelete" ? 0 : nodes - update.ready;
+  const note = `${unreadyPods} of ${nodes} pods are not ready after an update, so tools that wait for all of them time out`;
   const notes =
-    waiting === 0 ? [] : [createScenarioFinding("update", "ROLLOUT008", workload, note)];
+    unreadyPods === 0 ? [] : [createScenarioFinding("update", "ROLLOUT008", workload, note)];
   if (outdatedPods > 0) {
     const message =
       "a rolling update replaces every standby, but the leader's pod keeps the old version until it is deleted";
@@ -120,10 +120,10 @@ function drainFindings(
   { budgets }: PlannedCluster,
   result: ClusterResult,
 ): readonly ScenarioFinding[] {
-  const hangs = (["standbyDrain", "leaderDrain"] as const).filter(
+  const hangingDrains = (["standbyDrain", "leaderDrain"] as const).filter(
     (name) => result[name]?.outcome === "hangs",
   );
-  const [first, second] = hangs;
+  const [first, second] = hangingDrains;
   const [budget] = budgets;
   if (first === undefined || budget === undefined) return [];
   const machine =
@@ -136,7 +136,9 @@ function drainFindings(
   const field =
     budget.maxUnavailable === undefined ? { minAvailable: 0 } : { maxUnavailable: "100%" };
   return [
-    createScenarioFinding(hangs, "ROLLOUT005", budget, message, { edits: budget.write(field) }),
+    createScenarioFinding(hangingDrains, "ROLLOUT005", budget, message, {
+      edits: budget.write(field),
+    }),
   ];
 }
 
@@ -207,8 +209,8 @@ function createScenarioFinding(
   rule: keyof typeof rolloutRules,
   { name: subject, position }: KubernetesObject,
   message: string,
-  more: Pick<Partial<Finding>, "severity" | "edits" | "advice"> = {},
+  overrides: Pick<Partial<Finding>, "severity" | "edits" | "advice"> = {},
 ): ScenarioFinding {
-  const finding = createFinding(rule, { message, subject, position, ...more });
+  const finding = createFinding(rule, { message, subject, position, ...overrides });
   return { scenarios: [scenarios].flat(), finding };
 }

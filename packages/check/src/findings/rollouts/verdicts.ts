@@ -22,15 +22,18 @@ export function buildVerdicts(
   result: ClusterResult,
   faults: readonly ScenarioFinding[],
 ): readonly ScenarioVerdict[] {
-  const parts: readonly (readonly [keyof typeof scenarios, ScenarioResult | undefined])[] = [
+  const scenarioResults: readonly (readonly [
+    keyof typeof scenarios,
+    ScenarioResult | undefined,
+  ])[] = [
     ["start", result.start],
     ["update", result.update],
     ["standbyDrain", result.standbyDrain],
     ["leaderDrain", result.leaderDrain],
     ["failover", result.failover],
   ];
-  return parts.flatMap(([key, part]) => {
-    if (part === undefined || (key === "update" && !hasUpdates(cluster))) return [];
+  return scenarioResults.flatMap(([key, scenarioResult]) => {
+    if (scenarioResult === undefined || (key === "update" && !hasUpdates(cluster))) return [];
     const problem = findProblem(key, result, faults);
     const { name, requirement } = scenarios[key];
     return [
@@ -39,8 +42,10 @@ export function buildVerdicts(
         subject: describeCluster(cluster),
         holds: problem === undefined,
         demands: [{ name: requirement, holds: problem === undefined, detail: problem ?? "" }],
-        measures: [{ name: "no node for clients", value: part.outageMs, unit: "ms" as const }],
-        lanes: part.lanes.map((lane) => withPodName(lane, cluster)),
+        measures: [
+          { name: "no node for clients", value: scenarioResult.outageMs, unit: "ms" as const },
+        ],
+        lanes: scenarioResult.lanes.map((lane) => withPodName(lane, cluster)),
       },
     ];
   });
@@ -54,14 +59,15 @@ export function summarizeSurvival(
 ): Survival {
   const summarize = (
     question: SurvivalAnswer["question"],
-    part: ScenarioResult | undefined,
+    scenarioResult: ScenarioResult | undefined,
     ...keys: readonly (keyof typeof scenarios)[]
   ): SurvivalAnswer => {
     const problem = keys.flatMap((key) => findProblem(key, result, faults) ?? [])[0];
     if (problem !== undefined) return { question, holds: false, detail: problem };
-    if (part === undefined) return { question, holds: false, detail: "there is only one node" };
+    if (scenarioResult === undefined)
+      return { question, holds: false, detail: "there is only one node" };
     const warning = keys.flatMap((key) => findMessage(key, "warning", faults) ?? [])[0];
-    const detail = warning ?? `clients have no node for ${spanWord(part.outageMs)}`;
+    const detail = warning ?? `clients have no node for ${spanWord(scenarioResult.outageMs)}`;
     return { question, holds: true, detail };
   };
   return {

@@ -16,7 +16,7 @@ interface FindingFields extends Pick<Finding, "message" | "subject"> {
 export function createFinding(rule: RuleId, fields: FindingFields): Finding {
   const { message, subject, position, edits = [] } = fields;
   const { severity = ruleTable[rule].severity, advice = ruleTable[rule].advice } = fields;
-  const possible = edits.filter((edit) => edit !== undefined);
+  const definedEdits = edits.filter((edit) => edit !== undefined);
   return {
     rule,
     severity,
@@ -24,6 +24,6 @@ export function createFinding(rule: RuleId, fields: FindingFields): Finding {
     subject,
     ...(position !== undefined && { position }),
     advice,
-    ...(possible.length > 0 && { edits: possible }),
+    ...(definedEdits.length > 0 && { edits: definedEdits }),
   };
 }

@@ -7,13 +7,13 @@ import { ruleTable } from "./rule-table.ts";
  */
 export function ruleLines(id: RuleId, width = 100): readonly string[] {
   const { title, severity, reason, advice, example } = ruleTable[id];
-  const part = (head: string, text: string) =>
-    text === "" ? [] : ["", head, ...wrapText(text, width)];
+  const formatSection = (heading: string, text: string) =>
+    text === "" ? [] : ["", heading, ...wrapText(text, width)];
   const lines = (text: string) => text.split("\n").map((line) => `    ${line}`);
   return [
     `${id} (${severity}): ${title}`,
-    ...part("Why", reason),
-    ...part("Instead", advice),
+    ...formatSection("Why", reason),
+    ...formatSection("Instead", advice),
     ...(example.wrong === "" ? [] : ["", "Wrong", ...lines(example.wrong)]),
     ...(example.right === "" ? [] : ["", "Right", ...lines(example.right)]),
   ];

@@ -31,24 +31,24 @@ export const settingFinding = (
   rule: "TIME001" | "TIME002" | "START006",
   message: string,
   { position }: ConfEntry,
-  more: Pick<Finding, "edits"> & { readonly severity?: Finding["severity"] } = {},
-): Finding => createFinding(rule, { subject, message, position, ...more });
+  overrides: Pick<Finding, "edits"> & { readonly severity?: Finding["severity"] } = {},
+): Finding => createFinding(rule, { subject, message, position, ...overrides });
 
 function timeFindings(settings: LndSettings): readonly Finding[] {
   const { subject, entries } = settings;
-  const given = leaderSettingFlags.flatMap((name) => findLastEntry(entries, name) ?? []);
-  const unreadable = given.find((entry) => parseElection([entry]) === undefined);
-  if (unreadable !== undefined) {
-    const { name, value } = unreadable;
+  const configured = leaderSettingFlags.flatMap((name) => findLastEntry(entries, name) ?? []);
+  const invalidEntry = configured.find((entry) => parseElection([entry]) === undefined);
+  if (invalidEntry !== undefined) {
+    const { name, value } = invalidEntry;
     const message = `lnd refuses to start: it cannot read ${name}=${value}`;
     // A value with a variable is only known when the node starts.
-    return /\$|\{\{/.test(value) ? [] : [settingFinding(subject, "TIME001", message, unreadable)];
+    return /\$|\{\{/.test(value) ? [] : [settingFinding(subject, "TIME001", message, invalidEntry)];
   }
-  const election = parseElection(given);
+  const election = parseElection(configured);
   if (election === undefined) return [];
   const badCheck = explainBadCheck(election);
   if (badCheck === undefined && noticesInTime(election)) return [];
-  const checks = given.filter(({ name }) => name.startsWith("healthcheck."));
+  const checks = configured.filter(({ name }) => name.startsWith("healthcheck."));
   const anchor =
     (election.leaderCheck.attempts <= 0
       ? findLastEntry(entries, "healthcheck.leader.attempts")
@@ -67,8 +67,8 @@ function timeFindings(settings: LndSettings): readonly Finding[] {
 /** Parses the election settings. Returns undefined if lnd would reject one of the values. */
 function parseElection(entries: readonly ConfEntry[]): ElectionSettings | undefined {
   try {
-    const given = Object.fromEntries(entries.map(({ name, value }) => [name, value]));
-    const { sessionTtlSeconds, leaderCheck } = readLeaderSettings(undefined, given);
+    const configured = Object.fromEntries(entries.map(({ name, value }) => [name, value]));
+    const { sessionTtlSeconds, leaderCheck } = readLeaderSettings(undefined, configured);
     return { ttlSeconds: sessionTtlSeconds, leaderCheck };
   } catch {
     return undefined;
@@ -134,11 +134,11 @@ function idFindings({
  * in the message.
  */
 export function sameIdFindings(
-  all: readonly LndSettings[],
+  nodeSettings: readonly LndSettings[],
   describe: (node: LndSettings) => string = () => "it",
 ): readonly Finding[] {
   const seen = new Map<string, string>();
-  return all.flatMap((node) => {
+  return nodeSettings.flatMap((node) => {
     const { subject, entries } = node;
     const id = findLastEntry(entries, "cluster.id");
     if (id === undefined || id.isOwn === true || !enablesElection(entries)) return [];

@@ -4,7 +4,7 @@ import { nearest } from "../../model/files/near-names.ts";
 import type { Finding } from "../../model/finding.ts";
 import { settingFinding } from "./lint-settings.ts";
 
-const known = new Set(
+const knownOptions = new Set(
   lndFlagRows.map(({ name }) => name).filter((name) => !name.startsWith("sim.")),
 );
 /** Options that exist only in lnd's development builds. */
@@ -17,17 +17,18 @@ const testOptions = /^(?:dev|hodl)\.|^protocol\.(?:anchors|script-enforced-lease
 export function unknownOptions({ subject, entries }: LndSettings): readonly Finding[] {
   return entries.flatMap((entry) => {
     const { name, namePosition } = entry;
-    const option = (message: string, more: Parameters<typeof settingFinding>[4]) => [
-      settingFinding(subject, "START006", message, { ...entry, position: namePosition }, more),
+    const report = (message: string, overrides: Parameters<typeof settingFinding>[4]) => [
+      settingFinding(subject, "START006", message, { ...entry, position: namePosition }, overrides),
     ];
     if (testOptions.test(name)) {
-      return option(`only builds for lnd's own tests have ${name}`, { severity: "warning" });
+      return report(`only builds for lnd's own tests have ${name}`, { severity: "warning" });
     }
     // A name with a template placeholder is not known yet.
-    if (known.has(name) || /[{<$%]/.test(name)) return [];
-    const suggestion = [...known].find((full) => full.endsWith(`.${name}`)) ?? nearest(name, known);
-    if (suggestion === undefined) return option(`lnd 0.21 has no ${name}`, { severity: "warning" });
+    if (knownOptions.has(name) || /[{<$%]/.test(name)) return [];
+    const suggestion =
+      [...knownOptions].find((full) => full.endsWith(`.${name}`)) ?? nearest(name, knownOptions);
+    if (suggestion === undefined) return report(`lnd 0.21 has no ${name}`, { severity: "warning" });
     const edits = [{ position: namePosition, text: suggestion }];
-    return option(`lnd has no ${name} (did you mean ${suggestion}?)`, { edits });
+    return report(`lnd has no ${name} (did you mean ${suggestion}?)`, { edits });
   });
 }

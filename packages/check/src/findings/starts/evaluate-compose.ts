@@ -16,11 +16,11 @@ export async function evaluateComposeProject(
   tables: readonly TruthTable[],
 ): Promise<StartupResults> {
   const restarts = await lintRestartPolicies(services);
-  const isAwaited = ({ name }: ComposeService) =>
+  const hasHealthDependent = ({ name }: ComposeService) =>
     services.some(({ dependsOn }) =>
       dependsOn.some(({ service, until }) => service === name && until === "healthy"),
     );
-  if (!services.some((item) => item.election !== undefined && isAwaited(item))) {
+  if (!services.some((item) => item.election !== undefined && hasHealthDependent(item))) {
     return { findings: restarts, scenarios: [] };
   }
   const plan = planProject(services, tables);
@@ -72,13 +72,13 @@ function missedFindings(
   const nodes = service.dependsOn.filter(
     ({ service: name, until }) => until === "healthy" && cluster.includes(name),
   );
-  const why =
+  const cause =
     nodes.length > 1
       ? `only one of ${nodes.map((item) => item.service).join(" and ")} leads`
       : nodes.length === 1 && cluster.length > 1
         ? `${names} is a standby as long as another node leads`
         : `${names} is never healthy`;
-  const message = `it never starts: ${why}, and compose gives up after ${spanWord(atMs)}`;
+  const message = `it never starts: ${cause}, and compose gives up after ${spanWord(atMs)}`;
   return [createFinding("START003", { ...location, message })];
 }
 

@@ -16,7 +16,7 @@ export async function evaluateUnit(
   unit: ServiceUnit,
   tables: readonly TruthTable[],
 ): Promise<Required<Pick<Linted, "findings" | "scenarios">>> {
-  const afterStart = afterStartOn(unit, tables);
+  const afterStart = evaluateExecStartPost(unit, tables);
   const result = await simulateSupervisor({ ...unit.supervision, afterStart });
   const findings = collectFindings(unit, result);
   const problem = findings.find(({ severity }) => severity === "error");
@@ -38,16 +38,18 @@ export async function evaluateUnit(
 }
 
 /** Determines whether the ExecStartPost commands pass, fail or hang on a standby. */
-function afterStartOn(
+function evaluateExecStartPost(
   { afterStart }: ServiceUnit,
   tables: readonly TruthTable[],
 ): SupervisorPlan["afterStart"] {
   const rows = tables
     .filter(({ probe }) => afterStart.includes(probe))
     .flatMap((table) => table.rows.filter(({ state }) => state === "WAITING_TO_START"));
-  const stopping = rows.filter(({ verdict }) => verdict === "no");
-  if (stopping.length === 0) return "pass";
-  const isWaiting = stopping.some(({ runs }) => runs.some(({ outcome }) => outcome === "timeout"));
+  const failingRows = rows.filter(({ verdict }) => verdict === "no");
+  if (failingRows.length === 0) return "pass";
+  const isWaiting = failingRows.some(({ runs }) =>
+    runs.some(({ outcome }) => outcome === "timeout"),
+  );
   return isWaiting ? "wait" : "fail";
 }
 
@@ -56,7 +58,7 @@ function collectFindings(
   { terminations, abandonedNodes }: SupervisorResult,
 ): readonly Finding[] {
   const { election, positions, supervision } = unit;
-  const at = (...names: readonly string[]) => {
+  const locate = (...names: readonly string[]) => {
     const position = names.map((name) => positions.get(name)).find((item) => item !== undefined);
     return position && { position };
   };
@@ -67,18 +69,18 @@ function collectFindings(
   );
   const [termination] = terminations;
   if (termination !== undefined && (affectsAll || election !== "no")) {
-    const after = spanWord(Math.round(termination.afterMs / 1000) * 1000);
-    const who = affectsAll ? "every node" : "each standby";
+    const delay = spanWord(Math.round(termination.afterMs / 1000) * 1000);
+    const affectedNodes = affectsAll ? "every node" : "each standby";
     const condition =
       !affectsAll && election === "unknown" ? "if lnd.conf turns on the election, " : "";
-    const message = `${condition}systemd kills ${who} ${after} after its start: ${reasons[termination.reason](unit)}`;
-    const location = at(findResponsibleSetting(termination.reason, unit), "ExecStart");
+    const message = `${condition}systemd kills ${affectedNodes} ${delay} after its start: ${reasons[termination.reason](unit)}`;
+    const location = locate(findResponsibleSetting(termination.reason, unit), "ExecStart");
     const severity = condition === "" ? "error" : "warning";
     found.push(createFinding("START004", { subject, message, severity, ...location }));
   }
   if (abandonedNodes > 0 && election === "yes") {
     const message = `systemd does not restart a node that has lost leadership (Restart=${supervision.restart})`;
-    found.push(createFinding("START005", { subject, message, ...at("Restart", "ExecStart") }));
+    found.push(createFinding("START005", { subject, message, ...locate("Restart", "ExecStart") }));
   }
   return found;
 }

@@ -3,7 +3,7 @@ import type { TruthTable } from "../../model/check-report.ts";
 import type { ComposeService } from "../../model/deployment/compose-project.ts";
 
 /** A placeholder for cluster nodes that run on other machines. */
-const otherNode = "a node elsewhere";
+const remoteNodeName = "a node elsewhere";
 
 /** Simulating more nodes would reveal nothing new. */
 const maxNodes = 9;
@@ -22,9 +22,9 @@ export function findClusterServices(
   );
   const nameWithoutDigits = ({ name, image }: ComposeService) =>
     `${name.replace(/\d+/g, "")} ${image}`;
-  const isCopy = (item: ComposeService) =>
+  const hasReplicas = (item: ComposeService) =>
     undecided.filter((other) => nameWithoutDigits(other) === nameWithoutDigits(item)).length > 1;
-  return undecided.filter(isCopy).slice(0, maxNodes);
+  return undecided.filter(hasReplicas).slice(0, maxNodes);
 }
 
 /** Builds the simulation plan from the services and their healthchecks' truth tables. */
@@ -54,5 +54,7 @@ export function planProject(
     };
   });
   const isOnlyLocalNode = cluster.length === 1 && cluster[0]?.election === "yes";
-  return isOnlyLocalNode ? [...planned, { name: otherNode, isNode: true, dependsOn: [] }] : planned;
+  return isOnlyLocalNode
+    ? [...planned, { name: remoteNodeName, isNode: true, dependsOn: [] }]
+    : planned;
 }

@@ -34,7 +34,7 @@ export function readScriptFile(
     timings: { ...kubernetesTimings, ...(timeoutMs !== undefined && { timeoutMs }) },
     position: positions.between(0, source.text.trimEnd().length),
   };
-  const read = {
+  const parsedProbe = {
     probe,
     script: { text, shell },
     fields: new Map(),
@@ -42,13 +42,13 @@ export function readScriptFile(
   };
   const message = "its Windows line endings, which Linux shells do not accept";
   const notices = source.text.includes("\r\n") ? [{ message }] : [];
-  return { containers: [{ name: source.file, probes: [read] }], notices };
+  return { containers: [{ name: source.file, probes: [parsedProbe] }], notices };
 }
 
 /**
  * Returns whether one of these words is in command position, rather than in a comment or a message.
  */
 function hasCommand(words: string, script: string): boolean {
-  const before = /(?:^|[;&|({]|\b(?:do|then|else)\s|\s-c["',\s]+)/.source;
-  return new RegExp(`${before}\\s*(?:${words})\\s`, "m").test(script);
+  const commandStart = /(?:^|[;&|({]|\b(?:do|then|else)\s|\s-c["',\s]+)/.source;
+  return new RegExp(`${commandStart}\\s*(?:${words})\\s`, "m").test(script);
 }

@@ -23,18 +23,20 @@ export const getinfo: ProbeRule<"PROBE010"> = {
     const isHttp = action.kind === "http" && /^\/v1\/(?!state)\w/.test(action.path);
     const command = probe.commands.find((called) => queries(called, "info"));
     if ((!isHttp && command === undefined) || probe.isTask) return;
-    const serving = ([1, 2] as const).map((spaces) => probe.verdict("SERVER_ACTIVE", spaces));
-    if (probe.verdict("RPC_ACTIVE") === "no" && serving.includes("yes")) return;
-    const alwaysFails = serving.every((verdict) => verdict === "no");
-    const what = isHttp
+    const activeVerdicts = ([1, 2] as const).map((spaces) =>
+      probe.verdict("SERVER_ACTIVE", spaces),
+    );
+    if (probe.verdict("RPC_ACTIVE") === "no" && activeVerdicts.includes("yes")) return;
+    const alwaysFails = activeVerdicts.every((verdict) => verdict === "no");
+    const request = isHttp
       ? action.path
       : command?.name === "lncli"
         ? `lncli ${parseLncli(command.args).verb}`
         : "this request";
     yield {
       message: alwaysFails
-        ? `${what} is sent without a macaroon, so lnd refuses it in every state`
-        : `${what} needs a macaroon and an open wallet, and may succeed before SERVER_ACTIVE`,
+        ? `${request} is sent without a macaroon, so lnd refuses it in every state`
+        : `${request} needs a macaroon and an open wallet, and may succeed before SERVER_ACTIVE`,
       ...(alwaysFails && { severity: "error" as const }),
       ...(!probe.gatesOnLeader && { advice: livenessAdvice }),
       position: isHttp

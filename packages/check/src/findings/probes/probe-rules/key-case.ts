@@ -17,22 +17,29 @@ export const keyCase: ProbeRule<"PROBE001"> = {
     right: `curl -s -k ${stateUrl} | jq -r .state | grep -qx SERVER_ACTIVE`,
   },
   *check(probe) {
-    for (const command of probe.commands) yield* inCommand(probe, command);
+    for (const command of probe.commands) yield* checkCommandKeys(probe, command);
   },
 };
 
-function* inCommand(probe: ProbeResults, command: CalledCommand): Iterable<RuleMatch> {
+function* checkCommandKeys(probe: ProbeResults, command: CalledCommand): Iterable<RuleMatch> {
   const { name, args, words } = command;
-  const wrong =
-    name === "jq" ? inFilter(args) : /grep$/.test(name) ? inPattern(name, args) : undefined;
-  if (wrong === undefined) return;
-  const index = args.indexOf(wrong.text);
+  const wrongKey =
+    name === "jq"
+      ? findKeyInFilter(args)
+      : /grep$/.test(name)
+        ? findKeyInPattern(name, args)
+        : undefined;
+  if (wrongKey === undefined) return;
+  const index = args.indexOf(wrongKey.text);
   const word = words[index];
-  const range = word === undefined ? undefined : rangeInWord(word, wrong.at, wrong.key.length);
+  const range =
+    word === undefined ? undefined : rangeInWord(word, wrongKey.at, wrongKey.key.length);
   yield {
-    message: `the key is written as ${JSON.stringify(wrong.key)}, but lnd's key is "state", so nothing is ever found`,
+    message: `the key is written as ${JSON.stringify(wrongKey.key)}, but lnd's key is "state", so nothing is ever found`,
     position: probe.positionOf(command, range ?? word?.range),
-    edits: [range === undefined ? undefined : command.text?.edit(range, wrong.key.toLowerCase())],
+    edits: [
+      range === undefined ? undefined : command.text?.edit(range, wrongKey.key.toLowerCase()),
+    ],
   };
 }
 
@@ -43,7 +50,7 @@ interface WrongKey {
 }
 
 /** Finds a wrongly capitalised key in a jq filter, such as `.State` or `.["State"]`. */
-function inFilter(args: readonly (string | undefined)[]): WrongKey | undefined {
+function findKeyInFilter(args: readonly (string | undefined)[]): WrongKey | undefined {
   for (const text of args) {
     const found = /(\.\s*(?:\[\s*)?["']?)(state)\b/i.exec(text ?? "");
     const [, before = "", key = "state"] = found ?? [];
@@ -54,7 +61,10 @@ function inFilter(args: readonly (string | undefined)[]): WrongKey | undefined {
   return undefined;
 }
 
-function inPattern(name: string, args: readonly (string | undefined)[]): WrongKey | undefined {
+function findKeyInPattern(
+  name: string,
+  args: readonly (string | undefined)[],
+): WrongKey | undefined {
   const call = parseGrep(name, args);
   if (call === undefined || call.ignoresCase) return undefined;
   const found = /"(State|STATE)"/.exec(call.pattern);

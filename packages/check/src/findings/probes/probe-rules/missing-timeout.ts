@@ -16,15 +16,15 @@ export const missingTimeout: ProbeRule<"PROBE017"> = {
   },
   *check(probe) {
     if (probe.role === "waiter" || !probe.parsed.isContainer) return;
-    const found = probe.commands.find(
+    const hangingCommand = probe.commands.find(
       ({ name, args, range, innerRange }) =>
         mayHang(name, args) &&
         !hasTimeoutWrapper(probe.parsed.script?.text.text.slice(range[0], innerRange[0]) ?? ""),
     );
-    if (found?.text === undefined) return;
+    if (hangingCommand?.text === undefined) return;
     yield {
-      message: `${found.name} keeps running if it hangs: only its shell is killed, and the next probe starts another one`,
-      position: probe.positionOf(found),
+      message: `${hangingCommand.name} keeps running if it hangs: only its shell is killed, and the next probe starts another one`,
+      position: probe.positionOf(hangingCommand),
     };
   },
 };

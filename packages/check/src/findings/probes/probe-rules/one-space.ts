@@ -18,13 +18,13 @@ export const oneSpace: ProbeRule<"PROBE008"> = {
     right: `lncli state | grep -q '"state": *"SERVER_ACTIVE"'`,
   },
   *check(probe) {
-    const differs = evaluatedStates.filter(
+    const differingStates = evaluatedStates.filter(
       (state) => probe.verdict(state, 1) !== probe.verdict(state, 2),
     );
-    const location = locate(probe, differs.length > 0 ? /: +(?![*+?{ ])/ : /":(?=")/);
-    if (differs.length > 0) {
+    const location = locate(probe, differingStates.length > 0 ? /: +(?![*+?{ ])/ : /":(?=")/);
+    if (differingStates.length > 0) {
       yield {
-        message: `whether ${differs.join(" and ")} is found depends on the build of lncli: after the colon it prints one space, or two`,
+        message: `whether ${differingStates.join(" and ")} is found depends on the build of lncli: after the colon it prints one space, or two`,
         ...location,
       };
     } else if (
@@ -50,9 +50,9 @@ function queriesOnlyWithLncli({ commands }: ProbeResults): boolean {
  * the whole pattern.
  */
 function locate(probe: ProbeResults, target: RegExp): Pick<RuleMatch, "position" | "edits"> {
-  const matching = probe.commands.filter(({ name }) => /grep$/.test(name));
+  const grepCommands = probe.commands.filter(({ name }) => /grep$/.test(name));
   const command =
-    matching.find((item) => target.test(parsePattern(item)?.pattern ?? "")) ?? matching[0];
+    grepCommands.find((item) => target.test(parsePattern(item)?.pattern ?? "")) ?? grepCommands[0];
   const call = command === undefined ? undefined : parsePattern(command);
   if (command === undefined || call === undefined) return { position: probe.position };
   const word = command.words[command.args.indexOf(call.pattern)];

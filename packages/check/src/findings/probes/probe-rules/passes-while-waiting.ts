@@ -24,19 +24,19 @@ export const passesWhileWaiting: ProbeRule<"PROBE013"> = {
     if (!probe.gatesOnLeader || probe.verdict("WAITING_TO_START") !== "yes") return;
     // A loop that keeps trying to unlock the wallet is harmless on a standby.
     if (probe.unlocksWallet && probe.script?.isDaemon === true) return;
-    const state = probe.commands.find((command) => queries(command, "state"));
+    const stateQuery = probe.commands.find((command) => queries(command, "state"));
     const { action } = probe.parsed.probe;
     if (probe.continuesAfterRetries) {
       const message = "it gives up after a few attempts, and then continues without a leader";
-      const query = state ?? probe.commands.find((command) => queries(command, "info"));
+      const query = stateQuery ?? probe.commands.find((command) => queries(command, "info"));
       yield { message, position: probe.positionOf(query, query?.pipeline) };
       return;
     }
     const isStatusOnly =
-      state !== undefined || (action.kind === "http" && action.path.startsWith("/v1/state"));
+      stateQuery !== undefined || (action.kind === "http" && action.path.startsWith("/v1/state"));
     if (isStatusOnly && passesInAllStates(probe)) return;
     const command =
-      state ??
+      stateQuery ??
       probe.commands.find(
         ({ name }) => portCheckPrograms.test(name) || processCheckPrograms.test(name),
       );

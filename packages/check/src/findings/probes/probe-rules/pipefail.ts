@@ -24,9 +24,9 @@ export const pipefail: ProbeRule<"PROBE003"> = {
       if (command.name !== "set" || !command.args.includes("pipefail") || script === undefined)
         continue;
       if (!mayLackPipefail(command, probe)) continue;
-      const isKnown = command.shell === "dash" || probe.settings.shell === "dash";
+      const isDash = command.shell === "dash" || probe.settings.shell === "dash";
       yield {
-        message: isKnown
+        message: isDash
           ? "dash has no pipefail: the script ends here with exit code 2"
           : "/bin/sh may be dash (Debian, Ubuntu), which has no pipefail: the script then ends here with exit code 2",
         position: probe.positionOf(command),
@@ -53,8 +53,8 @@ function mayLackPipefail({ shell }: CalledCommand, { settings, parsed }: ProbeRe
 function withoutPipefail({ text, range, args }: CalledCommand): Edit | undefined {
   if (text === undefined) return undefined;
   const [start, end] = range;
-  const written = text.text.slice(start, end);
-  const kept = /^(set\s+-[a-z]*)o\s+pipefail$/.exec(written)?.[1];
+  const original = text.text.slice(start, end);
+  const kept = /^(set\s+-[a-z]*)o\s+pipefail$/.exec(original)?.[1];
   if (kept !== undefined && !/-$/.test(kept)) return text.edit(range, kept);
   if (args.length !== 2) return undefined;
   const separator = /^[ \t]*(?:;[ \t]*|&&[ \t]*)?\n?/.exec(text.text.slice(end))?.[0] ?? "";

@@ -3,7 +3,7 @@ import type { ProbeRule } from "./probe-rule.ts";
 /**
  * A startup budget of at least this many minutes is clearly deliberate, so it only gets a warning.
  */
-const longMinutes = 30;
+const generousBudgetMinutes = 30;
 
 /** PROBE007: a standby can wait indefinitely, so it outlasts any startup budget. */
 export const shortStartup: ProbeRule<"PROBE007"> = {
@@ -29,7 +29,7 @@ export const shortStartup: ProbeRule<"PROBE007"> = {
     if (minutes > 525_600) return;
     yield {
       message: `it fails on a standby, which is therefore killed after ${formatMinutes(minutes)}, although it is healthy`,
-      severity: minutes >= longMinutes ? "warning" : "error",
+      severity: minutes >= generousBudgetMinutes ? "warning" : "error",
       position: probe.parsed.fields.get("failureThreshold") ?? probe.position,
     };
   },

@@ -2,7 +2,7 @@ import { getsTraffic, statesWithTraffic } from "@leaderlab/lnd-timing";
 import { queries } from "../called-command.ts";
 import type { ProbeRule } from "./probe-rule.ts";
 
-const early = statesWithTraffic("leader").filter((state) => !getsTraffic(state, "serving"));
+const earlyStates = statesWithTraffic("leader").filter((state) => !getsTraffic(state, "serving"));
 
 /** PROBE012: accepts states in which a leader does not serve yet. */
 export const tooEarly: ProbeRule<"PROBE012"> = {
@@ -22,9 +22,9 @@ export const tooEarly: ProbeRule<"PROBE012"> = {
     if (probe.unlocksWallet || probe.stopsLnd) return;
     if (probe.verdict("WAITING_TO_START") === "yes" || probe.verdict("SERVER_ACTIVE") !== "yes")
       return;
-    const states = early.filter((state) => probe.verdict(state) === "yes");
-    const onlyInfo = !probe.commands.some((command) => queries(command, "state"));
-    if (states.length === 0 || onlyInfo) return;
+    const states = earlyStates.filter((state) => probe.verdict(state) === "yes");
+    const hasNoStateQuery = !probe.commands.some((command) => queries(command, "state"));
+    if (states.length === 0 || hasNoStateQuery) return;
     yield {
       message: `${probe.role === "waiter" ? "it continues" : "it passes"} in ${states.join(", ")}, before lnd serves`,
       position: probe.positionOf(probe.stateCommand(), probe.stateCommand()?.pipeline),

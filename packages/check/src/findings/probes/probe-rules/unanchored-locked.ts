@@ -15,14 +15,15 @@ export const unanchoredLocked: ProbeRule<"PROBE005"> = {
     right: "lncli state | grep -qw LOCKED && lncli unlock --stdin </run/secrets/wallet",
   },
   *check(probe) {
-    const found = (probe.script?.getRun("UNLOCKED")?.programs ?? []).filter(
+    const matchingGrepRuns = (probe.script?.getRun("UNLOCKED")?.programs ?? []).filter(
       ({ name, exitCode }) => /grep$/.test(name) && exitCode === 0,
     );
     for (const command of probe.commands) {
       const call = /grep$/.test(command.name) ? parseGrep(command.name, command.args) : undefined;
       if (call === undefined || !/(?<!UN)LOCKED/.test(call.pattern)) continue;
       if (/UNLOCKED/.test(call.pattern)) continue;
-      if (!found.some((run) => run.args.some((arg) => arg.endsWith(call.pattern)))) continue;
+      if (!matchingGrepRuns.some((run) => run.args.some((arg) => arg.endsWith(call.pattern))))
+        continue;
       yield {
         message: `the pattern ${JSON.stringify(call.pattern)} also matches UNLOCKED, in which the wallet is open already`,
         // Unlocking a wallet that is already unlocked fails harmlessly.

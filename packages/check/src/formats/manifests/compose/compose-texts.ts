@@ -4,8 +4,8 @@ import { textAt, type YamlNode, type YamlScalar } from "../../../model/files/yam
 import { type ScriptText, scriptFromScalar } from "../../../model/scripts/script-text.ts";
 import {
   createSubstitution,
-  expanded,
   findUnescapedVariables,
+  interpolate,
   variablesSetIn,
 } from "./compose-variables.ts";
 
@@ -18,12 +18,12 @@ export interface ComposeScript {
 
 /** Reads strings from a compose project's files, with variables interpolated. */
 export class ComposeInterpolator {
-  readonly #known: ReadonlyMap<string, string>;
+  readonly #knownValues: ReadonlyMap<string, string>;
   readonly #files = new Map<string, { source: SourceText; positions: SourcePositions }>();
 
-  /** `known` holds the variables from the `.env` file. */
-  constructor(known: ReadonlyMap<string, string>) {
-    this.#known = known;
+  /** `knownValues` holds the variables from the `.env` file. */
+  constructor(knownValues: ReadonlyMap<string, string>) {
+    this.#knownValues = knownValues;
   }
 
   add(source: SourceText): void {
@@ -37,19 +37,19 @@ export class ComposeInterpolator {
   }
 
   expand(text: string): string {
-    return expanded(text, { known: this.#known, inside: new Set() });
+    return interpolate(text, { knownValues: this.#knownValues, containerOnly: new Set() });
   }
 
   /**
-   * Interpolates a command or one of its arguments. `given` names the variables that exist only in
-   * the container.
+   * Interpolates a command or one of its arguments. `containerVariables` names the variables that
+   * exist only in the container.
    */
-  script(scalar: YamlScalar, given: Iterable<string> = []): ComposeScript {
+  script(scalar: YamlScalar, containerVariables: Iterable<string> = []): ComposeScript {
     const file = this.#files.get(scalar.position.file);
     if (file === undefined) throw new Error(`${scalar.position.file} is not part of the project`);
     const variables = {
-      known: this.#known,
-      inside: new Set([...given, ...variablesSetIn(scalar.text)]),
+      knownValues: this.#knownValues,
+      containerOnly: new Set([...containerVariables, ...variablesSetIn(scalar.text)]),
     };
     const { source, positions } = file;
     const substitution = createSubstitution(variables, scalar.position);

@@ -12,9 +12,9 @@ const variablePattern =
 /** The variables that affect interpolation. */
 export interface ComposeVariables {
   /** The variables from `.env`. The environment that compose runs in is unknown. */
-  readonly known: ReadonlyMap<string, string>;
+  readonly knownValues: ReadonlyMap<string, string>;
   /** Variables that exist only inside the container. Compose replaces them with an empty string. */
-  readonly inside: ReadonlySet<string>;
+  readonly containerOnly: ReadonlySet<string>;
 }
 
 /**
@@ -23,15 +23,15 @@ export interface ComposeVariables {
  */
 export function createSubstitution(variables: ComposeVariables, position?: Position): Substitution {
   const replace = (found: readonly (string | undefined)[]): string | undefined => {
-    const [, dollar, plain, braced, operator = "", word = "", wrong] = found;
+    const [, dollar, plain, braced, operator = "", word = "", invalid] = found;
     if (dollar !== undefined) return "$";
-    if (wrong !== undefined) {
+    if (invalid !== undefined) {
       const message = "compose rejects this variable: write $$ where the shell needs a $";
       throw new SourceError(message, position);
     }
     const name = plain ?? braced ?? "";
-    const isInside = variables.inside.has(name) && operator === "";
-    const value = variables.known.get(name) ?? (isInside ? "" : undefined);
+    const isContainerOnly = variables.containerOnly.has(name) && operator === "";
+    const value = variables.knownValues.get(name) ?? (isContainerOnly ? "" : undefined);
     const isSet = value !== undefined && (value !== "" || !operator.startsWith(":"));
     if (operator.endsWith("-")) return isSet ? value : expand(word);
     if (operator.endsWith("+")) return isSet ? expand(word) : "";
@@ -50,7 +50,7 @@ export function createSubstitution(variables: ComposeVariables, position?: Posit
 }
 
 /** Interpolates every known variable in a string. */
-export function expanded(text: string, variables: ComposeVariables): string {
+export function interpolate(text: string, variables: ComposeVariables): string {
   const { pattern, replace } = createSubstitution(variables);
   return text.replace(
     pattern,
@@ -60,20 +60,25 @@ export function expanded(text: string, variables: ComposeVariables): string {
 
 /** Lists the variables that a script assigns. */
 export function variablesSetIn(script: string): readonly string[] {
-  const sets =
+  const assignmentPattern =
     /(?:^|[\s;&|(`])(?:([A-Za-z_]\w*)\+?=|for\s+([A-Za-z_]\w*)\b|read\s+(?:-\w+\s+)*([A-Za-z_]\w*))/g;
-  return [...script.matchAll(sets)].map(([, set, loop, read]) => set ?? loop ?? read ?? "");
+  return [...script.matchAll(assignmentPattern)].map(
+    ([, set, loop, read]) => set ?? loop ?? read ?? "",
+  );
 }
 
 /**
  * Finds container-only variables that are written with a single `$`, which compose replaces with an
  * empty string.
  */
-export function findUnescapedVariables(raw: ScriptText, { known, inside }: ComposeVariables) {
+export function findUnescapedVariables(
+  raw: ScriptText,
+  { knownValues, containerOnly }: ComposeVariables,
+) {
   return [...raw.text.matchAll(variablePattern)].flatMap((found) => {
     const [whole, , plain, braced, operator] = found;
     const name = plain ?? braced ?? "";
-    if (!inside.has(name) || known.has(name) || operator !== undefined) return [];
+    if (!containerOnly.has(name) || knownValues.has(name) || operator !== undefined) return [];
     const range = [found.index, found.index + whole.length] as const;
     return [{ name, position: raw.position(range), edit: raw.edit(range, `$${whole}`) }];
   });

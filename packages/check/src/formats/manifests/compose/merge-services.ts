@@ -1,24 +1,24 @@
 import { findEntry, nodeAt, textAt, type YamlNode } from "../../../model/files/yaml-node.ts";
 
 /** Lists that an override file replaces. All other lists are appended to. */
-const replaced = /^(command|entrypoint|test)$/;
+const replacedLists = /^(command|entrypoint|test)$/;
 
 /**
  * Merges a node of a compose file with the corresponding node of an override file, as compose does.
  */
 export function mergeParts(base: YamlNode, override: YamlNode, key = ""): YamlNode {
-  if (base.kind === "list" && override.kind === "list" && !replaced.test(key)) {
+  if (base.kind === "list" && override.kind === "list" && !replacedLists.test(key)) {
     return { ...override, items: [...base.items, ...override.items] };
   }
   if (base.kind !== "map" || override.kind !== "map") return override;
-  const own = base.entries.map((entry) => {
-    const other = findEntry(override, entry.key);
-    return other === undefined
+  const mergedEntries = base.entries.map((entry) => {
+    const overrideEntry = findEntry(override, entry.key);
+    return overrideEntry === undefined
       ? entry
-      : { ...other, value: mergeParts(entry.value, other.value, entry.key) };
+      : { ...overrideEntry, value: mergeParts(entry.value, overrideEntry.value, entry.key) };
   });
   const added = override.entries.filter(({ key: name }) => findEntry(base, name) === undefined);
-  return { ...override, entries: [...own, ...added] };
+  return { ...override, entries: [...mergedEntries, ...added] };
 }
 
 const maxDepth = 10;

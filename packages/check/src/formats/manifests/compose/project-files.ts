@@ -11,35 +11,36 @@ const overrideFile = /^((?:docker-)?compose)\.override(\.ya?ml)$/;
 /** Loads the files of one compose project, skipping those that cannot be read. */
 export class ProjectFiles {
   readonly #source: SourceText;
-  readonly #texts: ComposeInterpolator;
+  readonly #interpolator: ComposeInterpolator;
   readonly #readFile: (path: string) => string | undefined;
 
   constructor(
     source: SourceText,
-    texts: ComposeInterpolator,
+    interpolator: ComposeInterpolator,
     readFile: (path: string) => string | undefined,
   ) {
     this.#source = source;
-    this.#texts = texts;
+    this.#interpolator = interpolator;
     this.#readFile = readFile;
   }
 
   /**
-   * Merges the checked file with its override and includes into one document. Throws a SourceError.
+   * Returns one document that combines the checked file, its override file and the files that it
+   * includes. Throws a SourceError if any of them is invalid.
    */
-  whole(): YamlNode | undefined {
-    const own = this.#parseRoot(this.#source);
+  readMerged(): YamlNode | undefined {
+    const checkedRoot = this.#parseRoot(this.#source);
     const name = this.#source.file.replace(/^.*\//, "");
-    const before = overrideFile.test(name)
+    const main = overrideFile.test(name)
       ? this.read(name.replace(overrideFile, "$1$2"))
       : undefined;
-    const after = mainFile.test(name)
+    const override = mainFile.test(name)
       ? this.read(name.replace(mainFile, "$1.override$2"))
       : undefined;
-    const included = itemsAt(own, "include").map((item) =>
+    const included = itemsAt(checkedRoot, "include").map((item) =>
       this.read(textAt(item, "path") ?? textAt(item) ?? ""),
     );
-    return merged([before, own, after, ...included]);
+    return mergeAll([main, checkedRoot, override, ...included]);
   }
 
   /** Parses another file of the project. Returns undefined if it cannot be read. */
@@ -50,12 +51,12 @@ export class ProjectFiles {
   }
 
   #parseRoot(source: SourceText): YamlNode | undefined {
-    this.#texts.add(source);
-    return merged(readYaml(source).map(({ root }) => root));
+    this.#interpolator.add(source);
+    return mergeAll(readYaml(source).map(({ root }) => root));
   }
 }
 
-function merged(parts: readonly (YamlNode | undefined)[]): YamlNode | undefined {
+function mergeAll(parts: readonly (YamlNode | undefined)[]): YamlNode | undefined {
   const [first, ...others] = parts.flatMap((part) => part ?? []);
   return first && others.reduce((base, part) => mergeParts(base, part), first);
 }

@@ -16,21 +16,21 @@ export interface ContainerCommand extends ParsedCommand {
  * a shell would. A list is used as it is.
  */
 export function readContainerCommand(
-  texts: ComposeInterpolator,
+  interpolator: ComposeInterpolator,
   fields: readonly (YamlNode | undefined)[],
-  inside: Iterable<string> = [],
+  containerVariables: Iterable<string> = [],
 ): ContainerCommand | undefined {
-  const given = fields.flatMap((field) => field ?? []);
-  const [only] = given;
-  if (given.length === 1 && only?.kind === "scalar" && only.value !== null) {
-    const { text, lost } = texts.script(only, inside);
-    const read = readCommand(text, [0, text.text.length]);
-    return read && { ...read, lost, position: only.position };
+  const presentFields = fields.flatMap((field) => field ?? []);
+  const [firstField] = presentFields;
+  if (presentFields.length === 1 && firstField?.kind === "scalar" && firstField.value !== null) {
+    const { text, lost } = interpolator.script(firstField, containerVariables);
+    const parsed = readCommand(text, [0, text.text.length]);
+    return parsed && { ...parsed, lost, position: firstField.position };
   }
-  const words = given.flatMap((field) =>
+  const words = presentFields.flatMap((field) =>
     (field.kind === "list" ? field.items : [field]).flatMap((part) => {
       if (part.kind !== "scalar" || part.value === null) return [];
-      const { text, lost } = texts.script(part, inside);
+      const { text, lost } = interpolator.script(part, containerVariables);
       const isSplit = part === field;
       const argv = isSplit ? readCommand(text, [0, text.text.length])?.argv : [text.text];
       return (argv ?? []).map((word) => ({ word, text, lost, isSplit, position: part.position }));
@@ -40,10 +40,10 @@ export function readContainerCommand(
   if (first === undefined) return undefined;
   const argv = words.map(({ word }) => word);
   const shell = shellOf(argv);
-  const found = words[shell?.index ?? -1];
+  const scriptWord = words[shell?.index ?? -1];
   const lost = words.flatMap((word) => word.lost);
-  const { position } = found ?? first;
-  return shell === undefined || found === undefined || found.isSplit
+  const { position } = scriptWord ?? first;
+  return shell === undefined || scriptWord === undefined || scriptWord.isSplit
     ? { argv, lost, position }
-    : { argv, lost, position, script: { text: found.text, shell: shell.shell } };
+    : { argv, lost, position, script: { text: scriptWord.text, shell: shell.shell } };
 }

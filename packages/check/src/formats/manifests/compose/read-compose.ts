@@ -34,31 +34,34 @@ export function readCompose(
   source: SourceText,
   { readFile = () => undefined }: Pick<LintSettings, "readFile"> = {},
 ): Deployment {
-  const texts = new ComposeInterpolator(readEnvFile(readFile(".env") ?? ""));
-  const files = new ProjectFiles(source, texts, readFile);
-  const root = files.whole();
-  const given = nodeAt(root, "services");
-  const entries = root !== undefined && given?.kind === "map" ? given.entries : [];
-  const images = entries.map(({ value }) => texts.at(value, "image") ?? "");
+  const interpolator = new ComposeInterpolator(readEnvFile(readFile(".env") ?? ""));
+  const files = new ProjectFiles(source, interpolator, readFile);
+  const root = files.readMerged();
+  const servicesNode = nodeAt(root, "services");
+  const entries = root !== undefined && servicesNode?.kind === "map" ? servicesNode.entries : [];
+  const images = entries.map(({ value }) => interpolator.at(value, "image") ?? "");
   const hasAutoheal = images.some((image) => /autoheal/.test(image));
   const resolveElection = guessElection(images, source.text);
-  const read = entries.map(({ key, keyPosition, value }) => {
-    const whole =
+  const parsedServices = entries.map(({ key, keyPosition, value }) => {
+    const serviceNode =
       root === undefined ? value : extendedService(value, root, (file) => files.read(file));
-    const item = readService(key, whole, { texts, readFile, hasAutoheal });
+    const item = readService(key, serviceNode, { interpolator, readFile, hasAutoheal });
     return { ...item, service: { ...resolveElection(item.service), position: keyPosition } };
   });
-  const services = read.map(({ service }) => service);
+  const services = parsedServices.map(({ service }) => service);
   const elections = services.flatMap(({ election }) => election ?? []);
   const isWithoutElection = elections.length > 0 && elections.every((item) => item === "no");
   return {
-    containers: read.flatMap(({ containers, service }) =>
+    containers: parsedServices.flatMap(({ containers, service }) =>
       isWithoutElection || service.election === "no"
         ? containers.map((container) => ({ ...container, standbys: "none" as const }))
         : containers,
     ),
-    notices: [...read.flatMap(({ notices }) => notices), ...findUnknownHealthchecks(services)],
-    nodes: read.map(({ settings }) => settings),
+    notices: [
+      ...parsedServices.flatMap(({ notices }) => notices),
+      ...findUnknownHealthchecks(services),
+    ],
+    nodes: parsedServices.map(({ settings }) => settings),
     project: { services },
   };
 }

@@ -19,25 +19,26 @@ export function readHealthcheck(
   healthcheck: YamlMap,
   name: string,
   {
-    texts,
-    given,
+    interpolator,
+    containerVariables,
     find,
   }: {
-    readonly texts: ComposeInterpolator;
-    readonly given: Iterable<string>;
+    readonly interpolator: ComposeInterpolator;
+    readonly containerVariables: Iterable<string>;
     readonly find: FindScript;
   },
 ): ParsedProbe | undefined {
   const test = nodeAt(healthcheck, "test");
-  const written = test && !isDisabled(healthcheck) ? readTest(texts, test, given) : undefined;
-  if (test === undefined || written === undefined) return undefined;
-  const command = withScriptFile(written, find);
+  const testCommand =
+    test && !isDisabled(healthcheck) ? readTest(interpolator, test, containerVariables) : undefined;
+  if (test === undefined || testCommand === undefined) return undefined;
+  const command = withScriptFile(testCommand, find);
   return {
     probe: {
       name: `${name}, healthcheck`,
       role: "readiness",
       action: { kind: "exec", command: command.argv },
-      timings: readTimings(healthcheck, texts),
+      timings: readTimings(healthcheck, interpolator),
       position: healthcheck.position,
     },
     ...(command.script !== undefined && { script: command.script }),
@@ -67,33 +68,33 @@ export function isDisabled(healthcheck: YamlNode): boolean {
 }
 
 function readTest(
-  texts: ComposeInterpolator,
+  interpolator: ComposeInterpolator,
   test: YamlNode,
-  given: Iterable<string>,
+  containerVariables: Iterable<string>,
 ): ContainerCommand | undefined {
-  const inShell = (scalar: YamlNode | undefined) => {
+  const toShellCommand = (scalar: YamlNode | undefined) => {
     if (scalar?.kind !== "scalar")
       throw new SourceError("test must be a string or a list of strings", test.position);
-    const { text, lost } = texts.script(scalar, given);
+    const { text, lost } = interpolator.script(scalar, containerVariables);
     const script = { text, shell: "sh" } as const;
     return { argv: ["/bin/sh", "-c", text.text], script, lost, position: scalar.position };
   };
-  if (test.kind !== "list") return inShell(test);
+  if (test.kind !== "list") return toShellCommand(test);
   const [kind, ...words] = test.items;
   if (textAt(kind) === "CMD-SHELL") {
     if (words.length !== 1) throw new SourceError("CMD-SHELL takes one string", test.position);
-    return inShell(words[0]);
+    return toShellCommand(words[0]);
   }
   if (textAt(kind) !== "CMD" || words.length === 0) {
     const message = "test must be a string, or a list that begins with CMD, CMD-SHELL or NONE";
     throw new SourceError(message, test.position);
   }
-  return readContainerCommand(texts, [{ ...test, items: words }], given);
+  return readContainerCommand(interpolator, [{ ...test, items: words }], containerVariables);
 }
 
-function readTimings(healthcheck: YamlNode, texts: ComposeInterpolator): ProbeTimings {
+function readTimings(healthcheck: YamlNode, interpolator: ComposeInterpolator): ProbeTimings {
   const readDuration = (name: string, fallback: number) => {
-    const text = texts.at(healthcheck, name);
+    const text = interpolator.at(healthcheck, name);
     if (text === undefined || text.includes("$")) return fallback;
     try {
       const ms = toMs(parseGoDuration(text));
@@ -106,7 +107,7 @@ function readTimings(healthcheck: YamlNode, texts: ComposeInterpolator): ProbeTi
       nodeAt(healthcheck, name)?.position,
     );
   };
-  const retries = texts.at(healthcheck, "retries") ?? "0";
+  const retries = interpolator.at(healthcheck, "retries") ?? "0";
   const count = retries.includes("$") ? 0 : Number(retries);
   if (!Number.isInteger(count) || count < 0) {
     throw new SourceError("retries takes a whole number", nodeAt(healthcheck, "retries")?.position);

@@ -8,7 +8,7 @@ import { readDockerfile } from "../dockerfile/read-dockerfile.ts";
 import { keepalivedKind } from "../keepalived/read-keepalived.ts";
 import { readUnit } from "../systemd/read-unit.ts";
 import { readWorkflow } from "../workflows/read-workflow.ts";
-import { expanded, readEnvFile, variablesSetIn } from "./compose-variables.ts";
+import { interpolate, readEnvFile, variablesSetIn } from "./compose-variables.ts";
 import { readCompose } from "./read-compose.ts";
 
 type Files = { readonly [path: string]: string };
@@ -28,11 +28,11 @@ const timingsIn = (deployment: Deployment) => probesIn(deployment)[0]?.probe.tim
 
 test("variables are replaced as the Compose Specification describes", async () => {
   const variables = {
-    known: readEnvFile("A=a # note\nexport EMPTY=''\n"),
-    inside: new Set(["IN"]),
+    knownValues: readEnvFile("A=a # note\nexport EMPTY=''\n"),
+    containerOnly: new Set(["IN"]),
   };
   await assertRows(
-    (text: string) => expanded(text.replaceAll("@", "$"), variables),
+    (text: string) => interpolate(text.replaceAll("@", "$"), variables),
     [
       ["@A @{A} @@A @OTHER <@IN>", "a a $A $OTHER <>"],
       ["@{A:-x} @{EMPTY:-x} <@{EMPTY-x}> @{OTHER-@{A}@B} @{IN-x}", "a x <> a$B x"],

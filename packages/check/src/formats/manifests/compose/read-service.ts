@@ -35,7 +35,7 @@ export interface ParsedService {
 
 /** Project-wide information that reading a service needs. */
 export interface ServiceContext {
-  readonly texts: ComposeInterpolator;
+  readonly interpolator: ComposeInterpolator;
   /** Reads a file of the project. */
   readFile(path: string): string | undefined;
   /**
@@ -49,59 +49,68 @@ export interface ServiceContext {
  * dependencies.
  */
 export function readService(name: string, node: YamlNode, context: ServiceContext): ParsedService {
-  const { texts } = context;
+  const { interpolator } = context;
   const subject = `service ${name}`;
-  const image = texts.at(node, "image");
-  const env = readVariables(node, texts);
-  const given = [...env].filter(([, { isLiteral }]) => isLiteral).map(([variable]) => variable);
+  const image = interpolator.at(node, "image");
+  const env = readVariables(node, interpolator);
+  const containerVariables = [...env]
+    .filter(([, { isLiteral }]) => isLiteral)
+    .map(([variable]) => variable);
   const find = mountedScripts(node, context);
-  const started = readContainerCommand(
-    texts,
+  const containerCommand = readContainerCommand(
+    interpolator,
     [nodeAt(node, "entrypoint"), nodeAt(node, "command")],
-    given,
+    containerVariables,
   );
-  const command = started && withScriptFile(started, find);
-  const settings = readSettings(subject, node, texts);
-  const isLnd = runsLnd(node, command?.argv ?? [], texts);
+  const command = containerCommand && withScriptFile(containerCommand, find);
+  const settings = readSettings(subject, node, interpolator);
+  const isLnd = runsLnd(node, command?.argv ?? [], interpolator);
   const files = isLnd ? mountedSettings(node, context) : [];
   const election = isLnd ? detectElection([...files, ...settings.entries]) : undefined;
   const healthcheck = nodeAt(node, "healthcheck");
   const notices = healthcheck?.kind === "map" ? [...unknownFields(healthcheck, subject)] : [];
   const values = new Map([...env].map(([variable, { value }]) => [variable, value]));
-  const parts = { ...(image !== undefined && { image }), env: values };
-  const read =
+  const containerFields = { ...(image !== undefined && { image }), env: values };
+  const parsedProbe =
     healthcheck?.kind === "map"
-      ? readHealthcheck(healthcheck, subject, { texts, given, find })
+      ? readHealthcheck(healthcheck, subject, { interpolator, containerVariables, find })
       : undefined;
-  const testCommand = read?.probe.action.kind === "exec" ? read.probe.action.command.join(" ") : "";
-  const probesLnd = read !== undefined && (isLnd || isAboutLnd(testCommand));
-  if (read !== undefined && !probesLnd) {
+  const testCommand =
+    parsedProbe?.probe.action.kind === "exec" ? parsedProbe.probe.action.command.join(" ") : "";
+  const probesLnd = parsedProbe !== undefined && (isLnd || isAboutLnd(testCommand));
+  if (parsedProbe !== undefined && !probesLnd) {
     const message = `${subject} does not look like lnd; its healthcheck is not checked`;
-    notices.push({ message, position: read.probe.position ?? node.position });
+    notices.push({ message, position: parsedProbe.probe.position ?? node.position });
   }
   const role = context.hasAutoheal ? "liveness" : "readiness";
   const probes = [
     ...(probesLnd
-      ? [{ ...read, ...(isLnd ? parts : { env: values }), probe: { ...read.probe, role } as const }]
+      ? [
+          {
+            ...parsedProbe,
+            ...(isLnd ? containerFields : { env: values }),
+            probe: { ...parsedProbe.probe, role } as const,
+          },
+        ]
       : []),
     ...(command !== undefined && !isLnd ? findWaitScripts(subject, node, command) : []),
   ];
   return {
-    containers: probes.length === 0 ? [] : [{ name: subject, ...parts, probes }],
+    containers: probes.length === 0 ? [] : [{ name: subject, ...containerFields, probes }],
     settings,
     notices,
     service: {
       name,
       image: image ?? "",
-      hasOtherSettings: isLnd && files.length === 0 && mountsSettings(node, texts),
+      hasOtherSettings: isLnd && files.length === 0 && mountsSettings(node, interpolator),
       ...(election !== undefined && { election }),
       healthcheck:
-        read?.probe ??
+        parsedProbe?.probe ??
         (healthcheck !== undefined && isDisabled(healthcheck) ? "none" : imageHealthcheck(image)),
       dependsOn: readDependencies(node),
       restart:
-        texts.at(node, "restart") ??
-        texts.at(node, "deploy", "restart_policy", "condition") ??
+        interpolator.at(node, "restart") ??
+        interpolator.at(node, "deploy", "restart_policy", "condition") ??
         "no",
       position: node.position,
     },
@@ -117,20 +126,26 @@ const imageHealthcheck = (image = "") =>
  * the host network. A flag can only differ between replicas through `$$`, command substitution or a
  * Swarm template.
  */
-function readSettings(subject: string, node: YamlNode, texts: ComposeInterpolator): LndSettings {
+function readSettings(
+  subject: string,
+  node: YamlNode,
+  interpolator: ComposeInterpolator,
+): LndSettings {
   const words = ["entrypoint", "command"].flatMap((field) => {
-    const given = nodeAt(node, field);
-    const parts = given?.kind === "list" ? given.items : [given];
-    return parts.flatMap((word) => (word?.kind === "scalar" ? [word] : []));
+    const fieldNode = nodeAt(node, field);
+    const items = fieldNode?.kind === "list" ? fieldNode.items : [fieldNode];
+    return items.flatMap((word) => (word?.kind === "scalar" ? [word] : []));
   });
   const variesByReplica = words.some(({ text }) => /\$\$|\$\(|\{\{/.test(text));
   return {
     subject,
     entries: flagEntries(
-      words.map((word) => texts.script(word).text),
+      words.map((word) => interpolator.script(word).text),
       (value) => variesByReplica && /\$|\{\{/.test(value),
     ),
-    nodes: Number(texts.at(node, "deploy", "replicas") ?? texts.at(node, "scale") ?? 1) || 1,
+    nodes:
+      Number(interpolator.at(node, "deploy", "replicas") ?? interpolator.at(node, "scale") ?? 1) ||
+      1,
     hasOwnHostname: textAt(node, "network_mode") !== "host",
   };
 }
@@ -152,15 +167,15 @@ function findWaitScripts(
 }
 
 function readDependencies(node: YamlNode): readonly ServiceDependency[] {
-  const given = nodeAt(node, "depends_on");
-  if (given?.kind !== "map") {
+  const fieldNode = nodeAt(node, "depends_on");
+  if (fieldNode?.kind !== "map") {
     return itemsAt(node, "depends_on").flatMap((item) =>
       item.kind === "scalar"
         ? [{ service: item.text, until: "started" as const, position: item.position }]
         : [],
     );
   }
-  return given.entries.map(({ key, value }) => {
+  return fieldNode.entries.map(({ key, value }) => {
     const condition = textAt(value, "condition") ?? "service_started";
     const until = /healthy/.test(condition)
       ? "healthy"

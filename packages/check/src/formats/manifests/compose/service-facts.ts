@@ -5,7 +5,7 @@ import { settingsIn } from "../lnd-conf/read-conf.ts";
 import type { ComposeInterpolator } from "./compose-texts.ts";
 
 /** Suffixes of images that are named after lnd but are only companion tools. */
-const helpers =
+const companionSuffixes =
   /(mon|monitor|exporter|proxy|ui|gui|web|init|unlock|unlocker|manage|manager|backup|cli|hub|wait)$/;
 const lndImage = /(?:^|[-_])lnd(?:$|[-_])/;
 
@@ -16,21 +16,23 @@ const lndImage = /(?:^|[-_])lnd(?:$|[-_])/;
 export function runsLnd(
   node: YamlNode,
   argv: readonly string[],
-  texts: ComposeInterpolator,
+  interpolator: ComposeInterpolator,
 ): boolean {
   const [program = ""] = argv;
   if (/(?:^|\/)lnd$/.test(program)) return true;
   if (argv.some((word) => /(?:^|\s)(?:exec\s+)?(?:\S*\/)?lnd\s+--/.test(word))) return true;
   if (nodeAt(node, "entrypoint") !== undefined) return false;
   const image =
-    texts.at(node, "image") ?? texts.at(node, "build", "context") ?? texts.at(node, "build");
+    interpolator.at(node, "image") ??
+    interpolator.at(node, "build", "context") ??
+    interpolator.at(node, "build");
   const name =
     image
       ?.replace(/[:@][^/]*$/, "")
       .replace(/\/+$/, "")
       .split("/")
       .at(-1) ?? "";
-  return lndImage.test(name) && !helpers.test(name);
+  return lndImage.test(name) && !companionSuffixes.test(name);
 }
 
 /** An environment variable of a container. */
@@ -45,36 +47,43 @@ export interface ContainerVariable {
 /** Reads a service's `environment`, which is a map or a list of `NAME=value`. */
 export function readVariables(
   service: YamlNode,
-  texts: ComposeInterpolator,
+  interpolator: ComposeInterpolator,
 ): ReadonlyMap<string, ContainerVariable> {
-  const given = nodeAt(service, "environment");
+  const environment = nodeAt(service, "environment");
   const pairs: readonly (readonly [string, string | undefined])[] =
-    given?.kind === "map"
-      ? given.entries.map(({ key }) => [key, textAt(given, key)])
+    environment?.kind === "map"
+      ? environment.entries.map(({ key }) => [key, textAt(environment, key)])
       : itemsAt(service, "environment").map((line) => {
           const [, name = "", value] = /^(\w+)(?:=(.*))?$/s.exec(textAt(line) ?? "") ?? [];
           return [name, value];
         });
   return new Map(
-    pairs.flatMap(([name, written]) => {
-      if (name === "" || written === undefined) return [];
-      return [[name, { value: texts.expand(written), isLiteral: !written.includes("$") }] as const];
+    pairs.flatMap(([name, rawValue]) => {
+      if (name === "" || rawValue === undefined) return [];
+      return [
+        [
+          name,
+          { value: interpolator.expand(rawValue), isLiteral: !rawValue.includes("$") },
+        ] as const,
+      ];
     }),
   );
 }
 
 /** Lists a service's bind mounts, as host and container paths. */
-function readMounts(service: YamlNode, texts: ComposeInterpolator) {
+function readMounts(service: YamlNode, interpolator: ComposeInterpolator) {
   return itemsAt(service, "volumes").flatMap((volume) => {
-    const [short = "", inside = ""] = (texts.at(volume) ?? "").split(":");
-    const from = texts.at(volume, "source") ?? short;
-    return /^[./~$]/.test(from) ? [{ from, to: texts.at(volume, "target") ?? inside }] : [];
+    const [hostPath = "", containerPath = ""] = (interpolator.at(volume) ?? "").split(":");
+    const from = interpolator.at(volume, "source") ?? hostPath;
+    return /^[./~$]/.test(from)
+      ? [{ from, to: interpolator.at(volume, "target") ?? containerPath }]
+      : [];
   });
 }
 
 /** Returns the host paths at which a service may have a mounted lnd.conf. */
-const settingsPaths = (service: YamlNode, texts: ComposeInterpolator) =>
-  readMounts(service, texts)
+const settingsPaths = (service: YamlNode, interpolator: ComposeInterpolator) =>
+  readMounts(service, interpolator)
     .filter(({ to }) => /lnd/.test(to))
     .map(({ from, to }) => (/\.conf$/.test(to) ? from : `${from}/lnd.conf`));
 
@@ -85,11 +94,11 @@ const settingsPaths = (service: YamlNode, texts: ComposeInterpolator) =>
 export function mountedScripts(
   service: YamlNode,
   {
-    texts,
+    interpolator,
     readFile,
-  }: { readonly texts: ComposeInterpolator; readFile(path: string): string | undefined },
+  }: { readonly interpolator: ComposeInterpolator; readFile(path: string): string | undefined },
 ): FindScript {
-  const mounts = readMounts(service, texts).filter(({ from }) => from.startsWith("."));
+  const mounts = readMounts(service, interpolator).filter(({ from }) => from.startsWith("."));
   return (path) => {
     const mount = mounts.find(({ to }) => path === to || path.startsWith(`${to}/`));
     const file = mount && `${mount.from}${path.slice(mount.to.length)}`;
@@ -98,21 +107,21 @@ export function mountedScripts(
 }
 
 /** Reports whether a service may get lnd settings from a mounted file. */
-export const mountsSettings = (service: YamlNode, texts: ComposeInterpolator) =>
-  settingsPaths(service, texts).length > 0;
+export const mountsSettings = (service: YamlNode, interpolator: ComposeInterpolator) =>
+  settingsPaths(service, interpolator).length > 0;
 
 /** Reads the lnd settings that come from environment variables and readable mounted files. */
 export function mountedSettings(
   service: YamlNode,
   {
-    texts,
+    interpolator,
     readFile,
-  }: { readonly texts: ComposeInterpolator; readFile(path: string): string | undefined },
+  }: { readonly interpolator: ComposeInterpolator; readFile(path: string): string | undefined },
 ): readonly ConfEntry[] {
-  const files = settingsPaths(service, texts)
+  const files = settingsPaths(service, interpolator)
     .filter((path) => path.startsWith("."))
     .map((file) => ({ file, text: readFile(file) ?? "" }));
-  const variables = [...readVariables(service, texts)].map(([file, { value }]) => ({
+  const variables = [...readVariables(service, interpolator)].map(([file, { value }]) => ({
     file,
     text: value,
   }));

@@ -3,7 +3,7 @@ import { SourceError } from "../../../model/files/source-error.ts";
 import { SourcePositions } from "../../../model/files/source-positions.ts";
 import type { SourceText } from "../../../model/files/source-text.ts";
 import type { Range } from "../../../model/scripts/syntax.ts";
-import { expanded } from "../compose/compose-variables.ts";
+import { interpolate } from "../compose/compose-variables.ts";
 
 /** A build stage, including what it inherits from the stages that it is built on. */
 export interface Stage {
@@ -51,7 +51,10 @@ export function readFinalStage(source: SourceText): Stage {
   let name: string | undefined;
   for (const instruction of DockerfileParser.parse(source.text).getInstructions()) {
     if (instruction instanceof From) {
-      const image = expanded(instruction.getImage() ?? "", { known: buildArgs, inside: new Set() });
+      const image = interpolate(instruction.getImage() ?? "", {
+        knownValues: buildArgs,
+        containerOnly: new Set(),
+      });
       // Stage names are case-insensitive.
       stage = stages.get(image.toLowerCase()) ?? emptyStage(image);
       name = instruction.getBuildStage()?.toLowerCase() ?? "";

@@ -85,17 +85,17 @@ function readHealthcheck(source: SourceText, healthcheck: Healthcheck, shellForm
     throw new SourceError("HEALTHCHECK takes flags and CMD with a command, or NONE", position);
   }
   const [start] = toOffsets(positions, firstWord.getRange());
-  const written = source.text.slice(start, range[1]);
+  const rawCommand = source.text.slice(start, range[1]);
   // A shell handles a plain line continuation itself, so keeping it keeps positions exact. Docker
   // also accepts comments and blank lines after a continuation, and a backtick as the escape
   // character.
-  const joined = written.replace(/[\\`][ \t]*\r?\n(?:[ \t]*(?:#[^\n]*|\r)?\n)*/g, "");
-  const text = joined === written.replaceAll("\\\n", "") ? written : joined;
+  const joined = rawCommand.replace(/[\\`][ \t]*\r?\n(?:[ \t]*(?:#[^\n]*|\r)?\n)*/g, "");
+  const text = joined === rawCommand.replaceAll("\\\n", "") ? rawCommand : joined;
   const argv = parseExecForm(joined) ?? [...shellForm, text];
   const shell = shellOf(argv);
   const script = argv[shell?.index ?? -1];
-  const scriptStart = start + Math.max(0, written.indexOf(script ?? ""));
-  const encode = (inner: string) => (script === written ? inner : undefined);
+  const scriptStart = start + Math.max(0, rawCommand.indexOf(script ?? ""));
+  const encode = (inner: string) => (script === rawCommand ? inner : undefined);
   const command: ParsedCommand = {
     argv,
     ...(shell !== undefined &&

@@ -29,7 +29,7 @@ export const keepalivedKind: FileKind = {
 };
 
 /** Matches a `vrrp_script` block and its name. These blocks are never nested. */
-const blocks = /^[ \t]*vrrp_script[ \t]+(\S+)[ \t]*\{((?:"[^"]*"|'[^']*'|[^}"'])*)\}/gm;
+const scriptBlockPattern = /^[ \t]*vrrp_script[ \t]+(\S+)[ \t]*\{((?:"[^"]*"|'[^']*'|[^}"'])*)\}/gm;
 
 /**
  * Reads the `vrrp_script` checks. A host whose check passes takes the floating IP address. An
@@ -44,7 +44,7 @@ function readKeepalived(
   const notices: Notice[] = [];
   const unjudged: Notice[] = [];
   const find = createSiblingLookup(source, readFile);
-  for (const found of source.text.matchAll(blocks)) {
+  for (const found of source.text.matchAll(scriptBlockPattern)) {
     const [whole, name = "", body = ""] = found;
     const from = found.index + whole.length - 1 - body.length;
     const probe = readCheck(text, name, { body, from, find });
@@ -66,14 +66,14 @@ function readCheck(
   name: string,
   { body, from, find }: { readonly body: string; readonly from: number; readonly find: FindScript },
 ): ParsedProbe | undefined {
-  const given = /^([ \t]*script[ \t]+)("[^"]*"|.*)$/m.exec(body);
-  if (given === null) return undefined;
-  const quotes = given[2]?.startsWith('"') === true ? 1 : 0;
-  const start = from + given.index + (given[1]?.length ?? 0) + quotes;
-  const end = start + (given[2]?.trimEnd().length ?? 0) - 2 * quotes;
-  const written = readCommand(text, [start, end]);
-  if (written === undefined) return undefined;
-  const command = withScriptFile(written, find);
+  const scriptLine = /^([ \t]*script[ \t]+)("[^"]*"|.*)$/m.exec(body);
+  if (scriptLine === null) return undefined;
+  const quotes = scriptLine[2]?.startsWith('"') === true ? 1 : 0;
+  const start = from + scriptLine.index + (scriptLine[1]?.length ?? 0) + quotes;
+  const end = start + (scriptLine[2]?.trimEnd().length ?? 0) - 2 * quotes;
+  const parsedCommand = readCommand(text, [start, end]);
+  if (parsedCommand === undefined) return undefined;
+  const command = withScriptFile(parsedCommand, find);
   const subject = `vrrp_script ${name}`;
   const probe = {
     name: subject,
@@ -94,14 +94,14 @@ function readCheck(
  * timeout equals the interval.
  */
 function readTimings(body: string): ProbeTimings {
-  const number = (name: string, fallback: number) =>
+  const readNumber = (name: string, fallback: number) =>
     Number(new RegExp(`^[ \\t]*${name}[ \\t]+([\\d.]+)`, "m").exec(body)?.[1] ?? fallback);
-  const interval = number("interval", 1);
+  const interval = readNumber("interval", 1);
   return {
     initialDelayMs: 0,
     periodMs: interval * 1000,
-    timeoutMs: number("timeout", interval) * 1000,
-    successThreshold: number("rise", 1),
-    failureThreshold: number("fall", 1),
+    timeoutMs: readNumber("timeout", interval) * 1000,
+    successThreshold: readNumber("rise", 1),
+    failureThreshold: readNumber("fall", 1),
   };
 }

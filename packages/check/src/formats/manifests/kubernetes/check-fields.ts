@@ -39,8 +39,8 @@ export function checkFields(
     return;
   }
   if (kind === "integer") {
-    const isWhole = node.kind === "scalar" && Number.isInteger(node.value);
-    if (!isWhole || Math.abs(Number(node.value)) > maxInteger) fail(node, path, "a whole number");
+    const isInteger = node.kind === "scalar" && Number.isInteger(node.value);
+    if (!isInteger || Math.abs(Number(node.value)) > maxInteger) fail(node, path, "a whole number");
     return;
   }
   if (node.kind !== "map") fail(node, path, "an object");
@@ -76,7 +76,7 @@ function isNull(node: YamlNode): boolean {
   return node.kind === "scalar" && node.value === null;
 }
 
-function fail(node: YamlNode, path: string, wanted: string): never {
-  const found = node.kind === "scalar" ? JSON.stringify(node.value) : `a ${node.kind}`;
-  throw new SourceError(`${path} must be ${wanted}, not ${found}`, node.position);
+function fail(node: YamlNode, path: string, expected: string): never {
+  const actual = node.kind === "scalar" ? JSON.stringify(node.value) : `a ${node.kind}`;
+  throw new SourceError(`${path} must be ${expected}, not ${actual}`, node.position);
 }

@@ -31,9 +31,10 @@ export function readImage(container: YamlNode): { readonly image?: string } {
 /** Whether a container runs lnd, by its image or its name. */
 export function isLnd(container: YamlNode): boolean {
   const image = readImage(container).image?.split("/").at(-1) ?? "";
-  const isOther = /lnd[-_](backup|exporter|metrics|monitor|operator|controller|manager|ui|web)/;
+  const companionPattern =
+    /lnd[-_](backup|exporter|metrics|monitor|operator|controller|manager|ui|web)/;
   return (
-    (/(?:^|[^a-z])lnd(?:[^a-z]|$)/.test(image) && !isOther.test(image)) ||
+    (/(?:^|[^a-z])lnd(?:[^a-z]|$)/.test(image) && !companionPattern.test(image)) ||
     /^lnd(?:-\d+)?$/.test(textAt(container, "name") ?? "")
   );
 }
@@ -69,10 +70,10 @@ export function findLocalPorts(container: YamlNode): readonly number[] {
   const hasFile = [...words, ...mounts].some((text) => /configfile|lnd\.conf|\.lnd\b/.test(text));
   const defaults = { rpclisten: 10_009, restlisten: 8080 };
   return Object.entries(defaults).flatMap(([flag, port]) => {
-    const given = words.flatMap((word) => new RegExp(`^--${flag}=(.*)`).exec(word)?.[1] ?? []);
-    if (given.length === 0) return hasFile || words.length === 0 ? [] : [port];
-    const isLocal = given.every((address) => /^(localhost|127\.|\[::1\])/.test(address));
-    return isLocal ? given.map((address) => Number(/:(\d+)$/.exec(address)?.[1] ?? port)) : [];
+    const addresses = words.flatMap((word) => new RegExp(`^--${flag}=(.*)`).exec(word)?.[1] ?? []);
+    if (addresses.length === 0) return hasFile || words.length === 0 ? [] : [port];
+    const isLocal = addresses.every((address) => /^(localhost|127\.|\[::1\])/.test(address));
+    return isLocal ? addresses.map((address) => Number(/:(\d+)$/.exec(address)?.[1] ?? port)) : [];
   });
 }
 

@@ -101,7 +101,7 @@ export class ContainerReader {
       const container = this.container(node, name, { ...context, proxied });
       if (container !== undefined) containers.push(container);
       // An app container may wait for lnd before it starts.
-      containers.push(...this.#waiter(node, name, podSpec, /\b(?:while|until|for)\b/));
+      containers.push(...this.#readWaiter(node, name, podSpec, /\b(?:while|until|for)\b/));
       const probes = container?.probes.filter(({ isHook }) => isHook !== true) ?? [];
       parts.push({ probes, proxied, isLnd: isLnd(node) });
     };
@@ -110,7 +110,7 @@ export class ContainerReader {
       else {
         this.#rejectProbes(node);
         const name = this.#uniqueName(node, `${owner}, init container`);
-        containers.push(...this.#waiter(node, name, podSpec));
+        containers.push(...this.#readWaiter(node, name, podSpec));
       }
     }
     for (const node of main) read(node, "container");
@@ -124,20 +124,20 @@ export class ContainerReader {
 
   /** Reads a container and its probes. Returns undefined if none of them is about lnd. */
   container(node: YamlNode, name: string, pod = noPod): ParsedContainer | undefined {
-    const written = probeFields.flatMap(([field, role]) => {
-      const at = nodeAt(node, field);
-      return at?.kind === "map" && !this.#targetsProxy(node, role, at, pod)
-        ? [{ field, role, at }]
+    const probeNodes = probeFields.flatMap(([field, role]) => {
+      const fieldNode = nodeAt(node, field);
+      return fieldNode?.kind === "map" && !this.#targetsProxy(node, role, fieldNode, pod)
+        ? [{ field, role, fieldNode }]
         : [];
     });
-    if (written.length === 0 && nodeAt(node, "lifecycle", "postStart") === undefined) {
+    if (probeNodes.length === 0 && nodeAt(node, "lifecycle", "postStart") === undefined) {
       return undefined;
     }
     const lndPattern =
       pod.isInLndsFile === true ? /\b(lncli|lnd|10009)\b|\/v1\/state\b/ : /\b(lncli|lnd)\b/;
     if (
       !isLnd(node) &&
-      !written.some(({ at }) => lndPattern.test(JSON.stringify(toPlainValue(at))))
+      !probeNodes.some(({ fieldNode }) => lndPattern.test(JSON.stringify(toPlainValue(fieldNode))))
     ) {
       this.notices.push({
         message: `${name} does not look like lnd; its probes are not checked`,
@@ -145,10 +145,10 @@ export class ContainerReader {
       });
       return undefined;
     }
-    const probes = written.flatMap(({ field, role, at }) =>
-      this.#probe(node, name, field, role, at, pod),
+    const probes = probeNodes.flatMap(({ field, role, fieldNode }) =>
+      this.#readProbe(node, name, field, role, fieldNode, pod),
     );
-    const all = [...probes, ...this.#hook(node, name, pod)];
+    const all = [...probes, ...this.#readHook(node, name, pod)];
     const env = readEnv(node);
     return all.length === 0 ? undefined : { name, ...readImage(node), env, probes: all };
   }
@@ -157,49 +157,52 @@ export class ContainerReader {
   #targetsProxy(
     node: YamlNode,
     role: ProbeRole,
-    at: YamlNode,
+    fieldNode: YamlNode,
     { proxies, proxied }: PodContext,
   ): boolean {
-    const handler = ["httpGet", "grpc", "tcpSocket"].find((name) => nodeAt(at, name) !== undefined);
+    const handler = ["httpGet", "grpc", "tcpSocket"].find(
+      (name) => nodeAt(fieldNode, name) !== undefined,
+    );
     if (handler === undefined || role === "waiter") return false;
-    const written = textAt(at, handler, "port") ?? "";
-    const port = namedPorts(node).get(written) ?? Number(written);
+    const portText = textAt(fieldNode, handler, "port") ?? "";
+    const port = namedPorts(node).get(portText) ?? Number(probeNodes);
     const proxy = proxies.find(({ adminPort }) => adminPort === port);
     if (proxy === undefined) return false;
-    proxied.push({ role, timings: readProbeTimings(at, role), knowsAll: proxy.knowsAll });
+    proxied.push({ role, timings: readProbeTimings(fieldNode, role), knowsAll: proxy.knowsAll });
     return true;
   }
 
   /** Reads a postStart hook that calls lnd. */
-  #hook(container: YamlNode, name: string, { podSpec }: PodContext): readonly ParsedProbe[] {
-    const at = nodeAt(container, "lifecycle", "postStart", "exec");
-    const run = this.#command(container, itemsAt(at, "command"), podSpec);
-    if (at === undefined || run.script === undefined || !isAboutLnd(run.script.text.text))
+  #readHook(container: YamlNode, name: string, { podSpec }: PodContext): readonly ParsedProbe[] {
+    const fieldNode = nodeAt(container, "lifecycle", "postStart", "exec");
+    const run = this.#readCommand(container, itemsAt(fieldNode, "command"), podSpec);
+    if (fieldNode === undefined || run.script === undefined || !isAboutLnd(run.script.text.text))
       return [];
-    const more = { ...readImage(container), env: readEnv(container), isHook: true };
-    return [createWaiter(`${name}, postStart`, run, at.position, more)];
+    const probeOptions = { ...readImage(container), env: readEnv(container), isHook: true };
+    return [createWaiter(`${name}, postStart`, run, fieldNode.position, probeOptions)];
   }
 
-  #probe(
+  #readProbe(
     container: YamlNode,
     name: string,
     field: string,
     role: ProbeRole,
-    at: YamlNode,
+    fieldNode: YamlNode,
     pod: PodContext,
   ): readonly ParsedProbe[] {
-    const timings = readProbeTimings(at, role);
-    const action = readProbeAction(at, namedPorts(container), this.notices);
+    const timings = readProbeTimings(fieldNode, role);
+    const action = readProbeAction(fieldNode, namedPorts(container), this.notices);
     if (action === undefined) return [];
-    const words = itemsAt(at, "exec", "command");
-    const run = action.kind === "exec" ? this.#command(container, words, pod.podSpec) : undefined;
+    const words = itemsAt(fieldNode, "exec", "command");
+    const run =
+      action.kind === "exec" ? this.#readCommand(container, words, pod.podSpec) : undefined;
     const expanded = run === undefined ? action : { kind: "exec" as const, command: run.argv };
     const probe = {
       name: `${name}, ${field}`,
       role,
       action: expanded,
       timings,
-      position: at.position,
+      position: fieldNode.position,
     };
     return [
       {
@@ -209,10 +212,10 @@ export class ContainerReader {
         lncliFlags: deriveLncliFlags(container),
         isContainer: true,
         env: readEnv(container),
-        localPorts: targetsHost(at) && pod.usesHostNetwork ? [] : findLocalPorts(container),
-        asksMachine: targetsHost(at) && !pod.usesHostNetwork,
-        fields: fieldPositions(at),
-        ...locateHandler(at, this.#source, this.#positions),
+        localPorts: targetsHost(fieldNode) && pod.usesHostNetwork ? [] : findLocalPorts(container),
+        asksMachine: targetsHost(fieldNode) && !pod.usesHostNetwork,
+        fields: fieldPositions(fieldNode),
+        ...locateHandler(fieldNode, this.#source, this.#positions),
       },
     ];
   }
@@ -220,16 +223,16 @@ export class ContainerReader {
   /**
    * Reads a container's command if it waits for lnd. Only init containers can do so without a loop.
    */
-  #waiter(
+  #readWaiter(
     node: YamlNode,
     name: string,
     podSpec: YamlNode,
-    loop = /(?:)/,
+    loopPattern = /(?:)/,
   ): readonly ParsedContainer[] {
     const words = [...itemsAt(node, "command"), ...itemsAt(node, "args")];
-    const command = this.#command(node, words, podSpec);
+    const command = this.#readCommand(node, words, podSpec);
     const text = command.script?.text.text ?? command.argv.join(" ");
-    if (!loop.test(text) || !/\blncli\b|\/v1\/state\b|\b10009\b/.test(text)) return [];
+    if (!loopPattern.test(text) || !/\blncli\b|\/v1\/state\b|\b10009\b/.test(text)) return [];
     const parts = { ...readImage(node), env: readEnv(node) };
     const position = command.script?.text.position([0, text.length]) ?? words[0]?.position;
     return [
@@ -237,7 +240,7 @@ export class ContainerReader {
     ];
   }
 
-  #command(
+  #readCommand(
     container: YamlNode,
     words: readonly YamlNode[],
     podSpec: YamlNode | undefined,
@@ -260,11 +263,11 @@ export class ContainerReader {
 
   #rejectProbes(node: YamlNode): void {
     for (const [field] of probeFields) {
-      const at = nodeAt(node, field);
-      if (at === undefined) continue;
+      const fieldNode = nodeAt(node, field);
+      if (fieldNode === undefined) continue;
       this.notices.push({
         message: `Kubernetes does not allow ${field} here: only containers, and init containers with restartPolicy Always, have probes`,
-        position: at.position,
+        position: fieldNode.position,
       });
     }
   }
@@ -289,10 +292,10 @@ function locateHandler(
   if (entry === undefined) return {};
   const [start] = positions.offsetsOf(entry.keyPosition);
   const [, end] = positions.offsetsOf(entry.value.position);
-  const written = text.slice(start, end).trimEnd();
+  const original = text.slice(start, end).trimEnd();
   return {
     handler: {
-      position: positions.between(start, start + written.length),
+      position: positions.between(start, start + original.length),
       write: (script) => `exec: {command: ["/bin/sh", "-c", ${JSON.stringify(script)}]}`,
     },
   };

@@ -3,11 +3,11 @@
  */
 export type FieldKind = "any" | "integer" | "text" | "texts" | keyof typeof knownFields;
 
-const list = (names: string): { readonly [name: string]: "any" } =>
+const uncheckedFields = (names: string): { readonly [name: string]: "any" } =>
   Object.fromEntries(names.split(/\s+/).map((name) => [name, "any"]));
 
 const podSpec = {
-  ...list(
+  ...uncheckedFields(
     `activeDeadlineSeconds affinity automountServiceAccountToken dnsConfig dnsPolicy enableServiceLinks hostAliases
      hostIPC hostNetwork hostPID hostUsers hostname hostnameOverride imagePullSecrets nodeName nodeSelector os overhead
      preemptionPolicy priority priorityClassName readinessGates resourceClaims resources restartPolicy runtimeClassName
@@ -21,7 +21,7 @@ const podSpec = {
 } as const;
 
 const container = {
-  ...list(
+  ...uncheckedFields(
     `envFrom imagePullPolicy lifecycle ports resizePolicy resources restartPolicyRules securityContext stdin stdinOnce
      targetContainerName terminationMessagePath terminationMessagePolicy tty volumeDevices volumeMounts workingDir`,
   ),
@@ -54,7 +54,7 @@ const probe = {
  * but not validated.
  */
 export const knownFields = {
-  template: { metadata: "any", spec: "podSpec", ...list("apiVersion kind") },
+  template: { metadata: "any", spec: "podSpec", ...uncheckedFields("apiVersion kind") },
   podSpec,
   containers: {},
   container,
@@ -67,27 +67,27 @@ export const knownFields = {
 
 /** The valid `spec` fields of each workload kind. */
 export const workloadFields: { readonly [kind: string]: ReadonlySet<string> } = {
-  Deployment: words(
+  Deployment: toNameSet(
     "minReadySeconds paused progressDeadlineSeconds replicas revisionHistoryLimit selector strategy template",
   ),
-  StatefulSet: words(
+  StatefulSet: toNameSet(
     `minReadySeconds ordinals persistentVolumeClaimRetentionPolicy podManagementPolicy replicas revisionHistoryLimit
      selector serviceName template updateStrategy volumeClaimTemplates`,
   ),
-  DaemonSet: words("minReadySeconds revisionHistoryLimit selector template updateStrategy"),
-  ReplicaSet: words("minReadySeconds replicas selector template"),
-  ReplicationController: words("minReadySeconds replicas selector template"),
-  Job: words(
+  DaemonSet: toNameSet("minReadySeconds revisionHistoryLimit selector template updateStrategy"),
+  ReplicaSet: toNameSet("minReadySeconds replicas selector template"),
+  ReplicationController: toNameSet("minReadySeconds replicas selector template"),
+  Job: toNameSet(
     `activeDeadlineSeconds backoffLimit backoffLimitPerIndex completionMode completions managedBy manualSelector
      maxFailedIndexes parallelism podFailurePolicy podReplacementPolicy selector successPolicy suspend template
      ttlSecondsAfterFinished`,
   ),
-  CronJob: words(
+  CronJob: toNameSet(
     `concurrencyPolicy failedJobsHistoryLimit jobTemplate schedule startingDeadlineSeconds
      successfulJobsHistoryLimit suspend timeZone`,
   ),
 };
 
-function words(names: string): ReadonlySet<string> {
+function toNameSet(names: string): ReadonlySet<string> {
   return new Set(names.split(/\s+/));
 }

@@ -57,17 +57,17 @@ export class ObjectWriter {
       }
       const [start] = positions.offsetsOf(entry.keyPosition);
       const [, end] = positions.offsetsOf(entry.value.position);
-      const written = this.#source.text.slice(start, end).trimEnd();
-      const position = positions.between(start, start + written.length);
+      const original = this.#source.text.slice(start, end).trimEnd();
+      const position = positions.between(start, start + original.length);
       edits.push({ position, text: line });
     }
     if (added.length === 0) return edits;
     const separator = detectSeparator(map);
-    const before = next === undefined ? undefined : findEntry(map, next);
+    const nextEntry = next === undefined ? undefined : findEntry(map, next);
     const at =
-      before === undefined ? this.#findEnd(map) : positions.offsetsOf(before.keyPosition)[0];
+      nextEntry === undefined ? this.#findEnd(map) : positions.offsetsOf(nextEntry.keyPosition)[0];
     const text = added.map((line) =>
-      before === undefined ? `${separator}${line}` : `${line}${separator}`,
+      nextEntry === undefined ? `${separator}${line}` : `${line}${separator}`,
     );
     return [...edits, { position: positions.between(at, at), text: text.join("") }];
   }

@@ -8,7 +8,7 @@ export interface ProxyContainer {
   readonly adminPort: number;
   /** The ports for clients, by number and name. */
   readonly ports: readonly string[];
-  /** Whether its backends include nodes in other pods. */
+  /** Whether the proxy has backends in other pods, and so can reach every node. */
   readonly knowsAll: boolean;
 }
 
@@ -27,15 +27,15 @@ export function proxyContainer(node: YamlNode): ProxyContainer | undefined {
     });
   const getPort = (flag: keyof typeof defaults) =>
     Number(/(\d+)$/.exec(findValues(flag)[0] ?? "")?.[1] ?? defaults[flag]);
-  const own = [getPort("grpc"), getPort("rest")];
+  const clientPorts = [getPort("grpc"), getPort("rest")];
   const names = itemsAt(node, "ports").flatMap((port) =>
-    own.includes(Number(textAt(port, "containerPort"))) ? (textAt(port, "name") ?? []) : [],
+    clientPorts.includes(Number(textAt(port, "containerPort"))) ? (textAt(port, "name") ?? []) : [],
   );
   const backends = findValues("backend").map((backend) => backend.replace(/^[^=]*=/, ""));
   return {
     node,
     adminPort: getPort("admin"),
-    ports: [...own.map(String), ...names],
+    ports: [...clientPorts.map(String), ...names],
     knowsAll: backends.some((backend) => !/^(localhost|127\.|\[::1\])/.test(backend)),
   };
 }

@@ -72,12 +72,14 @@ export function readManifest(source: SourceText): Deployment {
   }
   const workloads = pods.flatMap(({ pod, read }) => readWorkload(pod, read, source, writer) ?? []);
   const objects = roots.flatMap(flattenList);
-  const ofKind = (kind: string) => objects.filter((root) => textAt(root, "kind") === kind);
+  const filterByKind = (kind: string) => objects.filter((root) => textAt(root, "kind") === kind);
   const kubernetes: KubernetesObjects = {
     workloads,
-    services: ofKind("Service").map((root) => readService(root, writer)),
-    budgets: ofKind("PodDisruptionBudget").map((root) => readBudget(root, writer)),
-    settings: new Map([...ofKind("ConfigMap"), ...ofKind("Secret")].flatMap(mountedSettings)),
+    services: filterByKind("Service").map((root) => readService(root, writer)),
+    budgets: filterByKind("PodDisruptionBudget").map((root) => readBudget(root, writer)),
+    settings: new Map(
+      [...filterByKind("ConfigMap"), ...filterByKind("Secret")].flatMap(mountedSettings),
+    ),
     hasLeaderProxy: pods.some(({ read }) => read.proxies.some(({ knowsAll }) => knowsAll)),
   };
   return {

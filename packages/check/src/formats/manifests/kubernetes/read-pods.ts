@@ -53,7 +53,7 @@ export function findPods(
   const name = `${kind} ${textAt(root, "metadata", "name") ?? textAt(root, "metadata", "generateName") ?? "without a name"}`;
   if (kind === "Pod") return readPod(root, root, name, 1, name, notices);
   const fields = Object.hasOwn(workloadFields, kind) ? workloadFields[kind] : undefined;
-  if (fields === undefined) return otherWorkload(root, kind, name, notices, unjudged);
+  if (fields === undefined) return readCustomWorkload(root, kind, name, notices, unjudged);
   const spec = nodeAt(root, "spec");
   for (const { key, keyPosition } of spec?.kind === "map" ? spec.entries : []) {
     if (fields.has(key)) continue;
@@ -71,7 +71,7 @@ export function findPods(
  * Reads a custom workload, such as an Argo Rollout or an OpenShift DeploymentConfig, as a
  * Deployment. A kind in a core API group that resembles a built-in one is reported as a typo.
  */
-function otherWorkload(
+function readCustomWorkload(
   root: YamlNode,
   kind: string,
   name: string,

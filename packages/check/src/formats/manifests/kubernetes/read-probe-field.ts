@@ -63,11 +63,11 @@ export function readProbeAction(
   ports: ReadonlyMap<string, number>,
   notices: Notice[],
 ): ProbeAction | undefined {
-  const given = handlers.filter((name) => nodeAt(field, name)?.kind === "map");
-  const [handler, second] = given;
+  const presentHandlers = handlers.filter((name) => nodeAt(field, name)?.kind === "map");
+  const [handler, second] = presentHandlers;
   if (second !== undefined) {
     throw new SourceError(
-      `a probe has one of ${handlers.join(", ")}; this one has ${given.join(" and ")}`,
+      `a probe has one of ${handlers.join(", ")}; this one has ${presentHandlers.join(" and ")}`,
       findEntry(field, second)?.keyPosition,
     );
   }
@@ -78,41 +78,44 @@ export function readProbeAction(
     });
     return undefined;
   }
-  const at = nodeAt(field, handler) ?? field;
+  const handlerNode = nodeAt(field, handler) ?? field;
   if (handler === "exec") {
-    const command = itemsAt(at, "command").map((word) => (word.kind === "scalar" ? word.text : ""));
+    const command = itemsAt(handlerNode, "command").map((word) =>
+      word.kind === "scalar" ? word.text : "",
+    );
     if (command.length > 0) return { kind: "exec", command };
-    throw new SourceError("exec has no command", at.position);
+    throw new SourceError("exec has no command", handlerNode.position);
   }
-  const port = getPort(at, ports);
+  const port = getPort(handlerNode, ports);
   if (handler === "tcpSocket") return { kind: "tcp", port };
-  if (handler === "grpc") return { kind: "grpc", port, service: textAt(at, "service") ?? "" };
-  return readHttpGet(at, port);
+  if (handler === "grpc")
+    return { kind: "grpc", port, service: textAt(handlerNode, "service") ?? "" };
+  return readHttpGet(handlerNode, port);
 }
 
-function readHttpGet(at: YamlNode, port: number): ProbeAction {
-  const scheme = (textAt(at, "scheme") ?? "HTTP").toLowerCase();
+function readHttpGet(handlerNode: YamlNode, port: number): ProbeAction {
+  const scheme = (textAt(handlerNode, "scheme") ?? "HTTP").toLowerCase();
   if (scheme !== "http" && scheme !== "https") {
-    throw new SourceError(`scheme must be HTTP or HTTPS`, nodeAt(at, "scheme")?.position);
+    throw new SourceError(`scheme must be HTTP or HTTPS`, nodeAt(handlerNode, "scheme")?.position);
   }
-  const host = textAt(at, "host");
-  const path = textAt(at, "path") ?? "/";
+  const host = textAt(handlerNode, "host");
+  const path = textAt(handlerNode, "path") ?? "/";
   return {
     kind: "http",
     scheme,
     ...(host !== undefined && host !== "" && { host }),
     port,
     path: path.startsWith("/") ? path : `/${path}`,
-    headers: itemsAt(at, "httpHeaders").map(
+    headers: itemsAt(handlerNode, "httpHeaders").map(
       (header) => [textAt(header, "name") ?? "", textAt(header, "value") ?? ""] as const,
     ),
   };
 }
 
-function getPort(at: YamlNode, ports: ReadonlyMap<string, number>): number {
-  const found = nodeAt(at, "port");
+function getPort(handlerNode: YamlNode, ports: ReadonlyMap<string, number>): number {
+  const found = nodeAt(handlerNode, "port");
   if (found?.kind !== "scalar" || found.value === null) {
-    throw new SourceError("port is missing", found?.position ?? at.position);
+    throw new SourceError("port is missing", found?.position ?? handlerNode.position);
   }
   const port = typeof found.value === "number" ? found.value : ports.get(found.text);
   if (port === undefined) {

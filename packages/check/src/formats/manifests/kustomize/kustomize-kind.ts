@@ -6,7 +6,7 @@ import { findEntry, nodeAt, textAt, type YamlNode } from "../../../model/files/y
 import { readValues } from "../kubernetes/read-values.ts";
 
 /** Fields that only a kustomization has. */
-const fields =
+const kustomizationFields =
   /^(resources|patches|patchesStrategicMerge|patchesJson6902|configMapGenerator|bases|components|helmCharts)$/;
 
 /** Reports whether a document is a JSON Patch (RFC 6902). */
@@ -24,7 +24,8 @@ export const kustomizeKind: FileKind = {
     yamlRoots(source).some(isJsonPatch) ||
     (/(^|\/)kustomization\.ya?ml$/.test(source.file) &&
       yamlRoots(source).some(
-        (root) => root.kind === "map" && root.entries.some(({ key }) => fields.test(key)),
+        (root) =>
+          root.kind === "map" && root.entries.some(({ key }) => kustomizationFields.test(key)),
       )),
   read: readPatch,
 };
@@ -33,11 +34,11 @@ function readPatch(source: SourceText): Deployment {
   const changes = yamlRoots(source).flatMap((root) =>
     isJsonPatch(root) && root.kind === "list" ? root.items : [],
   );
-  return readValues(source, changes.flatMap(changedPart));
+  return readValues(source, changes.flatMap(operationToNodes));
 }
 
 /** Converts a patch operation on a container into the nested maps that its path describes. */
-function changedPart(change: YamlNode): readonly YamlNode[] {
+function operationToNodes(change: YamlNode): readonly YamlNode[] {
   const path = textAt(change, "path") ?? "";
   const value = nodeAt(change, "value");
   const names = /\/((?:initC|c)ontainers\/(?:\d+|-))(\/.*)?$/.exec(path);

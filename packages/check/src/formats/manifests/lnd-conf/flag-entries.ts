@@ -2,7 +2,7 @@ import type { ConfEntry } from "../../../model/deployment/lnd-settings.ts";
 import type { ScriptText } from "../../../model/scripts/script-text.ts";
 
 /** Boolean flags, which take no value. */
-const switches =
+const booleanFlags =
   /^(cluster\.enable-leader-election|no[a-z-]*|bitcoin\.\w+|tls\w+|db\.etcd\.(embedded|disabletls))$/;
 
 interface Token {
@@ -30,17 +30,17 @@ export function flagEntries(
     if (name === undefined) return [];
     const next = tokens[index + 1];
     const hasSeparateValue =
-      value === undefined && !switches.test(name) && next?.text.startsWith("-") === false;
+      value === undefined && !booleanFlags.test(name) && next?.text.startsWith("-") === false;
     const valueToken = hasSeparateValue && next !== undefined ? next : undefined;
     const valueFrom = valueToken?.from ?? from + dashes.length + name.length + 1;
     const rawValue = valueToken?.text ?? value ?? "";
     const valueTo = valueFrom + rawValue.length;
-    const given = rawValue.replace(/^(["'])(.*)\1$|["']$/g, "$2");
+    const unquotedValue = rawValue.replace(/^(["'])(.*)\1$|["']$/g, "$2");
     return [
       {
         name,
-        value: given,
-        ...(isOwn(given) && { isOwn: true }),
+        value: unquotedValue,
+        ...(isOwn(unquotedValue) && { isOwn: true }),
         position: word.position([from, from + text.length]),
         namePosition: word.position([from, from + dashes.length + name.length]),
         valuePosition: (valueToken?.word ?? word).position([

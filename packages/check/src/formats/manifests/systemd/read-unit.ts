@@ -35,24 +35,24 @@ export function readUnit(
   source: SourceText,
   { readFile = () => undefined }: Pick<LintSettings, "readFile"> = {},
 ): Deployment {
-  const parts = withDropIn(source, readFile);
-  const settings = readUnitSettings(parts);
+  const unitFiles = withDropIn(source, readFile);
+  const settings = readUnitSettings(unitFiles);
   // A drop-in alone is not enough to tell how the unit starts.
-  const isCompleteUnit = parts.length > 1 || !source.file.endsWith(".conf");
+  const isCompleteUnit = unitFiles.length > 1 || !source.file.endsWith(".conf");
   const notices: Notice[] = [];
-  const start = settings.findLast(({ name }) => name === "ExecStart");
-  const isLnd = start !== undefined && lndCommand.test(start.value);
-  const waiting = settings.filter(
+  const execStart = settings.findLast(({ name }) => name === "ExecStart");
+  const isLnd = execStart !== undefined && lndCommand.test(execStart.value);
+  const waitCommands = settings.filter(
     ({ name, value }) =>
       isAboutLnd(value) &&
       (/^Exec(Start(Pre|Post)|Condition)$/.test(name) ||
         (name === "ExecStart" && !isLnd && /\b(?:while|until)\b/.test(value))),
   );
   const find = createSiblingLookup(source, readFile);
-  const containers = waiting.flatMap((item) =>
+  const containers = waitCommands.flatMap((item) =>
     readWaitCommand(item, describeSetting(settings, item), notices, find),
   );
-  const node = start === undefined ? undefined : readNode(start);
+  const node = execStart === undefined ? undefined : readNode(execStart);
   return {
     containers,
     notices,
@@ -81,11 +81,11 @@ function readNode({ text, range }: UnitSetting): LndSettings {
 }
 
 function buildUnit(settings: readonly UnitSetting[], entries: LndSettings["entries"]): ServiceUnit {
-  const last = (...names: readonly string[]) =>
+  const lastValue = (...names: readonly string[]) =>
     settings.findLast(({ name }) => names.includes(name))?.value;
-  const time = (text: string | undefined, fallback: number) =>
+  const parseTimeMs = (text: string | undefined, fallback: number) =>
     (text === undefined ? undefined : unitTimeMs(text)) ?? fallback;
-  const type = last("Type") ?? "simple";
+  const type = lastValue("Type") ?? "simple";
   const afterStart = settings.filter(
     ({ name, value }) => name === "ExecStartPost" && !value.startsWith("-"),
   );
@@ -93,13 +93,14 @@ function buildUnit(settings: readonly UnitSetting[], entries: LndSettings["entri
     election: detectElection(entries),
     supervision: {
       startsWhen: /^notify/.test(type) ? "notified" : type === "forking" ? "exited" : "running",
-      startLimitMs: time(last("TimeoutStartSec", "TimeoutSec"), 90_000) || Number.POSITIVE_INFINITY,
-      watchdogMs: time(last("WatchdogSec"), 0) || Number.POSITIVE_INFINITY,
-      restart: last("Restart") ?? "no",
-      restartDelayMs: time(last("RestartSec"), 100),
+      startLimitMs:
+        parseTimeMs(lastValue("TimeoutStartSec", "TimeoutSec"), 90_000) || Number.POSITIVE_INFINITY,
+      watchdogMs: parseTimeMs(lastValue("WatchdogSec"), 0) || Number.POSITIVE_INFINITY,
+      restart: lastValue("Restart") ?? "no",
+      restartDelayMs: parseTimeMs(lastValue("RestartSec"), 100),
       burst: {
-        starts: Number(last("StartLimitBurst") ?? 5) || Number.POSITIVE_INFINITY,
-        withinMs: time(last("StartLimitIntervalSec", "StartLimitInterval"), 10_000),
+        starts: Number(lastValue("StartLimitBurst") ?? 5) || Number.POSITIVE_INFINITY,
+        withinMs: parseTimeMs(lastValue("StartLimitIntervalSec", "StartLimitInterval"), 10_000),
       },
     },
     afterStart: afterStart.map((item) => describeSetting(settings, item)),
@@ -122,8 +123,8 @@ function readWaitCommand(
   notices: Notice[],
   find: FindScript,
 ): readonly ParsedContainer[] {
-  const skipped = /^[-@:+!]*/.exec(value)?.[0].length ?? 0;
-  const command = readCommand(text, [range[0] + skipped, range[1]]);
+  const prefixLength = /^[-@:+!]*/.exec(value)?.[0].length ?? 0;
+  const command = readCommand(text, [range[0] + prefixLength, range[1]]);
   if (command === undefined) {
     notices.push({ message: `${kind} is not understood, so it is not judged`, position });
     return [];

@@ -16,7 +16,7 @@ export interface UnitSetting {
 }
 
 /** Matches a setting. A trailing backslash continues the line, skipping any comment lines. */
-const line = /^[ \t]*(\w+)[ \t]*=[ \t]*((?:[^\\\n]|\\\n(?:[ \t]*[#;][^\n]*\n)*|\\.)*)/gm;
+const settingPattern = /^[ \t]*(\w+)[ \t]*=[ \t]*((?:[^\\\n]|\\\n(?:[ \t]*[#;][^\n]*\n)*|\\.)*)/gm;
 
 /**
  * Parses a unit and its drop-ins in systemd's order. An empty value resets the earlier settings of
@@ -26,11 +26,11 @@ export function readUnitSettings(sources: readonly SourceText[]): readonly UnitS
   let found: readonly UnitSetting[] = [];
   for (const source of sources) {
     const text = scriptFromFile(source, new SourcePositions(source));
-    for (const match of source.text.matchAll(line)) {
-      const [whole, name = "", written = ""] = match;
+    for (const match of source.text.matchAll(settingPattern)) {
+      const [whole, name = "", rawValue = ""] = match;
       const end = match.index + whole.length;
-      const range = [end - written.length, end] as const;
-      const value = written.trim();
+      const range = [end - rawValue.length, end] as const;
+      const value = rawValue.trim();
       const position = text.position([match.index, end]);
       if (value === "") found = found.filter((item) => item.name !== name);
       else found = [...found, { name, value, text, range, position }];
@@ -45,9 +45,9 @@ export function readUnitSettings(sources: readonly SourceText[]): readonly UnitS
  */
 export function unitTimeMs(text: string): number | undefined {
   if (text === "infinity") return Number.POSITIVE_INFINITY;
-  const short = text.replace(
+  const abbreviated = text.replace(
     /(?<=\d)\s*(sec(?:onds?)?|min(?:utes?)?|hr|hours?|days?)\b/g,
     (unit) => unit.trim()[0] ?? "",
   );
-  return parseProxyDuration(short, "s");
+  return parseProxyDuration(abbreviated, "s");
 }

@@ -27,17 +27,17 @@ interface Step {
 /** Lists a workflow's scripts in order: `run` for GitHub and CircleCI, `script` for GitLab. */
 function listSteps(root: YamlNode): readonly Step[] {
   const jobs = nodeAt(root, "jobs");
-  const parts = [
+  const jobEntries = [
     ...(jobs?.kind === "map" ? jobs.entries : []),
     ...(root.kind === "map" ? root.entries : []),
   ];
-  return parts.flatMap(({ key, value }) => {
+  return jobEntries.flatMap(({ key, value }) => {
     const runs = itemsAt(value, "steps").flatMap(
       (step) => nodeAt(step, "run", "command") ?? nodeAt(step, "run") ?? [],
     );
     const scripts = ["before_script", "script", "after_script"].flatMap((field) => {
-      const given = nodeAt(value, field);
-      return given?.kind === "list" ? given.items : (given ?? []);
+      const fieldNode = nodeAt(value, field);
+      return fieldNode?.kind === "list" ? fieldNode.items : (fieldNode ?? []);
     });
     return [...runs, ...scripts].flatMap((script, index) =>
       script.kind === "scalar" ? [{ name: `job ${key}, step ${index + 1}`, script }] : [],

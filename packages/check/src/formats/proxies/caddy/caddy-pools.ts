@@ -168,13 +168,13 @@ function acceptedStatus(text: string | undefined): Pick<HttpCheck, "acceptsStatu
 
 function readSchedule({ block }: CaddySegment, file: Caddyfile): CheckSchedule {
   const getText = (name: string) => segmentOf(block, name)?.args[0]?.text ?? "";
-  const set = segmentOf(block, "health_interval");
+  const intervalDirective = segmentOf(block, "health_interval");
   return {
     intervalMs: parseProxyDuration(getText("health_interval"), "s") ?? 30_000,
     timeoutMs: parseProxyDuration(getText("health_timeout"), "s") ?? 5000,
     failures: Number(getText("health_fails")) || 1,
     overlaps: true,
-    position: set && file.at(set.from, set.to),
+    position: intervalDirective && file.at(intervalDirective.from, intervalDirective.to),
   };
 }
 
@@ -216,9 +216,9 @@ function tlsEdits(
   file: Caddyfile,
 ): readonly Edit[] {
   const transport = segmentOf(block, "transport");
-  const after = (at: number, text: string) => replaceAt(file, { from: at, to: at }, text);
-  const trust = "tls_insecure_skip_verify";
-  const whole = `\n${indent}\ttransport http {\n${indent}\t\t${trust}\n${indent}\t}`;
+  const insertAt = (at: number, text: string) => replaceAt(file, { from: at, to: at }, text);
+  const skipVerify = "tls_insecure_skip_verify";
+  const transportBlock = `\n${indent}\ttransport http {\n${indent}\t\t${skipVerify}\n${indent}\t}`;
   return [
     ...upstreams.flatMap(({ word, scheme }) => {
       // Replace only the scheme. An edit of the whole word would overlap the block that is inserted
@@ -229,9 +229,9 @@ function tlsEdits(
         : replaceAt(file, { from, to: from + scheme.length }, "https://");
     }),
     ...(transport?.blockFrom !== undefined
-      ? after(transport.blockFrom, `\n${transport.indent}\t${trust}`)
+      ? insertAt(transport.blockFrom, `\n${transport.indent}\t${skipVerify}`)
       : blockFrom !== undefined
-        ? after(blockFrom, whole)
-        : after(to, ` {${whole}\n${indent}}`)),
+        ? insertAt(blockFrom, transportBlock)
+        : insertAt(to, ` {${transportBlock}\n${indent}}`)),
   ];
 }

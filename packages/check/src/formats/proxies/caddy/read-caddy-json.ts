@@ -25,12 +25,13 @@ function findSites(node: YamlNode, addresses: readonly Word[]): readonly CaddySi
   if (node.kind === "scalar") return [];
   if (node.kind === "list") return node.items.flatMap((item) => findSites(item, addresses));
   const hosts = itemsAt(node, "match").flatMap((match) => itemsAt(match, "host"));
-  const known = hosts.length === 0 ? addresses : hosts.flatMap((host) => toWord(host) ?? []);
+  const siteAddresses =
+    hosts.length === 0 ? addresses : hosts.flatMap((host) => toWord(host) ?? []);
   if (textAt(node, "handler") !== "reverse_proxy") {
-    return node.entries.flatMap(({ value }) => findSites(value, known));
+    return node.entries.flatMap(({ value }) => findSites(value, siteAddresses));
   }
   const [from = 0] = getRange(node);
-  return [{ addresses: known, segments: [toProxyDirective(node)], from, bodyFrom: from }];
+  return [{ addresses: siteAddresses, segments: [toProxyDirective(node)], from, bodyFrom: from }];
 }
 
 /** Converts a handler to a directive. Most JSON fields have the same names as the directives. */

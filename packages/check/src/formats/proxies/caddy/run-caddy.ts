@@ -75,10 +75,10 @@ function detectProtocol({ upstreams, segment, site }: CaddyPool) {
 }
 
 function optionChanges({ options }: Caddyfile): readonly Replacement[] {
-  const own = "\n\tadmin off\n\tauto_https disable_redirects\n\tskip_install_trust\n";
+  const testOptions = "\n\tadmin off\n\tauto_https disable_redirects\n\tskip_install_trust\n";
   const at = options?.blockFrom ?? 0;
   return [
-    { from: at, to: at, text: options === undefined ? `{${own}}\n` : own },
+    { from: at, to: at, text: options === undefined ? `{${testOptions}}\n` : testOptions },
     ...(options?.block ?? [])
       .filter(({ name }) => droppedOptions.test(name.text))
       .map(({ from, to }) => ({ from, to, text: "" })),

@@ -77,7 +77,7 @@ function readPool(cluster: YamlNode, root: YamlNode): ProxiedPool {
       },
       PROXY003: {
         advice: "Set `close_connections_on_host_health_failure: true` on the cluster.",
-        edits: closingEdits(cluster),
+        edits: closeConnectionsEdits(cluster),
       },
       PROXY004: {
         advice:
@@ -128,10 +128,10 @@ function insertAfterName(cluster: YamlNode, line: string): readonly Edit[] {
   return [{ position: location, text: `\n${indent}${line}` }];
 }
 
-function closingEdits(cluster: YamlNode): readonly Edit[] {
+function closeConnectionsEdits(cluster: YamlNode): readonly Edit[] {
   const key = "close_connections_on_host_health_failure";
-  const set = findEntry(cluster, key);
-  if (set !== undefined) return [{ position: set.value.position, text: "true" }];
+  const entry = findEntry(cluster, key);
+  if (entry !== undefined) return [{ position: entry.value.position, text: "true" }];
   return insertAfterName(cluster, `${key}: true`);
 }
 
@@ -211,9 +211,9 @@ const defaults = { route: 15_000, stream: 300_000, tcp: 3_600_000 };
 
 function readIdleLimits(cluster: string, isGrpc: boolean, root: YamlNode): readonly IdleLimit[] {
   const tcp = tcpProxiesTo(cluster, root).map((config): IdleLimit => {
-    const set = findEntry(config, "idle_timeout");
+    const entry = findEntry(config, "idle_timeout");
     const ms = parseProxyDuration(textAt(config, "idle_timeout") ?? "", "s") ?? defaults.tcp;
-    const position = set?.keyPosition ?? config.position;
+    const position = entry?.keyPosition ?? config.position;
     return { name: "idle_timeout", ms, position, passesPings: isGrpc };
   });
   const http = routesTo(cluster, root).flatMap(({ route, manager }): readonly IdleLimit[] => {

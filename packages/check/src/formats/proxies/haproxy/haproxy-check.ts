@@ -43,8 +43,9 @@ export function readCheckLines(section: HaproxySection): CheckLines {
   const kind = option?.words[1]?.text;
   const isRule = (line: HaproxyLine) =>
     startsWith(line, kind === "tcp-check" ? "tcp-check" : "http-check");
-  const own = section.lines.filter(isRule);
-  const rules = own.length > 0 ? own : (section.defaults?.lines.filter(isRule) ?? []);
+  const sectionRules = section.lines.filter(isRule);
+  const rules =
+    sectionRules.length > 0 ? sectionRules : (section.defaults?.lines.filter(isRule) ?? []);
   const filterRules = (action: RegExp) =>
     rules.filter(({ words }) => action.test(words[1]?.text ?? ""));
   return {
@@ -61,13 +62,17 @@ export function readCheckRequest({ option, sends }: CheckLines): {
   readonly method: HaproxyWord | undefined;
   readonly path: HaproxyWord | undefined;
 } {
-  const given = option?.words.slice(2, 4) ?? [];
+  const optionArgs = option?.words.slice(2, 4) ?? [];
   const sent = sends.flatMap(({ words }) => words);
-  const after = (name: RegExp) => sent[sent.findLastIndex(({ text }) => name.test(text)) + 1];
+  const wordAfter = (name: RegExp) => sent[sent.findLastIndex(({ text }) => name.test(text)) + 1];
   const has = (name: RegExp) => sent.some(({ text }) => name.test(text));
   return {
-    method: has(/^meth$/) ? after(/^meth$/) : given.length === 2 ? given[0] : undefined,
-    path: has(/^uri(-lf)?$/) ? after(/^uri(-lf)?$/) : given.at(-1),
+    method: has(/^meth$/)
+      ? wordAfter(/^meth$/)
+      : optionArgs.length === 2
+        ? optionArgs[0]
+        : undefined,
+    path: has(/^uri(-lf)?$/) ? wordAfter(/^uri(-lf)?$/) : optionArgs.at(-1),
   };
 }
 

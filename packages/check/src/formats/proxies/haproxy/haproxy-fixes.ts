@@ -70,16 +70,16 @@ function bodyEdits({ checkLines, file }: FixContext): readonly Edit[] {
 
 function timingEdits({ haproxyServers, section, file }: FixContext): readonly Edit[] {
   const limit = lastLine(section, "timeout", "check")?.words[2];
-  const tooSlow = [
+  const longDurations = [
     ...haproxyServers.flatMap(({ options }) => options.get("inter")?.word ?? []),
     ...(limit === undefined ? [] : [limit]),
   ].filter(({ text }) => (parseProxyDuration(text, "ms") ?? 0) > 2000);
-  const tooMany = haproxyServers
+  const highThresholds = haproxyServers
     .flatMap(({ options }) => options.get("fall")?.word ?? [])
     .filter(({ text }) => Number(text) > 3);
   return [
-    ...[...new Set(tooSlow)].flatMap((word) => replaceAt(file, word, "2s")),
-    ...[...new Set(tooMany)].flatMap((word) => replaceAt(file, word, "3")),
+    ...[...new Set(longDurations)].flatMap((word) => replaceAt(file, word, "2s")),
+    ...[...new Set(highThresholds)].flatMap((word) => replaceAt(file, word, "3")),
   ];
 }
 
@@ -104,8 +104,9 @@ function optionEdits(pool: FixContext): readonly Edit[] {
     ...(checksGrpcPort && !has("port") ? ["port 8080"] : []),
     ...(cutsSessions || has("on-marked-down") ? [] : ["on-marked-down shutdown-sessions"]),
   ].join(" ");
-  const own = section.lines.find((line) => startsWith(line, "default-server"));
-  const lines = own === undefined ? haproxyServers.map(({ line }) => line) : [own];
+  const defaultServer = section.lines.find((line) => startsWith(line, "default-server"));
+  const lines =
+    defaultServer === undefined ? haproxyServers.map(({ line }) => line) : [defaultServer];
   return words === ""
     ? []
     : lines.flatMap(({ to }) => replaceAt(file, { from: to, to }, ` ${words}`));
@@ -113,8 +114,8 @@ function optionEdits(pool: FixContext): readonly Edit[] {
 
 function idleEdits({ section, mode, file }: FixContext): readonly Edit[] {
   const kind = mode === "http" ? "server" : "tunnel";
-  const set = section.lines.find((line) => startsWith(line, "timeout", kind))?.words[2];
-  if (set !== undefined) return replaceAt(file, set, "24h");
+  const timeoutValue = section.lines.find((line) => startsWith(line, "timeout", kind))?.words[2];
+  if (timeoutValue !== undefined) return replaceAt(file, timeoutValue, "24h");
   const indent = section.lines[0]?.indent.slice(section.head.indent.length) ?? "";
   return insertAfter(file, section.head, `${indent}timeout ${kind} 24h`);
 }

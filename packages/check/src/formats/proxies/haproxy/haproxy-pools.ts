@@ -41,14 +41,15 @@ function readPool(section: HaproxySection, file: HaproxyFile): HaproxyPool {
   const skipsVerification = file.sections.some((item) =>
     item.lines.some((line) => startsWith(line, "ssl-server-verify", "none")),
   );
-  const own = readHealthCheck(
+  const sectionCheck = readHealthCheck(
     checkLines,
     checkedServers,
     { head: checkedSection.head, skipsVerification },
     file,
   );
   const port = checkedSection === section ? undefined : checkedServers[0]?.port;
-  const check = port === undefined || own.kind === "none" ? own : { port, ...own };
+  const check =
+    port === undefined || sectionCheck.kind === "none" ? sectionCheck : { port, ...sectionCheck };
   const schedule = readSchedule(checkedServers, checkedSection, file);
   const transport = detectTransport(servers, { mode, frontends, skipsVerification });
   const pool = {
@@ -85,8 +86,8 @@ function trackedSection(
   servers: readonly HaproxyServer[],
   file: HaproxyFile,
 ): HaproxySection | undefined {
-  const followed = servers.map(({ options }) => options.get("track")?.value.split("/")[0]);
-  return file.sections.find(({ name }) => name !== undefined && followed.includes(name));
+  const trackedNames = servers.map(({ options }) => options.get("track")?.value.split("/")[0]);
+  return file.sections.find(({ name }) => name !== undefined && trackedNames.includes(name));
 }
 
 interface Route {
@@ -120,14 +121,14 @@ function readSchedule(
     lastLine(section, "timeout", "check")?.words[2]?.text ?? "",
     "ms",
   );
-  const set = options.get("inter") ?? options.get("fall");
+  const scheduleOption = options.get("inter") ?? options.get("fall");
   return {
     intervalMs,
     fastIntervalMs: readDuration("fastinter") ?? intervalMs,
     // Without `timeout check` a check may take as long as the interval.
     timeoutMs: limit ?? intervalMs,
     failures: Number(options.get("fall")?.value) || 3,
-    position: set && file.at(set.option.from, set.word.to),
+    position: scheduleOption && file.at(scheduleOption.option.from, scheduleOption.word.to),
   };
 }
 

@@ -47,14 +47,14 @@ export function readServers(section: HaproxySection): readonly HaproxyServer[] {
     ) {
       continue;
     }
-    const own = line.words.slice(isTemplate ? 4 : 3);
+    const optionWords = line.words.slice(isTemplate ? 4 : 3);
     servers.push({
       name: name.text,
       line,
       address,
       ...parseHostAddress(address.text),
-      options: withOptions(inherited, own),
-      ownOptions: withOptions(new Map(), own),
+      options: withOptions(inherited, optionWords),
+      ownOptions: withOptions(new Map(), optionWords),
       count: isTemplate ? getCount(second?.text ?? "1") : 1,
     });
   }

@@ -23,7 +23,7 @@ import {
 const droppedGlobals =
   /^(daemon|chroot|user|group|uid|gid|pidfile|stats|log-tag|log-send-hostname|master-worker|nbproc|nbthread|cpu-map|ca-base|crt-base|ssl-dh-param-file|server-state-base|server-state-file|localpeer|setcap|ulimit-n|node)$/;
 /** Settings that are removed from every section for the same reason. */
-const dropped =
+const droppedSettings =
   /^(log|errorfile|errorfiles|email-alert|load-server-state-from-file|server-state-file-name)$/;
 /** Sections that are removed entirely, because they use other machines or programs. */
 const droppedSections = /^(peers|mailers|program|ring|log-forward|resolvers)$/;
@@ -121,8 +121,8 @@ function redirectServer(
   if (backend === undefined) return [{ ...word, text: address }];
   const checksLeaderProxy = check.kind === "http" && /^\/(leader|ready)$/.test(check.path);
   const adminPort = checksLeaderProxy ? backend.adminPort : undefined;
-  const checked = adminPort ?? (options.has("port") ? backend.restPort : undefined);
-  const port = checked === undefined ? "" : ` port ${checked}`;
+  const checkPort = adminPort ?? (options.has("port") ? backend.restPort : undefined);
+  const port = checkPort === undefined ? "" : ` port ${checkPort}`;
   if (count === 1) {
     return [
       { ...word, text: address },
@@ -130,9 +130,10 @@ function redirectServer(
     ];
   }
   // Expand a `server-template` to one server per simulated node.
-  const given = line.words.slice(4).map(({ text }) => text);
-  const rest = given.filter(
-    (text, at) => !hostSpecificOptions.test(text) && !hostSpecificOptions.test(given[at - 1] ?? ""),
+  const optionWords = line.words.slice(4).map(({ text }) => text);
+  const rest = optionWords.filter(
+    (text, at) =>
+      !hostSpecificOptions.test(text) && !hostSpecificOptions.test(optionWords[at - 1] ?? ""),
   );
   const servers = targets.nodes.map((node, index) => {
     const at = `${node.host}:${traffic === "grpc" ? node.grpcPort : node.restPort}`;
@@ -145,12 +146,13 @@ function buildChanges(
   { kind, head, lines }: HaproxySection,
   targets: RewriteTargets,
 ): readonly Replacement[] {
-  const without = ({ from, to }: HaproxyLine) => ({ from, to, text: "" });
-  if (droppedSections.test(kind)) return [head, ...lines].map(without);
+  const removeLine = ({ from, to }: HaproxyLine) => ({ from, to, text: "" });
+  if (droppedSections.test(kind)) return [head, ...lines].map(removeLine);
   return lines.flatMap((line) => {
     const name = line.words[0]?.text ?? "";
-    const isDropped = dropped.test(name) || (kind === "global" && droppedGlobals.test(name));
-    return isDropped ? [without(line)] : optionChanges(line, targets);
+    const isDropped =
+      droppedSettings.test(name) || (kind === "global" && droppedGlobals.test(name));
+    return isDropped ? [removeLine(line)] : optionChanges(line, targets);
   });
 }
 
@@ -166,12 +168,13 @@ function optionChanges(
   return words.flatMap((word, index): readonly Replacement[] => {
     const value = words[index + 1];
     if (index === 0 || value === undefined) return [];
-    const put = (text: string) => [{ from: word.from, to: value.to, text }];
-    if (hostSpecificOptions.test(word.text)) return put("");
-    if (word.text === "port" && isConnect) return put(`port ${nodes[0]?.restPort}`);
-    if (word.text === "crt" || word.text === "crt-list") return put(`crt ${certificate.both}`);
-    if (word.text === "ca-file") return put(isBind ? "" : `ca-file ${nodeCertificates}`);
-    if (word.text === "verify" && isBind) return put("");
-    return word.text === "verifyhost" ? put("verifyhost localhost") : [];
+    const replaceOption = (text: string) => [{ from: word.from, to: value.to, text }];
+    if (hostSpecificOptions.test(word.text)) return replaceOption("");
+    if (word.text === "port" && isConnect) return replaceOption(`port ${nodes[0]?.restPort}`);
+    if (word.text === "crt" || word.text === "crt-list")
+      return replaceOption(`crt ${certificate.both}`);
+    if (word.text === "ca-file") return replaceOption(isBind ? "" : `ca-file ${nodeCertificates}`);
+    if (word.text === "verify" && isBind) return replaceOption("");
+    return word.text === "verifyhost" ? replaceOption("verifyhost localhost") : [];
   });
 }

@@ -21,8 +21,8 @@ export function virtualServers(source: SourceText): readonly ProxiedPool[] {
 function readPool({ words, block = [], from, to }: Directive, file: ConfigText): ProxiedPool {
   const subject = words.map(({ text }) => text).join(" ");
   const position = file.at(from, words.at(-1)?.to ?? to);
-  const real = block.filter(({ name }) => name.text === "real_server");
-  const servers = real.map(({ args: [host, port], from: start, words: all }) => ({
+  const realServers = block.filter(({ name }) => name.text === "real_server");
+  const servers = realServers.map(({ args: [host, port], from: start, words: all }) => ({
     name: host?.text ?? "",
     host: host?.text ?? "",
     port: Number(port?.text ?? 0),
@@ -34,7 +34,7 @@ function readPool({ words, block = [], from, to }: Directive, file: ConfigText):
     subject,
     position,
     servers,
-    check: readCheck(real[0], file) ?? { kind: "none", position },
+    check: readCheck(realServers[0], file) ?? { kind: "none", position },
     // This depends on the sysctl net.ipv4.vs.expire_nodest_conn, which is not in the file.
     cutsSessions: true,
     idleLimits: [],
@@ -50,8 +50,8 @@ function readCheck(server: Directive | undefined, file: ConfigText): PoolCheck |
   const { name, block } = found;
   const position = file.at(found.from, name.to);
   const port = Number(findDirective(block, "connect_port")?.args[0]?.text ?? 0);
-  const at = { position, ...(port > 0 && { port }) };
-  if (name.text === "TCP_CHECK") return { kind: "tcp", ...at };
+  const location = { position, ...(port > 0 && { port }) };
+  if (name.text === "TCP_CHECK") return { kind: "tcp", ...location };
   if (!name.text.endsWith("_GET")) {
     return { kind: "unknown", position, reason: `asks a program (${name.text})` };
   }
@@ -62,7 +62,7 @@ function readCheck(server: Directive | undefined, file: ConfigText): PoolCheck |
     pattern === undefined ? [] : [{ pattern, isRegex: true, isNegated: false }];
   return {
     kind: "http",
-    ...at,
+    ...location,
     requestPosition: position,
     method: "GET",
     path: getText("path") ?? "/",

@@ -56,9 +56,12 @@ export function ingressPools(root: YamlNode): readonly ProxiedPool[] {
 }
 
 function idleLimit(root: YamlNode, backend: YamlNode): IdleLimit {
-  const set = findEntry(nodeAt(root, "metadata", "annotations"), `${prefix}proxy-read-timeout`);
-  const value = set?.value.kind === "scalar" ? set.value.text : undefined;
-  const position = set?.keyPosition ?? backend.position;
+  const timeoutEntry = findEntry(
+    nodeAt(root, "metadata", "annotations"),
+    `${prefix}proxy-read-timeout`,
+  );
+  const value = timeoutEntry?.value.kind === "scalar" ? timeoutEntry.value.text : undefined;
+  const position = timeoutEntry?.keyPosition ?? backend.position;
   return {
     ...timeoutOrDefault("proxy-read-timeout", value, defaultMs),
     position,

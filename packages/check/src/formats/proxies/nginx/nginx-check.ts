@@ -7,7 +7,7 @@ import { parseProxyDuration } from "../time-span.ts";
 import type { NginxPass } from "./nginx-pass.ts";
 import type { NginxDirective, NginxFile } from "./read-nginx.ts";
 
-/** A check, and how soon it marks a server down. */
+/** A health check, with the time that it takes to mark a server down. */
 type NginxCheck = PoolCheck & {
   readonly detection?: ReturnType<typeof computeDetection>;
 };

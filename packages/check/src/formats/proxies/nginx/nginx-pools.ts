@@ -13,7 +13,7 @@ import { allDirectives, findDirective } from "../text/read-blocks.ts";
 import { timeoutOrDefault } from "../time-span.ts";
 import { readHealthCheck } from "./nginx-check.ts";
 import type { NginxPass } from "./nginx-pass.ts";
-import { around, inherited, type NginxDirective, type NginxFile } from "./read-nginx.ts";
+import { around, findInherited, type NginxDirective, type NginxFile } from "./read-nginx.ts";
 
 /**
  * An upstream or a directly addressed server, with the `proxy_pass` and `grpc_pass` directives that
@@ -22,7 +22,7 @@ import { around, inherited, type NginxDirective, type NginxFile } from "./read-n
 export interface NginxPool extends ProxiedPool {
   readonly upstream: NginxDirective | undefined;
   readonly passes: readonly NginxPass[];
-  /** The `server` lines of the upstream; empty without one. */
+  /** The `server` lines of the upstream. Empty if there is no upstream block. */
   readonly serverLines: readonly NginxDirective[];
 }
 
@@ -93,7 +93,7 @@ function expandVariables(
 }
 
 const isOn = (directive: NginxDirective, name: string) =>
-  inherited(directive, name)?.args[0]?.text === "on";
+  findInherited(directive, name)?.args[0]?.text === "on";
 
 /** Returns a pool for each distinct `proxy_pass` or `grpc_pass` target. */
 export function nginxPools(file: NginxFile, notices: Notice[]): readonly NginxPool[] {
@@ -137,14 +137,14 @@ function readPool(first: NginxPass, passes: readonly NginxPass[], file: NginxFil
           address === undefined ? [] : [serverAt(address.text, file.at(address.from, address.to))],
         );
   const isGrpc = servers.some(({ port }) => isGrpcPort(port));
-  const plain = passes.filter((pass) => detectTransport(pass) === "plain");
+  const plainPasses = passes.filter((pass) => detectTransport(pass) === "plain");
   const advice =
     "open-source nginx can neither check servers nor close open connections to them: let it forward to " +
     "`leaderlab proxy`, as `leaderlab generate nginx` writes it.";
   const names = new Set(passes.map(({ kind }) => `\`${timeouts[kind].name} 24h;\``));
-  const transport = plain.length > 0 ? "plain" : detectTransport(first);
+  const transport = plainPasses.length > 0 ? "plain" : detectTransport(first);
   const check = readHealthCheck(passes, file, position);
-  const anchor = (plain[0] ?? first).directive;
+  const anchor = (plainPasses[0] ?? first).directive;
   return {
     subject: `${upstream === undefined ? directive.name.text : "upstream"} ${target}`,
     position,
@@ -173,10 +173,10 @@ function readPool(first: NginxPass, passes: readonly NginxPass[], file: NginxFil
       PROXY007: {
         // With TLS passthrough, a stream's health checks cannot use TLS.
         advice:
-          plain.length === 0
+          plainPasses.length === 0
             ? advice
             : "Write `https://` in proxy_pass, `grpcs://` in grpc_pass, and `proxy_ssl on;` in a stream.",
-        edits: plain.flatMap((pass) => tlsEdits(pass, file)),
+        edits: plainPasses.flatMap((pass) => tlsEdits(pass, file)),
       },
     },
   };
@@ -226,9 +226,9 @@ const timeouts = {
 function readIdleLimit(pass: NginxPass, isGrpc: boolean, file: NginxFile): IdleLimit {
   const { directive, kind } = pass;
   const { name, defaultMs } = timeouts[kind];
-  const set = inherited(directive, name);
-  const value = set?.args.map(({ text }) => text).join(" ");
-  const anchor = set ?? directive;
+  const timeoutDirective = findInherited(directive, name);
+  const value = timeoutDirective?.args.map(({ text }) => text).join(" ");
+  const anchor = timeoutDirective ?? directive;
   return {
     ...timeoutOrDefault(name, value, defaultMs),
     position: file.at(anchor.from, anchor.to),
@@ -237,13 +237,13 @@ function readIdleLimit(pass: NginxPass, isGrpc: boolean, file: NginxFile): IdleL
   };
 }
 
-function idleEdits({ directive, kind }: NginxPass, file: NginxFile, span: string) {
+function idleEdits({ directive, kind }: NginxPass, file: NginxFile, duration: string) {
   const { name } = timeouts[kind];
-  const { args = [] } = inherited(directive, name) ?? {};
+  const { args = [] } = findInherited(directive, name) ?? {};
   const [value, last] = [args[0], args.at(-1)];
   return value !== undefined && last !== undefined
-    ? ([{ position: file.at(value.from, last.to), text: span }] as const)
-    : ([insertAfter(directive, `${name} ${span};`, file)] as const);
+    ? ([{ position: file.at(value.from, last.to), text: duration }] as const)
+    : ([insertAfter(directive, `${name} ${duration};`, file)] as const);
 }
 
 /** Inserts a directive after another one, on a new line if the other is on its own line. */
@@ -254,7 +254,7 @@ function insertAfter({ from, to }: NginxDirective, text: string, file: NginxFile
 }
 
 function bufferNotices({ directive, kind }: NginxPass, file: NginxFile): readonly Notice[] {
-  if (kind !== "http" || inherited(directive, "proxy_buffering")?.args[0]?.text === "off")
+  if (kind !== "http" || findInherited(directive, "proxy_buffering")?.args[0]?.text === "off")
     return [];
   const message =
     "without `proxy_buffering off` nginx holds back messages of REST streams until a buffer is full";

@@ -22,7 +22,7 @@ export function readNginx(source: SourceText): NginxFile {
 /**
  * Returns the effective directive with this name, from the innermost enclosing block that has one.
  */
-export function inherited(from: NginxDirective, name: string): NginxDirective | undefined {
+export function findInherited(from: NginxDirective, name: string): NginxDirective | undefined {
   for (let at = from.parent; at !== undefined; at = at.parent) {
     const found = findDirective(at.block, name);
     if (found !== undefined) return found;

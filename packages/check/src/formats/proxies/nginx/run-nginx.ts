@@ -8,7 +8,7 @@ import { type NginxPool, nginxPools } from "./nginx-pools.ts";
 import { around, type NginxDirective, readNginx } from "./read-nginx.ts";
 
 /** Directives that need privileges or other system paths, and do not affect requests. */
-const dropped =
+const droppedDirectives =
   /^(user|pid|daemon|master_process|error_log|access_log|lock_file|ssl_dhparam|ssl_stapling\w*|resolver|auth_basic\w*|\w+_temp_path|worker_cpu_affinity|worker_processes|worker_priority|worker_rlimit_\w+)$/;
 
 /** Runs nginx in the foreground, without privileges. */
@@ -101,7 +101,7 @@ function buildChanges(
   { name, args: [value], from, to }: NginxDirective,
   { certificate, nodeCertificates }: RewriteTargets,
 ): readonly Replacement[] {
-  if (dropped.test(name.text)) return [{ from, to, text: "" }];
+  if (droppedDirectives.test(name.text)) return [{ from, to, text: "" }];
   const values: { readonly [name: string]: string } = {
     ssl_certificate: certificate.cert,
     ssl_certificate_key: certificate.key,

@@ -13,7 +13,7 @@ interface Label {
   readonly container: string;
 }
 
-const pattern = /^traefik\.(http|tcp)\.services\.([^.]+)\.loadbalancer\.([^=]+)$/i;
+const serviceLabelPattern = /^traefik\.(http|tcp)\.services\.([^.]+)\.loadbalancer\.([^=]+)$/i;
 
 /**
  * Returns the Traefik services that a compose file's labels define. Containers that name the same
@@ -44,16 +44,16 @@ function readLabels(container: string, service: YamlNode): readonly Label[] {
           return [name, { ...item, kind: "scalar", value: text, text } as YamlNode] as const;
         });
   return pairs.flatMap(([name, value]) => {
-    const [, protocol, service, option] = pattern.exec(name) ?? [];
+    const [, protocol, service, option] = serviceLabelPattern.exec(name) ?? [];
     if (service === undefined || option === undefined) return [];
     const isTcp = protocol?.toLowerCase() === "tcp";
     const subject = `${isTcp ? "tcp" : "http"} service ${service}`;
-    const known = {
+    const labelKey = {
       subject,
       protocol: isTcp ? "tcp" : "http",
       option: option.toLowerCase(),
     } as const;
-    return [{ ...known, value, container }];
+    return [{ ...labelKey, value, container }];
   });
 }
 
@@ -69,14 +69,16 @@ function readPool(
     textAt(labels.find((label) => label.option === option)?.value);
   const containers = [...new Set(labels.map(({ container }) => container))];
   const servers = containers.flatMap((name): readonly PooledServer[] => {
-    const own = labels.find((entry) => entry.container === name && entry.option === "server.port");
-    const port = Number(textAt(own?.value));
+    const portLabel = labels.find(
+      (entry) => entry.container === name && entry.option === "server.port",
+    );
+    const port = Number(textAt(portLabel?.value));
     const count = Number(textAt(services, name, "deploy", "replicas") ?? 1) || 1;
     const server = {
       name,
       host: name,
       ...(port > 0 && { port }),
-      position: own?.value.position ?? position,
+      position: portLabel?.value.position ?? position,
     };
     return Array.from({ length: count }, () => server);
   });
@@ -89,17 +91,17 @@ function readPool(
     position,
     servers,
     transport,
-    balancer: asBalancer(labels, position),
+    balancer: toBalancerNode(labels, position),
     ownText: containers.map((name) => textAt(services, name, "image")).join(" "),
   });
-  const isChecked = containers.every((name) => nodeAt(services, name, "healthcheck", "test"));
-  if (!isChecked) return [pool];
+  const hasHealthchecks = containers.every((name) => nodeAt(services, name, "healthcheck", "test"));
+  if (!hasHealthchecks) return [pool];
   const reason = "uses the containers whose healthcheck passes";
   return [{ ...pool, check: { kind: "unknown", position, reason } }];
 }
 
 /** Converts health-check labels to the structure of Traefik's dynamic configuration. */
-function asBalancer(labels: readonly Label[], position: YamlNode["position"]): YamlNode {
+function toBalancerNode(labels: readonly Label[], position: YamlNode["position"]): YamlNode {
   const checks = labels.filter(({ option }) => option.startsWith("healthcheck."));
   const entries = checks.map(({ option, value }) => ({
     key: option.slice("healthcheck.".length),

@@ -25,16 +25,18 @@ export function traefikPools(root: YamlNode): readonly ProxiedPool[] {
       const balancers = findBalancers(value, services);
       const [balancer] = balancers;
       if (balancer === undefined) return [];
-      const named = textAt(balancer, "serversTransport")?.replace(/@.*/, "");
-      const connection = nodeAt(root, protocol, "serversTransports", named ?? "");
+      const transportName = textAt(balancer, "serversTransport")?.replace(/@.*/, "");
+      const serversTransport = nodeAt(root, protocol, "serversTransports", transportName ?? "");
       const subject = `${protocol} service ${key}`;
       const routers = nodeAt(root, protocol, "routers");
-      const usingRouters = (routers?.kind === "map" ? routers.entries : []).filter(
+      const serviceRouters = (routers?.kind === "map" ? routers.entries : []).filter(
         (router) => textAt(router.value, "service")?.replace(/@.*/, "") === key,
       );
-      const ownText = usingRouters.map((router) => `${router.key} ${textAt(router.value, "rule")}`);
+      const ownText = serviceRouters.map(
+        (router) => `${router.key} ${textAt(router.value, "rule")}`,
+      );
       const servers = balancers.flatMap(readServers);
-      const transport = detectTransport(protocol, balancer, connection);
+      const transport = detectTransport(protocol, balancer, serversTransport);
       const service = { subject, protocol, position: keyPosition, balancer, servers, transport };
       return [servicePool({ ...service, ownText: ownText.join(" ") })];
     });
@@ -83,7 +85,7 @@ export function servicePool(service: TraefikService): ProxiedPool {
   const advice =
     "Traefik only checks the HTTP status, and does not close open connections to a server that it marks down: let it forward to " +
     "`leaderlab proxy`, as `leaderlab generate traefik` writes it.";
-  const put = (key: string, text: string) => {
+  const replaceField = (key: string, text: string) => {
     const node = nodeAt(check?.value, key);
     return { edits: node === undefined ? [] : [{ position: node.position, text }] };
   };
@@ -99,11 +101,11 @@ export function servicePool(service: TraefikService): ProxiedPool {
     idleLimits: [],
     fixes: {
       PROXY001: { advice },
-      PROXY002: put("interval", '"2s"'),
+      PROXY002: replaceField("interval", '"2s"'),
       PROXY003: { advice },
       PROBE011: { advice },
-      PROXY005: put("method", '"GET"'),
-      PROXY006: put("path", '"/v1/state"'),
+      PROXY005: replaceField("method", '"GET"'),
+      PROXY006: replaceField("path", '"/v1/state"'),
       PROXY007: {
         advice:
           "Use https:// and a serversTransport with `insecureSkipVerify: true`, or with lnd's tls.cert in `rootCAs`.",
@@ -129,10 +131,10 @@ function readServers(balancer: YamlNode): readonly PooledServer[] {
 function detectTransport(
   protocol: "http" | "tcp",
   balancer: YamlNode,
-  connection: YamlNode | undefined,
+  serversTransport: YamlNode | undefined,
 ): Transport | undefined {
   const [server] = itemsAt(balancer, "servers");
-  const settings = nodeAt(connection, "tls") ?? connection;
+  const settings = nodeAt(serversTransport, "tls") ?? serversTransport;
   const isTls = /^https:/.test(textAt(server, "url") ?? "") || textAt(server, "tls") === "true";
   if (!isTls) return protocol === "http" ? "plain" : undefined;
   // The static configuration, which is another file, can turn verification off for all services.
@@ -155,7 +157,7 @@ function readCheck({ protocol, position, transport }: TraefikService, check: Che
   const headers = nodeAt(value, "headers");
   const port = Number(textAt(value, "port"));
   const scheme = textAt(value, "scheme");
-  const own = scheme === undefined ? transport : scheme === "https" ? "tls" : "plain";
+  const checkTransport = scheme === undefined ? transport : scheme === "https" ? "tls" : "plain";
   return {
     kind: "http",
     position: location,
@@ -163,7 +165,7 @@ function readCheck({ protocol, position, transport }: TraefikService, check: Che
     method: textAt(value, "method") ?? "GET",
     path: (textAt(value, "path") ?? "/").replace(/\?.*$/, ""),
     ...(port > 0 && { port }),
-    ...(own !== undefined && { transport: own }),
+    ...(checkTransport !== undefined && { transport: checkTransport }),
     bodies: [],
     hasMacaroon:
       headers?.kind === "map" && headers.entries.some(({ key }) => /macaroon/i.test(key)),

@@ -34,7 +34,7 @@ export const traefik = {
   generate: generateTraefik,
 } as const satisfies ProxyFormat;
 
-const names = new Map(
+const canonicalKeys = new Map(
   [
     ...["loadBalancer", "healthCheck", "serversTransport", "serversTransports"],
     ...["insecureSkipVerify", "rootCAs"],
@@ -43,7 +43,7 @@ const names = new Map(
 
 /** Normalizes the case of field names, which Traefik ignores. */
 const normalizeKeys = (root: YamlNode) =>
-  withKeys(root, (key) => names.get(key.toLowerCase()) ?? key);
+  withKeys(root, (key) => canonicalKeys.get(key.toLowerCase()) ?? key);
 
 function isToml({ file, text }: SourceText): boolean {
   return /\.toml$/.test(file) || hasLine(text, /^\s*\[+(http|tcp|udp|tls)\b[^:]*\]$/);
