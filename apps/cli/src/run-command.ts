@@ -6,7 +6,8 @@ import type { ExitStatus, Terminal } from "./terminal/terminal.ts";
 import { describeUnexpected } from "./unexpected-error.ts";
 
 /**
- * Commands are loaded lazily, so that a probe that runs every second does not load the playground.
+ * An entry in the command table. Commands are loaded lazily, so that a probe that runs every second
+ * does not load the playground.
  */
 interface CommandEntry {
   /**
@@ -118,7 +119,7 @@ export const commands = {
 } satisfies { readonly [name: string]: CommandEntry };
 
 /** Commands that imitate real programs. Their output is passed through byte for byte. */
-const imitations: ReadonlySet<string> = new Set(["etcd", "lnd", "lncli"]);
+const dropInCommands: ReadonlySet<string> = new Set(["etcd", "lnd", "lncli"]);
 
 /**
  * Commands that use exit code 1 for a negative result, and therefore exit with 2 when they cannot
@@ -166,18 +167,21 @@ In a running playground:
  * Runs the command named by the first argument. An unknown command exits with 2. An unexpected
  * error is printed as one line, and exits with the command's failure code.
  */
-export async function runCommand(argv: readonly string[], process: Terminal): Promise<ExitStatus> {
+export async function runCommand(
+  argv: readonly string[],
+  rawTerminal: Terminal,
+): Promise<ExitStatus> {
   const [name, ...rest] = argv;
   // A patch must reach `patch` unescaped, whatever the file contains.
-  const rawStdout = name === "fix" && process.isStdoutTty !== true;
-  const terminal = imitations.has(name ?? "")
-    ? process
-    : createEscapingTerminal(process, { rawStdout });
+  const rawStdout = name === "fix" && rawTerminal.isStdoutTty !== true;
+  const terminal = dropInCommands.has(name ?? "")
+    ? rawTerminal
+    : createEscapingTerminal(rawTerminal, { rawStdout });
   if (name === "--version" || name === "-V" || name === "-v") {
     terminal.out(`leaderlab ${version}\n`);
     return { code: 0 };
   }
-  if (name === "help" && rest[0] !== undefined) return runCommand([rest[0], "--help"], process);
+  if (name === "help" && rest[0] !== undefined) return runCommand([rest[0], "--help"], rawTerminal);
   if (name === "--help" || name === "-h" || name === "help") {
     terminal.out(usage);
     return { code: 0 };
@@ -191,7 +195,7 @@ export async function runCommand(argv: readonly string[], process: Terminal): Pr
     const command = await entry.load();
     return await command(rest, terminal);
   } catch (error) {
-    process.err(describeUnexpected(name ?? "", error, terminal.env));
+    rawTerminal.err(describeUnexpected(name ?? "", error, terminal.env));
     return { code: getFailureCode(name ?? "") };
   }
 }

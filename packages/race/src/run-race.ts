@@ -9,9 +9,14 @@ import type { RaceResult, ScheduleHooks, ScheduleOptions } from "./schedule/race
 /** The signals that show that a copy is working. Reports to LAB_WORK always count as well. */
 export interface WorkSign {
   readonly lines?: LineSign | undefined;
-  /** The copy works while this path on its port responds with 200. Redirects are not followed. */
+  /**
+   * A copy counts as working while this path on its port responds with 200. Redirects are not
+   * followed.
+   */
   readonly httpPath?: string | undefined;
-  /** The copy works while this key exists in etcd. `{name}` stands for the copy's name. */
+  /**
+   * A copy counts as working while this key exists in etcd. `{name}` stands for the copy's name.
+   */
   readonly key?: string | undefined;
 }
 

@@ -21,11 +21,11 @@ export function shrinkRace(
   return shrinkPlan(result, async (plan, { kind }) => {
     if (hooks.signal?.aborted) return false;
     onAttempt?.(plan);
-    const onMoment: RaceHooks["onMoment"] = (found) => found.kind !== kind;
+    const onMoment: RaceHooks["onMoment"] = (violation) => violation.kind !== kind;
     // A rerun that is aborted during startup has not reproduced anything.
     const rerun = await runRace({ ...options, plan }, { ...hooks, onMoment }).catch(
       () => undefined,
     );
-    return rerun?.moments.some((found) => found.kind === kind) ?? false;
+    return rerun?.moments.some((violation) => violation.kind === kind) ?? false;
   });
 }

@@ -64,12 +64,14 @@ export interface Race extends AsyncDisposable {
    */
   run(program: string, ...args: string[]): Promise<RaceCopy>;
   /**
-   * Throws a RaceError if two copies have ever worked at once. A copy works from a line with `begins` (default
-   * `working=true`) until a line with `ends` (default `working=false`) or its exit, and whenever it reports to LAB_WORK.
+   * Throws a RaceError if two copies have ever worked at once. A copy counts as working from a line
+   * with `begins` (default `working=true`) until a line with `ends` (default `working=false`) or
+   * its exit, and whenever it reports to LAB_WORK.
    *
    * It also throws, with a message that starts with `inconclusive:`, if the test could not have shown an overlap: for
-   * example, no line matched, only one copy ran, or a partitioned copy never used its link. A call before
-   * the second copy has been started and before any partition is postponed until `stop`, unless a later call replaces it.
+   * example, no line matched, only one copy ran, or a partitioned copy never used its link. If the
+   * test has not yet started a second copy or a partition, the check is postponed until `stop`. A
+   * later call replaces a postponed check.
    */
   neverTwo(begins?: string | RegExp, ends?: string | RegExp): void;
   /** Kills every copy, then stops etcd. Rejects with a RaceError if a postponed `neverTwo` fails. */
@@ -99,10 +101,10 @@ export async function startRace(options: StartRaceOptions = {}): Promise<Race> {
   const harness = await startLiveHarness({ etcdMembers, clock });
   let evidence: string | undefined;
   let stopped: Promise<void> | undefined;
-  let postponed: LineSign | undefined;
+  let postponedMarkers: LineSign | undefined;
   const close = async () => {
     try {
-      if (postponed !== undefined) evidence = checkNeverTwo(harness, postponed);
+      if (postponedMarkers !== undefined) evidence = checkNeverTwo(harness, postponedMarkers);
     } finally {
       await harness.close();
     }
@@ -123,8 +125,9 @@ export async function startRace(options: StartRaceOptions = {}): Promise<Race> {
     },
     neverTwo(begins = usualLines.begins, ends = usualLines.ends) {
       const markers = { begins, ends };
-      postponed = stopped === undefined && isTooEarly(harness, markers) ? markers : undefined;
-      if (postponed === undefined) evidence = checkNeverTwo(harness, markers);
+      postponedMarkers =
+        stopped === undefined && shouldPostponeCheck(harness, markers) ? markers : undefined;
+      if (postponedMarkers === undefined) evidence = checkNeverTwo(harness, markers);
     },
     stop,
     [Symbol.asyncDispose]: stop,
@@ -132,7 +135,7 @@ export async function startRace(options: StartRaceOptions = {}): Promise<Race> {
 }
 
 /** Returns true if the test has only started its first copy and seen it work. */
-function isTooEarly({ copies, record }: LiveHarness, markers: LineSign): boolean {
+function shouldPostponeCheck({ copies, record }: LiveHarness, markers: LineSign): boolean {
   const [first] = copies;
   return (
     copies.length === 1 &&
@@ -175,7 +178,7 @@ function createRaceCopy(copy: ProgramCopy, clock: Clock): RaceCopy {
     },
     awaitLine: (pattern, { limitMs = defaultLineTimeoutMs } = {}) =>
       new Promise((resolve, reject) => {
-        let searched = nextLine;
+        let searchFrom = nextLine;
         const cleanUp = () => {
           timer.cancel();
           unsubscribe();
@@ -189,12 +192,12 @@ function createRaceCopy(copy: ProgramCopy, clock: Clock): RaceCopy {
           reject(new RaceError(`${copy.name} ${reason} without printing ${pattern}; ${output}`));
         };
         const search = () => {
-          const found = copy.findLine(pattern, Math.max(searched, nextLine));
-          searched = copy.droppedLines + copy.lines.length;
-          if (found !== undefined) {
+          const lineIndex = copy.findLine(pattern, Math.max(searchFrom, nextLine));
+          searchFrom = copy.droppedLines + copy.lines.length;
+          if (lineIndex !== undefined) {
             cleanUp();
-            nextLine = found + 1;
-            resolve(copy.lines[found - copy.droppedLines]?.text ?? "");
+            nextLine = lineIndex + 1;
+            resolve(copy.lines[lineIndex - copy.droppedLines]?.text ?? "");
           } else if (!copy.isRunning) fail("exited");
         };
         const timer = clock.setTimer(limitMs, () => fail(`ran for ${formatSeconds(limitMs)}`));

@@ -49,7 +49,7 @@ export interface CheckOptions {
 }
 
 const portPattern = "(\\d{1,5})";
-const probePort = integerBetween(1, 65_535);
+const readProbePort = integerBetween(1, 65_535);
 
 const flags = {
   command: repeatedFlag({
@@ -59,17 +59,17 @@ const flags = {
   }),
   url: repeatedFlag({
     placeholder: "URL",
-    help: "With a path: requested like an httpGet probe of a node. Without one: your own running proxy; the simulated nodes listen on its backend addresses.",
+    help: "A URL with a path is requested like an httpGet probe of a node. A URL without a path names your own running proxy, and the simulated nodes listen on that proxy's backend addresses.",
     read: anyString,
   }),
   node: repeatedFlag({
     placeholder: "HOST:GRPC:REST",
-    help: "The local address at which that proxy expects a node; repeat it for each node. Default: 127.0.0.1 with 10009:8080, 10010:8081 and 10011:8082.",
+    help: "The local address at which the proxy given with --url expects a node. Repeat the flag for each node. Default: 127.0.0.1 with 10009:8080, 10010:8081 and 10011:8082.",
     read: readNode,
   }),
   grpc: flag({
     placeholder: "HOST:PORT",
-    help: "The gRPC port of that proxy; without it only REST is checked.",
+    help: "The gRPC address of the proxy given with --url. Without this flag, only REST is checked.",
     read: readAddress,
   }),
   contract: checkContractFlag,
@@ -99,13 +99,13 @@ const flags = {
     placeholder: "N",
     help: "lnd's REST port in the probe. Requests to it go to the lab's nodes.",
     initial: "8080",
-    read: probePort,
+    read: readProbePort,
   }),
   "rpc-port": flag({
     placeholder: "N",
     help: "lnd's gRPC port in the probe.",
     initial: "10009",
-    read: probePort,
+    read: readProbePort,
   }),
   "lint-only": toggle("Does not start a proxy, a real shell or a cluster."),
   "run-anything": toggle(

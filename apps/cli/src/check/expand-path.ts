@@ -5,9 +5,12 @@ import { goReadError } from "@leaderlab/golang";
 /** The maximum number of files that are read from one folder tree. */
 const maxFiles = 5000;
 /** Matches the names to skip: dependency folders and hidden files, except for CI configuration. */
-const skipped = /^(node_modules|vendor|\.(?!github$|gitlab-ci\.ya?ml$).*)$/;
-/** Names of files that may start or probe a node. A file without an extension may be a script. */
-const readable =
+const skippedNamePattern = /^(node_modules|vendor|\.(?!github$|gitlab-ci\.ya?ml$).*)$/;
+/**
+ * Matches the names of files that may start or probe a node. A file without an extension may be a
+ * script.
+ */
+const checkableNamePattern =
   /\.(ya?ml|json|toml|cfg|conf|sh|bash|dash|ash|service)$|(^|[.-])(docker|container|caddy)file([.-]|$)|^[^.]+$/i;
 
 /** The files that one command-line path expands to. */
@@ -27,10 +30,10 @@ export function expandPath(path: string): FoundFiles {
   const files: string[] = [];
   const visit = (folder: string) => {
     for (const entry of listFolder(folder)) {
-      if (skipped.test(entry.name)) continue;
+      if (skippedNamePattern.test(entry.name)) continue;
       const entryPath = join(folder, entry.name);
       if (entry.isDirectory()) visit(entryPath);
-      else if (entry.isFile() && readable.test(entry.name)) files.push(entryPath);
+      else if (entry.isFile() && checkableNamePattern.test(entry.name)) files.push(entryPath);
       if (files.length > maxFiles) {
         throw new Error(`${path} has more than ${maxFiles} files: pass a subfolder`);
       }

@@ -7,18 +7,18 @@ import { setFlagsFromString } from "node:v8";
  * hardly runs again. Later versions of Node have a higher threshold and no longer accept the flag.
  */
 const interruptBudget = 1_000_000;
-const node20sV8 = "11.3.";
+const node20V8Prefix = "11.3.";
 
 /**
  * The TLS key exchange groups, in the order that Go prefers them. Some builds of Node prefer P-384,
  * which takes three times as long, and a check opens about forty connections.
  */
-const keyGroups = "X25519:P-256:P-384:P-521";
+const keyExchangeGroups = "X25519:P-256:P-384:P-521";
 
 /** Tunes V8 and TLS for a short-lived check. This affects the whole process. */
 export function prepareProcess(): void {
-  if (process.versions.v8.startsWith(node20sV8)) {
+  if (process.versions.v8.startsWith(node20V8Prefix)) {
     setFlagsFromString(`--interrupt-budget=${interruptBudget}`);
   }
-  tls.DEFAULT_ECDH_CURVE = keyGroups;
+  tls.DEFAULT_ECDH_CURVE = keyExchangeGroups;
 }

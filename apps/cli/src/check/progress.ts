@@ -16,8 +16,11 @@ export function createProgress(terminal: Pick<Terminal, "isStderrTty" | "err">):
   return {
     show: (step) => {
       // biome-ignore lint/suspicious/noControlCharactersInRegex: they must not reach the terminal.
-      const plain = step.replace(/[\u0000-\u001f\u007f-\u009f]/g, " ");
-      const line = plain.length > maxColumns ? `${plain.slice(0, maxColumns - 1)}…` : plain;
+      const sanitizedStep = step.replace(/[\u0000-\u001f\u007f-\u009f]/g, " ");
+      const line =
+        sanitizedStep.length > maxColumns
+          ? `${sanitizedStep.slice(0, maxColumns - 1)}…`
+          : sanitizedStep;
       terminal.err(`${eraseLine}${line}`);
     },
     clear: () => terminal.err(eraseLine),

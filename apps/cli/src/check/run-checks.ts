@@ -42,14 +42,14 @@ import { createSiblingReader } from "./sibling-reader.ts";
 export async function runChecks(options: CheckOptions, terminal: Terminal): Promise<ExitStatus> {
   prepareProcess();
   terminal.onExit(removeRunFolders);
-  const stopping = new AbortController();
+  const abortController = new AbortController();
   let signal: ShutdownSignal | undefined;
   void firstSignal(terminal, { exitStatus: exitBySignal }).then((received) => {
     signal = received;
-    stopping.abort(new Error(received));
+    abortController.abort(new Error(received));
   });
   try {
-    return await checkAll(options, terminal, stopping.signal);
+    return await checkAll(options, terminal, abortController.signal);
   } catch (error) {
     if (signal === undefined) throw error;
     return { signal };
@@ -74,10 +74,10 @@ async function checkAll(
   const settings = createSettings(options, terminal, {
     signal,
     onProgress: progress.show,
-    onRun: (what) => {
+    onRun: (commands) => {
       if (!isTable) return;
       progress.clear();
-      terminal.err(formatRunNotice(what));
+      terminal.err(formatRunNotice(commands));
     },
   });
   const texts = new Map<string, string>();
@@ -158,35 +158,36 @@ async function readAll(
   const sources = new Map<string, SourceText>();
   const unchecked: CheckReport[] = [];
   const emptyReport = (target: string): CheckReport => {
-    const nothing = { probes: [], findings: [], notices: [], tables: [], scenarios: [] };
-    return { target, contract, ...nothing, problems: [] };
+    const emptyResults = { probes: [], findings: [], notices: [], tables: [], scenarios: [] };
+    return { target, contract, ...emptyResults, problems: [] };
   };
   const fail = (target: string, error: unknown) => {
     signal?.throwIfAborted();
     unchecked.push({ ...emptyReport(target), problems: [(error as Error).message] });
   };
   for (const path of paths) {
-    let found: FoundFiles;
+    let expansion: FoundFiles;
     try {
-      found = expandPath(path);
+      expansion = expandPath(path);
     } catch (error) {
       fail(path, error);
       continue;
     }
-    for (const file of found.files) {
+    for (const file of expansion.files) {
       try {
         const source = await readSource(file, terminal, signal);
         // An empty file in a folder is harmless. An empty file that was named explicitly is usually
         // the output of a failed command.
         if (!isBlank(source.text)) sources.set(file, source);
-        else if (found.isFolder) unchecked.push({ ...emptyReport(file), isUnrelated: true });
+        else if (expansion.isFolder) unchecked.push({ ...emptyReport(file), isUnrelated: true });
         else fail(file, new Error(describeEmptyInput(file)));
       } catch (error) {
         // A folder may also contain binaries and images.
-        if (!(found.isFolder && error instanceof SourceError)) fail(file, error);
+        if (!(expansion.isFolder && error instanceof SourceError)) fail(file, error);
       }
     }
-    if (found.files.length === 0) fail(path, new Error(`${path} has no file that can be checked`));
+    if (expansion.files.length === 0)
+      fail(path, new Error(`${path} has no file that can be checked`));
   }
   return { sources: [...sources.values()], unchecked };
 }

@@ -4,8 +4,8 @@ import { maxSourceBytes } from "@leaderlab/check/lint";
 
 /**
  * Returns a function that reads other files of a project by their path relative to `file`, such as
- * `.env`, an override or a mounted lnd.conf. It returns undefined for a path that is missing, too
- * large or not a regular file.
+ * `.env`, a compose override file or a mounted lnd.conf. The function returns undefined for a path
+ * that is missing, too large or not a regular file.
  */
 export function createSiblingReader(file: string): (path: string) => string | undefined {
   return (path) => {

@@ -8,14 +8,14 @@ import { InputError, UsageError, withUsage } from "./usage-error.ts";
  * Defines a command's arguments. Parsing, `--help`, shell completion and usage errors are all
  * derived from it.
  */
-export interface CommandLine<Known extends Flags, Options> {
+export interface CommandLine<FlagSet extends Flags, Options> {
   /** The command's name, as in `leaderlab NAME`. */
   readonly name: string;
   /** The usage lines without the command's name, such as `[flags] FILE ...`. */
   readonly forms: readonly string[];
   /** The description in `--help`, as paragraphs. */
   readonly about: string;
-  readonly flags: Known;
+  readonly flags: FlagSet;
   /** Example arguments, without the command's name. */
   readonly examples: readonly string[];
   /** Text to print at the end of `--help`, such as the exit codes. */
@@ -23,7 +23,7 @@ export interface CommandLine<Known extends Flags, Options> {
   /** Whether the command accepts positional arguments. Defaults to false. */
   readonly allowPositionals?: boolean;
   /** Builds the options from the parsed values. Throws a UsageError if they conflict. */
-  read(values: FlagValues<Known>, positionals: readonly string[]): Options;
+  read(values: FlagValues<FlagSet>, positionals: readonly string[]): Options;
 }
 
 /** A `leaderlab` command. It receives the arguments that follow its name. */
@@ -34,8 +34,8 @@ export interface Command {
 }
 
 /** Creates a command that parses its arguments and calls `run`. A usage error exits with code 2. */
-export function defineCommand<Known extends Flags, Options>(
-  line: CommandLine<Known, Options>,
+export function defineCommand<FlagSet extends Flags, Options>(
+  line: CommandLine<FlagSet, Options>,
   run: (options: Options, terminal: Terminal) => ExitStatus | Promise<ExitStatus>,
 ): Command {
   const command = async (argv: readonly string[], terminal: Terminal): Promise<ExitStatus> => {
@@ -54,8 +54,8 @@ export function defineCommand<Known extends Flags, Options>(
 }
 
 /** Parses the arguments into options, or returns "help" for `--help`. Throws a UsageError. */
-export function readCommandLine<Known extends Flags, Options>(
-  { name: command, flags, allowPositionals = false, read }: CommandLine<Known, Options>,
+export function readCommandLine<FlagSet extends Flags, Options>(
+  { name: command, flags, allowPositionals = false, read }: CommandLine<FlagSet, Options>,
   argv: readonly string[],
 ): Options | "help" {
   rejectMistypedFlag(command, flags, argv);
@@ -64,7 +64,7 @@ export function readCommandLine<Known extends Flags, Options>(
   const entries = Object.entries(flags).map(([name, flag]) => {
     return [name, flag.read(values.get(name) ?? [], name)] as const;
   });
-  return read(Object.fromEntries(entries) as FlagValues<Known>, positionals);
+  return read(Object.fromEntries(entries) as FlagValues<FlagSet>, positionals);
 }
 
 /** Throws an InputError with a suggestion if a flag looks like a typo of a known one. */
@@ -93,8 +93,8 @@ function parse(flags: Flags, argv: readonly string[], allowPositionals: boolean)
   const options = { ...Object.fromEntries(rows), help };
   try {
     const parsed = parseArgs({ args: [...argv], options, strict: true, allowPositionals });
-    const values = Object.entries(parsed.values).map(([name, given]) => {
-      return [name, [given ?? []].flat().map(String)] as const;
+    const values = Object.entries(parsed.values).map(([name, rawValue]) => {
+      return [name, [rawValue ?? []].flat().map(String)] as const;
     });
     return { values: new Map(values), positionals: parsed.positionals };
   } catch (error) {
@@ -111,9 +111,9 @@ const lineWidth = 100;
  */
 const textColumn = 21;
 
-type AnyCommandLine = Pick<CommandLine<Flags, never>, "name" | "forms">;
+type CommandUsage = Pick<CommandLine<Flags, never>, "name" | "forms">;
 
-function formatUsageLines({ name, forms }: AnyCommandLine): string {
+function formatUsageLines({ name, forms }: CommandUsage): string {
   return forms
     .map((form, index) =>
       `${index === 0 ? "Usage:" : "      "} leaderlab ${name} ${form}`.trimEnd(),
@@ -122,13 +122,13 @@ function formatUsageLines({ name, forms }: AnyCommandLine): string {
 }
 
 /** Formats the short usage text that follows a usage error. */
-function formatShortUsage(line: AnyCommandLine): string {
+function formatShortUsage(line: CommandUsage): string {
   return `${formatUsageLines(line)}\n\`leaderlab ${line.name} --help\` explains the flags.\n`;
 }
 
 /** Formats the output of `--help`. */
-export function formatHelp<Known extends Flags, Options>(
-  line: CommandLine<Known, Options>,
+export function formatHelp<FlagSet extends Flags, Options>(
+  line: CommandLine<FlagSet, Options>,
 ): string {
   const { name, about, flags, examples, notes } = line;
   const sections = [
@@ -136,7 +136,9 @@ export function formatHelp<Known extends Flags, Options>(
     wrap(about, 0),
     [
       // A flag with empty help is documented in `about` instead.
-      ...Object.entries(flags).flatMap((row) => (row[1].help === "" ? [] : [flagLines(...row)])),
+      ...Object.entries(flags).flatMap((row) =>
+        row[1].help === "" ? [] : [formatFlagHelp(...row)],
+      ),
       "  -h, --help",
     ].join("\n"),
     ["Examples:", ...examples.map((text) => `  leaderlab ${name} ${text}`.trimEnd())].join("\n"),
@@ -145,7 +147,7 @@ export function formatHelp<Known extends Flags, Options>(
   return `${sections.join("\n\n")}\n`;
 }
 
-function flagLines(name: string, { placeholder, short, help }: Flag): string {
+function formatFlagHelp(name: string, { placeholder, short, help }: Flag): string {
   const names = short === undefined ? `--${name}` : `-${short}, --${name}`;
   const head = `  ${placeholder === undefined ? names : `${names} ${placeholder}`}`;
   const text = wrap(help, textColumn);

@@ -15,15 +15,15 @@ export interface Flag<Value = unknown> {
    * Parses the values of all occurrences of the flag, of which there may be none. Throws a
    * UsageError.
    */
-  read(given: readonly string[], name: string): Value;
+  read(rawValues: readonly string[], name: string): Value;
 }
 
 /** A command's flags, keyed by name without the dashes. */
 export type Flags = { readonly [name: string]: Flag };
 
 /** The parsed values of a command's flags. */
-export type FlagValues<Known extends Flags> = {
-  readonly [Name in keyof Known]: Known[Name] extends Flag<infer Value> ? Value : never;
+export type FlagValues<FlagSet extends Flags> = {
+  readonly [Name in keyof FlagSet]: FlagSet[Name] extends Flag<infer Value> ? Value : never;
 };
 
 /** Parses the value of the flag `name`. Throws a UsageError that says which values are valid. */
@@ -39,7 +39,7 @@ interface ValueFlag<Value> {
 
 /** Defines a boolean flag. */
 export function toggle(help: string, short?: string): Flag<boolean> {
-  return { help, ...(short !== undefined && { short }), read: (given) => given.length > 0 };
+  return { help, ...(short !== undefined && { short }), read: (rawValues) => rawValues.length > 0 };
 }
 
 /**
@@ -56,8 +56,8 @@ export function flag<Value>({
   return {
     ...rest,
     help: initial === undefined || initial === "" ? help : `${help} Default: ${initial}.`,
-    read(given, name) {
-      const text = given.at(-1) ?? initial;
+    read(rawValues, name) {
+      const text = rawValues.at(-1) ?? initial;
       return text === undefined ? undefined : read(text, name);
     },
   };
@@ -65,7 +65,7 @@ export function flag<Value>({
 
 /** Defines a flag that can be repeated and collects all its values. */
 export function repeatedFlag<Value>({ read, ...rest }: ValueFlag<Value>): Flag<readonly Value[]> {
-  return { ...rest, read: (given, name) => given.map((text) => read(text, name)) };
+  return { ...rest, read: (rawValues, name) => rawValues.map((text) => read(text, name)) };
 }
 
 /** Defines a flag whose value must be one of `names`. `initial` is the default. */

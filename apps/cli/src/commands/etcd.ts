@@ -26,6 +26,6 @@ export function runEtcd(argv: readonly string[], terminal: Terminal): Promise<Ex
       return startControlledEtcd(etcd, terminal);
     },
     // Saving a large store's snapshot can take longer than the usual shutdown timeout.
-    untilSignal: () => firstSignal(terminal, { exitStatus: exitBySignal, hasNoTimeout: true }),
+    untilSignal: () => firstSignal(terminal, { exitStatus: exitBySignal, disableTimeout: true }),
   }).finally(stopTrimming);
 }

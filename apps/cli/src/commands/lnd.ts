@@ -40,16 +40,16 @@ export async function runLnd(argv: readonly string[], terminal: Terminal): Promi
   const readyFile = readyPath === undefined ? undefined : new ReadyFile(readyPath);
   terminal.onExit(() => readyFile?.remove());
   try {
-    const starting: Promise<LndNode> = startLndNode(config, {
+    const nodePromise: Promise<LndNode> = startLndNode(config, {
       clock,
       random,
       log,
       onEvent: (event) => {
         if (event.kind !== "state" || !isReady(event.state, config)) return;
-        void starting.then((node) => readyFile?.write(describeNode(node, config)));
+        void nodePromise.then((node) => readyFile?.write(describeNode(node, config)));
       },
     });
-    return await waitForExit(await starting, log, terminal);
+    return await waitForExit(await nodePromise, log, terminal);
   } catch (error) {
     return reportStartError(addFolderToError(error, config.lndDir), log, terminal);
   }
@@ -61,8 +61,8 @@ async function waitForExit(node: LndNode, log: Log, terminal: Terminal): Promise
     log("INF", "RPCS", `gRPC proxy started at ${address}`);
   }
   // If etcd is unreachable, lnd takes a long time to shut down, so there is no timeout.
-  const signalled = firstSignal(terminal, { exitStatus: exitBySignal, hasNoTimeout: true });
-  void signalled.then((signal) => node.stop(signalNames[signal]));
+  const shutdownSignal = firstSignal(terminal, { exitStatus: exitBySignal, disableTimeout: true });
+  void shutdownSignal.then((signal) => node.stop(signalNames[signal]));
   const exit = await node.exited;
   if (exit.message !== undefined) terminal.err(`${exit.message}\n`);
   log("INF", "LTND", "Shutdown complete");

@@ -36,8 +36,9 @@ const replayCommandLine: CommandLine<typeof flags, ReplayOptions> = {
   notes:
     "Exit code 0: the timelines are identical, or the recording is valid but comes from a release that simulates differently; 1: they differ, or the page's port is in use; 2: the recording has no events, or bad input. The first difference is always shown.",
   allowPositionals: true,
-  read({ page, at, port: pagePort }, [path, ...more]) {
-    if (path === undefined || more.length > 0) throw new UsageError("expected exactly one file");
+  read({ page, at, port: pagePort }, [path, ...extraArgs]) {
+    if (path === undefined || extraArgs.length > 0)
+      throw new UsageError("expected exactly one file");
     if (page && at !== undefined) throw new UsageError("--page and --at cannot be combined");
     return { path, isPage: page, atMs: at, port: pagePort };
   },

@@ -32,15 +32,15 @@ export async function diagnose(path: string): Promise<readonly Diagnosis[]> {
   const portChecks = await Promise.all(
     ports.map(async ({ flag, count, what }): Promise<Diagnosis> => {
       const first = flags[flag].read([], flag) ?? defaultWebPort;
-      const wanted = Array.from({ length: count }, (_, index) => first + index);
-      const errors = await Promise.all(wanted.map(tryListen));
-      const taken = wanted.filter((_, index) => errors[index] !== undefined);
+      const requiredPorts = Array.from({ length: count }, (_, index) => first + index);
+      const errors = await Promise.all(requiredPorts.map(tryListen));
+      const unavailablePorts = requiredPorts.filter((_, index) => errors[index] !== undefined);
       const range = count === 1 ? `port ${first}` : `ports ${first} to ${first + count - 1}`;
-      if (taken.length === 0) return { result: "ok", what: `${range}, ${what}` };
+      if (unavailablePorts.length === 0) return { result: "ok", what: `${range}, ${what}` };
       const reasons = [...new Set(errors.filter((reason) => reason !== undefined))].join(", ");
       return {
         result: "problem",
-        what: `port ${taken.join(", ")}, ${what}: ${reasons}`,
+        what: `port ${unavailablePorts.join(", ")}, ${what}: ${reasons}`,
         advice: `leaderlab up --${flag} 0 picks a free one`,
       };
     }),
@@ -52,11 +52,11 @@ export async function diagnose(path: string): Promise<readonly Diagnosis[]> {
  * Lists the installed programs in one line, and each missing program with its installation hint.
  */
 function checkPrograms(path: string): readonly Diagnosis[] {
-  const all = probePrograms(path);
-  const names = all.flatMap(({ name, path }) => (path === undefined ? [] : [name]));
+  const programs = probePrograms(path);
+  const names = programs.flatMap(({ name, path }) => (path === undefined ? [] : [name]));
   return [
     { result: "ok", what: `programs that \`check\` can run: ${names.join(", ") || "none"}` },
-    ...all
+    ...programs
       .filter(({ path }) => path === undefined)
       .map(({ name, source }): Diagnosis => {
         return { result: "missing", what: `${name}, for probes that call it`, advice: source };

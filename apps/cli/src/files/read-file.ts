@@ -3,7 +3,7 @@ import { InputError } from "../command-line/usage-error.ts";
 
 const mib = 1024 * 1024;
 
-const tooLarge = (what: string, maxBytes: number) =>
+const tooLargeError = (what: string, maxBytes: number) =>
   new InputError(`${what} is too large: the limit is ${maxBytes / mib} MiB`);
 
 /** Reads a file, pipe or device. Throws Node's error, or an InputError if it exceeds `maxBytes`. */
@@ -26,25 +26,26 @@ function withInputErrors<T>(path: string, read: () => T): T {
  */
 export function* readLines(path: string, maxLineBytes: number): Generator<string> {
   const chunks = readParts(path);
-  let pending: Buffer[] = [];
+  let pendingChunks: Buffer[] = [];
   let bytes = 0;
-  let isFirst = true;
+  let isFirstChunk = true;
   try {
     for (;;) {
       const { value: chunk, done } = withInputErrors(path, () => chunks.next());
       if (done) break;
-      if (isFirst && isUtf16(chunk)) throw new InputError(`${path} is in UTF-16: save it as UTF-8`);
-      isFirst = false;
-      let from = 0;
-      for (let end = chunk.indexOf(lineFeed); end >= 0; end = chunk.indexOf(lineFeed, from)) {
-        yield decodeText(Buffer.concat([...pending, chunk.subarray(from, end)]));
-        [pending, bytes, from] = [[], 0, end + 1];
+      if (isFirstChunk && isUtf16(chunk))
+        throw new InputError(`${path} is in UTF-16: save it as UTF-8`);
+      isFirstChunk = false;
+      let lineStart = 0;
+      for (let end = chunk.indexOf(lineFeed); end >= 0; end = chunk.indexOf(lineFeed, lineStart)) {
+        yield decodeText(Buffer.concat([...pendingChunks, chunk.subarray(lineStart, end)]));
+        [pendingChunks, bytes, lineStart] = [[], 0, end + 1];
       }
-      pending.push(chunk.subarray(from));
-      bytes += chunk.length - from;
-      if (bytes > maxLineBytes) throw tooLarge(`a line of ${path}`, maxLineBytes);
+      pendingChunks.push(chunk.subarray(lineStart));
+      bytes += chunk.length - lineStart;
+      if (bytes > maxLineBytes) throw tooLargeError(`a line of ${path}`, maxLineBytes);
     }
-    if (bytes > 0) yield decodeText(Buffer.concat(pending));
+    if (bytes > 0) yield decodeText(Buffer.concat(pendingChunks));
   } finally {
     chunks.return(undefined);
   }

@@ -2,9 +2,9 @@ import { realpathSync, rmSync, type Stats, statSync } from "node:fs";
 import { FileReplacement, readFile, replaceFile } from "@leaderlab/files";
 import { InputError } from "../command-line/usage-error.ts";
 
-const name = "--ready-file";
+const flagName = "--ready-file";
 /** Only the owner may read the file, because lnd's ready file contains a macaroon. */
-const ownerOnly = 0o600;
+const ownerOnlyMode = 0o600;
 /** A file above this size cannot be a ready file. */
 const maxBytes = 1024 * 1024;
 
@@ -16,29 +16,30 @@ const maxBytes = 1024 * 1024;
  */
 export class ReadyFile {
   readonly #path: string;
-  #written: string | undefined;
+  #writtenText: string | undefined;
 
   constructor(path: string) {
     this.#path = path;
-    const old = statSync(path, { throwIfNoEntry: false });
-    if (old !== undefined && !isReadyFile(path, old)) {
+    const existingStats = statSync(path, { throwIfNoEntry: false });
+    if (existingStats !== undefined && !isReadyFile(path, existingStats)) {
       throw new InputError(
-        `${name}: ${path} exists and is not a ready file; remove it, or choose another path`,
+        `${flagName}: ${path} exists and is not a ready file; remove it, or choose another path`,
       );
     }
-    new FileReplacement(path, ownerOnly).discard();
-    if (old !== undefined) rmSync(realpathSync(path));
+    new FileReplacement(path, ownerOnlyMode).discard();
+    if (existingStats !== undefined) rmSync(realpathSync(path));
   }
 
   /** Atomically writes the connection details as one JSON object. */
   write(details: object): void {
-    this.#written = `${JSON.stringify({ version: 1, pid: process.pid, ...details })}\n`;
-    replaceFile(this.#path, this.#written, ownerOnly);
+    this.#writtenText = `${JSON.stringify({ version: 1, pid: process.pid, ...details })}\n`;
+    replaceFile(this.#path, this.#writtenText, ownerOnlyMode);
   }
 
   /** Removes the file, unless another server has replaced it. */
   remove(): void {
-    if (this.#written === undefined || tryReadText(this.#path, "utf8") !== this.#written) return;
+    if (this.#writtenText === undefined || tryReadText(this.#path, "utf8") !== this.#writtenText)
+      return;
     rmSync(realpathSync(this.#path), { force: true });
   }
 }

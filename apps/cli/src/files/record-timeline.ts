@@ -16,7 +16,7 @@ export function checkTimelineFile(path: string): string | undefined {
 }
 
 /** Options for `recordTimeline`. */
-export interface TimelineRecording {
+export interface RecordTimelineOptions {
   readonly path: string;
   readonly clock: Clock;
   onProblem(problem: string): void;
@@ -29,7 +29,7 @@ export interface TimelineRecording {
  */
 export function recordTimeline(
   timeline: Pick<Timeline, "events" | "onEvent">,
-  { path, clock, onProblem }: TimelineRecording,
+  { path, clock, onProblem }: RecordTimelineOptions,
 ): void {
   let hasFailed = false;
   const fail = (error?: Error) => {

@@ -14,25 +14,28 @@ import { createSiblingReader } from "../check/sibling-reader.ts";
 import type { ExitStatus, Terminal } from "../terminal/terminal.ts";
 import type { FixOptions } from "./fix-options.ts";
 
-/** The result for one file. `empty` means that it has nothing that any rule applies to. */
+/** The result for one file. `empty` means that no rule applies to the file. */
 type FixOutcome = "clean" | "findings-left" | "inconclusive" | "empty";
 
 const exitCodes = { clean: 0, "findings-left": 1, inconclusive: 2 } as const;
 
-/** Fixes each file. Prints the patch to standard output, and what was fixed or left to standard error. */
+/**
+ * Fixes each file. Prints the patch to standard output, and a summary of the fixed and remaining
+ * findings to standard error.
+ */
 export async function fixFiles(options: FixOptions, terminal: Terminal): Promise<ExitStatus> {
   const codes: number[] = [];
   for (const file of options.files) {
     const outcome = await fixPath(file, options, terminal);
     if (outcome !== "empty") codes.push(exitCodes[outcome]);
   }
-  // As in `check`, a file with nothing to check affects the exit code only if all files are like
-  // that.
+  // As in `check`, a file with nothing to check affects the exit code only if every file is
+  // `empty`.
   return { code: codes.length === 0 ? exitCodes.inconclusive : Math.max(...codes) };
 }
 
 async function fixPath(file: string, options: FixOptions, terminal: Terminal): Promise<FixOutcome> {
-  const problem = (message: string) => {
+  const reportError = (message: string) => {
     terminal.err(`leaderlab fix: ${visibleText(message)}\n`);
     return "inconclusive" as const;
   };
@@ -40,10 +43,10 @@ async function fixPath(file: string, options: FixOptions, terminal: Terminal): P
   try {
     source = await readSource(file, terminal);
   } catch (error) {
-    return problem((error as Error).message);
+    return reportError((error as Error).message);
   }
-  if (isBlank(source.text)) return problem(describeEmptyInput(file));
-  if (source.isUtf16 === true) return problem(`${file} is UTF-16: save it as UTF-8 first`);
+  if (isBlank(source.text)) return reportError(describeEmptyInput(file));
+  if (source.isUtf16 === true) return reportError(`${file} is UTF-16: save it as UTF-8 first`);
   let fixed: FixedFile;
   try {
     fixed = await proposeFixes(source, {
@@ -53,7 +56,7 @@ async function fixPath(file: string, options: FixOptions, terminal: Terminal): P
   } catch (error) {
     if (!(error instanceof SourceError)) throw error;
     const { position } = error;
-    return problem(
+    return reportError(
       position === undefined
         ? error.message
         : `${position.file}:${position.line}:${position.column}: ${error.message}`,
@@ -64,7 +67,7 @@ async function fixPath(file: string, options: FixOptions, terminal: Terminal): P
     try {
       replaceFile(file, fixed.text);
     } catch (error) {
-      return problem((error as Error).message);
+      return reportError((error as Error).message);
     }
   }
   if (fixed.isDiffRedacted === true && !options.shouldWrite) {

@@ -40,7 +40,7 @@ export const fixCommandLine: CommandLine<typeof flags, FixOptions> = {
   flags,
   examples: ["deploy/lnd.yaml | patch -p0", "--write probe.sh"],
   notes:
-    "Exit code 0: nothing is left to fix (or nothing was); 1: something is left; 2: a file cannot be read, judged or written.",
+    "Exit code 0: no findings remain; 1: some findings remain; 2: a file cannot be read, judged or written.",
   allowPositionals: true,
   read({ write, contract, kind, shell, role }, files) {
     if (files.length === 0) throw new UsageError("expected a FILE");

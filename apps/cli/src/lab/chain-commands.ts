@@ -13,8 +13,8 @@ export const mineCommand: LabCommand = {
   flags: {},
   examples: ["", "6"],
   async run({ api, args }) {
-    const [count = "1", ...more] = args;
-    if (!/^\d{1,4}$/.test(count) || more.length > 0) {
+    const [count = "1", ...extraArgs] = args;
+    if (!/^\d{1,4}$/.test(count) || extraArgs.length > 0) {
       throw new UsageError("expected a number of blocks, such as 6");
     }
     const reply = await api.post<ChainReply>("chain/mine", { blocks: Number(count) });
@@ -22,19 +22,19 @@ export const mineCommand: LabCommand = {
   },
 };
 
-const satoshisPer: { readonly [unit: string]: number } = { "": 1, sat: 1, btc: 100_000_000 };
+const satoshisPerUnit: { readonly [unit: string]: number } = { "": 1, sat: 1, btc: 100_000_000 };
 
 /** Implements `leaderlab fund`, which sends coins to a node or an address. */
 export const fundCommand: LabCommand = {
   form: "NODE|ADDRESS AMOUNT",
-  about: `Pays coins from the playground's faucet to a node (lnd is the cluster) or to an address, and mines a block.
+  about: `Pays coins from the playground's faucet to a node (the name lnd stands for the cluster) or to an address, and mines a block.
 
 AMOUNT is in satoshis, or ends with btc: 100000, 0.5btc.`,
   flags: {},
   examples: ["alice 1btc", "lnd 250000"],
   async run({ api, args }) {
-    const [to, amount, ...more] = args;
-    if (to === undefined || amount === undefined || more.length > 0) {
+    const [to, amount, ...extraArgs] = args;
+    if (to === undefined || amount === undefined || extraArgs.length > 0) {
       throw new UsageError("expected a node and an amount, such as alice 1btc");
     }
     const satoshis = parseAmount(amount);
@@ -48,12 +48,12 @@ AMOUNT is in satoshis, or ends with btc: 100000, 0.5btc.`,
  * precision.
  */
 function parseAmount(text: string): number {
-  const [, whole = "", fraction = "", unit = ""] =
+  const [, integerPart = "", fraction = "", unit = ""] =
     /^(\d{1,16})(?:\.(\d{1,8}))?(btc|sat)?$/i.exec(text) ?? [];
-  const scale = satoshisPer[unit.toLowerCase()] ?? 1;
+  const scale = satoshisPerUnit[unit.toLowerCase()] ?? 1;
   const decimals = String(scale).length - 1;
-  if (whole !== "" && fraction.length <= decimals) {
-    return Number(whole) * scale + Number(fraction.padEnd(decimals, "0") || "0");
+  if (integerPart !== "" && fraction.length <= decimals) {
+    return Number(integerPart) * scale + Number(fraction.padEnd(decimals, "0") || "0");
   }
   throw new UsageError(`expected an amount such as 100000 or 0.5btc, not "${text}"`);
 }

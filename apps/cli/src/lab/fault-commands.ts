@@ -57,8 +57,8 @@ function formatKinds(): string {
           return isRequired ? flag : `[${flag}]`;
         })
         .join(" ");
-      const where = fabrics.includes("sockets") ? "" : " (in simulations only)";
-      return `  ${`${name} ${flags}`.trim()}\n      ${summary}${where}\n`;
+      const simulationNote = fabrics.includes("sockets") ? "" : " (in simulations only)";
+      return `  ${`${name} ${flags}`.trim()}\n      ${summary}${simulationNote}\n`;
     })
     .join("");
 }
@@ -66,7 +66,7 @@ function formatKinds(): string {
 /** Implements `leaderlab fault`, which injects a fault. */
 export const faultCommand: LabCommand<FieldFlags & { readonly for: Flag<number | undefined> }> = {
   form: "KIND",
-  about: `Injects a fault into a running playground, until \`leaderlab heal\` or for some time.
+  about: `Injects a fault into a running playground. The fault lasts until \`leaderlab heal\`, or for the duration given with --for.
 
 ${formatKinds().trimEnd()}`,
   flags: { ...fieldFlags(), for: forFlag } as FieldFlags & {
@@ -74,8 +74,8 @@ ${formatKinds().trimEnd()}`,
   },
   examples: ["blackhole --link lnd-1:etcd --for 10s", "latency --link '*:etcd' --latency-ms 200"],
   async run({ api, args, flags }) {
-    const [kind, ...more] = args;
-    if (kind === undefined || more.length > 0) {
+    const [kind, ...extraArgs] = args;
+    if (kind === undefined || extraArgs.length > 0) {
       throw new UsageError(`expected one kind of fault: ${faultNames.join(", ")}`);
     }
     const spec = buildSpec(kind, flags);
@@ -90,9 +90,9 @@ function buildSpec(kind: string, flags: Readonly<Record<string, unknown>>): obje
   const spec: Record<string, unknown> = { kind };
   const fields = allFields();
   for (const [name, { type }] of fields) {
-    const given = flags[toFlagName(name)];
-    if (typeof given !== "string") continue;
-    spec[name] = type === "number" ? parseNumber(name, given) : given;
+    const rawValue = flags[toFlagName(name)];
+    if (typeof rawValue !== "string") continue;
+    spec[name] = type === "number" ? parseNumber(name, rawValue) : rawValue;
   }
   try {
     return parseFaultSpec(spec);
@@ -117,8 +117,8 @@ function parseNumber(name: string, text: string): number {
 }
 
 function formatFault({ id, words: description, remainingMs }: FaultSnapshot): string {
-  const left = remainingMs === null ? "" : ` (for ${formatSeconds(remainingMs, 1)} more)`;
-  return `${id}  ${description}${left}`;
+  const remaining = remainingMs === null ? "" : ` (for ${formatSeconds(remainingMs, 1)} more)`;
+  return `${id}  ${description}${remaining}`;
 }
 
 function formatFaults(faults: readonly FaultSnapshot[]): string {
@@ -137,7 +137,7 @@ export const faultsCommand: LabCommand = {
   },
 };
 
-const healFlags = { all: toggle("All of them.") };
+const healFlags = { all: toggle("Undo all active faults.") };
 
 /** Implements `leaderlab heal`, which undoes faults. */
 export const healCommand: LabCommand<typeof healFlags> = {
@@ -146,13 +146,13 @@ export const healCommand: LabCommand<typeof healFlags> = {
   flags: healFlags,
   examples: ["fault-1", "--all"],
   async run({ api, args, flags }) {
-    const isAll = flags.all;
-    if (isAll === args.length > 0) {
+    const healsAllFaults = flags.all;
+    if (healsAllFaults === args.length > 0) {
       throw new UsageError("expected fault ids, such as fault-1, or --all");
     }
-    let left: readonly FaultSnapshot[] = [];
-    if (isAll) left = await api.delete("faults");
-    for (const id of args) left = await api.delete(`faults/${encodeURIComponent(id)}`);
-    return { json: left, text: formatFaults(left) };
+    let remaining: readonly FaultSnapshot[] = [];
+    if (healsAllFaults) remaining = await api.delete("faults");
+    for (const id of args) remaining = await api.delete(`faults/${encodeURIComponent(id)}`);
+    return { json: remaining, text: formatFaults(remaining) };
   },
 };

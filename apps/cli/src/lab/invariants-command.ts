@@ -17,14 +17,14 @@ export const invariantsCommand: LabCommand = {
     if (!isReport(report)) {
       throw new LabError("the response is not an invariant report; check --api");
     }
-    const { invariants, windows, missing = [noVerdict] } = report;
+    const { invariants, windows, missing = [noVerdictMessage] } = report;
     // An older playground sends no verdict, but its violations still count.
     const hasFailed = invariants.some(({ holds }) => holds === false);
     const verdict = hasFailed ? "fail" : (report.verdict ?? "inconclusive");
-    const exercised = invariants.filter(({ holds }) => holds !== null).length;
+    const exercisedCount = invariants.filter(({ holds }) => holds !== null).length;
     const conclusion = {
       pass: [
-        `Exercised ${exercised} of ${formatCount(invariants.length, "invariant")}; none was violated.`,
+        `Exercised ${exercisedCount} of ${formatCount(invariants.length, "invariant")}; none was violated.`,
       ],
       fail: ["An invariant was violated."],
       inconclusive: formatMissing(missing),
@@ -40,7 +40,7 @@ export const invariantsCommand: LabCommand = {
   },
 };
 
-const noVerdict = "this playground does not report what it exercised; upgrade it";
+const noVerdictMessage = "this playground does not report what it exercised; upgrade it";
 
 function isReport(reply: Partial<InvariantReport> | null): reply is InvariantReport {
   const { invariants, windows, verdict = "inconclusive", missing = [] } = reply ?? {};
@@ -69,6 +69,7 @@ function formatInvariant(status: InvariantStatus): readonly string[] {
 }
 
 function formatWindow({ window, count, totalMs, longestMs, open: [open] }: WindowSummary): string {
-  const now = open === undefined ? "" : `; open now for ${formatSeconds(open.durationMs, 1)}`;
-  return `${window}: ${count}, longest ${formatSeconds(longestMs, 1)}, total ${formatSeconds(totalMs, 1)}${now}`;
+  const ongoingSuffix =
+    open === undefined ? "" : `; open now for ${formatSeconds(open.durationMs, 1)}`;
+  return `${window}: ${count}, longest ${formatSeconds(longestMs, 1)}, total ${formatSeconds(totalMs, 1)}${ongoingSuffix}`;
 }

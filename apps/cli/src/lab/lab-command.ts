@@ -2,11 +2,11 @@ import type { Flags, FlagValues } from "../command-line/flag.ts";
 import type { LabApi } from "./lab-api.ts";
 
 /** The input of a command. */
-export interface LabCommandInput<Known extends Flags> {
+export interface LabCommandInput<FlagSet extends Flags> {
   readonly api: LabApi;
   /** The positional arguments. */
   readonly args: readonly string[];
-  readonly flags: FlagValues<Known>;
+  readonly flags: FlagValues<FlagSet>;
 }
 
 /** A command's result, both as JSON (for `--json`) and as text. */
@@ -18,13 +18,13 @@ export interface LabCommandResult {
 }
 
 /** A command that controls a running playground. */
-export interface LabCommand<Known extends Flags = Record<never, never>> {
+export interface LabCommand<FlagSet extends Flags = Record<never, never>> {
   /** The positional arguments as shown in the usage line, such as `NODE`. */
   readonly form?: string;
   readonly about: string;
-  readonly flags: Known;
+  readonly flags: FlagSet;
   /** Example arguments for the help text. */
   readonly examples: readonly string[];
   /** Runs the command. Rejects with a UsageError or a LabError. */
-  run(call: LabCommandInput<Known>): Promise<LabCommandResult>;
+  run(input: LabCommandInput<FlagSet>): Promise<LabCommandResult>;
 }

@@ -11,8 +11,8 @@ export function createNodeCommand(action: string, description: string): LabComma
     flags: {},
     examples: ["lnd-1"],
     async run({ api, args }) {
-      const [name, ...more] = args;
-      if (name === undefined || more.length > 0)
+      const [name, ...extraArgs] = args;
+      if (name === undefined || extraArgs.length > 0)
         throw new UsageError("expected one node, such as lnd-1");
       const path = `nodes/${encodeURIComponent(name)}/${action}`;
       const { nodes, members, leader } = await api.post<ClusterSnapshot>(path);
@@ -21,8 +21,8 @@ export function createNodeCommand(action: string, description: string): LabComma
       const node = nodes.find((candidate) => candidate.name === name);
       const status = node?.isPaused === true ? "paused" : node?.status;
       const state = node?.state === null || node?.state === undefined ? "" : `, ${node.state}`;
-      const leads = leader === null ? "no node leads" : `${leader} leads`;
-      return { json: node, text: `${name} is ${status}${state}; ${leads}` };
+      const leaderText = leader === null ? "no node leads" : `${leader} leads`;
+      return { json: node, text: `${name} is ${status}${state}; ${leaderText}` };
     },
   };
 }
@@ -32,6 +32,6 @@ type MemberSnapshot = ClusterSnapshot["members"][number];
 function formatMember(member: MemberSnapshot, members: readonly MemberSnapshot[]): string {
   const { name, isRunning, isPaused } = member;
   const status = isPaused ? "paused" : isRunning ? "running" : "down";
-  const leading = leadingMember(members)?.name;
-  return `${name} is ${status}; ${leading === undefined ? "no member leads etcd" : `${leading} leads etcd`}`;
+  const leaderName = leadingMember(members)?.name;
+  return `${name} is ${status}; ${leaderName === undefined ? "no member leads etcd" : `${leaderName} leads etcd`}`;
 }

@@ -33,10 +33,10 @@ export const timeCommand: LabCommand = {
 };
 
 function buildRequest(args: readonly string[]): object | undefined {
-  const [action, value, ...more] = args;
+  const [action, value, ...extraArgs] = args;
   if (action === undefined) return undefined;
   const takesValue = action === "advance" || action === "speed";
-  if (more.length === 0 && takesValue === (value !== undefined)) {
+  if (extraArgs.length === 0 && takesValue === (value !== undefined)) {
     if (action === "advance") return { action, ms: parseMs("advance", value ?? "") };
     if (action === "speed") return { action, speed: parseSpeed(value ?? "") };
     if (["pause", "resume", "step"].includes(action)) return { action };

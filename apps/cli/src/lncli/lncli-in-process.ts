@@ -15,7 +15,7 @@ export function lncliInProcess(deps: { readonly clock: Clock; readonly random: R
       startedMs: deps.clock.now(),
       env,
       hasColor: false,
-      input: noInput,
+      input: emptyInput,
       out,
       err,
       onSignal: (listener) => {
@@ -31,7 +31,7 @@ export function lncliInProcess(deps: { readonly clock: Clock; readonly random: R
   };
 }
 
-const noInput: Terminal["input"] = {
+const emptyInput: Terminal["input"] = {
   isTerminal: false,
   readLine: async () => Buffer.alloc(0),
   readHiddenLine: async () => undefined,

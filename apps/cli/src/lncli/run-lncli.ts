@@ -5,9 +5,9 @@ import { type ExitStatus, exitBySignal, firstSignal, type Terminal } from "../te
 /** Runs `leaderlab lncli`, which works with both simulated and real nodes. */
 export async function runLncli(argv: readonly string[], terminal: Terminal): Promise<ExitStatus> {
   const cancelOnSignal = () => {
-    const cancelled = new AbortController();
-    void firstSignal(terminal, { exitStatus: exitBySignal }).then(() => cancelled.abort());
-    return cancelled.signal;
+    const abortController = new AbortController();
+    void firstSignal(terminal, { exitStatus: exitBySignal }).then(() => abortController.abort());
+    return abortController.signal;
   };
   return { code: await run(argv, { ...terminal, machine: thisMachine, cancelOnSignal }) };
 }

@@ -1,7 +1,7 @@
 import type { LndConfig, LndNode, WalletState } from "@leaderlab/lnd-sim";
 import { tryReadText } from "../files/ready-file.ts";
 
-const name = "--ready-file";
+const flagName = "--ready-file";
 
 /**
  * Extracts `--ready-file`, which lnd does not have, from the arguments. Sets `problem` if its value
@@ -12,20 +12,20 @@ export function splitReadyFile(argv: readonly string[]): {
   readonly readyPath?: string;
   readonly problem?: string;
 } {
-  const index = argv.findIndex((text) => text === name || text.startsWith(`${name}=`));
-  const given = argv[index];
-  if (given === undefined) return { flags: argv };
-  const isSeparate = given === name;
-  const readyPath = isSeparate ? argv[index + 1] : given.slice(name.length + 1);
-  const flags = argv.toSpliced(index, isSeparate ? 2 : 1);
+  const index = argv.findIndex((text) => text === flagName || text.startsWith(`${flagName}=`));
+  const argument = argv[index];
+  if (argument === undefined) return { flags: argv };
+  const hasSeparateValue = argument === flagName;
+  const readyPath = hasSeparateValue ? argv[index + 1] : argument.slice(flagName.length + 1);
+  const flags = argv.toSpliced(index, hasSeparateValue ? 2 : 1);
   return readyPath === undefined || readyPath === "" || readyPath.startsWith("--")
-    ? { flags, problem: `${name} takes the path of a file` }
+    ? { flags, problem: `${flagName} takes the path of a file` }
     : { flags, readyPath };
 }
 
 /**
- * Reports whether a node is ready for clients: it is serving, is held in this state, or needs its
- * wallet created or unlocked.
+ * Reports whether a node is ready for clients: it is serving, is configured to stay in `state`, or
+ * needs its wallet created or unlocked.
  */
 export function isReady(state: WalletState, { knobs, wallet }: LndConfig): boolean {
   if (state === "SERVER_ACTIVE" || state === knobs.holdIn) return true;

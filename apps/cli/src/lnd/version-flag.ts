@@ -2,7 +2,10 @@ import { parseLndRelease, versionChoices } from "@leaderlab/lnd-sim/versions";
 import { flag } from "../command-line/flag.ts";
 import { UsageError } from "../command-line/usage-error.ts";
 
-/** An lnd version as the user typed it (`0.19.1`), and its API version (`0.19`). */
+/**
+ * An lnd version in two forms. `text` is the user's input (`0.19.1`), and `api` is its API version
+ * (`0.19`).
+ */
 export interface ChosenVersion {
   readonly text: string;
   readonly api: string;

@@ -4,7 +4,7 @@ import type { Clock } from "@leaderlab/clock";
 /** The interval between samples of CPU usage. */
 const sampleIntervalMs = 2000;
 /** The process counts as idle if it used less CPU time than this in one interval. */
-const busyMs = 200;
+const busyThresholdMs = 200;
 /**
  * How many intervals V8 stays in its low-memory mode. It collects incrementally, in up to three
  * cycles.
@@ -37,7 +37,7 @@ export function trimMemoryWhenIdle(deps: IdleMemoryDeps): () => void {
   const sample = () => {
     const usedMs = cpuMs() - lastCpuMs;
     lastCpuMs += usedMs;
-    const isBusy = usedMs >= busyMs;
+    const isBusy = usedMs >= busyThresholdMs;
     if (isBusy) trimFor(0);
     else if (wasBusy) trimFor(trimIntervals);
     else if (intervalsLeft > 0) trimFor(intervalsLeft - 1);

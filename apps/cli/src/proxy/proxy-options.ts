@@ -187,11 +187,11 @@ function parseBackends(texts: readonly string[]): readonly Backend[] {
   }
   const backends = texts.map(parseBackend);
   for (const [index, { name, grpcAddress }] of backends.entries()) {
-    const before = backends.slice(0, index);
-    if (before.some((other) => other.name === name)) {
+    const earlierBackends = backends.slice(0, index);
+    if (earlierBackends.some((other) => other.name === name)) {
       throw new UsageError(`two backends are called "${name}"; names must be unique`);
     }
-    if (before.some((other) => other.grpcAddress === grpcAddress)) {
+    if (earlierBackends.some((other) => other.grpcAddress === grpcAddress)) {
       throw new UsageError(`two backends are at ${grpcAddress}; name each node once`);
     }
   }
@@ -199,9 +199,9 @@ function parseBackends(texts: readonly string[]): readonly Backend[] {
 }
 
 function parseBackend(text: string): Backend {
-  const equals = text.indexOf("=");
-  const [grpcAddress = "", restAddress, ...extra] = text.slice(equals + 1).split(",");
-  const name = equals < 0 ? grpcAddress : text.slice(0, equals);
+  const equalsIndex = text.indexOf("=");
+  const [grpcAddress = "", restAddress, ...extra] = text.slice(equalsIndex + 1).split(",");
+  const name = equalsIndex < 0 ? grpcAddress : text.slice(0, equalsIndex);
   for (const address of restAddress === undefined ? [grpcAddress] : [grpcAddress, restAddress]) {
     const parsed = parseAddress(address);
     if (parsed === undefined || parsed.port === 0 || extra.length > 0 || name === "") {
@@ -213,14 +213,14 @@ function parseBackend(text: string): Backend {
   return { name, grpcAddress, restAddress };
 }
 
-function chooseRestAddress(given: string | undefined, backends: readonly Backend[]): string {
-  const grpcOnly = backends.find(({ restAddress }) => restAddress === undefined);
-  if (given !== undefined && given !== "off" && grpcOnly !== undefined) {
+function chooseRestAddress(flagValue: string | undefined, backends: readonly Backend[]): string {
+  const grpcOnlyBackend = backends.find(({ restAddress }) => restAddress === undefined);
+  if (flagValue !== undefined && flagValue !== "off" && grpcOnlyBackend !== undefined) {
     throw new UsageError(
-      `--rest needs the REST address of every backend; ${grpcOnly.name} has none: add it after a comma`,
+      `--rest needs the REST address of every backend; ${grpcOnlyBackend.name} has none: add it after a comma`,
     );
   }
-  return given ?? (grpcOnly === undefined ? "127.0.0.1:8090" : "off");
+  return flagValue ?? (grpcOnlyBackend === undefined ? "127.0.0.1:8090" : "off");
 }
 
 function listenAddress(text: string, name: string): SocketAddress | undefined {
@@ -235,8 +235,8 @@ function readEtcdOptions(values: Values): ProxyEtcd | undefined {
     ([name, value]) => name.startsWith("etcd-") && value !== undefined && value !== false,
   );
   if (values.etcd.length === 0) {
-    const [stray] = etcdFlags;
-    if (stray !== undefined) throw new UsageError(`--${stray[0]} requires --etcd`);
+    const [strayFlag] = etcdFlags;
+    if (strayFlag !== undefined) throw new UsageError(`--${strayFlag[0]} requires --etcd`);
     return undefined;
   }
   if (values.backend.some((text) => !text.includes("="))) {

@@ -50,13 +50,13 @@ interface StateChange {
 }
 
 function followStates(tracker: LeaderTracker, report: (change: StateChange) => void): void {
-  const reported = new Map<string, string | undefined>();
+  const reportedStates = new Map<string, string | undefined>();
   tracker.onObservation(() => {
     for (const { backend, state, isHeard } of tracker.statuses) {
       const { name } = backend;
-      if (!isHeard || (reported.has(name) && reported.get(name) === state)) continue;
-      const was = reported.get(name);
-      reported.set(name, state);
+      if (!isHeard || (reportedStates.has(name) && reportedStates.get(name) === state)) continue;
+      const was = reportedStates.get(name);
+      reportedStates.set(name, state);
       report({ backend: name, state, was });
     }
   });

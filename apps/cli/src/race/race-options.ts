@@ -17,7 +17,7 @@ import {
   toggle,
 } from "../command-line/flag.ts";
 import { UsageError } from "../command-line/usage-error.ts";
-import { lndCommand, lndLines } from "./real-lnd.ts";
+import { lndCommand, lndLineMarkers } from "./real-lnd.ts";
 
 /** The options of `leaderlab race`. */
 export interface RaceCommandOptions {
@@ -58,12 +58,12 @@ const flags = {
   }),
   http: flag({
     placeholder: "PATH",
-    help: "A copy works while this path responds with 200 on its port, which it gets as PORT. Redirects are not followed.",
+    help: "A copy counts as working while this path responds with 200 on the copy's port, which is passed as PORT. Redirects are not followed.",
     read: readPath,
   }),
   key: flag({
     placeholder: "KEY",
-    help: "A copy works while etcd has this key, such as working/{name}.",
+    help: "A copy counts as working while this key exists in etcd, such as working/{name}.",
     read: readKey,
   }),
   env: repeatedFlag({
@@ -110,7 +110,7 @@ const flags = {
   }),
   shrink: flag({
     placeholder: "D",
-    help: "How long to rerun a failed race in search of the fewest faults; 0s skips that.",
+    help: "The time limit for rerunning a failed race to find the fewest faults that reproduce it. 0s disables the reruns.",
     initial: "30s",
     read: duration,
   }),
@@ -135,12 +135,12 @@ export const raceCommandLine: CommandLine<typeof flags, RaceCommandOptions> = {
   ],
   notes: "Exit code 0: pass, which is not a proof; 1: fail; 2: inconclusive, or bad input.",
   allowPositionals: true,
-  read(values, words) {
+  read(values, positionals) {
     const lnd = values["real-lnd"];
-    if (words.length === 0 && lnd === undefined) {
+    if (positionals.length === 0 && lnd === undefined) {
       throw new UsageError("expected a program after --, such as -- ./worker");
     }
-    const command = lnd === undefined ? words : lndCommand(lnd, words);
+    const command = lnd === undefined ? positionals : lndCommand(lnd, positionals);
     const { for: durationMs, shrink: shrinkMs, gap: longestGapMs } = values;
     for (const name of ["for", "ttl", "start-timeout"] as const) {
       const ms = values[name];
@@ -166,7 +166,7 @@ export const raceCommandLine: CommandLine<typeof flags, RaceCommandOptions> = {
         ttlMs: values.ttl,
         startTimeoutMs: values["start-timeout"],
         sign: {
-          lines: selectLines(values, lnd === undefined ? usualLines : lndLines),
+          lines: selectLineMarkers(values, lnd === undefined ? usualLines : lndLineMarkers),
           httpPath: values.http,
           key: values.key,
         },
@@ -189,7 +189,7 @@ interface SignalFlags {
 }
 
 /** Returns the line markers. The default markers apply only if no flag selects another signal. */
-function selectLines(
+function selectLineMarkers(
   { begins, ends, http, key }: SignalFlags,
   defaults: LineSign,
 ): LineSign | undefined {

@@ -19,7 +19,7 @@ export interface FinishedRace {
 }
 
 /** The machine counts as busy if the event loop lagged for at least this share of the race. */
-const busyShare = 1 / 20;
+const busyLagRatio = 1 / 20;
 const maxListedViolations = 50;
 
 const caveat =
@@ -27,7 +27,7 @@ const caveat =
 
 const pluralize = (number: number, noun: string) => `${number} ${noun}${number === 1 ? "" : "s"}`;
 
-const isBusy = ({ lateMs, ranMs }: RaceResult) => lateMs >= ranMs * busyShare;
+const wasMachineBusy = ({ lateMs, ranMs }: RaceResult) => lateMs >= ranMs * busyLagRatio;
 
 /** Renders the report as text. */
 export function renderRace(race: FinishedRace): string {
@@ -42,7 +42,7 @@ export function renderRace(race: FinishedRace): string {
   ].join("\n");
 }
 
-/** Renders the report as JSON. Fields are only ever added to version 1. */
+/** Renders the report as JSON. Version 1 of the format may gain fields, but never loses any. */
 export function renderRaceJson(race: FinishedRace): string {
   const { seed, copies, result, smallest } = race;
   const { verdict, evidence, moments, faults, ranMs, ttlMs } = result;
@@ -53,11 +53,14 @@ export function renderRaceJson(race: FinishedRace): string {
     copies,
     ranMs: Math.round(ranMs),
     ttlMs: ttlMs ?? null,
-    moments: moments.map((moment) => ({ ...moment, cause: causeOf(moment, faults) ?? null })),
+    moments: moments.map((violation) => ({
+      ...violation,
+      cause: causeOf(violation, faults) ?? null,
+    })),
     faults,
     fewestFaults: smallest?.isTried ? smallest.plan.map(({ kind }) => kind) : null,
     evidence,
-    machineBusy: isBusy(result),
+    machineBusy: wasMachineBusy(result),
     warnings: listWarnings(race),
   });
 }
@@ -88,7 +91,8 @@ export function renderAbortedRaceJson(seed: number, copies: number, reason: stri
 
 function renderVerdict({ result, smallest, seed }: FinishedRace): readonly string[] {
   const { verdict, evidence, faults, longestGapMs } = result;
-  if (verdict === "fail") return [...renderViolations(result), ...renderSmallest(smallest, seed)];
+  if (verdict === "fail")
+    return [...renderViolations(result), ...renderShrinkResult(smallest, seed)];
   if (verdict === "inconclusive")
     return evidence.missing.map((reason) => `Inconclusive: ${reason}`);
   const { confirmedFaults, handovers, namedJobs, untestedFaults } = evidence;
@@ -111,11 +115,11 @@ function renderVerdict({ result, smallest, seed }: FinishedRace): readonly strin
 }
 
 function renderViolations({ moments, faults }: RaceResult): readonly string[] {
-  const rows = moments.slice(0, maxListedViolations).map((moment) => {
-    const cause = causeOf(moment, faults);
+  const rows = moments.slice(0, maxListedViolations).map((violation) => {
+    const cause = causeOf(violation, faults);
     return {
-      time: formatSeconds(moment.fromMs, 1).padStart(7),
-      description: `${describeMoment(moment)}, for ${formatSeconds(moment.toMs - moment.fromMs, 2)}`,
+      time: formatSeconds(violation.fromMs, 1).padStart(7),
+      description: `${describeMoment(violation)}, for ${formatSeconds(violation.toMs - violation.fromMs, 2)}`,
       reason: cause === undefined ? "no fault before it" : describeFault(cause, cause.fromMs),
     };
   });
@@ -129,21 +133,22 @@ function renderViolations({ moments, faults }: RaceResult): readonly string[] {
   ];
 }
 
-function renderSmallest(smallest: SmallestRace | undefined, seed: number): readonly string[] {
+function renderShrinkResult(smallest: SmallestRace | undefined, seed: number): readonly string[] {
   if (smallest === undefined) return [];
   const kinds = smallest.plan.map(({ kind }) => kind);
   if (kinds.length === 0) return ["It takes no fault at all."];
-  const enough = kinds.length === 1 ? "One fault is enough" : `${kinds.length} faults are enough`;
+  const shrinkSummary =
+    kinds.length === 1 ? "One fault is enough" : `${kinds.length} faults are enough`;
   // If no rerun reproduced the violation, only the full schedule is known to cause it.
   const faultsFlag = smallest.isTried ? ` --faults ${[...new Set(kinds)].join(",")}` : "";
   return [
-    `${smallest.isTried ? enough : "The faults before it (not confirmed by a rerun)"}: ${kinds.join(", ")}`,
+    `${smallest.isTried ? shrinkSummary : "The faults before it (not confirmed by a rerun)"}: ${kinds.join(", ")}`,
     `To repeat: leaderlab race --seed ${seed}${faultsFlag} …`,
   ];
 }
 
 function listWarnings({ result, warnings }: FinishedRace): readonly string[] {
-  const busy =
+  const busyWarning =
     "This machine was busy, so short violations were not counted. Run the race again on an idle machine.";
-  return isBusy(result) ? [busy, ...warnings] : warnings;
+  return wasMachineBusy(result) ? [busyWarning, ...warnings] : warnings;
 }

@@ -26,5 +26,8 @@ export function lndCommand(program: string, flags: readonly string[]): readonly 
   ];
 }
 
-/** lnd serves from its election until it exits, even if another node has been elected since. */
-export const lndLines: LineSign = { begins: "Elected as leader", ends: undefined };
+/**
+ * The log lines that mark lnd's work. There is no end marker, because an elected lnd serves until
+ * it exits, even if another node has been elected since.
+ */
+export const lndLineMarkers: LineSign = { begins: "Elected as leader", ends: undefined };

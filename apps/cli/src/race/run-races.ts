@@ -24,7 +24,7 @@ import {
 import type { RaceCommandOptions } from "./race-options.ts";
 import { renderAbortedRaceJson, renderRace, renderRaceJson } from "./race-report.ts";
 
-/** With a longer TTL, one round of faults takes minutes. */
+/** A TTL above this prints a hint, because one round of faults would take minutes. */
 const longTtlMs = 15_000;
 const exitCodes = { pass: 0, fail: 1, inconclusive: 2 } as const;
 
@@ -39,13 +39,13 @@ export async function runRaces(
   const { clock, random } = terminal;
   const seed = options.seed ?? random.nextUint32() % 100_000;
   const race = { ...options.race, seed };
-  const stopped = new AbortController();
+  const abortController = new AbortController();
   let receivedSignal: ShutdownSignal | undefined;
   terminal.onExit(killAllGroups);
   terminal.onSignal((signal) => {
     if (receivedSignal !== undefined) terminal.end({ signal });
     receivedSignal = signal;
-    stopped.abort();
+    abortController.abort();
   });
   const log = (line: string) => terminal.err(`${line}\n`);
   let timeline: Timeline | undefined;
@@ -53,7 +53,7 @@ export async function runRaces(
     const result = await runRace(race, {
       ...createProgressHooks(seed, options.showsOutput, log),
       clock,
-      signal: stopped.signal,
+      signal: abortController.signal,
       onStage(harness) {
         if (timelinePath !== undefined) followOnTimeline(harness, clock);
         timeline = harness.cluster.timeline;
@@ -72,13 +72,13 @@ export async function runRaces(
     let smallest: SmallestRace | undefined;
     if (failed && shrinkMs > 0 && receivedSignal === undefined) {
       log(`Looking for the fewest faults, for up to ${formatSeconds(shrinkMs)} …`);
-      const timer = clock.setTimer(shrinkMs, () => stopped.abort());
-      smallest = await shrinkRace(race, result, { clock, signal: stopped.signal });
+      const timer = clock.setTimer(shrinkMs, () => abortController.abort());
+      smallest = await shrinkRace(race, result, { clock, signal: abortController.signal });
       timer.cancel();
     }
-    const finished = { seed, copies: race.copies, result, smallest, warnings };
+    const finishedRace = { seed, copies: race.copies, result, smallest, warnings };
     if (receivedSignal !== undefined) log(`The race was stopped early by ${receivedSignal}.`);
-    terminal.out(isJson ? `${renderRaceJson(finished)}\n` : renderRace(finished));
+    terminal.out(isJson ? `${renderRaceJson(finishedRace)}\n` : renderRace(finishedRace));
     return receivedSignal !== undefined && !failed
       ? exitBySignal(receivedSignal)
       : { code: exitCodes[result.verdict] };
@@ -105,8 +105,8 @@ function createProgressHooks(
       }
     },
     onFault: (fault) => log(`  ${describeFault(fault, fault.fromMs)}`),
-    onMoment: (moment) =>
-      void log(`  ${describeMoment(moment)}, from ${formatSeconds(moment.fromMs, 1)} on`),
+    onMoment: (violation) =>
+      void log(`  ${describeMoment(violation)}, from ${formatSeconds(violation.fromMs, 1)} on`),
     onLine(copy, line) {
       if (showsOutput) log(`${copy} | ${line}`);
     },

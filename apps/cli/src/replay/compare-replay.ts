@@ -5,7 +5,10 @@ import type { ExitStatus, Terminal } from "../terminal/terminal.ts";
 import { formatMissing } from "../terminal/verdict-text.ts";
 import { isFileError } from "./is-file-error.ts";
 
-/** The longest line is the header, which reaches about 50 MiB for a year-long schedule. */
+/**
+ * The size limit for one line. The longest line is the header, which reaches about 50 MiB for a
+ * year-long schedule.
+ */
 const maxLineBytes = 256 * 1024 * 1024;
 
 /** Reruns a recorded simulation and prints the first event that differs. */

@@ -46,14 +46,14 @@ async function run(options: RunOptions, terminal: Terminal): Promise<ExitStatus>
   let cluster: Cluster | undefined;
   try {
     cluster = await start(options, folder, terminal);
-    const show = (event: Cluster["timeline"]["events"][number]) =>
+    const printEvent = (event: Cluster["timeline"]["events"][number]) =>
       terminal.out(isJson ? `${JSON.stringify(event)}\n` : renderEvent(event, style));
     if (!isJson) terminal.out(`${style.bold(escapeStrings(scenario.title))}\n`);
-    for (const event of cluster.timeline.events) show(event);
-    const stopShowing = cluster.timeline.onEvent(show);
+    for (const event of cluster.timeline.events) printEvent(event);
+    const unsubscribe = cluster.timeline.onEvent(printEvent);
     const slackMs = runtime === "sockets" ? socketsSlackMs : 0;
     const outcome = await runScenario(scenario, cluster, { slackMs });
-    stopShowing();
+    unsubscribe();
     terminal.out(isJson ? `${JSON.stringify(outcome)}\n` : render(outcome, style));
     return { code: verdictCodes[outcome.verdict] };
   } catch (error) {
@@ -64,7 +64,7 @@ async function run(options: RunOptions, terminal: Terminal): Promise<ExitStatus>
     return { code: 2 };
   } finally {
     await cluster?.stop();
-    if (folder !== undefined) remove(folder);
+    if (folder !== undefined) removeFolder(folder);
   }
 }
 
@@ -90,12 +90,12 @@ function render(outcome: Required<ScenarioOutcome>, style: ReturnType<typeof cre
  */
 function createTempFolder(terminal: Terminal): string {
   const folder = createRunFolder("scenario");
-  terminal.onExit(() => remove(folder));
+  terminal.onExit(() => removeFolder(folder));
   terminal.onSignal((signal) => terminal.end({ signal }));
   return folder;
 }
 
-const remove = (folder: string) => rmSync(folder, { recursive: true, force: true });
+const removeFolder = (folder: string) => rmSync(folder, { recursive: true, force: true });
 
 async function start(
   options: RunOptions,

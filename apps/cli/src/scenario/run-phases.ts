@@ -12,7 +12,10 @@ import type { ScenarioOptions } from "./scenario-options.ts";
 type RunOptions = Extract<ScenarioOptions, { verb: "run" }>;
 type PhaseResult = Omit<Required<PlayedPhase>, "events">;
 
-/** Runs a scenario once per phase, and prints a row for each plus one with the worst figures. */
+/**
+ * Runs a scenario `count` times, with the first fault slightly later in each run (its phase).
+ * Prints a row per run and a final row with the worst figures.
+ */
 export async function runPhases(
   options: RunOptions,
   count: number,
@@ -29,7 +32,7 @@ export async function runPhases(
   ];
   const heading = [
     style.bold(escapeStrings(scenario.title)),
-    row("begins", "no invoice", "two leaders", "wrong traffic"),
+    formatRow("begins", "no invoice", "two leaders", "wrong traffic"),
   ];
   const results: PhaseResult[] = [];
   try {
@@ -40,7 +43,7 @@ export async function runPhases(
       print(
         result,
         ...(index === 0 ? heading : []),
-        row(`+${seconds(shiftMs)}`, ...formatCells(harm)),
+        formatRow(`+${seconds(shiftMs)}`, ...formatCells(harm)),
       );
     }
   } catch (error) {
@@ -62,31 +65,31 @@ export async function runPhases(
       style.good("Every expectation held in every phase."),
     ],
     fail: [
-      ...escapeStrings(describeBroken(results)),
+      ...escapeStrings(describeFailures(results)),
       style.bad("Not every expectation held in every phase."),
     ],
     inconclusive: formatMissing(escapeStrings(missing)),
   }[verdict];
   const summary = { worst, holds: verdict === "pass", verdict, missing };
-  print(summary, style.bold(row("worst", ...formatCells(worst))), "", ...conclusion);
+  print(summary, style.bold(formatRow("worst", ...formatCells(worst))), "", ...conclusion);
   return { code: verdictCodes[verdict] };
 }
 
 /** Lists each failed expectation once, with the first phase in which it failed. */
-function describeBroken(results: readonly PhaseResult[]): readonly string[] {
-  const broken = results.flatMap(({ shiftMs, verdicts }) =>
+function describeFailures(results: readonly PhaseResult[]): readonly string[] {
+  const failures = results.flatMap(({ shiftMs, verdicts }) =>
     verdicts
       .filter(({ problem }) => problem !== undefined)
       .map((verdict) => ({ shiftMs, ...verdict })),
   );
-  return broken.flatMap((candidate) => {
-    const same = broken.filter(({ expectation }) => expectation === candidate.expectation);
-    if (same[0] !== candidate) return [];
-    return `  broken in ${same.length} of ${results.length}: ${candidate.expectation}; at +${seconds(candidate.shiftMs)} ${candidate.problem}`;
+  return failures.flatMap((candidate) => {
+    const occurrences = failures.filter(({ expectation }) => expectation === candidate.expectation);
+    if (occurrences[0] !== candidate) return [];
+    return `  broken in ${occurrences.length} of ${results.length}: ${candidate.expectation}; at +${seconds(candidate.shiftMs)} ${candidate.problem}`;
   });
 }
 
-const row = (first: string, ...cells: string[]) =>
+const formatRow = (first: string, ...cells: string[]) =>
   first.padStart(9) + cells.map((cell) => cell.padStart(16)).join("");
 const seconds = (ms: number) => formatSeconds(ms, 1);
 

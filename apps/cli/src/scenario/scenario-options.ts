@@ -78,9 +78,9 @@ export const scenarioCommandLine: CommandLine<typeof flags, ScenarioOptions> = {
   notes:
     "Exit code 0: every expectation held; 1: one did not; 2: inconclusive (the run could not have shown a failure), or bad input.",
   allowPositionals: true,
-  read(values, [verb, name, ...more]) {
+  read(values, [verb, name, ...extraArgs]) {
     if ((verb === "list" || verb === "schema") && name === undefined) return { verb };
-    if (verb !== "run" || name === undefined || more.length > 0) {
+    if (verb !== "run" || name === undefined || extraArgs.length > 0) {
       throw new UsageError("expected list, schema, or run with one name or file");
     }
     const etcd = values.etcd
@@ -94,7 +94,7 @@ export const scenarioCommandLine: CommandLine<typeof flags, ScenarioOptions> = {
         "--phases runs in virtual time: it cannot be used on sockets or with --etcd",
       );
     }
-    const scenario = load(name);
+    const scenario = loadScenario(name);
     if (!scenario.fabrics.includes(runtime)) {
       throw new UsageError(`${scenario.scenario} is for ${scenario.fabrics.join(" and ")} only`);
     }
@@ -110,9 +110,9 @@ export const scenarioCommandLine: CommandLine<typeof flags, ScenarioOptions> = {
   },
 };
 
-function load(name: string): Scenario {
-  const named = namedScenario(name);
-  if (named !== undefined) return named;
+function loadScenario(name: string): Scenario {
+  const builtInScenario = namedScenario(name);
+  if (builtInScenario !== undefined) return builtInScenario;
   let text: string;
   try {
     text = decodeText(readFile(name, maxScenarioBytes));

@@ -1,6 +1,6 @@
 import type { HeldNodeSlot } from "@leaderlab/check/lab";
 
-/** A node that is held in a state, with its name. */
+/** A named node that is pinned ("held") in a fixed state. */
 export interface NamedHeldNode {
   readonly name: string;
   readonly slot: HeldNodeSlot;

@@ -49,7 +49,7 @@ const flags = {
   }),
   control: flag({
     placeholder: "PORT",
-    help: `A port for changing states while it runs, 0 for a free one: curl -X POST 127.0.0.1:PORT/places/lnd-2 -d '{"state":"SERVER_ACTIVE"}'.`,
+    help: `The port of the HTTP API that changes the nodes' states; 0 picks a free port. Example: curl -X POST 127.0.0.1:PORT/places/lnd-2 -d '{"state":"SERVER_ACTIVE"}'.`,
     initial: "0",
     read: integerBetween(0, maxPort),
   }),

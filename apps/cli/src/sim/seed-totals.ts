@@ -1,6 +1,6 @@
 import type { InvariantName, SimulationResult } from "@leaderlab/cluster";
 
-/** Totals of what the passing seeds of a search exercised. */
+/** Sums the faults, elections and invariant checks of all passing seeds. */
 export class SeedTotals {
   /** The number of seeds that ran to completion with enough evidence for a pass. */
   passedSeeds = 0;

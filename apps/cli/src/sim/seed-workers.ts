@@ -13,10 +13,13 @@ export interface SeedSearch {
   /** Aborts at the time limit, which cuts short the runs still in progress. */
   readonly signal: AbortSignal;
   /** Called after each run, with the number of runs completed so far. */
-  onRun(done: number, result: SimulationResult): void;
+  onRun(completedRuns: number, result: SimulationResult): void;
 }
 
-/** The seed that decides a search: the first that fails, or else the last one. */
+/**
+ * The result of a search, which comes from the first failing seed, or from the last seed if none
+ * fails.
+ */
 export interface SeedResult {
   readonly seed: number;
   readonly result: SimulationResult;
@@ -54,24 +57,24 @@ export async function searchSeeds(search: SeedSearch): Promise<SeedResult> {
   const stop = () => void Atomics.store(stopFlag, 0, 1);
   if (signal.aborted) stop();
   signal.addEventListener("abort", stop, { once: true });
-  let deciding: SeedResult | undefined;
-  let done = 0;
-  let next = firstSeed;
+  let decisiveResult: SeedResult | undefined;
+  let completedRuns = 0;
+  let nextSeed = firstSeed;
   let hasFailed = false;
-  const work = async () => {
+  const runWorker = async () => {
     const workerData = { bundleUrl: bundleUrl.href, stopFlag };
     const worker = new Worker(workerCode, { eval: true, workerData });
     // An error between two runs must not end the process. `runOnWorker` reports all others.
     worker.on("error", () => {});
     try {
       do {
-        const seed = next++;
+        const seed = nextSeed++;
         const result = await runOnWorker(worker, { simulation: { ...shared, seed }, profile });
         if (result.violations.length > 0) hasFailed = true;
-        if (deciding === undefined || takesPrecedence({ seed, result }, deciding))
-          deciding = { seed, result };
-        onRun(++done, result);
-      } while (next < firstSeed + runs && !hasFailed && !signal.aborted);
+        if (decisiveResult === undefined || takesPrecedence({ seed, result }, decisiveResult))
+          decisiveResult = { seed, result };
+        onRun(++completedRuns, result);
+      } while (nextSeed < firstSeed + runs && !hasFailed && !signal.aborted);
     } catch (error) {
       hasFailed = true;
       stop();
@@ -81,13 +84,14 @@ export async function searchSeeds(search: SeedSearch): Promise<SeedResult> {
     }
   };
   try {
-    const workers = Math.min(availableParallelism(), runs);
-    await Promise.all(Array.from({ length: workers }, work));
+    const workerCount = Math.min(availableParallelism(), runs);
+    await Promise.all(Array.from({ length: workerCount }, runWorker));
   } finally {
     signal.removeEventListener("abort", stop);
   }
-  if (deciding === undefined) throw new Error(`${fileURLToPath(bundleUrl)} simulated nothing`);
-  return deciding;
+  if (decisiveResult === undefined)
+    throw new Error(`${fileURLToPath(bundleUrl)} simulated nothing`);
+  return decisiveResult;
 }
 
 function takesPrecedence(candidate: SeedResult, current: SeedResult): boolean {

@@ -36,7 +36,7 @@ export interface SimOutcome {
 }
 
 const progressEveryMs = 1000;
-const shrinkRuns = 200;
+const maxShrinkRuns = 200;
 
 /** Simulates seeds until one fails, time runs out, or none are left. */
 export async function runSimulations(
@@ -68,9 +68,9 @@ export async function runSimulations(
   log(`seed ${seed} breaks ${violation.invariant}: ${violation.message}; shrinking …`);
   const simulation = { seed, ...sharedOptions(options) };
   const schedule = drawSchedule({ ...simulation, profile: options.profile });
-  const found = { options: simulation, schedule, violation };
-  const run = await shrink(found, { maxRuns: shrinkRuns, onRun: () => !isPastDeadline() });
-  const path = await record(run, options, terminal).catch((error: Error) => {
+  const failingRun = { options: simulation, schedule, violation };
+  const run = await shrink(failingRun, { maxRuns: maxShrinkRuns, onRun: () => !isPastDeadline() });
+  const path = await writeFailingRun(run, options, terminal).catch((error: Error) => {
     onWriteError(error);
     return null;
   });
@@ -90,12 +90,12 @@ export async function runSimulations(
 function findMissingEvidence(
   { profile }: SimOptions,
   evidence: SeedTotals,
-  last: SimulationResult,
+  lastResult: SimulationResult,
 ): readonly string[] {
   if (evidence.passedSeeds === 0) {
-    return last.isCutShort
+    return lastResult.isCutShort
       ? ["no run finished within the time limit; raise --limit or lower --hours"]
-      : (last.missing ?? []);
+      : (lastResult.missing ?? []);
   }
   if (profile === "none" || evidence.effectiveFaults > 0) return [];
   return [
@@ -162,13 +162,14 @@ async function simulateOnce(
     }
     return !isPastDeadline();
   };
-  const lines = timelinePath === undefined ? undefined : new LineFile(timelinePath, terminal);
-  lines?.add(timelineHeaderLine({ seed, options: shared, schedule }));
-  const onEvent = (event: TimelineEvent) => lines?.add(timelineEventLine(event));
+  const timelineFile =
+    timelinePath === undefined ? undefined : new LineFile(timelinePath, terminal);
+  timelineFile?.add(timelineHeaderLine({ seed, options: shared, schedule }));
+  const onEvent = (event: TimelineEvent) => timelineFile?.add(timelineEventLine(event));
   const hooks = { onProgress, onEvent };
   const result = await simulate({ seed, ...shared }, schedule, hooks);
   try {
-    lines?.close();
+    timelineFile?.close();
   } catch (error) {
     onWriteError(error as Error);
   }
@@ -192,7 +193,7 @@ export function hours(ms: number): string {
 }
 
 /** Writes a failing run's timeline for `leaderlab replay`, and returns the file's path. */
-async function record(
+async function writeFailingRun(
   { options, schedule }: FailingRun,
   { folder, timelinePath }: SimOptions,
   terminal: Terminal,
@@ -202,13 +203,13 @@ async function record(
   const defaultPath = join(folder, `leaderlab-sim-${seed}.jsonl`);
   const isInUse = timelinePath !== undefined && isSameFile(defaultPath, timelinePath);
   const path = isInUse ? join(folder, `leaderlab-sim-${seed}-shrunk.jsonl`) : defaultPath;
-  const lines = new LineFile(path, terminal);
-  lines.add(timelineHeaderLine({ seed, options: rest, schedule }));
+  const timelineFile = new LineFile(path, terminal);
+  timelineFile.add(timelineHeaderLine({ seed, options: rest, schedule }));
   await simulate(options, schedule, {
-    onEvent: (event) => lines.add(timelineEventLine(event)),
-    onProgress: () => lines.problem === undefined,
+    onEvent: (event) => timelineFile.add(timelineEventLine(event)),
+    onProgress: () => timelineFile.problem === undefined,
   });
-  lines.close();
+  timelineFile.close();
   return path;
 }
 

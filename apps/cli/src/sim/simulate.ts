@@ -28,10 +28,11 @@ function render(outcome: SimOutcome, options: SimOptions): string {
   const seeds = runs === 1 ? `seed ${seed}` : `${runs} seeds from ${options.firstSeed} to ${seed}`;
   const lines = [
     `${seeds}: ${options.nodes} nodes, TTL ${options.ttlSeconds} s, faults: ${options.profile}; ${formatSeconds(tookMs, 1)}`,
-    ...(runs === 1 ? summary(result) : []),
+    ...(runs === 1 ? formatRunSummary(result) : []),
     ...(result.isCutShort ? ["The time limit was reached: the last run was cut short."] : []),
   ];
-  if (failure === undefined) return `${[...lines, ...conclude(outcome, options)].join("\n")}\n`;
+  if (failure === undefined)
+    return `${[...lines, ...formatConclusion(outcome, options)].join("\n")}\n`;
   const { run, path } = failure;
   const { violation, schedule } = run;
   return `${[
@@ -45,7 +46,7 @@ function render(outcome: SimOutcome, options: SimOptions): string {
   ].join("\n")}\n`;
 }
 
-function conclude(
+function formatConclusion(
   { verdict, evidence, missing }: SimOutcome,
   { runs }: SimOptions,
 ): readonly string[] {
@@ -60,13 +61,19 @@ function conclude(
   return [`Exercised: ${parts.join("; ")}.`, "No invariant was broken."];
 }
 
-function summary({ events, hash, ranMs, failoversMs, windows }: SimulationResult): string[] {
+function formatRunSummary({
+  events,
+  hash,
+  ranMs,
+  failoversMs,
+  windows,
+}: SimulationResult): string[] {
   const sorted = failoversMs.toSorted((a, b) => a - b);
-  const at = (share: number) =>
-    ((sorted[Math.min(sorted.length - 1, Math.floor(share * sorted.length))] ?? 0) / 1000).toFixed(
-      2,
-    );
-  const spans = Object.entries(windows).map(
+  const formatQuantile = (quantile: number) =>
+    (
+      (sorted[Math.min(sorted.length - 1, Math.floor(quantile * sorted.length))] ?? 0) / 1000
+    ).toFixed(2);
+  const windowLines = Object.entries(windows).map(
     ([name, { count, longestMs, totalMs }]) =>
       `  ${name}: ${count}, longest ${formatSeconds(longestMs, 1)}, total ${formatSeconds(totalMs, 1)}`,
   );
@@ -74,7 +81,7 @@ function summary({ events, hash, ranMs, failoversMs, windows }: SimulationResult
     `  ${hours(ranMs)} virtual hours, ${events} events, timeline ${hash.slice(0, 16)}`,
     sorted.length === 0
       ? "  no failover"
-      : `  ${sorted.length} failovers: ${at(0)} s at best, ${at(0.5)} s median, ${at(0.99)} s p99, ${at(1)} s at worst`,
-    ...spans,
+      : `  ${sorted.length} failovers: ${formatQuantile(0)} s at best, ${formatQuantile(0.5)} s median, ${formatQuantile(0.99)} s p99, ${formatQuantile(1)} s at worst`,
+    ...windowLines,
   ];
 }

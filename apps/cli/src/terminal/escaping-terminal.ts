@@ -5,7 +5,7 @@ import type { Terminal } from "./terminal.ts";
  * The control sequences that commands use on purpose: newlines, tabs, colours and progress-line
  * redraws.
  */
-const layout = {
+const allowedSequences = {
   // biome-ignore lint/suspicious/noControlCharactersInRegex: these are what the commands write.
   coloured: /(\r?\n|\t|\u001b\[(?:1|2|22|3[1236]|39)m)/,
   plain: /(\r?\n|\t)/,
@@ -19,18 +19,23 @@ const layout = {
  * standard output unchanged.
  */
 export function createEscapingTerminal(terminal: Terminal, { rawStdout = false } = {}): Terminal {
-  const allowed = terminal.hasColor ? layout.coloured : layout.plain;
+  const allowedPattern = terminal.hasColor ? allowedSequences.coloured : allowedSequences.plain;
   return {
     ...terminal,
-    out: (text) => terminal.out(rawStdout ? text : escapeControls(text, allowed)),
+    out: (text) => terminal.out(rawStdout ? text : escapeControls(text, allowedPattern)),
     err: (text) =>
-      terminal.err(escapeControls(text, terminal.isStderrTty ? layout.progress : layout.plain)),
+      terminal.err(
+        escapeControls(
+          text,
+          terminal.isStderrTty ? allowedSequences.progress : allowedSequences.plain,
+        ),
+      ),
   };
 }
 
-function escapeControls(text: string, allowed: RegExp): string {
+function escapeControls(text: string, allowedPattern: RegExp): string {
   return text
-    .split(allowed)
+    .split(allowedPattern)
     .map((part, index) =>
       index % 2 === 1 ? part : visibleText(part.replace(c1Controls, jsonEscape)),
     )

@@ -90,7 +90,10 @@ function setNonBlocking(stream: NodeJS.WriteStream): void {
   if (stream.isTTY) handle?.setBlocking?.(false);
 }
 
-/** Runs and removes the exit callbacks. One that fails must not stop the others from killing child processes. */
+/**
+ * Runs and removes the exit callbacks. Errors are caught so that later callbacks can still kill
+ * child processes.
+ */
 function runAll(callbacks: (() => void)[], onProblem: (problem: string) => void): void {
   for (const callback of callbacks.splice(0)) {
     try {

@@ -55,12 +55,12 @@ export function createTerminalInput(
     },
     readLine: (signal) => getReader().readLine(signal),
     readHiddenLine: async (signal) => {
-      const opened = getReader();
-      opened.setRaw(true);
+      const streamReader = getReader();
+      streamReader.setRaw(true);
       try {
-        return await readEditedLine(opened, onInterrupt, signal);
+        return await readEditedLine(streamReader, onInterrupt, signal);
       } finally {
-        opened.setRaw(false);
+        streamReader.setRaw(false);
       }
     },
   };
@@ -155,14 +155,14 @@ async function readEditedLine(
   onInterrupt: () => void,
   signal?: AbortSignal,
 ): Promise<Buffer | undefined> {
-  let typed: number[] = [];
+  let lineBytes: number[] = [];
   for (;;) {
     const byte = await reader.readByte(signal);
     switch (byte) {
       case undefined:
-        return typed.length === 0 ? undefined : Buffer.from(typed);
+        return lineBytes.length === 0 ? undefined : Buffer.from(lineBytes);
       case key.lineFeed:
-        return Buffer.from(typed);
+        return Buffer.from(lineBytes);
       case key.interrupt:
         onInterrupt();
         break;
@@ -170,17 +170,17 @@ async function readEditedLine(
         break;
       case key.backspace:
       case key.delete:
-        typed = withoutLastCharacter(typed);
+        lineBytes = withoutLastCharacter(lineBytes);
         break;
       case key.eraseWord:
-        typed = withoutLastWord(typed);
+        lineBytes = withoutLastWord(lineBytes);
         break;
       case key.eraseLine:
-        typed = [];
+        lineBytes = [];
         break;
       default:
-        if (typed.length >= maxLineBytes) throw new Error("the line is too long");
-        typed.push(byte);
+        if (lineBytes.length >= maxLineBytes) throw new Error("the line is too long");
+        lineBytes.push(byte);
     }
   }
 }
@@ -188,8 +188,8 @@ async function readEditedLine(
 /** Removes one whole UTF-8 character, as a terminal's line editing does. */
 function withoutLastCharacter(bytes: readonly number[]): number[] {
   const isContinuationByte = (byte: number) => (byte & 0xc0) === 0x80;
-  const lead = bytes.findLastIndex((byte) => !isContinuationByte(byte));
-  return bytes.slice(0, Math.max(0, lead));
+  const leadByteIndex = bytes.findLastIndex((byte) => !isContinuationByte(byte));
+  return bytes.slice(0, Math.max(0, leadByteIndex));
 }
 
 function withoutLastWord(bytes: readonly number[]): number[] {

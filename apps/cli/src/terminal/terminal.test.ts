@@ -20,7 +20,7 @@ test("a command that hangs when it is asked to end is ended within two seconds",
 test("a patient command takes as long as it needs, until a second signal", async () => {
   const clock = createVirtualClock();
   const terminal = createFakeTerminal({ clock });
-  void firstSignal(terminal, { exitStatus: exitBySignal, hasNoTimeout: true });
+  void firstSignal(terminal, { exitStatus: exitBySignal, disableTimeout: true });
   terminal.signal("SIGINT");
   await clock.advance(3_600_000);
   assert.equal(terminal.forced, undefined);

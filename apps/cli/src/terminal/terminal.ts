@@ -45,7 +45,7 @@ export interface ForcedExitOptions {
   /** How the process exits when it is forced to. Defaults to exit code 0. */
   readonly exitStatus?: (signal: ShutdownSignal) => ExitStatus;
   /** Disables the shutdown timeout, so that only a second signal forces an exit. */
-  readonly hasNoTimeout?: boolean;
+  readonly disableTimeout?: boolean;
 }
 
 /**
@@ -54,16 +54,16 @@ export interface ForcedExitOptions {
  */
 export function firstSignal(
   terminal: Terminal,
-  forced: ForcedExitOptions = {},
+  options: ForcedExitOptions = {},
 ): Promise<ShutdownSignal> {
-  const { exitStatus = () => ({ code: 0 }), hasNoTimeout = false } = forced;
+  const { exitStatus = () => ({ code: 0 }), disableTimeout = false } = options;
   return new Promise((resolve) => {
     let wasSignaled = false;
     terminal.onSignal((signal) => {
       const end = () => terminal.end(exitStatus(signal));
       if (wasSignaled) return end();
       wasSignaled = true;
-      if (!hasNoTimeout) terminal.clock.setTimer(shutdownTimeoutMs, end);
+      if (!disableTimeout) terminal.clock.setTimer(shutdownTimeoutMs, end);
       resolve(signal);
     });
   });

@@ -32,7 +32,7 @@ export function createTextOutput(
 ): TextOutput {
   let isClosed = false;
   let problem: Error | undefined;
-  let dropped = 0;
+  let droppedCount = 0;
   const fail = (error: NodeJS.ErrnoException) => {
     if (isClosed) return;
     isClosed = true;
@@ -50,11 +50,11 @@ export function createTextOutput(
       stream.write(text, onWritten);
       return;
     }
-    dropped += 1;
-    if (dropped > 1) return;
+    droppedCount += 1;
+    if (droppedCount > 1) return;
     stream.once("drain", () => {
-      onProblem(`${dropped} messages were dropped because the output was not read`);
-      dropped = 0;
+      onProblem(`${droppedCount} messages were dropped because the output was not read`);
+      droppedCount = 0;
     });
   };
   return {

@@ -14,8 +14,8 @@ export function formatCount(count: number, noun: string): string {
 /** Summarizes the faults of a run, such as `9 faults, each seen to take effect`. */
 export function formatFaultEvidence(total: number, effective: number): string {
   if (total === 0) return "no faults";
-  const share = effective < total ? `${effective} ` : total === 1 ? "" : "each ";
-  return `${formatCount(total, "fault")}, ${share}seen to take effect`;
+  const quantifier = effective < total ? `${effective} ` : total === 1 ? "" : "each ";
+  return `${formatCount(total, "fault")}, ${quantifier}seen to take effect`;
 }
 
 /** Summarizes which invariants a run exercised. */

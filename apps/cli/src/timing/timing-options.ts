@@ -48,7 +48,7 @@ export interface TimingOptions {
 export const defaultSeeds = { max: 20, ms: 3000 } as const;
 const maxSeeds = 100_000;
 const maxCount = 999_999;
-/** For comparison, lnd's sample configuration is 80 KiB. */
+/** The size limit for an lnd.conf. For comparison, lnd's sample configuration is 80 KiB. */
 const maxConfBytes = 1024 * 1024;
 
 const flags = {
@@ -175,13 +175,13 @@ export const timingCommandLine: CommandLine<typeof flags, TimingOptions> = {
 };
 
 function leaderSettings(path: string | undefined, values: Values): LeaderSettings {
-  const given = leaderSettingFlags.flatMap((name) => {
+  const flagEntries = leaderSettingFlags.flatMap((name) => {
     const value = values[name] ?? (name === "cluster.leader-session-ttl" ? values.ttl : undefined);
     return typeof value === "string" ? [[name, value] as const] : [];
   });
   try {
     const conf = path === undefined ? undefined : { path, text: readConf(path) };
-    return readLeaderSettings(conf, Object.fromEntries(given));
+    return readLeaderSettings(conf, Object.fromEntries(flagEntries));
   } catch (error) {
     if (error instanceof UsageError) throw error;
     const { message } = error as Error;

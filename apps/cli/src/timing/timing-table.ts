@@ -38,12 +38,12 @@ export function renderTimings(
 
 /** Renders the simulated distribution of one timing. Returns no lines if it was not simulated. */
 function renderDistribution(timing: TimingName, { distributions }: SimulatedTimings): string[] {
-  const found = distributions.find(({ name }) => name === timing);
-  if (found === undefined) return [];
-  const { count, minMs, p50Ms, p99Ms, maxMs } = found;
+  const distribution = distributions.find(({ name }) => name === timing);
+  if (distribution === undefined) return [];
+  const { count, minMs, p50Ms, p99Ms, maxMs } = distribution;
   const percentiles = Object.entries({ min: minMs, p50: p50Ms, p99: p99Ms, max: maxMs });
-  const shown = percentiles.map(([name, ms]) => `${name} ${seconds(ms)}`).join(" · ");
-  return [`simulated, ${count} seed${count === 1 ? "" : "s"}: ${shown}`];
+  const percentileText = percentiles.map(([name, ms]) => `${name} ${seconds(ms)}`).join(" · ");
+  return [`simulated, ${count} seed${count === 1 ? "" : "s"}: ${percentileText}`];
 }
 
 /**

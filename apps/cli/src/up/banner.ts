@@ -54,7 +54,7 @@ export function renderBanner(info: BannerInfo, style: Style): string {
     `  ${style.bold("Try next")}`,
     ...nextCommands(info).map((command) => `    ${command}`),
     "",
-    `  ${style.dim(`${keysLine(info)}Ctrl-C stops everything.`)}`,
+    `  ${style.dim(`${formatShortcutHint(info)}Ctrl-C stops everything.`)}`,
     "",
     "",
   ].join("\n");
@@ -69,7 +69,7 @@ function ttlLine({ nodes, sessionTtlSeconds }: ClusterSnapshot, style: Style): s
   ];
 }
 
-function keysLine({ hasKeys, webUrl }: BannerInfo): string {
+function formatShortcutHint({ hasKeys, webUrl }: BannerInfo): string {
   if (!hasKeys) return "";
   return `${webUrl === undefined ? "" : "o opens the page, "}k kills the leader, h shows help; `;
 }

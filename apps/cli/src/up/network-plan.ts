@@ -11,22 +11,22 @@ const maxPlanBytes = 1024 * 1024;
 /**
  * Merges the command line with the `--network` file. Throws an InputError if the result is invalid.
  */
-export function buildNetworkPlan({ file, ...given }: PeersOptions): NetworkPlan {
-  if ((given.mineEveryMs ?? shortestPeriodMs) < shortestPeriodMs) {
+export function buildNetworkPlan({ file, ...flagPlan }: PeersOptions): NetworkPlan {
+  if ((flagPlan.mineEveryMs ?? shortestPeriodMs) < shortestPeriodMs) {
     throw new InputError(`--mine-every takes ${shortestPeriodMs}ms or longer, such as 10s`);
   }
-  if (file === undefined) return given;
-  const fromFile = readPlan(file);
+  if (file === undefined) return flagPlan;
+  const filePlan = readPlan(file);
   const plan = {
-    peers: [...new Set([...given.peers, ...fromFile.peers])],
-    channels: [...fromFile.channels, ...given.channels],
-    mineEveryMs: given.mineEveryMs ?? fromFile.mineEveryMs,
+    peers: [...new Set([...flagPlan.peers, ...filePlan.peers])],
+    channels: [...filePlan.channels, ...flagPlan.channels],
+    mineEveryMs: flagPlan.mineEveryMs ?? filePlan.mineEveryMs,
   };
-  const known = [clusterName, ...plan.peers];
+  const nodeNames = [clusterName, ...plan.peers];
   const endpoints = plan.channels.flatMap(({ from, to }) => [from, to]);
-  const unknown = endpoints.find((name) => !known.includes(name));
-  if (unknown === undefined) return plan;
-  throw new InputError(`${file}: a channel names ${unknown}, which is not among the peers`);
+  const unknownName = endpoints.find((name) => !nodeNames.includes(name));
+  if (unknownName === undefined) return plan;
+  throw new InputError(`${file}: a channel names ${unknownName}, which is not among the peers`);
 }
 
 /** Opens the plan's channels. Rejects with an InputError if a node refuses one. */

@@ -49,12 +49,12 @@ const noLeaderText =
 export async function runPlayground(options: UpOptions, terminal: Terminal): Promise<ExitStatus> {
   const stopped = firstSignal(terminal);
   const folder = createRunFolder();
-  const clean = () => rmSync(folder, { recursive: true, force: true });
-  terminal.onExit(clean);
+  const removeFolder = () => rmSync(folder, { recursive: true, force: true });
+  terminal.onExit(removeFolder);
   try {
     return await run(options, folder, stopped, terminal);
   } finally {
-    clean();
+    removeFolder();
   }
 }
 
@@ -108,7 +108,7 @@ async function run(
 
 /** Serves the API and, unless `--no-web` is set, the page. */
 async function serve(
-  { cluster, network }: Started,
+  { cluster, network }: StartedCluster,
   { webPort, hasWeb: hasPage }: UpOptions,
   { clock }: Terminal,
 ): Promise<Playground> {
@@ -124,7 +124,7 @@ async function serve(
   }
 }
 
-interface Started {
+interface StartedCluster {
   readonly cluster: Cluster;
   readonly peers: readonly Peer[];
   /** The chain and its channels. Undefined if there are no peers. */
@@ -135,7 +135,11 @@ interface Started {
  * Starts the cluster and its peers, and opens their channels. If anything fails, everything is
  * stopped.
  */
-async function start(options: UpOptions, folder: string, terminal: Terminal): Promise<Started> {
+async function start(
+  options: UpOptions,
+  folder: string,
+  terminal: Terminal,
+): Promise<StartedCluster> {
   const { random } = terminal;
   const clock = createScaledClock(terminal.clock);
   const { nodes, rpcPort, restPort, lightningNetworkDir } = options;
@@ -147,7 +151,7 @@ async function start(options: UpOptions, folder: string, terminal: Terminal): Pr
       ? await (plan.peers.length > 0 ? createChainNetwork(clock) : createLightningNetwork())
       : createFolderNetwork(lightningNetworkDir, clock);
   const { ledger } = lightning;
-  const starting = startCluster({
+  const clusterPromise = startCluster({
     clock,
     random,
     folder,
@@ -161,22 +165,22 @@ async function start(options: UpOptions, folder: string, terminal: Terminal): Pr
     namespace: options.namespace,
     ...(options.postgres !== undefined && { postgres: options.postgres }),
     electionPrefix,
-    lndFlags: () => (ledger ? withAddress(options.lndFlags, 0) : options.lndFlags),
+    lndFlags: () => (ledger ? withExternalIp(options.lndFlags, 0) : options.lndFlags),
     ...(options.proxy && { proxy: options.proxy }),
     lightning,
   });
   const peers: Peer[] = [];
-  const startingPeers = plan.peers.map(async (name, index) => {
+  const peerPromises = plan.peers.map(async (name, index) => {
     const peerPort = (first: number) => (first === 0 ? 0 : first + nodes + index);
     const ports = { rpcPort: peerPort(rpcPort), restPort: peerPort(restPort) };
-    const flags = withAddress(options.lndFlags, index + 1);
+    const flags = withExternalIp(options.lndFlags, index + 1);
     peers[index] = await startPeer({ name, clock, random, folder, lightning, flags, ...ports });
   });
-  const outcomes = await Promise.allSettled([starting, ...startingPeers]);
+  const outcomes = await Promise.allSettled([clusterPromise, ...peerPromises]);
   try {
     const failed = outcomes.find(({ status }) => status === "rejected");
     if (failed?.status === "rejected") throw failed.reason;
-    const cluster = await starting;
+    const cluster = await clusterPromise;
     const network = ledger && networkOf(ledger, cluster, peers);
     void watchPayments(cluster.timeline, peers, () => !ledger?.channels.length);
     if (ledger !== undefined) await watchLedger(ledger, cluster, peers);
@@ -194,7 +198,7 @@ async function start(options: UpOptions, folder: string, terminal: Terminal): Pr
     return { cluster, peers, network };
   } catch (error) {
     await Promise.all(peers.map((peer) => peer.stop()));
-    await starting.then((cluster) => cluster.stop()).catch(() => {});
+    await clusterPromise.then((cluster) => cluster.stop()).catch(() => {});
     throw error;
   }
 }
@@ -221,13 +225,13 @@ function mineEvery(everyMs: number, network: LabNetwork, clock: Clock): void {
   });
 }
 
-interface Running extends Started {
+interface RunningPlayground extends StartedCluster {
   readonly playground: Playground;
 }
 
 /** Prints the startup banner and the events so far, then each new event. */
 function printOutput(
-  { cluster, peers, playground }: Running,
+  { cluster, peers, playground }: RunningPlayground,
   options: UpOptions,
   terminal: Terminal,
 ): void {
@@ -237,9 +241,17 @@ function printOutput(
   const webUrl = options.hasWeb ? apiUrl : undefined;
   if (options.isJson) {
     const times = { version, readyInMs: Math.round(readyInMs) };
-    const described = peers.map(describePeer);
-    const [peer] = described;
-    const ready = { kind: "ready", ...times, webUrl, apiUrl, ...snapshot, peer, peers: described };
+    const peerDetails = peers.map(describePeer);
+    const [peer] = peerDetails;
+    const ready = {
+      kind: "ready",
+      ...times,
+      webUrl,
+      apiUrl,
+      ...snapshot,
+      peer,
+      peers: peerDetails,
+    };
     terminal.out(`${JSON.stringify(ready)}\n`);
     for (const event of cluster.timeline.events) terminal.out(`${JSON.stringify(event)}\n`);
     cluster.timeline.onEvent((event) => terminal.out(`${JSON.stringify(event)}\n`));
@@ -282,7 +294,7 @@ function checkLndFlags(flags: readonly string[], folder: string): void {
 }
 
 /** Adds `--externalip` unless the user has set an address, because apps often need a node's URI. */
-function withAddress(flags: readonly string[], index: number): readonly string[] {
+function withExternalIp(flags: readonly string[], index: number): readonly string[] {
   if (flags.some((flag) => flag.startsWith("--external"))) return flags;
   return [...flags, `--externalip=127.0.0.1:${9735 + index}`];
 }

@@ -34,7 +34,7 @@ export interface UpOptions {
    * one under `--no-web`.
    */
   readonly webPort: number | undefined;
-  /** For this and the other ports, 0 picks a free one. */
+  /** The port of the in-memory etcd. For every port option, 0 picks a free port. */
   readonly etcdPort: number;
   /** The number of members of the in-memory etcd. */
   readonly etcdMembers: number;
@@ -129,7 +129,7 @@ const flags = {
   }),
   port: flag({
     placeholder: "P",
-    help: `The port of the page and the API. For this and the next three, 0 picks a free one. Default: ${defaultWebPort}.`,
+    help: `The port of the page and the API. For this and the other port flags, 0 picks a free port. Default: ${defaultWebPort}.`,
     read: port,
   }),
   "etcd-port": flag({
@@ -281,22 +281,22 @@ export const upCommandLine: CommandLine<typeof flags, UpOptions> = {
 
 /** Rejects flags that make no sense with `--nodes 0`. */
 function checkWithoutNodes(values: Values): void {
-  const given = [
+  const nodeFlags = [
     ["--proxy", values.proxy || values["proxy-ports"] !== undefined],
     ["--db postgres", values.db === "postgres" || values.postgres !== undefined],
     ["--channel", values.channel.length > 0],
     ["--network", values.network !== undefined],
     ["--peer", values.peer || values.peers.length > 0],
   ] as const;
-  const invalid = given.find(([, isGiven]) => isGiven);
+  const invalid = nodeFlags.find(([, isGiven]) => isGiven);
   if (invalid === undefined) return;
   throw new UsageError(`${invalid[0]} needs nodes: leave it out, or use --nodes 1 or more`);
 }
 
 function collectLndFlags(values: Values): readonly string[] {
-  const toggled = (["accept-keysend", "accept-amp"] as const).filter((name) => values[name]);
+  const enabledToggles = (["accept-keysend", "accept-amp"] as const).filter((name) => values[name]);
   const version = values["lnd-version"] ? [`sim.version=${values["lnd-version"].text}`] : [];
-  return [...toggled, ...version, ...values["lnd-flag"]].map((item) =>
+  return [...enabledToggles, ...version, ...values["lnd-flag"]].map((item) =>
     item.startsWith("-") ? item : `--${item}`,
   );
 }
@@ -329,12 +329,12 @@ function readChannel(text: string): ChannelOrder {
 function readNetworkOptions(values: Values): PeersOptions {
   const peers = [...new Set([...(values.peer ? ["alice"] : []), ...values.peers])];
   const { channel: channels, network: file } = values;
-  const known = [clusterName, ...peers];
-  const unknown = channels
+  const nodeNames = [clusterName, ...peers];
+  const unknownName = channels
     .flatMap(({ from, to }) => [from, to])
-    .find((item) => !known.includes(item));
-  if (unknown !== undefined && file === undefined) {
-    throw new UsageError(`--channel names ${unknown}; add it to --peers`);
+    .find((item) => !nodeNames.includes(item));
+  if (unknownName !== undefined && file === undefined) {
+    throw new UsageError(`--channel names ${unknownName}; add it to --peers`);
   }
   const hasNetwork = peers.length > 0 || file !== undefined;
   if (hasNetwork && channels.length > 0 && values["lightning-network"] !== "") {

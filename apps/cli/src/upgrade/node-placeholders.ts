@@ -37,6 +37,6 @@ export function unknownPlaceholder(text: string): string | undefined {
 export function fillPlaceholders(text: string, node: Lnd, peer: Lnd): string {
   return text.replaceAll(
     pattern,
-    (whole, isPeer, name) => placeholders.get(name)?.(isPeer ? peer : node) ?? whole,
+    (placeholder, isPeer, name) => placeholders.get(name)?.(isPeer ? peer : node) ?? placeholder,
   );
 }

@@ -39,11 +39,11 @@ export async function testUpgrade(
     signal = received;
   });
   const context = { options, terminal, interrupted };
-  const before = await runOnVersion(options.from, context);
+  const oldRun = await runOnVersion(options.from, context);
   if (signal !== undefined) return { signal };
-  const after = await runOnVersion(options.to, context);
+  const newRun = await runOnVersion(options.to, context);
   if (signal !== undefined) return { signal };
-  const report = compareRuns(before, after);
+  const report = compareRuns(oldRun, newRun);
   terminal.out(options.isJson ? `${JSON.stringify(report)}\n` : renderUpgrade(report));
   return { code: exitCodes[report.verdict] };
 }
@@ -73,11 +73,16 @@ async function runOnVersion(
     };
     terminal.err(`Running ${options.command[0]} against lnd ${version} …\n`);
     const failure = await runProgram(env, context);
-    const provided = nodes.map((node) => node.history.usage());
+    const providedNodeUsage = nodes.map((node) => node.history.usage());
     try {
-      return { version: api, failure, nodes: [...provided, ...readUsage(folder)] };
+      return { version: api, failure, nodes: [...providedNodeUsage, ...readUsage(folder)] };
     } catch (error) {
-      return { version: api, failure, nodes: provided, usageError: (error as Error).message };
+      return {
+        version: api,
+        failure,
+        nodes: providedNodeUsage,
+        usageError: (error as Error).message,
+      };
     }
   } catch (error) {
     throw error instanceof RaceError ? new InputError(error.message) : error;

@@ -75,9 +75,11 @@ export const upgradeCommandLine: CommandLine<typeof flags, UpgradeOptions> = {
     if (!command[0]) throw new UsageError("a program is required after --, such as -- npm test");
     if (timeoutMs <= 0 || timeoutMs > maxTimeoutMs)
       throw new UsageError("--timeout must be between 1ms and 24h");
-    const unknown = unknownPlaceholder(variables.map(([, text]) => text).join(" "));
-    if (unknown !== undefined) {
-      throw new UsageError(`--env: unknown placeholder ${unknown}; expected ${nodePlaceholders}`);
+    const unknownName = unknownPlaceholder(variables.map(([, text]) => text).join(" "));
+    if (unknownName !== undefined) {
+      throw new UsageError(
+        `--env: unknown placeholder ${unknownName}; expected ${nodePlaceholders}`,
+      );
     }
     const lndFlags = values["lnd-flag"].map((text) => (text.startsWith("-") ? text : `--${text}`));
     return {

@@ -8,7 +8,7 @@ export interface VersionRun {
   /** How the program failed, such as `exit code 1`. Undefined if it passed. */
   readonly failure: string | undefined;
   readonly nodes: readonly ApiUsage[];
-  /** Why the reports of nodes that the program started could not be read. */
+  /** The error from reading the usage reports of nodes that the program started itself. */
   readonly usageError?: string;
 }
 
@@ -34,21 +34,21 @@ export interface UpgradeReport extends Verdict {
 }
 
 /** Compares the run on the old version with the run on the new version. */
-export function compareRuns(before: VersionRun, after: VersionRun): UpgradeReport {
+export function compareRuns(oldRun: VersionRun, newRun: VersionRun): UpgradeReport {
   const applies = (change: Change, since: string | undefined) => {
-    if (since === undefined || isOlder(after.version, since)) return false;
-    return change === "removed" || change === "deprecated" || isOlder(before.version, since);
+    if (since === undefined || isOlder(newRun.version, since)) return false;
+    return change === "removed" || change === "deprecated" || isOlder(oldRun.version, since);
   };
-  const uses = new Map([before, after].flatMap(listUses).map((use) => [use.name, use]));
+  const uses = new Map([oldRun, newRun].flatMap(listUses).map((use) => [use.name, use]));
   const findings = [...uses.values()].flatMap(({ count: _, ...use }) => {
     const change = changes.find((kind) => applies(kind, use.versions[kind]));
-    const counts = { from: countUses(before, use.name), to: countUses(after, use.name) };
+    const counts = { from: countUses(oldRun, use.name), to: countUses(newRun, use.name) };
     return change === undefined ? [] : [{ change, ...use, counts }];
   });
   findings.sort(
     (a, b) => changes.indexOf(a.change) - changes.indexOf(b.change) || (a.name < b.name ? -1 : 1),
   );
-  const runs = { from: summarize(before), to: summarize(after) };
+  const runs = { from: summarize(oldRun), to: summarize(newRun) };
   const usesRemovedApi = findings.some(
     ({ change, counts }) => change === "removed" && counts.to > 0,
   );
@@ -64,9 +64,9 @@ function countUses(run: VersionRun, name: string): number {
 }
 
 function summarize({ version, failure, nodes, usageError }: VersionRun): RunSummary {
-  const matching = nodes.filter((node) => (node.version ?? version) === version);
-  const methods = mergeMethods(matching.flatMap((node) => node.methods ?? []));
-  const calls = sum(matching.map((node) => node.calls));
+  const matchingNodes = nodes.filter((node) => (node.version ?? version) === version);
+  const methods = mergeMethods(matchingNodes.flatMap((node) => node.methods ?? []));
+  const calls = sum(matchingNodes.map((node) => node.calls));
   return {
     version,
     passed: failure === undefined,

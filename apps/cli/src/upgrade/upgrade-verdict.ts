@@ -14,14 +14,14 @@ export interface RunSummary {
    * version.
    */
   readonly otherVersionCalls: number;
-  /** Why the calls to nodes that the program started could not be read. */
+  /** The error from reading the usage reports of nodes that the program started itself. */
   readonly usageError?: string;
 }
 
 /** The verdict of `leaderlab upgrade`. `works` is a pass and `breaks` is a failure. */
 export interface Verdict {
   readonly verdict: "works" | "breaks" | "inconclusive";
-  /** For an inconclusive verdict: the evidence that is missing. */
+  /** Names the missing evidence if the verdict is inconclusive. */
   readonly reason?: keyof typeof evidenceChecks | "failsOnBoth";
   readonly summary: string;
 }
@@ -31,7 +31,7 @@ interface Runs {
   readonly to: RunSummary;
 }
 
-const disableCache =
+const disableCacheAdvice =
   "If your test runner caches results, disable that (go test -count=1, turbo --force).";
 
 /** Each check explains what evidence is missing, or returns undefined. The first problem is reported. */
@@ -43,24 +43,25 @@ const evidenceChecks = {
   },
   noCalls({ from, to }: Runs) {
     // A program that needs the new version may fail on the old one before its first call.
-    const idle = (to.passed && !from.passed ? [to] : [to, from]).find(
+    const idleRun = (to.passed && !from.passed ? [to] : [to, from]).find(
       ({ calls, methods, otherVersionCalls }) =>
         calls === 0 || (otherVersionCalls > 0 && methods.every(isReadinessCheck)),
     );
-    if (idle === undefined) return undefined;
-    if (idle.otherVersionCalls > 0) {
-      return `The run on lnd ${idle.version} only called nodes of other versions. Remove the version option from startLnd, startNetwork or leaderlab lnd.`;
+    if (idleRun === undefined) return undefined;
+    if (idleRun.otherVersionCalls > 0) {
+      return `The run on lnd ${idleRun.version} only called nodes of other versions. Remove the version option from startLnd, startNetwork or leaderlab lnd.`;
     }
     return from.calls + to.calls === 0
       ? "The program never called a node. Point it at LND_ADDRESS, or set its own variables with --env."
-      : `The program made no calls to lnd ${idle.version}. ${idle.passed ? disableCache : "Check its output to see why it stopped early."}`;
+      : `The program made no calls to lnd ${idleRun.version}. ${idleRun.passed ? disableCacheAdvice : "Check its output to see why it stopped early."}`;
   },
   notSimulated({ from, to }: Runs) {
     // A rejection that the program survived on the old version does not explain a new failure.
-    const tolerated = from.passed && !to.passed ? from.methods.filter(isNotSimulated) : [];
+    const toleratedMethods = from.passed && !to.passed ? from.methods.filter(isNotSimulated) : [];
     const names = listMethods(
       to.methods.filter(
-        (method) => isNotSimulated(method) && !tolerated.some(({ name }) => name === method.name),
+        (method) =>
+          isNotSimulated(method) && !toleratedMethods.some(({ name }) => name === method.name),
       ),
     );
     if (names === "") return undefined;
@@ -68,25 +69,27 @@ const evidenceChecks = {
   },
   noSuccessfulCalls({ to }: Runs) {
     // State and WalletUnlocker need no macaroon, so they succeed even if all other calls are rejected.
-    const others = to.methods.filter(({ name }) => !/^lnrpc\.(State|WalletUnlocker)\./.test(name));
-    const relevant = others.length > 0 ? others : to.methods;
-    if (!to.passed || relevant.some(({ succeeded }) => succeeded > 0)) return undefined;
-    return `The program passed, but none of its calls to ${listMethods(relevant) || "a node"} succeeded on lnd ${to.version}. Check that it sends LND_MACAROON_HEX, and that it does not ignore errors.`;
+    const otherMethods = to.methods.filter(
+      ({ name }) => !/^lnrpc\.(State|WalletUnlocker)\./.test(name),
+    );
+    const relevantMethods = otherMethods.length > 0 ? otherMethods : to.methods;
+    if (!to.passed || relevantMethods.some(({ succeeded }) => succeeded > 0)) return undefined;
+    return `The program passed, but none of its calls to ${listMethods(relevantMethods) || "a node"} succeeded on lnd ${to.version}. Check that it sends LND_MACAROON_HEX, and that it does not ignore errors.`;
   },
   ignoredErrors({ from, to }: Runs) {
-    const regressed = to.methods.filter(
+    const regressedMethods = to.methods.filter(
       ({ name, succeeded, failed }) => succeeded === 0 && failed > 0 && hasSucceeded(from, name),
     );
-    if (!to.passed || regressed.length === 0) return undefined;
-    return `The program passed, but its calls to ${listMethods(regressed)} succeeded only on lnd ${from.version}. Make the tests check those results.`;
+    if (!to.passed || regressedMethods.length === 0) return undefined;
+    return `The program passed, but its calls to ${listMethods(regressedMethods)} succeeded only on lnd ${from.version}. Make the tests check those results.`;
   },
   partialRun({ from, to }: Runs) {
-    const skipped = from.methods.filter(
+    const skippedMethods = from.methods.filter(
       ({ name, succeeded }) => succeeded > 0 && !to.methods.some((other) => other.name === name),
     );
-    const unexplained = findUnexplained(skipped, { from, to });
-    if (!to.passed || unexplained.length === 0) return undefined;
-    return `The program called ${listMethods(unexplained)} on lnd ${from.version} but not on ${to.version}. ${disableCache}`;
+    const unexplainedMethods = findUnreplacedMethods(skippedMethods, { from, to });
+    if (!to.passed || unexplainedMethods.length === 0) return undefined;
+    return `The program called ${listMethods(unexplainedMethods)} on lnd ${from.version} but not on ${to.version}. ${disableCacheAdvice}`;
   },
 };
 
@@ -121,14 +124,14 @@ function inconclusive(reason: NonNullable<Verdict["reason"]>, problem: string): 
 }
 
 function describePass({ from, to }: Runs): string {
-  const exercised = to.methods.filter(({ succeeded }) => succeeded > 0);
-  const unproven = to.methods.filter(({ succeeded }) => succeeded === 0);
+  const exercisedMethods = to.methods.filter(({ succeeded }) => succeeded > 0);
+  const failedMethods = to.methods.filter(({ succeeded }) => succeeded === 0);
   return [
-    `The program works on lnd ${to.version}: ${to.succeeded} of ${to.calls} calls succeeded, to ${listMethods(exercised)}.`,
-    ...(unproven.length > 0 ? [`No call to ${listMethods(unproven)} succeeded.`] : []),
+    `The program works on lnd ${to.version}: ${to.succeeded} of ${to.calls} calls succeeded, to ${listMethods(exercisedMethods)}.`,
+    ...(failedMethods.length > 0 ? [`No call to ${listMethods(failedMethods)} succeeded.`] : []),
     // Polling and retries make the counts vary, so a large drop is only a hint.
     ...(from.calls > 2 * to.calls
-      ? [`The run on ${from.version} made ${from.calls} calls. ${disableCache}`]
+      ? [`The run on ${from.version} made ${from.calls} calls. ${disableCacheAdvice}`]
       : []),
     ...(to.otherVersionCalls > 0
       ? [`Calls to nodes of other versions (${to.otherVersionCalls}) were not counted.`]
@@ -142,8 +145,8 @@ function describePass({ from, to }: Runs): string {
  * official replacement counts as replaced if that replacement got more calls. Every other method
  * must be matched by one newly used method.
  */
-function findUnexplained(
-  skipped: readonly MethodUsage[],
+function findUnreplacedMethods(
+  skippedMethods: readonly MethodUsage[],
   { from, to }: Runs,
 ): readonly MethodUsage[] {
   const isReplaced = ({ replacement = "" }: MethodUsage) =>
@@ -153,11 +156,11 @@ function findUnexplained(
       method.succeeded > 0 &&
       !hasSucceeded(from, method.name) &&
       !isReadinessCheck(method) &&
-      !skipped.some(({ replacement }) => replacement === method.name),
+      !skippedMethods.some(({ replacement }) => replacement === method.name),
   );
-  const others = skipped.filter(({ replacement }) => replacement === undefined);
-  return skipped.filter((method) =>
-    others.includes(method) ? others.length > newlyUsed.length : !isReplaced(method),
+  const otherMethods = skippedMethods.filter(({ replacement }) => replacement === undefined);
+  return skippedMethods.filter((method) =>
+    otherMethods.includes(method) ? otherMethods.length > newlyUsed.length : !isReplaced(method),
   );
 }
 

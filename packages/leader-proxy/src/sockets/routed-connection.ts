@@ -41,7 +41,7 @@ export const defaultGateTimings: GateTimings = {
  */
 export class RoutedConnection {
   readonly #options: RoutedConnectionOptions;
-  #leader: Socket | undefined;
+  #upstream: Socket | undefined;
   #isClosed = false;
   #isRefused = false;
   #isForwarding = false;
@@ -71,39 +71,39 @@ export class RoutedConnection {
   async dial(address: SocketAddress): Promise<boolean> {
     const { clock, timings } = this.#options;
     if (this.isClosed) return false;
-    const leader = connect({ ...address, allowHalfOpen: true, noDelay: true });
-    this.#leader = leader;
-    const timeout = clock.setTimer(timings.dialTimeoutMs, () => leader.destroy());
+    const upstream = connect({ ...address, allowHalfOpen: true, noDelay: true });
+    this.#upstream = upstream;
+    const timeout = clock.setTimer(timings.dialTimeoutMs, () => upstream.destroy());
     const isConnected = await new Promise<boolean>((resolve) => {
-      leader.once("connect", () => resolve(true));
-      leader.on("error", () => resolve(false));
-      leader.once("close", () => resolve(false));
+      upstream.once("connect", () => resolve(true));
+      upstream.on("error", () => resolve(false));
+      upstream.once("close", () => resolve(false));
     });
     timeout.cancel();
     if (isConnected && !this.isClosed) return true;
-    leader.destroy();
-    this.#leader = undefined;
+    upstream.destroy();
+    this.#upstream = undefined;
     return false;
   }
 
   /** Starts forwarding in both directions. */
   startForwarding(): void {
     const { client, counters, timings } = this.#options;
-    const leader = this.#leader;
-    if (leader === undefined || this.isClosed) return;
+    const upstream = this.#upstream;
+    if (upstream === undefined || this.isClosed) return;
     counters.routed += 1;
     this.#isForwarding = true;
-    leader.setKeepAlive(true, timings.keepAliveMs);
-    leader.on("error", () => this.reset());
-    leader.on("close", () => this.#onSocketClose());
-    if (leader.destroyed) {
+    upstream.setKeepAlive(true, timings.keepAliveMs);
+    upstream.on("error", () => this.reset());
+    upstream.on("close", () => this.#onSocketClose());
+    if (upstream.destroyed) {
       this.reset();
       return;
     }
-    this.#pipe(client, leader, (bytes) => {
+    this.#pipe(client, upstream, (bytes) => {
       counters.bytesToLeader += bytes;
     });
-    this.#pipe(leader, client, (bytes) => {
+    this.#pipe(upstream, client, (bytes) => {
       counters.bytesToClients += bytes;
     });
   }
@@ -113,7 +113,7 @@ export class RoutedConnection {
     if (this.#isClosed) return;
     this.#isClosed = true;
     this.#timer?.cancel();
-    for (const socket of [this.#options.client, this.#leader]) {
+    for (const socket of [this.#options.client, this.#upstream]) {
       if (socket !== undefined) resetSocket(socket);
     }
     this.#options.onClose();
@@ -125,7 +125,7 @@ export class RoutedConnection {
     this.#isRefused = true;
     const { client, clock, counters, timings } = this.#options;
     counters.refused[refusal] += 1;
-    this.#leader?.destroy();
+    this.#upstream?.destroy();
     let received = Buffer.alloc(0);
     const sendRefusal = () => {
       client.off("data", onBytes);
@@ -156,13 +156,13 @@ export class RoutedConnection {
   }
 
   /** Closes a half-closed connection once the remaining side goes idle. */
-  #watchHalfOpen(remaining: Socket): void {
+  #watchHalfOpen(openSocket: Socket): void {
     const { clock, timings } = this.#options;
     let lastBytesRead = -1;
     const checkIdle = () => {
       if (this.#isClosed) return;
-      if (remaining.bytesRead === lastBytesRead) return this.reset();
-      lastBytesRead = remaining.bytesRead;
+      if (openSocket.bytesRead === lastBytesRead) return this.reset();
+      lastBytesRead = openSocket.bytesRead;
       this.#timer = clock.setTimer(timings.halfOpenTimeoutMs, checkIdle);
     };
     this.#timer?.cancel();
@@ -172,15 +172,15 @@ export class RoutedConnection {
   #onSocketClose(): void {
     const { client } = this.#options;
     if (this.#isClosed) return;
-    if (!this.#isRefused && (!client.destroyed || this.#leader?.destroyed === false)) {
+    if (!this.#isRefused && (!client.destroyed || this.#upstream?.destroyed === false)) {
       // One side has closed. Flush what it sent to the other side, then close that too.
-      const remaining = client.destroyed ? this.#leader : client;
-      if (remaining?.writable) remaining.destroySoon();
-      if (remaining?.destroyed === false) return;
+      const openSocket = client.destroyed ? this.#upstream : client;
+      if (openSocket?.writable) openSocket.destroySoon();
+      if (openSocket?.destroyed === false) return;
     }
     this.#isClosed = true;
     this.#timer?.cancel();
-    this.#leader?.destroy();
+    this.#upstream?.destroy();
     this.#options.onClose();
   }
 }

@@ -69,6 +69,7 @@ export class FakeNode {
     for (const connection of [...this.#connections]) connection.fail();
   }
 
+  /** Heals the partition that `cut` created. */
   fix(): void {
     this.#isPartitioned = false;
   }
@@ -76,7 +77,7 @@ export class FakeNode {
   connect(): StateConnection {
     const states = new AsyncQueue<WalletState>();
     const deferred: (() => void)[] = [];
-    const lost = () => new Error("connection lost");
+    const connectionLostError = () => new Error("connection lost");
     const whenResponsive = (action: () => void) => {
       if (this.#isHung) deferred.push(action);
       else action();
@@ -104,8 +105,8 @@ export class FakeNode {
       report: (state) => whenResponsive(() => states.push(state)),
       fail: () => {
         this.#connections.delete(connection);
-        states.end(lost());
-        fail(lost());
+        states.end(connectionLostError());
+        fail(connectionLostError());
       },
       flushDeferred: () => {
         for (const action of deferred.splice(0)) action();
@@ -176,7 +177,7 @@ export class FakeElection {
   get client(): EtcdClient {
     const get = async (_range: KeyRange, signal?: AbortSignal) => {
       if (this.isDown) throw unavailable();
-      if (this.isUnresponsive) await aborted(signal);
+      if (this.isUnresponsive) await rejectOnAbort(signal);
       const kvs = [...this.#keys.values()];
       return { revision: this.#revision, kvs, more: false, count: kvs.length };
     };
@@ -196,7 +197,7 @@ export class FakeElection {
   }
 }
 
-function aborted(signal: AbortSignal | undefined): Promise<never> {
+function rejectOnAbort(signal: AbortSignal | undefined): Promise<never> {
   return new Promise((_resolve, reject) => {
     signal?.addEventListener("abort", () => reject(signal.reason as Error), { once: true });
   });

@@ -56,11 +56,11 @@ export class BackendWatch {
     const { signal } = this.#stopping;
     const backoff = reconnectBackoff(clock, timings, signal);
     while (!signal.aborted) {
-      if (this.#session?.phase !== "responsive") this.#open();
-      await this.#until(() => !this.#isOpening);
+      if (this.#session?.phase !== "responsive") this.#openSession();
+      await this.#waitUntil(() => !this.#isOpening);
       while (this.#session?.phase === "responsive" && !signal.aborted) {
         backoff.reset();
-        await this.#until(() => this.#session?.phase !== "responsive");
+        await this.#waitUntil(() => this.#session?.phase !== "responsive");
       }
       await backoff.wait().catch(() => {});
     }
@@ -91,7 +91,7 @@ export class BackendWatch {
     return [...this.#sessions].some(({ phase }) => phase === "opening");
   }
 
-  #open(): void {
+  #openSession(): void {
     const { source, clock, timings, tick } = this.#options;
     const connection = source.connect(this.backend);
     const requestedAt = tick();
@@ -105,29 +105,29 @@ export class BackendWatch {
     this.#sessions.add(session);
   }
 
-  async #until(condition: () => boolean): Promise<void> {
+  async #waitUntil(condition: () => boolean): Promise<void> {
     while (!condition() && !this.#stopping.signal.aborted) {
       await this.#wakeup.wait();
     }
   }
 
   #receive(state: WalletState, session: StateSession, requestedAt: number): void {
-    const isNew = session !== this.#session;
+    const isNewSession = session !== this.#session;
     const receivedAt = this.#options.tick();
     this.#session = session;
     this.#state = state;
     if (!this.#getsTraffic(state)) {
       this.#activation = undefined;
-      if (isNew) this.#lastNotReadyAt = requestedAt;
+      if (isNewSession) this.#lastNotReadyAt = requestedAt;
       // Poll again. A more recent "not ready" narrows the window that is used to order elections.
       else void this.confirm();
     } else if (this.#activation === undefined) {
       this.#activation = { after: this.#lastNotReadyAt, by: receivedAt };
-    } else if (isNew) {
+    } else if (isNewSession) {
       // After a reconnect this may be the same process, or a new one that was elected meanwhile.
       this.#activation = { after: this.#activation.after, by: receivedAt };
     }
-    if (!isNew && session.phase === "responsive") this.#options.onChange();
+    if (!isNewSession && session.phase === "responsive") this.#options.onChange();
   }
 
   #onSessionChange(session: StateSession): void {

@@ -11,7 +11,7 @@ export interface ActivationWindow {
 /** The current status of one backend. */
 export interface BackendStatus {
   readonly backend: Backend;
-  /** Whether the backend has been checked: a connection attempt has succeeded or failed. */
+  /** Whether the first health check has completed, successfully or not. */
   readonly isHeard: boolean;
   /** The name of its last state, or undefined while it is unreachable. */
   readonly state: string | undefined;
@@ -68,10 +68,10 @@ export interface ChooseLeaderOptions {
 export function chooseLeader(options: ChooseLeaderOptions): LeaderChoice {
   const { statuses, election, requiredState } = options;
   if (election?.isLive && election.holder !== undefined) {
-    return byElection(election.holder, statuses, requiredState);
+    return chooseByElection(election.holder, statuses, requiredState);
   }
   const serving = statuses.filter(
-    (status): status is Serving =>
+    (status): status is ServingStatus =>
       status.activation !== undefined && !isSuperseded(status, status.activation, options),
   );
   if (serving.length === 0) return explainNoLeader(options);
@@ -104,9 +104,9 @@ export function chooseLeader(options: ChooseLeaderOptions): LeaderChoice {
   };
 }
 
-type Serving = BackendStatus & { readonly activation: ActivationWindow };
+type ServingStatus = BackendStatus & { readonly activation: ActivationWindow };
 
-function byElection(
+function chooseByElection(
   holder: string,
   statuses: readonly BackendStatus[],
   requiredState: string,
@@ -140,7 +140,7 @@ function isSuperseded(
   );
 }
 
-function isAfter(candidate: Serving, other: Serving): boolean {
+function isAfter(candidate: ServingStatus, other: ServingStatus): boolean {
   return candidate.activation.after >= other.activation.by;
 }
 

@@ -31,14 +31,18 @@ export class ElectionWatch {
   readonly #stopping = new AbortController();
   readonly #keys = new Map<string, KeyValue>();
   #isLive = false;
-  #newest: (NonNullable<ElectionView["newest"]> & { readonly revision: number }) | undefined;
+  #latestWinner: (NonNullable<ElectionView["newest"]> & { readonly revision: number }) | undefined;
 
   constructor(options: ElectionWatchOptions) {
     this.#options = options;
   }
 
   get electionView(): ElectionView {
-    return { isLive: this.#isLive, holder: holderName(this.#oldest), newest: this.#newest };
+    return {
+      isLive: this.#isLive,
+      holder: holderName(this.#oldestKey),
+      newest: this.#latestWinner,
+    };
   }
 
   /** Runs until `stop` is called. Never rejects. */
@@ -51,7 +55,7 @@ export class ElectionWatch {
       const onStop = () => attempt.abort(signal.reason);
       signal.addEventListener("abort", onStop, { once: true });
       try {
-        await this.#follow(attempt, backoff);
+        await this.#watchElection(attempt, backoff);
       } catch {
         // etcd is unavailable or rejected the request. Keep the last result and rely on the
         // backends' states.
@@ -70,7 +74,7 @@ export class ElectionWatch {
     this.#stopping.abort(new Error("the proxy is stopping"));
   }
 
-  async #follow(attempt: AbortController, backoff: Backoff): Promise<void> {
+  async #watchElection(attempt: AbortController, backoff: Backoff): Promise<void> {
     const { client, clock, onChange } = this.#options;
     const key = contenderPrefix(this.#options.prefix);
     const range = { key, rangeEnd: prefixEnd(key) };
@@ -126,7 +130,7 @@ export class ElectionWatch {
     }
   }
 
-  get #oldest(): KeyValue | undefined {
+  get #oldestKey(): KeyValue | undefined {
     let oldest: KeyValue | undefined;
     for (const kv of this.#keys.values()) {
       if (kv.lease === 0n) continue;
@@ -136,10 +140,11 @@ export class ElectionWatch {
   }
 
   #recordWinner(): void {
-    const oldest = this.#oldest;
-    if (oldest === undefined || oldest.createRevision <= (this.#newest?.revision ?? 0)) return;
+    const oldest = this.#oldestKey;
+    if (oldest === undefined || oldest.createRevision <= (this.#latestWinner?.revision ?? 0))
+      return;
     const seen = this.#options.tick();
-    this.#newest = { name: holderName(oldest) ?? "", seen, revision: oldest.createRevision };
+    this.#latestWinner = { name: holderName(oldest) ?? "", seen, revision: oldest.createRevision };
   }
 }
 

@@ -54,27 +54,28 @@ export class LeaderTracker {
   readonly backends: readonly Backend[];
   readonly #options: LeaderTrackerOptions;
   readonly #watches: readonly BackendWatch[];
-  readonly #election: ElectionWatch | undefined;
+  readonly #electionWatch: ElectionWatch | undefined;
   readonly #listeners = new Set<(change: LeaderChange) => void>();
   readonly #observationListeners = new Set<() => void>();
   #logicalTime = 0;
   #leadership: Leadership;
-  #previous: string | undefined;
+  #previousLeader: string | undefined;
   #newestActivation: BackendActivation | undefined;
-  #changes = 0;
+  #changeCount = 0;
   #running: Promise<unknown> = Promise.resolve();
 
   constructor(options: LeaderTrackerOptions) {
     const { backends, source, clock, contract = "serving", election } = options;
     const timings = { ...defaultTimings, ...options.timings };
     const tick = () => ++this.#logicalTime;
-    const onChange = () => this.#decide();
+    const onChange = () => this.#updateLeader();
     this.#options = options;
     this.backends = backends;
     this.#watches = backends.map(
       (backend) => new BackendWatch({ backend, source, clock, timings, contract, tick, onChange }),
     );
-    this.#election = election && new ElectionWatch({ ...election, clock, timings, tick, onChange });
+    this.#electionWatch =
+      election && new ElectionWatch({ ...election, clock, timings, tick, onChange });
     this.#leadership = this.#createLeadership(undefined, "no response from any node yet");
   }
 
@@ -93,12 +94,12 @@ export class LeaderTracker {
 
   /** The last known state of the election, or undefined if etcd is not watched. */
   get election(): ElectionView | undefined {
-    return this.#election?.electionView;
+    return this.#electionWatch?.electionView;
   }
 
   /** The number of leader changes so far. */
   get changes(): number {
-    return this.#changes;
+    return this.#changeCount;
   }
 
   /** @deprecated Use `statuses`. */
@@ -122,14 +123,17 @@ export class LeaderTracker {
   }
 
   start(): void {
-    const watches = [...this.#watches, ...(this.#election === undefined ? [] : [this.#election])];
+    const watches = [
+      ...this.#watches,
+      ...(this.#electionWatch === undefined ? [] : [this.#electionWatch]),
+    ];
     this.#running = Promise.all(watches.map((watch) => watch.run()));
   }
 
   /** Stops tracking and clears the leader. */
   async stop(): Promise<void> {
     for (const watch of this.#watches) watch.stop();
-    this.#election?.stop();
+    this.#electionWatch?.stop();
     this.#switchTo(undefined, "the proxy is stopping");
     await this.#running;
   }
@@ -160,7 +164,7 @@ export class LeaderTracker {
     return () => this.#observationListeners.delete(listener);
   }
 
-  #decide(): void {
+  #updateLeader(): void {
     const { contract = "serving" } = this.#options;
     const { statuses } = this;
     for (const { backend, activation } of statuses) {
@@ -175,7 +179,7 @@ export class LeaderTracker {
       statuses,
       newestActivation: this.#newestActivation,
       election: this.election,
-      previous: this.#previous,
+      previous: this.#previousLeader,
       requiredState: contract === "serving" ? "SERVER_ACTIVE" : "past WAITING_TO_START",
     });
     for (const listener of this.#observationListeners) listener();
@@ -189,8 +193,8 @@ export class LeaderTracker {
       return;
     }
     this.#leadership = this.#createLeadership(to, why);
-    this.#previous = to?.name ?? this.#previous;
-    this.#changes += 1;
+    this.#previousLeader = to?.name ?? this.#previousLeader;
+    this.#changeCount += 1;
     for (const listener of this.#listeners) listener({ from, to, why });
   }
 

@@ -27,9 +27,9 @@ export type SessionPhase = "opening" | "responsive" | "unresponsive" | "closed";
 export class StateSession {
   readonly #options: StateSessionOptions;
   #phase: SessionPhase = "opening";
-  #inFlight: Promise<WalletState | undefined> | undefined;
-  #queued: Promise<WalletState | undefined> | undefined;
-  readonly #closed = new AbortController();
+  #inFlightPoll: Promise<WalletState | undefined> | undefined;
+  #queuedPoll: Promise<WalletState | undefined> | undefined;
+  readonly #closeController = new AbortController();
 
   constructor(options: StateSessionOptions) {
     this.#options = options;
@@ -46,18 +46,18 @@ export class StateSession {
    */
   poll(): Promise<WalletState | undefined> {
     if (this.#phase !== "responsive") return Promise.resolve(undefined);
-    if (this.#inFlight === undefined) return this.#sendPoll();
-    this.#queued ??= this.#inFlight.then(() => {
-      this.#queued = undefined;
+    if (this.#inFlightPoll === undefined) return this.#sendPoll();
+    this.#queuedPoll ??= this.#inFlightPoll.then(() => {
+      this.#queuedPoll = undefined;
       return this.poll();
     });
-    return this.#queued;
+    return this.#queuedPoll;
   }
 
   close(): void {
     if (this.#phase === "closed") return;
     this.#phase = "closed";
-    this.#closed.abort(new Error("the session has ended"));
+    this.#closeController.abort(new Error("the session has ended"));
     this.#options.connection.close();
     this.#options.onChange();
   }
@@ -85,7 +85,7 @@ export class StateSession {
 
   async #pollPeriodically(): Promise<void> {
     const { clock, timings } = this.#options;
-    const { signal } = this.#closed;
+    const { signal } = this.#closeController;
     while (!signal.aborted) {
       await clock.sleep(timings.checkIntervalMs, signal).catch(() => {});
       if (this.#phase === "responsive") await this.poll();
@@ -110,9 +110,9 @@ export class StateSession {
         resolve(undefined);
       });
     }).finally(() => {
-      if (this.#inFlight === request) this.#inFlight = undefined;
+      if (this.#inFlightPoll === request) this.#inFlightPoll = undefined;
     });
-    this.#inFlight = request;
+    this.#inFlightPoll = request;
     return request;
   }
 

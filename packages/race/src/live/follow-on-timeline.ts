@@ -8,12 +8,12 @@ export function followOnTimeline(
   clock: Clock,
 ): void {
   const { timeline } = cluster;
-  const working = new Set<string>();
+  const workingCopies = new Set<string>();
   const idleTimers = new Map<string, Timer>();
   const setWorking = (node: string, isWorking: boolean) => {
-    if (working.has(node) === isWorking) return;
-    if (isWorking) working.add(node);
-    else working.delete(node);
+    if (workingCopies.has(node) === isWorking) return;
+    if (isWorking) workingCopies.add(node);
+    else workingCopies.delete(node);
     timeline.append({
       kind: "state",
       node,
@@ -36,7 +36,7 @@ export function followOnTimeline(
     }
     if (kind !== "ended") return;
     idleTimers.get(node)?.cancel();
-    working.delete(node);
+    workingCopies.delete(node);
     const code = copies.find(({ name }) => name === node)?.lastExit?.code ?? null;
     timeline.append(code === null ? { kind: "killed", node } : { kind: "exited", node, code });
   });

@@ -109,10 +109,10 @@ test("faults are applied and recorded once, and a copy that ignores SIGTERM is k
   const faults = () => harness.cluster.faults.length;
   await Promise.all([copy.cut(), copy.cut(), copy.start()]);
   const undos = [await copy.slowDown(), await copy.resetConnections()];
-  assert.deepEqual([faults(), copy.isCut], [3, true]);
+  assert.deepEqual([faults(), copy.isPartitioned], [3, true]);
   assert.match(JSON.stringify(harness.cluster.faults), /"latencyMs":100,"jitterMs":100\b/);
   await Promise.all([copy.heal(), copy.heal(), ...undos.map((undo) => undo())]);
-  assert.deepEqual([faults(), copy.isCut], [0, false]);
+  assert.deepEqual([faults(), copy.isPartitioned], [0, false]);
   copy.wake();
   copy.freeze();
   copy.freeze();

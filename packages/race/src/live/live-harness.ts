@@ -50,7 +50,7 @@ export async function startLiveHarness({
     onEtcdCore: (core) => observer.attach(core),
   });
   const record = new RaceRecord(clock);
-  const reports = await startReportServer(record, getEtcdVersion).catch(async (error) => {
+  const reportServer = await startReportServer(record, getEtcdVersion).catch(async (error) => {
     await cluster.stop();
     throw error;
   });
@@ -81,7 +81,7 @@ export async function startLiveHarness({
         lines,
         getEtcdVersion,
         link: await cluster.openProgramLink(name),
-        workUrl: reports.register(name),
+        workUrl: reportServer.register(name),
         onLine: (line) => onLine?.(name, line),
       });
       copies.push(copy);
@@ -91,7 +91,7 @@ export async function startLiveHarness({
       isClosed = true;
       stopMeasuring();
       await Promise.all(copies.map((copy) => copy.kill()));
-      await reports.close();
+      await reportServer.close();
       await cluster.stop();
       await waitUntilGone(
         copies.flatMap(({ orphans }) => orphans),

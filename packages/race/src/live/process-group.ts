@@ -14,17 +14,17 @@ export interface ProcessGroupOptions {
   /** Called as soon as the process exits. Its last lines may still follow. */
   onExit?(): void;
   /** Called once, after the process has exited, its children have been killed and its output has been read. */
-  onEnd(end: ExitStatus): void;
+  onEnd(exitStatus: ExitStatus): void;
 }
 
 /** A daemon that escaped the group can hold the pipes open forever, so they are closed this long after the exit. */
 const drainTimeoutMs = 1000;
 
-const running = new Set<ProcessGroup>();
+const runningGroups = new Set<ProcessGroup>();
 
 /** Kills every running group. It is synchronous, so that it can run in an `exit` handler. */
 export function killAllGroups(): void {
-  for (const group of running) group.signal("SIGKILL");
+  for (const group of runningGroups) group.signal("SIGKILL");
 }
 
 /** Starts a watchdog that kills the group when this process dies without cleaning up, such as from SIGKILL. */
@@ -40,7 +40,10 @@ function startWatchdog(groupId: number): ChildProcess {
   return watchdog;
 }
 
-/** A process in its own process group. Signals reach its descendants too, and they are killed when it exits. */
+/**
+ * A process in its own process group. Its descendants receive the same signals, and are killed when
+ * the process exits.
+ */
 export class ProcessGroup {
   readonly #child: ChildProcess;
   /** Descendants outside the group. They are tracked here because they cannot be found once their parent has exited. */
@@ -81,7 +84,7 @@ export class ProcessGroup {
         watchdog.kill("SIGKILL");
         group.signal("SIGKILL");
         group.#hasExited = true;
-        running.delete(group);
+        runningGroups.delete(group);
         // The second timer lets pending reads run first, in case the event loop was blocked.
         const clock = createRealClock();
         let timer = clock.setTimer(drainTimeoutMs, () => {
@@ -92,7 +95,7 @@ export class ProcessGroup {
           onEnd({ code, signal });
         });
       });
-      running.add(group);
+      runningGroups.add(group);
       resolve(group);
     });
   }

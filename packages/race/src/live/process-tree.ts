@@ -17,11 +17,11 @@ export interface ProcessInfo {
  * /proc, so it returns nothing on macOS.
  */
 export function findDetachedDescendants(groupId: number): readonly ProcessInfo[] {
-  const all = listPids().flatMap((pid) => readProcess(pid) ?? []);
-  const tree = new Set(all.filter((info) => info.groupId === groupId));
+  const processes = listPids().flatMap((pid) => readProcess(pid) ?? []);
+  const tree = new Set(processes.filter((info) => info.groupId === groupId));
   // A Set's iterator also visits the members that are added along the way.
   for (const parent of tree) {
-    for (const info of all) if (info.parentPid === parent.pid) tree.add(info);
+    for (const info of processes) if (info.parentPid === parent.pid) tree.add(info);
   }
   return [...tree].filter((info) => info.groupId !== groupId);
 }

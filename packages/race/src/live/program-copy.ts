@@ -41,12 +41,15 @@ export interface OutputLine {
   readonly etcd: EtcdVersion;
 }
 
-/** Once the lines exceed either limit, the oldest are dropped in a batch, which leaves 10,000 of 11,000. */
+/**
+ * Limits on the buffered output. When either is reached, the oldest 1/`dropDivisor` of the lines is
+ * dropped, which leaves 10,000 of 11,000 lines.
+ */
 const maxLines = 11_000;
 const maxCharacters = 16 * 1024 * 1024;
 const dropDivisor = 11;
 
-const slowLink = { latencyMs: 100, jitterMs: 100 };
+const slowLinkLatency = { latencyMs: 100, jitterMs: 100 };
 
 /** Converts a line to the work event that it announces, if any. */
 export function toWorkEvent(
@@ -62,7 +65,10 @@ export function toWorkEvent(
 /** A copy that is a real process, connected to etcd over real sockets. */
 export class ProgramCopy implements Copy {
   readonly name: string;
-  /** Its value of PORT and `{port}`. It changes on a restart only if something else has taken the port. */
+  /**
+   * The copy's value of PORT and `{port}`. It changes on a restart only if something else has taken
+   * the port.
+   */
   port = 0;
   isFrozen = false;
   wasSignaled = false;
@@ -71,11 +77,14 @@ export class ProgramCopy implements Copy {
   readonly lines: OutputLine[] = [];
   /** The number of lines dropped from the start of `lines`. */
   droppedLines = 0;
-  /** Detached descendants of its past processes. They have been killed, but may not be gone yet. */
+  /**
+   * Detached descendants of the copy's earlier processes. They have been killed, but may not be
+   * gone yet.
+   */
   orphans: readonly ProcessInfo[] = [];
   readonly #options: ProgramCopyOptions;
   readonly #listeners = new Set<() => void>();
-  #characters = 0;
+  #characterCount = 0;
   #starting: Promise<void> | undefined;
   #process: ProcessGroup | undefined;
   #partition: Promise<ActiveFault> | undefined;
@@ -90,7 +99,7 @@ export class ProgramCopy implements Copy {
     return this.#process !== undefined;
   }
 
-  get isCut(): boolean {
+  get isPartitioned(): boolean {
     return this.#partition !== undefined;
   }
 
@@ -134,7 +143,7 @@ export class ProgramCopy implements Copy {
   }
 
   async cut(): Promise<void> {
-    if (this.isCut) return;
+    if (this.isPartitioned) return;
     this.#partition = this.#link.blackhole();
     this.#options.record.add(this.name, { kind: "isolated" });
     await this.#partition;
@@ -149,7 +158,7 @@ export class ProgramCopy implements Copy {
   }
 
   async slowDown(): Promise<Undo> {
-    const fault = await this.#link.latency(slowLink);
+    const fault = await this.#link.latency(slowLinkLatency);
     return () => fault.undo();
   }
 
@@ -203,12 +212,12 @@ export class ProgramCopy implements Copy {
       onExit: () => {
         exitMs = record.nowMs;
       },
-      onEnd: (end) => {
+      onEnd: (exitStatus) => {
         this.orphans = [...this.orphans, ...(this.#process?.detached ?? [])].filter(stillExists);
         this.#process = undefined;
-        this.lastExit = end;
+        this.lastExit = exitStatus;
         this.isFrozen = false;
-        if (!this.wasSignaled && end.code !== 0) this.failures += 1;
+        if (!this.wasSignaled && exitStatus.code !== 0) this.failures += 1;
         record.add(this.name, { kind: "ended" }, exitMs);
         this.#notify();
       },
@@ -237,11 +246,11 @@ export class ProgramCopy implements Copy {
     if (event !== undefined) record.add(this.name, event, atMs);
     onLine(text);
     this.lines.push(line);
-    this.#characters += text.length;
-    if (this.lines.length >= maxLines || this.#characters > maxCharacters) {
+    this.#characterCount += text.length;
+    if (this.lines.length >= maxLines || this.#characterCount > maxCharacters) {
       const dropped = this.lines.splice(0, Math.ceil(this.lines.length / dropDivisor));
       this.droppedLines += dropped.length;
-      for (const old of dropped) this.#characters -= old.text.length;
+      for (const old of dropped) this.#characterCount -= old.text.length;
     }
     this.#notify();
   }

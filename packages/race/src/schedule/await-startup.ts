@@ -13,7 +13,10 @@ const firstWriteTimeoutMs = 10_000;
 /** A program may crash a few times while its link is slow. After this many crashes of every copy, the race gives up. */
 const maxFailures = 3;
 const pollIntervalMs = 50;
-/** A shorter wait for the second run means that the race is too short, which the verdict reports anyway. */
+/**
+ * The minimum wait for a job's second run before its absence is an error. A race that waits less is
+ * too short, which the verdict reports anyway.
+ */
 const minSuspiciousPauseMs = 5000;
 
 /** The timing of a program, as measured during startup. */
@@ -59,15 +62,15 @@ export async function awaitStartup(
     const usesEtcd = () => ttlMs !== undefined || etcd.hasWrites;
     await waitUntil(usesEtcd, deadline(firstWriteTimeoutMs));
     if (!usesEtcd()) requireOverlapOnEtcd(harness);
-    const listWork = () => findWorkSpans(record.events, record.nowMs);
+    const listWorkSpans = () => findWorkSpans(record.events, record.nowMs);
     const hasWorkedAfter = (runMs: number) =>
-      listWork().some(({ toMs }) => toMs >= runMs + continuousWorkMs);
+      listWorkSpans().some(({ toMs }) => toMs >= runMs + continuousWorkMs);
     const workedAgain = () => hasWorkedAfter(firstWorkMs);
     await waitUntil(workedAgain, deadline(startTimeoutMs));
     if (!workedAgain() && !signal.aborted && options.longestGapMs === undefined)
       rejectUnknownInterval(harness, Math.min(startTimeoutMs, durationMs));
     const listPauses = () =>
-      findGaps(listWork(), record.nowMs)
+      findGaps(listWorkSpans(), record.nowMs)
         .slice(0, -1)
         .map(({ fromMs, toMs }) => toMs - fromMs);
     // A job often runs once at startup and then on a schedule, so its first pause can be shorter than its interval.

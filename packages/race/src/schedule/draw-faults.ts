@@ -27,35 +27,43 @@ export const slowStart: PlannedFault = { kind: "slow", isAtStart: true, afterMs:
  */
 export function drawRound(random: Random, options: RoundOptions): readonly PlannedFault[] {
   const { ttlMs, periodMs, hasLeases, etcdMembers, isFirst, hasWarmUp } = options;
-  const between = (min: number, max: number) => Math.round(min + random.nextFloat() * (max - min));
+  const randomBetween = (min: number, max: number) =>
+    Math.round(min + random.nextFloat() * (max - min));
   const draw = (kind: RaceFaultKind, minMs: number, maxMs: number, periods = 0): PlannedFault => ({
     kind,
-    afterMs: between(400, 900) + periodMs,
-    lastsMs: between(minMs, maxMs) + periods * periodMs,
+    afterMs: randomBetween(400, 900) + periodMs,
+    lastsMs: randomBetween(minMs, maxMs) + periods * periodMs,
   });
   const outage = draw("outage", 1.1 * ttlMs, 1.3 * ttlMs, 1);
-  const long = [
+  const longFaults = [
     draw("cut", 2 * ttlMs, 2.4 * ttlMs, 2),
     draw("freeze", 1.2 * ttlMs, 1.4 * ttlMs, 1),
   ];
   const kill = draw("kill", 300, 1000);
   const terminate = draw("terminate", 300, 1000);
-  const short = [
+  const shortFaults = [
     draw("reset", 0, 0),
     draw("etcdAway", 500, 1500),
     draw("slow", 2 * ttlMs, 3 * ttlMs),
   ];
   if (etcdMembers > 1) {
-    short.push({
+    shortFaults.push({
       ...draw("memberAway", ttlMs, 2 * ttlMs),
       member: random.nextUint32() % etcdMembers,
     });
   }
   const isSelected = ({ kind }: PlannedFault) => options.kinds.includes(kind);
   if (!isFirst)
-    return shuffle([outage, ...long, kill, terminate, ...short], random).filter(isSelected);
+    return shuffle([outage, ...longFaults, kill, terminate, ...shortFaults], random).filter(
+      isSelected,
+    );
   // Latency or an etcd restart would delay the handover after SIGTERM and hide an overlap, so they come later.
-  const ordered = [...shuffle(long, random), outage, terminate, ...shuffle(short, random)];
+  const ordered = [
+    ...shuffle(longFaults, random),
+    outage,
+    terminate,
+    ...shuffle(shortFaults, random),
+  ];
   const round = (hasLeases ? [...ordered, kill] : [kill, ...ordered]).filter(isSelected);
   return round.map((fault, index) =>
     index === 0 && hasWarmUp ? { ...fault, afterMs: Math.round(1.5 * ttlMs) } : fault,

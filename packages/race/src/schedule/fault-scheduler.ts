@@ -9,12 +9,15 @@ import type { WorkTracker } from "./work-tracker.ts";
 
 const pollIntervalMs = 50;
 const minCheckIntervalMs = 500;
-/** Each check for violations reads the whole record, so the interval grows with it. */
+/**
+ * Each check for violations reads all events, so the check interval grows by 1 ms for every this
+ * many events.
+ */
 const eventsPerCheckMs = 20;
 /** How much longer than `takeoverMs` a fault may be held while it waits for a takeover. */
 const takeoverSlackMs = 2000;
 /** The fault-free time after SIGCONT. A woken copy may delete its successor's lock, which takes a while to cause an overlap. */
-const afterWakeMs = 1000;
+const postResumeDelayMs = 1000;
 
 /** Two of these faults at once would lose etcd's quorum or restart a member twice. */
 const etcdFaultKinds: readonly RaceFaultKind[] = ["etcdAway", "memberAway"];
@@ -54,8 +57,8 @@ export class FaultScheduler {
   /** The first error from injecting or undoing a fault, which aborts the race. */
   error: Error | undefined;
   readonly #deps: FaultSchedulerDeps;
-  readonly #active = new Set<ActiveFault>();
-  readonly #reported = new Set<string>();
+  readonly #activeFaults = new Set<ActiveFault>();
+  readonly #reportedViolations = new Set<string>();
   /** The limits are infinite until `run` sets them. */
   #timing: RaceTiming = {
     firstWorkMs: Number.POSITIVE_INFINITY,
@@ -84,7 +87,7 @@ export class FaultScheduler {
       for (const fault of round) await this.#runFault(fault);
       if (this.#isOver() || round.length === 0) break;
     }
-    await this.#waitUntil(() => this.#active.size === 0);
+    await this.#waitUntil(() => this.#activeFaults.size === 0);
     const healedMs = this.#nowMs;
     // The last fault counts only if the leader after it is observed for a while.
     await this.#findLeader();
@@ -97,7 +100,7 @@ export class FaultScheduler {
   /** Stops the race and undoes the active faults. */
   async stop(): Promise<void> {
     this.#finish("finished");
-    await Promise.all([...this.#active].map(({ undone }) => undone));
+    await Promise.all([...this.#activeFaults].map(({ undone }) => undone));
   }
 
   get #nowMs(): number {
@@ -111,7 +114,7 @@ export class FaultScheduler {
     // Let the new leader work for a while, so that it overlaps with an old leader that fails to stop.
     await this.#waitFor(fault.afterMs, isFirst ? this.#timing.firstWorkMs : this.#nowMs);
     // Wait for an overlap to end, or this fault could cut it too short to count. Skip the wait once the race has failed.
-    if (isFirst || this.#reported.size === 0) {
+    if (isFirst || this.#reportedViolations.size === 0) {
       await this.#waitUntil(
         () => workers.active.length <= 1,
         this.#nowMs + this.#timing.takeoverMs,
@@ -119,7 +122,7 @@ export class FaultScheduler {
     }
     if (etcdFaultKinds.includes(fault.kind)) {
       await this.#waitUntil(
-        () => ![...this.#active].some(({ kind }) => etcdFaultKinds.includes(kind)),
+        () => ![...this.#activeFaults].some(({ kind }) => etcdFaultKinds.includes(kind)),
       );
     }
     const leader = await this.#findLeader();
@@ -127,7 +130,7 @@ export class FaultScheduler {
     await this.#inject(fault, leader).catch((error) => this.#fail(error));
     // A frozen copy's bugs show only if its successor is still working when the copy wakes up.
     await this.#waitUntil(() => !leader.isFrozen);
-    if (fault.kind === "freeze") await this.#waitFor(afterWakeMs);
+    if (fault.kind === "freeze") await this.#waitFor(postResumeDelayMs);
   }
 
   async #inject(fault: PlannedFault, leader: Copy): Promise<void> {
@@ -155,9 +158,9 @@ export class FaultScheduler {
         sawTraffic,
       };
     };
-    const undone = undoWhenDue().then(() => void this.#active.delete(active));
+    const undone = undoWhenDue().then(() => void this.#activeFaults.delete(active));
     const active: ActiveFault = { kind, target, undone };
-    this.#active.add(active);
+    this.#activeFaults.add(active);
     hooks.onFault?.({ kind, target, fromMs, toMs: undefined });
   }
 
@@ -193,12 +196,12 @@ export class FaultScheduler {
       const worker = workers.active.find(
         ({ name, sinceMs }) =>
           (isOverdue || sinceMs > this.#lastDeposedMs) &&
-          ![...this.#active].some(({ target }) => target === name),
+          ![...this.#activeFaults].some(({ target }) => target === name),
       );
       leader = harness.copies.find(({ name, isRunning }) => name === worker?.name && isRunning);
       return leader !== undefined;
     };
-    await this.#waitUntil(() => findCandidate() || this.#active.size === 0);
+    await this.#waitUntil(() => findCandidate() || this.#activeFaults.size === 0);
     // Copies that stay up are reported as idle within `longestGapMs`. Only a crash loop reaches this deadline.
     await this.#waitUntil(findCandidate, this.#nowMs + 2 * (longestGapMs + takeoverMs));
     if (leader === undefined) this.#finish("stalled");
@@ -242,8 +245,8 @@ export class FaultScheduler {
     this.#lastCheckMs = this.#nowMs;
     for (const violation of record.moments(this.#timing)) {
       const key = `${violation.kind} ${violation.fromMs}`;
-      if (this.#reported.has(key)) continue;
-      this.#reported.add(key);
+      if (this.#reportedViolations.has(key)) continue;
+      this.#reportedViolations.add(key);
       // If every copy has stopped working, further faults cannot find anything.
       if (hooks.onMoment?.(violation) === false || violation.kind === "none")
         this.#finish("aborted");

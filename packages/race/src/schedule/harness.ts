@@ -29,8 +29,8 @@ export interface Copy {
   readonly name: string;
   readonly isRunning: boolean;
   readonly isFrozen: boolean;
-  /** Whether it is partitioned from etcd. */
-  readonly isCut: boolean;
+  /** Whether the copy is partitioned from etcd. */
+  readonly isPartitioned: boolean;
   /** Whether `kill` or `terminate` was called since the last start. */
   readonly wasSignaled: boolean;
   /** The number of times that its process has crashed or exited with an error. */
@@ -40,7 +40,7 @@ export interface Copy {
   /** Its most recent lines of stdout and stderr. */
   readonly lines: readonly { readonly text: string }[];
   readonly traffic: LinkTraffic;
-  /** Starts its process unless it is running. */
+  /** Starts the process unless it is already running. */
   start(): Promise<void>;
   /** Sends SIGKILL and waits for the exit. */
   kill(): Promise<void>;
@@ -50,7 +50,7 @@ export interface Copy {
   freeze(): void;
   /** Sends SIGCONT. */
   wake(): void;
-  /** Partitions it from etcd. Connections stay open, but nothing gets through. */
+  /** Partitions the copy from etcd. Connections stay open, but nothing gets through. */
   cut(): Promise<void>;
   /** Ends the partition. */
   heal(): Promise<void>;

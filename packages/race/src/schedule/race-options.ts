@@ -32,8 +32,11 @@ export interface ScheduleHooks {
   /** Called once the program is working, with the TTL that the faults are scaled to. */
   onWork?(ttlMs: number | undefined): void;
   onFault?(fault: PlayedFault): void;
-  /** Called when a violation is detected. The violation may still be ongoing. Return false to stop the race. */
-  onMoment?(moment: Violation): boolean | undefined;
+  /**
+   * Called when a violation (a "moment") is detected. The violation may still be ongoing. Return
+   * false to stop the race.
+   */
+  onMoment?(violation: Violation): boolean | undefined;
 }
 
 /** The outcome of a race. `runRace` sets every field. */

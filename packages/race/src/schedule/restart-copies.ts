@@ -8,9 +8,9 @@ const restartDelayMs = 1000;
  * leadership. Returns a function that stops doing so.
  */
 export function restartCopies(copies: readonly Copy[], clock: Clock): () => void {
-  const stopped = new AbortController();
+  const abortController = new AbortController();
   const restart = async (copy: Copy) => {
-    await clock.sleep(restartDelayMs, stopped.signal);
+    await clock.sleep(restartDelayMs, abortController.signal);
     if (!copy.wasSignaled) await copy.start();
   };
   for (const copy of copies) {
@@ -19,5 +19,5 @@ export function restartCopies(copies: readonly Copy[], clock: Clock): () => void
       if (!copy.isRunning && !copy.wasSignaled) restart(copy).catch(() => {});
     });
   }
-  return () => stopped.abort();
+  return () => abortController.abort();
 }

@@ -18,31 +18,34 @@ export async function shrinkPlan(
   { moments, faults, plan }: Pick<RaceResult, "moments" | "faults" | "plan">,
   reproduces: (plan: readonly PlannedFault[], violation: Violation) => Promise<boolean>,
 ): Promise<SmallestRace> {
-  const [first] = moments;
-  if (first === undefined)
+  const [firstViolation] = moments;
+  if (firstViolation === undefined)
     throw new RangeError("shrinkRace: this race has no violation to reproduce");
-  const earlier = plan.slice(0, faults.filter(({ fromMs }) => fromMs <= first.fromMs).length);
-  const cause = causeOf(first, faults);
+  const earlierFaults = plan.slice(
+    0,
+    faults.filter(({ fromMs }) => fromMs <= firstViolation.fromMs).length,
+  );
+  const cause = causeOf(firstViolation, faults);
   if (cause === undefined) return { plan: [], isTried: true };
-  let smallest: SmallestRace = { plan: earlier, isTried: false };
+  let smallest: SmallestRace = { plan: earlierFaults, isTried: false };
   const attempt = async (candidate: readonly PlannedFault[]) => {
-    const failed = await reproduces(candidate, first);
+    const failed = await reproduces(candidate, firstViolation);
     if (failed) smallest = { plan: candidate, isTried: true };
     return failed;
   };
-  const likely = plan[faults.indexOf(cause)];
+  const likelyCause = plan[faults.indexOf(cause)];
   // A violation before any fault has hit the leader usually needs no fault at all.
-  const triesEmptyFirst = earlier.every(({ isAtStart }) => isAtStart);
+  const triesEmptyFirst = earlierFaults.every(({ isAtStart }) => isAtStart);
   if (triesEmptyFirst && (await attempt([]))) return smallest;
-  for (const fault of new Set([likely, ...earlier])) {
+  for (const fault of new Set([likelyCause, ...earlierFaults])) {
     if (fault === undefined || !(await attempt([fault]))) continue;
     if (!triesEmptyFirst) await attempt([]);
     return smallest;
   }
   // With two faults, dropping either would repeat a single-fault attempt.
-  for (const fault of earlier.toReversed()) {
+  for (const fault of earlierFaults.toReversed()) {
     if (smallest.plan.length > 2) await attempt(smallest.plan.filter((other) => other !== fault));
   }
-  if (!smallest.isTried && earlier.length > 1) await attempt(earlier);
+  if (!smallest.isTried && earlierFaults.length > 1) await attempt(earlierFaults);
   return smallest;
 }

@@ -1,6 +1,6 @@
 import type { CopyEvent, CopyEventBody } from "../model/copy-event.ts";
 
-interface Details {
+interface EventDetails {
   readonly token?: number;
   readonly job?: string;
   /** etcd's revision and lock version, for a program that uses leases unless `leases` is false. */
@@ -13,7 +13,7 @@ export type Row = readonly [
   atMs: number,
   copy: string,
   kind: CopyEventBody["kind"],
-  details?: Details,
+  details?: EventDetails,
 ];
 
 export function toEvents(rows: readonly Row[]): CopyEvent[] {

@@ -48,7 +48,7 @@ class SimulatedEtcd {
   }
 }
 
-interface World {
+interface SimulationContext {
   readonly clock: Clock;
   readonly record: RaceRecord;
   readonly etcd: SimulatedEtcd;
@@ -59,20 +59,20 @@ interface World {
 class SimulatedCopy implements Copy {
   readonly name: string;
   isFrozen = false;
-  isCut = false;
+  isPartitioned = false;
   wasSignaled = false;
   failures = 0;
   lastExit: ExitStatus | undefined;
   readonly lines: { text: string }[] = [];
   readonly traffic = { bytes: 0, acceptedConnections: 0, openConnections: 0 };
-  readonly #world: World;
+  readonly #context: SimulationContext;
   readonly #listeners = new Set<() => void>();
   #timerStartMs = 0;
   #process: { readonly startMs: number; validUntilMs: number; isWorking: boolean } | undefined;
 
-  constructor(name: string, world: World) {
+  constructor(name: string, context: SimulationContext) {
     this.name = name;
-    this.#world = world;
+    this.#context = context;
   }
 
   get isRunning(): boolean {
@@ -82,8 +82,8 @@ class SimulatedCopy implements Copy {
   async start(): Promise<void> {
     if (this.isRunning) return;
     this.wasSignaled = false;
-    this.#process = { startMs: this.#world.record.nowMs, validUntilMs: 0, isWorking: false };
-    this.#world.record.add(this.name, { kind: "started" });
+    this.#process = { startMs: this.#context.record.nowMs, validUntilMs: 0, isWorking: false };
+    this.#context.record.add(this.name, { kind: "started" });
   }
 
   async kill(): Promise<void> {
@@ -93,46 +93,46 @@ class SimulatedCopy implements Copy {
 
   async terminate(graceMs: number): Promise<void> {
     this.wasSignaled = true;
-    if (this.#world.behaviour.ignoresSigterm) await this.#world.clock.sleep(graceMs);
+    if (this.#context.behaviour.ignoresSigterm) await this.#context.clock.sleep(graceMs);
     this.exit({ code: null, signal: "SIGTERM" });
   }
 
-  exit(end: ExitStatus): void {
+  exit(exitStatus: ExitStatus): void {
     this.#process = undefined;
-    this.lastExit = end;
+    this.lastExit = exitStatus;
     if (!this.wasSignaled) this.failures += 1;
-    this.#world.record.add(this.name, { kind: "ended" });
+    this.#context.record.add(this.name, { kind: "ended" });
     for (const listener of this.#listeners) listener();
   }
 
   freeze(): void {
     this.isFrozen = true;
-    this.#world.record.add(this.name, { kind: "frozen" });
+    this.#context.record.add(this.name, { kind: "frozen" });
   }
 
   wake(): void {
     this.isFrozen = false;
-    this.#world.record.add(this.name, { kind: "woken" });
+    this.#context.record.add(this.name, { kind: "woken" });
   }
 
   async cut(): Promise<void> {
-    this.isCut = true;
-    this.#world.record.add(this.name, { kind: "isolated" });
+    this.isPartitioned = true;
+    this.#context.record.add(this.name, { kind: "isolated" });
   }
 
   async heal(): Promise<void> {
-    this.isCut = false;
-    this.#world.record.add(this.name, { kind: "connected" });
+    this.isPartitioned = false;
+    this.#context.record.add(this.name, { kind: "connected" });
   }
 
   async slowDown() {
-    this.#world.log(`slow ${this.name}`);
-    return async () => this.#world.log(`fast ${this.name}`);
+    this.#context.log(`slow ${this.name}`);
+    return async () => this.#context.log(`fast ${this.name}`);
   }
 
   async resetConnections() {
-    this.#world.log(`reset ${this.name}`);
-    return async () => this.#world.log(`accept ${this.name}`);
+    this.#context.log(`reset ${this.name}`);
+    return async () => this.#context.log(`accept ${this.name}`);
   }
 
   onChange(listener: () => void): () => void {
@@ -141,7 +141,7 @@ class SimulatedCopy implements Copy {
   }
 
   tick(): void {
-    const { record, etcd, behaviour } = this.#world;
+    const { record, etcd, behaviour } = this.#context;
     const {
       ttlMs = 3000,
       connectsAfterMs = 0,
@@ -159,7 +159,7 @@ class SimulatedCopy implements Copy {
     if (nowMs - process.startMs >= connectsAfterMs) {
       if (bypasses !== "always") this.traffic.bytes += 1;
       const canLock =
-        etcd.isUp && (!this.isCut || bypasses !== undefined) && onlyCandidate === this.name;
+        etcd.isUp && (!this.isPartitioned || bypasses !== undefined) && onlyCandidate === this.name;
       if (canLock && etcd.lock(process, nowMs, ttlMs)) process.validUntilMs = nowMs + ttlMs - 1000;
     }
     const isWorking =

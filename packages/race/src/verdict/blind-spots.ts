@@ -23,14 +23,14 @@ export function findBlindSpots(recording: Recording, nowMs: number): readonly st
     isTruncated && "The copies produced too many events to record. Run a shorter race.",
     rejectedReport !== undefined &&
       `A request to LAB_WORK was rejected, so its work was not counted: ${rejectedReport}.`,
-    describeAmbiguousTurns(recording),
+    describeAmbiguousInterleaving(recording),
     describeSuppressedViolation(recording, nowMs),
   ].filter((reason) => typeof reason === "string");
 }
 
-function describeAmbiguousTurns({ events, lags }: Recording): string | undefined {
+function describeAmbiguousInterleaving({ events, lags }: Recording): string | undefined {
   const found = findAmbiguousInterleavings(listWorkSignals(events)).find(
-    (turns) => turns.marginMs >= minOverlapMs + lagAllowanceMs(turns, lags),
+    (interleaving) => interleaving.marginMs >= minOverlapMs + lagAllowanceMs(interleaving, lags),
   );
   if (found === undefined) return undefined;
   return `${found.copies.join(" and ")} took turns from ${formatSeconds(found.fromMs, 1)} on, and their writes to etcd do not show whether the lock changed owner. Name each run in the report to LAB_WORK: {"job": "backup-12:00"}.`;

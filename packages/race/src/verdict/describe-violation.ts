@@ -21,8 +21,8 @@ export function causeOf(
   { copies, fromMs }: Violation,
   faults: readonly PlayedFault[],
 ): PlayedFault | undefined {
-  const earlier = faults.filter((fault) => fault.fromMs <= fromMs);
-  return earlier.findLast(({ target }) => target === copies[0]) ?? earlier.at(-1);
+  const earlierFaults = faults.filter((fault) => fault.fromMs <= fromMs);
+  return earlierFaults.findLast(({ target }) => target === copies[0]) ?? earlierFaults.at(-1);
 }
 
 function formatList(names: readonly string[]): string {

@@ -29,10 +29,10 @@ export const observationMs = 500;
 export function createFaultAssessor(history: RaceHistory): (fault: ObservedFault) => FaultEffect {
   const { events, ranMs, periodMs } = history;
   const signals = events.filter(isWorkSignal);
-  const work = findWorkSpans(events, ranMs);
+  const workSpans = findWorkSpans(events, ranMs);
   const confirmIfObserved = (sinceMs: number | undefined): FaultEffect => {
     if (sinceMs === undefined || ranMs - sinceMs < observationMs + periodMs) return "unfinished";
-    return work.some(({ toMs }) => toMs >= sinceMs) ? "confirmed" : "unfinished";
+    return workSpans.some(({ toMs }) => toMs >= sinceMs) ? "confirmed" : "unfinished";
   };
   return ({ kind, target, fromMs, toMs, completed, sawTraffic }) => {
     const needsTraffic = kind === "cut" || !leaderFaultKinds.includes(kind);
@@ -50,7 +50,7 @@ export function createFaultAssessor(history: RaceHistory): (fault: ObservedFault
     if (!completed) return "unfinished";
     if (kind === "cut") {
       const recentMs = toMs - continuousWorkMs - periodMs;
-      const keptWorking = work.some(
+      const keptWorking = workSpans.some(
         (span) => span.copy === target && span.fromMs <= toMs && span.toMs >= recentMs,
       );
       return keptWorking ? "ignored" : "noTakeover";

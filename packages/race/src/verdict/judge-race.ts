@@ -61,13 +61,13 @@ export function judgeRace(log: RaceLog): Judgement {
   const assess = createFaultAssessor({ ...log, events });
   const faults = log.faults.map((fault) => ({ ...fault, effect: assess(fault) }));
   const confirmed = faults.filter(({ effect }) => effect === "confirmed");
-  const tested = confirmed.filter(({ isAtStart }) => !isAtStart).map(({ kind }) => kind);
-  const untestedFaults = kinds.filter((kind) => !tested.includes(kind));
+  const testedKinds = confirmed.filter(({ isAtStart }) => !isAtStart).map(({ kind }) => kind);
+  const untestedFaults = kinds.filter((kind) => !testedKinds.includes(kind));
   const handovers = countHandovers(events);
   const failed = violations.length > 0;
   const missing = failed
     ? []
-    : [...findUntested(log, faults, tested, handovers), ...findBlindSpots(log, ranMs)];
+    : [...findMissingEvidence(log, faults, testedKinds, handovers), ...findBlindSpots(log, ranMs)];
   const verdict = missing.length > 0 ? "inconclusive" : "pass";
   return {
     verdict: failed ? "fail" : verdict,
@@ -90,10 +90,10 @@ export function judgeRace(log: RaceLog): Judgement {
 }
 
 /** Returns the reasons why the faults were not enough to test the election. */
-function findUntested(
+function findMissingEvidence(
   { kinds, requiresAllKinds, stopReason, ranMs }: RaceLog,
   faults: readonly AssessedFault[],
-  tested: readonly RaceFaultKind[],
+  testedKinds: readonly RaceFaultKind[],
   handovers: number,
 ): readonly string[] {
   if (stopReason === "aborted") return ["The race was stopped early. Let it run to the end."];
@@ -102,20 +102,20 @@ function findUntested(
       `No copy was working when the race gave up at ${formatSeconds(ranMs, 1)}, and no copy stayed up long enough to count as idle. Pass --output to see why the copies exit.`,
     ];
   }
-  const ineffective = faults.filter(({ kind, effect, isAtStart }) => {
+  const ineffectiveFaults = faults.filter(({ kind, effect, isAtStart }) => {
     if (isAtStart || effect === "confirmed" || effect === "unfinished") return false;
     // A copy that escapes a partition once may escape every fault on its link.
     if (kind === "cut" && effect !== "noTakeover") return true;
-    return !tested.includes(kind) && (requiresAllKinds || leaderFaultKinds.includes(kind));
+    return !testedKinds.includes(kind) && (requiresAllKinds || leaderFaultKinds.includes(kind));
   });
-  if (ineffective.length > 0) return ineffective.map(explainIneffective);
-  const untested = kinds.filter((kind) => !tested.includes(kind));
+  if (ineffectiveFaults.length > 0) return ineffectiveFaults.map(explainIneffective);
+  const untestedKinds = kinds.filter((kind) => !testedKinds.includes(kind));
   const targetsLeader = kinds.some((kind) => leaderFaultKinds.includes(kind));
-  const hitLeader = tested.some((kind) => leaderFaultKinds.includes(kind));
+  const hitLeader = testedKinds.some((kind) => leaderFaultKinds.includes(kind));
   if (kinds.length === 0) return ["No fault was injected. Select at least one."];
-  if (requiresAllKinds ? untested.length > 0 : !hitLeader) {
+  if (requiresAllKinds ? untestedKinds.length > 0 : !hitLeader) {
     return [
-      `The race ended before these faults could take effect: ${untested.join(", ")}. Pass a longer --for, omit it, or give the program a shorter lease TTL.`,
+      `The race ended before these faults could take effect: ${untestedKinds.join(", ")}. Pass a longer --for, omit it, or give the program a shorter lease TTL.`,
     ];
   }
   if (targetsLeader && handovers === 0) {

@@ -26,7 +26,7 @@ export function measureLag(clock: Clock, onLag: (lateMs: number) => void): () =>
   return () => timer.cancel();
 }
 
-/** Stopping takes a copy several steps, each of which can be delayed by the full lag. */
+/** A copy needs several steps to stop working, and each step can be delayed by the full lag. */
 const lagMultiplier = 3;
 /** A delay can take this long to show in a copy's output. */
 const lookbackMs = 2000;

@@ -30,8 +30,8 @@ export function assertNeverTwo(race: ManualRace): string {
   });
   if (violations.length > 0) {
     const lines = violations.map(
-      (found) =>
-        `${describeMoment(found)} for ${formatSeconds(found.toMs - found.fromMs, 2)}, from ${formatSeconds(found.fromMs, 1)} on`,
+      (violation) =>
+        `${describeMoment(violation)} for ${formatSeconds(violation.toMs - violation.fromMs, 2)}, from ${formatSeconds(violation.fromMs, 1)} on`,
     );
     throw new RaceError(lines.join("\n"));
   }

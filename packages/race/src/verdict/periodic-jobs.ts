@@ -58,10 +58,14 @@ export function listWorkSignals(events: readonly CopyEvent[]): readonly WorkSign
 /** Finds copies that took turns although no handover can have happened in between. */
 export function findInterleavings(signals: readonly WorkSignal[]): readonly Interleaving[] {
   // Without leases any write can be a handover, and a named run can be claimed with any write.
-  const anyWriteCounts = signals.some(({ etcd, run }) => !etcd.usesLeases || run !== undefined);
+  const anyWriteMayBeHandover = signals.some(
+    ({ etcd, run }) => !etcd.usesLeases || run !== undefined,
+  );
   return [
     ...findWorkWhilePartitioned(signals),
-    ...findWithinTerms(signals, ({ etcd }) => (anyWriteCounts ? etcd.revision : etcd.lockVersion)),
+    ...findInterleavingsWithinTerms(signals, ({ etcd }) =>
+      anyWriteMayBeHandover ? etcd.revision : etcd.lockVersion,
+    ),
   ];
 }
 
@@ -100,8 +104,13 @@ function findWorkWhilePartitioned(signals: readonly WorkSignal[]): readonly Inte
 export function findAmbiguousInterleavings(
   signals: readonly WorkSignal[],
 ): readonly Interleaving[] {
-  const unnamed = signals.filter(({ event, run }) => event.kind === "seen" && run === undefined);
-  return findWithinTerms(unnamed, ({ etcd, disruptions }) => `${etcd.lockVersion} ${disruptions}`);
+  const unnamedSignals = signals.filter(
+    ({ event, run }) => event.kind === "seen" && run === undefined,
+  );
+  return findInterleavingsWithinTerms(
+    unnamedSignals,
+    ({ etcd, disruptions }) => `${etcd.lockVersion} ${disruptions}`,
+  );
 }
 
 /** Returns the signals with which a copy resumes after a proper handover to another copy and back. */
@@ -143,8 +152,8 @@ function getJob(event: CopyEvent): string | undefined {
 function groupByRun(
   events: readonly CopyEvent[],
 ): ReadonlyMap<string | undefined, readonly CopyEvent[]> {
-  const named = events.filter((event) => getJob(event) !== undefined);
-  const groups = [...groupBy(sortEvents(named), getJob)];
+  const namedReports = events.filter((event) => getJob(event) !== undefined);
+  const groups = [...groupBy(sortEvents(namedReports), getJob)];
   return new Map(
     groups.filter(
       ([, reports]) => new Set(reports.map(({ copy }) => copy)).size === reports.length,
@@ -157,7 +166,7 @@ function canBeHandover(from: WorkSignal, to: WorkSignal): boolean {
   return to.run !== undefined && from.etcd.revision !== to.etcd.revision;
 }
 
-function findWithinTerms(
+function findInterleavingsWithinTerms(
   signals: readonly WorkSignal[],
   getTerm: (signal: WorkSignal) => number | string,
 ): readonly Interleaving[] {

@@ -54,20 +54,24 @@ export function findViolations(
   { longestGapMs, lags = [] }: ViolationLimits,
 ): readonly Violation[] {
   const signals = listWorkSignals(events);
-  const work = findWorkSpans(events, nowMs, findTermStarts(signals));
+  const workSpans = findWorkSpans(events, nowMs, findTermStarts(signals));
   const lastsAtLeast = (minMs: number) => (span: Span) =>
     span.toMs - span.fromMs >= minMs + lagAllowanceMs(span, lags);
-  const overlaps = findOverlaps(work).filter(lastsAtLeast(minOverlapMs));
+  const overlaps = findOverlaps(workSpans).filter(lastsAtLeast(minOverlapMs));
   const interleavings = findInterleavings(signals).filter(
     (found) => found.marginMs >= minOverlapMs + lagAllowanceMs(found, lags),
   );
-  const idle = findIdleTime(findGaps(work, nowMs), findEligibleSpans(events, nowMs), longestGapMs);
+  const idleSpans = findIdleTime(
+    findGaps(workSpans, nowMs),
+    findEligibleSpans(events, nowMs),
+    longestGapMs,
+  );
   const withKind = (kind: Violation["kind"], found: readonly Overlap[]) =>
     found.map((overlap) => ({ ...overlap, kind }));
   return [
     ...withKind("duplicate", findDuplicateRuns(events)),
     ...withKind("two", mergeOverlaps([...overlaps, ...interleavings])),
-    ...withKind("none", idle.filter(lastsAtLeast(longestGapMs))),
+    ...withKind("none", idleSpans.filter(lastsAtLeast(longestGapMs))),
     ...withKind(
       "oldToken",
       findStaleTokens(events).filter(lastsAtLeast(-maxStaleTokenAllowanceMs)),
@@ -75,17 +79,17 @@ export function findViolations(
   ].toSorted((a, b) => a.fromMs - b.fromMs);
 }
 
-function findOverlaps(work: readonly CopySpan[]): readonly Overlap[] {
+function findOverlaps(workSpans: readonly CopySpan[]): readonly Overlap[] {
   const overlaps: Overlap[] = [];
-  let open: readonly CopySpan[] = [];
-  for (const span of work.toSorted((a, b) => a.fromMs - b.fromMs)) {
-    open = open.filter(({ toMs }) => toMs > span.fromMs);
-    for (const earlier of open) {
+  let openSpans: readonly CopySpan[] = [];
+  for (const span of workSpans.toSorted((a, b) => a.fromMs - b.fromMs)) {
+    openSpans = openSpans.filter(({ toMs }) => toMs > span.fromMs);
+    for (const earlier of openSpans) {
       const toMs = Math.min(earlier.toMs, span.toMs);
       if (toMs - span.fromMs < minOverlapMs) continue;
       overlaps.push({ fromMs: span.fromMs, toMs, copies: [earlier.copy, span.copy] });
     }
-    open = [...open, span];
+    openSpans = [...openSpans, span];
   }
   return mergeOverlaps(overlaps);
 }
@@ -97,15 +101,18 @@ function mergeOverlaps(overlaps: readonly Overlap[]): readonly Overlap[] {
   });
 }
 
-/** A gap counts only if one copy was eligible for more than `maxMs` of it, because a fault interrupts its campaign. */
+/**
+ * Finds the periods in which no copy worked although one could have. A single copy must be eligible
+ * for more than `maxMs` without a break, because each fault interrupts that copy's campaign.
+ */
 function findIdleTime(
   gaps: readonly Span[],
-  eligible: readonly CopySpan[],
+  eligibleSpans: readonly CopySpan[],
   maxMs: number,
 ): readonly Overlap[] {
   return gaps.flatMap((gap) =>
     mergeOverlaps(
-      eligible.flatMap((span) => {
+      eligibleSpans.flatMap((span) => {
         const fromMs = Math.max(span.fromMs, gap.fromMs);
         const toMs = Math.min(span.toMs, gap.toMs);
         return toMs - fromMs > maxMs ? { fromMs, toMs, copies: [span.copy] } : [];
