@@ -165,7 +165,7 @@ export class ContainerReader {
     );
     if (handler === undefined || role === "waiter") return false;
     const portText = textAt(fieldNode, handler, "port") ?? "";
-    const port = namedPorts(node).get(portText) ?? Number(probeNodes);
+    const port = namedPorts(node).get(portText) ?? Number(portText);
     const proxy = proxies.find(({ adminPort }) => adminPort === port);
     if (proxy === undefined) return false;
     proxied.push({ role, timings: readProbeTimings(fieldNode, role), knowsAll: proxy.knowsAll });
