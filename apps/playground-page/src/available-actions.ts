@@ -25,7 +25,7 @@ export function listAvailableActions(
   return member === undefined ? [] : memberActions(member, state);
 }
 
-function nodeActions({ name, appearance, isCut }: NodeView): readonly AvailableAction[] {
+function nodeActions({ name, appearance, isPartitioned }: NodeView): readonly AvailableAction[] {
   if (appearance === "dead")
     return [
       {
@@ -54,7 +54,7 @@ function nodeActions({ name, appearance, isCut }: NodeView): readonly AvailableA
             key: "S",
           } as const,
         ]),
-    isCut
+    isPartitioned
       ? {
           action: { verb: "heal", on: link },
           caption: "Repair its link to etcd",
@@ -84,7 +84,7 @@ function nodeActions({ name, appearance, isCut }: NodeView): readonly AvailableA
 }
 
 function memberActions(
-  { name, appearance, cutFrom }: MemberView,
+  { name, appearance, partitionedFrom }: MemberView,
   state: ClusterState,
 ): readonly AvailableAction[] {
   if (appearance === "dead")
@@ -97,8 +97,9 @@ function memberActions(
       },
     ];
   const isLeader = appearance === "leads";
-  const [other] = cutFrom;
-  const fault = other === undefined ? undefined : findPartition(state, name, other);
+  const [partitionedPeer] = partitionedFrom;
+  const fault =
+    partitionedPeer === undefined ? undefined : findPartition(state, name, partitionedPeer);
   const faultId = fault && getFaultId(fault);
   return [
     {
@@ -118,7 +119,7 @@ function memberActions(
           action: { verb: "heal", on: faultId },
           ...(faultId.endsWith(`*:${name}`)
             ? { caption: `Reconnect ${name}`, effect: "it catches up" }
-            : { caption: `Reconnect it with ${other}`, effect: "" }),
+            : { caption: `Reconnect it with ${partitionedPeer}`, effect: "" }),
           key: "C",
         },
     appearance === "frozen"

@@ -5,11 +5,11 @@ interface FaultDefinition {
   /** Its menu label. */
   readonly caption: string;
   /** Its numeric parameter. Links omit the value if it is the default. */
-  readonly amount?: { readonly unit: string; readonly defaultValue: number };
+  readonly amount?: { readonly unit: string; readonly defaultValue: amountText };
   /** Builds the fault for a link. Absent if it only applies to etcd itself. */
-  readonly onLink?: (link: string, amount: number) => FaultSpec;
+  readonly onLink?: (link: string, amount: amountText) => FaultSpec;
   /** Builds the fault for etcd itself. */
-  readonly onEtcd?: (amount: number) => FaultSpec;
+  readonly onEtcd?: (amount: amountText) => FaultSpec;
   /** Whether it only applies to links that lead to etcd. */
   readonly needsEtcd?: boolean;
 }
@@ -69,10 +69,10 @@ export function isFaultType(type: string): type is FaultType {
  * `lnd-1:etcd.500`. Returns undefined if the fault does not apply to that target.
  */
 export function buildFault(type: FaultType, on: string): FaultSpec | undefined {
-  const [, target = on, number] = /^(.*?)(?:\.(\d+))?$/.exec(on) ?? [];
+  const [, target = on, amountText] = /^(.*?)(?:\.(\d+))?$/.exec(on) ?? [];
   const { amount, onLink, onEtcd, needsEtcd } = getFaultDefinition(type);
-  if (number !== undefined && amount === undefined) return undefined;
-  const value = number === undefined ? (amount?.defaultValue ?? 0) : Number(number);
+  if (amountText !== undefined && amount === undefined) return undefined;
+  const value = amountText === undefined ? (amount?.defaultValue ?? 0) : Number(amountText);
   if (target === "etcd") return onEtcd?.(value);
   if (needsEtcd && !target.endsWith(":etcd")) return undefined;
   return onLink?.(target, value);
@@ -99,7 +99,7 @@ export function getFaultId(spec: FaultSpec): string | undefined {
   return undefined;
 }
 
-function getAmount(spec: FaultSpec): number | undefined {
+function getAmount(spec: FaultSpec): amountText | undefined {
   if (spec.kind === "latency") return spec.latencyMs;
   if (spec.kind === "rpcDelay") return spec.delayMs;
   return spec.kind === "bandwidth" ? spec.bytesPerSecond : undefined;
@@ -115,7 +115,7 @@ export function listFaultTargets(
 ): readonly string[] {
   const names = nodes.map(({ name }) => name);
   const peers = members.map(({ name }) => name);
-  const all = [
+  const targets = [
     ...names.map((name) => `${name}:etcd`),
     "*:etcd",
     ...(proxyTarget === undefined ? [] : names.map((name) => `proxy:${name}`)),
@@ -124,5 +124,5 @@ export function listFaultTargets(
     ...peers.flatMap((name, index) => peers.slice(index + 1).map((other) => `${name}:${other}`)),
     "etcd",
   ];
-  return all.filter((target) => buildFault(type, target) !== undefined);
+  return targets.filter((target) => buildFault(type, target) !== undefined);
 }

@@ -71,7 +71,9 @@ export function toStep({ verb, on }: Action): TimedStep["step"] {
  */
 export function writeLink({ scenario, seed, steps }: RunSpec, atMs?: number): string {
   const defaults = playgroundScenario();
-  const actions = steps.map(({ atMs: stepMs, step }) => `${seconds(stepMs)}.${formatAction(step)}`);
+  const actions = steps.map(
+    ({ atMs: stepMs, step }) => `${formatLinkTime(stepMs)}.${formatAction(step)}`,
+  );
   const fields = [
     scenario.nodes !== defaults.nodes && `nodes=${scenario.nodes}`,
     scenario.etcdMembers !== undefined && `members=${scenario.etcdMembers}`,
@@ -79,13 +81,13 @@ export function writeLink({ scenario, seed, steps }: RunSpec, atMs?: number): st
     scenario.peers.length > 0 && `peers=${scenario.peers.length}`,
     `seed=${seed}`,
     actions.length > 0 && `do=${actions.join(",")}`,
-    atMs !== undefined && `at=${seconds(atMs)}`,
+    atMs !== undefined && `at=${formatLinkTime(atMs)}`,
   ];
   return fields.filter((field) => field !== false).join("&");
 }
 
 /** Formats a time without a decimal point, because dots separate the parts of an action. */
-function seconds(ms: number): string {
+function formatLinkTime(ms: number): string {
   return ms % 1000 === 0 ? `${ms / 1000}s` : `${Math.round(ms)}ms`;
 }
 
@@ -102,9 +104,9 @@ function formatAction(step: TimedStep["step"]): string {
 export function readLink(hash: string): LinkedRun {
   const problems: string[] = [];
   const fields = new URLSearchParams(hash.replace(/^#/, ""));
-  const known = new Set(["nodes", "members", "peers", "ttl", "seed", "do", "at", "view"]);
+  const knownParams = new Set(["nodes", "members", "peers", "ttl", "seed", "do", "at", "view"]);
   for (const name of fields.keys()) {
-    if (!known.has(name)) problems.push(`${name} is not a part of a link`);
+    if (!knownParams.has(name)) problems.push(`${name} is not a part of a link`);
   }
   const readInteger = (name: string, defaultValue: number, max: number) => {
     const text = fields.get(name);
@@ -131,14 +133,14 @@ export function readLink(hash: string): LinkedRun {
   const at = fields.get("at");
   const steps = (fields.get("do") ?? "").split(",").flatMap((text) => {
     if (text === "") return [];
-    const [when = "", verb = "", ...on] = text.split(".");
-    const atMs = parseSpan(when);
+    const [timeText = "", verb = "", ...on] = text.split(".");
+    const atMs = parseSpan(timeText);
     const target = on.join(".");
-    const isKnown = isFaultType(verb)
+    const isValidAction = isFaultType(verb)
       ? buildFault(verb, target) !== undefined
       : [...nodeVerbs, "heal"].includes(verb) ||
         /^pay\.[\w-]+:[\w-]+:[1-9]\d{0,7}$/.test(`${verb}.${target}`);
-    if (atMs === undefined || !isKnown || target === "") {
+    if (atMs === undefined || !isValidAction || target === "") {
       problems.push(`do=${text} is not understood`);
       return [];
     }

@@ -7,7 +7,7 @@ import { LessonProgress } from "./lessons/lesson-progress.ts";
  */
 const { body, documentElement } = document;
 const maxBufferedKeys = 16;
-const buffered: KeyboardEventInit[] = [];
+const bufferedKeys: KeyboardEventInit[] = [];
 const press = (key: KeyboardEventInit) =>
   body.dispatchEvent(new KeyboardEvent("keydown", { ...key, bubbles: true }));
 
@@ -28,7 +28,7 @@ addEventListener("keydown", (event) => {
   }
   if (!body.hasAttribute("data-loading")) return;
   event.stopImmediatePropagation();
-  if (buffered.length < maxBufferedKeys) buffered.push({ key, shiftKey });
+  if (bufferedKeys.length < maxBufferedKeys) bufferedKeys.push({ key, shiftKey });
 });
 
 // The introduction's buttons act as key presses, so that an early click is buffered too.
@@ -38,8 +38,8 @@ addEventListener("click", ({ target }) => {
 });
 
 // Discard keys that were meant for the previous screen.
-addEventListener("hashchange", () => buffered.splice(0));
+addEventListener("hashchange", () => bufferedKeys.splice(0));
 
 addEventListener("screenloaded", () => {
-  for (const key of buffered.splice(0)) press(key);
+  for (const key of bufferedKeys.splice(0)) press(key);
 });

@@ -5,19 +5,19 @@ import { Buffer } from "./node-buffer.ts";
  * and `setImmediate` callbacks running after pending microtasks, so each callback runs in a new
  * task.
  */
-const waiting: (() => void)[] = [];
-const beginTask = taskStarter(() => waiting.shift()?.());
+const pendingCallbacks: (() => void)[] = [];
+const scheduleTask = createTaskScheduler(() => pendingCallbacks.shift()?.());
 
 function runInNewTask(callback: () => void): void {
-  waiting.push(callback);
-  beginTask();
+  pendingCallbacks.push(callback);
+  scheduleTask();
 }
 
 /**
  * Returns a function that runs `callback` in a new task. It uses `scheduler.yield` where available,
  * which is faster than a MessageChannel.
  */
-function taskStarter(callback: () => void): () => void {
+function createTaskScheduler(callback: () => void): () => void {
   const { scheduler } = globalThis as { scheduler?: { yield?: () => Promise<void> } };
   if (scheduler?.yield !== undefined) return () => void scheduler.yield?.().then(callback);
   const channel = new MessageChannel();

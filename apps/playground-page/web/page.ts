@@ -52,11 +52,13 @@ class Page {
   /** Returns the screen for a URL fragment. */
   #screenFor(hash: string): Screen {
     const view = this.#view;
-    const saved = savedTimeline();
-    if (saved !== undefined) return fileScreen(view, new File([saved], "Recording"), undefined);
+    const embeddedTimeline = savedTimeline();
+    if (embeddedTimeline !== undefined)
+      return fileScreen(view, new File([embeddedTimeline], "Recording"), undefined);
     if (/^#cluster(&|$)/.test(hash)) return new IncidentScreen(this.#simulation, hash);
-    const embedded = savedQuestion();
-    if (embedded !== undefined) return new QuestionScreen(view, async () => embedded);
+    const embeddedQuestion = savedQuestion();
+    if (embeddedQuestion !== undefined)
+      return new QuestionScreen(view, async () => embeddedQuestion);
     const course = this.#course;
     const name = /^#lesson=(.{0,100})/.exec(hash)?.[1];
     if (name !== undefined) return new LessonScreen(view, course, { name });
@@ -146,16 +148,16 @@ class Page {
       part<HTMLDialogElement>("sheet").showModal();
       player.invalidate();
     });
-    const sharing = {
+    const shareHandlers = {
       "copy-link": shareScreen,
       "make-question": makeQuestion,
       "save-question": makeQuestion,
     };
-    for (const [name, share] of Object.entries(sharing)) {
+    for (const [name, share] of Object.entries(shareHandlers)) {
       part(name).addEventListener("click", () => this.#screen && share(this.#screen, view));
     }
-    const reader = isSavedPage ? undefined : this.#simulation;
-    onFileDrop((file) => void this.#open(fileScreen(view, file, reader)));
+    const simulation = isSavedPage ? undefined : this.#simulation;
+    onFileDrop((file) => void this.#open(fileScreen(view, file, simulation)));
     addEventListener("resize", () => player.invalidate());
   }
 }

@@ -5,7 +5,9 @@ import type { FromWorker, ToWorker } from "../src/worker/worker-messages.ts";
  * The simulation runs in a worker, so that the page stays responsive. It is imported dynamically,
  * because with code splitting a static import would run before Node's globals are shimmed.
  */
-const started = import("../src/worker/simulation.ts").then(({ Simulation }) => new Simulation());
+const simulationPromise = import("../src/worker/simulation.ts").then(
+  ({ Simulation }) => new Simulation(),
+);
 let queue: Promise<void> = Promise.resolve();
 
 addEventListener("message", ({ data }: MessageEvent<ToWorker>) => {
@@ -15,7 +17,7 @@ addEventListener("message", ({ data }: MessageEvent<ToWorker>) => {
 async function respond({ id, ...request }: ToWorker): Promise<void> {
   let reply: FromWorker;
   try {
-    reply = { id, answer: await (await started).handle(request) };
+    reply = { id, answer: await (await simulationPromise).handle(request) };
   } catch (error) {
     reply = { id, error: (error as Error).message };
   }

@@ -24,15 +24,15 @@ export interface CertificateFiles {
   readonly key: string;
 }
 
-const usages = {
+const keyUsageBits = {
   digitalSignature: 1,
   keyEncipherment: 4,
   certSign: 32,
   crlSign: 64,
 } as const;
 /** Matches ASN.1 PrintableString, which Go prefers to UTF8String. */
-const printable = /^[A-Za-z0-9 '()+,./:=?-]*$/;
-const extendedUsages = {
+const printableStringPattern = /^[A-Za-z0-9 '()+,./:=?-]*$/;
+const extendedKeyUsageOids = {
   serverAuth: "1.3.6.1.5.5.7.3.1",
   clientAuth: "1.3.6.1.5.5.7.3.2",
 } as const;
@@ -88,13 +88,15 @@ function getTemplate(request: CertificateRequest, x509: typeof X509): Certificat
   const { name, keyUsage, extendedKeyUsage, dnsNames, ipAddresses } = request;
   const key = JSON.stringify([name, keyUsage, extendedKeyUsage, dnsNames, ipAddresses]);
   if (cachedTemplate?.key === key) return cachedTemplate.template;
-  const usage = keyUsage.reduce((bits, flag) => bits | usages[flag], 0);
+  const usage = keyUsage.reduce((bits, flag) => bits | keyUsageBits[flag], 0);
   const template = {
     name: new x509.Name(name.map(nameAttribute)),
     extensions: {
       beforeKey: [
         new x509.KeyUsagesExtension(usage, true),
-        new x509.ExtendedKeyUsageExtension(extendedKeyUsage.map((flag) => extendedUsages[flag])),
+        new x509.ExtendedKeyUsageExtension(
+          extendedKeyUsage.map((flag) => extendedKeyUsageOids[flag]),
+        ),
         new x509.BasicConstraintsExtension(true, undefined, true),
       ],
       afterKey: [
@@ -111,7 +113,9 @@ function nameAttribute([attribute, value]: readonly [
   string,
 ]): X509.JsonAttributeAndObjectValue {
   return {
-    [attribute]: [printable.test(value) ? { printableString: value } : { utf8String: value }],
+    [attribute]: [
+      printableStringPattern.test(value) ? { printableString: value } : { utf8String: value },
+    ],
   };
 }
 

@@ -90,8 +90,8 @@ const http2Preface = Buffer.from("PRI * HTTP/2.0");
  * The error for a client without ALPN on a gRPC-only port. Mirrors: grpc-go
  * credentials.tlsCreds.ServerHandshake.
  */
-const missingAlpn = "credentials: cannot check peer: missing selected ALPN property";
-const emptyPem = "tls: failed to find any PEM data in certificate or key input";
+const missingAlpnMessage = "credentials: cannot check peer: missing selected ALPN property";
+const emptyPemMessage = "tls: failed to find any PEM data in certificate or key input";
 const tlsHandshakeByte = 0x16;
 
 /**
@@ -110,7 +110,9 @@ export async function startPortMux(options: PortMuxOptions): Promise<PortMux> {
     socket.on("error", () => socket.destroy());
   };
   const dispatch =
-    options.tls === undefined ? plainDispatch(options) : tlsDispatch(options, options.tls);
+    options.tls === undefined
+      ? createPlaintextDispatcher(options)
+      : createTlsDispatcher(options, options.tls);
   const server = createServer({ noDelay: true, pauseOnConnect: false }, (socket) => {
     track(socket);
     dispatch(socket);
@@ -155,15 +157,15 @@ function boundAddress(server: Server): { port: number; address: string } {
   return { port, address: family === "IPv6" ? `[${address}]:${port}` : `${address}:${port}` };
 }
 
-function plainDispatch(options: PortMuxOptions): Accept {
+function createPlaintextDispatcher(options: PortMuxOptions): Accept {
   return (socket) =>
-    peek(socket, (peeked, unshift) => choosePlain(socket, peeked, unshift, options));
+    peek(socket, (peeked, unshift) => dispatchPlaintext(socket, peeked, unshift, options));
 }
 
 /**
  * Dispatches a plaintext connection by protocol. Returns false if more bytes are needed to decide.
  */
-function choosePlain(
+function dispatchPlaintext(
   socket: Socket,
   peeked: Buffer,
   unshift: () => void,
@@ -180,7 +182,7 @@ function choosePlain(
   return true;
 }
 
-function tlsDispatch(options: PortMuxOptions, tls: MuxTls): Accept {
+function createTlsDispatcher(options: PortMuxOptions, tls: MuxTls): Accept {
   const { grpc, http, onTlsError } = options;
   const { refresh, refuse, isProven = false } = tls;
   const fail = (error: Error, socket: Socket) => {
@@ -197,7 +199,7 @@ function tlsDispatch(options: PortMuxOptions, tls: MuxTls): Accept {
     const clientError = refuse?.(socket);
     if (clientError !== undefined) return fail(clientError, socket);
     const accept = socket.alpnProtocol === "h2" ? grpc : http;
-    if (accept === undefined) fail(new Error(missingAlpn), socket);
+    if (accept === undefined) fail(new Error(missingAlpnMessage), socket);
     else accept(socket);
   };
   const createTlsHandshaker = () =>
@@ -205,7 +207,7 @@ function tlsDispatch(options: PortMuxOptions, tls: MuxTls): Accept {
       .on("secureConnection", onSecureConnection)
       .on("tlsClientError", fail);
   // Node would accept an empty certificate and then fail every handshake.
-  if (String(tls.cert) === "" || String(tls.key) === "") throw new Error(emptyPem);
+  if (String(tls.cert) === "" || String(tls.key) === "") throw new Error(emptyPemMessage);
   let server = isProven ? undefined : createTlsHandshaker();
   const handshake = (socket: Socket) => {
     try {
@@ -225,7 +227,7 @@ function tlsDispatch(options: PortMuxOptions, tls: MuxTls): Accept {
         handshake(socket);
         return true;
       }
-      if (options.alsoPlain === true) return choosePlain(socket, peeked, unshift, options);
+      if (options.alsoPlain === true) return dispatchPlaintext(socket, peeked, unshift, options);
       if (options.closesPlain === true) fail(new NoTlsRecordError("no TLS record"), socket);
       else
         socket.end(

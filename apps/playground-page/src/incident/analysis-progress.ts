@@ -33,7 +33,7 @@ export interface Suggestion {
   readonly newLine: string;
   readonly tries: readonly Trial[];
   /** The other incidents that it was tested against. */
-  readonly checked: readonly string[];
+  readonly checkedIncidents: readonly string[];
   readonly tradeoffs: readonly Tradeoff[];
 }
 
@@ -55,7 +55,7 @@ export type AnalysisProgress =
       readonly count: number;
       readonly notes: readonly string[];
     }
-  | { readonly kind: "try"; readonly played: Trial }
+  | { readonly kind: "try"; readonly trial: Trial }
   | { readonly kind: "working"; readonly caption: string }
   /** Suggestions arrive best first. */
   | { readonly kind: "suggestion"; readonly suggestion: Suggestion }

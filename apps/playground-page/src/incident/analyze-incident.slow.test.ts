@@ -20,7 +20,7 @@ async function study(changes: Partial<IncidentInput>) {
     tries: "1",
     ...changes,
   })) {
-    if (progress.kind === "try") tries.push(progress.played);
+    if (progress.kind === "try") tries.push(progress.trial);
     if (progress.kind !== "suggestion") continue;
     return {
       ...progress.suggestion,
@@ -35,12 +35,15 @@ const firstAnswer = async (changes: Partial<IncidentInput>) =>
   (await analyzeIncident({ ...exampleIncident, ...changes }).next()).value;
 
 test("a shorter lease helps against a crash, at the price of two leaders when a link is cut", async () => {
-  const { newLine, before, after, tradeoffs, checked } = await study({
+  const { newLine, before, after, tradeoffs, checkedIncidents } = await study({
     broke: "kill",
     seconds: "5",
   });
   assert.equal(newLine, "cluster.leader-session-ttl=30");
-  assert.deepEqual(checked, ["lnd-1 is cut off from etcd for 180 s", "etcd is away for 20 s"]);
+  assert.deepEqual(checkedIncidents, [
+    "lnd-1 is cut off from etcd for 180 s",
+    "etcd is away for 20 s",
+  ]);
   assert.ok(tradeoffs.every(({ beforeMs, afterMs }) => afterMs > beforeMs + 4000));
   assert.ok(before.noInvoiceMs > 60_000 && after.noInvoiceMs < 45_000);
   assert.equal(before.twoLeadersMs, 0);
@@ -116,7 +119,7 @@ test("an analysis reports each trial, then each candidate change and each incide
   }
   const incident = "lnd-1 has no power for 3 s";
   assert.deepEqual(all[0], { kind: "begun", incident, count: 2, notes: listDeviations(conf) });
-  const tries = all.flatMap((progress) => (progress.kind === "try" ? [progress.played] : []));
+  const tries = all.flatMap((progress) => (progress.kind === "try" ? [progress.trial] : []));
   assert.deepEqual(
     tries.map(({ shiftMs }) => shiftMs),
     [0, 1000],
@@ -157,7 +160,7 @@ test("a node that gives up the lead is restarted, as on Kubernetes", async () =>
   await steps.next();
   const { value } = await steps.next();
   assert.ok(value?.kind === "try");
-  const { marks, spans } = value.played.lanes[1] ?? assert.fail();
+  const { marks, spans } = value.trial.lanes[1] ?? assert.fail();
   assert.deepEqual([marks.length, spans.at(-1)?.appearance], [1, "waits"]);
 });
 

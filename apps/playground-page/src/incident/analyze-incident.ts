@@ -73,7 +73,7 @@ class IncidentAnalysis {
     for (let phase = 0; phase < this.#count; phase++) {
       const trial = await this.#runTrial(this.#setup, phase);
       costs.push({ phase, cost: totalCost([trial]) });
-      yield { kind: "try", played: trial };
+      yield { kind: "try", trial };
     }
     costs.sort((a, b) => b.cost - a.cost);
     const costSoFar = (setup: IncidentSetup) => totalCost([...this.#getTrials(setup).values()]);
@@ -114,17 +114,20 @@ class IncidentAnalysis {
       }
     }
     const tries = yield* this.#runAllTrials(setup, "with");
-    return { oldLine, newLine, tries, checked: others.map(describeIncident), tradeoffs };
+    return { oldLine, newLine, tries, checkedIncidents: others.map(describeIncident), tradeoffs };
   }
 
-  async *#runAllTrials(setup: IncidentSetup, side: "with" | "without"): Analysis<readonly Trial[]> {
+  async *#runAllTrials(
+    setup: IncidentSetup,
+    variant: "with" | "without",
+  ): Analysis<readonly Trial[]> {
     const tries: Trial[] = [];
     // Simulate other incidents in only every second phase, because the user is waiting.
     const stride = describeIncident(setup) === describeIncident(this.#setup) ? 1 : 2;
     const total = Math.ceil(this.#count / stride);
     for (let phase = 0; phase < this.#count; phase += stride) {
       const cached = this.#getTrials(setup).get(phase);
-      const progress = `${tries.length + 1} of ${total} ${side} it`;
+      const progress = `${tries.length + 1} of ${total} ${variant} it`;
       const caption = `A line helps. Checking its price if ${describeIncident(setup)}: ${progress}`;
       if (cached === undefined) yield { kind: "working", caption };
       tries.push(cached ?? (await this.#runTrial(setup, phase)));
@@ -188,8 +191,9 @@ async function runTrial(setup: IncidentSetup, phase: number): Promise<Trial> {
     phase,
     setup.tries,
   );
-  const failed = verdicts.find(({ problem }) => problem !== undefined);
-  if (failed !== undefined) throw new Error(`This night cannot be played: ${failed.problem}`);
+  const failedVerdict = verdicts.find(({ problem }) => problem !== undefined);
+  if (failedVerdict !== undefined)
+    throw new Error(`This night cannot be played: ${failedVerdict.problem}`);
   const lanes = new Lanes();
   for (const event of events) lanes.add(event);
   return {

@@ -85,22 +85,22 @@ export const exampleIncident: IncidentInput = {
  * Matches the lines that affect a run. Other lines may contain passwords, so they are never put in
  * a link.
  */
-const sharedLine =
+const shareableLinePattern =
   /^\s*(cluster\.(leader-\S+|enable-leader-election)|healthcheck\.leader\.\w+|db\.backend)\s*=/;
 
 /** Returns the URL fragment for the form's values. */
 export function writeIncidentLink(formValues: IncidentInput): string {
   const conf = formValues.conf
     .split(/\r?\n/)
-    .filter((line) => sharedLine.test(line))
+    .filter((line) => shareableLinePattern.test(line))
     .join("\n");
   return `cluster&${new URLSearchParams({ ...formValues, conf })}`;
 }
 
 /** Parses a URL fragment. Missing parameters get their initial values. */
 export function readIncidentLink(hash: string): IncidentInput {
-  const given = [...new URLSearchParams(hash)].filter(([name]) =>
+  const params = [...new URLSearchParams(hash)].filter(([name]) =>
     Object.hasOwn(exampleIncident, name),
   );
-  return { ...exampleIncident, ...Object.fromEntries(given) };
+  return { ...exampleIncident, ...Object.fromEntries(params) };
 }

@@ -7,7 +7,7 @@ import { exampleIncident, failureModes, type IncidentInput } from "./incident-in
  * The lnd.conf settings that affect a failover, with their units and the range that can be
  * simulated.
  */
-const settingLines = {
+const settingSpecs = {
   ttl: { name: "cluster.leader-session-ttl", unit: "", min: 2, max: 600 },
   interval: { name: "healthcheck.leader.interval", unit: "s", min: 1, max: 600 },
   timeout: { name: "healthcheck.leader.timeout", unit: "s", min: 0, max: 600 },
@@ -15,8 +15,8 @@ const settingLines = {
   attempts: { name: "healthcheck.leader.attempts", unit: "", min: 0, max: 20 },
 } as const;
 
-type Setting = keyof typeof settingLines;
-const settingNames = Object.keys(settingLines) as readonly Setting[];
+type Setting = keyof typeof settingSpecs;
+const settingNames = Object.keys(settingSpecs) as readonly Setting[];
 const maxTextLength = 200_000;
 
 /** A validated incident, ready to simulate. Times are in seconds. */
@@ -103,12 +103,12 @@ function readSettings(text: string): IncidentSetup["settings"] {
   };
   const outOfRange = settingNames.find((setting) => !isInRange(setting, settings[setting]));
   if (outOfRange === undefined) return settings;
-  const { name, min, max, unit } = settingLines[outOfRange];
+  const { name, min, max, unit } = settingSpecs[outOfRange];
   throw new FieldError("conf", `This page plays ${name} from ${min}${unit} to ${max}${unit}.`);
 }
 
 function isInRange(setting: Setting, value: number): boolean {
-  return value >= settingLines[setting].min && value <= settingLines[setting].max;
+  return value >= settingSpecs[setting].min && value <= settingSpecs[setting].max;
 }
 
 /** Lists where the simulated nodes differ from a valid lnd.conf. */
@@ -130,7 +130,7 @@ export function listDeviations(conf: string): readonly string[] {
 }
 
 function formatLine(setting: Setting, value: number): string {
-  const { name, unit } = settingLines[setting];
+  const { name, unit } = settingSpecs[setting];
   return `${name}=${value}${unit}`;
 }
 
@@ -175,9 +175,9 @@ export function candidateChanges(setup: IncidentSetup): readonly LineChange[] {
       setup: { ...setup, settings: { ...settings, [setting]: value } },
     }));
   if (readyIn.join() === "SERVER_ACTIVE") return changes;
-  const probed = { ...setup, readyIn: ["SERVER_ACTIVE"] } as const;
+  const setupWithProbe = { ...setup, readyIn: ["SERVER_ACTIVE"] } as const;
   return [
-    { oldLine: probe || "(no probe)", newLine: exampleIncident.probe, setup: probed },
+    { oldLine: probe || "(no probe)", newLine: exampleIncident.probe, setup: setupWithProbe },
     ...changes,
   ];
 }

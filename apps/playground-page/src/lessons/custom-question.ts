@@ -16,38 +16,41 @@ interface Topic {
   readonly find: (events: readonly TimelineEvent[], stopMs: number) => TimelineEvent | undefined;
 }
 
-const next =
+const findNextEvent =
   (pattern: EventPattern): Topic["find"] =>
   (events, stopMs) =>
     events.find((event) => event.atMs > stopMs && matches(event, pattern));
 
-const endOfOutage: Topic["find"] = (events, stopMs) => {
+const findOutageEnd: Topic["find"] = (events, stopMs) => {
   const outage = measureService(events).outages.find(({ toMs }) => (toMs ?? 0) > stopMs);
   return events.find(({ kind, atMs }) => kind === "invoiceAdded" && atMs === outage?.toMs);
 };
 
 /** The questions that can be asked about any run, keyed by their name in links. */
 export const questionTopics: ReadonlyMap<string, Topic> = new Map<string, Topic>([
-  ["invoice", { ask: "How long until invoices get through again?", find: endOfOutage }],
+  ["invoice", { ask: "How long until invoices get through again?", find: findOutageEnd }],
   [
     "election",
-    { ask: "How long until the next node is elected?", find: next({ kind: "elected" }) },
+    { ask: "How long until the next node is elected?", find: findNextEvent({ kind: "elected" }) },
   ],
   [
     "one-leader",
     {
       ask: "How long until only one node leads again?",
-      find: next({ kind: "windowClosed", window: "overlap" }),
+      find: findNextEvent({ kind: "windowClosed", window: "overlap" }),
     },
   ],
-  ["expiry", { ask: "How long until a lease expires?", find: next({ kind: "leaseExpired" }) }],
+  [
+    "expiry",
+    { ask: "How long until a lease expires?", find: findNextEvent({ kind: "leaseExpired" }) },
+  ],
   [
     "who-leads",
-    { ask: "Which node leads next?", answerIsNode: true, find: next({ kind: "elected" }) },
+    { ask: "Which node leads next?", answerIsNode: true, find: findNextEvent({ kind: "elected" }) },
   ],
   [
     "who-exits",
-    { ask: "Which node exits next?", answerIsNode: true, find: next({ kind: "exited" }) },
+    { ask: "Which node exits next?", answerIsNode: true, find: findNextEvent({ kind: "exited" }) },
   ],
 ]);
 
@@ -68,19 +71,19 @@ export function buildQuestion(
 ): QuestionWithRun | undefined {
   const { stopMs } = run;
   const topic = questionTopics.get(name);
-  const found = topic?.find(run.events, stopMs);
-  if (topic === undefined || found === undefined) return undefined;
-  const tookMs = found.atMs - stopMs;
-  if (tookMs > answerWithinMs) return undefined;
-  const nowMs = Math.min(run.nowMs, stopMs + Math.max(2 * run.ttlMs, 1.3 * tookMs));
+  const answerEvent = topic?.find(run.events, stopMs);
+  if (topic === undefined || answerEvent === undefined) return undefined;
+  const elapsedMs = answerEvent.atMs - stopMs;
+  if (elapsedMs > answerWithinMs) return undefined;
+  const nowMs = Math.min(run.nowMs, stopMs + Math.max(2 * run.ttlMs, 1.3 * elapsedMs));
   const events = run.events.filter(({ atMs }) => atMs <= nowMs);
   const ask = `${sentence} ${topic.ask}`.trim();
-  if (topic.answerIsNode && "node" in found) {
+  if (topic.answerIsNode && "node" in answerEvent) {
     const choices = new StateHistory(events).last.nodes.map((node) => node.name);
-    return { prompt: { ask, choices }, run: { ...run, events, nowMs, answer: found.node } };
+    return { prompt: { ask, choices }, run: { ...run, events, nowMs, answer: answerEvent.node } };
   }
-  const time = { closeMs: Math.max(1000, tookMs / 5) };
-  return { prompt: { ask, choices: [], time }, run: { ...run, events, nowMs, answer: tookMs } };
+  const time = { closeMs: Math.max(1000, elapsedMs / 5) };
+  return { prompt: { ask, choices: [], time }, run: { ...run, events, nowMs, answer: elapsedMs } };
 }
 
 /**
@@ -96,9 +99,9 @@ export async function simulateUntilAnswered(
   for (let aheadMs = stepMs; ; aheadMs += stepMs) {
     const nowMs = times.stopMs + aheadMs;
     events = events.concat(await simulateTo(nowMs));
-    const built = buildQuestion(question, { ...times, events, nowMs });
-    const isComplete = built !== undefined && built.run.nowMs < nowMs;
-    if (isComplete || aheadMs >= answerWithinMs) return built;
+    const result = buildQuestion(question, { ...times, events, nowMs });
+    const isComplete = result !== undefined && result.run.nowMs < nowMs;
+    if (isComplete || aheadMs >= answerWithinMs) return result;
   }
 }
 

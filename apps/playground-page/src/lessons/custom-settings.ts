@@ -10,7 +10,7 @@ export interface CustomSettings {
 }
 
 /** Matches the lnd settings that determine how long a failover takes. */
-const timings =
+const timingSettingPattern =
   /^(cluster\.leader-session-ttl|healthcheck\.leader\.(interval|timeout|attempts|backoff))$/;
 
 /**
@@ -21,18 +21,19 @@ export function applyCustomSettings(
   scenario: LessonScenario,
   { conf, probe }: CustomSettings,
 ): LessonScenario {
-  const changed = probe.trim() === "" ? scenario : { ...scenario, probes: true, readiness: probe };
-  if (conf.trim() === "") return changed;
+  const withProbe =
+    probe.trim() === "" ? scenario : { ...scenario, probes: true, readiness: probe };
+  if (conf.trim() === "") return withProbe;
   const flags = readSettings(conf)
-    .filter(({ name }) => timings.test(name))
+    .filter(({ name }) => timingSettingPattern.test(name))
     .map(({ name, value }) => `--${name}=${value}`);
   if (flags.length === 0) {
     throw new Error(
       "Your lnd.conf has no election timings: add cluster.leader-session-ttl or healthcheck.leader.*",
     );
   }
-  const { lnd = {} } = changed;
-  return { ...changed, lnd: { ...lnd, "*": [...(lnd["*"] ?? []), ...flags] } };
+  const { lnd = {} } = withProbe;
+  return { ...withProbe, lnd: { ...lnd, "*": [...(lnd["*"] ?? []), ...flags] } };
 }
 
 function readSettings(conf: string) {

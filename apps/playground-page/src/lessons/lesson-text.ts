@@ -8,7 +8,7 @@ export type InlineSpan =
 
 /** A paragraph or a code block. */
 export type TextBlock =
-  | { readonly kind: "paragraph"; readonly pieces: readonly InlineSpan[] }
+  | { readonly kind: "paragraph"; readonly spans: readonly InlineSpan[] }
   | { readonly kind: "commands"; readonly text: string };
 
 /** A lesson's text: the introduction shown before the guess, and the sections after it. */
@@ -37,17 +37,17 @@ export function listLinkTargets({ before, sections }: LessonText): readonly stri
   return [...before, ...sections.flatMap(({ blocks }) => blocks)].flatMap((block) =>
     block.kind === "commands"
       ? []
-      : block.pieces.flatMap((piece) => (piece.kind === "moment" ? [piece.target] : [])),
+      : block.spans.flatMap((span) => (span.kind === "moment" ? [span.target] : [])),
   );
 }
 
 /** Returns the event that a link refers to: the first of its kind at or after the question. */
 export function findLinkedEvent(
   kind: string,
-  since: TimelineEvent,
+  questionEvent: TimelineEvent,
   events: readonly TimelineEvent[],
 ): TimelineEvent | undefined {
-  return events.find((event) => event.seq >= since.seq && event.kind === kind);
+  return events.find((event) => event.seq >= questionEvent.seq && event.kind === kind);
 }
 
 function readBlocks(text: string): readonly TextBlock[] {
@@ -57,23 +57,23 @@ function readBlocks(text: string): readonly TextBlock[] {
       .split(/\n\s*\n/)
       .map((paragraph) => paragraph.replaceAll(/\s+/g, " ").trim())
       .filter((paragraph) => paragraph !== "")
-      .map((paragraph) => ({ kind: "paragraph", pieces: readPieces(paragraph) }));
+      .map((paragraph) => ({ kind: "paragraph", spans: parseInlineSpans(paragraph) }));
   });
 }
 
 const inlineMarkup = /`([^`]+)`|\*\*([^*]+)\*\*|\[([^\]]+)\]\(at:(\w+)\)/g;
 
-function readPieces(text: string): readonly InlineSpan[] {
-  const pieces: InlineSpan[] = [];
-  let at = 0;
-  for (const found of text.matchAll(inlineMarkup)) {
-    const [whole, code, strong, link, target = ""] = found;
-    if (found.index > at) pieces.push({ kind: "text", text: text.slice(at, found.index) });
-    if (code !== undefined) pieces.push({ kind: "code", text: code });
-    else if (strong !== undefined) pieces.push({ kind: "strong", text: strong });
-    else pieces.push({ kind: "moment", text: link ?? "", target });
-    at = found.index + whole.length;
+function parseInlineSpans(text: string): readonly InlineSpan[] {
+  const spans: InlineSpan[] = [];
+  let offset = 0;
+  for (const match of text.matchAll(inlineMarkup)) {
+    const [matchedText, code, strong, link, target = ""] = match;
+    if (match.index > offset) spans.push({ kind: "text", text: text.slice(offset, match.index) });
+    if (code !== undefined) spans.push({ kind: "code", text: code });
+    else if (strong !== undefined) spans.push({ kind: "strong", text: strong });
+    else spans.push({ kind: "moment", text: link ?? "", target });
+    offset = match.index + matchedText.length;
   }
-  if (at < text.length) pieces.push({ kind: "text", text: text.slice(at) });
-  return pieces;
+  if (offset < text.length) spans.push({ kind: "text", text: text.slice(offset) });
+  return spans;
 }

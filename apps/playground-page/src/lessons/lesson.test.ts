@@ -112,7 +112,7 @@ test("a lesson's text has paragraphs, headings, commands, code, emphasis and lin
   const text = readText(
     "`a` and\n  **b**\n\n[c](at:killed).\n## Why \nd\n```sh\nx\n\n  y\n```\n[e](at:exited)",
   );
-  const paragraph = (...pieces: readonly object[]) => ({ kind: "paragraph", pieces });
+  const paragraph = (...spans: readonly object[]) => ({ kind: "paragraph", spans });
   const plain = (caption: string) => ({ kind: "text", text: caption });
   assert.deepEqual(text, {
     before: [

@@ -69,12 +69,12 @@ const claimSchema = z.strictObject({
   when: z.array(lessonExpectationSchema).min(1),
 });
 
-const question = { stopAt: eventPatternSchema, ask: z.string().min(1) };
+const questionFields = { stopAt: eventPatternSchema, ask: z.string().min(1) };
 
 /** The question that the reader answers before the run continues. */
 const questionSchema = z.union([
   z.strictObject({
-    ...question,
+    ...questionFields,
     mark: eventPatternSchema.describe("the event whose time the reader guesses"),
     answer: z
       .tuple([spanSchema, spanSchema])
@@ -88,7 +88,7 @@ const questionSchema = z.union([
       .describe("the choices offered in presentation mode"),
   }),
   z.strictObject({
-    ...question,
+    ...questionFields,
     choose: z
       .array(claimSchema)
       .min(2)
@@ -96,7 +96,7 @@ const questionSchema = z.union([
       .describe("the correct choice is the one whose expectations hold"),
   }),
   z.strictObject({
-    ...question,
+    ...questionFields,
     click: eventPatternSchema.describe("the answer is the node of this event"),
   }),
 ]);
@@ -160,28 +160,32 @@ export function readLesson(text: string, name: string): Lesson {
 /** Applies the reader's choices, given as labels or as free text, to the lesson's scenario. */
 export function changeScenario(
   { scenario, task }: Lesson,
-  chosen: Readonly<Record<string, string | number>>,
+  selections: Readonly<Record<string, string | number>>,
 ): LessonScenario {
-  const changed = structuredClone(scenario) as Record<string, unknown>;
-  for (const [path, label] of Object.entries(chosen)) {
+  const updatedScenario = structuredClone(scenario) as Record<string, unknown>;
+  for (const [path, label] of Object.entries(selections)) {
     const change = task.change[path];
     if (change === undefined) throw new RangeError(`${path} cannot be changed in this lesson`);
     if ("write" in change) {
-      setAt(changed, path.split("."), label);
+      setAtPath(updatedScenario, path.split("."), label);
       continue;
     }
     const choice = change.choices.map(readChoice).find(({ says }) => says === String(label));
     if (choice === undefined) throw new RangeError(`${path} cannot be ${label}`);
-    setAt(changed, path.split("."), choice.value);
+    setAtPath(updatedScenario, path.split("."), choice.value);
   }
-  return lessonScenarioSchema.parse(changed);
+  return lessonScenarioSchema.parse(updatedScenario);
 }
 
-function setAt(content: Record<string, unknown>, path: readonly string[], value: unknown): void {
+function setAtPath(
+  content: Record<string, unknown>,
+  path: readonly string[],
+  value: unknown,
+): void {
   const [key = "", ...rest] = path;
   if (rest.length === 0) content[key] = value;
   else {
     content[key] ??= {};
-    setAt(content[key] as Record<string, unknown>, rest, value);
+    setAtPath(content[key] as Record<string, unknown>, rest, value);
   }
 }

@@ -15,8 +15,8 @@ export function timeUntil(
   since: TimelineEvent,
   events: readonly TimelineEvent[],
 ): number | undefined {
-  const found = events.find((event) => event.seq > since.seq && matches(event, pattern));
-  return found && found.atMs - since.atMs;
+  const matchingEvent = events.find((event) => event.seq > since.seq && matches(event, pattern));
+  return matchingEvent && matchingEvent.atMs - since.atMs;
 }
 
 /**
@@ -29,12 +29,14 @@ export async function findAnswer(
   scenario: LessonScenario,
 ): Promise<number | string | undefined> {
   const { events } = run;
-  const stop = events.find((event) => isQuestionEvent(question, event));
-  if (stop === undefined) return undefined;
-  if ("mark" in question) return timeUntil(question.mark, stop, events);
+  const questionEvent = events.find((event) => isQuestionEvent(question, event));
+  if (questionEvent === undefined) return undefined;
+  if ("mark" in question) return timeUntil(question.mark, questionEvent, events);
   if ("click" in question) {
-    const found = events.find((event) => event.seq >= stop.seq && matches(event, question.click));
-    return found !== undefined && "node" in found ? found.node : undefined;
+    const matchingEvent = events.find(
+      (event) => event.seq >= questionEvent.seq && matches(event, question.click),
+    );
+    return matchingEvent !== undefined && "node" in matchingEvent ? matchingEvent.node : undefined;
   }
   for (const { says, when } of question.choose) {
     const results = await judgeRun(when, run, scenario);

@@ -14,19 +14,19 @@ export function judgeTask(
   run: RunHandle,
   scenario: LessonScenario,
 ): Promise<readonly ExpectationResult[]> {
-  const judged = pass.map(async (goal) => {
+  const goalResults = pass.map(async (goal) => {
     const { says, when } = "says" in goal ? goal : { says: undefined, when: [goal] };
     const results = await judgeRun(when, run, scenario);
     const expectation = says ?? results[0]?.expectation ?? "";
     const index = results.findIndex(({ problem }) => problem !== undefined);
-    const missed = when[index];
-    if (missed === undefined) return { expectation };
+    const failedExpectation = when[index];
+    if (failedExpectation === undefined) return { expectation };
     return {
       expectation,
-      problem: describeMeasurement(missed, results[index]?.problem ?? "", run),
+      problem: describeMeasurement(failedExpectation, results[index]?.problem ?? "", run),
     };
   });
-  return Promise.all(judged);
+  return Promise.all(goalResults);
 }
 
 function describeMeasurement(
@@ -40,6 +40,6 @@ function describeMeasurement(
   }
   const seconds = /([\d.]+) s$/.exec(problem)?.[1];
   if (seconds === undefined) return /\d+ times/.exec(problem)?.[0] ?? "";
-  const span = formatDuration(Number(seconds) * 1000);
-  return "event" in expectation ? `took ${span}` : `lasted ${span}`;
+  const duration = formatDuration(Number(seconds) * 1000);
+  return "event" in expectation ? `took ${duration}` : `lasted ${duration}`;
 }

@@ -33,8 +33,9 @@ export class TimelineRun implements RunHandle {
     const startMs = events.find(({ kind }) => kind === "nodeStarted")?.atMs ?? 0;
     this.events = events.map((event) => ({ ...event, atMs: Math.max(0, event.atMs - startMs) }));
     // Cut off the final shutdown, which is not part of the incident.
-    const stop = this.events.findLast(({ kind }) => kind === "stopping");
-    this.nowMs = stop === undefined ? (this.events.at(-1)?.atMs ?? 0) : stop.atMs - 1;
+    const shutdownEvent = this.events.findLast(({ kind }) => kind === "stopping");
+    this.nowMs =
+      shutdownEvent === undefined ? (this.events.at(-1)?.atMs ?? 0) : shutdownEvent.atMs - 1;
   }
 
   async runToEnd(): Promise<void> {}

@@ -25,7 +25,7 @@ export async function startLessonRun(spec: RunSpec, recordings: Recordings): Pro
 
 /** Starts a run. Each probe's result per wallet state is computed beforehand in a virtual shell. */
 export async function startRun({ scenario, seed, steps }: RunSpec): Promise<ScenarioRun> {
-  const { readiness, readinessEvery, liveness, recording: _none, ...rest } = scenario;
+  const { readiness, readinessEvery, liveness, recording: _recording, ...rest } = scenario;
   const periodMs = readinessEvery === undefined ? undefined : parseSpan(readinessEvery);
   return ScenarioRun.start({
     scenario: {
@@ -89,12 +89,12 @@ async function judgeProbe(
   expected: readonly State[],
   { readiness = defaultProbe }: LessonScenario,
 ): Promise<ExpectationResult> {
-  const accepted = await findPassingStates(readiness);
-  const isSame = accepted.toSorted().join() === expected.toSorted().join();
+  const passingStates = await findPassingStates(readiness);
+  const matchesExpected = passingStates.toSorted().join() === expected.toSorted().join();
   return {
     expectation: `the probe is ready in ${expected.join(" and ") || "no state"}`,
-    ...(!isSame && {
-      problem: `passes in ${accepted.length > 2 ? `${accepted.length} states` : accepted.join(" and ") || "no state"}`,
+    ...(!matchesExpected && {
+      problem: `passes in ${passingStates.length > 2 ? `${passingStates.length} states` : passingStates.join(" and ") || "no state"}`,
     }),
   };
 }
@@ -103,7 +103,7 @@ function judgeReady(
   { readyAtOnce: count, lasts }: Extract<LessonExpectation, { readonly readyAtOnce: number }>,
   run: RunHandle,
 ): ExpectationResult {
-  const longestMs = longestReady(count, run);
+  const longestMs = longestReadyPeriodMs(count, run);
   const [minMs = 0, maxMs = 0] = lasts.map((text) => parseSpan(text) ?? 0);
   const isMet = longestMs >= minMs && longestMs <= maxMs;
   return {
@@ -113,7 +113,7 @@ function judgeReady(
 }
 
 /** Returns the longest period in which at least `count` nodes were ready. */
-function longestReady(count: number, { events, nowMs }: RunHandle): number {
+function longestReadyPeriodMs(count: number, { events, nowMs }: RunHandle): number {
   const history = new StateHistory();
   let sinceMs: number | undefined;
   let longestMs = 0;

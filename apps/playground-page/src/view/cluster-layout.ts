@@ -55,14 +55,28 @@ export interface LayoutOptions {
 }
 
 const compactRow = { height: 56, gap: 10 };
-const apps = { appsWidth: 110, proxyX: 200, proxyWidth: 126 };
-const wide = { ...apps, width: 1060, nodeX: 406, nodeWidth: 290, keyX: 838, keyWidth: 210 };
-const withChannels = { ...wide, nodeX: 526, nodeWidth: 244, keyX: 860, keyWidth: 188 };
-const narrow = { ...apps, width: 440, nodeX: 2, nodeWidth: 250, keyX: 322, keyWidth: 116 };
-const withMembers = { ...wide, nodeX: 250, nodeWidth: 262, keyX: 846, keyWidth: 202 };
+const clientColumns = { appsWidth: 110, proxyX: 200, proxyWidth: 126 };
+const wideColumns = {
+  ...clientColumns,
+  width: 1060,
+  nodeX: 406,
+  nodeWidth: 290,
+  keyX: 838,
+  keyWidth: 210,
+};
+const channelColumns = { ...wideColumns, nodeX: 526, nodeWidth: 244, keyX: 860, keyWidth: 188 };
+const narrowColumns = {
+  ...clientColumns,
+  width: 440,
+  nodeX: 2,
+  nodeWidth: 250,
+  keyX: 322,
+  keyWidth: 116,
+};
+const memberColumns = { ...wideColumns, nodeX: 250, nodeWidth: 262, keyX: 846, keyWidth: 202 };
 /** The column positions when both members and a proxy are drawn. */
-const withMembersAndProxy = {
-  ...withMembers,
+const memberAndProxyColumns = {
+  ...memberColumns,
   appsWidth: 86,
   proxyX: 120,
   proxyWidth: 104,
@@ -75,17 +89,21 @@ export function layOut(options: LayoutOptions): ClusterLayout {
   const { hasMore, members, hasProxy, isNarrow, isCompact } = options;
   const { length: nodes } = options.memberOfNodes;
   if (members > 0 && !isNarrow)
-    return layOutColumns(options, hasProxy ? withMembersAndProxy : withMembers);
+    return layOutColumns(options, hasProxy ? memberAndProxyColumns : memberColumns);
   const rowHeight = isCompact ? compactRow.height : nodes <= 3 ? 94 : nodes === 4 ? 76 : 60;
   const gap = isCompact ? compactRow.gap : isNarrow ? 14 : 18;
   const top = 34;
   const bottom = top + nodes * (rowHeight + gap) + (hasMore ? 26 : 4);
   const rows = Array.from({ length: nodes }, (_, index) => top + index * (rowHeight + gap));
-  const columns = isNarrow ? narrow : options.hasChannels ? withChannels : wide;
+  const columns = isNarrow ? narrowColumns : options.hasChannels ? channelColumns : wideColumns;
   const layout = { ...columns, rows, rowHeight, moreY: bottom - 8 };
   if (members === 0) return { ...layout, members: undefined, height: bottom };
-  const below = layOutBelow(members, bottom + 2);
-  return { ...layout, members: below, height: below.background.y + below.background.height };
+  const membersLayout = layOutBelow(members, bottom + 2);
+  return {
+    ...layout,
+    members: membersLayout,
+    height: membersLayout.background.y + membersLayout.background.height,
+  };
 }
 
 const memberWidth = 148;
@@ -96,10 +114,10 @@ const memberWidth = 148;
  */
 function layOutColumns(
   { memberOfNodes, members, isCompact }: LayoutOptions,
-  columns: typeof withMembers,
+  columns: typeof memberColumns,
 ): ClusterLayout {
-  const assigned = assignRows(memberOfNodes, members);
-  const { count } = assigned;
+  const rowAssignment = assignRows(memberOfNodes, members);
+  const { count } = rowAssignment;
   const rowHeight = isCompact
     ? compactRow.height
     : count <= 3
@@ -112,7 +130,7 @@ function layOutColumns(
   const pitch = rowHeight + (count <= 5 ? 20 : 14);
   const top = 48;
   const height = Math.min(58, rowHeight - 8);
-  const boxes = assigned.members.map((row) => ({
+  const boxes = rowAssignment.members.map((row) => ({
     x: 602,
     y: top + row * pitch + (rowHeight - height) / 2,
     width: memberWidth,
@@ -121,7 +139,7 @@ function layOutColumns(
   const end = top + (count - 1) * pitch + rowHeight;
   return {
     ...columns,
-    rows: assigned.nodes.map((row) => top + row * pitch),
+    rows: rowAssignment.nodes.map((row) => top + row * pitch),
     rowHeight,
     members: {
       background: { x: 586, y: 30, width: columns.width - 586, height: end + 14 },
@@ -151,17 +169,17 @@ function assignRows(memberOfNodes: readonly number[], members: number) {
   return { nodes, members: rows, count };
 }
 
-const perRow = 3;
+const membersPerRow = 3;
 
 /** Lays out the members below the nodes, for phones. */
 function layOutBelow(members: number, y: number): MembersLayout {
   const [width, height, gap] = [112, 58, 42];
   const boxes = Array.from({ length: members }, (_, index) => {
-    const row = Math.floor(index / perRow);
-    const inRow = Math.min(perRow, members - row * perRow);
-    const start = 220 - (inRow * (width + gap) - gap) / 2;
+    const row = Math.floor(index / membersPerRow);
+    const membersInRow = Math.min(membersPerRow, members - row * membersPerRow);
+    const start = 220 - (membersInRow * (width + gap) - gap) / 2;
     return {
-      x: start + (index % perRow) * (width + gap),
+      x: start + (index % membersPerRow) * (width + gap),
       y: y + 40 + row * (height + 44),
       width,
       height,

@@ -19,15 +19,17 @@ export function etcdStatus(state: ClusterState): EtcdStatus {
   const views = viewMembers(state);
   const leader = views.find(({ appearance }) => appearance === "leads");
   if (leader !== undefined) {
-    const agreeing = views.filter(
+    const activeCount = views.filter(
       ({ appearance }) => appearance === "leads" || appearance === "follows",
     ).length;
-    const agree = `${agreeing} of ${total} members agree`;
+    const agreementText = `${activeCount} of ${total} members agree`;
     const term = members.find(({ name }) => name === leader.name)?.term;
     return {
       sentence:
-        agreeing === total ? [`${agree}.`] : [`${agree}:`, "that is a majority, so etcd works."],
-      caption: `${leader.name} leads, term ${term}, ${agreeing} of ${total} agree`,
+        activeCount === total
+          ? [`${agreementText}.`]
+          : [`${agreementText}:`, "that is a majority, so etcd works."],
+      caption: `${leader.name} leads, term ${term}, ${activeCount} of ${total} agree`,
       isProblem: false,
       hasMajority: true,
     };
@@ -38,8 +40,8 @@ export function etcdStatus(state: ClusterState): EtcdStatus {
     return { sentence, caption: "no member answers", isProblem: true, hasMajority: false };
   }
   if (largestGroup < quorumSize(members)) {
-    const noQuorum = `${largestGroup} of ${total} members ${largestGroup === 1 ? "is" : "are"} no majority`;
-    const sentence = [`${noQuorum}:`, "nobody can renew a key."];
+    const noQuorumText = `${largestGroup} of ${total} members ${largestGroup === 1 ? "is" : "are"} no majority`;
+    const sentence = [`${noQuorumText}:`, "nobody can renew a key."];
     return { sentence, caption: "no majority", isProblem: true, hasMajority: false };
   }
   if (members.every(({ term }) => term === 0)) {

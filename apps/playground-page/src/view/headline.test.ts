@@ -21,7 +21,7 @@ import { viewMembers } from "./member-view.ts";
 import {
   type DisplayedState,
   describeOthers,
-  isCut,
+  isPartitioned,
   type NodeAppearance,
   type NodeView,
   ordinal,
@@ -177,7 +177,7 @@ test("a node is cut off by a blackhole or a reset on its own link to etcd, or on
     inject({ kind: "latency", link: "a:etcd", latencyMs: 1 }),
   ];
   assert.deepEqual(
-    faults.map((fault) => isCut(stateAfter(fault), "a")),
+    faults.map((fault) => isPartitioned(stateAfter(fault), "a")),
     [true, true, false, false, false],
   );
 });
@@ -186,13 +186,13 @@ function nodeOf(
   name: string,
   appearance: NodeAppearance,
   queuePosition = 0,
-  isCut = false,
+  isPartitioned = false,
 ): NodeView {
   return {
     name,
     appearance,
     queuePosition,
-    isCut,
+    isPartitioned,
     caption: "",
     member: undefined,
     hasLostKey: false,

@@ -17,25 +17,25 @@ export interface Headline {
 }
 
 /**
- * Builds the headline for a point in time. `keyLostAt` returns when a node's key was last deleted.
+ * Builds the headline for a point in time. `getKeyLostMs` returns when a node's key was last deleted.
  */
 export function buildHeadline(
   state: DisplayedState,
   atMs: number,
-  keyLostAt: (node: string) => number | undefined,
+  getKeyLostMs: (node: string) => number | undefined,
 ): Headline {
   const nodes = viewNodes(state);
   // Until the first event arrives, nothing is known about the cluster.
-  if (nodes.length === 0 && state.isEtcdRunning) return withoutNodes;
-  const serving = nodes.filter(actsAsLeader);
+  if (nodes.length === 0 && state.isEtcdRunning) return noNodesHeadline;
+  const actingLeaders = nodes.filter(actsAsLeader);
   const outageDuration = state.outage && formatDuration(atMs - state.outage.fromMs);
-  if (serving.length > 1) {
-    const splitBrain = describeSplitBrain(serving, state, atMs, keyLostAt);
+  if (actingLeaders.length > 1) {
+    const splitBrain = describeSplitBrain(actingLeaders, state, atMs, getKeyLostMs);
     return outageDuration === undefined
       ? splitBrain
       : { ...splitBrain, detail: `No invoice for ${outageDuration}.` };
   }
-  const [leader] = serving;
+  const [leader] = actingLeaders;
   if (leader === undefined) return describeNoLeader(nodes, state, atMs);
   if (outageDuration !== undefined) {
     const title = `${leader.name} leads, but no invoice gets through.`;
@@ -45,7 +45,7 @@ export function buildHeadline(
     const detail = "Its key is gone, and it does not know it yet.";
     return { title: `${leader.name} leads without a key.`, detail, isProblem: true };
   }
-  if (leader.isCut) {
+  if (leader.isPartitioned) {
     const detail = "It is cut off from etcd, and its clients still reach it.";
     return { title: `${leader.name} leads.`, detail, isProblem: false };
   }
@@ -59,7 +59,7 @@ export function buildHeadline(
   return { title: `${leader.name} leads.`, detail, isProblem: false };
 }
 
-const withoutNodes: Headline = {
+const noNodesHeadline: Headline = {
   title: "There are no nodes.",
   detail: "This etcd is for programs of your own.",
   isProblem: false,
@@ -83,10 +83,11 @@ function describeMembers(
   if (etcdStatus(state).isProblem) return "While etcd has no leader, nobody can take over.";
   const problem = describeMemberProblem(leader, state);
   if (problem !== undefined) return `But ${problem}: its key will run out.`;
-  const stranded = nodes.find(({ appearance }) => appearance === "stranded");
-  if (stranded === undefined) return undefined;
-  const why = describeMemberProblem(stranded, state) ?? "its key is gone until it is started again";
-  return `${stranded.name} cannot take over: ${why}.`;
+  const strandedNode = nodes.find(({ appearance }) => appearance === "stranded");
+  if (strandedNode === undefined) return undefined;
+  const reason =
+    describeMemberProblem(strandedNode, state) ?? "its key is gone until it is started again";
+  return `${strandedNode.name} cannot take over: ${reason}.`;
 }
 
 function describePayments({ payments: [first] }: ClusterState): string | undefined {
@@ -96,24 +97,24 @@ function describePayments({ payments: [first] }: ClusterState): string | undefin
 }
 
 function describeSplitBrain(
-  serving: readonly NodeView[],
+  actingLeaders: readonly NodeView[],
   state: ClusterState,
   atMs: number,
-  keyLostAt: (node: string) => number | undefined,
+  getKeyLostMs: (node: string) => number | undefined,
 ): Headline {
-  const names = serving.map(({ name }) => name);
+  const names = actingLeaders.map(({ name }) => name);
   const title = `${names.slice(0, -1).join(", ")} and ${names.at(-1)} ${names.length === 2 ? "both" : "all"} lead.`;
-  const keyless = serving.find(({ appearance }) => appearance === "keyless");
-  const problem = keyless && describeMemberProblem(keyless, state);
+  const keylessLeader = actingLeaders.find(({ appearance }) => appearance === "keyless");
+  const problem = keylessLeader && describeMemberProblem(keylessLeader, state);
   if (problem !== undefined) {
-    const detail = `${keyless?.name} has not noticed that ${problem}.`;
+    const detail = `${keylessLeader?.name} has not noticed that ${problem}.`;
     return { title, detail, isProblem: true };
   }
-  const lostMs = keyless && keyLostAt(keyless.name);
+  const lostMs = keylessLeader && getKeyLostMs(keylessLeader.name);
   const detail =
-    keyless === undefined || lostMs === undefined
+    keylessLeader === undefined || lostMs === undefined
       ? "Nothing keeps them from writing to one wallet."
-      : `${keyless.name} lost its key ${formatDuration(atMs - lostMs)} ago and does not know it.`;
+      : `${keylessLeader.name} lost its key ${formatDuration(atMs - lostMs)} ago and does not know it.`;
   return { title, detail, isProblem: true };
 }
 
@@ -123,24 +124,25 @@ function describeNoLeader(
   atMs: number,
 ): Headline {
   const { outage, windows } = state;
-  const next = describeNext(nodes, state);
-  const vacancy = windows.find(({ window }) => window === "noLeader");
-  if (vacancy === undefined) return { title: "Nobody leads yet.", detail: next, isProblem: false };
+  const next = describeSuccessor(nodes, state);
+  const noLeaderWindow = windows.find(({ window }) => window === "noLeader");
+  if (noLeaderWindow === undefined)
+    return { title: "Nobody leads yet.", detail: next, isProblem: false };
   const durationText =
     outage === undefined
-      ? `No leader for ${formatDuration(atMs - vacancy.sinceMs)}.`
+      ? `No leader for ${formatDuration(atMs - noLeaderWindow.sinceMs)}.`
       : `No invoice for ${formatDuration(atMs - outage.fromMs)}.`;
   return { title: "Nobody serves.", detail: `${durationText} ${next}`, isProblem: true };
 }
 
-function describeNext(nodes: readonly NodeView[], { queue: [first] }: ClusterState): string {
-  const starting = nodes.find(({ appearance }) => appearance === "starting");
-  if (starting !== undefined) return `${starting.name} takes over.`;
+function describeSuccessor(nodes: readonly NodeView[], { queue: [first] }: ClusterState): string {
+  const startingNode = nodes.find(({ appearance }) => appearance === "starting");
+  if (startingNode !== undefined) return `${startingNode.name} takes over.`;
   if (first === undefined) return "No node waits for the lead.";
   const holder = nodes.find(({ name }) => name === first.node);
-  const isGone =
+  const isHolderDown =
     holder === undefined || holder.appearance === "dead" || holder.appearance === "frozen";
-  return isGone
+  return isHolderDown
     ? `${first.node}'s key stays first until its lease ends.`
     : `${first.node} is first in line.`;
 }

@@ -99,13 +99,13 @@ test("a node's lane follows its key too, and marks the end of each process", () 
   assert.deepEqual(spansOf(lanes, "b"), ["0–4 waits waits", "4– dead"]);
   assert.deepEqual(
     ["a", "b", "c"].map((name) => laneOf(lanes, name).marks),
-    [[{ atMs: 3, isGood: false }], [{ atMs: 4, isGood: false }], []],
+    [[{ atMs: 3, isSuccess: false }], [{ atMs: 4, isSuccess: false }], []],
   );
 });
 
 test("only an invoice that gets through leaves a mark", () => {
   const { marks } = laneOf(lanesOf(1, invoiceAdded, 2, invoiceFails), "invoices");
-  assert.deepEqual(marks, [{ atMs: 1, isGood: true }]);
+  assert.deepEqual(marks, [{ atMs: 1, isSuccess: true }]);
 });
 
 test("the lane of the first key shows its owner while etcd runs", () => {
@@ -259,7 +259,7 @@ test("a held payment rests in the last channel of its route that has money locke
   const [payment = assert.fail()] = lanesOf(sent).payments;
   const held = { ...payment, route: ["lnd", "bob", "carol"] };
   const locked = (from: string, to: string) => ({ ...channel, from, to, inFlight: 1 });
-  const resting = (from: string, to: string) => ({ from, to, share: 0.5 });
+  const resting = (from: string, to: string) => ({ from, to, fraction: 0.5 });
   assert.deepEqual(
     locatePayment(held, [locked("lnd", "bob"), locked("carol", "bob")], 900, 100),
     resting("bob", "carol"),

@@ -33,7 +33,7 @@ export interface LaneSpan {
 /** A point event on a lane: an invoice, or a process exit. */
 export interface LaneMark {
   readonly atMs: number;
-  readonly isGood: boolean;
+  readonly isSuccess: boolean;
 }
 
 /** A lane of the timeline. */
@@ -98,7 +98,7 @@ export class Lanes {
     this.#applyState(nextState(this.#state, event), event.atMs);
     if (event.kind === "invoiceAdded" || event.kind === "invoiceFailed") {
       const { marks } = this.#lane("invoices", "invoices");
-      if (event.kind === "invoiceAdded") marks.push({ atMs: event.atMs, isGood: true });
+      if (event.kind === "invoiceAdded") marks.push({ atMs: event.atMs, isSuccess: true });
     }
     if (event.kind === "paymentSent" || event.kind === "channelOpened")
       this.#lane("payments", "payments");
@@ -108,7 +108,7 @@ export class Lanes {
       this.#setSpan(request.client, "client", event.atMs, request.appearance, request.caption);
     }
     if (event.kind === "exited" || event.kind === "killed") {
-      this.#lane(event.node, "node").marks.push({ atMs: event.atMs, isGood: false });
+      this.#lane(event.node, "node").marks.push({ atMs: event.atMs, isSuccess: false });
     }
     this.#addIncident(event);
   }
@@ -131,7 +131,7 @@ export class Lanes {
         caption,
       );
     }
-    if (state.members.length > 0 && isChanged(state, before, "members", "faults")) {
+    if (state.members.length > 0 && hasChanged(state, before, "members", "faults")) {
       const { isProblem, caption } = etcdStatus(state);
       this.#setSpan("etcd", "members", atMs, isProblem ? "minority" : "majority", caption);
     }
@@ -155,8 +155,8 @@ export class Lanes {
       this.#openIncident(window, event.atMs);
       return;
     }
-    const open = this.incidents.findLast((incident) => incident.window === window);
-    if (open !== undefined) open.toMs = event.atMs;
+    const openIncident = this.incidents.findLast((incident) => incident.window === window);
+    if (openIncident !== undefined) openIncident.toMs = event.atMs;
   }
 
   #openIncident(window: WindowState["window"], fromMs: number): void {
@@ -196,7 +196,7 @@ export class Lanes {
   }
 }
 
-function isChanged(
+function hasChanged(
   state: ClusterState,
   before: ClusterState,
   ...parts: readonly (keyof ClusterState)[]

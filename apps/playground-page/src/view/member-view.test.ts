@@ -55,7 +55,7 @@ describe("an etcd of three members, of which etcd-3 leads", () => {
   test("a member says from whom it is cut off, and who uses it", () => {
     const [, second] = viewMembers(stateAt(21));
     assert.deepEqual(
-      [second?.caption, second?.cutFrom, second?.users],
+      [second?.caption, second?.partitionedFrom, second?.clientNodes],
       ["cut off", ["etcd-1", "etcd-3"], ["lnd-2"]],
     );
     assert.deepEqual(

@@ -19,32 +19,32 @@ export interface MemberView {
   readonly appearance: MemberAppearance;
   readonly caption: string;
   /** The members from which it is partitioned. */
-  readonly cutFrom: readonly string[];
+  readonly partitionedFrom: readonly string[];
   /** The nodes that use it as their endpoint. */
-  readonly users: readonly string[];
+  readonly clientNodes: readonly string[];
 }
 
 /** Returns the view of each etcd member. Empty for a single-member etcd. */
 export function viewMembers(state: ClusterState): readonly MemberView[] {
   const { members, nodes } = state;
-  const leader = workingLeader(state);
+  const leader = findLeaderWithQuorum(state);
   return members.map((member) => {
-    const cutFrom = members
+    const partitionedFrom = members
       .filter((other) => findPartition(state, member.name, other.name) !== undefined)
       .map(({ name }) => name);
     const appearance = getMemberAppearance(member, leader, state);
     return {
       name: member.name,
       appearance,
-      caption: getCaption(member, appearance, cutFrom.length > 0),
-      cutFrom,
-      users: nodes.filter((node) => node.member === member.name).map(({ name }) => name),
+      caption: getCaption(member, appearance, partitionedFrom.length > 0),
+      partitionedFrom,
+      clientNodes: nodes.filter((node) => node.member === member.name).map(({ name }) => name),
     };
   });
 }
 
 /** Returns the leader, provided that it reaches a quorum. */
-function workingLeader(state: ClusterState): MemberState | undefined {
+function findLeaderWithQuorum(state: ClusterState): MemberState | undefined {
   const leader = leadingMember(state.members);
   if (leader === undefined) return undefined;
   return countReachable(leader, state) >= quorumSize(state.members) ? leader : undefined;
@@ -83,7 +83,11 @@ function getMemberAppearance(
   return member.leader === leader.name || member.term < leader.term ? "follows" : "votes";
 }
 
-function getCaption({ term }: MemberState, appearance: MemberAppearance, isCut: boolean): string {
+function getCaption(
+  { term }: MemberState,
+  appearance: MemberAppearance,
+  isPartitioned: boolean,
+): string {
   switch (appearance) {
     case "leads":
       return `leads etcd, term ${term}`;
@@ -92,7 +96,7 @@ function getCaption({ term }: MemberState, appearance: MemberAppearance, isCut: 
     case "votes":
       return "asks for votes";
     case "cut":
-      return isCut ? "cut off" : "no majority";
+      return isPartitioned ? "cut off" : "no majority";
     case "frozen":
       return "frozen";
     case "dead":

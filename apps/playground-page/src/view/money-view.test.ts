@@ -90,7 +90,7 @@ test("a payment travels hop by hop, rests where it is held, and is gone when it 
   const channels = [channel("lnd", "b", 1), channel("b", "c")];
   const placeAt = (atMs: number, toMs?: number) =>
     locatePayment({ ...sent, toMs }, channels, atMs, 100);
-  assert.deepEqual(placeAt(125, 1), { from: "b", to: "c", share: 0.25 });
+  assert.deepEqual(placeAt(125, 1), { from: "b", to: "c", fraction: 0.25 });
   assert.equal(placeAt(200, 1), undefined);
-  assert.deepEqual(placeAt(9000), { from: "lnd", to: "b", share: 0.5 });
+  assert.deepEqual(placeAt(9000), { from: "lnd", to: "b", fraction: 0.5 });
 });

@@ -90,21 +90,21 @@ export function channelRows(
 ): readonly (readonly ChannelSide[])[] {
   const clusterChannels = channels.filter((channel) => connectsTo(channel, clusterName));
   const others = new Set(channels.filter((channel) => !clusterChannels.includes(channel)));
-  const rowFrom = (first: ChannelSide, room: number): readonly ChannelSide[] => {
+  const rowFrom = (first: ChannelSide, maxLength: number): readonly ChannelSide[] => {
     others.delete(first.channel);
-    const next = room > 1 && [...others].find((channel) => connectsTo(channel, first.far));
-    return next ? [first, ...rowFrom(viewChannel(next, first.far), room - 1)] : [first];
+    const next = maxLength > 1 && [...others].find((channel) => connectsTo(channel, first.far));
+    return next ? [first, ...rowFrom(viewChannel(next, first.far), maxLength - 1)] : [first];
   };
   const rows = clusterChannels.map((channel) => rowFrom(viewChannel(channel), length));
   for (const channel of others) rows.push(rowFrom(viewChannel(channel), length));
   return rows;
 }
 
-/** Where a payment is drawn. `share` is the fraction of the hop that it has travelled. */
+/** Where a payment is drawn. `fraction` is how far along the hop it is, from 0 to 1. */
 export interface PaymentPosition {
   readonly from: string;
   readonly to: string;
-  readonly share: number;
+  readonly fraction: number;
 }
 
 /**
@@ -123,13 +123,13 @@ export function locatePayment(
   const hops = payment.route
     .slice(1)
     .map((to, index) => ({ from: payment.route[index] ?? "", to }));
-  const locked = hops.findLastIndex(({ from, to }) =>
+  const inFlightHopIndex = hops.findLastIndex(({ from, to }) =>
     channels.some(
       (channel) => channel.inFlight > 0 && connectsTo(channel, from) && connectsTo(channel, to),
     ),
   );
-  const reach = status === "settled" ? hops.length : Math.max(0, locked) + 0.5;
-  const travelled = Math.min(reach, (atMs - payment.fromMs) / hopMs);
-  const hop = hops[Math.floor(travelled)];
-  return hop && { ...hop, share: travelled % 1 };
+  const maxProgress = status === "settled" ? hops.length : Math.max(0, inFlightHopIndex) + 0.5;
+  const progress = Math.min(maxProgress, (atMs - payment.fromMs) / hopMs);
+  const hop = hops[Math.floor(progress)];
+  return hop && { ...hop, fraction: progress % 1 };
 }

@@ -29,7 +29,7 @@ export interface NodeView {
   readonly caption: string;
   /** Its key's 1-based position in the election queue, or 0 if it has no key. */
   readonly queuePosition: number;
-  readonly isCut: boolean;
+  readonly isPartitioned: boolean;
   /** The etcd member that it uses. Undefined for a single-member etcd. */
   readonly member: string | undefined;
   /** Whether etcd deleted its last key because the lease expired. */
@@ -55,7 +55,7 @@ function viewNode(state: DisplayedState, node: NodeState): NodeView {
     appearance,
     caption: getCaption(node, appearance, queuePosition),
     queuePosition,
-    isCut: isCut(state, node.name),
+    isPartitioned: isPartitioned(state, node.name),
     member: node.member,
     hasLostKey: node.hasLostKey ?? false,
   };
@@ -109,7 +109,7 @@ export function ordinal(queuePosition: number): string {
 }
 
 /** Whether a node is partitioned from etcd. */
-export function isCut({ faults }: ClusterState, node: string): boolean {
+export function isPartitioned({ faults }: ClusterState, node: string): boolean {
   return faults.some(
     ({ spec }) =>
       (spec.kind === "blackhole" || spec.kind === "reset") &&
@@ -129,13 +129,13 @@ export function selectVisibleNodes(
   selected: string | undefined,
 ): readonly NodeView[] {
   if (nodes.length <= maxRows) return nodes;
-  const weight = ({ name, appearance, queuePosition, isCut }: NodeView) => {
+  const rank = ({ name, appearance, queuePosition, isPartitioned }: NodeView) => {
     if (appearance !== "waits" && appearance !== "dead") return 0;
-    if (name === selected || isCut) return 1;
+    if (name === selected || isPartitioned) return 1;
     return appearance === "dead" && queuePosition === 0 ? 100 : 1 + queuePosition;
   };
-  const shown = new Set(nodes.toSorted((a, b) => weight(a) - weight(b)).slice(0, maxRows));
-  return nodes.filter((node) => shown.has(node));
+  const visibleNodes = new Set(nodes.toSorted((a, b) => rank(a) - rank(b)).slice(0, maxRows));
+  return nodes.filter((node) => visibleNodes.has(node));
 }
 
 /** Summarizes the nodes without a row: `and 25 more: 3 waiting, 22 down`. */

@@ -8,7 +8,7 @@ import {
 import { formatDuration } from "./format-time.ts";
 import { viewMembers } from "./member-view.ts";
 import { displayName } from "./money-view.ts";
-import { actsAsLeader, isCut, type NodeView, viewNodes } from "./node-view.ts";
+import { actsAsLeader, isPartitioned, type NodeView, viewNodes } from "./node-view.ts";
 import { requestSpan } from "./request-span.ts";
 
 /** One line of the "What happened" list, describing an event that affects leadership. */
@@ -25,9 +25,9 @@ export interface StoryLine {
  * after the event.
  */
 export function storyLine(event: TimelineEvent, state: ClusterState): StoryLine | undefined {
-  const found = describe(event, state);
-  if (found === undefined) return undefined;
-  const [caption, kind] = found;
+  const description = describe(event, state);
+  if (description === undefined) return undefined;
+  const [caption, kind] = description;
   return { event, caption, isAction: kind === "action", isProblem: kind === "problem" };
 }
 
@@ -118,12 +118,12 @@ function describeMoney(event: TimelineEvent): Description | undefined {
  * responds.
  */
 function describeFailedCheck(name: string, state: ClusterState): string {
-  if (!state.isEtcdRunning || isCut(state, name)) return "cannot reach etcd";
+  if (!state.isEtcdRunning || isPartitioned(state, name)) return "cannot reach etcd";
   const { member, hasLostKey } = state.nodes.find((node) => node.name === name) ?? {};
   const { appearance = "leads" } = viewMembers(state).find((view) => view.name === member) ?? {};
   if (appearance !== "leads" && appearance !== "follows") return `gets no answer from ${member}`;
-  const isDeposalConfirmed = hasLostKey && state.faults.length === 0;
-  return isDeposalConfirmed ? "learns that it no longer leads" : "cannot confirm that it leads";
+  const isLossConfirmed = hasLostKey && state.faults.length === 0;
+  return isLossConfirmed ? "learns that it no longer leads" : "cannot confirm that it leads";
 }
 
 /**
@@ -142,7 +142,7 @@ function describeCause(node: NodeView | undefined, { isEtcdRunning }: ClusterSta
   if (node.appearance === "dead") return `: ${node.name} is down`;
   if (node.appearance === "frozen") return `: ${node.name} is frozen`;
   if (!actsAsLeader(node)) return `: ${node.name} does not lead`;
-  return node.isCut || !isEtcdRunning
+  return node.isPartitioned || !isEtcdRunning
     ? `: ${node.name} cannot save it in etcd`
     : ` on ${node.name}`;
 }

@@ -117,10 +117,12 @@ export class SimulationClient {
     const kind = this.#pending[0]?.message.ask;
     if (kind !== "analyze" && kind !== "lessonRun") return;
     this.#cancelTimeout = this.#deps.setTimer(probeTimeoutMs, () => {
-      const [stuck, ...queued] = this.#stopWorker();
+      const [timedOutRequest, ...queuedRequests] = this.#stopWorker();
       const advice = "Check the probe for an endless loop, and try again.";
-      stuck?.caller?.reject(new Error(`The simulation did not finish within a minute. ${advice}`));
-      for (const request of queued) if (request.caller !== undefined) this.#send(request);
+      timedOutRequest?.caller?.reject(
+        new Error(`The simulation did not finish within a minute. ${advice}`),
+      );
+      for (const request of queuedRequests) if (request.caller !== undefined) this.#send(request);
     });
   }
 }

@@ -17,7 +17,7 @@ import type { RunUpdate, SimulationRequest, SimulationResponses } from "./worker
 /** The maximum virtual time of a lesson's run. */
 const lessonLimitMs = 3_600_000;
 
-const unknownProbe =
+const unknownProgramMessage =
   "This command calls a program that the page does not have. Use lncli or curl with grep, jq, sed, awk or test.";
 
 /** The simulator behind the page. It handles one request at a time and keeps the latest run. */
@@ -57,12 +57,12 @@ export class Simulation {
         const scenario = applyCustomSettings(changeScenario(lesson, chosen), custom);
         for (const probe of [scenario.readiness, scenario.liveness]) {
           if (probe !== undefined && (await usesUnknownProgram(probe)))
-            throw new Error(unknownProbe);
+            throw new Error(unknownProgramMessage);
         }
         const run = await startLessonRun({ scenario, seed, steps: [] }, this.#recordings);
         await run.runToEnd(lessonLimitMs);
         return {
-          ...this.#slice(run, 0),
+          ...this.#buildUpdate(run, 0),
           stop: run.events.find((event) => isQuestionEvent(lesson.question, event)),
           answer: await findAnswer(lesson.question, run, scenario),
           pass: await judgeTask(lesson.task, run, scenario),
@@ -80,12 +80,12 @@ export class Simulation {
 
   async #runTo(run: ScenarioRun, untilMs: number): Promise<RunUpdate> {
     await run.runTo(untilMs);
-    const part = this.#slice(run, this.#sentCount);
+    const update = this.#buildUpdate(run, this.#sentCount);
     this.#sentCount = run.events.length;
-    return part;
+    return update;
   }
 
-  #slice({ events, nowMs, problems }: RunHandle, from: number): RunUpdate {
+  #buildUpdate({ events, nowMs, problems }: RunHandle, from: number): RunUpdate {
     return { events: events.slice(from), nowMs, problems };
   }
 }

@@ -3,9 +3,9 @@ import { make, part } from "./elements.ts";
 /** The minimum interval between screen reader announcements. */
 const throttleMs = 5000;
 
-const region = make("p", { class: "unseen", "aria-live": "polite", "data-part": "spoken" });
-part("headline").after(region);
-let latest = "";
+const liveRegion = make("p", { class: "unseen", "aria-live": "polite", "data-part": "spoken" });
+part("headline").after(liveRegion);
+let latestSentence = "";
 let isThrottled = false;
 
 /**
@@ -13,13 +13,13 @@ let isThrottled = false;
  * only the first and last are announced.
  */
 export function announce(sentence: string): void {
-  latest = sentence;
-  if (isThrottled || region.textContent === sentence) return;
-  region.textContent = sentence;
+  latestSentence = sentence;
+  if (isThrottled || liveRegion.textContent === sentence) return;
+  liveRegion.textContent = sentence;
   isThrottled = true;
   afterFrames(throttleMs, () => {
     isThrottled = false;
-    announce(latest);
+    announce(latestSentence);
   });
 }
 

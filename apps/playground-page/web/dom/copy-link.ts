@@ -2,17 +2,17 @@ import { afterFrames } from "./announce.ts";
 import { make } from "./elements.ts";
 
 const confirmationMs = 2000;
-const confirming = new WeakSet<Element>();
+const flashingButtons = new WeakSet<Element>();
 
 /** Briefly replaces a button's label with a confirmation. */
 export function flashConfirmation(button: Element, caption: string): void {
-  if (confirming.has(button)) return;
+  if (flashingButtons.has(button)) return;
   const label = button.textContent;
-  confirming.add(button);
+  flashingButtons.add(button);
   button.textContent = caption;
   afterFrames(confirmationMs, () => {
     button.textContent = label;
-    confirming.delete(button);
+    flashingButtons.delete(button);
   });
 }
 

@@ -47,9 +47,9 @@ export function render(parent: Element, ...children: readonly PageChild[]): void
 
 /** Finds an element by its `data-part` attribute. Throws if there is none. */
 export function part<E extends Element = HTMLElement>(name: string): E {
-  const found = document.querySelector(`[data-part="${name}"]`);
-  if (found === null) throw new Error(`the page has no part ${name}`);
-  return found as E;
+  const match = document.querySelector(`[data-part="${name}"]`);
+  if (match === null) throw new Error(`the page has no part ${name}`);
+  return match as E;
 }
 
 /** Sets the text of the element with this `data-part`. */

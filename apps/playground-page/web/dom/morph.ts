@@ -19,50 +19,51 @@ function handle(event: Event): void {
 export function morphChildren(parent: Element, desired: readonly Node[]): void {
   const existing = [...parent.childNodes];
   for (const [index, next] of desired.entries()) {
-    const old = existing[index];
-    if (old === undefined) parent.append(next);
-    else if (!morph(old, next)) old.replaceWith(next);
+    const current = existing[index];
+    if (current === undefined) parent.append(next);
+    else if (!morph(current, next)) current.replaceWith(next);
   }
   for (const extra of existing.slice(desired.length)) extra.remove();
 }
 
-/** Updates `old` in place. Returns false if it must be replaced instead. */
-function morph(old: Node, next: Node): boolean {
-  if (old instanceof Text && next instanceof Text) {
-    if (old.data !== next.data) old.data = next.data;
+/** Updates `current` in place. Returns false if it must be replaced instead. */
+function morph(current: Node, next: Node): boolean {
+  if (current instanceof Text && next instanceof Text) {
+    if (current.data !== next.data) current.data = next.data;
     return true;
   }
-  if (!(old instanceof Element && next instanceof Element) || !isSameKind(old, next)) return false;
-  for (const { name } of [...old.attributes]) {
+  if (!(current instanceof Element && next instanceof Element) || !isSameKind(current, next))
+    return false;
+  for (const { name } of [...current.attributes]) {
     // Keep the `open` attribute of a <details> that the user expanded, and `data-copied`, which a
     // timer removes.
-    const isOpened = name === "open" && old.nodeName === "DETAILS";
-    const isKept = isOpened || name === "data-copied";
-    if (!next.hasAttribute(name) && !isKept) old.removeAttribute(name);
+    const isExpandedDetails = name === "open" && current.nodeName === "DETAILS";
+    const shouldKeep = isExpandedDetails || name === "data-copied";
+    if (!next.hasAttribute(name) && !shouldKeep) current.removeAttribute(name);
   }
   for (const { name, value } of next.attributes) {
-    if (old.getAttribute(name) !== value) old.setAttribute(name, value);
+    if (current.getAttribute(name) !== value) current.setAttribute(name, value);
   }
   const handlers = handlersByElement.get(next);
-  if (handlers !== undefined) handlersByElement.set(old, handlers);
-  const isFocused = old === document.activeElement;
-  morphChildren(old, [...next.childNodes]);
-  if (!isFocused) copyValue(old, next);
+  if (handlers !== undefined) handlersByElement.set(current, handlers);
+  const isFocused = current === document.activeElement;
+  morphChildren(current, [...next.childNodes]);
+  if (!isFocused) copyValue(current, next);
   return true;
 }
 
-function isSameKind(old: Element, next: Element): boolean {
+function isSameKind(current: Element, next: Element): boolean {
   const types = (element: Element) => Object.keys(handlersByElement.get(element) ?? {}).join();
   return (
-    old.nodeName === next.nodeName &&
-    old.getAttribute("data-key") === next.getAttribute("data-key") &&
-    types(old) === types(next)
+    current.nodeName === next.nodeName &&
+    current.getAttribute("data-key") === next.getAttribute("data-key") &&
+    types(current) === types(next)
   );
 }
 
 /** Resets a form field's value, which the user may have changed. */
-function copyValue(old: Element, next: Element): void {
+function copyValue(current: Element, next: Element): void {
   const isField = (element: Element): element is HTMLInputElement =>
     element.matches("input, textarea, select");
-  if (isField(old) && isField(next) && old.value !== next.value) old.value = next.value;
+  if (isField(current) && isField(next) && current.value !== next.value) current.value = next.value;
 }

@@ -24,7 +24,7 @@ export interface DrawingOptions extends LeaseView, MoneyOptions {
   readonly canAct: boolean;
   onSelect(node: string): void;
   /** Called when the user clicks a link to partition or heal it. */
-  onLink(link: string, isCut: boolean): void;
+  onLink(link: string, isPartitioned: boolean): void;
 }
 
 /** Draws the cluster: the apps, the proxy, and one row per node with that node's key in etcd. */
@@ -33,14 +33,14 @@ export function drawCluster(
   state: DisplayedState,
   options: DrawingOptions,
 ): void {
-  const all = viewNodes(state);
-  if (all.length === 0) {
+  const allNodes = viewNodes(state);
+  if (allNodes.length === 0) {
     svg.setAttribute("viewBox", "0 0 900 1");
     render(svg);
     return;
   }
-  const nodes = selectVisibleNodes(all, options.selected);
-  const hiddenCount = all.length - nodes.length;
+  const nodes = selectVisibleNodes(allNodes, options.selected);
+  const hiddenCount = allNodes.length - nodes.length;
   const { isNarrow } = options;
   const hasChannels = state.channels.length > 0;
   const layout = layOut({
@@ -67,9 +67,9 @@ export function drawCluster(
   const keys = { x: layout.keyX, width: layout.keyWidth, height: rowHeight };
   render(
     svg,
-    hatching(),
+    drawHatchPattern(),
     members && make("rect", { ...members.background, rx: 10, class: "etcd-ground" }),
-    ...headings(layout, state, isNarrow),
+    ...drawHeadings(layout, state, isNarrow),
     money?.element,
     make("g", {}, ...(hasPayer ? drawPayments(state, nodes, layout, rowY) : [])),
     !isNarrow &&
@@ -88,13 +88,13 @@ export function drawCluster(
       make(
         "text",
         { x: layout.nodeX, y: layout.moreY, class: "quiet" },
-        describeOthers(all.filter((node) => !nodes.includes(node))),
+        describeOthers(allNodes.filter((node) => !nodes.includes(node))),
       ),
   );
 }
 
 /** Returns the SVG pattern that marks a leader without a key. */
-export function hatching(): Element {
+export function drawHatchPattern(): Element {
   return make(
     "defs",
     {},
@@ -113,7 +113,7 @@ export function hatching(): Element {
   );
 }
 
-function headings(
+function drawHeadings(
   layout: ClusterLayout,
   state: ClusterState,
   isNarrow: boolean,

@@ -9,7 +9,7 @@ import { drawCross, drawScissors, type Point } from "./link-icons.ts";
 export interface EtcdLinkOptions {
   readonly canAct: boolean;
   readonly isNarrow: boolean;
-  onLink(link: string, isCut: boolean): void;
+  onLink(link: string, isPartitioned: boolean): void;
 }
 
 /** Draws a node's link to its etcd member, or to its key for a single-member etcd. */
@@ -25,7 +25,7 @@ export function drawEtcdLink(
   const box = layout.members?.boxes[member === undefined ? -1 : state.members.indexOf(member)];
   const isToMember = box !== undefined && !isNarrow;
   const end = isToMember ? { x: box.x, y: box.y + box.height / 2 } : { x: layout.keyX, y: start.y };
-  const isBroken = node.isCut || (!state.isEtcdRunning && member === undefined);
+  const isBroken = node.isPartitioned || (!state.isEtcdRunning && member === undefined);
   const isIdle = node.appearance === "dead" || member?.isRunning === false;
   const isStraight = start.y === end.y;
   const icon = { x: isStraight ? (start.x + end.x) / 2 : start.x + 24, y: start.y };
@@ -35,9 +35,9 @@ export function drawEtcdLink(
     "g",
     canCut
       ? {
-          ...buttonAttributes(() => onLink(link, node.isCut)),
+          ...buttonAttributes(() => onLink(link, node.isPartitioned)),
           class: "link",
-          "aria-label": `${node.isCut ? "cut: heal" : "Cut"} the link between ${node.name} and ${node.member ?? "etcd"}`,
+          "aria-label": `${node.isPartitioned ? "cut: heal" : "Cut"} the link between ${node.name} and ${node.member ?? "etcd"}`,
           "data-key": `link ${link}`,
           "data-link": link,
         }
@@ -77,11 +77,11 @@ function linkPath(start: Point, end: Point, icon: Point, isBroken: boolean): str
  * member instead.
  */
 function drawLabel(
-  { isCut, member }: NodeView,
+  { isPartitioned, member }: NodeView,
   showsMemberName: boolean,
   { x, y }: Point,
 ): PageChild {
   const text = { x, y: y - 18, "text-anchor": "middle" };
-  if (isCut) return make("text", { ...text, class: "bad small" }, "cut");
+  if (isPartitioned) return make("text", { ...text, class: "bad small" }, "cut");
   return showsMemberName && make("text", { ...text, class: "quiet small" }, member ?? "");
 }

@@ -59,7 +59,7 @@ export function drawKey(
         ),
     );
   }
-  const number = { x: x + 24, y: middle + 5, "text-anchor": "middle" };
+  const numberAttributes = { x: x + 24, y: middle + 5, "text-anchor": "middle" };
   const lease = viewLease(key, state, leases);
   const label = `Key ${node.queuePosition} of ${state.queue.length}, ${node.name}, ${lease.caption}`;
   return make(
@@ -71,7 +71,7 @@ export function drawKey(
     !leases.isNarrow &&
       make(
         "text",
-        { ...number, class: isFirst ? "on strong" : "strong" },
+        { ...numberAttributes, class: isFirst ? "on strong" : "strong" },
         String(node.queuePosition),
       ),
     ...drawLease(lease, node, bounds, leases.isNarrow),
@@ -113,17 +113,17 @@ function viewLease(
 /** Draws a bar that only shrinks while the lease is not being renewed. */
 function drawLease(
   { caption, fraction, appearance }: LeaseStatus,
-  { name, queuePosition: number, member }: NodeView,
+  { name, queuePosition, member }: NodeView,
   { x, y, width, height }: KeyBounds,
   isNarrow: boolean,
 ): readonly PageChild[] {
   // Name the node if members are drawn between it and its key.
   const showsNodeName = member !== undefined && !isNarrow;
-  const position = number === 1 ? "1 leads" : `${number} waits`;
+  const position = queuePosition === 1 ? "1 leads" : `${queuePosition} waits`;
   const startX = x + (isNarrow ? 12 : 46);
   const fullWidth = width - (startX - x) - 14;
   const bar = { x: startX, y: y + height / 2 + 9, height: 6, rx: 3 };
-  const tone = appearance === "ending" ? " bad" : number === 1 ? " first" : "";
+  const tone = appearance === "ending" ? " bad" : queuePosition === 1 ? " first" : "";
   const textClass = { kept: "small", ending: "bad small strong", stuck: "bad small" }[appearance];
   return [
     make(

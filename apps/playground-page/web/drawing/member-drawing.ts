@@ -14,7 +14,7 @@ export interface MemberDrawingOptions {
   readonly canAct: boolean;
   readonly isNarrow: boolean;
   onSelect(name: string): void;
-  onLink(link: string, isCut: boolean): void;
+  onLink(link: string, isPartitioned: boolean): void;
 }
 
 /** Draws the etcd members, the links between them, and etcd's overall status. */
@@ -99,14 +99,17 @@ function drawMember(
  * Returns a member's accessible name. It starts with the visible text, so that voice control can
  * target it.
  */
-function describeMember({ name, appearance, cutFrom, users }: MemberView, caption: string): string {
+function describeMember(
+  { name, appearance, partitionedFrom, clientNodes }: MemberView,
+  caption: string,
+): string {
   const list = (names: readonly string[]) => names.join(" and ");
-  const isIsolated = appearance === "cut" && cutFrom.length > 0;
+  const isIsolated = appearance === "cut" && partitionedFrom.length > 0;
   const parts = [
-    `${name} ${caption}${isIsolated ? ` from ${list(cutFrom)}` : ""}`,
+    `${name} ${caption}${isIsolated ? ` from ${list(partitionedFrom)}` : ""}`,
     "member",
-    !isIsolated && cutFrom.length > 0 && `cut off from ${list(cutFrom)}`,
-    users.length > 0 && `used by ${list(users)}`,
+    !isIsolated && partitionedFrom.length > 0 && `cut off from ${list(partitionedFrom)}`,
+    clientNodes.length > 0 && `used by ${list(clientNodes)}`,
   ];
   return parts.filter((part) => part !== false).join(", ");
 }
@@ -166,9 +169,9 @@ function drawMemberLink(
   { d, middle }: LinkPath,
   { canAct, onLink }: MemberDrawingOptions,
 ): Element {
-  const isCut = appearance === "cut";
-  const toggle = () => onLink((fault && getFaultId(fault)) ?? name, isCut);
-  const caption = `${isCut ? "cut: heal" : "Cut"} the link between ${ends.join(" and ")}`;
+  const isPartitioned = appearance === "cut";
+  const toggle = () => onLink((fault && getFaultId(fault)) ?? name, isPartitioned);
+  const caption = `${isPartitioned ? "cut: heal" : "Cut"} the link between ${ends.join(" and ")}`;
   return make(
     "g",
     canAct
@@ -183,7 +186,7 @@ function drawMemberLink(
       : { class: "link idle", "data-look": appearance },
     make("path", { d, class: "target" }),
     make("path", { d, class: `wire ${appearance}` }),
-    isCut && make("circle", { cx: middle.x, cy: middle.y, r: 15, class: "gap" }),
-    isCut ? drawCross(middle, 8) : canAct && drawScissors(middle),
+    isPartitioned && make("circle", { cx: middle.x, cy: middle.y, r: 15, class: "gap" }),
+    isPartitioned ? drawCross(middle, 8) : canAct && drawScissors(middle),
   );
 }

@@ -49,17 +49,18 @@ export function drawMoney(
   layout: ClusterLayout,
   options: MoneyOptions,
 ) {
-  const isBeside = !options.isNarrow && layout.members === undefined;
+  const isBesideNodes = !options.isNarrow && layout.members === undefined;
   const rows = chooseRows(channelRows(channels, options.isNarrow ? 1 : 2), options.selectedChannel);
-  const top = isBeside
+  const top = isBesideNodes
     ? Math.max(160, layout.height - 36 - rows.length * rowPitch)
     : layout.height + 30;
-  const edge = isBeside ? layout.nodeX - walletMargin : Math.min(760, layout.width - 2);
+  const edge = isBesideNodes ? layout.nodeX - walletMargin : Math.min(760, layout.width - 2);
   const boxes: PageChild[] = [];
-  const placed = rows.flatMap((row, index) => {
+  const placedChannels = rows.flatMap((row, index) => {
     const y = top + index * rowPitch + boxHeight / 2;
     const near = row[0]?.near ?? "";
-    const end = isBeside && near === clusterName ? edge : edge - peerWidth - (isBeside ? 8 : 0);
+    const end =
+      isBesideNodes && near === clusterName ? edge : edge - peerWidth - (isBesideNodes ? 8 : 0);
     if (end < edge) boxes.push(drawPeer(near, end, y));
     const pitch = (end - 8) / row.length;
     return row.map((side, hop) => {
@@ -69,36 +70,40 @@ export function drawMoney(
     });
   });
   const bottom = top + rows.length * rowPitch - 10;
-  const hidden = channels.length - placed.length;
-  const heading = `peers, and channels with their balances in sat${hidden > 0 ? ` (${hidden} more in the list)` : ""}`;
+  const hiddenCount = channels.length - placedChannels.length;
+  const heading = `peers, and channels with their balances in sat${hiddenCount > 0 ? ` (${hiddenCount} more in the list)` : ""}`;
   const element = make(
     "g",
     { "data-key": "money" },
-    isBeside && drawWallet(placed, nodes, layout, Math.max(bottom, layout.height - 10)),
+    isBesideNodes &&
+      drawWallet(placedChannels, nodes, layout, Math.max(bottom, layout.height - 10)),
     make("text", { x: 8, y: top - 12, class: "quiet small" }, heading),
-    ...placed.map((channel) => drawChannel(channel, options)),
+    ...placedChannels.map((channel) => drawChannel(channel, options)),
     ...boxes,
-    ...drawPaymentMarkers(placed, channels, options),
+    ...drawPaymentMarkers(placedChannels, channels, options),
   );
   return { element, bottom };
 }
 
 /** Limits the rows, preferring the selected channel and those with a payment in flight. */
-function chooseRows(rows: readonly (readonly ChannelSide[])[], chosen: string | undefined) {
+function chooseRows(
+  rows: readonly (readonly ChannelSide[])[],
+  selectedChannel: string | undefined,
+) {
   const weight = (row: readonly ChannelSide[]) =>
     Math.max(
       ...row.map(({ channel }) =>
-        channel.channelPoint === chosen ? 2 : Math.sign(channel.inFlight),
+        channel.channelPoint === selectedChannel ? 2 : Math.sign(channel.inFlight),
       ),
     );
-  const shown = rows.toSorted((a, b) => weight(b) - weight(a)).slice(0, maxRows);
-  return rows.filter((row) => shown.includes(row));
+  const visibleRows = rows.toSorted((a, b) => weight(b) - weight(a)).slice(0, maxRows);
+  return rows.filter((row) => visibleRows.includes(row));
 }
 
 function drawPeer(name: string, x: number, middle: number): PageChild {
-  const short = name.length > 9 ? `${name.slice(0, 8)}…` : name;
+  const shortName = name.length > 9 ? `${name.slice(0, 8)}…` : name;
   return drawBox({ x, y: middle - boxHeight / 2 }, peerWidth, [
-    short,
+    shortName,
     name === clusterName ? "the cluster" : "a peer",
   ]);
 }
@@ -108,14 +113,14 @@ function drawPeer(name: string, x: number, middle: number): PageChild {
  * to the current leader.
  */
 function drawWallet(
-  placed: readonly PlacedChannel[],
+  placedChannels: readonly PlacedChannel[],
   nodes: readonly NodeView[],
   layout: ClusterLayout,
   bottom: number,
 ): PageChild {
   const { nodeX, nodeWidth, rows, rowHeight } = layout;
   const x = nodeX - walletMargin;
-  const ends = placed.filter(({ near }) => near === clusterName);
+  const ends = placedChannels.filter(({ near }) => near === clusterName);
   const lines = nodes.flatMap((node, index) => {
     const d = ends
       .map(({ y }) => `M${x} ${y}h12V${(rows[index] ?? 0) + rowHeight * 0.8}H${nodeX}`)
@@ -134,17 +139,17 @@ function drawWallet(
   return make("g", {}, make("rect", { ...background, class: "wallet" }), ...lines);
 }
 
-function drawChannel(placed: PlacedChannel, { onChannel }: MoneyOptions): PageChild {
-  const { channel, near, far, nearBalance, farBalance, left, right, y } = placed;
+function drawChannel(placedChannel: PlacedChannel, { onChannel }: MoneyOptions): PageChild {
+  const { channel, near, far, nearBalance, farBalance, left, right, y } = placedChannel;
   const { channelPoint, status, inFlight } = channel;
   const width = right - left;
   const split = left + (width * farBalance) / Math.max(1, farBalance + nearBalance);
-  const [ours, theirs] = [formatSatoshis(nearBalance), formatSatoshis(farBalance)];
-  const locked = inFlight > 0 ? `, ${formatSatoshis(inFlight)} on their way` : "";
-  const label = `Channel with ${far}, ${status}: ${displayName(near)} has ${ours} sat, ${far} ${theirs}${locked}`;
+  const [nearAmount, farAmount] = [formatSatoshis(nearBalance), formatSatoshis(farBalance)];
+  const inFlightText = inFlight > 0 ? `, ${formatSatoshis(inFlight)} on their way` : "";
+  const label = `Channel with ${far}, ${status}: ${displayName(near)} has ${nearAmount} sat, ${far} ${farAmount}${inFlightText}`;
   const ownClass = near === clusterName ? " own" : "";
   // Stagger two long amounts that would not fit side by side on a short bar.
-  const isTight = (ours.length + theirs.length) * 7 + 14 > width;
+  const amountsOverlap = (nearAmount.length + farAmount.length) * 7 + 14 > width;
   return make(
     "g",
     {
@@ -163,11 +168,11 @@ function drawChannel(placed: PlacedChannel, { onChannel }: MoneyOptions): PageCh
       class: `balance${ownClass}`,
     }),
     make("path", { d: `M${split} ${y - 10}v20` }),
-    make("text", { x: left + 5, y: y - (isTight ? 29 : 15), class: "small" }, theirs),
+    make("text", { x: left + 5, y: y - (amountsOverlap ? 29 : 15), class: "small" }, farAmount),
     make(
       "text",
       { x: right - 5, y: y - 15, "text-anchor": "end", class: `small${ownClass}` },
-      ours,
+      nearAmount,
     ),
     status !== "open" &&
       make("text", { x: left + 5, y: y + 24, class: "small strong bad" }, status),
@@ -175,25 +180,25 @@ function drawChannel(placed: PlacedChannel, { onChannel }: MoneyOptions): PageCh
 }
 
 function drawPaymentMarkers(
-  placed: readonly PlacedChannel[],
+  placedChannels: readonly PlacedChannel[],
   channels: readonly ChannelBalances[],
   options: MoneyOptions,
 ): readonly PageChild[] {
   const { payments, atMs, hopMs } = options;
-  const recent = payments.filter(
+  const recentPayments = payments.filter(
     ({ fromMs, toMs = atMs, route }) => fromMs <= atMs && toMs + route.length * hopMs >= atMs,
   );
-  const labelled = new Set<PlacedChannel>();
-  return recent.slice(-maxMarkers).map((payment) => {
+  const labelledBars = new Set<PlacedChannel>();
+  return recentPayments.slice(-maxMarkers).map((payment) => {
     const position = locatePayment(payment, channels, atMs, hopMs);
     const ends = [position?.from, position?.to];
-    const bar = placed.find(({ near, far }) => ends.includes(near) && ends.includes(far));
+    const bar = placedChannels.find(({ near, far }) => ends.includes(near) && ends.includes(far));
     if (position === undefined || bar === undefined) return undefined;
     const direction = position.from === bar.far ? 1 : -1;
     const middle = (bar.left + bar.right) / 2;
-    const x = middle + direction * (position.share - 0.5) * (bar.right - bar.left - 24);
-    const hasLabel = !labelled.has(bar);
-    labelled.add(bar);
+    const x = middle + direction * (position.fraction - 0.5) * (bar.right - bar.left - 24);
+    const hasLabel = !labelledBars.has(bar);
+    labelledBars.add(bar);
     return make(
       "g",
       { class: "ring", "data-payment": payment.payment },

@@ -55,7 +55,7 @@ export function drawSuggestion({
   oldLine,
   newLine,
   tradeoffs,
-  checked,
+  checkedIncidents,
 }: Suggestion): readonly PageChild[] {
   const sentences = [...new Set(tradeoffs.map(({ incident }) => incident))].map((incident) => {
     const effects = tradeoffs
@@ -71,7 +71,7 @@ export function drawSuggestion({
       ? [make("strong", { class: "bad" }, "It has a price."), ...sentences]
       : [
           make("strong", {}, "No price found."),
-          ` Nothing gets worse if ${checked.join(", or if ")}.`,
+          ` Nothing gets worse if ${checkedIncidents.join(", or if ")}.`,
         ];
   return [
     make(
@@ -99,9 +99,11 @@ export function drawTrials(
   const barTop = ({ harm }: Trial) =>
     height - Math.max(2, Math.min(1, harm.noInvoiceMs / topMs) * (height - 2));
   const bars = before.map((trial, index) => {
-    const changed = after?.[index];
+    const changedTrial = after?.[index];
     const afterText =
-      changed === undefined ? "" : ` before, ${formatHarm(changed.harm.noInvoiceMs)} after`;
+      changedTrial === undefined
+        ? ""
+        : ` before, ${formatHarm(changedTrial.harm.noInvoiceMs)} after`;
     const x = index * pitch;
     return make(
       "g",
@@ -124,10 +126,10 @@ export function drawTrials(
         rx: 2,
         class: "column",
       }),
-      changed && make("path", { d: `M${x + 1} ${barTop(changed)}h${pitch - 2}` }),
+      changedTrial && make("path", { d: `M${x + 1} ${barTop(changedTrial)}h${pitch - 2}` }),
     );
   });
-  const sorted = before.map(({ harm }) => harm.noInvoiceMs).sort((a, b) => a - b);
+  const sortedOutagesMs = before.map(({ harm }) => harm.noInvoiceMs).sort((a, b) => a - b);
   const last = before[trialCount - 1];
   const row = (...cells: PageChild[]) => make("div", { class: "night-row quiet" }, ...cells);
   return make(
@@ -138,8 +140,8 @@ export function drawTrials(
       after && "bar: before, line: after",
     ),
     row(
-      `median: ${formatHarm(sorted[sorted.length >> 1] ?? 0)}`,
-      make("strong", { class: "bad" }, `worst: ${formatHarm(sorted.at(-1) ?? 0)}`),
+      `median: ${formatHarm(sortedOutagesMs[sortedOutagesMs.length >> 1] ?? 0)}`,
+      make("strong", { class: "bad" }, `worst: ${formatHarm(sortedOutagesMs.at(-1) ?? 0)}`),
     ),
     make(
       "svg",

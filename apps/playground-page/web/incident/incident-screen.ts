@@ -79,8 +79,8 @@ export class IncidentScreen implements Screen {
       before: tries,
       after: suggestions[suggestionIndex]?.tries,
     };
-    const [before, after] = [tries, comparison.after ?? []].map((all) =>
-      trialIndex === undefined ? worstTrial(all) : all[trialIndex],
+    const [before, after] = [tries, comparison.after ?? []].map((trials) =>
+      trialIndex === undefined ? worstTrial(trials) : trials[trialIndex],
     );
     const choose = (index: number) => {
       results.trialIndex = index === trialIndex ? undefined : index;
@@ -166,11 +166,11 @@ export class IncidentScreen implements Screen {
   }
 
   /** Requests one run after another, until there is a suggestion or the analysis ends. */
-  async #analyze(first: { readonly formValues?: IncidentInput }): Promise<void> {
+  async #analyze(firstRequest: { readonly formValues?: IncidentInput }): Promise<void> {
     const results = this.#results;
     results.activity = "Starting …";
     try {
-      for (let request = first; results.activity !== ""; request = {}) {
+      for (let request = firstRequest; results.activity !== ""; request = {}) {
         this.draw();
         results.activity = this.#applyProgress(await this.#simulation.request("analyze", request));
       }
@@ -196,7 +196,7 @@ export class IncidentScreen implements Screen {
         part("headline").scrollIntoView({ block: "center" });
         return results.activity;
       case "try":
-        return `Played ${results.tries.push(progress.played)} of ${results.trialCount}`;
+        return `Played ${results.tries.push(progress.trial)} of ${results.trialCount}`;
       case "working":
         return progress.caption;
       case "suggestion":

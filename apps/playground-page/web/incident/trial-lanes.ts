@@ -1,6 +1,6 @@
 import type { Trial } from "../../src/incident/analysis-progress.ts";
 import { make } from "../dom/elements.ts";
-import { hatching } from "../drawing/drawing.ts";
+import { drawHatchPattern } from "../drawing/drawing.ts";
 import { drawLane } from "../timeline/timeline-lanes.ts";
 import { drawRuler } from "../timeline/timeline-ruler.ts";
 import { createScale, lanesTop, laneTop } from "../timeline/timeline-scale.ts";
@@ -27,12 +27,12 @@ export function drawTrialLanes(
       { fromMs: beginMs - Math.min(beginMs, 0.08 * lengthMs), toMs: beginMs + lengthMs },
       { presentMs: endMs, bottom },
     );
-  const lanes = trials.flatMap((trial, block) =>
+  const lanes = trials.flatMap((trial, trialIndex) =>
     trial.lanes.flatMap((lane, index) => {
-      const name = lane.kind === "invoices" ? (names[block] ?? "") : lane.name;
+      const name = lane.kind === "invoices" ? (names[trialIndex] ?? "") : lane.name;
       return drawLane(
         { ...lane, name },
-        laneTop(trial.lanes, index) + block * pitch,
+        laneTop(trial.lanes, index) + trialIndex * pitch,
         scaleFor(trial),
         trial,
       );
@@ -47,7 +47,7 @@ export function drawTrialLanes(
       role: "img",
       "aria-label": `Timeline of one try: ${incident}`,
     },
-    hatching(),
+    drawHatchPattern(),
     ...drawRuler(scale, before.beginMs),
     ...lanes,
     make("text", { x: x - 6, y: 16, class: "strong small" }, incident),

@@ -49,8 +49,12 @@ export class Course {
       const signal = AbortSignal.any([abortSignal, AbortSignal.timeout(loadTimeoutMs)]);
       const file = (await (await fetch("lessons.json", { signal })).json()) as LessonsFile;
       this.lessons = file.lessons;
-      const opening = this.#withTimes(this.lessonNamed(openingLesson), {}, file.openingRun);
-      this.#firstRuns.set(openingLesson, opening);
+      const openingLessonRun = this.#withTimes(
+        this.lessonNamed(openingLesson),
+        {},
+        file.openingRun,
+      );
+      this.#firstRuns.set(openingLesson, openingLessonRun);
       // Ignore errors here. If the worker fails to load, the first run reports it.
       for (const recording of file.recordings)
         this.#simulation.request("recording", recording).catch(() => {});
@@ -61,9 +65,9 @@ export class Course {
 
   /** Returns a lesson by name. Throws if there is none. */
   lessonNamed(name: string): Lesson {
-    const found = this.lessons.find(({ lesson }) => lesson === name);
-    if (found === undefined) throw new Error(`There is no lesson “${name}”.`);
-    return found;
+    const match = this.lessons.find(({ lesson }) => lesson === name);
+    if (match === undefined) throw new Error(`There is no lesson “${name}”.`);
+    return match;
   }
 
   /** Returns a lesson's number within its chapter. */

@@ -7,7 +7,7 @@ import type { LessonOptions } from "./lesson-screen.ts";
 import { prefersReducedMotion } from "./question-session.ts";
 
 /** How much time after "now" the static lanes in index.html cover. */
-const shownMs = 60_000;
+const visibleRangeMs = 60_000;
 const fillMs = 3000;
 const moveMs = 600;
 const initialIntro = part("intro").cloneNode(true);
@@ -59,11 +59,11 @@ export class IntroScreen implements Screen {
     if (this.#guess === undefined && key !== "N") return;
     const isCorrect = isCorrectGuess(prompt, this.#guess, this.#answerMs);
     if (this.#guess !== undefined) this.#course.progress.markGuessed(openingLesson, isCorrect);
-    const future = part("intro-future");
-    future.style.setProperty("--overlap", `${(100 * this.#answerMs) / shownMs}%`);
+    const futureLanes = part("intro-future");
+    futureLanes.style.setProperty("--overlap", `${(100 * this.#answerMs) / visibleRangeMs}%`);
     part("intro").classList.add("playing");
     const clipPath = ["inset(0 100% 0 0)", "inset(0)"];
-    this.#fillAnimation = future.animate({ clipPath }, prefersReducedMotion() ? 0 : fillMs);
+    this.#fillAnimation = futureLanes.animate({ clipPath }, prefersReducedMotion() ? 0 : fillMs);
     this.#fillAnimation.onfinish = () => this.#reveal(isCorrect);
   }
 

@@ -15,8 +15,10 @@ export class LessonProgress {
    * The lessons that are due for review, because they were answered wrongly at least a week ago.
    */
   get due(): ReadonlySet<string> {
-    const old = [...this.#missed].filter(([, unixMs]) => unixNow() - unixMs >= weekMs);
-    return new Set(old.map(([name]) => name));
+    const dueEntries = [...this.#missedLessons].filter(
+      ([, unixMs]) => unixNow() - unixMs >= weekMs,
+    );
+    return new Set(dueEntries.map(([name]) => name));
   }
 
   get isNewReader(): boolean {
@@ -32,13 +34,13 @@ export class LessonProgress {
    * review, because repeating an answer that was just shown proves nothing.
    */
   markGuessed(name: string, isCorrect: boolean): void {
-    const missed = this.#missed;
-    if (!isCorrect) missed.set(name, unixNow());
-    else if (this.due.has(name)) missed.delete(name);
-    this.#write(missedKey, [...missed]);
+    const missedLessons = this.#missedLessons;
+    if (!isCorrect) missedLessons.set(name, unixNow());
+    else if (this.due.has(name)) missedLessons.delete(name);
+    this.#write(missedKey, [...missedLessons]);
   }
 
-  get #missed(): Map<string, number> {
+  get #missedLessons(): Map<string, number> {
     const isEntry = (entry: unknown): entry is [string, number] =>
       Array.isArray(entry) && typeof entry[0] === "string" && typeof entry[1] === "number";
     return new Map(this.#read(missedKey).filter(isEntry));

@@ -16,7 +16,7 @@ export class LessonSession extends QuestionSession {
   readonly lesson: Lesson;
   readonly course: Course;
   declare run: LessonRun | undefined;
-  declare shown: LessonRun | undefined;
+  declare displayedRun: LessonRun | undefined;
   /** The current choices in the task. */
   readonly chosen: Record<string, string | number> = {};
   readonly custom = { conf: "", probe: "" };
@@ -35,7 +35,7 @@ export class LessonSession extends QuestionSession {
 
   /** Whether the displayed run meets every goal. */
   get isSolved(): boolean {
-    return this.shown?.pass.every(({ problem }) => problem === undefined) ?? false;
+    return this.displayedRun?.pass.every(({ problem }) => problem === undefined) ?? false;
   }
 
   /** Updates choices in the task, keyed by path. */

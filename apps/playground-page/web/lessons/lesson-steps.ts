@@ -25,20 +25,22 @@ export function lessonStep(session: LessonSession): LessonStep {
   }
   const { before, sections } = readText(lesson.text);
   const why = drawText(sections[0]?.blocks ?? [], session);
-  const repair = { caption: "Now repair it", onClick: () => session.goTo("repair") };
-  if (phase === "why") return { heading: ["Why?"], body: why, next: repair };
+  const repairButton = { caption: "Now repair it", onClick: () => session.goTo("repair") };
+  if (phase === "why") return { heading: ["Why?"], body: why, next: repairButton };
   return questionStep(session, {
     before: drawText(before),
     lanes,
     why: [...why, drawProbe(session)],
-    afterwards:
-      stepLayout() === "strip" ? { caption: "Why?", onClick: () => session.goTo("why") } : repair,
+    nextButton:
+      stepLayout() === "strip"
+        ? { caption: "Why?", onClick: () => session.goTo("why") }
+        : repairButton,
   });
 }
 
 function repairStep(session: LessonSession, lanes: PageChild): LessonStep {
-  const { lesson, shown, problem } = session;
-  const hasTried = shown !== session.run;
+  const { lesson, displayedRun, problem } = session;
+  const hasTried = displayedRun !== session.run;
   const explain = { type: "button", class: "plain back", onclick: () => session.explain() };
   return {
     heading: [
@@ -47,7 +49,7 @@ function repairStep(session: LessonSession, lanes: PageChild): LessonStep {
     ],
     body: [
       problem !== "" && make("p", { class: "problem", role: "alert" }, problem),
-      drawGoals(shown?.pass ?? []),
+      drawGoals(displayedRun?.pass ?? []),
       drawChanges(session),
       ...(stepLayout() === "strip"
         ? []
@@ -68,36 +70,36 @@ function repairStep(session: LessonSession, lanes: PageChild): LessonStep {
  * because they would give away the solution.
  */
 function solvedStep(session: LessonSession, lanes: PageChild): LessonStep {
-  const { lesson, course, shown } = session;
-  const following = course.lessons[course.lessons.indexOf(lesson) + 1];
+  const { lesson, course, displayedRun } = session;
+  const nextLesson = course.lessons[course.lessons.indexOf(lesson) + 1];
   const layout = stepLayout();
   const advice = layout === "strip" ? [] : readText(lesson.text).sections.slice(1);
-  const list = { caption: "All lessons", onClick: () => location.assign("#lessons") };
+  const allLessonsButton = { caption: "All lessons", onClick: () => location.assign("#lessons") };
   return {
     heading: [make("strong", { class: "right", "data-part": "solved" }, "Solved.")],
     body: [
       lanes,
       make("p", { class: "idea" }, lesson.idea),
-      drawGoals(shown?.pass ?? []),
+      drawGoals(displayedRun?.pass ?? []),
       ...advice.flatMap(({ title, blocks }) => [
         make(layout === "phone" ? "h2" : "h3", { class: "section" }, title),
         ...drawText(blocks),
       ]),
     ],
     next:
-      following === undefined
-        ? list
+      nextLesson === undefined
+        ? allLessonsButton
         : {
-            caption: `Next lesson: ${following.title}`,
-            onClick: () => location.assign(`#lesson=${following.lesson}`),
+            caption: `Next lesson: ${nextLesson.title}`,
+            onClick: () => location.assign(`#lesson=${nextLesson.lesson}`),
           },
     other: { caption: "Try other settings", onClick: () => session.goTo("repair") },
   };
 }
 
 /** Draws a table of the probe's result in each wallet state. */
-function drawProbe({ shown }: LessonSession): PageChild {
-  const probe = shown?.probe;
+function drawProbe({ displayedRun }: LessonSession): PageChild {
+  const probe = displayedRun?.probe;
   if (probe === undefined) return undefined;
   return make(
     "table",

@@ -37,14 +37,14 @@ function drawList(course: Course): void {
     );
     return make("li", {}, link);
   };
-  const drawSection = (title: string, listed: readonly Lesson[], note?: string) =>
-    listed.length > 0 &&
+  const drawSection = (title: string, sectionLessons: readonly Lesson[], note?: string) =>
+    sectionLessons.length > 0 &&
     make(
       "section",
       { "aria-label": title },
       make("h2", {}, title),
       note && make("p", { class: "quiet" }, note),
-      make("ol", { class: "lesson-list" }, ...listed.map(drawLesson)),
+      make("ol", { class: "lesson-list" }, ...sectionLessons.map(drawLesson)),
     );
   const links = make(
     "p",

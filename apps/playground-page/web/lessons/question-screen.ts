@@ -39,16 +39,16 @@ export function linkedQuestionScreen(
     if (problem !== undefined) throw new Error(`The link was not understood: ${problem}.`);
     const times = { stopMs, ttlMs: parseSpan(spec.scenario.ttl) ?? 0 };
     let isStarted = false;
-    const built = await simulateUntilAnswered(question, times, async (untilMs) => {
+    const result = await simulateUntilAnswered(question, times, async (untilMs) => {
       const update = isStarted
         ? await simulation.request("extend", { untilMs })
         : await simulation.request("run", { spec, untilMs });
       isStarted = true;
       return update.events;
     });
-    if (built === undefined)
+    if (result === undefined)
       throw new Error("The run in this link does not answer its question. Was the link cut short?");
-    return built;
+    return result;
   };
   const runLink = writeLink(spec, stopMs);
   return new QuestionScreen(view, load, { runLink, link: writeQuestionLink(runLink, question) });
@@ -86,7 +86,7 @@ export class QuestionScreen extends StepScreen<QuestionSession> {
       before: drawText(before),
       lanes: drawSmallLanes(session),
       why: why === undefined ? [this.#drawStory(session)] : drawText(why.blocks),
-      afterwards:
+      nextButton:
         this.#runLink === undefined
           ? { caption: "Ask again", onClick: () => void this.open() }
           : { caption: "Try it differently", onClick: () => location.assign(`#${this.#runLink}`) },

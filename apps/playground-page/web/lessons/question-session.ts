@@ -32,7 +32,7 @@ export class QuestionSession {
   /** The run that answers the question. Undefined while it is being computed. */
   run: QuestionRun | undefined;
   /** The run in the player, which is either `run` or a rerun with the reader's fix. */
-  shown: QuestionRun | undefined;
+  displayedRun: QuestionRun | undefined;
 
   constructor(prompt: QuestionPrompt, player: Player) {
     this.prompt = prompt;
@@ -40,7 +40,7 @@ export class QuestionSession {
   }
 
   get stopMs(): number {
-    return this.shown?.stopMs ?? 0;
+    return this.displayedRun?.stopMs ?? 0;
   }
 
   get isCorrect(): boolean {
@@ -49,7 +49,7 @@ export class QuestionSession {
 
   /** The position of the guess on the timeline. Undefined while a rerun is displayed. */
   get guessMarkerMs(): number | undefined {
-    if (typeof this.guess !== "number" || this.shown !== this.run) return undefined;
+    if (typeof this.guess !== "number" || this.displayedRun !== this.run) return undefined;
     return this.stopMs + this.guess;
   }
 
@@ -70,8 +70,8 @@ export class QuestionSession {
     const toMs = Math.max(knownMs, this.stopMs + 5000);
     const earliestMs = this.stopMs - 2 * (toMs - this.stopMs);
     const first = actions.find(({ event }) => event.atMs >= earliestMs);
-    const beganMs = Math.min(this.stopMs, first?.event.atMs ?? this.stopMs);
-    return { fromMs: Math.max(0, beganMs - 0.08 * (toMs - beganMs)), toMs };
+    const incidentStartMs = Math.min(this.stopMs, first?.event.atMs ?? this.stopMs);
+    return { fromMs: Math.max(0, incidentStartMs - 0.08 * (toMs - incidentStartMs)), toMs };
   }
 
   /** Shows the run at the question, and plays the rest if the reader has already answered. */
@@ -127,13 +127,13 @@ export class QuestionSession {
   }
 
   protected show(run: QuestionRun): void {
-    this.shown = run;
+    this.displayedRun = run;
     // Withhold later events, because the player looks ahead for hanging invoices and would reveal
     // the answer.
-    const past = run.events.filter(({ atMs, kind }) =>
+    const pastEvents = run.events.filter(({ atMs, kind }) =>
       kind === "invoiceFailed" ? atMs < run.stopMs : atMs <= run.stopMs,
     );
-    this.player.load(this.phase === "guess" ? past : run.events, run.nowMs, run.stopMs);
+    this.player.load(this.phase === "guess" ? pastEvents : run.events, run.nowMs, run.stopMs);
     this.player.anchorAtPresent();
   }
 

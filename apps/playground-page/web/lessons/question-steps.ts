@@ -13,13 +13,13 @@ export interface QuestionContent {
   readonly lanes: PageChild;
   /** Shown after the verdict. */
   readonly why: readonly PageChild[];
-  readonly afterwards: StepButton;
+  readonly nextButton: StepButton;
 }
 
 /** Returns the step for the guess, the run or the verdict. */
 export function questionStep(
   session: QuestionSession,
-  { before, lanes, why, afterwards }: QuestionContent,
+  { before, lanes, why, nextButton }: QuestionContent,
 ): LessonStep {
   const { phase, guess, prompt, player } = session;
   const isStrip = stepLayout() === "strip";
@@ -58,7 +58,7 @@ export function questionStep(
   return {
     heading: drawVerdict(session),
     body: isStrip ? reminder : [...reminder, ...why],
-    next: afterwards,
+    next: nextButton,
     other: { caption: "Watch it again", onClick: () => session.watch(guess) },
   };
 }
@@ -117,12 +117,12 @@ function drawChoices(session: QuestionSession): Element {
 
 function drawTimeField(session: QuestionSession): readonly PageChild[] {
   const stepSeconds = session.time.toMs - session.stopMs > 40_000 ? 5 : 1;
-  const stepper = (sign: string, label: string, seconds: number) => {
+  const drawStepButton = (symbol: string, label: string, seconds: number) => {
     const onclick = () => session.setGuess(Number(session.guess ?? 0) + seconds * 1000);
     return make(
       "button",
       { type: "button", "aria-label": `${stepSeconds} s ${label}`, onclick },
-      sign,
+      symbol,
     );
   };
   const input = make("input", {
@@ -144,9 +144,9 @@ function drawTimeField(session: QuestionSession): readonly PageChild[] {
     make(
       "div",
       { class: "guess-field" },
-      stepper("−", "less", -stepSeconds),
+      drawStepButton("−", "less", -stepSeconds),
       make("span", {}, input, " seconds"),
-      stepper("+", "more", stepSeconds),
+      drawStepButton("+", "more", stepSeconds),
     ),
     make("p", { class: "quiet hint" }, hint),
   ];

@@ -49,7 +49,7 @@ export function drawSmallLanes(session: QuestionSession, names?: readonly string
     else if (type === "pointerdown") session.toggle();
   };
   const presentX = x(player.presentMs);
-  const picture = make(
+  const svg = make(
     "svg",
     {
       viewBox: `0 0 ${width} ${bottom + 18}`,
@@ -76,17 +76,17 @@ export function drawSmallLanes(session: QuestionSession, names?: readonly string
     player.isPast && make("path", { d: `M${x(player.cursorMs)} ${top}V${bottom}`, class: "cause" }),
     guessMarkerMs !== undefined && drawGuessMarker(session, x(guessMarkerMs), bottom),
   );
-  return make("div", { class: "small-lanes" }, picture);
+  return make("div", { class: "small-lanes" }, svg);
 }
 
 function chooseLanes(
-  all: readonly TimelineLane[],
+  allLanes: readonly TimelineLane[],
   names: readonly string[] | undefined,
 ): readonly TimelineLane[] {
-  if (names !== undefined) return all.filter(({ name }) => names.includes(name));
-  const hasClients = all.some(({ kind }) => kind === "client");
+  if (names !== undefined) return allLanes.filter(({ name }) => names.includes(name));
+  const hasClients = allLanes.some(({ kind }) => kind === "client");
   const kinds = hasClients ? ["members", "client"] : ["invoices", "etcd"];
-  return all.filter(({ kind }) => kinds.includes(kind));
+  return allLanes.filter(({ kind }) => kinds.includes(kind));
 }
 
 function drawRuler(
@@ -101,13 +101,18 @@ function drawRuler(
     zeroMs + seconds * 1000 <= toMs;
     seconds += step
   ) {
-    const at = x(zeroMs + seconds * 1000);
+    const markerX = x(zeroMs + seconds * 1000);
     const label = (step > 60 ? `${seconds / 60} min` : `${seconds} s`).replace("-", "−");
     ruler.append(
-      make("path", { d: `M${at} ${top}V${bottom}`, class: "grid" }),
+      make("path", { d: `M${markerX} ${top}V${bottom}`, class: "grid" }),
       make(
         "text",
-        { x: Math.min(at, width - 12), y: bottom + 15, "text-anchor": "middle", class: "quiet" },
+        {
+          x: Math.min(markerX, width - 12),
+          y: bottom + 15,
+          "text-anchor": "middle",
+          class: "quiet",
+        },
         label,
       ),
     );
@@ -121,7 +126,7 @@ function drawInvoices(
   scale: TimelineScale,
 ): readonly PageChild[] {
   const ticks = visibleItems(
-    marks.filter(({ isGood }) => isGood),
+    marks.filter(({ isSuccess }) => isSuccess),
     ({ atMs }) => atMs,
     scale,
   );
@@ -129,11 +134,11 @@ function drawInvoices(
     ...outages.map(({ fromMs, failedMs, toMs }, index) => {
       // Leave a gap between adjacent bars, which would otherwise hide the invoice between them.
       const startMs = outages[index - 1]?.toMs === fromMs ? failedMs : fromMs;
-      const lasted = formatDuration((toMs ?? scale.presentMs) - fromMs);
+      const duration = formatDuration((toMs ?? scale.presentMs) - fromMs);
       return drawBar(
         { fromMs: startMs, toMs },
         "outage",
-        [`no invoice for ${lasted}`, `none for ${lasted}`, lasted],
+        [`no invoice for ${duration}`, `none for ${duration}`, duration],
         scale,
       );
     }),
@@ -198,14 +203,14 @@ function drawBar(
  */
 function drawGuessMarker(
   { isPickingTime, guess }: QuestionSession,
-  at: number,
+  markerX: number,
   bottom: number,
 ): Element {
-  const middle = Math.min(at, width - 43);
+  const middle = Math.min(markerX, width - 43);
   return make(
     "g",
     { class: "guess" },
-    make("path", { d: `M${at} 24V${isPickingTime ? bottom : markerHeight + 3}` }),
+    make("path", { d: `M${markerX} 24V${isPickingTime ? bottom : markerHeight + 3}` }),
     make("rect", { x: middle - 42, y: 1, width: 84, height: 23, rx: 5 }),
     make(
       "text",

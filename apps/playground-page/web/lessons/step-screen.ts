@@ -63,9 +63,9 @@ export abstract class StepScreen<Session extends QuestionSession> implements Scr
   }
 
   #drawView(session: Session): void {
-    const { guessMarkerMs, prompt, shown, time } = session;
+    const { guessMarkerMs, prompt, displayedRun, time } = session;
     this.view.draw({
-      ttlMs: shown?.ttlMs ?? 60_000,
+      ttlMs: displayedRun?.ttlMs ?? 60_000,
       time,
       isGuessing: session.phase === "guess",
       guessMs: guessMarkerMs,
@@ -78,13 +78,13 @@ export abstract class StepScreen<Session extends QuestionSession> implements Scr
 }
 
 /** Prevents line breaks inside terms such as "lnd-2" and "90 s". */
-function keepTermsWhole(text: Element): Element {
+function preventBreaksInTerms(text: Element): Element {
   for (const parent of text.querySelectorAll("h1, h2, p, [data-part=result], .moment-link")) {
     for (const node of [...parent.childNodes].filter((child) => child instanceof Text)) {
-      const pieces = node.data.split(/(\b[a-z]+-\d+|[\d.]+ s\b)/);
+      const segments = node.data.split(/(\b[a-z]+-\d+|[\d.]+ s\b)/);
       node.replaceWith(
-        ...pieces.map((piece, index) =>
-          index % 2 === 0 ? piece : make("span", { class: "term" }, piece),
+        ...segments.map((segment, index) =>
+          index % 2 === 0 ? segment : make("span", { class: "term" }, segment),
         ),
       );
     }
@@ -97,7 +97,7 @@ function drawStep({ heading, body, next, other }: LessonStep, phase: string): El
     event.preventDefault();
     next.onClick?.();
   };
-  const isWaiting = next.onClick === undefined;
+  const isNextDisabled = next.onClick === undefined;
   const title = make(
     stepLayout() === "phone" ? "h1" : "h2",
     { tabindex: -1, "data-part": "step-heading" },
@@ -107,15 +107,15 @@ function drawStep({ heading, body, next, other }: LessonStep, phase: string): El
     "form",
     { class: "step", "data-key": phase, onsubmit },
     // Make it focusable, so that it can be scrolled with the keyboard.
-    keepTermsWhole(make("div", { class: "step-text", tabindex: 0 }, title, ...body)),
+    preventBreaksInTerms(make("div", { class: "step-text", tabindex: 0 }, title, ...body)),
     make(
       "div",
       { class: "step-buttons" },
       make(
         "button",
-        { class: "main", "data-part": "next-step", disabled: isWaiting },
+        { class: "main", "data-part": "next-step", disabled: isNextDisabled },
         next.caption,
-        !isWaiting && keyCap("N"),
+        !isNextDisabled && keyCap("N"),
         next.progress !== undefined &&
           make("progress", { value: next.progress, "aria-hidden": "true" }),
       ),
@@ -129,7 +129,7 @@ function drawStep({ heading, body, next, other }: LessonStep, phase: string): El
             onclick: other.onClick,
           },
           other.caption,
-          isWaiting && other.onClick && keyCap("N"),
+          isNextDisabled && other.onClick && keyCap("N"),
         ),
     ),
   );

@@ -27,9 +27,9 @@ function drawChange(
   session: LessonSession,
   nextDigit: () => number,
 ): Element {
-  const chosen = String(session.chosen[path] ?? "");
+  const selectedValue = String(session.chosen[path] ?? "");
   const choose = (value: string) => session.choose({ [path]: value });
-  if ("write" in change) return drawTextField(change.label, chosen, choose);
+  if ("write" in change) return drawTextField(change.label, selectedValue, choose);
   const labels = change.choices.map((choice) => readChoice(choice).says);
   const isShort = labels.every(({ length }) => length <= maxShortLabelLength);
   const buttons = labels.map((label) => {
@@ -41,7 +41,7 @@ function drawChange(
         type: "button",
         class: "choice",
         "data-press": digit,
-        "aria-pressed": String(label === chosen),
+        "aria-pressed": String(label === selectedValue),
         onclick: () => choose(label),
       },
       digit <= 9 && keyCap(String(digit)),
@@ -64,8 +64,8 @@ function drawTextField(
   placeholder?: string,
 ): Element {
   const oninput = ({ target }: Event) => onInput((target as HTMLTextAreaElement).value);
-  const asCode = { spellcheck: "false", autocapitalize: "off", autocorrect: "off" };
-  const field = make("textarea", { rows: 3, placeholder, oninput, ...asCode }, text);
+  const codeInputAttributes = { spellcheck: "false", autocapitalize: "off", autocorrect: "off" };
+  const field = make("textarea", { rows: 3, placeholder, oninput, ...codeInputAttributes }, text);
   return make("label", { class: "written" }, label, field);
 }
 
@@ -87,12 +87,12 @@ export function drawCustomSettings({ custom, lesson }: LessonSession): PageChild
 /** Draws a task's goals, each marked as met or missed. */
 export function drawGoals(results: readonly ExpectationResult[]): Element {
   const goals = results.map(({ expectation, problem }) => {
-    const [sign, label, tone] =
+    const [symbol, label, tone] =
       problem === undefined ? ["✓", "met", "right"] : ["✕", "missed", "wrong"];
     return make(
       "li",
       {},
-      make("strong", { class: tone, role: "img", "aria-label": label }, sign),
+      make("strong", { class: tone, role: "img", "aria-label": label }, symbol),
       make(
         "span",
         {},

@@ -12,25 +12,25 @@ interface LinkContext {
 }
 
 /** Draws a lesson's paragraphs and code blocks. */
-export function drawText(blocks: readonly TextBlock[], session?: LinkContext): readonly Element[] {
+export function drawText(blocks: readonly TextBlock[], context?: LinkContext): readonly Element[] {
   return blocks.map((block) =>
     block.kind === "commands"
       ? make("pre", {}, make("code", {}, block.text))
-      : make("p", {}, ...block.pieces.map((piece) => drawPiece(piece, session))),
+      : make("p", {}, ...block.spans.map((span) => drawSpan(span, context))),
   );
 }
 
-function drawPiece(piece: InlineSpan, session: LinkContext | undefined): PageChild {
-  if (piece.kind === "text") return piece.text;
-  if (piece.kind !== "moment") return make(piece.kind, {}, piece.text);
-  const { stop, events = [] } = session?.run ?? {};
-  const event = stop && findLinkedEvent(piece.target, stop, events);
-  if (stop === undefined || event === undefined) return piece.text;
+function drawSpan(span: InlineSpan, context: LinkContext | undefined): PageChild {
+  if (span.kind === "text") return span.text;
+  if (span.kind !== "moment") return make(span.kind, {}, span.text);
+  const { stop: questionEvent, events = [] } = context?.run ?? {};
+  const event = questionEvent && findLinkedEvent(span.target, questionEvent, events);
+  if (questionEvent === undefined || event === undefined) return span.text;
   const jump = () => {
-    session?.player.setPlaying(false);
-    session?.player.seek(event.atMs);
+    context?.player.setPlaying(false);
+    context?.player.seek(event.atMs);
   };
   // Use a span, because a button element would not wrap with the surrounding text.
-  const caption = `${piece.text} at ${formatDuration(event.atMs - stop.atMs)}`;
+  const caption = `${span.text} at ${formatDuration(event.atMs - questionEvent.atMs)}`;
   return make("span", { class: "moment-link", ...buttonAttributes(jump) }, caption);
 }

@@ -6,10 +6,10 @@ import type { Player } from "./player.ts";
 /** Shows the headline for the cursor's time, on the page and in the tab's title. */
 export function drawHeadline(player: Player): void {
   const { isPast, isOffline } = player;
-  const latest = player.story.findLast(({ event }) => event.atMs <= player.cursorMs);
+  const latestLine = player.story.findLast(({ event }) => event.atMs <= player.cursorMs);
   showHeadline(
     headlineAtCursor(player),
-    latest?.event.kind === "paymentEnded" ? latest.caption : undefined,
+    latestLine?.event.kind === "paymentEnded" ? latestLine.caption : undefined,
   );
   part("cluster").classList.toggle("offline", isOffline && !isPast);
   part("past").hidden = !isPast;
@@ -33,5 +33,5 @@ function headlineAtCursor(player: Player): Headline {
     };
   }
   if (player.isPlaceholder) return { title: "The cluster starts.", detail: "", isProblem: false };
-  return buildHeadline(player.state, player.cursorMs, (node) => player.keyLostAt(node));
+  return buildHeadline(player.state, player.cursorMs, (node) => player.getKeyLostMs(node));
 }

@@ -31,8 +31,8 @@ export class Player {
    * Measures outages. It also receives events beyond the present, so that an invoice request that
    * hangs shows as an outage from the moment it was sent.
    */
-  #service = new ServiceMeter();
-  #outagesInStory = 0;
+  #serviceMeter = new ServiceMeter();
+  #reportedOutageCount = 0;
   #story: StoryLine[] = [];
   #actions: StoryLine[] = [];
   /** Incremented whenever a different run is loaded. */
@@ -97,12 +97,12 @@ export class Player {
   }
 
   get state(): DisplayedState {
-    return { ...this.#history.at(this.#cursorMs), outage: this.#service.at(this.#cursorMs) };
+    return { ...this.#history.at(this.#cursorMs), outage: this.#serviceMeter.at(this.#cursorMs) };
   }
 
   /** The outages up to the present. */
   get outages(): readonly Outage[] {
-    return this.#service.until(this.#presentMs);
+    return this.#serviceMeter.until(this.#presentMs);
   }
 
   /** The events up to the present. */
@@ -122,7 +122,7 @@ export class Player {
   }
 
   /** Returns when a node's key was last deleted before the cursor. */
-  keyLostAt(node: string): number | undefined {
+  getKeyLostMs(node: string): number | undefined {
     return this.#story.findLast(
       ({ event }) =>
         event.kind === "leaseExpired" && event.node === node && event.atMs <= this.#cursorMs,
@@ -162,8 +162,8 @@ export class Player {
     this.#events = [...events];
     this.#leaseExpiries.clear();
     this.isOffline = false;
-    this.#service = new ServiceMeter();
-    this.#outagesInStory = 0;
+    this.#serviceMeter = new ServiceMeter();
+    this.#reportedOutageCount = 0;
     this.#lookAhead(events);
     this.#history = new StateHistory([], before);
     this.#lanes = new Lanes(before, events[0]?.atMs);
@@ -174,7 +174,7 @@ export class Player {
     this.#presentMs = 0;
     this.#cursorMs = presentMs;
     this.#advancePresent(presentMs);
-    this.#changed();
+    this.#notifyListeners();
   }
 
   /**
@@ -187,13 +187,13 @@ export class Player {
       return { name: `etcd-${index + 1}`, isRunning: true, isPaused: false, leader: null, term: 0 };
     });
     const names = Array.from({ length: count }, (_, index) => `lnd-${index + 1}`);
-    const stopped = initialState(names);
-    const nodes = stopped.nodes.map((node, index) => {
+    const baseState = initialState(names);
+    const nodes = baseState.nodes.map((node, index) => {
       const { name: member } = members[index % members.length] ?? {};
       return { ...node, status: "running", ...(member !== undefined && { member }) } as const;
     });
     const proxyTarget = proxy ? null : undefined;
-    this.load([], 0, 0, { ...stopped, nodes, members, isEtcdRunning: true, proxyTarget });
+    this.load([], 0, 0, { ...baseState, nodes, members, isEtcdRunning: true, proxyTarget });
     this.#isPlaceholder = true;
   }
 
@@ -222,18 +222,18 @@ export class Player {
     const isFollowing = !this.isPast && this.isPlaying;
     this.#advancePresent(Math.max(atMs, this.#presentMs));
     if (isFollowing) this.#cursorMs = this.#presentMs;
-    this.#changed();
+    this.#notifyListeners();
   }
 
   /** Records when leases will expire unless renewed, as a live cluster reports it. */
-  recordLeaseExpiries(ends: Iterable<readonly [lease: string, atMs: number]>): void {
-    for (const [lease, atMs] of ends) this.#leaseExpiries.set(lease, atMs);
+  recordLeaseExpiries(expiries: Iterable<readonly [lease: string, atMs: number]>): void {
+    for (const [lease, atMs] of expiries) this.#leaseExpiries.set(lease, atMs);
   }
 
   /** Moves the cursor, no further than the present. */
   seek(atMs: number): void {
     this.#cursorMs = Math.min(Math.max(0, atMs), this.#presentMs);
-    this.#changed();
+    this.#notifyListeners();
   }
 
   /** Advances playback by some real time, moving the present along as far as events are known. */
@@ -242,14 +242,14 @@ export class Player {
     const atMs = Math.min(this.#cursorMs + realMs * this.speed, this.#knownMs);
     if (atMs > this.#presentMs) this.#advancePresent(atMs);
     this.#cursorMs = atMs;
-    this.#changed();
+    this.#notifyListeners();
   }
 
   /** Moves the present and the cursor to the end of the known events. */
   reveal(): void {
     this.#advancePresent(this.#knownMs);
     this.#cursorMs = this.#presentMs;
-    this.#changed();
+    this.#notifyListeners();
   }
 
   /** The channel point of the selected channel. */
@@ -259,12 +259,12 @@ export class Player {
 
   selectChannel(channelPoint: string): void {
     this.#selectedChannel = channelPoint;
-    this.#changed();
+    this.#notifyListeners();
   }
 
   setPlaying(isPlaying: boolean): void {
     this.isPlaying = isPlaying;
-    this.#changed();
+    this.#notifyListeners();
   }
 
   /** The event at the cursor and its chain of causes. Empty if the cursor is between events. */
@@ -284,7 +284,7 @@ export class Player {
 
   #lookAhead(events: readonly TimelineEvent[]): void {
     for (const event of events) {
-      this.#service.add(event);
+      this.#serviceMeter.add(event);
       if (event.kind === "leaseExpired") this.#leaseExpiries.set(event.lease, event.atMs);
     }
   }
@@ -305,8 +305,8 @@ export class Player {
 
   #toStoryLine(event: TimelineEvent): StoryLine | undefined {
     if (event.kind !== "invoiceAdded") return storyLine(event, this.#history.last);
-    const ended = this.#service.at(event.atMs - 0.001);
-    return ended && recoveryLine(event, ended);
+    const endedOutage = this.#serviceMeter.at(event.atMs - 0.001);
+    return endedOutage && recoveryLine(event, endedOutage);
   }
 
   /**
@@ -314,21 +314,21 @@ export class Player {
    * precede existing ones.
    */
   #addOutageLines(): void {
-    for (const outage of this.#service.outages.slice(this.#outagesInStory)) {
+    for (const outage of this.#serviceMeter.outages.slice(this.#reportedOutageCount)) {
       const { failedMs } = outage;
       if (failedMs > this.#presentMs) return;
       const index = countFirst(this.#story, ({ event }) => event.atMs <= failedMs);
       this.#story.splice(index, 0, outageLine(outage, this.#history.at(failedMs)));
-      this.#outagesInStory += 1;
+      this.#reportedOutageCount += 1;
     }
   }
 
   /** Triggers a redraw after a change outside the player. */
   invalidate(): void {
-    this.#changed();
+    this.#notifyListeners();
   }
 
-  #changed(): void {
+  #notifyListeners(): void {
     for (const listener of this.#listeners) listener();
   }
 }

@@ -17,8 +17,8 @@ const choices = {
 export function drawClusterForm({ scenario, seed }: RunSpec): PageChild {
   const { nodes, etcdMembers = 1, ttl } = scenario;
   const peers = scenario.peers.length;
-  const start = (...chosen: Parameters<typeof playgroundScenario>) => {
-    location.hash = writeLink({ scenario: playgroundScenario(...chosen), seed, steps: [] });
+  const start = (...args: Parameters<typeof playgroundScenario>) => {
+    location.hash = writeLink({ scenario: playgroundScenario(...args), seed, steps: [] });
   };
   const field = (
     label: string,
@@ -26,10 +26,10 @@ export function drawClusterForm({ scenario, seed }: RunSpec): PageChild {
     value: string,
     choose: (value: string) => void,
   ) => {
-    const all = presets.includes(value) ? presets : [...presets, value];
+    const options = presets.includes(value) ? presets : [...presets, value];
     return select(
       label,
-      all.map((option) => [option, option.replace(/s$/, " s")]),
+      options.map((option) => [option, option.replace(/s$/, " s")]),
       value,
       ({ target }) => choose((target as HTMLSelectElement).value),
     );

@@ -6,7 +6,7 @@ import type { Player } from "../player/player.ts";
 import { select } from "./fault-form.ts";
 
 /** The maximum number of events listed. Moving the cursor back reveals older ones. */
-const maxListed = 200;
+const maxListedEvents = 200;
 
 /** A collapsible list of all events up to the cursor, newest first. */
 export class EventList {
@@ -34,12 +34,16 @@ export class EventList {
     onChange: () => void,
   ): readonly PageChild[] {
     const { events, cursorMs, state } = player;
-    const listed: TimelineEvent[] = [];
-    for (let index = events.length - 1; index >= 0 && listed.length < maxListed; index--) {
+    const listedEvents: TimelineEvent[] = [];
+    for (
+      let index = events.length - 1;
+      index >= 0 && listedEvents.length < maxListedEvents;
+      index--
+    ) {
       const event = events[index] as TimelineEvent;
       // Collapse consecutive invoices with the same result into the first.
       if (event.kind.startsWith("invoice") && events[index - 1]?.kind === event.kind) continue;
-      if (event.atMs <= cursorMs + 0.5 && this.#matchesFilter(event)) listed.push(event);
+      if (event.atMs <= cursorMs + 0.5 && this.#matchesFilter(event)) listedEvents.push(event);
     }
     const names = state.nodes.map(({ name }) => [name, name] as const);
     return [
@@ -50,7 +54,7 @@ export class EventList {
       make(
         "ol",
         { class: "events", "data-part": "events" },
-        ...listed.map((event) => drawEvent(event, player, onJump)),
+        ...listedEvents.map((event) => drawEvent(event, player, onJump)),
       ),
     ];
   }

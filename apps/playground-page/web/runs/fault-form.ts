@@ -25,20 +25,20 @@ export class FaultForm {
   ): PageChild {
     const targets = listFaultTargets(this.#type, state);
     const selectedLink = `${selected}:etcd`;
-    const preferred = [this.#target, selectedLink].find(
+    const preferredTarget = [this.#target, selectedLink].find(
       (candidate) => candidate !== undefined && targets.includes(candidate),
     );
-    const on = preferred ?? targets[0] ?? selectedLink;
+    const on = preferredTarget ?? targets[0] ?? selectedLink;
     const { amount } = getFaultDefinition(this.#type);
-    const chosen = this.#amount ?? String(amount?.defaultValue ?? "");
-    const isDefault = amount === undefined || chosen === String(amount.defaultValue);
+    const amountText = this.#amount ?? String(amount?.defaultValue ?? "");
+    const isDefault = amount === undefined || amountText === String(amount.defaultValue);
     const choose = (change: (value: string) => void) => (event: Event) => {
       change((event.target as HTMLSelectElement).value);
       onChange();
     };
     const submit = (event: Event) => {
       event.preventDefault();
-      onAction({ verb: this.#type, on: isDefault ? on : `${on}.${Number(chosen)}` });
+      onAction({ verb: this.#type, on: isDefault ? on : `${on}.${Number(amountText)}` });
     };
     return make(
       "form",
@@ -70,7 +70,7 @@ export class FaultForm {
             min: 1,
             max: 86_400_000,
             required: true,
-            value: chosen,
+            value: amountText,
             oninput: (event) => {
               this.#amount = (event.target as HTMLInputElement).value;
             },
@@ -111,9 +111,9 @@ export function drawFaults(
   ];
 }
 
-function describeTarget(preferred: string): string {
-  if (preferred === "etcd") return "etcd itself";
-  const [from = "", to = ""] = preferred.split(":");
+function describeTarget(target: string): string {
+  if (target === "etcd") return "etcd itself";
+  const [from = "", to = ""] = target.split(":");
   return from === "*" ? `every link to ${to}` : `${from} – ${to}`;
 }
 

@@ -54,8 +54,8 @@ function drawTime(speed: number, send: SendRequest): PageChild {
         speedOptions.map((option) => [String(option), option === 1 ? "real" : `${option} ×`]),
         String(speed),
         ({ target }) => {
-          const chosen = Number((target as HTMLSelectElement).value);
-          send("POST", "time", { action: "speed", speed: chosen });
+          const selectedSpeed = Number((target as HTMLSelectElement).value);
+          send("POST", "time", { action: "speed", speed: selectedSpeed });
         },
       ),
   );

@@ -38,7 +38,7 @@ export class LiveRun implements RunSource {
   /** Loads the timeline so far, and follows new events until the signal aborts. */
   async start(signal: AbortSignal): Promise<void> {
     try {
-      await this.#read(signal);
+      await this.#loadTimeline(signal);
     } catch {
       this.problem =
         apiAddress === undefined
@@ -47,12 +47,12 @@ export class LiveRun implements RunSource {
       this.#player.isOffline = true;
       return this.#player.invalidate();
     }
-    const feed = new EventSource(`${apiAddress}events?measure=service`);
-    signal.addEventListener("abort", () => feed.close());
-    feed.addEventListener("timeline", ({ data }) =>
+    const eventSource = new EventSource(`${apiAddress}events?measure=service`);
+    signal.addEventListener("abort", () => eventSource.close());
+    eventSource.addEventListener("timeline", ({ data }) =>
       this.#onEvent(JSON.parse(data) as TimelineEvent),
     );
-    feed.addEventListener("snapshot", ({ data }) => {
+    eventSource.addEventListener("snapshot", ({ data }) => {
       this.#snapshot = JSON.parse(data) as LiveSnapshot;
       this.#receivedMs = performance.now();
       if (this.problem === offlineMessage) this.problem = "";
@@ -65,7 +65,7 @@ export class LiveRun implements RunSource {
         ),
       );
     });
-    feed.addEventListener("error", () => {
+    eventSource.addEventListener("error", () => {
       this.problem = offlineMessage;
       this.#player.isOffline = true;
       this.#player.invalidate();
@@ -85,8 +85,10 @@ export class LiveRun implements RunSource {
     if (member !== undefined) {
       return [["status", `etcdctl --endpoints=${member.endpoint} endpoint status -w table`]];
     }
-    const found = this.#snapshot?.nodes.find(({ name }) => name === node);
-    return found === undefined ? [] : shellCommands(found, this.#snapshot?.etcdEndpoints ?? []);
+    const liveNode = this.#snapshot?.nodes.find(({ name }) => name === node);
+    return liveNode === undefined
+      ? []
+      : shellCommands(liveNode, this.#snapshot?.etcdEndpoints ?? []);
   }
 
   drawControls(selected: string): readonly PageChild[] {
@@ -117,7 +119,7 @@ export class LiveRun implements RunSource {
   }
 
   /** Loads the timeline, with the state before the oldest event that the lab retains. */
-  async #read(signal: AbortSignal): Promise<void> {
+  async #loadTimeline(signal: AbortSignal): Promise<void> {
     const response = await fetch(`${apiAddress}timeline?format=state`, { signal });
     const { before, events } = (await response.json()) as {
       readonly before: ClusterState;
@@ -139,8 +141,8 @@ export class LiveRun implements RunSource {
   #onEvent(event: TimelineEvent): void {
     if (event.seq <= this.#lastSeq) {
       // The lab replays its events to each new connection. If they differ, the lab has restarted.
-      const known = this.#player.eventBySeq(event.seq);
-      if (known === undefined || known.unixMs === event.unixMs) return;
+      const knownEvent = this.#player.eventBySeq(event.seq);
+      if (knownEvent === undefined || knownEvent.unixMs === event.unixMs) return;
       this.#begin([event]);
       return;
     }

@@ -59,13 +59,17 @@ function drawBalances(channel: ChannelBalances): PageChild {
 }
 
 function drawLastPayment({ lanes, cursorMs }: Player): PageChild {
-  const last = lanes.payments.findLast(({ fromMs }) => fromMs <= cursorMs);
-  if (last === undefined) return make("p", { class: "quiet" }, "No payment yet.");
-  const { route, feeMsat } = last;
+  const lastPayment = lanes.payments.findLast(({ fromMs }) => fromMs <= cursorMs);
+  if (lastPayment === undefined) return make("p", { class: "quiet" }, "No payment yet.");
+  const { route, feeMsat } = lastPayment;
   return make(
     "p",
     { "data-part": "last-payment" },
-    make("strong", {}, `${describePayment(last)}: ${paymentStatus(last, cursorMs)}. `),
+    make(
+      "strong",
+      {},
+      `${describePayment(lastPayment)}: ${paymentStatus(lastPayment, cursorMs)}. `,
+    ),
     route.length === 0
       ? "No route is known."
       : `${route.join(" → ")}, fee ${formatSatoshis(feeMsat / 1000)} sat.`,
@@ -78,11 +82,13 @@ function drawLastPayment({ lanes, cursorMs }: Player): PageChild {
  */
 function drawAvailableActions(
   channels: readonly ChannelBalances[],
-  chosen: ChannelBalances,
+  selectedChannel: ChannelBalances,
   onAction: (action: Action) => void,
 ): readonly PageChild[] {
   const [first, second] =
-    channelRows(channels, 2).find((row) => row.some(({ channel }) => channel === chosen)) ?? [];
+    channelRows(channels, 2).find((row) =>
+      row.some(({ channel }) => channel === selectedChannel),
+    ) ?? [];
   if (first === undefined) return [];
   const payee = (second ?? first).far;
   const payButton = (on: string, caption: string, effect: string) =>

@@ -37,7 +37,7 @@ export class RunPanel {
     player: Player,
     run: RunSource,
     selected: string,
-    actions: RunPanelCallbacks,
+    callbacks: RunPanelCallbacks,
   ): void {
     render(
       panel,
@@ -46,19 +46,19 @@ export class RunPanel {
       make(
         "div",
         { class: "opening" },
-        ...(player.anchor === undefined ? introduction(player) : drawStory(player, actions)),
+        ...(player.anchor === undefined ? introduction(player) : drawStory(player, callbacks)),
         run.problem !== "" && make("p", { class: "problem", role: "alert" }, run.problem),
       ),
-      drawMoneyPanel(player, run.canAct ? actions.onAction : undefined),
-      ...this.drawAvailableActions(player, run, selected, actions),
+      drawMoneyPanel(player, run.canAct ? callbacks.onAction : undefined),
+      ...this.drawAvailableActions(player, run, selected, callbacks),
       ...drawDetails(player, run, selected),
       ...run.drawControls(selected),
-      ...drawEarlierRuns(run, actions),
-      this.#events.draw(player, actions.onJump, actions.onChange),
+      ...drawEarlierRuns(run, callbacks),
+      this.#events.draw(player, callbacks.onJump, callbacks.onChange),
       document.querySelector("[data-part=lessons]") !== null &&
         make(
           "button",
-          { type: "button", class: "teaser", onclick: actions.onLessons, "data-key": "lessons" },
+          { type: "button", class: "teaser", onclick: callbacks.onLessons, "data-key": "lessons" },
           make("strong", {}, "Lessons, three minutes each"),
           make("span", { class: "quiet" }, "Guess, watch, repair"),
         ),
@@ -88,8 +88,8 @@ export class RunPanel {
       title,
       player.isPast &&
         make("p", { class: "quiet" }, "A change in the past starts a new run. This one is kept."),
-      ...[...listAvailableActions(state, selected), etcd].map((available) =>
-        drawActionButton(available, onAction),
+      ...[...listAvailableActions(state, selected), etcd].map((availableAction) =>
+        drawActionButton(availableAction, onAction),
       ),
       make(
         "details",
@@ -142,8 +142,8 @@ function introduction({ state }: Player): readonly PageChild[] {
 function drawStory(player: Player, { onJump }: RunPanelCallbacks): readonly PageChild[] {
   const { anchor, story, cursorMs } = player;
   const anchorMs = anchor?.event.atMs ?? 0;
-  const since = story.filter(({ event }) => event.atMs >= anchorMs);
-  const lines = since.slice(0, maxLines);
+  const linesSinceAnchor = story.filter(({ event }) => event.atMs >= anchorMs);
+  const lines = linesSinceAnchor.slice(0, maxLines);
   const current = lines.findLast(({ event }) => event.atMs <= cursorMs + 0.5);
   return [
     make("h2", {}, "What happened"),
@@ -169,8 +169,12 @@ function drawStory(player: Player, { onJump }: RunPanelCallbacks): readonly Page
         ),
       ),
     ),
-    since.length > maxLines &&
-      make("p", { class: "quiet" }, `… and ${since.length - maxLines} more on the timeline`),
+    linesSinceAnchor.length > maxLines &&
+      make(
+        "p",
+        { class: "quiet" },
+        `… and ${linesSinceAnchor.length - maxLines} more on the timeline`,
+      ),
   ];
 }
 
@@ -221,12 +225,12 @@ function listDetails(
   }
   const member = state.members.find(({ name }) => name === selected);
   if (member === undefined) return [[], []];
-  const { users = [] } = viewMembers(state).find(({ name }) => name === selected) ?? {};
+  const { clientNodes = [] } = viewMembers(state).find(({ name }) => name === selected) ?? {};
   return [
     [
       ["its leader", member.leader ?? "none known"],
       ["term", `${member.term} (one more with each vote)`],
-      ["used by", users.join(", ") || "no node"],
+      ["used by", clientNodes.join(", ") || "no node"],
     ],
     [],
   ];

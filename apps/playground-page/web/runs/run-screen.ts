@@ -78,7 +78,7 @@ class RunScreen implements Screen {
     const run = this.#run;
     const { player, jump } = this.#view;
     const sheet = part<HTMLDialogElement>("sheet");
-    const actions: RunPanelCallbacks = {
+    const callbacks: RunPanelCallbacks = {
       onAction: (action) => {
         sheet.close();
         void this.#act(action);
@@ -96,17 +96,18 @@ class RunScreen implements Screen {
     this.#view.draw({
       ttlMs: run.ttlMs,
       isLive: run instanceof LiveRun,
-      onAction: run.canAct ? actions.onAction : undefined,
+      onAction: run.canAct ? callbacks.onAction : undefined,
     });
-    const shown = [player, run, this.#view.selected, actions] as const;
-    this.#panel.draw(part("panel"), ...shown);
-    if (sheet.open) render(part("sheet-content"), ...this.#panel.drawAvailableActions(...shown));
+    const panelArgs = [player, run, this.#view.selected, callbacks] as const;
+    this.#panel.draw(part("panel"), ...panelArgs);
+    if (sheet.open)
+      render(part("sheet-content"), ...this.#panel.drawAvailableActions(...panelArgs));
   }
 
   press(key: string): void {
     const { state } = this.#view.player;
     const shortcut = listAvailableActions(state, this.#view.selected).find(
-      (available) => available.key === key,
+      (availableAction) => availableAction.key === key,
     );
     if (shortcut !== undefined) void this.#act(shortcut.action);
     else if (key === "E") {

@@ -48,7 +48,7 @@ export class SimulatedRun implements RunSource {
   #spec: RunSpec;
   readonly earlier: EarlierRun[] = [];
   /** The pending request to the worker, if any. */
-  #work: Promise<void> | undefined;
+  #pendingRequest: Promise<void> | undefined;
   /** The last error, or an empty string. */
   problem = "";
 
@@ -71,7 +71,7 @@ export class SimulatedRun implements RunSource {
   }
 
   /** How far beyond the present to simulate, which must exceed a lease's TTL. */
-  get #aheadMs(): number {
+  get #lookaheadMs(): number {
     return 2 * this.ttlMs + 30_000;
   }
 
@@ -79,7 +79,7 @@ export class SimulatedRun implements RunSource {
   async show(spec: RunSpec, atMs = Math.max(initialMs, ...spec.steps.map((step) => step.atMs))) {
     this.#player.showPlaceholder(spec.scenario);
     await this.#compute(async () => {
-      const untilMs = atMs + this.#aheadMs;
+      const untilMs = atMs + this.#lookaheadMs;
       const { events, nowMs, problems } = await this.#simulation.request("run", { spec, untilMs });
       this.#spec = spec;
       this.problem = problems[0] ?? "";
@@ -89,13 +89,13 @@ export class SimulatedRun implements RunSource {
 
   /** Takes an action at the cursor and resumes playback. */
   async act(action: Action): Promise<void> {
-    while (this.#work !== undefined) await this.#work;
+    while (this.#pendingRequest !== undefined) await this.#pendingRequest;
     const { cursorMs, presentMs, isPast } = this.#player;
     if (isPast) this.earlier.push({ spec: this.#spec, presentMs });
     const atMs = Math.round(cursorMs);
-    const before = this.#spec.steps.filter((step) => step.atMs <= atMs);
+    const earlierSteps = this.#spec.steps.filter((step) => step.atMs <= atMs);
     const step: TimedStep = { atMs, step: toStep(action) };
-    await this.show({ ...this.#spec, steps: [...before, step] }, atMs);
+    await this.show({ ...this.#spec, steps: [...earlierSteps, step] }, atMs);
     this.#player.setPlaying(true);
   }
 
@@ -111,23 +111,24 @@ export class SimulatedRun implements RunSource {
   /** Extends the simulation before playback reaches its end. */
   async prefetch(): Promise<void> {
     const { knownMs, presentMs } = this.#player;
-    if (this.#work || knownMs - presentMs > this.#aheadMs / 2 || knownMs >= maxRunMs) return;
+    if (this.#pendingRequest || knownMs - presentMs > this.#lookaheadMs / 2 || knownMs >= maxRunMs)
+      return;
     await this.#compute(async () => {
-      const untilMs = presentMs + this.#aheadMs;
+      const untilMs = presentMs + this.#lookaheadMs;
       const update = await this.#simulation.request("extend", { untilMs });
       this.#player.extend(update.events, update.nowMs);
     });
   }
 
   #compute(task: () => Promise<void>): Promise<void> {
-    const work = task()
+    const pendingRequest = task()
       .catch((error: Error) => {
         this.problem = error.message;
       })
       .finally(() => {
-        if (this.#work === work) this.#work = undefined;
+        if (this.#pendingRequest === pendingRequest) this.#pendingRequest = undefined;
       });
-    this.#work = work;
-    return work;
+    this.#pendingRequest = pendingRequest;
+    return pendingRequest;
   }
 }

@@ -22,9 +22,9 @@ export interface PageActions {
  * user can turn them off.
  */
 export function listenToKeys(actions: PageActions): void {
-  const help = part<HTMLDialogElement>("help");
-  const letters = part<HTMLInputElement>("letters");
-  const named: Readonly<Record<string, (event: KeyboardEvent) => void>> = {
+  const helpDialog = part<HTMLDialogElement>("help");
+  const letterShortcutsCheckbox = part<HTMLInputElement>("letters");
+  const keyHandlers: Readonly<Record<string, (event: KeyboardEvent) => void>> = {
     " ": actions.toggle,
     ArrowLeft: ({ shiftKey }) => (shiftKey ? actions.seek(-1000) : actions.step(-1)),
     ArrowRight: ({ shiftKey }) => (shiftKey ? actions.seek(1000) : actions.step(1)),
@@ -35,7 +35,7 @@ export function listenToKeys(actions: PageActions): void {
     "+": () => actions.zoom(0.5),
     "-": () => actions.zoom(2),
     "0": actions.showAll,
-    "?": () => help.showModal(),
+    "?": () => helpDialog.showModal(),
     Escape: () => {
       if (document.body.classList.contains("presenting")) actions.present();
     },
@@ -48,11 +48,11 @@ export function listenToKeys(actions: PageActions): void {
     const isNextStep = key === "n" && element.matches(".guess-field input");
     if (element.matches("input, textarea, select") && key !== "Escape" && !isNextStep) return;
     if (key === " " && element.matches("button, a, summary")) return;
-    const handler = Object.hasOwn(named, key) ? named[key] : undefined;
+    const handler = Object.hasOwn(keyHandlers, key) ? keyHandlers[key] : undefined;
     if (handler !== undefined) {
       event.preventDefault();
       handler(event);
-    } else if (letters.checked && !event.repeat && /^[a-z1-9]$/i.test(key)) {
+    } else if (letterShortcutsCheckbox.checked && !event.repeat && /^[a-z1-9]$/i.test(key)) {
       if (key.toUpperCase() === "P") actions.present();
       else if (key.toUpperCase() === "R") actions.reset();
       else actions.press(key.toUpperCase());
@@ -70,13 +70,13 @@ function isDialogOpen(): boolean {
  * Space only presses a button that was focused with the keyboard.
  */
 function reserveSpaceForPlayback(toggle: () => void): void {
-  let clicked: Element | null = null;
+  let clickedButton: Element | null = null;
   addEventListener("pointerdown", ({ target }) => {
-    clicked = (target as Element).closest("button, [role=button]");
+    clickedButton = (target as Element).closest("button, [role=button]");
   });
   const onKey = (event: KeyboardEvent) => {
-    if (event.key === "Tab") clicked = null;
-    if (event.key !== " " || event.target !== clicked || isDialogOpen()) return;
+    if (event.key === "Tab") clickedButton = null;
+    if (event.key !== " " || event.target !== clickedButton || isDialogOpen()) return;
     event.preventDefault();
     event.stopPropagation();
     toggle();

@@ -123,7 +123,8 @@ export class PlayerView {
         this.#select(name);
         onSelect?.(name);
       },
-      onLink: (link, isCut) => onAction?.({ verb: isCut ? "heal" : "cut", on: link }),
+      onLink: (link, isPartitioned) =>
+        onAction?.({ verb: isPartitioned ? "heal" : "cut", on: link }),
     });
     this.#drawTimeline();
   }

@@ -13,7 +13,7 @@ export function showKeysOnInput(): void {
   const hints = part("present-keys");
   const restart = () => {
     if (!document.body.classList.contains("presenting")) return;
-    for (const fading of hints.getAnimations()) fading.currentTime = 0;
+    for (const animation of hints.getAnimations()) animation.currentTime = 0;
   };
   for (const type of ["keydown", "pointermove"]) addEventListener(type, restart);
 }

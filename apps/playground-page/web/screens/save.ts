@@ -90,13 +90,13 @@ export const isSavedPage = document.querySelector("#recording, #question") !== n
 
 /** Binds the dialog that saves the run as a page, a picture or a timeline. */
 export function bindSaveDialog(run: () => SavedRun): void {
-  const saving = part<HTMLDialogElement>("saving");
-  part("save").addEventListener("click", () => saving.showModal());
-  saving.addEventListener("close", () => {
-    const what = saving.returnValue;
-    saving.returnValue = "";
-    if (what === "page") void savePage(run());
-    if (what === "picture") void savePicture(part<SVGSVGElement>("timeline"));
-    if (what === "events") saveEvents(run());
+  const dialog = part<HTMLDialogElement>("saving");
+  part("save").addEventListener("click", () => dialog.showModal());
+  dialog.addEventListener("close", () => {
+    const format = dialog.returnValue;
+    dialog.returnValue = "";
+    if (format === "page") void savePage(run());
+    if (format === "picture") void savePicture(part<SVGSVGElement>("timeline"));
+    if (format === "events") saveEvents(run());
   });
 }

@@ -10,8 +10,8 @@ import type { PlayerView } from "./player-view.ts";
 import { savePage } from "./save.ts";
 import type { Screen } from "./screen.ts";
 
-const isLocal = /^(127(\.\d+){3}|0\.0\.0\.0|\[::1\]|(.+\.)?localhost)$/.test(location.hostname);
-const localWarning =
+const isLoopback = /^(127(\.\d+){3}|0\.0\.0\.0|\[::1\]|(.+\.)?localhost)$/.test(location.hostname);
+const loopbackWarning =
   "A link to this address works only on your computer. One HTML file works for anyone, without a server.";
 
 /**
@@ -22,7 +22,7 @@ export async function shareScreen(
   { link = "", question }: Screen,
   { player, ttlMs }: PlayerView,
 ): Promise<void> {
-  if (!isLocal || player.events.length === 0)
+  if (!isLoopback || player.events.length === 0)
     return flashConfirmation(part("copy-link"), await copyLink(link));
   const save = () => savePage(question ?? { events: player.events, ttlMs });
   showDialog("Share this", ...drawShareOptions(save, () => link));
@@ -50,25 +50,25 @@ export function makeQuestion({ link }: Screen, { player, ttlMs }: PlayerView): v
     showDialog(title, make("p", {}, advice));
     return;
   }
-  const suggested = player.actions.findLast(({ event }) => event.atMs <= run.stopMs);
+  const lastAction = player.actions.findLast(({ event }) => event.atMs <= run.stopMs);
   const sentence = make<HTMLInputElement>("input", {
     maxlength: maxSentenceLength,
-    value: suggested && `${suggested.caption}.`,
+    value: lastAction && `${lastAction.caption}.`,
   });
   const topic = make<HTMLSelectElement>(
     "select",
     {},
     ...topics.map(([value, { ask }]) => make("option", { value }, ask)),
   );
-  const chosen = () => ({ topic: topic.value, sentence: sentence.value.trim() });
+  const readQuestionForm = () => ({ topic: topic.value, sentence: sentence.value.trim() });
   showDialog(
     title,
     make("p", { class: "quiet" }, "It opens stopped at this moment, and asks for a guess."),
     make("label", {}, "What has happened, in one sentence", sentence),
     make("label", {}, "Your question", topic),
     ...drawShareOptions(
-      () => savePage(buildQuestion(chosen(), run) ?? run),
-      link === undefined ? undefined : () => writeQuestionLink(link, chosen()),
+      () => savePage(buildQuestion(readQuestionForm(), run) ?? run),
+      link === undefined ? undefined : () => writeQuestionLink(link, readQuestionForm()),
     ),
   );
 }
@@ -89,17 +89,17 @@ function drawShareOptions(
       caption,
     );
   };
-  const file = button("Save one HTML file", isLocal || link === undefined, () =>
+  const file = button("Save one HTML file", isLoopback || link === undefined, () =>
     save().then(
       () => "Saved",
       () => "Not saved: the server does not answer",
     ),
   );
   if (link === undefined) return [file];
-  const copy = button(isLocal ? "Copy the link anyway" : "Copy the link", !isLocal, () =>
+  const copy = button(isLoopback ? "Copy the link anyway" : "Copy the link", !isLoopback, () =>
     copyLink(link()),
   );
-  return isLocal ? [make("p", {}, localWarning), file, copy] : [copy, file];
+  return isLoopback ? [make("p", {}, loopbackWarning), file, copy] : [copy, file];
 }
 
 function showDialog(title: string, ...content: readonly PageChild[]): void {

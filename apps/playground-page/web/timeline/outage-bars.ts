@@ -6,7 +6,7 @@ import type { TimelineScale } from "./timeline-scale.ts";
 /** The approximate width of a character on a bar. */
 const characterWidth = 7.4;
 /** How many of the latest outages get a tab stop. The arrow keys reach the others. */
-const maxListed = 3;
+const maxListedOutages = 3;
 
 /** Draws the outage bars on the invoices lane. Clicking one jumps to its first failed invoice. */
 export function drawOutages(
@@ -16,26 +16,27 @@ export function drawOutages(
   onJump?: (atMs: number) => void,
 ): readonly PageChild[] {
   return outages.map(({ fromMs, failedMs, toMs = presentMs }, index) => {
-    const span = formatDuration(toMs - fromMs);
-    const sentence = `no invoice for ${span}`;
-    const fitting = (room: number) =>
-      [sentence, span].find(({ length }) => length * characterWidth + 12 < room);
-    const inside = fitting(x(toMs) - x(failedMs));
+    const durationText = formatDuration(toMs - fromMs);
+    const fullLabel = `no invoice for ${durationText}`;
+    const findFittingLabel = (availableWidth: number) =>
+      [fullLabel, durationText].find(({ length }) => length * characterWidth + 12 < availableWidth);
+    const innerLabel = findFittingLabel(x(toMs) - x(failedMs));
     // Do not put a label beside the last of several adjacent bars, because its duration would seem
     // to cover all of them.
     const isStandalone = outages[index - 1]?.toMs !== fromMs;
-    const outside = isStandalone && fitting(x(outages[index + 1]?.fromMs ?? edgeMs) - x(toMs));
+    const outerLabel =
+      isStandalone && findFittingLabel(x(outages[index + 1]?.fromMs ?? edgeMs) - x(toMs));
     const width = Math.max(3, x(toMs) - x(fromMs));
-    const label = (at: number, caption: string, className: string) =>
-      make("text", { x: at + 8, y: y + 20, class: className }, caption);
+    const label = (labelX: number, caption: string, className: string) =>
+      make("text", { x: labelX + 8, y: y + 20, class: className }, caption);
     return make(
       "g",
       { class: "outage", onclick: onJump && (() => onJump(failedMs)) },
-      make("title", {}, sentence),
+      make("title", {}, fullLabel),
       make("rect", { x: x(fromMs), y, width, height: 30, rx: 4 }),
-      inside === undefined
-        ? outside && label(x(toMs), outside, "bad")
-        : label(x(failedMs), inside, "on"),
+      innerLabel === undefined
+        ? outerLabel && label(x(toMs), outerLabel, "bad")
+        : label(x(failedMs), innerLabel, "on"),
     );
   });
 }
@@ -45,7 +46,7 @@ export function listOutages(
   outages: readonly Outage[],
   onJump: (atMs: number) => void,
 ): readonly PageChild[] {
-  return outages.slice(-maxListed).map(({ fromMs, failedMs, toMs }) => {
+  return outages.slice(-maxListedOutages).map(({ fromMs, failedMs, toMs }) => {
     const duration = toMs === undefined ? "since" : `for ${formatDuration(toMs - fromMs)}, from`;
     return make(
       "button",

@@ -20,7 +20,7 @@ const minWidth = 2.5;
  * into one path per appearance.
  */
 const thinWidth = 12;
-const manySpans = 60;
+const minSpansToMerge = 60;
 /** The width of an action's marker. */
 const markWidth = 10;
 /** With more actions than this, their vertical lines would hide the lanes. */
@@ -37,7 +37,7 @@ export function drawLanes(
 ): readonly PageChild[] {
   const { x, toMs, presentMs, bottom } = scale;
   const payments = lanes.findIndex(({ kind }) => kind === "payments");
-  const outages = visibleTimes(player.outages, scale);
+  const outages = visiblePeriods(player.outages, scale);
   return [
     ...drawIncidents(player, outages, lanes, scale),
     make("rect", {
@@ -58,12 +58,12 @@ export function drawLanes(
 }
 
 /** Returns the periods that overlap the visible range and are far enough apart to distinguish. */
-function visibleTimes<Time extends Pick<Outage, "fromMs" | "toMs">>(
-  times: readonly Time[],
+function visiblePeriods<Period extends Pick<Outage, "fromMs" | "toMs">>(
+  periods: readonly Period[],
   scale: TimelineScale,
-): readonly Time[] {
+): readonly Period[] {
   let drawnX = Number.NEGATIVE_INFINITY;
-  return times.filter(({ fromMs, toMs = scale.presentMs }) => {
+  return periods.filter(({ fromMs, toMs = scale.presentMs }) => {
     const isHidden =
       toMs < scale.fromMs || fromMs > scale.toMs || scale.x(toMs) < drawnX + minWidth;
     if (!isHidden) drawnX = scale.x(toMs);
@@ -75,14 +75,14 @@ function visibleTimes<Time extends Pick<Outage, "fromMs" | "toMs">>(
  * Returns a function that places labels in a row from left to right, omitting any that would
  * overlap.
  */
-function labelRow(y: number, appearance: string, { x, toMs }: TimelineScale) {
+function createLabelRow(y: number, appearance: string, { x, toMs }: TimelineScale) {
   let freeX = 0;
   return (middle: number, caption: string): PageChild => {
-    const half = (caption.length * characterWidth) / 2;
-    const at = Math.max(half, Math.min(middle, x(toMs) + 10 - half));
-    if (at - half < freeX) return undefined;
-    freeX = at + half + characterWidth;
-    return make("text", { x: at, y, "text-anchor": "middle", class: appearance }, caption);
+    const halfWidth = (caption.length * characterWidth) / 2;
+    const centreX = Math.max(halfWidth, Math.min(middle, x(toMs) + 10 - halfWidth));
+    if (centreX - halfWidth < freeX) return undefined;
+    freeX = centreX + halfWidth + characterWidth;
+    return make("text", { x: centreX, y, "text-anchor": "middle", class: appearance }, caption);
   };
 }
 
@@ -95,8 +95,8 @@ function drawIncidents(
 ) {
   const { x, bottom, presentMs } = scale;
   const top = lanes[0]?.kind === "invoices" ? laneTop(lanes, 1) - 5 : 32;
-  const label = labelRow(25, "bad strong small", scale);
-  return visibleTimes(player.lanes.incidents, scale).flatMap(
+  const label = createLabelRow(25, "bad strong small", scale);
+  return visiblePeriods(player.lanes.incidents, scale).flatMap(
     ({ window, fromMs, toMs = presentMs }) => {
       const covers = (outage: Outage) => outage.fromMs < toMs && (outage.toMs ?? presentMs) >= toMs;
       if (window === "noLeader" && outages.some(covers)) return [];
@@ -126,18 +126,18 @@ function drawActions(
   const { x, bottom } = scale;
   const visibleActions = visibleItems(actions, ({ event }) => event.atMs, scale);
   const lines = visibleActions.map(({ event }) => `M${x(event.atMs)} 56V${bottom}`).join("");
-  const label = labelRow(10, "strong small", scale);
-  let lastMark = Number.NEGATIVE_INFINITY;
+  const label = createLabelRow(10, "strong small", scale);
+  let lastMarkX = Number.NEGATIVE_INFINITY;
   const marks = visibleActions.map(({ event, caption }) => {
-    const at = x(event.atMs);
-    if (at - lastMark < markWidth) return undefined;
-    lastMark = at;
+    const centreX = x(event.atMs);
+    if (centreX - lastMarkX < markWidth) return undefined;
+    lastMarkX = centreX;
     return make(
       "g",
       { class: "deed-mark", onclick: () => onJump(event.atMs) },
       make("title", {}, caption),
-      make("path", { d: `M${at - markWidth / 2} 28h${markWidth}l-5 7z` }),
-      label(at, caption),
+      make("path", { d: `M${centreX - markWidth / 2} 28h${markWidth}l-5 7z` }),
+      label(centreX, caption),
     );
   });
   return [
@@ -170,20 +170,23 @@ export function drawLane(
     ];
   }
   const visible = visibleSpans(withOutages(visibleSpans(lane.spans, scale), outages), scale);
-  const thin = new Map<LaneSpan["appearance"], string>();
+  const thinPaths = new Map<LaneSpan["appearance"], string>();
   const spans = visible.map((span) => {
     const endMs = Math.min(presentMs, span.toMs ?? presentMs, toMs);
     if (endMs < scale.fromMs) return undefined;
     const startX = x(span.fromMs);
     const width = Math.max(minWidth, x(endMs) - startX);
-    if (visible.length < manySpans || width >= thinWidth) return drawSpan(span, startX, y, width);
+    if (visible.length < minSpansToMerge || width >= thinWidth)
+      return drawSpan(span, startX, y, width);
     if (span.appearance === "dead") return undefined;
     const isLine = isThinLine(span.appearance);
     const shape = isLine ? `M${startX} ${y + 9}h${width}v2h${-width}z` : bar(startX, y, width);
-    thin.set(span.appearance, (thin.get(span.appearance) ?? "") + shape);
+    thinPaths.set(span.appearance, (thinPaths.get(span.appearance) ?? "") + shape);
     return undefined;
   });
-  const bars = [...thin].map(([appearance, d]) => make("path", { d, class: `thin ${appearance}` }));
+  const bars = [...thinPaths].map(([appearance, d]) =>
+    make("path", { d, class: `thin ${appearance}` }),
+  );
   return [
     drawName(lane, y, scale),
     make("g", { "data-lane": lane.name }, ...spans, ...bars),
@@ -192,10 +195,10 @@ export function drawLane(
 }
 
 function drawName({ name, kind }: TimelineLane, y: number, { x, fromMs }: TimelineScale): Element {
-  const letters = Math.floor(x(fromMs) / 8);
+  const maxCharacters = Math.floor(x(fromMs) / 8);
   const isMain = kind === "node" || kind === "invoices" || kind === "payments";
-  const shown = name.length > letters ? `${name.slice(0, letters - 1)}…` : name;
-  return make("text", { x: 2, y: y + 15, class: isMain ? "strong" : "quiet" }, shown);
+  const label = name.length > maxCharacters ? `${name.slice(0, maxCharacters - 1)}…` : name;
+  return make("text", { x: 2, y: y + 15, class: isMain ? "strong" : "quiet" }, label);
 }
 
 function bar(x: number, y: number, width: number): string {
@@ -206,13 +209,13 @@ function bar(x: number, y: number, width: number): string {
 function drawMarks(lane: TimelineLane, y: number, scale: TimelineScale): readonly Element[] {
   const marks = visibleItems(lane.marks, ({ atMs }) => atMs, scale);
   const shapes = new Map<string, string>();
-  for (const { atMs, isGood } of marks) {
-    const at = scale.x(atMs);
-    const appearance = isGood ? "good" : "ended";
-    const cross = `M${at - 4.5} ${y + 5.5}l9 9M${at + 4.5} ${y + 5.5}l-9 9`;
+  for (const { atMs, isSuccess } of marks) {
+    const centreX = scale.x(atMs);
+    const appearance = isSuccess ? "good" : "ended";
+    const cross = `M${centreX - 4.5} ${y + 5.5}l9 9M${centreX + 4.5} ${y + 5.5}l-9 9`;
     shapes.set(
       appearance,
-      (shapes.get(appearance) ?? "") + (isGood ? `M${at} ${y + 5}v10` : cross),
+      (shapes.get(appearance) ?? "") + (isSuccess ? `M${centreX} ${y + 5}v10` : cross),
     );
   }
   return [...shapes].map(([appearance, d]) => make("path", { d, class: `mark ${appearance}` }));

@@ -47,8 +47,8 @@ export class TimelineView {
   /** Cached from a ResizeObserver, because measuring during a draw would force a reflow. */
   #width = defaultWidth;
   /** The cache keys of the layers as last drawn. */
-  #drawnLanes = "";
-  #drawnMarks = "";
+  #lastLanesKey = "";
+  #lastMarksKey = "";
 
   /** `onResize` is called when the timeline's width changes. */
   constructor(svg: SVGSVGElement, onResize: () => void) {
@@ -79,7 +79,7 @@ export class TimelineView {
     const { presentMs, anchor, version } = player;
     const lanesKey = JSON.stringify([version, presentMs, this.#width, time, [...nodes], isShort]);
     const marksKey = JSON.stringify([lanesKey, guessMs, anchor?.event.seq, causes[0]?.seq]);
-    if (marksKey === this.#drawnMarks) return;
+    if (marksKey === this.#lastMarksKey) return;
     const lanes = player.lanes.all.filter(({ name, kind }) =>
       kind === "node"
         ? nodes.has(name)
@@ -87,7 +87,7 @@ export class TimelineView {
     );
     const height = laneTop(lanes, lanes.length) + 6;
     const scale = createScale(this.#width, time, { presentMs, bottom: height - 4 });
-    if (lanesKey !== this.#drawnLanes) {
+    if (lanesKey !== this.#lastLanesKey) {
       this.#svg.setAttribute("viewBox", `0 0 ${this.#width} ${height}`);
       this.#svg.style.height = `${height}px`;
       render(this.#lanes, ...drawLanes(player, lanes, scale, onJump));
@@ -99,8 +99,8 @@ export class TimelineView {
       ...drawCauses(causes, lanes, scale),
       guessMs !== undefined && drawGuess(guessMs, scale),
     );
-    this.#drawnLanes = lanesKey;
-    this.#drawnMarks = marksKey;
+    this.#lastLanesKey = lanesKey;
+    this.#lastMarksKey = marksKey;
   }
 
   /** Positions the cursor and updates its label. */
@@ -109,10 +109,10 @@ export class TimelineView {
     const { fromMs, toMs } = time;
     const fraction = (cursorMs - fromMs) / (toMs - fromMs);
     cursor.hidden = fraction < 0 || fraction > 1;
-    const at = timeToPixel(this.#width, time, cursorMs);
-    const isAtEnd = at > this.#width - 40;
-    cursor.style.transform = `translateX(${at}px)`;
-    clearRulerAt(this.#ruler, cursor.hidden ? undefined : at - (isAtEnd ? 26 : 0));
+    const cursorX = timeToPixel(this.#width, time, cursorMs);
+    const isAtEnd = cursorX > this.#width - 40;
+    cursor.style.transform = `translateX(${cursorX}px)`;
+    clearRulerAt(this.#ruler, cursor.hidden ? undefined : cursorX - (isAtEnd ? 26 : 0));
     const moment = formatTime(cursorMs, player.anchor?.event.atMs);
     cursor.classList.toggle("at-end", isAtEnd);
     const label = cursor.firstElementChild;

@@ -73,12 +73,13 @@ function addPathParameters(fields: Fields, type: string, { pattern, path }: Gate
 /** Adds query parameters. The query is ignored if the path already supplies every field. */
 function addQuery(fields: Fields, type: string, input: GatewayRequestInput): void {
   const { pattern, query, options } = input;
-  const all = (options.schema ?? schema).messages[type] ?? [];
-  if (all.every(({ name }) => pattern.names.includes(name))) return;
+  const fieldSchemas = (options.schema ?? schema).messages[type] ?? [];
+  if (fieldSchemas.every(({ name }) => pattern.names.includes(name))) return;
   const parameters = new Map(readQuery(query));
   for (const parameter of parameters.keys()) {
     const [fieldName] = parameter.split(/[.[]/);
-    if (all.some(({ name }) => name === fieldName || jsonName(name) === fieldName)) continue;
+    if (fieldSchemas.some(({ name }) => name === fieldName || jsonName(name) === fieldName))
+      continue;
     options.onUnknown?.("field", `${type}.${fieldName}`);
     parameters.delete(parameter);
   }

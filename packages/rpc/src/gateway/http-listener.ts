@@ -43,7 +43,7 @@ export function createHttpListener(
   onFault: (error: unknown) => void,
   upgrade?: UpgradeHandler,
 ): HttpListener {
-  const guarded: RequestListener = (request, response) => {
+  const safeHandler: RequestListener = (request, response) => {
     try {
       handle(request, response);
     } catch (error) {
@@ -54,7 +54,7 @@ export function createHttpListener(
   const createHttpServer = () => {
     const server = createServer(
       { maxHeaderSize: maxHeaderBytes, keepAliveTimeout: 0, requireHostHeader: false },
-      guarded,
+      safeHandler,
     );
     if (upgrade !== undefined) {
       server.on("upgrade", (request: IncomingMessage, socket: Duplex, head: Buffer) => {
@@ -89,7 +89,7 @@ export function createHttpListener(
       // different types.
       const request = new Http2ServerRequest(stream, headers, {}, rawHeaders);
       const response = new Http2ServerResponse(stream);
-      guarded(request as never, response as never);
+      safeHandler(request as never, response as never);
     },
   };
 }

@@ -24,8 +24,8 @@ export function pathPattern({ path }: HttpBinding): PathPattern {
   return {
     matches: (candidate) => pattern.test(candidate),
     parameters(candidate) {
-      const found = pattern.exec(candidate);
-      return found?.slice(1).map((text, index) => [names[index] ?? "", text] as const);
+      const match = pattern.exec(candidate);
+      return match?.slice(1).map((text, index) => [names[index] ?? "", text] as const);
     },
     names,
   };
@@ -45,6 +45,6 @@ export function parsePath(target: string): string {
 
 /** Returns the query string of a request target, without the question mark. */
 export function parseQueryString(target: string): string {
-  const mark = target.indexOf("?");
-  return mark < 0 ? "" : target.slice(mark + 1);
+  const queryStart = target.indexOf("?");
+  return queryStart < 0 ? "" : target.slice(queryStart + 1);
 }

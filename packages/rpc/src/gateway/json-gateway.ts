@@ -232,9 +232,9 @@ async function sendMessage(
 ): Promise<void> {
   const { responseType } = route.endpoint.method;
   const style = { ...dialect.unary, ...router.view };
-  const pieces = protoJsonPieces(message as object, responseType, style);
+  const fragments = protoJsonPieces(message as object, responseType, style);
   response.removeHeader("Connection");
-  const rest = await writePieces(response, pieces, signal);
+  const rest = await writeFragments(response, fragments, signal);
   const bytes = Buffer.byteLength(rest);
   if (!response.headersSent) {
     response.writeHead(200, {
@@ -257,29 +257,29 @@ const batchLength = 64 * 1024;
  * Writes a long response in batches, respecting backpressure and yielding to the event loop.
  * Returns the unwritten remainder, which for most responses is the whole text.
  */
-async function writePieces(
+async function writeFragments(
   response: GatewayResponse,
-  pieces: Iterable<() => string>,
+  fragments: Iterable<() => string>,
   signal: AbortSignal,
 ): Promise<string> {
-  const remaining = pieces[Symbol.iterator]();
+  const iterator = fragments[Symbol.iterator]();
   for (;;) {
-    const text = nextBatch(remaining);
+    const text = nextBatch(iterator);
     if (typeof text === "string") return text;
     if (!response.headersSent) response.writeHead(200, successHeaders);
     if (response.write(text)) await settle();
-    else await drained(response, signal);
+    else await waitForDrain(response, signal);
     if (signal.aborted) return "";
   }
 }
 
 /**
- * Joins the next pieces into a batch. A full batch is returned as a Buffer, which keeps it off V8's
- * heap while a slow client reads. A string means that no pieces remain.
+ * Joins the next fragments into a batch. A full batch is returned as a Buffer, which keeps it off V8's
+ * heap while a slow client reads. A string means that no fragments remain.
  */
-function nextBatch(pieces: Iterator<() => string>): string | Buffer {
+function nextBatch(fragments: Iterator<() => string>): string | Buffer {
   let text = "";
-  for (let next = pieces.next(); !next.done; next = pieces.next()) {
+  for (let next = fragments.next(); !next.done; next = fragments.next()) {
     text += next.value();
     if (text.length >= batchLength) return Buffer.from(text);
   }
@@ -297,10 +297,10 @@ async function sendStream(
   for await (const message of messages) {
     if (signal.aborted) return;
     startStream(response);
-    const pieces = protoJsonPieces(message as object, responseType, style);
-    const rest = await writePieces(response, resultLine(pieces), signal);
+    const fragments = protoJsonPieces(message as object, responseType, style);
+    const rest = await writeFragments(response, resultLine(fragments), signal);
     if (signal.aborted) return;
-    if (!response.write(rest)) await drained(response, signal);
+    if (!response.write(rest)) await waitForDrain(response, signal);
   }
   if (signal.aborted) return;
   // Omit the Connection header for an empty stream too.
@@ -308,9 +308,9 @@ async function sendStream(
   response.end();
 }
 
-function* resultLine(pieces: Iterable<() => string>): Iterable<() => string> {
+function* resultLine(fragments: Iterable<() => string>): Iterable<() => string> {
   yield () => '{"result":';
-  for (const piece of pieces) yield () => escapeHtml(piece());
+  for (const fragment of fragments) yield () => escapeHtml(fragment());
   yield () => "}\n";
 }
 
@@ -331,7 +331,7 @@ function endStream(response: GatewayResponse, error: RpcError, dialect: JsonDial
 }
 
 /** Waits until the response has drained or the client has disconnected. */
-function drained(response: GatewayResponse, signal: AbortSignal): Promise<void> {
+function waitForDrain(response: GatewayResponse, signal: AbortSignal): Promise<void> {
   return new Promise((resolve) => {
     const done = () => {
       response.off("drain", done);

@@ -12,11 +12,11 @@ export interface MemoryRequest {
 /** Passes a request to an in-process handler. The returned response may still be streaming. */
 export function answerInMemory(handle: GatewayHandler, request: MemoryRequest): MemoryResponse {
   const response = new MemoryResponse(request.method);
-  handle(incoming(request), response);
+  handle(toGatewayRequest(request), response);
   return response;
 }
 
-function incoming({ method, path, headers, body }: MemoryRequest): GatewayRequest {
+function toGatewayRequest({ method, path, headers, body }: MemoryRequest): GatewayRequest {
   return {
     method,
     url: path,

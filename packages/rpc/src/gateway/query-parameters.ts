@@ -19,23 +19,24 @@ type Fields = Record<string, unknown>;
 
 /** Parses a query string into each parameter's values, in order of first appearance. */
 export function readQuery(query: string): ReadonlyMap<string, readonly string[]> {
-  const found = new Map<string, string[]>();
+  const parameters = new Map<string, string[]>();
   for (const pair of query.split("&")) {
     if (pair === "") continue;
     if (pair.includes(";")) throw new ParameterError("invalid semicolon separator in query");
     const equals = pair.indexOf("=");
     const key = unescapeQuery(equals < 0 ? pair : pair.slice(0, equals));
     const value = equals < 0 ? "" : unescapeQuery(pair.slice(equals + 1));
-    const values = found.get(key) ?? [];
+    const values = parameters.get(key) ?? [];
     values.push(value);
-    found.set(key, values);
+    parameters.set(key, values);
   }
-  return found;
+  return parameters;
 }
 
 function unescapeQuery(text: string): string {
-  const bad = /%(?![0-9a-fA-F]{2}).{0,2}/su.exec(text);
-  if (bad !== null) throw new ParameterError(`invalid URL escape ${goQuote(bad[0])}`);
+  const invalidEscape = /%(?![0-9a-fA-F]{2}).{0,2}/su.exec(text);
+  if (invalidEscape !== null)
+    throw new ParameterError(`invalid URL escape ${goQuote(invalidEscape[0])}`);
   const bytes = text
     .replaceAll("+", " ")
     .replace(/%([0-9a-fA-F]{2})|([^%]+)/gs, (_match, hex: string | undefined, plain: string) =>
@@ -66,8 +67,10 @@ export function populateQuery(
   }
 }
 
-function isPrefix(short: readonly string[], long: readonly string[]): boolean {
-  return short.length <= long.length && short.every((part, index) => long[index] === part);
+function isPrefix(prefix: readonly string[], fullPath: readonly string[]): boolean {
+  return (
+    prefix.length <= fullPath.length && prefix.every((part, index) => fullPath[index] === part)
+  );
 }
 
 /** Sets one field by its path: `["chan_point", "output_index"]`. Throws ParameterError. */
@@ -86,9 +89,9 @@ export function populate(
     if (field.kind !== "message" || field.label !== undefined) {
       throw new ParameterError(`invalid path: ${goQuote(name)} is not a message`);
     }
-    const inner = (message[field.name] ?? {}) as Fields;
-    message[field.name] = inner;
-    populate(inner, field.type, subpath, values);
+    const nestedMessage = (message[field.name] ?? {}) as Fields;
+    message[field.name] = nestedMessage;
+    populate(nestedMessage, field.type, subpath, values);
     return;
   }
   if (field.oneof !== undefined && isOneofSet(message, typeName, field.oneof)) {
@@ -109,28 +112,28 @@ function fieldValue(
   previous: unknown,
   typeName: string,
 ): unknown {
-  const quoted = goQuote(field.name);
+  const quotedName = goQuote(field.name);
   if (field.label === "repeated") {
-    const list = values.map((value) => parse(field, value, `parsing list ${quoted}`));
+    const list = values.map((value) => parse(field, value, `parsing list ${quotedName}`));
     return [...((previous ?? []) as readonly unknown[]), ...list];
   }
   if (field.label === "map") {
-    const [key = "", value = "", ...more] = values;
-    if (values.length < 2 || more.length > 0) {
-      const full = goQuote(`${typeName}.${field.name}`);
+    const [key = "", value = "", ...extraValues] = values;
+    if (values.length < 2 || extraValues.length > 0) {
+      const qualifiedName = goQuote(`${typeName}.${field.name}`);
       throw new ParameterError(
-        `more than one value provided for key ${goQuote(key)} in map ${full}`,
+        `more than one value provided for key ${goQuote(key)} in map ${qualifiedName}`,
       );
     }
     return {
       ...((previous ?? {}) as Fields),
-      [key]: parse(field, value, `parsing map value ${quoted}`),
+      [key]: parse(field, value, `parsing map value ${quotedName}`),
     };
   }
   if (values.length > 1) {
-    throw new ParameterError(`too many values for field ${quoted}: ${values.join(", ")}`);
+    throw new ParameterError(`too many values for field ${quotedName}: ${values.join(", ")}`);
   }
-  return parse(field, values[0] ?? "", `parsing field ${quoted}`);
+  return parse(field, values[0] ?? "", `parsing field ${quotedName}`);
 }
 
 function parse(field: FieldSchema, text: string, context: string): unknown {

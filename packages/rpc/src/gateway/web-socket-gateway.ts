@@ -45,8 +45,8 @@ export function createWebSocketGateway(options: WebSocketOptions): UpgradeHandle
   return (request, socket, head) => {
     if (!isWebSocket(request)) return false;
     server ??= openServer(options);
-    const upgraded = server.then((opened) =>
-      opened.handleUpgrade(request, socket, head, (webSocket) => {
+    const upgraded = server.then((webSocketServer) =>
+      webSocketServer.handleUpgrade(request, socket, head, (webSocket) => {
         serve(options, request, { webSocket, socket });
       }),
     );
@@ -88,7 +88,7 @@ function serve(options: WebSocketOptions, request: IncomingMessage, sockets: Soc
         webSocket.send(line, () => resolve());
       }),
   );
-  const inner = innerRequest(options, request, body);
+  const tunnelledRequest = createTunnelledRequest(options, request, body);
   response.once("finish", () => socket.end());
   response.on("error", () => webSocket.terminate());
   webSocket.on("error", () => webSocket.terminate());
@@ -96,13 +96,13 @@ function serve(options: WebSocketOptions, request: IncomingMessage, sockets: Soc
     response.destroy();
     body.destroy();
   });
-  forwardMessages(options, inner, body, webSocket);
+  forwardMessages(options, tunnelledRequest, body, webSocket);
   keepAlive(options, webSocket);
-  options.handle(inner, response as unknown as ServerResponse);
+  options.handle(tunnelledRequest, response as unknown as ServerResponse);
 }
 
 /** Builds the HTTP request that is tunnelled through the WebSocket. */
-function innerRequest(
+function createTunnelledRequest(
   options: WebSocketOptions,
   request: IncomingMessage,
   body: PassThrough,
@@ -113,19 +113,21 @@ function innerRequest(
     return typeof value === "string" ? [name, value] : [];
   });
   const protocol = request.headers["sec-websocket-protocol"] ?? "";
-  const fromProtocol = options.protocolHeaders.flatMap((name) => {
+  const subprotocolHeaders = options.protocolHeaders.flatMap((name) => {
     if (!protocol.toLowerCase().startsWith(name)) return [];
     return [name, protocol.split("+")[1] ?? ""];
   });
   const [, token] = /^Bearer, *(.*)$/s.exec(protocol) ?? [];
   if (options.takesBearer && token !== undefined)
-    fromProtocol.push("authorization", `${bearer} ${token}`);
-  const names = fromProtocol.filter((_value, index) => index % 2 === 0);
-  const others = forwarded.filter((_value, index) => !names.includes(forwarded[index & ~1] ?? ""));
+    subprotocolHeaders.push("authorization", `${bearer} ${token}`);
+  const names = subprotocolHeaders.filter((_value, index) => index % 2 === 0);
+  const remainingHeaders = forwarded.filter(
+    (_value, index) => !names.includes(forwarded[index & ~1] ?? ""),
+  );
   return Object.assign(body, {
     method: options.method ?? (method === null || method === "" ? request.method : method),
     url: request.url,
-    rawHeaders: [...others, ...fromProtocol],
+    rawHeaders: [...remainingHeaders, ...subprotocolHeaders],
     headers: {},
     socket: request.socket,
   }) as unknown as IncomingMessage;
@@ -137,13 +139,13 @@ function innerRequest(
  */
 function forwardMessages(
   { requestStreams }: WebSocketOptions,
-  inner: IncomingMessage,
+  tunnelledRequest: IncomingMessage,
   body: PassThrough,
   webSocket: WebSocket,
 ): void {
-  const path = (inner.url ?? "").replace(/\?.*$/s, "");
+  const path = (tunnelledRequest.url ?? "").replace(/\?.*$/s, "");
   const isStream = requestStreams.some((pattern) => pattern.test(path));
-  const hasBody = inner.method !== "GET" && inner.method !== "DELETE";
+  const hasBody = tunnelledRequest.method !== "GET" && tunnelledRequest.method !== "DELETE";
   webSocket.on("message", (message: Buffer) => {
     if (!hasBody) return;
     if (body.writableEnded) {
@@ -170,15 +172,15 @@ function keepAlive(options: WebSocketOptions, webSocket: WebSocket): void {
   const ping = (): { cancel(): void } =>
     setTimer(pingIntervalMs, () => {
       webSocket.ping(pingContent);
-      next = ping();
+      pingTimer = ping();
     });
-  let next = ping();
+  let pingTimer = ping();
   webSocket.on("pong", () => {
     deadline.cancel();
     deadline = startDeadline();
   });
   webSocket.on("close", () => {
     deadline.cancel();
-    next.cancel();
+    pingTimer.cancel();
   });
 }

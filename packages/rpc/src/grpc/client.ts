@@ -123,7 +123,7 @@ export function createRpcClient(
           request,
           toMetadata(settings),
           callOptions(settings),
-          (error, response) => (error ? reject(rpcError(error)) : resolve(response)),
+          (error, response) => (error ? reject(fromServiceError(error)) : resolve(response)),
         );
         cancelOnAbort(call, settings);
       }),
@@ -140,7 +140,7 @@ export function createRpcClient(
       try {
         yield* call;
       } catch (error) {
-        throw rpcError(error as ServiceError);
+        throw fromServiceError(error as ServiceError);
       } finally {
         call.cancel();
       }
@@ -188,11 +188,11 @@ function bidiCall<Request, Response>(
       try {
         yield* call;
       } catch (error) {
-        throw rpcError(error as ServiceError);
+        throw fromServiceError(error as ServiceError);
       } finally {
         call.cancel();
       }
-      if (failure !== undefined) throw rpcError(failure);
+      if (failure !== undefined) throw fromServiceError(failure);
     },
   };
 }
@@ -215,12 +215,12 @@ export function channelOptionsFor(tls: ClientTls | undefined): ClientOptions {
   };
 }
 
-let loaded: typeof grpcJs | undefined;
+let grpcModule: typeof grpcJs | undefined;
 
 /** Loads grpc-js on first use, because many processes never create a client. */
 function grpc(): typeof grpcJs {
-  loaded ??= createRequire(import.meta.url)("@grpc/grpc-js") as typeof grpcJs;
-  return loaded;
+  grpcModule ??= createRequire(import.meta.url)("@grpc/grpc-js") as typeof grpcJs;
+  return grpcModule;
 }
 
 function channelCredentials(address: string, tls: ClientTls | undefined): ChannelCredentials {
@@ -288,6 +288,6 @@ function callOptions(settings: CallSettings): CallOptions {
   return settings.deadline === undefined ? {} : { deadline: settings.deadline };
 }
 
-function rpcError(error: ServiceError): RpcError {
+function fromServiceError(error: ServiceError): RpcError {
   return new RpcError(codeName(error.code), error.details ?? error.message);
 }

@@ -12,13 +12,13 @@ export async function encodeInBatches(
   const lists = findLongLists(response);
   if (lists.size === 0) return encode(response);
   const encoded: Buffer[] = [];
-  const others: Record<string, unknown> = { ...response };
+  const remainingFields: Record<string, unknown> = { ...response };
   for (const [name, items] of lists) {
-    others[name] = [];
-    for await (const part of partsInTurns(items)) {
-      encoded.push(encode({ [name]: part }));
+    remainingFields[name] = [];
+    for await (const batch of partsInTurns(items)) {
+      encoded.push(encode({ [name]: batch }));
     }
   }
-  encoded.push(encode(others));
+  encoded.push(encode(remainingFields));
   return Buffer.concat(encoded);
 }

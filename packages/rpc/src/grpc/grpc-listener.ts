@@ -96,14 +96,14 @@ export function createGrpcListener(
   const acceptConnection = (connection: Duplex) => {
     const { http } = options;
     const onClose = () => {
-      connections.delete(opened);
+      connections.delete(serverConnection);
       if (connections.size === 0) onLastClose?.();
     };
-    const opened: Closable =
+    const serverConnection: Closable =
       http !== undefined && isTls(connection)
         ? serveViaHttpServer(connection, http, { ...context, onClose })
         : serveNative(connection, { ...context, onClose });
-    connections.add(opened);
+    connections.add(serverConnection);
   };
   const destroy = () => {
     for (const connection of [...connections]) connection.destroy();
@@ -144,7 +144,7 @@ function serveNative(transport: Duplex, context: ConnectionOptions): Closable {
   const { router, clock, endpoints, maxRequestBytes, maxConcurrentStreams, onClose } = context;
   const pingPolicy = context.pings && new PingPolicy(context.pings);
   const onSend = () => pingPolicy?.resetStrikes();
-  const shared: ConnectionContext = {
+  const connectionContext: ConnectionContext = {
     router,
     clock,
     maxRequestBytes,
@@ -159,7 +159,7 @@ function serveNative(transport: Duplex, context: ConnectionOptions): Closable {
     clock,
     onSend,
     onCall: (stream, headers, rawHeaders) =>
-      startCall(stream, { headers, rawHeaders }, endpoints, shared),
+      startCall(stream, { headers, rawHeaders }, endpoints, connectionContext),
     onPing() {
       if (pingPolicy?.recordPing(clock.now(), connection.openStreams > 0) === true) {
         connection.closeWithError(errorCodes.enhanceYourCalm, "too_many_pings");
@@ -182,7 +182,7 @@ function serveViaHttpServer(
   { router, clock, endpoints, maxRequestBytes, maxConcurrentStreams, onClose }: ConnectionOptions,
 ): Closable {
   const client = clientOf(transport);
-  const common = { router, clock, maxRequestBytes, client };
+  const baseContext = { router, clock, maxRequestBytes, client };
   const options = {
     clock,
     windowBytes,
@@ -197,7 +197,7 @@ function serveViaHttpServer(
       }
       const style = { headers: http.headers(headers) };
       const received = { headers: normalizeLikeNetHttp(headers), rawHeaders };
-      startCall(new NodeCallStream(stream), received, endpoints, { ...common, style });
+      startCall(new NodeCallStream(stream), received, endpoints, { ...baseContext, style });
     },
     onClose,
   });
@@ -205,10 +205,10 @@ function serveViaHttpServer(
 
 /** Normalizes headers as net/http does for grpc-go: drops the query string and an empty timeout. */
 function normalizeLikeNetHttp(headers: IncomingHttpHeaders): IncomingHttpHeaders {
-  const { ":path": path = "", "grpc-timeout": timeout, ...others } = headers;
+  const { ":path": path = "", "grpc-timeout": timeout, ...otherHeaders } = headers;
   if (!path.includes("?") && timeout !== "") return headers;
   const [plainPath = ""] = path.split("?");
-  return { ...others, ":path": plainPath, ...(timeout && { "grpc-timeout": timeout }) };
+  return { ...otherHeaders, ":path": plainPath, ...(timeout && { "grpc-timeout": timeout }) };
 }
 
 interface ReceivedHeaders {
@@ -232,9 +232,9 @@ function startCall(
   stream: CallStream,
   { headers, rawHeaders }: ReceivedHeaders,
   endpoints: ReadonlyMap<string, Endpoint>,
-  shared: ConnectionContext,
+  connectionContext: ConnectionContext,
 ): void {
-  const { router, style } = shared;
+  const { router, style } = connectionContext;
   const request = parseRequestCached(headers, rawHeaders);
   if ("error" in request) {
     stream.discard();
@@ -250,7 +250,7 @@ function startCall(
     new GrpcReply(stream, { ...request, encoding: "" }, style).finish(error || undefined);
     return;
   }
-  const exchange = new Exchange(shared, { stream, rawHeaders, request, endpoint });
+  const exchange = new Exchange(connectionContext, { stream, rawHeaders, request, endpoint });
   if (endpoint.method.kind === "unary") serveUnary(exchange);
   else serveStreaming(exchange);
 }

@@ -32,8 +32,8 @@ class PerRequestExchange {
       this.#end(canceled());
     });
     try {
-      const admitted = this.#conversation.admit();
-      if (admitted !== undefined) this.#wait(admitted);
+      const pendingGuards = this.#conversation.admit();
+      if (pendingGuards !== undefined) this.#wait(pendingGuards);
     } catch (thrown) {
       this.#fail(thrown);
     }
@@ -70,11 +70,11 @@ class PerRequestExchange {
     const message = reader.next();
     if (message === undefined) return false;
     const response = this.#conversation.answer(decodeStreamed(endpoint, message));
-    const sent =
+    const pendingSend =
       response instanceof Promise
         ? response.then((resolved) => this.#send(resolved))
         : this.#send(response);
-    if (sent !== undefined) this.#wait(sent);
+    if (pendingSend !== undefined) this.#wait(pendingSend);
     return true;
   }
 

@@ -62,7 +62,11 @@ export class GrpcReply {
     this.#isFinished = true;
     this.#style.onSend?.();
     const trailers = this.#style.headers === undefined ? okTrailers.native : okTrailers.http;
-    this.#stream.sendUnary(this.#responseHeaders(this.#isGzip), this.#framed(message), trailers);
+    this.#stream.sendUnary(
+      this.#responseHeaders(this.#isGzip),
+      this.#frameMessage(message),
+      trailers,
+    );
   }
 
   /**
@@ -73,7 +77,7 @@ export class GrpcReply {
     if (this.isFinished) return true;
     this.#style.onSend?.();
     if (!this.#headersSent) this.#sendHeaders();
-    return this.#stream.data(this.#framed(message));
+    return this.#stream.data(this.#frameMessage(message));
   }
 
   /** Resolves when the send buffer has drained or the client has disconnected. */
@@ -123,7 +127,7 @@ export class GrpcReply {
     };
   }
 
-  #framed(message: Uint8Array): Buffer {
+  #frameMessage(message: Uint8Array): Buffer {
     return frameMessage(this.#isGzip ? gzipSync(message) : message, this.#isGzip);
   }
 }

@@ -39,13 +39,16 @@ async function* serverStreamResponses(
   { router, endpoint, call, maxPreAuthBytes }: Exchange,
   requests: RequestStream,
 ): AsyncIterable<unknown> {
-  const violation = (what: string) =>
-    new RpcError("INTERNAL", `cardinality violation: received ${what} non-client-streaming RPC`);
+  const cardinalityError = (description: string) =>
+    new RpcError(
+      "INTERNAL",
+      `cardinality violation: received ${description} non-client-streaming RPC`,
+    );
   if (maxPreAuthBytes !== undefined) await router.admit(call);
   const first = await requests.next();
-  if (first.done === true) throw violation("no request message from");
+  if (first.done === true) throw cardinalityError("no request message from");
   const second = await requests.next();
-  if (second.done !== true) throw violation("multiple request messages for");
+  if (second.done !== true) throw cardinalityError("multiple request messages for");
   yield* router.answerServerStream(endpoint, first.value, call);
 }
 

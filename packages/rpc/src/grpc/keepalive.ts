@@ -27,22 +27,22 @@ export function keepAlive(
   clock: Pick<Clock, "setTimer">,
 ): () => void {
   let timer: Timer;
-  let seenBytes = -1;
+  let lastBytesRead = -1;
   const bytesRead = () => (connection as Partial<Socket>).bytesRead ?? 0;
   const checkIdle = () => {
-    const isIdle = bytesRead() === seenBytes;
-    seenBytes = bytesRead();
+    const isIdle = bytesRead() === lastBytesRead;
+    lastBytesRead = bytesRead();
     if (isIdle) sendPing();
     else timer = clock.setTimer(intervalMs, checkIdle);
   };
   const sendPing = () => {
     session.ping();
     timer = clock.setTimer(timeoutMs, () => {
-      if (bytesRead() === seenBytes) session.destroy();
+      if (bytesRead() === lastBytesRead) session.destroy();
       else checkIdle();
     });
   };
-  seenBytes = bytesRead();
+  lastBytesRead = bytesRead();
   timer = clock.setTimer(intervalMs, checkIdle);
   return () => timer.cancel();
 }

@@ -11,7 +11,7 @@ export interface MessageReaderOptions {
 
 const prefixBytes = 5;
 /** Chunks are merged in groups of this many, so that tiny DATA frames cannot exhaust the heap. */
-const maxLooseChunks = 4096;
+const maxUnmergedChunks = 4096;
 const emptyBuffer: Buffer = Buffer.alloc(0);
 
 /**
@@ -28,7 +28,7 @@ export class MessageReader {
   #chunks: Buffer[] = [];
   #bufferedBytes = 0;
   /** How many chunks at the end of `#chunks` have not been merged yet. */
-  #looseChunks = 0;
+  #unmergedChunks = 0;
 
   constructor(options: MessageReaderOptions) {
     this.#options = options;
@@ -41,16 +41,18 @@ export class MessageReader {
   push(chunk: Buffer): void {
     this.#chunks.push(chunk);
     this.#bufferedBytes += chunk.length;
-    this.#looseChunks = Math.min(this.#looseChunks + 1, this.#chunks.length);
-    if (this.#looseChunks < maxLooseChunks) return;
-    this.#chunks.push(Buffer.concat(this.#chunks.splice(-maxLooseChunks)));
-    this.#looseChunks = 0;
+    this.#unmergedChunks = Math.min(this.#unmergedChunks + 1, this.#chunks.length);
+    if (this.#unmergedChunks < maxUnmergedChunks) return;
+    this.#chunks.push(Buffer.concat(this.#chunks.splice(-maxUnmergedChunks)));
+    this.#unmergedChunks = 0;
   }
 
   /** Whether `next` would return a message or throw. */
   get isReady(): boolean {
     const size = this.#peekLength();
-    return size !== undefined && (size > this.#options.maxBytes || this.#has(prefixBytes + size));
+    return (
+      size !== undefined && (size > this.#options.maxBytes || this.#hasBytes(prefixBytes + size))
+    );
   }
 
   /** Whether the buffer ends in the middle of a message. */
@@ -65,20 +67,20 @@ export class MessageReader {
     const size = this.#peekLength();
     if (size === undefined) return undefined;
     if (size > this.#options.maxBytes) throw messageTooLarge(size, this.#options.maxBytes);
-    if (!this.#has(prefixBytes + size)) return undefined;
+    if (!this.#hasBytes(prefixBytes + size)) return undefined;
     const framed = this.#take(prefixBytes + size);
     const flag = framed[0] ?? 0;
     const message = framed.subarray(prefixBytes);
     return flag === 0 ? message : decompress(message, flag, this.#options);
   }
 
-  #has(bytes: number): boolean {
+  #hasBytes(bytes: number): boolean {
     return this.#bufferedBytes >= bytes;
   }
 
   /** Returns the length of the next message, if its prefix has arrived. */
   #peekLength(): number | undefined {
-    if (!this.#has(prefixBytes)) return undefined;
+    if (!this.#hasBytes(prefixBytes)) return undefined;
     const first = this.#chunks[0] ?? emptyBuffer;
     return (first.length >= prefixBytes ? first : this.#coalesce(prefixBytes)).readUInt32BE(1);
   }
@@ -95,9 +97,9 @@ export class MessageReader {
   #coalesce(bytes: number): Buffer {
     const first = this.#chunks[0] ?? emptyBuffer;
     if (first.length >= bytes) return first;
-    const all = Buffer.concat(this.#chunks);
-    this.#chunks = [all];
-    return all;
+    const joined = Buffer.concat(this.#chunks);
+    this.#chunks = [joined];
+    return joined;
   }
 }
 

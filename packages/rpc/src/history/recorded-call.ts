@@ -3,7 +3,7 @@ import type { Call } from "../routing/handler.ts";
 import type { RpcError } from "../routing/status.ts";
 import type { CallRecord, RecordedMessage } from "./call-record.ts";
 
-interface Recorded {
+interface StoredMessage {
   readonly direction: "request" | "response";
   readonly time: number;
   readonly message: object;
@@ -15,7 +15,7 @@ export class RecordedCall {
   readonly #seq: number;
   readonly #time: number;
   readonly #peer: string;
-  readonly #messages: Recorded[] = [];
+  readonly #messages: StoredMessage[] = [];
   #droppedMessages = 0;
   #endTime: number | undefined;
   #error: CallRecord["error"];
@@ -24,7 +24,7 @@ export class RecordedCall {
     this.#seq = seq;
     this.#time = time;
     this.call = call;
-    this.#peer = call.peer; // read now: it is lost with the connection
+    this.#peer = call.peer; // The address is unavailable once the connection closes.
   }
 
   get isFinished(): boolean {
@@ -36,7 +36,7 @@ export class RecordedCall {
   }
 
   /** Stores a message and returns its approximate size. */
-  add(direction: Recorded["direction"], message: object, time: number): number {
+  add(direction: StoredMessage["direction"], message: object, time: number): number {
     this.#messages.push({ direction, time, message });
     return estimateSize(message);
   }
@@ -54,7 +54,7 @@ export class RecordedCall {
   /** Returns a snapshot of the call. */
   record<T extends MethodTypes>(): CallRecord<T> {
     const { method, transport } = this.call;
-    const messages = this.#messages.map((recorded) => this.#decoded<T>(recorded));
+    const messages = this.#messages.map((recorded) => this.#decodeMessage<T>(recorded));
     const first = (direction: "request" | "response") =>
       messages.find((message) => message.direction === direction)?.message;
     return {
@@ -76,7 +76,11 @@ export class RecordedCall {
   /**
    * Round-trips a response through its codec, so that it has the default values a client would see.
    */
-  #decoded<T extends MethodTypes>({ direction, time, message }: Recorded): RecordedMessage<T> {
+  #decodeMessage<T extends MethodTypes>({
+    direction,
+    time,
+    message,
+  }: StoredMessage): RecordedMessage<T> {
     if (direction === "request") return { direction, time, message };
     const { encodeResponse, decodeResponse } = this.call.method;
     return { direction, time, message: decodeResponse(encodeResponse(message)) };

@@ -71,9 +71,9 @@ class BoundedHistory implements HistoryRecorder {
   readonly #secrets: ReadonlySet<string>;
   readonly #limits: Required<HistoryLimits>;
   readonly #calls = new Set<RecordedCall>();
-  /** A queue with one entry per retained message. The oldest is at index `#first`. */
+  /** A queue with one entry per retained message. The oldest is at index `#headIndex`. */
   #entries: Entry[] = [];
-  #first = 0;
+  #headIndex = 0;
   #bytes = 0;
   #seq = 0;
   #dropped = 0;
@@ -99,32 +99,32 @@ class BoundedHistory implements HistoryRecorder {
         ({ call }) =>
           nameOrPath === undefined || [call.method.name, call.method.path].includes(nameOrPath),
       )
-      .map((recorded) => recorded.record<T>());
+      .map((recordedCall) => recordedCall.record<T>());
   }
 
   clear(): void {
-    for (const { call } of this.#entries.slice(this.#first)) call.evictOldest();
+    for (const { call } of this.#entries.slice(this.#headIndex)) call.evictOldest();
     for (const call of this.#calls) if (call.isFinished) this.#calls.delete(call);
     this.#entries = [];
-    this.#first = 0;
+    this.#headIndex = 0;
     this.#bytes = 0;
   }
 
   readonly #interceptor: CreateInterceptor = (call) => {
     const now = () => this.#clock.unixNow();
-    const recorded = new RecordedCall(++this.#seq, call, now());
-    this.#calls.add(recorded);
+    const recordedCall = new RecordedCall(++this.#seq, call, now());
+    this.#calls.add(recordedCall);
     const recorder = (direction: "request" | "response") => (message: unknown) => {
       const redacted = redactSecrets(message as object, this.#secrets);
-      this.#retain(recorded, recorded.add(direction, redacted, now()));
+      this.#retain(recordedCall, recordedCall.add(direction, redacted, now()));
       return "pass" as const;
     };
     return {
       request: recorder("request"),
       response: recorder("response"),
       end: (error) => {
-        recorded.end(now(), error);
-        this.#evictIfEmpty(recorded);
+        recordedCall.end(now(), error);
+        this.#evictIfEmpty(recordedCall);
       },
     };
   };
@@ -133,17 +133,17 @@ class BoundedHistory implements HistoryRecorder {
     this.#entries.push({ call, bytes });
     this.#bytes += bytes;
     const { maxMessages, maxBytes } = this.#limits;
-    while (this.#entries.length - this.#first > maxMessages || this.#bytes > maxBytes) {
-      const oldest = this.#entries[this.#first];
+    while (this.#entries.length - this.#headIndex > maxMessages || this.#bytes > maxBytes) {
+      const oldest = this.#entries[this.#headIndex];
       if (oldest === undefined) break;
-      this.#first += 1;
+      this.#headIndex += 1;
       this.#bytes -= oldest.bytes;
       oldest.call.evictOldest();
       this.#evictIfEmpty(oldest.call);
     }
-    if (this.#first <= maxMessages) return;
-    this.#entries = this.#entries.slice(this.#first);
-    this.#first = 0;
+    if (this.#headIndex <= maxMessages) return;
+    this.#entries = this.#entries.slice(this.#headIndex);
+    this.#headIndex = 0;
   }
 
   /** Evicts a finished call that has no messages left. */

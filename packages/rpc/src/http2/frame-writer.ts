@@ -22,7 +22,7 @@ const zeroCopyMinBytes = 4 * 1024;
  * A batch is flushed early once it has this many buffers, so that the client can process the first
  * responses while the server produces the rest.
  */
-const maxBatchParts = 32;
+const maxBatchBuffers = 32;
 
 /**
  * The payload of the pings that grpc-go uses to estimate the bandwidth-delay product (BDP). grpc-go
@@ -61,7 +61,7 @@ export class FrameWriter {
   readonly #transport: Duplex;
   readonly #listener: FrameWriterListener;
   readonly #clock: Pick<Clock, "setTimer">;
-  #parts: Buffer[] = [];
+  #buffers: Buffer[] = [];
   #bytes = 0;
   #isScheduled = false;
   /** Whether control frames are waiting to be batched with a response. */
@@ -76,7 +76,7 @@ export class FrameWriter {
   /**
    * Streams that are blocked only by the connection window or the socket, longest-waiting first.
    */
-  readonly #waiting = new Set<SendingStream>();
+  readonly #blockedStreams = new Set<SendingStream>();
   #tableBytes = defaultTableBytes;
   /** Whether the next header block must start with a dynamic table size update. */
   #needsTableSizeUpdate = false;
@@ -111,19 +111,23 @@ export class FrameWriter {
 
   /** Calls the stream's `send` once there is room, unless the stream's own window is exhausted. */
   enqueue(stream: SendingStream): void {
-    if (stream.sendWindow > 0) this.#waiting.add(stream);
+    if (stream.sendWindow > 0) this.#blockedStreams.add(stream);
   }
 
   removeStream(stream: SendingStream): void {
-    this.#waiting.delete(stream);
+    this.#blockedStreams.delete(stream);
   }
 
   /** Lets blocked streams send, round-robin, until there is no more room. */
   sendWaiting(): void {
-    for (let left = this.#waiting.size; left > 0 && this.#hasRoom; left -= 1) {
-      const [oldest] = this.#waiting;
+    for (
+      let remaining = this.#blockedStreams.size;
+      remaining > 0 && this.#hasRoom;
+      remaining -= 1
+    ) {
+      const [oldest] = this.#blockedStreams;
       if (oldest === undefined) return;
-      this.#waiting.delete(oldest);
+      this.#blockedStreams.delete(oldest);
       oldest.send();
     }
   }
@@ -240,7 +244,7 @@ export class FrameWriter {
 
   /** Queues frames to be flushed at the end of this tick. */
   write(frames: Buffer): void {
-    this.#parts.push(frames);
+    this.#buffers.push(frames);
     this.#bytes += frames.length;
     if (this.#isBatching || this.#isScheduled) return;
     this.#isScheduled = true;
@@ -259,7 +263,7 @@ export class FrameWriter {
     } finally {
       this.#isBatching = false;
       if (this.#hasReply) this.flush();
-      else if (this.#parts.length > 0) this.#postpone();
+      else if (this.#buffers.length > 0) this.#postpone();
     }
   }
 
@@ -282,23 +286,24 @@ export class FrameWriter {
 
   flush(): void {
     if (this.#bdpAck !== undefined) {
-      this.#parts.push(this.#bdpAck);
+      this.#buffers.push(this.#bdpAck);
       this.#bdpAck = undefined;
     }
-    if (this.#parts.length === 0) return;
-    const parts = this.#parts.length === 1 ? this.#parts : joinSmall(this.#parts);
-    this.#parts = [];
+    if (this.#buffers.length === 0) return;
+    const buffers =
+      this.#buffers.length === 1 ? this.#buffers : coalesceSmallBuffers(this.#buffers);
+    this.#buffers = [];
     this.#bytes = 0;
     this.#hasReply = false;
     const transport = this.#transport;
     if (this.#isClosed || transport.destroyed || transport.writableEnded) return;
-    const last = parts.pop() as Buffer;
-    if (parts.length === 0) {
+    const last = buffers.pop() as Buffer;
+    if (buffers.length === 0) {
       transport.write(last, this.#onWritten);
       return;
     }
     transport.cork();
-    for (const part of parts) transport.write(part);
+    for (const part of buffers) transport.write(part);
     transport.write(last, this.#onWritten);
     transport.uncork();
   }
@@ -313,7 +318,7 @@ export class FrameWriter {
   };
 
   #markReply(): void {
-    if (this.#isBatching && this.#parts.length >= maxBatchParts) this.flush();
+    if (this.#isBatching && this.#buffers.length >= maxBatchBuffers) this.flush();
     this.#hasReply = true;
     this.#listener.onSend();
   }
@@ -332,16 +337,18 @@ export class FrameWriter {
 }
 
 /** Joins adjacent small buffers, because each socket write has a fixed cost. */
-function joinSmall(parts: readonly Buffer[]): Buffer[] {
+function coalesceSmallBuffers(buffers: readonly Buffer[]): Buffer[] {
   const joined: Buffer[] = [];
-  let small: Buffer[] = [];
+  let smallBuffers: Buffer[] = [];
   const close = () => {
-    if (small.length > 0)
-      joined.push(small.length === 1 ? (small[0] as Buffer) : Buffer.concat(small));
-    small = [];
+    if (smallBuffers.length > 0)
+      joined.push(
+        smallBuffers.length === 1 ? (smallBuffers[0] as Buffer) : Buffer.concat(smallBuffers),
+      );
+    smallBuffers = [];
   };
-  for (const part of parts) {
-    if (part.length < zeroCopyMinBytes) small.push(part);
+  for (const part of buffers) {
+    if (part.length < zeroCopyMinBytes) smallBuffers.push(part);
     else {
       close();
       joined.push(part);

@@ -12,7 +12,7 @@ export const frameTypes = {
   continuation: 9,
 } as const;
 
-/** Frame flags; the meaning of a bit depends on the frame type. */
+/** Frame flags. The meaning of a bit depends on the frame type. */
 export const flags = { endStream: 1, ack: 1, endHeaders: 4, padded: 8, priority: 32 } as const;
 
 /** Error codes for RST_STREAM and GOAWAY (section 7). */
@@ -78,20 +78,20 @@ export function readFrameHead(bytes: Buffer, at: number) {
 
 /** Writes a frame header at an offset and returns the offset of its payload. */
 export function writeFrameHead(
-  into: Buffer,
+  target: Buffer,
   at: number,
   { type, flag = 0, stream }: FrameHead,
   length: number,
 ): number {
-  into[at] = length >>> 16;
-  into[at + 1] = length >>> 8;
-  into[at + 2] = length;
-  into[at + 3] = type;
-  into[at + 4] = flag;
-  into[at + 5] = stream >>> 24;
-  into[at + 6] = stream >>> 16;
-  into[at + 7] = stream >>> 8;
-  into[at + 8] = stream;
+  target[at] = length >>> 16;
+  target[at + 1] = length >>> 8;
+  target[at + 2] = length;
+  target[at + 3] = type;
+  target[at + 4] = flag;
+  target[at + 5] = stream >>> 24;
+  target[at + 6] = stream >>> 16;
+  target[at + 7] = stream >>> 8;
+  target[at + 8] = stream;
   return at + frameHeadBytes;
 }
 

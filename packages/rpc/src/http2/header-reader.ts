@@ -44,7 +44,7 @@ export class HeaderReader {
   #fragments: Buffer[] = [];
   #fragmentBytes = 0;
   #lastFlag = 0;
-  #lastBytes = 0;
+  #lastPayloadBytes = 0;
   /** Caches validation results, because the decoder returns the same list for a repeated block. */
   readonly #cache = new WeakMap<HeaderList, ParsedHeaders>();
 
@@ -67,7 +67,7 @@ export class HeaderReader {
       .filter((flag) => (this.#lastFlag & flag) !== 0)
       .map((flag) => flagNames[flag] ?? `0x${flag.toString(16)}`);
     const flagText = names.length === 0 ? "" : ` flags=${names.join("|")}`;
-    return `[FrameHeader HEADERS${flagText} stream=${stream} len=${this.#lastBytes}]`;
+    return `[FrameHeader HEADERS${flagText} stream=${stream} len=${this.#lastPayloadBytes}]`;
   }
 
   /**
@@ -79,7 +79,7 @@ export class HeaderReader {
     if (frame.type === frameTypes.headers) {
       this.#partialBlock = { stream, isLast: (flag & flags.endStream) !== 0 };
       this.#lastFlag = flag;
-      this.#lastBytes = frame.payload.length;
+      this.#lastPayloadBytes = frame.payload.length;
       this.#add(headerBlockPart(frame));
     } else {
       if (this.#partialBlock?.stream !== stream)
@@ -130,15 +130,15 @@ export class HeaderReader {
 function parseHeaders({ raw, isTruncated }: HeaderList): ParsedHeaders {
   const headers: Record<string, string> = {};
   let errorCode: number | undefined = isTruncated ? errorCodes.frameSize : undefined;
-  let hasRegular = false;
+  let sawRegularHeader = false;
   for (let at = 0; at < raw.length; at += 2) {
     const [name, value] = [raw[at] as string, raw[at + 1] as string];
     const isPseudo = name.startsWith(":");
     const isInvalid = isPseudo
-      ? hasRegular || !pseudoHeaders.has(name) || Object.hasOwn(headers, name)
+      ? sawRegularHeader || !pseudoHeaders.has(name) || Object.hasOwn(headers, name)
       : !nameCharacters.test(name) || name === "connection";
     if (isInvalid || invalidValueCharacter.test(value)) errorCode ??= errorCodes.protocol;
-    hasRegular ||= !isPseudo;
+    sawRegularHeader ||= !isPseudo;
     if (!Object.hasOwn(headers, name)) headers[name] = value;
   }
   return { headers, raw, errorCode };

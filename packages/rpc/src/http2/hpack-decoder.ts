@@ -73,14 +73,16 @@ export class HpackDecoder {
       const first = block[this.#offset] as number;
       if ((first & 0xe0) === 0x20) {
         if (raw.length > 0) throw new HpackError("table size update after a header field");
-        this.#resize(this.#integer(5));
+        this.#resize(this.#readInteger(5));
         modifiesTable = true;
         continue;
       }
       const isIndexed = (first & 0x80) !== 0;
-      const isAdded = !isIndexed && (first & 0x40) !== 0;
-      const entry = isIndexed ? this.#entryAt(this.#integer(7)) : this.#literal(isAdded ? 6 : 4);
-      if (isAdded) {
+      const addsToTable = !isIndexed && (first & 0x40) !== 0;
+      const entry = isIndexed
+        ? this.#entryAt(this.#readInteger(7))
+        : this.#readLiteral(addsToTable ? 6 : 4);
+      if (addsToTable) {
         this.#add(entry);
         modifiesTable = true;
       }
@@ -94,10 +96,10 @@ export class HpackDecoder {
     return list;
   }
 
-  #literal(prefixBits: number): Entry {
-    const index = this.#integer(prefixBits);
-    const name = index === 0 ? this.#text() : this.#entryAt(index)[0];
-    return [name, this.#text()];
+  #readLiteral(prefixBits: number): Entry {
+    const index = this.#readInteger(prefixBits);
+    const name = index === 0 ? this.#readString() : this.#entryAt(index)[0];
+    return [name, this.#readString()];
   }
 
   #entryAt(index: number): Entry {
@@ -133,12 +135,12 @@ export class HpackDecoder {
   }
 
   /** Reads an integer with an N-bit prefix (section 5.1). */
-  #integer(prefixBits: number): number {
+  #readInteger(prefixBits: number): number {
     const mask = 2 ** prefixBits - 1;
-    let value = this.#byte() & mask;
+    let value = this.#readByte() & mask;
     if (value < mask) return value;
     for (let factor = 1; ; factor *= 0x80) {
-      const byte = this.#byte();
+      const byte = this.#readByte();
       value += (byte & 0x7f) * factor;
       if (value > 0xffff_ffff) throw new HpackError("integer too large");
       if (byte < 0x80) return value;
@@ -146,9 +148,9 @@ export class HpackDecoder {
     }
   }
 
-  #text(): string {
+  #readString(): string {
     const isHuffman = ((this.#block[this.#offset] ?? 0) & 0x80) !== 0;
-    const length = this.#integer(7);
+    const length = this.#readInteger(7);
     const from = this.#offset;
     this.#offset += length;
     if (this.#offset > this.#block.length) throw new HpackError("truncated string");
@@ -160,7 +162,7 @@ export class HpackDecoder {
     return text;
   }
 
-  #byte(): number {
+  #readByte(): number {
     const byte = this.#block[this.#offset++];
     if (byte === undefined) throw new HpackError("truncated header block");
     return byte;

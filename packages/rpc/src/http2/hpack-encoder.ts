@@ -6,7 +6,7 @@ import { staticTable } from "./static-table.ts";
  * are cached by object identity, so `headers` must not be modified afterwards.
  */
 export function encodeHeaders(headers: OutgoingHttpHeaders): Buffer {
-  const cached = blocks.get(headers);
+  const cached = blockCache.get(headers);
   if (cached !== undefined) return cached;
   const parts: Buffer[] = [];
   for (const [name, value] of Object.entries(headers)) {
@@ -14,18 +14,18 @@ export function encodeHeaders(headers: OutgoingHttpHeaders): Buffer {
     for (const item of values) if (item !== undefined) parts.push(encodeField(name, String(item)));
   }
   const block = Buffer.concat(parts);
-  blocks.set(headers, block);
+  blockCache.set(headers, block);
   return block;
 }
 
 /** Encodes a dynamic table size update (section 6.3). */
 export function encodeTableSize(bytes: number): Buffer {
-  const size = integer(bytes, 5);
+  const size = encodeInteger(bytes, 5);
   size[0] = 0x20 | (size[0] as number);
   return size;
 }
 
-const blocks = new WeakMap<OutgoingHttpHeaders, Buffer>();
+const blockCache = new WeakMap<OutgoingHttpHeaders, Buffer>();
 /** Static table indexes, by name and by name plus value. */
 const nameIndexes = new Map<string, number>();
 const fieldIndexes = new Map<string, number>();
@@ -35,19 +35,20 @@ for (const [at, [name, value]] of staticTable.entries()) {
 }
 
 function encodeField(name: string, value: string): Buffer {
-  const whole = fieldIndexes.get(`${name}\n${value}`);
-  if (whole !== undefined) return Buffer.from([0x80 | whole]);
+  const fieldIndex = fieldIndexes.get(`${name}\n${value}`);
+  if (fieldIndex !== undefined) return Buffer.from([0x80 | fieldIndex]);
   const index = nameIndexes.get(name);
-  const head = index === undefined ? [Buffer.from([0]), text(name)] : [integer(index, 4)];
-  return Buffer.concat([...head, text(value)]);
+  const head =
+    index === undefined ? [Buffer.from([0]), encodeString(name)] : [encodeInteger(index, 4)];
+  return Buffer.concat([...head, encodeString(value)]);
 }
 
-function text(value: string): Buffer {
-  return Buffer.concat([integer(value.length, 7), Buffer.from(value, "latin1")]);
+function encodeString(value: string): Buffer {
+  return Buffer.concat([encodeInteger(value.length, 7), Buffer.from(value, "latin1")]);
 }
 
 /** Encodes an integer with an N-bit prefix, leaving the higher bits of the first byte 0. */
-function integer(value: number, prefixBits: number): Buffer {
+function encodeInteger(value: number, prefixBits: number): Buffer {
   const mask = 2 ** prefixBits - 1;
   if (value < mask) return Buffer.from([value]);
   const bytes = [mask];

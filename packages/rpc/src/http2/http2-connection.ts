@@ -66,15 +66,15 @@ export class Http2Connection implements StreamHost {
   readonly writer: FrameWriter;
   readonly #transport: Duplex;
   readonly #options: Http2ConnectionOptions;
-  readonly #frames = new FrameReader();
-  readonly #headers: HeaderReader;
+  readonly #frameReader = new FrameReader();
+  readonly #headerReader: HeaderReader;
   readonly #streams = new Map<number, Http2Stream>();
-  #lastStream = 0;
+  #lastStreamId = 0;
   /**
    * The ID of the only stream with frames in the current socket read. It is 0 before the first such
    * frame, and undefined if the read has frames for several streams.
    */
-  #onlyStream: number | undefined = 0;
+  #onlyStreamId: number | undefined = 0;
   /** The initial window of new streams. */
   #initialWindow = defaultWindowBytes;
   readonly #window: ReceiveWindow = { inFlight: 0, consumed: 0 };
@@ -90,7 +90,7 @@ export class Http2Connection implements StreamHost {
   constructor(transport: Duplex, options: Http2ConnectionOptions) {
     this.#transport = transport;
     this.#options = options;
-    this.#headers = new HeaderReader(options.maxHeaderBytes);
+    this.#headerReader = new HeaderReader(options.maxHeaderBytes);
     this.writer = new FrameWriter(transport, options.clock, {
       onSend: options.onSend,
       onWritten: () => this.#resumeReading(),
@@ -109,8 +109,8 @@ export class Http2Connection implements StreamHost {
     });
   }
 
-  get hasOneStream(): boolean {
-    return this.#onlyStream !== undefined && this.#frames.isEmpty;
+  get isSingleStreamRead(): boolean {
+    return this.#onlyStreamId !== undefined && this.#frameReader.isEmpty;
   }
 
   get openStreams(): number {
@@ -166,11 +166,12 @@ export class Http2Connection implements StreamHost {
   }
 
   consumed(stream: Http2Stream, bytes: number): void {
-    const half = this.#options.windowBytes / 2;
+    const updateThreshold = this.#options.windowBytes / 2;
     this.#window.consumed += bytes;
     stream.window.consumed += bytes;
-    if (this.#window.consumed >= half) this.writer.windowUpdate(0, releaseWindow(this.#window));
-    if (stream.window.consumed < half || stream.isHalfClosed || stream.isClosed) return;
+    if (this.#window.consumed >= updateThreshold)
+      this.writer.windowUpdate(0, releaseWindow(this.#window));
+    if (stream.window.consumed < updateThreshold || stream.isHalfClosed || stream.isClosed) return;
     this.writer.windowUpdate(stream.id, releaseWindow(stream.window));
   }
 
@@ -182,9 +183,13 @@ export class Http2Connection implements StreamHost {
 
   #onData(bytes: Buffer): void {
     try {
-      this.#frames.push(bytes);
-      this.#onlyStream = 0;
-      for (let frame = this.#frames.next(); frame !== undefined; frame = this.#frames.next()) {
+      this.#frameReader.push(bytes);
+      this.#onlyStreamId = 0;
+      for (
+        let frame = this.#frameReader.next();
+        frame !== undefined;
+        frame = this.#frameReader.next()
+      ) {
         if (this.#isClosed) return;
         this.#receive(frame);
       }
@@ -207,12 +212,12 @@ export class Http2Connection implements StreamHost {
     if (!this.#hasSettings && type !== frameTypes.settings) {
       throw new ConnectionError("the first frame must be SETTINGS");
     }
-    if (this.#headers.expectsContinuation && type !== frameTypes.continuation) {
+    if (this.#headerReader.expectsContinuation && type !== frameTypes.continuation) {
       throw new ConnectionError("expected a CONTINUATION frame");
     }
     validateFrame(frame);
-    if (frame.stream !== 0 && frame.stream !== this.#onlyStream) {
-      this.#onlyStream = this.#onlyStream === 0 ? frame.stream : undefined;
+    if (frame.stream !== 0 && frame.stream !== this.#onlyStreamId) {
+      this.#onlyStreamId = this.#onlyStreamId === 0 ? frame.stream : undefined;
     }
     switch (type) {
       case frameTypes.data:
@@ -232,7 +237,7 @@ export class Http2Connection implements StreamHost {
         this.#receivePing(frame);
         break;
       case frameTypes.windowUpdate:
-        this.#receiveWindow(frame);
+        this.#receiveWindowUpdate(frame);
         break;
       default:
     }
@@ -261,21 +266,21 @@ export class Http2Connection implements StreamHost {
   }
 
   #receiveHeaders(frame: Frame): void {
-    const call = this.#headers.push(frame);
-    if (call === undefined) return;
-    const { stream: id, isLast } = call;
-    if (call.errorCode !== undefined) {
-      this.#reset(id, call.errorCode);
+    const headerBlock = this.#headerReader.push(frame);
+    if (headerBlock === undefined) return;
+    const { stream: id, isLast } = headerBlock;
+    if (headerBlock.errorCode !== undefined) {
+      this.#reset(id, headerBlock.errorCode);
       return;
     }
     // This also rejects client trailers, which grpc-go does not support.
-    if (id % 2 !== 1 || id <= this.#lastStream) {
-      const frameText = this.#headers.describeLast(id);
+    if (id % 2 !== 1 || id <= this.#lastStreamId) {
+      const frameText = this.#headerReader.describeLast(id);
       const reason = `received an illegal stream id: ${id}. headers frame: ${frameText}`;
       this.closeWithError(errorCodes.protocol, reason);
       return;
     }
-    this.#lastStream = id;
+    this.#lastStreamId = id;
     if (this.#isDraining) return;
     const { maxConcurrentStreams = Number.POSITIVE_INFINITY, onCall } = this.#options;
     if (this.#streams.size >= maxConcurrentStreams) {
@@ -284,7 +289,7 @@ export class Http2Connection implements StreamHost {
     }
     const stream = new Http2Stream(id, this.#initialWindow, this);
     this.#streams.set(id, stream);
-    onCall(stream, call.headers, call.raw);
+    onCall(stream, headerBlock.headers, headerBlock.raw);
     if (isLast) stream.receive(Buffer.alloc(0), 0, true);
   }
 
@@ -302,7 +307,7 @@ export class Http2Connection implements StreamHost {
     }
     if (isAck) return;
     for (let at = 0; at < payload.length; at += 6) {
-      this.#set(payload.readUInt16BE(at), payload.readUInt32BE(at + 2));
+      this.#applySetting(payload.readUInt16BE(at), payload.readUInt32BE(at + 2));
     }
     this.writer.write(
       frameOf({ type: frameTypes.settings, flag: flags.ack, stream: 0 }, Buffer.alloc(0)),
@@ -310,7 +315,7 @@ export class Http2Connection implements StreamHost {
     for (const stream of [...this.#streams.values()]) stream.send();
   }
 
-  #set(id: number, value: number): void {
+  #applySetting(id: number, value: number): void {
     if (id === settingIds.headerTableSize) this.writer.limitTable(value);
     if (id !== settingIds.initialWindowSize) return;
     if (value > maxWindowBytes) throw new ConnectionError("initial window size too large");
@@ -327,7 +332,7 @@ export class Http2Connection implements StreamHost {
     this.#options.onPing();
   }
 
-  #receiveWindow({ stream: id, payload }: Frame): void {
+  #receiveWindowUpdate({ stream: id, payload }: Frame): void {
     const bytes = payload.readUInt32BE(0) & maxWindowBytes;
     if (id === 0) {
       if (bytes === 0) throw new ConnectionError("window increment of 0");
@@ -345,8 +350,8 @@ export class Http2Connection implements StreamHost {
     stream.send();
   }
 
-  #sendGoaway(code: number, text: string, lastStream = this.#lastStream): void {
-    const payload = Buffer.concat([uint32(lastStream), uint32(code), Buffer.from(text)]);
+  #sendGoaway(code: number, text: string, lastStreamId = this.#lastStreamId): void {
+    const payload = Buffer.concat([uint32(lastStreamId), uint32(code), Buffer.from(text)]);
     this.writer.write(frameOf({ type: frameTypes.goAway, stream: 0 }, payload));
   }
 

@@ -18,7 +18,7 @@ export interface ReceiveWindow {
 export interface StreamHost {
   readonly writer: FrameWriter;
   /** Whether the current socket read contains frames for only one stream. */
-  readonly hasOneStream: boolean;
+  readonly isSingleStreamRead: boolean;
   /** Returns flow-control credit to the client, for both the stream and the connection. */
   consumed(stream: Http2Stream, bytes: number): void;
   /** Removes a closed stream from the connection. */
@@ -36,13 +36,13 @@ export class Http2Stream implements CallStream, SendingStream {
   #isDiscarded = false;
   #isPaused = false;
   /** Data that arrived while the stream was paused or had no reader. */
-  #unread: Buffer[] = [];
+  #unreadChunks: Buffer[] = [];
   #isHalfClosed = false;
   #isEndReported = false;
   #isClosed = false;
   #closeListeners: (() => void)[] = [];
   /** Outgoing data that is blocked by flow control or the socket. */
-  #queue: Buffer[] = [];
+  #sendQueue: Buffer[] = [];
   #queuedBytes = 0;
   #trailers: OutgoingHttpHeaders | undefined;
   #hasResponseEnded = false;
@@ -63,7 +63,7 @@ export class Http2Stream implements CallStream, SendingStream {
   }
 
   get isOnlyStreamInRead(): boolean {
-    return this.#host.hasOneStream;
+    return this.#host.isSingleStreamRead;
   }
 
   /** Whether the client has half-closed the stream. */
@@ -86,7 +86,7 @@ export class Http2Stream implements CallStream, SendingStream {
   }
 
   resume(): void {
-    if (!this.#isPaused && this.#unread.length === 0) return;
+    if (!this.#isPaused && this.#unreadChunks.length === 0) return;
     this.#isPaused = false;
     this.#deliver();
   }
@@ -102,7 +102,7 @@ export class Http2Stream implements CallStream, SendingStream {
     const padding = size - bytes.length;
     if (padding > 0) this.#host.consumed(this, padding);
     if (bytes.length > 0) {
-      if (this.#isBlocked()) this.#unread.push(bytes);
+      if (this.#isBlocked()) this.#unreadChunks.push(bytes);
       else {
         this.#host.consumed(this, bytes.length);
         if (!this.#isDiscarded) this.#reader?.data(bytes);
@@ -115,10 +115,10 @@ export class Http2Stream implements CallStream, SendingStream {
   close(): void {
     if (this.#isClosed) return;
     this.#isClosed = true;
-    const unreadBytes = this.#unread.reduce((sum, bytes) => sum + bytes.length, 0);
+    const unreadBytes = this.#unreadChunks.reduce((sum, bytes) => sum + bytes.length, 0);
     if (unreadBytes > 0) this.#host.consumed(this, unreadBytes);
-    this.#unread = [];
-    this.#queue = [];
+    this.#unreadChunks = [];
+    this.#sendQueue = [];
     this.#host.removeStream(this);
     this.#reportDrained();
     const listeners = this.#closeListeners;
@@ -134,7 +134,7 @@ export class Http2Stream implements CallStream, SendingStream {
 
   data(bytes: Buffer): boolean {
     if (this.#isClosed || this.#hasResponseEnded) return true;
-    this.#queue.push(bytes);
+    this.#sendQueue.push(bytes);
     this.#queuedBytes += bytes.length;
     this.send();
     return this.#queuedBytes < highWaterMark;
@@ -173,16 +173,16 @@ export class Http2Stream implements CallStream, SendingStream {
   send(): void {
     if (this.#isClosed || this.#hasResponseEnded) return;
     const { writer } = this.#host;
-    while (this.#queue.length > 0) {
-      const first = this.#queue[0] as Buffer;
+    while (this.#sendQueue.length > 0) {
+      const first = this.#sendQueue[0] as Buffer;
       const size = Math.min(first.length, writer.sendCapacity(this));
       if (size === 0 && first.length > 0) break;
       writer.data(this, size === first.length ? first : first.subarray(0, size));
       this.#queuedBytes -= size;
-      if (size === first.length) this.#queue.shift();
-      else this.#queue[0] = first.subarray(size);
+      if (size === first.length) this.#sendQueue.shift();
+      else this.#sendQueue[0] = first.subarray(size);
     }
-    if (this.#queue.length > 0) writer.enqueue(this);
+    if (this.#sendQueue.length > 0) writer.enqueue(this);
     else if (this.#trailers !== undefined) {
       writer.headers(this.id, this.#trailers, true);
       this.#end();
@@ -211,8 +211,8 @@ export class Http2Stream implements CallStream, SendingStream {
   }
 
   #deliver(): void {
-    while (this.#unread.length > 0 && !this.#isBlocked()) {
-      const bytes = this.#unread.shift() as Buffer;
+    while (this.#unreadChunks.length > 0 && !this.#isBlocked()) {
+      const bytes = this.#unreadChunks.shift() as Buffer;
       this.#host.consumed(this, bytes.length);
       if (!this.#isDiscarded) this.#reader?.data(bytes);
     }
@@ -220,7 +220,7 @@ export class Http2Stream implements CallStream, SendingStream {
   }
 
   #reportEnd(): void {
-    if (!this.#isHalfClosed || this.#isEndReported || this.#unread.length > 0) return;
+    if (!this.#isHalfClosed || this.#isEndReported || this.#unreadChunks.length > 0) return;
     if (this.#reader === undefined && !this.#isDiscarded) return;
     this.#isEndReported = true;
     if (this.#hasResponseEnded) this.close();

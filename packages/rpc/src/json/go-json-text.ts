@@ -25,16 +25,16 @@ export function decodeGoJsonString(value: string, at: number): string {
     }
   } catch (error) {
     // Go reports whichever error comes first in the string.
-    utf8(value.slice(at + 1, end));
+    decodeUtf8(value.slice(at + 1, end));
     throw error;
   }
-  const text = utf8(value.slice(at + 1, end));
+  const text = decodeUtf8(value.slice(at + 1, end));
   return text.includes("\\") ? JSON.parse(`"${text}"`) : text;
 }
 
 const decoder = new TextDecoder("utf-8", { fatal: true, ignoreBOM: true });
 
-function utf8(bytes: string): string {
+function decodeUtf8(bytes: string): string {
   try {
     return decoder.decode(Buffer.from(bytes, "latin1"));
   } catch {
@@ -49,12 +49,12 @@ function skipUnicodeEscape(value: string, at: number): number {
   const code = Number.parseInt(value.slice(at + 2, at + escapeLength), 16);
   const end = at + escapeLength;
   if (code < 0xd800 || code > 0xdfff) return end;
-  const following = value.slice(end, end + escapeLength);
-  if (following.length < escapeLength) throw new GoJsonTextError("unexpected EOF", true);
-  const [, digits] = /^\\u([0-9a-fA-F]{4})$/.exec(following) ?? [];
+  const nextEscape = value.slice(end, end + escapeLength);
+  if (nextEscape.length < escapeLength) throw new GoJsonTextError("unexpected EOF", true);
+  const [, digits] = /^\\u([0-9a-fA-F]{4})$/.exec(nextEscape) ?? [];
   const low = Number.parseInt(digits ?? "0", 16);
   if (code > 0xdbff || low < 0xdc00 || low > 0xdfff) {
-    throw new GoJsonTextError(`invalid escape code ${JSON.stringify(following)} in string`);
+    throw new GoJsonTextError(`invalid escape code ${JSON.stringify(nextEscape)} in string`);
   }
   return end + escapeLength;
 }

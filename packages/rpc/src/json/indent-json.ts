@@ -6,25 +6,25 @@
 export function indentJson(text: string, indent: string): string {
   let depth = 0;
   const newLine = () => `\n${indent.repeat(depth)}`;
-  return text.replace(token, (found) => {
-    switch (found) {
+  return text.replace(tokenPattern, (match) => {
+    switch (match) {
       case "{":
       case "[":
         depth += 1;
-        return found + newLine();
+        return match + newLine();
       case "}":
       case "]":
         depth -= 1;
-        return newLine() + found;
+        return newLine() + match;
       case ",":
-        return found + newLine();
+        return match + newLine();
       case ":":
         return ":  ";
       default:
-        return found;
+        return match;
     }
   });
 }
 
 /** Matches a string, an empty array or object, or one punctuation character. */
-const token = /"[^"\\]*(?:\\.[^"\\]*)*"|\{\}|\[\]|[{}[\],:]/g;
+const tokenPattern = /"[^"\\]*(?:\\.[^"\\]*)*"|\{\}|\[\]|[{}[\],:]/g;

@@ -64,22 +64,22 @@ class MessageReader {
   }
 
   message(value: GoJson, typeName: string): Fields {
-    if (value.kind !== "object") throw this.#unexpected(value);
+    if (value.kind !== "object") throw this.#unexpectedTokenError(value);
     const fields = (this.#options.schema ?? schema).messages[typeName] ?? [];
     const message: Fields = {};
     const seen = new Set<string>();
     for (const member of value.members) {
-      const memberName = this.#text(member.nameAt);
+      const memberName = this.#readString(member.nameAt);
       const field = fields.find(({ name }) => name === memberName || jsonName(name) === memberName);
       if (field === undefined) this.#options.onUnknown?.("field", `${typeName}.${memberName}`);
-      if (field !== undefined) this.#member(member, field, { typeName, seen, message });
+      if (field !== undefined) this.#readMember(member, field, { typeName, seen, message });
       else if (this.#options.ignoreUnknown) this.#skip(member.value);
       else throw this.#error(member.nameAt, `unknown field ${excerpt(member.rawName)}`);
     }
     return message;
   }
 
-  #member(member: GoJsonMember, field: FieldSchema, state: MessageState): void {
+  #readMember(member: GoJsonMember, field: FieldSchema, state: MessageState): void {
     const { nameAt, value } = member;
     const { typeName, seen, message } = state;
     const quotedName = excerpt(member.rawName);
@@ -94,35 +94,36 @@ class MessageReader {
       }
       seen.add(oneofKey);
     }
-    message[field.name] = this.#value(value, field);
+    message[field.name] = this.#readField(value, field);
   }
 
-  #value(value: GoJson, field: FieldSchema): unknown {
+  #readField(value: GoJson, field: FieldSchema): unknown {
     if (field.label === "repeated") {
-      if (value.kind !== "array") throw this.#unexpected(value);
-      return value.items.map((item) => this.#single(item, field));
+      if (value.kind !== "array") throw this.#unexpectedTokenError(value);
+      return value.items.map((item) => this.#readSingular(item, field));
     }
     if (field.label === "map") {
-      if (value.kind !== "object") throw this.#unexpected(value);
+      if (value.kind !== "object") throw this.#unexpectedTokenError(value);
       return Object.fromEntries(
         value.members.map((member) => [
-          this.#text(member.nameAt),
-          this.#single(member.value, field),
+          this.#readString(member.nameAt),
+          this.#readSingular(member.value, field),
         ]),
       );
     }
-    return this.#single(value, field);
+    return this.#readSingular(value, field);
   }
 
-  #single(value: GoJson, field: FieldSchema): unknown {
+  #readSingular(value: GoJson, field: FieldSchema): unknown {
     if (field.kind === "message") return this.message(value, field.type);
-    if (value.kind === "object" || value.kind === "array") throw this.#invalid(value, field);
+    if (value.kind === "object" || value.kind === "array")
+      throw this.#invalidValueError(value, field);
     const { kind } = value;
-    const scalar = { kind, text: kind === "string" ? this.#text(value.at) : value.raw };
-    const read =
+    const scalar = { kind, text: kind === "string" ? this.#readString(value.at) : value.raw };
+    const converted =
       field.kind === "enum" ? this.#enumValue(scalar, field.type) : readScalar(scalar, field.type);
-    if (read === undefined) throw this.#invalid(value, field);
-    return read;
+    if (converted === undefined) throw this.#invalidValueError(value, field);
+    return converted;
   }
 
   #enumValue(scalar: JsonScalar, type: string): unknown {
@@ -137,7 +138,7 @@ class MessageReader {
   #skip(value: GoJson): void {
     const stack: GoJson[] = [value];
     for (let next = stack.pop(); next !== undefined; next = stack.pop()) {
-      if (next.kind === "string") this.#text(next.at);
+      if (next.kind === "string") this.#readString(next.at);
       if (next.kind === "array") for (const item of next.items.toReversed()) stack.push(item);
       if (next.kind !== "object") continue;
       for (const { nameAt, value: inner } of next.members.toReversed()) {
@@ -147,7 +148,7 @@ class MessageReader {
   }
 
   /** Decodes the string at this offset. */
-  #text(at: number): string {
+  #readString(at: number): string {
     try {
       return decodeGoJsonString(this.#bytes, at);
     } catch (error) {
@@ -158,13 +159,13 @@ class MessageReader {
     }
   }
 
-  #invalid(value: GoJson, field: FieldSchema): ProtoJsonError {
+  #invalidValueError(value: GoJson, field: FieldSchema): ProtoJsonError {
     const kind = field.kind === "enum" ? "enum" : field.type;
     const raw = firstToken(value);
     return this.#error(value.at, `invalid value for ${kind} field ${jsonName(field.name)}: ${raw}`);
   }
 
-  #unexpected(value: GoJson): ProtoJsonError {
+  #unexpectedTokenError(value: GoJson): ProtoJsonError {
     return this.#syntaxError(value.at, `unexpected token ${firstToken(value)}`);
   }
 

@@ -43,12 +43,12 @@ const integerBounds: { readonly [type: string]: readonly [bigint, bigint] } = {
 function parseInteger(text: string, min: bigint, max: bigint): bigint | undefined {
   const parts = /^(-?)(0|[1-9]\d*)(?:\.(\d+))?(?:[eE]([+-]?\d{1,3}))?$/.exec(text);
   if (parts === null) return undefined;
-  const [, sign = "", whole = "", fraction = "", exponent = "0"] = parts;
-  const digits = `${whole}${fraction}`;
-  const point = whole.length + Number(exponent);
-  const padded = point > digits.length ? digits.padEnd(point, "0") : digits;
+  const [, sign = "", integerPart = "", fraction = "", exponent = "0"] = parts;
+  const digits = `${integerPart}${fraction}`;
+  const decimalPoint = integerPart.length + Number(exponent);
+  const padded = decimalPoint > digits.length ? digits.padEnd(decimalPoint, "0") : digits;
   const [integer, rest] =
-    point <= 0 ? ["0", digits] : [padded.slice(0, point), padded.slice(point)];
+    decimalPoint <= 0 ? ["0", digits] : [padded.slice(0, decimalPoint), padded.slice(decimalPoint)];
   if (/[1-9]/.test(rest)) return undefined;
   // A 64-bit integer has at most 20 digits. Reject longer ones early, because BigInt is slow on
   // huge inputs.
@@ -74,9 +74,10 @@ function parseNumber(text: string): number | undefined {
  */
 function readBase64(text: string): Buffer | undefined {
   const invalidDigit = /[-_]/.test(text) ? /[^A-Za-z0-9_-]/ : /[^A-Za-z0-9+/]/;
-  const bare = text.replace(/[\r\n]/g, "");
+  const withoutNewlines = text.replace(/[\r\n]/g, "");
   const isPadded = text.length % 4 === 0;
-  if (isPadded ? bare.length % 4 !== 0 : bare.length % 4 === 1) return undefined;
-  const digits = isPadded ? bare.replace(/={1,2}$/, "") : bare;
-  return invalidDigit.test(digits) ? undefined : Buffer.from(bare, "base64");
+  if (isPadded ? withoutNewlines.length % 4 !== 0 : withoutNewlines.length % 4 === 1)
+    return undefined;
+  const digits = isPadded ? withoutNewlines.replace(/={1,2}$/, "") : withoutNewlines;
+  return invalidDigit.test(digits) ? undefined : Buffer.from(withoutNewlines, "base64");
 }

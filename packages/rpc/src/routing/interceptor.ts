@@ -46,12 +46,12 @@ export function untilAborted(signal: AbortSignal): Promise<void> {
 export class CallInterceptors {
   readonly #call: Call;
   readonly #interceptors: readonly Interceptor[];
-  readonly #reversed: readonly Interceptor[];
+  readonly #reversedInterceptors: readonly Interceptor[];
 
   private constructor(call: Call, interceptors: readonly Interceptor[]) {
     this.#call = call;
     this.#interceptors = interceptors;
-    this.#reversed = interceptors.length < 2 ? interceptors : interceptors.toReversed();
+    this.#reversedInterceptors = interceptors.length < 2 ? interceptors : interceptors.toReversed();
   }
 
   /**
@@ -82,7 +82,7 @@ export class CallInterceptors {
    * Returns whether a response is forwarded, as a promise only if an interceptor is asynchronous.
    */
   response(message: unknown): boolean | Promise<boolean> {
-    return runInterceptors(this.#reversed, "response", message, 0);
+    return runInterceptors(this.#reversedInterceptors, "response", message, 0);
   }
 
   /**
@@ -90,11 +90,11 @@ export class CallInterceptors {
    * and then rejects.
    */
   single(direction: "request" | "response", message: unknown): undefined | Promise<undefined> {
-    const passes = this[direction](message);
-    if (passes === true) return undefined;
-    return passes === false
+    const shouldForward = this[direction](message);
+    if (shouldForward === true) return undefined;
+    return shouldForward === false
       ? this.#hangUntilAborted()
-      : passes.then((resolved) => (resolved ? undefined : this.#hangUntilAborted()));
+      : shouldForward.then((resolved) => (resolved ? undefined : this.#hangUntilAborted()));
   }
 
   /** Passes a single response through the interceptors and ends the call. */
@@ -123,7 +123,7 @@ export class CallInterceptors {
   }
 
   end(error: RpcError | undefined): void {
-    for (const interceptor of this.#reversed) interceptor.end?.(error);
+    for (const interceptor of this.#reversedInterceptors) interceptor.end?.(error);
   }
 }
 
@@ -133,7 +133,7 @@ export class CallInterceptors {
  */
 function filterMessages<T>(
   messages: AsyncIterable<T>,
-  passes: (message: T) => boolean | Promise<boolean>,
+  shouldForward: (message: T) => boolean | Promise<boolean>,
 ): AsyncIterable<T> {
   const source = messages[Symbol.asyncIterator]();
   /** Closes the source and rethrows, because an interceptor's error ends the call. */
@@ -143,7 +143,7 @@ function filterMessages<T>(
   };
   const check = (message: T): boolean | Promise<boolean> => {
     try {
-      const outcome = passes(message);
+      const outcome = shouldForward(message);
       return typeof outcome === "boolean" ? outcome : outcome.catch(fail);
     } catch (error) {
       return fail(error);

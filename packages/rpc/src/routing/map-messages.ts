@@ -23,23 +23,19 @@ export function mapMessages(
   endpoint: Endpoint,
   createMapper: (call: Call) => MessageMapper | Promise<MessageMapper>,
 ): Endpoint {
-  const inner = endpoint.handler as AnyHandler | undefined;
-  if (inner === undefined) return endpoint;
+  const innerHandler = endpoint.handler as AnyHandler | undefined;
+  if (innerHandler === undefined) return endpoint;
   const { kind } = endpoint.method;
   const streamsRequests = kind === "bidi" || kind === "clientStream";
   const streamsResponses = kind === "bidi" || kind === "serverStream";
   /** Maps the request, and returns functions that run the handler and map its response or error. */
   const prepare = async (input: unknown, call: Call) => {
-    const {
-      request = unchanged,
-      response = unchanged,
-      error = unchanged,
-    } = await createMapper(call);
+    const { request = identity, response = identity, error = identity } = await createMapper(call);
     const mapped = streamsRequests ? mapEach(input as Messages, request) : await request(input);
     const fail = async (thrown: unknown): Promise<never> => {
       throw isExpected(thrown) ? await error(thrown as Error) : thrown;
     };
-    return { run: async () => inner(mapped, call), response, fail };
+    return { run: async () => innerHandler(mapped, call), response, fail };
   };
   async function singleResponseHandler(input: unknown, call: Call): Promise<unknown> {
     const { run, response, fail } = await prepare(input, call);
@@ -59,7 +55,7 @@ export function mapMessages(
   };
 }
 
-function unchanged(message: unknown): unknown {
+function identity(message: unknown): unknown {
   return message;
 }
 

@@ -104,23 +104,23 @@ export function createRouter(options: RouterOptions): Router {
       };
       try {
         const intercepted = interceptors?.single("request", request);
-        const passed = after(intercepted, () => guard(call));
-        const response = after(passed, () =>
+        const guardResult = after(intercepted, () => guard(call));
+        const response = after(guardResult, () =>
           getHandler<Unary<Request, Response>>(endpoint)(request, call),
         );
-        const reported =
+        const result =
           interceptors === undefined
             ? response
             : after(response, (message) => interceptors.respond(message));
-        return reported instanceof Promise ? reported.catch(fail) : reported;
+        return result instanceof Promise ? result.catch(fail) : result;
       } catch (thrown) {
         return fail(thrown);
       }
     },
     answerClientStream: (endpoint, requests, call) =>
       single(call, CallInterceptors.open(factories, call), (interceptors) => {
-        const filtered = interceptors?.requests(requests) ?? requests;
-        return () => getHandler<ClientStream<Request, Response>>(endpoint)(filtered as never, call);
+        const messages = interceptors?.requests(requests) ?? requests;
+        return () => getHandler<ClientStream<Request, Response>>(endpoint)(messages as never, call);
       }),
     answerServerStream: (endpoint, request, call) =>
       stream(call, async (interceptors) => {
@@ -129,8 +129,8 @@ export function createRouter(options: RouterOptions): Router {
       }),
     answerBidi: (endpoint, requests, call) =>
       stream(call, (interceptors) => {
-        const filtered = interceptors?.requests(requests) ?? requests;
-        return () => getHandler<Bidi<Request, Response>>(endpoint)(filtered as never, call);
+        const messages = interceptors?.requests(requests) ?? requests;
+        return () => getHandler<Bidi<Request, Response>>(endpoint)(messages as never, call);
       }),
     converse(endpoint, call) {
       const handle = unwrapAnswerEach(endpoint.handler);
@@ -155,8 +155,8 @@ function createConversation(
 ): Conversation {
   const answer = (request: unknown) => {
     const response = handle(request);
-    const passes = interceptors?.response(response) ?? true;
-    return after(passes, (isForwarded) => (isForwarded ? response : undefined));
+    const shouldForward = interceptors?.response(response) ?? true;
+    return after(shouldForward, (isForwarded) => (isForwarded ? response : undefined));
   };
   return {
     admit,
@@ -178,10 +178,10 @@ function createPipeline({ interceptors: factories = [], guards = [], onFault }: 
     if (!isExpected(thrown)) onFault(thrown, call);
     return toRpcError(thrown);
   };
-  const admitted = new WeakSet<Call>();
-  const guard = (call: Call) => (admitted.has(call) ? undefined : runGuards(guards, call, 0));
+  const admittedCalls = new WeakSet<Call>();
+  const guard = (call: Call) => (admittedCalls.has(call) ? undefined : runGuards(guards, call, 0));
   const admit: Router["admit"] = (call) => {
-    admitted.add(call);
+    admittedCalls.add(call);
     return runGuards(guards, call, 0);
   };
   const single = async <T>(
@@ -190,9 +190,9 @@ function createPipeline({ interceptors: factories = [], guards = [], onFault }: 
     prepare: PrepareHandler<Promise<T> | T>,
   ): Promise<T> => {
     try {
-      const work = await prepare(interceptors);
+      const runHandler = await prepare(interceptors);
       await guard(call);
-      const response = await work();
+      const response = await runHandler();
       if (interceptors === undefined) return response;
       return await interceptors.respond(response);
     } catch (thrown) {
@@ -206,19 +206,19 @@ function createPipeline({ interceptors: factories = [], guards = [], onFault }: 
     prepare: PrepareHandler<AsyncIterable<T>>,
   ): AsyncIterable<T> {
     const interceptors = CallInterceptors.open(factories, call);
-    let outcome: RpcError | undefined = canceled();
+    let finalError: RpcError | undefined = canceled();
     try {
       const run = await prepare(interceptors);
       await guard(call);
       yield* interceptors === undefined ? run() : interceptors.responses(run());
       // A handler may return normally after its client disconnects. Report that to interceptors as
       // a cancellation.
-      if (interceptors === undefined || !call.signal.aborted) outcome = undefined;
+      if (interceptors === undefined || !call.signal.aborted) finalError = undefined;
     } catch (thrown) {
-      outcome = refusalOf(thrown, call);
-      throw outcome;
+      finalError = refusalOf(thrown, call);
+      throw finalError;
     } finally {
-      interceptors?.end(outcome);
+      interceptors?.end(finalError);
     }
   }
   return { single, stream, refusalOf, admit, guard };
@@ -227,8 +227,9 @@ function createPipeline({ interceptors: factories = [], guards = [], onFault }: 
 /** Runs the guards from index `from`, synchronously until one returns a promise. */
 function runGuards(guards: readonly Guard[], call: Call, from: number): Promise<void> | undefined {
   for (let at = from; at < guards.length; at += 1) {
-    const passed = guards[at]?.(call);
-    if (passed instanceof Promise) return passed.then(() => runGuards(guards, call, at + 1));
+    const guardResult = guards[at]?.(call);
+    if (guardResult instanceof Promise)
+      return guardResult.then(() => runGuards(guards, call, at + 1));
   }
   return undefined;
 }
