@@ -1,5 +1,5 @@
 import { type ProxyEngineName, proxyEngines } from "../formats/proxies/proxy-formats.ts";
-import { type ProxyEndpoint, speaksTls } from "../harness/proxies/proxy-endpoints.ts";
+import { detectTls, type ProxyEndpoint } from "../harness/proxies/proxy-endpoints.ts";
 import type { NodeAddresses } from "../harness/proxies/proxy-lab.ts";
 import { ProxyProblem } from "../harness/proxies/proxy-problem.ts";
 import { getUrlPort } from "../harness/url-port.ts";
@@ -28,9 +28,9 @@ export async function runProxyFile(
     return { ...emptyResult, problems: [problem], isUnjudged: true };
   }
   if (!isEngine(kind)) return { ...emptyResult, notices: [createNotRunNotice(kind)] };
-  const { onlyRead } = proxyEngines[kind];
-  if (onlyRead?.pattern.test(source.text) === true) {
-    return { ...emptyResult, notices: [{ message: `${source.file} ${onlyRead.reason}` }] };
+  const { lintOnly } = proxyEngines[kind];
+  if (lintOnly?.pattern.test(source.text) === true) {
+    return { ...emptyResult, notices: [{ message: `${source.file} ${lintOnly.reason}` }] };
   }
   const program = findProgramDirective(source, kind);
   if (program !== undefined && settings.runsAnything !== true) {
@@ -80,7 +80,7 @@ export async function checkRunningProxy(url: URL, settings: CheckSettings): Prom
   const rest: ProxyEndpoint = { host: url.hostname, port, isTls };
   const grpcEndpoint = grpc && {
     ...grpc,
-    isTls: await speaksTls(grpc, settings.clock, tlsDetectionTimeoutMs),
+    isTls: await detectTls(grpc, settings.clock, tlsDetectionTimeoutMs),
   };
   const endpoints = { rest, ...(grpcEndpoint !== undefined && { grpc: grpcEndpoint }) };
   settings.onProgress?.(`${target} in front of a cluster that fails over`);

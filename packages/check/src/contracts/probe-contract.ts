@@ -43,9 +43,9 @@ export function probeContract(options: ProbeContractOptions = {}): Contract<Prob
   const { contract = "serving", role = "readiness" } = options;
   const reports = new WeakMap<ProbeSubject, Promise<CheckReport>>();
   const getReport = (subject: ProbeSubject) => {
-    const known = reports.get(subject) ?? check(subject, options);
-    reports.set(subject, known);
-    return known;
+    const pendingReport = reports.get(subject) ?? checkSubject(subject, options);
+    reports.set(subject, pendingReport);
+    return pendingReport;
   };
   const createCase = (id: string, name: string, includes: (caseId: string) => boolean) => ({
     id,
@@ -75,9 +75,9 @@ export function probeContract(options: ProbeContractOptions = {}): Contract<Prob
   };
 }
 
-function check(subject: ProbeSubject, options: ProbeContractOptions): Promise<CheckReport> {
-  const given = { ...options, clock: createRealClock(), random: createSystemRandom() };
-  const settings = { ...given, isOnMachine: true };
+function checkSubject(subject: ProbeSubject, options: ProbeContractOptions): Promise<CheckReport> {
+  const baseSettings = { ...options, clock: createRealClock(), random: createSystemRandom() };
+  const settings = { ...baseSettings, isOnMachine: true };
   return "command" in subject
     ? checkCommand(subject.command, settings)
     : checkUrl(subject.url, settings);

@@ -69,7 +69,7 @@ function toProxyUnderTest(subject: ProxySubject): ProxyUnderTest {
   const { config } = subject;
   const { name } = fileKindOf(config);
   const engine = (Object.keys(proxyEngines) as (keyof typeof proxyEngines)[]).find(
-    (known) => known === name,
+    (engineName) => engineName === name,
   );
   if (engine !== undefined) return { kind: "config", engine, source: config };
   throw inconclusive(`${config.file} is a ${name} file: no proxy can be started with it here`);
@@ -77,12 +77,14 @@ function toProxyUnderTest(subject: ProxySubject): ProxyUnderTest {
 
 function assertPassed({ holds: hasPassed, demands, measures }: ScenarioVerdict): void {
   if (hasPassed) return;
-  const broken = demands.filter((demand) => !demand.holds);
-  const exceeded = measures.filter(({ value, limit }) => limit !== undefined && value > limit);
+  const unmetRequirements = demands.filter((demand) => !demand.holds);
+  const exceededMeasures = measures.filter(
+    ({ value, limit }) => limit !== undefined && value > limit,
+  );
   throw new ContractError(
     [
-      ...broken.map(({ name, detail }) => `not met: ${name}: ${detail}`),
-      ...exceeded.map(
+      ...unmetRequirements.map(({ name, detail }) => `not met: ${name}: ${detail}`),
+      ...exceededMeasures.map(
         ({ name, value, limit, unit }) => `${name}: ${value} ${unit}, at most ${limit}`,
       ),
     ].join("\n"),

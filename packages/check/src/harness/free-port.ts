@@ -6,7 +6,7 @@ import { ProxyProblem } from "./proxies/proxy-problem.ts";
  * The range to pick from. It lies below the ephemeral range, where an outgoing connection could
  * take a port right after it was found to be free.
  */
-const ports = { first: 10_240, count: 20_000 } as const;
+const portRange = { first: 10_240, count: 20_000 } as const;
 const maxAttempts = 100;
 const loopback = ["127.0.0.1"] as const;
 
@@ -17,12 +17,12 @@ const loopback = ["127.0.0.1"] as const;
 export async function freePort(
   random: Random,
   hosts: readonly string[] = loopback,
-  excluded = 0,
+  excludedPort = 0,
 ): Promise<number> {
   for (let attempt = 0; attempt < maxAttempts; attempt += 1) {
-    const port = ports.first + (random.nextUint32() % ports.count);
-    const free = await Promise.all(hosts.map((host) => isFree(host, port)));
-    if (port !== excluded && free.every((item) => item)) return port;
+    const port = portRange.first + (random.nextUint32() % portRange.count);
+    const availability = await Promise.all(hosts.map((host) => isFree(host, port)));
+    if (port !== excludedPort && availability.every((item) => item)) return port;
   }
   throw new ProxyProblem(`no port is free on all of ${hosts.join(", ")}`);
 }

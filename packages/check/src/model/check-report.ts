@@ -180,14 +180,14 @@ export function outcomeOf(report: CheckReport): CheckOutcome {
     report.tables.some(({ rows }) => rows.some(breaks)) ||
     report.scenarios.some(({ holds }) => !holds);
   if (isBroken) return "broken";
-  const hasNothing = report.isEmpty === true || report.isUnrelated === true;
-  return hasNothing || report.problems.length > 0 ? "could-not-run" : "holds";
+  const hasNothingToCheck = report.isEmpty === true || report.isUnrelated === true;
+  return hasNothingToCheck || report.problems.length > 0 ? "could-not-run" : "holds";
 }
 
 /** Returns whether a report is about a file with nothing to check, which does not count towards the overall outcome. */
 export function isSkipped(report: CheckReport): boolean {
-  const hasNothing = report.isEmpty === true || report.isUnrelated === true;
-  return hasNothing && report.problems.length === 0 && outcomeOf(report) !== "broken";
+  const hasNothingToCheck = report.isEmpty === true || report.isUnrelated === true;
+  return hasNothingToCheck && report.problems.length === 0 && outcomeOf(report) !== "broken";
 }
 
 /** Returns whether a probe's result in a state violates the contract. */

@@ -4,7 +4,7 @@ import type { ProbeAction, ProbeRole } from "./deployment/probe.ts";
 import type { Position } from "./finding.ts";
 
 /** The column heading and the cell texts for each role of a probe. */
-const words: {
+const roleLabels: {
   readonly [Role in ProbeRole]: {
     readonly question: string;
     readonly yes: string;
@@ -19,7 +19,7 @@ const words: {
 
 /** Returns the heading of the verdict column for a role. */
 export function verdictHeading(role: ProbeRole): string {
-  return words[role].question;
+  return roleLabels[role].question;
 }
 
 /** Combines the runs in one state into a verdict, which is `mixed` if they disagree. */
@@ -30,20 +30,22 @@ export function combineRuns(runs: readonly ProbeRun[]): StateVerdict["verdict"] 
 
 /** Formats a verdict, such as `ready`, `not ready` or `ready in some runs only`. */
 export function formatVerdict(role: ProbeRole, verdict: StateVerdict["verdict"]): string {
-  return verdict === "mixed" ? `${words[role].yes} in some runs only` : words[role][verdict];
+  return verdict === "mixed"
+    ? `${roleLabels[role].yes} in some runs only`
+    : roleLabels[role][verdict];
 }
 
 /** Formats an expected result, such as `ready`, `not ready` or `either`. */
 export function expectedWord(role: ProbeRole, expected: StateVerdict["expected"]): string {
-  return expected === "either" ? "either" : words[role][expected];
+  return expected === "either" ? "either" : roleLabels[role][expected];
 }
 
 /** Formats the distinct exit codes of some runs, such as `1`, `0 or 1` or `timeout`. */
 export function formatExitCodes(runs: readonly ProbeRun[]): string {
-  const each = runs.map(({ outcome, exitCode }) =>
+  const exitCodes = runs.map(({ outcome, exitCode }) =>
     outcome === "timeout" ? "timeout" : exitCode === null ? "–" : String(exitCode),
   );
-  return [...new Set(each)].join(" or ") || "–";
+  return [...new Set(exitCodes)].join(" or ") || "–";
 }
 
 /** Returns the duration of the slowest run. */
@@ -57,11 +59,11 @@ export function spanWord(ms: number): string {
   if (ms < 999.5) return `${Math.round(ms)} ms`;
   if (ms < 59_950) return formatRoundedSeconds(ms, 1);
   const wholeSeconds = Math.round(ms / 1000);
-  const [large, unit, small, part] =
+  const [major, majorUnit, minor, minorUnit] =
     wholeSeconds < 3600
       ? [Math.floor(wholeSeconds / 60), "min", wholeSeconds % 60, "s"]
       : [Math.floor(wholeSeconds / 3600), "h", Math.floor((wholeSeconds % 3600) / 60), "min"];
-  return small === 0 ? `${large} ${unit}` : `${large} ${unit} ${small} ${part}`;
+  return minor === 0 ? `${major} ${majorUnit}` : `${major} ${majorUnit} ${minor} ${minorUnit}`;
 }
 
 /** Formats a position, such as `lnd.yaml:12:9`. */

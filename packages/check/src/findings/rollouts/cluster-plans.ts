@@ -139,10 +139,10 @@ function plannedProbes(
   probeResults: ReadonlyMap<ParsedProbe, ProbeResults>,
 ): readonly PlannedProbe[] | undefined {
   const planned = proxied.map(
-    ({ role, timings, knowsAll }): PlannedProbe => ({
+    ({ role, timings, hasAllBackends }): PlannedProbe => ({
       role,
       timings,
-      passes: knowsAll ? "any leader" : ["SERVER_ACTIVE"],
+      passes: hasAllBackends ? "any leader" : ["SERVER_ACTIVE"],
     }),
   );
   for (const parsed of probes) {

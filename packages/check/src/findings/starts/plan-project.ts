@@ -18,7 +18,7 @@ export function findClusterServices(
   const elected = services.filter(({ election }) => election === "yes");
   if (elected.length > 0) return elected.slice(0, maxNodes);
   const undecided = services.filter(
-    ({ election, hasOtherSettings }) => election === "unknown" && !hasOtherSettings,
+    ({ election, hasExternalConfig }) => election === "unknown" && !hasExternalConfig,
   );
   const nameWithoutDigits = ({ name, image }: ComposeService) =>
     `${name.replace(/\d+/g, "")} ${image}`;

@@ -13,7 +13,7 @@ import { type NodeStateChange, RunRecord, shouldGetTraffic } from "./run-record.
 import { syncStatefulSet } from "./stateful-set.ts";
 
 /** The delay before a controller reacts to a change. */
-const syncMs = 100;
+const syncDelayMs = 100;
 /** The interval at which `kubectl drain` retries an eviction. */
 const evictionRetryMs = 5000;
 const stepMs = 5000;
@@ -52,8 +52,8 @@ export class ControlPlane implements AsyncDisposable {
   readonly #revisions: number[];
   #isSyncing = false;
   /** The pending retry of an eviction that a budget refused. */
-  #eviction: Timer | undefined;
-  #changedMs = 0;
+  #evictionTimer: Timer | undefined;
+  #lastChangeMs = 0;
 
   private constructor(
     plan: ClusterPlan,
@@ -114,20 +114,20 @@ export class ControlPlane implements AsyncDisposable {
 
   /** Resets every workload to its full set of up-to-date pods, bypassing the controllers. */
   repair(): void {
-    this.#eviction?.cancel();
+    this.#evictionTimer?.cancel();
     for (const [owner, { replicas, control }] of this.plan.workloads.entries()) {
       const revision = this.#getRevision(owner);
-      const own = this.pods.filter((pod) => pod.owner === owner);
-      for (const pod of own) pod.revision = revision;
-      const leaderFirst = own.toSorted(
+      const ownedPods = this.pods.filter((pod) => pod.owner === owner);
+      for (const pod of ownedPods) pod.revision = revision;
+      const leaderFirst = ownedPods.toSorted(
         (a, b) => Number(b.node.isElected) - Number(a.node.isElected),
       );
       for (const pod of leaderFirst.slice(replicas)) pod.delete();
-      const taken = new Set(
+      const usedOrdinals = new Set(
         this.#pods.filter((pod) => pod.owner === owner).map((pod) => pod.ordinal),
       );
-      for (let ordinal = 0, count = own.length; count < replicas; ordinal++) {
-        if (taken.has(ordinal)) continue;
+      for (let ordinal = 0, count = ownedPods.length; count < replicas; ordinal++) {
+        if (usedOrdinals.has(ordinal)) continue;
         this.#create(owner, { ordinal, revision });
         count += 1;
       }
@@ -148,7 +148,7 @@ export class ControlPlane implements AsyncDisposable {
     const startMs = this.nowMs;
     while (!predicate()) {
       const hasTimedOut = this.nowMs - startMs >= timeoutMs;
-      if (hasTimedOut || this.nowMs - Math.max(startMs, this.#changedMs) >= idleTimeoutMs)
+      if (hasTimedOut || this.nowMs - Math.max(startMs, this.#lastChangeMs) >= idleTimeoutMs)
         return false;
       await this.advance(stepMs);
     }
@@ -159,7 +159,7 @@ export class ControlPlane implements AsyncDisposable {
   evict(pod: Pod): void {
     if (pod.isTerminating) return;
     if (mayEvict(pod, this.plan, this.pods)) pod.delete();
-    else this.#eviction = this.cluster.clock.setTimer(evictionRetryMs, () => this.evict(pod));
+    else this.#evictionTimer = this.cluster.clock.setTimer(evictionRetryMs, () => this.evict(pod));
   }
 
   async [Symbol.asyncDispose](): Promise<void> {
@@ -168,8 +168,8 @@ export class ControlPlane implements AsyncDisposable {
   }
 
   /** Schedules a controller sync after a pod was created, deleted or changed readiness. */
-  #scheduleSync(delayMs = syncMs): void {
-    this.#changedMs = this.nowMs;
+  #scheduleSync(delayMs = syncDelayMs): void {
+    this.#lastChangeMs = this.nowMs;
     if (this.#isSyncing) return;
     this.#isSyncing = true;
     this.cluster.clock.setTimer(delayMs, () => {
@@ -209,9 +209,9 @@ export class ControlPlane implements AsyncDisposable {
       case "Deployment":
         return this.#getReplicaSets(owner).sync({ ...view, workload: { ...workload, control } });
       case "plain": {
-        const taken = new Set(pods.map(({ ordinal }) => ordinal));
+        const usedOrdinals = new Set(pods.map(({ ordinal }) => ordinal));
         const ordinals = Array.from({ length: workload.replicas }, (_value, ordinal) => ordinal);
-        const create = ordinals.filter((ordinal) => !taken.has(ordinal));
+        const create = ordinals.filter((ordinal) => !usedOrdinals.has(ordinal));
         return {
           create: create.map((ordinal) => ({ ordinal, revision: view.revision })),
           remove: [],
@@ -230,7 +230,7 @@ export class ControlPlane implements AsyncDisposable {
     return sets;
   }
 
-  #create(owner: number, wanted: NewPod): void {
+  #create(owner: number, newPod: NewPod): void {
     const workload = this.plan.workloads[owner];
     const node = this.cluster.nodes.find(
       (item) => !item.isUp && !this.#pods.some((pod) => pod.node === item),
@@ -238,13 +238,13 @@ export class ControlPlane implements AsyncDisposable {
     if (workload === undefined || node === undefined) return;
     const { clock } = this.cluster;
     const pod = new Pod({
-      ...wanted,
+      ...newPod,
       owner,
       workload,
       node,
       clock,
       random: this.#random,
-      name: this.#podName(owner, wanted.ordinal),
+      name: this.#podName(owner, newPod.ordinal),
       hasLeader: () => this.pods.some(({ state }) => state === "SERVER_ACTIVE"),
       onChange: (changed) => this.#onPodChange(changed),
       onRestart: ({ name, state }, { role }) =>

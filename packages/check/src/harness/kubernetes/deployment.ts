@@ -22,7 +22,7 @@ export class ReplicaSets {
     const { replicas, control } = workload;
     const oldRevisions = [...this.#sizes.keys()].filter((candidate) => candidate !== revision);
     if (control.update === "Recreate") {
-      for (const old of oldRevisions) this.#sizes.set(old, 0);
+      for (const oldRevision of oldRevisions) this.#sizes.set(oldRevision, 0);
       const oldPodsAreGone = pods.every((pod) => pod.revision === revision);
       this.#sizes.set(revision, oldPodsAreGone ? replicas : this.#getSize(revision));
     } else if (!this.#scaleUp(view)) this.#scaleDown(view, oldRevisions);
@@ -33,7 +33,7 @@ export class ReplicaSets {
     return this.#sizes.get(revision) ?? 0;
   }
 
-  get #total(): number {
+  get #totalSize(): number {
     return [...this.#sizes.values()].reduce((sum, size) => sum + size, 0);
   }
 
@@ -41,7 +41,7 @@ export class ReplicaSets {
     const { replicas, control } = workload;
     const size = this.#getSize(revision);
     const maxPods = replicas + resolvePodCount(control.maxSurge, replicas, "up");
-    const increase = Math.min(maxPods - this.#total, replicas - size);
+    const increase = Math.min(maxPods - this.#totalSize, replicas - size);
     if (increase > 0) this.#sizes.set(revision, size + increase);
     return increase > 0;
   }
@@ -52,30 +52,33 @@ export class ReplicaSets {
     oldRevisions: readonly number[],
   ): void {
     const { replicas, control, minReadyMs } = workload;
-    const unavailable = resolvePodCount(control.maxUnavailable, replicas, "down");
+    const maxUnavailable = resolvePodCount(control.maxUnavailable, replicas, "down");
     const allowsNoChange =
-      unavailable === 0 && resolvePodCount(control.maxSurge, replicas, "up") === 0;
-    const minAvailable = replicas - (allowsNoChange ? 1 : unavailable);
+      maxUnavailable === 0 && resolvePodCount(control.maxSurge, replicas, "up") === 0;
+    const minAvailable = replicas - (allowsNoChange ? 1 : maxUnavailable);
     const countAvailable = (candidate: number) =>
       pods.filter((pod) => pod.revision === candidate && isAvailable(pod, minReadyMs, nowMs))
         .length;
-    const all = [...this.#sizes.keys()].reduce(
+    const availableCount = [...this.#sizes.keys()].reduce(
       (sum, candidate) => sum + countAvailable(candidate),
       0,
     );
-    const missing = this.#getSize(revision) - countAvailable(revision);
-    let room = this.#total - minAvailable - missing;
-    if (room <= 0) return;
-    for (const old of oldRevisions) {
-      const reduction = Math.min(room, Math.max(0, this.#getSize(old) - countAvailable(old)));
-      this.#sizes.set(old, this.#getSize(old) - reduction);
-      room -= reduction;
+    const newUnavailableCount = this.#getSize(revision) - countAvailable(revision);
+    let cleanupBudget = this.#totalSize - minAvailable - newUnavailableCount;
+    if (cleanupBudget <= 0) return;
+    for (const oldRevision of oldRevisions) {
+      const reduction = Math.min(
+        cleanupBudget,
+        Math.max(0, this.#getSize(oldRevision) - countAvailable(oldRevision)),
+      );
+      this.#sizes.set(oldRevision, this.#getSize(oldRevision) - reduction);
+      cleanupBudget -= reduction;
     }
-    let spare = all - minAvailable;
-    for (const old of oldRevisions) {
-      const reduction = Math.max(0, Math.min(spare, this.#getSize(old)));
-      this.#sizes.set(old, this.#getSize(old) - reduction);
-      spare -= reduction;
+    let scaleDownBudget = availableCount - minAvailable;
+    for (const oldRevision of oldRevisions) {
+      const reduction = Math.max(0, Math.min(scaleDownBudget, this.#getSize(oldRevision)));
+      this.#sizes.set(oldRevision, this.#getSize(oldRevision) - reduction);
+      scaleDownBudget -= reduction;
     }
   }
 
@@ -93,9 +96,9 @@ export class ReplicaSets {
         ordinal += 1;
         create.push({ ordinal, revision });
       }
-      const readyFor = (pod: Pod) => (isAvailable(pod, 0, nowMs) ? nowMs - pod.createdMs : -1);
-      const leaving = ownedPods.toSorted((a, b) => readyFor(a) - readyFor(b));
-      remove.push(...leaving.slice(0, Math.max(0, ownedPods.length - size)));
+      const readyAgeMs = (pod: Pod) => (isAvailable(pod, 0, nowMs) ? nowMs - pod.createdMs : -1);
+      const removalOrder = ownedPods.toSorted((a, b) => readyAgeMs(a) - readyAgeMs(b));
+      remove.push(...removalOrder.slice(0, Math.max(0, ownedPods.length - size)));
     }
     return { create, remove };
   }

@@ -11,30 +11,33 @@ export function mayEvict(
   { budgets, workloads }: Pick<ClusterPlan, "budgets" | "workloads">,
   pods: readonly Pod[],
 ): boolean {
-  const own = budgets.filter((budget) => budget.workloads.includes(pod.owner));
-  const [budget, second] = own;
+  const matchingBudgets = budgets.filter((budget) => budget.workloads.includes(pod.owner));
+  const [budget, secondBudget] = matchingBudgets;
   if (budget === undefined) return true;
-  if (second !== undefined) return false;
-  const expected = budget.workloads.reduce(
+  if (secondBudget !== undefined) return false;
+  const expectedCount = budget.workloads.reduce(
     (sum, index) => sum + (workloads[index]?.replicas ?? 0),
     0,
   );
-  const healthy = pods.filter(
+  const currentHealthy = pods.filter(
     ({ owner, readySinceMs }) => budget.workloads.includes(owner) && readySinceMs !== undefined,
   ).length;
-  const desiredHealthy = getDesiredHealthy(budget, expected);
+  const desiredHealthy = getDesiredHealthy(budget, expectedCount);
   const isReady = pod.readySinceMs !== undefined;
-  if (!isReady && (budget.evictsUnready || (healthy >= desiredHealthy && desiredHealthy > 0)))
+  if (
+    !isReady &&
+    (budget.evictsUnready || (currentHealthy >= desiredHealthy && desiredHealthy > 0))
+  )
     return true;
-  return healthy - desiredHealthy > 0;
+  return currentHealthy - desiredHealthy > 0;
 }
 
 function getDesiredHealthy(
   { minAvailable, maxUnavailable }: PlannedBudget,
-  expected: number,
+  expectedCount: number,
 ): number {
   if (maxUnavailable !== undefined) {
-    return Math.max(0, expected - resolvePodCount(maxUnavailable, expected, "up"));
+    return Math.max(0, expectedCount - resolvePodCount(maxUnavailable, expectedCount, "up"));
   }
-  return resolvePodCount(minAvailable ?? 1, expected, "up");
+  return resolvePodCount(minAvailable ?? 1, expectedCount, "up");
 }

@@ -5,31 +5,31 @@ import type { TimedProbe } from "../../model/cluster/cluster-plan.ts";
 /** The operations that the kubelet performs on a container. */
 export interface ContainerControl {
   start(): void;
-  /** Sends SIGTERM. The caller reports the exit with `Kubelet.ended`. */
+  /** Sends SIGTERM. The caller reports the exit with `Kubelet.onExit`. */
   stop(): void;
   /** Sends SIGKILL, after the grace period. */
   kill(): void;
 }
 
 /** Options for a `Kubelet`. */
-export interface KubeletOptions<Probed extends TimedProbe> {
+export interface KubeletOptions<TProbe extends TimedProbe> {
   readonly clock: Clock;
   /** Picks each probe's offset within its period. */
   readonly random: Random;
-  readonly probes: readonly Probed[];
+  readonly probes: readonly TProbe[];
   /** Runs a probe. A returned promise must not reject. */
-  answer(probe: Probed): ProbeAnswer | Promise<{ readonly isSuccess: boolean }>;
+  answer(probe: TProbe): ProbeAnswer | Promise<{ readonly isSuccess: boolean }>;
   readonly control: ContainerControl;
   /** `terminationGracePeriodSeconds`, in milliseconds. Default: 30000. */
   readonly graceMs?: number;
   /** Called when the container's readiness changes. */
   onChange(): void;
   /** Called when a probe causes a restart. */
-  onRestart(probe: Probed): void;
+  onRestart(probe: TProbe): void;
 }
 
 /** The minimum time from a container's exit until its replacement runs. */
-const startMs = 1000;
+const minRestartDelayMs = 1000;
 const defaultGraceMs = 30_000;
 
 /**
@@ -38,8 +38,8 @@ const defaultGraceMs = 30_000;
  * backoff. The container counts as just started when this is created. Without a readiness probe, it
  * is ready once it has started.
  */
-export class Kubelet<Probed extends TimedProbe = TimedProbe> {
-  readonly #options: KubeletOptions<Probed>;
+export class Kubelet<TProbe extends TimedProbe = TimedProbe> {
+  readonly #options: KubeletOptions<TProbe>;
   readonly #workers: readonly ProbeWorker[];
   readonly #crashLoop = new CrashLoop();
   readonly #hasReadiness: boolean;
@@ -49,10 +49,10 @@ export class Kubelet<Probed extends TimedProbe = TimedProbe> {
   #passesReadiness: boolean;
   #wasReady = false;
   #isStopped = false;
-  #grace: Timer | undefined;
-  #restart: Timer | undefined;
+  #graceTimer: Timer | undefined;
+  #restartTimer: Timer | undefined;
 
-  constructor(options: KubeletOptions<Probed>) {
+  constructor(options: KubeletOptions<TProbe>) {
     this.#options = options;
     const { clock, random, probes } = options;
     this.#hasReadiness = probes.some(({ role }) => role === "readiness");
@@ -73,7 +73,7 @@ export class Kubelet<Probed extends TimedProbe = TimedProbe> {
       worker.start(random.nextFloat() * probe.timings.periodMs);
       return worker;
     });
-    this.#report();
+    this.#reportReadiness();
   }
 
   /** Whether the container gets traffic. */
@@ -84,19 +84,19 @@ export class Kubelet<Probed extends TimedProbe = TimedProbe> {
   /** Handles the exit of the container's process by scheduling a restart. */
   onExit(): void {
     if (this.#startedMs === undefined || this.#isStopped) return;
-    this.#grace?.cancel();
+    this.#graceTimer?.cancel();
     this.#startedMs = undefined;
     this.#isStarted = !this.#hasStartup;
     this.#passesReadiness = !this.#hasReadiness;
     // Discard probes in flight, which belong to the old container.
     for (const worker of this.#workers) worker.renew();
-    this.#report();
+    this.#reportReadiness();
     const { clock, control } = this.#options;
     const waitMs = this.#crashLoop.waitAfterEnd(clock.now());
-    this.#restart = clock.setTimer(Math.max(startMs, waitMs), () => {
+    this.#restartTimer = clock.setTimer(Math.max(minRestartDelayMs, waitMs), () => {
       this.#startedMs = clock.now();
       control.start();
-      this.#report();
+      this.#reportReadiness();
     });
   }
 
@@ -104,26 +104,26 @@ export class Kubelet<Probed extends TimedProbe = TimedProbe> {
   stop(): void {
     this.#isStopped = true;
     for (const worker of this.#workers) worker.stop();
-    this.#grace?.cancel();
-    this.#restart?.cancel();
+    this.#graceTimer?.cancel();
+    this.#restartTimer?.cancel();
   }
 
-  #onResult(probe: Probed, isSuccess: boolean): void {
+  #onResult(probe: TProbe, isSuccess: boolean): void {
     if (probe.role === "readiness") this.#passesReadiness = isSuccess;
     else if (isSuccess) this.#isStarted = true;
     else this.#terminate(probe);
-    this.#report();
+    this.#reportReadiness();
   }
 
-  #terminate(probe: Probed): void {
+  #terminate(probe: TProbe): void {
     const { clock, control, graceMs = defaultGraceMs } = this.#options;
     this.#options.onRestart(probe);
-    this.#grace?.cancel();
-    this.#grace = clock.setTimer(graceMs, () => control.kill());
+    this.#graceTimer?.cancel();
+    this.#graceTimer = clock.setTimer(graceMs, () => control.kill());
     control.stop();
   }
 
-  #report(): void {
+  #reportReadiness(): void {
     if (this.isReady === this.#wasReady) return;
     this.#wasReady = this.isReady;
     this.#options.onChange();

@@ -60,7 +60,7 @@ export class Pod {
   isGone = false;
   readonly #options: PodOptions;
   readonly #kubelets: readonly Kubelet<PlannedProbe>[];
-  #grace: Timer | undefined;
+  #graceTimer: Timer | undefined;
 
   constructor(options: PodOptions) {
     const { name, owner, ordinal, revision, node, clock, workload } = options;
@@ -72,7 +72,7 @@ export class Pod {
     this.node = node;
     this.createdMs = clock.now();
     this.#start();
-    this.#kubelets = workload.containers.map((probes, index) => this.#container(probes, index));
+    this.#kubelets = workload.containers.map((probes, index) => this.#createKubelet(probes, index));
     this.update();
   }
 
@@ -96,7 +96,7 @@ export class Pod {
       this.#kubelets[0]?.onExit();
       return;
     }
-    this.#grace?.cancel();
+    this.#graceTimer?.cancel();
     this.isGone = true;
     this.update();
   }
@@ -111,7 +111,7 @@ export class Pod {
       this.onExit();
       return;
     }
-    this.#grace = clock.setTimer(workload.graceMs, () => void this.#kill());
+    this.#graceTimer = clock.setTimer(workload.graceMs, () => void this.#kill());
     this.#stop();
     this.update();
   }
@@ -139,7 +139,7 @@ export class Pod {
    * Creates the kubelet for a container. Only the first one runs lnd; the others just contribute
    * their readiness.
    */
-  #container(probes: readonly PlannedProbe[], index: number): Kubelet<PlannedProbe> {
+  #createKubelet(probes: readonly PlannedProbe[], index: number): Kubelet<PlannedProbe> {
     const { clock, random, workload, onRestart } = this.#options;
     const isLnd = index === 0;
     return new Kubelet({
@@ -147,7 +147,7 @@ export class Pod {
       random,
       probes,
       graceMs: workload.graceMs,
-      answer: (probe) => this.#answer(probe),
+      answer: (probe) => this.#runProbe(probe),
       control: {
         start: () => isLnd && this.#start(),
         stop: () => isLnd && this.#stop(),
@@ -158,7 +158,7 @@ export class Pod {
     });
   }
 
-  #answer({ passes }: PlannedProbe): ProbeAnswer {
+  #runProbe({ passes }: PlannedProbe): ProbeAnswer {
     const { random, hasLeader } = this.#options;
     const state = this.state === "down" ? "nothing-listening" : this.state;
     if (passes === "any leader") return { isSuccess: hasLeader(), durationMs: 0 };

@@ -91,14 +91,14 @@ export class RunRecord {
         const { atMs, state, shouldGetTraffic: isEligible } = change;
         const tone = state === "down" ? "down" : isEligible ? "good" : "waiting";
         recorder.note(node, { atMs, label: state, tone });
-        recorder.note(`${node} gets traffic`, { atMs, ...readiness(change) });
+        recorder.note(`${node} gets traffic`, { atMs, ...readinessAppearance(change) });
       }
     }
     return recorder.lanes(fromMs, toMs);
   }
 }
 
-function readiness({
+function readinessAppearance({
   state,
   isReady,
   shouldGetTraffic: isEligible,

@@ -11,9 +11,9 @@ import { listEndpoints } from "./endpoints.ts";
 import type { Pod } from "./pod.ts";
 
 /** How long a stopped standby stays in the election queue. */
-const queueMs = (sessionTtlSeconds + 10) * 1000;
+const staleKeyMs = (sessionTtlSeconds + 10) * 1000;
 /** How long an election may take. */
-const electionMs = 2 * queueMs;
+const electionTimeoutMs = 2 * staleKeyMs;
 
 /**
  * Simulates a cluster's first start, a rolling update, two drains and a failover, in that order.
@@ -43,7 +43,7 @@ class ClusterRun {
   constructor(controlPlane: ControlPlane) {
     this.#controlPlane = controlPlane;
     this.#idleTimeoutMs =
-      electionMs + Math.max(0, ...controlPlane.plan.workloads.map(slowestProbeMs));
+      electionTimeoutMs + Math.max(0, ...controlPlane.plan.workloads.map(slowestProbeMs));
   }
 
   async start() {
@@ -56,7 +56,7 @@ class ClusterRun {
     const isComplete = () => workloads.every(({ replicas }, owner) => countPods(owner) >= replicas);
     await this.#until(() => isComplete() && this.#hasReadyLeader());
     return {
-      ...this.#scenario(fromMs),
+      ...this.#scenarioResult(fromMs),
       created: workloads.map((_workload, owner) => countPods(owner)),
       ready: controlPlane.pods.filter(isReady).length,
       services: controlPlane.plan.services.map((service) => {
@@ -76,13 +76,13 @@ class ClusterRun {
     const results = workloads.map((): UpdateResult => ({ outdatedPods: 0, outdatedStandbys: 0 }));
     const owners = new Set(controlPlane.pods.toSorted(leaderLast).map(({ owner }) => owner));
     const { leader } = controlPlane;
-    const ordered = [...owners].toSorted(
+    const updateOrder = [...owners].toSorted(
       (a, b) => Number(a === leader?.owner) - Number(b === leader?.owner),
     );
-    for (const owner of ordered) {
+    for (const owner of updateOrder) {
       const control = workloads[owner]?.control;
       if (control === undefined || control.kind === "plain") continue;
-      if (owner === leader?.owner && ordered.length > 1) await controlPlane.advance(queueMs);
+      if (owner === leader?.owner && updateOrder.length > 1) await controlPlane.advance(staleKeyMs);
       controlPlane.apply(owner);
       if (control.update === "OnDelete") await this.#deletePodsManually(owner);
       const minOrdinal = "partition" in control ? control.partition : 0;
@@ -96,14 +96,14 @@ class ClusterRun {
       results[owner] = { outdatedPods: outdatedPods.length, outdatedStandbys };
     }
     const replacedAllAtOnce = workloads.some(({ replicas }, owner) => {
-      const times = controlPlane.deletions.filter(
+      const deletions = controlPlane.deletions.filter(
         (item) => item.owner === owner && item.atMs >= fromMs,
       );
-      const [first, last] = [times[0]?.atMs ?? 0, times.at(-1)?.atMs ?? 0];
-      return replicas > 1 && times.length >= replicas && last - first < 1000;
+      const [first, last] = [deletions[0]?.atMs ?? 0, deletions.at(-1)?.atMs ?? 0];
+      return replicas > 1 && deletions.length >= replicas && last - first < 1000;
     });
     return {
-      ...this.#scenario(fromMs),
+      ...this.#scenarioResult(fromMs),
       replacedAllAtOnce,
       workloads: results,
       ready: controlPlane.pods.filter(isReady).length,
@@ -116,9 +116,9 @@ class ClusterRun {
    */
   async #deletePodsManually(owner: number): Promise<void> {
     const controlPlane = this.#controlPlane;
-    const own = controlPlane.pods.filter((pod) => pod.owner === owner).toSorted(leaderLast);
-    for (const next of own) {
-      if (next.node.isElected && own.length > 1) await controlPlane.advance(queueMs);
+    const ownedPods = controlPlane.pods.filter((pod) => pod.owner === owner).toSorted(leaderLast);
+    for (const next of ownedPods) {
+      if (next.node.isElected && ownedPods.length > 1) await controlPlane.advance(staleKeyMs);
       next.delete();
       await this.#until(() =>
         controlPlane.pods.some(({ name, node }) => name === next.name && node.isUp),
@@ -132,7 +132,7 @@ class ClusterRun {
     const isGone = await this.#until(() => pod.isGone);
     if (isGone) await this.#until(() => this.#hasReadyLeader());
     const outcome: DrainOutcome = isGone ? "evicted" : "hangs";
-    return { ...this.#scenario(fromMs), outcome };
+    return { ...this.#scenarioResult(fromMs), outcome };
   }
 
   async failover() {
@@ -144,13 +144,13 @@ class ClusterRun {
         (pod) => pod !== leader && controlPlane.shouldGetTraffic(pod) && isReady(pod),
       ),
     );
-    return { ...this.#scenario(nowMs), hasRecovered };
+    return { ...this.#scenarioResult(nowMs), hasRecovered };
   }
 
   /** Waits until all pods are up, one leads, and no stale key is left in the election queue. */
   async settle(): Promise<void> {
     this.#controlPlane.repair();
-    await this.#controlPlane.advance(queueMs);
+    await this.#controlPlane.advance(staleKeyMs);
     await this.#until(
       () => this.#hasReadyLeader() && this.#controlPlane.pods.every(({ node }) => node.isUp),
     );
@@ -166,7 +166,7 @@ class ClusterRun {
     );
   }
 
-  #scenario(fromMs: number): ScenarioResult {
+  #scenarioResult(fromMs: number): ScenarioResult {
     const { record, nowMs } = this.#controlPlane;
     const { noneMs } = record.spans(
       fromMs,

@@ -13,9 +13,9 @@ export function syncStatefulSet(view: StatefulSetView): PodChanges {
   const { control, replicas, minReadyMs } = workload;
   const { isParallel, update, partition } = control;
   const isOld = (pod: Pod) => pod.revision !== revision && pod.ordinal >= partition;
-  const old = pods.filter((pod) => isOld(pod)).toSorted((a, b) => b.ordinal - a.ordinal);
-  if (update === "Recreate" && old.length > 0) {
-    return { create: [], remove: old.filter((pod) => !pod.isTerminating) };
+  const oldPods = pods.filter((pod) => isOld(pod)).toSorted((a, b) => b.ordinal - a.ordinal);
+  if (update === "Recreate" && oldPods.length > 0) {
+    return { create: [], remove: oldPods.filter((pod) => !pod.isTerminating) };
   }
   const create: NewPod[] = [];
   for (let ordinal = 0; ordinal < replicas; ordinal++) {
@@ -30,7 +30,7 @@ export function syncStatefulSet(view: StatefulSetView): PodChanges {
   if (create.length > 0 || update !== "RollingUpdate") return { create, remove: [] };
   return {
     create,
-    remove: view.version === "one by one" ? nextToReplace(view) : withinBudget(view, old),
+    remove: view.version === "one by one" ? nextToReplace(view) : selectWithinBudget(view, oldPods),
   };
 }
 
@@ -49,13 +49,13 @@ function nextToReplace({ workload, pods, revision, nowMs }: StatefulSetView): re
  * Returns as many outdated pods as maxUnavailable allows. From 1.37 on, unavailable ones do not
  * count against it.
  */
-function withinBudget(view: StatefulSetView, old: readonly Pod[]): readonly Pod[] {
+function selectWithinBudget(view: StatefulSetView, oldPods: readonly Pod[]): readonly Pod[] {
   const { workload, pods, version, nowMs } = view;
   const { control, replicas, minReadyMs } = workload;
   const isUp = (pod: Pod) => isAvailable(pod, minReadyMs, nowMs);
   const maxUnavailable = Math.max(1, resolvePodCount(control.maxUnavailable, replicas, "up"));
   const budget = Math.max(0, maxUnavailable - pods.filter((pod) => !isUp(pod)).length);
-  const waiting = old.filter((pod) => !pod.isTerminating);
-  if (version === "within a budget" || !control.isParallel) return waiting.slice(0, budget);
-  return [...waiting.filter((pod) => !isUp(pod)), ...waiting.filter(isUp).slice(0, budget)];
+  const candidates = oldPods.filter((pod) => !pod.isTerminating);
+  if (version === "within a budget" || !control.isParallel) return candidates.slice(0, budget);
+  return [...candidates.filter((pod) => !isUp(pod)), ...candidates.filter(isUp).slice(0, budget)];
 }

@@ -14,10 +14,11 @@ export function addOtherNetworks(
   flags: readonly string[],
 ): void {
   if (flags.some((flag) => networkFlag.test(flag))) return;
-  const own = `/bitcoin/${config.network}/`;
+  const networkSegment = `/bitcoin/${config.network}/`;
   for (const [path, content] of [...files]) {
-    if (!path.includes(own)) continue;
-    for (const network of networks) files.set(path.replace(own, `/bitcoin/${network}/`), content);
+    if (!path.includes(networkSegment)) continue;
+    for (const network of networks)
+      files.set(path.replace(networkSegment, `/bitcoin/${network}/`), content);
   }
 }
 
@@ -31,7 +32,7 @@ const parseNetwork = (path: string) => /\/chain\/bitcoin\/(\w+)\//.exec(path)?.[
 export function clientFiles(
   { files, config }: Pick<SimulatedHost, "files" | "config">,
   flags: readonly string[],
-  readOther: (path: string) => Uint8Array | undefined = () => undefined,
+  readScriptFile: (path: string) => Uint8Array | undefined = () => undefined,
 ): Files {
   const hasFlag = (pattern: RegExp) => flags.some((flag) => pattern.test(flag));
   const resolvePath = (path: string): string => {
@@ -41,15 +42,17 @@ export function clientFiles(
     const network = parseNetwork(path);
     if (hasFlag(networkFlag) && network !== undefined && network !== config.network) return path;
     if (!isMacaroon) return config.tls.certPath;
-    const named = `${config.networkDir}${path.slice(path.lastIndexOf("/"))}`;
-    return files.has(named) ? named : config.macaroons.paths.admin;
+    const sameNamePath = `${config.networkDir}${path.slice(path.lastIndexOf("/"))}`;
+    return files.has(sameNamePath) ? sameNamePath : config.macaroons.paths.admin;
   };
-  const own = createMemoryFiles(new Map(files));
+  const memoryFiles = createMemoryFiles(new Map(files));
   return {
-    ...own,
+    ...memoryFiles,
     read(path) {
-      const other = readOther(path);
-      return other === undefined ? own.read(resolvePath(path)) : Buffer.from(other);
+      const scriptFile = readScriptFile(path);
+      return scriptFile === undefined
+        ? memoryFiles.read(resolvePath(path))
+        : Buffer.from(scriptFile);
     },
   };
 }

@@ -63,9 +63,9 @@ class Lab implements HeldLab {
   readonly #options: HeldLabOptions;
   readonly #folder = createRunFolder("held");
   readonly #nodes = new Map<string, Promise<HeldNodeSlot>>();
-  readonly #held = new Set<Promise<HeldNodeSlot>>();
+  readonly #slots = new Set<Promise<HeldNodeSlot>>();
   #walletFolder: Promise<string> | undefined;
-  #folders = 0;
+  #folderCount = 0;
   #isStopped = false;
 
   constructor(options: HeldLabOptions) {
@@ -74,8 +74,8 @@ class Lab implements HeldLab {
 
   node(state: HeldState, { slowMs = defaultSlowMs }: HeldNodeOptions = {}): Promise<HeldNode> {
     const key = state === "slow" ? `${state} ${slowMs}` : state;
-    const known = this.#nodes.get(key);
-    if (known !== undefined) return known;
+    const existingNode = this.#nodes.get(key);
+    if (existingNode !== undefined) return existingNode;
     const node = this.hold(state, { slowMs });
     this.#nodes.set(key, node);
     return node;
@@ -85,14 +85,14 @@ class Lab implements HeldLab {
     checkOptions("hold", options, holdTable);
     if (this.#isStopped) throw new Error("the lab has stopped");
     const slot = this.#hold(state, options);
-    this.#held.add(slot);
-    slot.catch(() => this.#held.delete(slot));
+    this.#slots.add(slot);
+    slot.catch(() => this.#slots.delete(slot));
     return slot;
   }
 
   async stop(): Promise<void> {
     this.#isStopped = true;
-    const slots = await Promise.allSettled(this.#held);
+    const slots = await Promise.allSettled(this.#slots);
     await Promise.all(
       slots.map((slot) => (slot.status === "fulfilled" ? slot.value.release() : undefined)),
     );
@@ -106,17 +106,20 @@ class Lab implements HeldLab {
 
   async #hold(state: HeldState, options: HoldOptions): Promise<HeldNodeSlot> {
     const { slowMs = defaultSlowMs, ports = { rest: 0, rpc: 0 }, isStoppable = false } = options;
-    const walletFolder = await this.#wallet();
-    return createSlot(state, (wanted, at) => {
-      this.#folders += 1;
-      const lndDir = join(this.#folder, `${this.#folders}-${wanted}`, ".lnd");
+    const walletFolder = await this.#ensureWallet();
+    return createSlot(state, (targetState, currentPorts) => {
+      this.#folderCount += 1;
+      const lndDir = join(this.#folder, `${this.#folderCount}-${targetState}`, ".lnd");
       const context = { ...this.#options, lndDir, walletFolder, slowMs, isStoppable };
-      return { lndDir, heldProcess: holdState(wanted, { ...context, ports: at ?? ports }) };
+      return {
+        lndDir,
+        heldProcess: holdState(targetState, { ...context, ports: currentPorts ?? ports }),
+      };
     });
   }
 
   /** Creates the wallet once. All nodes share it, as the nodes of a cluster do. */
-  #wallet(): Promise<string> {
+  #ensureWallet(): Promise<string> {
     const path = join(this.#folder, "wallet", ".lnd");
     this.#walletFolder ??= makeWalletFolder(path, this.#options).then(() => path);
     return this.#walletFolder;

@@ -57,23 +57,23 @@ export async function startHeldLnd(options: HeldLndOptions): Promise<HeldLnd> {
       for (const listener of listeners) listener();
     },
   });
-  const reach = (wanted: WalletState) => {
+  const waitForState = (targetState: WalletState) => {
     const reached = new Promise<void>((resolve) => {
       const listener = () => {
-        if (lnd.state === wanted) resolve();
+        if (lnd.state === targetState) resolve();
       };
       listeners.add(listener);
       listener();
     });
-    return Promise.race([reached, rejectOnExit(lnd, wanted)]).finally(() => listeners.clear());
+    return Promise.race([reached, rejectOnExit(lnd, targetState)]).finally(() => listeners.clear());
   };
-  await reach(state);
+  await waitForState(state);
   return {
     ports: { rest: parsePort(lnd.restAddresses), rpc: parsePort(lnd.rpcAddresses) },
-    advanceTo: (wanted) => {
-      const isServing = wanted === "SERVER_ACTIVE";
-      lnd.overrides.update({ holdIn: isServing ? null : wanted, syncedToChain: isServing });
-      return reach(wanted);
+    advanceTo: (targetState) => {
+      const isServing = targetState === "SERVER_ACTIVE";
+      lnd.overrides.update({ holdIn: isServing ? null : targetState, syncedToChain: isServing });
+      return waitForState(targetState);
     },
     stop: async () => void (await lnd.kill()),
   };

@@ -10,38 +10,38 @@ type StartHold = (
 ) => { readonly lndDir: string; readonly heldProcess: Promise<HeldProcess> };
 
 /** Creates a slot, which is a fixed pair of ports whose node can be replaced. */
-export async function createSlot(first: HeldState, start: StartHold): Promise<HeldNodeSlot> {
-  const started = start(first);
-  let { lndDir } = started;
-  let heldProcess = await started.heldProcess;
-  let state = first;
+export async function createSlot(initialState: HeldState, start: StartHold): Promise<HeldNodeSlot> {
+  const initialNode = start(initialState);
+  let { lndDir } = initialNode;
+  let heldProcess = await initialNode.heldProcess;
+  let state = initialState;
   let isReleased = false;
   /** Serializes state changes and the release. */
-  let last = Promise.resolve();
+  let queueTail = Promise.resolve();
   const enqueue = (work: () => Promise<void>) => {
-    const done = last.then(work);
-    last = done.catch(() => {});
+    const done = queueTail.then(work);
+    queueTail = done.catch(() => {});
     return done;
   };
   /**
    * Restarts the node on the same ports. If another program takes them in between, the slot is left
    * with nothing listening.
    */
-  const restart = async (wanted: HeldState) => {
+  const restart = async (targetState: HeldState) => {
     const { ports } = heldProcess;
     await heldProcess.release();
     heldProcess = { ports, release: async () => {} };
     state = "nothing-listening";
-    const replacement = start(wanted, ports);
+    const replacement = start(targetState, ports);
     heldProcess = await replacement.heldProcess;
     lndDir = replacement.lndDir;
   };
-  const moveTo = (wanted: HeldState) =>
+  const moveTo = (targetState: HeldState) =>
     enqueue(async () => {
       if (isReleased) throw new Error("the node has been released");
-      if (wanted === state) return;
-      if (!((await heldProcess.advanceTo?.(wanted)) ?? false)) await restart(wanted);
-      state = wanted;
+      if (targetState === state) return;
+      if (!((await heldProcess.advanceTo?.(targetState)) ?? false)) await restart(targetState);
+      state = targetState;
     });
   return {
     get state() {

@@ -60,14 +60,14 @@ const setups: { readonly [S in Exclude<HeldState, WalletState>]: Setup } = {
   },
   hanging: withoutLnd(startSilentPort),
   "stopped-leader": async (options) => {
-    const hold = await holdPausable({ ...options, isStoppable: true });
-    await hold.advanceTo?.("stopped-leader");
-    return hold;
+    const heldProcess = await holdPausable({ ...options, isStoppable: true });
+    await heldProcess.advanceTo?.("stopped-leader");
+    return heldProcess;
   },
   "tls-changed": async (options) => {
-    const hold = await createSetup("tls-changed")(options);
+    const heldProcess = await createSetup("tls-changed")(options);
     await changeCertificate(options);
-    return hold;
+    return heldProcess;
   },
   garbage: holdGarbage,
   syncing: createSetup("syncing"),
@@ -106,14 +106,15 @@ async function holdLnd(
   flags: readonly string[],
 ): Promise<HeldProcess> {
   const lnd = await startHeldLnd({ clock, random, lndDir, ports, flags, state });
-  let at = flags.includes(autoUnlockFlag) ? state : undefined;
+  let currentState = flags.includes(autoUnlockFlag) ? state : undefined;
   return {
     ports: lnd.ports,
-    advanceTo: async (wanted) => {
-      const isAhead = stepIndex(at) >= 0 && stepIndex(wanted) > stepIndex(at);
+    advanceTo: async (targetState) => {
+      const isAhead =
+        stepIndex(currentState) >= 0 && stepIndex(targetState) > stepIndex(currentState);
       if (!isAhead) return false;
-      at = wanted as WalletState;
-      await lnd.advanceTo(at);
+      currentState = targetState as WalletState;
+      await lnd.advanceTo(currentState);
       return true;
     },
     release: () => lnd.stop(),
@@ -126,7 +127,7 @@ const stepIndex = (state: string | undefined) =>
 /** Starts a listener on both ports. If the second is in use, the first is released again. */
 async function listenOnBothPorts(
   ports: HeldPorts,
-  start: (port: number, which: keyof HeldPorts) => Promise<FakeListener>,
+  start: (port: number, portName: keyof HeldPorts) => Promise<FakeListener>,
 ): Promise<HeldProcess> {
   const rest = await start(ports.rest, "rest");
   try {
@@ -156,7 +157,7 @@ async function holdPausable(
   options: HoldStateOptions,
   start: Setup = holdDuringStartup("SERVER_ACTIVE"),
 ): Promise<HeldProcess> {
-  const hold = await start({ ...options, isStoppable: false, ports: { rest: 0, rpc: 0 } });
+  const heldProcess = await start({ ...options, isStoppable: false, ports: { rest: 0, rpc: 0 } });
   const relays: Relay[] = [];
   const startRelayOn = (to: number, port: number) =>
     relayTo(to, port, options).then((relay) => {
@@ -164,19 +165,19 @@ async function holdPausable(
       return { port: relay.address.port, stop: () => relay.stop() };
     });
   try {
-    const { ports, release } = await listenOnBothPorts(options.ports, (port, which) =>
-      startRelayOn(hold.ports[which], port),
+    const { ports, release } = await listenOnBothPorts(options.ports, (port, portName) =>
+      startRelayOn(heldProcess.ports[portName], port),
     );
     return {
       ports,
-      advanceTo: createTransitions(hold, relays),
+      advanceTo: createTransitions(heldProcess, relays),
       release: async () => {
         await release();
-        await hold.release();
+        await heldProcess.release();
       },
     };
   } catch (error) {
-    await hold.release();
+    await heldProcess.release();
     throw error;
   }
 }
@@ -188,19 +189,19 @@ function relayTo(to: number, port: number, { clock, random }: HoldStateOptions):
 
 /** Returns the transition function for a node behind relays, which adds pausing and resuming. */
 function createTransitions(
-  hold: HeldProcess,
+  heldProcess: HeldProcess,
   relays: readonly Relay[],
 ): NonNullable<HeldProcess["advanceTo"]> {
   let undos: readonly Undo[] = [];
   return async (state) => {
     const isStopped = undos.length > 0;
     if (state === "stopped-leader" && !isStopped) {
-      await hold.advanceTo?.("SERVER_ACTIVE");
+      await heldProcess.advanceTo?.("SERVER_ACTIVE");
       const toxic = faultKinds.blackhole.toxic({});
       undos = relays.map((relay) => relay.addToxic({ toxic, direction: "both" }));
       return true;
     }
-    if (!isStopped) return (await hold.advanceTo?.(state)) ?? false;
+    if (!isStopped) return (await heldProcess.advanceTo?.(state)) ?? false;
     if (state !== "SERVER_ACTIVE") return false;
     for (const undo of undos) await undo();
     undos = [];
@@ -232,18 +233,19 @@ async function changeCertificate({ clock, random, lndDir }: HoldStateOptions): P
 
 async function holdGarbage(options: HoldStateOptions): Promise<HeldProcess> {
   const { lndDir } = options;
-  const bytes = await withoutLnd(startGarbagePort)(options);
+  const garbageServer = await withoutLnd(startGarbagePort)(options);
   const { certificatePath } = clientPaths(lndDir);
   const files = { certificatePath, keyPath: join(lndDir, "tls.key") };
-  const pages = await listenOnBothPorts({ rest: 0, rpc: 0 }, (port) =>
+  const unrelatedSite = await listenOnBothPorts({ rest: 0, rpc: 0 }, (port) =>
     startUnrelatedSite(port, files),
   );
   return {
-    ports: bytes.ports,
+    ports: garbageServer.ports,
     guises: [
-      { name: "bytes", ports: bytes.ports },
-      { name: "a foreign page", ports: pages.ports },
+      { name: "bytes", ports: garbageServer.ports },
+      { name: "a foreign page", ports: unrelatedSite.ports },
     ],
-    release: async () => void (await Promise.all([bytes.release(), pages.release()])),
+    release: async () =>
+      void (await Promise.all([garbageServer.release(), unrelatedSite.release()])),
   };
 }

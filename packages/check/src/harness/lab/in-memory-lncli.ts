@@ -33,7 +33,7 @@ export async function runLncliInMemory(
   { clock, files, node, finish }: InMemoryLncliDeps,
 ): Promise<ProgramResult> {
   let tookMs = 0;
-  const written = { stdout: "", stderr: "" };
+  const output = { stdout: "", stderr: "" };
   let stall: () => void = () => {};
   const stalled = new Promise<void>((resolve) => {
     stall = resolve;
@@ -49,23 +49,23 @@ export async function runLncliInMemory(
     hasCertificate: (pem) => pem.includes("-----BEGIN CERTIFICATE-----"),
     loadConnect: async () => (options) => connectInMemory(options, { ...node, during }, clock),
   };
-  const running = runLncli(argv, {
+  const pendingExitCode = runLncli(argv, {
     clock,
     random: createSeededRandom(clock.now()),
     env: Object.fromEntries(env),
     input: pipedInput(stdin),
     machine,
     out: (text) => {
-      written.stdout += text;
+      output.stdout += text;
     },
     err: (text) => {
-      written.stderr += text;
+      output.stderr += text;
     },
     cancelOnSignal: () => new AbortController().signal,
   });
-  const exitCode = await Promise.race([running, stalled]);
-  const stdout = spaces === 1 ? withOneSpace(written.stdout) : written.stdout;
-  return { stdout, stderr: written.stderr, exitCode: exitCode ?? sigtermExitCode, tookMs };
+  const exitCode = await Promise.race([pendingExitCode, stalled]);
+  const stdout = spaces === 1 ? withOneSpace(output.stdout) : output.stdout;
+  return { stdout, stderr: output.stderr, exitCode: exitCode ?? sigtermExitCode, tookMs };
 }
 
 /** Returns a standard input that behaves like a pipe with this content. */

@@ -29,8 +29,8 @@ const maxWaitMs = 30_000;
 /** Returns the peer-to-peer port, 9735 by default, or undefined with `--nolisten`. */
 function getPeerPort(flags: readonly string[]): number | undefined {
   if (flags.includes("--nolisten")) return undefined;
-  const [given] = flags.flatMap((flag) => /^--listen=.*:(\d+)$/.exec(flag)?.[1] ?? []);
-  return Number(given ?? 9735);
+  const [listenPort] = flags.flatMap((flag) => /^--listen=.*:(\d+)$/.exec(flag)?.[1] ?? []);
+  return Number(listenPort ?? 9735);
 }
 
 /** Options for an `InMemoryNode`. */
@@ -64,14 +64,14 @@ export class InMemoryNode implements SimulatedNode {
 
   async rest(request: HttpRequest): Promise<HttpReply> {
     const { clock, config, handleRest } = this.#options.machine;
-    const found = this.#portAt(request.port ?? this.ports.rest);
-    if (found === "closed") return "refused";
-    if (found !== "rest") return found === "silent" ? found : "garbage";
+    const portKind = this.#getPortKind(request.port ?? this.ports.rest);
+    if (portKind === "closed") return "refused";
+    if (portKind !== "rest") return portKind === "silent" ? portKind : "garbage";
     if (request.isTls !== config.rest.isTls) {
       return request.isTls ? "garbage" : { ...plainHttpRefusal, headers: [] };
     }
     const response = answerInMemory(handleRest, request);
-    const tookMs = await this.#finish(response.completed);
+    const tookMs = await this.#runToCompletion(response.completed);
     response.close();
     if (!response.headersSent) return "silent";
     const { status, headers, body } = response;
@@ -80,7 +80,7 @@ export class InMemoryNode implements SimulatedNode {
   }
 
   connects(port: number): boolean {
-    return this.#portAt(port) !== "closed";
+    return this.#getPortKind(port) !== "closed";
   }
 
   lncli(argv: readonly string[], options: LncliCallOptions): Promise<ProgramResult> {
@@ -93,13 +93,13 @@ export class InMemoryNode implements SimulatedNode {
         router,
         name: hostName,
         isTrustedBy: (pem) => pem.includes(Buffer.from(certificate)),
-        portAt: (port) => this.#portAt(port),
+        portAt: (port) => this.#getPortKind(port),
       },
-      finish: (work) => this.#finish(work),
+      finish: (work) => this.#runToCompletion(work),
     });
   }
 
-  #portAt(port: number): PortInMemory {
+  #getPortKind(port: number): PortInMemory {
     const { config, isListening, lndState } = this.#options.machine;
     const includesPort = (addresses: readonly object[]) =>
       addresses.some((listener) => "port" in listener && listener.port === port);
@@ -114,7 +114,7 @@ export class InMemoryNode implements SimulatedNode {
    * Advances the node's clock until the work is done and its client has continued. Resolves with
    * the virtual time that the work took, or Infinity if it never finishes.
    */
-  async #finish(work: Promise<unknown>): Promise<number> {
+  async #runToCompletion(work: Promise<unknown>): Promise<number> {
     const { clock } = this.#options.machine;
     const startMs = clock.now();
     let tookMs = Number.POSITIVE_INFINITY;

@@ -1,10 +1,10 @@
 import type { ConfEntry } from "../../model/deployment/lnd-settings.ts";
 import { readConfig } from "./simulated-host.ts";
 
-const switches =
+const booleanOptions =
   /^(no-rest-tls|norest|no-macaroons|nolisten|bitcoin\.(mainnet|testnet4?|regtest|simnet|signet))$/;
-const addresses = /^(rpc|rest|)listen$/;
-const paths = /^(lnddir|datadir|tlscertpath|(admin|readonly|invoice)macaroonpath)$/;
+const addressOptions = /^(rpc|rest|)listen$/;
+const pathOptions = /^(lnddir|datadir|tlscertpath|(admin|readonly|invoice)macaroonpath)$/;
 
 /**
  * Converts the lnd options that affect probes to flags for the simulated nodes. Returns none if lnd
@@ -12,11 +12,11 @@ const paths = /^(lnddir|datadir|tlscertpath|(admin|readonly|invoice)macaroonpath
  */
 export function toNodeFlags(entries: readonly ConfEntry[]): readonly string[] {
   const flags = entries.flatMap(({ name, value }) => {
-    if (switches.test(name)) return /^(|1|t|true)$/i.test(value) ? [`--${name}`] : [];
-    if (paths.test(name)) return value.includes("$") ? [] : [`--${name}=${value}`];
+    if (booleanOptions.test(name)) return /^(|1|t|true)$/i.test(value) ? [`--${name}`] : [];
+    if (pathOptions.test(name)) return value.includes("$") ? [] : [`--${name}=${value}`];
     // Always use loopback: reachability is checked elsewhere, and lnd allows --no-rest-tls only
     // there.
-    const port = addresses.test(name) ? /(?:^|:)(\d+)$/.exec(value)?.[1] : undefined;
+    const port = addressOptions.test(name) ? /(?:^|:)(\d+)$/.exec(value)?.[1] : undefined;
     return port === undefined ? [] : [`--${name}=127.0.0.1:${port}`];
   });
   if (flags.length === 0) return flags;

@@ -23,17 +23,18 @@ export function createNodePool(options: NodePoolOptions = {}): NodePool {
 
 /** The maximum number of cached pools. */
 const maxPools = 8;
-const byFlags = new Map<string, NodePool>();
+const poolsByFlags = new Map<string, NodePool>();
 
 /**
  * Returns the process-wide pool for a set of lnd flags, so that all probes share the same nodes.
  */
 export function getSharedNodePool(flags: readonly string[] = []): NodePool {
   const key = JSON.stringify(flags);
-  const nodes = byFlags.get(key) ?? createNodePool({ flags });
-  const [oldest] = byFlags.keys();
-  if (byFlags.size >= maxPools && !byFlags.has(key)) byFlags.delete(oldest ?? key);
-  byFlags.set(key, nodes);
+  const nodes = poolsByFlags.get(key) ?? createNodePool({ flags });
+  const [oldestKey] = poolsByFlags.keys();
+  if (poolsByFlags.size >= maxPools && !poolsByFlags.has(key))
+    poolsByFlags.delete(oldestKey ?? key);
+  poolsByFlags.set(key, nodes);
   return nodes;
 }
 
@@ -42,7 +43,7 @@ class InMemoryNodePool implements NodePool {
   readonly #flags: readonly string[];
   #config: LndConfig | undefined;
   /** Keyed by how lnd is started, since several states share one serving node. */
-  readonly #machines = new Map<StartRecipe, Promise<SimulatedHost>>();
+  readonly #hosts = new Map<StartRecipe, Promise<SimulatedHost>>();
 
   constructor({ seed = 1, flags = [] }: NodePoolOptions) {
     this.#seed = seed;
@@ -50,14 +51,14 @@ class InMemoryNodePool implements NodePool {
   }
 
   async node(state: HeldState): Promise<SimulatedNode> {
-    const machine = await this.#machine(startRecipes[state]);
+    const machine = await this.#getHost(startRecipes[state]);
     const files = state === "tls-changed" ? withOtherCertificate(machine) : machine.files;
     return new InMemoryNode(state, { machine, files, flags: this.#flags });
   }
 
   async stop(): Promise<void> {
-    const machines = [...this.#machines.values()];
-    this.#machines.clear();
+    const machines = [...this.#hosts.values()];
+    this.#hosts.clear();
     await Promise.all(machines.map(async (machine) => (await machine).stop()));
   }
 
@@ -69,19 +70,19 @@ class InMemoryNodePool implements NodePool {
    * Returns the host for a state. If a client has unlocked or stopped its lnd, the host is replaced
    * first.
    */
-  async #machine(start: StartRecipe): Promise<SimulatedHost> {
-    const known = this.#machines.get(start);
-    if (known !== undefined && (await known).isHeld) return known;
-    const started = this.#start(start);
-    this.#machines.set(start, started);
-    return started;
+  async #getHost(recipe: StartRecipe): Promise<SimulatedHost> {
+    const cachedHost = this.#hosts.get(recipe);
+    if (cachedHost !== undefined && (await cachedHost).isHeld) return cachedHost;
+    const pendingHost = this.#start(recipe);
+    this.#hosts.set(recipe, pendingHost);
+    return pendingHost;
   }
 
-  async #start(start: StartRecipe): Promise<SimulatedHost> {
+  async #start(recipe: StartRecipe): Promise<SimulatedHost> {
     this.#config ??= readConfig(this.#flags);
-    const content = await this.#content(start);
+    const content = await this.#getInitialContent(recipe);
     const options = { config: this.#config, seed: this.#seed, content };
-    const machine = await startSimulatedHost(start, options);
+    const machine = await startSimulatedHost(recipe, options);
     addOtherNetworks(machine, this.#flags);
     return machine;
   }
@@ -90,10 +91,10 @@ class InMemoryNodePool implements NodePool {
    * Returns a machine's initial content. The first node with a wallet creates it, and the others
    * get a copy.
    */
-  async #content(start: StartRecipe): Promise<HostContent> {
-    if (start === walletCreator) return { files: new Map(), database: new Map() };
-    const { files, database, config } = await this.#machine(walletCreator);
-    if (start.hasWallet !== false) return { files, database };
+  async #getInitialContent(recipe: StartRecipe): Promise<HostContent> {
+    if (recipe === walletCreator) return { files: new Map(), database: new Map() };
+    const { files, database, config } = await this.#getHost(walletCreator);
+    if (recipe.hasWallet !== false) return { files, database };
     const { certPath, keyPath } = config.tls;
     const isTlsFile = ([path]: readonly [string, unknown]) => path === certPath || path === keyPath;
     return { files: new Map([...files].filter(isTlsFile)), database: new Map() };
@@ -102,8 +103,8 @@ class InMemoryNodePool implements NodePool {
 
 /** Returns the files after a certificate renewal that lnd has not picked up. */
 function withOtherCertificate({ files, config }: SimulatedHost): Map<string, Uint8Array> {
-  const renewed = pemFile("CERTIFICATE", createSeededRandom(0));
-  return new Map(files).set(config.tls.certPath, renewed);
+  const renewedCertificate = pemFile("CERTIFICATE", createSeededRandom(0));
+  return new Map(files).set(config.tls.certPath, renewedCertificate);
 }
 
 const walletCreator = startRecipes.UNLOCKED;

@@ -80,14 +80,14 @@ export async function startSimulatedHost(
     files.set(config.tls.certPath, certificate);
     files.set(config.tls.keyPath, pemFile("EC PRIVATE KEY", random));
   }
-  let served: Router | undefined;
+  let activeRouter: Router | undefined;
   const machine: HostEnvironment = {
     files: createMemoryFiles(files),
     deriveKey: quickKey,
     openPorts: async (router) => {
-      served = router;
+      activeRouter = router;
       const stop = async () => {
-        served = undefined;
+        activeRouter = undefined;
       };
       return { rpcAddresses: [], restAddresses: [], stop };
     },
@@ -98,7 +98,7 @@ export async function startSimulatedHost(
   };
   const lnd = await startHostedNode(config, { clock, random, log: silentLog, machine });
   await clock.runUntil(() => lnd.state === reaches, startTimeoutMs);
-  const router = served as unknown as Router;
+  const router = activeRouter as unknown as Router;
   return {
     config,
     clock,
@@ -108,13 +108,13 @@ export async function startSimulatedHost(
     router,
     handleRest: createRestHandler(router, config.rest.corsOrigins),
     get isHeld() {
-      return served !== undefined && lnd.state === reaches;
+      return activeRouter !== undefined && lnd.state === reaches;
     },
     get lndState() {
       return lnd.state;
     },
     get isListening() {
-      return served !== undefined;
+      return activeRouter !== undefined;
     },
     stop: async () => void (await lnd.kill()),
   };

@@ -23,7 +23,7 @@ export interface FinishedRun {
 type Requirement = ScenarioVerdict["demands"][number];
 
 /** How much time the lanes show before the first event. */
-const beforeMs = 30_000;
+const leadInMs = 30_000;
 
 /**
  * Evaluates a run. Each limit is the delay that lnd itself caused in this run, plus the time that
@@ -35,23 +35,25 @@ export function evaluateRun(run: FinishedRun): ScenarioVerdict {
   const { scenario, container, controlPlane, fromMs, toMs } = run;
   const readiness = findProbe(container, "readiness");
   const traffic = readiness === undefined ? undefined : evaluateTraffic(run, readiness);
-  const needless = controlPlane.restarts.filter(isNeedless);
+  const needlessRestarts = controlPlane.restarts.filter(isNeedless);
   const measures: readonly Measure[] = [
     ...(traffic?.measures ?? []),
-    { name: "needless restarts", value: needless.length, unit: "count", limit: 0 },
+    { name: "needless restarts", value: needlessRestarts.length, unit: "count", limit: 0 },
   ];
   const demands: readonly Requirement[] = [
     ...(traffic?.demands ?? []),
-    ...(needless.length === 0 ? [] : [describeNeedlessRestarts(needless, fromMs)]),
+    ...(needlessRestarts.length === 0 ? [] : [describeNeedlessRestarts(needlessRestarts, fromMs)]),
   ];
-  const isWithin = measures.every(({ value, limit }) => limit === undefined || value <= limit);
+  const isWithinLimits = measures.every(
+    ({ value, limit }) => limit === undefined || value <= limit,
+  );
   return {
     scenario: scenario.name,
     subject: container.name,
-    holds: isWithin && demands.every(({ holds }) => holds),
+    holds: isWithinLimits && demands.every(({ holds }) => holds),
     demands,
     measures,
-    lanes: controlPlane.record.lanes(Math.max(0, fromMs - beforeMs), toMs),
+    lanes: controlPlane.record.lanes(Math.max(0, fromMs - leadInMs), toMs),
   };
 }
 
@@ -69,13 +71,13 @@ function evaluateTraffic(run: FinishedRun, readiness: Probe) {
   const transitions = countTransitions(record, fromMs, toMs);
   const ideal = record.spans(fromMs, toMs, ({ shouldGetTraffic }) => shouldGetTraffic);
   const actual = record.spans(fromMs, toMs, ({ isReady }) => isReady);
-  const next = findNextReady(run);
+  const nextLeader = findNextReady(run);
   const measures: Measure[] = [
-    ...(scenario.hasFailover && next?.isReady === true
+    ...(scenario.hasFailover && nextLeader?.isReady === true
       ? [
           {
             name: "first ready on the new leader",
-            value: next.ms,
+            value: nextLeader.ms,
             unit: "ms" as const,
             limit: becomeReadyMs,
           },
@@ -102,7 +104,7 @@ function evaluateTraffic(run: FinishedRun, readiness: Probe) {
       holds: wasReady,
       detail: wasReady ? "" : `${firstLeader} was not ready minutes after it began to serve`,
     },
-    ...(scenario.hasFailover ? [requireNewLeaderReady(next)] : []),
+    ...(scenario.hasFailover ? [requireNewLeaderReady(nextLeader)] : []),
   ];
   return { measures, demands };
 }
@@ -123,10 +125,11 @@ function findNextReady({ controlPlane: { record }, firstLeader, fromMs, toMs }: 
   return { node, isReady: readyMs !== undefined, ms: (readyMs ?? toMs) - change.atMs };
 }
 
-function requireNewLeaderReady(next: ReturnType<typeof findNextReady>): Requirement {
+function requireNewLeaderReady(nextLeader: ReturnType<typeof findNextReady>): Requirement {
   const name = "the new leader turns ready";
-  if (next === undefined) return { name, holds: false, detail: "no other node became leader" };
-  const { node, isReady } = next;
+  if (nextLeader === undefined)
+    return { name, holds: false, detail: "no other node became leader" };
+  const { node, isReady } = nextLeader;
   return { name, holds: isReady, detail: isReady ? node : `${node} led but was never ready` };
 }
 
@@ -137,17 +140,17 @@ function requireNewLeaderReady(next: ReturnType<typeof findNextReady>): Requirem
 function countTransitions(record: RunRecord, fromMs: number, toMs: number) {
   const transitions = { in: 0, out: 0 };
   for (const node of record.nodes) {
-    let before: NodeStateChange | undefined;
+    let previous: NodeStateChange | undefined;
     for (const change of record.history(node)) {
       if (
         change.atMs >= fromMs &&
         change.atMs <= toMs &&
-        before?.shouldGetTraffic !== change.shouldGetTraffic
+        previous?.shouldGetTraffic !== change.shouldGetTraffic
       ) {
         if (change.shouldGetTraffic) transitions.in += 1;
-        else if (before !== undefined && change.state !== "down") transitions.out += 1;
+        else if (previous !== undefined && change.state !== "down") transitions.out += 1;
       }
-      before = change;
+      previous = change;
     }
   }
   return transitions;
@@ -158,8 +161,11 @@ function isNeedless({ state }: ProbeRestart): boolean {
   return state !== "down" && expectedOf("liveness", state, "serving") === "yes";
 }
 
-function describeNeedlessRestarts(needless: readonly ProbeRestart[], fromMs: number): Requirement {
-  const [first] = needless;
+function describeNeedlessRestarts(
+  needlessRestarts: readonly ProbeRestart[],
+  fromMs: number,
+): Requirement {
+  const [first] = needlessRestarts;
   if (first === undefined) throw new Error("expected at least one restart");
   const afterMs = first.atMs - fromMs;
   const when =
@@ -167,7 +173,7 @@ function describeNeedlessRestarts(needless: readonly ProbeRestart[], fromMs: num
   return {
     name: `no ${first.role} probe restarts a healthy node`,
     holds: false,
-    detail: `${first.pod} was restarted in ${first.state}, ${when}; ${needless.length} in all`,
+    detail: `${first.pod} was restarted in ${first.state}, ${when}; ${needlessRestarts.length} in all`,
   };
 }
 

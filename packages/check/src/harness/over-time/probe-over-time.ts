@@ -72,7 +72,7 @@ function createPlan(
   { probes }: ProbedContainer,
   { contract, tables }: OverTimeOptions,
 ): ClusterPlan {
-  const planned = probes.flatMap(({ name, role, timings }) => {
+  const plannedProbes = probes.flatMap(({ name, role, timings }) => {
     if (role === "waiter") return [];
     return [{ role, timings, passes: tables.find(({ probe }) => probe === name) ?? [] }];
   });
@@ -80,7 +80,9 @@ function createPlan(
   return {
     version: "one by one",
     contract,
-    workloads: [{ replicas: 3, control, minReadyMs: 0, graceMs: 30_000, containers: [planned] }],
+    workloads: [
+      { replicas: 3, control, minReadyMs: 0, graceMs: 30_000, containers: [plannedProbes] },
+    ],
     budgets: [],
     services: [],
   };

@@ -38,10 +38,10 @@ export function evaluateScenario(
 ): ScenarioVerdict {
   const { lab, observation } = observed;
   const getEventTime = eventClock(lab.clock);
-  const all = listLeaderTerms(lab.cluster, getEventTime);
+  const allTerms = listLeaderTerms(lab.cluster, getEventTime);
   // Ignore leaders from before the first request.
-  const first = all.findLastIndex(({ fromMs }) => fromMs <= observation.startMs);
-  const terms = all.slice(Math.max(0, first));
+  const first = allTerms.findLastIndex(({ fromMs }) => fromMs <= observation.startMs);
+  const terms = allTerms.slice(Math.max(0, first));
   const context: EvaluationContext = { ...observed, scenario, terms, getEventTime };
   const demands = [
     ...(scenario.idleScale === undefined ? [requireNoFollowerResponses(observation)] : []),
@@ -60,20 +60,24 @@ export function evaluateScenario(
 }
 
 /** Creates a requirement that holds if there are no violations. */
-function requirement(name: string, violations: readonly string[], otherwise: string): Requirement {
+function requirement(
+  name: string,
+  violations: readonly string[],
+  successDetail: string,
+): Requirement {
   const holds = violations.length === 0;
-  return { name, holds, detail: holds ? otherwise : violations.join(", ") };
+  return { name, holds, detail: holds ? successDetail : violations.join(", ") };
 }
 
 /** Describes unexpected responses by their number and the first example. */
 function describeViolations(
-  wrong: readonly RequestResult[],
-  all: readonly RequestResult[],
+  unexpected: readonly RequestResult[],
+  responses: readonly RequestResult[],
 ): readonly string[] {
-  const [first] = wrong;
+  const [first] = unexpected;
   if (first === undefined) return [];
   const from = `${protocolName(first.protocol)} ${first.node ?? ""} ${first.detail}`.trim();
-  return [`${wrong.length} of ${all.length} requests, first: ${from}`];
+  return [`${unexpected.length} of ${responses.length} requests, first: ${from}`];
 }
 
 const protocolName = (protocol: RequestResult["protocol"]) =>
@@ -93,20 +97,20 @@ function steadyStateRequirements({
   scenario,
 }: EvaluationContext): readonly Requirement[] {
   const { streams } = observation;
-  const supported = streams.filter((stream) => !isRefusedWebSocket(stream));
-  const silent = supported.filter(
+  const supportedStreams = streams.filter((stream) => !isRefusedWebSocket(stream));
+  const silentStreams = supportedStreams.filter(
     ({ name, messageCount }) => messageCount === 0 && /state/i.test(name),
   );
-  const broken = supported.filter(({ endedMs }) => endedMs !== undefined);
-  const all = `${streams.length} streams${supported.length < streams.length ? "; WebSockets are not passed" : ""}`;
+  const closedStreams = supportedStreams.filter(({ endedMs }) => endedMs !== undefined);
+  const streamSummary = `${streams.length} streams${supportedStreams.length < streams.length ? "; WebSockets are not passed" : ""}`;
   return [
     ...(scenario.idleScale === undefined ? [requireLeaderResponses(observation)] : []),
     requirement(
       "streams deliver their first message at once",
-      silent.map((stream) => `nothing arrived on ${describeStream(stream)}`),
-      all,
+      silentStreams.map((stream) => `nothing arrived on ${describeStream(stream)}`),
+      streamSummary,
     ),
-    requirement("idle streams stay open", broken.map(describeStream), all),
+    requirement("idle streams stay open", closedStreams.map(describeStream), streamSummary),
   ];
 }
 
@@ -146,39 +150,42 @@ function failoverRequirements(context: EvaluationContext): readonly Requirement[
   const counts = observation.protocols.map((protocol) =>
     countSwitches(inOrder(observation.responses, protocol)),
   );
-  const allowed = maxSwitches(observation);
-  const changes = `the responding node changed ${counts.join(" and ")} times, at most ${allowed} allowed`;
-  const errors = `${failedRequests(observation).length} errors, the longest after ${Math.round(waitMs)} ms`;
+  const allowedSwitches = maxSwitches(observation);
+  const switchSummary = `the responding node changed ${counts.join(" and ")} times, at most ${allowedSwitches} allowed`;
+  const errorSummary = `${failedRequests(observation).length} errors, the longest after ${Math.round(waitMs)} ms`;
   return [
     requirement("clients reach the new leader", findLateProtocols(context), `${next.node} leads`),
     requirement(
       "requests are not spread over two leaders",
-      counts.some((count) => count > allowed) ? [changes] : [],
-      changes,
+      counts.some((count) => count > allowedSwitches) ? [switchSummary] : [],
+      switchSummary,
     ),
     requirement(
       "without a leader, requests fail instead of hanging",
-      waitMs > proxyLimits.errorMs ? [errors] : [],
-      errors,
+      waitMs > proxyLimits.errorMs ? [errorSummary] : [],
+      errorSummary,
     ),
     ...(scenario.closesStreams ? [requireStreamsClosed(context, first, next)] : []),
   ];
 }
 
 /** Returns, for each protocol, when a node other than the first leader first responded. */
-function reachedMs({ observation, terms }: Pick<EvaluationContext, "observation" | "terms">) {
-  const old = terms[0]?.node;
+function findFailoverTimes({
+  observation,
+  terms,
+}: Pick<EvaluationContext, "observation" | "terms">) {
+  const oldLeader = terms[0]?.node;
   return observation.protocols.map((protocol) => ({
     protocol,
     atMs: inOrder(observation.responses, protocol).find(
-      ({ node }) => node !== undefined && node !== old,
+      ({ node }) => node !== undefined && node !== oldLeader,
     )?.toMs,
   }));
 }
 
 /** Lists the protocols on which clients reached the new leader too late, or never. */
 function findLateProtocols(context: EvaluationContext): readonly string[] {
-  return reachedMs(context).flatMap(({ protocol, atMs }) => {
+  return findFailoverTimes(context).flatMap(({ protocol, atMs }) => {
     if (atMs === undefined) return [`${protocol} never`];
     const afterMs = atMs - earliestDetectionMs(context);
     return afterMs > proxyLimits.reachMs ? [`${protocol} after ${Math.round(afterMs)} ms`] : [];
@@ -192,9 +199,9 @@ function findLateProtocols(context: EvaluationContext): readonly string[] {
 function earliestDetectionMs({ terms, lab, scenario, getEventTime }: EvaluationContext): number {
   const next = terms[1]?.fromMs ?? 0;
   if (scenario.closesStreams) return next;
-  const old = terms[0]?.node;
+  const oldLeader = terms[0]?.node;
   const end = lab.cluster.timeline.events.find(
-    (event) => (event.kind === "exited" || event.kind === "killed") && event.node === old,
+    (event) => (event.kind === "exited" || event.kind === "killed") && event.node === oldLeader,
   );
   return end === undefined ? next : Math.max(next, getEventTime(end));
 }
@@ -227,15 +234,15 @@ function requireStreamsClosed(
   const resumed = lab.cluster.timeline.events.find(
     (event) => event.kind === "resumed" && event.node === first.node,
   );
-  const kept = observation.streams.filter(({ protocol, endedMs }) => {
-    const reached = reachedMs(context).find((item) => item.protocol === protocol)?.atMs;
+  const lingeringStreams = observation.streams.filter(({ protocol, endedMs }) => {
+    const reached = findFailoverTimes(context).find((item) => item.protocol === protocol)?.atMs;
     const limitMs = (reached ?? next.fromMs) + proxyLimits.closeStreamsMs;
-    const latest = resumed === undefined ? limitMs : Math.min(limitMs, getEventTime(resumed));
-    return endedMs === undefined || endedMs > latest;
+    const deadlineMs = resumed === undefined ? limitMs : Math.min(limitMs, getEventTime(resumed));
+    return endedMs === undefined || endedMs > deadlineMs;
   });
   return requirement(
     "streams to the old leader are cut",
-    kept.map(({ name }) => `${name} stays open`),
+    lingeringStreams.map(({ name }) => `${name} stays open`),
     `${observation.streams.length} streams`,
   );
 }
@@ -244,15 +251,15 @@ function collectMeasures(context: EvaluationContext): readonly Measure[] {
   const { observation, terms, scenario } = context;
   const { responses } = observation;
   const unanswered = failedRequests(observation);
-  const stale = findStaleResponses(responses, terms);
-  const times = stale.map(({ fromMs }) => fromMs);
+  const staleResponses = findStaleResponses(responses, terms);
+  const times = staleResponses.map(({ fromMs }) => fromMs);
   const staleMs = times.length === 0 ? 0 : Math.max(...times) - Math.min(...times);
   const followers = responses.filter(({ kind }) => kind === "follower").length;
   const count = (name: string, value: number) => ({ name, value, unit: "count" }) as const;
   const time = (name: string, value: number) => {
     return { name, value: Math.round(value), unit: "ms" } as const;
   };
-  const reached = scenario.isSteady === true ? [] : reachedMs(context);
+  const reached = scenario.isSteady === true ? [] : findFailoverTimes(context);
   return [
     count("requests", responses.length),
     { ...count("responses from a follower", followers), limit: 0 },
@@ -261,13 +268,13 @@ function collectMeasures(context: EvaluationContext): readonly Measure[] {
       ...time("longest wait for an error", longestDuration(unanswered)),
       limit: proxyLimits.errorMs,
     },
-    count("responses from a replaced leader", stale.length),
+    count("responses from a replaced leader", staleResponses.length),
     time("time with responses from a replaced leader", staleMs),
     ...reached.flatMap(({ protocol, atMs }) => {
       if (atMs === undefined) return [];
-      const waited = Math.max(0, atMs - earliestDetectionMs(context));
+      const waitedMs = Math.max(0, atMs - earliestDetectionMs(context));
       const name = `time to the new leader over ${protocolName(protocol)}`;
-      return [{ ...time(name, waited), limit: proxyLimits.reachMs }];
+      return [{ ...time(name, waitedMs), limit: proxyLimits.reachMs }];
     }),
   ];
 }

@@ -11,9 +11,9 @@ export interface TrafficHints {
 
 /** Guesses the protocol from lnd's ports, and then from names. */
 export function guessProtocol({ ports, names, otherwise }: TrafficHints): Protocol {
-  const known = ports.find((port) => isGrpcPort(port) || isRestPort(port));
-  if (known !== undefined) return isGrpcPort(known) ? "grpc" : "rest";
-  const all = names.join(" ");
-  if (/grpc|rpc/i.test(all)) return "grpc";
-  return /rest|http|api/i.test(all) ? "rest" : otherwise;
+  const lndPort = ports.find((port) => isGrpcPort(port) || isRestPort(port));
+  if (lndPort !== undefined) return isGrpcPort(lndPort) ? "grpc" : "rest";
+  const joinedNames = names.join(" ");
+  if (/grpc|rpc/i.test(joinedNames)) return "grpc";
+  return /rest|http|api/i.test(joinedNames) ? "rest" : otherwise;
 }

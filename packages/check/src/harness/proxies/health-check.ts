@@ -57,7 +57,9 @@ export function passesWith(
 ): boolean {
   if (typeof reply === "string" || !acceptsStatus(reply.status)) return false;
   return bodies.every(({ pattern, isRegex, isNegated }) => {
-    const matches = isRegex ? matchesInTime(pattern, reply.body) : reply.body.includes(pattern);
+    const matches = isRegex
+      ? matchesWithTimeout(pattern, reply.body)
+      : reply.body.includes(pattern);
     return matches !== isNegated;
   });
 }
@@ -69,7 +71,7 @@ export function explainUnsupportedPattern({
 }: HttpCheck): string | undefined {
   try {
     acceptsStatus?.(200);
-    for (const { pattern, isRegex } of bodies) if (isRegex) matchesInTime(pattern, "");
+    for (const { pattern, isRegex } of bodies) if (isRegex) matchesWithTimeout(pattern, "");
     return undefined;
   } catch (error) {
     if (error instanceof SyntaxError) return error.message;
@@ -85,7 +87,7 @@ const slowPatterns = new Set<string>();
 /** Reused, because creating a context takes about a millisecond. */
 const sandbox = { test: () => false };
 
-function matchesInTime(pattern: string, text: string): boolean {
+function matchesWithTimeout(pattern: string, text: string): boolean {
   // PCRE and RE2 take flags at the start of the pattern.
   const [prefix = "", flags] = /^\(\?([ims]+)\)/.exec(pattern) ?? [];
   const regex = new RegExp(pattern.slice(prefix.length), flags);

@@ -51,10 +51,10 @@ export const labScenarios = {
     title: "failover by a graceful stop",
     closesStreams: true,
     async run({ lab, observations }) {
-      const first = await waitForLeader(lab);
-      await first.stop();
-      await waitForClientsToFailOver(lab, observations, first.name);
-      await waitForRestart(lab, first.name);
+      const firstLeader = await waitForLeader(lab);
+      await firstLeader.stop();
+      await waitForClientsToFailOver(lab, observations, firstLeader.name);
+      await waitForRestart(lab, firstLeader.name);
       await lab.clock.sleep(observeMs);
     },
   },
@@ -62,10 +62,10 @@ export const labScenarios = {
     title: "failover by kill -9",
     closesStreams: true,
     async run({ lab, observations }) {
-      const first = await waitForLeader(lab);
-      await first.kill();
-      await waitForRestart(lab, first.name);
-      await waitForClientsToFailOver(lab, observations, first.name);
+      const firstLeader = await waitForLeader(lab);
+      await firstLeader.kill();
+      await waitForRestart(lab, firstLeader.name);
+      await waitForClientsToFailOver(lab, observations, firstLeader.name);
       await lab.clock.sleep(observeMs);
     },
   },
@@ -73,13 +73,13 @@ export const labScenarios = {
     title: "SIGSTOP of the leader, then SIGCONT",
     closesStreams: true,
     async run({ lab, observations }) {
-      const first = await waitForLeader(lab);
-      await first.pause();
-      await waitForClientsToFailOver(lab, observations, first.name);
+      const firstLeader = await waitForLeader(lab);
+      await firstLeader.pause();
+      await waitForClientsToFailOver(lab, observations, firstLeader.name);
       await waitForStreamsToClose(lab, observations);
       await lab.clock.sleep(observeMs);
-      await first.resume();
-      await waitForRestart(lab, first.name);
+      await firstLeader.resume();
+      await waitForRestart(lab, firstLeader.name);
       await lab.clock.sleep(observeMs / 2);
     },
   },
@@ -87,13 +87,16 @@ export const labScenarios = {
     title: "leader cut off from etcd: two leaders",
     closesStreams: false,
     async run({ lab, observations }) {
-      const first = await waitForLeader(lab);
-      const cut = await lab.cluster.inject({ kind: "blackhole", link: `${first.name}:etcd` });
-      await waitForNextLeader(lab, first.name);
+      const firstLeader = await waitForLeader(lab);
+      const partitionFault = await lab.cluster.inject({
+        kind: "blackhole",
+        link: `${firstLeader.name}:etcd`,
+      });
+      await waitForNextLeader(lab, firstLeader.name);
       await lab.clock.sleep(observeMs);
-      await cut.undo();
-      await waitForRestart(lab, first.name);
-      await waitForClientsToFailOver(lab, observations, first.name);
+      await partitionFault.undo();
+      await waitForRestart(lab, firstLeader.name);
+      await waitForClientsToFailOver(lab, observations, firstLeader.name);
       await lab.clock.sleep(observeMs / 2);
     },
   },
@@ -102,13 +105,13 @@ export const labScenarios = {
     closesStreams: true,
     async run({ lab, observations }) {
       const { cluster, clock } = lab;
-      const first = await waitForLeader(lab);
+      const firstLeader = await waitForLeader(lab);
       await cluster.etcd.stop();
-      await first.kill();
+      await firstLeader.kill();
       // Shorter than the TTL, so that standbys keep their positions in the election queue.
       await clock.sleep(1500);
       await cluster.etcd.start();
-      await waitForClientsToFailOver(lab, observations, first.name);
+      await waitForClientsToFailOver(lab, observations, firstLeader.name);
       await clock.sleep(observeMs / 2);
     },
   },
@@ -116,14 +119,14 @@ export const labScenarios = {
     title: "rolling restart",
     closesStreams: true,
     async run({ lab, observations }) {
-      const first = await waitForLeader(lab);
+      const firstLeader = await waitForLeader(lab);
       // Like a StatefulSet: highest ordinal first, and the next once that one is running again.
       for (const node of lab.cluster.nodes.toReversed()) {
         const afterSeq = lastSeq(lab.cluster);
         await node.stop();
         await waitForRestart(lab, node.name, afterSeq);
       }
-      await waitForClientsToFailOver(lab, observations, first.name);
+      await waitForClientsToFailOver(lab, observations, firstLeader.name);
       await lab.clock.sleep(observeMs / 2);
     },
   },
@@ -150,8 +153,8 @@ export function validateScenarios(names: readonly string[]): void {
 async function waitForLeader({ cluster, clock }: ProxyLab) {
   const deadlineMs = clock.now() + eventTimeoutMs;
   for (;;) {
-    const found = cluster.nodes.find(({ state }) => state === "SERVER_ACTIVE");
-    if (found !== undefined) return found;
+    const leader = cluster.nodes.find(({ state }) => state === "SERVER_ACTIVE");
+    if (leader !== undefined) return leader;
     if (clock.now() > deadlineMs) throw new ProxyProblem("no node of the lab serves");
     await clock.sleep(50);
   }
@@ -162,7 +165,7 @@ function lastSeq({ timeline }: Cluster): number {
 }
 
 /** Returns a predicate for the event in which another node reaches SERVER_ACTIVE. */
-function servesInsteadOf(name: string) {
+function isOtherNodeServing(name: string) {
   return (event: TimelineEvent) =>
     event.kind === "state" && event.state === "SERVER_ACTIVE" && event.node !== name;
 }
@@ -173,7 +176,7 @@ function servesInsteadOf(name: string) {
  */
 async function waitForNextLeader(lab: ProxyLab, name: string): Promise<void> {
   await withTimeout(lab.clock, eventTimeoutMs, (signal) =>
-    awaitEvent(lab.cluster.timeline, servesInsteadOf(name), { signal }),
+    awaitEvent(lab.cluster.timeline, isOtherNodeServing(name), { signal }),
   );
 }
 
@@ -184,10 +187,11 @@ async function waitForClientsToFailOver(
   name: string,
 ): Promise<void> {
   await waitForNextLeader(lab, name);
-  const isOther = ({ node }: { node: string | undefined }) => node !== undefined && node !== name;
+  const isFromOtherNode = ({ node }: { node: string | undefined }) =>
+    node !== undefined && node !== name;
   await Promise.all(
     observations.map((observation) =>
-      observation.until(isOther, { sinceMs: observation.startMs, limitMs: 10_000 }),
+      observation.until(isFromOtherNode, { sinceMs: observation.startMs, limitMs: 10_000 }),
     ),
   );
 }
@@ -198,19 +202,19 @@ async function waitForStreamsToClose(
   observations: readonly Observation[],
 ): Promise<void> {
   const deadlineMs = clock.now() + proxyLimits.closeStreamsMs;
-  const isOpen = () =>
+  const hasOpenStream = () =>
     observations.some(({ streams }) => streams.some(({ endedMs }) => endedMs === undefined));
-  while (isOpen() && clock.now() < deadlineMs) await clock.sleep(100);
+  while (hasOpenStream() && clock.now() < deadlineMs) await clock.sleep(100);
 }
 
 /** Waits until the supervisor has restarted a node. */
 async function waitForRestart(lab: ProxyLab, name: string, afterSeq?: number): Promise<void> {
-  const ends = ({ kind }: TimelineEvent) => kind === "exited" || kind === "killed";
+  const isExit = ({ kind }: TimelineEvent) => kind === "exited" || kind === "killed";
   const { timeline } = lab.cluster;
   await withTimeout(lab.clock, eventTimeoutMs, async (signal) => {
-    const gone = await awaitEvent(
+    const exitEvent = await awaitEvent(
       timeline,
-      (event) => ends(event) && "node" in event && event.node === name,
+      (event) => isExit(event) && "node" in event && event.node === name,
       {
         signal,
         afterSeq: afterSeq ?? 0,
@@ -218,7 +222,7 @@ async function waitForRestart(lab: ProxyLab, name: string, afterSeq?: number): P
     );
     await awaitEvent(timeline, (event) => event.kind === "nodeStarted" && event.node === name, {
       signal,
-      afterSeq: gone.seq,
+      afterSeq: exitEvent.seq,
     });
   });
 }

@@ -24,11 +24,11 @@ export function buildLanes(
   const endMs = responses.reduce((latest, { toMs }) => Math.max(latest, toMs), startMs);
   const recorder = new LaneRecorder();
   for (const { name } of nodes) {
-    let before: Appearance = { label: "down", tone: "down" };
+    let previous: Appearance = { label: "down", tone: "down" };
     for (const event of timeline.events) {
-      const appearance = "node" in event && event.node === name && eventAppearance(event, before);
+      const appearance = "node" in event && event.node === name && eventAppearance(event, previous);
       if (!appearance) continue;
-      if (event.kind !== "paused") before = appearance;
+      if (event.kind !== "paused") previous = appearance;
       recorder.note(name, { atMs: getEventTime(event), ...appearance });
     }
   }
@@ -41,7 +41,7 @@ export function buildLanes(
   return recorder.lanes(startMs, endMs);
 }
 
-function eventAppearance(event: TimelineEvent, before: Appearance): Appearance | undefined {
+function eventAppearance(event: TimelineEvent, previous: Appearance): Appearance | undefined {
   switch (event.kind) {
     case "nodeStarted":
     case "campaigning":
@@ -52,9 +52,9 @@ function eventAppearance(event: TimelineEvent, before: Appearance): Appearance |
     case "exited":
       return { label: "down", tone: "down" };
     case "paused":
-      return { label: `stopped, ${before.label}`, tone: "bad" };
+      return { label: `stopped, ${previous.label}`, tone: "bad" };
     case "resumed":
-      return before;
+      return previous;
     default:
       return undefined;
   }
@@ -66,6 +66,9 @@ function responseAppearance(
 ): Appearance {
   if (kind === "follower") return { label: "a follower", tone: "bad" };
   if (node === undefined) return { label: kind, tone: kind === "hang" ? "bad" : "down" };
-  const newest = newestLeaderAt(terms, fromMs);
-  return { label: node, tone: newest === undefined || newest.node === node ? "good" : "bad" };
+  const newestLeader = newestLeaderAt(terms, fromMs);
+  return {
+    label: node,
+    tone: newestLeader === undefined || newestLeader.node === node ? "good" : "bad",
+  };
 }

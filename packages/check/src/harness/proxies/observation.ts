@@ -18,8 +18,8 @@ export class Observation {
   readonly startMs: number;
   readonly responses: RequestResult[] = [];
   readonly streams: OpenStream[] = [];
-  readonly #stopping = new AbortController();
-  readonly #running: Promise<unknown>[] = [];
+  readonly #stopController = new AbortController();
+  readonly #requestLoops: Promise<unknown>[] = [];
 
   constructor(endpoints: ProxyEndpoints, clock: Clock) {
     this.endpoints = endpoints;
@@ -34,7 +34,7 @@ export class Observation {
 
   /** Starts sending requests, each over a new connection. */
   start(): void {
-    for (const protocol of this.protocols) this.#running.push(this.#sendRequests(protocol));
+    for (const protocol of this.protocols) this.#requestLoops.push(this.#sendRequests(protocol));
   }
 
   /** Opens streams to the node that currently responds. */
@@ -46,7 +46,7 @@ export class Observation {
     const endpoint = this.endpoints[protocol];
     if (endpoint === undefined) return;
     const { clock } = this;
-    const { signal } = this.#stopping;
+    const { signal } = this.#stopController;
     const inFlight = new Set<Promise<void>>();
     while (!signal.aborted) {
       if (inFlight.size < maxInFlight) {
@@ -71,12 +71,12 @@ export class Observation {
   ): Promise<boolean> {
     const { clock } = this;
     const deadlineMs = clock.now() + limitMs;
-    const has = (protocol: Protocol) =>
+    const hasMatch = (protocol: Protocol) =>
       this.responses.some(
         (response) =>
           response.protocol === protocol && response.fromMs >= sinceMs && predicate(response),
       );
-    while (!this.protocols.every(has)) {
+    while (!this.protocols.every(hasMatch)) {
       if (clock.now() >= deadlineMs) return false;
       await clock.sleep(50);
     }
@@ -85,8 +85,8 @@ export class Observation {
 
   /** Stops the requests, waits for pending ones, and closes the remaining streams. */
   async stop(): Promise<void> {
-    this.#stopping.abort();
-    await Promise.all(this.#running);
+    this.#stopController.abort();
+    await Promise.all(this.#requestLoops);
     for (const stream of this.streams) stream.close();
   }
 }

@@ -19,8 +19,8 @@ export interface ProgramOptions {
 /**
  * Adds the sbin directories, where Debian installs servers and which are not on every user's PATH.
  */
-const path = () => `${process.env["PATH"] ?? ""}:/usr/local/sbin:/usr/sbin:/sbin`;
-const maxOutput = 20_000;
+const searchPath = () => `${process.env["PATH"] ?? ""}:/usr/local/sbin:/usr/sbin:/sbin`;
+const maxOutputChars = 20_000;
 /** A configuration check can hang, for example on a DNS lookup or on including a pipe. */
 const validateTimeoutMs = 60_000;
 
@@ -32,12 +32,16 @@ export class RunningProgram {
   #hasExited = false;
 
   constructor({ name, debianPackage }: Program, { args, folder, env = {} }: ProgramOptions) {
-    const own = { ...process.env, ...env, PATH: path(), HOME: folder };
-    this.#child = spawn(name, args, { cwd: folder, env: own, stdio: ["ignore", "pipe", "pipe"] });
+    const childEnv = { ...process.env, ...env, PATH: searchPath(), HOME: folder };
+    this.#child = spawn(name, args, {
+      cwd: folder,
+      env: childEnv,
+      stdio: ["ignore", "pipe", "pipe"],
+    });
     for (const stream of [this.#child.stdout, this.#child.stderr]) {
       stream?.on("error", () => {});
       stream?.on("data", (chunk: Buffer) => {
-        this.#output = `${this.#output}${chunk.toString()}`.slice(-maxOutput);
+        this.#output = `${this.#output}${chunk.toString()}`.slice(-maxOutputChars);
       });
     }
     this.#exited = new Promise((resolve, reject) => {
@@ -91,13 +95,13 @@ export async function validate(
   options: ProgramOptions,
   { file, clock }: { readonly file: string; readonly clock: Clock },
 ): Promise<void> {
-  const running = new RunningProgram(program, options);
+  const runningProgram = new RunningProgram(program, options);
   let hasTimedOut = false;
   const timer = clock.setTimer(validateTimeoutMs, () => {
     hasTimedOut = true;
-    void running.stop(clock);
+    void runningProgram.stop(clock);
   });
-  const code = await running.exited.finally(() => timer.cancel());
+  const code = await runningProgram.exited.finally(() => timer.cancel());
   // The exit code means nothing after SIGTERM, on which many servers exit with 0.
   if (hasTimedOut) {
     throw new ProxyProblem(
@@ -106,6 +110,6 @@ export async function validate(
   }
   if (code === 0) return;
   throw new ProxyProblem(
-    `${program.name} refuses ${file} (as it was rewritten for the lab): ${running.output.trim().slice(-2000)}`,
+    `${program.name} refuses ${file} (as it was rewritten for the lab): ${runningProgram.output.trim().slice(-2000)}`,
   );
 }

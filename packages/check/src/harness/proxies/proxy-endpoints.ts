@@ -34,13 +34,13 @@ export function listens(host: string, port: number): Promise<boolean> {
  * Detects whether a port speaks TLS. A proxy in TCP mode does not respond while no backend is up,
  * so this retries until the timeout, and then assumes TLS as on lnd's own ports.
  */
-export async function speaksTls(
+export async function detectTls(
   { host, port }: { host: string; port: number },
   clock: Clock,
   limitMs: number,
 ): Promise<boolean> {
-  const until = clock.now() + limitMs;
-  while (clock.now() < until) {
+  const deadlineMs = clock.now() + limitMs;
+  while (clock.now() < deadlineMs) {
     const isTls = await tryTls(host, port, clock);
     if (isTls !== undefined) return isTls;
     await clock.sleep(100);
@@ -57,20 +57,20 @@ function tryTls(host: string, port: number, clock: Clock): Promise<boolean | und
       secureContext: noCaContext(),
       ALPNProtocols: ["h2", "http/1.1"],
     });
-    const timer = clock.setTimer(1000, () => end(undefined));
-    const end = (isTls: boolean | undefined) => {
+    const timer = clock.setTimer(1000, () => settle(undefined));
+    const settle = (isTls: boolean | undefined) => {
       timer.cancel();
       socket.destroy();
       resolve(isTls);
     };
-    socket.once("secureConnect", () => end(true));
+    socket.once("secureConnect", () => settle(true));
     socket.on("error", (error: NodeJS.ErrnoException) => {
       // A plain HTTP server answers a ClientHello with something that is not TLS.
       const isPlain = /WRONG_VERSION_NUMBER|PACKET_LENGTH|wrong version|packet length/i.test(
         `${error.code} ${error.message}`,
       );
-      end(isPlain ? false : undefined);
+      settle(isPlain ? false : undefined);
     });
-    socket.once("close", () => end(undefined));
+    socket.once("close", () => settle(undefined));
   });
 }

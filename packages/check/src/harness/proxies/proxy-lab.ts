@@ -74,11 +74,11 @@ export async function startProxyLab(options: ProxyLabOptions): Promise<ProxyLab>
   }).catch((error: Error) => {
     throw new ProxyProblem(`the lab's nodes cannot start: ${error.message}`);
   });
-  const serves = (event: TimelineEvent) =>
+  const isServingEvent = (event: TimelineEvent) =>
     event.kind === "state" && event.state === "SERVER_ACTIVE";
   try {
     const isServing = await withTimeout(clock, startTimeoutMs, (signal) =>
-      awaitEvent(cluster.timeline, serves, { signal }),
+      awaitEvent(cluster.timeline, isServingEvent, { signal }),
     );
     const [first] = cluster.nodes;
     if (!isServing || first === undefined) {
@@ -118,10 +118,10 @@ const maxNodes = 10;
  * often use one port for all servers.
  */
 async function pickAddresses(random: Random, count: number): Promise<readonly NodeAddresses[]> {
-  const net = `127.${64 + (random.nextUint32() % 64)}.${1 + (random.nextUint32() % 254)}`;
+  const subnet = `127.${64 + (random.nextUint32() % 64)}.${1 + (random.nextUint32() % 254)}`;
   const hosts = Array.from(
     { length: Math.min(count, maxNodes) },
-    (_, index) => `${net}.${index + 1}`,
+    (_, index) => `${subnet}.${index + 1}`,
   );
   const grpcPort = await freePort(random, hosts);
   const restPort = await freePort(random, hosts, grpcPort);

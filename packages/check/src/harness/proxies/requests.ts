@@ -118,9 +118,9 @@ export function openRest(
       headers,
       ...(isTls && { rejectUnauthorized: false, secureContext: noCaContext() }),
     };
-    const outgoing = request(target);
-    outgoing.once("response", resolve);
-    outgoing.once("upgrade", (response, socket, head) => {
+    const clientRequest = request(target);
+    clientRequest.once("response", resolve);
+    clientRequest.once("upgrade", (response, socket, head) => {
       response.socket.unref();
       // A refused upgrade is never read, so nothing else would handle a reset.
       socket.on("error", () => {});
@@ -131,7 +131,7 @@ export function openRest(
         Object.assign(socket, { statusCode: response.statusCode }) as unknown as IncomingMessage,
       );
     });
-    outgoing.on("error", reject);
-    outgoing.end();
+    clientRequest.on("error", reject);
+    clientRequest.end();
   });
 }

@@ -19,20 +19,20 @@ export async function rewriteForLab(
   source: SourceText,
   targets: RewriteTargets,
 ): Promise<RewrittenConfig> {
-  const { pools, fronts, changes, hint, finish } = engine.forLab(source, targets);
-  const poolsOfLnd = lndPools(pools);
-  if (poolsOfLnd.some(({ check }) => check.kind === "tcp" && check.port === peerPort)) {
+  const { pools, frontends, changes, hint, finish } = engine.adaptForLab(source, targets);
+  const nodePools = lndPools(pools);
+  if (nodePools.some(({ check }) => check.kind === "tcp" && check.port === peerPort)) {
     const reason = `its checks use lnd's port for other nodes (${peerPort}), which the lab's nodes do not open`;
     throw new ProxyProblem(`${source.file} cannot be run here: ${reason}; use --lint-only`);
   }
   const toNode = nodeMapping(
-    poolsOfLnd.map(({ addresses }) => addresses),
+    nodePools.map(({ addresses }) => addresses),
     targets.nodes,
   );
-  const replacements = [...changes, ...scaleIdleTimeouts(poolsOfLnd, source, targets)];
+  const replacements = [...changes, ...scaleIdleTimeouts(nodePools, source, targets)];
   for (const pool of pools) {
     for (const [index, { host, replace }] of pool.addresses.entries()) {
-      if (!poolsOfLnd.includes(pool)) {
+      if (!nodePools.includes(pool)) {
         replacements.push(...replace(closedPort, undefined));
         continue;
       }
@@ -43,10 +43,10 @@ export async function rewriteForLab(
   }
   const ports: { grpc?: number; rest?: number } = {};
   let restPrefix: string | undefined;
-  for (const listener of fronts) {
+  for (const listener of frontends) {
     const port = await targets.freePort();
     replacements.push(...listener.listen(port));
-    for (const { traffic } of listener.pools.filter((pool) => poolsOfLnd.includes(pool))) {
+    for (const { traffic } of listener.pools.filter((pool) => nodePools.includes(pool))) {
       ports[traffic] ??= port;
       if (traffic === "rest") restPrefix ??= listener.restPrefix;
     }
@@ -92,9 +92,11 @@ function nodeMapping(
   nodes: readonly NodeAddresses[],
 ): (host: string, indexInPool: number) => NodeAddresses {
   const hosts = [...new Set(pools.flat().map(({ host }) => host))];
-  const differ = pools.every((pool) => new Set(pool.map(({ host }) => host)).size === pool.length);
+  const hasDistinctHosts = pools.every(
+    (pool) => new Set(pool.map(({ host }) => host)).size === pool.length,
+  );
   return (host, indexInPool) => {
-    const index = differ && hosts.length > 1 ? hosts.indexOf(host) : indexInPool;
+    const index = hasDistinctHosts && hosts.length > 1 ? hosts.indexOf(host) : indexInPool;
     const node = nodes[index % nodes.length];
     if (node === undefined) throw new Error("the lab has no nodes");
     return node;

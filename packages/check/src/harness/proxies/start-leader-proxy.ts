@@ -11,7 +11,7 @@ export interface LeaderProxyProcess {
 /** Starts `leaderlab proxy` for the test cluster. It relies on health checks only, not on etcd. */
 export async function startLeaderProxyProcess(lab: ProxyLab): Promise<LeaderProxyProcess> {
   const host = "127.0.0.1";
-  const free = { host, port: 0 };
+  const ephemeralAddress = { host, port: 0 };
   const proxy = await startLeaderProxy({
     clock: lab.clock,
     backends: lab.places.map((addresses, index) => ({
@@ -19,9 +19,9 @@ export async function startLeaderProxyProcess(lab: ProxyLab): Promise<LeaderProx
       grpcAddress: `${addresses.host}:${addresses.grpcPort}`,
       restAddress: `${addresses.host}:${addresses.restPort}`,
     })),
-    grpc: free,
-    rest: free,
-    admin: free,
+    grpc: ephemeralAddress,
+    rest: ephemeralAddress,
+    admin: ephemeralAddress,
     onFault: (error) => {
       throw error;
     },

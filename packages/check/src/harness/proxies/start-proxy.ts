@@ -3,7 +3,7 @@ import { join } from "node:path";
 import type { SourceText } from "../../model/files/source-text.ts";
 import { freePort } from "../free-port.ts";
 import { RunningProgram, validate } from "./program.ts";
-import { listens, type ProxyEndpoints, speaksTls } from "./proxy-endpoints.ts";
+import { detectTls, listens, type ProxyEndpoints } from "./proxy-endpoints.ts";
 import type { ProxyEngine, RewriteTargets, RewrittenConfig } from "./proxy-engine.ts";
 import { type ProxyLab, writeText } from "./proxy-lab.ts";
 import { ProxyProblem } from "./proxy-problem.ts";
@@ -46,41 +46,43 @@ export async function startEngine(
   const env = engine.env?.(folder) ?? {};
   const args = engine.validateArgs(path, folder);
   await validate(engine.program, { args, folder, env }, { file: source.file, clock: lab.clock });
-  const running = new RunningProgram(engine.program, {
+  const runningProgram = new RunningProgram(engine.program, {
     args: engine.runArgs(path, folder),
     folder,
     env,
   });
   try {
     return {
-      endpoints: await waitForEndpoints(rewritten, running, lab),
-      stop: () => running.stop(lab.clock),
+      endpoints: await waitForEndpoints(rewritten, runningProgram, lab),
+      stop: () => runningProgram.stop(lab.clock),
     };
   } catch (error) {
-    await running.stop(lab.clock);
+    await runningProgram.stop(lab.clock);
     throw error;
   }
 }
 
 async function waitForEndpoints(
   { ports, restPrefix }: RewrittenConfig,
-  running: RunningProgram,
+  runningProgram: RunningProgram,
   { clock }: ProxyLab,
 ): Promise<ProxyEndpoints> {
-  const open = async (port: number) => {
+  const waitForEndpoint = async (port: number) => {
     const deadlineMs = clock.now() + listenTimeoutMs;
     while (!(await listens(loopback, port))) {
-      if (running.hasExited || clock.now() > deadlineMs) {
-        throw new ProxyProblem(`the proxy does not listen: ${running.output.trim().slice(-2000)}`);
+      if (runningProgram.hasExited || clock.now() > deadlineMs) {
+        throw new ProxyProblem(
+          `the proxy does not listen: ${runningProgram.output.trim().slice(-2000)}`,
+        );
       }
       await clock.sleep(50);
     }
-    const isTls = await speaksTls({ host: loopback, port }, clock, tlsDetectionTimeoutMs);
+    const isTls = await detectTls({ host: loopback, port }, clock, tlsDetectionTimeoutMs);
     return { host: loopback, port, isTls };
   };
   const [grpc, rest] = await Promise.all([
-    ports.grpc === undefined ? undefined : open(ports.grpc),
-    ports.rest === undefined ? undefined : open(ports.rest),
+    ports.grpc === undefined ? undefined : waitForEndpoint(ports.grpc),
+    ports.rest === undefined ? undefined : waitForEndpoint(ports.rest),
   ]);
   return {
     ...(grpc !== undefined && { grpc }),

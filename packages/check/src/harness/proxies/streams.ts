@@ -51,17 +51,17 @@ function monitor(
   clock: Clock,
   open: (signal: AbortSignal) => AsyncIterable<unknown>,
 ): OpenStream {
-  const closing = new AbortController();
+  const closeController = new AbortController();
   const stream = {
     name,
     protocol,
     messageCount: 0,
     endedMs: undefined as number | undefined,
     closeReason: "",
-    close: () => closing.abort(),
+    close: () => closeController.abort(),
   };
   const run = async () => {
-    for await (const _chunk of open(closing.signal)) stream.messageCount += 1;
+    for await (const _chunk of open(closeController.signal)) stream.messageCount += 1;
   };
   void run()
     .then(
@@ -69,7 +69,7 @@ function monitor(
       (error: Error) => error.message,
     )
     .then((closeReason) => {
-      if (closing.signal.aborted) return;
+      if (closeController.signal.aborted) return;
       stream.endedMs = clock.now();
       stream.closeReason = closeReason;
     });

@@ -9,10 +9,10 @@ export interface Supervisor {
 
 /** Restarts every node `restartMs` after its process exits, for whatever reason. */
 export function supervise(cluster: Cluster, clock: Clock, restartMs: number): Supervisor {
-  const stopping = new AbortController();
-  const starts = new Set<Promise<void>>();
+  const stopController = new AbortController();
+  const pendingStarts = new Set<Promise<void>>();
   const restart = async (name: string) => {
-    await clock.sleep(restartMs, stopping.signal);
+    await clock.sleep(restartMs, stopController.signal);
     const node = cluster.node(name);
     if (node.status !== "running" && node.status !== "stopping") await node.start();
   };
@@ -20,14 +20,14 @@ export function supervise(cluster: Cluster, clock: Clock, restartMs: number): Su
     if (event.kind !== "exited" && event.kind !== "killed") return;
     // A failed start shows up in the scenario as a missing node.
     const start = restart(event.node).catch(() => {});
-    starts.add(start);
-    void start.then(() => starts.delete(start));
+    pendingStarts.add(start);
+    void start.then(() => pendingStarts.delete(start));
   });
   return {
     async stop() {
       unsubscribe();
-      stopping.abort(new Error("the supervisor stops"));
-      await Promise.all(starts);
+      stopController.abort(new Error("the supervisor stops"));
+      await Promise.all(pendingStarts);
     },
   };
 }

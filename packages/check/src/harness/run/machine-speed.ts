@@ -6,8 +6,8 @@ import type { RunSettings } from "./run-settings.ts";
  * An empty shell command normally takes a few milliseconds. If it takes longer than this, the
  * machine is too slow for timeouts to be evaluated.
  */
-const slowMs = 60;
-const samples = 5;
+const slowThresholdMs = 60;
+const sampleCount = 5;
 const limitMs = 5000;
 
 /**
@@ -18,13 +18,13 @@ export async function slownessOf({
   clock,
 }: Pick<RunSettings, "clock">): Promise<string | undefined> {
   const durations: number[] = [];
-  for (let count = 0; count < samples; count++) {
+  for (let count = 0; count < sampleCount; count++) {
     const argv = ["sh", "-c", ":"] as const;
     const env = { PATH: machinePath };
     const { durationMs } = await runCommand({ clock, argv, cwd: "/", env, limitMs });
     durations.push(durationMs);
   }
-  const median = durations.toSorted((a, b) => a - b)[Math.floor(samples / 2)] ?? 0;
-  if (median < slowMs) return undefined;
+  const median = durations.toSorted((a, b) => a - b)[Math.floor(sampleCount / 2)] ?? 0;
+  if (median < slowThresholdMs) return undefined;
   return `this machine is slow or busy (a shell that does nothing takes ${Math.round(median)} ms), so timeouts are not judged`;
 }

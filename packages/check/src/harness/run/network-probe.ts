@@ -14,13 +14,17 @@ export interface NetworkOutcome {
 
 /** Runs a network probe against a node in every state. */
 export async function runNetworkProbeInAllStates(
-  given: NetworkAction,
+  configuredAction: NetworkAction,
   nodes: NodePool,
 ): Promise<ReadonlyMap<HeldState, NetworkOutcome>> {
-  const serving = await nodes.node("SERVER_ACTIVE");
+  const servingNode = await nodes.node("SERVER_ACTIVE");
   // Assume that an unknown port was assigned to lnd by configuration that we cannot see.
-  const defaultPort = given.kind === "http" ? serving.ports.rest : serving.ports.rpc;
-  const action = { ...given, port: serving.connects(given.port) ? given.port : defaultPort };
+  const defaultPort =
+    configuredAction.kind === "http" ? servingNode.ports.rest : servingNode.ports.rpc;
+  const action = {
+    ...configuredAction,
+    port: servingNode.connects(configuredAction.port) ? configuredAction.port : defaultPort,
+  };
   const outcomes = new Map<HeldState, NetworkOutcome>();
   for (const state of heldStates) {
     outcomes.set(state, await runNetworkProbe(action, await nodes.node(state)));
@@ -58,7 +62,9 @@ async function runHttpGet(
   { scheme, port, path, headers }: Extract<ProbeAction, { kind: "http" }>,
   node: Pick<SimulatedNode, "rest">,
 ): Promise<NetworkOutcome> {
-  const given = Object.fromEntries(headers.map(([name, value]) => [name.toLowerCase(), value]));
+  const probeHeaders = Object.fromEntries(
+    headers.map(([name, value]) => [name.toLowerCase(), value]),
+  );
   let url = new URL(`${scheme}://127.0.0.1:${port}`);
   const [, pathname = "", query = ""] = /^([^?]*)(\?.*)?$/s.exec(path) ?? [];
   url.pathname = pathname;
@@ -70,7 +76,7 @@ async function runHttpGet(
       port: getUrlPort(url),
       method: "GET",
       path: `${url.pathname}${url.search}`,
-      headers: Object.entries({ ...defaultHeaders, ...given }),
+      headers: Object.entries({ ...defaultHeaders, ...probeHeaders }),
       body: "",
     });
     if (typeof reply === "string") return failed(failureMessages[reply]);

@@ -6,23 +6,23 @@ export interface RetriableRun {
 }
 
 /** How often a run that timed out is retried. */
-const retries = 2;
+const maxRetries = 2;
 /**
  * After this many consecutive timeouts are confirmed, the remaining ones are accepted without a
  * retry.
  */
-const maxConfirmed = 3;
+const maxConfirmedTimeouts = 3;
 
 /** Collects runs that timed out while others were running, and retries them one at a time. */
 export class TimeoutRetries {
-  readonly #timedOut: (() => Promise<boolean>)[] = [];
+  readonly #pendingRetries: (() => Promise<boolean>)[] = [];
 
   /** Registers a run. If it timed out, `settle` retries it. */
   toRetriable(run: ProbeRun, rerun: () => Promise<ProbeRun>): RetriableRun {
     const retriable = { run };
     if (run.outcome === "timeout") {
-      this.#timedOut.push(async () => {
-        for (let retry = 0; retry < retries && retriable.run.outcome === "timeout"; retry++) {
+      this.#pendingRetries.push(async () => {
+        for (let retry = 0; retry < maxRetries && retriable.run.outcome === "timeout"; retry++) {
           retriable.run = await rerun();
         }
         return retriable.run.outcome === "timeout";
@@ -33,10 +33,10 @@ export class TimeoutRetries {
 
   /** Retries the runs that timed out, until retrying stops making a difference. */
   async settle(): Promise<void> {
-    let confirmed = 0;
-    for (const timesOutAgain of this.#timedOut) {
-      if (confirmed === maxConfirmed) return;
-      confirmed = (await timesOutAgain()) ? confirmed + 1 : 0;
+    let confirmedCount = 0;
+    for (const timesOutAgain of this.#pendingRetries) {
+      if (confirmedCount === maxConfirmedTimeouts) return;
+      confirmedCount = (await timesOutAgain()) ? confirmedCount + 1 : 0;
     }
   }
 }

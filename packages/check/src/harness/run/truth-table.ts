@@ -25,7 +25,7 @@ const waitingStates: ReadonlySet<HeldState> = new Set(["hanging", "stopped-leade
 const maxWaitingRuns = 12;
 const defaultConcurrency = 4;
 /** The listener limit for the signal, since every run subscribes to it. */
-const maxRuns = 1000;
+const maxSignalListeners = 1000;
 /** States in which lncli prints no JSON, so its spacing does not matter. */
 const statesWithoutResponse: ReadonlySet<HeldState> = new Set([
   "nothing-listening",
@@ -70,16 +70,16 @@ export async function truthTable(
   const variants = execVariants(command, shells, lncli !== undefined);
   const limitMs = limitOf(probe, options);
   await using sandbox = await ExecSandbox.open(options);
-  if (options.signal !== undefined) setMaxListeners(maxRuns, options.signal);
-  const work = new ConcurrencyLimit(options.concurrency ?? defaultConcurrency);
-  const waiting = new ConcurrencyLimit(maxWaitingRuns);
+  if (options.signal !== undefined) setMaxListeners(maxSignalListeners, options.signal);
+  const activeRunLimit = new ConcurrencyLimit(options.concurrency ?? defaultConcurrency);
+  const waitingRunLimit = new ConcurrencyLimit(maxWaitingRuns);
   const slowMs = probe.timings.timeoutMs;
   const retries = new TimeoutRetries();
   const rows = expectationsOf(probe.role, options.contract).map(async ({ state, expected }) => {
     const node = await lab.node(state, { slowMs });
-    const limit = waitingStates.has(state) ? waiting : work;
+    const limit = waitingStates.has(state) ? waitingRunLimit : activeRunLimit;
     const runs = planRuns(node, variants).map(({ name, ports, variant }) => {
-      const once = async (): Promise<ProbeRun> => ({
+      const runOnce = async (): Promise<ProbeRun> => ({
         variant: name,
         ...(await runExec(
           sandbox,
@@ -90,8 +90,8 @@ export async function truthTable(
       });
       return limit.take(async () =>
         shouldRetryTimeout(probe, state, expected)
-          ? retries.toRetriable(await once(), once)
-          : { run: await once() },
+          ? retries.toRetriable(await runOnce(), runOnce)
+          : { run: await runOnce() },
       );
     });
     return { state, expected, runs: await allSettledOrThrow(runs) };
@@ -169,11 +169,11 @@ function planRuns(node: Awaited<ReturnType<HeldLab["node"]>>, variants: readonly
   const [first, ...others] = variants;
   if (first === undefined) return [];
   const stateVariants = node.guises.length === 0 ? [{ name: "", ports: node.ports }] : node.guises;
-  const named = (variant: ExecVariant, stateVariant: string) =>
+  const formatRunName = (variant: ExecVariant, stateVariant: string) =>
     [describeVariant(variant), stateVariant].filter((part) => part !== "").join(", ");
   return [
     ...stateVariants.map(({ name, ports }) => ({
-      name: named(first, name),
+      name: formatRunName(first, name),
       ports,
       variant: first,
     })),

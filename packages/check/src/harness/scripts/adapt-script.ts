@@ -27,10 +27,10 @@ export const internalPrograms = {
 type Replace = (node: { readonly type: string }) => unknown;
 
 /** Replaces the nodes of a syntax tree in place, bottom-up. */
-function replaceIn(value: unknown, replace: Replace): unknown {
+function replaceNodes(value: unknown, replace: Replace): unknown {
   if (typeof value !== "object" || value === null) return value;
   const fields = value as { [key: string]: unknown };
-  for (const key of Object.keys(fields)) fields[key] = replaceIn(fields[key], replace);
+  for (const key of Object.keys(fields)) fields[key] = replaceNodes(fields[key], replace);
   return typeof fields["type"] === "string" ? replace(fields as { type: string }) : value;
 }
 
@@ -40,7 +40,7 @@ function replaceIn(value: unknown, replace: Replace): unknown {
  * retry lists are shortened. The script's background jobs are appended to `jobs`.
  */
 export function adaptScript(script: ScriptNode, jobs: StatementNode[]): void {
-  replaceIn(script, (node) => {
+  replaceNodes(script, (node) => {
     switch (node.type) {
       case "SimpleCommand":
         return adaptCommand(node as SimpleCommandNode);
@@ -65,7 +65,7 @@ export function setOptions(script: ScriptNode, options: readonly string[]): void
 }
 
 function adaptCommand(node: SimpleCommandNode): CommandNode {
-  const port = node.redirections.find(({ target }) => isPort(target));
+  const port = node.redirections.find(({ target }) => isSocketPath(target));
   if (port !== undefined) {
     const connection = command(internalPrograms.connect, port.target as WordNode);
     port.target = literal("/dev/null");
@@ -103,7 +103,7 @@ function withSplitName(node: SimpleCommandNode, name: WordNode): CommandNode {
   return redirections.length === 0 ? node : { ...createGroup([node]), redirections };
 }
 
-const isPort = (target: { readonly type: string }) =>
+const isSocketPath = (target: { readonly type: string }) =>
   target.type === "Word" && /^\/dev\/(tcp|udp)\//.test(leadingText(target as WordNode));
 
 /**
@@ -112,12 +112,12 @@ const isPort = (target: { readonly type: string }) =>
  */
 function withShortList(node: Extract<CommandNode, { type: "For" }>): CommandNode {
   const { words } = node;
-  const isCounted = words?.some(({ parts: [part] }) =>
+  const isNumericRange = words?.some(({ parts: [part] }) =>
     part?.type === "CommandSubstitution"
       ? /^seq /.test(part.body.statements[0]?.sourceText ?? "")
       : part?.type === "BraceExpansion",
   );
-  if (words === null || !isCounted) return node;
+  if (words === null || !isNumericRange) return node;
   const list = createStatement(command(internalPrograms.shorten, ...words));
   const body: ScriptNode = { type: "Script", statements: [list] };
   const part = { type: "CommandSubstitution", body, legacy: false } as const;

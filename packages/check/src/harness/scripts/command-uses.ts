@@ -9,7 +9,7 @@ export function analyzeUses(
   statements: readonly StatementNode[],
 ): ReadonlyMap<SimpleCommandNode, CommandUse> {
   const uses = new Map<SimpleCommandNode, CommandUse>();
-  new UseAnalyzer(uses).list(statements, { isTested: true, isRead: false });
+  new UseAnalyzer(uses).visitList(statements, { isTested: true, isRead: false });
   return uses;
 }
 
@@ -21,65 +21,65 @@ class UseAnalyzer {
   }
 
   /** Visits a list of statements, whose exit code is that of the last one. */
-  list(statements: readonly StatementNode[], use: CommandUse): void {
+  visitList(statements: readonly StatementNode[], use: CommandUse): void {
     for (const [index, { pipelines }] of statements.entries()) {
       const isTested = pipelines.length > 1 || (use.isTested && index === statements.length - 1);
-      for (const pipeline of pipelines) this.#pipeline(pipeline, { ...use, isTested });
+      for (const pipeline of pipelines) this.#visitPipeline(pipeline, { ...use, isTested });
     }
   }
 
-  #pipeline({ commands, negated }: PipelineNode, use: CommandUse): void {
+  #visitPipeline({ commands, negated }: PipelineNode, use: CommandUse): void {
     for (const [index, command] of commands.entries()) {
       const isLast = index === commands.length - 1;
       const isTested = isLast && (use.isTested || negated);
-      this.#command(command, { isTested, isRead: use.isRead || !isLast });
+      this.#visitCommand(command, { isTested, isRead: use.isRead || !isLast });
     }
   }
 
-  #command(node: CommandNode, use: CommandUse): void {
-    const tested = { ...use, isTested: true };
+  #visitCommand(node: CommandNode, use: CommandUse): void {
+    const testedUse = { ...use, isTested: true };
     switch (node.type) {
       case "SimpleCommand":
         this.#uses.set(node, use);
         break;
       case "If":
         for (const { condition, body } of node.clauses) {
-          this.list(condition, tested);
-          this.list(body, use);
+          this.visitList(condition, testedUse);
+          this.visitList(body, use);
         }
-        if (node.elseBody !== null) this.list(node.elseBody, use);
+        if (node.elseBody !== null) this.visitList(node.elseBody, use);
         break;
       case "While":
       case "Until":
-        this.list(node.condition, tested);
-        this.list(node.body, { ...use, isTested: false });
+        this.visitList(node.condition, testedUse);
+        this.visitList(node.body, { ...use, isTested: false });
         break;
       case "For":
       case "CStyleFor":
       case "Group":
       case "Subshell":
-        this.list(node.body, use);
+        this.visitList(node.body, use);
         break;
       case "Case":
-        for (const { body } of node.items) this.list(body, use);
+        for (const { body } of node.items) this.visitList(body, use);
         break;
       case "FunctionDef":
-        this.#command(node.body, tested);
+        this.#visitCommand(node.body, testedUse);
         return;
     }
-    this.#substitutions(node, use);
+    this.#visitSubstitutions(node, use);
   }
 
   /** Visits the commands nested in words: `$(…)` and `<(…)`. */
-  #substitutions(value: unknown, use: CommandUse): void {
+  #visitSubstitutions(value: unknown, use: CommandUse): void {
     if (typeof value !== "object" || value === null) return;
     const { type } = value as { readonly type?: string };
     if (type === "Statement") return;
     if (type === "CommandSubstitution" || type === "ProcessSubstitution") {
       const { body } = value as { readonly body: { readonly statements: StatementNode[] } };
-      this.list(body.statements, { isTested: use.isTested, isRead: true });
+      this.visitList(body.statements, { isTested: use.isTested, isRead: true });
       return;
     }
-    for (const part of Object.values(value)) this.#substitutions(part, use);
+    for (const part of Object.values(value)) this.#visitSubstitutions(part, use);
   }
 }

@@ -31,29 +31,32 @@ export interface ExternalVariables {
  */
 export function findExternalVariables(
   script: ScriptNode,
-  known: ReadonlyMap<string, string>,
+  knownVariables: ReadonlyMap<string, string>,
 ): ExternalVariables {
-  const read = new Set<string>();
-  const defined = new Set(known.keys());
+  const readNames = new Set<string>();
+  const definedNames = new Set(knownVariables.keys());
   visit(script, (node) => {
     const { type, name, parameter, variable, operation } = node as {
       readonly [field: string]: unknown;
     };
-    if (type === "Assignment") defined.add(String(name));
-    if (type === "For") defined.add(String(variable));
+    if (type === "Assignment") definedNames.add(String(name));
+    if (type === "For") definedNames.add(String(variable));
     if (type === "SimpleCommand") {
-      for (const set of namesSetBy(node as SimpleCommandNode)) defined.add(set);
+      for (const assignedName of namesSetBy(node as SimpleCommandNode))
+        definedNames.add(assignedName);
     }
     if (type !== "ParameterExpansion") return;
     const { type: kind = "ErrorIfUnset" } = (operation ?? {}) as { readonly type?: string };
-    (kind === "ErrorIfUnset" ? read : defined).add(String(parameter));
+    (kind === "ErrorIfUnset" ? readNames : definedNames).add(String(parameter));
   });
-  const outer = [...read].filter((name) => /^[A-Za-z]\w*$/.test(name) && !defined.has(name));
-  const values = new Map(outer.map((name) => [name, likelyValue(name)]));
-  return { values, isCompared: outer.length > 0 && compares(script, values) };
+  const externalNames = [...readNames].filter(
+    (name) => /^[A-Za-z]\w*$/.test(name) && !definedNames.has(name),
+  );
+  const values = new Map(externalNames.map((name) => [name, likelyValue(name)]));
+  return { values, isCompared: externalNames.length > 0 && comparesAny(script, values) };
 }
 
-function compares(script: ScriptNode, values: ReadonlyMap<string, string>): boolean {
+function comparesAny(script: ScriptNode, values: ReadonlyMap<string, string>): boolean {
   let isCompared = false;
   visit(script, (node) => {
     const { type, name = null } = node as {
@@ -85,8 +88,9 @@ function namesSetBy({ name, args }: SimpleCommandNode): readonly string[] {
   if (!assigningBuiltins.test(wordText(name) ?? "")) return [];
   return args.flatMap((arg) => {
     const [part] = arg.parts;
-    const [, set] = /^([A-Za-z_]\w*)/.exec(part?.type === "Literal" ? part.value : "") ?? [];
-    return set === undefined ? [] : [set];
+    const [, assignedName] =
+      /^([A-Za-z_]\w*)/.exec(part?.type === "Literal" ? part.value : "") ?? [];
+    return assignedName === undefined ? [] : [assignedName];
   });
 }
 

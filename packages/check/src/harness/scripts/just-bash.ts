@@ -27,7 +27,7 @@ export type RedirectionNode = SimpleCommandNode["redirections"][number];
 export type WordPartNode = WordNode["parts"][number];
 
 /** A syntax error. `line` and `column` count from 1. */
-export interface ParseProblem {
+export interface ParseFailure {
   readonly message: string;
   readonly line: number;
   readonly column: number;
@@ -102,22 +102,22 @@ export async function createShell({
 }
 
 /** Parses a script without running it. Returns the syntax error if there is one. */
-export async function parseScript(text: string): Promise<ScriptNode | ParseProblem> {
+export async function parseScript(text: string): Promise<ScriptNode | ParseFailure> {
   let script: ScriptNode = { type: "Script", statements: [] };
   if (text.trim() === "") return script;
   const shell = await createShell({
     commands: [],
     programs: [],
-    prepare: (found) => {
-      script = found;
-      return { ...found, statements: [] };
+    prepare: (parsedScript) => {
+      script = parsedScript;
+      return { ...parsedScript, statements: [] };
     },
   });
   const { exitCode, stderr } = await shell.exec(text, { rawScript: true });
   return exitCode === 0 ? script : parseErrorOutput(stderr);
 }
 
-function parseErrorOutput(stderr: string): ParseProblem {
+function parseErrorOutput(stderr: string): ParseFailure {
   const [, position = "", message = "it cannot be parsed"] =
     /^bash: (?:syntax error: )?(?:Parse error at |line )?([\d:]*):? ?(.*)/.exec(stderr) ?? [];
   const [line = 1, column = 1] = position.split(":").map(Number);

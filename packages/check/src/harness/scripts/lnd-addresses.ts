@@ -29,8 +29,8 @@ export function identifyLndPort(
   const mayBeLnd = isAboutLnd || (port === lndPorts.rpc && localHost.test(host));
   if (!mayBeLnd) return undefined;
   const names = ["rest", "rpc", "peers"] as const;
-  const found = names.find((name) => lndPorts[name] === port);
-  return found ?? (isAboutLnd && otherRpcPorts.test(String(port)) ? "rpc" : undefined);
+  const portName = names.find((name) => lndPorts[name] === port);
+  return portName ?? (isAboutLnd && otherRpcPorts.test(String(port)) ? "rpc" : undefined);
 }
 
 /** Returns whether a URL points to lnd's REST API. */

@@ -1,15 +1,15 @@
 /** A loop that sleeps is considered endless after this many identical iterations. */
-const sleepingRounds = 3;
+const maxSleepingRounds = 3;
 /**
  * The number of identical iterations for a loop that does not sleep. It is higher, because a script
  * may call a program several times in a row.
  */
-const busyRounds = 12;
+const maxBusyRounds = 12;
 /**
  * After this many iterations in which counters grow steadily, the loop is extrapolated to its next
  * limit.
  */
-const countingRounds = 5;
+const minCountingRounds = 5;
 /**
  * If no limit lies ahead, each skip is ten times as long as the last. After this many skips, the
  * loop is considered endless.
@@ -55,16 +55,19 @@ export class LoopDetector {
   /** The numbers in the script, at which a counting loop may behave differently. */
   readonly #limits: readonly number[];
   /** The variables of `for NAME in …` loops, each with whether its list was shortened. */
-  readonly #lists: readonly (readonly [name: string, isCounted: boolean])[];
+  readonly #forLoops: readonly (readonly [name: string, isNumericRange: boolean])[];
   /** Whether the script has read the clock since it last slept. */
   #hasReadClock = false;
 
   constructor(text: string) {
     this.#limits = [0, ...(text.match(/\b\d{1,6}\b/g) ?? []).map(Number)];
     // These are the lists that adapt-script.ts shortens.
-    const counted = /(?:^|\s)(?:(?:\$\(|`)\s*seq |\{)/;
+    const numericRangePattern = /(?:^|\s)(?:(?:\$\(|`)\s*seq |\{)/;
     const loops = [...text.matchAll(/\bfor\s+(\w+)\s+in\s([^;\n]*)/g)];
-    this.#lists = loops.map(([, name = "", list = ""]) => [name, counted.test(list)]);
+    this.#forLoops = loops.map(([, name = "", list = ""]) => [
+      name,
+      numericRangePattern.test(list),
+    ]);
   }
 
   readClock(): void {
@@ -73,32 +76,33 @@ export class LoopDetector {
 
   /** Records a visit to the command identified by `key`, and predicts what follows. */
   predict(key: unknown, variables: Variables, isSleep: boolean): LoopPrediction {
-    const before = this.#sites.get(key);
-    const steps = stepsBetween(before?.variables ?? variables, variables);
-    const count = before !== undefined && isEqual(before.steps, steps) ? before.count + 1 : 1;
-    const { skips = 0, visits = 0, seen = new Map<string, number>() } = before ?? {};
+    const previous = this.#sites.get(key);
+    const steps = stepsBetween(previous?.variables ?? variables, variables);
+    const count = previous !== undefined && isEqual(previous.steps, steps) ? previous.count + 1 : 1;
+    const { skips = 0, visits = 0, seen = new Map<string, number>() } = previous ?? {};
     const site = { variables, steps, count, skips, visits: visits + 1, seen };
     this.#sites.set(key, site);
     const readsClock = this.#hasReadClock;
     if (isSleep) this.#hasReadClock = false;
     // Variables may also cycle, for example through the frames of a spinner or a list of nodes.
     const state = JSON.stringify([...variables]);
-    const times = (seen.get(state) ?? 0) + 1;
-    seen.set(state, times);
-    if (!readsClock && times >= (isSleep ? sleepingRounds : busyRounds)) return "endless";
+    const repeatCount = (seen.get(state) ?? 0) + 1;
+    seen.set(state, repeatCount);
+    if (!readsClock && repeatCount >= (isSleep ? maxSleepingRounds : maxBusyRounds))
+      return "endless";
     if (!isSleep) return "undecided";
     if (visits > maxSleeps) return "endless";
     // A `for` loop sets its own variable, so it cannot be fast-forwarded.
-    const moved = this.#lists.filter(
-      ([name]) => variables.get(name) !== before?.variables.get(name),
+    const advancedLoops = this.#forLoops.filter(
+      ([name]) => variables.get(name) !== previous?.variables.get(name),
     );
-    if (moved.length > 0) {
-      const [name] = moved.find(([, isCounted]) => isCounted) ?? [];
-      return name === undefined || before === undefined
+    if (advancedLoops.length > 0) {
+      const [name] = advancedLoops.find(([, isNumericRange]) => isNumericRange) ?? [];
+      return name === undefined || previous === undefined
         ? "undecided"
-        : omittedRounds(name, before, steps);
+        : omittedRounds(name, previous, steps);
     }
-    if (count < countingRounds) return "undecided";
+    if (count < minCountingRounds) return "undecided";
     const rounds = this.#roundsLeft(steps, variables);
     if (rounds !== undefined) return rounds > 0 ? { rounds, steps } : "undecided";
     if (skips >= maxSkips) return "endless";
@@ -112,12 +116,12 @@ export class LoopDetector {
    */
   #roundsLeft(steps: ReadonlyMap<string, number>, variables: Variables): number | undefined {
     const limits = [...this.#limits, ...[...variables.values()].map(Number)];
-    const ahead = [...steps].flatMap(([name, step]) =>
+    const distances = [...steps].flatMap(([name, step]) =>
       limits
         .map((limit) => (limit - Number(variables.get(name))) / step)
         .filter((rounds) => rounds > 0),
     );
-    return ahead.length === 0 ? undefined : Math.floor(Math.min(...ahead)) - 2;
+    return distances.length === 0 ? undefined : Math.floor(Math.min(...distances)) - 2;
   }
 }
 
@@ -127,12 +131,12 @@ export class LoopDetector {
  */
 function omittedRounds(
   name: string,
-  before: CallSite,
-  now: ReadonlyMap<string, number>,
+  previous: CallSite,
+  current: ReadonlyMap<string, number>,
 ): LoopPrediction {
-  const rounds = Number(now.get(name)) / Number(before.steps.get(name)) - 1;
-  if (before.count < countingRounds || !(rounds > 0)) return "undecided";
-  const steps = [...now].filter(([other, step]) => before.steps.get(other) === step);
+  const rounds = Number(current.get(name)) / Number(previous.steps.get(name)) - 1;
+  if (previous.count < minCountingRounds || !(rounds > 0)) return "undecided";
+  const steps = [...current].filter(([other, step]) => previous.steps.get(other) === step);
   return { rounds, steps: new Map(steps) };
 }
 
@@ -140,15 +144,16 @@ function omittedRounds(
  * Returns how each numeric variable changed. Other values, such as dates, rarely affect control
  * flow.
  */
-function stepsBetween(before: Variables, now: Variables): ReadonlyMap<string, number> {
+function stepsBetween(previous: Variables, current: Variables): ReadonlyMap<string, number> {
   return new Map(
-    [...now].flatMap(([name, value]) => {
-      const last = before.get(name) || "?";
-      const step = Number(value) - Number(last);
-      return last === value || Number.isNaN(step) ? [] : [[name, step] as const];
+    [...current].flatMap(([name, value]) => {
+      const previousValue = previous.get(name) || "?";
+      const step = Number(value) - Number(previousValue);
+      return previousValue === value || Number.isNaN(step) ? [] : [[name, step] as const];
     }),
   );
 }
 
-const isEqual = (before: ReadonlyMap<string, number>, now: ReadonlyMap<string, number>) =>
-  before.size === now.size && [...now].every(([name, step]) => before.get(name) === step);
+const isEqual = (previous: ReadonlyMap<string, number>, current: ReadonlyMap<string, number>) =>
+  previous.size === current.size &&
+  [...current].every(([name, step]) => previous.get(name) === step);

@@ -4,10 +4,10 @@ import type { ScriptTarget } from "./machine.ts";
 const lndFilePattern = /((?:\/[\w.-]+)+)\/(?:tls\.cert|data\/chain\/|[\w-]+\.macaroon)/g;
 /** Matches files that a script reads as input, which are usually passwords. */
 const inputFilePattern = /(?:<\s*|\bcat\s+)((?:\/[\w.-]+)+)/g;
-const secret = "hello\n";
-const home = "/root/.lnd";
+const placeholderPassword = "hello\n";
+const defaultLndDir = "/root/.lnd";
 /** lnd directories of common images, each with the text that shows that a script may use it. */
-const usualFolders = new Map([
+const imageFolders = new Map([
   ["/home/lnd/.lnd", "/home/lnd"],
   ["/data/.lnd", "/data"],
   ["/lnd", "/lnd"],
@@ -22,19 +22,23 @@ export function machineFiles(
   { files }: ScriptTarget,
   text: string,
 ): { [path: string]: Uint8Array | string } {
-  const named = [...text.matchAll(lndFilePattern)].map(([, folder = ""]) => folder);
-  const usual = [...usualFolders].filter(([, marker]) => text.includes(marker));
-  const folders = new Set([home, ...usual.map(([folder]) => folder), ...named]);
-  const found: { [path: string]: Uint8Array | string } = {};
-  for (const [, path = ""] of text.matchAll(inputFilePattern)) found[path] = secret;
+  const mentionedFolders = [...text.matchAll(lndFilePattern)].map(([, folder = ""]) => folder);
+  const matchedImageFolders = [...imageFolders].filter(([, marker]) => text.includes(marker));
+  const folders = new Set([
+    defaultLndDir,
+    ...matchedImageFolders.map(([folder]) => folder),
+    ...mentionedFolders,
+  ]);
+  const contents: { [path: string]: Uint8Array | string } = {};
+  for (const [, path = ""] of text.matchAll(inputFilePattern)) contents[path] = placeholderPassword;
   for (const [path, content] of files) {
-    found[path] = content;
-    const [, inFolder = "", name = ""] = /\/\.lnd\/(.*?([^/]+))$/.exec(path) ?? [];
+    contents[path] = content;
+    const [, relativePath = "", name = ""] = /\/\.lnd\/(.*?([^/]+))$/.exec(path) ?? [];
     if (name === "") continue;
     for (const folder of folders) {
-      found[`${folder}/${inFolder}`] = content;
-      if (named.includes(folder)) found[`${folder}/${name}`] = content;
+      contents[`${folder}/${relativePath}`] = content;
+      if (mentionedFolders.includes(folder)) contents[`${folder}/${name}`] = content;
     }
   }
-  return found;
+  return contents;
 }

@@ -22,7 +22,7 @@ export interface PreparedScript {
   readonly text: string;
   readonly env: ReadonlyMap<string, string>;
   /** Whether it compares anything with a variable that it expects from its environment. */
-  readonly comparesUnknown: boolean;
+  readonly comparesExternalVariable: boolean;
   /** Its top-level functions, which background jobs can call too. */
   readonly functions: readonly StatementNode[];
   readonly jobs: readonly StatementNode[];

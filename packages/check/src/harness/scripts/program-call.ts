@@ -23,17 +23,18 @@ export function toProgramCall(
     },
     writeFile: (path: string, text: string) => fs.writeFile(fs.resolvePath(cwd, path), text),
     run: async ([program = "", ...rest]: readonly string[], limitMs?: number) => {
-      const given = { stdin: String(context.stdin), stdinKind: "bytes" as const };
-      const options = { cwd, env: exported, args: rest, ...given };
-      const run = async () => (await context.exec?.(quoted(program), options)) ?? programResult(1);
+      const stdinOptions = { stdin: String(context.stdin), stdinKind: "bytes" as const };
+      const options = { cwd, env: exported, args: rest, ...stdinOptions };
+      const run = async () =>
+        (await context.exec?.(shellQuote(program), options)) ?? programResult(1);
       if (limitMs === undefined) return run();
       const result = await machine.time.within(limitMs, run);
       return result === "timeout" ? programResult(124) : result;
     },
   };
   if (origCommand === undefined) return call;
-  return { ...call, original: (given) => origCommand([...given]) };
+  return { ...call, original: (originalArgs) => origCommand([...originalArgs]) };
 }
 
-const quoted = (text: string) =>
+const shellQuote = (text: string) =>
   /^[\w./-]+$/.test(text) ? text : `'${text.replaceAll("'", "'\\''")}'`;

@@ -26,10 +26,10 @@ export function readCommand(text: ScriptText, [from, to]: Range): ParsedCommand 
   const shell = shellOf(argv);
   const { text: script = "", start } = words[shell?.index ?? -1] ?? {};
   if (shell === undefined || start === undefined) return { argv };
-  const inner = text.within(script, start, (written) =>
-    /['"\n]/.test(written) ? undefined : written,
+  const nestedScript = text.within(script, start, (replacement) =>
+    /['"\n]/.test(replacement) ? undefined : replacement,
   );
-  return { argv, script: { text: inner, shell: shell.shell } };
+  return { argv, script: { text: nestedScript, shell: shell.shell } };
 }
 
 const wordPart = /'([^']*)'|"((?:[^"\\]|\\.)*)"|((?:[^\s'"\\]|\\[\s\S])+)/y;
@@ -37,26 +37,27 @@ const wordPart = /'([^']*)'|"((?:[^"\\]|\\.)*)"|((?:[^\s'"\\]|\\[\s\S])+)/y;
 function splitWords(line: string, offset: number): readonly SplitWord[] | undefined {
   const words: SplitWord[] = [];
   let isInWord = false;
-  for (let at = 0; at < line.length; ) {
-    if (/\s/.test(line.charAt(at))) {
+  for (let cursor = 0; cursor < line.length; ) {
+    if (/\s/.test(line.charAt(cursor))) {
       isInWord = false;
-      at++;
+      cursor++;
       continue;
     }
-    wordPart.lastIndex = at;
-    const found = wordPart.exec(line);
-    if (found === null) return undefined;
-    const [whole, single, double, plain = ""] = found;
-    const text = single ?? (double ?? plain).replace(/\\\n/g, "").replace(/\\([\s\S])/g, "$1");
-    const quotes = plain === "" ? 1 : 0;
-    const before = isInWord ? words.pop() : undefined;
+    wordPart.lastIndex = cursor;
+    const match = wordPart.exec(line);
+    if (match === null) return undefined;
+    const [matchedText, singleQuoted, doubleQuoted, unquoted = ""] = match;
+    const text =
+      singleQuoted ?? (doubleQuoted ?? unquoted).replace(/\\\n/g, "").replace(/\\([\s\S])/g, "$1");
+    const quotes = unquoted === "" ? 1 : 0;
+    const previousWord = isInWord ? words.pop() : undefined;
     words.push(
-      before === undefined
-        ? { text, start: offset + at + quotes }
-        : { text: before.text + text, start: undefined },
+      previousWord === undefined
+        ? { text, start: offset + cursor + quotes }
+        : { text: previousWord.text + text, start: undefined },
     );
     isInWord = true;
-    at += whole.length;
+    cursor += matchedText.length;
   }
   return words;
 }

@@ -84,8 +84,9 @@ export class RecordingNode implements SimulatedNode {
   /** Returns whether this node gives the same responses as in these recorded exchanges. */
   async matchesExchanges(exchanges: readonly Exchange[]): Promise<boolean> {
     for (const { request, response } of exchanges) {
-      const own = request.of === "port" ? this.connects(request.port) : await this.#send(request);
-      if (JSON.stringify(own) !== JSON.stringify(response)) return false;
+      const actualResponse =
+        request.of === "port" ? this.connects(request.port) : await this.#send(request);
+      if (JSON.stringify(actualResponse) !== JSON.stringify(response)) return false;
     }
     return true;
   }
@@ -93,8 +94,8 @@ export class RecordingNode implements SimulatedNode {
   async #send(request: Exclude<NodeRequest, { of: "port" }>): Promise<NodeResponse> {
     if (mayModify(request)) this.isModified = true;
     const key = JSON.stringify([this.state, this.#spaces, request, lncliVariables(request)]);
-    const before = this.isModified ? undefined : this.#responses.get(key);
-    const response = before ?? (await this.#forward(request));
+    const cachedResponse = this.isModified ? undefined : this.#responses.get(key);
+    const response = cachedResponse ?? (await this.#forward(request));
     if (!this.isModified) this.#responses.set(key, response);
     this.#exchanges.set(key, { request, response });
     return response;

@@ -10,7 +10,12 @@ import { ShellSession } from "./shell-session.ts";
 import { locateScript } from "./syntax/read-script.ts";
 
 /** Variables that every container has. */
-const usualVariables = { HOME: "/root", HOSTNAME: "localhost", POD_IP: "127.0.0.1", USER: "root" };
+const defaultVariables = {
+  HOME: "/root",
+  HOSTNAME: "localhost",
+  POD_IP: "127.0.0.1",
+  USER: "root",
+};
 
 /**
  * A parsed script that can run any number of times in the calling thread. Other code uses it
@@ -22,29 +27,29 @@ export class RunnableScript implements PreparedScript {
   /** Every simple command of the script, in a stable order. */
   readonly commands: readonly SimpleCommand[];
   readonly env: ReadonlyMap<string, string>;
-  readonly comparesUnknown: boolean;
+  readonly comparesExternalVariable: boolean;
   readonly functions: readonly StatementNode[];
   readonly jobs: readonly StatementNode[];
   readonly script: ScriptNode;
-  #last: Promise<unknown> = Promise.resolve();
+  #queueTail: Promise<unknown> = Promise.resolve();
   /** Called when a command starts. */
   #listener: ((started: StartedCommand | undefined) => void) | undefined;
 
   private constructor(
     text: string,
     { script, block, commands }: Awaited<ReturnType<typeof locateScript>>,
-    given: ReadonlyMap<string, string>,
+    containerEnv: ReadonlyMap<string, string>,
     options: readonly string[],
   ) {
-    const known = new Map([...Object.entries(usualVariables), ...given]);
-    const external = findExternalVariables(script, known);
+    const knownVariables = new Map([...Object.entries(defaultVariables), ...containerEnv]);
+    const external = findExternalVariables(script, knownVariables);
     const uses = analyzeUses(script.statements);
     const jobs: StatementNode[] = [];
     this.text = text;
     this.block = block;
     this.commands = [...commands.values()];
-    this.env = new Map([...known, ...external.values]);
-    this.comparesUnknown = external.isCompared;
+    this.env = new Map([...knownVariables, ...external.values]);
+    this.comparesExternalVariable = external.isCompared;
     adaptScript(script, jobs);
     setOptions(script, options);
     visit([script, jobs], (node) => {
@@ -74,8 +79,8 @@ export class RunnableScript implements PreparedScript {
 
   /** Runs the script against a node. Runs are queued, since they share the syntax tree. */
   run(options: ScriptRunOptions): Promise<ScriptRun> {
-    const run = this.#last.then(() => this.#run(options));
-    this.#last = run.catch(() => {});
+    const run = this.#queueTail.then(() => this.#run(options));
+    this.#queueTail = run.catch(() => {});
     return run;
   }
 

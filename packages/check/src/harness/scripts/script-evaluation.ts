@@ -57,15 +57,17 @@ export class ScriptEvaluation {
   readonly inner: ReadonlyMap<string, Block>;
   #script: IsolatedScript | undefined;
   readonly #options: ParseOptions;
-  readonly #outcome = new Map<string, Promise<RunOutcome>>();
+  readonly #pendingOutcomes = new Map<string, Promise<RunOutcome>>();
   /** The final result of each run, by state and spacing. */
   readonly #results = new Map<string, RunOutcome>();
   /**
    * The calls and the result of each run. If another node responds the same way, the result is
    * reused.
    */
-  readonly #recorded: { readonly exchanges: readonly Exchange[]; readonly outcome: RunOutcome }[] =
-    [];
+  readonly #recordings: {
+    readonly exchanges: readonly Exchange[];
+    readonly outcome: RunOutcome;
+  }[] = [];
   #isDaemon = false;
   #abortReason: string | undefined;
 
@@ -89,22 +91,25 @@ export class ScriptEvaluation {
     command: readonly string[],
     options: ScriptEvaluationOptions,
   ): Promise<ScriptEvaluation> {
-    const { nodes, text = command.map(quoted).join(" "), isWaiter, env = new Map() } = options;
-    const known = cache.get(nodes) ?? new Map<string, Promise<ScriptEvaluation>>();
+    const { nodes, text = command.map(shellQuote).join(" "), isWaiter, env = new Map() } = options;
+    const evaluations = cache.get(nodes) ?? new Map<string, Promise<ScriptEvaluation>>();
     const shellOptions = options.text === undefined ? [] : getShellOptions(command);
     const key = JSON.stringify([text, isWaiter, [...env], shellOptions]);
-    const found = known.get(key) ?? ScriptEvaluation.#parse(text, { ...options, shellOptions });
-    if (known.size >= maxCachedScripts) known.clear();
-    cache.set(nodes, known.set(key, found));
+    const found =
+      evaluations.get(key) ?? ScriptEvaluation.#parse(text, { ...options, shellOptions });
+    if (evaluations.size >= maxCachedScripts) evaluations.clear();
+    cache.set(nodes, evaluations.set(key, found));
     return found;
   }
 
   static async #parse(text: string, options: ParseOptions): Promise<ScriptEvaluation> {
     const read = (script: string) => parseWith(script, options);
     const script = await read(text)
-      .then((whole) => {
-        const end = whole.block.items.at(-1);
-        return end !== undefined && isKeepAliveLoop(end) ? read(blankOut(end.range, text)) : whole;
+      .then((fullScript) => {
+        const end = fullScript.block.items.at(-1);
+        return end !== undefined && isKeepAliveLoop(end)
+          ? read(blankOut(end.range, text))
+          : fullScript;
       })
       .catch((error: unknown) => {
         if (error instanceof ShellSyntaxError) return error;
@@ -142,12 +147,12 @@ export class ScriptEvaluation {
       // lncli's spacing only matters if the script looks at more than whole words.
       if (run.usedLncliOutput && spacingSensitive.test(this.text)) await this.at(state, 1);
     }
-    const wait = this.#findUnrelatedWaitLoop();
-    if (wait === undefined) return this.#markUncertain();
-    const rest = blankOut(wait, this.#script.text);
-    this.#script = await parseWith(rest, this.#options);
-    for (const known of [this.#outcome, this.#results]) known.clear();
-    this.#recorded.length = 0;
+    const waitLoopRange = this.#findUnrelatedWaitLoop();
+    if (waitLoopRange === undefined) return this.#markUncertain();
+    const remainingText = blankOut(waitLoopRange, this.#script.text);
+    this.#script = await parseWith(remainingText, this.#options);
+    for (const map of [this.#pendingOutcomes, this.#results]) map.clear();
+    this.#recordings.length = 0;
     return this.#runInStates(states);
   }
 
@@ -160,16 +165,16 @@ export class ScriptEvaluation {
     if (runs.some(({ outcome, queriedLnd }) => outcome !== "waiting" || queriedLnd))
       return undefined;
     const [at = 0] = [...(runs[0]?.commands ?? [])].at(-1)?.range ?? [];
-    const around = ({ kind, range }: ShellCommand) =>
+    const isEnclosingLoop = ({ kind, range }: ShellCommand) =>
       kind === "loop" && range[0] <= at && at < range[1];
-    return [...commandsIn(this.block)].findLast(around)?.range;
+    return [...commandsIn(this.block)].findLast(isEnclosingLoop)?.range;
   }
 
   /** Returns the result in a state, running the script if necessary. */
   async at(state: HeldState, spaces: 1 | 2 = 2): Promise<RunOutcome> {
     const key = `${state} ${spaces}`;
-    const pending = this.#outcome.get(key) ?? this.#run(state, spaces);
-    this.#outcome.set(key, pending);
+    const pending = this.#pendingOutcomes.get(key) ?? this.#run(state, spaces);
+    this.#pendingOutcomes.set(key, pending);
     const outcome = await pending;
     if (!this.#results.has(key)) this.#results.set(key, outcome);
     return outcome;
@@ -216,27 +221,30 @@ export class ScriptEvaluation {
     const script = this.#script;
     if (script === undefined) throw new Error("a script with a syntax error cannot be run");
     const { nodes, isWaiter } = this.#options;
-    const similar = await RecordingNode.in(state, nodes, spaces);
-    for (const before of this.#recorded) {
-      if (await similar.matchesExchanges(before.exchanges)) return before.outcome;
+    const comparisonNode = await RecordingNode.in(state, nodes, spaces);
+    for (const recording of this.#recordings) {
+      if (await comparisonNode.matchesExchanges(recording.exchanges)) return recording.outcome;
     }
     const node = await RecordingNode.in(state, nodes, spaces);
     const run = await script.run({ node, spaces });
     const passes = hasPassed(script.block, run, isWaiter);
     const outcome: RunOutcome = { run, judgement: passes ? "yes" : "no" };
-    if (!node.isModified) this.#recorded.push({ exchanges: node.exchanges, outcome });
+    if (!node.isModified) this.#recordings.push({ exchanges: node.exchanges, outcome });
     if (run.unknown.size === 0 || isLastUnknown(run, isWaiter)) return outcome;
-    const other = await script.run({
+    const failingRun = await script.run({
       node: await RecordingNode.in(state, nodes, spaces),
       spaces,
       unknownSucceeds: false,
     });
-    if (hasPassed(script.block, other, isWaiter) === passes) return outcome;
-    if (isWaiter && waitsForOtherService(run, other)) return outcome;
-    const undecided: RunOutcome = { run, judgement: "unknown" };
+    if (hasPassed(script.block, failingRun, isWaiter) === passes) return outcome;
+    if (isWaiter && waitsForOtherService(run, failingRun)) return outcome;
+    const unknownOutcome: RunOutcome = { run, judgement: "unknown" };
     if (!node.isModified)
-      this.#recorded[this.#recorded.length - 1] = { exchanges: node.exchanges, outcome: undecided };
-    return undecided;
+      this.#recordings[this.#recordings.length - 1] = {
+        exchanges: node.exchanges,
+        outcome: unknownOutcome,
+      };
+    return unknownOutcome;
   }
 
   /**
@@ -244,22 +252,22 @@ export class ScriptEvaluation {
    * lnd's state, since that output may be what decides them.
    */
   #markUncertain(): void {
-    const guessed = [...this.#results].filter(([, { run }]) => run.usesUnknownOutput);
+    const guessedResults = [...this.#results].filter(([, { run }]) => run.usesUnknownOutput);
     // An unknown result on a node that is not serving is no evidence of variation.
-    const known = guessed.filter(
+    const informativeResults = guessedResults.filter(
       ([key, { judgement }]) => judgement !== "unknown" || key.startsWith("SERVER_ACTIVE"),
     );
-    if (new Set(known.map(([, { judgement }]) => judgement)).size === 1) {
-      for (const [key, outcome] of guessed) {
+    if (new Set(informativeResults.map(([, { judgement }]) => judgement)).size === 1) {
+      for (const [key, outcome] of guessedResults) {
         this.#results.set(key, { ...outcome, judgement: "unknown" });
       }
     }
     const runs = new Map([...this.#results].map(([key, { run }]) => [key, run]));
     if ([...runs.values()].some(({ outcome }) => outcome !== "waiting")) return;
     this.#isDaemon = true;
-    const watched = evaluateDaemon(runs, "SERVER_ACTIVE 2", "nothing-listening 2");
+    const daemonJudgements = evaluateDaemon(runs, "SERVER_ACTIVE 2", "nothing-listening 2");
     for (const [key, run] of runs) {
-      this.#results.set(key, { run, judgement: watched?.get(key) ?? "unknown" });
+      this.#results.set(key, { run, judgement: daemonJudgements?.get(key) ?? "unknown" });
     }
   }
 }
@@ -298,11 +306,11 @@ const serverClients =
  * Returns whether a waiter that fails with unknown programs is only waiting for another service,
  * which can be assumed to come up.
  */
-function waitsForOtherService(run: ScriptRun, failing: ScriptRun): boolean {
-  if (run.queriedLnd && !failing.queriedLnd) return true;
+function waitsForOtherService(run: ScriptRun, failedRun: ScriptRun): boolean {
+  if (run.queriedLnd && !failedRun.queriedLnd) return true;
   return (
-    failing.outcome === "waiting" &&
-    [...failing.unknown.keys()].every(
+    failedRun.outcome === "waiting" &&
+    [...failedRun.unknown.keys()].every(
       (name) => lndClients.get(name)?.hangs || serverClients.test(name),
     )
   );
@@ -337,5 +345,5 @@ async function parseNested(block: Block, found: Map<string, Block>): Promise<voi
   }
 }
 
-const quoted = (word: string) =>
+const shellQuote = (word: string) =>
   /^[\w./:=@%+-]+$/.test(word) ? word : `'${word.replaceAll("'", "'\\''")}'`;

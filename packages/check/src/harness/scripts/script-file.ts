@@ -19,14 +19,14 @@ export function withScriptFile<Command extends ParsedCommand>(
   find: FindScript,
 ): Command {
   const words = (command.script?.text.text ?? command.argv.join(" ")).trim().split(/\s+/);
-  const called = /^(?:.*\/)?(?:ba|da|a)?sh$/.test(words[0] ?? "") ? words.slice(1) : words;
-  const [path = "", ...others] = called;
-  const text = others.length === 0 && /^[\w./-]+$/.test(path) ? find(path) : undefined;
+  const invocation = /^(?:.*\/)?(?:ba|da|a)?sh$/.test(words[0] ?? "") ? words.slice(1) : words;
+  const [path = "", ...extraArgs] = invocation;
+  const text = extraArgs.length === 0 && /^[\w./-]+$/.test(path) ? find(path) : undefined;
   if (text === undefined) return command;
   const isBash = /^#!.*\bbash\b/.test(text.text) || /\bbash$/.test(words[0] ?? "");
   const shell = isBash ? "bash" : "sh";
   // A shell that is given the file as an argument ignores its shebang.
-  const flags = called === words ? shebangFlags(text.text) : [];
+  const flags = invocation === words ? shebangFlags(text.text) : [];
   return {
     ...command,
     argv: [`/bin/${shell}`, ...flags, "-c", text.text],

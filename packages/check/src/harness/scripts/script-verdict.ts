@@ -16,16 +16,18 @@ export function hasPassed(block: Block, run: ScriptRun, isWaiter: boolean): bool
 
 /** Returns whether a script continued after its last loop, rather than giving up there. */
 function hasContinued(block: Block, { commands }: ScriptRun): boolean {
-  const looped = new Set<ShellCommand>();
+  const loopCommands = new Set<ShellCommand>();
   for (const command of commandsIn(block)) {
     if (command.kind !== "loop" && command.kind !== "for") continue;
     const parts = command.kind === "loop" ? [command.condition, command.body] : [command.body];
-    for (const inner of commandsIn(...parts)) looped.add(inner);
+    for (const inner of commandsIn(...parts)) loopCommands.add(inner);
   }
-  const ran = [...commands];
-  const afterLoop = ran.slice(ran.findLastIndex((command) => looped.has(command)) + 1);
+  const executedCommands = [...commands];
+  const afterLoop = executedCommands.slice(
+    executedCommands.findLastIndex((command) => loopCommands.has(command)) + 1,
+  );
   const isGivingUp = /^(?:exit|return|false)$/.test(literalText(afterLoop.at(-1)?.words[0]) ?? "");
-  return looped.size > 0 && afterLoop.length > 0 && !isGivingUp;
+  return loopCommands.size > 0 && afterLoop.length > 0 && !isGivingUp;
 }
 
 /**

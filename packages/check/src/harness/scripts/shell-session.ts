@@ -44,9 +44,9 @@ export class ShellSession {
   readonly #machine: Machine;
   readonly #loopDetector: LoopDetector;
   readonly #programs: ProgramRun[] = [];
-  readonly #started = new Map<StartedCommand["command"], StartedCommand>();
+  readonly #startedCommands = new Map<StartedCommand["command"], StartedCommand>();
   readonly #jobs: StatementNode[];
-  #known: ReadonlySet<string> = new Set();
+  #knownPrograms: ReadonlySet<string> = new Set();
   #shell: Bash | undefined;
 
   private constructor(script: PreparedScript, options: ScriptRunOptions) {
@@ -60,22 +60,26 @@ export class ShellSession {
 
   static async open(script: PreparedScript, options: ScriptRunOptions): Promise<ShellSession> {
     const session = new ShellSession(script, options);
-    const own = await listBuiltInPrograms();
-    session.#known = new Set([...own, ...programs.keys(), internalPrograms.job]);
+    const builtInPrograms = await listBuiltInPrograms();
+    session.#knownPrograms = new Set([
+      ...builtInPrograms,
+      ...programs.keys(),
+      internalPrograms.job,
+    ]);
     // A shell with fewer programs starts faster.
     const text = [script.text, ...script.env.values()].join(" ");
     const words = new Set(text.match(/[\w.+-]+/g));
-    const isNamed = (name: string) => words.has(name) || implicitPrograms.has(name);
+    const isReferenced = (name: string) => words.has(name) || implicitPrograms.has(name);
     session.#shell = await createShell({
       env: {
         ...Object.fromEntries(script.env),
         ...(words.has("SECONDS") && { [secondsVariable]: "0" }),
       },
       files: machineFiles(options.node, text),
-      commands: own.filter(isNamed),
+      commands: builtInPrograms.filter(isReferenced),
       programs: [
         ...[...programs].flatMap(([name, program]) =>
-          isNamed(name) ? [session.#command(name, program)] : [],
+          isReferenced(name) ? [session.#createCommand(name, program)] : [],
         ),
         { name: internalPrograms.job, execute: (args, context) => session.#runJob(args, context) },
       ],
@@ -88,8 +92,8 @@ export class ShellSession {
   begin(started?: StartedCommand): void {
     if (this.#machine.time.hasExpired) throw new ScopeTimeoutError();
     if (started === undefined) return;
-    this.#started.delete(started.command);
-    this.#started.set(started.command, started);
+    this.#startedCommands.delete(started.command);
+    this.#startedCommands.set(started.command, started);
   }
 
   async run(): Promise<ScriptRun> {
@@ -109,12 +113,12 @@ export class ShellSession {
       stderr,
       durationMs: isStopped ? Number.POSITIVE_INFINITY : time.nowMs,
       programs: this.#programs,
-      commands: new Set(this.#started.keys()),
+      commands: new Set(this.#startedCommands.keys()),
       queriedLnd,
       usedLncliOutput,
       unknown,
       unknownOutputs,
-      usesUnknownOutput: unknownOutputs.size > 0 || this.#script.comparesUnknown,
+      usesUnknownOutput: unknownOutputs.size > 0 || this.#script.comparesExternalVariable,
     };
   }
 
@@ -126,14 +130,14 @@ export class ShellSession {
     const [first] = parsed.statements[0]?.pipelines[0]?.commands ?? [];
     if (first?.type === "SimpleCommand" && wordText(first.name) === scriptPlaceholder) {
       const job = this.#jobs[Number(wordText(first.args[0] ?? null))];
-      const own = this.#script.script;
-      this.#register(own);
+      const mainScript = this.#script.script;
+      this.#registerUnknownPrograms(mainScript);
       return job === undefined
-        ? own
+        ? mainScript
         : { type: "Script", statements: [...this.#script.functions, job] };
     }
     adaptScript(parsed, this.#jobs);
-    this.#register(parsed);
+    this.#registerUnknownPrograms(parsed);
     visit(parsed, (node) => observeLine(node, () => this.begin()));
     return parsed;
   }
@@ -142,25 +146,25 @@ export class ShellSession {
    * Registers the unknown programs that a script calls. If a command name comes from a variable, it
    * could be any word of the script.
    */
-  #register(script: ScriptNode): void {
+  #registerUnknownPrograms(script: ScriptNode): void {
     const names = new Set<string>();
-    const others = new Set<string>();
+    const argumentWords = new Set<string>();
     let isDynamic = false;
     visit(script, (node) => {
       if (!isCommand(node) || node.name === null) return;
       const [first, ...rest] = [node.name, ...node.args].map(wordText);
       if (first === "exec" && rest[0] === undefined) isDynamic = true;
       names.add(first ?? "");
-      for (const text of rest) others.add(text ?? "");
+      for (const text of rest) argumentWords.add(text ?? "");
     });
-    for (const name of [...names, ...(isDynamic ? others : [])]) {
-      if (!/^[A-Za-z_][\w.+-]*$/.test(name) || this.#known.has(name)) continue;
-      this.#known = new Set([...this.#known, name]);
-      this.#shell?.registerCommand(this.#command(name, unknownProgram));
+    for (const name of [...names, ...(isDynamic ? argumentWords : [])]) {
+      if (!/^[A-Za-z_][\w.+-]*$/.test(name) || this.#knownPrograms.has(name)) continue;
+      this.#knownPrograms = new Set([...this.#knownPrograms, name]);
+      this.#shell?.registerCommand(this.#createCommand(name, unknownProgram));
     }
   }
 
-  #command(name: string, program: ShellProgram): Command {
+  #createCommand(name: string, program: ShellProgram): Command {
     return { name, execute: (args, context) => this.#call(name, program, args, context) };
   }
 
@@ -173,11 +177,17 @@ export class ShellSession {
     const machine = this.#machine;
     const { time } = machine;
     const atMs = time.nowMs;
-    const site = findCallSite(name, [...this.#started.values()]);
+    const site = findCallSite(name, [...this.#startedCommands.values()]);
     machine.command = site?.command;
     // Assume that the output of a nested `sh -c` script is read.
-    const isInner = site?.command.words.some((word) => /\s/.test(literalText(word) ?? "")) === true;
-    machine.use = { isTested: true, isRead: false, ...site?.use, ...(isInner && { isRead: true }) };
+    const isNestedScript =
+      site?.command.words.some((word) => /\s/.test(literalText(word) ?? "")) === true;
+    machine.use = {
+      isTested: true,
+      isRead: false,
+      ...site?.use,
+      ...(isNestedScript && { isRead: true }),
+    };
     if (name !== "date") this.#fastForward(site?.command ?? name, name === "sleep", context);
     const result = time.hasExpired
       ? programResult(1)
@@ -240,12 +250,12 @@ function findCallSite(
   started: readonly StartedCommand[],
 ): StartedCommand | undefined {
   const word = new RegExp(`(?:^|[\\s/])${name.replace(/\W/g, "\\$&")}(?:\\s|$)`);
-  const calls = ({ command: { words } }: StartedCommand) => {
+  const callsProgram = ({ command: { words } }: StartedCommand) => {
     const [part] = words[0]?.parts ?? [];
     if (part?.kind === "variable") return /^[A-Za-z_]/.test(part.name);
     return words.some((item) => word.test(literalText(item) ?? ""));
   };
-  return started.findLast(calls) ?? started.at(-1);
+  return started.findLast(callsProgram) ?? started.at(-1);
 }
 
 function snapshotVariables(env: CommandContext["env"]): ReadonlyMap<string, string> {

@@ -27,12 +27,13 @@ export class VirtualTime {
   pass(ms: number): void {
     if (this.hasExpired) return;
     const untilMs = this.#nowMs + ms;
-    const next = this.#scopes.reduce<Scope | undefined>(
+    const earliestScope = this.#scopes.reduce<Scope | undefined>(
       (first, scope) => (first !== undefined && first.endsAtMs <= scope.endsAtMs ? first : scope),
       undefined,
     );
-    if (next !== undefined && next.endsAtMs <= untilMs) next.hasTimedOut = true;
-    this.#nowMs = Math.min(untilMs, next?.endsAtMs ?? untilMs);
+    if (earliestScope !== undefined && earliestScope.endsAtMs <= untilMs)
+      earliestScope.hasTimedOut = true;
+    this.#nowMs = Math.min(untilMs, earliestScope?.endsAtMs ?? untilMs);
   }
 
   /** Whether a scope has timed out, so that the running command must stop. */

@@ -58,39 +58,41 @@ export async function simulateCompose(
   await using cluster = await startIdleCluster(Math.max(1, nodes.length));
   const startMs = cluster.clock.now();
   const lanes = new LaneRecorder();
-  const started = new Map<string, Container>();
+  const containers = new Map<string, Container>();
   const getNode = ({ name }: PlannedService) =>
     cluster.nodes[nodes.findIndex((item) => item.name === name)];
   const now = () => cluster.clock.now() - startMs;
   const recordLanes = () => {
     for (const service of services) {
-      const appearance = started.get(service.name)?.appearance ?? notStarted;
+      const appearance = containers.get(service.name)?.appearance ?? notStarted;
       lanes.note(service.name, { atMs: now(), ...appearance });
     }
   };
   for (let round = 0; round < maxRounds; round++) {
-    const next = services.filter(
+    const startableServices = services.filter(
       (service) =>
-        !started.has(service.name) && service.dependsOn.every((item) => isMet(item, started)),
+        !containers.has(service.name) && service.dependsOn.every((item) => isMet(item, containers)),
     );
-    for (const service of isReversed ? next.toReversed() : next) {
+    for (const service of isReversed ? startableServices.toReversed() : startableServices) {
       const node = service.isNode ? getNode(service) : undefined;
       void node?.start().catch(() => {});
-      started.set(service.name, new Container(service, node, now()));
+      containers.set(service.name, new Container(service, node, now()));
       if (node !== undefined) await cluster.time.advance(staggerMs);
     }
     recordLanes();
-    const starting = [...started.values()].filter(({ health }) => health?.status === "starting");
-    if (next.length > 0) continue;
-    if (starting.length === 0) break;
-    const dueMs = Math.min(...starting.map(({ health }) => health?.nextMs ?? 0));
+    const startingContainers = [...containers.values()].filter(
+      ({ health }) => health?.status === "starting",
+    );
+    if (startableServices.length > 0) continue;
+    if (startingContainers.length === 0) break;
+    const dueMs = Math.min(...startingContainers.map(({ health }) => health?.nextMs ?? 0));
     await cluster.time.advance(Math.max(0, dueMs - now()));
-    for (const container of starting) container.check(now());
+    for (const container of startingContainers) container.check(now());
   }
-  const missed = services.filter(({ name }) => !started.has(name));
+  const missed = services.filter(({ name }) => !containers.has(name));
   return {
     missed: missed.map((service) => ({
-      ...explainMissedStart(service, started),
+      ...explainMissedStart(service, containers),
       service: service.name,
       atMs: now(),
     })),
@@ -138,23 +140,28 @@ class Container {
 
 type Dependency = PlannedService["dependsOn"][number];
 
-function isMet({ service, until }: Dependency, started: ReadonlyMap<string, Container>): boolean {
-  const found = started.get(service);
+function isMet(
+  { service, until }: Dependency,
+  containers: ReadonlyMap<string, Container>,
+): boolean {
+  const found = containers.get(service);
   return found !== undefined && (until !== "healthy" || found.isHealthy);
 }
 
 function explainMissedStart(
   { dependsOn }: PlannedService,
-  started: ReadonlyMap<string, Container>,
+  containers: ReadonlyMap<string, Container>,
 ): Pick<MissedStart, "awaited" | "reason"> {
-  const unmet = dependsOn.filter((item) => !isMet(item, started));
-  const running = unmet.filter(({ service }) => started.has(service));
-  const unchecked = running.filter(({ service }) => started.get(service)?.health === undefined);
+  const unmetDependencies = dependsOn.filter((item) => !isMet(item, containers));
+  const runningDependencies = unmetDependencies.filter(({ service }) => containers.has(service));
+  const withoutHealthcheck = runningDependencies.filter(
+    ({ service }) => containers.get(service)?.health === undefined,
+  );
   const [awaited, reason] =
-    unchecked.length > 0
-      ? ([unchecked, "no healthcheck"] as const)
-      : running.length > 0
-        ? ([running, "unhealthy"] as const)
-        : ([unmet, "not started"] as const);
+    withoutHealthcheck.length > 0
+      ? ([withoutHealthcheck, "no healthcheck"] as const)
+      : runningDependencies.length > 0
+        ? ([runningDependencies, "unhealthy"] as const)
+        : ([unmetDependencies, "not started"] as const);
   return { awaited: awaited.map(({ service }) => service), reason };
 }

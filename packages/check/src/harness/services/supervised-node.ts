@@ -29,7 +29,7 @@ const restartsOn: { readonly [restart: string]: readonly ExitReason[] } = {
 };
 
 /** How long an ExecStartPost command takes to fail on a standby. */
-const standbyMs = 5000;
+const standbyFailureMs = 5000;
 const stopTimeoutMs = 90_000;
 /** More restarts would show nothing new. */
 const maxStarts = 20;
@@ -43,10 +43,10 @@ export class SupervisedNode {
   readonly node: ClusterNode;
   readonly #clock: Clock;
   readonly #plan: SupervisorPlan;
-  readonly #starts: number[] = [];
+  readonly #startTimes: number[] = [];
   #timers: Timer[] = [];
   #isStarted = false;
-  #reason: ExitReason | undefined;
+  #exitReason: ExitReason | undefined;
 
   constructor(node: ClusterNode, clock: Clock, plan: SupervisorPlan) {
     this.node = node;
@@ -62,18 +62,18 @@ export class SupervisedNode {
   start(): void {
     const { starts, withinMs } = this.#plan.burst;
     const nowMs = this.#clock.now();
-    const recent = this.#starts.filter((atMs) => nowMs - atMs < withinMs).length;
-    if (recent >= starts || this.#starts.length >= maxStarts) {
+    const recentStarts = this.#startTimes.filter((atMs) => nowMs - atMs < withinMs).length;
+    if (recentStarts >= starts || this.#startTimes.length >= maxStarts) {
       this.isAbandoned = true;
       return;
     }
-    this.#starts.push(nowMs);
+    this.#startTimes.push(nowMs);
     this.#isStarted = false;
-    this.#reason = undefined;
+    this.#exitReason = undefined;
     void this.node.start().catch(() => {});
-    this.#after(this.#plan.startLimitMs, () => this.#terminate("start timeout"));
+    this.#schedule(this.#plan.startLimitMs, () => this.#terminate("start timeout"));
     if (this.#plan.afterStart === "fail") {
-      this.#after(standbyMs, () => this.#isElected || this.#terminate("failed command"));
+      this.#schedule(standbyFailureMs, () => this.#isElected || this.#terminate("failed command"));
     }
   }
 
@@ -84,15 +84,15 @@ export class SupervisedNode {
     if ((startsWhen === "notified" || afterStart !== "pass") && !this.#isElected) return;
     this.#isStarted = true;
     this.#cancelTimers();
-    this.#after(watchdogMs, () => this.#terminate("watchdog"));
+    this.#schedule(watchdogMs, () => this.#terminate("watchdog"));
   }
 
   /** Call this when the node's process exits. */
   onExit(code: number): void {
-    const reason = this.#reason ?? (code === 0 ? "clean" : "exit code");
+    const reason = this.#exitReason ?? (code === 0 ? "clean" : "exit code");
     this.#cancelTimers();
     if (restartsOn[this.#plan.restart]?.includes(reason) === true) {
-      this.#after(this.#plan.restartDelayMs, () => this.start());
+      this.#schedule(this.#plan.restartDelayMs, () => this.start());
     } else this.isAbandoned = true;
   }
 
@@ -102,14 +102,14 @@ export class SupervisedNode {
   }
 
   #terminate(reason: ExitReason): void {
-    this.#reason = reason;
-    const afterMs = this.#clock.now() - (this.#starts.at(-1) ?? 0);
+    this.#exitReason = reason;
+    const afterMs = this.#clock.now() - (this.#startTimes.at(-1) ?? 0);
     this.terminations.push({ reason, afterMs, isStandby: !this.#isElected });
     void this.node.stop().catch(() => {});
-    this.#after(stopTimeoutMs, () => void this.node.kill().catch(() => {}));
+    this.#schedule(stopTimeoutMs, () => void this.node.kill().catch(() => {}));
   }
 
-  #after(ms: number, call: () => void): void {
+  #schedule(ms: number, call: () => void): void {
     if (Number.isFinite(ms)) this.#timers.push(this.#clock.setTimer(ms, call));
   }
 

@@ -41,8 +41,8 @@ export function selects(
 ): boolean {
   const isSameNamespace =
     [namespace, undefined].includes(workload.namespace) || namespace === undefined;
-  const has = ([key, value]: readonly [string, string]) => workload.labels.get(key) === value;
-  return isSameNamespace && selector.size > 0 && [...selector].every(has);
+  const hasLabel = ([key, value]: readonly [string, string]) => workload.labels.get(key) === value;
+  return isSameNamespace && selector.size > 0 && [...selector].every(hasLabel);
 }
 
 /** Returns the Services that send clients to every ready pod of a workload. */
@@ -65,8 +65,11 @@ export function routesToLeader(workload: Workload, objects: KubernetesObjects): 
   if (clientServices(workload, objects).length > 0) return false;
   const { labels, proxyPorts } = workload;
   const selectsByExtraLabel = ({ selector, ...service }: Service) => {
-    const known = new Map([...selector].filter(([key]) => labels.has(key)));
-    return known.size < selector.size && selects({ ...service, selector: known }, workload);
+    const templateSelector = new Map([...selector].filter(([key]) => labels.has(key)));
+    return (
+      templateSelector.size < selector.size &&
+      selects({ ...service, selector: templateSelector }, workload)
+    );
   };
   return (
     objects.hasLeaderProxy || proxyPorts.length > 0 || objects.services.some(selectsByExtraLabel)

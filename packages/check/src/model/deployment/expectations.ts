@@ -8,21 +8,21 @@ type Expected = "yes" | "no" | "either";
  * The expected results in one state, for probes that control traffic and for those that control
  * restarts.
  */
-interface StateRow {
+interface StateExpectations {
   readonly traffic: Expected;
   readonly liveness: Expected;
 }
 
 /** A dead or frozen process must get no traffic. Restarting it is optional. */
-const down: StateRow = { traffic: "no", liveness: "either" };
+const down: StateExpectations = { traffic: "no", liveness: "either" };
 /**
  * The node serves, but a client may not see that because of a changed certificate or its own
  * timeout.
  */
-const ambiguous: StateRow = { traffic: "either", liveness: "either" };
+const ambiguous: StateExpectations = { traffic: "either", liveness: "either" };
 
 /** Expectations for the states other than lnd's own six, for which the traffic contract decides. */
-const rows: { readonly [S in HeldState]?: StateRow } = {
+const expectationsByState: { readonly [S in HeldState]?: StateExpectations } = {
   /** Looks like WAITING_TO_START. */
   migrating: { traffic: "no", liveness: "yes" },
   "nothing-listening": down,
@@ -48,11 +48,11 @@ export function expectedOf(
     case "waiter":
       if (state === "syncing") return contract === "synced" ? "no" : "either";
       return (
-        rows[state]?.traffic ??
+        expectationsByState[state]?.traffic ??
         (getsTraffic(state, contract === "leader" ? contract : "serving") ? "yes" : "no")
       );
     case "liveness":
-      return rows[state]?.liveness ?? "yes";
+      return expectationsByState[state]?.liveness ?? "yes";
     case "startup":
       return state === "SERVER_ACTIVE" ? "yes" : "either";
   }

@@ -30,16 +30,18 @@ const isAboutLnd = (text: string) =>
  */
 export function lndPools<Pool extends ProxiedPool>(pools: readonly Pool[]): readonly Pool[] {
   // Clients use the gRPC and REST ports. Pools for the peer port are out of scope.
-  const forClients = pools.filter(({ servers }) => !servers.every(({ port }) => port === peerPort));
-  const certain = forClients.filter(isCertainlyLnd);
-  const hosts = new Set(certain.flatMap(({ servers }) => servers.map(({ host }) => host)));
+  const clientPools = pools.filter(
+    ({ servers }) => !servers.every(({ port }) => port === peerPort),
+  );
+  const confirmedPools = clientPools.filter(isCertainlyLnd);
+  const hosts = new Set(confirmedPools.flatMap(({ servers }) => servers.map(({ host }) => host)));
   // Anything can run next to lnd on localhost.
   for (const local of ["127.0.0.1", "localhost", "::1"]) hosts.delete(local);
-  return forClients.filter(
+  return clientPools.filter(
     (pool) =>
-      certain.includes(pool) ||
+      confirmedPools.includes(pool) ||
       (pool.servers.some(({ port }) => port === 8080 || isGrpcPort(port)) &&
-        (certain.length === 0
+        (confirmedPools.length === 0
           ? isAboutLnd(pool.fileText ?? "")
           : pool.servers.some(({ host }) => hosts.has(host)))),
   );

@@ -75,16 +75,16 @@ export interface IdleLimit {
 }
 
 /** The shortest acceptable idle timeout. A state stream can be silent for days. */
-const idleFloorMs = 3_600_000;
+const minIdleTimeoutMs = 3_600_000;
 /**
  * The shortest acceptable idle timeout if pings reset it. lnd pings idle gRPC connections every
  * minute.
  */
-const pingFloorMs = 120_000;
+const minIdleTimeoutWithPingsMs = 120_000;
 
 /** Returns whether an idle timeout would cut streams that clients rely on. */
 export function isTooShort({ ms, passesPings }: IdleLimit): boolean {
-  return ms > 0 && ms < (passesPings ? pingFloorMs : idleFloorMs);
+  return ms > 0 && ms < (passesPings ? minIdleTimeoutWithPingsMs : minIdleTimeoutMs);
 }
 
 /**

@@ -21,13 +21,13 @@ export interface ParsedProbe {
   /** Whether it runs inside a container, where the runtime enforces its timeout. */
   readonly isContainer?: boolean;
   /** Whether it is a standalone script, which has no timeout. */
-  readonly hasNoLimit?: boolean;
+  readonly hasNoTimeout?: boolean;
   /** Whether it is a postStart hook rather than a probe. */
   readonly isHook?: boolean;
   /** Ports on which lnd listens on loopback only. */
   readonly localPorts?: readonly number[];
   /** Whether its host is localhost, which for the kubelet is the Kubernetes node and not the pod. */
-  readonly asksMachine?: boolean;
+  readonly targetsHostMachine?: boolean;
   /** The container's environment variables. */
   readonly env?: ReadonlyMap<string, string>;
   /** Flags that lncli needs because lnd uses a non-default directory or certificate. */
@@ -47,7 +47,7 @@ export function createWaiter(
   name: string,
   { argv, script }: { readonly argv: readonly string[] } & Pick<ParsedProbe, "script">,
   position?: Position,
-  more: Partial<ParsedProbe> = {},
+  overrides: Partial<ParsedProbe> = {},
 ): ParsedProbe {
   const action = { kind: "exec", command: argv } as const;
   return {
@@ -60,7 +60,7 @@ export function createWaiter(
     },
     ...(script !== undefined && { script }),
     fields: new Map(),
-    ...more,
+    ...overrides,
   };
 }
 
@@ -88,9 +88,9 @@ export interface ParsedContainer {
 export function explainUnreachable({
   probe: { action },
   localPorts,
-  asksMachine,
+  targetsHostMachine,
 }: ParsedProbe): "machine" | "address" | undefined {
-  if (asksMachine === true) return "machine";
+  if (targetsHostMachine === true) return "machine";
   if (action.kind === "exec" || localPorts?.includes(action.port) !== true) return undefined;
   const isLocal = action.kind === "http" && /^(localhost|127\.|::1)/.test(action.host ?? "");
   return isLocal ? undefined : "address";
@@ -106,15 +106,17 @@ export function shellOf(
   argv: readonly string[],
 ): { readonly shell: ShellProgram; readonly index: number } | undefined {
   const names = argv.map((word) => word.slice(word.lastIndexOf("/") + 1));
-  const first = names.findIndex((name) => name !== "env" && name !== "busybox" && !/=/.test(name));
-  const name = names[first] ?? "";
-  const known = shellNames.has(name) ? (name as ShellProgram) : undefined;
-  const isBusybox = names.slice(0, first).includes("busybox");
-  if (known === undefined) return undefined;
-  const call = readShellArguments(argv.slice(first + 1));
-  const index = first + 1 + call.index;
+  const programIndex = names.findIndex(
+    (name) => name !== "env" && name !== "busybox" && !/=/.test(name),
+  );
+  const name = names[programIndex] ?? "";
+  const shellName = shellNames.has(name) ? (name as ShellProgram) : undefined;
+  const isBusybox = names.slice(0, programIndex).includes("busybox");
+  if (shellName === undefined) return undefined;
+  const call = readShellArguments(argv.slice(programIndex + 1));
+  const index = programIndex + 1 + call.index;
   if (!call.isInline || index >= argv.length) return undefined;
-  return { shell: isBusybox ? "busybox" : known, index };
+  return { shell: isBusybox ? "busybox" : shellName, index };
 }
 
 /** Returns whether a command, path or script refers to lnd. */

@@ -7,8 +7,8 @@ const maxLineLength = 1000;
  */
 export function hasLine(text: string, pattern: RegExp): boolean {
   for (let from = 0; from < text.length; ) {
-    const found = text.indexOf("\n", from);
-    const end = found < 0 ? text.length : found;
+    const newlineIndex = text.indexOf("\n", from);
+    const end = newlineIndex < 0 ? text.length : newlineIndex;
     if (
       end > from &&
       pattern.test(text.slice(from, Math.min(end, from + maxLineLength)).trimEnd())

@@ -9,7 +9,7 @@ import type { YamlEntry, YamlNode } from "./yaml-node.ts";
 const maxDepth = 50;
 
 /** A table or array of tables that later lines may add to. */
-type OpenNode =
+type MutableNode =
   | { readonly kind: "map"; readonly entries: YamlEntry[]; readonly position: Position }
   | { readonly kind: "list"; readonly items: YamlNode[]; readonly position: Position };
 
@@ -27,12 +27,12 @@ export function readToml(source: SourceText): YamlNode {
    * Returns the nested table at a path, since the parser lists tables flat. Numbers are indexes
    * into arrays of tables.
    */
-  const tableAt = (from: OpenNode, path: readonly (string | number)[], keys: readonly Key[]) => {
+  const tableAt = (from: MutableNode, path: readonly (string | number)[], keys: readonly Key[]) => {
     let at = from;
-    let names = 0;
+    let keyCount = 0;
     for (const [index, step] of path.entries()) {
-      if (typeof step === "string") names += 1;
-      const key = keys[names - 1];
+      if (typeof step === "string") keyCount += 1;
+      const key = keys[keyCount - 1];
       const position = key === undefined ? from.position : toPosition(key);
       at = getOrCreateChild(
         at,
@@ -43,7 +43,7 @@ export function readToml(source: SourceText): YamlNode {
     }
     return at;
   };
-  const add = (table: OpenNode, { key, value }: AST.TOMLKeyValue, depth: number) => {
+  const add = (table: MutableNode, { key, value }: AST.TOMLKeyValue, depth: number) => {
     const { keys } = key;
     const last = keys.at(-1);
     if (keys.length + depth > maxDepth) throw tooDeep(toPosition(key));
@@ -60,20 +60,20 @@ export function readToml(source: SourceText): YamlNode {
       return { kind: "list", items, position };
     }
     if (node.type === "TOMLInlineTable") {
-      const table: OpenNode = { kind: "map", entries: [], position };
+      const table: MutableNode = { kind: "map", entries: [], position };
       for (const entry of node.body) add(table, entry, depth + 1);
       return table;
     }
     const { range } = node;
-    const written = source.text.slice(...range);
-    const value = node.value instanceof Date ? written : node.value;
+    const sourceText = source.text.slice(...range);
+    const value = node.value instanceof Date ? sourceText : node.value;
     return node.kind === "string"
       ? { kind: "scalar", value, text: node.value, style: quoteStyle(node), position, range }
-      : { kind: "scalar", value, text: written, style: "plain", position, range };
+      : { kind: "scalar", value, text: sourceText, style: "plain", position, range };
   };
 
   const [top] = parse(source, positions).body;
-  const root: OpenNode = { kind: "map", entries: [], position: toPosition(top) };
+  const root: MutableNode = { kind: "map", entries: [], position: toPosition(top) };
   for (const part of top.body) {
     if (part.type !== "TOMLTable") add(root, part, 0);
     else {
@@ -104,17 +104,17 @@ function parse({ text }: SourceText, positions: SourcePositions): AST.TOMLProgra
  * with values.
  */
 function getOrCreateChild(
-  parent: OpenNode,
+  parent: MutableNode,
   step: string | number,
-  kind: OpenNode["kind"],
+  kind: MutableNode["kind"],
   position: Position,
-): OpenNode {
+): MutableNode {
   const found =
     parent.kind === "list"
       ? parent.items[Number(step)]
       : parent.entries.find(({ key }) => key === step)?.value;
-  if (found !== undefined) return found as OpenNode;
-  const created: OpenNode =
+  if (found !== undefined) return found as MutableNode;
+  const created: MutableNode =
     kind === "list" ? { kind, items: [], position } : { kind, entries: [], position };
   if (parent.kind === "list") parent.items.push(created);
   else parent.entries.push({ key: String(step), keyPosition: position, value: created });

@@ -8,11 +8,13 @@ export interface Replacement {
 /** Replaces ranges of a text. If two overlap, the one that starts first wins. */
 export function replaceRanges(text: string, replacements: readonly Replacement[]): string {
   let result = "";
-  let at = 0;
-  for (const { from, to, text: added } of replacements.toSorted((a, b) => a.from - b.from)) {
-    if (from < at) continue;
-    result += text.slice(at, from) + added;
-    at = to;
+  let offset = 0;
+  for (const { from, to, text: replacementText } of replacements.toSorted(
+    (a, b) => a.from - b.from,
+  )) {
+    if (from < offset) continue;
+    result += text.slice(offset, from) + replacementText;
+    offset = to;
   }
-  return result + text.slice(at);
+  return result + text.slice(offset);
 }

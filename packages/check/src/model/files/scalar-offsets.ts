@@ -23,21 +23,22 @@ const tokenizers = {
 } as const;
 
 /** Returns the offsets for a plain or quoted scalar. */
-function flowOffsets(written: string, style: keyof typeof tokenizers): readonly number[] {
-  return [...written.matchAll(tokenizers[style])].flatMap(({ 0: part, index }) => {
-    const each = () => Array.from({ length: part.length }, (_, at) => index + at);
+function flowOffsets(rawText: string, style: keyof typeof tokenizers): readonly number[] {
+  return [...rawText.matchAll(tokenizers[style])].flatMap(({ 0: part, index }) => {
+    const charOffsets = () => Array.from({ length: part.length }, (_, cursor) => index + cursor);
     // Trailing spaces are not part of the value.
-    if (/^[ \t]/.test(part)) return /[\r\n]/.test(written[index + part.length] ?? "") ? [] : each();
+    if (/^[ \t]/.test(part))
+      return /[\r\n]/.test(rawText[index + part.length] ?? "") ? [] : charOffsets();
     if (/^\r?\n/.test(part)) {
       // YAML folds a single line break into a space, and drops the first of several.
       const ends = [...part.matchAll(/\n/g)].map((end) => index + end.index);
       return ends.length === 1 ? ends : ends.slice(1);
     }
     if (style === "single" && part === "''") return [index];
-    if (style !== "double" || !part.startsWith("\\")) return each();
+    if (style !== "double" || !part.startsWith("\\")) return charOffsets();
     if (/^\\[\r\n]/.test(part)) return [];
-    const isPair = part.startsWith("\\U") && Number.parseInt(part.slice(2), 16) > 0xffff;
-    return isPair ? [index, index] : [index];
+    const isSurrogatePair = part.startsWith("\\U") && Number.parseInt(part.slice(2), 16) > 0xffff;
+    return isSurrogatePair ? [index, index] : [index];
   });
 }
 
@@ -50,24 +51,24 @@ function blockOffsets(
   const indent = measureIndent(source.slice(header, end)) - measureIndent(text);
   const body = text.replace(/\n+$/, "");
   const offsets: number[] = [];
-  let at = header;
+  let cursor = header;
   const skipIndent = () => {
-    for (const from = at; at < from + indent && source[at] === " "; ) at++;
+    for (const from = cursor; cursor < from + indent && source[cursor] === " "; ) cursor++;
   };
   skipIndent();
   for (const char of body.split("")) {
-    while (lineBreakLength(source, at) > 0 && char !== "\n" && char !== " ") {
-      at += lineBreakLength(source, at);
+    while (lineBreakLength(source, cursor) > 0 && char !== "\n" && char !== " ") {
+      cursor += lineBreakLength(source, cursor);
       skipIndent();
     }
-    const length = lineBreakLength(source, at);
-    if (length === 0 && source[at] !== char) return undefined;
-    offsets.push(at);
-    at += length || 1;
+    const length = lineBreakLength(source, cursor);
+    if (length === 0 && source[cursor] !== char) return undefined;
+    offsets.push(cursor);
+    cursor += length || 1;
     if (length > 0) skipIndent();
   }
-  const after = (offsets.at(-1) ?? start) + 1;
-  const rest = Array.from({ length: text.length - body.length + 1 }, (_, index) => after + index);
+  const bodyEnd = (offsets.at(-1) ?? start) + 1;
+  const rest = Array.from({ length: text.length - body.length + 1 }, (_, index) => bodyEnd + index);
   return [...offsets, ...rest.map((offset) => Math.min(offset, end))];
 }
 
@@ -75,5 +76,5 @@ function blockOffsets(
 const measureIndent = (text: string) => /^( *)[^ \r\n]/m.exec(text)?.[1]?.length ?? 0;
 
 /** Returns the length of the line break at an offset, or 0 if there is none. */
-const lineBreakLength = (source: string, at: number) =>
-  source[at] === "\n" ? 1 : source.startsWith("\r\n", at) ? 2 : 0;
+const lineBreakLength = (source: string, cursor: number) =>
+  source[cursor] === "\n" ? 1 : source.startsWith("\r\n", cursor) ? 2 : 0;

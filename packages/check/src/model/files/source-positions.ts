@@ -9,14 +9,14 @@ export class SourcePositions {
   readonly #file: string;
   readonly #length: number;
   /** The offset at which each line starts. */
-  readonly #starts: readonly number[];
+  readonly #lineStarts: readonly number[];
 
   constructor({ file, text }: SourceText) {
     this.#file = file;
     this.#length = text.length;
     const starts = [0];
     for (let at = text.indexOf("\n"); at >= 0; at = text.indexOf("\n", at + 1)) starts.push(at + 1);
-    this.#starts = starts;
+    this.#lineStarts = starts;
   }
 
   /** Returns the position of the range between two offsets, clamped to the text. */
@@ -34,7 +34,7 @@ export class SourcePositions {
 
   /** Returns the offset of a line and column, both counted from 1. */
   offsetOf(line: number, column: number): number {
-    const start = this.#starts[Math.max(0, line - 1)] ?? this.#length;
+    const start = this.#lineStarts[Math.max(0, line - 1)] ?? this.#length;
     return Math.min(start + column - 1, this.#length);
   }
 
@@ -46,14 +46,14 @@ export class SourcePositions {
     ];
   }
 
-  #locate(wanted: number): { line: number; column: number } {
-    const offset = Math.min(Math.max(0, wanted), this.#length);
-    let [low, high] = [0, this.#starts.length - 1];
+  #locate(requestedOffset: number): { line: number; column: number } {
+    const offset = Math.min(Math.max(0, requestedOffset), this.#length);
+    let [low, high] = [0, this.#lineStarts.length - 1];
     while (low < high) {
       const middle = Math.ceil((low + high) / 2);
-      if ((this.#starts[middle] ?? 0) <= offset) low = middle;
+      if ((this.#lineStarts[middle] ?? 0) <= offset) low = middle;
       else high = middle - 1;
     }
-    return { line: low + 1, column: offset - (this.#starts[low] ?? 0) + 1 };
+    return { line: low + 1, column: offset - (this.#lineStarts[low] ?? 0) + 1 };
   }
 }

@@ -5,6 +5,6 @@ export interface SourceText {
   readonly text: string;
   /** Whether the file was UTF-16, which only YAML parsers accept. Default: false. */
   readonly isUtf16?: boolean;
-  /** Whether it is embedded in a file that mentions lnd. */
+  /** Whether this text is embedded in another file that mentions lnd. */
   readonly isInLndsFile?: boolean;
 }

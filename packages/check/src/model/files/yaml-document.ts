@@ -29,7 +29,7 @@ export const yamlLimits = {
   depth: 100,
 } as const;
 
-const tooMany = `with its aliases the file has more than ${yamlLimits.nodes} values: that is too large to be checked`;
+const tooManyNodesMessage = `with its aliases the file has more than ${yamlLimits.nodes} values: that is too large to be checked`;
 
 /** One document of a YAML file. */
 export interface YamlDocument {
@@ -41,10 +41,10 @@ export interface YamlDocument {
  * merge keys are resolved. Throws a SourceError at the first error, or when a limit is exceeded.
  */
 export function readYaml(source: SourceText): readonly YamlDocument[] {
-  const known = cache.get(source);
-  if (known !== undefined) {
-    if (known instanceof SourceError) throw known;
-    return known;
+  const cached = cache.get(source);
+  if (cached !== undefined) {
+    if (cached instanceof SourceError) throw cached;
+    return cached;
   }
   try {
     const documents = readDocuments(source);
@@ -52,9 +52,9 @@ export function readYaml(source: SourceText): readonly YamlDocument[] {
     return documents;
   } catch (error) {
     if (!(error instanceof SourceError)) throw error;
-    const explained = withTemplateHint(error, source);
-    cache.set(source, explained);
-    throw explained;
+    const errorWithHint = withTemplateHint(error, source);
+    cache.set(source, errorWithHint);
+    throw errorWithHint;
   }
 }
 
@@ -87,9 +87,9 @@ function readDocuments(source: SourceText): readonly YamlDocument[] {
   });
 }
 
-type Parsed = Document.Parsed<ParsedNode>;
+type ParsedDocument = Document.Parsed<ParsedNode>;
 
-function parse({ text }: SourceText, positions: SourcePositions): readonly Parsed[] {
+function parse({ text }: SourceText, positions: SourcePositions): readonly ParsedDocument[] {
   const tokens = [...new Parser().parse(text)];
   const tooDeep = findTooDeep(tokens, yamlLimits.depth);
   if (tooDeep !== undefined) {
@@ -99,7 +99,7 @@ function parse({ text }: SourceText, positions: SourcePositions): readonly Parse
     );
   }
   const composer = new Composer({ uniqueKeys: false, logLevel: "silent", strict: true });
-  const documents = [...composer.compose(tokens)] as readonly Parsed[];
+  const documents = [...composer.compose(tokens)] as readonly ParsedDocument[];
   for (const { errors } of documents) {
     const first = errors[0];
     if (first === undefined) continue;
@@ -116,14 +116,14 @@ function parse({ text }: SourceText, positions: SourcePositions): readonly Parse
  * expression on a full stack.
  */
 function findTooDeep(tokens: readonly CST.Token[], limit: number): number | undefined {
-  const open = tokens.map((token) => ({ token, depth: 0 }));
+  const stack = tokens.map((token) => ({ token, depth: 0 }));
   let count = 0;
-  for (let next = open.pop(); next !== undefined; next = open.pop()) {
+  for (let next = stack.pop(); next !== undefined; next = stack.pop()) {
     const { token, depth } = next;
-    if (++count > yamlLimits.nodes) throw new SourceError(tooMany);
+    if (++count > yamlLimits.nodes) throw new SourceError(tooManyNodesMessage);
     if (depth > limit) return "offset" in token ? token.offset : 0;
     const add = (inner: CST.Token | null | undefined) => {
-      if (inner != null) open.push({ token: inner, depth: depth + 1 });
+      if (inner != null) stack.push({ token: inner, depth: depth + 1 });
     };
     if (token.type === "document") add(token.value);
     if (!("items" in token)) continue;
@@ -138,7 +138,7 @@ function findTooDeep(tokens: readonly CST.Token[], limit: number): number | unde
 /** Converts the parser's nodes to ours. */
 class NodeConverter {
   readonly #positions: SourcePositions;
-  #nodes = 0;
+  #nodeCount = 0;
   /** The anchors of the current document, each with its node and that node's size. */
   #anchors = new Map<string, { readonly node: YamlNode; readonly weight: number }>();
 
@@ -146,7 +146,7 @@ class NodeConverter {
     this.#positions = positions;
   }
 
-  convertDocument({ contents }: Parsed): YamlNode | undefined {
+  convertDocument({ contents }: ParsedDocument): YamlNode | undefined {
     this.#anchors = new Map();
     if (contents === null) return undefined;
     const root = this.#convert(contents);
@@ -155,7 +155,7 @@ class NodeConverter {
 
   #convert(node: ParsedNode | null, fallbackOffset = 0): YamlNode {
     if (node === null) return this.#nullScalar(fallbackOffset);
-    const before = this.#nodes;
+    const countBefore = this.#nodeCount;
     this.#count(1, node);
     if (isAlias(node)) return this.#resolveAlias(node.source, node);
     const [start, end] = node.range;
@@ -167,7 +167,7 @@ class NodeConverter {
       converted = { kind: "list", items, position };
     } else converted = this.#scalar(node);
     if (node.anchor !== undefined) {
-      this.#anchors.set(node.anchor, { node: converted, weight: this.#nodes - before });
+      this.#anchors.set(node.anchor, { node: converted, weight: this.#nodeCount - countBefore });
     }
     return converted;
   }
@@ -183,16 +183,17 @@ class NodeConverter {
     if (!isScalar(node)) throw new SourceError("invalid YAML: expected a value", position);
     const style = toScalarStyle(node.type);
     const { value, source } = node;
-    const known =
+    const scalarValue =
       value === null || typeof value === "number" || typeof value === "boolean"
         ? value
         : String(value);
-    const text = typeof known === "string" ? known : (source ?? String(known ?? ""));
-    return { kind: "scalar", value: known, text, style, position, range: [start, end] };
+    const text =
+      typeof scalarValue === "string" ? scalarValue : (source ?? String(scalarValue ?? ""));
+    return { kind: "scalar", value: scalarValue, text, style, position, range: [start, end] };
   }
 
   #convertEntries(map: Extract<ParsedNode, { items: unknown }>): readonly YamlEntry[] {
-    const own: YamlEntry[] = [];
+    const ownEntries: YamlEntry[] = [];
     const merged: YamlEntry[] = [];
     const seen = new Set<string>();
     for (const pair of map.items as readonly { key: ParsedNode; value: ParsedNode | null }[]) {
@@ -208,13 +209,13 @@ class NodeConverter {
         throw new SourceError(`duplicate key ${quoted(key.text)}`, key.position);
       }
       seen.add(key.text);
-      own.push({ key: key.text, keyPosition: key.position, value });
+      ownEntries.push({ key: key.text, keyPosition: key.position, value });
     }
     for (const entry of merged) {
-      if (!seen.has(entry.key)) own.push(entry);
+      if (!seen.has(entry.key)) ownEntries.push(entry);
       seen.add(entry.key);
     }
-    return own;
+    return ownEntries;
   }
 
   #resolveAlias(name: string, node: ParsedNode): YamlNode {
@@ -229,11 +230,11 @@ class NodeConverter {
     return anchor.node;
   }
 
-  #count(more: number, node: ParsedNode): void {
-    this.#nodes += more;
+  #count(addedNodes: number, node: ParsedNode): void {
+    this.#nodeCount += addedNodes;
     const position = this.#positions.between(node.range[0], node.range[1]);
-    if (this.#nodes > yamlLimits.nodes) {
-      throw new SourceError(tooMany, position);
+    if (this.#nodeCount > yamlLimits.nodes) {
+      throw new SourceError(tooManyNodesMessage, position);
     }
   }
 }

@@ -44,13 +44,14 @@ export function nodeAt(
   node: YamlNode | undefined,
   ...path: readonly (string | number)[]
 ): YamlNode | undefined {
-  let at = node;
+  let current = node;
   for (const step of path) {
-    if (at === undefined) return undefined;
-    if (typeof step === "number") at = at.kind === "list" ? at.items[step] : undefined;
-    else at = findEntry(at, step)?.value;
+    if (current === undefined) return undefined;
+    if (typeof step === "number")
+      current = current.kind === "list" ? current.items[step] : undefined;
+    else current = findEntry(current, step)?.value;
   }
-  return at;
+  return current;
 }
 
 /** Returns the entry with this key, or undefined if it is missing or the node is not a map. */
@@ -63,8 +64,8 @@ export function textAt(
   node: YamlNode | undefined,
   ...path: readonly (string | number)[]
 ): string | undefined {
-  const found = nodeAt(node, ...path);
-  return found?.kind === "scalar" && found.value !== null ? found.text : undefined;
+  const target = nodeAt(node, ...path);
+  return target?.kind === "scalar" && target.value !== null ? target.text : undefined;
 }
 
 /** Returns the items of the list at a path, or none if it is not a list. */
@@ -72,8 +73,8 @@ export function itemsAt(
   node: YamlNode | undefined,
   ...path: readonly (string | number)[]
 ): readonly YamlNode[] {
-  const found = nodeAt(node, ...path);
-  return found?.kind === "list" ? found.items : [];
+  const target = nodeAt(node, ...path);
+  return target?.kind === "list" ? target.items : [];
 }
 
 /** Renames the keys of all maps in a node. Positions are kept. */

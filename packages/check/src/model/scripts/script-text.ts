@@ -9,16 +9,16 @@ import type { Range } from "./syntax.ts";
 export class ScriptText {
   readonly text: string;
   readonly #positions: SourcePositions;
-  /** The file offset of each character and of the end. Undefined if only `whole` is known. */
+  /** The file offset of each character and of the end. Undefined if only the full range is known. */
   readonly #offsets: readonly number[] | undefined;
-  readonly #whole: Range;
+  readonly #fullRange: Range;
   /** Escapes a text for insertion into the file. Returns undefined if that is impossible. */
   readonly #encode: (text: string) => string | undefined;
 
   constructor(
     text: string,
     positions: SourcePositions,
-    written: {
+    original: {
       readonly offsets: readonly number[] | undefined;
       readonly whole: Range;
       encode(text: string): string | undefined;
@@ -26,9 +26,9 @@ export class ScriptText {
   ) {
     this.text = text;
     this.#positions = positions;
-    this.#offsets = written.offsets;
-    this.#whole = written.whole;
-    this.#encode = written.encode;
+    this.#offsets = original.offsets;
+    this.#fullRange = original.whole;
+    this.#encode = original.encode;
   }
 
   /** Returns the position in the file of a range of the script. */
@@ -62,7 +62,7 @@ export class ScriptText {
 
   #fileRange([start, end]: Range): Range {
     const [from, to] = [this.#offsets?.[start], this.#offsets?.[end]];
-    return from === undefined || to === undefined ? this.#whole : [from, to];
+    return from === undefined || to === undefined ? this.#fullRange : [from, to];
   }
 }
 
@@ -110,9 +110,9 @@ export function scriptFromScalar(
   scalar: YamlScalar,
   substitution?: Substitution,
 ): ScriptText {
-  const written = { text: scalar.text, offsets: scalarOffsets(source.text, scalar) };
+  const original = { text: scalar.text, offsets: scalarOffsets(source.text, scalar) };
   const { text, offsets } =
-    substitution === undefined ? written : substitute(written, substitution);
+    substitution === undefined ? original : substitute(original, substitution);
   return new ScriptText(text, positions, {
     offsets,
     whole: scalar.range,
@@ -129,13 +129,13 @@ interface MappedText {
 }
 
 function substitute({ text, offsets }: MappedText, { pattern, replace }: Substitution): MappedText {
-  let out = "";
-  const mapped: (number | undefined)[] = [];
-  let at = 0;
+  let output = "";
+  const mappedOffsets: (number | undefined)[] = [];
+  let cursor = 0;
   const copy = (end: number) => {
-    for (; at < end; at++) {
-      out += text[at] ?? "";
-      mapped.push(offsets?.[at]);
+    for (; cursor < end; cursor++) {
+      output += text[cursor] ?? "";
+      mappedOffsets.push(offsets?.[cursor]);
     }
   };
   for (let found = pattern.exec(text); found !== null; found = pattern.exec(text)) {
@@ -143,24 +143,24 @@ function substitute({ text, offsets }: MappedText, { pattern, replace }: Substit
     if (replaced === undefined) continue;
     copy(found.index);
     for (const char of replaced) {
-      out += char;
-      for (let unit = 0; unit < char.length; unit++) mapped.push(offsets?.[at]);
+      output += char;
+      for (let unit = 0; unit < char.length; unit++) mappedOffsets.push(offsets?.[cursor]);
     }
-    at = found.index + found[0].length;
+    cursor = found.index + found[0].length;
   }
   copy(text.length);
-  mapped.push(offsets?.[text.length]);
-  const isMapped = mapped.every((offset): offset is number => offset !== undefined);
-  return { text: out, offsets: isMapped ? mapped : undefined };
+  mappedOffsets.push(offsets?.[text.length]);
+  const isMapped = mappedOffsets.every((offset): offset is number => offset !== undefined);
+  return { text: output, offsets: isMapped ? mappedOffsets : undefined };
 }
 
 /** Escapes a text for a scalar. Returns undefined if the scalar's style cannot hold it. */
 function encodeIn(source: string, { style, range }: YamlScalar, text: string): string | undefined {
-  const hasLines = text.includes("\n");
+  const isMultiline = text.includes("\n");
   if (style === "double") return JSON.stringify(text).slice(1, -1);
-  if (style === "single") return hasLines ? undefined : text.replaceAll("'", "''");
-  if (style === "plain") return hasLines || !isPlain(text) ? undefined : text;
-  if (style === "folded") return hasLines ? undefined : text;
+  if (style === "single") return isMultiline ? undefined : text.replaceAll("'", "''");
+  if (style === "plain") return isMultiline || !isPlain(text) ? undefined : text;
+  if (style === "folded") return isMultiline ? undefined : text;
   const header = source.indexOf("\n", range[0]);
   const indent =
     /^[^\S\n]*/.exec(source.slice(header + 1).replace(/^(?:[^\S\n]*\n)+/, ""))?.[0] ?? "";

@@ -18,7 +18,7 @@ const minSearchLength = 4;
  * The maximum number of secrets to search for, which bounds the work for a dump of a whole cluster.
  * Further secrets are still hidden where they are defined.
  */
-const maxSearched = 1000;
+const maxSearchedSecrets = 1000;
 
 /** Hides the secrets of the checked files in all output. */
 export class Redactor {
@@ -42,14 +42,14 @@ export class Redactor {
 
   /** Replaces each secret in a message or a program's output with `***`. */
   redact(text: string): string {
-    return replace(text, [...findPasswords(text), ...this.#findKnown(text)], () => redacted);
+    return replace(text, [...findPasswords(text), ...this.#findKnownSecrets(text)], () => redacted);
   }
 
   /** Overwrites a file's secrets with asterisks, keeping lines and columns. `findings` are those of that file. */
   mask(source: SourceText, findings: readonly Finding[] = []): string {
     const ranges = [
       ...this.learn(source),
-      ...this.#findKnown(source.text),
+      ...this.#findKnownSecrets(source.text),
       ...findUnknownOptionValues(source, findings),
     ];
     return replace(source.text, ranges, (secret) => secret.replace(/\S/g, "*"));
@@ -63,20 +63,24 @@ export class Redactor {
 
   #add(secret: string): void {
     const isSearchable = secret.length >= minSearchLength && !/^(true|false)$/i.test(secret);
-    if (isSearchable && this.#secrets.size < maxSearched) this.#secrets.add(secret);
+    if (isSearchable && this.#secrets.size < maxSearchedSecrets) this.#secrets.add(secret);
   }
 
   /**
    * Finds known secrets in a text. A short secret only matches as a whole word, so that the
    * password `test` does not garble `latest`.
    */
-  #findKnown(text: string): readonly Range[] {
+  #findKnownSecrets(text: string): readonly Range[] {
     const ranges: Range[] = [];
     for (const secret of this.#secrets) {
-      for (let at = text.indexOf(secret); at >= 0; at = text.indexOf(secret, at + secret.length)) {
-        const end = at + secret.length;
-        const isInsideWord = /[a-z0-9]/i.test(text.charAt(at - 1) + text.charAt(end));
-        if (secret.length >= 12 || !isInsideWord) ranges.push([at, end]);
+      for (
+        let offset = text.indexOf(secret);
+        offset >= 0;
+        offset = text.indexOf(secret, offset + secret.length)
+      ) {
+        const end = offset + secret.length;
+        const isInsideWord = /[a-z0-9]/i.test(text.charAt(offset - 1) + text.charAt(end));
+        if (secret.length >= 12 || !isInsideWord) ranges.push([offset, end]);
       }
     }
     return ranges;
@@ -115,10 +119,10 @@ function replace(text: string, ranges: readonly Range[], hide: (secret: string) 
     else merged.push([start, end]);
   }
   let result = "";
-  let at = 0;
+  let offset = 0;
   for (const [start, end] of merged) {
-    result += text.slice(at, start) + hide(text.slice(start, end));
-    at = end;
+    result += text.slice(offset, start) + hide(text.slice(start, end));
+    offset = end;
   }
-  return result + text.slice(at);
+  return result + text.slice(offset);
 }

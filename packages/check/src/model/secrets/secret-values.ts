@@ -12,10 +12,10 @@ const mayHaveSecrets = /secret|pass|_pw|token|key|mnemonic|authorization|cookie|
  * credential's name, and base64-encoded configuration files. Returns none for other formats.
  */
 export function findSecretValues(source: SourceText): ReadonlySet<YamlScalar> {
-  const found = new Set<YamlScalar>();
+  const secrets = new Set<YamlScalar>();
   const visit = (node: YamlNode, isSecret: boolean, inheritedKind?: string): void => {
     if (node.kind === "scalar") {
-      if (isSecret && node.value !== null) found.add(node);
+      if (isSecret && node.value !== null) secrets.add(node);
     } else if (node.kind === "list") {
       for (const item of node.items) {
         visit(item, isSecret || assignsCredential(item), inheritedKind);
@@ -31,7 +31,7 @@ export function findSecretValues(source: SourceText): ReadonlySet<YamlScalar> {
     }
   };
   if (mayHaveSecrets.test(source.text)) for (const root of yamlRoots(source)) visit(root, false);
-  return found;
+  return secrets;
 }
 
 /** Returns whether a list item is a variable like `RPCPASS=two words`, as in a compose file's `environment`. */

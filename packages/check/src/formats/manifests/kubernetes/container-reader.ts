@@ -168,7 +168,11 @@ export class ContainerReader {
     const port = namedPorts(node).get(portText) ?? Number(portText);
     const proxy = proxies.find(({ adminPort }) => adminPort === port);
     if (proxy === undefined) return false;
-    proxied.push({ role, timings: readProbeTimings(fieldNode, role), knowsAll: proxy.knowsAll });
+    proxied.push({
+      role,
+      timings: readProbeTimings(fieldNode, role),
+      hasAllBackends: proxy.hasAllBackends,
+    });
     return true;
   }
 
@@ -213,7 +217,7 @@ export class ContainerReader {
         isContainer: true,
         env: readEnv(container),
         localPorts: targetsHost(fieldNode) && pod.usesHostNetwork ? [] : findLocalPorts(container),
-        asksMachine: targetsHost(fieldNode) && !pod.usesHostNetwork,
+        targetsHostMachine: targetsHost(fieldNode) && !pod.usesHostNetwork,
         fields: fieldPositions(fieldNode),
         ...locateHandler(fieldNode, this.#source, this.#positions),
       },

@@ -80,7 +80,9 @@ export function readManifest(source: SourceText): Deployment {
     settings: new Map(
       [...filterByKind("ConfigMap"), ...filterByKind("Secret")].flatMap(mountedSettings),
     ),
-    hasLeaderProxy: pods.some(({ read }) => read.proxies.some(({ knowsAll }) => knowsAll)),
+    hasLeaderProxy: pods.some(({ read }) =>
+      read.proxies.some(({ hasAllBackends }) => hasAllBackends),
+    ),
   };
   return {
     containers: pods.flatMap(({ read }) => read.containers),

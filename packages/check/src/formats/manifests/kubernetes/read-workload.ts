@@ -73,7 +73,9 @@ export function readWorkload(
       (field) => itemsAt(container, field).length > 0,
     ),
     mounts: readMounts(podSpec),
-    proxyPorts: proxies.filter(({ knowsAll }) => knowsAll).flatMap(({ ports }) => ports),
+    proxyPorts: proxies
+      .filter(({ hasAllBackends }) => hasAllBackends)
+      .flatMap(({ ports }) => ports),
   };
 }
 

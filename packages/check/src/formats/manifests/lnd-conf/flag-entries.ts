@@ -13,12 +13,12 @@ interface Token {
 
 /**
  * Parses lnd's flags from a command's arguments into the same entries as an lnd.conf has. An
- * argument may be a whole command line, as in `sh -c`. `isOwn` returns whether a value differs from
+ * argument may be a whole command line, as in `sh -c`. `isPerNode` returns whether a value differs from
  * node to node.
  */
 export function flagEntries(
   words: readonly ScriptText[],
-  isOwn: (value: string) => boolean = () => false,
+  isPerNode: (value: string) => boolean = () => false,
 ): readonly ConfEntry[] {
   const tokens = words.flatMap((word): readonly Token[] =>
     [...word.text.matchAll(/(?:[^\s"'\\]|\\.|"[^"]*"|'[^']*')+/g)].map((found) => {
@@ -40,7 +40,7 @@ export function flagEntries(
       {
         name,
         value: unquotedValue,
-        ...(isOwn(unquotedValue) && { isOwn: true }),
+        ...(isPerNode(unquotedValue) && { isPerNode: true }),
         position: word.position([from, from + text.length]),
         namePosition: word.position([from, from + dashes.length + name.length]),
         valuePosition: (valueToken?.word ?? word).position([

@@ -36,7 +36,7 @@ export const haproxyEngine: ProxyEngine = {
   program: { name: "haproxy", debianPackage: "haproxy" },
   fileName: "haproxy.cfg",
   runsPrograms: /^\s*(external-check\s+command|lua-load(-per-thread)?)\s/,
-  forLab(source, targets) {
+  adaptForLab(source, targets) {
     const file = readHaproxy(source);
     const pools = haproxyPools(file, []).map((pool) => {
       const traffic = detectProtocol(pool, file);
@@ -56,19 +56,19 @@ export const haproxyEngine: ProxyEngine = {
       );
     const leadsTo = (section: HaproxySection) => (pool: HaproxyPool) =>
       pool.section === section || frontendsOf(pool.section, file).includes(section);
-    const fronts = binds.map(({ section, words: [, address] }) => ({
+    const frontends = binds.map(({ section, words: [, address] }) => ({
       pools: pools.filter(leadsTo(section)),
       listen: (port: number) =>
         address === undefined ? [] : [{ ...address, text: `127.0.0.1:${port}` }],
     }));
     // A backend's frontend may be in another file, so add one if there is none.
     const withoutFrontend = pools.filter(
-      (pool) => !fronts.some((listener) => listener.pools.includes(pool)),
+      (pool) => !frontends.some((listener) => listener.pools.includes(pool)),
     );
     return {
       pools,
-      fronts: [
-        ...fronts,
+      frontends: [
+        ...frontends,
         ...withoutFrontend.map((pool) => createFrontend(pool, source.text.length)),
       ],
       changes: file.sections.flatMap((section) => buildChanges(section, targets)),

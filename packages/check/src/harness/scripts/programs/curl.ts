@@ -56,16 +56,16 @@ async function writeResult(
   outcome: Exclude<WebOutcome, "not-lnd">,
 ) {
   const reply = typeof outcome === "string" ? undefined : outcome;
-  const isRefused = (reply?.status ?? 0) >= 400 && flags.has("f", "fail", "fail-with-body");
+  const isHttpFailure = (reply?.status ?? 0) >= 400 && flags.has("f", "fail", "fail-with-body");
   const [exitCode, reason] =
     typeof outcome === "string"
       ? failures[outcome]
-      : isRefused
+      : isHttpFailure
         ? [22, `The requested URL returned error: ${outcome.status}`]
         : [0, ""];
-  const isShown = reply !== undefined && (!isRefused || flags.has("fail-with-body"));
+  const printsBody = reply !== undefined && (!isHttpFailure || flags.has("fail-with-body"));
   const head = flags.has("i", "include", "I", "head") ? `HTTP/1.1 ${reply?.status}\r\n\r\n` : "";
-  const body = isShown ? head + reply.body : "";
+  const body = printsBody ? head + reply.body : "";
   const output = flags.value("o", "output") ?? "-";
   if (output !== "-") await call.writeFile(output, body);
   const code = String(reply?.status ?? 0).padStart(3, "0");

@@ -19,14 +19,14 @@ export function parseGrep(
   args: readonly (string | undefined)[],
 ): GrepCall | undefined {
   const { flags, rest } = parseFlags(args, flagsWithValue);
-  const has = (...names: readonly string[]) => names.some((flag) => flags.has(flag));
+  const hasFlag = (...names: readonly string[]) => names.some((flag) => flags.has(flag));
   const pattern = flags.get("e") ?? flags.get("regexp") ?? rest[0];
-  if (pattern === undefined || has("f", "file")) return undefined;
-  const isExtended = has("E", "extended-regexp") || name === "egrep";
-  const isFixed = has("F", "fixed-strings") || name === "fgrep";
-  const isPerl = has("P", "perl-regexp");
+  if (pattern === undefined || hasFlag("f", "file")) return undefined;
+  const isExtended = hasFlag("E", "extended-regexp") || name === "egrep";
+  const isFixed = hasFlag("F", "fixed-strings") || name === "fgrep";
+  const isPerl = hasFlag("P", "perl-regexp");
   const kind = isFixed ? "fixed" : isPerl ? "perl" : isExtended ? "extended" : "basic";
-  return { pattern, kind, ignoresCase: has("i", "y", "ignore-case") };
+  return { pattern, kind, ignoresCase: hasFlag("i", "y", "ignore-case") };
 }
 
 /**
@@ -42,7 +42,7 @@ export const grep: ShellProgram = async (call) => {
   if (kind === "basic" && /\\[|+?]/.test(pattern)) {
     return original([
       "-E",
-      ...args.map((arg) => replaceIn(arg, pattern, toExtendedSyntax(pattern))),
+      ...args.map((arg) => replacePattern(arg, pattern, toExtendedSyntax(pattern))),
     ]);
   }
   if (kind === "perl" && /\(\?<?[=!]/.test(pattern)) return withLookaround(call, pattern);
@@ -50,8 +50,8 @@ export const grep: ShellProgram = async (call) => {
 };
 
 /** Replaces the pattern in an argument, which may be attached to a flag as in `-ePATTERN`. */
-function replaceIn(arg: string, pattern: string, other: string): string {
-  return arg.endsWith(pattern) ? arg.slice(0, arg.length - pattern.length) + other : arg;
+function replacePattern(arg: string, pattern: string, replacement: string): string {
+  return arg.endsWith(pattern) ? arg.slice(0, arg.length - pattern.length) + replacement : arg;
 }
 
 /** Converts a basic regular expression to extended syntax. */
@@ -63,7 +63,7 @@ function toExtendedSyntax(pattern: string): string {
   });
 }
 
-const maxInput = 20_000;
+const maxInputChars = 20_000;
 
 /**
  * Runs grep with JavaScript's regular expressions, since the shell's own engine has no lookaround.
@@ -75,22 +75,24 @@ function withLookaround(
   const { flags, rest } = parseFlags(args, flagsWithValue);
   const isFile = rest.length > (flags.has("e") ? 0 : 1);
   // Nested quantifiers can backtrack catastrophically.
-  if (isFile || stdin.length > maxInput || /[+*}]\)[+*{]/.test(pattern)) {
+  if (isFile || stdin.length > maxInputChars || /[+*}]\)[+*{]/.test(pattern)) {
     return machine.guess({ name, stdin });
   }
   const [before, after] = pattern.includes("\\K") ? pattern.split("\\K") : ["", pattern];
   const source = before === "" ? after : `(?<=${before})${after}`;
-  const whole = flags.has("x")
+  const anchoredSource = flags.has("x")
     ? `^(?:${source})$`
     : flags.has("w")
       ? `\\b(?:${source})\\b`
       : source;
-  const expression = new RegExp(whole ?? "", flags.has("i") ? "gi" : "g");
+  const expression = new RegExp(anchoredSource ?? "", flags.has("i") ? "gi" : "g");
   const lines = stdin.replace(/\n$/, "").split("\n");
   const found = lines.filter((line) => line.search(expression) >= 0 !== flags.has("v"));
   const exitCode = found.length > 0 ? 0 : 1;
   if (flags.has("q")) return programResult(exitCode);
   if (flags.has("c")) return programResult(exitCode, `${found.length}\n`);
-  const shown = flags.has("o") ? found.flatMap((line) => line.match(expression) ?? []) : found;
-  return programResult(exitCode, shown.map((line) => `${line}\n`).join(""));
+  const outputLines = flags.has("o")
+    ? found.flatMap((line) => line.match(expression) ?? [])
+    : found;
+  return programResult(exitCode, outputLines.map((line) => `${line}\n`).join(""));
 }

@@ -20,8 +20,8 @@ interface LndClient {
   readonly failures?: { readonly [exitCode: number]: string };
 }
 
-const refused = "lnd responds with an error";
-const untrusted = "does not trust lnd's self-signed certificate";
+const httpErrorReason = "lnd responds with an error";
+const untrustedReason = "does not trust lnd's self-signed certificate";
 
 /** The client programs, by name. */
 export const lndClients: ReadonlyMap<string, LndClient> = new Map(
@@ -31,13 +31,13 @@ export const lndClients: ReadonlyMap<string, LndClient> = new Map(
       run: curl,
       isHttp: true,
       hangs: { unless: /^(-m|--max-time)/ },
-      failures: { 22: refused, 60: `curl ${untrusted}: add --cacert or -k` },
+      failures: { 22: httpErrorReason, 60: `curl ${untrustedReason}: add --cacert or -k` },
     },
     wget: {
       run: wget,
       isHttp: true,
       hangs: { unless: /^(-T|--timeout)/ },
-      failures: { 5: `wget ${untrusted}: add --no-check-certificate`, 8: refused },
+      failures: { 5: `wget ${untrustedReason}: add --no-check-certificate`, 8: httpErrorReason },
     },
     nc: { run: nc, hangs: { unless: /^-w/ } },
     ncat: { run: nc, hangs: { unless: /^(-w|--wait)/ } },

@@ -16,8 +16,11 @@ export function parseFlags(args: Arguments, flagsWithValue: ReadonlySet<string>)
   const rest: (string | undefined)[] = [];
   const remaining = [...args];
   const add = (name: string, value: string | undefined) => {
-    const before = flags.get(name);
-    flags.set(name, before === undefined || value === undefined ? value : `${before}\n${value}`);
+    const previousValue = flags.get(name);
+    flags.set(
+      name,
+      previousValue === undefined || value === undefined ? value : `${previousValue}\n${value}`,
+    );
   };
   while (remaining.length > 0) {
     const arg = remaining.shift();
@@ -31,13 +34,13 @@ export function parseFlags(args: Arguments, flagsWithValue: ReadonlySet<string>)
       if (value.length > 0) add(name, value.join("="));
       else add(name, flagsWithValue.has(name) ? remaining.shift() : undefined);
     } else {
-      for (let at = 1; at < arg.length; at++) {
-        const letter = arg[at] ?? "";
+      for (let index = 1; index < arg.length; index++) {
+        const letter = arg[index] ?? "";
         if (!flagsWithValue.has(letter)) {
           add(letter, undefined);
           continue;
         }
-        add(letter, at + 1 < arg.length ? arg.slice(at + 1) : remaining.shift());
+        add(letter, index + 1 < arg.length ? arg.slice(index + 1) : remaining.shift());
         break;
       }
     }

@@ -5,11 +5,11 @@ import { type ProgramCall, programResult, type ShellProgram } from "./program.ts
 /** Simulates a TCP connect. Exits with 1 if nothing listens. */
 async function connect(call: ProgramCall, host: string, port: string) {
   const { machine } = call;
-  const found = identifyLndPort(host, Number(port), machine.isAboutLnd);
-  if (found === undefined) return machine.guess(call);
+  const portName = identifyLndPort(host, Number(port), machine.isAboutLnd);
+  if (portName === undefined) return machine.guess(call);
   machine.queriedLnd = true;
   const { node } = machine;
-  const isOpen = await node.connects(found === "peers" ? Number(port) : node.ports[found]);
+  const isOpen = await node.connects(portName === "peers" ? Number(port) : node.ports[portName]);
   return programResult(isOpen ? 0 : 1, "", isOpen ? "" : "Connection refused\n");
 }
 
@@ -17,8 +17,8 @@ async function connect(call: ProgramCall, host: string, port: string) {
 export const nc: ShellProgram = (call) => {
   const flags = new ProgramFlags(call.args, "w i G p s x X wait source");
   const [host = "", port = ""] = flags.rest;
-  const [name = "", last = ""] = /^(.*):(\d+)$/.exec(host)?.slice(1) ?? [host, port];
-  return connect(call, name, last);
+  const [targetHost = "", targetPort = ""] = /^(.*):(\d+)$/.exec(host)?.slice(1) ?? [host, port];
+  return connect(call, targetHost, targetPort);
 };
 
 /** Simulates a redirection to `/dev/tcp/HOST/PORT`. */

@@ -1,7 +1,8 @@
 import { programResult, type ShellProgram } from "./program.ts";
 
 /** Matches the ways to parse standard input as JSON, such as `json.load(sys.stdin)`. */
-const input = /\bjson\.loads?\(\s*(?:sys\.stdin(?:\.read\(\))?|open\((?:0|"\/dev\/stdin")\))\s*\)/g;
+const stdinJsonPattern =
+  /\bjson\.loads?\(\s*(?:sys\.stdin(?:\.read\(\))?|open\((?:0|"\/dev\/stdin")\))\s*\)/g;
 
 /**
  * Simulates Python one-liners that inspect JSON, by translating them to jq. Any other script counts
@@ -12,8 +13,8 @@ export const python: ShellProgram = async (call) => {
   const script = args[args.findIndex((arg) => /^-\w*c$/.test(arg)) + 1] ?? "";
   const filter = translateScript(script.replaceAll("'", '"'));
   if (!args.some((arg) => /^-\w*c$/.test(arg)) || filter === undefined) return machine.guess(call);
-  const { verb, filter: wanted } = filter;
-  const { exitCode, stdout } = await call.run(["jq", "-r", wanted]);
+  const { verb, filter: jqFilter } = filter;
+  const { exitCode, stdout } = await call.run(["jq", "-r", jqFilter]);
   // Python fails on invalid JSON and on empty input.
   if (exitCode !== 0 || stdout === "")
     return programResult(1, "", "json.decoder.JSONDecodeError\n");
@@ -34,23 +35,23 @@ function translateScript(script: string) {
     .filter((line) => line !== "" && !/^(?:import|from)\b/.test(line));
   const last = /^(?:(print|sys\.exit|exit)\((.*)\)|(assert) (.*))$/.exec(lines.pop() ?? "");
   if (last === null) return undefined;
-  const [, called, argument, assert, condition] = last;
-  let expression = (argument ?? condition ?? "").replace(input, " . ");
+  const [, functionName, argument, assert, condition] = last;
+  let expression = (argument ?? condition ?? "").replace(stdinJsonPattern, " . ");
   for (const line of lines.toReversed()) {
     const [, name = "", value = ""] = /^(\w+)\s*=\s*([^=].*)$/.exec(line) ?? [];
     if (name === "") return undefined;
     expression = expression.replace(new RegExp(`\\b${name}\\b`, "g"), `(${value})`);
   }
-  const filter = translateExpression(expression.replace(input, " . "));
-  return filter === undefined ? undefined : { verb: assert ?? called ?? "", filter };
+  const filter = translateExpression(expression.replace(stdinJsonPattern, " . "));
+  return filter === undefined ? undefined : { verb: assert ?? functionName ?? "", filter };
 }
 
 /** Translates an expression with field lookups, comparisons and conditionals to jq. */
 function translateExpression(expression: string): string | undefined {
-  const [, yes = "", condition = "", no = ""] =
+  const [, whenTrue = "", condition = "", whenFalse = ""] =
     /^(.+?)\s+if\s+(.+?)\s+else\s+(.+)$/.exec(expression) ?? [];
   if (condition !== "") {
-    const parts = [condition, yes, no].map(translateExpression);
+    const parts = [condition, whenTrue, whenFalse].map(translateExpression);
     if (parts.includes(undefined)) return undefined;
     return `if ${parts[0]} then ${parts[1]} else ${parts[2]} end`;
   }
@@ -64,6 +65,6 @@ function translateExpression(expression: string): string | undefined {
     .replace(/\bNone\b/g, "null")
     .trim();
   // Any word that remains is an unsupported call or an undefined variable.
-  const rest = filter.replace(/"[^"]*"|\bIN\(|\b(?:true|false|null|and|or|not|\d+)\b/g, "");
-  return /[A-Za-z]/.test(rest) ? undefined : filter;
+  const leftover = filter.replace(/"[^"]*"|\bIN\(|\b(?:true|false|null|and|or|not|\d+)\b/g, "");
+  return /[A-Za-z]/.test(leftover) ? undefined : filter;
 }

@@ -47,7 +47,7 @@ const [firstTries, lastTries] = [8, 4] as const;
 
 /** Prints its arguments, omitting the middle of a long list of retries. */
 export const shortenedList: ShellProgram = ({ args }) => {
-  const kept =
+  const shortenedArgs =
     args.length <= maxListLength ? args : [...args.slice(0, firstTries), ...args.slice(-lastTries)];
-  return programResult(0, `${kept.join("\n")}\n`);
+  return programResult(0, `${shortenedArgs.join("\n")}\n`);
 };

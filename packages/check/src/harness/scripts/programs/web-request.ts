@@ -28,8 +28,8 @@ export type WebOutcome = Exclude<HttpReply, string> | WebFailure | "not-lnd";
  */
 export function parseUrl(text: string | undefined): URL | undefined {
   if (text === undefined || text === "") return undefined;
-  const whole = /^[a-z]+:\/\//i.test(text) ? text : `http://${text}`;
-  return URL.canParse(whole) ? new URL(whole) : undefined;
+  const absoluteUrl = /^[a-z]+:\/\//i.test(text) ? text : `http://${text}`;
+  return URL.canParse(absoluteUrl) ? new URL(absoluteUrl) : undefined;
 }
 
 /** Finds the URL among the arguments of curl or wget. */
@@ -80,11 +80,11 @@ async function isTrusted(call: ProgramCall, trust: WebRequest["trust"]): Promise
   if (trust === "any") return true;
   const { node } = call.machine;
   const file = trust.file ?? call.env.get("SSL_CERT_FILE") ?? call.env.get("CURL_CA_BUNDLE");
-  const given = file === undefined ? undefined : await call.readFile(file);
+  const trustedCertificate = file === undefined ? undefined : await call.readFile(file);
   const [, certificate] = [...node.files].find(([path]) => path.endsWith("/tls.cert")) ?? [];
   return (
     node.state !== "tls-changed" &&
-    given !== undefined &&
-    given === new TextDecoder().decode(certificate)
+    trustedCertificate !== undefined &&
+    trustedCertificate === new TextDecoder().decode(certificate)
   );
 }

@@ -53,8 +53,8 @@ function dropFlags(args: Arguments, flags: string): Arguments {
 
 /** Runs the wrapped command, as in `sudo lncli state` or `docker exec lnd lncli state`. */
 export const wrapper: ShellProgram = (call) => {
-  const inner = innerCommand(call.name, call.args);
-  const argv = inner?.flatMap((arg) => arg ?? []) ?? [];
+  const wrappedCommand = innerCommand(call.name, call.args);
+  const argv = wrappedCommand?.flatMap((arg) => arg ?? []) ?? [];
   return argv.length === 0 ? call.machine.guess(call) : call.run(argv);
 };
 

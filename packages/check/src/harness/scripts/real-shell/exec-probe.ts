@@ -46,12 +46,15 @@ export function execVariants(
   if (!isShell) localProgram(program, machinePath);
   else if (command[1] !== undefined && !command[1].startsWith("-")) requireScript(command[1]);
   if (isShell) for (const shell of shells) requireProgram(shell, machinePath);
-  const inShells: readonly ExecVariant[] = isShell
+  const shellVariants: readonly ExecVariant[] = isShell
     ? shells.map((shell) => ({ shell, spaces: 2 }))
     : [{ spaces: 2 }];
   return usesLncli
-    ? [...inShells, ...inShells.slice(0, 1).map((variant) => ({ ...variant, spaces: 1 as const }))]
-    : inShells;
+    ? [
+        ...shellVariants,
+        ...shellVariants.slice(0, 1).map((variant) => ({ ...variant, spaces: 1 as const })),
+      ]
+    : shellVariants;
 }
 
 /** Throws unless the script of `sh FILE` exists here. It is usually only in the image. */
@@ -78,7 +81,7 @@ export async function runExec(
     clock,
     ports: known = { rest: 8080, rpc: 10_009 },
     signal,
-    env: given = new Map(),
+    env: containerEnv = new Map(),
   }: RunSettings,
 ): Promise<Omit<ProbeRun, "variant">> {
   const [program = "", ...args] = command.map((word) =>
@@ -86,7 +89,7 @@ export async function runExec(
   );
   const { shell, spaces } = variant;
   const isBusybox = shell === "busybox";
-  const start =
+  const launcher =
     shell === undefined
       ? [localProgram(program, machinePath)]
       : isBusybox
@@ -96,10 +99,10 @@ export async function runExec(
   try {
     const run = await runCommand({
       clock,
-      argv: [start[0] ?? program, ...start.slice(1), ...args],
+      argv: [launcher[0] ?? program, ...launcher.slice(1), ...args],
       cwd: sandboxed.cwd,
       // Our variables take precedence, since they point to the held node.
-      env: { ...Object.fromEntries(given), ...sandboxed.env },
+      env: { ...Object.fromEntries(containerEnv), ...sandboxed.env },
       limitMs,
       ...(signal !== undefined && { signal }),
     });

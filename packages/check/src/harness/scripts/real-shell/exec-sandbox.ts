@@ -61,7 +61,7 @@ export class ExecSandbox implements AsyncDisposable {
   readonly #marker: string;
   readonly #server: LncliServer | undefined;
   readonly #bash = findProgram("bash", machinePath);
-  #runs = 0;
+  #runCount = 0;
 
   private constructor(marker: string, server: LncliServer | undefined) {
     this.#marker = marker;
@@ -75,26 +75,26 @@ export class ExecSandbox implements AsyncDisposable {
 
   /** Sets up the directory and environment of one run. */
   enter({ node, ports, spaces, isBusybox, isLoop }: SandboxedRunOptions): SandboxedRun {
-    this.#runs += 1;
-    const folder = join(this.#folder, String(this.#runs));
-    const [bin, home, temporary] = ["bin", "home", "tmp"].map((name) => join(folder, name));
-    if (bin === undefined || home === undefined || temporary === undefined) throw new Error();
-    for (const path of [bin, home, temporary]) mkdirSync(path, { recursive: true, mode: 0o700 });
+    this.#runCount += 1;
+    const folder = join(this.#folder, String(this.#runCount));
+    const [bin, home, tempDir] = ["bin", "home", "tmp"].map((name) => join(folder, name));
+    if (bin === undefined || home === undefined || tempDir === undefined) throw new Error();
+    for (const path of [bin, home, tempDir]) mkdirSync(path, { recursive: true, mode: 0o700 });
     symlinkSync(node.lndDir, join(home, ".lnd"));
     const caller = this.#server?.register({ node, ports, spaces });
     if (caller !== undefined) writeProgram(join(bin, "lncli"), this.#lncliShim(caller));
     const sleepMarker = join(folder, "slept");
     if (isLoop) writeProgram(join(bin, "sleep"), sleepShim(sleepMarker));
-    const shimDirs = [bin, this.#processTools(node.state !== "nothing-listening")];
+    const shimDirs = [bin, this.#getProcessToolsDir(node.state !== "nothing-listening")];
     const path = isBusybox
-      ? [...shimDirs, this.#applets(), machinePath]
+      ? [...shimDirs, this.#getAppletsDir(), machinePath]
       : [...shimDirs, machinePath];
     return {
-      cwd: temporary,
+      cwd: tempDir,
       env: {
         PATH: path.join(delimiter),
         HOME: home,
-        TMPDIR: temporary,
+        TMPDIR: tempDir,
         LND_DIR: node.lndDir,
         LNDDIR: node.lndDir,
         HOSTNAME: "localhost",
@@ -131,9 +131,9 @@ export class ExecSandbox implements AsyncDisposable {
   /**
    * Returns the directory with the process tool shims, for a node whose lnd is running or is not.
    */
-  #processTools(hasLnd: boolean): string {
-    const known = this.#toolFolders.get(hasLnd);
-    if (known !== undefined) return known;
+  #getProcessToolsDir(hasLnd: boolean): string {
+    const cachedFolder = this.#toolFolders.get(hasLnd);
+    if (cachedFolder !== undefined) return cachedFolder;
     const folder = join(this.#folder, hasLnd ? "with-lnd" : "without-lnd");
     mkdirSync(folder, { mode: 0o700 });
     for (const name of ["pidof", "pgrep"]) {
@@ -146,7 +146,7 @@ export class ExecSandbox implements AsyncDisposable {
 
   #appletFolder: string | undefined;
 
-  #applets(): string {
+  #getAppletsDir(): string {
     if (this.#appletFolder !== undefined) return this.#appletFolder;
     const folder = join(this.#folder, "applets");
     mkdirSync(folder, { mode: 0o700 });
@@ -167,21 +167,21 @@ function writeProgram(path: string, text: string): void {
  * and its process group is killed.
  */
 function sleepShim(path: string): string {
-  const real = findProgram("sleep", machinePath) ?? "sleep";
+  const realProgram = findProgram("sleep", machinePath) ?? "sleep";
   return `#!/bin/sh
 if [ -e '${path}-2' ]; then : > '${path}-enough'; kill -9 0; fi
 [ -e '${path}-1' ] && : > '${path}-2'
 : > '${path}-1'
-exec '${real}' 0.05
+exec '${realProgram}' 0.05
 `;
 }
 
 /** Returns a shim that reports lnd's process, and defers to the real tool for any other. */
 function processShim(name: string, hasLnd: boolean): string {
   const lndResult = hasLnd ? "echo 1; exit 0" : "exit 1";
-  const real = findProgram(name, machinePath);
+  const realProgram = findProgram(name, machinePath);
   return `#!/bin/sh\nfor last; do :; done\n[ "$last" = lnd ] && { ${lndResult}; }\n${
-    real === undefined ? "exit 1" : `exec '${real}' "$@"`
+    realProgram === undefined ? "exit 1" : `exec '${realProgram}' "$@"`
   }\n`;
 }
 

@@ -22,22 +22,24 @@ export function lncliArgv(
   { node, ports }: LncliTarget,
 ): readonly string[] {
   const overrides = [`--rpcserver=127.0.0.1:${ports.rpc}`, `--lnddir=${node.lndDir}`];
-  const kept: string[] = [];
-  let at = 0;
-  for (; at < argv.length; at++) {
-    const [, name, equals, value] = /^--?([\w-]+)(=?)(.*)$/s.exec(argv[at] ?? "") ?? [];
+  const keptFlags: string[] = [];
+  let index = 0;
+  for (; index < argv.length; index++) {
+    const [, name, equals, value] = /^--?([\w-]+)(=?)(.*)$/s.exec(argv[index] ?? "") ?? [];
     if (name === undefined) break;
-    const isSplit = equals === "" && !switches.has(name);
-    const given = isSplit ? (argv[at + 1] ?? "") : (value ?? "");
-    if (!targetFlags.has(name)) kept.push(...argv.slice(at, at + (isSplit ? 2 : 1)));
-    else if (name === "macaroonpath") kept.push(`--macaroonpath=${resolveMacaroon(given, node)}`);
-    if (isSplit) at += 1;
+    const hasSeparateValue = equals === "" && !switches.has(name);
+    const flagValue = hasSeparateValue ? (argv[index + 1] ?? "") : (value ?? "");
+    if (!targetFlags.has(name))
+      keptFlags.push(...argv.slice(index, index + (hasSeparateValue ? 2 : 1)));
+    else if (name === "macaroonpath")
+      keptFlags.push(`--macaroonpath=${resolveMacaroon(flagValue, node)}`);
+    if (hasSeparateValue) index += 1;
   }
-  return [...overrides, ...kept, ...argv.slice(at)];
+  return [...overrides, ...keptFlags, ...argv.slice(index)];
 }
 
 /** Returns the held node's macaroon of the same name, or else the admin macaroon. */
 function resolveMacaroon(path: string, { macaroonPath }: LncliTarget["node"]): string {
-  const named = join(dirname(macaroonPath), basename(path));
-  return existsSync(named) ? named : macaroonPath;
+  const sameNamePath = join(dirname(macaroonPath), basename(path));
+  return existsSync(sameNamePath) ? sameNamePath : macaroonPath;
 }

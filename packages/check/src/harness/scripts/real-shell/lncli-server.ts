@@ -94,31 +94,31 @@ interface ShimRequest {
 
 /** Parses a request from the shim. Returns undefined while it is incomplete. */
 function readRequest(bytes: Buffer): ShimRequest | undefined {
-  let at = 0;
-  const line = () => {
-    const end = bytes.indexOf(10, at);
+  let offset = 0;
+  const readLine = () => {
+    const end = bytes.indexOf(10, offset);
     if (end < 0) return undefined;
-    const text = bytes.toString("latin1", at, end);
-    at = end + 1;
+    const text = bytes.toString("latin1", offset, end);
+    offset = end + 1;
     return text;
   };
   const number = () => {
-    const text = line() ?? "";
+    const text = readLine() ?? "";
     return /^\d{1,7}$/.test(text) ? Number(text) : Number.NaN;
   };
-  const list = () => {
+  const readList = () => {
     const texts: string[] = [];
     for (const count = number(); texts.length !== count; ) {
       const length = number();
-      if (!(at + length <= bytes.length)) return undefined;
-      texts.push(bytes.toString("utf8", at, at + length));
-      at += length;
+      if (!(offset + length <= bytes.length)) return undefined;
+      texts.push(bytes.toString("utf8", offset, offset + length));
+      offset += length;
     }
     return texts;
   };
-  const token = line();
-  const argv = list();
-  const pairs = argv && list();
+  const token = readLine();
+  const argv = readList();
+  const pairs = argv && readList();
   if (token === undefined || argv === undefined || pairs === undefined) return undefined;
   const variables = pairs.map((pair) => {
     const equals = pair.indexOf("=");

@@ -11,15 +11,15 @@ export interface TargetRewrite {
 
 const loopback = "127.0.0.1";
 /** Matches a host in a command: a name, an address, a variable or a command substitution. */
-const host = String.raw`(?:[A-Za-z0-9_][A-Za-z0-9_.-]*|\$\{?\w+\}?|\$\([^()]*\)|\[[0-9A-Fa-f:]+\])`;
+const hostPattern = String.raw`(?:[A-Za-z0-9_][A-Za-z0-9_.-]*|\$\{?\w+\}?|\$\([^()]*\)|\[[0-9A-Fa-f:]+\])`;
 /** Directories in which images and charts keep lnd's files. */
-const folders = [
+const folderPattern = [
   String.raw`(?:/root|/home/[\w.-]+|/data|/var/lib|/opt|/mnt|\$\{?HOME\}?|~)/\.?lnd`,
   String.raw`/\.lnd`,
   "/lnd",
 ].join("|");
 /** Matches the path of lnd's certificate or a macaroon, in any directory. */
-const lndFile = String.raw`~?(?:/[\w.-]+)+/(tls\.cert|\w+\.macaroon)`;
+const lndFilePattern = String.raw`~?(?:/[\w.-]+)+/(tls\.cert|\w+\.macaroon)`;
 
 /**
  * Rewrites a command to use the held node: known ports and their hosts, lnd's directory and its
@@ -28,33 +28,35 @@ const lndFile = String.raw`~?(?:/[\w.-]+)+/(tls\.cert|\w+\.macaroon)`;
  */
 export function rewriteTargets(text: string, { node, ports, known }: TargetRewrite): string {
   const { lndDir } = node;
-  const port = (found: string) => String(Number(found) === known.rest ? ports.rest : ports.rpc);
+  const mapPort = (matchedPort: string) =>
+    String(Number(matchedPort) === known.rest ? ports.rest : ports.rpc);
   const knownPort = `(${known.rest}|${known.rpc})`;
   return text
     .replace(/(?<![\w./-])(?:\/[\w.-]+)+\/lncli(?![\w./-])/g, "lncli")
     .replace(
-      new RegExp(`(?<![\\w./}~-])${lndFile}(?![\\w.-])`, "g"),
+      new RegExp(`(?<![\\w./}~-])${lndFilePattern}(?![\\w.-])`, "g"),
       (_path, file: string) =>
         `${lndDir}/${file.endsWith(".macaroon") ? `data/chain/bitcoin/regtest/${baseName(file)}` : file}`,
     )
-    .replace(new RegExp(`(?<![\\w./-])(?:${folders})(?![\\w.-])`, "g"), lndDir)
+    .replace(new RegExp(`(?<![\\w./-])(?:${folderPattern})(?![\\w.-])`, "g"), lndDir)
     .replace(
       new RegExp(`/dev/tcp/[^/\\s]+/${knownPort}(?!\\w)`, "g"),
-      (_match, found: string) => `/dev/tcp/${loopback}/${port(found)}`,
+      (_match, matchedPort: string) => `/dev/tcp/${loopback}/${mapPort(matchedPort)}`,
     )
     .replace(
-      new RegExp(`(?<![\\w.$-])${host}:${knownPort}(?!\\w|\\.\\d)`, "g"),
-      (_match, found: string) => `${loopback}:${port(found)}`,
+      new RegExp(`(?<![\\w.$-])${hostPattern}:${knownPort}(?!\\w|\\.\\d)`, "g"),
+      (_match, matchedPort: string) => `${loopback}:${mapPort(matchedPort)}`,
     )
     .replace(
       new RegExp(
-        `(?<![\\w./-])((?:nc|ncat|netcat|telnet)(?:\\s+-\\S+(?:\\s+\\d+)?)*\\s+)["']?${host}["']?\\s+${knownPort}(?!\\w)`,
+        `(?<![\\w./-])((?:nc|ncat|netcat|telnet)(?:\\s+-\\S+(?:\\s+\\d+)?)*\\s+)["']?${hostPattern}["']?\\s+${knownPort}(?!\\w)`,
         "g",
       ),
-      (_call, start: string, found: string) => `${start}${loopback} ${port(found)}`,
+      (_call, start: string, matchedPort: string) => `${start}${loopback} ${mapPort(matchedPort)}`,
     )
-    .replace(new RegExp(`(?<![\\w.$])${knownPort}(?!\\w|\\.\\d)`, "g"), (_whole, found: string) =>
-      port(found),
+    .replace(
+      new RegExp(`(?<![\\w.$])${knownPort}(?!\\w|\\.\\d)`, "g"),
+      (_whole, matchedPort: string) => mapPort(matchedPort),
     );
 }
 

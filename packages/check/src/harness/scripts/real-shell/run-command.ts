@@ -14,12 +14,12 @@ export interface BoundedCommand {
 }
 
 /** The maximum number of output characters that are kept for a report. */
-const maxOutput = 1000;
+const maxOutputChars = 1000;
 /**
  * Output beyond this is not read, so the command blocks until its timeout, as it would under a
  * container runtime.
  */
-const maxRead = 16 * 1024 * 1024;
+const maxReadBytes = 16 * 1024 * 1024;
 /** How long to wait for remaining output, since another process may still hold the pipe open. */
 const drainTimeoutMs = 200;
 
@@ -47,7 +47,7 @@ export function runCommand(command: BoundedCommand): Promise<Omit<ProbeRun, "var
     });
     signal?.addEventListener("abort", abort, { once: true });
     if (signal?.aborted) abort();
-    const end = (exitCode: number | null, text: string) => {
+    const settle = (exitCode: number | null, text: string) => {
       timer.cancel();
       signal?.removeEventListener("abort", abort);
       if (signal?.aborted) return reject(signal.reason as Error);
@@ -58,7 +58,7 @@ export function runCommand(command: BoundedCommand): Promise<Omit<ProbeRun, "var
     child.once("error", (error: NodeJS.ErrnoException) => {
       if (child.pid !== undefined) return;
       const reason = error.code === "ENOENT" ? "not found" : error.message;
-      end(null, `${program}: ${reason}`);
+      settle(null, `${program}: ${reason}`);
     });
     child.once("exit", (code) => {
       timer.cancel();
@@ -69,7 +69,7 @@ export function runCommand(command: BoundedCommand): Promise<Omit<ProbeRun, "var
       });
       child.once("close", () => {
         drainTimer.cancel();
-        end(code, output());
+        settle(code, output());
       });
     });
   });
@@ -90,19 +90,19 @@ function killGroup({ pid }: ChildProcess): void {
  */
 function collectOutput({ stdout, stderr }: ChildProcess): () => string {
   const chunks: Buffer[] = [];
-  let kept = 0;
-  let read = 0;
+  let keptBytes = 0;
+  let readBytes = 0;
   for (const stream of [stdout, stderr]) {
     stream?.on("data", (bytes: Buffer) => {
-      read += bytes.length;
-      if (read > maxRead) stream.pause();
-      if (kept >= maxOutput * 4) return;
+      readBytes += bytes.length;
+      if (readBytes > maxReadBytes) stream.pause();
+      if (keptBytes >= maxOutputChars * 4) return;
       chunks.push(bytes);
-      kept += bytes.length;
+      keptBytes += bytes.length;
     });
     stream?.on("error", () => {});
   }
-  return () => printable(Buffer.concat(chunks).toString("utf8").trim().slice(0, maxOutput));
+  return () => printable(Buffer.concat(chunks).toString("utf8").trim().slice(0, maxOutputChars));
 }
 
 /** Replaces control characters and invalid code points with U+FFFD. */

@@ -36,7 +36,7 @@ export function probePrograms(path: string): readonly ProbeProgram[] {
 }
 
 /** Programs that would act on this machine or on others instead of querying a node. */
-const refused =
+const forbiddenPrograms =
   /^(docker|docker-compose|podman|nerdctl|ctr|crictl|kubectl|helm|systemctl|service|supervisorctl|sudo|doas|su|ssh|reboot|shutdown|halt|poweroff|mount|umount|iptables|nft|ip|chroot|nsenter)$/;
 
 /** Returns a program's path, or undefined if it is not on this PATH. */
@@ -57,8 +57,8 @@ export function findProgram(name: string, path: string): string | undefined {
 
 /** Like `findProgram`, but throws a ProbeProblem that says where to get the program. */
 export function requireProgram(name: string, path: string): string {
-  const found = findProgram(name, path);
-  if (found !== undefined) return found;
+  const programPath = findProgram(name, path);
+  if (programPath !== undefined) return programPath;
   const source = installHints[name] ?? "put it on the PATH";
   throw new ProbeProblem(`the probe needs ${name}, which this machine does not have: ${source}`);
 }
@@ -86,7 +86,7 @@ export function localProgram(program: string, path: string): string {
  */
 export function checkPrograms(command: readonly string[], path: string): void {
   for (const name of findCalledPrograms(command)) {
-    if (refused.test(name)) {
+    if (forbiddenPrograms.test(name)) {
       throw new ProbeProblem(
         `the probe calls ${name}, which is not run here: check the command that runs inside lnd's container instead`,
       );
@@ -104,6 +104,8 @@ function findCalledPrograms([program = "", ...args]: readonly string[]): Readonl
     "g",
   );
   const texts = args.filter((arg) => /\s/.test(arg) || args.length === 1);
-  const called = texts.flatMap((text) => [...text.matchAll(pattern)].map(([, name = ""]) => name));
-  return new Set([program.slice(program.lastIndexOf("/") + 1), ...called]);
+  const calledPrograms = texts.flatMap((text) =>
+    [...text.matchAll(pattern)].map(([, name = ""]) => name),
+  );
+  return new Set([program.slice(program.lastIndexOf("/") + 1), ...calledPrograms]);
 }

@@ -27,8 +27,11 @@ export function childCommands(command: ShellCommand): readonly ShellCommand[] {
       return [command.body];
     case "if": {
       const { clauses, otherwise } = command;
-      const tried = clauses.flatMap(({ condition, body }) => [...condition.items, ...body.items]);
-      return [...tried, ...(otherwise?.items ?? [])];
+      const clauseCommands = clauses.flatMap(({ condition, body }) => [
+        ...condition.items,
+        ...body.items,
+      ]);
+      return [...clauseCommands, ...(otherwise?.items ?? [])];
     }
     case "loop":
       return [...command.condition.items, ...command.body.items];

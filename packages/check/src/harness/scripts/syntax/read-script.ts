@@ -56,7 +56,7 @@ type NodeOf<Type extends CommandNode["type"]> = Extract<CommandNode, { type: Typ
  */
 class ScriptReader {
   readonly #scanner: ScriptScanner;
-  readonly #words: WordReader;
+  readonly #wordReader: WordReader;
   readonly #commands: Map<SimpleCommandNode, SimpleCommand>;
   /** The offset that this part's line numbers are relative to. */
   readonly #start: number;
@@ -65,7 +65,7 @@ class ScriptReader {
     this.#scanner = scanner;
     this.#commands = commands;
     this.#start = scanner.at;
-    this.#words = new WordReader(scanner, (statements) =>
+    this.#wordReader = new WordReader(scanner, (statements) =>
       new ScriptReader(scanner, commands).block(statements),
     );
   }
@@ -79,8 +79,8 @@ class ScriptReader {
 
   #statement({ pipelines, operators, background }: StatementNode): ShellCommand {
     const [first, ...others] = pipelines.map((pipeline) => this.#pipeline(pipeline));
-    if (first === undefined) return { ...noCommand, range: this.#from(this.#scanner.at) };
-    const range = this.#from(first.range[0]);
+    if (first === undefined) return { ...emptyCommand, range: this.#rangeFrom(this.#scanner.at) };
+    const range = this.#rangeFrom(first.range[0]);
     const rest = others.map((command, index) => {
       return { operator: operators[index] === "||" ? "||" : "&&", command } as const;
     });
@@ -90,11 +90,11 @@ class ScriptReader {
   }
 
   #pipeline({ commands, negated }: PipelineNode): ShellCommand {
-    const mark = negated ? this.#scanner.seekWord("!") : undefined;
+    const negationOffset = negated ? this.#scanner.seekWord("!") : undefined;
     const [first, ...others] = commands.map((command) => this.#command(command));
-    if (first === undefined) return { ...noCommand, range: this.#from(this.#scanner.at) };
+    if (first === undefined) return { ...emptyCommand, range: this.#rangeFrom(this.#scanner.at) };
     if (others.length === 0 && !negated) return first;
-    const range = this.#from(mark ?? first.range[0]);
+    const range = this.#rangeFrom(negationOffset ?? first.range[0]);
     return { kind: "pipeline", isNegated: negated, commands: [first, ...others], range };
   }
 
@@ -115,20 +115,20 @@ class ScriptReader {
       case "Group":
       case "Subshell": {
         const isSubshell = node.type === "Subshell";
-        const start = this.#open(isSubshell ? "(" : "{");
+        const start = this.#consumeKeyword(isSubshell ? "(" : "{");
         const body = this.block(node.body);
         this.#scanner.seekWord(isSubshell ? ")" : "}");
         const redirects = this.#redirects(node.redirections);
-        return { kind: "group", isSubshell, body, redirects, range: this.#from(start) };
+        return { kind: "group", isSubshell, body, redirects, range: this.#rangeFrom(start) };
       }
       case "FunctionDef": {
-        const start = this.#open("function", node.name);
+        const start = this.#consumeKeyword("function", node.name);
         const body = this.#command(node.body);
-        return { kind: "function", name: node.name, body, range: this.#from(start) };
+        return { kind: "function", name: node.name, body, range: this.#rangeFrom(start) };
       }
       case "ConditionalCommand":
       case "ArithmeticCommand":
-        return this.#test(node);
+        return this.#testCommand(node);
     }
   }
 
@@ -142,7 +142,7 @@ class ScriptReader {
     const readInOrder = <T>(read: () => T & { readonly range: Range }): T => {
       const isNext = () => {
         scanner.skipBlanks();
-        return remaining[0] !== undefined && this.#words.isAtRedirect();
+        return remaining[0] !== undefined && this.#wordReader.isAtRedirect();
       };
       while (start !== undefined && isNext()) redirects.push(this.#redirect(remaining.shift()));
       const found = read();
@@ -152,14 +152,14 @@ class ScriptReader {
     for (const assignment of node.assignments) {
       assignments.push(readInOrder(() => this.#assignment(assignment)));
     }
-    const named = node.name === null ? node.args : [node.name, ...node.args];
-    const words = named.map((word) => readInOrder(() => this.#words.word(word)));
+    const wordNodes = node.name === null ? node.args : [node.name, ...node.args];
+    const words = wordNodes.map((word) => readInOrder(() => this.#wordReader.word(word)));
     for (const redirection of remaining) {
       const redirect = this.#redirect(redirection);
       redirects.push(redirect);
       start ??= redirect.range[0];
     }
-    const range = this.#from(start ?? scanner.at);
+    const range = this.#rangeFrom(start ?? scanner.at);
     const command: SimpleCommand = { kind: "simple", assignments, words, redirects, range };
     this.#commands.set(node, command);
     return command;
@@ -175,12 +175,12 @@ class ScriptReader {
     const parts: Word[] = [];
     if (array !== null) {
       scanner.take("(");
-      for (const word of array) parts.push(this.#words.word(word));
+      for (const word of array) parts.push(this.#wordReader.word(word));
       scanner.seekWord(")");
-    } else if (value !== null) parts.push(this.#words.word(value));
-    const range = this.#from(parts[0]?.range[0] ?? scanner.at);
-    const whole: Word = { parts: parts.flatMap((word) => word.parts), range };
-    return { name, value: whole, range: this.#from(from) };
+    } else if (value !== null) parts.push(this.#wordReader.word(value));
+    const range = this.#rangeFrom(parts[0]?.range[0] ?? scanner.at);
+    const joinedWord: Word = { parts: parts.flatMap((word) => word.parts), range };
+    return { name, value: joinedWord, range: this.#rangeFrom(from) };
   }
 
   #redirects(redirections: readonly RedirectionNode[]): readonly Redirect[] {
@@ -189,38 +189,38 @@ class ScriptReader {
 
   #redirect(node: RedirectionNode | undefined): Redirect & { readonly range: Range } {
     if (node === undefined) throw new Error("a redirection is missing");
-    return this.#words.redirect(node);
+    return this.#wordReader.redirect(node);
   }
 
   #if({ clauses, elseBody, redirections }: NodeOf<"If">): ShellCommand {
-    const start = this.#open("if");
+    const start = this.#consumeKeyword("if");
     const read = clauses.map(({ condition, body }) => {
       return { condition: this.block(condition), body: this.block(body) };
     });
     const otherwise = elseBody === null ? undefined : this.block(elseBody);
     this.#scanner.seekWord("fi");
     const redirects = this.#redirects(redirections);
-    return { kind: "if", clauses: read, otherwise, redirects, range: this.#from(start) };
+    return { kind: "if", clauses: read, otherwise, redirects, range: this.#rangeFrom(start) };
   }
 
   #loop(node: NodeOf<"While"> | NodeOf<"Until">): ShellCommand {
     const isUntil = node.type === "Until";
-    const start = this.#open(isUntil ? "until" : "while");
+    const start = this.#consumeKeyword(isUntil ? "until" : "while");
     const condition = this.block(node.condition);
     const body = this.#body(node.body);
     const redirects = this.#redirects(node.redirections);
-    return { kind: "loop", isUntil, condition, body, redirects, range: this.#from(start) };
+    return { kind: "loop", isUntil, condition, body, redirects, range: this.#rangeFrom(start) };
   }
 
   #for(node: NodeOf<"For"> | NodeOf<"CStyleFor">): ShellCommand {
-    const start = this.#open("for");
+    const start = this.#consumeKeyword("for");
     const name = node.type === "For" ? node.variable : "";
-    const listed = node.type === "For" ? (node.words ?? []) : [];
-    if (listed.length > 0) this.#scanner.seekWord("in");
-    const words = listed.map((word) => this.#words.word(word));
+    const listWords = node.type === "For" ? (node.words ?? []) : [];
+    if (listWords.length > 0) this.#scanner.seekWord("in");
+    const words = listWords.map((word) => this.#wordReader.word(word));
     const body = this.#body(node.body);
     const redirects = this.#redirects(node.redirections);
-    return { kind: "for", name, words, body, redirects, range: this.#from(start) };
+    return { kind: "for", name, words, body, redirects, range: this.#rangeFrom(start) };
   }
 
   #body(statements: readonly StatementNode[]): Block {
@@ -231,40 +231,40 @@ class ScriptReader {
   }
 
   #case({ word, items, redirections }: NodeOf<"Case">): ShellCommand {
-    const start = this.#open("case");
-    const subject = this.#words.word(word);
+    const start = this.#consumeKeyword("case");
+    const subject = this.#wordReader.word(word);
     this.#scanner.seekWord("in");
     const clauses = items.map(({ patterns, body, terminator }) => {
-      const read = patterns.map((pattern) => this.#words.word(pattern));
+      const read = patterns.map((pattern) => this.#wordReader.word(pattern));
       this.#scanner.seekWord(")");
       return { patterns: read, body: this.block(body), end: terminator };
     });
     this.#scanner.seekWord("esac");
     const redirects = this.#redirects(redirections);
-    return { kind: "case", subject, clauses, redirects, range: this.#from(start) };
+    return { kind: "case", subject, clauses, redirects, range: this.#rangeFrom(start) };
   }
 
   /** Represents `[[ … ]]` and `((…))` as simple commands. */
-  #test(node: NodeOf<"ConditionalCommand"> | NodeOf<"ArithmeticCommand">): ShellCommand {
+  #testCommand(node: NodeOf<"ConditionalCommand"> | NodeOf<"ArithmeticCommand">): ShellCommand {
     const isArithmetic = node.type === "ArithmeticCommand";
     const [open, close] = isArithmetic ? ["((", "))"] : ["[[", "]]"];
-    const start = this.#open(open);
-    const words = this.#words.wordsUntil(close, conditionWords(node));
+    const start = this.#consumeKeyword(open);
+    const words = this.#wordReader.wordsUntil(close, conditionWords(node));
     const redirects = this.#redirects(node.redirections);
-    return { kind: "simple", assignments: [], words, redirects, range: this.#from(start) };
+    return { kind: "simple", assignments: [], words, redirects, range: this.#rangeFrom(start) };
   }
 
   /** Consumes the keyword that opens a command, and returns its offset. */
-  #open(...words: readonly string[]): number {
+  #consumeKeyword(...words: readonly string[]): number {
     return this.#scanner.seekWord(...words) ?? this.#scanner.at;
   }
 
-  #from(start: number): Range {
+  #rangeFrom(start: number): Range {
     return [start, this.#scanner.at];
   }
 }
 
-const noCommand = { kind: "simple", assignments: [], words: [], redirects: [] } as const;
+const emptyCommand = { kind: "simple", assignments: [], words: [], redirects: [] } as const;
 
 /** Returns the operands of a test, in order. */
 function conditionWords(node: object): readonly WordNode[] {

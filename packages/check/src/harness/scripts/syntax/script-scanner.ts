@@ -77,11 +77,11 @@ export class ScriptScanner {
   seekWord(...words: readonly string[]): number | undefined {
     return this.seek(() => {
       const start = this.at;
-      return words.some((word) => this.#takesWord(word)) ? start : undefined;
+      return words.some((word) => this.#takeWord(word)) ? start : undefined;
     });
   }
 
-  #takesWord(word: string): boolean {
+  #takeWord(word: string): boolean {
     const start = this.at;
     if (this.take(word) && (this.isAtEnd || !/\w$/.test(word))) return true;
     this.at = start;

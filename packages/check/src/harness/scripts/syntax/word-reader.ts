@@ -17,7 +17,7 @@ export class WordReader {
 
   /** Locates the next occurrence of a word. One that is not found gets an empty range. */
   word(node: WordNode): Word {
-    const found = this.#scanner.seek(() => this.#wordHere(node));
+    const found = this.#scanner.seek(() => this.#wordAtCursor(node));
     const { at } = this.#scanner;
     return (
       found ?? { parts: node.parts.map((part) => withoutLocation(part, [at, at])), range: [at, at] }
@@ -49,11 +49,11 @@ export class WordReader {
       const { at } = scanner;
       return scanner.match(operators) === undefined ? undefined : at;
     });
-    const known = operator === "&>>" ? "&>" : operator === "<<-" ? "<<" : operator;
+    const normalizedOperator = operator === "&>>" ? "&>" : operator === "<<-" ? "<<" : operator;
     const word = target.type === "Word" ? this.word(target) : this.#heredoc(target);
     return {
       descriptor: fd ?? (operator.startsWith("<") ? 0 : 1),
-      operator: known,
+      operator: normalizedOperator,
       target: word,
       range: [start ?? scanner.at, scanner.at],
     };
@@ -68,7 +68,7 @@ export class WordReader {
     scanner.match(/[ \t]*[^\s;&|<>()]*/y);
     const { at } = scanner;
     scanner.at = scanner.text.indexOf("\n", at) + 1;
-    const body = this.#wordHere(content, true) ?? this.word(content);
+    const body = this.#wordAtCursor(content, true) ?? this.word(content);
     scanner.at = at;
     return body;
   }
@@ -78,13 +78,13 @@ export class WordReader {
     return { parts: [{ kind: "text", text, isQuoted: false, range }], range };
   }
 
-  #wordHere({ parts }: WordNode, isHeredoc = false): Word | undefined {
+  #wordAtCursor({ parts }: WordNode, isHeredoc = false): Word | undefined {
     const scanner = this.#scanner;
     const start = scanner.at;
-    const read = this.#parts(parts, isHeredoc);
-    if (read === undefined) return undefined;
+    const wordParts = this.#parts(parts, isHeredoc);
+    if (wordParts === undefined) return undefined;
     if (!isHeredoc && !scanner.isAtEnd && !scanner.isAt("}")) return undefined;
-    return { parts: read, range: [start, scanner.at] };
+    return { parts: wordParts, range: [start, scanner.at] };
   }
 
   /** Consumes these word parts if they come next, and otherwise returns undefined. */
