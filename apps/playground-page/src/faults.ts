@@ -5,11 +5,11 @@ interface FaultDefinition {
   /** Its menu label. */
   readonly caption: string;
   /** Its numeric parameter. Links omit the value if it is the default. */
-  readonly amount?: { readonly unit: string; readonly defaultValue: amountText };
+  readonly amount?: { readonly unit: string; readonly defaultValue: number };
   /** Builds the fault for a link. Absent if it only applies to etcd itself. */
-  readonly onLink?: (link: string, amount: amountText) => FaultSpec;
+  readonly onLink?: (link: string, amount: number) => FaultSpec;
   /** Builds the fault for etcd itself. */
-  readonly onEtcd?: (amount: amountText) => FaultSpec;
+  readonly onEtcd?: (amount: number) => FaultSpec;
   /** Whether it only applies to links that lead to etcd. */
   readonly needsEtcd?: boolean;
 }
@@ -99,7 +99,7 @@ export function getFaultId(spec: FaultSpec): string | undefined {
   return undefined;
 }
 
-function getAmount(spec: FaultSpec): amountText | undefined {
+function getAmount(spec: FaultSpec): number | undefined {
   if (spec.kind === "latency") return spec.latencyMs;
   if (spec.kind === "rpcDelay") return spec.delayMs;
   return spec.kind === "bandwidth" ? spec.bytesPerSecond : undefined;

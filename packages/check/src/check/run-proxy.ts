@@ -24,7 +24,7 @@ export async function runProxyFile(
   if (settings.hasNoScenarios) return emptyResult;
   if (nodes === 0) return emptyResult;
   if (nodes === 1) {
-    const problem = `${source.file} names one node, so there is nothing to fail over to: name each node of the cluster, or \`leaderlab proxy\``;
+    const problem = `${source.file} names one node, so there is nothing to fail over to. List every node of the cluster, or point it at \`leaderlab proxy\`.`;
     return { ...emptyResult, problems: [problem], isUnjudged: true };
   }
   if (!isEngine(kind)) return { ...emptyResult, notices: [createNotRunNotice(kind)] };

@@ -57,7 +57,7 @@ export function recordedRun(
   const { seed, schedule } = header;
   if (seed === undefined || schedule === undefined) {
     throw new TimelineFileError(
-      `${name}:1:1: this timeline was not simulated: only one with a seed and a schedule is replayed`,
+      `${name}:1:1: this timeline was not simulated, so it has no seed or schedule to replay. View it with --page or --at.`,
     );
   }
   if (seed < 0) throw new TimelineFileError(`${name}:1:1: "seed" must not be negative`);

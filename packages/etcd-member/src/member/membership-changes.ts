@@ -15,7 +15,10 @@ interface MembershipChangesDeps {
   readonly isStrict: boolean;
 }
 
-/** The fraction of the leader's log that a learner needs to be promoted. Mirrors: readyPercentThreshold. */
+/**
+ * The fraction of the leader's log that a learner must have replicated before it can be promoted.
+ * Mirrors: readyPercentThreshold.
+ */
 const readyFraction = 0.9;
 
 /** A peer counts as healthy once it has been connected for this long. Mirrors: HealthInterval. */

@@ -22,7 +22,7 @@ export interface RaceHistory {
   readonly periodMs: number;
 }
 
-/** A violation that a fault causes needs this long, plus one job interval, to become visible. */
+/** How long to watch for violations after a fault, in addition to one job interval. */
 export const observationMs = 500;
 
 /** Returns a function that decides from a race's history whether a fault took effect. */

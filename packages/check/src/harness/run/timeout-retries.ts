@@ -5,7 +5,7 @@ export interface RetriableRun {
   run: ProbeRun;
 }
 
-/** How often a run that timed out is retried. */
+/** How many times a run that timed out is retried. */
 const maxRetries = 2;
 /**
  * After this many consecutive timeouts are confirmed, the remaining ones are accepted without a
