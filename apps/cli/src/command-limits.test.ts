@@ -178,12 +178,12 @@ test("the proxy opens REST when every backend has it, and verifies an https etcd
 test("the flags of the other commands reach their options", async () => {
   await assertOptions({
     "serve-lab --ports LOCKED=1,slow=0/2": {
-      places: [
+      nodes: [
         { name: "lnd-1", state: "LOCKED", ports: { rest: 1, rpc: 0 } },
         { name: "lnd-2", state: "slow", ports: { rest: 0, rpc: 2 } },
       ],
     },
-    "serve-lab --states LOCKED,slow": { "places.1.ports": { rest: 0, rpc: 0 } },
+    "serve-lab --states LOCKED,slow": { "nodes.1.ports": { rest: 0, rpc: 0 } },
     "scenario run killed-leader --etcd https://a:1": {
       etcd: [{ address: "a:1", isTls: true, insecureSkipVerify: false }],
     },
