@@ -203,7 +203,7 @@ export class Ledger {
     this.#online.set(identity, node);
     this.#nodes.set(identity, node);
     if (isNew) this.announce(identity);
-    for (const peer of this.peers.reconnect(identity, (id) => this.#online.has(id))) {
+    for (const peer of this.peers.comeBack(identity, (id) => this.#online.has(id))) {
       this.#onConnected(identity, peer);
     }
     this.#closeOutdated(node);

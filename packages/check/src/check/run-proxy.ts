@@ -28,9 +28,9 @@ export async function runProxyFile(
     return { ...emptyResult, problems: [problem], isUnjudged: true };
   }
   if (!isEngine(kind)) return { ...emptyResult, notices: [createNotRunNotice(kind)] };
-  const { lintOnly } = proxyEngines[kind];
-  if (lintOnly?.pattern.test(source.text) === true) {
-    return { ...emptyResult, notices: [{ message: `${source.file} ${lintOnly.reason}` }] };
+  const { onlyRead } = proxyEngines[kind];
+  if (onlyRead?.pattern.test(source.text) === true) {
+    return { ...emptyResult, notices: [{ message: `${source.file} ${onlyRead.reason}` }] };
   }
   const program = findProgramDirective(source, kind);
   if (program !== undefined && settings.runsAnything !== true) {

@@ -69,7 +69,7 @@ export interface RuntimeSettings {
   /** Whether to watch the election keys. Default: true. */
   readonly watchesElection?: boolean;
   /** Wraps etcd's state machine. Tests use this to inject a deliberate bug. */
-  readonly wrapEtcd?: PlantedBug["wrapEtcd"];
+  readonly wrapEtcd?: PlantedBug["spoilEtcd"];
 }
 
 /**
@@ -237,7 +237,7 @@ function createNode(
     sessionTtlSeconds: options.sessionTtlSeconds ?? defaultSessionTtlSeconds,
     rpcAddress: host.rpcAddress,
     restAddress: host.restAddress,
-    extraFlags: options.lndFlags?.(index) ?? [],
+    furtherFlags: options.lndFlags?.(index) ?? [],
   };
   const member = members[index % endpoints.length]?.name;
   return new ClusterNode(flags, {

@@ -23,8 +23,8 @@ export async function startMemoryClusterWith(
   if (!Number.isSafeInteger(seed) || seed < 0) {
     throw new RangeError(`startCluster: the seed must be a non-negative integer, not ${seed}`);
   }
-  const wrapConnection = plantedBug?.wrapConnection;
+  const wrapConnection = plantedBug?.spoilConnection;
   const runtimeOptions = { ...options, ...(wrapConnection && { wrapConnection }) };
   const runtime = new MemoryRuntime(runtimeOptions);
-  return startClusterOn(runtime, options, { wrapEtcd: plantedBug?.wrapEtcd });
+  return startClusterOn(runtime, options, { wrapEtcd: plantedBug?.spoilEtcd });
 }

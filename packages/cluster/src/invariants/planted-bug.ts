@@ -11,8 +11,8 @@ export interface PlantedBug {
   readonly name: string;
   /** The invariant that it violates. */
   readonly breaks: InvariantName;
-  /** Wraps the state machine of each etcd process. */
-  readonly wrapEtcd?: (core: Etcd) => Etcd;
-  /** Wraps each node's etcd connection. */
-  readonly wrapConnection?: (connection: EtcdConnection) => EtcdConnection;
+  /** Introduces the bug by wrapping the state machine of each etcd process. */
+  readonly spoilEtcd?: (core: Etcd) => Etcd;
+  /** Introduces the bug by wrapping each node's etcd connection. */
+  readonly spoilConnection?: (connection: EtcdConnection) => EtcdConnection;
 }

@@ -37,7 +37,7 @@ export interface NodeFlagsOptions {
   readonly rpcAddress: string;
   readonly restAddress: string;
   /** Extra lnd flags. They come last, so they take precedence. */
-  readonly extraFlags?: readonly string[];
+  readonly furtherFlags?: readonly string[];
 }
 
 /** Returns the lnd flags for a node. They would also run it as a standalone process. */
@@ -55,7 +55,7 @@ export function nodeFlags(options: NodeFlagsOptions): readonly string[] {
     ...(hasElection(options.database) ? electionFlags(options) : []),
     `--wallet-unlock-password-file=${options.passwordFile}`,
     "--wallet-unlock-allow-create",
-    ...(options.extraFlags ?? []),
+    ...(options.furtherFlags ?? []),
   ];
 }
 

@@ -9,7 +9,7 @@ export const plantedBugs: readonly PlantedBug[] = [
   {
     name: "a lease that runs out leaves its keys behind",
     breaks: "leaderKeyHasLease",
-    wrapEtcd: (core) =>
+    spoilEtcd: (core) =>
       withOverrides(core, {
         advance: (nowMs) => {
           const before = core.range({ key: prefix, rangeEnd: "cluster-leader0" }).kvs;
@@ -24,7 +24,7 @@ export const plantedBugs: readonly PlantedBug[] = [
   {
     name: "an answered keep-alive does not renew the lease",
     breaks: "leaseKept",
-    wrapEtcd: (core) =>
+    spoilEtcd: (core) =>
       withOverrides(core, {
         leaseKeepAlive: (id) => Math.max(0, core.leaseTimeToLive(id, false).grantedTtlSeconds),
       }),
@@ -32,7 +32,7 @@ export const plantedBugs: readonly PlantedBug[] = [
   {
     name: "leases keep only what was left of them after a restart",
     breaks: "leaseKept",
-    wrapEtcd: (core) =>
+    spoilEtcd: (core) =>
       withOverrides(core, {
         importState: (state) => {
           const leases = state.leases.map((lease) => ({ ...lease, remainingMs: 500 }));
@@ -43,7 +43,7 @@ export const plantedBugs: readonly PlantedBug[] = [
   {
     name: "the last write before a restart is lost",
     breaks: "acknowledgedWriteKept",
-    wrapEtcd: (core) =>
+    spoilEtcd: (core) =>
       withOverrides(core, {
         exportState: () => {
           const state = core.exportState();
@@ -58,7 +58,7 @@ export const plantedBugs: readonly PlantedBug[] = [
   {
     name: "a watch that is resumed misses the first event that it catches up with",
     breaks: "watchComplete",
-    wrapEtcd: (core) =>
+    spoilEtcd: (core) =>
       withOverrides(core, {
         openWatchStream: (outbox) => core.openWatchStream(dropFirstCatchUp(core, outbox)),
       }),
@@ -66,7 +66,7 @@ export const plantedBugs: readonly PlantedBug[] = [
   {
     name: "a contender overlooks the one right before it",
     breaks: "electedInOrder",
-    wrapConnection: (connection) =>
+    spoilConnection: (connection) =>
       withOverrides(connection, {
         async get(request, signal) {
           if (request.maxCreateRevision === undefined) return connection.get(request, signal);
@@ -78,7 +78,7 @@ export const plantedBugs: readonly PlantedBug[] = [
   {
     name: "a resignation deletes the keys of all",
     breaks: "ownKeyOnly",
-    wrapConnection: (connection) =>
+    spoilConnection: (connection) =>
       withOverrides(connection, {
         txn(request, signal) {
           const [first] = request.success;

@@ -111,7 +111,7 @@ test("a timeout blames the previous leader, a lost connection, or nothing", asyn
     flush() {},
     isConnected: (_leader, sinceMs) => sinceMs >= 3000,
   });
-  const reasons = (...startsMs: number[]) => startsMs.map((ms) => tracker.timeoutError(ms).reason);
+  const reasons = (...startsMs: number[]) => startsMs.map((ms) => tracker.timeoutOf(ms).reason);
   assert.deepEqual([tracker.hasChanged(), ...reasons(0)], [false, "timedOut"]);
   await clock.advance(5000);
   self.leader = 2n;

@@ -49,7 +49,7 @@ export class LeaderTracker {
   }
 
   /** Returns the error for a proposal, started at `startMs`, that timed out. Mirrors: parseProposeCtxErr. */
-  timeoutError(startMs: number): EtcdError {
+  timeoutOf(startMs: number): EtcdError {
     const { timeouts, isConnected } = this.#deps;
     const beforeElectionMs = this.#electedMs - startMs;
     if (beforeElectionMs > 0 && beforeElectionMs < 2 * timeouts.electionMs) {

@@ -76,7 +76,7 @@ export class Member implements MemberProcess {
       ...shared,
       maxBytes: maxLogBytes,
       flush: () => this.#scheduleBatch(),
-      timeoutError: (startMs) => this.leadership.timeoutError(startMs),
+      timeoutError: (startMs) => this.leadership.timeoutOf(startMs),
     });
     this.#reads = new LinearizableReads({
       now: () => clock.now(),

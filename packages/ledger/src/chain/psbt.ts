@@ -44,9 +44,10 @@ export interface PsbtTemplate {
   readonly psbt: Uint8Array;
   /** Whether to sort inputs and outputs according to BIP 69. */
   readonly isSorted: boolean;
-  readonly findCoin: (outpoint: Outpoint) => OwnCoin | undefined;
+  /** Returns the wallet's coin at an outpoint. */
+  readonly coinOf: (outpoint: Outpoint) => OwnCoin | undefined;
   /** Returns a previous transaction in serialized form. */
-  readonly getRawTx: (txid: string) => Uint8Array | undefined;
+  readonly rawOf: (txid: string) => Uint8Array | undefined;
 }
 
 /** Parses a PSBT. Throws if it is invalid. */
@@ -99,7 +100,7 @@ export function fundPsbt(order: SpendOrder, template?: PsbtTemplate): FundedPsbt
     ...existingInputs.map((point, position) => ({
       point,
       fields: base.getInput(position),
-      coin: template?.findCoin(point),
+      coin: template?.coinOf(point),
     })),
     ...selection.coins
       .filter((coin) => !existingOutpoints.has(pointText(coin)))
@@ -117,7 +118,7 @@ export function fundPsbt(order: SpendOrder, template?: PsbtTemplate): FundedPsbt
   }
   for (const { fields, coin } of inputs) {
     funded.addInput(
-      { ...fields, ...(coin && describeInput(coin, template?.getRawTx(coin.txid))) },
+      { ...fields, ...(coin && describeInput(coin, template?.rawOf(coin.txid))) },
       true,
     );
   }

@@ -224,8 +224,8 @@ test("funding keeps a template's version, lock time, inputs and output fields", 
   const { psbt } = fundPsbt(orderOf(coins, 0n, { outputs }), {
     psbt: base.toPSBT(0),
     isSorted: false,
-    findCoin: among(coins),
-    getRawTx: (txid) => (txid === parent.txid ? parent.raw : undefined),
+    coinOf: among(coins),
+    rawOf: (txid) => (txid === parent.txid ? parent.raw : undefined),
   });
   const funded = Builder.fromPSBT(psbt, { allowUnknownVersion: true });
   assert.deepEqual([funded.version, funded.lockTime, funded.getInput(0).sequence], [77, 500, 9]);
@@ -253,8 +253,8 @@ test("BIP 69 sorts inputs by txid and index, and outputs by amount and script", 
   const { psbt, changeIndex } = fundPsbt(orderOf(coins, 0n, { outputs, satPerVbyte: 0n }), {
     psbt: createPsbt({ inputs: [], outputs }),
     isSorted: true,
-    findCoin: among(coins),
-    getRawTx: () => undefined,
+    coinOf: among(coins),
+    rawOf: () => undefined,
   });
   const sorted = readPsbt(psbt);
   assert.deepEqual(sorted.inputs.map(pointText), coins.toReversed().map(pointText));

@@ -71,7 +71,7 @@ test("a close whose transaction is not in a block has no confirmations", () => {
 test("a cooperative close pays to an upfront script, else where the closing side asks", () => {
   const paidTo = (by: string, order: Partial<OpenOrder> = {}) =>
     opened(order)
-      .close(by, { deliveryScript: namedScript("asked") })
+      .close(by, { deliverTo: namedScript("asked") })
       .outputs.map(({ script }) => script);
   const sides = new Map([["bob", termsWithLimits({}, { closeScript: namedScript("upfront") })]]);
   assert.deepEqual(paidTo("alice"), ["asked", "bob"].map(namedScript));

@@ -24,7 +24,7 @@ export interface CloseRequest {
   readonly isForced: boolean;
   readonly satPerVbyte: bigint;
   /** The script to which a cooperative close pays the initiator. Defaults to its wallet. */
-  readonly deliveryScript?: string | undefined;
+  readonly deliverTo?: string | undefined;
 }
 
 /** The ledger functions that `Closings` needs. */
@@ -52,7 +52,7 @@ export class Closings {
     const { channel, by, isForced } = order;
     const { point, capacity } = channel.terms;
     // Fail pending HTLCs first, because simulated commitments have no HTLC outputs.
-    this.#deps.payments.failAttemptsInChannel(channel);
+    this.#deps.payments.failThrough(channel);
     const { outputs, payouts } = isForced
       ? this.#forcedOutputs(channel, by)
       : this.#cooperativeOutputs(order);
@@ -104,7 +104,7 @@ export class Closings {
   }
 
   /** Returns the outputs of a cooperative close. The funder pays the fee. */
-  #cooperativeOutputs({ channel, by, satPerVbyte, deliveryScript }: CloseRequest) {
+  #cooperativeOutputs({ channel, by, satPerVbyte, deliverTo }: CloseRequest) {
     const fee = satPerVbyte * vbytes.close;
     const { funder, fundee, capacity, sides } = channel.terms;
     const fundeeAmount = channel.balanceOf(fundee) / 1000n;
@@ -116,7 +116,7 @@ export class Closings {
     ] as const;
     return this.#payOut(
       shares,
-      (side) => sides?.get(side)?.closeScript ?? (side === by ? deliveryScript : undefined),
+      (side) => sides?.get(side)?.closeScript ?? (side === by ? deliverTo : undefined),
     );
   }
 

@@ -131,7 +131,7 @@ export class Payments {
   }
 
   /** Fails all attempts with an HTLC in a channel that is closing. */
-  failAttemptsInChannel(channel: Channel): void {
+  failThrough(channel: Channel): void {
     for (const [key, { legs }] of [...this.#waiting]) {
       const sourceIndex = legs.findIndex((leg) => leg.channel === channel);
       if (sourceIndex < 0) continue;

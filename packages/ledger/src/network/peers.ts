@@ -11,13 +11,13 @@ export class Peers {
   /** Connects two nodes. Returns false if they are already connected. */
   connect(a: string, b: string): boolean {
     if (this.has(a, b)) return false;
-    this.addPersistent(a, b);
+    this.want(a, b);
     for (const [from, to] of pairs(a, b)) add(this.#connected, from, to);
     return true;
   }
 
   /** Marks two nodes as persistent peers, which connect as soon as both are online. */
-  addPersistent(a: string, b: string): void {
+  want(a: string, b: string): void {
     if (!this.hasDialed(b, a)) add(this.#dialed, a, b);
     for (const [from, to] of pairs(a, b)) add(this.#persistent, from, to);
   }
@@ -54,7 +54,7 @@ export class Peers {
   }
 
   /** Reconnects a returning node to its persistent peers that are online, and returns them. */
-  reconnect(identity: string, isOnline: (peer: string) => boolean): readonly string[] {
+  comeBack(identity: string, isOnline: (peer: string) => boolean): readonly string[] {
     const reconnected = [...(this.#persistent.get(identity) ?? [])].filter(isOnline);
     for (const peer of reconnected) this.connect(identity, peer);
     return reconnected;

@@ -54,7 +54,7 @@ test("a node's folder determines the certificate and the macaroon", () => {
     kind: "tcp",
     host: "127.0.0.1",
     port: 1,
-    displayAddress: "127.0.0.1:1",
+    shown: "127.0.0.1:1",
   });
   assert.equal(tls?.ca?.toString(), cert);
   const bound = constrained(["time-before 2026-01-01T00:01:00.000Z"]);

@@ -2,11 +2,11 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { parseRpcServer } from "./rpc-server.ts";
 
-const tcp = (host: string, port: number, displayAddress: string) => ({
+const tcp = (host: string, port: number, shown: string) => ({
   kind: "tcp",
   host,
   port,
-  displayAddress,
+  shown,
 });
 
 test("a server is a host and a port, and either may be left out", () => {

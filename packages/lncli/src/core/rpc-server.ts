@@ -7,7 +7,7 @@ export type RpcServer =
       readonly host: string;
       readonly port: number;
       /** The address as Go prints it in errors: `127.0.0.1:10009`, `[::1]:10009`, `:10009`. */
-      readonly displayAddress: string;
+      readonly shown: string;
     }
   | { readonly kind: "unix"; readonly path: string }
   /** An address that cannot be dialled, with Go's reason. */
@@ -34,12 +34,12 @@ export function parseRpcServer(text: string): RpcServer {
   if (Number(port) > maxPort) {
     return { kind: "none", reason: goTexts.address(port, goTexts.invalidPort) };
   }
-  const displayAddress = `${host.includes(":") ? `[${host}]` : host}:${port}`;
+  const shown = `${host.includes(":") ? `[${host}]` : host}:${port}`;
   return {
     kind: "tcp",
     host: host === "" ? "localhost" : host,
     port: Number(port),
-    displayAddress,
+    shown,
   };
 }
 

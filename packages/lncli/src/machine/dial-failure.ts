@@ -82,7 +82,7 @@ function withPort(server: string): string {
 }
 
 function formatAddress(server: RpcServer & { readonly kind: "tcp" }, address: string): string {
-  if (server.displayAddress.startsWith(":")) return server.displayAddress;
+  if (server.shown.startsWith(":")) return server.shown;
   return `${address.includes(":") ? `[${address}]` : address}:${server.port}`;
 }
 

@@ -157,8 +157,8 @@ async function fund(
   const getRawTx = (txid: string) => ledger.chain.transaction(txid)?.raw;
   return ledger.psbt.fund(await coins.prepareSpend(params), {
     ...template,
-    getRawTx,
-    findCoin: await coins.createCoinLookup(),
+    rawOf: getRawTx,
+    coinOf: await coins.createCoinLookup(),
   });
 }
 

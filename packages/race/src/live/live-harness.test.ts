@@ -92,7 +92,7 @@ test("a copy gets its addresses, and its lines on stderr and its exit are record
     ["started", "begins", "ended"],
   );
   assert.deepEqual(
-    [copy.failures, copy.lastExit, copy.wasSignaled],
+    [copy.failures, copy.lastEnd, copy.wasAsked],
     [1, { code: 3, signal: null }, false],
   );
   const folder = line.split("|").at(-1) ?? "";
@@ -109,17 +109,17 @@ test("faults are applied and recorded once, and a copy that ignores SIGTERM is k
   const faults = () => harness.cluster.faults.length;
   await Promise.all([copy.cut(), copy.cut(), copy.start()]);
   const undos = [await copy.slowDown(), await copy.resetConnections()];
-  assert.deepEqual([faults(), copy.isPartitioned], [3, true]);
+  assert.deepEqual([faults(), copy.isCut], [3, true]);
   assert.match(JSON.stringify(harness.cluster.faults), /"latencyMs":100,"jitterMs":100\b/);
   await Promise.all([copy.heal(), copy.heal(), ...undos.map((undo) => undo())]);
-  assert.deepEqual([faults(), copy.isPartitioned], [0, false]);
+  assert.deepEqual([faults(), copy.isCut], [0, false]);
   copy.wake();
   copy.freeze();
   copy.freeze();
   await copy.terminate(1);
   copy.freeze();
   assert.deepEqual(
-    [copy.lastExit?.signal, copy.failures, copy.isFrozen, copy.wasSignaled],
+    [copy.lastEnd?.signal, copy.failures, copy.isFrozen, copy.wasAsked],
     ["SIGKILL", 0, false, true],
   );
   assert.deepEqual(
@@ -138,7 +138,7 @@ test("a copy ends even if a daemon that it left behind holds its output open", {
     `(setsid sh -c '${daemon}' &); until [ -e {folder}/up ]; do sleep 0.01; done`,
   );
   await exited(copy);
-  assert.deepEqual([copy.lastExit?.code, copy.failures], [0, 0]);
+  assert.deepEqual([copy.lastEnd?.code, copy.failures], [0, 0]);
 });
 
 test("a copy keeps a limited amount of output", async (t) => {

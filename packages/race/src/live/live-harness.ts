@@ -54,7 +54,7 @@ export async function startLiveHarness({
     await cluster.stop();
     throw error;
   });
-  const stopMeasuring = measureLag(clock, (lateMs) => record.recordLag(lateMs));
+  const stopMeasuring = measureLag(clock, (lateMs) => record.noteLag(lateMs));
   const copies: ProgramCopy[] = [];
   let copyCount = 0;
   let root: string | undefined;

@@ -71,9 +71,11 @@ export class ProgramCopy implements Copy {
    */
   port = 0;
   isFrozen = false;
-  wasSignaled = false;
+  /** Whether `kill` or `terminate` was called since the last start. */
+  wasAsked = false;
   failures = 0;
-  lastExit: ExitStatus | undefined;
+  /** The status of its latest exit, or undefined if it has not exited yet. */
+  lastEnd: ExitStatus | undefined;
   readonly lines: OutputLine[] = [];
   /** The number of lines dropped from the start of `lines`. */
   droppedLines = 0;
@@ -99,7 +101,8 @@ export class ProgramCopy implements Copy {
     return this.#process !== undefined;
   }
 
-  get isPartitioned(): boolean {
+  /** Whether the copy is partitioned from etcd. */
+  get isCut(): boolean {
     return this.#partition !== undefined;
   }
 
@@ -143,7 +146,7 @@ export class ProgramCopy implements Copy {
   }
 
   async cut(): Promise<void> {
-    if (this.isPartitioned) return;
+    if (this.isCut) return;
     this.#partition = this.#link.blackhole();
     this.#options.record.add(this.name, { kind: "isolated" });
     await this.#partition;
@@ -187,7 +190,7 @@ export class ProgramCopy implements Copy {
 
   async #spawn(): Promise<void> {
     const { program, record } = this.#options;
-    this.wasSignaled = false;
+    this.wasAsked = false;
     this.port = await findFreePort(this.port).catch(() => findFreePort());
     const values = this.#placeholderValues();
     const env = Object.entries(program.env ?? {}).map(([name, text]) => [
@@ -215,9 +218,9 @@ export class ProgramCopy implements Copy {
       onEnd: (exitStatus) => {
         this.orphans = [...this.orphans, ...(this.#process?.detached ?? [])].filter(stillExists);
         this.#process = undefined;
-        this.lastExit = exitStatus;
+        this.lastEnd = exitStatus;
         this.isFrozen = false;
-        if (!this.wasSignaled && exitStatus.code !== 0) this.failures += 1;
+        if (!this.wasAsked && exitStatus.code !== 0) this.failures += 1;
         record.add(this.name, { kind: "ended" }, exitMs);
         this.#notify();
       },
@@ -227,7 +230,7 @@ export class ProgramCopy implements Copy {
 
   async #stop(signal: NodeJS.Signals): Promise<void> {
     if (this.#starting !== undefined) await this.#starting.catch(() => {});
-    this.wasSignaled = true;
+    this.wasAsked = true;
     if (this.#process === undefined) return;
     this.#process.signal(signal);
     await new Promise<void>((resolve) => {

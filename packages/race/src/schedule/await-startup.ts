@@ -107,7 +107,7 @@ function rejectUnknownInterval({ record }: Harness, waitedMs: number): void {
 
 function explainNoWork({ copies, record }: Harness, timeoutMs: number | undefined): string {
   const [copy] = copies.toSorted((a, b) => b.lines.length - a.lines.length);
-  const { code, signal } = copy?.lastExit ?? {};
+  const { code, signal } = copy?.lastEnd ?? {};
   const reason =
     timeoutMs === undefined
       ? `every copy exited before it started working, with ${signal ?? `exit code ${code}`}`

@@ -92,9 +92,7 @@ test("each fault hits the current leader, and the next one waits for the success
   assert.equal(result.ranMs, 27_900);
   await harness.clock.advance(5000);
   assert.ok(
-    harness.copies.every(
-      ({ isRunning, isPartitioned, isFrozen }) => isRunning && !isPartitioned && !isFrozen,
-    ),
+    harness.copies.every(({ isRunning, isCut, isFrozen }) => isRunning && !isCut && !isFrozen),
   );
 });
 

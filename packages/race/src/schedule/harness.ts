@@ -30,13 +30,13 @@ export interface Copy {
   readonly isRunning: boolean;
   readonly isFrozen: boolean;
   /** Whether the copy is partitioned from etcd. */
-  readonly isPartitioned: boolean;
+  readonly isCut: boolean;
   /** Whether `kill` or `terminate` was called since the last start. */
-  readonly wasSignaled: boolean;
+  readonly wasAsked: boolean;
   /** The number of times that its process has crashed or exited with an error. */
   readonly failures: number;
   /** The status of its latest exit, or undefined if it has not exited yet. */
-  readonly lastExit: ExitStatus | undefined;
+  readonly lastEnd: ExitStatus | undefined;
   /** Its most recent lines of stdout and stderr. */
   readonly lines: readonly { readonly text: string }[];
   readonly traffic: LinkTraffic;

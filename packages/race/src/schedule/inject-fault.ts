@@ -49,7 +49,7 @@ export async function injectFault(
       return { target: undefined, sawTraffic: watchTraffic(copies), undo: undoAll(undos) };
     }
     case "outage": {
-      const connected = copies.filter(({ isPartitioned }) => !isPartitioned);
+      const connected = copies.filter(({ isCut }) => !isCut);
       await Promise.all(connected.map((copy) => copy.cut()));
       const undo = undoAll(connected.map((copy) => () => copy.heal()));
       return { target: undefined, sawTraffic: watchTraffic(connected), undo };

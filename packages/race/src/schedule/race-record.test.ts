@@ -32,8 +32,8 @@ test("a full record says that it is truncated", () => {
   add(record, [[0, "a", "begins"]]);
   assert.equal(record.isTruncated, false);
   add(record, [[1, "a", "rests"]]);
-  record.recordLag(30);
-  record.recordLag(40);
+  record.noteLag(30);
+  record.noteLag(40);
   assert.deepEqual(
     [record.isTruncated, record.events.length, record.lags],
     [true, 1, [{ atMs: 0, lateMs: 30 }]],

@@ -53,7 +53,7 @@ export class RaceRecord implements Recording {
   }
 
   /** Records that a timer of this process has just fired `lateMs` too late. */
-  recordLag(lateMs: number): void {
+  noteLag(lateMs: number): void {
     if (this.#lags.length < this.#maxEvents) this.#lags.push({ atMs: this.nowMs, lateMs });
   }
 

@@ -59,10 +59,10 @@ interface SimulationContext {
 class SimulatedCopy implements Copy {
   readonly name: string;
   isFrozen = false;
-  isPartitioned = false;
-  wasSignaled = false;
+  isCut = false;
+  wasAsked = false;
   failures = 0;
-  lastExit: ExitStatus | undefined;
+  lastEnd: ExitStatus | undefined;
   readonly lines: { text: string }[] = [];
   readonly traffic = { bytes: 0, acceptedConnections: 0, openConnections: 0 };
   readonly #context: SimulationContext;
@@ -81,26 +81,26 @@ class SimulatedCopy implements Copy {
 
   async start(): Promise<void> {
     if (this.isRunning) return;
-    this.wasSignaled = false;
+    this.wasAsked = false;
     this.#process = { startMs: this.#context.record.nowMs, validUntilMs: 0, isWorking: false };
     this.#context.record.add(this.name, { kind: "started" });
   }
 
   async kill(): Promise<void> {
-    this.wasSignaled = true;
+    this.wasAsked = true;
     this.exit({ code: null, signal: "SIGKILL" });
   }
 
   async terminate(graceMs: number): Promise<void> {
-    this.wasSignaled = true;
+    this.wasAsked = true;
     if (this.#context.behaviour.ignoresSigterm) await this.#context.clock.sleep(graceMs);
     this.exit({ code: null, signal: "SIGTERM" });
   }
 
   exit(exitStatus: ExitStatus): void {
     this.#process = undefined;
-    this.lastExit = exitStatus;
-    if (!this.wasSignaled) this.failures += 1;
+    this.lastEnd = exitStatus;
+    if (!this.wasAsked) this.failures += 1;
     this.#context.record.add(this.name, { kind: "ended" });
     for (const listener of this.#listeners) listener();
   }
@@ -116,12 +116,12 @@ class SimulatedCopy implements Copy {
   }
 
   async cut(): Promise<void> {
-    this.isPartitioned = true;
+    this.isCut = true;
     this.#context.record.add(this.name, { kind: "isolated" });
   }
 
   async heal(): Promise<void> {
-    this.isPartitioned = false;
+    this.isCut = false;
     this.#context.record.add(this.name, { kind: "connected" });
   }
 
@@ -159,7 +159,7 @@ class SimulatedCopy implements Copy {
     if (nowMs - process.startMs >= connectsAfterMs) {
       if (bypasses !== "always") this.traffic.bytes += 1;
       const canLock =
-        etcd.isUp && (!this.isPartitioned || bypasses !== undefined) && onlyCandidate === this.name;
+        etcd.isUp && (!this.isCut || bypasses !== undefined) && onlyCandidate === this.name;
       if (canLock && etcd.lock(process, nowMs, ttlMs)) process.validUntilMs = nowMs + ttlMs - 1000;
     }
     const isWorking =

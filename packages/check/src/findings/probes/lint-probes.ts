@@ -142,7 +142,7 @@ export function lintProbe(
  */
 function isInformational(results: ProbeResults): boolean {
   const { parsed, role, script } = results;
-  if (parsed.hasNoTimeout !== true || role === "waiter" || results.modifiesLnd) return false;
+  if (parsed.hasNoLimit !== true || role === "waiter" || results.modifiesLnd) return false;
   const dependsOnData = !results.callsUnknownProgram && (script?.unknown.size ?? 0) > 0;
   return dependsOnData || (results.isTask && script?.unknown.size === 0);
 }

@@ -100,8 +100,8 @@ export class ProbeResults {
 
   /** The probe's timeout in milliseconds. Undefined if it may run indefinitely. */
   get limitMs(): number | undefined {
-    const { hasNoTimeout, probe } = this.parsed;
-    return hasNoTimeout || this.role === "waiter" ? undefined : probe.timings.timeoutMs;
+    const { hasNoLimit, probe } = this.parsed;
+    return hasNoLimit || this.role === "waiter" ? undefined : probe.timings.timeoutMs;
   }
 
   /** Whether the probe is about lnd, because it queries lnd or runs in lnd's container. */
@@ -135,7 +135,7 @@ export class ProbeResults {
    * or succeeds whatever lnd returns.
    */
   get isTask(): boolean {
-    if (this.parsed.hasNoTimeout !== true || this.role === "waiter") return false;
+    if (this.parsed.hasNoLimit !== true || this.role === "waiter") return false;
     return (
       this.modifiesLnd ||
       (this.passingStates().length > 0 &&

@@ -139,10 +139,10 @@ function plannedProbes(
   probeResults: ReadonlyMap<ParsedProbe, ProbeResults>,
 ): readonly PlannedProbe[] | undefined {
   const planned = proxied.map(
-    ({ role, timings, hasAllBackends }): PlannedProbe => ({
+    ({ role, timings, knowsAll }): PlannedProbe => ({
       role,
       timings,
-      passes: hasAllBackends ? "any leader" : ["SERVER_ACTIVE"],
+      passes: knowsAll ? "any leader" : ["SERVER_ACTIVE"],
     }),
   );
   for (const parsed of probes) {

@@ -124,7 +124,7 @@ function idFindings({
       "cluster.id is not set: it defaults to the hostname, and two nodes with the same hostname would both lead";
     return [settingFinding(subject, "TIME002", message, enabled, { severity: "warning" })];
   }
-  if (nodes < 2 || id.isPerNode === true) return [];
+  if (nodes < 2 || id.isOwn === true) return [];
   const message = `each of the ${nodes} nodes has the cluster.id ${id.value}: all of them would believe that they lead`;
   return [settingFinding(subject, "TIME002", message, id)];
 }
@@ -141,7 +141,7 @@ export function sameIdFindings(
   return nodeSettings.flatMap((node) => {
     const { subject, entries } = node;
     const id = findLastEntry(entries, "cluster.id");
-    if (id === undefined || id.isPerNode === true || !enablesElection(entries)) return [];
+    if (id === undefined || id.isOwn === true || !enablesElection(entries)) return [];
     const first = seen.get(id.value);
     seen.set(id.value, first ?? subject);
     if (first === undefined) return [];

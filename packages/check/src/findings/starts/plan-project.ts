@@ -18,7 +18,7 @@ export function findClusterServices(
   const elected = services.filter(({ election }) => election === "yes");
   if (elected.length > 0) return elected.slice(0, maxNodes);
   const undecided = services.filter(
-    ({ election, hasExternalConfig }) => election === "unknown" && !hasExternalConfig,
+    ({ election, hasOtherSettings }) => election === "unknown" && !hasOtherSettings,
   );
   const nameWithoutDigits = ({ name, image }: ComposeService) =>
     `${name.replace(/\d+/g, "")} ${image}`;

@@ -38,7 +38,7 @@ export function readScriptFile(
     probe,
     script: { text, shell },
     fields: new Map(),
-    hasNoTimeout: role === undefined,
+    hasNoLimit: role === undefined,
   };
   const message = "its Windows line endings, which Linux shells do not accept";
   const notices = source.text.includes("\r\n") ? [{ message }] : [];

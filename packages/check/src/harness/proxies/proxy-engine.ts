@@ -16,12 +16,12 @@ export interface ProxyEngine {
    * Matches configurations that can be linted but not run. `reason` completes the sentence
    * "nginx.conf …".
    */
-  readonly lintOnly?: { readonly pattern: RegExp; readonly reason: string };
+  readonly onlyRead?: { readonly pattern: RegExp; readonly reason: string };
   /**
    * Returns the parts of a configuration that must be adapted to the test cluster. Throws a
    * SourceError.
    */
-  adaptForLab(source: SourceText, targets: RewriteTargets): ConfigAdaptation;
+  forLab(source: SourceText, targets: RewriteTargets): ConfigAdaptation;
   validateArgs(path: string, folder: string): readonly string[];
   runArgs(path: string, folder: string): readonly string[];
   env?(folder: string): { readonly [name: string]: string };
@@ -31,7 +31,7 @@ export interface ProxyEngine {
 export interface ConfigAdaptation {
   readonly pools: readonly LabPool[];
   /** The listeners (frontends) that clients connect to. */
-  readonly frontends: readonly LabListener[];
+  readonly fronts: readonly LabListener[];
   /**
    * Changes that do not depend on the nodes, such as removing directives that need root, other
    * files or other hosts.

@@ -19,7 +19,7 @@ export async function rewriteForLab(
   source: SourceText,
   targets: RewriteTargets,
 ): Promise<RewrittenConfig> {
-  const { pools, frontends, changes, hint, finish } = engine.adaptForLab(source, targets);
+  const { pools, fronts, changes, hint, finish } = engine.forLab(source, targets);
   const nodePools = lndPools(pools);
   if (nodePools.some(({ check }) => check.kind === "tcp" && check.port === peerPort)) {
     const reason = `its checks use lnd's port for other nodes (${peerPort}), which the lab's nodes do not open`;
@@ -43,7 +43,7 @@ export async function rewriteForLab(
   }
   const ports: { grpc?: number; rest?: number } = {};
   let restPrefix: string | undefined;
-  for (const listener of frontends) {
+  for (const listener of fronts) {
     const port = await targets.freePort();
     replacements.push(...listener.listen(port));
     for (const { traffic } of listener.pools.filter((pool) => nodePools.includes(pool))) {

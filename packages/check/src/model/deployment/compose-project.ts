@@ -19,7 +19,7 @@ export interface ComposeService {
   /** Whether its lnd uses leader election. Undefined if the service does not run lnd. */
   readonly election?: ElectionUse;
   /** Whether it mounts configuration that is not among the project's files. */
-  readonly hasExternalConfig: boolean;
+  readonly hasOtherSettings: boolean;
   /**
    * `none`: it has no healthcheck, so compose refuses to wait for it to be healthy. `image`: it may
    * inherit one from its image.

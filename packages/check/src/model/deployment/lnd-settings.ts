@@ -5,7 +5,7 @@ export interface ConfEntry {
   readonly name: string;
   readonly value: string;
   /** Whether the value differs from node to node, because it comes from a pod's name or address. */
-  readonly isPerNode?: boolean;
+  readonly isOwn?: boolean;
   /** The whole line, without surrounding white space. */
   readonly position: Position;
   readonly namePosition: Position;

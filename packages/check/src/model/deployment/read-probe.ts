@@ -21,13 +21,13 @@ export interface ParsedProbe {
   /** Whether it runs inside a container, where the runtime enforces its timeout. */
   readonly isContainer?: boolean;
   /** Whether it is a standalone script, which has no timeout. */
-  readonly hasNoTimeout?: boolean;
+  readonly hasNoLimit?: boolean;
   /** Whether it is a postStart hook rather than a probe. */
   readonly isHook?: boolean;
   /** Ports on which lnd listens on loopback only. */
   readonly localPorts?: readonly number[];
   /** Whether its host is localhost, which for the kubelet is the Kubernetes node and not the pod. */
-  readonly targetsHostMachine?: boolean;
+  readonly asksMachine?: boolean;
   /** The container's environment variables. */
   readonly env?: ReadonlyMap<string, string>;
   /** Flags that lncli needs because lnd uses a non-default directory or certificate. */
@@ -88,9 +88,9 @@ export interface ParsedContainer {
 export function explainUnreachable({
   probe: { action },
   localPorts,
-  targetsHostMachine,
+  asksMachine,
 }: ParsedProbe): "machine" | "address" | undefined {
-  if (targetsHostMachine === true) return "machine";
+  if (asksMachine === true) return "machine";
   if (action.kind === "exec" || localPorts?.includes(action.port) !== true) return undefined;
   const isLocal = action.kind === "http" && /^(localhost|127\.|::1)/.test(action.host ?? "");
   return isLocal ? undefined : "address";

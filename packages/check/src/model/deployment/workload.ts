@@ -59,7 +59,7 @@ export interface ProxiedProbe {
   readonly role: Exclude<ProbeRole, "waiter">;
   readonly timings: ProbeTimings;
   /** Whether the proxy has all nodes as backends, rather than only the one in its pod. */
-  readonly hasAllBackends: boolean;
+  readonly knowsAll: boolean;
 }
 
 /** A container in a pod that runs lnd. */

@@ -89,7 +89,7 @@ function cooperativeClose(
     by: identity,
     isForced: false,
     satPerVbyte: rate / oneSatPerVbyte,
-    deliveryScript,
+    deliverTo: deliveryScript,
   };
   if (htlcs.length === 0) return ledger.closeChannel(order);
   if (channel.isDraining) throw new LndError("alreadyClosing");

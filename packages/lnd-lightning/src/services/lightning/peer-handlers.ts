@@ -27,7 +27,7 @@ export function peerHandlers(deps: HandlerDeps): LightningHandlers {
       if (ledger.peers.has(identity, peer)) throw new LndError("peerAlreadyConnected", peerAddress);
       if (ledger.isOnline(peer)) ledger.connect(identity, peer);
       else if (!perm) throw new LndError("connectionRefused", withPort(addr.host));
-      else if (ledger.nodeOf(peer) !== undefined) ledger.peers.addPersistent(identity, peer);
+      else if (ledger.nodeOf(peer) !== undefined) ledger.peers.want(identity, peer);
       return { status: `connection to ${peerAddress} initiated` };
     },
     DisconnectPeer({ pub_key }) {

@@ -61,8 +61,8 @@ test("a service runs lnd by its command or its image, and elects by its settings
     "./a.conf": "bitcoin.node=x",
   };
   const electionOf = (services: string) => {
-    const [{ election, hasExternalConfig } = assert.fail()] = servicesIn(`a: ${services}`, conf);
-    return `${election}${hasExternalConfig ? " elsewhere" : ""}`;
+    const [{ election, hasOtherSettings } = assert.fail()] = servicesIn(`a: ${services}`, conf);
+    return `${election}${hasOtherSettings ? " elsewhere" : ""}`;
   };
   await assertRows(electionOf, [
     ["{image: 'r:1/my-lnd:v1'}", "unknown"],
@@ -86,7 +86,7 @@ test("a service runs lnd by its command or its image, and elects by its settings
     return [
       nodes,
       hasOwnHostname,
-      ...entries.map(({ name, value, isPerNode }) => `${name}=${value}${isPerNode ? " own" : ""}`),
+      ...entries.map(({ name, value, isOwn }) => `${name}=${value}${isOwn ? " own" : ""}`),
     ].join();
   };
   await assertRows(settingsOf, [

@@ -102,7 +102,7 @@ export function readService(name: string, node: YamlNode, context: ServiceContex
     service: {
       name,
       image: image ?? "",
-      hasExternalConfig: isLnd && files.length === 0 && mountsSettings(node, interpolator),
+      hasOtherSettings: isLnd && files.length === 0 && mountsSettings(node, interpolator),
       ...(election !== undefined && { election }),
       healthcheck:
         parsedProbe?.probe ??

@@ -171,7 +171,7 @@ export class ContainerReader {
     proxied.push({
       role,
       timings: readProbeTimings(fieldNode, role),
-      hasAllBackends: proxy.hasAllBackends,
+      knowsAll: proxy.knowsAll,
     });
     return true;
   }
@@ -217,7 +217,7 @@ export class ContainerReader {
         isContainer: true,
         env: readEnv(container),
         localPorts: targetsHost(fieldNode) && pod.usesHostNetwork ? [] : findLocalPorts(container),
-        targetsHostMachine: targetsHost(fieldNode) && !pod.usesHostNetwork,
+        asksMachine: targetsHost(fieldNode) && !pod.usesHostNetwork,
         fields: fieldPositions(fieldNode),
         ...locateHandler(fieldNode, this.#source, this.#positions),
       },

@@ -80,9 +80,7 @@ export function readManifest(source: SourceText): Deployment {
     settings: new Map(
       [...filterByKind("ConfigMap"), ...filterByKind("Secret")].flatMap(mountedSettings),
     ),
-    hasLeaderProxy: pods.some(({ read }) =>
-      read.proxies.some(({ hasAllBackends }) => hasAllBackends),
-    ),
+    hasLeaderProxy: pods.some(({ read }) => read.proxies.some(({ knowsAll }) => knowsAll)),
   };
   return {
     containers: pods.flatMap(({ read }) => read.containers),

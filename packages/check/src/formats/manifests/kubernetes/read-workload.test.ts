@@ -198,9 +198,7 @@ test("a leaderlab proxy in the pod answers the probes of its admin port", async 
     const proxy = `{name: p, image: leaderlab, restartPolicy: Always, args: [${args}], ${ports}, readinessProbe: {grpc: {port: 9110}}}`;
     const objects = objectsIn(workload("", `initContainers: [${proxy}]`));
     const [{ containers, proxyPorts } = assert.fail()] = objects.workloads;
-    const proxied = containers.map((one) =>
-      one.proxied.map(({ hasAllBackends }) => hasAllBackends).join(),
-    );
+    const proxied = containers.map((one) => one.proxied.map(({ knowsAll }) => knowsAll).join());
     return [...proxied, proxyPorts.join(), objects.hasLeaderProxy].join("|");
   };
   await assertRows(beside, [
@@ -303,7 +301,7 @@ test("a chart's values and a patch by paths have probes where a map has one", ()
     subject,
     count,
     hasOwnHostname,
-    ...entries.map(({ isPerNode }) => isPerNode),
+    ...entries.map(({ isOwn }) => isOwn),
   ]);
   assert.deepEqual(settings, [
     ["the chart's container", 3, true, true, undefined],

@@ -73,9 +73,7 @@ export function readWorkload(
       (field) => itemsAt(container, field).length > 0,
     ),
     mounts: readMounts(podSpec),
-    proxyPorts: proxies
-      .filter(({ hasAllBackends }) => hasAllBackends)
-      .flatMap(({ ports }) => ports),
+    proxyPorts: proxies.filter(({ knowsAll }) => knowsAll).flatMap(({ ports }) => ports),
   };
 }
 

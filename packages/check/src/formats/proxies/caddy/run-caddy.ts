@@ -19,11 +19,11 @@ const droppedDirectives = /^(tls|log|bind|basic_auth|basicauth)$/;
 export const caddyEngine: ProxyEngine = {
   program: { name: "caddy", debianPackage: "caddy" },
   fileName: "Caddyfile",
-  lintOnly: {
+  onlyRead: {
     pattern: /^\s*\{\s*"/,
     reason: "is Caddy's JSON, so it is only read: check the Caddyfile",
   },
-  adaptForLab(source, targets) {
+  forLab(source, targets) {
     const file = readCaddyfile(source);
     const pools = caddyPools(file).map((pool) => ({
       ...pool,
@@ -35,7 +35,7 @@ export const caddyEngine: ProxyEngine = {
     }));
     return {
       pools,
-      frontends: file.sites.map((site) => ({
+      fronts: file.sites.map((site) => ({
         pools: pools.filter((pool) => pool.site === site),
         listen: (port) => listenAt(site, port, targets),
       })),

@@ -36,7 +36,7 @@ export const haproxyEngine: ProxyEngine = {
   program: { name: "haproxy", debianPackage: "haproxy" },
   fileName: "haproxy.cfg",
   runsPrograms: /^\s*(external-check\s+command|lua-load(-per-thread)?)\s/,
-  adaptForLab(source, targets) {
+  forLab(source, targets) {
     const file = readHaproxy(source);
     const pools = haproxyPools(file, []).map((pool) => {
       const traffic = detectProtocol(pool, file);
@@ -67,7 +67,7 @@ export const haproxyEngine: ProxyEngine = {
     );
     return {
       pools,
-      frontends: [
+      fronts: [
         ...frontends,
         ...withoutFrontend.map((pool) => createFrontend(pool, source.text.length)),
       ],

@@ -16,11 +16,11 @@ export const nginxEngine: ProxyEngine = {
   program: { name: "nginx", debianPackage: "nginx" },
   fileName: "nginx.conf",
   runsPrograms: /^[^#]*\b(\w+_by_lua(_\w+)?|perl(_\w+)?|js_import|js_include)\s/,
-  lintOnly: {
+  onlyRead: {
     pattern: /\$\{[A-Z][A-Z0-9_]*\}/,
     reason: "is a template, so it is only read: check the output of envsubst",
   },
-  adaptForLab(source, targets) {
+  forLab(source, targets) {
     const file = readNginx(source);
     const all = allDirectives(file.directives);
     const pools = nginxPools(file, []).map((pool) => ({
@@ -33,7 +33,7 @@ export const nginxEngine: ProxyEngine = {
     );
     return {
       pools,
-      frontends: listens.map(({ args: [address], parent }) => {
+      fronts: listens.map(({ args: [address], parent }) => {
         const isInServer = ({ directive }: NginxPass) => around(directive, "server") === parent;
         return {
           pools: pools.filter(({ passes }) => passes.some(isInServer)),
