@@ -22,7 +22,7 @@ interface LeaderTrackerDeps {
 export class LeaderTracker {
   readonly #member: MemberProcess;
   readonly #deps: LeaderTrackerDeps;
-  readonly #transfers = new Set<AbortController>();
+  readonly #waits = new Set<AbortController>();
   #lastLeader: bigint | undefined;
   /** When this member last became leader. */
   #electedMs = -Infinity;
@@ -46,6 +46,26 @@ export class LeaderTracker {
     if (isLeader) this.#electedMs = this.#deps.clock.now();
     if (leader !== undefined) this.#changeCount += 1;
     return true;
+  }
+
+  /**
+   * Resolves within one tick of a leader becoming known. Rejects with `deadlineExceeded` at
+   * `deadlineMs`, or with `stopped` if the process exits.
+   */
+  async untilKnown(deadlineMs: number): Promise<void> {
+    const { clock, timeouts } = this.#deps;
+    if (this.#member.hasEnded) throw new EtcdError("stopped");
+    const wait = new AbortController();
+    this.#waits.add(wait);
+    try {
+      while (this.#member.leader === undefined) {
+        const remainingMs = deadlineMs - clock.now();
+        if (remainingMs <= 0) throw new EtcdError("deadlineExceeded");
+        await clock.sleep(Math.min(timeouts.tickMs, remainingMs), wait.signal);
+      }
+    } finally {
+      this.#waits.delete(wait);
+    }
   }
 
   /** Returns the error for a proposal, started at `startMs`, that timed out. Mirrors: parseProposeCtxErr. */
@@ -78,17 +98,17 @@ export class LeaderTracker {
     const transfer = new AbortController();
     const cancel = () => transfer.abort(signal?.reason);
     signal?.addEventListener("abort", cancel);
-    this.#transfers.add(transfer);
+    this.#waits.add(transfer);
     try {
       while (raft.leader !== target) await clock.sleep(timeouts.tickMs, transfer.signal);
     } finally {
-      this.#transfers.delete(transfer);
+      this.#waits.delete(transfer);
       signal?.removeEventListener("abort", cancel);
     }
   }
 
-  /** Rejects the transfers in progress because the process exits. */
+  /** Rejects every wait in progress because the process exits. */
   stop(): void {
-    for (const transfer of this.#transfers) transfer.abort(new EtcdError("stopped"));
+    for (const wait of this.#waits) wait.abort(new EtcdError("stopped"));
   }
 }
