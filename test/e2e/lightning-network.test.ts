@@ -122,7 +122,7 @@ describe("leaderlab up with a Lightning network", { timeout, concurrency: 2 }, (
     for (const [flags, reason] of [
       [["--channel", "lnd:bob=1000000"], /names bob; add it to --peers/],
       [["--peers", "bob", "--channel", "lnd-bob"], /--channel/],
-      [["--peers", "lnd"], /not lnd/],
+      [["--peers", "lnd"], /other than lnd/],
       [["--network", file], /network\.yaml.*channels/s],
       [["--network", join(folder.path, "none.yaml")], /none\.yaml/],
       [

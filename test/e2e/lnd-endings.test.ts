@@ -167,7 +167,7 @@ describe(`how a node exits, on ${targetName}`, { timeout }, () => {
     await using second = await start(folder.path, [`--restlisten=127.0.0.1:${first.restPort}`]);
     assert.deepEqual(await second.process.ended, { code: 1, signal: null });
     assert.match(second.process.output, /bind: address already in use/);
-    assert.match(second.process.output, /choose another one with --restlisten/);
+    assert.match(second.process.output, /Pass --restlisten to choose another/);
   });
 
   test("with --sim.strict the guide's command line is refused as lnd refuses it", async () => {
