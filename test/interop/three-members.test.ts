@@ -124,11 +124,12 @@ const clients: readonly Client[] = [
       await first.next("elected");
       second.report("observe");
       assert.equal((await second.next("observed")).value, "go-1");
-      second.report("campaign");
 
       const { leader, followers } = await scene.roles();
       await scene.kill(leader);
       await scene.roles(followers);
+      // Campaign only after the failover: clientv3 does not retry a write that the kill interrupts.
+      second.report("campaign");
       first.report("proclaim still");
       await first.next("proclaimed");
       assert.equal((await second.next("observed")).value, "still");
