@@ -1,36 +1,59 @@
 import { once } from "node:events";
-import { createServer } from "node:net";
+import { createServer, type Server } from "node:net";
 import { createSystemRandom } from "@leaderlab/clock";
 
-/** Whether a port of the loopback address is free. */
-export async function isFree(port: number): Promise<boolean> {
-  const server = createServer();
+/** Listens on a port of the loopback address. Returns undefined if the port is in use. */
+async function tryListen(port: number): Promise<Server | undefined> {
+  const server = createServer((socket) => socket.destroy());
   try {
     const listening = once(server, "listening");
     server.listen(port, "127.0.0.1");
     await listening;
+    return server;
   } catch {
-    return false;
+    return undefined;
   }
+}
+
+/** Whether a port of the loopback address is free. */
+export async function isFree(port: number): Promise<boolean> {
+  const server = await tryListen(port);
+  if (server === undefined) return false;
   server.close();
   await once(server, "close");
   return true;
 }
 
-/** These ports lie below the ephemeral range, so outgoing connections cannot take them. */
-const ports = { first: 10_240, count: 20_000 } as const;
-const maxTries = 100;
-let next = Math.floor(createSystemRandom().nextFloat() * ports.count);
+/**
+ * The ports for tests, in blocks. They lie below the ephemeral range, so outgoing connections cannot
+ * take them. They lie above the ports that `leaderlab check` picks, and above the fixed ports of
+ * etcd's own test suite, which start at 20000.
+ */
+const blocks = { firstPort: 21_000, size: 50, count: 230 } as const;
 
 /**
- * Returns a free port. Ports are handed out in sequence, because an earlier caller may not have
- * bound its port yet. The sequence starts at random to avoid collisions with other test processes.
+ * Yields the ports of one block after another. A process reserves a block by listening on its first
+ * port until it exits, so no other test process gets a port that is unbound for a while, such as
+ * that of a stopped server.
  */
-export async function freePort(): Promise<number> {
-  for (let attempt = 0; attempt < maxTries; attempt++) {
-    const port = ports.first + next;
-    next = (next + 1) % ports.count;
-    if (await isFree(port)) return port;
+export async function* reservePorts(): AsyncGenerator<number, void> {
+  const start = Math.floor(createSystemRandom().nextFloat() * blocks.count);
+  for (let index = 0; index < blocks.count; index++) {
+    const first = blocks.firstPort + ((start + index) % blocks.count) * blocks.size;
+    const reservation = await tryListen(first);
+    if (reservation === undefined) continue;
+    reservation.unref();
+    for (let port = first + 1; port < first + blocks.size; port++) {
+      if (await isFree(port)) yield port;
+    }
   }
-  throw new Error(`none of ${maxTries} ports up to ${ports.first + next} was free`);
+}
+
+const ports = reservePorts();
+
+/** Returns a free port that no test process is given again while this one runs. */
+export async function freePort(): Promise<number> {
+  const next = await ports.next();
+  if (next.done) throw new Error("every block of test ports is reserved");
+  return next.value;
 }

@@ -4,9 +4,10 @@ import { ProxyProblem } from "./proxies/proxy-problem.ts";
 
 /**
  * The range to pick from. It lies below the ephemeral range, where an outgoing connection could
- * take a port right after it was found to be free.
+ * take a port right after it was found to be free. It ends before 20000, where the fixed ports of
+ * etcd's test suite start.
  */
-const portRange = { first: 10_240, count: 20_000 } as const;
+const portRange = { first: 10_240, count: 9760 } as const;
 const maxAttempts = 100;
 const loopback = ["127.0.0.1"] as const;
 

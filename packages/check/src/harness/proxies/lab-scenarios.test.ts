@@ -192,7 +192,7 @@ test("stopping a listener closes its connections", async () => {
 test("a free port is below the range for outgoing connections, and never the excluded one", async () => {
   const drawing = (port: number) => ({ ...createSeededRandom(1), nextUint32: () => port - 10_240 });
   const port = await freePort(createSystemRandom());
-  assert.ok(port >= 10_240 && port < 30_240);
+  assert.ok(port >= 10_240 && port < 20_000);
   await assert.rejects(
     freePort(drawing(port), undefined, port),
     /no port is free on all of 127\.0\.0\.1/,
