@@ -11,6 +11,7 @@
 export type { ChainBlock } from "./chain/block.ts";
 export { bytesToHex, hexToBytes } from "./chain/bytes.ts";
 export type { Chain, ChainTransaction, Coin } from "./chain/chain.ts";
+export type { FeeEstimator } from "./chain/fee-estimator.ts";
 export { LedgerError } from "./chain/ledger-error.ts";
 export type { FundedPsbt, PsbtParts } from "./chain/psbt.ts";
 export type { CoinLock, OwnCoin, Selection, SpendOrder } from "./chain/spend.ts";

@@ -1,22 +1,16 @@
-import { type ChainBlock, encodeBlock } from "./chain/block.ts";
+import type { ChainBlock } from "./chain/block.ts";
 import { Chain, type ChainTransaction } from "./chain/chain.ts";
 import { Faucet } from "./chain/faucet.ts";
+import { FeeEstimator } from "./chain/fee-estimator.ts";
 import { Leases } from "./chain/leases.ts";
 import { LedgerError } from "./chain/ledger-error.ts";
-import { createPsbt, finalizePsbt, fundPsbt, readPsbt, signPsbt } from "./chain/psbt.ts";
-import { type SpendOrder, selectCoins, spend, spendInSteps } from "./chain/spend.ts";
-import {
-  findUnsignedInput,
-  pointText,
-  readTransaction,
-  type Transaction,
-  type TxOutput,
-} from "./chain/transaction.ts";
+import { pointText, type Transaction, type TxOutput } from "./chain/transaction.ts";
 import type { Channel } from "./channels/channel.ts";
 import { ChannelIndex } from "./channels/channel-index.ts";
-import { type CommitmentType, commitmentFormats, defaultLimits } from "./channels/channel-terms.ts";
+import type { CommitmentType } from "./channels/channel-terms.ts";
 import { channelKeys } from "./channels/channel-transactions.ts";
 import type { ChannelPolicy } from "./channels/policy.ts";
+import { LedgerFunctions } from "./ledger-functions.ts";
 import { type CloseRequest, Closings } from "./network/closings.ts";
 import type { LedgerEvent } from "./network/events.ts";
 import type { LedgerNode } from "./network/ledger-node.ts";
@@ -35,11 +29,12 @@ const blockSeconds = 600;
  * synchronous, does no I/O, and only changes when a node or a user calls it. Simulated nodes read
  * it to serve their RPCs.
  */
-export class Ledger {
+export class Ledger extends LedgerFunctions {
   readonly chain: Chain;
   readonly payments: Payments;
   readonly peers = new Peers();
   readonly leases: Leases;
+  readonly fees = new FeeEstimator();
   readonly #unixNow: () => number;
   readonly #faucet: Faucet;
   readonly #openings: Openings;
@@ -59,6 +54,7 @@ export class Ledger {
 
   /** `unixNow` returns the lab's time in Unix milliseconds. */
   constructor(unixNow: () => number) {
+    super();
     this.#unixNow = unixNow;
     this.chain = new Chain(unixNow);
     this.leases = new Leases(unixNow);
@@ -75,6 +71,7 @@ export class Ledger {
       chain: this.chain,
       channels: this.#channels,
       peers: this.peers,
+      fees: this.fees,
       unixNow,
       emit,
       emitAll: (event) => this.#emitAll(event),
@@ -124,39 +121,6 @@ export class Ledger {
 
   channelOf(id: string): Channel | undefined {
     return this.#channels.byId(id);
-  }
-
-  /** Builds and signs a transaction. Throws a LedgerError if the coins are insufficient. */
-  spend(order: SpendOrder): Transaction {
-    return spend(order);
-  }
-
-  /** Like `spend`, but as a generator, so that the caller can yield between steps. */
-  readonly spendInSteps = spendInSteps;
-
-  // Nodes may only import types from this lazily loaded package, so expose these helpers here.
-  readonly selectCoins = selectCoins;
-  readonly findUnsignedInput = findUnsignedInput;
-  readonly defaultLimits = defaultLimits;
-  readonly commitmentFormats = commitmentFormats;
-
-  /** Parses a transaction. Throws if the bytes are invalid. */
-  read(raw: Uint8Array): Transaction {
-    return readTransaction(raw);
-  }
-
-  /** Functions for partially signed Bitcoin transactions (PSBTs). */
-  readonly psbt = {
-    create: createPsbt,
-    fund: fundPsbt,
-    read: readPsbt,
-    sign: signPsbt,
-    finalize: finalizePsbt,
-  };
-
-  /** Serializes a block. */
-  encode(block: ChainBlock): Uint8Array {
-    return encodeBlock(block);
   }
 
   /** Returns a node's label for a transaction, or an empty string. */
@@ -240,22 +204,31 @@ export class Ledger {
 
   /** Pays satoshis from the faucet to a script, and mines a block to confirm the payment. */
   fund(script: string, amount: bigint): ChainTransaction {
-    const transaction = this.#faucet.pay(script, amount);
-    this.#emitAll({ kind: "transaction", transaction });
+    const transaction = this.deposit(script, amount);
     this.mine(1);
     return transaction;
   }
 
-  /** Mines blocks. Throws a LedgerError if `count` is out of range. */
-  mine(count: number): readonly ChainBlock[] {
-    return [...this.mineInSteps(count)];
+  /** Like `fund`, but leaves the payment unconfirmed in the mempool. */
+  deposit(script: string, amount: bigint): ChainTransaction {
+    const transaction = this.#faucet.pay(script, amount);
+    this.#emitAll({ kind: "transaction", transaction });
+    return transaction;
+  }
+
+  /**
+   * Mines blocks. The rewards go to `script`, where they mature after 100 confirmations, or by
+   * default to the faucet. Throws a LedgerError if `count` is out of range.
+   */
+  mine(count: number, script?: string): readonly ChainBlock[] {
+    return [...this.mineInSteps(count, script)];
   }
 
   /** Like `mine`, but yields after each block. */
-  *mineInSteps(count: number): Generator<ChainBlock, void> {
+  *mineInSteps(count: number, script: string = this.#faucet.script): Generator<ChainBlock, void> {
     this.chain.check(count);
     for (let mined = 0; mined < count; mined += 1) {
-      const [block] = this.chain.mine(1, this.#faucet.script);
+      const [block] = this.chain.mine(1, script);
       this.#confirm(block as ChainBlock);
       yield block as ChainBlock;
     }

@@ -100,3 +100,43 @@ test("the signature of a sweep covers the transaction that is published", () => 
     secp256k1.verify(signature.slice(0, -1), digest, key, { prehash: false, format: "der" }),
   );
 });
+
+test("a deposit stays in the mempool until a block is mined", () => {
+  const ledger = new Ledger(() => 1_766_000_000_000);
+  const { txid } = ledger.deposit(script, 10_000n);
+  assert.deepEqual(
+    ledger.chain.mempool.map((transaction) => transaction.txid),
+    [txid],
+  );
+  assert.equal(ledger.chain.tip.height, 100);
+  ledger.mine(1);
+  assert.equal(ledger.chain.transaction(txid)?.height, 101);
+  assert.deepEqual(ledger.chain.mempool, []);
+});
+
+test("a block reward can be spent after 100 confirmations", () => {
+  const ledger = new Ledger(() => 1_766_000_000_000);
+  ledger.mine(1, script);
+  const reward = ledger.chain.coinsOf(script)[0] ?? assert.fail();
+  const coin: OwnCoin = { ...reward, lock: "witness", publicKey, privateKey: () => secret };
+  const transaction = spend({ coins: [coin], outputs: [], satPerVbyte: 1n, change: script });
+  ledger.mine(98);
+  assert.throws(() => ledger.broadcast(transaction), { reason: "immatureCoinbase" });
+  ledger.mine(1);
+  assert.equal(ledger.broadcast(transaction).txid, transaction.txid);
+});
+
+test("a fee rate applies to transactions, and to commitments up to the anchor cap", () => {
+  const { fees } = new Ledger(() => 0);
+  const rates = () => [
+    fees.satPerKw,
+    fees.commitmentSatPerKw(true),
+    fees.commitmentSatPerKw(false),
+  ];
+  assert.deepEqual(rates(), [253n, 500n, 500n]);
+  fees.setRate(25);
+  assert.deepEqual(rates(), [6250n, 2500n, 6250n]);
+  for (const rate of [0, 10_001, Number.NaN]) {
+    assert.throws(() => fees.setRate(rate), /from 1 to 10000 sat\/vbyte/);
+  }
+});

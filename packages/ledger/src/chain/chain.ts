@@ -21,10 +21,10 @@ const maxBlocks = 100_000;
 const maxBlocksPerCall = 1000;
 /** The maximum number of transactions per block, which keeps blocks below about 1 MB. */
 const maxTransactionsPerBlock = 2000;
+/** The confirmations that a coinbase output needs before it can be spent. */
+const coinbaseMaturity = 100;
 
-/**
- * A regtest chain with its blocks, UTXO set and mempool. Coinbase outputs can be spent immediately.
- */
+/** A regtest chain with its blocks, UTXO set and mempool. */
 export class Chain {
   readonly #unixNow: () => number;
   readonly #blocks: ChainBlock[] = [genesis];
@@ -36,6 +36,7 @@ export class Chain {
   readonly #spentBy = new Map<string, string>();
   /** The IDs of the transactions that pay to or spend from each script. */
   readonly #historyByScript = new Map<string, Set<string>>();
+  readonly #alwaysMature = new Set<string>();
 
   /** `unixNow` returns the time in Unix milliseconds. */
   constructor(unixNow: () => number) {
@@ -91,14 +92,30 @@ export class Chain {
     return this.#transactions.get(txid)?.outputs[index];
   }
 
+  /** The unconfirmed transactions, oldest first. */
+  get mempool(): readonly ChainTransaction[] {
+    return this.#mempool.map((txid) => this.#transactions.get(txid) as ChainTransaction);
+  }
+
+  /** Returns false for a coinbase output that has fewer than 100 confirmations. */
+  isMature({ txid, height, script }: Coin): boolean {
+    if (height === undefined || this.tip.height - height + 1 >= coinbaseMaturity) return true;
+    return this.#alwaysMature.has(script) || this.#blocks[height]?.transactions[0]?.txid !== txid;
+  }
+
+  /** Lets a script spend its block rewards at once, so that a new lab's faucet can pay. */
+  waiveMaturity(script: string): void {
+    this.#alwaysMature.add(script);
+  }
+
   /** The total value of all unspent outputs, in satoshis. */
   get supply(): bigint {
     return [...this.#coins.values()].reduce((sum, { amount }) => sum + amount, 0n);
   }
 
   /**
-   * Adds a transaction to the mempool. Throws a LedgerError if its inputs are missing or
-   * insufficient.
+   * Adds a transaction to the mempool. Throws a LedgerError if its inputs are missing, immature
+   * or insufficient.
    */
   broadcast(transaction: Transaction): ChainTransaction {
     const existing = this.#transactions.get(transaction.txid);
@@ -117,7 +134,9 @@ export class Chain {
     if (this.#transactions.has(transaction.txid)) return;
     const seen = new Set<string>();
     for (const point of transaction.inputs.map(pointText)) {
-      if (!this.#coins.has(point) || seen.has(point)) throw new LedgerError("missingInput", point);
+      const coin = this.#coins.get(point);
+      if (coin === undefined || seen.has(point)) throw new LedgerError("missingInput", point);
+      if (!this.isMature(coin)) throw new LedgerError("immatureCoinbase", point);
       seen.add(point);
     }
     if (seen.size === 0 || this.#calculateFee(transaction) < 0n) throw new LedgerError("overspent");

@@ -11,7 +11,7 @@ import { type OwnCoin, spend } from "./spend.ts";
 const maxFee = 1_000_000n;
 const limits = { min: 1000n, max: 100_000_000_000n } as const;
 
-/** Owns all mined coins and pays them out on request. */
+/** Owns the rewards of blocks that are not mined to an address, and pays them out on request. */
 export class Faucet {
   readonly #chain: Chain;
   readonly #secret = sha256(utf8ToBytes("the faucet of the lab"));
@@ -21,6 +21,7 @@ export class Faucet {
 
   constructor(chain: Chain) {
     this.#chain = chain;
+    chain.waiveMaturity(this.script);
   }
 
   /** Pays satoshis to a script. Throws a LedgerError if the amount is out of range. */

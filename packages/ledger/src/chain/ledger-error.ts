@@ -1,5 +1,9 @@
 const texts = {
   missingInput: (point: string) => `the output ${point} does not exist or is already spent`,
+  immatureCoinbase: (point: string) =>
+    `the output ${point} is a block reward, which cannot be spent before 100 confirmations`,
+  feeRate: (rate: number, max: number) =>
+    `cannot set a fee rate of ${rate}: it must be a number from 1 to ${max} sat/vbyte`,
   overspent: () => "the outputs are worth more than the inputs",
   blockCount: (count: number, max: number) =>
     `cannot mine ${count} blocks: the count must be an integer from 1 to ${max}`,

@@ -44,13 +44,18 @@ export interface ChannelTerms {
   readonly confirmations: number;
   /** Default: ANCHORS. */
   readonly commitment?: CommitmentType;
+  /** The commitment fee rate in sat/kw. `Ledger.openChannel` defaults it to the lab's estimate. */
+  readonly feePerKw?: bigint;
   /** Each side's parameters, keyed by identity. Defaults to lnd's defaults for the capacity. */
   readonly sides?: ReadonlyMap<string, SideTerms>;
 }
 
 /** Mirrors: BOLT 2, open_channel. */
 export interface ChannelProposal
-  extends Pick<ChannelTerms, "funder" | "pendingId" | "capacity" | "pushed" | "isPrivate"> {
+  extends Pick<
+    ChannelTerms,
+    "funder" | "pendingId" | "capacity" | "pushed" | "isPrivate" | "feePerKw"
+  > {
   readonly commitment: CommitmentType;
   readonly wantsZeroConf: boolean;
   readonly wantsAlias: boolean;

@@ -1,3 +1,4 @@
+import { defaultCommitmentSatPerKw } from "../chain/fee-estimator.ts";
 import {
   type ChannelLimits,
   type ChannelTerms,
@@ -42,8 +43,8 @@ export interface Closing {
 /** A channel is `pending` until its funding confirms, and `closing` until its close is final. */
 export type ChannelStatus = "pending" | "open" | "closing" | "closed";
 
-/** The commitment fee rate, in satoshis per 1000 weight units. */
-export const feePerKw = 500n;
+/** The default commitment fee rate, in satoshis per 1000 weight units. */
+export const feePerKw: 500n = defaultCommitmentSatPerKw;
 /** Mirrors: lnd input.HTLCWeight. */
 const weights = { htlc: 172n, empty: 428n, output: 172n } as const;
 /** The minimum number of confirmations for a close to be final. */
@@ -116,6 +117,11 @@ export class Channel {
     return this.terms.commitment ?? "ANCHORS";
   }
 
+  /** The commitment fee rate, in satoshis per 1000 weight units. */
+  get feePerKw(): bigint {
+    return this.terms.feePerKw ?? feePerKw;
+  }
+
   /** The satoshis in each anchor output, or 0 if there are none. */
   get anchor(): bigint {
     return commitmentFormats[this.commitment].anchor;
@@ -147,7 +153,7 @@ export class Channel {
 
   #feeWith(count: number): bigint {
     const { weight } = commitmentFormats[this.commitment];
-    return (feePerKw * (weight + weights.htlc * BigInt(count))) / 1000n;
+    return (this.feePerKw * (weight + weights.htlc * BigInt(count))) / 1000n;
   }
 
   #nonDustHtlcs(): readonly Htlc[] {
@@ -169,7 +175,7 @@ export class Channel {
 
   /** Returns the largest HTLC that a side can offer now, in millisatoshis. */
   spendableOf(identity: string): bigint {
-    const fee = identity === this.terms.funder ? (feePerKw * weights.htlc) / 1000n : 0n;
+    const fee = identity === this.terms.funder ? (this.feePerKw * weights.htlc) / 1000n : 0n;
     const { reserve, maxHtlcs, maxInFlightMsat } = this.limitsOf(identity);
     const offered = this.htlcs.filter(({ from }) => from === identity);
     if (this.isDraining || offered.length >= maxHtlcs) return 0n;

@@ -1,6 +1,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { Chain } from "../chain/chain.ts";
+import { FeeEstimator } from "../chain/fee-estimator.ts";
 import { Channel } from "../channels/channel.ts";
 import { ChannelIndex } from "../channels/channel-index.ts";
 import { namedScript, TestNetwork, termsWithLimits, unsigned } from "../testing/test-network.ts";
@@ -153,6 +154,7 @@ test("a lab takes 10,000 channels", () => {
     chain: new Chain(() => 0),
     channels,
     peers: new Peers(),
+    fees: new FeeEstimator(),
     unixNow: () => 0,
     emit: ignore,
     emitAll: ignore,

@@ -1,10 +1,11 @@
 import type { ChainBlock } from "../chain/block.ts";
 import type { Chain } from "../chain/chain.ts";
+import type { FeeEstimator } from "../chain/fee-estimator.ts";
 import { LedgerError } from "../chain/ledger-error.ts";
 import type { Transaction, TxOutput } from "../chain/transaction.ts";
 import { Channel } from "../channels/channel.ts";
 import type { ChannelIndex } from "../channels/channel-index.ts";
-import type { ChannelTerms } from "../channels/channel-terms.ts";
+import { type ChannelTerms, commitmentFormats } from "../channels/channel-terms.ts";
 import { channelKeys } from "../channels/channel-transactions.ts";
 import { type ChannelPolicy, defaultPolicy } from "../channels/policy.ts";
 import { shortChannelId } from "../channels/short-channel-id.ts";
@@ -28,6 +29,7 @@ export interface OpeningsDeps {
   readonly chain: Chain;
   readonly channels: ChannelIndex;
   readonly peers: Peers;
+  readonly fees: FeeEstimator;
   readonly unixNow: () => number;
   readonly emit: (to: string, event: LedgerEvent) => void;
   readonly emitAll: (event: LedgerEvent) => void;
@@ -52,7 +54,9 @@ export class Openings {
     const index = transaction.outputs.findIndex(
       (output) => output.script === script && output.amount === terms.capacity,
     );
-    const channel = new Channel({ ...terms, point: { txid: transaction.txid, index } });
+    const hasAnchors = commitmentFormats[terms.commitment ?? "ANCHORS"].anchor > 0n;
+    const { feePerKw = this.#deps.fees.commitmentSatPerKw(hasAnchors) } = terms;
+    const channel = new Channel({ ...terms, feePerKw, point: { txid: transaction.txid, index } });
     this.#deps.channels.add(channel);
     const { funder, fundee } = terms;
     const pendingEvent = { kind: "channel", change: "PENDING_OPEN_CHANNEL", channel } as const;

@@ -3,7 +3,7 @@ import type * as lnd from "@leaderlab/proto/lnd";
 import { txidToBytes } from "../chain/channel-point.ts";
 import type { NetworkParams } from "../chain/network-params.ts";
 import { describeScript } from "../chain/script.ts";
-import { commitFeePerKw, dustLimit } from "../opening/limits.ts";
+import { dustLimit } from "../opening/limits.ts";
 
 /** The node from whose point of view a channel is described. */
 export interface ChannelViewContext {
@@ -66,7 +66,7 @@ export function describeChannel(
     remote_balance: sats(view.remoteMsat),
     commit_fee: String(view.commitFee),
     commit_weight: String(view.commitWeight),
-    fee_per_kw: String(commitFeePerKw),
+    fee_per_kw: String(channel.feePerKw),
     unsettled_balance: sats(view.unsettledMsat),
     total_satoshis_sent: sats(channel.sentMsat.get(identity) ?? 0n),
     total_satoshis_received: sats(channel.sentMsat.get(peer) ?? 0n),

@@ -37,7 +37,7 @@ export function describePending(
           channel: describePendingChannel(channel, identity),
           commit_fee: String(commitFee),
           commit_weight: String(commitWeight),
-          fee_per_kw: 500,
+          fee_per_kw: String(channel.feePerKw),
           funding_expiry_blocks: fundingExpiryBlocks - confirmations,
           confirmations_until_active: terms.confirmations - confirmations,
           confirmation_height: fundingHeight ?? 0,

@@ -105,11 +105,12 @@ export class Coins {
     );
   }
 
-  /** Returns the coins that pay to a script, oldest first. */
+  /** Returns the coins that pay to a script, oldest first, except immature block rewards. */
   listByScript(script: string): readonly Omit<WalletCoin, "issued">[] {
     const chain = this.#deps.ledger?.chain;
     if (chain === undefined) return [];
-    return chain.coinsOf(script).map((coin) => ({
+    const mature = chain.coinsOf(script).filter((coin) => chain.isMature(coin));
+    return mature.map((coin) => ({
       ...coin,
       confirmations: coin.height === undefined ? 0 : chain.tip.height - coin.height + 1,
     }));

@@ -7,7 +7,7 @@ import type { CoinSelectionOptions } from "./coins.ts";
 
 /** A fee rate of 1 sat/vbyte, in satoshis per 1,000 weight units. */
 export const oneSatPerVbyte = 250n;
-/** The minimum relay fee rate, which is also the estimate for every confirmation target. */
+/** The minimum relay fee rate. */
 export const floorSatPerKw = 253n;
 const psbtMagic = Buffer.from("psbt\xff", "latin1");
 const maxLabelBytes = 500;
@@ -21,15 +21,16 @@ interface FeeRequest {
 }
 
 /**
- * Returns a request's fee rate in sat/kw. Throws an `LndError` if fields conflict. Mirrors: lnd
- * lnrpc.CalculateFeeRate.
+ * Returns a request's fee rate in sat/kw, or the lab's estimate if it names none. Throws an
+ * `LndError` if fields conflict. Mirrors: lnd lnrpc.CalculateFeeRate.
  */
-export function readFeeRate(request: FeeRequest): bigint {
+export function readFeeRate(request: FeeRequest, ledger?: Ledger): bigint {
   const { sat_per_vbyte = "0", sat_per_byte = "0", sat_per_kw = "0", target_conf = 0 } = request;
   if (sat_per_vbyte !== "0" && sat_per_byte !== "0") throw new LndError("twoByteRates");
   const rate =
     (BigInt(sat_per_vbyte) || BigInt(sat_per_byte)) * oneSatPerVbyte || BigInt(sat_per_kw);
   if (rate !== 0n && target_conf !== 0) throw new LndError("feePreferenceConflict");
+  if (rate === 0n) return ledger?.fees.satPerKw ?? floorSatPerKw;
   return rate > floorSatPerKw ? rate : floorSatPerKw;
 }
 
@@ -47,15 +48,19 @@ interface SpendRequest extends FeeRequest {
  */
 export function readCoinSelection(
   request: SpendRequest,
-  { picksRandomCoins }: ChannelSettings,
+  {
+    channelSettings,
+    ledger,
+  }: { readonly channelSettings: ChannelSettings; readonly ledger?: Ledger | undefined },
 ): CoinSelectionOptions {
+  const { picksRandomCoins } = channelSettings;
   const {
     min_confs,
     spend_unconfirmed,
     coin_selection_strategy: strategy,
     outpoints = [],
   } = request;
-  const satPerKw = readFeeRate(request);
+  const satPerKw = readFeeRate(request, ledger);
   if (min_confs < 0) throw new LndError("negativeMinConfs");
   if (min_confs > 0 && spend_unconfirmed) throw new LndError("unconfirmedAndMinConfs");
   return {

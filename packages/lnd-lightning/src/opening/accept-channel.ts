@@ -12,7 +12,7 @@ import type { NetworkParams } from "../chain/network-params.ts";
 import { readOptionalScript } from "../onchain/read-spending.ts";
 import type { ChannelAcceptors } from "./channel-acceptors.ts";
 import { bothSupport } from "./channel-type.ts";
-import { checkLimits, commitFeePerKw, dustLimit, htlcCounts, withOverrides } from "./limits.ts";
+import { checkLimits, dustLimit, htlcCounts, withOverrides } from "./limits.ts";
 
 /** The dependencies for accepting an incoming channel. */
 export interface FundeeDeps {
@@ -137,7 +137,7 @@ function describeProposal(
     max_value_in_flight: String(demands.maxInFlightMsat),
     channel_reserve: String(demands.reserve),
     min_htlc: String(demands.minHtlcMsat),
-    fee_per_kw: String(commitFeePerKw),
+    fee_per_kw: String(proposal.feePerKw ?? 0n),
     csv_delay: demands.delay,
     max_accepted_htlcs: demands.maxHtlcs,
     channel_flags: proposal.isPrivate ? 0 : 1,

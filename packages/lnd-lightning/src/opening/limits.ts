@@ -3,8 +3,6 @@ import { LndError } from "@leaderlab/lnd-node";
 
 /** Outputs below this many satoshis are trimmed from a commitment. */
 export const dustLimit = 354n;
-/** The commitment fee rate, in satoshis per 1,000 weight units. */
-export const commitFeePerKw = 500n;
 /** The allowed range of `max_accepted_htlcs`. */
 export const htlcCounts = { min: 5, max: 483 } as const;
 

@@ -40,7 +40,7 @@ export function psbtHandlers({
       if (![0, lockIdBytes].includes(custom_lock_id.length)) throw new LndError("customLockId");
       checkAccount(request.account);
       const selection: FundingOptions = {
-        ...readCoinSelection(request, services.channelSettings),
+        ...readCoinSelection(request, services),
         changeKind: change_type === "CHANGE_ADDRESS_TYPE_P2TR" ? "taproot" : "witness",
       };
       const id = custom_lock_id.toString("hex") || internalLockId;

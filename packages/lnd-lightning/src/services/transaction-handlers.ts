@@ -28,9 +28,9 @@ export function transactionHandlers({
       return {};
     },
     async SendOutputs(request) {
-      const { coins, channelSettings } = getServices();
+      const { coins } = getServices();
       if (request.outputs.length === 0) throw new LndError("noOutputsToCreate");
-      const selection = readCoinSelection(request, channelSettings);
+      const selection = readCoinSelection(request, getServices());
       const outputs = request.outputs.map(({ value, pk_script }) => ({
         amount: BigInt(value),
         script: pk_script.toString("hex"),

@@ -34,7 +34,8 @@ export function createWalletKit(deps: HandlerDeps): Implementation {
     }),
     EstimateFee({ conf_target }) {
       if (conf_target <= 0) throw new LndError("confirmationTarget");
-      return { sat_per_kw: String(floorSatPerKw), min_relay_fee_sat_per_kw: String(floorSatPerKw) };
+      const estimate = getServices().ledger?.fees.satPerKw ?? floorSatPerKw;
+      return { sat_per_kw: String(estimate), min_relay_fee_sat_per_kw: String(floorSatPerKw) };
     },
   });
 }

@@ -45,6 +45,8 @@ export interface ChannelSettings {
   readonly maxTimeLockDelta: number;
   readonly allowsPositiveInboundFees: boolean;
   readonly picksRandomCoins: boolean;
+  /** The highest commitment fee rate of a channel with anchors, in sat/vbyte. Default: 10. */
+  readonly maxAnchorFeeRate?: number;
 }
 
 /** Reads the channel and coin selection flags. */
@@ -76,6 +78,7 @@ export function readChannelSettings(values: FlagValues): ChannelSettings {
     maxTimeLockDelta: values.get("max-cltv-expiry"),
     allowsPositiveInboundFees: values.get("accept-positive-inbound-fees"),
     picksRandomCoins: values.get("coin-selection-strategy") === "random",
+    maxAnchorFeeRate: values.get("max-commit-fee-rate-anchors"),
   };
 }
 

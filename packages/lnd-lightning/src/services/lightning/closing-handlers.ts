@@ -73,7 +73,7 @@ function cooperativeClose(
 ): Transaction | Promise<Transaction> {
   const { ledger, identity, network, streams, stopping } = services;
   if (!channel.isActive) throw new LndError("peerOfflineClose");
-  const rate = readFeeRate(request);
+  const rate = readFeeRate(request, ledger);
   const { htlcs } = channel;
   if (htlcs.length > 0 && !request.no_wait) throw new LndError("closeWithHtlcs", htlcs.length);
   const deliveryScript = wrapError("invalidDeliveryAddress", () =>

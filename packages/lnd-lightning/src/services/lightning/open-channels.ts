@@ -9,7 +9,7 @@ import {
 import { checkFunding, computeMaxFunding } from "../../onchain/plan-funding.ts";
 import { type Agreement, checkPeerOnline, fundChannel } from "../../opening/agreement.ts";
 import { negotiateChannelType } from "../../opening/channel-type.ts";
-import { checkLimits, commitFeePerKw, dustLimit, withOverrides } from "../../opening/limits.ts";
+import { checkLimits, dustLimit, withOverrides } from "../../opening/limits.ts";
 import { type ChannelRequest, checkAmounts } from "./read-open-request.ts";
 
 const maxConfirmations = 144;
@@ -95,7 +95,8 @@ export async function negotiate(
     requested;
   const { needsReserve, ...type } = chooseType(services, requested);
   const { weight, anchor } = ledger.commitmentFormats[type.commitment];
-  const fee = (commitFeePerKw * weight) / 1000n;
+  const feePerKw = ledger.fees.commitmentSatPerKw(anchor > 0n, channelSettings.maxAnchorFeeRate);
+  const fee = (feePerKw * weight) / 1000n;
   const balance = capacity - pushed - fee - 2n * anchor;
   if (balance <= 2n * dustLimit)
     throw new LndError("funderBalanceDust", balance, fee, 2n * dustLimit);
@@ -112,6 +113,7 @@ export async function negotiate(
     pushed,
     isPrivate,
     commitment: type.commitment,
+    feePerKw,
   };
   const response = await ledger
     .nodeOf(fundee)

@@ -68,7 +68,7 @@ function openSingle(
   return openFromWallet(
     requireLedger(services, name),
     requested,
-    readCoinSelection(request, services.channelSettings),
+    readCoinSelection(request, services),
   );
 }
 
@@ -87,12 +87,7 @@ async function openBatchRequest(
       throw error instanceof LndError ? new LndError("batchChannel", index, error.message) : error;
     }
   });
-  return openBatch(
-    services,
-    requested,
-    readCoinSelection(request, services.channelSettings),
-    label,
-  );
+  return openBatch(services, requested, readCoinSelection(request, services), label);
 }
 
 /**

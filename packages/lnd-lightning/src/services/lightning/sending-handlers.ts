@@ -12,12 +12,9 @@ import type { HandlerDeps, LightningHandlers } from "../handler-deps.ts";
 export function sendingHandlers({ getServices }: HandlerDeps): LightningHandlers {
   return {
     async EstimateFee(request) {
-      const { coins, network, channelSettings } = getServices();
+      const { coins, network } = getServices();
       const outputs = readOutputs(request.AddrToAmount, network);
-      const selection = readCoinSelection(
-        { ...request, outpoints: request.inputs },
-        channelSettings,
-      );
+      const selection = readCoinSelection({ ...request, outpoints: request.inputs }, getServices());
       const plan = await coins.plan({ ...selection, outputs, isAll: request.inputs.length > 0 });
       const rate = String(selection.satPerKw / oneSatPerVbyte);
       return {
@@ -28,9 +25,9 @@ export function sendingHandlers({ getServices }: HandlerDeps): LightningHandlers
       };
     },
     async SendCoins(request) {
-      const { coins, network, channelSettings } = getServices();
+      const { coins, network } = getServices();
       const { addr, amount, send_all, label, outpoints } = request;
-      const selection = readCoinSelection(request, channelSettings);
+      const selection = readCoinSelection(request, getServices());
       if (/^0[23][0-9a-f]{64}$/i.test(addr)) throw new LndError("coinsToPubkey");
       const script = readScript(addr, network);
       if (send_all && amount !== "0") throw new LndError("sendAllAmount");
@@ -41,8 +38,8 @@ export function sendingHandlers({ getServices }: HandlerDeps): LightningHandlers
       return { txid };
     },
     async SendMany(request) {
-      const { coins, network, channelSettings } = getServices();
-      const selection = readCoinSelection(request, channelSettings);
+      const { coins, network } = getServices();
+      const selection = readCoinSelection(request, getServices());
       const outputs = readOutputs(request.AddrToAmount, network);
       if (outputs.length === 0) throw new LndError("noOutputs");
       const { txid } = await coins.send({ ...selection, outputs }, readLabel(request.label));

@@ -164,7 +164,12 @@ export const applicationRows = {
       default: "2016",
     }),
     accepted("max-channel-fee-allocation", "float64", "0.5"),
-    accepted("max-commit-fee-rate-anchors", "uint64", "10"),
+    used(
+      "max-commit-fee-rate-anchors",
+      "uint64",
+      "Highest commitment fee rate of anchor channels, in sat/vbyte",
+      { default: "10" },
+    ),
     accepted("dry-run-migration", "bool"),
     accepted("enable-upfront-shutdown", "bool"),
     used("accept-keysend", "bool", "Accept keysend payments without an invoice"),
