@@ -100,6 +100,13 @@ export {
   invariantTable,
 } from "./timeline/invariant-table.ts";
 export type { NodeStatus } from "./timeline/node-status.ts";
+export type {
+  RaceRecording,
+  RecordedRaceFault,
+  RecordedRaceFinding,
+  RecordedRaceKey,
+  RecordedRaceSpan,
+} from "./timeline/race-recording.ts";
 export type { Timeline } from "./timeline/timeline.ts";
 export { causesOf } from "./timeline/timeline-causes.ts";
 export type { EventBody, TimelineEvent } from "./timeline/timeline-event.ts";

@@ -1,3 +1,4 @@
+import type { RaceRecording } from "./race-recording.ts";
 import type { TimelineEvent } from "./timeline-event.ts";
 
 /** The first line of a timeline file. For a simulation, it holds everything needed to rerun it. */
@@ -13,6 +14,8 @@ export interface TimelineHeader {
   readonly schedule?: readonly unknown[];
   /** The `simulationRevision` of the release that made the recording. Absent for revision 1. */
   readonly revision?: number;
+  /** The faults and findings, if `leaderlab race` made the recording. */
+  readonly race?: RaceRecording;
 }
 
 /**
@@ -37,7 +40,7 @@ export class TimelineFileError extends Error {
 
 /** Serializes the header as a newline-terminated line. */
 export function timelineHeaderLine(
-  origin: Pick<TimelineHeader, "seed" | "options" | "schedule"> = {},
+  origin: Pick<TimelineHeader, "seed" | "options" | "schedule" | "race"> = {},
 ): string {
   const header: TimelineHeader = {
     format: timelineFormat,
@@ -56,7 +59,7 @@ export function timelineEventLine(event: TimelineEvent): string {
 /** Serializes a timeline as JSON lines: the header, then one event per line. */
 export function writeTimeline(
   events: readonly TimelineEvent[],
-  origin?: Pick<TimelineHeader, "seed" | "options" | "schedule">,
+  origin?: Pick<TimelineHeader, "seed" | "options" | "schedule" | "race">,
 ): string {
   return [timelineHeaderLine(origin), ...events.map(timelineEventLine)].join("");
 }
