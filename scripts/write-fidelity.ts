@@ -15,6 +15,7 @@ import { flagTable } from "../packages/etcd-server/src/command/config/flag-table
 import { lndFlagRows } from "../packages/lnd-node/src/config/lnd-flags.ts";
 import { type Difference, etcdDifferences, lndDifferences } from "./fidelity/differences.ts";
 import { renderLndMethods } from "./fidelity/lnd-methods.ts";
+import { renderLndStories } from "./fidelity/lnd-stories.ts";
 import { codeList, table } from "./fidelity/markdown.ts";
 
 const services = [
@@ -48,7 +49,7 @@ against the real one. Our lnd follows recorded responses and lnd's source, and o
 the chain: test against a real lnd before you move real funds.
 
 - etcd: [differences](#etcd), [methods](#etcd-methods), [flags](#etcd-flags)
-- lnd: [differences](#lnd), [methods](#lnd-methods), [flags](#lnd-flags)
+- lnd: [differences](#lnd), [recorded stories](#recorded-stories), [methods](#lnd-methods), [flags](#lnd-flags)
 
 ## etcd
 
@@ -61,6 +62,13 @@ ${table(["method", "status"], await etcdMethods())}
 ## lnd
 
 ${differenceTable(lndDifferences)}
+
+### Recorded stories
+
+A story is a sequence of calls on three nodes, recorded on a real lnd network and replayed on leaderlab in CI. A step is equal if its
+status, error text and every field match, apart from random values and times. \`npm run story -- main\` prints the differences.
+
+${renderLndStories()}
 
 ### lnd methods
 

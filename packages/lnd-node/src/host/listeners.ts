@@ -5,6 +5,7 @@ import {
   createHttpListener,
   createWebSocketGateway,
   type GrpcListenerOptions,
+  type HttpListener,
   type MuxTls,
   type PortMux,
   type Router,
@@ -30,7 +31,7 @@ const webSocketProtocol = {
   pingContent: "are you there?",
 } as const;
 
-function webSocketTimeouts({ wsPingIntervalMs, wsPongWaitMs, clock }: ListenersOptions) {
+function webSocketTimeouts({ wsPingIntervalMs, wsPongWaitMs, clock }: RestOptions) {
   return {
     pingIntervalMs: wsPingIntervalMs,
     pongWaitMs: wsPongWaitMs,
@@ -56,6 +57,21 @@ export interface ListenersOptions extends Pick<GrpcListenerOptions, "keepalive" 
   readonly wsPongWaitMs: number;
   readonly clock: Pick<Clock, "setTimer">;
   readonly log: Log;
+}
+
+type RestOptions = Pick<
+  ListenersOptions,
+  "corsOrigins" | "wsPingIntervalMs" | "wsPongWaitMs" | "clock" | "log"
+>;
+
+/** Serves REST and its WebSocket proxy on connections that were accepted elsewhere. */
+export function createRestListener(router: Router, options: RestOptions): HttpListener {
+  const handle = createRestHandler(router);
+  return createHttpListener(
+    allowOrigins(handle, options.corsOrigins),
+    (error) => options.log("ERR", "RPCS", `REST request failed: ${error}`),
+    createWebSocketGateway({ ...webSocketProtocol, ...webSocketTimeouts(options), handle }),
+  );
 }
 
 /** A port could not be opened. The message is the one that lnd prints. */
@@ -86,12 +102,7 @@ export async function startListeners(
     ...(keepalive !== undefined && { keepalive }),
     ...(pings !== undefined && { pings }),
   });
-  const handle = createRestHandler(router);
-  const http = createHttpListener(
-    allowOrigins(handle, options.corsOrigins),
-    (error) => log("ERR", "RPCS", `REST request failed: ${error}`),
-    createWebSocketGateway({ ...webSocketProtocol, ...webSocketTimeouts(options), handle }),
-  );
+  const http = createRestListener(router, options);
   const onTlsError = (error: Error, peer: string) =>
     log("DBG", "RPCS", `TLS handshake error from ${peer}: ${error.message}`);
   const rpcMuxes: PortMux[] = [];

@@ -102,6 +102,11 @@ export class MemoryNode {
     this.#options = options;
   }
 
+  /** The router of the current process, for tests that serve it over another transport. */
+  get router(): Router {
+    return this.#router;
+  }
+
   get keyBytes(): Buffer {
     return Buffer.from(this.key, "hex");
   }

@@ -1,0 +1,30 @@
+import type { Step } from "./recording.ts";
+import { Story } from "./story.ts";
+import type { StoryNetwork } from "./story-network.ts";
+
+export interface StoryDefinition {
+  /** The lnd flags of every node. */
+  readonly flags: readonly string[];
+  /** Plays the story and resolves with its masked steps. */
+  play(network: StoryNetwork): Promise<readonly Step[]>;
+}
+
+/** Defines a story. Its chapters run in order, and pass values on through one `Shared` object. */
+export function defineStory<Shared>(definition: {
+  readonly flags: readonly string[];
+  readonly chapters: Readonly<Record<string, (story: Story, shared: Shared) => Promise<void>>>;
+}): StoryDefinition {
+  return {
+    flags: definition.flags,
+    async play(network) {
+      const story = new Story(network);
+      const shared = {} as Shared;
+      await story.begin();
+      for (const [name, chapter] of Object.entries(definition.chapters)) {
+        story.chapter = name;
+        await chapter(story, shared);
+      }
+      return story.finish();
+    },
+  };
+}

@@ -1,0 +1,58 @@
+import { execFile } from "node:child_process";
+import { readFileSync } from "node:fs";
+import { connect } from "node:tls";
+import { promisify } from "node:util";
+import { createRealClock } from "@leaderlab/clock/real";
+import { createRpcClient } from "@leaderlab/rpc/client";
+import type { StoryNetwork } from "./story-network.ts";
+import type { NodeName } from "./values.ts";
+
+/** The contents of a network file. See README.md. */
+interface NetworkFile {
+  readonly nodes: Record<NodeName, Record<"rest" | "grpc" | "peer" | "cert" | "macaroon", string>>;
+  readonly closedAddress: string;
+  readonly mine: readonly string[];
+  readonly fund: readonly string[];
+  readonly stop?: readonly string[];
+  readonly start?: readonly string[];
+}
+
+/** Connects to running nodes that a JSON file describes. */
+export function connectRealNetwork(path: string): StoryNetwork {
+  const file = JSON.parse(readFileSync(path, "utf8")) as NetworkFile;
+  const clock = createRealClock();
+  const run = async (name: "mine" | "fund" | "stop" | "start", values: Record<string, unknown>) => {
+    const [program, ...args] = (file[name] ?? []).map((part) =>
+      part.replaceAll(/\{(\w+)\}/g, (_, key: string) => String(values[key])),
+    );
+    if (program === undefined) throw new Error(`This story needs a "${name}" command in ${path}.`);
+    return (await promisify(execFile)(program, args)).stdout.trim();
+  };
+  const readCert = (node: NodeName) => readFileSync(file.nodes[node].cert);
+  const macaroon = (node: NodeName) => readFileSync(file.nodes[node].macaroon, "hex");
+  return {
+    closedAddress: file.closedAddress,
+    connect(node) {
+      const { hostname, port } = new URL(`https://${file.nodes[node].rest}`);
+      return connect({ host: hostname, port: Number(port), ca: readCert(node) });
+    },
+    async *grpc(node, method, request) {
+      const client = createRpcClient(file.nodes[node].grpc, { ca: readCert(node) });
+      const settings = { metadata: { macaroon: macaroon(node) } };
+      try {
+        if (method.kind === "unary") yield await client.unary(method as never, request, settings);
+        else yield* client.serverStream(method as never, request, settings);
+      } finally {
+        client.close();
+      }
+    },
+    macaroon,
+    peerAddress: (node) => file.nodes[node].peer,
+    mine: async (blocks) => void (await run("mine", { blocks })),
+    fund: (address, satoshis) => run("fund", { address, satoshis }),
+    stop: async (node) => void (await run("stop", { node })),
+    start: async (node) => void (await run("start", { node })),
+    wait: (ms) => clock.sleep(ms),
+    [Symbol.asyncDispose]: async () => {},
+  };
+}

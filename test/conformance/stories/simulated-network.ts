@@ -1,0 +1,79 @@
+import assert from "node:assert/strict";
+import type { Socket } from "node:net";
+import { duplexPair } from "node:stream";
+import { settle } from "@leaderlab/clock";
+import type { HttpListener } from "@leaderlab/rpc";
+import {
+  createChainLab,
+  toScript,
+} from "../../../packages/lnd-lightning/src/testing/memory-lab.ts";
+import { MemoryNode } from "../../../packages/lnd-lightning/src/testing/memory-node.ts";
+import { createRestListener } from "../../../packages/lnd-node/src/host/listeners.ts";
+import type { StoryNetwork } from "./story-network.ts";
+import { type NodeName, nodeNames } from "./values.ts";
+
+/** A request and its response need fewer event loop turns than this over an in-memory socket. */
+const turnsPerWait = 6;
+
+/** Starts three nodes in memory, on a virtual clock. They serve REST over in-memory sockets. */
+export async function startSimulatedNetwork(flags: readonly string[]): Promise<StoryNetwork> {
+  const lab = await createChainLab();
+  const { clock, lightning, ledger } = lab;
+  const listeners = {} as Record<NodeName, HttpListener>;
+  const nodes = {} as Record<NodeName, MemoryNode>;
+  const peerAddress = (name: NodeName) => `127.0.0.1:${9735 + nodeNames.indexOf(name)}`;
+  const start = async (name: NodeName) => {
+    const address = peerAddress(name);
+    await lab.serve(nodes[name], [
+      `--alias=${name}`,
+      `--listen=${address}`,
+      `--externalip=${address}`,
+      ...flags,
+    ]);
+    const options = { clock, corsOrigins: [], wsPingIntervalMs: 0, wsPongWaitMs: 0, log: () => {} };
+    listeners[name] = createRestListener(nodes[name].router, options);
+  };
+  for (const [seed, name] of nodeNames.entries()) {
+    nodes[name] = new MemoryNode({ clock, lightning, seed });
+    await start(name);
+  }
+  return {
+    closedAddress: "127.0.0.1:9734",
+    peerAddress,
+    connect(name) {
+      const [client, server] = duplexPair();
+      client.on("close", () => server.destroy());
+      server.on("close", () => client.push(null));
+      listeners[name].accept(server as Socket);
+      return client;
+    },
+    async *grpc(name, method, request) {
+      if (method.kind === "unary") return yield await nodes[name].call(method as never, request);
+      const responses = nodes[name].stream(method as never, request);
+      try {
+        while (true) yield await responses.next();
+      } catch (error) {
+        if (responses.end !== "OK") throw error;
+      }
+    },
+    macaroon(name) {
+      const file = nodes[name].files.get("/lnd/data/chain/bitcoin/regtest/admin.macaroon");
+      return Buffer.from(file ?? assert.fail(`${name} has no macaroon`)).toString("hex");
+    },
+    mine: (blocks) => lab.mine(blocks),
+    fund: async (address, satoshis) => ledger.fund(toScript(address), BigInt(satoshis)).txid,
+    async stop(name) {
+      void nodes[name].process.stop();
+      await clock.advance(1000);
+      await nodes[name].process.exited;
+    },
+    start,
+    async wait(ms) {
+      for (let turn = 0; turn < turnsPerWait; turn++) await settle();
+      await clock.advance(ms);
+    },
+    async [Symbol.asyncDispose]() {
+      await Promise.all(nodeNames.map((name) => nodes[name].process.kill()));
+    },
+  };
+}

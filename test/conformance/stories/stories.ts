@@ -1,0 +1,7 @@
+import { mainStory } from "./main/index.ts";
+import type { StoryDefinition } from "./play-story.ts";
+
+/** All stories, by the name of their recording in test/data/lnd-stories. */
+export const stories: Readonly<Record<string, StoryDefinition>> = {
+  main: mainStory,
+};

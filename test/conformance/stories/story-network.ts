@@ -1,0 +1,30 @@
+import type { Duplex } from "node:stream";
+import type { MethodDefinition, MethodTypes } from "@leaderlab/proto";
+import type { NodeName } from "./values.ts";
+
+/** Three new nodes on a chain of at most 200 blocks, simulated or real. */
+export interface StoryNetwork extends AsyncDisposable {
+  /** Opens a connection to a node's REST port. */
+  connect(node: NodeName): Duplex;
+  /** Makes a unary or server-streaming gRPC call. Iteration throws an `RpcError` if it fails. */
+  grpc(
+    node: NodeName,
+    method: MethodDefinition<MethodTypes>,
+    request: object,
+  ): AsyncIterable<unknown>;
+  /** Returns the admin macaroon in hex. */
+  macaroon(node: NodeName): string;
+  /** Returns the address at which a node accepts peers. */
+  peerAddress(node: NodeName): string;
+  /** An address at which nothing listens. */
+  readonly closedAddress: string;
+  mine(blocks: number): Promise<void>;
+  /** Pays an address, mines one block and resolves with the txid. */
+  fund(address: string, satoshis: number): Promise<string>;
+  /** Shuts a node down. */
+  stop(node: NodeName): Promise<void>;
+  /** Starts a stopped node, and resolves once it is active. */
+  start(node: NodeName): Promise<void>;
+  /** Lets time pass. A simulated network advances its virtual clock instead of sleeping. */
+  wait(ms: number): Promise<void>;
+}
