@@ -12,7 +12,7 @@ import type { MethodDefinition } from "@leaderlab/proto";
 import * as etcd from "@leaderlab/proto/etcd";
 import { type CallSettings, createRpcClient, type RpcClient } from "@leaderlab/rpc/client";
 import { flagTable } from "../packages/etcd-server/src/command/config/flag-table.ts";
-import { lndFlagRows } from "../packages/lnd-node/src/config/lnd-flags.ts";
+import { lndFlagRows } from "../packages/lnd-node/src/config/release-flags.ts";
 import { type Difference, etcdDifferences, lndDifferences } from "./fidelity/differences.ts";
 import { renderLndMethods } from "./fidelity/lnd-methods.ts";
 import { renderLndStories } from "./fidelity/lnd-stories.ts";

@@ -33,8 +33,14 @@ export {
 } from "./config/listen-address.ts";
 export { ConfError } from "./config/lnd-conf.ts";
 export { describeFlags, type LndConfig, type ResolvedLndConfig } from "./config/lnd-config.ts";
-export { lndFlagRows } from "./config/lnd-flags.ts";
-export { isOlder, type LndRelease, masterRelease, versionText } from "./config/lnd-release.ts";
+export {
+  formatRelease,
+  isOlder,
+  type LndRelease,
+  masterRelease,
+  parseLndRelease,
+  versionText,
+} from "./config/lnd-release.ts";
 export { loadLndConfig } from "./config/load-lnd-config.ts";
 export type { Network } from "./config/network.ts";
 export {
@@ -49,6 +55,7 @@ export {
   leaderSettingFlags,
   readLeaderSettings,
 } from "./config/read-leader-settings.ts";
+export { explainMissingFlag, getReleaseFlags, lndFlagRows } from "./config/release-flags.ts";
 export type { DeriveKey } from "./crypto/derive-key.ts";
 export {
   recoverPublicKey,
@@ -103,6 +110,16 @@ export { MiddlewareChain } from "./middleware/middleware-chain.ts";
 export { SimulationOverrides } from "./overrides/simulation-overrides.ts";
 export { deriveAccountKey } from "./seed/node-key.ts";
 export { type WalletState, walletStates } from "./state/wallet-state.ts";
+export {
+  apiStatusIn,
+  featuresInRelease,
+  finalCltvRejectDelta,
+  hasChange,
+  minCltvDelta,
+  patchApiHistory,
+  type VersionChangeId,
+  versionChanges,
+} from "./versions/version-changes.ts";
 export { createNodeKeys, type NodeKeys } from "./wallet/node-keys.ts";
 export { decipherSeed } from "./wallet/seed.ts";
 export type { ChannelBackups } from "./wallet/wallet-loader.ts";

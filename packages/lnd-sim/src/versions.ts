@@ -1,7 +1,13 @@
 export { readUsage, usageVariable } from "@leaderlab/lnd-lightning/usage-files";
 export {
+  formatRelease,
+  hasChange,
   isOlder,
+  isSince,
+  type LndRelease,
   parseLndRelease,
+  type VersionChange,
+  versionChanges,
   versionChoices,
   versionVariable,
 } from "@leaderlab/lnd-node/release";

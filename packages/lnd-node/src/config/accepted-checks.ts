@@ -1,5 +1,6 @@
 import { formatGoDuration, formatGoFloat } from "@leaderlab/golang";
 import { acceptedFlagTexts as texts } from "../errors/config-texts.ts";
+import { hasChange } from "../versions/version-changes.ts";
 import type { FlagValues } from "./flag-values.ts";
 
 /** Returns lnd's error message for an invalid configuration, or undefined if it is valid. */
@@ -36,6 +37,7 @@ export const checksBeforeNetwork: readonly ConfigCheck[] = [
     const rate = values.get("max-commit-fee-rate-anchors");
     return rate < 1 ? texts.anchorFeeRate(rate) : undefined;
   },
+  checkMaxCltvExpiry,
   (values) => (values.get("tor.v2") && values.get("tor.v3") ? texts.torVersions : undefined),
   (values) =>
     values.get("nolisten") && (values.get("tor.v2") || values.get("tor.v3"))
@@ -115,6 +117,13 @@ type AutopilotNumber = "maxchannels" | "allocation" | "minchansize" | "maxchansi
 
 function checkNotNegative(values: FlagValues, name: `autopilot.${AutopilotNumber}`) {
   return values.get(name) < 0 ? texts.negative(name) : undefined;
+}
+
+function checkMaxCltvExpiry(values: FlagValues): string | undefined {
+  if (!hasChange(values.release, "maxTimeLockDelta")) return undefined;
+  const [expiry, delta] = [values.get("max-cltv-expiry"), values.get("bitcoin.timelockdelta")];
+  if (expiry < delta) return texts.maxCltvExpiry("least", delta);
+  return expiry > 65_535 ? texts.maxCltvExpiry("most", 65_535) : undefined;
 }
 
 function checkChannelSizes(values: FlagValues): string | undefined {

@@ -1,7 +1,8 @@
+import { featuresInRelease } from "../versions/version-changes.ts";
 import type { FlagValues } from "./flag-values.ts";
 
 /** Feature bits that no flag can turn off. */
-const requiredBits = [0, 5, 7, 8, 12, 14, 17, 31, 44];
+const requiredBits = [0, 5, 7, 8, 12, 14, 17, 31, 35, 44];
 
 /**
  * Returns the feature bits that the node announces, in ascending order. Mirrors: lnd
@@ -9,20 +10,24 @@ const requiredBits = [0, 5, 7, 8, 12, 14, 17, 31, 44];
  */
 export function announcedFeatures(values: FlagValues): readonly number[] {
   const hasAnchors = !values.get("protocol.no-anchors");
+  const isAccountabilityOff =
+    values.get("protocol.no-experimental-accountability") ||
+    values.get("protocol.no-experimental-endorsement");
   const optionalFeatures: readonly (readonly [isEnabled: boolean, ...bits: number[]])[] = [
     [values.get("protocol.wumbo-channels"), 19],
     [hasAnchors, 23],
     [!values.get("protocol.no-route-blinding"), 25],
     [!values.get("protocol.no-any-segwit"), 27],
-    [!values.get("protocol.no-quiescence"), 35],
     [!values.get("protocol.no-onion-messages"), 39],
     [values.get("protocol.option-scid-alias"), 47],
     [values.get("protocol.zero-conf"), 51],
     [values.get("accept-keysend"), 55],
     [hasAnchors && values.get("protocol.simple-taproot-chans"), 81, 181],
-    [!values.get("protocol.no-experimental-accountability"), 261],
+    [!isAccountabilityOff, 261],
     [hasAnchors && !values.get("protocol.no-script-enforced-lease"), 2023],
   ];
   const enabledBits = optionalFeatures.flatMap(([isEnabled, ...bits]) => (isEnabled ? bits : []));
-  return [...requiredBits, ...enabledBits].sort((a, b) => a - b);
+  return featuresInRelease([...requiredBits, ...enabledBits], values.release).toSorted(
+    (a, b) => a - b,
+  );
 }

@@ -3,7 +3,7 @@ import { test } from "node:test";
 import fc from "fast-check";
 import { parseLndConfig } from "./config.ts";
 import { createFakeEnvironment } from "./fake-environment.ts";
-import { lndFlagRows } from "./lnd-flags.ts";
+import { lndFlagRows } from "./release-flags.ts";
 
 const names = lndFlagRows.map(({ name }) => name);
 

@@ -1,14 +1,23 @@
 import type { FlagRow, FlagValueByType } from "./flag-row.ts";
 import { defaultValue, type FlagSettings, type FlagValue } from "./flag-settings.ts";
 import { type FlagName, lndFlagRow, type TypeOfFlag } from "./lnd-flags.ts";
+import { type LndRelease, masterRelease } from "./lnd-release.ts";
+import { defaultInRelease } from "./release-flags.ts";
 
 /** The effective flag values: the command line overrides lnd.conf, which overrides the defaults. */
 export class FlagValues {
+  /** The release whose defaults apply. */
+  readonly release: LndRelease;
   private readonly layers: readonly FlagSettings[];
   private readonly resolveDefault: (row: FlagRow) => string;
 
   /** `layers` are in order of precedence. `resolveDefault` expands variables in a default. */
-  constructor(layers: readonly FlagSettings[], resolveDefault: (row: FlagRow) => string) {
+  constructor(
+    layers: readonly FlagSettings[],
+    resolveDefault: (row: FlagRow) => string,
+    release: LndRelease = masterRelease,
+  ) {
+    this.release = release;
     this.layers = layers;
     this.resolveDefault = resolveDefault;
   }
@@ -16,9 +25,13 @@ export class FlagValues {
   /** Returns the value of a flag. */
   get<N extends FlagName>(name: N): FlagValueByType[TypeOfFlag<N>] {
     const layer = this.layers.find((settings) => settings.has(name));
-    const row = lndFlagRow(name);
-    const value: FlagValue = layer?.get(name) ?? defaultValue(row, this.resolveDefault(row));
+    const value = layer?.get(name) ?? this.getDefault(lndFlagRow(name));
     return value as FlagValueByType[TypeOfFlag<N>];
+  }
+
+  private getDefault(row: FlagRow): FlagValue {
+    const text = this.resolveDefault({ ...row, default: defaultInRelease(row, this.release) });
+    return defaultValue(row, text);
   }
 
   /** Returns whether a flag was set explicitly, even if to its default. */

@@ -59,7 +59,7 @@ test("a setting is accepted at its limit, and refused just beyond it", () => {
     ["--routing.blinding.policy-decrease-multiplier", 1, 1.01],
     ["--routing.blinding.policy-decrease-multiplier", 0, -0.01],
     ["--gossip.announcement-conf", 3, 2],
-    ["--bitcoin.timelockdelta", 18, 17],
+    ["--bitcoin.timelockdelta", 24, 23],
     ["--bitcoin.maxlocaldelay", 144, 143],
     ["--healthcheck.diskspace.diskrequired", 0, -0.01],
     ["--healthcheck.chainbackend.interval", "1m", "59.999999999s"],
@@ -81,7 +81,7 @@ test("a setting is accepted at its limit, and refused just beyond it", () => {
 
 test("each of two settings that exclude each other is accepted alone", () => {
   for (const line of [
-    "--db.no-rev-log-amt-data --tor.v2 --nat --cpuprofile=x --db.no-graph-cache",
+    "--db.no-rev-log-amt-data --tor.v3 --nat --cpuprofile=x --db.no-graph-cache",
     "--wtclient.active --tor.v3 --externalhosts=a --pprof.cpuprofile=x",
     "--nolisten --listen=unix:/x --cluster.etcd-election-prefix=",
     "--db.backend=etcd --db.etcd.embedded --no-rest-tls --rpclisten=8.8.8.8",
@@ -89,7 +89,7 @@ test("each of two settings that exclude each other is accepted alone", () => {
   ]) {
     assert.equal(getError(line), "accepted", line);
   }
-  assert.match(getError("--nolisten --tor.v2"), /listening must be enabled/);
+  assert.match(getError("--nolisten --tor.v3"), /listening must be enabled/);
   assertHas(load("--norest --nolisten").log.slice(0, 2), [
     { text: "REST API is disabled!" },
     { text: "Listening on the p2p interface is disabled!" },

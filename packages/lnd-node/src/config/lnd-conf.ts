@@ -21,20 +21,36 @@ type Sections = ReadonlyMap<string, readonly ConfLine[]>;
  * Parses an lnd.conf, which has `name=value` lines under `[Section]` headings. Comments start with
  * `;` or `#`. Each section is a group of flags, and its title is case-insensitive. Any flag is
  * allowed before the first heading and under `[Application Options]`. Flags are written with their
- * full names. Throws a `ConfError` at the first error.
+ * full names. Throws a `ConfError` at the first error. If `onUnknownSection` is given, an unknown
+ * section is reported to it instead, and ends the parsing.
  *
  * Mirrors: jessevdk/go-flags 1.4 IniParser. Deviates: go-flags also accepts the names of lnd's Go
  * fields (`LndDir`), and reads sections in random order.
  */
-export function readLndConf(path: string, text: string, flags: FlagGroup): FlagSettings {
+export function readLndConf(
+  path: string,
+  text: string,
+  flags: FlagGroup,
+  onUnknownSection?: (message: string) => void,
+): FlagSettings {
   const settings: FlagSettings = new Map();
   for (const [title, entries] of readSections(path, text)) {
     const groups = title === "" ? [flags] : findGroup(flags, title);
-    if (groups.length === 0) throw new ConfError(flagTexts.unknownGroup(title));
+    if (groups.length === 0) {
+      if (onUnknownSection === undefined) throw new ConfError(flagTexts.unknownGroup(title));
+      onUnknownSection(flagTexts.unknownGroup(title));
+      break;
+    }
     const rows = groups.flatMap(flatten).flatMap((group) => group.rows);
     for (const entry of entries) setFromEntry(settings, path, rows, entry);
   }
   return settings;
+}
+
+/** Returns the value of `sim.version` in an lnd.conf, or an empty string. */
+export function findSimVersion(path: string, text: string): string {
+  const lines = [...readSections(path, text).values()].flat();
+  return lines.findLast(({ name }) => name === "sim.version")?.value ?? "";
 }
 
 /** Finds the group for a section title, ignoring case. If several match, the last one wins. */

@@ -2,6 +2,7 @@ import { goDirOfPath, goJoinPath, toMs } from "@leaderlab/golang";
 import { sessionTtlSeconds } from "@leaderlab/lnd-timing";
 import { configTexts } from "../errors/config-texts.ts";
 import type { DebugLevels } from "../log/debug-level.ts";
+import { hasChange } from "../versions/version-changes.ts";
 import { announcedFeatures } from "./announced-features.ts";
 import type { ChainBackend } from "./chain-backend.ts";
 import {
@@ -15,14 +16,14 @@ import type { FlagValues } from "./flag-values.ts";
 import { maxFolderBytes } from "./folder-limits.ts";
 import type { ListenAddress } from "./listen-address.ts";
 import type { LndEnvironment } from "./lnd-environment.ts";
-import { type FlagName, lndFlagRows } from "./lnd-flags.ts";
+import type { FlagName } from "./lnd-flags.ts";
 import type { LndRelease } from "./lnd-release.ts";
 import { type MiddlewareConfig, readMiddlewareConfig } from "./middleware-config.ts";
 import { getCoinType, type Network } from "./network.ts";
 import type { OverrideSettings } from "./override-settings.ts";
 import { readOverrides } from "./override-settings.ts";
 import { type PaymentConfig, readPaymentConfig } from "./payment-config.ts";
-import { readRelease } from "./read-release.ts";
+import { getReleaseFlags } from "./release-flags.ts";
 import type { ValidatedSettings } from "./validate-config.ts";
 
 /** The defaults that grpc-go substitutes for 0. */
@@ -207,7 +208,7 @@ export function buildLndConfig(
   const config: ResolvedLndConfig = {
     strict: values.get("sim.strict"),
     middleware: readMiddlewareConfig(values),
-    release: readRelease(values, environment),
+    release: values.release,
     knobs: readOverrides(values),
     lightningNetworkDir: readNetworkDir(values, environment),
     network,
@@ -252,7 +253,9 @@ export function buildLndConfig(
     },
     leaderCheck: {
       intervalMs: toMs(values.get("healthcheck.leader.interval")),
-      attempts: values.get("healthcheck.leader.attempts"),
+      attempts: hasChange(values.release, "leaderCheck")
+        ? values.get("healthcheck.leader.attempts")
+        : 0,
       timeoutMs: toMs(values.get("healthcheck.leader.timeout")),
       backoffMs: toMs(values.get("healthcheck.leader.backoff")),
     },
@@ -270,7 +273,7 @@ export function describeFlags(config: LndConfig): Readonly<Record<string, string
   const values = flagValues.get(config);
   if (values === undefined) return {};
   return Object.fromEntries(
-    lndFlagRows.map(({ name }) => {
+    getReleaseFlags(values.release).rows.map(({ name }) => {
       const value = values.get(name as FlagName);
       const text = Array.isArray(value) ? `[${value.join(" ")}]` : String(value ?? "");
       return [name, secretFlagPattern.test(name) && text !== "" ? "[redacted]" : text];

@@ -2,8 +2,9 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { createFakeEnvironment } from "./fake-environment.ts";
 import { defaultValue } from "./flag-settings.ts";
-import { leaderGuideSpellings, lndFlagRow, lndFlagRows } from "./lnd-flags.ts";
+import { leaderGuideSpellings, lndFlagRow } from "./lnd-flags.ts";
 import { lndHelp } from "./lnd-help.ts";
+import { lndFlagRows } from "./release-flags.ts";
 import { resolveDefault } from "./resolve-default.ts";
 
 const environment = createFakeEnvironment({ homeDir: "/home/ann" });

@@ -4,18 +4,15 @@ import { chainRows as chain } from "./flags/chain.ts";
 import { clusterRows as cluster } from "./flags/cluster.ts";
 import { databaseRows as database } from "./flags/database.ts";
 import { diagnosticsRows as diagnostics } from "./flags/diagnostics.ts";
+import { litecoinRows } from "./flags/litecoin.ts";
 import { networkRows as network } from "./flags/network.ts";
 import { simulationRows as simulation } from "./flags/simulation.ts";
 import { subserverRows as subserver } from "./flags/subservers.ts";
-import { type FlagLookup, helpRow } from "./go-flags.ts";
 
 /**
- * Every flag of lnd, grouped and ordered as in its help. A group without flags is still a valid
+ * Every flag of every supported lnd release, grouped and ordered as in the help, with master's
+ * defaults. `getReleaseFlags` narrows it to one release. A group without flags is still a valid
  * section of lnd.conf. To add a flag, add a row to a table in `flags/`.
- *
- * Mirrors: `lnd --help` of master 0.21.99, with the types, defaults and deprecated flags of
- * v0.20.1. For the few flags that are newer than v0.20.1, types and defaults are taken from
- * master's documentation, or assumed.
  */
 export const lndFlags: FlagGroup = group("Application Options", applicationRows.application, [
   group("Pprof", diagnostics.pprof),
@@ -23,6 +20,9 @@ export const lndFlags: FlagGroup = group("Application Options", applicationRows.
   group("btcd", chain.btcd),
   group("bitcoind", chain.bitcoind),
   group("neutrino", chain.neutrino),
+  group("Litecoin", litecoinRows.litecoin),
+  group("ltcd", litecoinRows.ltcd),
+  group("litecoind", litecoinRows.litecoind),
   group("Autopilot", network.autopilot),
   group("Tor", network.tor),
   group(
@@ -101,11 +101,10 @@ export type FlagName = DefinedFlagRow["name"];
 /** The Go type of a flag. */
 export type TypeOfFlag<N extends FlagName> = Extract<DefinedFlagRow, { readonly name: N }>["type"];
 
-/** All flags, in lnd's order. */
-export const lndFlagRows: readonly FlagRow[] = flatten(lndFlags).flatMap((group) => group.rows);
+/** The flags of all releases, in lnd's order. */
+export const allFlagRows: readonly FlagRow[] = flatten(lndFlags).flatMap((group) => group.rows);
 
-const rowsByName = new Map(lndFlagRows.map((row) => [row.name, row]));
-const rowsByShort = new Map([...lndFlagRows, helpRow].map((row) => [row.short, row]));
+const rowsByName = new Map(allFlagRows.map((row) => [row.name, row]));
 
 /**
  * Flags that lnd's leader election guide spells differently from lnd itself. Accepting them lets
@@ -115,20 +114,6 @@ export const leaderGuideSpellings: ReadonlyMap<string, FlagName> = new Map([
   ["db.etcd.certfile", "db.etcd.cert_file"],
   ["db.etcd.keyfile", "db.etcd.key_file"],
 ]);
-
-/** Returns a lookup of lnd's flags, which can also accept the guide's spellings. */
-export function lookUpLndFlags(options: { readonly allowGuideSpellings: boolean }): FlagLookup {
-  return {
-    byName: (name) => {
-      if (name === helpRow.name) return helpRow;
-      const canonicalName = options.allowGuideSpellings
-        ? leaderGuideSpellings.get(name)
-        : undefined;
-      return rowsByName.get(canonicalName ?? name);
-    },
-    byShort: (letter) => rowsByShort.get(letter),
-  };
-}
 
 /** Returns the definition of a flag. */
 export function lndFlagRow(name: FlagName): FlagRow {

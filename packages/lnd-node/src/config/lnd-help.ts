@@ -1,7 +1,8 @@
 import { type FlagRow, flatten } from "./flag-row.ts";
 import { helpRow } from "./go-flags.ts";
 import type { LndEnvironment } from "./lnd-environment.ts";
-import { lndFlags } from "./lnd-flags.ts";
+import { type LndRelease, masterRelease } from "./lnd-release.ts";
+import { getReleaseFlags } from "./release-flags.ts";
 import { resolveDefault } from "./resolve-default.ts";
 
 /** The column at which descriptions start, unless the flag is longer. */
@@ -11,8 +12,8 @@ const descriptionColumn = 46;
  * Returns the help text, with lnd's groups and order. For a flag that has no effect here, a note
  * replaces the description.
  */
-export function lndHelp(environment: LndEnvironment): string {
-  const groups = flatten(lndFlags).map(({ title, rows }) => ({ title, rows }));
+export function lndHelp(environment: LndEnvironment, release: LndRelease = masterRelease): string {
+  const groups = flatten(getReleaseFlags(release).root).map(({ title, rows }) => ({ title, rows }));
   const parts = [...groups, { title: "Help Options", rows: [helpRow] }]
     .map(({ title, rows }) => ({ title, rows: rows.filter((row) => row.effect !== "hidden") }))
     .filter(({ rows }) => rows.length > 0)

@@ -1,6 +1,9 @@
 import { lndReleases, lndVersions } from "@leaderlab/proto/lnd-history";
 import { lndBuild } from "./lnd-version.ts";
 
+export { isSince, type VersionChange } from "../versions/version-change.ts";
+export { hasChange, versionChanges } from "../versions/version-changes.ts";
+
 /** The lnd release that a node simulates. */
 export interface LndRelease {
   /** The API version, such as `0.19` or `master`. */
@@ -44,6 +47,11 @@ export function parseLndRelease(text: string): LndRelease | undefined {
 /** Returns whether `version` is older than `other`. Both must be in `lndVersions`. */
 export function isOlder(version: string, other: string): boolean {
   return lndVersions.indexOf(version) < lndVersions.indexOf(other);
+}
+
+/** Formats a release as `0.18.2` or `master`. */
+export function formatRelease({ api, patch }: LndRelease): string {
+  return api === "master" ? api : `${api}.${patch}`;
 }
 
 /** Returns the GetVersion response. A release reports its tag as its commit. */

@@ -4,19 +4,21 @@ import { configTexts, simulationTexts } from "../errors/config-texts.ts";
 import { flagTexts } from "../errors/flag-texts.ts";
 import { subsystems } from "../log/debug-level.ts";
 import type { LogLevel } from "../log/log.ts";
+import { hasChange } from "../versions/version-changes.ts";
 import { cleanAndExpandPath } from "./clean-path.ts";
 import { ConfigError } from "./config-error.ts";
 import type { FlagRow } from "./flag-row.ts";
 import type { FlagSettings } from "./flag-settings.ts";
 import { FlagValues } from "./flag-values.ts";
 import { FlagError, type ParsedFlags, parseFlags } from "./go-flags.ts";
-import { ConfError, readLndConf } from "./lnd-conf.ts";
+import { ConfError, findSimVersion, readLndConf } from "./lnd-conf.ts";
 import { buildLndConfig, type ResolvedLndConfig } from "./lnd-config.ts";
 import type { LndEnvironment } from "./lnd-environment.ts";
-import { leaderGuideSpellings, lndFlagRows, lndFlags, lookUpLndFlags } from "./lnd-flags.ts";
+import { allFlagRows, leaderGuideSpellings } from "./lnd-flags.ts";
 import { lndHelp } from "./lnd-help.ts";
-import { versionText } from "./lnd-release.ts";
+import { formatRelease, type LndRelease, masterRelease, versionText } from "./lnd-release.ts";
 import { readRelease } from "./read-release.ts";
+import { explainMissingFlag, getReleaseFlags, lookUpLndFlags } from "./release-flags.ts";
 import { resolveDefault } from "./resolve-default.ts";
 import { type ConfigOutput, validateConfig } from "./validate-config.ts";
 
@@ -49,7 +51,7 @@ export interface ConfigExit {
   readonly stdout: readonly string[];
   readonly stderr: readonly string[];
   readonly log: readonly LogLine[];
-  /** A suggestion for a mistyped flag. A real lnd gives none. */
+  /** A suggestion for a flag that is mistyped, or belongs to another release. A real lnd gives none. */
   readonly hint?: string;
 }
 
@@ -80,20 +82,32 @@ export function loadLndConfig(
         stdout: [],
         stderr,
         log: [],
-        ...suggestFlag(error, argv),
+        ...suggestFlag(error, argv, output.release),
       };
     }
     if (error instanceof ConfError || error instanceof ConfigError) {
-      return toErrorExit(error, environment, output);
+      return {
+        ...toErrorExit(error, environment, output),
+        ...suggestFlag(error, argv, output.release),
+      };
     }
     throw error;
   }
 }
 
-function suggestFlag({ message }: FlagError, argv: readonly string[]): Pick<ConfigExit, "hint"> {
+function suggestFlag(
+  { message }: Error,
+  argv: readonly string[],
+  release: LndRelease,
+): Pick<ConfigExit, "hint"> {
   if (argv.includes("--sim.strict")) return {};
   const [, name] = /^unknown flag `(.+)'$/.exec(message) ?? [];
-  const names = lndFlagRows.map((row) => row.name);
+  const option = name ?? /: unknown option: (.+)$/.exec(message)?.[1] ?? "";
+  const absence = explainMissingFlag(option, release);
+  if (absence !== undefined) {
+    return { hint: `--${option} ${absence}, and this node simulates ${formatRelease(release)}` };
+  }
+  const names = getReleaseFlags(release).rows.map((row) => row.name);
   const suggestion = name === undefined ? undefined : nearest(name, names);
   return suggestion === undefined || suggestion === name
     ? {}
@@ -104,6 +118,8 @@ function suggestFlag({ message }: FlagError, argv: readonly string[]): Pick<Conf
 class CollectedOutput implements ConfigOutput {
   readonly stdout: string[] = [];
   readonly lines: LogLine[] = [];
+  /** The release to simulate, as far as it is known. */
+  release: LndRelease = masterRelease;
 
   print(line: string): void {
     this.stdout.push(line);
@@ -119,18 +135,23 @@ function readConfig(
   environment: LndEnvironment,
   output: CollectedOutput,
 ): LndConfigOutcome {
-  const flags = readFlags(argv, hasStrictFlag(argv));
-  if (flags.wantsHelp) return exitWith(lndHelp(environment));
-  const commandLine = toFlagValues([flags.settings], environment);
-  if (commandLine.get("version")) {
-    const version = versionText(readRelease(commandLine, environment));
-    return exitWith(`${environment.programName} version ${version}`);
-  }
-  const file = readConfFile(commandLine, environment);
-  const values = toFlagValues([flags.settings, file.settings], environment);
+  // The release determines which flags exist, so look for it among the flags of all releases.
+  const flags = readFlags(argv, hasStrictFlag(argv), allFlagRows);
+  const commandLine = toFlagValues([flags.settings], environment, masterRelease);
+  const exitsEarly = flags.wantsHelp || commandLine.get("version");
+  const source = exitsEarly ? noConfFile : readConfFile(commandLine, environment);
+  const version = commandLine.get("sim.version") || findSimVersion(source.path, source.text);
+  const release = readRelease(version, environment);
+  output.release = release;
+  const { rows } = getReleaseFlags(release);
+  readFlags(argv, false, rows);
+  if (flags.wantsHelp) return exitWith(lndHelp(environment, release));
+  if (exitsEarly) return exitWith(`${environment.programName} version ${versionText(release)}`);
+  const file = parseConfFile(source, release);
+  const values = toFlagValues([flags.settings, file.settings], environment, release);
   const strict = values.get("sim.strict");
   // lnd.conf may have turned on strict mode, so parse again to reject the guide's spellings.
-  if (strict) readFlags(argv, true);
+  if (strict) readFlags(argv, true, rows);
   const testFlags = listSetFlags(values, "testBuild");
   if (strict && testFlags[0]) throw new FlagError(flagTexts.unknownFlag(testFlags[0]));
   if (values.get("debuglevel") === "show") {
@@ -156,12 +177,20 @@ function readConfig(
   };
 }
 
-function toFlagValues(layers: readonly FlagSettings[], environment: LndEnvironment): FlagValues {
-  return new FlagValues(layers, (row) => resolveDefault(row, environment));
+function toFlagValues(
+  layers: readonly FlagSettings[],
+  environment: LndEnvironment,
+  release: LndRelease,
+): FlagValues {
+  return new FlagValues(layers, (row) => resolveDefault(row, environment), release);
 }
 
-function readFlags(argv: readonly string[], strict: boolean): ParsedFlags {
-  return parseFlags(argv, lookUpLndFlags({ allowGuideSpellings: !strict }));
+function readFlags(
+  argv: readonly string[],
+  strict: boolean,
+  rows: readonly FlagRow[],
+): ParsedFlags {
+  return parseFlags(argv, lookUpLndFlags({ allowGuideSpellings: !strict, rows }));
 }
 
 /** Returns whether the command line has `--sim.strict`, which must be known before parsing it. */
@@ -184,10 +213,13 @@ function guideWarnings(argv: readonly string[]): readonly string[] {
 }
 
 interface ConfFile {
-  readonly settings: FlagSettings;
+  readonly path: string;
+  readonly text: string;
   /** Why the file could not be read. lnd logs this and starts anyway. */
   readonly problem: string | undefined;
 }
+
+const noConfFile: ConfFile = { path: "", text: "", problem: undefined };
 
 /** Reads `--configfile`, which must exist, or else the optional lnd.conf in lnd's folder. */
 function readConfFile(values: FlagValues, environment: LndEnvironment): ConfFile {
@@ -200,14 +232,22 @@ function readConfFile(values: FlagValues, environment: LndEnvironment): ConfFile
   } else if (lndDir !== defaultDir) {
     path = goJoinPath(lndDir, "lnd.conf");
   }
-  let text: string;
   try {
-    text = environment.readTextFile(path);
+    return { path, text: environment.readTextFile(path), problem: undefined };
   } catch (error) {
     if (error instanceof ConfigError) throw error;
-    return { settings: new Map(), problem: goReadError(path, error) };
+    return { path, text: "", problem: goReadError(path, error) };
   }
-  return { settings: readLndConf(path, text, lndFlags), problem: undefined };
+}
+
+function parseConfFile({ path, text, problem: readProblem }: ConfFile, release: LndRelease) {
+  let problem = readProblem;
+  const warn = (message: string) => {
+    problem = message;
+  };
+  const onUnknownSection = hasChange(release, "unknownSection") ? undefined : warn;
+  const settings = readLndConf(path, text, getReleaseFlags(release).root, onUnknownSection);
+  return { settings, problem };
 }
 
 function logDeprecations(values: FlagValues, output: CollectedOutput): void {
@@ -218,8 +258,8 @@ function logDeprecations(values: FlagValues, output: CollectedOutput): void {
 
 function listSetFlags(values: FlagValues, effect: FlagRow["effect"]): readonly string[] {
   const setNames = values.namesSet();
-  return lndFlagRows
-    .filter((row) => row.effect === effect && setNames.has(row.name))
+  return getReleaseFlags(values.release)
+    .rows.filter((row) => row.effect === effect && setNames.has(row.name))
     .map((row) => row.name);
 }
 

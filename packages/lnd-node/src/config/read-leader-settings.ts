@@ -1,9 +1,12 @@
 import { toMs } from "@leaderlab/golang";
 import { sessionTtlSeconds } from "@leaderlab/lnd-timing";
+import { hasChange } from "../versions/version-changes.ts";
 import { defaultValue, type FlagSettings, setFlag } from "./flag-settings.ts";
 import { readLndConf } from "./lnd-conf.ts";
 import type { HealthCheckConfig } from "./lnd-config.ts";
-import { type FlagName, lndFlagRow, lndFlags } from "./lnd-flags.ts";
+import { type FlagName, lndFlagRow } from "./lnd-flags.ts";
+import { type LndRelease, masterRelease } from "./lnd-release.ts";
+import { defaultInRelease, getReleaseFlags } from "./release-flags.ts";
 
 /**
  * The settings that determine how long a lease lasts, and how soon a leader notices that its lease
@@ -25,22 +28,27 @@ export const leaderSettingFlags = [
 
 /**
  * Reads the leader settings from flags and an optional lnd.conf. Flags take precedence, and the
- * defaults are lnd's. Other settings in the file are parsed but not validated. Throws a `ConfError`
+ * defaults are those of `release`. A release before 0.18.3 has no leader check, and so 0 attempts.
+ * Other settings in the file are parsed but not validated. Throws a `ConfError`
  * with path and line, or a `GoValueError` for an invalid flag value.
  */
 export function readLeaderSettings(
   conf: { readonly path: string; readonly text: string } | undefined,
   flags: Readonly<Partial<Record<(typeof leaderSettingFlags)[number], string>>>,
+  release: LndRelease = masterRelease,
 ): LeaderSettings {
+  const onUnknownSection = hasChange(release, "unknownSection") ? undefined : () => {};
   const settings: FlagSettings =
-    conf === undefined ? new Map() : readLndConf(conf.path, conf.text, lndFlags);
+    conf === undefined
+      ? new Map()
+      : readLndConf(conf.path, conf.text, getReleaseFlags(release).root, onUnknownSection);
   for (const name of leaderSettingFlags) {
     const text = flags[name];
     if (text !== undefined) setFlag(settings, lndFlagRow(name), text);
   }
   const getSetting = (name: FlagName) => {
     const row = lndFlagRow(name);
-    return settings.get(name) ?? defaultValue(row, row.default);
+    return settings.get(name) ?? defaultValue(row, defaultInRelease(row, release));
   };
   const getDurationMs = (name: FlagName) => toMs(getSetting(name) as bigint);
   const ttl = getSetting("cluster.leader-session-ttl") as number;
@@ -48,7 +56,9 @@ export function readLeaderSettings(
     sessionTtlSeconds: sessionTtlSeconds(ttl),
     leaderCheck: {
       intervalMs: getDurationMs("healthcheck.leader.interval"),
-      attempts: getSetting("healthcheck.leader.attempts") as number,
+      attempts: hasChange(release, "leaderCheck")
+        ? (getSetting("healthcheck.leader.attempts") as number)
+        : 0,
       timeoutMs: getDurationMs("healthcheck.leader.timeout"),
       backoffMs: getDurationMs("healthcheck.leader.backoff"),
     },

@@ -1,6 +1,5 @@
 import { configTexts } from "../errors/config-texts.ts";
 import { ConfigError } from "./config-error.ts";
-import type { FlagValues } from "./flag-values.ts";
 import type { LndEnvironment } from "./lnd-environment.ts";
 import {
   type LndRelease,
@@ -10,11 +9,10 @@ import {
 } from "./lnd-release.ts";
 
 /**
- * Returns the release set by `--sim.version` or the environment. Throws a `ConfigError` if it is
+ * Returns the release named by the value of `--sim.version`, or else by the environment. Throws a `ConfigError` if it is
  * invalid.
  */
-export function readRelease(values: FlagValues, { variables }: LndEnvironment): LndRelease {
-  const flagValue = values.get("sim.version");
+export function readRelease(flagValue: string, { variables }: LndEnvironment): LndRelease {
   const text = flagValue || variables[versionVariable] || "master";
   const release = parseLndRelease(text);
   if (release !== undefined) return release;

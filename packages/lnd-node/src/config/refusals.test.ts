@@ -19,7 +19,10 @@ function findRecorded(kind: string): readonly { input: unknown; text: string }[]
 }
 
 const regtest = ["--bitcoin.regtest", "--bitcoin.node=nochainbackend"];
-const home = { homeDir: "/home/ann", variables: { HOME: "/home/ann" } };
+const home = {
+  homeDir: "/home/ann",
+  variables: { HOME: "/home/ann", LEADERLAB_LND_VERSION: "0.20.1" },
+};
 
 function refuse(argv: readonly string[], files: Record<string, string> = {}) {
   const environment = createFakeEnvironment({ ...home, files });

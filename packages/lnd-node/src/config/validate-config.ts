@@ -2,6 +2,7 @@ import { formatGoDuration } from "@leaderlab/golang";
 import { configTexts } from "../errors/config-texts.ts";
 import { DebugLevelError, type DebugLevels, parseDebugLevels } from "../log/debug-level.ts";
 import type { LogLevel } from "../log/log.ts";
+import { hasChange, minCltvDelta } from "../versions/version-changes.ts";
 import {
   type ConfigCheck,
   checksAfterHealth,
@@ -58,9 +59,13 @@ export function validateConfig(
 ): ValidatedSettings {
   const { strict, output } = options;
   runChecks(checksBeforeNetwork, values, false);
+  if (strict) runChecks([checkActiveChain], values, false);
   const configuredNetwork = readNetwork(values);
   if (configuredNetwork === undefined && strict) throw new ConfigError(configTexts.noNetwork);
-  if (values.get("bitcoin.timelockdelta") < 18) throw new ConfigError(configTexts.timeLockDelta);
+  const minDelta = minCltvDelta(values.release);
+  if (values.get("bitcoin.timelockdelta") < minDelta) {
+    throw new ConfigError(configTexts.timeLockDelta(minDelta));
+  }
   if (values.get("bitcoin.maxlocaldelay") < 144) throw new ConfigError(configTexts.maxLocalDelay);
   if (strict) checkChainBackend(values, environment, (line) => output.print(line));
   const debugLevels = readDebugLevels(values);
@@ -87,6 +92,11 @@ function runChecks(checks: readonly ConfigCheck[], values: FlagValues, isLogged:
     const text = check(values);
     if (text !== undefined) throw new ConfigError(text, { isLogged });
   }
+}
+
+function checkActiveChain(values: FlagValues): string | undefined {
+  if (hasChange(values.release, "litecoin") || values.get("bitcoin.active")) return undefined;
+  return values.namesSet().has("litecoin.active") ? undefined : configTexts.noActiveChain;
 }
 
 function readDebugLevels(values: FlagValues): DebugLevels {

@@ -33,7 +33,9 @@ export const configTexts = {
     "The mainnet, testnet, testnet4, regtest, simnet and signet params can't be used together " +
       "-- choose one of the five",
   ),
-  timeLockDelta: validating("error validating bitcoin params: timelockdelta must be at least 18"),
+  timeLockDelta: (min: number) =>
+    validating(`error validating bitcoin params: timelockdelta must be at least ${min}`),
+  noActiveChain: validating("either bitcoin.active or litecoin.active must be set to 1 (true)"),
   maxLocalDelay: validating("error validating bitcoin params: MaxLocalDelay must be at least: 144"),
   bitcoindSimnet: validating("bitcoind does not support simnet"),
   credentials: (backend: string, reason: string) =>
@@ -129,6 +131,8 @@ export const acceptedFlagTexts = {
     validating(`invalid max channel fee allocation: ${value}, must be within (0, 1]`),
   anchorFeeRate: (value: number) =>
     validating(`invalid max commit fee rate anchors: ${value}, must be at least 1 sat/vByte`),
+  maxCltvExpiry: (bound: "least" | "most", blocks: number) =>
+    validating(`max-cltv-expiry must be at ${bound} ${blocks}`),
   torVersions: validating("either tor.v2 or tor.v3 can be set, but not both"),
   torListening: validating("listening must be enabled when enabling inbound connections over Tor"),
   natListening: validating("NAT traversal cannot be used when listening is disabled"),

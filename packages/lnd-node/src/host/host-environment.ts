@@ -41,7 +41,7 @@ export interface HostEnvironment {
 
 /** Options of `HostEnvironment.openPorts`. */
 export interface OpenPortsOptions {
-  readonly config: Pick<LndConfig, "rpc" | "rest" | "tls">;
+  readonly config: Pick<LndConfig, "rpc" | "rest" | "tls" | "release">;
   readonly clock: Clock;
   readonly random: Random;
   readonly log: Log;

@@ -15,7 +15,13 @@ export const thisMachine: HostEnvironment & Surroundings = {
   connectEtcd,
   openLocalStore,
   async openPorts(router, { config, clock, random, log, createCertificate: create }) {
-    const tls = await loadTlsFiles(config.tls, { clock, random, log, create });
+    const tls = await loadTlsFiles(config.tls, {
+      clock,
+      random,
+      log,
+      create,
+      release: config.release,
+    });
     return startListeners(router, {
       rpc: config.rpc.listeners,
       keepalive: config.rpc.keepalive,

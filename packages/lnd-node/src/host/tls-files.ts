@@ -13,6 +13,7 @@ import {
 } from "@leaderlab/rpc/certificate";
 import type { LndConfig } from "../config/lnd-config.ts";
 import type { Log } from "../log/log.ts";
+import { hasChange } from "../versions/version-changes.ts";
 import { makeFolder } from "./make-folder.ts";
 
 const dayMs = 86_400_000;
@@ -27,6 +28,8 @@ export interface TlsFilesDeps {
   readonly clock: Pick<Clock, "unixNow">;
   readonly random: Random;
   readonly log: Log;
+  /** Default: master. */
+  readonly release?: LndConfig["release"];
   /** Supplies new certificates. Default: generates one for each node. */
   readonly create?: CreateCertificate | undefined;
 }
@@ -42,7 +45,8 @@ export async function loadTlsFiles(
 ): Promise<CertificateFiles> {
   const { certPath, keyPath } = config;
   const { log } = deps;
-  if (!existsSync(certPath) || !existsSync(keyPath)) {
+  const missingFiles = [certPath, keyPath].filter((path) => !existsSync(path)).length;
+  if (missingFiles >= (hasChange(deps.release, "halfTlsPair") ? 1 : 2)) {
     log("INF", "RPCS", "Generating TLS certificates...");
     const files = await createFiles(config, deps);
     log("INF", "RPCS", "Done generating TLS certificates");

@@ -6,6 +6,7 @@ import type { LndConfig } from "../config/lnd-config.ts";
 import { LndError, mainErrorText, startupTexts } from "../errors/index.ts";
 import { postgresTexts } from "../errors/postgres-texts.ts";
 import type { HostEnvironment } from "../host/host-environment.ts";
+import { electionLogTexts } from "../leader/election-log.ts";
 import { watchLeadership } from "../leader/health-check.ts";
 import type { Candidacy, LeaderElector } from "../leader/leader-elector.ts";
 import type { Log } from "../log/log.ts";
@@ -13,6 +14,7 @@ import type { MiddlewareChain } from "../middleware/middleware-chain.ts";
 import { SimulationOverrides } from "../overrides/simulation-overrides.ts";
 import { createStateHub, type StateHub } from "../state/state-hub.ts";
 import type { WalletState } from "../state/wallet-state.ts";
+import { hasChange } from "../versions/version-changes.ts";
 import { type UnlockResult, WalletLoader } from "../wallet/wallet-loader.ts";
 import { awaitWallet } from "./await-wallet.ts";
 import { type MacaroonService, openMacaroonService } from "./macaroon-service.ts";
@@ -152,11 +154,11 @@ export class NodeLifecycle {
 
   async #campaign(): Promise<void> {
     const { log } = this.#deps;
-    const { enableLeaderElection, id } = this.#config.cluster;
+    const { enableLeaderElection } = this.#config.cluster;
     if (!enableLeaderElection) return;
     const { signal } = this.#stopping;
     this.#elector = await startElector(this.#config, this.#deps, signal);
-    log("INF", "LTND", `Starting leadership campaign rev="" cluster_id=${id}`);
+    log("INF", "LTND", electionLogTexts(this.#config).campaigning);
     const leaseId = await this.#join(this.#elector);
     this.#report({ kind: "campaigning", leaseId });
     try {
@@ -165,7 +167,7 @@ export class NodeLifecycle {
       throw new Error(startupTexts.campaignFailed((error as Error).message));
     }
     this.#wasElected = true;
-    log("INF", "LTND", `Elected as leader rev="" cluster_id=${id}`);
+    log("INF", "LTND", electionLogTexts(this.#config).elected);
     this.#report({ kind: "elected", leaseId });
   }
 
@@ -225,7 +227,8 @@ export class NodeLifecycle {
       if (this.#config.chainBackend === "neutrino") await waitForAbort(signal);
       signal.throwIfAborted();
       this.#hasServerStarted = true;
-      await clock.sleep(stepMs.startServer, signal);
+      const isInterruptible = hasChange(this.#config.release, "interruptibleStart");
+      await clock.sleep(stepMs.startServer, isInterruptible ? signal : this.#killed.signal);
       this.#serverStarted.resolve();
       hooks.onStarting?.();
       this.hub.move("SERVER_ACTIVE");
@@ -283,12 +286,13 @@ export class NodeLifecycle {
     await this.#closeDatabase();
     const elector = this.#elector;
     if (!this.#wasElected || elector === undefined || this.#isKilled) return;
-    const { id } = this.#config.cluster;
-    log("INF", "LTND", `Attempting to resign from leader role rev="" cluster_id=${id}`);
+    log("INF", "LTND", electionLogTexts(this.#config).resigning);
     this.#report({ kind: "resigning" });
     try {
       const resign = (signal: AbortSignal) => elector.resign(signal);
-      await withDeadline(clock, resignTimeoutMs, resign, this.#killed.signal);
+      await (hasChange(this.#config.release, "resignTimeout")
+        ? withDeadline(clock, resignTimeoutMs, resign, this.#killed.signal)
+        : resign(this.#killed.signal));
       this.#report({ kind: "resigned" });
     } catch (error) {
       if (this.#isKilled) return;

@@ -6,6 +6,7 @@ import { DatabaseError, type KeyValueStore } from "../db/key-value-store.ts";
 import { startupTexts } from "../errors/index.ts";
 import type { HostEnvironment } from "../host/host-environment.ts";
 import type { Log } from "../log/log.ts";
+import { hasChange } from "../versions/version-changes.ts";
 
 /**
  * How many times lnd attempts its first transaction before it gives up. Each attempt has a
@@ -58,7 +59,8 @@ async function createStore(
   switch (config.db.backend) {
     case "etcd": {
       const { host, namespace } = config.db.etcd;
-      const client = machine.connectEtcd(config.db.etcd, host.split(","), clock);
+      const hosts = hasChange(config.release, "etcdHostList") ? host.split(",") : [host];
+      const client = machine.connectEtcd(config.db.etcd, hosts, clock);
       const prefix = namespace === "" ? "" : `${namespace}/`;
       return createEtcdStore({ client, clock, prefix, signal, close: async () => client.close() });
     }

@@ -2,6 +2,7 @@ import type { Clock } from "@leaderlab/clock";
 import { EtcdClientError, untilAvailable } from "@leaderlab/election";
 import type { LndConfig } from "../config/lnd-config.ts";
 import type { HostEnvironment } from "../host/host-environment.ts";
+import { electionLogTexts } from "../leader/election-log.ts";
 import { createEtcdElector, type LeaderElector } from "../leader/leader-elector.ts";
 import type { Log } from "../log/log.ts";
 
@@ -28,7 +29,7 @@ export async function startElector(
 ): Promise<LeaderElector> {
   const { clock, log, machine } = deps;
   const { etcd } = config.db;
-  log("INF", "LTND", 'Using leader elector rev="" elector=etcd');
+  log("INF", "LTND", electionLogTexts(config).usingElector);
   const client = machine.connectEtcd(etcd, [etcd.host], clock);
   try {
     if (etcd.user !== "") {

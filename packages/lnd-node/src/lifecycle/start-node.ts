@@ -136,7 +136,7 @@ function createNodeRouter(
     guards: [
       (call) => lifecycle.overrides.beforeCall(call),
       (call) => {
-        const refusal = checkRpcAllowed(lifecycle.hub.state, call.method.path);
+        const refusal = checkRpcAllowed(lifecycle.hub.state, call.method.path, config.release);
         if (refusal !== undefined) throw refusal;
       },
       async (call) => {

@@ -83,7 +83,8 @@ export class MiddlewareChain {
     if (!isReadOnly && Buffer.byteLength(caveat) < minNameBytes)
       throw new LndError("middlewareNoMode");
     if (this.#clients.has(name)) throw new LndError("middlewareNameTaken", name);
-    const existingHandler = isReadOnly ? undefined : this.findHandler(caveat);
+    const mayShare = isReadOnly && !this.#config.allowsOneReadOnly;
+    const existingHandler = mayShare ? undefined : this.findHandler(caveat);
     if (existingHandler !== undefined)
       throw new LndError("middlewareCaveatTaken", caveat, existingHandler);
   }

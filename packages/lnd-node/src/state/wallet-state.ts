@@ -1,6 +1,8 @@
 import { type LndState, lndStates, stateTable } from "@leaderlab/lnd-timing";
 import type * as lnd from "@leaderlab/proto/lnd";
 import { LndError } from "../errors/index.ts";
+import type { ReleaseNumber } from "../versions/version-change.ts";
+import { hasChange } from "../versions/version-changes.ts";
 
 /** A state that lnd's State service reports. */
 export type WalletState = LndState & lnd.WalletState;
@@ -29,7 +31,11 @@ const stopDaemon = "/lnrpc.Lightning/StopDaemon";
  *
  * Mirrors: lnd rpcperms/interceptor.go checkRPCState.
  */
-export function checkRpcAllowed(state: WalletState, path: string): LndError | undefined {
+export function checkRpcAllowed(
+  state: WalletState,
+  path: string,
+  release?: ReleaseNumber,
+): LndError | undefined {
   const service = getServiceName(path);
   if (service === stateService) return undefined;
   const isUnlocker = service === unlockerService;
@@ -42,7 +48,9 @@ export function checkRpcAllowed(state: WalletState, path: string): LndError | un
       return isUnlocker ? undefined : new LndError("walletLocked");
     case "stop":
       if (isUnlocker) return new LndError("walletUnlocked");
-      return path === stopDaemon ? undefined : new LndError("rpcStarting");
+      return path === stopDaemon && hasChange(release, "stopWhileUnlocked")
+        ? undefined
+        : new LndError("rpcStarting");
     case "everything":
       return isUnlocker ? new LndError("walletUnlocked") : undefined;
   }

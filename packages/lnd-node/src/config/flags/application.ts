@@ -143,7 +143,7 @@ export const applicationRows = {
     accepted("channel-commit-interval", "time.Duration", "50ms"),
     accepted("pending-commit-interval", "time.Duration", "1m0s"),
     accepted("channel-commit-batch-size", "uint32", "10"),
-    accepted("fwd-history-delete-batch-size", "int"),
+    accepted("fwd-history-delete-batch-size", "int", "10000"),
     accepted("keep-failed-payment-attempts", "bool"),
     accepted("store-final-htlc-resolutions", "bool"),
     used(

@@ -44,7 +44,7 @@ export const chainRows = {
     used("bitcoin.feerate", "lnwire.MilliSatoshi", "The fee rate of new channels, in millionths", {
       default: "1",
     }),
-    used("bitcoin.timelockdelta", "uint32", "The time lock delta of new channels", {
+    used("bitcoin.timelockdelta", "uint32", "The CLTV delta of new channels and invoices", {
       default: "80",
     }),
     accepted("bitcoin.dnsseed", "[]string"),
@@ -79,9 +79,10 @@ export const chainRows = {
     accepted("neutrino.maxpeers", "int", "8"),
     accepted("neutrino.banduration", "time.Duration"),
     accepted("neutrino.banthreshold", "uint32"),
+    accepted("neutrino.feeurl", "string"),
     accepted("neutrino.assertfilterheader", "string"),
     accepted("neutrino.useragentname", "string", "neutrino"),
-    accepted("neutrino.useragentversion", "string", "0.12.0-beta"),
+    accepted("neutrino.useragentversion", "string", "0.17.1"),
     accepted("neutrino.validatechannels", "bool"),
     accepted("neutrino.broadcasttimeout", "time.Duration"),
     accepted("neutrino.persistfilters", "bool"),

@@ -35,7 +35,7 @@ export const networkRows = {
   ],
   invoices: [
     used("invoices.holdexpirydelta", "uint32", "Cancel held invoices this many blocks early", {
-      default: "12",
+      default: "18",
     }),
   ],
   routing: [
@@ -107,7 +107,8 @@ export const networkRows = {
     accepted("protocol.onion-msg-global-burst-bytes", "uint64", "1638400"),
     accepted("protocol.onion-msg-relay-all", "bool"),
     used("protocol.no-experimental-accountability", "bool", "Do not announce bit 261"),
-    used("protocol.no-quiescence", "bool", "Do not announce bit 35"),
+    hidden("protocol.no-experimental-endorsement", "bool"),
+    testBuild("protocol.no-quiescence", "bool"),
     accepted("protocol.custom-message", "[]uint16"),
     accepted("protocol.custom-init", "[]uint16"),
     accepted("protocol.custom-nodeann", "[]uint16"),

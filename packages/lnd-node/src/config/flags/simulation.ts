@@ -9,7 +9,7 @@ export const simulationRows = {
     used(
       "sim.version",
       "string",
-      `The version of lnd to simulate: ${versionChoices} (the default)`,
+      `The lnd version, such as 0.18.2: ${versionChoices} (the default)`,
     ),
     ...Object.values(overrideTable).map(({ flag }) => flag),
     used(

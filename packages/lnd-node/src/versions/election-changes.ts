@@ -1,0 +1,40 @@
+import { methodsOf, notSimulated, simulated } from "./version-change.ts";
+
+/** Changes to leader election, startup and shutdown. */
+export const electionChanges = {
+  sessionTtl: simulated(
+    "0.18.3",
+    "The default of `cluster.leader-session-ttl` is 90 s instead of 60 s, so a killed leader is replaced up to 30 s later.",
+    { oldDefaults: { "cluster.leader-session-ttl": "60" } },
+  ),
+  leaderCheck: simulated(
+    "0.18.3",
+    "A leader checks every 60 s that it still leads, and shuts down if it does not or cannot tell. Before, a deposed leader never stepped down.",
+    { addsFlags: ["healthcheck.leader.*"] },
+  ),
+  resignTimeout: simulated(
+    "0.18.3",
+    "A leader that shuts down gives up resigning after 5 s. Before, it waited until etcd answered.",
+  ),
+  etcdHostList: simulated(
+    "0.18.3",
+    "The database accepts several hosts in `db.etcd.host`, separated by commas. Before, the list was taken as one address.",
+  ),
+  interruptibleStart: simulated(
+    "0.18.3",
+    "SIGTERM interrupts the server's start. Before, the node reached `SERVER_ACTIVE` first.",
+  ),
+  structuredElectionLog: simulated(
+    "0.19",
+    "The election's log lines have the ID and the elector as attributes, not in the sentence.",
+  ),
+  etcdClient: notSimulated(
+    "0.19",
+    "The etcd client is 3.5.12 instead of 3.5.7, with no known effect.",
+  ),
+  stopWhileUnlocked: simulated(
+    "master",
+    "`StopDaemon` is allowed in `UNLOCKED`. Releases answer that the RPC server is still starting.",
+    { methods: methodsOf.lightning("StopDaemon") },
+  ),
+} as const;

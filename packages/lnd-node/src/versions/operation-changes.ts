@@ -1,0 +1,66 @@
+import { methodsOf, notSimulated, simulated } from "./version-change.ts";
+
+/** Changes that mainly concern operators. */
+export const operationChanges = {
+  headerTimeout: simulated("0.18", "REST drops a request whose headers take more than 5 s.", {
+    addsFlags: ["http-header-timeout"],
+    oldDefaults: { "http-header-timeout": "0s" },
+  }),
+  pongFailure: notSimulated(
+    "0.18",
+    "Peers that do not answer pings are dropped. Since 0.19, `no-disconnect-on-pong-failure` turns that off.",
+  ),
+  credentialVariables: notSimulated(
+    "0.18",
+    "bitcoind's `rpcuser` and `rpcpass` may name environment variables.",
+  ),
+  minRelayFeeRate: notSimulated("0.18.3", "A fee URL should also return `min_relay_feerate`."),
+  postgresLock: notSimulated(
+    "0.18.5",
+    "Postgres is used without a global lock. 0.19 restores it for the wallet, and 0.20.1 adds options for it.",
+  ),
+  logRotation: notSimulated("0.19", "lnd keeps 10 log files of 20 MB instead of 3 of 10 MB."),
+  loggingFlags: simulated("0.19", "Logging, profiling and fee exposure have new flags.", {
+    addsFlags: ["logging.*", "pprof.*", "channel-max-fee-exposure"],
+    deprecatesFlags: [
+      "maxlogfiles",
+      "maxlogfilesize",
+      "profile",
+      "cpuprofile",
+      "blockingprofile",
+      "mutexprofile",
+      "dust-threshold",
+    ],
+  }),
+  testnet4: simulated("0.19", "testnet4 is supported.", { addsFlags: ["bitcoin.testnet4"] }),
+  backupArchive: notSimulated(
+    "0.19",
+    "Old channel backups are archived, and peers without a channel share a limited number of slots.",
+  ),
+  gossipBandwidth: notSimulated("0.19.3", "Gossip may use ten times the bandwidth."),
+  testNetworkBootstrap: notSimulated(
+    "0.20",
+    "On regtest, simnet and signet, lnd looks for peers unless `nobootstrap` is set.",
+  ),
+  halfTlsPair: simulated(
+    "0.20.1",
+    "If only one of `tls.cert` and `tls.key` exists, both are generated again. Before, lnd did not start.",
+  ),
+  graphCache: notSimulated(
+    "0.21",
+    "The graph cache loads in the background, so `SERVER_ACTIVE` comes earlier.",
+  ),
+  migrations19: notSimulated(
+    "0.19",
+    "The first start migrates mission control, and with native SQL also the invoices. An older standby that is elected afterwards finds a newer database.",
+  ),
+  migrations20: notSimulated("0.20", "With native SQL, the first start migrates the graph."),
+  migrations21: notSimulated(
+    "0.21",
+    "The first start migrates waiting proofs, and with native SQL also the payments. On SQLite and Postgres, a channel that 0.21 closed looks open to older versions.",
+  ),
+  submitPackage: notSimulated("0.21.2", "`SubmitPackage` is new.", {
+    methods: methodsOf.walletKit("SubmitPackage"),
+    addsApi: ["method walletrpc.WalletKit.SubmitPackage"],
+  }),
+} as const;

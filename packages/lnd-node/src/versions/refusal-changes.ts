@@ -1,0 +1,103 @@
+import { methodsOf, notSimulated, simulated } from "./version-change.ts";
+
+const { lightning, router, invoices, walletKit } = methodsOf;
+
+/** Removals, and requests or settings that lnd has begun to reject. */
+export const refusalChanges = {
+  litecoin: simulated(
+    "0.18",
+    "Litecoin is gone, and `bitcoin.active`, which was required, is deprecated.",
+    { removesFlags: ["litecoin.*", "litecoind.*", "ltcd.*"], deprecatesFlags: ["bitcoin.active"] },
+  ),
+  feeUrl: simulated("0.18", "`fee.url` replaces the two other fee URL flags.", {
+    addsFlags: ["fee.*"],
+    removesFlags: ["neutrino.feeurl"],
+    deprecatesFlags: ["feeurl"],
+  }),
+  deleteAllPayments: simulated("0.18", "fails instead of deleting everything; set all_payments", {
+    methods: lightning("DeleteAllPayments"),
+    when: "without an option",
+  }),
+  ampFlag: simulated("0.18", "Paying an AMP invoice needs `amp: true`.", {
+    methods: router("SendPaymentV2"),
+  }),
+  skipTempErr: simulated("0.18", "fails unless the route has an MPP record", {
+    methods: router("SendToRouteV2"),
+    when: "with skip_temp_err",
+  }),
+  closeAllConfirmation: notSimulated("0.18", "`lncli closeallchannels` asks for confirmation."),
+  unknownSection: simulated(
+    "0.18.3",
+    "An unknown section in lnd.conf stops the start. Before, lnd warned and ignored the rest of the file.",
+  ),
+  bumpFeeTarget: notSimulated("0.18.5", "chooses the first fee rate and is no longer a deadline", {
+    methods: walletKit("BumpFee"),
+    when: "with target_conf",
+  }),
+  bumpFeeDeadline: simulated("0.18.5", "`BumpFee` has `deadline_delta`, which needs `budget`.", {
+    addsApi: ["field walletrpc.BumpFeeRequest.deadline_delta"],
+  }),
+  shardLimits: simulated(
+    "0.19",
+    "fails with more than 1000 parts, with an amount that the parts cannot carry, and with keysend",
+    { methods: router("SendPaymentV2"), when: "with max_shard_size_msat" },
+  ),
+  negativeFeeLimit: simulated("0.19", "fails instead of paying any fee", {
+    methods: router("SendPaymentV2"),
+    when: "with a negative fee limit",
+  }),
+  maxCloseFee: simulated("0.19", "fails if the fee rate is higher", {
+    methods: lightning("CloseChannel"),
+    when: "with max_fee_per_vbyte",
+  }),
+  paymentAddressRequired: simulated(
+    "0.20",
+    "An invoice with neither a payment address nor blinded paths is not paid.",
+    { methods: router("SendPaymentV2") },
+  ),
+  strictInvoiceDecoding: simulated(
+    "0.20",
+    "An invoice with an empty route hint, or a description that is not UTF-8, does not decode.",
+    { methods: [...lightning("DecodePayReq"), ...router("SendPaymentV2")] },
+  ),
+  maxTimeLockDelta: simulated(
+    ["0.20.2", "0.21.1"],
+    "A channel's time lock delta may not exceed `max-cltv-expiry` (2016).",
+    { methods: lightning("UpdateChannelPolicy") },
+  ),
+  maxFinalExpiry: notSimulated(
+    ["0.20.2", "0.21.1"],
+    "The last hop fails an HTLC that expires more than `max-cltv-expiry` blocks ahead.",
+    { methods: router("SendToRouteV2") },
+  ),
+  legacyPayments: simulated(
+    "0.21",
+    "Lightning's `SendPayment`, `SendPaymentSync`, `SendToRoute` and `SendToRouteSync` are gone with their REST routes, and so are the Router's `SendPayment`, `SendToRoute` and `TrackPayment`.",
+  ),
+  outgoingChanId: simulated(
+    "0.21",
+    "`outgoing_chan_id` is gone from `QueryRoutes` and `SendPaymentV2`, and no longer restricts the route.",
+  ),
+  minCltvDelta: simulated(
+    "0.21",
+    "fails, because the minimum is 24 instead of 18; the same applies to bitcoin.timelockdelta",
+    {
+      methods: [...lightning("AddInvoice", "UpdateChannelPolicy"), ...invoices("AddHoldInvoice")],
+      when: "with a CLTV delta from 18 to 23",
+    },
+  ),
+  torV2Flag: simulated("0.21", "`tor.v2` is gone.", { removesFlags: ["tor.v2"] }),
+  torV2Addresses: notSimulated(
+    "0.21",
+    "Version 2 onion addresses are rejected in `externalip`, `listen` and `ConnectPeer`.",
+    { methods: lightning("ConnectPeer") },
+  ),
+  imageWithoutCurl: notSimulated(
+    "0.21",
+    "The official image has wget instead of curl. `leaderlab check` reports probes that need curl.",
+  ),
+  sqlNetwork: notSimulated(
+    "0.21",
+    "A native SQL database remembers its network, and lnd does not start on another.",
+  ),
+} as const;

@@ -1,0 +1,86 @@
+import { type ApiKey, type ApiStatus, apiStatus } from "@leaderlab/proto/lnd-history";
+import { additionChanges } from "./addition-changes.ts";
+import { electionChanges } from "./election-changes.ts";
+import { operationChanges } from "./operation-changes.ts";
+import { refusalChanges } from "./refusal-changes.ts";
+import { responseChanges } from "./response-changes.ts";
+import { isSince, type ReleaseNumber, type VersionChange } from "./version-change.ts";
+
+/** The sections of the table, by heading. */
+export const versionChangeSections: Readonly<
+  Record<string, Readonly<Record<string, VersionChange>>>
+> = {
+  "Leader election": electionChanges,
+  "Removed or rejected": refusalChanges,
+  "Same request, different response": responseChanges,
+  Operation: operationChanges,
+  "Other flags and patch releases": additionChanges,
+};
+
+const table = {
+  ...electionChanges,
+  ...refusalChanges,
+  ...responseChanges,
+  ...operationChanges,
+  ...additionChanges,
+};
+
+/** The key of a row in `versionChanges`. */
+export type VersionChangeId = keyof typeof table;
+
+/**
+ * What changed in lnd since 0.17, from its release notes and the source at its tags. The node,
+ * `leaderlab upgrade` and docs/lnd-versions.md all read this table.
+ */
+export const versionChanges: Readonly<Record<VersionChangeId, VersionChange>> = table;
+
+/**
+ * Returns whether a release has a change. An undefined release is master, which has all of them.
+ *
+ * @example
+ * const minDelta = hasChange(config.release, "minCltvDelta") ? 24 : 18;
+ */
+export function hasChange(release: ReleaseNumber | undefined, id: VersionChangeId): boolean {
+  return release === undefined || isSince(release, versionChanges[id].since);
+}
+
+/** Returns the smallest CLTV delta that a release allows in invoices and channel policies. */
+export function minCltvDelta(release: ReleaseNumber | undefined): number {
+  return hasChange(release, "minCltvDelta") ? 24 : 18;
+}
+
+/** Returns how many blocks an HTLC must have left for the last hop to accept it. */
+export function finalCltvRejectDelta(release: ReleaseNumber | undefined): number {
+  return hasChange(release, "expiryDeltas") ? 19 : 13;
+}
+
+const rows = Object.values(versionChanges);
+const featureChanges = rows.flatMap(({ since, addsFeatures = [] }) =>
+  addsFeatures.map(([bit, oldBit]) => ({ since, bit, oldBit })),
+);
+
+/** Converts master's feature bits to those that a release has instead. */
+export function featuresInRelease(
+  bits: readonly number[],
+  release: ReleaseNumber | undefined,
+): readonly number[] {
+  return bits.flatMap((bit) => {
+    const change = featureChanges.find((candidate) => candidate.bit === bit);
+    if (release === undefined || change === undefined || isSince(release, change.since)) return bit;
+    return change.oldBit ?? [];
+  });
+}
+
+/** The releases that added each API element of a patch release. */
+export const patchApiHistory: ReadonlyMap<ApiKey, readonly string[]> = new Map(
+  rows.flatMap(({ since, addsApi = [] }) => addsApi.map((key) => [key, since] as const)),
+);
+
+/** Returns the status of an API element in a release, taking its patch number into account. */
+export function apiStatusIn(release: ReleaseNumber, key: ApiKey): ApiStatus {
+  const status = apiStatus(key, release.api);
+  const since = patchApiHistory.get(key);
+  if (since === undefined) return status;
+  if (!isSince(release, since)) return "absent";
+  return status === "absent" ? "present" : status;
+}
