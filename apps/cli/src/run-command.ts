@@ -38,7 +38,7 @@ export const commands = {
   },
   lncli: {
     summary: "A client for a simulated lnd or a real one, with lncli's own flags and commands.",
-    load: async () => (await import("./lncli/run-lncli.ts")).runLncli,
+    load: async () => (await import("./lncli/run-lncli.ts")).runLncliCommand,
   },
   check: {
     summary: "Checks that probes, proxies and deployments find the leader.",

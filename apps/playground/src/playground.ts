@@ -3,6 +3,7 @@ import type { Cluster, LabNetwork } from "@leaderlab/cluster";
 import express from "express";
 import { handleError } from "./http/handle-error.ts";
 import { rejectCrossSite } from "./http/reject-cross-site.ts";
+import { saveBeforeReply } from "./http/save-before-reply.ts";
 import { securityHeaders } from "./http/security-headers.ts";
 import { serveApp } from "./http/serve-app.ts";
 import { servePage } from "./player-page.ts";
@@ -42,6 +43,8 @@ export async function startPlayground(options: PlaygroundOptions): Promise<Playg
   const app = express();
   app.disable("x-powered-by");
   app.use(securityHeaders, rejectCrossSite(host));
+  const { lightning } = cluster;
+  if (lightning.save !== undefined) app.use(saveBeforeReply(() => lightning.save?.()));
   const api = createApi(cluster, clock, options.network);
   app.use("/api", api.router);
   app.use(serviceRoutes(cluster));
@@ -59,6 +62,7 @@ export async function startPlayground(options: PlaygroundOptions): Promise<Playg
     api.close();
     return server.stop();
   };
-  const urlHost = host.includes(":") ? `[${host}]` : host;
+  const reachableHost = host === "0.0.0.0" || host === "::" ? "127.0.0.1" : host;
+  const urlHost = reachableHost.includes(":") ? `[${reachableHost}]` : reachableHost;
   return { url: `http://${urlHost}:${server.port}/`, stop, [Symbol.asyncDispose]: stop };
 }

@@ -65,6 +65,16 @@ export async function lockForOwner(
   }
 }
 
+/** Returns whether any process holds the lock of `lockForOwner`, without contending for it. */
+export async function isLocked(path: string): Promise<boolean> {
+  const directory = directoryNextTo(path);
+  try {
+    return (await hasOwner(directory)) || (await hasOwner(temporaryDirectory(path)));
+  } finally {
+    directory.cleanUp();
+  }
+}
+
 /** The directory that holds a file's lock sockets. */
 interface LockDirectory {
   readonly folder: string;

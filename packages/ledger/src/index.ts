@@ -58,3 +58,4 @@ export type { AttemptChange, Forwarding } from "./network/payments.ts";
 export type { EdgeProbability, FoundRoute, RouteOrder } from "./routes/find-route.ts";
 export { type CustomRecords, directionOf, type Route, type RouteHop } from "./routes/route.ts";
 export type { HintedChannel } from "./routes/route-graph.ts";
+export type { RecordChange, SavedRecord } from "./state/state-records.ts";

@@ -14,12 +14,15 @@ import { LedgerFunctions } from "./ledger-functions.ts";
 import { type CloseRequest, Closings } from "./network/closings.ts";
 import type { LedgerEvent } from "./network/events.ts";
 import type { LedgerNode } from "./network/ledger-node.ts";
+import { nodeTable } from "./network/node-table.ts";
 import { Openings, type OpenOrder } from "./network/openings.ts";
 import { OutdatedChannels } from "./network/outdated-channels.ts";
 import { Payments } from "./network/payments.ts";
 import { Peers } from "./network/peers.ts";
 import { type BuildRouteRequest, buildRoute } from "./routes/build-route.ts";
 import { type FoundRoute, findRoute, type RouteOrder } from "./routes/find-route.ts";
+import { type RecordChange, type SavedRecord, StateRecords } from "./state/state-records.ts";
+import { mapTable, TrackedMap, valueTable } from "./state/state-table.ts";
 
 const initialBlocks = 100;
 const blockSeconds = 600;
@@ -43,8 +46,9 @@ export class Ledger extends LedgerFunctions {
   readonly #nodes = new Map<string, LedgerNode>();
   readonly #channels = new ChannelIndex();
   readonly #watched = new Map<string, Set<string>>();
-  readonly #labels = new Map<string, string>();
+  readonly #labels = new TrackedMap<string>();
   readonly #outdated = new OutdatedChannels();
+  readonly #records: StateRecords;
 
   /** Called when a channel starts to close. */
   onClosing: (channel: Channel) => void = () => {};
@@ -52,8 +56,11 @@ export class Ledger extends LedgerFunctions {
   /** Called with every event for any node, whether or not it is online. */
   onEvent: (event: LedgerEvent) => void = () => {};
 
-  /** `unixNow` returns the lab's time in Unix milliseconds. */
-  constructor(unixNow: () => number) {
+  /**
+   * `unixNow` returns the lab's time in Unix milliseconds. `saved` restores a ledger from the
+   * records that `takeChanges` returned. Its nodes are offline until they join again.
+   */
+  constructor(unixNow: () => number, saved: readonly SavedRecord[] = []) {
     super();
     this.#unixNow = unixNow;
     this.chain = new Chain(unixNow);
@@ -86,7 +93,27 @@ export class Ledger extends LedgerFunctions {
       getPayoutScript: (identity) => this.#nodes.get(identity)?.payoutScript ?? this.#faucet.script,
       emitAll: (event) => this.#emitAll(event),
     });
-    this.chain.mine(initialBlocks, this.#faucet.script, blockSeconds);
+    this.#records = new StateRecords({
+      ...this.chain.stateTables(),
+      ...this.leases.stateTables(),
+      ...this.peers.stateTables(),
+      ...this.#channels.stateTables(),
+      ...this.payments.stateTables(),
+      feeRate: valueTable(
+        () => this.fees.rate,
+        (rate) => this.fees.setRate(rate),
+      ),
+      nodes: nodeTable(this.#nodes),
+      watchedScripts: mapTable(this.#watched),
+      labels: this.#labels,
+    });
+    if (saved.length > 0) this.#records.restore(saved);
+    else this.chain.mine(initialBlocks, this.#faucet.script, blockSeconds);
+  }
+
+  /** Returns the records of saved state that changed since the last call. At first that is all. */
+  takeChanges(): readonly RecordChange[] {
+    return this.#records.takeChanges();
   }
 
   /** All nodes that have ever joined. */

@@ -65,10 +65,12 @@ export {
 } from "./crypto/public-key.ts";
 export { quickKey } from "./crypto/quick-key.ts";
 export { type BucketPath, type BucketTx, updateBuckets, viewBuckets } from "./db/buckets.ts";
-export { DatabaseError, type KeyValueStore } from "./db/key-value-store.ts";
+export { openFileStore } from "./db/file-store.ts";
+export { DatabaseError, type KeyValueStore, type KeyValueTx } from "./db/key-value-store.ts";
 export { createMemoryStore, type MemoryStore } from "./db/memory-store.ts";
 export { observeCommits } from "./db/observe-commits.ts";
 export { openLocalStore } from "./db/open-local-store.ts";
+export { prefixStore } from "./db/prefix-store.ts";
 export { hexKey, numberKey, readRecord, readRecordsAsync, writeRecord } from "./db/records.ts";
 export { readHex } from "./encoding/read-hex.ts";
 export { bitcoins } from "./errors/channel-errors.ts";

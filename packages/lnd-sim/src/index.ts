@@ -20,6 +20,7 @@ export {
   createMemoryStore,
   createRestHandler,
   createTextLog,
+  DatabaseError,
   type DeriveKey,
   type EtcdConnection,
   explainMissingFlag,
@@ -27,6 +28,7 @@ export {
   getReleaseFlags,
   type HostEnvironment,
   hasChange,
+  type KeyValueStore,
   type LeaderSettings,
   ListenError,
   type LndConfig,
@@ -83,3 +85,4 @@ export { type Network, type NetworkOptions, startNetwork } from "./embedded/star
 export { type HostedNodeParts, startHostedNode } from "./node/start-hosted-node.ts";
 export { type LndNodeParts, startLndNode } from "./node/start-lnd-node.ts";
 export { type StartUntilParts, startLndNodeUntil } from "./node/start-lnd-node-until.ts";
+export { LabStore, type LabStoreOptions } from "./storage/lab-store.ts";

@@ -23,8 +23,11 @@ export interface CommandLine<FlagSet extends Flags, Options> {
   /** Whether the command accepts positional arguments. Defaults to false. */
   readonly allowPositionals?: boolean;
   /** Builds the options from the parsed values. Throws a UsageError if they conflict. */
-  read(values: FlagValues<FlagSet>, positionals: readonly string[]): Options;
+  read(values: FlagValues<FlagSet>, positionals: readonly string[], given: GivenFlags): Options;
 }
+
+/** The flags that appear on a command line, with their unparsed values. */
+export type GivenFlags = ReadonlyMap<string, readonly string[]>;
 
 /** A `leaderlab` command. It receives the arguments that follow its name. */
 export interface Command {
@@ -55,16 +58,25 @@ export function defineCommand<FlagSet extends Flags, Options>(
 
 /** Parses the arguments into options, or returns "help" for `--help`. Throws a UsageError. */
 export function readCommandLine<FlagSet extends Flags, Options>(
-  { name: command, flags, allowPositionals = false, read }: CommandLine<FlagSet, Options>,
+  line: CommandLine<FlagSet, Options>,
   argv: readonly string[],
 ): Options | "help" {
+  const { name: command, flags, allowPositionals = false } = line;
   rejectMistypedFlag(command, flags, argv);
   const { values, positionals } = parse(flags, argv, allowPositionals);
-  if (values.get("help") !== undefined) return "help";
+  return values.has("help") ? "help" : readFlagValues(line, values, positionals);
+}
+
+/** Builds the options from flags that are already split by name. Throws a UsageError. */
+export function readFlagValues<FlagSet extends Flags, Options>(
+  { flags, read }: CommandLine<FlagSet, Options>,
+  values: GivenFlags,
+  positionals: readonly string[] = [],
+): Options {
   const entries = Object.entries(flags).map(([name, flag]) => {
     return [name, flag.read(values.get(name) ?? [], name)] as const;
   });
-  return read(Object.fromEntries(entries) as FlagValues<FlagSet>, positionals);
+  return read(Object.fromEntries(entries) as FlagValues<FlagSet>, positionals, values);
 }
 
 /** Throws an InputError with a suggestion if a flag looks like a typo of a known one. */

@@ -1,8 +1,11 @@
 import { type Command, defineCommand } from "../command-line/command-line.ts";
 import { anyString, type Flags, flag, toggle } from "../command-line/flag.ts";
+import { UsageError } from "../command-line/usage-error.ts";
 import { LabApi, LabError } from "../lab/lab-api.ts";
 import type { LabCommand } from "../lab/lab-command.ts";
 import { type LabCommandName, labCommands } from "../lab/lab-commands.ts";
+import { readRunningLab } from "../lab-folder/lab-info.ts";
+import { LabFolderError, readLabDir } from "../lab-folder/lab-paths.ts";
 
 const defaultApi = "http://127.0.0.1:5170";
 
@@ -11,6 +14,11 @@ const commonFlags = {
     placeholder: "URL",
     help: `The playground's URL. Default: LEADERLAB_API, or ${defaultApi}.`,
     read: anyString,
+  }),
+  dir: flag({
+    placeholder: "FOLDER",
+    help: "The folder of a lab that runs with `leaderlab up --dir`, instead of --api.",
+    read: readLabDir,
   }),
   json: toggle("Print the reply as JSON."),
 };
@@ -26,23 +34,26 @@ export function labCommand(name: LabCommandName): Command {
     examples: command.examples,
     allowPositionals: true,
     read: (
-      flags: { readonly api?: unknown; readonly json?: unknown },
+      flags: { readonly api?: unknown; readonly dir?: unknown; readonly json?: unknown },
       args: readonly string[],
-    ) => ({
-      flags,
-      args,
-    }),
+    ) => {
+      if (flags.api !== undefined && flags.dir !== undefined) {
+        throw new UsageError("--api and --dir both name the lab; pass only one of them");
+      }
+      return { flags, args };
+    },
   };
   return defineCommand(line, async ({ flags, args }, terminal) => {
     const isJson = flags.json === true;
-    const base = flags.api ?? terminal.env["LEADERLAB_API"] ?? defaultApi;
     try {
+      const lab = typeof flags.dir === "string" ? await readRunningLab(flags.dir) : undefined;
+      const base = lab?.apiUrl ?? flags.api ?? terminal.env["LEADERLAB_API"] ?? defaultApi;
       const api = new LabApi(String(base), !isJson);
       const { json, text, code = 0 } = await command.run({ api, args, flags });
       terminal.out(`${isJson ? JSON.stringify(json) : text}\n`);
       return { code };
     } catch (error) {
-      if (!(error instanceof LabError)) throw error;
+      if (!(error instanceof LabError || error instanceof LabFolderError)) throw error;
       terminal.err(`leaderlab ${name}: ${error.message}\n`);
       // For `invariants`, exit code 1 means that an invariant was violated.
       return { code: name === "invariants" ? 2 : 1 };

@@ -1,7 +1,7 @@
 import { once } from "node:events";
 import { createServer } from "node:net";
 import { probePrograms } from "@leaderlab/check/run";
-import { defaultWebPort, upCommandLine } from "../up/up-options.ts";
+import { defaultWebPort, upFlags as flags } from "../up/up-flags.ts";
 
 /** The result of checking one requirement. */
 export interface Diagnosis {
@@ -15,7 +15,6 @@ export interface Diagnosis {
   readonly advice?: string;
 }
 
-const { flags } = upCommandLine;
 const nodes = flags.nodes.read([], "nodes");
 
 /** The port ranges that `leaderlab up` uses. Each starts at its flag's default. */

@@ -1,6 +1,23 @@
 import { runLncli as run } from "@leaderlab/lncli";
 import { thisMachine } from "@leaderlab/lncli/this-machine";
+import { LabFolderError } from "../lab-folder/lab-paths.ts";
 import { type ExitStatus, exitBySignal, firstSignal, type Terminal } from "../terminal/terminal.ts";
+
+/** Runs `leaderlab lncli` for a user, who may name a stored lab with `--dir` and `--node`. */
+export async function runLncliCommand(
+  argv: readonly string[],
+  terminal: Terminal,
+): Promise<ExitStatus> {
+  if (!/^--(dir|node)(=|$)/.test(argv[0] ?? "")) return runLncli(argv, terminal);
+  const { expandLabFlags } = await import("./lab-flags.ts");
+  try {
+    return await runLncli(await expandLabFlags(argv), terminal);
+  } catch (error) {
+    if (!(error instanceof LabFolderError)) throw error;
+    terminal.err(`[lncli] ${error.message}\n`);
+    return { code: 1 };
+  }
+}
 
 /** Runs `leaderlab lncli`, which works with both simulated and real nodes. */
 export async function runLncli(argv: readonly string[], terminal: Terminal): Promise<ExitStatus> {

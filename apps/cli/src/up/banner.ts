@@ -1,7 +1,8 @@
-import { dirname } from "node:path";
+import { dirname, join } from "node:path";
 import type { ClusterSnapshot, Peer } from "@leaderlab/cluster";
+import { quote } from "../lab-folder/env-file.ts";
 import type { Style } from "../terminal/style.ts";
-import { defaultWebPort } from "./up-options.ts";
+import { defaultWebPort, loopback } from "./up-flags.ts";
 
 /** The data shown in the startup banner. */
 export interface BannerInfo {
@@ -19,6 +20,10 @@ export interface BannerInfo {
   readonly electionPrefix: string;
   /** Whether keyboard shortcuts are available, which requires a TTY. */
   readonly hasKeys: boolean;
+  /** The IP address that the nodes listen on. Default: loopback. */
+  readonly listen?: string;
+  /** The lab's folder as the user wrote it. Undefined without `--dir`. */
+  readonly stored?: { readonly dir: string; readonly isNew: boolean };
 }
 
 /** Renders the startup banner with every address and some commands to try. */
@@ -33,6 +38,8 @@ export function renderBanner(info: BannerInfo, style: Style): string {
           `  ${arrow}  ${style.bold("Page")}    ${style.accent(webUrl)}`,
           `  ${arrow}  ${style.bold("Learn")}   ${style.accent(`${webUrl}learn/`)}  ${style.dim("lessons, in a cluster that runs in your browser")}`,
         ]),
+    ...folderLines(info, style),
+    ...listenLine(info, style),
     ...snapshot.etcdEndpoints.map((endpoint, index) => {
       const name = (snapshot.members[index]?.name ?? "etcd").padEnd(6);
       return `  ${arrow}  ${style.bold(name)}  ${style.accent(endpoint)}  ${style.dim(kind)}`;
@@ -60,8 +67,37 @@ export function renderBanner(info: BannerInfo, style: Style): string {
   ].join("\n");
 }
 
-function ttlLine({ nodes, sessionTtlSeconds }: ClusterSnapshot, style: Style): string[] {
-  if (nodes.length === 0) return [];
+function folderLines({ stored }: BannerInfo, style: Style): string[] {
+  if (stored === undefined) return [];
+  const line = (title: string, path: string, text: string) =>
+    `  ${style.good("➜")}  ${style.bold(title.padEnd(7))} ${style.accent(path)}  ${style.dim(text)}`;
+  return [
+    line(
+      "Lab",
+      stored.dir,
+      stored.isNew ? "created; it survives restarts" : "reopened; --fresh starts over",
+    ),
+    line(
+      "Env",
+      join(stored.dir, ".env"),
+      "connection details for your app; lab.json lists every node",
+    ),
+  ];
+}
+
+function listenLine({ listen = loopback }: BannerInfo, style: Style): string[] {
+  if (listen === loopback) return [];
+  const text = "other hosts can reach the nodes; containers use host.docker.internal";
+  return [
+    `  ${style.good("➜")}  ${style.bold("Listen")}  ${style.accent(listen)}  ${style.dim(text)}`,
+  ];
+}
+
+function ttlLine(
+  { nodes, sessionTtlSeconds, etcdEndpoints }: ClusterSnapshot,
+  style: Style,
+): string[] {
+  if (nodes.length === 0 || etcdEndpoints.length === 0) return [];
   const text =
     "election session TTL: the longest wait for a killed leader's lease to expire (lnd's default: 90 s)";
   return [
@@ -69,13 +105,15 @@ function ttlLine({ nodes, sessionTtlSeconds }: ClusterSnapshot, style: Style): s
   ];
 }
 
-function formatShortcutHint({ hasKeys, webUrl }: BannerInfo): string {
+function formatShortcutHint({ hasKeys, webUrl, snapshot }: BannerInfo): string {
   if (!hasKeys) return "";
-  return `${webUrl === undefined ? "" : "o opens the page, "}k kills the leader, h shows help; `;
+  const kill = snapshot.etcdEndpoints.length === 0 ? "" : "k kills the leader, ";
+  return `${webUrl === undefined ? "" : "o opens the page, "}${kill}h shows help; `;
 }
 
-/** Formats a command for this playground, adding `--api` unless it uses the default port. */
-function labCommand(text: string, { apiUrl }: BannerInfo): string {
+/** Formats a command for this playground, with `--dir` or `--api` where needed. */
+function labCommand(text: string, { apiUrl, stored }: BannerInfo): string {
+  if (stored !== undefined) return `leaderlab ${text} --dir ${quote(stored.dir)}`;
   const isDefault = new URL(apiUrl).port === `${defaultWebPort}`;
   return `leaderlab ${text}${isDefault ? "" : ` --api ${apiUrl}`}`;
 }
@@ -116,8 +154,9 @@ function proxyLines({ proxy }: ClusterSnapshot, style: Style): string[] {
   ];
 }
 
-function nodeTable({ snapshot: { nodes }, peers }: BannerInfo, style: Style): string[] {
-  if (nodes.length === 0) return ["  No nodes: this etcd is for your own programs."];
+function nodeTable({ snapshot: { nodes }, peers, stored }: BannerInfo, style: Style): string[] {
+  const [first] = [...nodes, ...peers];
+  if (first === undefined) return ["  No nodes: this etcd is for your own programs."];
   const rows = [...nodes, ...peers].map((node) => [
     node.name,
     `https://${node.restAddress}`,
@@ -130,11 +169,8 @@ function nodeTable({ snapshot: { nodes }, peers }: BannerInfo, style: Style): st
   );
   const line = (cells: readonly string[]) =>
     `  ${cells.map((cell, column) => cell.padEnd(widths[column] ?? 0)).join("  ")}`.trimEnd();
-  const [first] = nodes;
-  const macaroons =
-    first === undefined
-      ? ""
-      : dirname(first.macaroonPath).slice(dirname(first.tlsCertPath).length + 1);
+  if (stored !== undefined || nodes.length === 0) return [style.dim(line(head)), ...rows.map(line)];
+  const macaroons = dirname(first.macaroonPath).slice(dirname(first.tlsCertPath).length + 1);
   return [
     style.dim(line(head)),
     ...rows.map(line),
@@ -151,6 +187,7 @@ function nodeTable({ snapshot: { nodes }, peers }: BannerInfo, style: Style): st
 
 function nextCommands(info: BannerInfo): string[] {
   const { snapshot, apiUrl, peers, electionPrefix } = info;
+  if (info.stored !== undefined) return storedLabCommands(info, quote(info.stored.dir));
   const [first] = snapshot.nodes;
   const [peer] = peers;
   const endpoints = snapshot.etcdEndpoints.join(",");
@@ -174,5 +211,15 @@ function nextCommands(info: BannerInfo): string[] {
           `npx --no ${labCommand("mine 6", info)}`,
         ]),
     `curl -X POST ${apiUrl}api/nodes/${first.name}/kill`,
+  ];
+}
+
+function storedLabCommands(info: BannerInfo, dir: string): string[] {
+  const payer = info.peers[info.snapshot.nodes.length === 0 ? 1 : 0];
+  const lncli = `npx --no leaderlab lncli --dir ${dir}`;
+  return [
+    `${lncli} addinvoice 1000`,
+    ...(payer ? [`${lncli} --node ${payer.name} payinvoice --force PAYMENT_REQUEST`] : []),
+    `npx --no ${labCommand("mine 6", info)}`,
   ];
 }

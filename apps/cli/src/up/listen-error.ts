@@ -1,5 +1,6 @@
 import { ListenError } from "@leaderlab/lnd-sim";
-import { defaultWebPort, type UpOptions } from "./up-options.ts";
+import { defaultWebPort } from "./up-flags.ts";
+import type { UpOptions } from "./up-options.ts";
 
 /** Returns advice for a failure to listen on a port, or undefined for any other error. */
 export function explainListenError(error: unknown, options: UpOptions): string | undefined {

@@ -3,7 +3,7 @@ import { ScenarioError } from "@leaderlab/cluster/scenarios";
 import { clusterName, isLabRefusal, type LabNetwork } from "@leaderlab/lnd-sim";
 import { InputError } from "../command-line/usage-error.ts";
 import { decodeText, readFile } from "../files/read-file.ts";
-import type { PeersOptions } from "./up-options.ts";
+import type { UpOptions } from "./up-options.ts";
 
 /** The size limit for the `--network` file. */
 const maxPlanBytes = 1024 * 1024;
@@ -11,7 +11,19 @@ const maxPlanBytes = 1024 * 1024;
 /**
  * Merges the command line with the `--network` file. Throws an InputError if the result is invalid.
  */
-export function buildNetworkPlan({ file, ...flagPlan }: PeersOptions): NetworkPlan {
+export function buildNetworkPlan(network: UpOptions["network"], nodes = 1): NetworkPlan {
+  const plan = mergePlans(network);
+  const clash = plan.peers.find((name) => Number(/^lnd-([1-9]\d*)$/.exec(name)?.[1]) <= nodes);
+  if (clash !== undefined) throw new InputError(`${clash} is a node; give the peer another name`);
+  if (nodes === 0 && plan.channels.some(({ from, to }) => [from, to].includes(clusterName))) {
+    throw new InputError(
+      `a channel with ${clusterName} needs nodes: leave it out, or use --nodes 1 or more`,
+    );
+  }
+  return plan;
+}
+
+function mergePlans({ file, ...flagPlan }: UpOptions["network"]): NetworkPlan {
   if ((flagPlan.mineEveryMs ?? shortestPeriodMs) < shortestPeriodMs) {
     throw new InputError(`--mine-every takes ${shortestPeriodMs}ms or longer, such as 10s`);
   }

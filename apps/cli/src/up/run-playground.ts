@@ -1,32 +1,11 @@
 import { rmSync } from "node:fs";
-import { type Clock, createScaledClock } from "@leaderlab/clock";
-import {
-  awaitEvent,
-  type Cluster,
-  type EtcdEndpoint,
-  MissingPackageError,
-  networkOf,
-  type Peer,
-  startCluster,
-  startPeer,
-  type TimelineEvent,
-  watchLedger,
-  watchPayments,
-} from "@leaderlab/cluster";
+import { createScaledClock } from "@leaderlab/clock";
+import { MissingPackageError, type Peer } from "@leaderlab/cluster";
 import { createRunFolder } from "@leaderlab/cluster/run-folder";
-import { withDeadline } from "@leaderlab/election";
-import {
-  createChainNetwork,
-  createFolderNetwork,
-  createLightningNetwork,
-  type LabNetwork,
-  type LightningNetwork,
-  parseLndConfig,
-} from "@leaderlab/lnd-sim";
 import { type Playground, startPlayground } from "@leaderlab/playground";
-import { InputError } from "../command-line/usage-error.ts";
 import { addFolderToError } from "../files/folder-error.ts";
 import { checkTimelineFile, recordTimeline } from "../files/record-timeline.ts";
+import { LabFolderError } from "../lab-folder/lab-paths.ts";
 import { version } from "../process/version.ts";
 import { escapeStrings } from "../terminal/escaping-terminal.ts";
 import { renderEvent } from "../terminal/event-line.ts";
@@ -34,85 +13,115 @@ import { createStyle } from "../terminal/style.ts";
 import { type ExitStatus, firstSignal, type Terminal } from "../terminal/terminal.ts";
 import { renderBanner } from "./banner.ts";
 import { checkEtcd } from "./check-etcd.ts";
+import { describeLab } from "./describe-lab.ts";
 import { explainListenError } from "./listen-error.ts";
-import { buildNetworkPlan, openPlannedChannels } from "./network-plan.ts";
+import { checkListenAddresses } from "./listen-hosts.ts";
+import { checkLndFlags } from "./lnd-flags.ts";
+import { buildNetworkPlan } from "./network-plan.ts";
 import { openPage } from "./open-page.ts";
 import { listenToKeys } from "./playground-keys.ts";
-import { defaultWebPort, type UpOptions } from "./up-options.ts";
+import { electionPrefix, type StartedLab, type StartLabDeps, startLab } from "./start-lab.ts";
+import { openStoredLab, type StoredLab } from "./stored-lab.ts";
+import { defaultWebPort } from "./up-flags.ts";
+import type { UpOptions } from "./up-options.ts";
 
-const electionPrefix = "cluster-leader";
-const startTimeoutMs = 30_000;
-const noLeaderText =
-  "no node became SERVER_ACTIVE, so no channel can be opened; start without channels to see why";
+interface RunDeps extends StartLabDeps {
+  readonly terminal: Terminal;
+  /** Resolves when the process receives a signal. */
+  readonly stopped: Promise<unknown>;
+}
 
 /** Runs the playground until the process receives a signal, then removes its temporary files. */
-export async function runPlayground(options: UpOptions, terminal: Terminal): Promise<ExitStatus> {
+export async function runPlayground(given: UpOptions, terminal: Terminal): Promise<ExitStatus> {
   const stopped = firstSignal(terminal);
+  const warn = (problem: string) => terminal.err(`leaderlab up: ${escapeStrings(problem)}\n`);
   const folder = createRunFolder();
   const removeFolder = () => rmSync(folder, { recursive: true, force: true });
   terminal.onExit(removeFolder);
+  const clock = createScaledClock(terminal.clock);
+  let stored: StoredLab | undefined;
   try {
-    return await run(options, folder, stopped, terminal);
+    const problem = await findProblem(given, terminal);
+    if (problem !== undefined) {
+      warn(problem);
+      return { code: 1 };
+    }
+    if (given.dir !== undefined)
+      stored = await openStoredLab(given.dir, given, { terminal, clock, warn });
+    const options = stored?.options ?? resolveOptions(given, folder);
+    await run(options, { terminal, stopped, clock, random: terminal.random, folder, stored, warn });
+    return { code: 0 };
+  } catch (error) {
+    const text = stored?.explainFailure() ?? explainError(error, stored?.options ?? given);
+    if (text === undefined) throw addFolderToError(error, given.dir ?? folder);
+    warn(text);
+    return { code: 1 };
   } finally {
+    await stored?.close();
     removeFolder();
   }
 }
 
-async function run(
-  options: UpOptions,
-  folder: string,
-  stopped: Promise<unknown>,
-  terminal: Terminal,
-): Promise<ExitStatus> {
-  const printError = (problem: string) => terminal.err(`leaderlab up: ${escapeStrings(problem)}\n`);
-  const { timelinePath } = options;
-  const problem =
+async function findProblem(options: UpOptions, { clock }: Terminal): Promise<string | undefined> {
+  const { timelinePath, etcd } = options;
+  await checkListenAddresses(options);
+  return (
     (timelinePath === undefined ? undefined : checkTimelineFile(timelinePath)) ??
-    (await checkEtcd(options.etcd, terminal.clock));
-  if (problem !== undefined) {
-    printError(problem);
-    return { code: 1 };
-  }
-  let cluster: Cluster | undefined;
-  let peers: readonly Peer[] = [];
+    checkEtcd(etcd, clock)
+  );
+}
+
+/** Reads the `--network` file of a lab without `--dir`, and checks its lnd flags. */
+function resolveOptions(given: UpOptions, folder: string): UpOptions {
+  const options = {
+    ...given,
+    network: { ...buildNetworkPlan(given.network, given.nodes), file: undefined },
+  };
+  checkLndFlags(options, folder);
+  return options;
+}
+
+function explainError(error: unknown, options: UpOptions): string | undefined {
+  const isExpected = error instanceof MissingPackageError || error instanceof LabFolderError;
+  return isExpected ? error.message : explainListenError(error, options);
+}
+
+/** Starts everything and serves until a signal arrives. Rejects if the lab can no longer be saved. */
+async function run(options: UpOptions, deps: RunDeps): Promise<void> {
+  const { terminal, stored, warn } = deps;
+  const started = await startLab(options, deps);
+  const { cluster, peers } = started;
   let playground: Playground | undefined;
   try {
-    const started = await start(options, folder, terminal);
-    ({ cluster, peers } = started);
     playground = await serve(started, options, terminal);
-    if (timelinePath !== undefined) {
-      const recording = { path: timelinePath, clock: terminal.clock, onProblem: printError };
+    await stored?.publish(await describeLab(started, { ...options, apiUrl: playground.url }));
+    if (options.timelinePath !== undefined) {
+      const recording = { path: options.timelinePath, clock: terminal.clock, onProblem: warn };
       recordTimeline(cluster.timeline, recording);
     }
-    printOutput({ ...started, playground }, options, terminal);
+    printOutput({ ...started, playground, stored }, options, terminal);
     if (terminal.keys !== undefined && !options.isJson) {
       const { keys, out } = terminal;
       const webUrl = options.hasWeb ? playground.url : undefined;
       terminal.onExit(listenToKeys(keys, { cluster, webUrl, openPage, out }));
     }
-    await stopped;
+    const failed = stored?.store.failed.then((error) => Promise.reject(error));
+    await Promise.race([deps.stopped, ...(failed ? [failed] : [])]);
     if (!options.isJson) terminal.out("\n  stopping …\n");
-    return { code: 0 };
-  } catch (error) {
-    const text =
-      error instanceof MissingPackageError ? error.message : explainListenError(error, options);
-    if (text === undefined) throw addFolderToError(error, folder);
-    printError(text);
-    return { code: 1 };
   } finally {
     await playground?.stop();
     await Promise.all(peers.map((peer) => peer.stop()));
-    await cluster?.stop();
+    await cluster.stop();
   }
 }
 
 /** Serves the API and, unless `--no-web` is set, the page. */
 async function serve(
-  { cluster, network }: StartedCluster,
-  { webPort, hasWeb: hasPage }: UpOptions,
+  { cluster, network }: StartedLab,
+  { webPort, hasWeb: hasPage, apiListen: host }: UpOptions,
   { clock }: Terminal,
 ): Promise<Playground> {
-  const options = { cluster, network, clock, hasPage };
+  const options = { cluster, network, clock, hasPage, host };
   try {
     return await startPlayground({ ...options, port: webPort ?? defaultWebPort });
   } catch (error) {
@@ -124,114 +133,14 @@ async function serve(
   }
 }
 
-interface StartedCluster {
-  readonly cluster: Cluster;
-  readonly peers: readonly Peer[];
-  /** The chain and its channels. Undefined if there are no peers. */
-  readonly network: LabNetwork | undefined;
-}
-
-/**
- * Starts the cluster and its peers, and opens their channels. If anything fails, everything is
- * stopped.
- */
-async function start(
-  options: UpOptions,
-  folder: string,
-  terminal: Terminal,
-): Promise<StartedCluster> {
-  const { random } = terminal;
-  const clock = createScaledClock(terminal.clock);
-  const { nodes, rpcPort, restPort, lightningNetworkDir } = options;
-  const etcd: readonly EtcdEndpoint[] = options.etcd;
-  const plan = buildNetworkPlan(options.network);
-  checkLndFlags(options.lndFlags, folder);
-  const lightning: LightningNetwork =
-    lightningNetworkDir === ""
-      ? await (plan.peers.length > 0 ? createChainNetwork(clock) : createLightningNetwork())
-      : createFolderNetwork(lightningNetworkDir, clock);
-  const { ledger } = lightning;
-  const clusterPromise = startCluster({
-    clock,
-    random,
-    folder,
-    nodes,
-    sessionTtlSeconds: options.ttlSeconds,
-    ...(etcd.length > 0 && { etcd }),
-    etcdPort: options.etcdPort,
-    etcdMembers: options.etcdMembers,
-    rpcPort,
-    restPort,
-    namespace: options.namespace,
-    ...(options.postgres !== undefined && { postgres: options.postgres }),
-    electionPrefix,
-    lndFlags: () => (ledger ? withExternalIp(options.lndFlags, 0) : options.lndFlags),
-    ...(options.proxy && { proxy: options.proxy }),
-    lightning,
-  });
-  const peers: Peer[] = [];
-  const peerPromises = plan.peers.map(async (name, index) => {
-    const peerPort = (first: number) => (first === 0 ? 0 : first + nodes + index);
-    const ports = { rpcPort: peerPort(rpcPort), restPort: peerPort(restPort) };
-    const flags = withExternalIp(options.lndFlags, index + 1);
-    peers[index] = await startPeer({ name, clock, random, folder, lightning, flags, ...ports });
-  });
-  const outcomes = await Promise.allSettled([clusterPromise, ...peerPromises]);
-  try {
-    const failed = outcomes.find(({ status }) => status === "rejected");
-    if (failed?.status === "rejected") throw failed.reason;
-    const cluster = await clusterPromise;
-    const network = ledger && networkOf(ledger, cluster, peers);
-    void watchPayments(cluster.timeline, peers, () => !ledger?.channels.length);
-    if (ledger !== undefined) await watchLedger(ledger, cluster, peers);
-    // Wait for the wallet: channels need it, and scripts read the macaroon as soon as the banner is
-    // printed.
-    const hasLeader = network !== undefined && nodes > 0 && (await waitForLeader(cluster));
-    if (network !== undefined && plan.channels.length > 0) {
-      if (nodes > 0 && !hasLeader) throw new InputError(noLeaderText);
-      await openPlannedChannels(network, plan);
-    }
-    if (network !== undefined && plan.mineEveryMs !== undefined) {
-      mineEvery(plan.mineEveryMs, network, clock);
-    }
-    if (options.speed !== 1) cluster.time.setSpeed(options.speed);
-    return { cluster, peers, network };
-  } catch (error) {
-    await Promise.all(peers.map((peer) => peer.stop()));
-    await clusterPromise.then((cluster) => cluster.stop()).catch(() => {});
-    throw error;
-  }
-}
-
-/**
- * Waits for a node to reach SERVER_ACTIVE. Returns false on timeout, as when a flag holds the node
- * or another cluster leads.
- */
-function waitForLeader({ clock, timeline, sessionTtlSeconds }: Cluster): Promise<boolean> {
-  const isActive = (event: TimelineEvent) =>
-    event.kind === "state" && event.state === "SERVER_ACTIVE";
-  // On an external etcd, the keys of an earlier run may have to expire first.
-  const limitMs = sessionTtlSeconds * 1000 + startTimeoutMs;
-  return withDeadline(clock, limitMs, (signal) => awaitEvent(timeline, isActive, { signal })).then(
-    () => true,
-    () => false,
-  );
-}
-
-function mineEvery(everyMs: number, network: LabNetwork, clock: Clock): void {
-  clock.setTimer(everyMs, () => {
-    network.mine();
-    mineEvery(everyMs, network, clock);
-  });
-}
-
-interface RunningPlayground extends StartedCluster {
+interface RunningPlayground extends StartedLab {
   readonly playground: Playground;
+  readonly stored: StoredLab | undefined;
 }
 
 /** Prints the startup banner and the events so far, then each new event. */
 function printOutput(
-  { cluster, peers, playground }: RunningPlayground,
+  { cluster, peers, playground, stored }: RunningPlayground,
   options: UpOptions,
   terminal: Terminal,
 ): void {
@@ -248,6 +157,7 @@ function printOutput(
       ...times,
       webUrl,
       apiUrl,
+      dir: stored?.paths.dir,
       ...snapshot,
       peer,
       peers: peerDetails,
@@ -270,6 +180,8 @@ function printOutput(
     isEmbeddedEtcd,
     isEmbeddedPostgres,
     electionPrefix,
+    listen: options.listen,
+    ...(stored && { stored: { dir: options.dir ?? "", isNew: stored.isNew } }),
     hasKeys: terminal.keys !== undefined,
   };
   terminal.out(renderBanner(info, style));
@@ -283,18 +195,4 @@ function printOutput(
 /** Returns a peer's connection details as JSON. */
 function describePeer({ name, rpcAddress, restAddress, tlsCertPath, macaroonPath }: Peer) {
   return { name, rpcAddress, restAddress, tlsCertPath, macaroonPath };
-}
-
-/** Throws an InputError with lnd's own message if lnd would reject these flags. */
-function checkLndFlags(flags: readonly string[], folder: string): void {
-  if (flags.length === 0) return;
-  const parsed = parseLndConfig([`--lnddir=${folder}`, "--bitcoin.regtest", ...flags]);
-  if (parsed.outcome === "config") return;
-  throw new InputError(`--lnd-flag: ${parsed.stderr.at(-1) ?? "lnd exits at once with it"}`);
-}
-
-/** Adds `--externalip` unless the user has set an address, because apps often need a node's URI. */
-function withExternalIp(flags: readonly string[], index: number): readonly string[] {
-  if (flags.some((flag) => flag.startsWith("--external"))) return flags;
-  return [...flags, `--externalip=127.0.0.1:${9735 + index}`];
 }

@@ -11,6 +11,7 @@ import {
 } from "@leaderlab/lnd-sim";
 import type { RpcClient } from "@leaderlab/rpc/client";
 import type { Host } from "../runtimes/cluster-runtime.ts";
+import { toConnectAddress } from "../runtimes/listen-address.ts";
 import { type NodeFlagsOptions, nodeFlags } from "../runtimes/node-flags.ts";
 import type { NodeStatus } from "../timeline/node-status.ts";
 import type { Timeline } from "../timeline/timeline.ts";
@@ -91,11 +92,11 @@ export class ClusterNode {
   }
 
   get rpcAddress(): string {
-    return this.#flags.rpcAddress;
+    return toConnectAddress(this.#flags.rpcAddress);
   }
 
   get restAddress(): string {
-    return this.#flags.restAddress;
+    return toConnectAddress(this.#flags.restAddress);
   }
 
   get tlsCertPath(): string {
@@ -209,9 +210,10 @@ export class ClusterNode {
 
   /** Pins the ports that the OS assigned, so that the node restarts on the same ones. */
   #pinPorts(lnd: LndNode): void {
-    const [rpcAddress = this.rpcAddress] = lnd.rpcAddresses;
-    const [restAddress = this.restAddress] = lnd.restAddresses;
-    if (rpcAddress === this.rpcAddress && restAddress === this.restAddress) return;
+    const flags = this.#flags;
+    const [rpcAddress = flags.rpcAddress] = lnd.rpcAddresses;
+    const [restAddress = flags.restAddress] = lnd.restAddresses;
+    if (rpcAddress === flags.rpcAddress && restAddress === flags.restAddress) return;
     this.#flags = { ...this.#flags, rpcAddress, restAddress };
     this.#config = this.#deps.host.readConfig(this.flags);
   }

@@ -1,4 +1,5 @@
 import type { Clock, Random } from "@leaderlab/clock";
+import type { KeyValueStore } from "@leaderlab/lnd-sim";
 import type { OptionTable } from "@leaderlab/options";
 import type { PostgresOptions } from "../database/start-database.ts";
 import type { NetworkLatency } from "../runtimes/memory/memory-network.ts";
@@ -39,6 +40,13 @@ export interface SocketsClusterOptions extends CommonClusterOptions {
    * stores the state.
    */
   readonly postgres?: PostgresOptions;
+  /**
+   * Opens a database that the nodes share, each time one of them needs it. etcd is then used only
+   * for the election. A cluster of fewer than two nodes has neither an election nor an etcd.
+   */
+  readonly openDatabase?: () => KeyValueStore;
+  /** The IP address that the built-in etcd listens on. Default: 127.0.0.1. */
+  readonly etcdHost?: string;
 }
 
 /**
@@ -79,6 +87,7 @@ export const clusterOptionTable: OptionTable<AllClusterOptions> = {
     looksIntoEtcd: true,
     contract: true,
     timings: { checkIntervalMs: true, checkTimeoutMs: true, longestBackoffMs: true },
+    host: true,
     grpcPort: true,
     restPort: true,
     adminPort: true,
@@ -92,6 +101,8 @@ export const clusterOptionTable: OptionTable<AllClusterOptions> = {
     insecureSkipVerify: true,
     user: { name: true, password: true },
   },
+  openDatabase: true,
+  etcdHost: true,
   etcdPort: true,
   rpcPort: true,
   restPort: true,

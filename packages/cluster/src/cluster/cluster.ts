@@ -11,7 +11,7 @@ import {
   type SocketsClusterOptions,
 } from "./cluster-options.ts";
 import type { Cluster } from "./running-cluster.ts";
-import { startClusterOn } from "./start-cluster.ts";
+import { type RuntimeSettings, startClusterOn } from "./start-cluster.ts";
 import { startMemoryCluster } from "./start-memory-cluster.ts";
 
 export type ClusterOptions = SocketsClusterOptions | MemoryClusterOptions;
@@ -31,12 +31,13 @@ const isInMemory = (options: ClusterOptions): options is MemoryClusterOptions =>
 export async function startCluster(options: ClusterOptions = {}): Promise<Cluster> {
   checkOptions("startCluster", options, clusterOptionTable);
   if (isInMemory(options)) return startMemoryCluster(options);
+  if (options.postgres !== undefined && options.openDatabase !== undefined) {
+    throw new TypeError("startCluster: pass either postgres or openDatabase, not both");
+  }
   const {
     clock = createScaledClock(createRealClock()),
     random = createSystemRandom(),
     folder = createRunFolder("cluster"),
-    etcd,
-    postgres,
   } = options;
   const runtime = new SocketsRuntime({
     ...options,
@@ -48,12 +49,21 @@ export async function startCluster(options: ClusterOptions = {}): Promise<Cluste
     },
   });
   try {
-    return await startClusterOn(runtime, options, {
-      etcd,
-      openDatabase: postgres && ((timeline) => startDatabase(postgres, timeline)),
-    });
+    return await startClusterOn(runtime, options, chooseDatabase(options));
   } catch (error) {
     await runtime.close();
     throw error;
   }
+}
+
+function chooseDatabase(options: SocketsClusterOptions): RuntimeSettings {
+  const { etcd, postgres, nodes } = options;
+  if (options.openDatabase === undefined) {
+    return { etcd, openDatabase: postgres && ((timeline) => startDatabase(postgres, timeline)) };
+  }
+  const hasElection = nodes === undefined || nodes > 1;
+  return {
+    etcd: hasElection ? etcd : [],
+    openDatabase: async () => ({ database: { backend: "bolt", hasElection }, postgres: undefined }),
+  };
 }

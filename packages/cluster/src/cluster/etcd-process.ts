@@ -32,12 +32,14 @@ export function createEtcdProcess(
   etcd: ManagedEtcd | undefined,
   timeline: Timeline,
   onLoaded: () => void,
+  hasExternalEtcd = true,
 ): EtcdProcess {
   let isRunning = true;
   const serialize = createSerializer();
 
   const requireManaged = (): ManagedEtcd => {
     if (etcd !== undefined) return etcd;
+    if (!hasExternalEtcd) throw new FaultError("this lab has no etcd: it needs two or more nodes");
     throw new FaultError("this cluster uses an external etcd: stop and start it there");
   };
   const stop = async () => {

@@ -179,7 +179,12 @@ export class RunningCluster implements Cluster {
       prefix: deps.electionPrefix,
       onChange: (change, key) => this.#recordKeyChange(change, key),
     });
-    this.etcd = createEtcdProcess(deps.etcd, timeline, () => this.#queue.resync());
+    this.etcd = createEtcdProcess(
+      deps.etcd,
+      timeline,
+      () => this.#queue.resync(),
+      endpoints.length > 0,
+    );
     const targets = createFaultTargets({
       runtime,
       etcd: deps.etcd,

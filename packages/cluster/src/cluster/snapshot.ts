@@ -132,6 +132,7 @@ export function describeCluster(
 ): ClusterSnapshot {
   const nodes = cluster.nodes.map((node) => describeNode(node, remainingMs));
   const remainingMsByLease = new Map(nodes.map((node) => [node.lease, node.leaseRemainingMs]));
+  const hasEtcd = cluster.etcdEndpoints.length > 0;
   return {
     unixMs: cluster.unixMs,
     queue: cluster.keys.map(({ lease, id, leaseId }) => ({
@@ -146,7 +147,7 @@ export function describeCluster(
     leader: nodes.find((node) => node.isLeader)?.name ?? null,
     faults: cluster.faults.map(describeActive),
     links: [
-      ...nodes.flatMap(({ name }) => [`${name}:etcd`, `client:${name}`]),
+      ...nodes.flatMap(({ name }) => [...(hasEtcd ? [`${name}:etcd`] : []), `client:${name}`]),
       ...cluster.programs,
       ...listPeerLinks(cluster.members),
       ...(cluster.proxy === null ? [] : listProxyLinks(nodes, cluster.proxy)),

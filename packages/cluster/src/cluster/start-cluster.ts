@@ -223,7 +223,6 @@ function createNode(
   { name, index, endpoints, members, database, timeline, lightning }: NodeContext,
 ): ClusterNode {
   const etcd = endpoints[index % endpoints.length];
-  if (etcd === undefined) throw new Error("a cluster needs an etcd");
   const { unlockPassword = walletPassword, ...hostOptions } = options.hosts?.(index) ?? {};
   const host = runtime.createHost(name, index, { ...hostOptions, unlockPassword });
   const flags = {

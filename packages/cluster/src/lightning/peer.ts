@@ -2,6 +2,7 @@ import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import type { Clock, Random } from "@leaderlab/clock";
 import {
+  type KeyValueStore,
   type LightningNetwork,
   type LndConfig,
   parseLndConfig,
@@ -12,6 +13,7 @@ import {
 import type { OptionTable } from "@leaderlab/options";
 import { checkOptions } from "@leaderlab/options";
 import { createRpcClient, type RpcClient } from "@leaderlab/rpc/client";
+import { joinHostPort, toConnectAddress } from "../runtimes/listen-address.ts";
 
 /** Options for `startPeer`. */
 export interface PeerOptions {
@@ -23,6 +25,10 @@ export interface PeerOptions {
   readonly folder: string;
   /** The payment network, which must be the same one that the cluster uses. */
   readonly lightning: LightningNetwork;
+  /** The IP address to listen on. Default: 127.0.0.1. */
+  readonly host?: string;
+  /** Opens the peer's database. Default: a file in its folder, which is never synced. */
+  readonly openDatabase?: () => KeyValueStore;
   /** The gRPC port. Like `restPort`, it defaults to a free port. */
   readonly rpcPort?: number;
   readonly restPort?: number;
@@ -54,14 +60,14 @@ const stopTimeoutMs = 1000;
 export async function startPeer(options: PeerOptions): Promise<Peer> {
   checkOptions("startPeer", options, peerOptionTable);
   const { name = "alice", clock, random, folder, lightning } = options;
-  const { rpcPort = 0, restPort = 0 } = options;
+  const { host = "127.0.0.1", rpcPort = 0, restPort = 0, openDatabase } = options;
   const config = readFlags([
     `--lnddir=${join(folder, name)}`,
     "--bitcoin.regtest",
     "--bitcoin.node=nochainbackend",
     `--alias=${name}`,
-    `--rpclisten=127.0.0.1:${rpcPort}`,
-    `--restlisten=127.0.0.1:${restPort}`,
+    `--rpclisten=${joinHostPort(host, rpcPort)}`,
+    `--restlisten=${joinHostPort(host, restPort)}`,
     "--noseedbackup",
     ...(options.flags ?? []),
   ]);
@@ -69,7 +75,10 @@ export async function startPeer(options: PeerOptions): Promise<Peer> {
     clock,
     random,
     lightning,
-    machine: scratchMachine,
+    machine: {
+      ...scratchMachine,
+      ...(openDatabase && { openLocalStore: async () => openDatabase() }),
+    },
     log: silentLog,
     describeEnd: (message) => `${name} exited: ${message}`,
   });
@@ -79,17 +88,17 @@ export async function startPeer(options: PeerOptions): Promise<Peer> {
     await ("speed" in clock && Number(clock.speed) < 1 ? node.kill() : node.stop());
     timer.cancel();
   };
+  const rpcAddress = toConnectAddress(node.rpcAddresses[0] ?? "");
   return {
     name,
-    rpcAddress: node.rpcAddresses[0] ?? "",
-    restAddress: node.restAddresses[0] ?? "",
+    rpcAddress,
+    restAddress: toConnectAddress(node.restAddresses[0] ?? ""),
     tlsCertPath: config.tls.certPath,
     macaroonPath: config.macaroons.paths.admin,
     get adminMacaroon() {
       return readFileSync(config.macaroons.paths.admin, "hex");
     },
-    connect: () =>
-      createRpcClient(node.rpcAddresses[0] ?? "", { ca: readFileSync(config.tls.certPath) }),
+    connect: () => createRpcClient(rpcAddress, { ca: readFileSync(config.tls.certPath) }),
     stop,
     [Symbol.asyncDispose]: stop,
   };
@@ -109,6 +118,8 @@ const peerOptionTable: OptionTable<PeerOptions> = {
   random: true,
   folder: true,
   lightning: true,
+  host: true,
+  openDatabase: true,
   rpcPort: true,
   restPort: true,
 };

@@ -36,6 +36,11 @@ export async function watchLedger(
     cluster.timeline.append({ kind: "channelClosed", by: resolveName(by), isForced });
     ledger.onEvent({ kind: "channel", change: "CHANNEL_UPDATE", channel });
   };
+  // A restored ledger already has channels.
+  for (const channel of ledger.channels) {
+    if (channel.status !== "closed")
+      ledger.onEvent({ kind: "channel", change: "CHANNEL_UPDATE", channel });
+  }
 }
 
 /** Coalesces the ledger's fine-grained changes into one timeline event per microtask. */

@@ -79,6 +79,8 @@ export type ResolvedHostOptions = HostOptions & { readonly unlockPassword: strin
 export interface HostOptions {
   /** The contents of the host's password file. Default: the wallet's password. */
   readonly unlockPassword?: string;
+  /** The node's lnd directory on real sockets. Default: a subfolder of the cluster's folder. */
+  readonly folder?: string;
   /** The node's listen addresses on real sockets. Default: free ports on 127.0.0.1. */
   readonly listen?: { readonly host: string; readonly rpcPort: number; readonly restPort: number };
 }

@@ -22,14 +22,17 @@ export type DatabaseChoice =
        * Without an election, all nodes run at once on the same database, as real lnd nodes would.
        */
       readonly hasElection: boolean;
-    };
+    }
+  /** A database that the hosts open themselves. */
+  | { readonly backend: "bolt"; readonly hasElection: boolean };
 
 /** The inputs of a node's command line. */
 export interface NodeFlagsOptions {
   readonly name: string;
   readonly lndDir: string;
   readonly passwordFile: string;
-  readonly etcd: EtcdEndpoint;
+  /** Undefined if the node uses etcd neither as its database nor for an election. */
+  readonly etcd: EtcdEndpoint | undefined;
   readonly database: DatabaseChoice;
   readonly namespace: string;
   readonly electionPrefix: string;
@@ -65,12 +68,13 @@ export function hasElection(database: DatabaseChoice): boolean {
 }
 
 function databaseFlags(database: DatabaseChoice): readonly string[] {
-  if (database.backend === "etcd") return ["--db.backend=etcd"];
+  if (database.backend !== "postgres") return [`--db.backend=${database.backend}`];
   return ["--db.backend=postgres", `--db.postgres.dsn=${database.dsn}`];
 }
 
 function etcdFlags(options: NodeFlagsOptions): readonly string[] {
   const { etcd } = options;
+  if (etcd === undefined) throw new Error("a cluster needs an etcd");
   return [
     `--db.etcd.host=${etcd.address}`,
     ...(options.namespace === "" ? [] : [`--db.etcd.namespace=${options.namespace}`]),

@@ -12,6 +12,8 @@ export interface ProxySettings {
   /** Selects the wallet states in which a node receives traffic. Default: `serving`. */
   readonly contract?: TrafficContract;
   readonly timings?: Partial<TrackerTimings>;
+  /** The IP address of the gRPC and REST ports on sockets. Default: 127.0.0.1. */
+  readonly host?: string;
   /** The proxy's gRPC port on sockets. Like the other ports, it defaults to a free one. */
   readonly grpcPort?: number;
   readonly restPort?: number;

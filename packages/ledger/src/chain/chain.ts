@@ -1,3 +1,4 @@
+import { comparedTable, listTable, type StateTables } from "../state/state-table.ts";
 import { buildCoinbase, type ChainBlock, genesis, mineBlock, subsidyAt } from "./block.ts";
 import { LedgerError } from "./ledger-error.ts";
 import { type Outpoint, pointText, type Transaction, type TxOutput } from "./transaction.ts";
@@ -122,11 +123,7 @@ export class Chain {
     if (existing !== undefined) return existing;
     this.checkSpend(transaction);
     const timestamp = Math.floor(this.#unixNow() / 1000);
-    this.#mempool.push(transaction.txid);
-    for (const input of transaction.inputs) {
-      this.#spend(this.#coins.get(pointText(input)) as Coin, transaction.txid);
-    }
-    return this.#add({ ...transaction, height: undefined, timestamp });
+    return this.#addToMempool({ ...transaction, height: undefined, timestamp });
   }
 
   /** Throws the LedgerError that `broadcast` would throw. */
@@ -201,10 +198,45 @@ export class Chain {
     // Block timestamps must increase.
     const timestamp = Math.max(minedAt, parent.timestamp + 1);
     const block = mineBlock(parent, timestamp, [coinbase, ...included]);
+    this.#addBlock(block);
+    return block;
+  }
+
+  /** Returns the state to save. The UTXO set and the indexes are rebuilt from it. */
+  stateTables(): StateTables {
+    return {
+      blocks: listTable(this.#blocks, (block) => {
+        const { height, timestamp, transactions } = block;
+        if (height === 0) return;
+        for (const spender of transactions.slice(1))
+          this.#accept({ ...spender, height, timestamp });
+        this.#addBlock(block);
+      }),
+      mempool: comparedTable<ChainTransaction>({
+        rows: () => this.#mempool.map((txid) => [txid, this.transaction(txid) as ChainTransaction]),
+        restore: (transaction) => this.#addToMempool(transaction),
+        hasImmutableRows: true,
+      }),
+    };
+  }
+
+  #addBlock(block: ChainBlock): void {
+    const { height, timestamp } = block;
     this.#blocks.push(block);
     this.#byHash.set(block.hash, block);
     for (const transaction of block.transactions) this.#add({ ...transaction, height, timestamp });
-    return block;
+  }
+
+  #addToMempool(transaction: ChainTransaction): ChainTransaction {
+    this.#mempool.push(transaction.txid);
+    return this.#accept(transaction);
+  }
+
+  #accept(transaction: ChainTransaction): ChainTransaction {
+    for (const input of transaction.inputs) {
+      this.#spend(this.#coins.get(pointText(input)) as Coin, transaction.txid);
+    }
+    return this.#add(transaction);
   }
 
   #calculateFee({ inputs, outputs }: Transaction): bigint {

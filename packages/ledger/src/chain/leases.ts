@@ -1,3 +1,4 @@
+import { type StateTables, TrackedMap } from "../state/state-table.ts";
 import { type Outpoint, pointText } from "./transaction.ts";
 
 /** A lock on a UTXO, as created by lnd's LeaseOutput. */
@@ -12,7 +13,7 @@ export interface CoinLease {
 /** The leased coins of all wallets. Coin selection skips them. */
 export class Leases {
   readonly #unixNow: () => number;
-  readonly #leases = new Map<string, CoinLease>();
+  readonly #leases = new TrackedMap<CoinLease>();
 
   constructor(unixNow: () => number) {
     this.#unixNow = unixNow;
@@ -28,6 +29,11 @@ export class Leases {
 
   set(lease: CoinLease): void {
     this.#leases.set(pointText(lease.outpoint), lease);
+  }
+
+  /** Returns the state to save. */
+  stateTables(): StateTables {
+    return { leases: this.#leases };
   }
 
   release(outpoint: Outpoint): void {

@@ -8,7 +8,7 @@ const texts = {
   blockCount: (count: number, max: number) =>
     `cannot mine ${count} blocks: the count must be an integer from 1 to ${max}`,
   chainIsFull: (max: number) =>
-    `the chain has reached its limit of ${max} blocks; restart the lab to mine more`,
+    `the chain has reached its limit of ${max} blocks; start a new lab to mine more`,
   insufficientFunds: (available: bigint, needed: bigint) =>
     `the coins are worth ${available} satoshis, and ${needed} are needed`,
   faucetAmount: () => "the faucet pays from 1000 satoshis to 1000 bitcoins",

@@ -1,5 +1,6 @@
 import { pointText } from "../chain/transaction.ts";
-import type { Channel } from "./channel.ts";
+import { comparedTable, mapTable, type StateTables } from "../state/state-table.ts";
+import { Channel, type SavedChannel } from "./channel.ts";
 
 /** Mirrors: lnd aliasmgr.StartingAlias. */
 const firstAlias = 17_592_186_044_416_000_000n;
@@ -80,6 +81,40 @@ export class ChannelIndex {
   /** Returns the channels that a transaction opens or closes. */
   byTransaction(txid: string): readonly Channel[] {
     return this.#byTransaction.get(txid) ?? [];
+  }
+
+  /** Returns the state to save. The indexes are rebuilt from the channels. */
+  stateTables(): StateTables {
+    // A lab keeps its closed channels forever, so they must not add to the cost of every save.
+    const finalRows = new WeakMap<Channel, SavedChannel>();
+    const toRow = (channel: Channel) => {
+      const isFinal = channel.status === "closed" && !this.unsettled.has(channel);
+      if (!isFinal || channel.lostBy.size > 0) finalRows.delete(channel);
+      else if (!finalRows.has(channel)) finalRows.set(channel, channel.save());
+      return finalRows.get(channel) ?? channel.save();
+    };
+    return {
+      nextAliases: mapTable(this.#nextAlias),
+      channels: comparedTable<SavedChannel>({
+        rows: () => this.all.map((channel, index) => [String(index), toRow(channel)]),
+        restore: (saved) => this.#restore(Channel.restore(saved)),
+        hasImmutableRows: true,
+      }),
+    };
+  }
+
+  #restore(channel: Channel): void {
+    const { terms, id, confirmedId, closing, abandonedAt } = channel;
+    this.all.push(channel);
+    this.unsettled.add(channel);
+    this.#byPoint.set(pointText(terms.point), channel);
+    for (const side of [terms.funder, terms.fundee]) {
+      if (!abandonedAt.has(side)) this.addToNode(channel, side);
+    }
+    append(this.#byTransaction, terms.point.txid, channel);
+    for (const known of [id, confirmedId]) if (known !== "0") this.indexById(channel, known);
+    if (closing !== undefined) this.indexByClosingTx(channel, closing.txid);
+    this.untrackIfSettled(channel);
   }
 }
 

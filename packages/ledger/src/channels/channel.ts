@@ -59,6 +59,13 @@ export interface ChannelView {
   readonly commitWeight: bigint;
 }
 
+/** A channel as plain data: its public fields, and the private ones named here. */
+export interface SavedChannel extends Partial<Channel> {
+  readonly terms: ChannelTerms;
+  readonly fundeeMsat: bigint;
+  readonly nextIndex: ReadonlyMap<string, number>;
+}
+
 /**
  * A channel between two nodes. Its capacity always equals both balances plus pending HTLCs plus the
  * commitment fee.
@@ -101,6 +108,19 @@ export class Channel {
   constructor(terms: ChannelTerms) {
     this.terms = terms;
     this.#fundeeMsat = terms.pushed * 1000n;
+  }
+
+  /** Recreates a saved channel. Fields that did not exist when it was saved keep their defaults. */
+  static restore({ fundeeMsat, nextIndex, ...fields }: SavedChannel): Channel {
+    const channel = Object.assign(new Channel(fields.terms), fields);
+    channel.#fundeeMsat = fundeeMsat;
+    for (const [side, index] of nextIndex) channel.#nextIndex.set(side, index);
+    return channel;
+  }
+
+  /** Returns the state to save. A restored channel is inactive until both sides are back. */
+  save(): SavedChannel {
+    return { ...this, isActive: false, fundeeMsat: this.#fundeeMsat, nextIndex: this.#nextIndex };
   }
 
   /** The funder's CSV delay. See `limitsOf`. */

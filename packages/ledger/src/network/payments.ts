@@ -1,4 +1,4 @@
-import type { Channel, Htlc } from "../channels/channel.ts";
+import type { Channel } from "../channels/channel.ts";
 import { chooseChannel } from "../htlcs/choose-channel.ts";
 import type {
   ForwardChanges,
@@ -12,6 +12,8 @@ import type {
 import { type HtlcRefusal, refusalFromCode, type WireFailure } from "../htlcs/htlc-refusal.ts";
 import { type CustomRecords, directionOf, type RouteHop } from "../routes/route.ts";
 import type { ChannelLookup } from "../routes/route-graph.ts";
+import { listTable, type StateTables, TrackedMap } from "../state/state-table.ts";
+import { type Attempt, attemptTable, type Leg } from "./attempt-table.ts";
 import type { HtlcNotice, LedgerEvent } from "./events.ts";
 
 /** An entry in a node's forwarding history. */
@@ -30,17 +32,6 @@ export interface Forwarding {
 /** Reports that an attempt has started or ended. */
 export interface AttemptChange extends SentPayment {
   readonly status: "sent" | "settled" | "failed";
-}
-
-interface Leg {
-  readonly channel: Channel;
-  readonly htlc: Htlc;
-}
-
-/** An attempt in flight, with the HTLCs added so far. */
-interface Attempt extends SentPayment {
-  readonly legs: Leg[];
-  readonly watchers: Set<() => void>;
 }
 
 type Outcome = Exclude<HtlcProgress, HtlcKey>;
@@ -68,7 +59,7 @@ export class Payments {
    * The state of each attempt by ID. Finished attempts are kept, because a new leader queries them
    * after a failover.
    */
-  readonly #progress = new Map<string, HtlcProgress>();
+  readonly #progress = new TrackedMap<HtlcProgress>();
   readonly forwardings: Forwarding[] = [];
 
   /** Called when an attempt starts and when it ends. */
@@ -139,6 +130,15 @@ export class Payments {
         this.#finish(attempt, failureAt(attempt, sourceIndex, "PERMANENT_CHANNEL_FAILURE")),
       );
     }
+  }
+
+  /** Returns the state to save. The channels must be restored first. */
+  stateTables(): StateTables {
+    return {
+      attempts: attemptTable(this.#waiting, this.#deps.channels),
+      attemptProgress: this.#progress,
+      forwardings: listTable(this.forwardings, (entry) => this.forwardings.push(entry)),
+    };
   }
 
   #advance(key: string, step: (attempt: Attempt) => void): void {

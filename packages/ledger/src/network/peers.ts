@@ -1,3 +1,5 @@
+import { mapTable, type StateTables } from "../state/state-table.ts";
+
 /**
  * Tracks peer connections. A connection that drops because a node goes offline is restored when it
  * returns.
@@ -58,6 +60,11 @@ export class Peers {
     const reconnected = [...(this.#persistent.get(identity) ?? [])].filter(isOnline);
     for (const peer of reconnected) this.connect(identity, peer);
     return reconnected;
+  }
+
+  /** Returns the state to save. Connections are not part of it, because every node starts offline. */
+  stateTables(): StateTables {
+    return { persistentPeers: mapTable(this.#persistent), dialedPeers: mapTable(this.#dialed) };
   }
 }
 

@@ -25,6 +25,11 @@ export interface LightningNetwork {
   /** The chain and channels that the nodes share, if any. */
   readonly ledger?: Ledger | undefined;
   /**
+   * Writes the ledger's changes to disk, if the lab is persistent. Await it before acknowledging a
+   * request. Returns undefined if nothing is unsaved, and rejects if the write fails.
+   */
+  save?(): Promise<void> | undefined;
+  /**
    * Registers a node under its hex public key, and resolves with a function that removes it. A
    * later node with the same key replaces it. Rejects if the network cannot be joined.
    */

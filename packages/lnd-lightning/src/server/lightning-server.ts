@@ -11,6 +11,7 @@ import {
   startupTexts,
   type UnlockedWallet,
 } from "@leaderlab/lnd-node";
+import type { CreateInterceptor } from "@leaderlab/rpc";
 import {
   backUpChannelsAtStop,
   keepBackupFileUpdated,
@@ -67,7 +68,10 @@ export function createLightningServer(
         .filter(({ method }) => hasMethod(release.api, method.path))
         .map((endpoint) => adaptToVersion(release.api, endpoint)),
     routerOptions: () => ({
-      interceptors: counters.map((counter) => counter.interceptor),
+      interceptors: [
+        ...counters.map((counter) => counter.interceptor),
+        ...saveBeforeReplies(lightning),
+      ],
       view: {
         schema: VersionSchema.of(release.api),
         onUnknown(kind, name) {
@@ -88,6 +92,13 @@ export function createLightningServer(
       return createHooks(node, wallet, services);
     },
   };
+}
+
+/** Holds back each response until the ledger is saved, so that no crash can undo what a client saw. */
+function saveBeforeReplies(lightning: LightningNetwork | undefined): readonly CreateInterceptor[] {
+  if (lightning?.save === undefined) return [];
+  const response = () => lightning.save?.()?.then(() => "pass" as const) ?? "pass";
+  return [() => ({ response })];
 }
 
 /** Keeps channel.backup up to date, and resumes the payments that the last leader left in flight. */

@@ -1,3 +1,4 @@
+import type { Clock, Timer } from "@leaderlab/clock";
 import { type LockOptions, lockForOwner, realPathForWriting } from "@leaderlab/files";
 import { goFileError } from "@leaderlab/golang";
 import { boltTexts } from "../errors/bolt-texts.ts";
@@ -7,7 +8,7 @@ import {
   type KeyValueTx,
   type KeyValueView,
 } from "./key-value-store.ts";
-import { type LogFile, openLogFile } from "./log-file.ts";
+import { type LogFile, type OpenedLog, openLogFile } from "./log-file.ts";
 import type { SortedEntries } from "./sorted-entries.ts";
 import { realDisk, type StoreDisk } from "./store-disk.ts";
 
@@ -17,6 +18,11 @@ export interface FileStoreOptions extends LockOptions {
   readonly disk?: StoreDisk;
   /** Called with a warning for the user if the file may be missing transactions. */
   readonly onNotice?: ((text: string) => void) | undefined;
+  /**
+   * Syncs up to `delayMs` after a transaction instead of before it resolves. Transactions still
+   * survive the end of the process, but a power failure can lose the latest ones.
+   */
+  readonly deferredSync?: { readonly clock: Pick<Clock, "setTimer">; readonly delayMs: number };
 }
 
 /**
@@ -31,15 +37,16 @@ export async function openFileStore(
   path: string,
   options: FileStoreOptions,
 ): Promise<KeyValueStore> {
-  const { signal, disk = realDisk } = options;
+  const { signal, disk = realDisk, deferredSync } = options;
   let release = () => {};
   try {
     const file = realPathForWriting(path);
     const lock = await lockForOwner(file, options);
     if (lock === undefined) throw new DatabaseError(boltTexts.timeout);
     release = lock.release;
-    const { log, entries } = await openLogFile(disk, file, options.onNotice);
-    return new FileStore(log, entries, release);
+    const defersSync = deferredSync !== undefined;
+    const { log, entries } = await openLogFile(disk, file, options.onNotice, defersSync);
+    return new FileStore({ log, entries }, release, deferredSync);
   } catch (error) {
     release();
     signal?.throwIfAborted();
@@ -51,12 +58,19 @@ export async function openFileStore(
 class FileStore implements KeyValueStore {
   readonly #log: LogFile;
   readonly #release: () => void;
+  readonly #deferredSync: FileStoreOptions["deferredSync"];
+  #syncTimer: Timer | undefined;
   #entries: SortedEntries;
   /** Settles when the next transaction may use the file. */
   #queue: Promise<void> = Promise.resolve();
   #closed: Promise<void> | undefined;
 
-  constructor(log: LogFile, entries: SortedEntries, release: () => void) {
+  constructor(
+    { log, entries }: OpenedLog,
+    release: () => void,
+    deferredSync: FileStoreOptions["deferredSync"],
+  ) {
+    this.#deferredSync = deferredSync;
     this.#log = log;
     this.#entries = entries;
     this.#release = release;
@@ -78,6 +92,7 @@ class FileStore implements KeyValueStore {
   }
 
   close(): Promise<void> {
+    this.#syncTimer?.cancel();
     this.#closed ??= this.#queue.then(() => this.#log.close()).finally(this.#release);
     return this.#closed;
   }
@@ -95,7 +110,17 @@ class FileStore implements KeyValueStore {
     if (writes.size === 0) return result;
     await this.#log.append(writes);
     this.#entries = this.#entries.with(writes);
+    this.#scheduleSync();
     return result;
+  }
+
+  #scheduleSync(): void {
+    if (this.#deferredSync === undefined || this.#closed !== undefined) return;
+    const { clock, delayMs } = this.#deferredSync;
+    this.#syncTimer ??= clock.setTimer(delayMs, () => {
+      this.#syncTimer = undefined;
+      this.#queue = this.#queue.then(() => this.#log.sync());
+    });
   }
 
   #checkOpen(): void {

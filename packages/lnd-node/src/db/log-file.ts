@@ -35,21 +35,23 @@ export interface OpenedLog {
 /**
  * Opens or creates a log, and converts it if it has an older format. Rejects with a `DatabaseError`
  * for a corrupt file, which is left unchanged. `onNotice` receives a warning for the user if the
- * file may be missing transactions.
+ * file may be missing transactions. With `defersSync`, appends are not synced until `sync` is called.
  */
 export async function openLogFile(
   disk: StoreDisk,
   path: string,
   onNotice: (text: string) => void = () => {},
+  defersSync = false,
 ): Promise<OpenedLog> {
   try {
     // Remove any partial file that a crash left behind during compaction.
     await disk.remove(temporaryPath(path));
     const bytes = await disk.read(path);
     if (bytes !== undefined && !isLegacyJson(bytes))
-      return await openLog(disk, path, bytes, onNotice);
+      return await openLog(disk, path, bytes, onNotice, defersSync);
     const entries = SortedEntries.from(bytes === undefined ? new Map() : readLegacyJson(bytes));
-    return { log: new LogFile(disk, path, await writeCompacted(disk, path, entries)), entries };
+    const file = await writeCompacted(disk, path, entries);
+    return { log: new LogFile(disk, path, file, defersSync), entries };
   } catch (error) {
     const text =
       error instanceof CorruptLogError
@@ -61,12 +63,15 @@ export async function openLogFile(
 
 /**
  * An append-only transaction log in the format that `log-format.ts` describes. Each transaction is
- * synced before it is acknowledged, and compaction replaces the file only once the new file is
- * complete and synced. Calls must not overlap.
+ * synced before it is acknowledged, unless syncs are deferred. Compaction replaces the file only once
+ * the new file is complete and synced. Calls must not overlap.
  */
 export class LogFile {
   readonly #disk: StoreDisk;
   readonly #path: string;
+  readonly #defersSync: boolean;
+  /** The error of a deferred sync. The kernel may have dropped data, so no append can follow. */
+  #syncError: unknown;
   #file: StoreFile;
   #end: LogEnd;
   #compactAtLength: number;
@@ -77,7 +82,8 @@ export class LogFile {
   /** Whether a failed write may have left bytes after the end of the log. */
   #hasPartialWrite = false;
 
-  constructor(disk: StoreDisk, path: string, file: OpenFile) {
+  constructor(disk: StoreDisk, path: string, file: OpenFile, defersSync = false) {
+    this.#defersSync = defersSync;
     this.#disk = disk;
     this.#path = path;
     this.#file = file.file;
@@ -89,10 +95,11 @@ export class LogFile {
   async append(writes: Writes): Promise<void> {
     const { bytes, end } = writeTransaction(writes, this.#end);
     try {
+      if (this.#syncError !== undefined) throw this.#syncError;
       await this.#discardPartialWrite();
       this.#hasPartialWrite = true;
       await this.#file.write(bytes, this.#end.length);
-      await this.#file.sync();
+      if (!this.#defersSync) await this.#file.sync();
       if (!this.#isDirectorySynced) await this.#disk.syncDirectory(this.#path);
     } catch (error) {
       await this.#discardPartialWrite().catch(() => {});
@@ -109,7 +116,7 @@ export class LogFile {
    * a transaction constant. If compaction fails, the old log stays in use.
    */
   async afterCommit(entries: SortedEntries): Promise<void> {
-    await this.#storeLength().catch(() => {});
+    if (!this.#defersSync) await this.#storeLength().catch(() => {});
     if (this.#end.length < this.#compactAtLength) return;
     this.#compactAtLength = compactAtLength(estimateLength(entries));
     if (this.#end.length < this.#compactAtLength) return;
@@ -127,7 +134,18 @@ export class LogFile {
     }
   }
 
+  /** Makes deferred appends durable. Never rejects: a failure makes the next append fail. */
+  async sync(): Promise<void> {
+    try {
+      await this.#file.sync();
+      await this.#storeLength().catch(() => {});
+    } catch (error) {
+      this.#syncError = error;
+    }
+  }
+
   async close(): Promise<void> {
+    if (this.#defersSync) await this.sync();
     // Make the length in the header durable too.
     await this.#file.sync().catch(() => {});
     await this.#file.close();
@@ -151,20 +169,23 @@ async function openLog(
   path: string,
   bytes: Buffer,
   onNotice: (text: string) => void,
+  defersSync: boolean,
 ): Promise<OpenedLog> {
   const values = new Map<string, Buffer>();
-  const end = readLog(bytes, (writes) => {
+  const apply = (writes: Writes) => {
     for (const [name, value] of writes) {
       if (value === undefined) values.delete(name);
       else values.set(name, value);
     }
-  });
+  };
+  const end = readLog(bytes, apply, defersSync);
   const entries = SortedEntries.from(values);
   if (end.isLegacy) {
     if (end.length < bytes.length) {
       onNotice(boltTexts.unfinished(path, end.length, await saveBackup(disk, path, bytes)));
     }
-    return { log: new LogFile(disk, path, await writeCompacted(disk, path, entries)), entries };
+    const converted = await writeCompacted(disk, path, entries);
+    return { log: new LogFile(disk, path, converted, defersSync), entries };
   }
   const file = await disk.open(path);
   try {
@@ -174,7 +195,7 @@ async function openLog(
     throw error;
   }
   const openFile = { file, end, compactAtLength: compactAtLength(estimateLength(entries)) };
-  return { log: new LogFile(disk, path, openFile), entries };
+  return { log: new LogFile(disk, path, openFile, defersSync), entries };
 }
 
 /** Saves a copy of a file that may have been truncated, and returns the copy's path. */

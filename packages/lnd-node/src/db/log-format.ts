@@ -78,8 +78,15 @@ export interface ReadLogEnd extends LogEnd {
  * Reads a log and calls `onTransaction` for each transaction, in order. A torn last line is
  * ignored, because a crash left it and it was never acknowledged. Throws a `CorruptLogError` for
  * any other damage, including truncation.
+ *
+ * With `hasUnsyncedTail`, a power failure may have left holes in any line beyond the recorded
+ * length. The log then ends before the first such line.
  */
-export function readLog(file: Buffer, onTransaction: (writes: Writes) => void): ReadLogEnd {
+export function readLog(
+  file: Buffer,
+  onTransaction: (writes: Writes) => void,
+  hasUnsyncedTail = false,
+): ReadLogEnd {
   const start = readHeader(file);
   let end: LogEnd = start;
   while (end.length < file.length) {
@@ -87,7 +94,8 @@ export function readLog(file: Buffer, onTransaction: (writes: Writes) => void): 
     const text = readLine(rest, end.checksum);
     if (text === undefined) {
       if (file.length < start.minLength) break;
-      if (end.length >= start.minLength && isTornWrite(rest, end.checksum)) break;
+      const isTorn = isTornWrite(rest, end.checksum) || (hasUnsyncedTail && rest.includes(0));
+      if (end.length >= start.minLength && isTorn) break;
       throw new CorruptLogError(end.length, checksumMismatch);
     }
     onTransaction(readTransaction(text));

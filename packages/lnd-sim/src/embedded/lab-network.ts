@@ -85,6 +85,14 @@ export class LabNetwork {
     return this.#withClients((callNode) => this.#pay(to, amount, callNode));
   }
 
+  /** Returns the hex public key of each reachable node, by name. */
+  readPubkeys(): Promise<ReadonlyMap<string, string>> {
+    return this.#withClients(async (callNode) => {
+      const read = async ({ name }: LabNode) => [name, await readPubkey(name, callNode)] as const;
+      return new Map(await Promise.all(this.nodes.map(read)));
+    });
+  }
+
   /** Opens channels one after another, as `openChannel` does. */
   openChannels(orders: readonly ChannelOrder[]): Promise<readonly Channel[]> {
     return this.#withClients(async (callNode) => {
@@ -103,14 +111,7 @@ export class LabNetwork {
     { from, to, capacity, pushed = 0 }: ChannelOrder,
     callNode: CallNode,
   ): Promise<Channel> {
-    const identity = await callNode(to, async (client, metadata) => {
-      const { identity_pubkey: key } = await client.unary(
-        lnd.lightning.methods.GetInfo,
-        {},
-        { metadata },
-      );
-      return key;
-    });
+    const identity = await readPubkey(to, callNode);
     await this.#pay(from, capacity + extraFunds, callNode);
     const point = await callNode(from, async (client, metadata) => {
       const { methods } = lnd.lightning;
@@ -172,6 +173,13 @@ export class LabNetwork {
       .map(({ name }) => name)
       .join(", ");
   }
+}
+
+function readPubkey(name: string, callNode: CallNode): Promise<string> {
+  return callNode(name, async (client, metadata) => {
+    const info = await client.unary(lnd.lightning.methods.GetInfo, {}, { metadata });
+    return info.identity_pubkey;
+  });
 }
 
 function tryParseAddress(text: string): string | undefined {

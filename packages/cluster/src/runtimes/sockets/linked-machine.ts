@@ -2,6 +2,7 @@ import type { Clock, Random } from "@leaderlab/clock";
 import type { Backend } from "@leaderlab/leader-proxy";
 import {
   type HostEnvironment,
+  type KeyValueStore,
   ListenError,
   type LndConfig,
   type OpenPorts,
@@ -13,6 +14,7 @@ import { Link } from "../../links/link.ts";
 import type { LinkRegistry } from "../../links/link-registry.ts";
 import type { Relay } from "../../links/relay.ts";
 import type { Address } from "../../links/relayed-connection.ts";
+import { joinHostPort } from "../listen-address.ts";
 import type { LabCertificate } from "./lab-certificate.ts";
 import type { PendingWork } from "./pending-work.ts";
 
@@ -24,6 +26,8 @@ export interface LinkedMachineOptions {
   readonly registry: LinkRegistry;
   readonly work: PendingWork;
   readonly certificate: LabCertificate;
+  /** Opens the node's database instead of its own file. */
+  readonly openDatabase?: (() => KeyValueStore) | undefined;
 }
 
 interface ProxyPort {
@@ -58,12 +62,13 @@ export class LinkedMachine {
 
   constructor(options: LinkedMachineOptions) {
     this.#options = options;
-    const { clock, random, registry, name, work } = options;
+    const { clock, random, registry, name, work, openDatabase } = options;
     const link = { from: "client", to: name };
     this.#clientLink = new Link({ name: link, clock, random, readsGrpc: false });
     registry.add(this.#clientLink);
     this.environment = {
       ...thisMachine,
+      ...(openDatabase && { openLocalStore: async () => openDatabase() }),
       deriveKey: (...secret) => work.track(thisMachine.deriveKey(...secret)),
       openPorts: (router, portOptions) => this.#openPorts(router, portOptions),
       connectEtcd: (config, endpoints, nodeClock) =>
@@ -171,7 +176,7 @@ export class LinkedMachine {
         );
         openedRelays.push(...relays.slice(-1));
       }
-      return relays.map(({ address: { host, port } }) => `${host}:${port}`);
+      return relays.map(({ address: { host, port } }) => joinHostPort(host, port));
     };
     const closeRelays = () => {
       for (const relay of openedRelays) relay.shut();

@@ -13,6 +13,7 @@ import { FaultError, type RpcFault, type Undo } from "../../faults/index.ts";
 import { isFromForeignSite } from "../../links/foreign-site.ts";
 import type { ManagedEtcd } from "../cluster-runtime.ts";
 import type { EtcdStore } from "../etcd-store.ts";
+import { toConnectAddress } from "../listen-address.ts";
 import type { EtcdEndpoint } from "../node-flags.ts";
 
 export interface SocketsEtcdOptions {
@@ -20,6 +21,8 @@ export interface SocketsEtcdOptions {
   readonly random: Random;
   /** The folder in which etcd's state is saved while it is stopped. */
   readonly folder: string;
+  /** The IP address to listen on. Default: 127.0.0.1. */
+  readonly host?: string | undefined;
   /** The client port, or 0 for a free one. */
   readonly port: number;
   /** Called when etcd stops and starts, so that the relays refuse connections in between. */
@@ -38,6 +41,12 @@ export const etcdLimits = { maxTxnOps: 16_384, maxRequestBytes: 104_857_600 } as
  * Rejects cross-site requests. With etcd's defaults, any web page could delete the leader's key.
  */
 export const etcdAccess = { cors: ["*"], hostWhitelist: ["*"], isRefused: isFromForeignSite };
+
+/** Returns the options that make etcd listen on an IP address and accept the callers it expects there. */
+export function etcdListenOptions(host = "127.0.0.1") {
+  const isRefused: typeof isFromForeignSite = (headers) => isFromForeignSite(headers, host);
+  return { host, access: { ...etcdAccess, isRefused } };
+}
 
 /** How long clients get to disconnect when the lab stops. */
 export const graceMs = 100;
@@ -61,7 +70,7 @@ export class SocketsEtcd implements ManagedEtcd {
     this.#endpoints = server.endpoints;
     const { host: address, protocol } = new URL(server.endpoint);
     const isTls = protocol === "https:";
-    this.endpoint = { address, isTls, insecureSkipVerify: isTls };
+    this.endpoint = { address: toConnectAddress(address), isTls, insecureSkipVerify: isTls };
   }
 
   /** Starts etcd. Rejects with Node's error (such as EADDRINUSE) if it cannot listen. */
@@ -161,7 +170,7 @@ function startServer(
     stateFile,
     wrapCore,
     mapClientUrls,
-    access: etcdAccess,
+    ...etcdListenOptions(options.host),
     ...etcdLimits,
   });
 }

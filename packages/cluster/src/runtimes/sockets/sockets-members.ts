@@ -19,15 +19,18 @@ import type {
   MembersOptions,
 } from "../cluster-runtime.ts";
 import type { EtcdStore } from "../etcd-store.ts";
+import { toConnectAddress } from "../listen-address.ts";
 import { CommittedStore } from "../members/committed-store.ts";
 import { PeerConnections } from "../members/peer-connections.ts";
 import type { MemoryNetwork } from "../memory/memory-network.ts";
 import type { EtcdEndpoint } from "../node-flags.ts";
-import { etcdAccess, etcdLimits, graceMs, injectServerFault } from "./sockets-etcd.ts";
+import { etcdLimits, etcdListenOptions, graceMs, injectServerFault } from "./sockets-etcd.ts";
 
 export interface SocketsMembersOptions {
   readonly clock: Clock;
   readonly random: Random;
+  /** The IP address to listen on. Default: 127.0.0.1. */
+  readonly host?: string | undefined;
   /** The first member's port. The others use the following ports. 0 picks free ones. */
   readonly port: number;
   /** The network between the members. */
@@ -158,10 +161,10 @@ export class SocketsMembers implements ManagedEtcd {
 }
 
 function startMembers(
-  { clock, random, port, membership }: SocketsMembersOptions,
+  { clock, random, host, port, membership }: SocketsMembersOptions,
   hooks: ClusterHooks,
 ): Promise<EtcdClusterHandle> {
-  const settings = { clock, random, port, history: false, access: etcdAccess } as const;
+  const settings = { clock, random, port, history: false, ...etcdListenOptions(host) } as const;
   return startEtcdCluster({ members: membership.count, ...settings, ...etcdLimits }, hooks);
 }
 
@@ -210,7 +213,7 @@ class SocketsMember implements ManagedMember {
 
   /** The address is empty until the member first starts. */
   get endpoint(): EtcdEndpoint {
-    const address = this.#member.endpoint.replace(/^https?:\/\//, "");
+    const address = toConnectAddress(this.#member.endpoint.replace(/^https?:\/\//, ""));
     const isTls = this.#member.endpoint.startsWith("https:");
     return { address, isTls, insecureSkipVerify: isTls };
   }

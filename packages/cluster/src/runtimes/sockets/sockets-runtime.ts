@@ -5,6 +5,7 @@ import { createRealClock } from "@leaderlab/clock/real";
 import { createEtcd3Client } from "@leaderlab/election/etcd3";
 import type { Etcd } from "@leaderlab/etcd-core";
 import type { ControllableEtcd } from "@leaderlab/etcd-server";
+import type { KeyValueStore } from "@leaderlab/lnd-sim";
 import { channelOptionsFor } from "@leaderlab/rpc/client";
 import type { AppliedToxic, Undo } from "../../faults/index.ts";
 import { isPeerLink } from "../../faults/link-name.ts";
@@ -19,6 +20,7 @@ import type {
   MembersOptions,
   ResolvedHostOptions,
 } from "../cluster-runtime.ts";
+import { joinHostPort } from "../listen-address.ts";
 import { requirePeerLink } from "../members/require-peer-link.ts";
 import { MemoryNetwork } from "../memory/memory-network.ts";
 import { type EtcdEndpoint, nodeFolder } from "../node-flags.ts";
@@ -48,6 +50,10 @@ export interface SocketsRuntimeOptions {
   /** The first node's gRPC port. The other nodes use consecutive ports. 0 picks free ports. */
   readonly rpcPort?: number;
   readonly restPort?: number;
+  /** The IP address that the built-in etcd listens on. Default: 127.0.0.1. */
+  readonly etcdHost?: string;
+  /** Opens the database of nodes with `--db.backend=bolt`. Default: a file in the node's folder. */
+  readonly openDatabase?: () => KeyValueStore;
   /** Called when everything has stopped. */
   readonly onClose?: () => void;
 }
@@ -104,6 +110,7 @@ export class SocketsRuntime implements ClusterRuntime {
       clock,
       random,
       folder,
+      host: this.#options.etcdHost,
       port,
       wrapCore,
       mapClientUrls: this.#programs.mapClientUrls,
@@ -136,6 +143,7 @@ export class SocketsRuntime implements ClusterRuntime {
       custom,
       clock,
       random,
+      host: this.#options.etcdHost,
       port,
       network: this.#peerNetwork,
       wrapCore,
@@ -164,12 +172,12 @@ export class SocketsRuntime implements ClusterRuntime {
     const listenAddress = (basePort: number) =>
       `127.0.0.1:${basePort === 0 ? 0 : basePort + index}`;
     const paths = {
-      folder: nodeFolder(folder, name),
+      folder: options.folder ?? nodeFolder(folder, name),
       passwordFile: this.#writePasswordFile(name, options),
       rpcAddress:
-        listen === undefined ? listenAddress(rpcPort) : `${listen.host}:${listen.rpcPort}`,
+        listen === undefined ? listenAddress(rpcPort) : joinHostPort(listen.host, listen.rpcPort),
       restAddress:
-        listen === undefined ? listenAddress(restPort) : `${listen.host}:${listen.restPort}`,
+        listen === undefined ? listenAddress(restPort) : joinHostPort(listen.host, listen.restPort),
     };
     const host = new SocketsHost(
       {
@@ -179,6 +187,7 @@ export class SocketsRuntime implements ClusterRuntime {
         registry: this.#registry,
         work: this.#work,
         certificate: this.#certificate,
+        openDatabase: this.#options.openDatabase,
       },
       paths,
     );

@@ -5,6 +5,7 @@ import { channelOptionsFor, createRpcClient } from "@leaderlab/rpc/client";
 import { Link } from "../../links/link.ts";
 import type { LinkRegistry } from "../../links/link-registry.ts";
 import type { Relay } from "../../links/relay.ts";
+import { joinHostPort, toConnectAddress } from "../listen-address.ts";
 import type { EtcdEndpoint } from "../node-flags.ts";
 import type { RuntimeProxy, RuntimeProxyOptions } from "../runtime-proxy.ts";
 import type { SocketsHost } from "./sockets-host.ts";
@@ -67,10 +68,10 @@ export async function startSocketsProxy(deps: SocketsProxyDeps): Promise<Sockets
   const clientLink = addLink("client", "proxy");
   const open = async (port: number | undefined, upstream: string | undefined) => {
     const to = requireAddress(upstream);
-    const listen = { host: loopback, port: port ?? 0 };
+    const listen = { host: settings.host ?? loopback, port: port ?? 0 };
     const relay = await clientLink.startRelay({ listen, to: () => to });
     relays.push(relay);
-    return `${relay.address.host}:${relay.address.port}`;
+    return toConnectAddress(joinHostPort(relay.address.host, relay.address.port));
   };
   try {
     const grpcAddress = await open(settings.grpcPort, proxy.grpcAddress);

@@ -1,0 +1,37 @@
+import { tryReadText } from "../files/ready-file.ts";
+import { getDefaultNode, type LabInfo } from "./lab-info.ts";
+
+/** The first line of the text files that a lab writes. A file without it is never replaced. */
+export const generatedHeader = "# Written by leaderlab.";
+
+/** Returns the variables in `.env`. Values that are not available are empty. */
+export function toEnvironment(info: LabInfo): Readonly<Record<string, string>> {
+  const node = getDefaultNode(info);
+  const read = (path: string) => Buffer.from(tryReadText(path, "hex") ?? "", "hex");
+  const [cert, macaroon] = [read(node.certPath), read(node.macaroonPath)];
+  return {
+    LND_GRPC_HOST: node.grpcHost,
+    LND_REST_URL: node.restUrl,
+    LND_CERT_PATH: node.certPath,
+    LND_MACAROON_PATH: node.macaroonPath,
+    LND_NETWORK: info.network,
+    LND_PUBKEY: node.pubkey ?? "",
+    LND_CERT_HEX: cert.toString("hex"),
+    LND_CERT_BASE64: cert.toString("base64"),
+    LND_MACAROON_HEX: macaroon.toString("hex"),
+    LND_MACAROON_BASE64: macaroon.toString("base64"),
+    LEADERLAB_API: info.apiUrl,
+  };
+}
+
+/** Formats variables so that shells, dotenv libraries, Node and Docker Compose read them alike. */
+export function formatEnvFile(variables: Readonly<Record<string, string>>): string {
+  const lines = Object.entries(variables).map(([name, value]) => `${name}=${quote(value)}`);
+  return [`${generatedHeader} Each start of the lab replaces this file.`, ...lines, ""].join("\n");
+}
+
+/** Quotes only where necessary, because `docker run --env-file` keeps the quotes. */
+export function quote(value: string): string {
+  if (/^[\w@%+=:,./-]*$/.test(value)) return value;
+  return value.includes("'") ? `"${value.replaceAll(/["$`\\]/g, "\\$&")}"` : `'${value}'`;
+}

@@ -1,0 +1,70 @@
+import { existsSync } from "node:fs";
+import { isLocked, realPathForWriting } from "@leaderlab/files";
+import { readJsonObject } from "./lab-manifest.ts";
+import { getLabPaths, LabFolderError } from "./lab-paths.ts";
+
+/** How to connect to a node. */
+export interface NodeInfo {
+  readonly name: string;
+  /** `node` for the nodes that your app talks to, and `peer` for the other parties. */
+  readonly role: "node" | "peer";
+  /** The public key in hex, or null if a flag keeps the node from starting. */
+  readonly pubkey: string | null;
+  /** The gRPC address, as `HOST:PORT`. */
+  readonly grpcHost: string;
+  readonly restUrl: string;
+  readonly lndDir: string;
+  readonly certPath: string;
+  /** The path of the admin macaroon. The other macaroons are next to it. */
+  readonly macaroonPath: string;
+}
+
+/** The content of `lab.json`, which docs/development.md documents. Fields are only ever added. */
+export interface LabInfo {
+  readonly format: typeof infoFormat;
+  readonly version: 1;
+  /** The process that last ran the lab. */
+  readonly pid: number;
+  readonly network: "regtest";
+  /** The base URL of the control API, and of the page if there is one. */
+  readonly apiUrl: string;
+  /** The IP address that the nodes listen on. */
+  readonly listen: string;
+  /** The nodes, then the peers. */
+  readonly nodes: readonly NodeInfo[];
+  /** The proxy that routes to the leader, or null if there is none. */
+  readonly proxy: Pick<NodeInfo, "grpcHost" | "restUrl"> | null;
+  /** Empty unless the lab has two or more nodes. */
+  readonly etcdEndpoints: readonly string[];
+}
+
+/** The `format` field, which tells a lab's `lab.json` from any other file of that name. */
+export const infoFormat = "leaderlab lab";
+
+/**
+ * Reads `lab.json` of the lab in `dir`. Rejects with a LabFolderError unless that lab is running,
+ * because another lab may be using its ports by now.
+ */
+export async function readRunningLab(dir: string): Promise<LabInfo> {
+  const paths = getLabPaths(dir);
+  const command = `\`leaderlab up --dir ${dir}\``;
+  if (!existsSync(paths.manifest)) {
+    throw new LabFolderError(`there is no lab in ${paths.dir}; create one with ${command}`);
+  }
+  if (!(await isLocked(realPathForWriting(paths.manifest)))) {
+    throw new LabFolderError(`the lab in ${paths.dir} is not running; start it with ${command}`);
+  }
+  const info = existsSync(paths.info) ? readJsonObject(paths.info) : {};
+  const { format, apiUrl, nodes } = info;
+  if (format === infoFormat && typeof apiUrl === "string" && Array.isArray(nodes)) {
+    return info as unknown as LabInfo;
+  }
+  throw new LabFolderError(
+    `${paths.info} is missing or damaged; wait until the lab is ready, or restart it`,
+  );
+}
+
+/** Returns the node to use by default: the first one, through the proxy if there is one. */
+export function getDefaultNode({ nodes: [first], proxy }: LabInfo): NodeInfo {
+  return { ...(first as NodeInfo), ...proxy };
+}

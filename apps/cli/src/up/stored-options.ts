@@ -1,0 +1,181 @@
+import type { NetworkPlan } from "@leaderlab/cluster";
+import { type ChannelOrder, clusterName } from "@leaderlab/lnd-sim";
+import { readFlagValues } from "../command-line/command-line.ts";
+import { InputError } from "../command-line/usage-error.ts";
+import type { LabManifest } from "../lab-folder/lab-manifest.ts";
+import type { PortRange } from "./lab-ports.ts";
+import { buildNetworkPlan } from "./network-plan.ts";
+import { defaultWebPort, loopback } from "./up-flags.ts";
+import { type UpOptions, upCommandLine } from "./up-options.ts";
+
+/** The flags that describe the network. They cannot change once the lab exists. */
+const networkFlags = ["peer", "peers", "channel", "network"];
+/** The flags that later starts inherit. Passing any flag of a group replaces the whole group. */
+const inheritedFlags = [
+  ["lnd-flag", "accept-keysend", "accept-amp"],
+  ["lnd-version"],
+  ["mine-every"],
+  ["ttl"],
+  ["etcd-members"],
+  ["proxy"],
+];
+
+/** The network of a new lab without network flags: one channel with half its capacity on each side. */
+const defaultPlan: NetworkPlan = {
+  peers: ["alice"],
+  channels: [{ from: clusterName, to: "alice", capacity: 10_000_000, pushed: 5_000_000 }],
+  mineEveryMs: undefined,
+};
+
+/** The options of a lab in a folder, and the part of them that is stored. */
+export interface StoredOptions {
+  readonly options: UpOptions;
+  readonly settings: Pick<LabManifest, "nodes" | "peers" | "channels" | "flags">;
+}
+
+/**
+ * Combines the command line with the stored lab, or with the defaults for a new one. Throws an
+ * InputError if they contradict each other.
+ */
+export function mergeStoredOptions(
+  given: UpOptions,
+  stored: LabManifest | undefined,
+): StoredOptions {
+  const { givenFlags } = given;
+  const nodes = givenFlags.has("nodes") ? given.nodes : (stored?.nodes ?? 1);
+  const hasPlan = networkFlags.some((name) => givenFlags.has(name));
+  const plan = hasPlan ? buildNetworkPlan(given.network, nodes) : undefined;
+  if (stored !== undefined) rejectContradictions(given, plan, stored);
+  const { peers, channels } = stored ?? plan ?? defaultPlan;
+  if (nodes === 0 && stored === undefined && (plan?.peers.length ?? 0) === 0) {
+    throw new InputError("--nodes 0 leaves the lab empty. Add peers, such as --peers alice,bob.");
+  }
+  const current = new Map(givenFlags);
+  if (plan?.mineEveryMs !== undefined) current.set("mine-every", [`${plan.mineEveryMs}ms`]);
+  if (given.proxy !== undefined) current.set("proxy", ["true"]);
+  const flags = mergeInheritedFlags(current, stored?.flags ?? {});
+  const merged = new Map([...current, ...Object.entries(flags)]);
+  for (const name of networkFlags) merged.delete(name);
+  merged.set("nodes", [String(nodes)]).set("peers", [peers.join()]);
+  const options = readFlagValues(upCommandLine, merged);
+  if (nodes < 2) rejectClusterFlags(options);
+  const network = { ...options.network, channels };
+  return {
+    options: { ...options, givenFlags, network },
+    settings: { nodes, peers, channels, flags },
+  };
+}
+
+function mergeInheritedFlags(
+  given: UpOptions["givenFlags"],
+  stored: LabManifest["flags"],
+): LabManifest["flags"] {
+  const entries = inheritedFlags.flatMap((group) => {
+    const isGiven = group.some((name) => given.has(name));
+    return group.map((name) => [name, (isGiven ? given.get(name) : stored[name]) ?? []] as const);
+  });
+  return Object.fromEntries(entries.filter(([, values]) => values.length > 0));
+}
+
+function rejectContradictions(
+  { givenFlags, nodes, dir }: UpOptions,
+  plan: NetworkPlan | undefined,
+  stored: LabManifest,
+): void {
+  const list = (items: readonly string[]) => items.toSorted().join(", ") || "none";
+  const listChannels = (channels: readonly ChannelOrder[]) => list(channels.map(formatChannel));
+  const hasChannels = givenFlags.has("channel") || givenFlags.has("network");
+  const comparisons = [
+    ["nodes", String(stored.nodes), givenFlags.has("nodes") ? String(nodes) : undefined],
+    ["peers", list(stored.peers), plan && list(plan.peers)],
+    [
+      "channels",
+      listChannels(stored.channels),
+      hasChannels && plan ? listChannels(plan.channels) : undefined,
+    ],
+  ] as const;
+  const differences = comparisons
+    .filter(([, created, requested]) => requested !== undefined && requested !== created)
+    .map(
+      ([what, created, requested]) =>
+        `  ${what}: created with ${created}, but the flags say ${requested}\n`,
+    );
+  if (differences.length === 0) return;
+  throw new InputError(
+    `the flags contradict the lab in ${dir}:\n${differences.join("")}Leave them out to open the lab as it is, pass --fresh to delete it and start over, or choose another --dir.`,
+  );
+}
+
+function formatChannel({ from, to, capacity, pushed = 0 }: ChannelOrder): string {
+  return `${from}:${to}=${capacity}${pushed === 0 ? "" : `,${pushed}`}`;
+}
+
+function rejectClusterFlags({ proxy, etcdMembers, etcdListen }: UpOptions): void {
+  const flags = {
+    proxy: proxy !== undefined,
+    "etcd-members": etcdMembers > 1,
+    "etcd-listen": etcdListen !== loopback,
+  };
+  const [name] = Object.entries(flags).find(([, isUsed]) => isUsed) ?? [];
+  if (name === undefined) return;
+  throw new InputError(
+    `--${name} needs a cluster, and a lab with --dir has neither etcd nor an election unless it is created with --nodes 2 or more.`,
+  );
+}
+
+/** Lists the ports that a lab needs. */
+export function listPortRanges(options: UpOptions): readonly PortRange[] {
+  const { nodes, proxy, listen: host } = options;
+  const count = nodes + options.network.peers.length;
+  const proxyRange = { flag: "proxy-ports", count: 1, host };
+  return [
+    { name: "rpc", flag: "rpc-port", first: options.rpcPort, count, host },
+    { name: "rest", flag: "rest-port", first: options.restPort, count, host },
+    {
+      name: "api",
+      flag: "port",
+      first: options.webPort ?? defaultWebPort,
+      count: 1,
+      host: options.apiListen,
+    },
+    ...(nodes < 2
+      ? []
+      : [
+          {
+            name: "etcd",
+            flag: "etcd-port",
+            first: options.etcdPort,
+            count: options.etcdMembers,
+            host: options.etcdListen,
+          },
+        ]),
+    ...(proxy === undefined
+      ? []
+      : [
+          { ...proxyRange, name: "proxyGrpc", first: proxy.grpcPort },
+          { ...proxyRange, name: "proxyRest", first: proxy.restPort },
+          { ...proxyRange, name: "proxyAdmin", first: proxy.adminPort, host: loopback },
+        ]),
+  ];
+}
+
+/** Applies the ports that were chosen for the ranges of `listPortRanges`. */
+export function withPorts(options: UpOptions, ports: LabManifest["ports"]): UpOptions {
+  const {
+    rpc = 0,
+    rest = 0,
+    api = 0,
+    etcd = 0,
+    proxyGrpc = 0,
+    proxyRest = 0,
+    proxyAdmin = 0,
+  } = ports;
+  return {
+    ...options,
+    rpcPort: rpc,
+    restPort: rest,
+    webPort: api,
+    etcdPort: etcd,
+    proxy: options.proxy && { grpcPort: proxyGrpc, restPort: proxyRest, adminPort: proxyAdmin },
+  };
+}

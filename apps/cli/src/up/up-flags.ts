@@ -1,0 +1,252 @@
+import { isIP } from "node:net";
+import { type ChannelOrder, clusterName, maxFolderBytes } from "@leaderlab/lnd-sim";
+import {
+  anyString,
+  choice,
+  duration,
+  flag,
+  integerBetween,
+  port,
+  repeatedFlag,
+  secondsBetween,
+  toggle,
+} from "../command-line/flag.ts";
+import { UsageError } from "../command-line/usage-error.ts";
+import { readLabDir } from "../lab-folder/lab-paths.ts";
+import { versionFlag } from "../lnd/version-flag.ts";
+
+/** The proxy's client ports and its admin port. */
+export interface ProxyPorts {
+  readonly grpcPort: number;
+  readonly restPort: number;
+  readonly adminPort: number;
+}
+
+const maxNodes = 50;
+const maxMembers = 7;
+/** etcd's maximum lease TTL. */
+const maxTtlSeconds = 9_000_000_000;
+/** The highest TCP port. */
+export const maxPort = 65_535;
+const maxSpeed = 1000;
+/** The default port of the page and the API. */
+export const defaultWebPort = 5170;
+/** The address that everything listens on by default. */
+export const loopback = "127.0.0.1";
+
+/** The flags of `leaderlab up`. */
+export const upFlags = {
+  dir: flag({
+    placeholder: "FOLDER",
+    help: "Keeps the lab in this folder, so that it survives restarts, and writes .env and lab.json there. A new lab has one funded node with a channel to alice, unless other flags describe the network.",
+    read: readLabDir,
+  }),
+  fresh: toggle(
+    "With --dir: deletes the stored lab and creates a new one. Other files in the folder stay.",
+  ),
+  nodes: flag({
+    placeholder: "N",
+    help: `The number of nodes, up to ${maxNodes}; with 0 there are only etcd and the peers. With --dir, a new lab has 1 unless you pass this flag.`,
+    initial: "3",
+    read: integerBetween(0, maxNodes),
+  }),
+  ttl: flag({
+    placeholder: "S",
+    help: "The election's session TTL in seconds; lnd's own is 90, and etcd grants at least 2.",
+    initial: "3",
+    read: secondsBetween(1, maxTtlSeconds),
+  }),
+  speed: flag({
+    placeholder: "X",
+    help: "Run the cluster's clock at X times real time, up to 1000; 0 pauses it. Cannot be combined with --etcd, whose leases run in real time.",
+    initial: "1",
+    read: readSpeed,
+  }),
+  etcd: repeatedFlag({
+    placeholder: "URL",
+    help: "Use an external etcd instead of the in-memory one. Repeat the flag for several members; the nodes are spread across them.",
+    read: anyString,
+  }),
+  "etcd-user": flag({
+    placeholder: "NAME:PASSWORD",
+    help: "The etcd user to log in as.",
+    read: anyString,
+  }),
+  "etcd-insecure-skip-verify": toggle("Do not verify etcd's TLS certificate."),
+  db: choice({
+    placeholder: "BACKEND",
+    help: "etcd or postgres: where the nodes store their state. With postgres, etcd is only used for the election. Default: etcd.",
+    names: ["etcd", "postgres"],
+  }),
+  postgres: flag({
+    placeholder: "DSN",
+    help: "Use an external Postgres instead of the in-memory one; implies --db postgres.",
+    read: anyString,
+  }),
+  "no-election": toggle(
+    "With postgres: disable leader election, so that all nodes write to one database at once.",
+  ),
+  namespace: flag({
+    placeholder: "NS",
+    help: "lnd's --db.etcd.namespace. Default: none.",
+    initial: "",
+    read: anyString,
+  }),
+  listen: flag({
+    placeholder: "ADDRESS",
+    help: "The IP address of the nodes, the peers and the proxy, such as 0.0.0.0 for containers and phones. It is added to the certificates.",
+    initial: loopback,
+    read: readListenAddress,
+  }),
+  "api-listen": flag({
+    placeholder: "ADDRESS",
+    help: "The IP address of the page and the API. They have no authentication, and reveal the macaroons.",
+    initial: loopback,
+    read: readListenAddress,
+  }),
+  "etcd-listen": flag({
+    placeholder: "ADDRESS",
+    help: "The IP address of the in-memory etcd, which has no authentication.",
+    initial: loopback,
+    read: readListenAddress,
+  }),
+  port: flag({
+    placeholder: "P",
+    help: `The port of the page and the API. For this and the other port flags, 0 picks a free port. Default: ${defaultWebPort}.`,
+    read: port,
+  }),
+  "etcd-port": flag({
+    placeholder: "P",
+    help: "The port of the in-memory etcd.",
+    initial: "2379",
+    read: port,
+  }),
+  "etcd-members": flag({
+    placeholder: "N",
+    help: `The number of members of the in-memory etcd, from 1 to ${maxMembers}, on consecutive ports. The members elect their own Raft leader, and each node connects to one of them.`,
+    initial: "1",
+    read: integerBetween(1, maxMembers),
+  }),
+  "rest-port": flag({
+    placeholder: "P",
+    help: "The first node's REST port; the others use the next ones.",
+    initial: "8080",
+    read: port,
+  }),
+  "rpc-port": flag({
+    placeholder: "P",
+    help: "The first node's gRPC port; the others use the next ones.",
+    initial: "10009",
+    read: port,
+  }),
+  proxy: toggle(
+    "Adds a proxy in front of the nodes that connects clients to the leader: gRPC on 11009, REST on 8090, and /leader, /ready, /metrics and grpc.health.v1 on 9110.",
+  ),
+  "proxy-ports": flag({
+    placeholder: "GRPC,REST,ADMIN",
+    help: "The proxy's ports, with 0 for a free one; implies --proxy.",
+    read: readProxyPorts,
+  }),
+  peer: toggle(
+    "Adds alice, a node outside the cluster with its own wallet, which can pay the cluster and be paid by it. It uses the next ports after the nodes.",
+  ),
+  peers: flag({
+    placeholder: "NAME,…",
+    help: "Adds further peers with these names.",
+    initial: "",
+    read: readPeers,
+  }),
+  channel: repeatedFlag({
+    placeholder: "FROM:TO=SAT",
+    help: "Opens a channel at startup; the name lnd stands for the cluster. FROM:TO=SAT,PUSHED pushes part of the capacity to the other side.",
+    read: readChannel,
+  }),
+  "mine-every": flag({
+    placeholder: "DURATION",
+    help: "Mines a block at this interval; 0 turns that off. Default: only with leaderlab mine.",
+    read: duration,
+  }),
+  network: flag({
+    placeholder: "FILE",
+    help: "Reads peers, channels and mineEvery from a YAML file.",
+    read: anyString,
+  }),
+  "accept-keysend": toggle("Every node and peer accepts keysend payments."),
+  "accept-amp": toggle("Every node and peer accepts AMP payments without an invoice."),
+  "lnd-version": versionFlag("The version of lnd that every node and peer simulates"),
+  "lnd-flag": repeatedFlag({
+    placeholder: "FLAG",
+    help: "An lnd flag for every node and peer, such as --lnd-flag=--requireinterceptor.",
+    read: anyString,
+  }),
+  "lightning-network": flag({
+    placeholder: "FOLDER",
+    help: "Allows payments to and from nodes of other processes that were started with --sim.lightning-network=FOLDER.",
+    initial: "",
+    read: readFolder,
+  }),
+  "no-web": toggle(
+    "Serve only the API, without the page. Commands such as leaderlab time, fault and mine still work.",
+  ),
+  json: toggle("Print the output as one JSON object per line."),
+  timeline: flag({
+    placeholder: "FILE",
+    help: "Stream the timeline to a file as JSON lines, starting with a header. An existing file is replaced.",
+    read: anyString,
+  }),
+};
+
+const maxPeers = 10;
+
+function readPeers(text: string): readonly string[] {
+  const names = text === "" ? [] : text.split(",");
+  const invalid = names.find(
+    (name) => !/^[a-z][a-z0-9-]{0,30}$/.test(name) || name === clusterName,
+  );
+  if (invalid !== undefined) {
+    throw new UsageError(
+      `--peers takes names made of a-z, 0-9 and -, other than lnd: "${invalid}"`,
+    );
+  }
+  if (names.length > maxPeers) throw new UsageError(`--peers takes ${maxPeers} names at most`);
+  return names;
+}
+
+function readChannel(text: string): ChannelOrder {
+  const [, from, to, capacity, pushed] =
+    /^([^:=]+):([^:=]+)=(\d{1,8})(?:,(\d{1,8}))?$/.exec(text) ?? [];
+  if (from !== undefined && to !== undefined && capacity !== undefined) {
+    return { from, to, capacity: Number(capacity), pushed: Number(pushed ?? 0) };
+  }
+  throw new UsageError(`--channel takes FROM:TO=SATOSHIS, such as lnd:bob=1000000, not "${text}"`);
+}
+
+function readProxyPorts(text: string): ProxyPorts {
+  const [grpcPort, restPort, adminPort, ...extra] = text.split(",").map((item) => {
+    if (/^\d{1,5}$/.test(item) && Number(item) <= maxPort) return Number(item);
+    throw new UsageError(`--proxy-ports takes GRPC,REST,ADMIN, such as 0,0,0, not "${text}"`);
+  });
+  if (grpcPort !== undefined && restPort !== undefined && adminPort !== undefined) {
+    if (extra.length === 0) return { grpcPort, restPort, adminPort };
+  }
+  throw new UsageError(`--proxy-ports takes three ports: GRPC,REST,ADMIN, not "${text}"`);
+}
+
+function readFolder(path: string): string {
+  if (Buffer.byteLength(path) <= maxFolderBytes) return path;
+  throw new UsageError(`--lightning-network takes a path of at most ${maxFolderBytes} bytes`);
+}
+
+function readSpeed(text: string): number {
+  const speed = Number(text);
+  if (/^\d+(\.\d+)?$/.test(text) && speed <= maxSpeed) return speed;
+  throw new UsageError(`--speed takes a number from 0 to ${maxSpeed}, not "${text}"`);
+}
+
+function readListenAddress(text: string, name: string): string {
+  const host = text === "localhost" ? loopback : text.replace(/^\[(.*)\]$/, "$1");
+  if (isIP(host) !== 0 && !host.includes("%")) return host;
+  throw new UsageError(
+    `--${name} takes an IP address without a port, such as 0.0.0.0 or 192.168.1.20, not "${text}"`,
+  );
+}

@@ -1,0 +1,42 @@
+import type { Channel, Htlc } from "../channels/channel.ts";
+import type { SentPayment } from "../htlcs/htlc-progress.ts";
+import type { ChannelLookup } from "../routes/route-graph.ts";
+import { comparedTable, type StateTable } from "../state/state-table.ts";
+
+/** One HTLC of an attempt, with the channel that carries it. */
+export interface Leg {
+  readonly channel: Channel;
+  readonly htlc: Htlc;
+}
+
+/** An attempt in flight, with the HTLCs added so far. */
+export interface Attempt extends SentPayment {
+  readonly legs: Leg[];
+  readonly watchers: Set<() => void>;
+}
+
+/** An attempt as plain data. Its legs refer to their channels by ID. */
+interface SavedAttempt extends SentPayment {
+  readonly legs: readonly (Omit<Leg, "channel"> & { readonly channelId: string })[];
+}
+
+/** Creates the table that saves the attempts in flight. */
+export function attemptTable(attempts: Map<string, Attempt>, channels: ChannelLookup): StateTable {
+  return comparedTable<SavedAttempt>({
+    rows: () =>
+      Array.from(attempts, ([key, { legs, watchers: _watchers, ...sent }]) => [
+        key,
+        { ...sent, legs: legs.map(({ channel, ...leg }) => ({ ...leg, channelId: channel.id })) },
+      ]),
+    restore(saved, key) {
+      const legs = saved.legs.map(({ channelId, ...leg }) => {
+        const channel = channels.channelOf(channelId) as Channel;
+        // A channel recognizes its HTLCs by object identity.
+        const { from, index } = leg.htlc;
+        const htlc = channel.htlcs.find((other) => other.from === from && other.index === index);
+        return { ...leg, channel, htlc: htlc ?? leg.htlc };
+      });
+      attempts.set(key, { ...saved, legs, watchers: new Set() });
+    },
+  });
+}

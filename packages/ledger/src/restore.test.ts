@@ -1,0 +1,187 @@
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import { isDeepStrictEqual } from "node:util";
+import { Channel } from "./channels/channel.ts";
+import type { ArrivedHtlc } from "./htlcs/htlc-progress.ts";
+import { Ledger } from "./ledger.ts";
+import { readAllFields } from "./testing/inspect-fields.ts";
+import { namedScript, TestNetwork } from "./testing/test-network.ts";
+
+const names = ["alice", "bob", "carol", "dave"];
+
+/** Fields that are rightly the same in every ledger whose nodes are offline. */
+const statelessFields = [
+  "chain.#alwaysMature",
+  "#faucet.#secret",
+  "#faucet.#publicKey",
+  "#faucet.script",
+  "#online",
+  "peers.#connected",
+  "commitmentFormats",
+  "psbt",
+];
+
+/** Saves a ledger's changes as a store would, in key order and not in insertion order. */
+class Disk {
+  readonly #records = new Map<string, string>();
+
+  save(ledger: Ledger): number {
+    const changes = ledger.takeChanges();
+    for (const [key, text] of changes) {
+      if (text === undefined) this.#records.delete(key);
+      else this.#records.set(key, text);
+    }
+    return changes.length;
+  }
+
+  load(network: TestNetwork): Ledger {
+    const records = [...this.#records].sort(([a], [b]) => (a < b ? -1 : 1));
+    return new Ledger(() => network.nowMs, records);
+  }
+}
+
+function send({ ledger }: TestNetwork, id: string): ArrivedHtlc {
+  const finalExpiry = ledger.chain.tip.height + 400;
+  const order = { from: "alice", to: "carol", amountMsat: 20_000_000n, feeLimitMsat: 10_000n };
+  const route = ledger.findRoute({ ...order, finalExpiry });
+  assert.ok(typeof route !== "string", `${route}`);
+  const progress = ledger.payments.send({ id, from: "alice", hash: id.repeat(64), route });
+  assert.ok(progress.status === "arrived");
+  return progress;
+}
+
+/** Steps that leave something in every part of the ledger. Add one when you add state. */
+const story: readonly ((network: TestNetwork) => unknown)[] = [
+  (network) => network.open("alice", "bob", { pushed: 300_000n }),
+  (network) => network.open("bob", "carol"),
+  (network) => network.open("carol", "dave", { pushed: 300_000n }),
+  (network) => network.open("dave", "alice", { pushed: 400_000n, isPrivate: true }),
+  (network) => network.open("dave", "bob", { confirmations: 0 }),
+  ({ ledger }) => ledger.mine(6),
+  ({ ledger }) => closeChannel(ledger, 3, false),
+  ({ ledger }) => ledger.mine(6),
+  (network) => network.ledger.payments.settle(send(network, "1"), "ab".repeat(32)),
+  (network) => network.ledger.payments.fail(send(network, "2"), "MPP_TIMEOUT"),
+  (network) => send(network, "3"),
+  ({ ledger }) => closeChannel(ledger, 2, true),
+  ({ ledger }) => ledger.abandonChannel(ledger.channels[4] as Channel, "bob"),
+  (network) => network.setPolicy(network.ledger.channels[0] as Channel, "bob", { feeRate: 7n }),
+  ({ ledger }) => ledger.noteSaved("alice", ledger.channels[0] as Channel, 3),
+  ({ ledger }) => ledger.fees.setRate(25),
+  ({ ledger }) => ledger.mine(3, namedScript("miner")),
+  ({ ledger }) => ledger.watchedBy("alice").add(namedScript("cold")),
+  ({ ledger }) => ledger.disconnect("dave", "alice"),
+  (network) => network.open("alice", "carol"),
+  ({ ledger, nowMs }) => {
+    const { txid } = ledger.deposit(namedScript("alice"), 50_000n);
+    ledger.setLabel("alice", txid, "$rent");
+    ledger.leases.set({ outpoint: { txid, index: 0 }, id: "01", untilMs: nowMs + 1000 });
+  },
+];
+
+function closeChannel(ledger: Ledger, index: number, isForced: boolean): void {
+  const channel = ledger.channels[index] as Channel;
+  ledger.closeChannel({ channel, by: channel.terms.funder, isForced, satPerVbyte: 1n });
+}
+
+/** Plays the story, saving after each step, and then takes every node offline. */
+function playStory(): { network: TestNetwork; disk: Disk } {
+  const [network, disk] = [new TestNetwork(...names), new Disk()];
+  for (const step of story) {
+    step(network);
+    disk.save(network.ledger);
+  }
+  for (const name of names) network.leave(name);
+  return { network, disk };
+}
+
+/** Lists the fields of a ledger and of the objects that it consists of, by path. */
+function listFields(ledger: Ledger): ReadonlyMap<string, unknown> {
+  const fields = new Map<string, unknown>();
+  const owners = new Set<object>([ledger]);
+  const paths = new Map<object, string>([[ledger, ""]]);
+  for (const owner of owners) {
+    for (const [name, value] of Object.entries(readAllFields(owner))) {
+      const isWiring = typeof value === "function" || ["#deps", "#records"].includes(name);
+      if (isWiring || value instanceof WeakMap || value instanceof WeakSet) continue;
+      if (!isComponent(value)) fields.set(`${paths.get(owner)}${name}`, toComparable(value));
+      else if (!owners.has(value)) {
+        owners.add(value);
+        paths.set(value, `${paths.get(owner)}${name}.`);
+      }
+    }
+  }
+  return fields;
+}
+
+function isComponent(value: unknown): value is object {
+  const isObject = typeof value === "object" && value !== null;
+  return isObject && !(Symbol.iterator in value) && value.constructor !== Object;
+}
+
+/** Converts a value for comparison. An empty collection in an index counts as a missing one. */
+function toComparable(value: unknown): unknown {
+  if (typeof value !== "object" || value === null || value instanceof Uint8Array) return value;
+  if (Array.isArray(value)) return value.map(toComparable);
+  if (value instanceof Set) return new Set([...value].map(toComparable));
+  const fields = isComponent(value) ? readAllFields(value) : value;
+  const entries = (fields instanceof Map ? [...fields] : Object.entries(fields))
+    .filter(([, field]) => field !== undefined && typeof field !== "function" && field?.size !== 0)
+    .map(([key, field]) => [key, toComparable(field)]);
+  return Object.fromEntries(entries);
+}
+
+test("the story changes every field of a ledger, so that the next test misses none", () => {
+  const [played, fresh] = [playStory().network, new TestNetwork()].map(({ ledger }) =>
+    listFields(ledger),
+  );
+  const unchanged = [...(played ?? [])].filter(([path, value]) =>
+    isDeepStrictEqual(value, fresh?.get(path)),
+  );
+  assert.deepEqual(unchanged.map(([path]) => path).sort(), statelessFields.toSorted());
+});
+
+test("a restored ledger equals the original in every field, including the private ones", () => {
+  const { network, disk } = playStory();
+  const restored = listFields(disk.load(network));
+  for (const [path, value] of listFields(network.ledger)) {
+    assert.deepEqual({ [path]: restored.get(path) }, { [path]: value });
+  }
+});
+
+test("a restored ledger goes on as the original would, and saves only what changes", () => {
+  const { network, disk } = playStory();
+  const restored = disk.load(network);
+  assert.equal(disk.save(restored), 0);
+  for (const ledger of [network.ledger, restored]) {
+    for (const node of ledger.nodes)
+      ledger.join({
+        ...node,
+        stored: new Map(
+          ledger.channels.map(({ terms: { point }, updates }) => [
+            `${point.txid}:${point.index}`,
+            updates,
+          ]),
+        ),
+      });
+    const channel = ledger.channels[1] as Channel;
+    const htlcIndex = channel.htlcs[0]?.index ?? assert.fail();
+    ledger.payments.settle({ channelId: channel.id, htlcIndex }, "cd".repeat(32));
+    assert.equal(channel.balanceOf("carol"), 40_000_000n);
+    assert.deepEqual(ledger.channels[0]?.htlcs, []);
+    ledger.mine(150);
+  }
+  assert.equal(restored.chain.tip.hash, network.ledger.chain.tip.hash);
+  disk.save(restored);
+  assert.equal(restored.mine(1).length, 1);
+  assert.equal(disk.save(restored), 1);
+  assert.deepEqual(
+    disk.load(network).chain.coinsOf(namedScript("carol")),
+    restored.chain.coinsOf(namedScript("carol")),
+  );
+});
+
+test("a channel that an earlier release saved gets defaults for newer fields", () => {
+  const { terms, fundeeMsat, nextIndex } = new TestNetwork().open("alice", "bob").save();
+  assert.deepEqual(Channel.restore({ terms, fundeeMsat, nextIndex }).htlcs, []);
+});
