@@ -3,6 +3,7 @@ import { readLink } from "../src/run-link.ts";
 import { createSimulationClient } from "./create-simulation-client.ts";
 import { part } from "./dom/elements.ts";
 import { IncidentScreen } from "./incident/incident-screen.ts";
+import { trialScreen } from "./incident/trial-screen.ts";
 import { Course } from "./lessons/course.ts";
 import { IntroScreen } from "./lessons/intro-screen.ts";
 import { LessonScreen } from "./lessons/lesson-screen.ts";
@@ -55,7 +56,10 @@ class Page {
     const embeddedTimeline = savedTimeline();
     if (embeddedTimeline !== undefined)
       return fileScreen(view, new File([embeddedTimeline], "Recording"), undefined);
-    if (/^#cluster(&|$)/.test(hash)) return new IncidentScreen(this.#simulation, hash);
+    if (/^#cluster(&|$)/.test(hash))
+      return (
+        trialScreen(view, this.#simulation, hash) ?? new IncidentScreen(this.#simulation, hash)
+      );
     const embeddedQuestion = savedQuestion();
     if (embeddedQuestion !== undefined)
       return new QuestionScreen(view, async () => embeddedQuestion);

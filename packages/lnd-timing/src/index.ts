@@ -39,6 +39,7 @@ export {
   type TrafficContract,
   trafficContracts,
 } from "./lnd-states.ts";
+export { explainSplitBrainOutage, splitBrainOutageMs } from "./outage-threshold.ts";
 export { type SerialChecks, takenOutMs } from "./proxy-detection.ts";
 export {
   type Suggestion,

@@ -10,18 +10,18 @@ import { formatEvidence } from "./format-evidence.ts";
 import type { ScenarioOptions } from "./scenario-options.ts";
 
 type RunOptions = Extract<ScenarioOptions, { verb: "run" }>;
-type PhaseResult = Omit<Required<PlayedPhase>, "events">;
+type PhaseResult = Omit<Required<PlayedPhase>, "events"> & { readonly seed: number };
 
 /**
- * Runs a scenario `count` times, with the first fault slightly later in each run (its phase).
- * Prints a row per run and a final row with the worst figures.
+ * Runs a scenario `count` times. Each run (a phase) starts the first fault slightly later and uses
+ * the next seed. Prints a row per run and a final row with the worst figures.
  */
 export async function runPhases(
   options: RunOptions,
   count: number,
   terminal: Terminal,
 ): Promise<ExitStatus> {
-  const { scenario, seed, isJson } = options;
+  const { scenario, isJson } = options;
   const style = createStyle(terminal.hasColor);
   const print = (json: object, ...lines: string[]) =>
     terminal.out(`${isJson ? JSON.stringify(json) : lines.join("\n")}\n`);
@@ -32,18 +32,20 @@ export async function runPhases(
   ];
   const heading = [
     style.bold(escapeStrings(scenario.title)),
-    formatRow("begins", "no invoice", "two leaders", "wrong traffic"),
+    formatRow("begins", "no invoice", "two leaders", "wrong traffic", "seed"),
   ];
   const results: PhaseResult[] = [];
   try {
     for (let index = 0; index < count; index++) {
-      const { events: _, ...result } = await playPhase({ scenario, seed }, index, count);
+      const seed = options.seed + index;
+      const { events: _, ...played } = await playPhase({ scenario, seed }, index, count);
+      const result = { ...played, seed };
       const { shiftMs, harm } = result;
       results.push(result);
       print(
         result,
         ...(index === 0 ? heading : []),
-        formatRow(`+${seconds(shiftMs)}`, ...formatCells(harm)),
+        formatRow(`+${seconds(shiftMs)}`, ...formatCells(harm), String(seed)),
       );
     }
   } catch (error) {
@@ -70,8 +72,14 @@ export async function runPhases(
     ],
     inconclusive: formatMissing(escapeStrings(missing)),
   }[verdict];
-  const summary = { worst, holds: verdict === "pass", verdict, missing };
-  print(summary, style.bold(formatRow("worst", ...formatCells(worst))), "", ...conclusion);
+  const splitBrainRuns = results.filter(({ harm }) => harm.twoLeadersMs > 0).length;
+  print(
+    { worst, splitBrainRuns, holds: verdict === "pass", verdict, missing },
+    style.bold(formatRow("worst", ...formatCells(worst))),
+    "",
+    `Split brain in ${splitBrainRuns} of ${count} ${count === 1 ? "run" : "runs"}.`,
+    ...conclusion,
+  );
   return { code: verdictCodes[verdict] };
 }
 

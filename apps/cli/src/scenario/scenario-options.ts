@@ -57,7 +57,7 @@ const flags = {
   }),
   phases: flag({
     placeholder: "N",
-    help: "Run it N times, with the first fault a little later each time, and print the worst time without invoices, with two leaders and with traffic to a wrong node. Simulation only.",
+    help: "Run it N times, each time with the next seed and the first fault a little later, and print the worst time without invoices, with two leaders and with traffic to a wrong node. Simulation only.",
     read: integerBetween(1, 200),
   }),
   json: toggle("Print every event and the verdicts as one JSON object per line."),

@@ -96,6 +96,21 @@ test("--phases finds the moment at which an incident costs most, and names what 
   assert.deepEqual(ending, { code: 1 });
 });
 
+test("--phases gives each run its own seed, and counts the runs with split brain", async () => {
+  const { out } = await run("run", "three-leaders", "--phases=3", "--seed=5", "--json");
+  const runs = out
+    .trim()
+    .split("\n")
+    .map((line) => JSON.parse(line));
+  const { splitBrainRuns } = runs.pop();
+  assert.deepEqual(
+    runs.map(({ seed }) => seed),
+    [5, 6, 7],
+  );
+  assert.equal(splitBrainRuns, runs.filter(({ harm }) => harm.twoLeadersMs > 0).length);
+  assert.ok(splitBrainRuns > 0 && splitBrainRuns < 3, out);
+});
+
 test("--phases refuses a scenario in which nothing breaks", async () => {
   const { ending, err } = await run(
     "run",
@@ -124,19 +139,25 @@ test("phases are a table with one heading, and end with 0 when every expectation
   const { ending, out } = await run("run", file(mine), "--phases=2");
   const [title, heading, first, second, worst, ...rest] = out.split("\n");
   assert.equal(title, "A leader that is killed");
-  assert.equal(heading, "   begins      no invoice     two leaders   wrong traffic");
+  assert.equal(
+    heading,
+    "   begins      no invoice     two leaders   wrong traffic            seed",
+  );
   for (const row of [first, second, worst]) {
     assert.match(
       row ?? "",
-      /^(?=.{9} {11}\d) +(\+\d+\.\d s|worst) {11}\d\.\d s {11}never {7}no probes$/,
+      /^(?=.{9} {11}\d) +(\+\d+\.\d s|worst) {11}\d\.\d s {11}never {7}no probes( {15}[12])?$/,
     );
   }
   assert.deepEqual(
-    [rest.toSpliced(1, 1), ending],
-    [["", "Every expectation held in every phase.", ""], { code: 0 }],
+    [rest.toSpliced(2, 1), ending],
+    [
+      ["", "Split brain in 0 of 2 runs.", "Every expectation held in every phase.", ""],
+      { code: 0 },
+    ],
   );
   assert.match(
-    rest[1] ?? "",
+    rest[2] ?? "",
     /^Exercised: 8 steps; 2 faults, each seen to take effect; 4 elections/,
   );
   const refused = await run("run", file(`${mine}lnd: { lnd-1: [--nonsense] }\n`), "--phases=2");

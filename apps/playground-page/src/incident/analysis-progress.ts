@@ -4,7 +4,9 @@ import type { IncidentInput } from "./incident-input.ts";
 
 /** One simulated run of an incident, with the data needed to draw it. */
 export interface Trial {
-  /** How much later the incident starts than in the first trial. */
+  /** The zero-based position of the incident's start time among those of all trials. */
+  readonly phase: number;
+  /** How much later the incident starts than in phase 0. */
   readonly shiftMs: number;
   readonly harm: Harm;
   /**
@@ -18,23 +20,41 @@ export interface Trial {
   readonly outages: readonly Outage[];
 }
 
-/** A metric that a suggested change makes worse. */
-export interface Tradeoff {
-  /** A description such as `lnd-1 is cut off from etcd for 300 s`. */
-  readonly incident: string;
-  readonly kind: HarmKind;
-  readonly beforeMs: number;
-  readonly afterMs: number;
+/** One kind of harm over a set of runs. */
+export interface HarmSummary {
+  /** The longest period in any run. */
+  readonly worstMs: number;
+  /** The sum over all runs. */
+  readonly totalMs: number;
+  /** The number of runs in which it occurred. */
+  readonly affectedRuns: number;
+  readonly runs: number;
 }
 
-/** A one-line configuration change that reduces the harm. */
+/** A kind of harm that a change makes worse in some incident. */
+export interface Regression {
+  /** A description such as `lnd-1 is partitioned from etcd for 180 s`. */
+  readonly incident: string;
+  readonly kind: HarmKind;
+  readonly before: HarmSummary;
+  readonly after: HarmSummary;
+}
+
+/** A one-line configuration change that reduces the harm and does not make split brain worse. */
 export interface Suggestion {
   readonly oldLine: string;
   readonly newLine: string;
-  readonly tries: readonly Trial[];
-  /** The other incidents that it was tested against. */
+  /** The same trials as without the change, by phase. */
+  readonly trials: readonly Trial[];
+  /** The incidents that it was tested against on new seeds, in `runsPerCheck` runs each. */
   readonly checkedIncidents: readonly string[];
-  readonly tradeoffs: readonly Tradeoff[];
+  readonly runsPerCheck: number;
+  readonly tradeoffs: readonly Regression[];
+}
+
+/** A change that helps in the user's incident, but makes split brain worse. */
+export interface Rejection extends Regression {
+  readonly newLine: string;
 }
 
 /** A progress update from the analysis of an incident. */
@@ -47,7 +67,7 @@ export type AnalysisProgress =
     }
   /**
    * The analysis has started, and `count` trials follow. `notes` lists the ways in which the
-   * simulation differs from the user's lnd.conf.
+   * simulation differs from the user's lnd.conf and probe.
    */
   | {
       readonly kind: "begun";
@@ -55,9 +75,24 @@ export type AnalysisProgress =
       readonly count: number;
       readonly notes: readonly string[];
     }
-  | { readonly kind: "try"; readonly trial: Trial }
+  | { readonly kind: "trial"; readonly trial: Trial }
   | { readonly kind: "working"; readonly caption: string }
   /** Suggestions arrive best first. */
   | { readonly kind: "suggestion"; readonly suggestion: Suggestion }
+  | { readonly kind: "rejection"; readonly rejection: Rejection }
   /** There are no more suggestions. */
   | { readonly kind: "done" };
+
+/** Summarizes one kind of harm over a set of runs. */
+export function summarizeHarm(
+  runs: readonly { readonly harm: Harm }[],
+  kind: HarmKind,
+): HarmSummary {
+  const periods = runs.map(({ harm }) => harm[kind]).filter((ms) => ms > 0);
+  return {
+    worstMs: Math.max(0, ...periods),
+    totalMs: periods.reduce((sum, ms) => sum + ms, 0),
+    affectedRuns: periods.length,
+    runs: runs.length,
+  };
+}

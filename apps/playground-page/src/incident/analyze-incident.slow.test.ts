@@ -1,67 +1,79 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { worstHarm } from "@leaderlab/cluster/state";
-import type { AnalysisProgress, Trial } from "./analysis-progress.ts";
+import { parseTimeline, stateAt, worstHarm } from "@leaderlab/cluster/state";
+import {
+  type AnalysisProgress,
+  type Rejection,
+  summarizeHarm,
+  type Trial,
+} from "./analysis-progress.ts";
 import { analyzeIncident } from "./analyze-incident.ts";
 import {
   exampleIncident,
   type IncidentInput,
   readIncidentLink,
+  readTrialLink,
   writeIncidentLink,
+  writeTrialLink,
 } from "./incident-input.ts";
 import { listDeviations } from "./incident-setup.ts";
+import { recordTrial } from "./run-trial.ts";
 
-/** Analyzes an incident with one start time, up to its best suggestion. */
+/** Analyzes an incident up to its best suggestion, or to the end if it has none. */
 async function study(changes: Partial<IncidentInput>) {
-  const tries: Trial[] = [];
-  for await (const progress of analyzeIncident({
-    ...exampleIncident,
-    nodes: "2",
-    tries: "1",
-    ...changes,
-  })) {
-    if (progress.kind === "try") tries.push(progress.trial);
-    if (progress.kind !== "suggestion") continue;
-    return {
-      ...progress.suggestion,
-      before: worstHarm(tries),
-      after: worstHarm(progress.suggestion.tries),
-    };
+  const trials: Trial[] = [];
+  const rejections: Rejection[] = [];
+  const formValues = { ...exampleIncident, nodes: "2", tries: "1", ...changes };
+  for await (const progress of analyzeIncident(formValues)) {
+    if (progress.kind === "trial") trials.push(progress.trial);
+    if (progress.kind === "rejection") rejections.push(progress.rejection);
+    if (progress.kind === "suggestion") return { trials, rejections, ...progress };
   }
-  assert.fail("no line helps");
+  return { trials, rejections, suggestion: undefined };
 }
 
 const firstAnswer = async (changes: Partial<IncidentInput>) =>
   (await analyzeIncident({ ...exampleIncident, ...changes }).next()).value;
 
-test("a shorter lease helps against a crash, at the price of two leaders when a link is cut", async () => {
-  const { newLine, before, after, tradeoffs, checkedIncidents } = await study({
-    broke: "kill",
-    seconds: "5",
-  });
+test("a shorter TTL helps after a crash, but is rejected because it makes split brain worse", async () => {
+  const { trials, rejections, suggestion } = await study({ broke: "kill", seconds: "5" });
+  assert.equal(suggestion, undefined);
+  const { noInvoiceMs, twoLeadersMs, wrongTrafficMs } = worstHarm(trials);
+  assert.ok(noInvoiceMs > 60_000 && twoLeadersMs === 0);
+  assert.ok(wrongTrafficMs > 20_000 && wrongTrafficMs < 32_000, "three probes must fail");
+  const [{ newLine, incident, before, after } = assert.fail()] = rejections;
   assert.equal(newLine, "cluster.leader-session-ttl=30");
-  assert.deepEqual(checkedIncidents, [
-    "lnd-1 is cut off from etcd for 180 s",
-    "etcd is away for 20 s",
-  ]);
-  assert.ok(tradeoffs.every(({ beforeMs, afterMs }) => afterMs > beforeMs + 4000));
-  assert.ok(before.noInvoiceMs > 60_000 && after.noInvoiceMs < 45_000);
-  assert.equal(before.twoLeadersMs, 0);
-  assert.ok(
-    before.wrongTrafficMs > 20_000 && before.wrongTrafficMs < 32_000,
-    "three probes must fail",
-  );
-  assert.ok(
-    tradeoffs.some(({ kind, incident }) => kind === "twoLeadersMs" && /cut off/.test(incident)),
-  );
+  assert.equal(incident, "lnd-1 is partitioned from etcd for 180 s");
+  assert.ok(after.worstMs > before.worstMs + 30_000);
+});
+
+test("the example finds the split brain that only some seeds show, and its advice removes it", async () => {
+  const { trials, suggestion } = await study({ nodes: "3", tries: "12" });
+  const splitBrain = summarizeHarm(trials, "twoLeadersMs");
+  assert.ok(splitBrain.affectedRuns > 0 && splitBrain.affectedRuns < 6);
+  assert.equal(suggestion?.newLine, "cluster.leader-session-ttl=120");
+  assert.equal(worstHarm(suggestion.trials).twoLeadersMs, 0);
+  assert.ok(suggestion.tradeoffs.some(({ incident }) => /crashes/.test(incident)));
+
+  const { phase, harm } = trials.find((trial) => trial.harm.twoLeadersMs > 0) ?? assert.fail();
+  const formValues = { ...exampleIncident, tries: "12" };
+  const overlapAtWorstMoment = async (line?: string) => {
+    const link = readTrialLink(`#${writeTrialLink({ formValues, phase, line })}`) ?? assert.fail();
+    const { text, worstMomentMs } = await recordTrial(link);
+    const { windows } = stateAt(parseTimeline(text, "run").events, worstMomentMs);
+    return windows.some(({ window }) => window === "overlap");
+  };
+  assert.equal(await overlapAtWorstMoment(), true, `${harm.twoLeadersMs} ms in the analysis`);
+  assert.equal(await overlapAtWorstMoment(suggestion.newLine), false);
+  await assert.rejects(overlapAtWorstMoment("alias=x"), /does not exist/);
 });
 
 test("a probe that standbys pass is the suggested change", async () => {
   const conf = "cluster.leader-session-ttl=15\nhealthcheck.leader.interval=5s";
-  const { newLine, before, after } = await study({ conf, probe: "lncli state", broke: "stop" });
-  assert.equal(newLine, exampleIncident.probe);
-  assert.equal(before.wrongTrafficMs, Number.POSITIVE_INFINITY);
-  assert.ok(after.wrongTrafficMs < 32_000);
+  const { trials, suggestion } = await study({ conf, probe: "lncli state", broke: "stop" });
+  assert.equal(suggestion?.newLine, exampleIncident.probe);
+  assert.equal(worstHarm(trials).wrongTrafficMs, Number.POSITIVE_INFINITY);
+  assert.ok(worstHarm(suggestion.trials).wrongTrafficMs < 32_000);
 });
 
 test("input that cannot be simulated is rejected with its field", async () => {
@@ -115,11 +127,11 @@ test("an analysis reports each trial, then each candidate change and each incide
   const all: AnalysisProgress[] = [];
   for await (const progress of analyzeIncident(formValues)) {
     all.push(progress);
-    if (progress.kind === "working" && progress.caption.includes("cut off")) break;
+    if (progress.kind === "working" && progress.caption.includes("partitioned")) break;
   }
-  const incident = "lnd-1 has no power for 3 s";
+  const incident = "lnd-1 crashes and stays down for 3 s";
   assert.deepEqual(all[0], { kind: "begun", incident, count: 2, notes: listDeviations(conf) });
-  const tries = all.flatMap((progress) => (progress.kind === "try" ? [progress.trial] : []));
+  const tries = all.flatMap((progress) => (progress.kind === "trial" ? [progress.trial] : []));
   assert.deepEqual(
     tries.map(({ shiftMs }) => shiftMs),
     [0, 1000],
@@ -137,12 +149,12 @@ test("an analysis reports each trial, then each candidate change and each incide
     progress.kind === "working" ? [progress.caption] : [],
   );
   assert.deepEqual(
-    caption.filter((line) => line.includes("lncli")),
-    [1, 2].map((count) => `Trying ${exampleIncident.probe}: ${count} of 2`),
+    caption.filter((line) => line.startsWith("Trying lncli")),
+    [1, 2].map((count) => `Trying ${exampleIncident.probe}: run ${count} of 2`),
   );
   assert.equal(
     caption.at(-1),
-    "A line helps. Checking its price if lnd-1 is cut off from etcd for 180 s: 1 of 1 without it",
+    `Checking what happens without ${exampleIncident.probe} if lnd-1 is partitioned from etcd for 180 s`,
   );
 });
 
@@ -159,7 +171,7 @@ test("a node that gives up the lead is restarted, as on Kubernetes", async () =>
   const steps = analyzeIncident(formValues);
   await steps.next();
   const { value } = await steps.next();
-  assert.ok(value?.kind === "try");
+  assert.ok(value?.kind === "trial");
   const { marks, spans } = value.trial.lanes[1] ?? assert.fail();
   assert.deepEqual([marks.length, spans.at(-1)?.appearance], [1, "waits"]);
 });
@@ -176,5 +188,5 @@ test("a harmless incident gets no suggestion", async () => {
   };
   const kinds: string[] = [];
   for await (const { kind } of analyzeIncident(formValues)) kinds.push(kind);
-  assert.deepEqual(kinds, ["begun", "try"]);
+  assert.deepEqual(kinds, ["begun", "trial"]);
 });

@@ -1,37 +1,40 @@
-import { playPhase } from "@leaderlab/cluster/memory";
-import { scenarioSchema } from "@leaderlab/cluster/scenarios";
-import { harmKinds, measureService, worstHarm } from "@leaderlab/cluster/state";
-import { Lanes } from "../view/lanes.ts";
-import type { AnalysisProgress, Suggestion, Tradeoff, Trial } from "./analysis-progress.ts";
-import { failureModes, type IncidentInput } from "./incident-input.ts";
+import { type HarmKind, harmKinds, worstHarm } from "@leaderlab/cluster/state";
+import {
+  type AnalysisProgress,
+  type HarmSummary,
+  type Regression,
+  summarizeHarm,
+  type Trial,
+} from "./analysis-progress.ts";
+import type { IncidentInput } from "./incident-input.ts";
 import {
   candidateChanges,
   FieldError,
   type IncidentSetup,
   type LineChange,
   listDeviations,
-  toFlags,
+  listSafetyChecks,
   validateIncident,
 } from "./incident-setup.ts";
+import { describeIncident, runTrial } from "./run-trial.ts";
 
-/**
- * A change that helps in one incident can hurt in another, so every suggested change is also tested
- * against these incidents.
- */
-const otherIncidents = [
-  { broke: "cut", seconds: 180 },
-  { broke: "etcd", seconds: 20 },
-] as const;
 /** Smaller differences are noise from the timing of trials and invoices. */
 const noiseMs = 4000;
 /** The cost assigned to an outage that never ends. */
 const endlessOutageCostMs = 86_400_000;
+/** The extra cost of any split brain, however short, because it can lose funds. */
+const splitBrainCostMs = 120_000;
+/**
+ * A change that still leads after this many trials gets its safety checks. They reject an unsafe
+ * change in a few runs, which saves the rest of its trials.
+ */
+const trialsBeforeChecks = 3;
 
 type Analysis<Result = void> = AsyncGenerator<AnalysisProgress, Result>;
 
 /**
- * Simulates an incident, then finds the changes that help, best first. Yields after each run, so
- * that the caller can abandon it.
+ * Simulates an incident, then finds the safe changes that help, best first. Yields after each run,
+ * so that the caller can abandon it.
  */
 export async function* analyzeIncident(formValues: IncidentInput): Analysis {
   try {
@@ -40,7 +43,7 @@ export async function* analyzeIncident(formValues: IncidentInput): Analysis {
       kind: "begun",
       incident: describeIncident(setup),
       count: setup.tries,
-      notes: listDeviations(formValues.conf),
+      notes: [...listDeviations(formValues.conf), ...setup.probeNotes],
     };
     yield* new IncidentAnalysis(setup).run();
   } catch (error) {
@@ -51,16 +54,11 @@ export async function* analyzeIncident(formValues: IncidentInput): Analysis {
 
 class IncidentAnalysis {
   readonly #setup: IncidentSetup;
-  readonly #count: number;
-  /**
-   * Finished trials, keyed by setup and then by phase. A phase is one of the incident's start
-   * times.
-   */
-  readonly #trials = new Map<string, Map<number, Trial>>();
+  /** Finished trials, keyed by setup. */
+  readonly #trials = new Map<string, Trial[]>();
 
   constructor(setup: IncidentSetup) {
     this.#setup = setup;
-    this.#count = setup.tries;
   }
 
   /**
@@ -69,140 +67,125 @@ class IncidentAnalysis {
    * harmful phases are tried first, which rules out most changes after one trial.
    */
   async *run(): Analysis {
-    const costs: { readonly phase: number; readonly cost: number }[] = [];
-    for (let phase = 0; phase < this.#count; phase++) {
-      const trial = await this.#runTrial(this.#setup, phase);
-      costs.push({ phase, cost: totalCost([trial]) });
-      yield { kind: "try", trial };
+    const baseline = this.#getTrials(this.#setup);
+    for (const phase of spreadPhases(this.#setup.tries)) {
+      yield { kind: "trial", trial: await this.#addTrial(this.#setup, phase) };
     }
-    costs.sort((a, b) => b.cost - a.cost);
-    const costSoFar = (setup: IncidentSetup) => totalCost([...this.#getTrials(setup).values()]);
+    const worstFirst = baseline.toSorted((a, b) => totalCost([b]) - totalCost([a]));
+    const costSoFar = ({ setup }: LineChange) => totalCost(this.#getTrials(setup));
     const changes = [...candidateChanges(this.#setup)];
     while (changes.length > 0) {
-      const [best] = changes.sort((a, b) => costSoFar(a.setup) - costSoFar(b.setup));
-      if (best === undefined || costSoFar(best.setup) > costSoFar(this.#setup) - noiseMs) return;
-      const { size } = this.#getTrials(best.setup);
-      const next = costs[size];
-      if (next === undefined) {
+      const [best] = changes.sort((a, b) => costSoFar(a) - costSoFar(b));
+      if (best === undefined || costSoFar(best) > totalCost(baseline) - noiseMs) return;
+      const done = this.#getTrials(best.setup).length;
+      const next = worstFirst[done];
+      const isDue = next === undefined || done >= trialsBeforeChecks;
+      const hazard = isDue ? yield* this.#findHazard(best) : undefined;
+      if (hazard !== undefined) {
         changes.shift();
-        yield { kind: "suggestion", suggestion: yield* this.#findTradeoffs(best) };
+        yield { kind: "rejection", rejection: { newLine: best.newLine, ...hazard } };
+      } else if (next === undefined) {
+        changes.shift();
+        yield this.#buildSuggestion(best);
       } else {
-        yield { kind: "working", caption: `Trying ${best.newLine}: ${size + 1} of ${this.#count}` };
-        await this.#runTrial(best.setup, next.phase);
+        const caption = `Trying ${best.newLine}: run ${done + 1} of ${this.#setup.tries}`;
+        yield { kind: "working", caption };
+        await this.#addTrial(best.setup, next.phase);
       }
     }
   }
 
-  async *#findTradeoffs({ oldLine, newLine, setup }: LineChange): Analysis<Suggestion> {
-    const { broke, seconds } = setup;
-    const others = otherIncidents.filter(
-      (other) => other.broke !== broke || (broke === "cut" && seconds < other.seconds),
-    );
-    const tradeoffs: Tradeoff[] = [];
-    for (const incident of [{ broke, seconds }, ...others]) {
-      const before = worstHarm(
-        yield* this.#runAllTrials({ ...this.#setup, ...incident }, "without"),
-      );
-      const after = worstHarm(yield* this.#runAllTrials({ ...setup, ...incident }, "with"));
-      for (const kind of harmKinds.filter((metric) => after[metric] > before[metric] + noiseMs)) {
-        tradeoffs.push({
-          incident: describeIncident(incident),
-          kind,
-          beforeMs: before[kind],
-          afterMs: after[kind],
-        });
+  /**
+   * Returns the first incident in which a change makes split brain worse. The
+   * safety checks use seeds that had no part in choosing the change.
+   */
+  async *#findHazard(change: LineChange): Analysis<Regression | undefined> {
+    for (const check of listSafetyChecks(this.#setup)) {
+      for (const [variant, base] of [
+        ["without", this.#setup],
+        ["with", change.setup],
+      ] as const) {
+        const setup = { ...base, ...check };
+        for (const phase of spreadPhases(setup.tries).slice(this.#getTrials(setup).length)) {
+          const caption = `Checking what happens ${variant} ${change.newLine} if ${describeIncident(setup)}`;
+          yield { kind: "working", caption };
+          await this.#addTrial(setup, phase);
+        }
       }
+      const regression = this.#compare(change, check, "twoLeadersMs");
+      if (regression !== undefined) return regression;
     }
-    const tries = yield* this.#runAllTrials(setup, "with");
-    return { oldLine, newLine, tries, checkedIncidents: others.map(describeIncident), tradeoffs };
+    return this.#compare(change, {}, "twoLeadersMs");
   }
 
-  async *#runAllTrials(
-    setup: IncidentSetup,
-    variant: "with" | "without",
-  ): Analysis<readonly Trial[]> {
-    const tries: Trial[] = [];
-    // Simulate other incidents in only every second phase, because the user is waiting.
-    const stride = describeIncident(setup) === describeIncident(this.#setup) ? 1 : 2;
-    const total = Math.ceil(this.#count / stride);
-    for (let phase = 0; phase < this.#count; phase += stride) {
-      const cached = this.#getTrials(setup).get(phase);
-      const progress = `${tries.length + 1} of ${total} ${variant} it`;
-      const caption = `A line helps. Checking its price if ${describeIncident(setup)}: ${progress}`;
-      if (cached === undefined) yield { kind: "working", caption };
-      tries.push(cached ?? (await this.#runTrial(setup, phase)));
-    }
-    return tries;
+  #buildSuggestion(change: LineChange): AnalysisProgress {
+    const checks = listSafetyChecks(this.#setup);
+    const ownIncident = describeIncident(this.#setup);
+    const tradeoffs = [{}, ...checks.filter((check) => describeIncident(check) !== ownIncident)]
+      .flatMap((check) => harmKinds.map((kind) => this.#compare(change, check, kind)))
+      .filter((regression) => regression !== undefined);
+    const suggestion = {
+      oldLine: change.oldLine,
+      newLine: change.newLine,
+      trials: this.#getTrials(change.setup).toSorted((a, b) => a.phase - b.phase),
+      checkedIncidents: checks.map(describeIncident),
+      runsPerCheck: checks[0]?.tries ?? 0,
+      tradeoffs,
+    };
+    return { kind: "suggestion", suggestion };
   }
 
-  async #runTrial(setup: IncidentSetup, phase: number): Promise<Trial> {
+  /** Compares the finished trials of an incident. Returns undefined unless the change does worse. */
+  #compare(
+    change: LineChange,
+    check: Partial<IncidentSetup>,
+    kind: HarmKind,
+  ): Regression | undefined {
+    const before = summarizeHarm(this.#getTrials({ ...this.#setup, ...check }), kind);
+    const after = summarizeHarm(this.#getTrials({ ...change.setup, ...check }), kind);
+    const isWorse =
+      kind === "twoLeadersMs"
+        ? isSplitBrainWorse(before, after)
+        : after.worstMs > before.worstMs + noiseMs;
+    const incident = describeIncident({ ...this.#setup, ...check });
+    return isWorse ? { incident, kind, before, after } : undefined;
+  }
+
+  async #addTrial(setup: IncidentSetup, phase: number): Promise<Trial> {
     const trial = await runTrial(setup, phase);
-    this.#trials.set(JSON.stringify(setup), this.#getTrials(setup).set(phase, trial));
+    this.#getTrials(setup).push(trial);
     return trial;
   }
 
-  #getTrials(setup: IncidentSetup): Map<number, Trial> {
-    return this.#trials.get(JSON.stringify(setup)) ?? new Map();
+  #getTrials(setup: IncidentSetup): Trial[] {
+    const key = JSON.stringify(setup);
+    const trials = this.#trials.get(key) ?? [];
+    this.#trials.set(key, trials);
+    return trials;
   }
 }
 
-/** Returns the sum of the worst value of each metric. */
-function totalCost(tries: readonly Trial[]): number {
-  const worst = worstHarm(tries);
-  return harmKinds.reduce((sum, kind) => sum + Math.min(endlessOutageCostMs, worst[kind]), 0);
-}
-
-function describeIncident({ broke, seconds }: Pick<IncidentSetup, "broke" | "seconds">): string {
-  return `${failureModes[broke].caption} for ${seconds} s`;
-}
-
-/**
- * Builds a Kubernetes-like scenario: nodes restart when they exit, and clients use the ready nodes.
- */
-function buildScenario(setup: IncidentSetup) {
-  const { begin, end } = failureModes[setup.broke];
-  return scenarioSchema.parse({
-    scenario: "night",
-    title: describeIncident(setup),
-    nodes: setup.nodes,
-    etcdMembers: setup.members,
-    ttl: `${setup.settings.ttl}s`,
-    lnd: { "*": toFlags(setup) },
-    supervised: true,
-    probes: true,
-    steps: [
-      { await: { kind: "state", state: "SERVER_ACTIVE" } },
-      { after: "5s", ...begin },
-      { after: `${setup.seconds}s`, ...end },
-    ],
-    expect: [],
-  });
-}
-
-const incidentKinds = ["faultInjected", "killed", "paused", "stopping", "memberStopped"];
-
-async function runTrial(setup: IncidentSetup, phase: number): Promise<Trial> {
-  const { shiftMs, harm, events, verdicts } = await playPhase(
-    {
-      scenario: buildScenario(setup),
-      seed: 1,
-      probes: { readiness: (state) => setup.readyIn.includes(state) },
-    },
-    phase,
-    setup.tries,
+/** Whether split brain is new, longer in the worst run, or longer over all runs. */
+function isSplitBrainWorse(before: HarmSummary, after: HarmSummary): boolean {
+  const toleranceMs = before.affectedRuns === 0 ? 0 : noiseMs;
+  return (
+    after.worstMs > before.worstMs + toleranceMs || after.totalMs > before.totalMs + toleranceMs
   );
-  const failedVerdict = verdicts.find(({ problem }) => problem !== undefined);
-  if (failedVerdict !== undefined)
-    throw new Error(`This night cannot be played: ${failedVerdict.problem}`);
-  const lanes = new Lanes();
-  for (const event of events) lanes.add(event);
-  return {
-    shiftMs,
-    harm,
-    beginMs: events.find(({ kind }) => incidentKinds.includes(kind))?.atMs ?? 0,
-    settledMs: events.findLast(({ kind }) => kind !== "invoiceAdded")?.atMs ?? 0,
-    endMs: events.at(-1)?.atMs ?? 0,
-    lanes: lanes.all.filter(({ kind }) => kind === "invoices" || kind === "node"),
-    outages: measureService(events).outages,
-  };
+}
+
+/** Orders the phases so that the first few already cover the whole cycle. */
+function spreadPhases(count: number): number[] {
+  const passes = 6;
+  return Array.from({ length: count }, (_, phase) => phase).sort(
+    (a, b) => (a % passes) - (b % passes) || a - b,
+  );
+}
+
+/** Returns the sum of the worst value of each kind of harm, plus the cost of split brain. */
+function totalCost(trials: readonly Trial[]): number {
+  const worst = worstHarm(trials);
+  return harmKinds.reduce(
+    (sum, kind) => sum + Math.min(endlessOutageCostMs, worst[kind]),
+    worst.twoLeadersMs > 0 ? splitBrainCostMs : 0,
+  );
 }

@@ -20,32 +20,32 @@ const fault = (inject: FaultSpec) => ({
 
 /** The failures that the form offers, keyed by the `broke` parameter of a link. */
 export const failureModes = {
-  etcd: { label: "etcd was away", caption: "etcd is away", ...fault({ kind: "etcdDown" }) },
+  etcd: { label: "etcd outage", caption: "etcd is down", ...fault({ kind: "etcdDown" }) },
   cut: {
-    label: "leader lost etcd",
-    caption: "lnd-1 is cut off from etcd",
+    label: "Leader partition",
+    caption: "lnd-1 is partitioned from etcd",
     ...fault({ kind: "blackhole", link: "lnd-1:etcd" }),
   },
   kill: {
-    label: "leader crashed",
-    caption: "lnd-1 has no power",
+    label: "Leader crash",
+    caption: "lnd-1 crashes and stays down",
     begin: { kill: "lnd-1" },
     end: { start: "lnd-1" },
   },
   freeze: {
-    label: "leader froze",
+    label: "Leader freeze",
     caption: "lnd-1 is frozen",
     begin: { pause: "lnd-1" },
     end: { resume: "lnd-1" },
   },
   stop: {
-    label: "leader was stopped",
+    label: "Leader shutdown",
     caption: "lnd-1 is stopped",
     begin: { stop: "lnd-1" },
     end: { start: "lnd-1" },
   },
   member: {
-    label: "one member crashed",
+    label: "etcd member crash",
     caption: "lnd-1's etcd member is down",
     begin: { kill: "etcd-1" },
     end: { start: "etcd-1" },
@@ -78,7 +78,7 @@ export const exampleIncident: IncidentInput = {
   members: "1",
   broke: "etcd",
   seconds: "45",
-  tries: "20",
+  tries: "60",
 };
 
 /**
@@ -103,4 +103,29 @@ export function readIncidentLink(hash: string): IncidentInput {
     Object.hasOwn(exampleIncident, name),
   );
   return { ...exampleIncident, ...Object.fromEntries(params) };
+}
+
+/** One trial of an incident, as a link names it. */
+export interface TrialLink {
+  readonly formValues: IncidentInput;
+  readonly phase: number;
+  /** The suggested line to apply, if any. */
+  readonly line: string | undefined;
+}
+
+/** Returns the URL fragment that opens a trial in the player. */
+export function writeTrialLink({ formValues, phase, line }: TrialLink): string {
+  const params = new URLSearchParams({ run: String(phase + 1), ...(line && { with: line }) });
+  return `${writeIncidentLink(formValues)}&${params}`;
+}
+
+/** Parses a URL fragment. Returns undefined unless it names a trial. */
+export function readTrialLink(hash: string): TrialLink | undefined {
+  const params = new URLSearchParams(hash);
+  if (!params.has("run")) return undefined;
+  return {
+    formValues: readIncidentLink(hash),
+    phase: Number(params.get("run")) - 1,
+    line: params.get("with") ?? undefined,
+  };
 }

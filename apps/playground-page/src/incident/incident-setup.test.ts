@@ -5,6 +5,7 @@ import {
   candidateChanges,
   type IncidentSetup,
   listDeviations,
+  listSafetyChecks,
   toFlags,
   validateIncident,
 } from "./incident-setup.ts";
@@ -21,7 +22,10 @@ const setup: IncidentSetup = {
   members: 1,
   broke: "etcd",
   seconds: 45,
-  tries: 20,
+  tries: 60,
+  firstSeed: 1,
+  probeTiming: {},
+  probeNotes: [],
 };
 
 test("the example has lnd's defaults, which become the flags of its nodes", async () => {
@@ -71,7 +75,7 @@ test("a setting outside the supported range is rejected with that range", async 
     [`${check}.backoff`, "601s", "0s to 600s"],
     [`${check}.attempts`, "21", "0 to 20"],
   ]) {
-    const message = `This page plays ${name} from ${range}.`;
+    const message = `This page simulates ${name} from ${range}.`;
     await assert.rejects(read({ conf: `${name}=${value}` }), { field: "conf", message });
   }
 });
@@ -93,10 +97,11 @@ test("a pod without a probe is ready in every state", async () => {
 
 test("a note says when lnd.conf does not turn the election on", () => {
   const election = "cluster.enable-leader-election";
-  const note = `Played with ${election}=true, which this lnd.conf does not set.`;
+  const note = `Simulated with ${election}=true, which this lnd.conf does not set.`;
   assert.deepEqual(
     ["", `${election}=0`, `${election}=False`, `${election}=1\ndb.backend=etcd`].map(
       listDeviations,
+      listSafetyChecks,
     ),
     [[note], [note], [note], []],
   );
@@ -143,5 +148,48 @@ test("a change replaces one line, and a probe that passes in other states is cha
         setup: { ...setup, probe },
       },
     );
+  }
+});
+
+test("safety checks cover other kinds of incident and the user's own, on seeds that no trial uses", () => {
+  const checks = listSafetyChecks({ ...setup, broke: "stop", seconds: 7 });
+  assert.deepEqual(
+    checks.map(({ broke, seconds, tries }) => `${broke} ${seconds} ×${tries}`),
+    ["cut 180 ×10", "etcd 45 ×10", "freeze 180 ×10", "kill 5 ×10", "stop 7 ×10"],
+  );
+  assert.ok(checks.every(({ firstSeed }) => firstSeed > setup.firstSeed + setup.tries));
+  assert.equal(listSafetyChecks(setup).length, 4, "the user's incident is not listed twice");
+});
+
+test("a probe in Kubernetes YAML is read, with its timings", async () => {
+  const command = `[sh, -c, "lncli state | grep -q 'SERVER_ACTIVE'"]`;
+  const exec = await read({
+    probe: `\uFEFF  readinessProbe:\r\n    exec:\r\n      command: ${command}\r\n    periodSeconds: 2\r\n    failureThreshold: 1`,
+  });
+  assert.deepEqual(exec.readyIn, ["SERVER_ACTIVE"]);
+  assert.deepEqual(exec.probeTiming, { periodMs: 2000, failureThreshold: 1 });
+  for (const probe of [
+    "httpGet: { path: /v1/state, port: rest, scheme: HTTPS }",
+    '{"readinessProbe": {"tcpSocket": {"port": 10009}}}',
+  ]) {
+    assert.equal((await read({ probe })).readyIn.length, 6, probe);
+  }
+  const plainHttp = await read({ probe: "httpGet: { path: /v1/state, port: 8080 }" });
+  assert.deepEqual(plainHttp.readyIn, []);
+  assert.match(plainHttp.probeNotes.join(), /fails on a healthy leader/);
+});
+
+test("YAML that the page cannot simulate is rejected, never run as a command", async () => {
+  for (const [probe, message] of [
+    ["livenessProbe:\n  tcpSocket: { port: 8080 }", /“livenessProbe”/],
+    ["apiVersion: v1\nkind: Pod", /only the readinessProbe block/],
+    ["grpc: { port: 10009 }", /“grpc”/],
+    ["httpGet: { port: 8080, httpHeaders: [] }", /“httpHeaders”/],
+    ["tcpSocket: { port: 1234 }", /port 1234/],
+    ["readinessProbe: { periodSeconds: 5 }", /exactly one of/],
+    ["exec: { command: [", /isn't valid YAML/],
+    ["exec: { command: [a] }\nperiodSeconds: 0", /^periodSeconds: /],
+  ] as const) {
+    await assert.rejects(read({ probe }), { field: "probe", message });
   }
 });

@@ -1,7 +1,13 @@
 import { readLeaderSettings } from "@leaderlab/cluster/memory";
-import { explainBadCheck, type LndState, readConfLines } from "@leaderlab/lnd-timing";
+import {
+  explainBadCheck,
+  type LndState,
+  type ProbeSettings,
+  readConfLines,
+} from "@leaderlab/lnd-timing";
 import { findPassingStates, usesUnknownProgram } from "../simulation/start-run.ts";
 import { exampleIncident, failureModes, type IncidentInput } from "./incident-input.ts";
+import { type Probe, readProbe } from "./read-probe.ts";
 
 /**
  * The lnd.conf settings that affect a failover, with their units and the range that can be
@@ -24,12 +30,17 @@ export interface IncidentSetup {
   readonly settings: Readonly<Record<Setting, number>>;
   readonly probe: string;
   readonly readyIn: readonly LndState[];
+  readonly probeTiming: Partial<ProbeSettings>;
+  /** What the user should know about how the probe was read. */
+  readonly probeNotes: readonly string[];
   readonly nodes: number;
   readonly members: number;
   readonly broke: keyof typeof failureModes;
   readonly seconds: number;
-  /** The number of trials, each with a different start time. */
+  /** The number of trials, each with its own start time and seed. */
   readonly tries: number;
+  /** The seed of the first trial. The others use the following seeds. */
+  readonly firstSeed: number;
 }
 
 /** An invalid form field. */
@@ -67,18 +78,32 @@ export async function validateIncident(formValues: IncidentInput): Promise<Incid
   if (!Object.hasOwn(failureModes, formValues.broke))
     throw new FieldError("broke", "Choose what broke.");
   if (formValues.broke === "member" && sizes.members === 1) {
-    throw new FieldError("broke", "With one member, choose “etcd was away”.");
+    throw new FieldError("broke", "With one member, choose “etcd outage”.");
   }
-  const probe = formValues.probe.trim();
-  if (probe !== "" && (await usesUnknownProgram(probe))) {
+  const broke = formValues.broke as IncidentSetup["broke"];
+  return { settings, ...(await evaluateProbe(formValues.probe)), ...sizes, broke, firstSeed: 1 };
+}
+
+async function evaluateProbe(text: string) {
+  let probe: Probe;
+  try {
+    probe = readProbe(text);
+  } catch (error) {
+    throw new FieldError("probe", (error as Error).message);
+  }
+  const { command, timing, notes } = probe;
+  if (command !== "" && (await usesUnknownProgram(command))) {
     throw new FieldError(
       "probe",
       "This page can run lncli and curl with grep, jq, sed, awk and test, but no other program.",
     );
   }
   // Kubernetes treats a pod without a readiness probe as ready.
-  const readyIn = await findPassingStates(probe || "true");
-  return { settings, probe, readyIn, ...sizes, broke: formValues.broke as IncidentSetup["broke"] };
+  const readyIn = await findPassingStates(command || "true");
+  const probeNotes = readyIn.includes("SERVER_ACTIVE")
+    ? notes
+    : [...notes, "This probe fails on a healthy leader, so the leader never gets traffic."];
+  return { probe: command, readyIn, probeTiming: timing, probeNotes };
 }
 
 function readSettings(text: string): IncidentSetup["settings"] {
@@ -89,7 +114,7 @@ function readSettings(text: string): IncidentSetup["settings"] {
     const { message } = error as Error;
     const [, line, reason] = /lnd\.conf:(\d+): (.*)/s.exec(message) ?? [];
     if (line === undefined) throw new FieldError("conf", message);
-    throw new FieldError("conf", `lnd refuses line ${line}: ${reason}`, Number(line));
+    throw new FieldError("conf", `lnd rejects line ${line}: ${reason}`, Number(line));
   }
   const problem = explainBadCheck(parsed);
   if (problem !== undefined) throw new FieldError("conf", `${problem}.`);
@@ -104,7 +129,7 @@ function readSettings(text: string): IncidentSetup["settings"] {
   const outOfRange = settingNames.find((setting) => !isInRange(setting, settings[setting]));
   if (outOfRange === undefined) return settings;
   const { name, min, max, unit } = settingSpecs[outOfRange];
-  throw new FieldError("conf", `This page plays ${name} from ${min}${unit} to ${max}${unit}.`);
+  throw new FieldError("conf", `This page simulates ${name} from ${min}${unit} to ${max}${unit}.`);
 }
 
 function isInRange(setting: Setting, value: number): boolean {
@@ -118,12 +143,12 @@ export function listDeviations(conf: string): readonly string[] {
   const notes: string[] = [];
   if (backend !== "etcd") {
     notes.push(
-      `Played with lnd's data in etcd, not ${backend}: your leader can still save invoices without etcd.`,
+      `Simulated with lnd's data in etcd, not ${backend}: your leader can still save invoices without etcd.`,
     );
   }
   if (/^(0|f)/i.test(values.get("cluster.enable-leader-election") ?? "false")) {
     notes.push(
-      "Played with cluster.enable-leader-election=true, which this lnd.conf does not set.",
+      "Simulated with cluster.enable-leader-election=true, which this lnd.conf does not set.",
     );
   }
   return notes;
@@ -180,4 +205,30 @@ export function candidateChanges(setup: IncidentSetup): readonly LineChange[] {
     { oldLine: probe || "(no probe)", newLine: exampleIncident.probe, setup: setupWithProbe },
     ...changes,
   ];
+}
+
+/** An incident to test a change against, with the number of runs and their seeds. */
+export type SafetyCheck = Pick<IncidentSetup, "broke" | "seconds" | "tries" | "firstSeed">;
+
+/**
+ * Lists the incidents that a change must be tested against, because what helps in one incident can
+ * hurt in another. The list has the user's own incident on new seeds, and each kind of incident
+ * that can outlast a lease or a health check. Those most likely to cause split brain come first.
+ */
+export function listSafetyChecks(setup: IncidentSetup): readonly SafetyCheck[] {
+  const { ttl } = setup.settings;
+  const incidents = [
+    { broke: "cut", seconds: Math.max(180, 2 * ttl) },
+    { broke: "etcd", seconds: Math.ceil(ttl / 2) },
+    { broke: "freeze", seconds: 2 * ttl },
+    { broke: "kill", seconds: 5 },
+  ] as const;
+  const own = { broke: setup.broke, seconds: setup.seconds };
+  const isOwn = ({ broke, seconds }: typeof own) => broke === own.broke && seconds === own.seconds;
+  const tries = Math.max(3, Math.ceil(setup.tries / 6));
+  return [...incidents, ...(incidents.some(isOwn) ? [] : [own])].map((incident) => ({
+    ...incident,
+    tries,
+    firstSeed: 1001,
+  }));
 }

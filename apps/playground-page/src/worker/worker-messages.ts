@@ -1,7 +1,8 @@
 import type { ExpectationResult } from "@leaderlab/cluster/scenarios";
 import type { TimelineEvent } from "@leaderlab/cluster/state";
 import type { AnalysisProgress } from "../incident/analysis-progress.ts";
-import type { IncidentInput } from "../incident/incident-input.ts";
+import type { IncidentInput, TrialLink } from "../incident/incident-input.ts";
+import type { TrialRecording } from "../incident/run-trial.ts";
 import type { CustomSettings } from "../lessons/custom-settings.ts";
 import type { Lesson } from "../lessons/lesson.ts";
 import type { RunSpec } from "../simulation/start-run.ts";
@@ -20,6 +21,8 @@ export type SimulationRequest =
    * analysis.
    */
   | { readonly ask: "analyze"; readonly formValues?: IncidentInput }
+  /** Repeats one trial of an incident and returns its timeline. */
+  | { readonly ask: "trial"; readonly link: TrialLink }
   /** Parses a timeline file, whose events are then requested in batches. */
   | { readonly ask: "timeline"; readonly file: Blob; readonly name: string }
   | { readonly ask: "timelinePart"; readonly from: number }
@@ -58,6 +61,7 @@ export interface SimulationResponses {
   readonly ping: undefined;
   readonly run: RunUpdate;
   readonly analyze: AnalysisProgress;
+  readonly trial: TrialRecording;
   readonly extend: RunUpdate;
   readonly timeline: TimelineSummary;
   readonly timelinePart: readonly TimelineEvent[];

@@ -11,7 +11,7 @@ type Field = keyof IncidentInput;
 /** The "Your cluster" form. It is created once, so that the browser keeps what the user types. */
 export class IncidentForm {
   readonly element: HTMLFormElement;
-  readonly #problem = make("p", { class: "problem", id: "night-problem", role: "alert" });
+  readonly #problem = make("p", { class: "problem", id: "incident-problem", role: "alert" });
 
   constructor(formValues: IncidentInput, onSubmit: () => void) {
     const field = (label: string, tag: string, attributes: Attributes, ...content: PageChild[]) =>
@@ -30,32 +30,37 @@ export class IncidentForm {
     };
     this.element = make<HTMLFormElement>(
       "form",
-      { class: "night-form", "data-key": "night", onsubmit },
+      { class: "incident-form", "data-key": "incident", onsubmit },
       make("h2", {}, "Your cluster"),
       make(
         "p",
         { class: "quiet" },
-        "Paste what you have: it stays in this page. A link holds the probe and the election's settings, no other line.",
+        "What you paste stays in your browser. Shared links contain only the probe and the election settings.",
       ),
       text("conf", "lnd.conf", 9),
-      text("probe", "Readiness probe", 2),
+      text("probe", "Readiness probe (a command, or Kubernetes YAML)", 3),
       count("nodes", "Nodes"),
       count("members", "etcd members"),
-      field("What broke", "select", { name: "broke" }, ...choices),
-      field("For, in seconds", "input", { name: "seconds", inputmode: "numeric" }),
+      field("Incident", "select", { name: "broke" }, ...choices),
+      field("Duration (seconds)", "input", { name: "seconds", inputmode: "numeric" }),
       // The number of trials can only be changed through a link, so hide it while it has its
       // default.
       make(
         "label",
         { hidden: formValues.tries === exampleIncident.tries },
-        "Tries",
+        "Runs",
         make("input", { name: "tries" }),
       ),
-      make("button", { type: "submit", class: "main wide" }, "Play my night ", keyCap("Enter")),
+      make(
+        "button",
+        { type: "submit", class: "main wide" },
+        "Simulate this outage ",
+        keyCap("Enter"),
+      ),
       make(
         "p",
         { class: "quiet" },
-        `Played ${formValues.tries} times, each a little later: it matters when an outage begins. The worst try counts.`,
+        `The result depends on timing and chance, so each run has its own start time and seed.`,
       ),
     );
     for (const [name, value] of Object.entries(formValues)) this.#input(name).value = value;

@@ -1,9 +1,16 @@
-import { worstHarm } from "@leaderlab/cluster/state";
-import type { AnalysisProgress, Suggestion, Trial } from "../../src/incident/analysis-progress.ts";
 import {
+  type AnalysisProgress,
+  type Rejection,
+  type Suggestion,
+  summarizeHarm,
+  type Trial,
+} from "../../src/incident/analysis-progress.ts";
+import {
+  exampleIncident,
   type IncidentInput,
   readIncidentLink,
   writeIncidentLink,
+  writeTrialLink,
 } from "../../src/incident/incident-input.ts";
 import { formatDuration } from "../../src/view/format-time.ts";
 import type { Headline } from "../../src/view/headline.ts";
@@ -12,24 +19,32 @@ import { flashConfirmation } from "../dom/copy-link.ts";
 import { make, type PageChild, part, render } from "../dom/elements.ts";
 import { showHeadline } from "../player/headline-view.ts";
 import type { Screen } from "../screens/screen.ts";
-import { drawFigures, drawSuggestion, drawTrials } from "./incident-figures.ts";
+import {
+  drawFigures,
+  drawRejections,
+  drawSuggestion,
+  formatFrequency,
+} from "./incident-figures.ts";
 import { IncidentForm } from "./incident-form.ts";
+import { drawTrialBars } from "./trial-bars.ts";
 import { drawTrialLanes } from "./trial-lanes.ts";
 
 /** The results of an analysis so far, and which of them are displayed. */
 class AnalysisResults {
+  formValues = exampleIncident;
   incident = "";
   trialCount = 1;
   notes: readonly string[] = [];
-  readonly tries: Trial[] = [];
+  readonly trials: Trial[] = [];
+  readonly rejections: Rejection[] = [];
   readonly suggestions: Suggestion[] = [];
   /** What the worker is doing, or an empty string while it is idle. */
   activity = "";
   /** Whether all suggestions have been found. */
   isComplete = false;
   suggestionIndex = 0;
-  /** The selected trial. Undefined selects the worst. */
-  trialIndex: number | undefined;
+  /** The phase of the selected trial. Undefined selects the worst. */
+  selectedPhase: number | undefined;
 }
 
 /** The total horizontal padding and border of a card. */
@@ -41,10 +56,10 @@ const cardInset = 34;
  */
 export class IncidentScreen implements Screen {
   readonly name = "Your cluster";
-  readonly layout = "night";
+  readonly layout = "incident";
   readonly #simulation: SimulationClient;
   readonly #form: IncidentForm;
-  readonly #section = make("div", { class: "night" });
+  readonly #section = make("div", { class: "incident" });
   readonly #hasSettings: boolean;
   #results = new AnalysisResults();
 
@@ -73,39 +88,63 @@ export class IncidentScreen implements Screen {
 
   draw(): void {
     const results = this.#results;
-    const { incident, notes, tries, suggestions, suggestionIndex, trialIndex } = results;
-    const comparison = {
-      trialCount: results.trialCount,
-      before: tries,
-      after: suggestions[suggestionIndex]?.tries,
-    };
-    const [before, after] = [tries, comparison.after ?? []].map((trials) =>
-      trialIndex === undefined ? worstTrial(trials) : trials[trialIndex],
-    );
-    const choose = (index: number) => {
-      results.trialIndex = index === trialIndex ? undefined : index;
+    const { notes, trials, trialCount, suggestions, suggestionIndex, selectedPhase } = results;
+    const comparison = { trialCount, before: trials, after: suggestions[suggestionIndex]?.trials };
+    const selected = trials.find(({ phase }) => phase === selectedPhase) ?? worstTrial(trials);
+    const choose = (phase: number) => {
+      results.selectedPhase = phase === selectedPhase ? undefined : phase;
       this.draw();
     };
-    const width = this.#section.clientWidth - cardInset;
     showHeadline(buildHeadline(results));
     render(
       this.#section,
       ...notes.map((note) => make("p", { class: "problem" }, note)),
       drawFigures(comparison),
-      before &&
+      selected &&
         make(
           "div",
-          { class: "night-card night-advice" },
+          { class: "incident-card incident-advice" },
           make("div", {}, ...this.#drawAdvice()),
-          drawTrials(comparison, before, choose),
+          drawTrialBars(comparison, selected, choose),
         ),
-      before &&
-        make("div", { class: "night-card" }, drawTrialLanes(incident, before, after, width)),
+      selected && this.#drawTrial(selected),
+      drawRejections(results.rejections),
       make(
         "p",
         { class: "quiet" },
-        "Played as on Kubernetes: a node that exits is restarted, and an invoice every 2 s goes to the nodes whose probe passes. The probe runs every 10 s, and three failures take a node out.",
+        "Simulated as on Kubernetes: a node that exits is restarted, and every 2 s an invoice request goes to a node whose probe passes. Unless your probe says otherwise, it runs every 10 s and three failures take a node out of service.",
       ),
+    );
+  }
+
+  /** Draws the timeline of one trial, with links that open it in the player. */
+  #drawTrial(trial: Trial): PageChild {
+    const { incident, formValues, suggestions, suggestionIndex, selectedPhase } = this.#results;
+    const { phase } = trial;
+    const suggestion = suggestions[suggestionIndex];
+    // A new tab keeps this analysis, which would otherwise start over after going back.
+    const link = (caption: string, line?: string) =>
+      make(
+        "a",
+        { href: `#${writeTrialLink({ formValues, phase, line })}`, target: "_blank" },
+        caption,
+      );
+    const width = this.#section.clientWidth - cardInset;
+    return make(
+      "div",
+      { class: "incident-card" },
+      make(
+        "div",
+        { class: "incident-row" },
+        make("h2", {}, `${selectedPhase === undefined ? "Worst run: run" : "Run"} ${phase + 1}`),
+        make(
+          "span",
+          { class: "incident-links" },
+          link("Open in the player"),
+          suggestion && link("Open it with the change", suggestion.newLine),
+        ),
+      ),
+      drawTrialLanes(incident, trial, suggestion?.trials[phase], width),
     );
   }
 
@@ -113,19 +152,21 @@ export class IncidentScreen implements Screen {
     const { suggestions, suggestionIndex, activity, isComplete } = this.#results;
     const suggestion = suggestions[suggestionIndex];
     const status = (caption: string) =>
-      make("p", { class: "quiet", "data-part": "night-status" }, caption);
+      make("p", { class: "quiet", "data-part": "incident-status" }, caption);
     if (suggestion === undefined) {
       return isComplete
         ? [
-            make("h2", {}, "No single line helps"),
-            status("Other leases and health checks were played. None did better."),
+            make("h2", {}, "No safe one-line change helps"),
+            status(
+              "Other TTLs and health checks either did no better or made split brain worse. To tune several settings together, run “leaderlab timing”.",
+            ),
           ]
-        : [make("h2", {}, "Looking for the line that helps most"), status(activity)];
+        : [make("h2", {}, "Looking for the change that helps most"), status(activity)];
     }
     const button = (caption: string, onclick: (event: Event) => void) =>
       make("button", { type: "button", onclick }, caption);
     return [
-      make("h2", {}, suggestionIndex === 0 ? "One line helps most" : "This line helps too"),
+      make("h2", {}, suggestionIndex === 0 ? "This change helps most" : "This change also helps"),
       ...drawSuggestion(suggestion),
       make(
         "p",
@@ -133,11 +174,7 @@ export class IncidentScreen implements Screen {
         button("Copy the line", ({ target }) => void this.#copy(suggestion, target as Element)),
         button("Try another", () => this.#tryAnother()),
       ),
-      status(
-        isComplete
-          ? `Line ${suggestionIndex + 1} of ${suggestions.length}. No other that was played helps.`
-          : activity,
-      ),
+      status(isComplete ? `Suggestion ${suggestionIndex + 1} of ${suggestions.length}.` : activity),
     ];
   }
 
@@ -162,13 +199,15 @@ export class IncidentScreen implements Screen {
     this.#simulation.dropResponses();
     this.#form.clearProblem();
     this.#results = new AnalysisResults();
-    void this.#analyze({ formValues: this.#form.formValues });
+    const { formValues } = this.#form;
+    this.#results.formValues = formValues;
+    void this.#analyze({ formValues });
   }
 
   /** Requests one run after another, until there is a suggestion or the analysis ends. */
   async #analyze(firstRequest: { readonly formValues?: IncidentInput }): Promise<void> {
     const results = this.#results;
-    results.activity = "Starting …";
+    results.activity = "Starting…";
     try {
       for (let request = firstRequest; results.activity !== ""; request = {}) {
         this.draw();
@@ -195,8 +234,11 @@ export class IncidentScreen implements Screen {
         history.replaceState(null, "", `#${this.link}`);
         part("headline").scrollIntoView({ block: "center" });
         return results.activity;
-      case "try":
-        return `Played ${results.tries.push(progress.trial)} of ${results.trialCount}`;
+      case "trial":
+        return `Finished ${results.trials.push(progress.trial)} of ${results.trialCount} runs`;
+      case "rejection":
+        results.rejections.push(progress.rejection);
+        return results.activity;
       case "working":
         return progress.caption;
       case "suggestion":
@@ -212,26 +254,34 @@ export class IncidentScreen implements Screen {
   }
 }
 
-function worstTrial(tries: readonly Trial[]): Trial | undefined {
-  const { noInvoiceMs } = worstHarm(tries);
-  return tries.find(({ harm }) => harm.noInvoiceMs === noInvoiceMs);
+/** Returns the trial with the longest split brain or, among equals, the longest downtime. */
+function worstTrial(trials: readonly Trial[]): Trial | undefined {
+  return trials.toSorted(
+    ({ harm: a }, { harm: b }) => b.twoLeadersMs - a.twoLeadersMs || b.noInvoiceMs - a.noInvoiceMs,
+  )[0];
 }
 
-function buildHeadline({ tries, trialCount, activity, incident }: AnalysisResults): Headline {
-  if (tries.length < trialCount) {
+function buildHeadline({ trials, trialCount, activity, incident }: AnalysisResults): Headline {
+  if (trials.length === 0) {
     return activity === ""
       ? {
-          title: "What does a bad night cost you?",
-          detail: "Play it with your own settings.",
+          title: "What would an outage cost you?",
+          detail: "Simulate it with your own settings.",
           isProblem: false,
         }
-      : { title: "Playing your night.", detail: activity, isProblem: false };
+      : { title: "Simulating your outage…", detail: activity, isProblem: false };
   }
-  const { noInvoiceMs } = worstHarm(tries);
-  const detail = `At worst, when ${incident}.`;
-  if (noInvoiceMs === 0) return { title: "Every invoice got through.", detail, isProblem: false };
-  const title = Number.isFinite(noInvoiceMs)
-    ? `Nobody could pay for ${formatDuration(noInvoiceMs)}.`
-    : "Nobody can pay until you step in.";
-  return { title, detail, isProblem: true };
+  const downtime = summarizeHarm(trials, "noInvoiceMs");
+  const splitBrain = summarizeHarm(trials, "twoLeadersMs");
+  const progress =
+    trials.length < trialCount ? ` (${trials.length} of ${trialCount} runs so far)` : "";
+  const detail = `When ${incident}${progress}.`;
+  const sentences = [
+    downtime.worstMs === Number.POSITIVE_INFINITY
+      ? "Payments stay down until someone intervenes."
+      : downtime.worstMs > 0 && `Up to ${formatDuration(downtime.worstMs)} of downtime.`,
+    splitBrain.worstMs > 0 && `Split brain ${formatFrequency(splitBrain)}.`,
+  ].filter((sentence) => sentence !== false);
+  if (sentences.length > 0) return { title: sentences.join(" "), detail, isProblem: true };
+  return { title: `Downtime ${formatFrequency(downtime)}.`, detail, isProblem: false };
 }

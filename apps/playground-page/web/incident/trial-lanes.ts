@@ -45,7 +45,7 @@ export function drawTrialLanes(
     {
       viewBox: `0 0 ${width} ${bottom}`,
       role: "img",
-      "aria-label": `Timeline of one try: ${incident}`,
+      "aria-label": `Timeline of one run: ${incident}`,
     },
     drawHatchPattern(),
     ...drawRuler(scale, before.beginMs),

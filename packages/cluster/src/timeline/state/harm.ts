@@ -6,9 +6,9 @@ import { ServiceMeter } from "./service-meter.ts";
  * Display labels for the three kinds of harm (client-visible impact) that an incident can cause.
  */
 export const harmWords = {
-  noInvoiceMs: "No invoice gets through",
-  twoLeadersMs: "Two nodes lead",
-  wrongTrafficMs: "Customers are sent to a wrong node",
+  noInvoiceMs: "Downtime",
+  twoLeadersMs: "Split brain",
+  wrongTrafficMs: "Misrouted traffic",
 } as const;
 
 /** A kind of impact. */
