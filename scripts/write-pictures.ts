@@ -22,5 +22,5 @@ await page.goto(
 await page.locator("[data-payment]").waitFor();
 await page.screenshot({ path: `${folder}money.png` });
 await page.goto(`${server.url}#cluster&broke=etcd`);
-await page.locator("[data-part=price]").waitFor({ timeout: 300_000 });
+await page.locator("[data-part=tradeoff]").waitFor({ timeout: 300_000 });
 await page.screenshot({ path: `${folder}your-cluster.png` });

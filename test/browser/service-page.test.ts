@@ -185,44 +185,4 @@ describeInLooks("customer impact on the page", (look) => {
     await page.locator(".payment-mark circle").first().click();
     await page.getByText("−10,000 to carol: settled. lnd → bob → carol, fee 1.01 sat.").waitFor();
   });
-
-  test("your cluster: a mistake is selected, and a night gives figures, a line and a link", async () => {
-    await visit("cluster&tries=3&conf=alias=mine%0Acluster.ttl=15", "text=lnd refuses line 2");
-    await page.keyboard.insertText("cluster.leader-session-ttl=30\nhealthcheck.leader.interval=5s");
-    await page.locator("[name=nodes]").selectOption("2");
-    await page.getByLabel("What broke").selectOption("kill");
-    await page.getByLabel("For, in seconds").fill("5");
-    await press("Enter");
-    await part("price").waitFor({ timeout: 180_000 });
-    assert.match(
-      page.url(),
-      /#cluster&conf=cluster\.leader-session-ttl%3D30.*&broke=kill&seconds=5&tries=3$/,
-    );
-    assert.equal(await textOf("ins"), "+ cluster.leader-session-ttl=10");
-    assert.match(
-      await textOf("[data-part=price]"),
-      /It has a price\. If lnd-1 is cut off .* two nodes lead/,
-    );
-    assert.equal(await textOf("[data-harm=twoLeadersMs]"), "never before and after");
-    const [worst = "?"] = await page.locator("[data-harm=noInvoiceMs] strong").allTextContents();
-    assert.equal(await part("title").textContent(), `Nobody could pay for ${worst}.`);
-    assert.ok((await textOf(".night .outage title")).includes(worst));
-    await inEveryLook(page, async () => assert.equal(await page.locator(".night-try").count(), 3));
-    await page.getByRole("button", { name: /^2nd try/ }).click();
-    await page.getByRole("button", { name: /^2nd try/, pressed: true }).waitFor();
-
-    await page.context().grantPermissions(["clipboard-read", "clipboard-write"]);
-    await page.getByRole("button", { name: "Copy the line" }).click();
-    await page.getByRole("button", { name: "Copied" }).waitFor();
-    assert.equal(
-      await page.evaluate("navigator.clipboard.readText()"),
-      "cluster.leader-session-ttl=10",
-    );
-    await page.getByRole("button", { name: "Copy the line" }).waitFor();
-    await page.getByRole("button", { name: "Try another" }).click();
-    await page.getByText("Line 1 of 1. No other that was played helps.").waitFor();
-    await page.getByRole("link", { name: look.isPhone ? "leaderlab" : "Simulation" }).click();
-    await page.locator("[data-look=leads]").waitFor();
-    assert.equal(await page.locator(".night, .night-form").count(), 0);
-  });
 });

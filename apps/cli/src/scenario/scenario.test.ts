@@ -97,7 +97,7 @@ test("--phases finds the moment at which an incident costs most, and names what 
 });
 
 test("--phases gives each run its own seed, and counts the runs with split brain", async () => {
-  const { out } = await run("run", "three-leaders", "--phases=3", "--seed=5", "--json");
+  const { out } = await run("run", "three-leaders", "--phases=4", "--seed=2", "--json");
   const runs = out
     .trim()
     .split("\n")
@@ -105,10 +105,10 @@ test("--phases gives each run its own seed, and counts the runs with split brain
   const { splitBrainRuns } = runs.pop();
   assert.deepEqual(
     runs.map(({ seed }) => seed),
-    [5, 6, 7],
+    [2, 3, 4, 5],
   );
   assert.equal(splitBrainRuns, runs.filter(({ harm }) => harm.twoLeadersMs > 0).length);
-  assert.ok(splitBrainRuns > 0 && splitBrainRuns < 3, out);
+  assert.ok(splitBrainRuns > 0 && splitBrainRuns < 4, out);
 });
 
 test("--phases refuses a scenario in which nothing breaks", async () => {

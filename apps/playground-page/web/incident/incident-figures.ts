@@ -63,13 +63,13 @@ function drawFigure(comparison: Comparison, kind: HarmKind): readonly PageChild[
 /** Draws a suggested change, its trade-offs, and how it was tested. */
 export function drawSuggestion(suggestion: Suggestion): readonly PageChild[] {
   const { oldLine, newLine, tradeoffs, checkedIncidents, runsPerCheck } = suggestion;
-  const sentences = [...new Set(tradeoffs.map(({ incident }) => incident))].map((incident) => {
+  const items = [...new Set(tradeoffs.map(({ incident }) => incident))].map((incident) => {
     const effects = tradeoffs.filter((tradeoff) => tradeoff.incident === incident);
-    return ` If ${incident}, ${effects.map(describeTradeoff).join("; ")}.`;
+    return make("li", {}, `If ${incident}, ${effects.map(describeTradeoff).join("; ")}.`);
   });
   const verdict =
     tradeoffs.length > 0
-      ? [make("strong", { class: "bad" }, "Trade-off:"), ...sentences]
+      ? [make("strong", { class: "bad" }, "Trade-off: "), make("ul", {}, ...items)]
       : [make("strong", {}, "No downside found.")];
   return [
     make(
@@ -78,7 +78,7 @@ export function drawSuggestion(suggestion: Suggestion): readonly PageChild[] {
       make("del", {}, `− ${oldLine}`),
       make("ins", {}, `+ ${newLine}`),
     ),
-    make("p", { "data-part": "tradeoff" }, ...verdict),
+    make("div", { class: "incident-tradeoff", "data-part": "tradeoff" }, ...verdict),
     make(
       "p",
       { class: "quiet" },

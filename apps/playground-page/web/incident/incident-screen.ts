@@ -136,7 +136,7 @@ export class IncidentScreen implements Screen {
       make(
         "div",
         { class: "incident-row" },
-        make("h2", {}, `${selectedPhase === undefined ? "Worst run: run" : "Run"} ${phase + 1}`),
+        make("h2", {}, `Run ${phase + 1}${selectedPhase === undefined ? ", the worst" : ""}`),
         make(
           "span",
           { class: "incident-links" },
