@@ -16,7 +16,7 @@ const yamlPattern =
   /^[\s{-]*"?(\w+Probe|exec|httpGet|tcpSocket|grpc|apiVersion|containers|healthcheck)"?\s*:/m;
 
 /** lnd's default ports, by the names that charts commonly give them. */
-const namedPorts = new Map([
+const namedPorts = new Map<string, number>([
   ...["rest", "restapi", "http", "https", "api"].map((name) => [name, 8080] as const),
   ...["grpc", "rpc"].map((name) => [name, 10_009] as const),
   ...["p2p", "peer", "lightning"].map((name) => [name, 9735] as const),
