@@ -176,6 +176,11 @@ export const lndDifferences: readonly Difference[] = [
       "`require`, `verify-ca` and `verify-full` work, with `sslrootcert`, `sslcert` and `sslkey` from the DSN only. `prefer` and `allow` connect without TLS. Errors about certificates are shorter than lnd's.",
   },
   {
+    topic: "shutdown during an etcd outage",
+    description:
+      "A shutdown waits for one database call, where lnd makes several. It therefore resigns earlier, and [its resignation times out more often](three-leaders.md#which-settings-prevent-it).",
+  },
+  {
     topic: "unresponsive Postgres",
     description:
       "A shutdown waits at most 30 s for the database, even without `--db.postgres.timeout`.",

@@ -33,8 +33,8 @@ export interface Timing {
  * The formulas assume that etcd is up unless stated otherwise, that it responds within 50 ms, and
  * that clocks do not drift. They do not cover two cases:
  * - Nodes that share a `--cluster.id` can lead at the same time indefinitely.
- * - After an etcd outage longer than the TTL, a follower leads without a key and every leader exits
- * at its next check, so without a supervisor no leader remains.
+ * - After an etcd outage longer than `splitBrainOutageMs`, a standby can lead without a key and every
+ * leader exits at its next check, so without a supervisor no leader remains.
  */
 export function computeTimings(settings: TimingSettings): readonly Timing[] {
   return [...leaseTimings(settings), ...detectionTimings(settings), ...overlapTimings(settings)];

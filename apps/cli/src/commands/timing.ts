@@ -1,5 +1,10 @@
 import type { SimulatedTimings } from "@leaderlab/cluster";
-import { computeTimings, noticesInTime, type Suggestion } from "@leaderlab/cluster/timing";
+import {
+  computeTimings,
+  noticesInTime,
+  type Suggestion,
+  splitBrainOutageMs,
+} from "@leaderlab/cluster/timing";
 import { defineCommand } from "../command-line/command-line.ts";
 import { createStyle } from "../terminal/style.ts";
 import type { Terminal } from "../terminal/terminal.ts";
@@ -61,6 +66,7 @@ function toJson({ node, simulated, suggestion }: NodeResult) {
     name,
     settings,
     timings: computeTimings(settings),
+    splitBrainOutageMs: splitBrainOutageMs(settings),
     simulated,
     ...(suggestion !== undefined && { suggestion }),
   };

@@ -2,6 +2,7 @@ import type { SimulatedTimings } from "@leaderlab/cluster";
 import {
   computeTimings,
   explainLateNotice,
+  explainSplitBrainOutage,
   noticesInTime,
   type Suggestion,
   seconds,
@@ -33,7 +34,10 @@ export function renderTimings(
       ...renderDistribution(timing.name, simulated).map((line) => `${indent}${line}`),
     ].join("\n");
   });
-  return `${[style.bold(heading), ...rows].join("\n")}\n`;
+  const warning = wrapText(
+    `Warning: ${explainSplitBrainOutage(settings)}. \`leaderlab scenario run three-leaders\` shows how.`,
+  );
+  return `${[style.bold(heading), ...rows, ...warning].join("\n")}\n`;
 }
 
 /** Renders the simulated distribution of one timing. Returns no lines if it was not simulated. */

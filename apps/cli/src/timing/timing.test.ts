@@ -22,6 +22,7 @@ test("lnd's defaults are explained with their formulas", async () => {
   assert.deepEqual(ending, { code: 0 });
   assert.match(out, /60\.2 s to 92\.5 s +outage after a crash/);
   assert.match(out, /= TTL 90 s \+ etcd's expiry tick 0\.5 s \+ takeover 2 s/);
+  assert.match(out, /^Warning: an etcd outage of 34 s or more can cause split brain/m);
   assert.doesNotMatch(out, /simulated/);
 });
 
