@@ -42,7 +42,7 @@ export async function renderFidelity(): Promise<string> {
     .map(({ name, description }) => [codeList([`--${name}`]), description]);
   return `# Fidelity
 
-leaderlab aims to behave like etcd 3.6.16 and lnd (master of August 2026, or [an older version](upgrade.md)).
+leaderlab aims to behave like etcd 3.6.16 and lnd (master of August 2026, or [an older version](lnd-versions.md)).
 Each method and flag is simulated, refused with an error that names it, or listed as having no effect. Those tables come from
 the code (\`npm run gen\`). The lists of differences cover what is known, and are not complete. Our etcd is tested
 against the real one. Our lnd follows recorded responses and lnd's source, and only models the Lightning protocol and
@@ -87,7 +87,7 @@ ${table(["flag", "status"], etcdFlags.sort())}
 
 ### lnd flags
 
-These flags work. Every other flag of an lnd release is parsed, has no effect, and prints a notice. Flags of lnd's test
+These flags work. Every other flag of the simulated release is parsed, has no effect, and prints a notice. Flags of lnd's test
 builds, such as \`--dev.*\` and \`--protocol.anchors\`, print a warning; \`--sim.strict\` rejects them, as a release build does.
 
 ${table(["flag", "effect"], lndFlags.sort())}

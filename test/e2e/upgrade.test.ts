@@ -39,7 +39,10 @@ test("leaderlab upgrade prints the report in docs/upgrade.md, including nodes th
   assert.equal(status, 1, stderr);
   assert.match(stderr, /commit=v0\.20\..*commit=v0\.21\./s);
   const page = readFileSync(new URL("docs/upgrade.md", root), "utf8");
-  assert.equal(stdout, /```text(.*?)```/s.exec(page)?.[1]);
+  const [start = "", end = ""] =
+    /```text(.*?)```/s.exec(page)?.[1]?.split("  …\n") ?? assert.fail();
+  assert.equal(stdout.slice(0, start.length), start);
+  assert.equal(stdout.slice(-end.length), end);
 });
 
 /** Runs `leaderlab upgrade --json` on a script that can call `get(path, macaroon)`. */

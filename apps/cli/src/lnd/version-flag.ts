@@ -1,24 +1,35 @@
-import { parseLndRelease, versionChoices } from "@leaderlab/lnd-sim/versions";
+import {
+  formatRelease,
+  type LndRelease,
+  parseLndRelease,
+  versionChoices,
+} from "@leaderlab/lnd-sim/versions";
 import { flag } from "../command-line/flag.ts";
 import { UsageError } from "../command-line/usage-error.ts";
 
 /**
- * An lnd version in two forms. `text` is the user's input (`0.19.1`), and `api` is its API version
+ * An lnd version in several forms. `text` is the user's input (`0.19.1`), and `api` is its API version
  * (`0.19`).
  */
 export interface ChosenVersion {
   readonly text: string;
   readonly api: string;
+  readonly release: LndRelease;
+  /** The name in reports, with a patch number only if the user gave one. */
+  readonly label: string;
 }
 
 /** Defines a flag that takes an lnd version. */
 export function versionFlag(purpose: string) {
   return flag({
     placeholder: "VERSION",
-    help: `${purpose}: ${versionChoices}.`,
+    help: `${purpose}: ${versionChoices}. A patch number, as in 0.18.2, counts.`,
     read(text, name): ChosenVersion {
-      const api = parseLndRelease(text)?.api;
-      if (api !== undefined) return { text, api };
+      const release = parseLndRelease(text);
+      if (release !== undefined) {
+        const { api } = release;
+        return { text, api, release, label: /\.\d+\./.test(text) ? formatRelease(release) : api };
+      }
       throw new UsageError(`--${name} takes ${versionChoices}, not "${text}"`);
     },
   });

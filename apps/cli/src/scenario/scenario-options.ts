@@ -20,6 +20,7 @@ import {
 import { didYouMean } from "../command-line/suggestion.ts";
 import { InputError, UsageError } from "../command-line/usage-error.ts";
 import { decodeText, readFile } from "../files/read-file.ts";
+import { versionFlag } from "../lnd/version-flag.ts";
 
 /** The options of `leaderlab scenario`. */
 export type ScenarioOptions =
@@ -55,6 +56,7 @@ const flags = {
     initial: "1",
     read: integerBetween(0, 999_999_999_999_999),
   }),
+  "lnd-version": versionFlag("The lnd version of all nodes, instead of the scenario's"),
   phases: flag({
     placeholder: "N",
     help: "Run it N times, each time with the next seed and the first fault a little later, and print the worst time without invoices, with two leaders and with traffic to a wrong node. Simulation only.",
@@ -95,12 +97,13 @@ export const scenarioCommandLine: CommandLine<typeof flags, ScenarioOptions> = {
       );
     }
     const scenario = loadScenario(name);
+    const version = values["lnd-version"];
     if (!scenario.fabrics.includes(runtime)) {
       throw new UsageError(`${scenario.scenario} is for ${scenario.fabrics.join(" and ")} only`);
     }
     return {
       verb,
-      scenario,
+      scenario: version ? { ...scenario, lndVersion: version.text } : scenario,
       runtime,
       etcd,
       seed: values.seed,

@@ -13,6 +13,7 @@ import {
   type Terminal,
 } from "../terminal/terminal.ts";
 import { defaultVariables, fillPlaceholders } from "./node-placeholders.ts";
+import { listOtherChanges, withMethodChanges } from "./table-changes.ts";
 import type { UpgradeOptions } from "./upgrade-options.ts";
 import { compareRuns, renderUpgrade, type VersionRun } from "./upgrade-report.ts";
 
@@ -41,22 +42,37 @@ export async function testUpgrade(
   const context = { options, terminal, interrupted };
   const oldRun = await runOnVersion(options.from, context);
   if (signal !== undefined) return { signal };
+  if (oldRun.startError !== undefined)
+    throw new InputError(`cannot start lnd: ${oldRun.startError}`);
   const newRun = await runOnVersion(options.to, context);
   if (signal !== undefined) return { signal };
-  const report = compareRuns(oldRun, newRun);
+  const path = { from: options.from.release, to: options.to.release };
+  const annotate = (run: VersionRun) => ({
+    ...run,
+    nodes: run.nodes.map((usage) => withMethodChanges(usage, path)),
+  });
+  const report = {
+    ...compareRuns(annotate(oldRun), annotate(newRun)),
+    otherChanges: listOtherChanges(path),
+  };
   terminal.out(options.isJson ? `${JSON.stringify(report)}\n` : renderUpgrade(report));
   return { code: exitCodes[report.verdict] };
 }
 
 async function runOnVersion(
-  { text: version, api }: ChosenVersion,
+  { text: version, label }: ChosenVersion,
   context: UpgradeContext,
 ): Promise<VersionRun> {
   const { options, terminal } = context;
   const plan = { version, flags: options.lndFlags, channels: [channel], history: false } as const;
-  const network = await startNetwork(plan).catch((error: Error) => {
-    throw new InputError(error.message.replace(/^startLnd:/, "cannot start lnd:"));
+  const network = await startNetwork(plan).catch(({ message }: Error) => {
+    const [, reason] = /^startLnd: (failed to load config.*)/s.exec(message) ?? [];
+    if (reason !== undefined) return reason;
+    throw new InputError(message.replace(/^startLnd:/, "cannot start lnd:"));
   });
+  if (typeof network === "string") {
+    return { version: label, failure: "lnd did not start", nodes: [], startError: network };
+  }
   const folder = createRunFolder("upgrade");
   try {
     await network.fund(channel.from, walletSatoshis);
@@ -75,10 +91,10 @@ async function runOnVersion(
     const failure = await runProgram(env, context);
     const providedNodeUsage = nodes.map((node) => node.history.usage());
     try {
-      return { version: api, failure, nodes: [...providedNodeUsage, ...readUsage(folder)] };
+      return { version: label, failure, nodes: [...providedNodeUsage, ...readUsage(folder)] };
     } catch (error) {
       return {
-        version: api,
+        version: label,
         failure,
         nodes: providedNodeUsage,
         usageError: (error as Error).message,

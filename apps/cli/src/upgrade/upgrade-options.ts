@@ -1,4 +1,4 @@
-import { isOlder } from "@leaderlab/lnd-sim/versions";
+import { formatRelease, isSince } from "@leaderlab/lnd-sim/versions";
 import type { CommandLine } from "../command-line/command-line.ts";
 import {
   anyString,
@@ -70,8 +70,8 @@ export const upgradeCommandLine: CommandLine<typeof flags, UpgradeOptions> = {
     if (from === undefined || to === undefined) {
       throw new UsageError("both versions are required, such as --from 0.20 --to 0.21");
     }
-    if (!isOlder(from.api, to.api))
-      throw new UsageError("--to must be a later minor version than --from");
+    if (isSince(from.release, [formatRelease(to.release)]))
+      throw new UsageError("--to must be a later version than --from");
     if (!command[0]) throw new UsageError("a program is required after --, such as -- npm test");
     if (timeoutMs <= 0 || timeoutMs > maxTimeoutMs)
       throw new UsageError("--timeout must be between 1ms and 24h");

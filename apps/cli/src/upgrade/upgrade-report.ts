@@ -1,5 +1,6 @@
 import type { ApiUsage, ApiUse, MethodUsage } from "@leaderlab/lnd-sim";
-import { isOlder } from "@leaderlab/lnd-sim/versions";
+import { isSince, parseLndRelease } from "@leaderlab/lnd-sim/versions";
+import type { OtherChange } from "./table-changes.ts";
 import { decideVerdict, type RunSummary, type Verdict } from "./upgrade-verdict.ts";
 
 /** One run of the program. */
@@ -10,6 +11,8 @@ export interface VersionRun {
   readonly nodes: readonly ApiUsage[];
   /** The error from reading the usage reports of nodes that the program started itself. */
   readonly usageError?: string;
+  /** Why lnd did not start, in which case the program did not run. */
+  readonly startError?: string;
 }
 
 /** The report's sections, in order. A finding is listed under the first one that applies. */
@@ -31,40 +34,65 @@ export interface UpgradeReport extends Verdict {
   readonly from: RunSummary;
   readonly to: RunSummary;
   readonly findings: readonly UpgradeFinding[];
+  /** The changes between the two versions that no call reveals. */
+  readonly otherChanges?: readonly OtherChange[];
 }
 
 /** Compares the run on the old version with the run on the new version. */
 export function compareRuns(oldRun: VersionRun, newRun: VersionRun): UpgradeReport {
   const applies = (change: Change, since: string | undefined) => {
-    if (since === undefined || isOlder(newRun.version, since)) return false;
-    return change === "removed" || change === "deprecated" || isOlder(oldRun.version, since);
+    if (since === undefined || !includes(newRun, since)) return false;
+    return change === "removed" || change === "deprecated" || !includes(oldRun, since);
   };
-  const uses = new Map([oldRun, newRun].flatMap(listUses).map((use) => [use.name, use]));
+  const uses = new Map([oldRun, newRun].flatMap(listUses).map((use) => [useKey(use), use]));
   const findings = [...uses.values()].flatMap(({ count: _, ...use }) => {
     const change = changes.find((kind) => applies(kind, use.versions[kind]));
-    const counts = { from: countUses(oldRun, use.name), to: countUses(newRun, use.name) };
+    const counts = { from: countUses(oldRun, use), to: countUses(newRun, use) };
     return change === undefined ? [] : [{ change, ...use, counts }];
   });
   findings.sort(
-    (a, b) => changes.indexOf(a.change) - changes.indexOf(b.change) || (a.name < b.name ? -1 : 1),
+    (a, b) =>
+      changes.indexOf(a.change) - changes.indexOf(b.change) ||
+      Number(a.name > b.name) - Number(a.name < b.name),
   );
   const runs = { from: summarize(oldRun), to: summarize(newRun) };
   const usesRemovedApi = findings.some(
     ({ change, counts }) => change === "removed" && counts.to > 0,
   );
-  return { version: 1, ...runs, findings, ...decideVerdict(runs, usesRemovedApi) };
+  const report = { version: 1, ...runs, findings } as const;
+  if (newRun.startError !== undefined) {
+    const summary = `lnd ${newRun.version} does not start with these flags: ${newRun.startError}`;
+    return { ...report, verdict: "breaks", summary };
+  }
+  const verdict = decideVerdict(runs, usesRemovedApi);
+  const isIncomplete =
+    verdict.verdict === "works" && findings.some((finding) => finding.isSimulated === false);
+  const caveat = isIncomplete ? " The runs did not test the changes marked as not simulated." : "";
+  return { ...report, ...verdict, summary: verdict.summary + caveat };
+}
+
+/** Returns whether a run's version has a change that came with the version `since`. */
+function includes({ version }: VersionRun, since: string): boolean {
+  const release = parseLndRelease(version);
+  return release !== undefined && isSince(release, [since]);
+}
+
+/** Identifies a use. One method can be affected by several changes. */
+function useKey({ name, note }: Pick<ApiUse, "name" | "note">): string {
+  return `${name} ${note}`;
 }
 
 function listUses({ nodes }: VersionRun): readonly ApiUse[] {
   return nodes.flatMap(({ uses }) => uses);
 }
 
-function countUses(run: VersionRun, name: string): number {
-  return sum(listUses(run).map((use) => (use.name === name ? use.count : 0)));
+function countUses(run: VersionRun, use: Pick<ApiUse, "name" | "note">): number {
+  return sum(listUses(run).map((other) => (useKey(other) === useKey(use) ? other.count : 0)));
 }
 
 function summarize({ version, failure, nodes, usageError }: VersionRun): RunSummary {
-  const matchingNodes = nodes.filter((node) => (node.version ?? version) === version);
+  const api = parseLndRelease(version)?.api;
+  const matchingNodes = nodes.filter((node) => (node.version ?? api) === api);
   const methods = mergeMethods(matchingNodes.flatMap((node) => node.methods ?? []));
   const calls = sum(matchingNodes.map((node) => node.calls));
   return {
@@ -101,7 +129,13 @@ function sum(values: readonly number[]): number {
 }
 
 /** Renders the report as text. */
-export function renderUpgrade({ from, to, findings, summary }: UpgradeReport): string {
+export function renderUpgrade({
+  from,
+  to,
+  findings,
+  otherChanges = [],
+  summary,
+}: UpgradeReport): string {
   const runs = [from, to].map(({ version, failure, calls }) => {
     const outcome = failure === undefined ? "passed" : `failed (${failure})`;
     return `lnd ${version}: ${outcome}, ${calls} ${calls === 1 ? "call" : "calls"}`;
@@ -114,12 +148,22 @@ export function renderUpgrade({ from, to, findings, summary }: UpgradeReport): s
     const lines = findings.filter((finding) => finding.change === change).flatMap(describe);
     return lines.length === 0 ? [] : [[headings[change], ...lines]];
   });
+  const others = otherChanges.map((change) => `  ${formatChange(change.since, change)}`);
+  if (others.length > 0) sections.push(["Changes that calls do not reveal", ...others]);
   return [runs, ...sections, [summary]].map((lines) => `\n${lines.join("\n")}\n`).join("");
 }
 
-function formatAdvice({ change, versions, replacement, note }: UpgradeFinding): string {
+function formatChange(
+  since: string | undefined,
+  { note, isSimulated }: Pick<ApiUse, "note" | "isSimulated">,
+): string {
+  return `since ${since}${isSimulated === false ? " (not simulated)" : ""}: ${note}`;
+}
+
+function formatAdvice(finding: UpgradeFinding): string {
+  const { change, versions, replacement } = finding;
   if (change === "added") return `requires ${versions.added} or later`;
-  if (change === "changed") return `since ${versions.changed}: ${note}`;
+  if (change === "changed") return formatChange(versions.changed, finding);
   const advice = replacement === undefined ? "leave it out" : `use ${replacement}`;
   return versions.removed === undefined ? advice : `removed in ${versions.removed}; ${advice}`;
 }

@@ -1,7 +1,9 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import type { ApiUse } from "@leaderlab/lnd-sim";
+import { parseLndRelease } from "@leaderlab/lnd-sim/versions";
 import { runAt } from "../testing/fake-terminal.ts";
+import { listOtherChanges, withMethodChanges } from "./table-changes.ts";
 import { compareRuns, renderUpgrade } from "./upgrade-report.ts";
 
 const use = (versions: ApiUse["versions"]): ApiUse => ({
@@ -87,5 +89,50 @@ New
 
 The program works on lnd 0.20: 2 of 2 calls succeeded, to Lightning.GetInfo. It fails on 0.18, so upgrade lnd before you deploy it.
 `,
+  );
+});
+
+const path = (from: string, to: string) => ({
+  from: parseLndRelease(from) ?? assert.fail(),
+  to: parseLndRelease(to) ?? assert.fail(),
+});
+
+test("changes to a method that the program called are listed, and marked if not simulated", () => {
+  const annotated = (version: string) => ({
+    ...run(version, []),
+    nodes: [withMethodChanges({ calls: 1, uses: [], methods }, path("0.18", "0.19"))],
+  });
+  const text = renderUpgrade(compareRuns(annotated("0.18"), annotated("0.19")));
+  assert.match(
+    text,
+    /GetInfo {2}\(1× on 0.18, 1× on 0.19\)\n {4}since 0.19 \(not simulated\): `synced_to_chain`/,
+  );
+  assert.match(text, /since 0.19: The experimental endorsement/);
+  assert.match(text, /works on lnd 0.19.* did not test the changes marked as not simulated/);
+  assert.doesNotMatch(text, /LookupInvoice|Quiescence/);
+});
+
+test("a patch release has its own changes, and a backport counts on each branch", () => {
+  assert.match(JSON.stringify(listOtherChanges(path("0.18.2", "0.18.3"))), /never stepped down/);
+  assert.deepEqual(listOtherChanges(path("0.18.1", "0.18.2")), []);
+  const usage = {
+    calls: 1,
+    uses: [],
+    methods: methods.map((method) => ({ ...method, name: "lnrpc.Lightning.UpdateChannelPolicy" })),
+  };
+  const since = (from: string, to: string) =>
+    withMethodChanges(usage, path(from, to)).uses.map(({ versions }) => versions.changed);
+  assert.deepEqual(
+    [since("0.20.1", "0.20.2"), since("0.20.1", "0.21.0"), since("0.20.1", "0.21.1")],
+    [["0.20.2"], [], ["0.21.1"]],
+  );
+});
+
+test("flags with which only the old version starts break the upgrade", () => {
+  const newRun = { ...run("0.21", [], "lnd did not start"), nodes: [], startError: "unknown flag" };
+  const { verdict, summary } = compareRuns(run("0.20", []), newRun);
+  assert.deepEqual(
+    [verdict, summary],
+    ["breaks", "lnd 0.21 does not start with these flags: unknown flag"],
   );
 });

@@ -13,16 +13,14 @@ import { describePattern, judgeExpectations, matches, walletStates } from "./jud
 import { judgeScenario, type ScenarioOutcome, StepLog } from "./judge-scenario.ts";
 import { type EventPattern, type Scenario, type ScenarioStep, withDefaults } from "./scenario.ts";
 import { startClients } from "./scenario-clients.ts";
+import { scenarioFlags } from "./scenario-flags.ts";
 import { ScenarioNetwork } from "./scenario-network.ts";
 
 const defaultAwaitTimeoutMs = 120_000;
 
 /** Returns the cluster options that a scenario needs, for either runtime. */
 export function scenarioCluster(scenario: Scenario): CommonClusterOptions {
-  const { healthCheck = {}, lnd = {}, wrongPassword = [], peers = [] } = scenario;
-  const healthCheckFlags = Object.entries(healthCheck).map(
-    ([field, value]) => `--healthcheck.leader.${field}=${value}`,
-  );
+  const { wrongPassword = [], peers = [] } = scenario;
   const nodeName = (index: number) => `lnd-${index + 1}`;
   return {
     nodes: scenario.nodes,
@@ -30,11 +28,7 @@ export function scenarioCluster(scenario: Scenario): CommonClusterOptions {
     startsNodes: scenario.startsNodes,
     ...(scenario.etcdMembers !== undefined && { etcdMembers: scenario.etcdMembers }),
     ...(scenario.proxy && { proxy: { timings: { checkIntervalMs: 2000 } } }),
-    lndFlags: (index) => [
-      ...healthCheckFlags,
-      ...(lnd["*"] ?? []),
-      ...(lnd[nodeName(index)] ?? []),
-    ],
+    lndFlags: (index) => scenarioFlags(scenario, nodeName(index)),
     ...(peers.length > 0 && { createLightning: createChainNetwork }),
     hosts: (index) =>
       wrongPassword.includes(nodeName(index)) ? { unlockPassword: "mistyped" } : {},

@@ -1,3 +1,4 @@
+import { parseLndRelease, versionChoices } from "@leaderlab/lnd-sim/release";
 import * as z from "zod";
 import { etcdRequestSchema } from "../clients/etcd-request.ts";
 import { type FaultSpec, faultSchema } from "../faults/fault-table.ts";
@@ -107,6 +108,24 @@ export const expectationSchema = z.union([
   z.strictObject({ state: z.record(node, z.string()).describe("a wallet state of lnd, or down") }),
 ]);
 
+/** Restores a version that YAML read as a number: an unquoted 0.20 is 0.2. */
+export function formatLndVersion(version: string | number): string {
+  return typeof version === "number" && version === Number(version.toFixed(2))
+    ? version.toFixed(2)
+    : String(version);
+}
+
+const lndVersion = z.union([z.string(), z.number()]);
+const lndVersions = z
+  .union([...lndVersion.options, z.record(node, lndVersion)])
+  .refine(
+    (value) =>
+      (typeof value === "object" ? Object.values(value) : [value]).every(
+        (version) => parseLndRelease(formatLndVersion(version)) !== undefined,
+      ),
+    { error: `takes ${versionChoices}` },
+  );
+
 /** The schema of a scenario file. */
 export const scenarioSchema = z.strictObject({
   version: z
@@ -123,6 +142,11 @@ export const scenarioSchema = z.strictObject({
     .max(7)
     .exactOptional()
     .describe("the number of etcd members; steps refer to them as etcd-1, etcd-2 …"),
+  lndVersion: lndVersions
+    .exactOptional()
+    .describe(
+      "the lnd version, such as 0.18.2, or one per node with * for the rest; default master",
+    ),
   ttl: spanSchema.default("3s").describe("the session's TTL, in whole seconds"),
   healthCheck: z
     .strictObject({
@@ -132,7 +156,7 @@ export const scenarioSchema = z.strictObject({
       backoff: spanSchema.exactOptional(),
     })
     .exactOptional()
-    .describe("the leader's health check; by default lnd's settings"),
+    .describe("the leader's health check; by default lnd's settings. lnd has none before 0.18.3"),
   lnd: z
     .record(node, z.array(z.string()))
     .exactOptional()

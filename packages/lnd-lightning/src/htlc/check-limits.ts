@@ -45,18 +45,29 @@ export function missingFeature(features: readonly FeatureBit[]): number | undefi
   return hasFeature(features, "MPP") || hasFeature(features, "AMP") ? 15 : undefined;
 }
 
+/** The limits on payments that depend on the node's flags and release. */
+export interface PaymentRules {
+  /** `--max-cltv-expiry` */
+  readonly maxExpiry: number;
+  /** Whether a request with `max_shard_size_msat` is checked against `max_parts`. */
+  readonly limitsShards: boolean;
+}
+
 /**
  * Validates a request's time preference, last hop, CLTV limit and `max_parts`. Throws an
  * `LndError`. Mirrors: the checks before the fee limit in lnd routerrpc
  * extractIntentFromSendRequest.
  */
-export function checkRouteLimits(request: routerrpc.SendPaymentRequest): void {
+export function checkRouteLimits(
+  request: routerrpc.SendPaymentRequest,
+  { maxExpiry, limitsShards }: PaymentRules,
+): void {
   const { time_pref, last_hop_pubkey, cltv_limit, max_parts, max_shard_size_msat } = request;
   if (!(Math.abs(time_pref) <= 1)) throw new LndError("timePreferenceRange");
   if (last_hop_pubkey.length > 0) readVertex(last_hop_pubkey);
   const limit = cltv_limit >>> 0;
-  if (limit > maxCltvExpiry) throw new LndError("totalTimeLock", limit, maxCltvExpiry);
-  if (max_shard_size_msat !== "0" && max_parts > partLimits.max) {
+  if (limit > maxExpiry) throw new LndError("totalTimeLock", limit, maxExpiry);
+  if (limitsShards && max_shard_size_msat !== "0" && max_parts > partLimits.max) {
     throw new LndError("tooManyParts", max_parts, partLimits.max, max_shard_size_msat);
   }
 }
@@ -65,15 +76,16 @@ export function checkRouteLimits(request: routerrpc.SendPaymentRequest): void {
 export function checkAgainstLimits(
   request: routerrpc.SendPaymentRequest,
   payment: { readonly valueMsat: string; readonly finalCltvDelta: number },
+  { maxExpiry, limitsShards }: PaymentRules,
 ): void {
   const shardMsat = BigInt(request.max_shard_size_msat);
   const max = request.max_parts || partLimits.default;
   const { valueMsat, finalCltvDelta } = payment;
-  if (shardMsat > 0n && BigInt(valueMsat) > shardMsat * BigInt(max)) {
+  if (limitsShards && shardMsat > 0n && BigInt(valueMsat) > shardMsat * BigInt(max)) {
     const maxMsat = String(shardMsat * BigInt(max));
     throw new LndError("partsTooSmall", valueMsat, maxMsat, max, String(shardMsat));
   }
-  const limit = request.cltv_limit || maxCltvExpiry;
+  const limit = request.cltv_limit || maxExpiry;
   const delta = finalCltvDelta + blockPadding;
   if (limit <= delta) throw new LndError("cltvLimitTooSmall", limit, delta);
 }

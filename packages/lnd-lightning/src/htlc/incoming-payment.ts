@@ -22,6 +22,8 @@ export interface IncomingPayment {
   readonly wireRecords?: CustomRecords | undefined;
   /** The index of the payment at the payer. All parts of a payment share it. */
   readonly paymentIndex?: number;
+  /** How many blocks the payee requires until the HTLC expires. The payee sets it. Default: 19. */
+  readonly rejectDelta?: number | undefined;
 }
 
 /** The result of an HTLC: settled with a preimage, or rejected by the invoice. */

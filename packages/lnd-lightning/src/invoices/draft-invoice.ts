@@ -3,8 +3,10 @@ import type { Ledger } from "@leaderlab/ledger";
 import {
   ampInvoiceFeatures,
   blindedInvoiceFeatures,
+  featuresInRelease,
   invoiceFeatures,
   LndError,
+  type LndRelease,
   type NodeKeys,
   signDigest,
 } from "@leaderlab/lnd-node";
@@ -39,6 +41,10 @@ export interface InvoiceDependencies {
   readonly random: Pick<Random, "nextBytes">;
   /** Needed for route hints and blinded paths. */
   readonly ledger?: Ledger | undefined;
+  /** Default: master. */
+  readonly release?: LndRelease | undefined;
+  /** `--bitcoin.timelockdelta`. Default: 80. */
+  readonly defaultCltvDelta?: number;
 }
 
 /** The request fields that AddInvoice and AddHoldInvoice have in common. */
@@ -79,7 +85,7 @@ export function draftInvoice(
   const routeHints = readRouteHints(options.route_hints);
   const secret = readSecret();
   checkSecret(options, secret);
-  const terms = checkTerms(options, valueMsat, deps.network);
+  const terms = checkTerms(options, valueMsat, deps);
   if (routeHints.length > invoiceLimits.routeHints) {
     throw new LndError("tooManyHints", invoiceLimits.routeHints);
   }
@@ -138,7 +144,7 @@ export function draftInvoice(
 function buildRoutingFields(
   options: InvoiceOptions,
   invoice: { routeHints: HopHint[][]; paymentAddr: Buffer; valueMsat: bigint; cltvDelta: number },
-  { keys, ledger, random }: InvoiceDependencies,
+  { keys, ledger, random, release }: InvoiceDependencies,
 ): Pick<PaymentRequest, "routeHints" | "features"> & Partial<PaymentRequest> {
   const { routeHints, paymentAddr, valueMsat: amountMsat, cltvDelta } = invoice;
   const identity = keys.identity.toString("hex");
@@ -162,7 +168,7 @@ function buildRoutingFields(
     routeHints: [...routeHints, ...newHints].slice(0, invoiceLimits.routeHints),
     paymentAddr,
     minFinalCltvDelta: cltvDelta,
-    features: options.is_amp ? ampInvoiceFeatures : invoiceFeatures,
+    features: featuresInRelease(options.is_amp ? ampInvoiceFeatures : invoiceFeatures, release),
   };
 }
 
@@ -180,7 +186,7 @@ function choosePreimage(
   return Buffer.from(random.nextBytes(32));
 }
 
-function checkTerms(options: InvoiceOptions, valueMsat: bigint, network: NetworkParams) {
+function checkTerms(options: InvoiceOptions, valueMsat: bigint, deps: InvoiceDependencies) {
   const memoBytes = Buffer.byteLength(options.memo);
   if (memoBytes > invoiceLimits.memoBytes) {
     throw new LndError("memoTooLarge", memoBytes, invoiceLimits.memoBytes);
@@ -189,9 +195,13 @@ function checkTerms(options: InvoiceOptions, valueMsat: bigint, network: Network
   if (hashLength !== 0 && hashLength !== 32)
     throw new LndError("descriptionHashLength", hashLength);
   checkInvoiceAmount(valueMsat);
-  const fallback = readFallback(options.fallback_addr, network);
+  const fallback = readFallback(options.fallback_addr, deps.network);
   const expirySeconds = readExpiry(options.expiry, options.is_amp === true);
-  return { fallback, expirySeconds, cltvDelta: readCltvDelta(options.cltv_expiry) };
+  return {
+    fallback,
+    expirySeconds,
+    cltvDelta: readCltvDelta(options.cltv_expiry, deps.defaultCltvDelta, deps.release),
+  };
 }
 
 function readFallback(text: string, network: NetworkParams): DecodedAddress | undefined {

@@ -171,7 +171,8 @@ function checkHtlc(invoice: InvoiceRecord, payment: IncomingPayment): InvoiceRef
   if (invoice.htlcs.length >= maxHtlcs) return "INVOICE_NOT_OPEN";
   const refusal =
     paymentAddr === "" ? checkLegacyHtlc(invoice, payment) : checkMppHtlc(invoice, payment);
-  const minExpiry = htlc.acceptHeight + Math.max(rejectDelta, invoice.finalCltvDelta);
+  const minExpiry =
+    htlc.acceptHeight + Math.max(payment.rejectDelta ?? rejectDelta, invoice.finalCltvDelta);
   return refusal ?? (htlc.expiryHeight < minExpiry ? "INVOICE_EXPIRY_TOO_SOON" : undefined);
 }
 

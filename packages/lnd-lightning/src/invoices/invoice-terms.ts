@@ -1,5 +1,5 @@
 import { formatGoFloat } from "@leaderlab/golang";
-import { LndError } from "@leaderlab/lnd-node";
+import { LndError, type LndRelease, minCltvDelta } from "@leaderlab/lnd-node";
 
 /** lnd's limits for invoices. */
 export const invoiceLimits = {
@@ -8,7 +8,6 @@ export const invoiceLimits = {
   amountMsat: 10_000_000_000_000_000n,
   expirySeconds: 31_536_000,
   cltvDelta: 65_535,
-  minCltvDelta: 24,
   routeHints: 20,
 } as const;
 
@@ -64,14 +63,17 @@ export function readExpiry(requested: string, isAmp: boolean): number {
 }
 
 /** Returns the final CLTV delta, or the default. Throws an `LndError` if it is out of range. */
-export function readCltvDelta(requested: string): number {
+export function readCltvDelta(
+  requested: string,
+  defaultDelta = defaultCltvDelta,
+  release?: LndRelease,
+): number {
   const delta = BigInt(requested);
   if (delta > BigInt(invoiceLimits.cltvDelta)) {
     throw new LndError("cltvDeltaTooLarge", requested, invoiceLimits.cltvDelta);
   }
-  if (delta === 0n) return defaultCltvDelta;
-  if (delta < BigInt(invoiceLimits.minCltvDelta)) {
-    throw new LndError("cltvDeltaTooSmall", requested, invoiceLimits.minCltvDelta);
-  }
+  if (delta === 0n) return defaultDelta;
+  const min = minCltvDelta(release);
+  if (delta < BigInt(min)) throw new LndError("cltvDeltaTooSmall", requested, min);
   return Number(delta);
 }

@@ -19,12 +19,12 @@ export function spontaneousInvoice(
   { acceptsKeysend, acceptsAmp }: SpontaneousSettings,
   nowUnixMs: number,
 ): NewInvoice | InvoiceRefusal | undefined {
-  const { hash, paymentAddr, htlc } = payment;
+  const { hash, paymentAddr, htlc, rejectDelta: minDelta = rejectDelta } = payment;
   const isKeysend = payment.amp === undefined;
   const preimage = isKeysend ? payment.records?.[keysendType] : "";
   if (preimage === undefined || !(isKeysend ? acceptsKeysend : acceptsAmp)) return undefined;
   const isValid = isKeysend ? isValidKeysend(payment) && paymentAddr === "" : paymentAddr !== "";
-  if (!isValid || htlc.expiryHeight < htlc.acceptHeight + rejectDelta) {
+  if (!isValid || htlc.expiryHeight < htlc.acceptHeight + minDelta) {
     return isKeysend ? "INVALID_KEYSEND" : "AMP_ERROR";
   }
   return {
@@ -39,7 +39,7 @@ export function spontaneousInvoice(
     createdUnixMs: nowUnixMs,
     settledUnix: 0,
     expirySeconds: 0,
-    finalCltvDelta: rejectDelta,
+    finalCltvDelta: minDelta,
     features: isKeysend ? [] : [8, 15, 30],
     isHold: false,
     isKeysend,

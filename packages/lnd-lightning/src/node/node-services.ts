@@ -38,6 +38,7 @@ export interface NodeServicesDeps {
   readonly config: Pick<
     ResolvedLndConfig,
     | "network"
+    | "release"
     | "coinType"
     | "alias"
     | "color"
@@ -83,7 +84,9 @@ export async function createNodeServices(deps: NodeServicesDeps): Promise<NodeSe
   });
   const addresses = createAddressBook(store, keys, network);
   const channels = createChannelServices({ ...deps, ledger, addresses, keys, network, identity });
-  const invoiceDeps = { keys, network, clock, random, ledger };
+  const { release, channelSettings } = config;
+  const defaultCltvDelta = channelSettings.policy.timeLockDelta;
+  const invoiceDeps = { keys, network, clock, random, ledger, release, defaultCltvDelta };
   const leave = await lightning.join(identity, paymentServices.receive);
   const ledgerDeps = {
     ...channels,

@@ -1,5 +1,10 @@
 import type { Clock, Random } from "@leaderlab/clock";
-import type { KeyValueStore, Log, ResolvedLndConfig } from "@leaderlab/lnd-node";
+import {
+  finalCltvRejectDelta,
+  type KeyValueStore,
+  type Log,
+  type ResolvedLndConfig,
+} from "@leaderlab/lnd-node";
 import { networkParams } from "../chain/network-params.ts";
 import type { ReceivePayment } from "../htlc/lightning-network.ts";
 import { HtlcModifier } from "../invoices/htlc-modifier.ts";
@@ -21,6 +26,8 @@ export interface PaymentServices {
   readonly missionControl: MissionControl;
   readonly htlcInterceptor: HtlcInterceptor;
   readonly htlcModifier: HtlcModifier;
+  /** `--routerrpc.usestatusinitiated` */
+  readonly usesInitiatedStatus: boolean;
   readonly receive: ReceivePayment;
   /** Fails held HTLCs that are about to expire. Called for each new block. */
   readonly expireHtlcs: (height: number) => void;
@@ -30,7 +37,7 @@ export interface PaymentServices {
 export interface PaymentServicesDeps extends HtlcSenderDeps {
   readonly config: Pick<
     ResolvedLndConfig,
-    "network" | "acceptsKeysend" | "holdExpiryDelta" | "payments"
+    "network" | "acceptsKeysend" | "holdExpiryDelta" | "payments" | "release"
   >;
   readonly store: KeyValueStore;
   readonly clock: Clock;
@@ -46,7 +53,9 @@ export function createPaymentServices(deps: PaymentServicesDeps): PaymentService
   const invoices = new InvoiceRegistry(createInvoiceStore(store), clock, deps.serverStarted);
   const paths = new Pathfinder(deps);
   const missionControl = new MissionControl(identity, clock);
+  const rejectDelta = finalCltvRejectDelta(config.release);
   const htlcInterceptor = new HtlcInterceptor({
+    rejectDelta,
     identity,
     ledger,
     config: config.payments,
@@ -60,6 +69,7 @@ export function createPaymentServices(deps: PaymentServicesDeps): PaymentService
     missionControl,
     htlcInterceptor,
     htlcModifier,
+    usesInitiatedStatus: config.payments.usesInitiatedStatus ?? false,
     payments: new PaymentRegistry({
       ...deps,
       store: createPaymentStore(store, deps.blockHeight),
@@ -73,6 +83,7 @@ export function createPaymentServices(deps: PaymentServicesDeps): PaymentService
       invoices,
       ledger,
       modifier: htlcModifier,
+      rejectDelta,
       acceptsKeysend: config.acceptsKeysend,
       acceptsAmp: config.payments.acceptsAmp,
       onFault,

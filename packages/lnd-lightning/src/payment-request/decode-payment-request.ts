@@ -1,4 +1,10 @@
-import { LndError, recoverPublicKey, verifyDigest } from "@leaderlab/lnd-node";
+import {
+  hasChange,
+  LndError,
+  type LndRelease,
+  recoverPublicKey,
+  verifyDigest,
+} from "@leaderlab/lnd-node";
 import { sha256 } from "@leaderlab/lnd-node/crypto";
 import { decodeBech32, toBytes, wordsToNumber } from "../encoding/bech32-words.ts";
 import { decodeAmount } from "./amount.ts";
@@ -8,7 +14,12 @@ import {
   maxRequestLength,
   type PaymentRequest,
 } from "./payment-request.ts";
-import { readRequestFields, signatureWords, timestampWords } from "./request-fields.ts";
+import {
+  lenientReaders,
+  readRequestFields,
+  signatureWords,
+  timestampWords,
+} from "./request-fields.ts";
 
 /** A decoded payment request, with its payee and all defaults filled in. */
 export interface DecodedRequest extends PaymentRequest {
@@ -28,7 +39,11 @@ export interface RequestNetwork {
 /**
  * Decodes a payment request. Throws an `LndError` at the first problem. Mirrors: lnd zpay32 Decode.
  */
-export function decodePaymentRequest(text: string, network: RequestNetwork): DecodedRequest {
+export function decodePaymentRequest(
+  text: string,
+  network: RequestNetwork,
+  release?: LndRelease,
+): DecodedRequest {
   if (text.length > maxRequestLength) throw new LndError("requestTooLarge");
   const { prefix, words } = decodeBech32(text);
   if (prefix.length < 3) throw new LndError("requestPrefixTooShort");
@@ -40,7 +55,8 @@ export function decodePaymentRequest(text: string, network: RequestNetwork): Dec
   const signedWords = words.slice(0, -signatureWords);
   if (signedWords.length < timestampWords)
     throw new LndError("shortRequestData", signedWords.length);
-  const fields = readRequestFields(signedWords.slice(timestampWords));
+  const readers = hasChange(release, "strictInvoiceDecoding") ? undefined : lenientReaders;
+  const fields = readRequestFields(signedWords.slice(timestampWords), readers);
   const signedBytes = Buffer.concat([Buffer.from(prefix), toBytes(signedWords, true)]);
   const signature = toBytes(words.slice(-signatureWords), true);
   const digest = sha256(signedBytes);

@@ -1,4 +1,4 @@
-import { describeFeatures } from "@leaderlab/lnd-node";
+import { describeFeatures, type LndRelease } from "@leaderlab/lnd-node";
 import type * as lnd from "@leaderlab/proto/lnd";
 import { encodeAddress } from "../chain/address.ts";
 import type { NetworkParams } from "../chain/network-params.ts";
@@ -10,9 +10,13 @@ import { describeRouteHints } from "./route-hints.ts";
  * Decodes a payment request to the DecodePayReq response. Throws an `LndError` if it is invalid.
  * Mirrors: lnd rpcserver.go DecodePayReq.
  */
-export function describePaymentRequest(text: string, network: NetworkParams): lnd.PayReqInput {
+export function describePaymentRequest(
+  text: string,
+  network: NetworkParams,
+  release?: LndRelease,
+): lnd.PayReqInput {
   const { name, requestPrefix: prefix } = network;
-  const request = decodePaymentRequest(text, { name, prefix });
+  const request = decodePaymentRequest(text, { name, prefix }, release);
   const amountMsat = request.amountMsat ?? 0n;
   return {
     destination: request.destination.toString("hex"),

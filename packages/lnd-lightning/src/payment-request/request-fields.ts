@@ -92,6 +92,16 @@ const allReaders: FieldReaders = {
   },
 };
 
+/** The readers of lnd before 0.20, which accepted any description and empty route hints. */
+export const lenientReaders: FieldReaders = {
+  ...allReaders,
+  [fieldKinds.d]: firstOccurrence("description", (words) => toBytes(words).toString()),
+  [fieldKinds.r]: (fields, words) => {
+    const bytes = toBytes(words);
+    if (bytes.length > 0) fields.routeHints.push(readHops(bytes, parsePublicKey));
+  },
+};
+
 const trustedReaders: FieldReaders = {
   [fieldKinds.h]: firstOccurrence("descriptionHash", readHash),
   [fieldKinds.f]: firstOccurrence("fallback", readFallback),

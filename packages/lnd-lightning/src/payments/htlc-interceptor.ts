@@ -10,14 +10,13 @@ import type { routerrpc } from "@leaderlab/proto/lnd";
 import { sha256Hex } from "../htlc/amp.ts";
 import { accountableRecord, readRecords, toRpcRecords } from "../htlc/custom-records.ts";
 import { readPreimage } from "../invoices/draft-invoice.ts";
-import { rejectDelta } from "../invoices/htlc-sets.ts";
 import { ClientSlot } from "../streams/client-slot.ts";
 
 type InterceptRequest = routerrpc.ForwardHtlcInterceptRequestInput;
 type InterceptResponse = routerrpc.ForwardHtlcInterceptResponse;
 
-/** An HTLC that expires in fewer blocks than this is failed without being sent to the client. */
-const interceptDelta = rejectDelta + 3;
+/** An HTLC with fewer blocks than this left before its rejection is not sent to the client. */
+const interceptMargin = 3;
 const onionBytes = 1366;
 const failureCodes = [
   "TEMPORARY_CHANNEL_FAILURE",
@@ -31,6 +30,8 @@ export interface HtlcInterceptorDeps {
   readonly identity: string;
   readonly ledger: Ledger | undefined;
   readonly config: PaymentConfig;
+  /** How many blocks before its expiry a held HTLC is failed. */
+  readonly rejectDelta: number;
   /** Aborts when the node shuts down. Held HTLCs then wait for the next leader. */
   readonly signal: AbortSignal;
 }
@@ -60,9 +61,12 @@ export class HtlcInterceptor implements Forwarder {
     if (!this.#client.isConnected) {
       return config.requiresInterceptor ? "TEMPORARY_CHANNEL_FAILURE" : "resume";
     }
-    if (forward.timeLock < (ledger?.chain.tip.height ?? 0) + interceptDelta)
+    if (
+      forward.timeLock <
+      (ledger?.chain.tip.height ?? 0) + this.#deps.rejectDelta + interceptMargin
+    )
       return "EXPIRY_TOO_SOON";
-    this.#client.send(describeForward(forward));
+    this.#client.send(describeForward(forward, this.#deps));
     return "hold";
   }
 
@@ -74,7 +78,8 @@ export class HtlcInterceptor implements Forwarder {
     return this.#client.serve(responses, signal, {
       createBusyError: () => new LndError("interceptorExists"),
       onConnect: () => {
-        for (const forward of this.#heldForwards) this.#client.send(describeForward(forward));
+        for (const forward of this.#heldForwards)
+          this.#client.send(describeForward(forward, this.#deps));
       },
       onResponse: (response) => this.#resolve(response),
       onDisconnect: () => this.release(),
@@ -94,7 +99,7 @@ export class HtlcInterceptor implements Forwarder {
   /** Fails the held HTLCs that have reached their `auto_fail_height`. */
   failExpiring(height: number): void {
     for (const forward of this.#heldForwards) {
-      if (forward.timeLock - rejectDelta > height) continue;
+      if (forward.timeLock - this.#deps.rejectDelta > height) continue;
       this.#deps.ledger?.payments.fail(forward, "TEMPORARY_CHANNEL_FAILURE");
     }
   }
@@ -143,7 +148,10 @@ function verifyPreimage(response: InterceptResponse, { hash }: HeldForward): str
   return preimage;
 }
 
-function describeForward(forward: HeldForward): InterceptRequest {
+function describeForward(
+  forward: HeldForward,
+  { rejectDelta }: HtlcInterceptorDeps,
+): InterceptRequest {
   const { hop, timeLock } = forward;
   return {
     incoming_circuit_key: { chan_id: forward.channelId, htlc_id: forward.htlcIndex },

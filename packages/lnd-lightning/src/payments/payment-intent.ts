@@ -1,5 +1,5 @@
 import type { Clock } from "@leaderlab/clock";
-import { LndError } from "@leaderlab/lnd-node";
+import { type ChannelSettings, hasChange, LndError, type LndRelease } from "@leaderlab/lnd-node";
 import type { routerrpc } from "@leaderlab/proto/lnd";
 import type { NetworkParams } from "../chain/network-params.ts";
 import {
@@ -7,6 +7,7 @@ import {
   checkRouteLimits,
   defaultTimeoutSeconds,
   hasFeature,
+  maxCltvExpiry,
   missingFeature,
   partLimits,
   readPaymentAddr,
@@ -27,6 +28,10 @@ export interface Payer {
   readonly identity: string;
   readonly network: NetworkParams;
   readonly clock: Pick<Clock, "unixNow">;
+  /** Default: master. */
+  readonly release?: LndRelease;
+  /** Default: the defaults of lnd's flags. */
+  readonly channelSettings?: ChannelSettings;
 }
 
 /**
@@ -34,19 +39,24 @@ export interface Payer {
  * Mirrors: lnd routerrpc extractIntentFromSendRequest, including the order of checks.
  */
 export function readIntent(request: routerrpc.SendPaymentRequest, payer: Payer): NewPayment {
-  checkRouteLimits(request);
+  const limitsShards = hasChange(payer.release, "shardLimits");
+  const rules = {
+    limitsShards,
+    maxExpiry: payer.channelSettings?.maxTimeLockDelta ?? maxCltvExpiry,
+  };
+  checkRouteLimits(request, rules);
   const feeMsat = String(readAmountMsat(request.fee_limit_sat, request.fee_limit_msat));
   const records = readRecords(request.dest_custom_records, "customRecordType");
-  if (keysendType in records && request.max_shard_size_msat !== "0")
+  if (limitsShards && keysendType in records && request.max_shard_size_msat !== "0")
     throw new LndError("keysendInParts");
   const firstHopRecords = readRecords(request.first_hop_custom_records, "firstHopRecordType");
   const hints = checkRouteHints(request.route_hints);
   const amountMsat = readAmountMsat(request.amt, request.amt_msat);
   const payment =
     request.payment_request === ""
-      ? directIntent(request, amountMsat)
+      ? directIntent(request, amountMsat, payer)
       : requestIntent(request, amountMsat, payer);
-  checkAgainstLimits(request, payment);
+  checkAgainstLimits(request, payment, rules);
   if (!request.allow_self_payment && payment.destination === payer.identity) {
     throw new LndError("selfPayment");
   }
@@ -59,7 +69,7 @@ export function readIntent(request: routerrpc.SendPaymentRequest, payer: Payer):
       feeMsat,
       firstChannels: request.outgoing_chan_ids,
       lastHop: request.last_hop_pubkey.toString("hex"),
-      cltvLimit: request.cltv_limit,
+      cltvLimit: request.cltv_limit || rules.maxExpiry,
       timePreference: request.time_pref,
       maxParts: request.max_parts || partLimits.default,
       maxPartMsat: request.max_shard_size_msat,
@@ -78,23 +88,27 @@ interface Intent extends Omit<NewPayment, "createdUnixMs" | "firstHopRecords" | 
 function requestIntent(
   request: routerrpc.SendPaymentRequest,
   amountMsat: bigint,
-  { network, clock }: Payer,
+  { network, clock, release }: Payer,
 ): Intent {
   if (request.dest.length > 0) throw new LndError("destAndRequest");
   if (request.payment_hash.length > 0) throw new LndError("hashAndRequest");
   if (request.final_cltv_delta !== 0) throw new LndError("cltvAndRequest");
   const { name, requestPrefix: prefix } = network;
-  const decoded = decodePaymentRequest(request.payment_request, { name, prefix });
+  const decoded = decodePaymentRequest(request.payment_request, { name, prefix }, release);
   checkExpiry(decoded, clock.unixNow());
   const { features, paymentAddr = Buffer.alloc(0), blindedPaths = [] } = decoded;
-  if (paymentAddr.length === 0 && blindedPaths.length === 0)
+  if (
+    paymentAddr.length === 0 &&
+    blindedPaths.length === 0 &&
+    hasChange(release, "paymentAddressRequired")
+  )
     throw new LndError("requestWithoutAddress");
   if (decoded.amountMsat === undefined && amountMsat === 0n) {
     throw new LndError("zeroAmountUnspecified");
   }
   if (decoded.amountMsat !== undefined && amountMsat !== 0n) throw new LndError("amountSpecified");
   const isAmp = features.includes(30) || features.includes(31);
-  if (isAmp && !request.amp) throw new LndError("ampFlagMissing");
+  if (isAmp && !request.amp && hasChange(release, "ampFlag")) throw new LndError("ampFlagMissing");
   const supportsMpp = isAmp || features.includes(16) || features.includes(17);
   return {
     hash: decoded.paymentHash.toString("hex"),
@@ -112,7 +126,12 @@ function requestIntent(
   };
 }
 
-function directIntent(request: routerrpc.SendPaymentRequest, amountMsat: bigint): Intent {
+function directIntent(
+  request: routerrpc.SendPaymentRequest,
+  amountMsat: bigint,
+  { channelSettings }: Payer,
+): Intent {
+  const defaultDelta = channelSettings?.policy.timeLockDelta ?? defaultCltvDelta;
   const { amp: isAmp, dest_features: features, payment_hash: hash } = request;
   const destination = readVertex(request.dest);
   if (amountMsat === 0n) throw new LndError("amountUnspecified");
@@ -138,7 +157,7 @@ function directIntent(request: routerrpc.SendPaymentRequest, amountMsat: bigint)
     paymentRequest: "",
     // lnd truncates this to 16 bits.
     finalCltvDelta:
-      request.final_cltv_delta === 0 ? defaultCltvDelta : request.final_cltv_delta & 0xffff,
+      request.final_cltv_delta === 0 ? defaultDelta : request.final_cltv_delta & 0xffff,
   };
 }
 

@@ -17,6 +17,8 @@ export interface ReceiveDeps extends SpontaneousSettings {
   readonly identity: string;
   readonly invoices: InvoiceRegistry;
   readonly modifier: HtlcModifier;
+  /** How many blocks an HTLC must have left. */
+  readonly rejectDelta?: number;
   readonly ledger: Ledger | undefined;
   readonly clock: Pick<Clock, "unixNow">;
   /**
@@ -32,7 +34,8 @@ export interface ReceiveDeps extends SpontaneousSettings {
  * or if the database fails.
  */
 export function createPaymentReceiver(stopping: AbortSignal, deps: ReceiveDeps): ReceivePayment {
-  return async (payment, signal) => {
+  return async (incoming, signal) => {
+    const payment = { ...incoming, rejectDelta: deps.rejectDelta };
     const combinedSignal = AbortSignal.any([signal, stopping]);
     const { chanId: channelId, htlcIndex } = payment.htlc;
     const key: HtlcKey = { node: deps.identity, channelId, htlcIndex };

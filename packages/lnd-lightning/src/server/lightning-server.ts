@@ -2,6 +2,7 @@ import { goJoinPath } from "@leaderlab/golang";
 import {
   type ChannelBackups,
   describeFlags,
+  formatRelease,
   LndError,
   type Log,
   masterRelease,
@@ -65,17 +66,17 @@ export function createLightningServer(
         hasMacaroons: config.macaroons.isEnabled,
         describeFlags: () => describeFlags(config),
       })
-        .filter(({ method }) => hasMethod(release.api, method.path))
-        .map((endpoint) => adaptToVersion(release.api, endpoint)),
+        .filter(({ method }) => hasMethod(release, method.path))
+        .map((endpoint) => adaptToVersion(release, endpoint)),
     routerOptions: () => ({
       interceptors: [
         ...counters.map((counter) => counter.interceptor),
         ...saveBeforeReplies(lightning),
       ],
       view: {
-        schema: VersionSchema.of(release.api),
+        schema: VersionSchema.of(release),
         onUnknown(kind, name) {
-          for (const counter of counters) counter.onUnknown(kind, name, release.api);
+          for (const counter of counters) counter.onUnknown(kind, name, formatRelease(release));
         },
       },
     }),

@@ -3,7 +3,6 @@ import type { routerrpc } from "@leaderlab/proto/lnd";
 import { blockPadding, defaultTimeoutSeconds } from "../htlc/check-limits.ts";
 import { accountableRecord } from "../htlc/custom-records.ts";
 import { type NewPayment, type PaymentRoute, routeFeeMsat } from "../htlc/payment-record.ts";
-import { defaultCltvDelta } from "../invoices/invoice-terms.ts";
 import type { NodeServices } from "../node/node-services.ts";
 import { decodePaymentRequest } from "../payment-request/decode-payment-request.ts";
 import { describeRouteHints } from "../payment-request/route-hints.ts";
@@ -29,7 +28,7 @@ export async function estimateRouteFee(
   const { route } = await requireRoute(services.paths, {
     to: dest.toString("hex"),
     amountMsat: BigInt(amt_sat) * 1000n,
-    finalCltvDelta: defaultCltvDelta + blockPadding,
+    finalCltvDelta: services.channelSettings.policy.timeLockDelta + blockPadding,
     feeMsat,
     firstChannels: request.outgoing_chan_ids ?? [],
     probability: services.missionControl.probability,

@@ -11,7 +11,6 @@ import {
   type PaymentRoute,
   withPayload,
 } from "../htlc/payment-record.ts";
-import { defaultCltvDelta } from "../invoices/invoice-terms.ts";
 import type { NodeServices } from "../node/node-services.ts";
 import { describeAttempt, describeRoute } from "../payments/describe-payment.ts";
 import { readRoute } from "../routing/read-route.ts";
@@ -39,7 +38,7 @@ export function routeHandlers({ getServices }: HandlerDeps): Handlers<lnd.router
 }
 
 async function buildRoute(
-  { paths, ledger, identity }: NodeServices,
+  { paths, ledger, identity, channelSettings }: NodeServices,
   request: lnd.routerrpc.BuildRouteRequest,
 ): Promise<PaymentRoute> {
   const { outgoing_chan_id: firstChannel } = request;
@@ -50,7 +49,7 @@ async function buildRoute(
   readRecords(request.first_hop_custom_records, "firstHopRecordType");
   const route = await paths.buildRoute(nodes, {
     amountMsat: BigInt(request.amt_msat),
-    finalCltvDelta: request.final_cltv_delta & 0xffff || defaultCltvDelta,
+    finalCltvDelta: request.final_cltv_delta & 0xffff || channelSettings.policy.timeLockDelta,
     ...(firstChannel !== "0" && { firstChannels: [firstChannel] }),
   });
   if (typeof route === "number") throw new LndError("noOutgoingChannel", route);

@@ -13,18 +13,23 @@ import { routeHandlers } from "./route-handlers.ts";
 
 /** Creates lnd's Router service: payments, routes and mission control. */
 export function createRouterService(deps: HandlerDeps): Implementation {
-  const { getServices } = deps;
+  const { getServices, release } = deps;
   async function* describeAll(payments: AsyncIterable<PaymentRecord>, finalOnly: boolean) {
     for await (const payment of payments) {
-      if (!finalOnly || payment.status !== "IN_FLIGHT") yield describePayment(payment);
+      const isInFlight = payment.status === "IN_FLIGHT";
+      if (finalOnly && isInFlight) continue;
+      const isInitiated =
+        isInFlight && payment.attempts.length === 0 && getServices().usesInitiatedStatus;
+      yield { ...describePayment(payment), ...(isInitiated && { status: "INITIATED" as const }) };
     }
   }
   return implement(lnd.router, {
     ...routeHandlers(deps),
     ...missionControlHandlers(deps),
     async *SendPaymentV2(request, call) {
-      const { identity, network, invoiceDeps, payments } = getServices();
-      const intent = readIntent(request, { identity, network, clock: invoiceDeps.clock });
+      const { identity, network, invoiceDeps, payments, channelSettings } = getServices();
+      const payer = { identity, network, clock: invoiceDeps.clock, release, channelSettings };
+      const intent = readIntent(request, payer);
       const states = payments.send(intent, call.signal, request.cancelable);
       yield* describeAll(states, request.no_inflight_updates);
     },

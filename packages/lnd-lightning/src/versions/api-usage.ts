@@ -1,3 +1,4 @@
+import { patchApiHistory, versionChanges } from "@leaderlab/lnd-node";
 import type { MethodDefinition } from "@leaderlab/proto";
 import * as lnd from "@leaderlab/proto/lnd";
 import {
@@ -30,6 +31,8 @@ export interface ApiUse {
   readonly replacement?: string;
   /** Describes the change, if `kind` is `behaviour`. */
   readonly note?: string;
+  /** False for a change of behaviour that leaderlab does not simulate. Otherwise absent. */
+  readonly isSimulated?: boolean;
 }
 
 /** The outcomes of the calls to one method, over gRPC and REST together. */
@@ -120,7 +123,7 @@ export class UsageCounter {
     };
   };
 
-  /** Counts a request for a method, route or field that a node with API `version` does not serve. */
+  /** Counts a request for a method, route or field that a node of `version` does not serve. */
   onUnknown(kind: "method" | "route" | "field", name: string, version = "master"): void {
     if (kind === "field") {
       const snakeCase = (text: string) => text.replace(/[A-Z]/g, "_$&").toLowerCase();
@@ -158,7 +161,7 @@ export class UsageCounter {
     this.#calls += 1;
     this.#increment(method, "calls");
     const key = methodKey(method.path);
-    if (!hasApiHistory(key)) {
+    if (!hasHistory(key)) {
       this.#onChange();
       return;
     }
@@ -191,15 +194,23 @@ export class UsageCounter {
       if (hasOwnHistory(valueKey, key)) usedKeys.add(valueKey);
     }
     for (const key of usedKeys) this.#countField(key);
-    for (const { method: changed, when, since, note, applies } of behaviourChanges) {
-      if (changed.path !== method.path || !applies(request)) continue;
+    for (const { id, method: changed, applies } of behaviourChanges) {
+      if (changed.path !== method.path || !applies?.(request)) continue;
+      const { when, since, summary: note, isSimulated } = versionChanges[id];
       const name = `${route || methodName(method)} ${when}`;
-      this.#count({ kind: "behaviour", name, versions: { changed: since }, note });
+      const versions = { changed: since[0] ?? "" };
+      this.#count({
+        kind: "behaviour",
+        name,
+        versions,
+        note,
+        ...(!isSimulated && { isSimulated }),
+      });
     }
   }
 
   #countField(key: ApiKey): void {
-    if (!hasApiHistory(key)) return;
+    if (!hasHistory(key)) return;
     const [kind, name] = key.split(" ") as [ApiUse["kind"], string];
     const versions = getVersions(key);
     const replacement =
@@ -211,6 +222,10 @@ export class UsageCounter {
     this.#uses.set(use.name, { ...use, count: (this.#uses.get(use.name)?.count ?? 0) + 1 });
     this.#onChange();
   }
+}
+
+function hasHistory(key: ApiKey): boolean {
+  return hasApiHistory(key) || patchApiHistory.has(key);
 }
 
 function methodName({ path }: Pick<MethodDefinition, "path">): string {
@@ -226,15 +241,18 @@ function routeName({ bindings: [first] }: Pick<MethodDefinition, "bindings">): s
  * together with its method or parent field.
  */
 function hasOwnHistory(key: ApiKey, parent: ApiKey): boolean {
-  return lndVersions.some(
-    (version) => apiStatus(key, version) !== "present" && apiStatus(parent, version) !== "absent",
+  return (
+    patchApiHistory.has(key) ||
+    lndVersions.some(
+      (version) => apiStatus(key, version) !== "present" && apiStatus(parent, version) !== "absent",
+    )
   );
 }
 
 function getVersions(key: ApiKey): ApiUse["versions"] {
   const statuses = lndVersions.map((version) => apiStatus(key, version));
   const first = statuses.findIndex((status) => status !== "absent");
-  const added = first > 0 ? lndVersions[first] : undefined;
+  const added = patchApiHistory.get(key)?.[0] ?? (first > 0 ? lndVersions[first] : undefined);
   const deprecated = lndVersions[statuses.indexOf("deprecated")];
   const removed = lndVersions[statuses.indexOf("absent", first)];
   return {

@@ -1,30 +1,38 @@
-import { isOlder, LndError } from "@leaderlab/lnd-node";
-import { apiStatus, methodKey } from "@leaderlab/proto/lnd-history";
+import {
+  apiStatusIn,
+  hasChange,
+  LndError,
+  type LndRelease,
+  masterRelease,
+  parseLndRelease,
+} from "@leaderlab/lnd-node";
+import { methodKey } from "@leaderlab/proto/lnd-history";
 import { type Endpoint, mapMessages } from "@leaderlab/rpc";
 import { behaviourChanges } from "./behaviour-changes.ts";
 import { VersionSchema } from "./version-schema.ts";
 
-/** Returns whether a version has a method, given its gRPC path. */
-export function hasMethod(version: string, path: string): boolean {
-  return apiStatus(methodKey(path), version) !== "absent";
+/** Returns whether a release, or a version such as `0.19`, has a method, given its gRPC path. */
+export function hasMethod(version: LndRelease | string, path: string): boolean {
+  const release = typeof version === "string" ? parseLndRelease(version) : version;
+  return apiStatusIn(release ?? masterRelease, methodKey(path)) !== "absent";
 }
 
 /**
- * Adapts an endpoint to an lnd version. Handlers are written for master, so fields that the version
- * lacks are removed from requests and responses.
+ * Adapts an endpoint to an lnd release. Handlers are written for master, so fields that the release
+ * lacks are removed from requests and responses, and later changes of behaviour are undone.
  */
-export function adaptToVersion(version: string, endpoint: Endpoint): Endpoint {
+export function adaptToVersion(release: LndRelease, endpoint: Endpoint): Endpoint {
   const { method } = endpoint;
   const { requestType, responseType } = method;
-  const schema = VersionSchema.of(version);
+  const schema = VersionSchema.of(release);
   const bindings = method.bindings.filter(
-    ({ verb, path }) => apiStatus(`route ${verb} ${path}`, version) !== "absent",
+    ({ verb, path }) => apiStatusIn(release, `route ${verb} ${path}`) !== "absent",
   );
   const routedEndpoint = { ...endpoint, method: { ...method, bindings } };
   const changes = behaviourChanges.filter(
-    (change) => change.method === method && isOlder(version, change.since),
+    (change) => change.method === method && !hasChange(release, change.id),
   );
-  if (version === "master" && !schema.differs(requestType) && !schema.differs(responseType))
+  if (release.api === "master" && !schema.differs(requestType) && !schema.differs(responseType))
     return routedEndpoint;
   return mapMessages(routedEndpoint, () => ({
     request(original) {
@@ -32,11 +40,20 @@ export function adaptToVersion(version: string, endpoint: Endpoint): Endpoint {
       let request = method.decodeRequest(
         method.encodeRequest(schema.restrict(requestType, original)),
       );
-      for (const change of changes)
-        if (change.applies(request)) request = change.emulateOlderVersion(request);
+      for (const change of changes) {
+        if (change.request && change.applies?.(request)) request = change.request(request);
+      }
       return withChannelList(request as OutgoingChannels);
     },
-    response: (response) => schema.restrict(responseType, response),
+    response: (response) =>
+      changes.reduce(
+        (adapted, change) => change.response?.(adapted) ?? adapted,
+        schema.restrict(responseType, response),
+      ),
+    async error(error) {
+      if (!(error instanceof LndError)) return error;
+      return changes.map((change) => change.error?.(error)).find(Boolean) ?? error;
+    },
   }));
 }
 

@@ -1,56 +1,129 @@
-import { LndError } from "@leaderlab/lnd-node";
+import { LndError, type VersionChangeId } from "@leaderlab/lnd-node";
 import type { MethodDefinition, MethodTypes } from "@leaderlab/proto";
-import { lightning, router } from "@leaderlab/proto/lnd";
+import { invoices, lightning, router, walletKit } from "@leaderlab/proto/lnd";
 
-/** A change in lnd's handling of a request that is not visible in the .proto files. */
+/**
+ * Connects a row of the version table to one method. The hooks make the handler, which is written
+ * for master, behave like a release without the change. Changes that hooks cannot express call
+ * `hasChange` in the handler instead.
+ */
 export interface BehaviourChange<T extends MethodTypes = MethodTypes> {
+  readonly id: VersionChangeId;
   readonly method: MethodDefinition<T>;
-  /** The condition, which follows the method's name in a report. */
-  readonly when: string;
-  readonly since: string;
-  /** Describes the new behaviour. */
-  readonly note: string;
-  applies(request: T["request"]): boolean;
-  /**
-   * Rewrites a request so that the current handler behaves like older versions, or throws the error
-   * that they return.
-   */
-  emulateOlderVersion(request: T["request"]): T["request"];
+  /** Tests the row's `when` condition. */
+  applies?(request: T["request"]): boolean;
+  /** Rewrites a request that the change applies to, or throws the older release's error. */
+  request?(request: T["request"]): T["request"];
+  response?(response: T["responseInput"]): T["responseInput"];
+  /** Returns the older release's error, or undefined if it is the same. */
+  error?(error: LndError): Error | undefined;
 }
 
-const change = <T extends MethodTypes>(definition: BehaviourChange<T>) =>
-  definition as unknown as BehaviourChange;
+function change<T extends MethodTypes>(
+  id: VersionChangeId,
+  method: MethodDefinition<T>,
+  hooks: Omit<BehaviourChange<T>, "id" | "method">,
+): BehaviourChange {
+  return { id, method, ...hooks } as unknown as BehaviourChange;
+}
 
-/** The simulated changes of behaviour. */
-export const behaviourChanges = [
-  change({
-    method: lightning.methods.DeleteAllPayments,
-    when: "without an option",
-    since: "0.18",
-    note: "fails instead of deleting everything; set all_payments",
+const ln = lightning.methods;
+const { SendPaymentV2, SendToRouteV2 } = router.methods;
+const maxInteger = String(Number.MAX_SAFE_INTEGER);
+
+const isShortDelta = (delta: string | number) => Number(delta) >= 18 && Number(delta) < 24;
+
+function rejectOneBlock(): never {
+  throw new LndError("oneBlockTarget");
+}
+
+/** Older releases return plain Go errors, which gRPC reports as UNKNOWN. */
+function withoutNotFound(reason: LndError["reason"]) {
+  return (error: LndError) =>
+    error.reason === reason ? new LndError("refusedValue", error.message) : undefined;
+}
+
+/** The conditions and hooks of the version table's rows. */
+export const behaviourChanges: readonly BehaviourChange[] = [
+  change("deleteAllPayments", ln.DeleteAllPayments, {
     applies: (request) =>
       !request.all_payments && !request.failed_payments_only && !request.failed_htlcs_only,
-    emulateOlderVersion: (request) => ({ ...request, all_payments: true }),
+    request: (request) => ({ ...request, all_payments: true }),
   }),
-  change({
-    method: router.methods.SendPaymentV2,
-    when: "without timeout_seconds",
-    since: "0.19",
-    note: "tries for 60 seconds instead of failing",
+  change("skipTempErr", SendToRouteV2, {
+    applies: ({ skip_temp_err, route }) => skip_temp_err && !route?.hops.at(-1)?.mpp_record,
+    request: (request) => ({ ...request, skip_temp_err: false }),
+  }),
+  change("bumpFeeTarget", walletKit.methods.BumpFee, {
+    applies: (request) => request.target_conf !== 0,
+  }),
+  change("paymentTimeout", SendPaymentV2, {
     applies: (request) => request.timeout_seconds === 0,
-    emulateOlderVersion() {
+    request() {
       throw new LndError("timeoutUnspecified");
     },
   }),
-  change({
-    method: lightning.methods.ListPayments,
-    when: "without max_payments",
-    since: "0.21",
-    note: "returns 100 payments instead of all; page with index_offset",
+  change("shardLimits", SendPaymentV2, {
+    applies: (request) => request.max_shard_size_msat !== "0",
+  }),
+  change("negativeFeeLimit", SendPaymentV2, {
+    applies: ({ fee_limit_sat: sat, fee_limit_msat: msat }) =>
+      BigInt(sat) * BigInt(msat) === 0n && BigInt(sat) + BigInt(msat) < 0n,
+    // The limit was converted to an unsigned number.
+    request: (request) => ({ ...request, fee_limit_sat: "0", fee_limit_msat: maxInteger }),
+  }),
+  change("maxCloseFee", ln.CloseChannel, {
+    applies: (request) => !request.force && request.max_fee_per_vbyte !== "0",
+    request: (request) => ({ ...request, max_fee_per_vbyte: "0" }),
+  }),
+  change("closeWithHtlcs", ln.CloseChannel, {
+    error: ({ reason }) => (reason === "closeWithHtlcs" ? new LndError("activeHtlcs") : undefined),
+  }),
+  change("minCltvDelta", ln.AddInvoice, {
+    applies: ({ cltv_expiry }) => isShortDelta(cltv_expiry),
+  }),
+  change("minCltvDelta", invoices.methods.AddHoldInvoice, {
+    applies: ({ cltv_expiry }) => isShortDelta(cltv_expiry),
+  }),
+  change("minCltvDelta", ln.UpdateChannelPolicy, {
+    applies: ({ time_lock_delta }) => isShortDelta(time_lock_delta),
+  }),
+  change("dateFilters", ln.ListPayments, {
+    applies: (request) => request.creation_date_end !== "0",
+  }),
+  change("dateFilters", ln.ListInvoices, {
+    applies: (request) => request.creation_date_end !== "0",
+  }),
+  change("paymentsPageSize", ln.ListPayments, {
     applies: (request) => request.max_payments === "0",
-    emulateOlderVersion: (request) => ({
-      ...request,
-      max_payments: String(Number.MAX_SAFE_INTEGER),
+    request: (request) => ({ ...request, max_payments: maxInteger }),
+  }),
+  change("noInvoicesNotFound", ln.LookupInvoice, { error: withoutNotFound("noInvoicesFound") }),
+  change("edgeNotFound", ln.GetChanInfo, { error: withoutNotFound("edgeNotFound") }),
+  change("oneBlockTarget", walletKit.methods.EstimateFee, {
+    applies: (request) => request.conf_target === 1,
+    request: rejectOneBlock,
+    error: ({ reason }) =>
+      reason === "confirmationTarget" ? new LndError("oneBlockTarget") : undefined,
+  }),
+  change("oneBlockTarget", walletKit.methods.FundPsbt, {
+    applies: (request) => request.target_conf === 1,
+    request: rejectOneBlock,
+  }),
+  change("debugLog", ln.GetDebugInfo, { applies: (request) => !request.include_log }),
+  change("fundMaxLimit", ln.OpenChannel, { applies: (request) => request.fund_max }),
+  change("fundMaxLimit", ln.OpenChannelSync, { applies: (request) => request.fund_max }),
+  change("routeBlindingBits", ln.GetInfo, {
+    // GetInfo also lists the features of invoices, which required bit 8 only later.
+    response: ({ features: { 8: _required, ...features } = {}, ...info }) => ({
+      ...info,
+      features,
     }),
+  }),
+  change("accountability", ln.GetInfo, {
+    response({ features = {}, ...info }) {
+      const renamed = features[261] && { 261: { ...features[261], name: "endorsement-x" } };
+      return { ...info, features: { ...features, ...renamed } };
+    },
   }),
 ];

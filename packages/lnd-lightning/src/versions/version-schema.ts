@@ -1,5 +1,6 @@
+import { apiStatusIn, formatRelease, type LndRelease } from "@leaderlab/lnd-node";
 import type { FieldSchema, Schema } from "@leaderlab/proto";
-import { type ApiKey, apiStatus } from "@leaderlab/proto/lnd-history";
+import type { ApiKey } from "@leaderlab/proto/lnd-history";
 import { schema } from "@leaderlab/proto/schema";
 
 type Fields = Readonly<Record<string, unknown>>;
@@ -12,8 +13,8 @@ export class VersionSchema implements Schema {
   readonly messages: Schema["messages"];
   readonly #differing = new Map<string, readonly FieldSchema[]>();
 
-  private constructor(version: string) {
-    const has = (key: ApiKey) => apiStatus(key, version) !== "absent";
+  private constructor(release: LndRelease) {
+    const has = (key: ApiKey) => apiStatusIn(release, key) !== "absent";
     this.messages = mapValues(schema.messages, (fields, type) =>
       fields.filter(({ name }) => has(`field ${type}.${name}`)),
     );
@@ -22,9 +23,10 @@ export class VersionSchema implements Schema {
     );
   }
 
-  /** Returns the schema of a version. It is cached and shared by all nodes. */
-  static of(version: string): VersionSchema {
-    const found = VersionSchema.#byVersion.get(version) ?? new VersionSchema(version);
+  /** Returns the schema of a release. It is cached and shared by all nodes. */
+  static of(release: LndRelease): VersionSchema {
+    const version = formatRelease(release);
+    const found = VersionSchema.#byVersion.get(version) ?? new VersionSchema(release);
     VersionSchema.#byVersion.set(version, found);
     return found;
   }

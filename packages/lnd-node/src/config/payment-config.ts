@@ -6,6 +6,8 @@ export interface PaymentConfig {
   readonly rejectsForwards: boolean;
   readonly allowsCircularRoutes: boolean;
   readonly requiresInterceptor: boolean;
+  /** Whether a payment without attempts has the status INITIATED. Default: false. */
+  readonly usesInitiatedStatus?: boolean;
 }
 
 export function readPaymentConfig(values: FlagValues): PaymentConfig {
@@ -14,5 +16,6 @@ export function readPaymentConfig(values: FlagValues): PaymentConfig {
     rejectsForwards: values.get("rejecthtlc"),
     allowsCircularRoutes: values.get("allow-circular-route"),
     requiresInterceptor: values.get("requireinterceptor"),
+    usesInitiatedStatus: values.get("routerrpc.usestatusinitiated"),
   };
 }

@@ -1,4 +1,4 @@
-import type { Clock } from "@leaderlab/clock";
+import { type Clock, createRealClock } from "@leaderlab/clock";
 import { goListenError } from "@leaderlab/golang";
 import {
   createGrpcListener,
@@ -55,22 +55,27 @@ export interface ListenersOptions extends Pick<GrpcListenerOptions, "keepalive" 
   readonly corsOrigins: readonly string[];
   readonly wsPingIntervalMs: number;
   readonly wsPongWaitMs: number;
+  /** How long a REST client may take to send its first headers. Default: 0, for no limit. */
+  readonly httpHeaderTimeoutMs?: number;
   readonly clock: Pick<Clock, "setTimer">;
   readonly log: Log;
 }
 
 type RestOptions = Pick<
   ListenersOptions,
-  "corsOrigins" | "wsPingIntervalMs" | "wsPongWaitMs" | "clock" | "log"
+  "corsOrigins" | "wsPingIntervalMs" | "wsPongWaitMs" | "httpHeaderTimeoutMs" | "clock" | "log"
 >;
 
 /** Serves REST and its WebSocket proxy on connections that were accepted elsewhere. */
 export function createRestListener(router: Router, options: RestOptions): HttpListener {
   const handle = createRestHandler(router);
+  const { httpHeaderTimeoutMs: ms = 0 } = options;
   return createHttpListener(
     allowOrigins(handle, options.corsOrigins),
     (error) => options.log("ERR", "RPCS", `REST request failed: ${error}`),
     createWebSocketGateway({ ...webSocketProtocol, ...webSocketTimeouts(options), handle }),
+    // A client's speed does not follow the lab's clock, which may run fast.
+    ms > 0 ? { ms, clock: createRealClock() } : undefined,
   );
 }
 

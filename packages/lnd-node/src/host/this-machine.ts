@@ -32,6 +32,7 @@ export const thisMachine: HostEnvironment & Surroundings = {
       corsOrigins: config.rest.corsOrigins,
       wsPingIntervalMs: config.rest.wsPingIntervalMs,
       wsPongWaitMs: config.rest.wsPongWaitMs,
+      httpHeaderTimeoutMs: config.rest.httpHeaderTimeoutMs,
       clock,
       log,
     }).catch((error) => {

@@ -2,10 +2,12 @@ import type { Clock } from "@leaderlab/clock";
 import {
   Election,
   type EtcdClient,
+  EtcdClientError,
   equalBytes,
   openSession,
   type Session,
   toBytes,
+  untilAvailable,
 } from "@leaderlab/election";
 
 /** lnd's timeout for connecting to etcd. */
@@ -80,7 +82,17 @@ export function createEtcdElector(options: EtcdElectorOptions): LeaderElector {
     async campaign(signal) {
       await election?.campaign(id, { signal, onAbort: "leave" });
     },
-    resign: async (signal) => election?.resign(signal),
+    async resign(signal) {
+      const key = election?.key;
+      if (election === undefined || key === undefined) return;
+      // Go's client has no request timeout of its own, so only the signal may end the wait.
+      let attempt: Promise<unknown> = election.resign(signal);
+      while (await timesOut(attempt, signal)) {
+        attempt = untilAvailable({ clock, signal, repeatable: true }, () =>
+          client.deleteRange({ key }, signal),
+        );
+      }
+    },
     async isLeader(signal) {
       if (election === undefined) return false;
       const { kv } = await election.leader(signal);
@@ -100,4 +112,16 @@ export function createEtcdElector(options: EtcdElectorOptions): LeaderElector {
       };
     },
   };
+}
+
+/** Resolves with whether a request hit the client's timeout. Rejects with any other error. */
+async function timesOut(request: Promise<unknown>, signal: AbortSignal): Promise<boolean> {
+  try {
+    await request;
+    return false;
+  } catch (error) {
+    const isTimeout = error instanceof EtcdClientError && error.code === "DEADLINE_EXCEEDED";
+    if (!isTimeout || signal.aborted) throw error;
+    return true;
+  }
 }

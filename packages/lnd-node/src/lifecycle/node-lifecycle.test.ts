@@ -292,3 +292,25 @@ test("a node whose wallet or root key was overwritten says that its database is 
     assert.match(getExit(await run(node, "--noseedbackup"))?.message ?? "", /^corrupt wallet data/);
   }
 });
+
+test("before 0.19 the election's log lines have the ID in the sentence", async () => {
+  const node = await createCluster().join("old", "--sim.version=0.18");
+  assertLogged(node, ["INF LTND Using etcd leader elector", "INF LTND Elected as leader (old)"]);
+});
+
+test("before 0.18.3 a shutdown waits until the server has started", async () => {
+  const statesOf = async (version: string) => {
+    const node = new MemoryNode({ clock, seed: 1 });
+    await node.launch(["--noseedbackup", `--sim.version=${version}`]);
+    const states = () =>
+      node.events.flatMap((event) => (event.kind === "state" ? event.state : []));
+    while (!states().includes("RPC_ACTIVE")) await clock.advance(10);
+    void node.process.stop();
+    await clock.advance(1000);
+    return states().at(-1);
+  };
+  assert.deepEqual(
+    [await statesOf("0.18.2"), await statesOf("0.18.3")],
+    ["SERVER_ACTIVE", "RPC_ACTIVE"],
+  );
+});

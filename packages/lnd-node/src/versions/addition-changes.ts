@@ -1,15 +1,17 @@
-import { simulated } from "./version-change.ts";
+import { simulated, type VersionChange } from "./version-change.ts";
 
-const flags = "Flags change.";
-const api = "The API grows.";
+/** Defines a row whose lists say it all. */
+function listed(since: string, lists: Parameters<typeof simulated>[2]): VersionChange {
+  return simulated(since, "", lists);
+}
 
 /** Further changes to flags, and the API additions of patch releases. From lnd's tags. */
 export const additionChanges = {
-  api17_1: simulated("0.17.1", api, { addsApi: ["method chainrpc.ChainKit.GetBlockHeader"] }),
-  api17_4: simulated("0.17.4", api, {
+  api17_1: listed("0.17.1", { addsApi: ["method chainrpc.ChainKit.GetBlockHeader"] }),
+  api17_4: listed("0.17.4", {
     addsApi: ["field walletrpc.ListSweepsRequest.start_height"],
   }),
-  flags18: simulated("0.18", flags, {
+  flags18: listed("0.18", {
     addsFlags: [
       "accept-positive-inbound-fees",
       "db.postgres.skipmigrations",
@@ -28,7 +30,7 @@ export const additionChanges = {
       "unsafe-disconnect",
     ],
   }),
-  blindedInvoices: simulated("0.18.3", "Invoices can have blinded paths, and the API grows.", {
+  blindedInvoices: listed("0.18.3", {
     addsFlags: ["routing.blinding.*"],
     addsApi: [
       "field lnrpc.ChanInfoRequest.chan_point",
@@ -39,7 +41,7 @@ export const additionChanges = {
       "field walletrpc.EstimateFeeResponse.min_relay_fee_sat_per_kw",
     ],
   }),
-  customChannels: simulated("0.18.4", "Custom channels are supported.", {
+  customChannels: listed("0.18.4", {
     addsFlags: ["protocol.simple-taproot-overlay-chans"],
     addsApi: [
       "field lnrpc.Channel.custom_channel_data",
@@ -66,10 +68,10 @@ export const additionChanges = {
       "value routerrpc.ResolveHoldForwardAction.RESUME_MODIFIED",
     ],
   }),
-  api18_5: simulated("0.18.5", api, {
+  api18_5: listed("0.18.5", {
     addsApi: ["field lnrpc.PolicyUpdateRequest.create_missing_edge"],
   }),
-  flags19: simulated("0.19", flags, {
+  flags19: listed("0.19", {
     addsFlags: [
       "db.skip-native-sql-migration",
       "gossip.announcement-conf",
@@ -80,8 +82,8 @@ export const additionChanges = {
       "protocol.rbf-coop-close",
     ],
   }),
-  flags19_1: simulated("0.19.1", flags, { oldDefaults: { "num-restricted-slots": "30" } }),
-  api19_2: simulated("0.19.2", api, {
+  flags19_1: listed("0.19.1", { oldDefaults: { "num-restricted-slots": "30" } }),
+  api19_2: listed("0.19.2", {
     addsFlags: ["db.no-gc-decayed-log"],
     addsApi: [
       "field lnrpc.ChannelEventUpdate.channel_funding_timeout",
@@ -90,11 +92,11 @@ export const additionChanges = {
       "value lnrpc.ChannelEventUpdate.UpdateType.CHANNEL_FUNDING_TIMEOUT",
     ],
   }),
-  flags19_3: simulated("0.19.3", flags, {
+  flags19_3: listed("0.19.3", {
     addsFlags: ["gossip.filter-concurrency"],
     oldDefaults: { "gossip.msg-rate-bytes": "102400", "gossip.msg-burst-bytes": "204800" },
   }),
-  flags20: simulated("0.20", flags, {
+  flags20: listed("0.20", {
     addsFlags: [
       "db.postgres.query.*",
       "db.sqlite.query.*",
@@ -104,22 +106,24 @@ export const additionChanges = {
     ],
     deprecatesFlags: ["tor.v2"],
   }),
-  flags20_1: simulated("0.20.1", flags, {
+  flags20_1: listed("0.20.1", {
     addsFlags: ["db.postgres.channeldb-with-global-lock", "db.postgres.walletdb-with-global-lock"],
   }),
-  flags21: simulated("0.21", flags, {
+  accountability: simulated("0.21", "Feature bit 261 is called accountability, not endorsement.", {
+    addsFlags: ["protocol.no-experimental-accountability"],
+    deprecatesFlags: ["protocol.no-experimental-endorsement"],
+  }),
+  flags21: listed("0.21", {
     addsFlags: [
       "db.sync-graph-cache-load",
       "fwd-history-delete-batch-size",
       "neutrino.blockheaderssource",
       "neutrino.filterheaderssource",
-      "protocol.no-experimental-accountability",
       "upfront-shutdown-address",
     ],
-    deprecatesFlags: ["protocol.no-experimental-endorsement"],
     oldDefaults: { "neutrino.useragentversion": "0.12.0-beta" },
   }),
-  flagsMaster: simulated("master", flags, {
+  flagsMaster: listed("master", {
     addsFlags: ["remotesigner.experimental*", "watchonlynode.*"],
   }),
 } as const;

@@ -1,4 +1,4 @@
-import { methodsOf, notSimulated, simulated } from "./version-change.ts";
+import { notSimulated, simulated } from "./version-change.ts";
 
 /** Changes that mainly concern operators. */
 export const operationChanges = {
@@ -59,8 +59,5 @@ export const operationChanges = {
     "0.21",
     "The first start migrates waiting proofs, and with native SQL also the payments. On SQLite and Postgres, a channel that 0.21 closed looks open to older versions.",
   ),
-  submitPackage: notSimulated("0.21.2", "`SubmitPackage` is new.", {
-    methods: methodsOf.walletKit("SubmitPackage"),
-    addsApi: ["method walletrpc.WalletKit.SubmitPackage"],
-  }),
+  submitPackage: notSimulated("0.21.2", "WalletKit has `SubmitPackage`."),
 } as const;

@@ -35,6 +35,7 @@ export const refusalChanges = {
     when: "with target_conf",
   }),
   bumpFeeDeadline: simulated("0.18.5", "`BumpFee` has `deadline_delta`, which needs `budget`.", {
+    isApiChange: true,
     addsApi: ["field walletrpc.BumpFeeRequest.deadline_delta"],
   }),
   shardLimits: simulated(
@@ -73,10 +74,12 @@ export const refusalChanges = {
   legacyPayments: simulated(
     "0.21",
     "Lightning's `SendPayment`, `SendPaymentSync`, `SendToRoute` and `SendToRouteSync` are gone with their REST routes, and so are the Router's `SendPayment`, `SendToRoute` and `TrackPayment`.",
+    { isApiChange: true },
   ),
   outgoingChanId: simulated(
     "0.21",
     "`outgoing_chan_id` is gone from `QueryRoutes` and `SendPaymentV2`, and no longer restricts the route.",
+    { isApiChange: true },
   ),
   minCltvDelta: simulated(
     "0.21",

@@ -41,6 +41,7 @@ export const responseChanges = {
     "0.18.3",
     "With `cancelable`, ending the stream of `SendPaymentV2` ends the payment.",
     {
+      isApiChange: true,
       addsApi: [
         "field routerrpc.SendPaymentRequest.cancelable",
         "value lnrpc.PaymentFailureReason.FAILURE_REASON_CANCELED",
@@ -56,7 +57,9 @@ export const responseChanges = {
     "In `lncli listchannels` and `closedchannels`, `chan_id` is the 32-byte channel ID, and the number is in `scid`. The RPCs are unchanged.",
     { methods: lightning("ListChannels", "ClosedChannels") },
   ),
-  statusTexts: simulated("0.19", "Eleven methods that returned `{}` have a `status` text."),
+  statusTexts: simulated("0.19", "Eleven methods that returned `{}` have a `status` text.", {
+    isApiChange: true,
+  }),
   closeWithHtlcs: simulated("0.19", "The error for a channel with pending HTLCs has a new text.", {
     methods: lightning("CloseChannel"),
   }),

@@ -15,7 +15,7 @@ export interface VersionChange {
    * backported change lists its first release on each branch, oldest first.
    */
   readonly since: readonly string[];
-  /** The new behaviour, and the old one if it is not obvious. */
+  /** The new behaviour, and the old one if it is not obvious. Empty if the lists say it all. */
   readonly summary: string;
   /** Whether nodes of earlier releases have the old behaviour. If not, all behave alike. */
   readonly isSimulated: boolean;
@@ -23,6 +23,8 @@ export interface VersionChange {
   readonly methods?: readonly string[];
   /** The condition under which a request is affected. Without one, every request may be. */
   readonly when?: string;
+  /** Whether the API history has the change too, so that `upgrade` reports it where it is used. */
+  readonly isApiChange?: boolean;
   /** Flags that earlier releases reject. A trailing `*` matches any suffix. */
   readonly addsFlags?: readonly string[];
   /** Flags that only earlier releases accept. */

@@ -13,6 +13,7 @@ import {
 } from "node:http2";
 import type { Socket } from "node:net";
 import type { Duplex } from "node:stream";
+import type { Clock, Timer } from "@leaderlab/clock";
 
 /** Serves HTTP on HTTP/1.1 connections and HTTP/2 streams that were accepted elsewhere. */
 export interface HttpListener {
@@ -36,14 +37,18 @@ const maxHeaderBytes = 1024 * 1024;
 
 /**
  * Creates a listener that calls `handle` for each request and `upgrade` for each protocol upgrade.
- * If either throws, the error goes to `onFault` and only that connection is closed.
+ * If either throws, the error goes to `onFault` and only that connection is closed. An HTTP/1.1
+ * connection whose first request headers are not complete within `headerTimeout` is closed too.
  */
 export function createHttpListener(
   handle: RequestListener,
   onFault: (error: unknown) => void,
   upgrade?: UpgradeHandler,
+  headerTimeout?: { readonly ms: number; readonly clock: Pick<Clock, "setTimer"> },
 ): HttpListener {
+  const headerTimers = new WeakMap<object, Timer>();
   const safeHandler: RequestListener = (request, response) => {
+    headerTimers.get(request.socket)?.cancel();
     try {
       handle(request, response);
     } catch (error) {
@@ -58,6 +63,7 @@ export function createHttpListener(
     );
     if (upgrade !== undefined) {
       server.on("upgrade", (request: IncomingMessage, socket: Duplex, head: Buffer) => {
+        headerTimers.get(socket)?.cancel();
         socket.on("error", () => socket.destroy());
         try {
           if (!upgrade(request, socket, head))
@@ -68,13 +74,7 @@ export function createHttpListener(
         }
       });
     }
-    server.on("clientError", (_error, socket) => {
-      if (!socket.writable) return;
-      socket.end(
-        "HTTP/1.1 400 Bad Request\r\nContent-Type: text/plain; charset=utf-8\r\n" +
-          "Connection: close\r\n\r\n400 Bad Request",
-      );
-    });
+    server.on("clientError", rejectMalformedRequest);
     return server;
   };
   let server: Server | undefined;
@@ -82,6 +82,11 @@ export function createHttpListener(
     accept(connection) {
       // Create the server lazily: most clients only use gRPC, and creating it slows down startup.
       server ??= createHttpServer();
+      if (headerTimeout !== undefined) {
+        const timer = headerTimeout.clock.setTimer(headerTimeout.ms, () => connection.destroy());
+        headerTimers.set(connection, timer);
+        connection.once("close", () => timer.cancel());
+      }
       server.emit("connection", connection);
     },
     serve(stream, headers, rawHeaders) {
@@ -92,6 +97,14 @@ export function createHttpListener(
       safeHandler(request as never, response as never);
     },
   };
+}
+
+function rejectMalformedRequest(_error: Error, socket: Duplex): void {
+  if (!socket.writable) return;
+  socket.end(
+    "HTTP/1.1 400 Bad Request\r\nContent-Type: text/plain; charset=utf-8\r\n" +
+      "Connection: close\r\n\r\n400 Bad Request",
+  );
 }
 
 /**

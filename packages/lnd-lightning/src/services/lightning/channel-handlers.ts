@@ -1,6 +1,6 @@
 import { mapInTurns } from "@leaderlab/clock";
 import type { Channel } from "@leaderlab/ledger";
-import { isOlder, LndError } from "@leaderlab/lnd-node";
+import { hasChange, LndError } from "@leaderlab/lnd-node";
 import type * as lnd from "@leaderlab/proto/lnd";
 import {
   describeChannel,
@@ -61,7 +61,7 @@ export function channelHandlers({ getServices, release }: HandlerDeps): Lightnin
     },
     SubscribeChannelEvents(_request, call) {
       const events = getServices().streams.channels.subscribe(call.signal);
-      return isOlder(release.api, "0.21") ? withoutUpdates(events) : events;
+      return hasChange(release, "channelUpdateEvents") ? events : withoutUpdates(events);
     },
     LookupHtlcResolution() {
       throw new LndError("htlcLookupOff");

@@ -11,7 +11,7 @@ import type { HandlerDeps, LightningHandlers } from "../handler-deps.ts";
 export const defaultListLength = 100;
 
 /** Returns the invoice handlers. */
-export function invoiceHandlers({ getServices }: HandlerDeps): LightningHandlers {
+export function invoiceHandlers({ getServices, release }: HandlerDeps): LightningHandlers {
   return {
     async AddInvoice(request) {
       const { invoices, invoiceDeps } = getServices();
@@ -58,7 +58,7 @@ export function invoiceHandlers({ getServices }: HandlerDeps): LightningHandlers
         yield describeInvoice(invoice, network, setId);
       }
     },
-    DecodePayReq: ({ pay_req }) => describePaymentRequest(pay_req, getServices().network),
+    DecodePayReq: ({ pay_req }) => describePaymentRequest(pay_req, getServices().network, release),
   };
 }
 

@@ -3,6 +3,7 @@ import {
   defaultRootKeyId,
   getRequiredPermissions,
   LndError,
+  type LndRelease,
   type Permission,
 } from "@leaderlab/lnd-node";
 import { hasMethod } from "../../versions/as-version.ts";
@@ -33,7 +34,7 @@ export function macaroonHandlers({
       const { bake } = service();
       if (permissions.length === 0) throw new LndError("noPermissions");
       if (!allow_external_permissions) {
-        for (const permission of permissions) checkPermission(permission, release.api);
+        for (const permission of permissions) checkPermission(permission, release);
       }
       return { macaroon: (await bake(permissions, root_key_id)).toString("hex") };
     },
@@ -48,7 +49,7 @@ export function macaroonHandlers({
     ListPermissions: () => ({
       method_permissions: Object.fromEntries(
         [...allMethodPermissions()]
-          .filter(([path]) => hasMethod(release.api, path))
+          .filter(([path]) => hasMethod(release, path))
           .map(([path, permissions]) => [path, { permissions }]),
       ),
     }),
@@ -58,7 +59,7 @@ export function macaroonHandlers({
         throw new LndError("permissionsAndPath");
       if (useMethodDefaults && path === "") throw new LndError("permissionsPathMissing");
       const permissions = useMethodDefaults ? getRequiredPermissions(path) : request.permissions;
-      if (permissions === undefined || (useMethodDefaults && !hasMethod(release.api, path))) {
+      if (permissions === undefined || (useMethodDefaults && !hasMethod(release, path))) {
         throw new LndError("noDefaultPermissions", path);
       }
       const { checkPermissions } = service();
@@ -73,10 +74,10 @@ export function macaroonHandlers({
   };
 }
 
-function checkPermission({ entity, action }: Permission, version: string): void {
+function checkPermission({ entity, action }: Permission, release: LndRelease): void {
   if (!entities.includes(entity)) throw new LndError("invalidEntity");
   if (entity === "uri") {
-    if (getRequiredPermissions(action) === undefined || !hasMethod(version, action)) {
+    if (getRequiredPermissions(action) === undefined || !hasMethod(release, action)) {
       throw new LndError("invalidUri");
     }
   } else if (!actions.includes(action)) throw new LndError("invalidAction");

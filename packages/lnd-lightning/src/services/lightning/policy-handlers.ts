@@ -1,6 +1,13 @@
 import { mapInTurns } from "@leaderlab/clock";
 import type { Channel, ChannelPolicy, Outpoint } from "@leaderlab/ledger";
-import { type ChannelSettings, LndError, lndErrors } from "@leaderlab/lnd-node";
+import {
+  type ChannelSettings,
+  hasChange,
+  LndError,
+  type LndRelease,
+  lndErrors,
+  minCltvDelta,
+} from "@leaderlab/lnd-node";
 import type * as lnd from "@leaderlab/proto/lnd";
 import { findChannel, formatChannelPoint } from "../../chain/channel-point.ts";
 import type { NodeServices } from "../../node/node-services.ts";
@@ -8,17 +15,17 @@ import type { HandlerDeps, LightningHandlers } from "../handler-deps.ts";
 import { describeOutpoint } from "./chain-handlers.ts";
 import { listOpenChannels } from "./channel-handlers.ts";
 
-const timeLockDeltas = { min: 24, max: 65_535 } as const;
+const maxTimeLockDelta = 65_535;
 const million = 1_000_000;
 
 /** Returns the handler for UpdateChannelPolicy. */
-export function policyHandlers({ getServices }: HandlerDeps): LightningHandlers {
+export function policyHandlers({ getServices, release }: HandlerDeps): LightningHandlers {
   return {
     async UpdateChannelPolicy(request) {
       const services = getServices();
       const { chan_point: point, global } = request;
       if (point === undefined && global === undefined) throw new LndError("unknownScope");
-      const changes = readChanges(request, services.channelSettings);
+      const changes = readChanges(request, services.channelSettings, release);
       const update = (channel: Channel) => updatePolicy(services, channel, changes);
       if (point === undefined)
         return { failed_updates: (await mapInTurns(listOpenChannels(services), update)).flat() };
@@ -39,9 +46,10 @@ export function policyHandlers({ getServices }: HandlerDeps): LightningHandlers 
 function readChanges(
   request: lnd.PolicyUpdateRequest,
   settings: ChannelSettings,
+  release: LndRelease,
 ): Partial<ChannelPolicy> {
   const { fee_rate, fee_rate_ppm, time_lock_delta: delta, inbound_fee: inbound } = request;
-  const { min, max } = timeLockDeltas;
+  const [min, max] = [minCltvDelta(release), maxTimeLockDelta];
   if (fee_rate !== 0 && fee_rate_ppm !== 0) throw new LndError("twoFeeRates");
   if (fee_rate !== 0 && fee_rate < 1 / million) {
     // Go writes exponents with two digits.
@@ -49,7 +57,7 @@ function readChanges(
   }
   if (delta < min) throw new LndError("timeLockDeltaTooSmall", delta, min);
   if (delta > max) throw new LndError("timeLockDeltaTooBig", delta, max);
-  if (delta > settings.maxTimeLockDelta)
+  if (delta > settings.maxTimeLockDelta && hasChange(release, "maxTimeLockDelta"))
     throw new LndError("timeLockDeltaOverExpiry", delta, settings.maxTimeLockDelta);
   return {
     // The base fee and the fee rate are uint32 in a channel update, so they are truncated.

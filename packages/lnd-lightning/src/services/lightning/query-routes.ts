@@ -1,9 +1,9 @@
 import type { EdgeProbability } from "@leaderlab/ledger";
 import { LndError, readHex } from "@leaderlab/lnd-node";
 import type * as lnd from "@leaderlab/proto/lnd";
-import { maxCltvExpiry, missingFeature, readVertex } from "../../htlc/check-limits.ts";
+import { missingFeature, readVertex } from "../../htlc/check-limits.ts";
 import { readRecords } from "../../htlc/custom-records.ts";
-import { defaultCltvDelta, readAmountMsat } from "../../invoices/invoice-terms.ts";
+import { readAmountMsat } from "../../invoices/invoice-terms.ts";
 import type { NodeServices } from "../../node/node-services.ts";
 import { readBlindedPath } from "../../payment-request/blinded-path-field.ts";
 import { checkRouteHints } from "../../payment-request/route-hints.ts";
@@ -21,10 +21,11 @@ export async function queryRoutes(
   const { source_pub_key, last_hop_pubkey, time_pref } = request;
   const from = source_pub_key === "" ? services.identity : readVertex(readHex(source_pub_key));
   const amountMsat = readAmountMsat(request.amt, request.amt_msat);
-  const maxBlocks = from === services.identity ? maxCltvExpiry : Infinity;
+  const maxBlocks =
+    from === services.identity ? services.channelSettings.maxTimeLockDelta : Infinity;
   const cltvLimit = request.cltv_limit || maxBlocks;
   if (cltvLimit > maxBlocks) throw new LndError("totalTimeLock", cltvLimit, maxBlocks);
-  const target = readTarget(request, from);
+  const target = readTarget(request, from, services.channelSettings.policy.timeLockDelta);
   if (cltvLimit <= target.finalCltvDelta)
     throw new LndError("cltvLimitTooSmall", cltvLimit, target.finalCltvDelta);
   if (missingFeature(readDestFeatures(request)) !== undefined)
@@ -76,6 +77,7 @@ function readDestFeatures(request: lnd.QueryRoutesRequest): readonly lnd.Feature
 function readTarget(
   request: lnd.QueryRoutesRequest,
   from: string,
+  defaultCltvDelta: number,
 ): Pick<RouteQuery, "to" | "finalCltvDelta" | "hints" | "blindedPaths"> {
   const { pub_key, route_hints, final_cltv_delta } = request;
   if (request.blinded_payment_paths.length === 0) {

@@ -160,9 +160,14 @@ export const applicationRows = {
     used("accept-positive-inbound-fees", "bool", "Allow inbound fees above zero"),
     used("requireinterceptor", "bool", "Forward only while an HtlcInterceptor is connected"),
     accepted("stagger-initial-reconnect", "bool"),
-    used("max-cltv-expiry", "uint32", "The largest time lock delta of a channel's policy", {
-      default: "2016",
-    }),
+    used(
+      "max-cltv-expiry",
+      "uint32",
+      "The most blocks that a payment or a policy may lock funds for",
+      {
+        default: "2016",
+      },
+    ),
     accepted("max-channel-fee-allocation", "float64", "0.5"),
     used(
       "max-commit-fee-rate-anchors",

@@ -17,7 +17,7 @@ export const subserverRows = {
     accepted("routerrpc.maxmchistory", "int", "1000"),
     accepted("routerrpc.mcflushinterval", "time.Duration", "1s"),
     accepted("routerrpc.fee-estimation-timeout", "time.Duration", "1m0s"),
-    accepted("routerrpc.usestatusinitiated", "bool"),
+    used("routerrpc.usestatusinitiated", "bool", "Begin payment streams with the status INITIATED"),
     used("routerrpc.routermacaroonpath", "string", "Where the router macaroon is written"),
   ],
   apriori: [

@@ -1,0 +1,70 @@
+import type { ApiUsage, ApiUse } from "@leaderlab/lnd-sim";
+import {
+  isSince,
+  type LndRelease,
+  type VersionChange,
+  versionChanges,
+} from "@leaderlab/lnd-sim/versions";
+
+/** A change between the two versions that is not tied to a call. */
+export interface OtherChange {
+  readonly since: string;
+  readonly note: string;
+  readonly isSimulated: boolean;
+}
+
+/** The two releases of an upgrade. */
+export interface UpgradePath {
+  readonly from: LndRelease;
+  readonly to: LndRelease;
+}
+
+function listChanges({ from, to }: UpgradePath): readonly VersionChange[] {
+  return Object.values(versionChanges).filter(
+    ({ since }) => isSince(to, since) && !isSince(from, since),
+  );
+}
+
+/** Returns the release that brought a change to the new version's branch. */
+function findRelease({ since }: VersionChange, { to }: UpgradePath): string {
+  return since.findLast((version) => isSince(to, [version])) ?? "";
+}
+
+/**
+ * Adds the changes that may affect any call to a method that the program used. Changes that depend
+ * on the request are already there, because the node reports them.
+ */
+export function withMethodChanges(usage: ApiUsage, path: UpgradePath): ApiUsage {
+  const uses = listChanges(path).flatMap((change) => {
+    const { methods = [], when, summary: note, isSimulated } = change;
+    if (when !== undefined) return [];
+    const versions = { changed: findRelease(change, path) };
+    return (usage.methods ?? [])
+      .filter(({ name }) => methods.includes(name))
+      .map(
+        ({ name, calls: count }): ApiUse => ({
+          kind: "behaviour",
+          name,
+          count,
+          versions,
+          note,
+          ...(!isSimulated && { isSimulated }),
+        }),
+      );
+  });
+  return { ...usage, uses: [...usage.uses, ...uses] };
+}
+
+/** Lists the changes that no call reveals, such as those to the election and to operations. */
+export function listOtherChanges(path: UpgradePath): readonly OtherChange[] {
+  return listChanges(path)
+    .filter(
+      ({ methods, summary, isApiChange }) =>
+        methods === undefined && summary !== "" && !isApiChange,
+    )
+    .map((change) => ({
+      since: findRelease(change, path),
+      note: change.summary,
+      isSimulated: change.isSimulated,
+    }));
+}

@@ -1,0 +1,272 @@
+import assert from "node:assert/strict";
+import { createHash } from "node:crypto";
+import { test } from "node:test";
+import { patchApiHistory, type VersionChangeId, versionChanges } from "@leaderlab/lnd-node";
+import * as lnd from "@leaderlab/proto/lnd";
+import { schema } from "@leaderlab/proto/schema";
+import { keysendType } from "../htlc/custom-records.ts";
+import { decodePaymentRequest } from "../payment-request/decode-payment-request.ts";
+import { encodePaymentRequest } from "../payment-request/encode-payment-request.ts";
+import type { PaymentRequest } from "../payment-request/payment-request.ts";
+import { payeeKeys } from "../testing/draft-test-invoice.ts";
+import { bytes, createInvoice, invoices, kit, ln, router } from "../testing/memory-lab.ts";
+import { measureHoldExpiry, outcomeOf, type Pair, startPair } from "../testing/probes.ts";
+import { behaviourChanges } from "./behaviour-changes.ts";
+
+const methodName = ({ path }: { readonly path: string }) => path.slice(1).replace("/", ".");
+
+test("the table names only methods and fields that exist, and each condition has a predicate", () => {
+  const methods = Object.values(lnd)
+    .flatMap((service) => Object.values(service.methods))
+    .map(methodName);
+  for (const [id, { methods: names = [], when }] of Object.entries(versionChanges)) {
+    for (const name of names) assert.ok(methods.includes(name), name);
+    const tested = behaviourChanges.filter((change) => change.id === id && change.applies);
+    assert.deepEqual(
+      tested.map(({ method }) => methodName(method)).sort(),
+      when ? names.toSorted() : [],
+      id,
+    );
+  }
+  for (const key of patchApiHistory.keys()) {
+    const [, kind, type = "", name = ""] = /^(\w+) (.*)\.(\w+)$/.exec(key) ?? [];
+    const exists = {
+      method: methods.includes(`${type}.${name}`),
+      field: schema.messages[type]?.some((field) => field.name === name),
+      value: schema.enums[type]?.[name] !== undefined,
+    }[kind as "method"];
+    assert.ok(exists, key);
+  }
+});
+
+/** Returns one of bob's invoices with some fields replaced, signed by another node. */
+async function forgeInvoice({ bob }: Pair, edit: (request: PaymentRequest) => PaymentRequest) {
+  const { payment_request } = await createInvoice(bob, { value: 1 });
+  const { destination: _, ...request } = decodePaymentRequest(payment_request, {
+    name: "regtest",
+    prefix: "bcrt",
+  });
+  return encodePaymentRequest(edit(request), (digest) => payeeKeys.sign(digest));
+}
+
+function keysend({ bob }: Pair): lnd.routerrpc.SendPaymentRequestInput {
+  const payment_hash = createHash("sha256").update(bytes(32)).digest();
+  return {
+    dest: bob.keyBytes,
+    amt: 1,
+    payment_hash,
+    dest_custom_records: { [keysendType]: bytes(32) },
+  };
+}
+
+const setDelta = ({ alice }: Pair, time_lock_delta: number) =>
+  outcomeOf(alice.call(ln.UpdateChannelPolicy, { global: true, time_lock_delta }));
+
+type Case = readonly [
+  id: VersionChangeId,
+  before: RegExp,
+  after: RegExp,
+  observe: (pair: Pair) => Promise<unknown>,
+];
+
+const cases: readonly Case[] = [
+  [
+    "ampFlag",
+    /SUCCEEDED/,
+    /the AMP flag/,
+    async ({ bob, pay }) => pay(await createInvoice(bob, { value: 1, is_amp: true })),
+  ],
+  [
+    "skipTempErr",
+    /OK/,
+    /cannot skip temp error/,
+    async ({ alice, bob, openChannel }) => {
+      await openChannel();
+      const route = await alice.routeThrough([bob], { amt_msat: 1000 });
+      return outcomeOf(
+        alice.call(router.SendToRouteV2, { route, payment_hash: bytes(32), skip_temp_err: true }),
+      );
+    },
+  ],
+  [
+    "routeBlindingBits",
+    /^9,14,17$/,
+    /^8,14,17,25$/,
+    async ({ bob }) => {
+      const { payment_request: pay_req } = await createInvoice(bob, {});
+      return Object.keys((await bob.call(ln.DecodePayReq, { pay_req })).features);
+    },
+  ],
+  [
+    "routeBlindingBits",
+    /,7,9,12,/,
+    /,7,8,12,/,
+    async ({ bob }) => Object.keys((await bob.call(ln.GetInfo)).features),
+  ],
+  [
+    "accountability",
+    /endorsement-x/,
+    /accountable-x/,
+    async ({ bob }) => (await bob.call(ln.GetInfo)).features[261]?.name,
+  ],
+  [
+    "blindedInvoices",
+    /OK/,
+    /blinded/,
+    ({ bob }) => outcomeOf(bob.call(ln.AddInvoice, { is_blinded: true, private: true })),
+  ],
+  [
+    "customChannels",
+    /false/,
+    /true/,
+    async ({ bob }) =>
+      invoices.HtlcModifier.path in (await bob.call(ln.ListPermissions)).method_permissions,
+  ],
+  [
+    "shardLimits",
+    /SUCCEEDED/,
+    /exceeds the allowed upper limit/,
+    async ({ bob, pay }) =>
+      pay({
+        ...(await createInvoice(bob, { value: 1 })),
+        max_parts: 1001,
+        max_shard_size_msat: 1000,
+      }),
+  ],
+  [
+    "shardLimits",
+    /SUCCEEDED/,
+    /keysend payments cannot/,
+    (pair) => pair.pay({ ...keysend(pair), max_shard_size_msat: 1000 }),
+  ],
+  [
+    "negativeFeeLimit",
+    /SUCCEEDED/,
+    /negative/,
+    async ({ bob, pay }) => pay({ ...(await createInvoice(bob, { value: 1 })), fee_limit_sat: -1 }),
+  ],
+  [
+    "maxCloseFee",
+    /still open/,
+    /is less than the required fee rate/,
+    async ({ alice, openChannel }) => {
+      const { point: channel_point } = await openChannel();
+      return alice
+        .stream(ln.CloseChannel, { channel_point, sat_per_vbyte: 5, max_fee_per_vbyte: 2 })
+        .finalStatus();
+    },
+  ],
+  [
+    "closeWithHtlcs",
+    /^cannot co-op close channel with active htlcs$/,
+    /no_wait=true/,
+    async ({ alice, bob, openChannel, pay }) => {
+      const { point: channel_point } = await openChannel();
+      const { payment_request } = await bob.call(invoices.AddHoldInvoice, {
+        hash: bytes(32),
+        value: 1000,
+      });
+      await pay({ payment_request });
+      return alice.stream(ln.CloseChannel, { channel_point }).finalStatus();
+    },
+  ],
+  [
+    "paymentAddressRequired",
+    /FAILED/,
+    /must contain either a payment address/,
+    async (pair) =>
+      pair.pay({
+        payment_request: await forgeInvoice(pair, ({ paymentAddr: _, ...request }) => ({
+          ...request,
+          features: [],
+        })),
+      }),
+  ],
+  [
+    "strictInvoiceDecoding",
+    /OK/,
+    /route hint/,
+    async (pair) => {
+      const pay_req = await forgeInvoice(pair, (request) => ({ ...request, routeHints: [[]] }));
+      return outcomeOf(pair.bob.call(ln.DecodePayReq, { pay_req }));
+    },
+  ],
+  [
+    "noInvoicesNotFound",
+    /^UNKNOWN there are no/,
+    /^NOT_FOUND there are no/,
+    ({ bob }) => outcomeOf(bob.call(ln.LookupInvoice, { r_hash: bytes(32) })),
+  ],
+  [
+    "edgeNotFound",
+    /^UNKNOWN edge/,
+    /^NOT_FOUND edge/,
+    ({ bob }) => outcomeOf(bob.call(ln.GetChanInfo, { chan_id: 12_345 })),
+  ],
+  [
+    "oneBlockTarget",
+    /greater than 1/,
+    /OK/,
+    ({ bob }) => outcomeOf(bob.call(kit.EstimateFee, { conf_target: 1 })),
+  ],
+  ["maxTimeLockDelta", /OK/, /exceeds max-cltv-expiry/, (pair) => setDelta(pair, 2017)],
+  ["minCltvDelta", /OK/, /minimum supported is 24/, (pair) => setDelta(pair, 18)],
+  [
+    "minCltvDelta",
+    /minimum of 18/,
+    /minimum of 24/,
+    ({ bob }) => outcomeOf(bob.call(ln.AddInvoice, { cltv_expiry: 17 })),
+  ],
+  ["expiryDeltas", /^12$/, /^18$/, measureHoldExpiry],
+  [
+    "expiryDeltas",
+    /SUCCEEDED/,
+    /FAILED/,
+    (pair) => pair.pay({ ...keysend(pair), final_cltv_delta: 12 }),
+  ],
+  [
+    "readOnlyMiddlewares",
+    /already registered/,
+    /still open/,
+    async ({ bob }) => {
+      const statuses = [];
+      for (const middleware_name of ["first", "second"]) {
+        const stream = bob.bidi(ln.RegisterRPCMiddleware);
+        stream.send({ register: { middleware_name, read_only_mode: true } });
+        statuses.push(await stream.finalStatus());
+      }
+      return statuses[1];
+    },
+  ],
+];
+
+/** The last release before each `since` that the cases use. */
+const previous: Readonly<Record<string, string>> = {
+  "0.18": "0.17.5",
+  "0.18.3": "0.18.2",
+  "0.18.4": "0.18.3",
+  "0.19": "0.18.5",
+  "0.20": "0.19.3",
+  "0.20.2": "0.20.1",
+  "0.21.1": "0.21.0",
+  "0.21": "0.20.3",
+};
+
+for (const [id, before, after, observe] of cases) {
+  test(`${id} turns ${before} into ${after}, with exactly its release`, async () => {
+    const observeOn = async (version: string | undefined) =>
+      String(
+        await observe(
+          await startPair([
+            `--sim.version=${version}`,
+            "--accept-keysend",
+            "--rpcmiddleware.enable",
+          ]),
+        ),
+      );
+    for (const since of versionChanges[id].since) {
+      assert.match(await observeOn(previous[since]), before);
+      assert.match(await observeOn(/^0\.\d+$/.test(since) ? `${since}.0` : since), after);
+    }
+  });
+}

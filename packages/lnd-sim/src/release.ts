@@ -1,0 +1,6 @@
+export {
+  hasChange,
+  type LndRelease,
+  parseLndRelease,
+  versionChoices,
+} from "@leaderlab/lnd-node/release";
