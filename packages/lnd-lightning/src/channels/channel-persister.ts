@@ -1,3 +1,4 @@
+import type { Clock } from "@leaderlab/clock";
 import type { Channel } from "@leaderlab/ledger";
 import type { ChannelStore } from "./channel-store.ts";
 
@@ -8,7 +9,14 @@ export interface ChannelPersisterDeps {
   readonly onSaved: (channel: Channel, updates: number) => void;
   /** Aborts when the node shuts down. */
   readonly signal: AbortSignal;
+  /**
+   * If given, the write of a channel with pending HTLCs is delayed a little. Most HTLCs resolve
+   * within that time, so that a payment costs one write per channel instead of two.
+   */
+  readonly batchClock?: Pick<Clock, "setTimer"> | undefined;
 }
+
+const batchDelayMs = 10;
 
 /**
  * Writes changed channels to the node's database. Changes that arrive during a write are batched
@@ -18,6 +26,7 @@ export class ChannelPersister {
   readonly #deps: ChannelPersisterDeps;
   readonly #changed = new Set<Channel>();
   #isWriting = false;
+  #isScheduled = false;
 
   constructor(deps: ChannelPersisterDeps) {
     this.#deps = deps;
@@ -26,7 +35,15 @@ export class ChannelPersister {
   /** Schedules a write of a changed channel. */
   markChanged(channel: Channel): void {
     this.#changed.add(channel);
-    if (!this.#isWriting) void this.#write();
+    const { batchClock } = this.#deps;
+    if (batchClock === undefined || channel.htlcs.length === 0) void this.#write();
+    else if (!this.#isScheduled) {
+      this.#isScheduled = true;
+      batchClock.setTimer(batchDelayMs, () => {
+        this.#isScheduled = false;
+        void this.#write();
+      });
+    }
   }
 
   /**
@@ -35,6 +52,7 @@ export class ChannelPersister {
    */
   async #write(): Promise<void> {
     const { store, onSaved, signal } = this.#deps;
+    if (this.#isWriting) return;
     this.#isWriting = true;
     while (this.#changed.size > 0 && !signal.aborted) {
       const batch = [...this.#changed].map((channel) => [channel, channel.updates] as const);

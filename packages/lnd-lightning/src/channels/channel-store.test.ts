@@ -1,5 +1,6 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
+import { createVirtualClock } from "@leaderlab/clock";
 import { Channel } from "@leaderlab/ledger";
 import { createMemoryStore } from "@leaderlab/lnd-node";
 import { ChannelPersister } from "./channel-persister.ts";
@@ -81,3 +82,24 @@ test("changes during a write are written together after it, and those that faile
 
 /** Waits for pending promises to settle. */
 const turn = () => new Promise((resolve) => setImmediate(resolve));
+
+test("with a batch clock, an HTLC is written only if it stays pending", async () => {
+  const [batchClock, channel] = [createVirtualClock(), openChannel(0)];
+  const saved: number[] = [];
+  const persister = new ChannelPersister({
+    store: createChannelStore(createMemoryStore(), own),
+    signal: new AbortController().signal,
+    onSaved: (_channel, updates) => saved.push(updates),
+    batchClock,
+  });
+  const htlc = pay(channel);
+  persister.markChanged(channel);
+  channel.removeHtlc(htlc, true);
+  persister.markChanged(channel);
+  await batchClock.advance(1);
+  assert.deepEqual(saved, [2]);
+  pay(channel);
+  persister.markChanged(channel);
+  await batchClock.advance(10);
+  assert.deepEqual(saved, [2, 3]);
+});

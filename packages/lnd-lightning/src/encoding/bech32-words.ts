@@ -81,7 +81,9 @@ function polymod(values: readonly number[]): number {
   for (const value of values) {
     const top = sum >>> 25;
     sum = ((sum & 0x1ffffff) << 5) ^ value;
-    for (const [bit, part] of generator.entries()) if ((top >> bit) & 1) sum ^= part;
+    for (let bit = 0; bit < generator.length; bit++) {
+      if ((top >> bit) & 1) sum ^= generator[bit] as number;
+    }
   }
   return sum;
 }

@@ -12,7 +12,7 @@ import type * as lnd from "@leaderlab/proto/lnd";
 import { pendingUpdate } from "../chain/channel-point.ts";
 import type { NetworkParams } from "../chain/network-params.ts";
 import { addressToScript } from "../chain/script.ts";
-import { ChannelPersister } from "../channels/channel-persister.ts";
+import { ChannelPersister, type ChannelPersisterDeps } from "../channels/channel-persister.ts";
 import { createChannelStore } from "../channels/channel-store.ts";
 import {
   describeChannel,
@@ -39,6 +39,8 @@ export interface JoinLedgerDeps extends ChannelServices {
   readonly store: KeyValueStore;
   /** Aborts when the node shuts down. */
   readonly signal: AbortSignal;
+  /** See `ChannelPersisterDeps`. */
+  readonly batchClock?: ChannelPersisterDeps["batchClock"];
   /** Called with the height of each new block. */
   readonly onBlock: (height: number) => void;
 }
@@ -64,6 +66,7 @@ export async function joinLedger(deps: JoinLedgerDeps): Promise<LedgerConnection
   const persister = new ChannelPersister({
     store,
     signal: deps.signal,
+    batchClock: deps.batchClock,
     onSaved: (channel, updates) => ledger.noteSaved(identity, channel, updates),
   });
   const node: LedgerNode = {
@@ -116,6 +119,7 @@ function publish(event: LedgerEvent, deps: JoinLedgerDeps): void {
     const type = event.isOnline ? "PEER_ONLINE" : "PEER_OFFLINE";
     streams.peers.publish({ pub_key: event.identity, type });
   } else if (event.kind === "channel") {
+    if (!streams.channels.hasSubscribers) return;
     streams.channels.publish(describeChange(event.change, event.channel, deps));
   } else if (event.kind === "transaction") {
     if (isWalletTransaction(event.transaction, deps)) {

@@ -40,6 +40,7 @@ export interface NodeServicesDeps {
     | "network"
     | "release"
     | "coinType"
+    | "db"
     | "alias"
     | "color"
     | "features"
@@ -95,6 +96,8 @@ export async function createNodeServices(deps: NodeServicesDeps): Promise<NodeSe
     store,
     signal,
     clock,
+    // A shared database gets every write at once, because its traffic is part of what is simulated.
+    batchClock: config.db.backend === "bolt" ? clock : undefined,
     onBlock: paymentServices.expireHtlcs,
     forwarder: paymentServices.htlcInterceptor,
   };

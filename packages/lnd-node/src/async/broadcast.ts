@@ -9,6 +9,8 @@ const maxBuffered = 10_000;
 /** Publishes items to any number of subscribers, in order. */
 export interface Broadcast<T> {
   publish(item: T): void;
+  /** Whether anyone would receive an item, so that building one can be skipped otherwise. */
+  readonly hasSubscribers: boolean;
   /**
    * Receives every item from this call on, until the signal aborts. Iterating throws
    * RESOURCE_EXHAUSTED if the subscriber falls too far behind.
@@ -28,6 +30,9 @@ export interface Subscription<T> extends AsyncIterable<T> {
 export function createBroadcast<T>(): Broadcast<T> {
   const listeners = new Set<(item: T) => void>();
   return {
+    get hasSubscribers() {
+      return listeners.size > 0;
+    },
     publish(item) {
       for (const listener of listeners) listener(item);
     },

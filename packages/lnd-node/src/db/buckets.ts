@@ -65,7 +65,7 @@ export function viewBuckets<T>(
     work({
       get: (path, name) => raw.get(valueKey(path, name)),
       async scan(path, { from, to, ...options }) {
-        const start = bucketPrefix(path);
+        const start = resolvePath(path).prefix;
         const entries = await raw.scan(
           Buffer.concat([start, nameBytes(from)]),
           Buffer.concat([start, nameBytes(to)]),
@@ -86,22 +86,34 @@ const valueSuffix = Buffer.from([0x00]);
 const bucketSuffix = Buffer.from([0xff]);
 const rootId = sha256(Buffer.from("@"));
 
-/** How many bucket prefixes are cached. Computing one takes a hash for each level of its path. */
-const maxCachedPrefixes = 256;
-const prefixCache = new Map<string, Buffer>();
+/** A bucket path, as keys of the store. */
+interface ResolvedPath {
+  /** The key and the id of each bucket in the path, outermost first. */
+  readonly buckets: readonly { readonly key: Buffer; readonly id: Buffer }[];
+  /** The key prefix of the innermost bucket's values. */
+  readonly prefix: Buffer;
+}
 
-/** Returns the key prefix of a bucket's values. */
-function bucketPrefix(path: BucketPath): Buffer {
+/** How many paths are cached. Resolving one takes a hash for each of its levels. */
+const maxCachedPaths = 256;
+const pathCache = new Map<string, ResolvedPath>();
+
+function resolvePath(path: BucketPath): ResolvedPath {
   const name = pathName(path);
-  const cached = prefixCache.get(name);
+  const cached = pathCache.get(name);
   if (cached !== undefined) return cached;
-  const [database, ...buckets] = path;
-  const id = buckets.reduce((parent, bucket) => sha256(bucketKey(parent, bucket)), rootId);
-  const start = Buffer.concat([Buffer.from(database), id]);
-  const oldest = prefixCache.keys().next().value;
-  if (prefixCache.size >= maxCachedPrefixes && oldest !== undefined) prefixCache.delete(oldest);
-  prefixCache.set(name, start);
-  return start;
+  const [database, ...names] = path;
+  let id = rootId;
+  const buckets = names.map((bucket) => {
+    const key = bucketKey(id, bucket);
+    id = sha256(key);
+    return { key: Buffer.concat([Buffer.from(database), key]), id };
+  });
+  const resolved = { buckets, prefix: Buffer.concat([Buffer.from(database), id]) };
+  const oldest = pathCache.keys().next().value;
+  if (pathCache.size >= maxCachedPaths && oldest !== undefined) pathCache.delete(oldest);
+  pathCache.set(name, resolved);
+  return resolved;
 }
 
 /**
@@ -112,7 +124,7 @@ function pathName(path: BucketPath): string {
 }
 
 function valueKey(path: BucketPath, name: string): Buffer {
-  return Buffer.concat([bucketPrefix(path), nameBytes(name), valueSuffix]);
+  return Buffer.concat([resolvePath(path).prefix, nameBytes(name), valueSuffix]);
 }
 
 function createBucketTx(raw: KeyValueTx): BucketTx {
@@ -121,14 +133,8 @@ function createBucketTx(raw: KeyValueTx): BucketTx {
     const name = pathName(path);
     if (ensuredPaths.has(name)) return;
     ensuredPaths.add(name);
-    const [database, ...buckets] = path;
-    let parent = rootId;
-    for (const bucket of buckets) {
-      const key = bucketKey(parent, bucket);
-      const id = sha256(key);
-      const storeKey = Buffer.concat([Buffer.from(database), key]);
-      if ((await raw.get(storeKey)) === undefined) raw.put(storeKey, id);
-      parent = id;
+    for (const { key, id } of resolvePath(path).buckets) {
+      if ((await raw.get(key)) === undefined) raw.put(key, id);
     }
   };
   return {

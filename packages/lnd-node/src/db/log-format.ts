@@ -27,10 +27,11 @@ const checksumMismatch = "the line does not match its checksum";
 const notADatabase = "it is not a leaderlab database";
 const checksumDigits = 16;
 const newline = 0x0a;
+const headerLine = writeLine(header, { length: 0, checksum: "" });
 
 /** Returns the two header lines. The second records the log's minimum length; see `writeLength`. */
 export function writeHeader(length = 0): { readonly bytes: Buffer; readonly end: LogEnd } {
-  const first = writeLine(header, { length: 0, checksum: "" });
+  const first = headerLine;
   const second = writeLength(length);
   const bytes = Buffer.concat([first.bytes, second.bytes]);
   return { bytes, end: { length: bytes.length, checksum: first.end.checksum } };
@@ -41,7 +42,7 @@ export function writeHeader(length = 0): { readonly bytes: Buffer; readonly end:
  * durable up to `length`, so a shorter file must have been truncated.
  */
 export function writeLength(length: number): { readonly bytes: Buffer; readonly offset: number } {
-  const { bytes, end } = writeLine(header, { length: 0, checksum: "" });
+  const { bytes, end } = headerLine;
   const text = JSON.stringify({ length: String(length).padStart(lengthDigits, "0") });
   return { bytes: writeLine(text, end).bytes, offset: bytes.length };
 }
@@ -99,7 +100,9 @@ export function readLog(
       throw new CorruptLogError(end.length, checksumMismatch);
     }
     onTransaction(readTransaction(text));
-    end = endAfter(text, end);
+    // The line has been verified, so its checksum need not be computed again.
+    const checksum = rest.toString("latin1", 0, checksumDigits);
+    end = { length: end.length + checksumDigits + text.length + 2, checksum };
   }
   if (file.length < start.minLength) {
     const reason = `the file was truncated, and has ${file.length} of at least ${start.minLength} bytes`;

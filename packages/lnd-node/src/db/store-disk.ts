@@ -63,7 +63,14 @@ export const scratchDisk: StoreDisk = {
   create: async (path) => scratchFile(await open(path, "w", 0o600)),
 };
 
+/**
+ * How many transactions may commit before the event loop gets a turn. Yielding after each one would
+ * send every status update of a payment in a packet of its own.
+ */
+const commitsPerTurn = 16;
+
 function scratchFile(file: FileHandle): StoreFile {
+  let commits = 0;
   const base = storeFile(file);
   return {
     ...base,
@@ -71,7 +78,7 @@ function scratchFile(file: FileHandle): StoreFile {
       const written = writeSync(file.fd, bytes, 0, bytes.length, offset);
       if (written < bytes.length) await base.write(bytes.subarray(written), offset + written);
     },
-    sync: nextTurn,
+    sync: async () => (++commits % commitsPerTurn === 0 ? nextTurn() : undefined),
   };
 }
 
