@@ -10,6 +10,7 @@ import { leaderlabBin } from "../harness/leaderlab.ts";
 import { needs, parts } from "../harness/required-part.ts";
 import { temporaryFolder } from "../harness/temporary-folder.ts";
 import { measureFirstQuestion } from "./first-question.ts";
+import { measureStoredLab, type TargetRow } from "./stored-lab-speed.ts";
 
 type Timing = readonly [what: string, medianMs: number];
 type Network = Awaited<ReturnType<typeof startNetwork>>;
@@ -18,11 +19,15 @@ type Network = Awaited<ReturnType<typeof startNetwork>>;
 export async function measureEveryday(isQuick: boolean): Promise<string> {
   const timings = [
     await listInvoices(isQuick ? 1000 : 10_000),
-    await payAmongChannels(),
     ...(await checkFiles(isQuick ? 50 : 500)),
     ...(needs(parts.chromium).skip === false ? [await showQuestion(1), await showQuestion(6)] : []),
   ];
   const rows = timings.map(([what, ms]) => `| ${what} | ${ms.toFixed(ms < 100 ? 1 : 0)} |`);
+  const [payment, paymentMs] = await payAmongChannels();
+  const targets: readonly TargetRow[] = [
+    [payment, `${paymentMs.toFixed(1)} ms`, "5 ms"],
+    ...(await measureStoredLab(isQuick)),
+  ];
   return `## Everyday tasks
 
 Measured by \`npm run bench -- --everyday\` on ${cpus().length} cores with Node ${process.versions.node}:
@@ -32,6 +37,10 @@ Calls of lnd go over gRPC with TLS, and include the client's work in the same pr
 | task | ms |
 |---|---|
 ${rows.join("\n")}
+
+| a lab for daily development | result | target, at most |
+|---|---|---|
+${targets.map((row) => `| ${row.join(" | ")} |`).join("\n")}
 `;
 }
 

@@ -167,6 +167,8 @@ async function setUpNetwork(
   // Wait for the wallet: channels need it, and scripts read the macaroon as soon as the banner is
   // printed.
   const isServing = options.nodes === 0 || (await waitForLeader(cluster, stored !== undefined));
+  // `.env` points at the proxy, so it must be routing before the lab is ready.
+  if (stored && cluster.proxy && isServing) await waitForProxy(cluster);
   if (stored?.isNew !== false) {
     if (!isServing && plan.channels.length > 0) throw new InputError(noLeaderText);
     if (stored !== undefined) {
@@ -196,6 +198,13 @@ async function waitForLeader(
   ).catch(() => undefined);
   if (event?.kind === "exited") throw new LabFolderError(`${event.node} exited: ${event.message}`);
   return event !== undefined;
+}
+
+async function waitForProxy({ clock, timeline }: Cluster): Promise<void> {
+  const isRouting = (event: TimelineEvent) => event.kind === "proxyTurned" && event.to !== null;
+  await withDeadline(clock, startTimeoutMs, (signal) =>
+    awaitEvent(timeline, isRouting, { signal }),
+  );
 }
 
 function mineEvery(everyMs: number, network: LabNetwork, deps: StartLabDeps): void {

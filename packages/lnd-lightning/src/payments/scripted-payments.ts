@@ -23,6 +23,7 @@ const maxDecisions = 10_000;
 
 /** Wraps a network so that a test can decide the result of payments. */
 export class ScriptedPayments implements LightningNetwork {
+  readonly save?: () => Promise<void> | undefined;
   readonly #network: LightningNetwork;
   /** Decisions by payment index, so that all parts of a payment get the same result. */
   readonly #decisions = new Map<number, PaymentResult | undefined>();
@@ -30,6 +31,7 @@ export class ScriptedPayments implements LightningNetwork {
 
   constructor(network: LightningNetwork) {
     this.#network = network;
+    if (network.save !== undefined) this.save = network.save.bind(network);
   }
 
   get ledger(): LightningNetwork["ledger"] {
