@@ -36,7 +36,7 @@ curl -H Content-Type:application/json -d '{"kind":"blackhole","link":"lnd-2:etcd
 curl -N http://127.0.0.1:5170/api/events
 \`\`\`
 
-There is no authentication. An error is \`{"error": "…"}\` with status 400 (invalid request),
+There is no authentication, and \`/api/connections\` returns the nodes' macaroons, so keep the API on loopback. An error is \`{"error": "…"}\` with status 400 (invalid request),
 403 (sent by a web page of another site), 404 (unknown name) or 409 (not possible in the current state).
 Later releases may add fields to any response.
 

@@ -114,6 +114,17 @@ export const commands = {
   time: labCommand("time"),
   mine: labCommand("mine"),
   fund: labCommand("fund"),
+  "set-fee-rate": labCommand("set-fee-rate"),
+  pay: labCommand("pay"),
+  "create-invoice": labCommand("create-invoice"),
+  "lookup-invoice": labCommand("lookup-invoice"),
+  "settle-invoice": labCommand("settle-invoice"),
+  "cancel-invoice": labCommand("cancel-invoice"),
+  "expire-invoice": labCommand("expire-invoice"),
+  "fail-next-payment": labCommand("fail-next-payment"),
+  "stop-peer": labCommand("stop-peer"),
+  "start-peer": labCommand("start-peer"),
+  calls: labCommand("calls"),
   "etcd-stop": labCommand("etcd-stop"),
   "etcd-start": labCommand("etcd-start"),
 } satisfies { readonly [name: string]: CommandEntry };
@@ -158,7 +169,16 @@ In a running playground:
   invariants                                  Check the invariants.
   time                                        Pause, advance or speed up time.
   etcd-stop, etcd-start                       Stop or start etcd.
-  mine, fund                                  Mine blocks, or send coins to a node.
+
+As the other party of your app:
+
+  pay                                         Pay an invoice.
+  create-invoice, lookup-invoice              Create an invoice for your app, or show its state.
+  settle-invoice, cancel-invoice              Resolve a held invoice.
+  expire-invoice, fail-next-payment           Make a payment fail.
+  stop-peer, start-peer                       Take a peer offline, or bring it back.
+  mine, fund, set-fee-rate                    Mine blocks, send coins, or change the fee estimate.
+  calls                                       List your app's RPC calls.
 
 \`leaderlab help <command>\` shows a command's flags.
 `;

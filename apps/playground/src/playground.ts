@@ -8,6 +8,7 @@ import { securityHeaders } from "./http/security-headers.ts";
 import { serveApp } from "./http/serve-app.ts";
 import { servePage } from "./player-page.ts";
 import { createApi } from "./routes/api.ts";
+import type { ConnectionOptions } from "./routes/connection-routes.ts";
 import { serviceRoutes } from "./routes/service-routes.ts";
 
 /** Options for `startPlayground`. */
@@ -16,6 +17,8 @@ export interface PlaygroundOptions {
   readonly clock: Clock;
   /** The cluster's chain and channels, if it has any. */
   readonly network?: LabNetwork | undefined;
+  /** Tells the page how apps reach the nodes. Default: on loopback, until the lab stops. */
+  readonly connection?: ConnectionOptions | undefined;
   /** The address to listen on. Default: 127.0.0.1. */
   readonly host?: string;
   /** The port to listen on, or 0 for a free one. */
@@ -45,7 +48,7 @@ export async function startPlayground(options: PlaygroundOptions): Promise<Playg
   app.use(securityHeaders, rejectCrossSite(host));
   const { lightning } = cluster;
   if (lightning.save !== undefined) app.use(saveBeforeReply(() => lightning.save?.()));
-  const api = createApi(cluster, clock, options.network);
+  const api = createApi(cluster, clock, options.network, options.connection);
   app.use("/api", api.router);
   app.use(serviceRoutes(cluster));
   if (hasPage) {

@@ -1,9 +1,20 @@
 export {
+  type CallFilter,
+  type Counterparty,
+  CounterpartyError,
+  type Invoice,
+  type InvoiceOptions,
   isLabRefusal,
+  type LabCall,
   type LabNetwork,
   OverrideError,
   type OverrideSettings,
+  type Payment,
+  PaymentError,
+  type PayOptions,
+  type PeerStatus,
   parseOverrides,
+  paymentFailureReasons,
 } from "@leaderlab/lnd-sim";
 export { CrashLoop } from "./clients/crash-loop.ts";
 export { startDryRuns } from "./clients/dry-runs.ts";
@@ -21,7 +32,8 @@ export {
   type ReadinessProbesParts,
   startReadinessProbes,
 } from "./clients/readiness-probes.ts";
-export { type ClusterOptions, startCluster } from "./cluster/cluster.ts";
+export { type ClusterOptions, type LabCluster, startCluster } from "./cluster/cluster.ts";
+export { createClusterCounterparty } from "./cluster/cluster-counterparty.ts";
 export { type ClusterNode, NodeStateError } from "./cluster/cluster-node.ts";
 export type { MemoryClusterOptions, SocketsClusterOptions } from "./cluster/cluster-options.ts";
 export type { ClusterProcess } from "./cluster/cluster-process.ts";
@@ -34,6 +46,7 @@ export {
   describeActive,
   type FaultSnapshot,
   type NodeSnapshot,
+  type PeerSnapshot,
   type QueuedKey,
 } from "./cluster/snapshot.ts";
 export { walletPassword } from "./cluster/start-cluster.ts";
@@ -63,7 +76,7 @@ export type {
   WindowSummary,
 } from "./invariants/invariant-report.ts";
 export type { RunVerdict } from "./invariants/verdict.ts";
-export { type Peer, type PeerOptions, startPeer } from "./lightning/peer.ts";
+export { type LabPeer, type Peer, type PeerOptions, startPeer } from "./lightning/peer.ts";
 export { watchLedger } from "./lightning/watch-ledger.ts";
 export { watchPayments } from "./lightning/watch-payments.ts";
 export { isFromForeignSite } from "./links/foreign-site.ts";

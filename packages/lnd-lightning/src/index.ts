@@ -6,7 +6,13 @@ export {
   createLightningNetwork,
   type LightningNetwork,
 } from "./htlc/lightning-network.ts";
+export type { InjectedFailure } from "./htlc/payment-failures.ts";
 export type { FailureReason } from "./htlc/payment-record.ts";
+export { expireCallKey } from "./invoices/invoice-registry.ts";
+export {
+  type DecodedRequest,
+  decodePaymentRequest,
+} from "./payment-request/decode-payment-request.ts";
 export { createFolderNetwork } from "./payments/folder-network.ts";
 export { payFromOutside } from "./payments/pay-from-outside.ts";
 export {
@@ -15,6 +21,7 @@ export {
   type PaymentResult,
   ScriptedPayments,
 } from "./payments/scripted-payments.ts";
+export { blindedPayee } from "./routing/blinded-route.ts";
 export { createLightningServer, type LightningServerOptions } from "./server/lightning-server.ts";
 export {
   type ApiUsage,
@@ -23,4 +30,5 @@ export {
   setupCallKey,
   UsageCounter,
 } from "./versions/api-usage.ts";
+export { findMethod, type MethodNotice, methodNotice } from "./versions/method-notice.ts";
 export { readUsage, reportingCounters, usageVariable } from "./versions/usage-files.ts";

@@ -109,7 +109,7 @@ export { defaultRootKeyId } from "./macaroon/bake.ts";
 export { allMethodPermissions, getRequiredPermissions } from "./macaroon/method-permissions.ts";
 export type { Permission } from "./macaroon/permission.ts";
 export { MiddlewareChain } from "./middleware/middleware-chain.ts";
-export { SimulationOverrides } from "./overrides/simulation-overrides.ts";
+export { SimulationOverrides, setupCallKey } from "./overrides/simulation-overrides.ts";
 export { deriveAccountKey } from "./seed/node-key.ts";
 export { type WalletState, walletStates } from "./state/wallet-state.ts";
 export {

@@ -58,6 +58,7 @@ export {
   SimulationOverrides,
   type Surroundings,
   scratchMachine,
+  setupCallKey,
   silentLog,
   thisMachine,
   type WalletState,
@@ -72,7 +73,27 @@ export {
   plainKnobs,
   type StretchSecret,
 } from "./deprecated.ts";
+export type { LabCall } from "./embedded/call-log.ts";
+export { type CallRecorder, createCallRecorder } from "./embedded/call-recorder.ts";
 export { clusterName } from "./embedded/cluster-name.ts";
+export type {
+  CallFilter,
+  Counterparty,
+  Invoice,
+  InvoiceOptions,
+  InvoiceOutcome,
+  Payment,
+  PayOptions,
+  PeerStatus,
+} from "./embedded/counterparty/counterparty.ts";
+export { createCounterparty } from "./embedded/counterparty/create-counterparty.ts";
+export {
+  CounterpartyError,
+  PaymentError,
+  type PaymentFailureReason,
+  paymentFailureReasons,
+} from "./embedded/counterparty/errors.ts";
+export type { CounterpartyDeps, CounterpartyNode } from "./embedded/counterparty/lab.ts";
 export {
   type ChannelOrder,
   isLabRefusal,
@@ -80,8 +101,13 @@ export {
   type LabNode,
 } from "./embedded/lab-network.ts";
 export type { LndHistory } from "./embedded/lnd-history.ts";
-export { type Lnd, type LndOptions, startLnd } from "./embedded/start-lnd.ts";
-export { type Network, type NetworkOptions, startNetwork } from "./embedded/start-network.ts";
+export { type LabLnd, type Lnd, type LndOptions, startLnd } from "./embedded/start-lnd.ts";
+export {
+  type LabLndNetwork,
+  type Network,
+  type NetworkOptions,
+  startNetwork,
+} from "./embedded/start-network.ts";
 export { type HostedNodeParts, startHostedNode } from "./node/start-hosted-node.ts";
 export { type LndNodeParts, startLndNode } from "./node/start-lnd-node.ts";
 export { type StartUntilParts, startLndNodeUntil } from "./node/start-lnd-node-until.ts";

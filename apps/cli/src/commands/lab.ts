@@ -54,6 +54,8 @@ export function labCommand(name: LabCommandName): Command {
       return { code };
     } catch (error) {
       if (!(error instanceof LabError || error instanceof LabFolderError)) throw error;
+      if (isJson && error instanceof LabError && error.failure)
+        terminal.out(`${JSON.stringify(error.failure)}\n`);
       terminal.err(`leaderlab ${name}: ${error.message}\n`);
       // For `invariants`, exit code 1 means that an invariant was violated.
       return { code: name === "invariants" ? 2 : 1 };

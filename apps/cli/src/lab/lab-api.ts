@@ -6,6 +6,8 @@ const maxResponseBytes = 64 * 1024 * 1024;
 /** The playground rejected a request or could not be reached. */
 export class LabError extends Error {
   override readonly name = "LabError";
+  /** The response of a failed payment, which has a machine-readable reason. */
+  failure: object | undefined;
 }
 
 /** A client for the HTTP API of a running playground. Every method rejects with a LabError. */
@@ -50,8 +52,9 @@ export class LabApi {
     }
     if (this.#escapesText) reply = escapeStrings(reply);
     if (response.ok) return reply as Reply;
-    const { error } = (reply ?? {}) as { readonly error?: unknown };
-    throw new LabError(typeof error === "string" ? error : `it returned HTTP ${response.status}`);
+    const { error, reason } = (reply ?? {}) as Readonly<Record<string, unknown>>;
+    const message = typeof error === "string" ? error : `it returned HTTP ${response.status}`;
+    throw Object.assign(new LabError(message), reason === undefined ? {} : { failure: reply });
   }
 
   async #fetch(method: string, path: string, body: unknown): Promise<Response> {

@@ -1,8 +1,16 @@
-import { fundCommand, mineCommand } from "./chain-commands.ts";
+import { callsCommand } from "./calls-command.ts";
+import { fundCommand, mineCommand, setFeeRateCommand } from "./chain-commands.ts";
 import { createEtcdCommand } from "./etcd-command.ts";
 import { faultCommand, faultsCommand, healCommand } from "./fault-commands.ts";
 import { invariantsCommand } from "./invariants-command.ts";
 import { createNodeCommand } from "./node-command.ts";
+import {
+  createInvoiceActionCommand,
+  createInvoiceCommand,
+  createPeerCommand,
+  failNextPaymentCommand,
+  payCommand,
+} from "./payment-commands.ts";
 import { timeCommand } from "./time-command.ts";
 
 /** The commands that control a running playground, by name. */
@@ -29,6 +37,32 @@ export const labCommands = {
   time: timeCommand,
   mine: mineCommand,
   fund: fundCommand,
+  "set-fee-rate": setFeeRateCommand,
+  pay: payCommand,
+  "create-invoice": createInvoiceCommand,
+  "lookup-invoice": createInvoiceActionCommand(
+    "lookup",
+    "Decodes an invoice, and prints its state: open, held, settled, canceled or expired.",
+  ),
+  "settle-invoice": createInvoiceActionCommand(
+    "settle",
+    "Settles an invoice from `create-invoice --outcome hold`. It waits for the payment to arrive.",
+  ),
+  "cancel-invoice": createInvoiceActionCommand(
+    "cancel",
+    "Cancels an open or held invoice. A held payment fails.",
+  ),
+  "expire-invoice": createInvoiceActionCommand(
+    "expire",
+    "Makes an open invoice expire now, without moving the lab's clock.",
+  ),
+  "fail-next-payment": failNextPaymentCommand,
+  "stop-peer": createPeerCommand(
+    "stop",
+    "Takes a peer offline, which makes its channels inactive.",
+  ),
+  "start-peer": createPeerCommand("start", "Starts a stopped peer on the same ports."),
+  calls: callsCommand,
   "etcd-stop": createEtcdCommand(
     "stop",
     "Stops the lab's etcd abruptly, like a crash. Its data is kept.",

@@ -15,7 +15,9 @@ export function createNodeCommand(action: string, description: string): LabComma
       if (name === undefined || extraArgs.length > 0)
         throw new UsageError("expected one node, such as lnd-1");
       const path = `nodes/${encodeURIComponent(name)}/${action}`;
-      const { nodes, members, leader } = await api.post<ClusterSnapshot>(path);
+      const { nodes, members, leader, peers } = await api.post<ClusterSnapshot>(path);
+      const peer = peers?.find((candidate) => candidate.name === name);
+      if (peer !== undefined) return { json: peer, text: `${name} is ${peer.status}` };
       const member = members.find((candidate) => candidate.name === name);
       if (member !== undefined) return { json: member, text: formatMember(member, members) };
       const node = nodes.find((candidate) => candidate.name === name);

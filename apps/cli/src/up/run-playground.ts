@@ -1,4 +1,5 @@
 import { rmSync } from "node:fs";
+import { resolve } from "node:path";
 import { createScaledClock } from "@leaderlab/clock";
 import { MissingPackageError, type Peer } from "@leaderlab/cluster";
 import { createRunFolder } from "@leaderlab/cluster/run-folder";
@@ -15,7 +16,7 @@ import { renderBanner } from "./banner.ts";
 import { checkEtcd } from "./check-etcd.ts";
 import { describeLab } from "./describe-lab.ts";
 import { explainListenError } from "./listen-error.ts";
-import { checkListenAddresses } from "./listen-hosts.ts";
+import { checkListenAddresses, listCertificateHosts } from "./listen-hosts.ts";
 import { checkLndFlags } from "./lnd-flags.ts";
 import { buildNetworkPlan } from "./network-plan.ts";
 import { openPage } from "./open-page.ts";
@@ -118,10 +119,12 @@ async function run(options: UpOptions, deps: RunDeps): Promise<void> {
 /** Serves the API and, unless `--no-web` is set, the page. */
 async function serve(
   { cluster, network }: StartedLab,
-  { webPort, hasWeb: hasPage, apiListen: host }: UpOptions,
+  upOptions: UpOptions,
   { clock }: Terminal,
 ): Promise<Playground> {
-  const options = { cluster, network, clock, hasPage, host };
+  const { webPort, hasWeb: hasPage, apiListen: host, listen, dir } = upOptions;
+  const connection = { listen, dir: dir && resolve(dir), hosts: listCertificateHosts(upOptions) };
+  const options = { cluster, network, clock, hasPage, host, connection };
   try {
     return await startPlayground({ ...options, port: webPort ?? defaultWebPort });
   } catch (error) {

@@ -3,6 +3,7 @@ import type { Clock, Random } from "@leaderlab/clock";
 import {
   awaitEvent,
   type Cluster,
+  type LabPeer,
   networkOf,
   type Peer,
   startCluster,
@@ -65,7 +66,7 @@ export async function startLab(options: UpOptions, deps: StartLabDeps): Promise<
   const lightning = deps.stored?.store.lightning ?? (await createNetwork(options, deps.clock));
   const { ledger } = lightning;
   const clusterPromise = startNodes(options, lightning, deps);
-  const peers: Peer[] = [];
+  const peers: LabPeer[] = [];
   const peerPromises = options.network.peers.map(async (name, index) => {
     peers[index] = await startNamedPeer({ name, index }, options, lightning, deps);
   });
@@ -74,6 +75,7 @@ export async function startLab(options: UpOptions, deps: StartLabDeps): Promise<
     const failed = outcomes.find(({ status }) => status === "rejected");
     if (failed?.status === "rejected") throw failed.reason;
     const cluster = await clusterPromise;
+    for (const peer of peers) cluster.peers.adopt(peer);
     const network = ledger && networkOf(ledger, cluster, peers);
     void watchPayments(cluster.timeline, peers, () => !ledger?.channels.length);
     if (ledger !== undefined) await watchLedger(ledger, cluster, peers);
@@ -131,7 +133,7 @@ function startNamedPeer(
   options: UpOptions,
   lightning: LightningNetwork,
   { clock, random, folder, stored }: StartLabDeps,
-): Promise<Peer> {
+): Promise<LabPeer> {
   return startPeer({
     name,
     clock,

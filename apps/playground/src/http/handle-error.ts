@@ -1,4 +1,11 @@
-import { FaultError, NodeStateError, OverrideError, TimeError } from "@leaderlab/cluster";
+import {
+  CounterpartyError,
+  FaultError,
+  NodeStateError,
+  OverrideError,
+  PaymentError,
+  TimeError,
+} from "@leaderlab/cluster";
 import type { ErrorRequestHandler } from "express";
 import { BadRequestError } from "./bad-request-error.ts";
 import { ConflictError } from "./conflict-error.ts";
@@ -10,12 +17,16 @@ export const handleError: ErrorRequestHandler = (error, _request, response, _nex
     response.destroy();
     return;
   }
-  response
-    .status(toHttpStatus(error))
-    .json({ error: error instanceof Error ? error.message : "failed" });
+  response.status(toHttpStatus(error)).json({
+    error: error instanceof Error ? error.message : "failed",
+    ...(error instanceof PaymentError && { reason: error.reason, code: error.code }),
+  });
 };
 
+const counterpartyStatuses = { invalid: 400, notFound: 404, conflict: 409 };
+
 function toHttpStatus(error: unknown): number {
+  if (error instanceof CounterpartyError) return counterpartyStatuses[error.kind];
   if (error instanceof NotFoundError) return 404;
   if (error instanceof NodeStateError) return 409;
   if (error instanceof TimeError || error instanceof ConflictError) return 409;

@@ -1,59 +1,7 @@
-import { type JsonSchema, listOf, ref, schemas } from "./schemas.ts";
-
-/** An OpenAPI operation: one method of one path. */
-interface Operation {
-  readonly summary: string;
-  readonly parameters?: readonly object[];
-  readonly requestBody?: object;
-  readonly responses: Readonly<Record<string, object>>;
-}
-
-/** The paths of an OpenAPI document, each with its methods. */
-type Paths = Readonly<Record<string, Readonly<Record<string, Operation>>>>;
-
-const json = (schema: JsonSchema) => ({ "application/json": { schema } });
-
-interface OperationSpec {
-  /** The schema of the success response. */
-  readonly reply: JsonSchema;
-  readonly body?: JsonSchema;
-  readonly status?: 200 | 201;
-  /** The error statuses that the operation can return. */
-  readonly errorStatuses?: readonly (400 | 404 | 409)[];
-  /** Descriptions of the path parameters. */
-  readonly pathParams?: Readonly<Record<string, string>>;
-}
-
-const errorDescriptions = {
-  400: "Invalid request; see the message.",
-  404: "Not found.",
-  409: "Not possible in the current state.",
-};
-
-function jsonOperation(
-  summary: string,
-  { reply, body, status = 200, errorStatuses = [], pathParams }: OperationSpec,
-): Operation {
-  const parameters = Object.entries(pathParams ?? {}).map(([name, description]) => {
-    return { name, in: "path", required: true, description, schema: { type: "string" } };
-  });
-  const errors = errorStatuses.map((code) => {
-    return [code, { description: errorDescriptions[code], content: json(ref("Error")) }] as const;
-  });
-  return {
-    summary,
-    ...(parameters.length > 0 && { parameters }),
-    ...(body !== undefined && { requestBody: { required: true, content: json(body) } }),
-    responses: {
-      [status]: { description: "Done.", content: json(reply) },
-      ...Object.fromEntries(errors),
-    },
-  };
-}
-
-const query = (name: string, description: string) => {
-  return { name, in: "query", description, schema: { type: "string" } };
-};
+import { counterpartyPaths } from "./counterparty-paths.ts";
+import { listOf } from "./json-schema.ts";
+import { errorDescriptions, json, jsonOperation, type Paths, query } from "./operation.ts";
+import { ref, schemas } from "./schemas.ts";
 
 const snapshot = ref("Snapshot");
 const node = { name: "A node, such as lnd-1." };
@@ -108,7 +56,7 @@ const paths: Paths = {
     },
   },
   "/api/nodes/{name}/{action}": {
-    post: jsonOperation("Controls a node or an etcd member.", {
+    post: jsonOperation("Controls a node, a peer or an etcd member.", {
       reply: snapshot,
       pathParams: {
         ...node,
@@ -234,31 +182,35 @@ const paths: Paths = {
   "/api/chain/mine": {
     post: jsonOperation("Mines blocks; the reply is the last one.", {
       reply: ref("Block"),
-      body: { type: "object", properties: { blocks: { type: "integer", default: 1 } } },
+      body: {
+        type: "object",
+        properties: {
+          blocks: { type: "integer", default: 1 },
+          address: { type: "string", description: "Gets the rewards." },
+        },
+      },
       errorStatuses: [400, 409],
     }),
   },
   "/api/chain/fund": {
-    post: jsonOperation("Pays satoshis to a node or an address, and mines a block.", {
-      reply: { type: "object", properties: { txid: { type: "string" } }, required: ["txid"] },
-      body: {
-        type: "object",
-        properties: { to: { type: "string" }, satoshis: { type: "integer" } },
-        required: ["to", "satoshis"],
-      },
-      errorStatuses: [400, 409],
-    }),
-  },
-  "/api/payments": {
     post: jsonOperation(
-      "Makes one node pay a new invoice from another. The route is recorded on the timeline.",
+      "Pays satoshis to a node or an address, and mines a block unless confirmed is false.",
       {
-        reply: ref("PaymentResult"),
-        body: ref("PaymentOrder"),
+        reply: { type: "object", properties: { txid: { type: "string" } }, required: ["txid"] },
+        body: {
+          type: "object",
+          properties: {
+            to: { type: "string" },
+            satoshis: { type: "integer" },
+            confirmed: { type: "boolean", default: true },
+          },
+          required: ["to", "satoshis"],
+        },
         errorStatuses: [400, 409],
       },
     ),
   },
+  ...counterpartyPaths,
   "/api/channels": {
     get: jsonOperation("The channels that are not closed, with their balances in satoshis.", {
       reply: listOf(ref("Channel")),

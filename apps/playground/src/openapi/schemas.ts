@@ -1,29 +1,22 @@
 import { type InvariantReport, invariantNames } from "@leaderlab/cluster";
 import { faultJsonSchema } from "@leaderlab/cluster/faults";
+import { counterpartySchemas } from "./counterparty-schemas.ts";
+import {
+  boolean,
+  type JsonSchema,
+  listOf,
+  number,
+  object,
+  oneOf,
+  orNull,
+  text,
+} from "./json-schema.ts";
 
-/** The subset of JSON Schema that this API needs. */
-export type JsonSchema = Readonly<Record<string, unknown>>;
+export type { JsonSchema };
 
-const text: JsonSchema = { type: "string" };
-const number: JsonSchema = { type: "number" };
-const boolean: JsonSchema = { type: "boolean" };
-
-const orNull = (schema: JsonSchema): JsonSchema => ({ anyOf: [schema, { type: "null" }] });
-/** Returns the schema of an array of `items`. */
-export const listOf = (items: JsonSchema): JsonSchema => ({ type: "array", items });
-const oneOf = (...names: readonly string[]): JsonSchema => ({ enum: names });
 /** Returns a reference to one of the schemas below. */
 export const ref = (name: keyof typeof schemas): JsonSchema => ({
   $ref: `#/components/schemas/${name}`,
-});
-
-type Properties = Readonly<Record<string, JsonSchema>>;
-
-/** Returns the schema of an object. Later releases may add more fields. */
-const object = (properties: Properties, optional: Properties = {}): JsonSchema => ({
-  type: "object",
-  properties: { ...properties, ...optional },
-  required: Object.keys(properties),
 });
 
 const violation = object({ seq: number, atMs: number, message: text });
@@ -49,32 +42,44 @@ const windowSummary = object({
 
 /** The API's request and response schemas, by name. */
 export const schemas = {
-  Snapshot: object({
-    unixMs: number,
-    seq: number,
-    leader: orNull(text),
-    nodes: listOf({ $ref: "#/components/schemas/Node" }),
-    queue: listOf(object({ lease: text, node: text, leaseRemainingMs: orNull(number) })),
-    electionPrefix: text,
-    sessionTtlSeconds: number,
-    etcdEndpoints: listOf(text),
-    isEtcdRunning: boolean,
-    isOwnEtcd: boolean,
-    postgres: orNull(text),
-    members: listOf(
-      object({
-        name: text,
-        endpoint: text,
-        isRunning: boolean,
-        isPaused: boolean,
-        leader: orNull(text),
-        term: number,
-      }),
-    ),
-    faults: listOf({ $ref: "#/components/schemas/Fault" }),
-    links: listOf(text),
-    time: { $ref: "#/components/schemas/Time" },
-    proxy: orNull({ type: "object" }),
+  Snapshot: object(
+    {
+      unixMs: number,
+      seq: number,
+      leader: orNull(text),
+      nodes: listOf({ $ref: "#/components/schemas/Node" }),
+      queue: listOf(object({ lease: text, node: text, leaseRemainingMs: orNull(number) })),
+      electionPrefix: text,
+      sessionTtlSeconds: number,
+      etcdEndpoints: listOf(text),
+      isEtcdRunning: boolean,
+      isOwnEtcd: boolean,
+      postgres: orNull(text),
+      members: listOf(
+        object({
+          name: text,
+          endpoint: text,
+          isRunning: boolean,
+          isPaused: boolean,
+          leader: orNull(text),
+          term: number,
+        }),
+      ),
+      faults: listOf({ $ref: "#/components/schemas/Fault" }),
+      links: listOf(text),
+      time: { $ref: "#/components/schemas/Time" },
+      proxy: orNull({ type: "object" }),
+    },
+    { peers: listOf({ $ref: "#/components/schemas/Peer" }) },
+  ),
+  Peer: object({
+    name: text,
+    status: oneOf("running", "stopped"),
+    state: orNull(text),
+    rpcAddress: text,
+    restAddress: text,
+    tlsCertPath: text,
+    macaroonPath: text,
   }),
   Node: object({
     name: text,
@@ -170,5 +175,5 @@ export const schemas = {
     required: ["from", "to", "capacity"],
   },
   Health: object({ status: { const: "ok" } }),
-  Error: object({ error: text }),
+  ...counterpartySchemas,
 } as const satisfies Readonly<Record<string, JsonSchema>>;

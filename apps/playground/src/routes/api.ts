@@ -3,6 +3,8 @@ import {
   type Cluster,
   type ClusterNode,
   type ClusterProcess,
+  type Counterparty,
+  createClusterCounterparty,
   type LabNetwork,
   parseOverrides,
   startDryRuns,
@@ -13,6 +15,8 @@ import { ConflictError } from "../http/conflict-error.ts";
 import { NotFoundError } from "../http/not-found-error.ts";
 import { withTimeout } from "../http/with-timeout.ts";
 import { chainRoutes } from "./chain-routes.ts";
+import { type ConnectionOptions, connectionRoutes } from "./connection-routes.ts";
+import { counterpartyRoutes } from "./counterparty-routes.ts";
 import { streamEvents } from "./event-stream.ts";
 import { faultRoutes } from "./fault-routes.ts";
 import { programRoutes } from "./program-routes.ts";
@@ -51,10 +55,17 @@ export interface Api {
  *                                ?format=state adds the state before the oldest event
  *     GET   /invariants          the verdict, the status of each invariant, and the windows
  *     GET   /events              server-sent `timeline` and `snapshot` events
- *     POST  /nodes/NAME/ACTION   kills, stops, starts, restarts, pauses or resumes a node or member
+ *     POST  /nodes/NAME/ACTION   kills, stops, starts, restarts, pauses or resumes a node or member;
+ *                                stops or starts a peer
  *     PATCH /nodes/NAME/knobs    changes a node's simulation-only settings
  */
-export function createApi(cluster: Cluster, clock: Clock, network?: LabNetwork): Api {
+export function createApi(
+  cluster: Cluster,
+  clock: Clock,
+  network?: LabNetwork,
+  connection?: ConnectionOptions,
+): Api {
+  const counterparty = createClusterCounterparty(cluster, network);
   const eventStreams = new Set<Response>();
   const measureWhileOpen = shareDryRuns(cluster, clock);
   const router = express.Router();
@@ -85,16 +96,10 @@ export function createApi(cluster: Cluster, clock: Clock, network?: LabNetwork):
   });
   router.post("/nodes/:name/:action", async (request, response) => {
     const { name, action } = request.params;
-    const handler = Object.hasOwn(actions, action) ? actions[action] : undefined;
-    const member = cluster.etcd.members.find((candidate) => candidate.name === name);
-    const process = member === undefined ? findNode(cluster, name) : cluster.process(name);
-    const isMemberAction = member !== undefined && Object.hasOwn(memberActions, action);
-    if (isMemberAction) await runMemberAction(member, action);
-    else if (handler === undefined) throw new NotFoundError(`unknown action ${action}`);
-    else {
-      const message = `${action} of ${name} is still in progress; check that the node and the clock are not paused`;
-      await withTimeout(handler(process), { clock, timeoutMs: actionTimeoutMs, message });
-    }
+    const isPeer = cluster.peers.all.some((peer) => peer.name === name);
+    await (isPeer
+      ? runPeerAction(counterparty, name, action)
+      : runNodeAction(cluster, clock, name, action));
     response.json(cluster.snapshot());
   });
   router.patch("/nodes/:name/knobs", express.json({ limit: maxBodySize }), (request, response) => {
@@ -104,6 +109,7 @@ export function createApi(cluster: Cluster, clock: Clock, network?: LabNetwork):
   });
   router.use(faultRoutes(cluster), timeRoutes(cluster), programRoutes(cluster));
   router.use(storeRoutes(cluster));
+  router.use(counterpartyRoutes(counterparty), connectionRoutes(cluster, connection));
   router.use(chainRoutes(cluster, clock, network));
   router.use((request) => {
     throw new NotFoundError(`there is no ${request.method} ${request.path} here`);
@@ -132,6 +138,27 @@ function shareDryRuns(cluster: Cluster, clock: Clock): (response: Response) => v
   };
 }
 
+async function runNodeAction(cluster: Cluster, clock: Clock, name: string, action: string) {
+  const handler = Object.hasOwn(actions, action) ? actions[action] : undefined;
+  const member = cluster.etcd.members.find((candidate) => candidate.name === name);
+  const process = member === undefined ? findNode(cluster, name) : cluster.process(name);
+  const isMemberAction = member !== undefined && Object.hasOwn(memberActions, action);
+  if (isMemberAction) await runMemberAction(member, action);
+  else if (handler === undefined) throw new NotFoundError(`unknown action ${action}`);
+  else {
+    const message = `${action} of ${name} is still in progress; check that the node and the clock are not paused`;
+    await withTimeout(handler(process), { clock, timeoutMs: actionTimeoutMs, message });
+  }
+}
+
+async function runPeerAction(counterparty: Counterparty, name: string, action: string) {
+  if (!["kill", "stop", "start", "restart"].includes(action)) {
+    throw new NotFoundError(`${name} is a peer, which can only stop, start and restart`);
+  }
+  if (action !== "start") await counterparty.stopPeer(name);
+  if (action.endsWith("start")) await counterparty.startPeer(name);
+}
+
 type EtcdMember = Cluster["etcd"]["members"][number];
 
 /** Actions on etcd members. Their errors are reported as HTTP 409. */
@@ -152,7 +179,7 @@ async function runMemberAction(member: EtcdMember, action: string): Promise<void
 function findNode(cluster: Cluster, name: string): ClusterNode {
   const node = cluster.nodes.find((candidate) => candidate.name === name);
   if (node === undefined) {
-    const names = [...cluster.nodes, ...cluster.etcd.members]
+    const names = [...cluster.nodes, ...cluster.peers.all, ...cluster.etcd.members]
       .map((target) => target.name)
       .join(", ");
     throw new NotFoundError(`unknown node ${name}; there are ${names}`);

@@ -13,8 +13,6 @@ const paymentTimeoutMs = 20_000;
  * Routes for the lab's chain and channels. They return 409 if the lab has no chain.
  *
  *     GET  /chain            { height, hash }
- *     POST /chain/mine       { blocks }: mines blocks and returns the last one
- *     POST /chain/fund       { to, satoshis }: pays a node or an address
  *     POST /channels         { from, to, capacity, pushed }: opens a channel and mines its confirmations
  *     GET  /channels         the channels with their balances
  *     POST /payments         { from, to, satoshis }: one node pays a new invoice of another
@@ -32,23 +30,6 @@ export function chainRoutes(
   };
   router.get("/chain", (_request, response) => {
     response.json(requireNetwork().tip);
-  });
-  router.post("/chain/mine", json, async (request, response) => {
-    const { blocks = 1 } = (request.body ?? {}) as { readonly blocks?: unknown };
-    response.json(
-      await mapRefusalToBadRequest(() =>
-        requireNetwork().mineInTurns(requireInteger("blocks", blocks)),
-      ),
-    );
-  });
-  router.post("/chain/fund", json, async (request, response) => {
-    const { to, satoshis } = (request.body ?? {}) as Record<string, unknown>;
-    const amount = requireInteger("satoshis", satoshis);
-    response.json({
-      txid: await mapRefusalToBadRequest(() =>
-        requireNetwork().fund(requireName("to", to), amount),
-      ),
-    });
   });
   router.post("/channels", json, async (request, response) => {
     const body = (request.body ?? {}) as Record<string, unknown>;

@@ -1,4 +1,5 @@
 import type { Clock } from "@leaderlab/clock";
+import { setupCallKey } from "@leaderlab/lnd-sim";
 import * as lnd from "@leaderlab/proto/lnd";
 import { RpcError } from "@leaderlab/rpc";
 import type { RpcClient } from "@leaderlab/rpc/client";
@@ -127,7 +128,11 @@ class PeriodicInvoices implements InvoiceWorkload {
     let client: RpcClient | undefined;
     try {
       client = node.connect();
-      const callOptions = { metadata: { macaroon: node.adminMacaroon }, signal: timeout.signal };
+      const metadata = {
+        macaroon: node.adminMacaroon,
+        ...(isDryRun && { [setupCallKey]: "probe" }),
+      };
+      const callOptions = { metadata, signal: timeout.signal };
       if (isDryRun) {
         await hasInvoice(client, Buffer.alloc(32, 1), callOptions);
         return { node: node.name, hash: "", atMs: clock.now() };

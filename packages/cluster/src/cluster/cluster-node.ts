@@ -1,4 +1,7 @@
+import type { Clock } from "@leaderlab/clock";
 import {
+  type CallRecorder,
+  createCallRecorder,
   type LightningNetwork,
   type LndConfig,
   type LndNode,
@@ -9,19 +12,24 @@ import {
   startHostedNode,
   type WalletState,
 } from "@leaderlab/lnd-sim";
+import type { HistoryLimits } from "@leaderlab/rpc";
 import type { RpcClient } from "@leaderlab/rpc/client";
 import type { Host } from "../runtimes/cluster-runtime.ts";
 import { toConnectAddress } from "../runtimes/listen-address.ts";
 import { type NodeFlagsOptions, nodeFlags } from "../runtimes/node-flags.ts";
 import type { NodeStatus } from "../timeline/node-status.ts";
 import type { Timeline } from "../timeline/timeline.ts";
+import { ConnectableNode } from "./connectable-node.ts";
 
 export interface ClusterNodeDeps {
   /** The (simulated) machine that the node runs on. */
   readonly host: Host;
   readonly timeline: Timeline;
+  /** The cluster's clock, which does not drift or pause with the node. */
+  readonly clock: Clock;
   readonly lightning: LightningNetwork;
   readonly password: string;
+  readonly history: HistoryLimits | false;
   /** The etcd member that the node connects to. Undefined with a single-member etcd. */
   readonly member?: string;
 }
@@ -32,11 +40,12 @@ export class NodeStateError extends Error {
 }
 
 /** One node of a cluster. It keeps its name and ports across restarts of its lnd process. */
-export class ClusterNode {
+export class ClusterNode extends ConnectableNode {
   readonly name: string;
   readonly #deps: ClusterNodeDeps;
   #flags: NodeFlagsOptions;
-  #config: LndConfig;
+  protected config: LndConfig;
+  protected readonly recorder: CallRecorder;
   #lnd: LndNode | undefined;
   #status: NodeStatus = "stopped";
   #isElected = false;
@@ -51,11 +60,18 @@ export class ClusterNode {
   #transition: Promise<unknown> | undefined;
 
   constructor(flags: NodeFlagsOptions, deps: ClusterNodeDeps) {
+    super();
     this.name = flags.name;
     this.#deps = deps;
     this.#flags = flags;
-    this.#config = deps.host.readConfig(nodeFlags(flags));
-    this.#overrides = this.#config.knobs;
+    this.config = deps.host.readConfig(nodeFlags(flags));
+    this.#overrides = this.config.knobs;
+    const options = { node: flags.name, clock: deps.clock, limits: deps.history };
+    this.recorder = createCallRecorder({ ...options, version: () => this.version });
+  }
+
+  protected readFile(path: string): Buffer {
+    return this.#deps.host.readFile(path);
   }
 
   /**
@@ -100,11 +116,11 @@ export class ClusterNode {
   }
 
   get tlsCertPath(): string {
-    return this.#config.tls.certPath;
+    return this.config.tls.certPath;
   }
 
   get macaroonPath(): string {
-    return this.#config.macaroons.paths.admin;
+    return this.config.macaroons.paths.admin;
   }
 
   /** The simulation-only settings (`--sim.*`). They survive restarts. */
@@ -177,9 +193,10 @@ export class ClusterNode {
     const endTransition = this.#beginTransition();
     try {
       this.#lnd = await startHostedNode(
-        { ...this.#config, knobs: this.#overrides },
+        { ...this.config, knobs: this.#overrides },
         {
           ...host.boot(),
+          ...(this.#deps.history !== false && this.recorder.nodeOptions),
           lightning: this.#deps.lightning,
           log: silentLog,
           onEvent: (event) => this.#report(event),
@@ -215,7 +232,7 @@ export class ClusterNode {
     const [restAddress = flags.restAddress] = lnd.restAddresses;
     if (rpcAddress === flags.rpcAddress && restAddress === flags.restAddress) return;
     this.#flags = { ...this.#flags, rpcAddress, restAddress };
-    this.#config = this.#deps.host.readConfig(this.flags);
+    this.config = this.#deps.host.readConfig(this.flags);
   }
 
   /** Kills the process, like SIGKILL, even during a hung shutdown. Its lease is left to expire. */
@@ -307,7 +324,7 @@ export class ClusterNode {
 
   /** The hex-encoded admin macaroon. Throws ENOENT if the node has not created it yet. */
   get adminMacaroon(): string {
-    return this.#deps.host.readFile(this.macaroonPath).toString("hex");
+    return this.readFile(this.macaroonPath).toString("hex");
   }
 
   /** Stops the process if it is running, then starts it again. */

@@ -82,6 +82,8 @@ export const clusterOptionTable: OptionTable<AllClusterOptions> = {
   namespace: true,
   lightning: true,
   createLightning: true,
+  chain: true,
+  history: { maxMessages: true, maxBytes: true },
   lndFlags: true,
   proxy: {
     looksIntoEtcd: true,

@@ -9,17 +9,52 @@ export interface ClusterPeersDeps {
   readonly create: (name: string, timeline: Timeline) => ClusterNode;
 }
 
+/** What a cluster needs to know about a peer, whether it started the peer or adopted it. */
+export interface KnownPeer
+  extends Pick<
+    ClusterNode,
+    | "name"
+    | "state"
+    | "rpcAddress"
+    | "restAddress"
+    | "tlsCertPath"
+    | "macaroonPath"
+    | "adminMacaroon"
+    | "cert"
+    | "network"
+    | "version"
+    | "calls"
+    | "connect"
+  > {
+  start(): Promise<unknown>;
+  stop(): Promise<unknown>;
+}
+
 /** Lightning nodes outside the cluster. They share its payment network and stop with it. */
 export class ClusterPeers {
   readonly #deps: ClusterPeersDeps;
   readonly #nodes: ClusterNode[] = [];
+  readonly #adopted: KnownPeer[] = [];
+  readonly #timelines = new Map<KnownPeer, Timeline>();
+  readonly #stopping = new AbortController();
 
   constructor(deps: ClusterPeersDeps) {
     this.#deps = deps;
   }
 
+  /** The peers that `start` has created. */
   get nodes(): readonly ClusterNode[] {
     return this.#nodes;
+  }
+
+  /** All peers, including adopted ones. */
+  get all(): readonly KnownPeer[] {
+    return [...this.#adopted, ...this.#nodes];
+  }
+
+  /** Aborts when the cluster begins to stop. */
+  get signal(): AbortSignal {
+    return this.#stopping.signal;
   }
 
   /**
@@ -30,14 +65,43 @@ export class ClusterPeers {
     const timeline = createTimeline(clock);
     const node = create(name, timeline);
     this.#nodes.push(node);
-    await node.start();
-    const startupEvent = await awaitEvent(
+    this.#timelines.set(node, timeline);
+    await this.startPeer(node);
+    return node;
+  }
+
+  /**
+   * Adds a peer from the function `startPeer` to the cluster's snapshot and counterparty. The caller
+   * still has to stop it.
+   */
+  adopt(peer: KnownPeer): void {
+    this.#adopted.push(peer);
+  }
+
+  /** Starts a peer unless it is running, and waits until it is serving. */
+  async startPeer(peer: KnownPeer): Promise<void> {
+    if (peer.state !== undefined) return;
+    const timeline = this.#timelines.get(peer);
+    const afterSeq = timeline?.events.at(-1)?.seq ?? 0;
+    await peer.start();
+    if (timeline === undefined) return;
+    const event = await awaitEvent(
       timeline,
       (event) =>
-        event.kind === "exited" || (event.kind === "state" && event.state === "SERVER_ACTIVE"),
+        event.seq > afterSeq &&
+        (event.kind === "exited" || (event.kind === "state" && event.state === "SERVER_ACTIVE")),
     );
-    if (startupEvent.kind === "exited")
-      throw new Error(`${name} exited: ${startupEvent.message ?? startupEvent.code}`);
-    return node;
+    if (event.kind === "exited")
+      throw new Error(`${peer.name} exited: ${event.message ?? event.code}`);
+  }
+
+  /** Stops a peer if it is running. */
+  async stopPeer(peer: KnownPeer): Promise<void> {
+    if (peer.state !== undefined) await peer.stop();
+  }
+
+  /** Called by the cluster when it begins to stop. */
+  close(): void {
+    this.#stopping.abort(new Error("the cluster was stopped"));
   }
 }

@@ -290,6 +290,7 @@ export class RunningCluster implements Cluster {
       timeline,
       nodes,
       etcdEndpoints,
+      peers: this.peers.all,
       postgres: this.#postgresDsn,
       sessionTtlSeconds,
       unixMs: this.#runtime.clock.unixNow(),
@@ -317,6 +318,7 @@ export class RunningCluster implements Cluster {
 
   stop(): Promise<void> {
     this.#stopController.abort();
+    this.peers.close();
     this.#stopPromise ??= stopCluster({
       runtime: this.#runtime,
       nodes: [...this.nodes, ...this.peers.nodes],

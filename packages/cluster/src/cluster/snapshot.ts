@@ -7,6 +7,7 @@ import type { NodeStatus } from "../timeline/node-status.ts";
 import type { MemberState } from "../timeline/state/member-state.ts";
 import type { Timeline } from "../timeline/timeline.ts";
 import type { ClusterNode } from "./cluster-node.ts";
+import type { KnownPeer } from "./cluster-peers.ts";
 import type { ProxySnapshot } from "./cluster-proxy.ts";
 import type { ElectionKey } from "./election-queue.ts";
 
@@ -32,6 +33,12 @@ export interface NodeSnapshot {
   /** The node's simulation-only settings (`--sim.*`). */
   readonly knobs: OverrideSettings;
 }
+
+/** The state of a Lightning node outside the cluster, as plain JSON. */
+export type PeerSnapshot = Pick<
+  NodeSnapshot,
+  "name" | "status" | "state" | "rpcAddress" | "restAddress" | "tlsCertPath" | "macaroonPath"
+>;
 
 /** A key in the election, as plain JSON. */
 export interface QueuedKey {
@@ -94,6 +101,8 @@ export interface ClusterSnapshot {
    */
   readonly isOwnEtcd: boolean;
   readonly nodes: readonly NodeSnapshot[];
+  /** The Lightning nodes outside the cluster. Absent in snapshots from earlier releases. */
+  readonly peers?: readonly PeerSnapshot[];
   /** The sequence number of the last event that this snapshot includes. */
   readonly seq: number;
 }
@@ -112,6 +121,7 @@ export interface SnapshotSources {
   readonly electionPrefix: string;
   readonly timeline: Timeline;
   readonly nodes: readonly ClusterNode[];
+  readonly peers: readonly KnownPeer[];
   readonly etcdEndpoints: readonly string[];
   readonly postgres: string | null;
   readonly sessionTtlSeconds: number;
@@ -165,6 +175,7 @@ export function describeCluster(
     })),
     isOwnEtcd: cluster.isOwnEtcd,
     nodes,
+    peers: cluster.peers.map(describePeer),
     seq: cluster.timeline.events.at(-1)?.seq ?? 0,
   };
 }
@@ -209,6 +220,12 @@ function describeNode(node: ClusterNode, remainingMs: LeaseLookup): NodeSnapshot
     member: node.member ?? null,
     knobs: node.overrides,
   };
+}
+
+function describePeer(peer: KnownPeer): PeerSnapshot {
+  const { name, state = null, rpcAddress, restAddress, tlsCertPath, macaroonPath } = peer;
+  const status = state === null ? "stopped" : "running";
+  return { name, status, state, rpcAddress, restAddress, tlsCertPath, macaroonPath };
 }
 
 function roundOrNull(ms: number | null | undefined): number | null {

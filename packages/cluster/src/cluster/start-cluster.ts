@@ -1,6 +1,11 @@
 import type { Clock } from "@leaderlab/clock";
 import type { Etcd } from "@leaderlab/etcd-core";
-import { createLightningNetwork, type LightningNetwork } from "@leaderlab/lnd-sim";
+import {
+  createChainNetwork,
+  createLightningNetwork,
+  type LightningNetwork,
+} from "@leaderlab/lnd-sim";
+import type { HistoryLimits } from "@leaderlab/rpc";
 import type { StartedDatabase } from "../database/start-database.ts";
 import { checkInvariants } from "../invariants/check-invariants.ts";
 import type { PlantedBug } from "../invariants/planted-bug.ts";
@@ -42,6 +47,13 @@ export interface CommonClusterOptions {
   readonly lightning?: LightningNetwork;
   /** Creates the payment network from the cluster's clock, as an alternative to `lightning`. */
   readonly createLightning?: (clock: Clock) => Promise<LightningNetwork>;
+  /** Gives the lab a regtest chain, so that nodes can be funded and blocks mined. Default: false. */
+  readonly chain?: boolean;
+  /**
+   * Limits for each node's `history`, or false to record no calls. Default: `startCluster` records
+   * calls with the default limits, and `startMemoryCluster` records none.
+   */
+  readonly history?: HistoryLimits | false;
   /** Returns extra lnd flags for the node at `index`. They override the lab's flags. */
   readonly lndFlags?: (index: number) => readonly string[];
   /** Starts a leader-aware proxy in front of the nodes. Default: no proxy. */
@@ -105,7 +117,7 @@ export async function startClusterOn(
   try {
     startedDatabase = await openDatabase(timeline);
     const { database } = startedDatabase;
-    const { createLightning = createPrivateNetwork } = options;
+    const { createLightning = options.chain ? createChainNetwork : createPrivateNetwork } = options;
     const lightning = options.lightning ?? (await createLightning(runtime.clock));
     const sharedContext = { endpoints, members: etcd?.members ?? [], timeline, lightning };
     nodes = Array.from({ length: options.nodes ?? 3 }, (_value, index) =>
@@ -201,8 +213,9 @@ const useEtcdAsDatabase = async (): Promise<StartedDatabase> => ({
  * Returns the options for a peer, which gets a separate etcd namespace and none of the cluster's
  * flags.
  */
-function peerOptions({ namespace = "" }: CommonClusterOptions, name: string): CommonClusterOptions {
-  return { namespace: `${namespace}${name}` };
+function peerOptions(options: CommonClusterOptions, name: string): CommonClusterOptions {
+  const { namespace = "", history = false } = options;
+  return { namespace: `${namespace}${name}`, history };
 }
 
 interface NodeContext {
@@ -243,7 +256,9 @@ function createNode(
     host,
     timeline,
     lightning,
+    clock: runtime.clock,
     password: walletPassword,
+    history: options.history ?? false,
     ...(member !== undefined && { member }),
   });
 }

@@ -1,4 +1,4 @@
-import type { LabNode } from "@leaderlab/lnd-sim";
+import { type LabNode, setupCallKey } from "@leaderlab/lnd-sim";
 import type { RpcClient } from "@leaderlab/rpc/client";
 
 type CallSettings = { readonly metadata: { readonly macaroon: string } };
@@ -10,7 +10,8 @@ export async function callNode<T>(
 ): Promise<T> {
   const client = node.connect();
   try {
-    return await request(client, { metadata: { macaroon: node.adminMacaroon } });
+    const metadata = { macaroon: node.adminMacaroon, [setupCallKey]: "probe" };
+    return await request(client, { metadata });
   } finally {
     client.close();
   }

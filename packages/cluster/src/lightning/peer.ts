@@ -2,18 +2,23 @@ import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import type { Clock, Random } from "@leaderlab/clock";
 import {
+  createCallRecorder,
   type KeyValueStore,
+  type LabCall,
   type LightningNetwork,
   type LndConfig,
+  type LndHistory,
   parseLndConfig,
   scratchMachine,
   silentLog,
   startLndNodeUntil,
+  type WalletState,
 } from "@leaderlab/lnd-sim";
 import type { OptionTable } from "@leaderlab/options";
 import { checkOptions } from "@leaderlab/options";
 import { createRpcClient, type RpcClient } from "@leaderlab/rpc/client";
 import { joinHostPort, toConnectAddress } from "../runtimes/listen-address.ts";
+import { PeerProcess } from "./peer-process.ts";
 
 /** Options for `startPeer`. */
 export interface PeerOptions {
@@ -50,58 +55,94 @@ export interface Peer extends AsyncDisposable {
   stop(): Promise<void>;
 }
 
-/** The grace period before a stopping peer is killed. */
-const stopTimeoutMs = 1000;
+/** The peer that `startPeer` returns. */
+export interface LabPeer extends Peer {
+  /** The wallet state, or undefined while the peer is stopped. */
+  readonly state: WalletState | undefined;
+  /** The TLS certificate in PEM format. */
+  readonly cert: string;
+  readonly network: LndConfig["network"];
+  /** The lnd version that the peer simulates, such as `0.20` or `master`. */
+  readonly version: string;
+  readonly history: LndHistory;
+  readonly calls: readonly LabCall[];
+  /** Starts a stopped peer on the same ports, and resolves when it is serving. */
+  start(): Promise<void>;
+  /** Calls `listener` whenever `start` has brought the peer back. */
+  onRestart(listener: () => void): void;
+}
 
 /**
  * Starts a standalone node with its own wallet and database, and waits until it is serving. Rejects
  * with a ListenError if a port is in use, or with the node's exit message if it exits first.
  */
-export async function startPeer(options: PeerOptions): Promise<Peer> {
+export async function startPeer(options: PeerOptions): Promise<LabPeer> {
   checkOptions("startPeer", options, peerOptionTable);
-  const { name = "alice", clock, random, folder, lightning } = options;
+  const { name = "alice", clock, random, lightning } = options;
   const { host = "127.0.0.1", rpcPort = 0, restPort = 0, openDatabase } = options;
-  const config = readFlags([
-    `--lnddir=${join(folder, name)}`,
-    "--bitcoin.regtest",
-    "--bitcoin.node=nochainbackend",
-    `--alias=${name}`,
-    `--rpclisten=${joinHostPort(host, rpcPort)}`,
-    `--restlisten=${joinHostPort(host, restPort)}`,
-    "--noseedbackup",
-    ...(options.flags ?? []),
-  ]);
-  const node = await startLndNodeUntil("SERVER_ACTIVE", config, {
-    clock,
-    random,
-    lightning,
-    machine: {
-      ...scratchMachine,
-      ...(openDatabase && { openLocalStore: async () => openDatabase() }),
-    },
-    log: silentLog,
-    describeEnd: (message) => `${name} exited: ${message}`,
-  });
-  const stop = async () => {
-    const timer = clock.setTimer(stopTimeoutMs, () => void node.kill());
-    // A graceful stop would not finish on a paused or slow clock.
-    await ("speed" in clock && Number(clock.speed) < 1 ? node.kill() : node.stop());
-    timer.cancel();
-  };
-  const rpcAddress = toConnectAddress(node.rpcAddresses[0] ?? "");
+  let config = configure(options, joinHostPort(host, rpcPort), joinHostPort(host, restPort));
+  const version = config.release?.api ?? "master";
+  const recorder = createCallRecorder({ node: name, clock, version: () => version });
+  const startProcess = () =>
+    startLndNodeUntil("SERVER_ACTIVE", config, {
+      ...recorder.nodeOptions,
+      clock,
+      random,
+      lightning,
+      machine: {
+        ...scratchMachine,
+        ...(openDatabase && { openLocalStore: async () => openDatabase() }),
+      },
+      log: silentLog,
+      describeEnd: (message) => `${name} exited: ${message}`,
+    });
+  const first = await startProcess();
+  const [[rpcListen = ""], [restListen = ""]] = [first.rpcAddresses, first.restAddresses];
+  config = configure(options, rpcListen, restListen);
+  const rpcAddress = toConnectAddress(rpcListen);
+  const process = new PeerProcess(first, startProcess, clock);
+  const stop = () => process.stop();
   return {
     name,
     rpcAddress,
-    restAddress: toConnectAddress(node.restAddresses[0] ?? ""),
+    restAddress: toConnectAddress(restListen),
     tlsCertPath: config.tls.certPath,
     macaroonPath: config.macaroons.paths.admin,
+    get cert() {
+      return readFileSync(config.tls.certPath, "utf8");
+    },
+    network: config.network,
+    version,
+    history: recorder.history,
+    get calls() {
+      return recorder.calls;
+    },
+    get state() {
+      return process.state;
+    },
     get adminMacaroon() {
       return readFileSync(config.macaroons.paths.admin, "hex");
     },
     connect: () => createRpcClient(rpcAddress, { ca: readFileSync(config.tls.certPath) }),
+    start: () => process.start(),
+    onRestart: (listener) => process.onRestart(listener),
     stop,
     [Symbol.asyncDispose]: stop,
   };
+}
+
+function configure(options: PeerOptions, rpcAddress: string, restAddress: string): LndConfig {
+  const { name = "alice", folder, flags = [] } = options;
+  return readFlags([
+    `--lnddir=${join(folder, name)}`,
+    "--bitcoin.regtest",
+    "--bitcoin.node=nochainbackend",
+    `--alias=${name}`,
+    `--rpclisten=${rpcAddress}`,
+    `--restlisten=${restAddress}`,
+    "--noseedbackup",
+    ...flags,
+  ]);
 }
 
 function readFlags(flags: readonly string[]): LndConfig {

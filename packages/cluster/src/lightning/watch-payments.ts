@@ -1,7 +1,7 @@
-import { clusterName } from "@leaderlab/lnd-sim";
+import { clusterName, setupCallKey } from "@leaderlab/lnd-sim";
 import { lightning, router } from "@leaderlab/proto/lnd";
 import type { Timeline } from "../timeline/timeline.ts";
-import type { Peer } from "./peer.ts";
+import type { LabPeer, Peer } from "./peer.ts";
 
 /**
  * Records the peers' outgoing payments on the timeline until the peers stop. Payments that start
@@ -10,13 +10,13 @@ import type { Peer } from "./peer.ts";
  */
 export async function watchPayments(
   timeline: Timeline,
-  peers: readonly Peer[],
+  peers: readonly (Peer & Partial<Pick<LabPeer, "onRestart">>)[],
   shouldRecord = () => true,
 ): Promise<void> {
   const names = new Map<string, string>();
-  const subscriptions = peers.map(async (peer) => {
+  const watch = async (peer: Peer) => {
     const client = peer.connect();
-    const settings = { metadata: { macaroon: peer.adminMacaroon } };
+    const settings = { metadata: { macaroon: peer.adminMacaroon, [setupCallKey]: "true" } };
     const inFlightPayments = new Set<string>();
     try {
       const { identity_pubkey } = await client.unary(lightning.methods.GetInfo, {}, settings);
@@ -41,6 +41,7 @@ export async function watchPayments(
     } finally {
       client.close();
     }
-  });
-  await Promise.all(subscriptions);
+  };
+  for (const peer of peers) peer.onRestart?.(() => void watch(peer));
+  await Promise.all(peers.map(watch));
 }

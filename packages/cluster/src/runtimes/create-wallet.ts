@@ -1,3 +1,4 @@
+import { setupCallKey } from "@leaderlab/lnd-sim";
 import * as lnd from "@leaderlab/proto/lnd";
 import type { RpcClient } from "@leaderlab/rpc/client";
 
@@ -7,12 +8,17 @@ import type { RpcClient } from "@leaderlab/rpc/client";
  */
 export async function initWallet(client: RpcClient, password: string): Promise<void> {
   const { GenSeed, InitWallet } = lnd.walletUnlocker.methods;
+  const settings = { metadata: { [setupCallKey]: "probe" } };
   try {
-    const { cipher_seed_mnemonic } = await client.unary(GenSeed, {});
-    await client.unary(InitWallet, {
-      wallet_password: Buffer.from(password),
-      cipher_seed_mnemonic,
-    });
+    const { cipher_seed_mnemonic } = await client.unary(GenSeed, {}, settings);
+    await client.unary(
+      InitWallet,
+      {
+        wallet_password: Buffer.from(password),
+        cipher_seed_mnemonic,
+      },
+      settings,
+    );
   } finally {
     client.close();
   }

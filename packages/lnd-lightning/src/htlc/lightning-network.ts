@@ -1,6 +1,7 @@
 import type { Clock } from "@leaderlab/clock";
 import type { Ledger } from "@leaderlab/ledger";
 import type { IncomingPayment, PaymentOutcome } from "./incoming-payment.ts";
+import { PaymentFailures } from "./payment-failures.ts";
 import type { FailureReason } from "./payment-record.ts";
 
 /**
@@ -24,6 +25,8 @@ export type ReceivePayment = (payment: IncomingPayment, signal: AbortSignal) => 
 export interface LightningNetwork {
   /** The chain and channels that the nodes share, if any. */
   readonly ledger?: Ledger | undefined;
+  /** Lets a test fail the next payment that a node in this process sends. */
+  readonly failures?: PaymentFailures | undefined;
   /**
    * Writes the ledger's changes to disk, if the lab is persistent. Await it before acknowledging a
    * request. Returns undefined if nothing is unsaved, and rejects if the write fails.
@@ -53,6 +56,7 @@ export function createLightningNetwork({
   const nodes = new Map<string, ReceivePayment>();
   return {
     ledger,
+    failures: new PaymentFailures(),
     async join(identity, receive) {
       nodes.set(identity, receive);
       return () => {

@@ -25,6 +25,9 @@ import type { InvoiceStore, InvoiceUpdater, ListCursor } from "./invoice-store.t
 /** How long an HTLC waits for the rest of its set. Mirrors: lnd DefaultHtlcHoldDuration. */
 const htlcHoldMs = 120_000;
 
+/** The metadata key with which leaderlab asks CancelInvoice to expire the invoice instead. */
+export const expireCallKey = "leaderlab-expire";
+
 /** A change to an invoice. RPC clients are not notified of the kind "htlcs". */
 interface InvoiceEvent extends InvoiceUpdate {
   readonly kind: "added" | "state" | "htlcs";
@@ -104,6 +107,18 @@ export class InvoiceRegistry {
       return isPending(invoice) ? cancelInvoice(invoice, this.#clock.unixNow()) : undefined;
     });
     if (found === undefined) throw new LndError("invoiceNotFound");
+  }
+
+  /** Makes an open invoice expire now, by shortening its expiry. */
+  async expire(hash: string): Promise<void> {
+    await this.#update(hash, (invoice) => {
+      const nowMs = this.#clock.unixNow();
+      if (applyExpiry(invoice, nowMs).state !== "OPEN") return undefined;
+      // An expiry is at least one second, so a new invoice is backdated.
+      const createdUnixMs = Math.min(invoice.createdUnixMs, nowMs - 1000);
+      const expirySeconds = Math.floor((nowMs - createdUnixMs) / 1000);
+      return { ...cancelInvoice(invoice, nowMs), createdUnixMs, expirySeconds };
+    });
   }
 
   /**

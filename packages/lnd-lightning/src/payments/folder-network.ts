@@ -4,6 +4,7 @@ import { join } from "node:path";
 import type { Clock } from "@leaderlab/clock";
 import { makeFolder, socketNameDigits } from "@leaderlab/lnd-node";
 import type { LightningNetwork } from "../htlc/lightning-network.ts";
+import { PaymentFailures } from "../htlc/payment-failures.ts";
 import { dial, handlePayment, sendPayment } from "./payment-socket.ts";
 
 /** How many payments a node accepts concurrently. Further payers retry. */
@@ -20,6 +21,7 @@ const pollIntervalMs = 1000;
 export function createFolderNetwork(folder: string, clock: Clock): LightningNetwork {
   const socketPath = (identity: string) => join(folder, identity.slice(0, socketNameDigits));
   return {
+    failures: new PaymentFailures(),
     async join(identity, receive) {
       createNetworkFolder(folder);
       const path = socketPath(identity);

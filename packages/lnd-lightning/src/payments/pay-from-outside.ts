@@ -19,7 +19,8 @@ export interface ExternalPayment {
 
 /**
  * Pays a payment request without a paying node. Resolves with the preimage once the invoice is
- * settled. Rejects if the payee refuses the payment or is not on the network.
+ * settled. Rejects if the payee refuses the payment or is not on the network; the
+ * error's `cause` is the payee's reply.
  */
 export async function payFromOutside(
   network: LightningNetwork,
@@ -60,5 +61,6 @@ export async function payFromOutside(
     reply.outcome === "lost"
       ? "the payee stopped before it replied"
       : "the payee refused the payment",
+    { cause: reply },
   );
 }

@@ -1,5 +1,6 @@
 import type { Clock, Random, Timer } from "@leaderlab/clock";
 import { createBroadcast, KeyedQueue, LndError } from "@leaderlab/lnd-node";
+import type { LightningNetwork } from "../htlc/lightning-network.ts";
 import {
   type FailureReason,
   getLastHop,
@@ -24,6 +25,7 @@ import { type PlanDeps, type PlannedAttempt, planAttempt } from "./plan-attempt.
 export interface PaymentRegistryDeps extends PlanDeps {
   readonly store: PaymentStore;
   readonly sender: HtlcSender;
+  readonly network?: Pick<LightningNetwork, "failures">;
   readonly clock: Pick<Clock, "unixNow" | "setTimer">;
   readonly random: Pick<Random, "nextBytes">;
   /**
@@ -68,7 +70,9 @@ export class PaymentRegistry {
         }
       : payment;
     const started = await this.#change(fullPayment, () => store.begin(fullPayment));
-    this.#start(started, cancelSignal);
+    const injected = this.#deps.network?.failures?.take();
+    if (injected === undefined) this.#start(started, cancelSignal);
+    else await this.#fail(started, injected);
     return started;
   }
 

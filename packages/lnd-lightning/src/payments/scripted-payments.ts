@@ -38,6 +38,10 @@ export class ScriptedPayments implements LightningNetwork {
     return this.#network.ledger;
   }
 
+  get failures(): LightningNetwork["failures"] {
+    return this.#network.failures;
+  }
+
   /** Sets the function that decides all later payments. */
   decideWith(decide: DecidePayment): void {
     this.#decide = decide;

@@ -36,7 +36,7 @@ export interface LightningServerOptions {
    */
   readonly lightning?: LightningNetwork;
   /** Counters that record which parts of lnd's API clients use. Default: none. */
-  readonly counters?: readonly UsageCounter[];
+  readonly counters?: readonly Pick<UsageCounter, "interceptor" | "onUnknown">[];
 }
 
 /**

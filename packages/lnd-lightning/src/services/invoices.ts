@@ -4,6 +4,7 @@ import * as lnd from "@leaderlab/proto/lnd";
 import { type Implementation, implement } from "@leaderlab/rpc";
 import { describeInvoice } from "../invoices/describe-invoice.ts";
 import { draftInvoice, readPreimage } from "../invoices/draft-invoice.ts";
+import { expireCallKey } from "../invoices/invoice-registry.ts";
 import type { HandlerDeps } from "./handler-deps.ts";
 
 /**
@@ -28,8 +29,9 @@ export function createInvoicesService({ getServices }: HandlerDeps): Implementat
       await getServices().invoices.settle(hash, preimage.toString("hex"));
       return {};
     },
-    async CancelInvoice({ payment_hash }) {
-      await getServices().invoices.cancel(readHash(payment_hash).toString("hex"));
+    async CancelInvoice({ payment_hash }, call) {
+      const action = call.metadata(expireCallKey).length > 0 ? "expire" : "cancel";
+      await getServices().invoices[action](readHash(payment_hash).toString("hex"));
       return {};
     },
     async LookupInvoiceV2(request) {

@@ -1,6 +1,5 @@
-import { patchApiHistory, versionChanges } from "@leaderlab/lnd-node";
+import { patchApiHistory, setupCallKey, versionChanges } from "@leaderlab/lnd-node";
 import type { MethodDefinition } from "@leaderlab/proto";
-import * as lnd from "@leaderlab/proto/lnd";
 import {
   type ApiKey,
   apiStatus,
@@ -8,10 +7,11 @@ import {
   lndVersions,
   methodKey,
 } from "@leaderlab/proto/lnd-history";
-import { type Call, type CreateInterceptor, pathPattern } from "@leaderlab/rpc";
+import type { Call, CreateInterceptor } from "@leaderlab/rpc";
 import { listPopulatedFields } from "../fields/set-fields.ts";
 import { hasMethod } from "./as-version.ts";
 import { behaviourChanges } from "./behaviour-changes.ts";
+import { findMethod } from "./method-notice.ts";
 import { fieldReplacements, methodReplacements } from "./replacements.ts";
 
 /**
@@ -61,11 +61,7 @@ export interface ApiUsage {
   readonly version?: string;
 }
 
-/**
- * The metadata key that marks leaderlab's own calls, such as funding a wallet. Those calls are not
- * counted.
- */
-export const setupCallKey = "leaderlab-setup";
+export { setupCallKey };
 
 type Outcome = "succeeded" | "failed" | "notSimulated";
 
@@ -130,12 +126,7 @@ export class UsageCounter {
       this.#countField(`field ${name.replace(/\.\w+$/, snakeCase)}`);
       return;
     }
-    const [verb, path = ""] = name.split(" ");
-    const isRequested = (method: MethodDefinition) =>
-      method.path === name ||
-      method.bindings.some((rule) => rule.verb === verb && pathPattern(rule).matches(path));
-    const methods = Object.values(lnd).flatMap((service) => Object.values(service.methods));
-    const method: MethodDefinition | undefined = methods.find(isRequested);
+    const method = findMethod(name);
     if (method === undefined) return;
     this.#countCall(method, kind === "route" ? "json" : "grpc");
     this.#countOutcome(method, hasMethod(version, method.path) ? "notSimulated" : "failed");

@@ -5,6 +5,12 @@ import { type OverrideSettings, overrideNames } from "../config/override-setting
 import { startupTexts } from "../errors/index.ts";
 import type { WalletState } from "../state/wallet-state.ts";
 
+/**
+ * The metadata key that marks leaderlab's own calls, which are neither counted nor recorded. With
+ * the value `true` they also skip `callDelayMs`; calls that measure a node use `probe`.
+ */
+export const setupCallKey = "leaderlab-setup";
+
 /** Holds a node's `--sim.*` settings, and applies them during startup and to RPC calls. */
 export class SimulationOverrides {
   readonly #clock: Clock;
@@ -54,6 +60,7 @@ export class SimulationOverrides {
   beforeCall(call: Call): Promise<void> | undefined {
     const delayMs = findDelay(this.#settings.callDelayMs, call.method.path);
     if (delayMs === undefined || delayMs === 0) return undefined;
+    if (call.metadata(setupCallKey).includes("true")) return undefined;
     if (delayMs === null) return this.#until(() => false, call.signal);
     return this.#clock.sleep(delayMs, call.signal);
   }

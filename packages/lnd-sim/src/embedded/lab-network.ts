@@ -72,17 +72,27 @@ export class LabNetwork {
     return this.#ledger.mine(blocks).map(({ height, hash }) => ({ height, hash }));
   }
 
-  /** Like `mine`, but yields to the event loop as it goes. Resolves with the new tip. */
-  async mineInTurns(blocks = 1): Promise<Pick<ChainBlock, "height" | "hash">> {
-    await workInTurns(this.#ledger.mineInSteps(blocks));
+  /**
+   * Like `mine`, but yields to the event loop as it goes. `address` gets the rewards. Resolves with
+   * the new tip.
+   */
+  async mineInTurns(blocks = 1, address?: string): Promise<Pick<ChainBlock, "height" | "hash">> {
+    const script = address === undefined ? undefined : tryParseAddress(address);
+    if (address !== undefined && script === undefined) {
+      throw new TypeError(`${address} is not an address on regtest`);
+    }
+    await workInTurns(this.#ledger.mineInSteps(blocks, script));
     return this.tip;
   }
 
-  /** Pays satoshis to a node or an address, and mines a block. Resolves with the txid. */
-  async fund(to: string, amount: number): Promise<string> {
+  /**
+   * Pays satoshis to a node or an address, and mines a block unless `confirmed` is false. Resolves
+   * with the txid.
+   */
+  async fund(to: string, amount: number, { confirmed = true } = {}): Promise<string> {
     if (!Number.isSafeInteger(amount))
       throw new TypeError(`${amount} is not a whole number of satoshis`);
-    return this.#withClients((callNode) => this.#pay(to, amount, callNode));
+    return this.#withClients((callNode) => this.#pay(to, amount, callNode, confirmed));
   }
 
   /** Returns the hex public key of each reachable node, by name. */
@@ -133,7 +143,7 @@ export class LabNetwork {
     return channel;
   }
 
-  async #pay(to: string, amount: number, callNode: CallNode): Promise<string> {
+  async #pay(to: string, amount: number, callNode: CallNode, confirmed = true): Promise<string> {
     const isNode = this.#nodes().some(({ name }) => name === to);
     const address = isNode
       ? await callNode(to, async (client, metadata) => {
@@ -146,7 +156,7 @@ export class LabNetwork {
     if (script === undefined) {
       throw new TypeError(`${to} is neither a node (${this.#names()}) nor an address on regtest`);
     }
-    return this.#ledger.fund(script, BigInt(amount)).txid;
+    return this.#ledger[confirmed ? "fund" : "deposit"](script, BigInt(amount)).txid;
   }
 
   /** Runs `work` with one shared connection per node, and closes them afterwards. */

@@ -27,6 +27,7 @@ export class RestartableNode {
   /** Settles when the latest `restart`, `kill` or `dispose` has finished. */
   #queue: Promise<unknown> = Promise.resolve();
   #isDisposed = false;
+  #isRunning = false;
 
   private constructor(options: RestartableNodeOptions, initialProcess: LndNode) {
     const { rpcAddresses, restAddresses, overrides } = initialProcess;
@@ -35,11 +36,28 @@ export class RestartableNode {
     this.#options = options;
     this.#overrides = overrides.settings;
     this.#process = initialProcess;
+    this.#watch(initialProcess);
+  }
+
+  #watch(process: LndNode): void {
+    this.#isRunning = true;
+    void process.exited.then(() => {
+      if (this.#process === process) this.#isRunning = false;
+    });
+  }
+
+  get isRunning(): boolean {
+    return this.#isRunning;
   }
 
   /** Resolves when the node is serving or held in a state. Rejects if it exits before then. */
   static async start(options: RestartableNodeOptions): Promise<RestartableNode> {
     const config = options.configure({ rpc: freePort, rest: freePort });
+    if (config.knobs.holdIn === "LOCKED") {
+      // Only a wallet that exists can be locked, so a first process creates it.
+      const knobs = { ...config.knobs, holdIn: null };
+      await (await startProcess({ ...config, knobs }, options)).stop();
+    }
     return new RestartableNode(options, await startProcess(config, options));
   }
 
@@ -61,6 +79,13 @@ export class RestartableNode {
     });
   }
 
+  /** Stops the process gracefully, as SIGTERM does. A paused clock runs in the meantime. */
+  stop(): Promise<void> {
+    return this.#enqueue(async () => {
+      await whileRunning(this.#options.clock, () => this.#process.stop());
+    });
+  }
+
   /**
    * Stops the process if it is running, and starts a new one. A paused clock runs during the
    * restart.
@@ -69,16 +94,12 @@ export class RestartableNode {
     return this.#enqueue(async () => {
       if (this.#isDisposed)
         throw new Error("restart: the node was stopped, and its files were deleted");
-      const { clock } = this.#options;
-      const { speed } = clock;
-      if (speed === 0) clock.setSpeed(1);
-      try {
+      await whileRunning(this.#options.clock, async () => {
         await this.#process.stop();
         const config = { ...this.config, knobs: this.#overrides };
         this.#process = await startProcess(config, this.#options);
-      } finally {
-        if (speed === 0) clock.setSpeed(0);
-      }
+        this.#watch(this.#process);
+      });
     });
   }
 
@@ -93,6 +114,17 @@ export class RestartableNode {
     const done = this.#queue.then(work);
     this.#queue = done.catch(() => {});
     return done;
+  }
+}
+
+/** Lets a paused clock run until `work` has settled. */
+export async function whileRunning<T>(clock: ScaledClock, work: () => Promise<T>): Promise<T> {
+  if (clock.speed !== 0) return work();
+  clock.setSpeed(1);
+  try {
+    return await work();
+  } finally {
+    clock.setSpeed(0);
   }
 }
 

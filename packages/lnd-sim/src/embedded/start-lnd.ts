@@ -1,20 +1,14 @@
 import { readFileSync, rmSync } from "node:fs";
 import { join } from "node:path";
-import {
-  createScaledClock,
-  createSeededRandom,
-  createSystemRandom,
-  type ScaledClock,
-} from "@leaderlab/clock";
+import { createScaledClock, createSeededRandom, createSystemRandom } from "@leaderlab/clock";
 import { createRealClock } from "@leaderlab/clock/real";
 import { durationMs } from "@leaderlab/golang";
 import {
+  createChainNetwork,
   createLightningNetwork,
   type DecidePayment,
   type LightningNetwork,
-  payFromOutside,
   ScriptedPayments,
-  UsageCounter,
 } from "@leaderlab/lnd-lightning";
 import {
   type LndConfig,
@@ -27,31 +21,14 @@ import {
 import { createRunFolder } from "@leaderlab/lnd-node/run-folder";
 import type { OptionTable } from "@leaderlab/options";
 import { checkOptions } from "@leaderlab/options";
-import { createRequestHistory, type HistoryLimits } from "@leaderlab/rpc";
-import { createLndHistory, type LndHistory } from "./lnd-history.ts";
+import type { HistoryLimits } from "@leaderlab/rpc";
+import { createCallRecorder } from "./call-recorder.ts";
+import { clusterName } from "./cluster-name.ts";
+import type { Counterparty } from "./counterparty/counterparty.ts";
+import { EmbeddedLab } from "./embedded-lab.ts";
+import type { LndHistory } from "./lnd-history.ts";
 import { nodeOptionTable } from "./option-tables.ts";
 import { type NodePorts, RestartableNode } from "./restartable-node.ts";
-
-/** Fields that hold passwords, seeds or macaroons. The history redacts them. */
-const secretFields: ReadonlySet<string> = new Set([
-  "admin_macaroon",
-  "aezeed_passphrase",
-  "cipher_seed_mnemonic",
-  "current_password",
-  "enciphered_seed",
-  "extended_master_key",
-  "macaroon",
-  "macaroon_root_key",
-  "new_password",
-  "seed_entropy",
-  // Middleware messages contain macaroons too, in metadata and in encoded messages.
-  "raw_macaroon",
-  "metadata_pairs",
-  "request",
-  "response",
-  "feedback",
-  "wallet_password",
-]);
 
 export interface LndOptions {
   /** The lnd version to simulate, such as "0.19". Default: $LEADERLAB_LND_VERSION, or "master". */
@@ -68,6 +45,8 @@ export interface LndOptions {
    * A network shared with other nodes, so that they can pay each other. Default: a private network.
    */
   readonly lightning?: LightningNetwork;
+  /** Gives the node a regtest chain, so that it can be funded and blocks can be mined. Default false. */
+  readonly chain?: boolean;
   /** Limits for the call history, or false to keep none. */
   readonly history?: HistoryLimits | false;
 }
@@ -95,8 +74,11 @@ export interface Lnd extends AsyncDisposable {
   /** Changes settings that lnd has no flags for: delays, failures and GetInfo fields. */
   override(changes: Partial<OverrideSettings>): void;
   /**
-   * Pays one of this node's invoices from outside. Resolves with the preimage once the invoice is
-   * settled, and rejects if the node refuses the payment.
+   * Pays an invoice. Resolves with the preimage once it is settled, and rejects with a `PaymentError`.
+   *
+   * Without channels, the payment comes from outside. With channels, this node pays another node's
+   * invoice; its own invoice is paid by another node, or from outside if none has the liquidity.
+   * `counterparty.pay` is stricter, and returns more.
    */
   payInvoice(request: string, amountMsat?: bigint): Promise<string>;
   /**
@@ -125,6 +107,12 @@ export interface Lnd extends AsyncDisposable {
   stop(): Promise<void>;
 }
 
+/** The node that `startLnd` returns. */
+export interface LabLnd extends Lnd {
+  /** Acts as the other party: pays and creates invoices, mines, and lists your app's calls. */
+  readonly counterparty: Counterparty;
+}
+
 /**
  * Starts a simulated lnd with a new wallet on free ports, without leader election. Resolves when it
  * is serving or held, and rejects if a flag is invalid.
@@ -133,65 +121,83 @@ export interface Lnd extends AsyncDisposable {
  * await using lnd = await startLnd({ flags: ["--alias=alice"] });
  * console.log(lnd.restUrl, lnd.macaroon);
  */
-export async function startLnd(options: LndOptions = {}): Promise<Lnd> {
+export async function startLnd(options: LndOptions = {}): Promise<LabLnd> {
   checkOptions("startLnd", options, lndOptionTable);
   const clock = createScaledClock(createRealClock());
-  const lnd = await startLndWithClock(options, clock);
+  const lightning =
+    options.lightning ??
+    (options.chain ? await createChainNetwork(clock) : createLightningNetwork());
+  const lab: EmbeddedLab = new EmbeddedLab({
+    clock,
+    lightning,
+    names: [clusterName],
+    startPeer: (name) => startLabNode(name, peerOptions(name, options), lab),
+  });
+  const lnd = await startLabNode(clusterName, options, lab);
   if (options.clock === "virtual") clock.setSpeed(0);
-  return lnd;
+  const stop = () => lab.stop();
+  return Object.assign(lnd, { stop, [Symbol.asyncDispose]: stop });
 }
 
-/** Like `startLnd`, on a clock that several nodes share. */
-export async function startLndWithClock(options: LndOptions, clock: ScaledClock): Promise<Lnd> {
-  const { seed, lightning = createLightningNetwork() } = options;
-  const random = seed === undefined ? createSystemRandom() : createSeededRandom(seed);
+/** Returns the options of a peer that the counterparty starts when the lab has none. */
+export function peerOptions(name: string, { seed }: Pick<LndOptions, "seed">): LndOptions {
+  return { flags: [`--alias=${name}`], ...(seed !== undefined && { seed: seed + 1 }) };
+}
+
+/** Starts a node and adds it to a lab. */
+export async function startLabNode(
+  name: string,
+  options: LndOptions,
+  lab: EmbeddedLab,
+): Promise<LabLnd> {
+  const { clock } = lab;
+  const { seed, history: limits } = options;
   const folder = createRunFolder("lnd");
   const removeFolder = () => rmSync(folder, { recursive: true, force: true });
-  const payments = new ScriptedPayments(lightning);
-  const history = createRequestHistory({ clock, limits: options.history, secrets: secretFields });
-  const counter = new UsageCounter();
+  const payments = new ScriptedPayments(lab.lightning);
+  let version = "master";
+  const recorder = createCallRecorder({ node: name, clock, limits, version: () => version });
   const stopping = new AbortController();
-  let htlcIndex = 0;
   try {
     const node = await RestartableNode.start({
+      ...recorder.nodeOptions,
       configure: (ports) => readFlags(join(folder, "lnd"), ports, options),
       clock,
-      random,
+      random: seed === undefined ? createSystemRandom() : createSeededRandom(seed),
       lightning: payments,
       machine: scratchMachine,
       log: silentLog,
-      interceptors: history.interceptors,
-      counters: [counter],
       describeEnd: (message) => `startLnd: ${message}`,
     });
+    version = node.config.release?.api ?? version;
     const stop = async () => {
       stopping.abort(new Error("the node was stopped"));
       await node.dispose();
       removeFolder();
     };
-    const { network, tls, macaroons } = node.config;
-    const { certPath } = tls;
-    const macaroonPath = macaroons.paths.admin;
+    const { certPath } = node.config.tls;
+    const macaroonPath = node.config.macaroons.paths.admin;
+    const cert = readFileSync(certPath, "utf8");
+    const readMacaroon = () => readFileSync(macaroonPath, "hex");
+    lab.add(name, { node, recorder, cert, readMacaroon, dispose: stop });
     return {
       rpcAddress: node.ports.rpc,
       restUrl: `https://${node.ports.rest}`,
-      cert: readFileSync(certPath, "utf8"),
+      cert,
       certPath,
       get macaroon() {
-        return readFileSync(macaroonPath, "hex");
+        return readMacaroon();
       },
       macaroonPath,
       get state() {
         return node.process.state;
       },
-      history: createLndHistory(history, counter),
+      history: recorder.history,
+      counterparty: lab.counterparty,
       release: () => node.override({ holdIn: null }),
       override: (changes) => node.override(changes),
-      payInvoice: (request, amountMsat) => {
-        const blockHeight = lightning.ledger?.chain.tip.height ?? 1;
-        const payment = { request, chain: network, amountMsat, blockHeight };
-        return payFromOutside(lightning, { ...payment, htlcIndex: htlcIndex++ }, stopping.signal);
-      },
+      payInvoice: (request, amountMsat) =>
+        lab.payInvoice(name, request, amountMsat, stopping.signal),
       decidePayments: (decide) => payments.decideWith(decide),
       pause: () => clock.setSpeed(0),
       resume: () => clock.setSpeed(1),
@@ -235,4 +241,5 @@ const lndOptionTable: OptionTable<LndOptions> = {
   ...nodeOptionTable,
   holdIn: true,
   lightning: true,
+  chain: true,
 };

@@ -4,10 +4,12 @@ import { durationMs } from "@leaderlab/golang";
 import { createChainNetwork, type FailureReason } from "@leaderlab/lnd-lightning";
 import type { OptionTable } from "@leaderlab/options";
 import { checkOptions } from "@leaderlab/options";
-import { createRpcClient } from "@leaderlab/rpc/client";
+import type { Counterparty } from "./counterparty/counterparty.ts";
+import { failNextPayment } from "./counterparty/create-counterparty.ts";
+import { EmbeddedLab } from "./embedded-lab.ts";
 import { type ChannelOrder, LabNetwork } from "./lab-network.ts";
 import { nodeOptionTable } from "./option-tables.ts";
-import { type Lnd, type LndOptions, startLndWithClock } from "./start-lnd.ts";
+import { type LabLnd, type Lnd, type LndOptions, peerOptions, startLabNode } from "./start-lnd.ts";
 
 /** Options of `startNetwork`. */
 export interface NetworkOptions
@@ -46,6 +48,13 @@ export interface Network extends AsyncDisposable {
   stop(): Promise<void>;
 }
 
+/** The network that `startNetwork` returns. */
+export interface LabLndNetwork extends Network {
+  node(name: string): LabLnd;
+  /** Acts as the other party. It takes the first node to be your app's, and the others as peers. */
+  readonly counterparty: Counterparty;
+}
+
 const defaultCapacity = 1_000_000;
 
 /**
@@ -56,29 +65,27 @@ const defaultCapacity = 1_000_000;
  * await using network = await startNetwork({ nodes: ["alice", "bob", "carol"] });
  * const { restUrl, macaroon } = network.node("alice");
  */
-export async function startNetwork(options: NetworkOptions = {}): Promise<Network> {
+export async function startNetwork(options: NetworkOptions = {}): Promise<LabLndNetwork> {
   checkOptions("startNetwork", options, networkOptionTable);
   const { nodes: names = ["alice", "bob"], seed, clock: clockMode, flags = [], ...rest } = options;
   checkNames(names);
   const clock = createScaledClock(createRealClock());
   const lightning = await createChainNetwork(clock);
-  const { ledger } = lightning;
-  const nodes = new Map<string, Lnd>();
-  const stop = async () => {
-    await Promise.all([...nodes.values()].map((node) => node.stop()));
-  };
-  const lab = new LabNetwork(ledger, () =>
-    [...nodes].map(([name, { rpcAddress, cert, macaroon }]) => ({
-      name,
-      adminMacaroon: macaroon,
-      connect: () => createRpcClient(rpcAddress, { ca: Buffer.from(cert) }),
-    })),
-  );
+  const nodes = new Map<string, LabLnd>();
+  const embedded: EmbeddedLab = new EmbeddedLab({
+    clock,
+    lightning,
+    names,
+    startPeer: async (name) =>
+      nodes.set(name, await startLabNode(name, peerOptions(name, options), embedded)),
+  });
+  const stop = () => embedded.stop();
+  const lab = new LabNetwork(lightning.ledger, () => embedded.nodes);
   try {
     const started = names.map(async (name, index) => {
-      const nodeOptions = { ...rest, lightning, flags: [`--alias=${name}`, ...flags] };
+      const nodeOptions = { ...rest, flags: [`--alias=${name}`, ...flags] };
       const seeded = seed === undefined ? nodeOptions : { ...nodeOptions, seed: seed + index };
-      nodes.set(name, await startLndWithClock(seeded, clock));
+      nodes.set(name, await startLabNode(name, seeded, embedded));
     });
     // Wait for all starts to settle, so that every node is stopped if one has failed.
     const failed = (await Promise.allSettled(started)).find(({ status }) => status === "rejected");
@@ -89,7 +96,7 @@ export async function startNetwork(options: NetworkOptions = {}): Promise<Networ
     throw error;
   }
   if (clockMode === "virtual") clock.setSpeed(0);
-  const node = (name: string): Lnd => {
+  const node = (name: string): LabLnd => {
     const found = nodes.get(name);
     if (found === undefined)
       throw new TypeError(`there is no node ${name}, only ${names.join(", ")}`);
@@ -97,6 +104,7 @@ export async function startNetwork(options: NetworkOptions = {}): Promise<Networ
   };
   return {
     node,
+    counterparty: embedded.counterparty,
     get height() {
       return lab.height;
     },
@@ -108,15 +116,8 @@ export async function startNetwork(options: NetworkOptions = {}): Promise<Networ
       const { txid, index } = (await lab.openChannel(channel)).terms.point;
       return `${txid}:${index}`;
     },
-    failNextPayment(reason = "FAILURE_REASON_NO_ROUTE") {
-      let hasFailed = false;
-      for (const lnd of nodes.values()) {
-        lnd.decidePayments(() => {
-          if (hasFailed) return undefined;
-          hasFailed = true;
-          return { failure: reason };
-        });
-      }
+    failNextPayment: (reason) => {
+      failNextPayment(reason, embedded);
     },
     pause: () => clock.setSpeed(0),
     resume: () => clock.setSpeed(1),

@@ -8,8 +8,8 @@ export interface StartUntilParts extends Omit<LndNodeParts, "onEvent"> {
 }
 
 /**
- * Starts a node and waits until it reaches a state. Rejects like `startLndNode`, or if the node
- * exits before then.
+ * Starts a node and waits until it reaches a state, or SERVER_ACTIVE if it skips that state (a
+ * wallet that exists is never NON_EXISTING). Rejects like `startLndNode`, or if the node exits first.
  */
 export function startLndNodeUntil(
   target: WalletState,
@@ -20,7 +20,9 @@ export function startLndNodeUntil(
     const started = startLndNode(config, {
       ...options,
       onEvent: (event) => {
-        if (event.kind === "state" && event.state === target) resolve(started);
+        if (event.kind === "state" && [target, "SERVER_ACTIVE"].includes(event.state)) {
+          resolve(started);
+        }
         if (event.kind === "exited") reject(new Error(describeEnd(event.exit.message)));
       },
     });

@@ -1,0 +1,48 @@
+import type { LabCall } from "@leaderlab/cluster";
+import { anyString, flag } from "../command-line/flag.ts";
+import { UsageError } from "../command-line/usage-error.ts";
+import type { LabCommand } from "./lab-command.ts";
+
+const flags = {
+  node: flag({ placeholder: "NODE", help: "Only calls to this node.", read: anyString }),
+  limit: flag({
+    placeholder: "COUNT",
+    help: "How many of the latest calls to list, up to 1000. Default: 100.",
+    read: anyString,
+  }),
+};
+
+/** Implements `leaderlab calls`. */
+export const callsCommand: LabCommand<typeof flags> = {
+  form: "[METHOD]",
+  about: `Lists the RPC calls that your app has made, oldest first, and flags deprecated and removed methods.
+
+With --json, each call includes its request and response. Macaroons, seeds and passwords are never shown.`,
+  flags,
+  examples: ["", "AddInvoice --json"],
+  async run({ api, args, flags: { node, limit } }) {
+    const [method, ...extraArgs] = args;
+    if (extraArgs.length > 0) throw new UsageError("expected one method, such as AddInvoice");
+    const filter = Object.entries({ method, node, limit }).flatMap(([name, value]) =>
+      value === undefined ? [] : [`${name}=${encodeURIComponent(value)}`],
+    );
+    const calls = await api.get<readonly LabCall[]>(`calls?${filter.join("&")}`);
+    return { json: calls, text: calls.length === 0 ? "no calls yet" : formatCalls(calls) };
+  },
+};
+
+function formatCalls(calls: readonly LabCall[]): string {
+  const rows = calls.map((call) => [
+    call.node,
+    call.transport,
+    call.method,
+    call.status,
+    `${call.durationMs} ms`,
+    call.notice?.text ?? call.error ?? "",
+  ]);
+  const width = (column: number) => Math.max(...rows.map((row) => row[column]?.length ?? 0));
+  const widths = rows[0]?.map((_cell, column) => width(column)) ?? [];
+  const formatRow = (row: readonly string[]) =>
+    row.map((cell, column) => cell.padEnd(widths[column] ?? 0)).join("  ");
+  return rows.map((row) => formatRow(row).trimEnd()).join("\n");
+}

@@ -1,0 +1,135 @@
+import type { Invoice, Payment, PeerStatus } from "@leaderlab/cluster";
+import { parseMs } from "../command-line/duration.ts";
+import { anyString, flag } from "../command-line/flag.ts";
+import { UsageError } from "../command-line/usage-error.ts";
+import { parseAmount } from "./chain-commands.ts";
+import type { LabCommand } from "./lab-command.ts";
+
+const formatSatoshis = (satoshis: number) => `${satoshis.toLocaleString("en-US")} sat`;
+const formatMemo = (memo: string) => (memo === "" ? "" : ` for ${JSON.stringify(memo)}`);
+
+function requireInvoice(args: readonly string[]): string {
+  const [invoice, ...extraArgs] = args;
+  if (invoice !== undefined && extraArgs.length === 0) return invoice;
+  throw new UsageError("expected one invoice, such as lnbcrt10u1p…");
+}
+
+const payFlags = {
+  from: flag({
+    placeholder: "NODE",
+    help: "The node that pays. Default: the peer that is best placed to reach the payee.",
+    read: anyString,
+  }),
+  amount: flag({
+    placeholder: "AMOUNT",
+    help: "The amount, for an invoice without one: 2100, or 0.001btc.",
+    read: parseAmount,
+  }),
+};
+
+/** Implements `leaderlab pay`. */
+export const payCommand: LabCommand<typeof payFlags> = {
+  form: "INVOICE",
+  about: `Pays an invoice as your app's customer, over channels if the lab has any. It returns when the invoice is settled or held.
+
+If the payment fails, it prints the actual reason and exits with 1. INVOICE may be a lightning: URI or in upper case.`,
+  flags: payFlags,
+  examples: ["lnbcrt10u1p…", "lnbcrt1p… --amount 2100 --from bob"],
+  async run({ api, args, flags }) {
+    const body = { invoice: requireInvoice(args), from: flags.from, satoshis: flags.amount };
+    const payment = await api.post<Payment>("invoices/pay", body);
+    const { from, to, satoshis, memo, feeMsat, preimage } = payment;
+    const summary = `${from ?? "a customer"} paid ${to ?? "the payee"} ${formatSatoshis(satoshis)}${formatMemo(memo)}`;
+    const fee = feeMsat ? `, plus a fee of ${formatSatoshis(feeMsat / 1000)}` : "";
+    const outcome =
+      preimage === null ? "; the payee is holding the payment" : `${fee}\npreimage ${preimage}`;
+    return { json: payment, text: summary + outcome };
+  },
+};
+
+const createFlags = {
+  memo: flag({ placeholder: "TEXT", help: "The invoice's description.", read: anyString }),
+  outcome: flag({
+    placeholder: "OUTCOME",
+    help: "What happens to the payment: settle, hold (until settle-invoice or cancel-invoice) or fail. Default: settle.",
+    choices: ["settle", "hold", "fail"],
+    read: anyString,
+  }),
+  payee: flag({
+    placeholder: "NODE",
+    help: "The node that creates the invoice. Default: the first peer.",
+    read: anyString,
+  }),
+  expiry: flag({
+    placeholder: "DURATION",
+    help: "How long the invoice is valid. Default: 24h.",
+    read: (text, name) => Math.ceil(parseMs(name, text) / 1000),
+  }),
+};
+
+/** Implements `leaderlab create-invoice`. */
+export const createInvoiceCommand: LabCommand<typeof createFlags> = {
+  form: "[AMOUNT]",
+  about: `Creates an invoice for your app to pay, and prints only the invoice. A lab without peers first starts one.
+
+AMOUNT is in satoshis, or ends with btc. Without it, the payer chooses the amount.`,
+  flags: createFlags,
+  examples: ["5000", "5000 --outcome hold"],
+  async run({ api, args, flags: { memo, outcome, payee, expiry: expirySeconds } }) {
+    const [amount, ...extraArgs] = args;
+    if (extraArgs.length > 0) throw new UsageError("expected one amount, such as 5000");
+    const satoshis = amount === undefined ? undefined : parseAmount(amount);
+    const body = { satoshis, memo, outcome, payee, expirySeconds };
+    const created = await api.post<Invoice>("invoices", body);
+    return { json: created, text: created.invoice };
+  },
+};
+
+/** Creates a command that applies `action` to an invoice and prints its state. */
+export function createInvoiceActionCommand(action: string, about: string): LabCommand {
+  return {
+    form: "INVOICE",
+    about,
+    flags: {},
+    examples: ["lnbcrt10u1p…"],
+    async run({ api, args }) {
+      const json = await api.post<Invoice>(`invoices/${action}`, { invoice: requireInvoice(args) });
+      const amount = json.satoshis === null ? "any amount" : formatSatoshis(json.satoshis);
+      const payee = json.payee ?? "a node that is not running in this lab";
+      return { json, text: `${json.state}: ${amount} to ${payee}${formatMemo(json.memo)}` };
+    },
+  };
+}
+
+/** Implements `leaderlab fail-next-payment`. */
+export const failNextPaymentCommand: LabCommand = {
+  form: "[REASON]",
+  about: `Makes the next payment fail, whichever node sends it.
+
+REASON is no_route (the default), timeout, insufficient_balance, incorrect_payment_details, error or canceled.`,
+  flags: {},
+  examples: ["", "timeout"],
+  async run({ api, args }) {
+    const [reason, ...extraArgs] = args;
+    if (extraArgs.length > 0) throw new UsageError("expected one reason, such as timeout");
+    const json = await api.post<{ readonly code: string }>("payments/fail-next", { reason });
+    return { json, text: `the next payment will fail with ${json.code}` };
+  },
+};
+
+/** Creates a command that stops or starts a peer. */
+export function createPeerCommand(action: "stop" | "start", about: string): LabCommand {
+  return {
+    form: "PEER",
+    about,
+    flags: {},
+    examples: ["alice"],
+    async run({ api, args }) {
+      const [name, ...extraArgs] = args;
+      if (name === undefined || extraArgs.length > 0)
+        throw new UsageError("expected one peer, such as alice");
+      const json = await api.post<PeerStatus>(`peers/${encodeURIComponent(name)}/${action}`);
+      return { json, text: `${json.name} is ${json.isRunning ? "running" : "stopped"}` };
+    },
+  };
+}

@@ -1,0 +1,85 @@
+import { paymentFailureReasons } from "@leaderlab/cluster";
+import { boolean, listOf, number, object, oneOf, orNull, text } from "./json-schema.ts";
+
+const described = (schema: object, description: string) => ({ ...schema, description });
+const macaroon = object({ path: text, hex: orNull(text) });
+
+/** The schemas of the counterparty's routes and of the connection details, by name. */
+export const counterpartySchemas = {
+  InvoicePayment: object(
+    { invoice: described(text, "A BOLT 11 payment request, or a lightning: URI.") },
+    {
+      from: described(text, "Default: the peer that is best placed to reach the payee."),
+      satoshis: described(number, "Required if the invoice has no amount."),
+    },
+  ),
+  Payment: object({
+    status: oneOf("settled", "held"),
+    paymentHash: text,
+    preimage: orNull(text),
+    satoshis: number,
+    feeMsat: orNull(number),
+    memo: text,
+    from: orNull(text),
+    to: orNull(text),
+  }),
+  InvoiceOptions: object(
+    {},
+    {
+      satoshis: described(number, "Default: the payer chooses."),
+      memo: text,
+      outcome: described(oneOf("settle", "hold", "fail"), "Default settle."),
+      payee: described(text, "Default: the first peer."),
+      expirySeconds: number,
+    },
+  ),
+  Invoice: object({
+    invoice: text,
+    paymentHash: text,
+    satoshis: orNull(number),
+    memo: text,
+    payee: orNull(text),
+    state: oneOf("open", "held", "settled", "canceled", "expired", "unknown"),
+  }),
+  PeerStatus: object({ name: text, isRunning: boolean }),
+  Call: object({
+    id: number,
+    node: text,
+    unixMs: number,
+    durationMs: number,
+    method: text,
+    transport: oneOf("grpc", "rest"),
+    status: described(text, "OK, a gRPC error code, or OPEN until the call ends."),
+    error: orNull(text),
+    request: orNull({ type: "object" }),
+    response: described(orNull({ type: "object" }), "The latest response."),
+    responses: number,
+    isTruncated: boolean,
+    notice: orNull(object({ kind: oneOf("deprecated", "removed"), text })),
+  }),
+  Connections: object({
+    dir: described(orNull(text), "The lab's folder, if it persists."),
+    listen: text,
+    hosts: described(listOf(text), "The names in the nodes' certificates, besides loopback."),
+    nodes: listOf({ $ref: "#/components/schemas/Connection" }),
+  }),
+  Connection: object({
+    name: text,
+    kind: oneOf("node", "peer", "proxy"),
+    state: orNull(text),
+    version: text,
+    network: text,
+    rpcAddress: orNull(text),
+    restAddress: orNull(text),
+    tlsCertPath: text,
+    cert: described(orNull(text), "In PEM format."),
+    macaroons: object({ admin: macaroon, invoice: macaroon, readonly: macaroon }),
+  }),
+  Error: object(
+    { error: text },
+    {
+      reason: described(oneOf(...paymentFailureReasons), "Why a payment failed."),
+      code: described(orNull(text), "The failure reason that lnd gives the payer."),
+    },
+  ),
+};

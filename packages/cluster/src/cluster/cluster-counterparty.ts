@@ -1,0 +1,69 @@
+import { createRealClock } from "@leaderlab/clock/real";
+import {
+  type Counterparty,
+  type CounterpartyNode,
+  clusterName,
+  createCounterparty,
+  type LabNetwork,
+} from "@leaderlab/lnd-sim";
+import type { ClusterNode } from "./cluster-node.ts";
+import type { Cluster } from "./running-cluster.ts";
+
+/**
+ * Creates the counterparty of a cluster. It treats the cluster as one node named `lnd`, and sends
+ * that node's calls to the current leader. `chain` replaces the cluster's own chain for `mine` and `fund`.
+ */
+export function createClusterCounterparty(cluster: Cluster, chain?: LabNetwork): Counterparty {
+  const { nodes, peers, lightning, clock } = cluster;
+  const isSimulated = cluster.time.mode === "virtual";
+  return createCounterparty({
+    lightning,
+    chain,
+    clock,
+    timeoutClock: isSimulated ? clock : createRealClock(),
+    signal: peers.signal,
+    chainHint: "start it with --peer, or pass { chain: true } to startCluster",
+    network: () => nodes[0]?.network ?? "regtest",
+    nodes: () => [
+      ...asOneNode(nodes),
+      ...peers.all.map((peer) => ({
+        name: peer.name,
+        isPeer: true,
+        isServing: peer.state === "SERVER_ACTIVE",
+        get adminMacaroon() {
+          return peer.adminMacaroon;
+        },
+        connect: () => peer.connect(),
+        control: {
+          stop: () => cluster.finish(peers.stopPeer(peer)),
+          start: () => cluster.finish(peers.startPeer(peer)),
+        },
+      })),
+    ],
+    addPeer: (name) => cluster.finish(peers.start(name)),
+    calls: () => [...nodes, ...peers.all].flatMap(({ calls }) => calls),
+    ...(isSimulated && { finish: (work) => cluster.finish(work) }),
+  });
+}
+
+/** Returns the cluster as one node, or nothing if it has no nodes. */
+function asOneNode(nodes: readonly ClusterNode[]): readonly CounterpartyNode[] {
+  // In a split brain, the node that was elected last holds the lease.
+  const [leader] = nodes
+    .filter(({ state, isPaused }) => state === "SERVER_ACTIVE" && !isPaused)
+    .sort((a, b) => b.keyRevision - a.keyRevision);
+  const node = leader ?? nodes[0];
+  if (node === undefined) return [];
+  return [
+    {
+      name: clusterName,
+      aliases: nodes.map(({ name }) => name),
+      isPeer: false,
+      isServing: leader !== undefined,
+      get adminMacaroon() {
+        return node.adminMacaroon;
+      },
+      connect: () => node.connect(),
+    },
+  ];
+}

@@ -1,0 +1,68 @@
+import { secretFields } from "./secret-fields.ts";
+
+/** GetDebugInfo returns the node's flags, among them database passwords, and its log. */
+const hiddenFields: ReadonlySet<string> = new Set([...secretFields, "config", "log", "shared_key"]);
+const hidden = "(hidden)";
+
+const maxListLength = 10;
+const maxStringLength = 2000;
+/** The approximate size limit of a copy, in bytes. */
+const maxBytes = 8000;
+/** The estimated size of a field, in addition to its content. */
+const fieldBytes = 8;
+
+/** A copy of a message that has no secrets and a bounded size. */
+export interface AbridgedMessage {
+  readonly message: object;
+  /** Whether a list or a long value was cut short. */
+  readonly isTruncated: boolean;
+}
+
+/** Copies a decoded message for the call log. The copy can still be encoded. */
+export function abridgeMessage(message: object): AbridgedMessage {
+  let remaining = maxBytes;
+  let isTruncated = false;
+  /** Yields items until there have been `max` of them or the size limit is reached. */
+  function* take<T>(items: readonly T[], max: number): Iterable<T> {
+    for (const [index, item] of items.entries()) {
+      if (index >= max || remaining <= 0) {
+        isTruncated = true;
+        return;
+      }
+      yield item;
+    }
+  }
+  const copy = (value: unknown): unknown => {
+    remaining -= fieldBytes;
+    if (typeof value === "string" || value instanceof Uint8Array) {
+      isTruncated ||= value.length > maxStringLength;
+      remaining -= Math.min(value.length, maxStringLength);
+      // Copy the bytes, because a slice would keep the whole value in memory.
+      if (typeof value !== "string") return Buffer.from(value.subarray(0, maxStringLength));
+      if (value.length <= maxStringLength) return value;
+      return `${Buffer.from(value.slice(0, maxStringLength)).toString()}…`;
+    }
+    if (Array.isArray(value)) return Array.from(take(value, maxListLength), copy);
+    if (typeof value !== "object" || value === null) return value;
+    return Object.fromEntries(
+      Array.from(take(Object.entries(value), Infinity), ([name, field]) => [
+        name,
+        hiddenFields.has(name) ? hide(field) : copy(field),
+      ]),
+    );
+  };
+  return { message: copy(message) as object, isTruncated };
+}
+
+/** Returns a placeholder of the same type. Empty values are kept. */
+function hide(value: unknown): unknown {
+  if (Array.isArray(value)) return value.slice(0, 1).map(hide);
+  if (value instanceof Uint8Array) return Buffer.from(value.length === 0 ? "" : hidden);
+  if (typeof value === "object" && value !== null) return {};
+  return typeof value === "string" && value !== "" ? hidden : value;
+}
+
+/** Replaces the hex form of the placeholder for bytes in a message's JSON. */
+export function labelHiddenBytes(json: string): string {
+  return json.replaceAll(`"${Buffer.from(hidden).toString("hex")}"`, `"${hidden}"`);
+}

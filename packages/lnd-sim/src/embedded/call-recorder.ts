@@ -1,0 +1,43 @@
+import type { Clock } from "@leaderlab/clock";
+import { type LightningServerOptions, setupCallKey, UsageCounter } from "@leaderlab/lnd-lightning";
+import { type CreateInterceptor, createRequestHistory, type HistoryLimits } from "@leaderlab/rpc";
+import { CallLog, type CallLogOptions, type LabCall } from "./call-log.ts";
+import { createLndHistory, type LndHistory } from "./lnd-history.ts";
+import { secretFields } from "./secret-fields.ts";
+
+/** Records the calls that clients make to a node, across its restarts. */
+export interface CallRecorder {
+  readonly history: LndHistory;
+  readonly calls: readonly LabCall[];
+  /** Pass these options to each process of the node. */
+  readonly nodeOptions: Required<Pick<LightningServerOptions, "counters">> & {
+    readonly interceptors: readonly CreateInterceptor[];
+  };
+}
+
+/** Options of `createCallRecorder`. */
+export interface CallRecorderOptions extends CallLogOptions {
+  readonly clock: Clock;
+  /** Limits for the history, or false to keep neither a history nor a call log. */
+  readonly limits?: HistoryLimits | false | undefined;
+}
+
+/** Creates a recorder. It ignores the lab's own calls. */
+export function createCallRecorder(options: CallRecorderOptions): CallRecorder {
+  const { clock, limits } = options;
+  const history = createRequestHistory({ clock, limits, secrets: secretFields });
+  const counter = new UsageCounter();
+  const log = new CallLog(options);
+  const interceptors = history.interceptors.map(
+    (create): CreateInterceptor =>
+      (call) =>
+        call.metadata(setupCallKey).length > 0 ? undefined : create(call),
+  );
+  return {
+    history: createLndHistory(history, counter),
+    get calls() {
+      return log.calls;
+    },
+    nodeOptions: { interceptors, counters: limits === false ? [counter] : [counter, log] },
+  };
+}

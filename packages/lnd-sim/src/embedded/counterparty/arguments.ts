@@ -1,0 +1,41 @@
+/** Validates the counterparty's arguments, which may come from JSON or from untyped code. */
+import type { InjectedFailure } from "@leaderlab/lnd-lightning";
+import { CounterpartyError } from "./errors.ts";
+
+/** All the satoshis that will ever exist. */
+export const maxSatoshis = 21e14;
+
+const failureNames = [
+  "no_route",
+  "timeout",
+  "insufficient_balance",
+  "incorrect_payment_details",
+  "error",
+  "canceled",
+];
+
+/** Returns the error for an argument that is not what was `expected`. */
+export function invalidArgument(name: string, value: unknown, expected: string): CounterpartyError {
+  const shown = typeof value === "bigint" ? `${value}n` : (JSON.stringify(value) ?? "missing");
+  return new CounterpartyError("invalid", `${name} is ${shown.slice(0, 80)}; expected ${expected}`);
+}
+
+export function requireInteger(name: string, value: unknown, min: number, max: number): number {
+  if (Number.isInteger(value) && Number(value) >= min && Number(value) <= max) return Number(value);
+  throw invalidArgument(name, value, `a whole number from ${min} to ${max}`);
+}
+
+export function requireString(name: string, value: unknown): string {
+  if (typeof value === "string") return value;
+  throw invalidArgument(name, value, "a string");
+}
+
+/** Converts `no_route`, `no-route` or `FAILURE_REASON_NO_ROUTE` to the last of these. */
+export function parseFailure(reason: unknown): InjectedFailure {
+  const name = requireString("reason", reason)
+    .toLowerCase()
+    .replaceAll("-", "_")
+    .replace(/^failure_reason_/, "");
+  if (failureNames.includes(name)) return `FAILURE_REASON_${name.toUpperCase()}` as InjectedFailure;
+  throw invalidArgument("reason", reason, `one of ${failureNames.join(", ")}`);
+}

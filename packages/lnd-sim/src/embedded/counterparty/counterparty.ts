@@ -1,0 +1,130 @@
+import type { LabCall } from "../call-log.ts";
+
+/** Options of `Counterparty.pay`. */
+export interface PayOptions {
+  /** The node that pays. Default: the peer that is best placed to reach the payee. */
+  readonly from?: string | undefined;
+  /** The amount to pay. Required if the invoice has none. */
+  readonly satoshis?: number | undefined;
+}
+
+/** A payment that has reached its payee. */
+export interface Payment {
+  /** `held` means that a hold invoice has accepted the payment and has not settled it yet. */
+  readonly status: "settled" | "held";
+  readonly paymentHash: string;
+  /** The preimage in hex, or null while the payment is held. */
+  readonly preimage: string | null;
+  readonly satoshis: number;
+  /** The routing fee, or null while the payment is held. */
+  readonly feeMsat: number | null;
+  readonly memo: string;
+  /** The node that paid, or null if the lab has no other node and the payment came from outside. */
+  readonly from: string | null;
+  /** The payee, or null if it runs outside this lab. */
+  readonly to: string | null;
+}
+
+/** What happens when an invoice from `Counterparty.createInvoice` is paid. */
+export type InvoiceOutcome = "settle" | "hold" | "fail";
+
+/** Options of `Counterparty.createInvoice`. */
+export interface InvoiceOptions {
+  /** The amount. Default: none, so that the payer chooses it. */
+  readonly satoshis?: number | undefined;
+  readonly memo?: string | undefined;
+  /**
+   * With `hold`, the payment stays in flight until `settleInvoice` or `cancelInvoice`. With `fail`,
+   * the payee rejects it (`FAILURE_REASON_INCORRECT_PAYMENT_DETAILS`). Default `settle`.
+   */
+  readonly outcome?: InvoiceOutcome | undefined;
+  /** The node that creates the invoice. Default: the first running peer. */
+  readonly payee?: string | undefined;
+  /** Default: lnd's, which is 24 hours. */
+  readonly expirySeconds?: number | undefined;
+}
+
+/** An invoice and its current state. */
+export interface Invoice {
+  /** The BOLT 11 payment request. */
+  readonly invoice: string;
+  readonly paymentHash: string;
+  /** The amount, or null if the payer chooses it. */
+  readonly satoshis: number | null;
+  readonly memo: string;
+  /** The node that created the invoice, or null if it is not one of the lab's running nodes. */
+  readonly payee: string | null;
+  /** The state at the payee. It is `unknown` if the payee cannot be asked or has no such invoice. */
+  readonly state: "open" | "held" | "settled" | "canceled" | "expired" | "unknown";
+}
+
+/** Whether a peer is running. */
+export interface PeerStatus {
+  readonly name: string;
+  readonly isRunning: boolean;
+}
+
+/** Options of `Counterparty.calls`. */
+export interface CallFilter {
+  /** Only calls of this method, such as `AddInvoice` or `Lightning.AddInvoice`. */
+  readonly method?: string | undefined;
+  /** Only calls to this node. */
+  readonly node?: string | undefined;
+  /** The maximum number of calls; the latest are returned. Default 100. */
+  readonly limit?: number | undefined;
+}
+
+/**
+ * Acts as everyone but your app: its customers, its suppliers and the miners. `startLnd`,
+ * `startNetwork` and `startCluster` all have one, and the HTTP API, the command line and the Python
+ * and Go clients offer the same operations with the same results.
+ *
+ * An invoice may be a `lightning:` or `bitcoin:` URI, in upper case, or surrounded by whitespace.
+ * Methods reject with a `CounterpartyError` that says what to do.
+ *
+ * @example
+ * await using lnd = await startLnd();
+ * const { preimage } = await lnd.counterparty.pay(await shop.checkout());
+ */
+export interface Counterparty {
+  /**
+   * Pays an invoice, over channels if the lab has any. Resolves when the invoice is settled or
+   * held, and rejects with a `PaymentError` whose `reason` says why the payment failed.
+   */
+  pay(invoice: string, options?: PayOptions): Promise<Payment>;
+  /** Creates an invoice for your app to pay. A lab without peers first starts one, named alice. */
+  createInvoice(options?: InvoiceOptions): Promise<Invoice>;
+  /** Decodes an invoice, and asks its payee for its state. */
+  lookupInvoice(invoice: string): Promise<Invoice>;
+  /** Settles an invoice that was created with the outcome `hold`, once its payment has arrived. */
+  settleInvoice(invoice: string): Promise<Invoice>;
+  /** Cancels an open or held invoice. A held payment fails. */
+  cancelInvoice(invoice: string): Promise<Invoice>;
+  /** Makes an open invoice expire at its payee now, without moving any clock. */
+  expireInvoice(invoice: string): Promise<Invoice>;
+  /**
+   * Makes the lab's next payment fail, whichever node sends it.
+   *
+   * @param reason One of lnd's failure reasons, with or without its prefix. Default `no_route`.
+   */
+  failNextPayment(reason?: string): Promise<{ readonly code: string }>;
+  /** Mines blocks, one by default, and resolves with the last. `address` gets the rewards. */
+  mine(
+    blocks?: number,
+    options?: { readonly address?: string | undefined },
+  ): Promise<{ readonly height: number; readonly hash: string }>;
+  /** Sends coins to a node or an address, and mines a block unless `confirmed` is false. */
+  fund(
+    to: string,
+    satoshis: number,
+    options?: { readonly confirmed?: boolean | undefined },
+  ): Promise<{ readonly txid: string }>;
+  /** Sets the fee rate that the chain estimates from now on. */
+  setFeeRate(satPerVbyte: number): Promise<{ readonly satPerVbyte: number }>;
+  /** Takes a peer offline, which makes its channels inactive. Does nothing if it is stopped. */
+  stopPeer(name: string): Promise<PeerStatus>;
+  /** Starts a stopped peer on the same ports, and resolves when it is serving. */
+  startPeer(name: string): Promise<PeerStatus>;
+  /** Returns the RPC calls that the lab's nodes received from your app, oldest first. */
+  calls(filter?: CallFilter): Promise<readonly LabCall[]>;
+}

@@ -1,0 +1,132 @@
+import { checkOptions } from "@leaderlab/options";
+import { maxLoggedCalls } from "../call-log.ts";
+import { isLabRefusal } from "../lab-network.ts";
+import { parseFailure, requireInteger, requireString } from "./arguments.ts";
+import type { CallFilter, Counterparty, PeerStatus } from "./counterparty.ts";
+import { CounterpartyError } from "./errors.ts";
+import { type CounterpartyDeps, Lab, timeoutMs } from "./lab.ts";
+import { createChainOperations } from "./lab-chain.ts";
+import { LabInvoices } from "./lab-invoices.ts";
+import { pay } from "./pay-invoice.ts";
+
+/** The option names of each method that has options. */
+const optionNames = {
+  pay: { from: true, satoshis: true },
+  createInvoice: { satoshis: true, memo: true, outcome: true, payee: true, expirySeconds: true },
+  mine: { address: true },
+  fund: { confirmed: true },
+  calls: { method: true, node: true, limit: true },
+} as const;
+
+/** What to check when an operation times out, if there is something more specific than `default`. */
+const timeoutHints: Readonly<Record<string, string>> = {
+  pay: "the payment may still be in flight, so look up the invoice before you pay it again",
+  settleInvoice: "the invoice has to be paid before it can be settled",
+  default: "check that no node is paused or cut off from its database",
+};
+
+/** Creates the counterparty of a lab. This is the one implementation behind every interface. */
+export function createCounterparty(depsOrLab: CounterpartyDeps | Lab): Counterparty {
+  const lab = depsOrLab instanceof Lab ? depsOrLab : new Lab(depsOrLab);
+  const invoices = new LabInvoices(lab);
+  const chain = createChainOperations(lab);
+  const run = <T>(name: string, work: (signal: AbortSignal) => Promise<T>, options?: object) =>
+    runOperation(name, lab.deps, async (signal) => {
+      if (options !== undefined) {
+        checkOptions<object>(name, options, optionNames[name as keyof typeof optionNames]);
+      }
+      return work(signal);
+    });
+  return {
+    pay: (invoice, options = {}) =>
+      run("pay", (signal) => pay(invoice, options, lab, signal), options),
+    createInvoice: (options = {}) =>
+      run("createInvoice", (signal) => invoices.create(options, signal), options),
+    lookupInvoice: (invoice) => run("lookupInvoice", (signal) => invoices.lookup(invoice, signal)),
+    settleInvoice: (invoice) => run("settleInvoice", (signal) => invoices.settle(invoice, signal)),
+    cancelInvoice: (invoice) =>
+      run("cancelInvoice", (signal) => invoices.cancel("cancel", invoice, signal)),
+    expireInvoice: (invoice) =>
+      run("expireInvoice", (signal) => invoices.cancel("expire", invoice, signal)),
+    failNextPayment: async (reason) => failNextPayment(reason, lab.deps),
+    mine: (blocks, options = {}) => run("mine", () => chain.mine(blocks, options), options),
+    fund: (to, satoshis, options = {}) =>
+      run("fund", () => chain.fund(to, satoshis, options), options),
+    setFeeRate: (satPerVbyte) => run("setFeeRate", () => chain.setFeeRate(satPerVbyte)),
+    stopPeer: (name) => run("stopPeer", (signal) => controlPeer("stop", name, lab, signal)),
+    startPeer: (name) => run("startPeer", (signal) => controlPeer("start", name, lab, signal)),
+    async calls(filter = {}) {
+      checkOptions("calls", filter, optionNames.calls);
+      return listCalls(filter, lab);
+    },
+  };
+}
+
+/** Makes the next payment on the lab's network fail. */
+export function failNextPayment(
+  reason: string | undefined,
+  { lightning: { failures } }: Pick<CounterpartyDeps, "lightning">,
+): { readonly code: string } {
+  const code = parseFailure(reason ?? "no_route");
+  if (failures === undefined) {
+    const message = "this network cannot fail payments; create it with createLightningNetwork";
+    throw new CounterpartyError("conflict", message);
+  }
+  failures.next = code;
+  return { code };
+}
+
+/** Runs an operation with a timeout, and turns a node's refusal into a `CounterpartyError`. */
+async function runOperation<T>(
+  name: string,
+  deps: CounterpartyDeps,
+  work: (signal: AbortSignal) => Promise<T>,
+): Promise<T> {
+  if (deps.signal.aborted) throw new CounterpartyError("conflict", `${name}: the lab was stopped`);
+  const done = new AbortController();
+  const result = new Promise<T>((resolve, reject) => {
+    const timer = deps.timeoutClock.setTimer(timeoutMs, () => {
+      const hint = timeoutHints[name] ?? timeoutHints["default"];
+      reject(new CounterpartyError("conflict", `no result within ${timeoutMs / 1000} s; ${hint}`));
+    });
+    done.signal.addEventListener("abort", () => timer.cancel());
+    work(AbortSignal.any([done.signal, deps.signal])).then(resolve, reject);
+  });
+  try {
+    return await (deps.finish?.(result) ?? result);
+  } catch (error) {
+    throw isLabRefusal(error) ? new CounterpartyError("invalid", error.message) : error;
+  } finally {
+    done.abort();
+  }
+}
+
+async function controlPeer(
+  action: "stop" | "start",
+  name: string,
+  lab: Lab,
+  signal: AbortSignal,
+): Promise<PeerStatus> {
+  const node = lab.node("name", name);
+  if (node.control === undefined) {
+    throw new CounterpartyError("invalid", `${name} is not a peer; ${action} it as a node instead`);
+  }
+  // Learn the key while the peer can still be asked, so that later failures can name the peer.
+  await lab.identify(node, signal);
+  await node.control[action]();
+  return { name: node.name, isRunning: action === "start" };
+}
+
+function listCalls({ method, node, limit = 100 }: CallFilter, lab: Lab) {
+  requireInteger("limit", limit, 1, maxLoggedCalls);
+  if (method !== undefined) requireString("method", method);
+  const wallet = node === undefined ? undefined : lab.node("node", node);
+  // A cluster's name selects all of its nodes.
+  const names = wallet?.name === node ? [node, ...(wallet?.aliases ?? [])] : [node];
+  return lab.deps
+    .calls()
+    .filter((call) => method === undefined || `.${call.method}`.endsWith(`.${method}`))
+    .filter((call) => node === undefined || names.includes(call.node))
+    .sort((a, b) => a.id - b.id)
+    .slice(-limit);
+}

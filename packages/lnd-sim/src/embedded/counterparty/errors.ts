@@ -1,0 +1,45 @@
+/** The counterparty cannot do what was asked. The message says why, and what to do. */
+export class CounterpartyError extends Error {
+  override readonly name: string = "CounterpartyError";
+  /** Whether an argument is invalid, names nothing in the lab, or conflicts with the lab's state. */
+  readonly kind: "invalid" | "notFound" | "conflict";
+
+  constructor(kind: CounterpartyError["kind"], message: string) {
+    super(message);
+    this.kind = kind;
+  }
+}
+
+/** The reasons why a payment can fail. */
+export const paymentFailureReasons = [
+  "invalid_invoice",
+  "expired",
+  "already_paid",
+  "canceled",
+  "in_flight",
+  "no_amount",
+  "amount_too_low",
+  "no_route",
+  "insufficient_balance",
+  "payee_offline",
+  "payer_offline",
+  "injected",
+  "rejected",
+] as const;
+
+export type PaymentFailureReason = (typeof paymentFailureReasons)[number];
+
+/** A payment failed. */
+export class PaymentError extends CounterpartyError {
+  override readonly name = "PaymentError";
+  /** The actual cause, which lnd often hides from a payer. */
+  readonly reason: PaymentFailureReason;
+  /** What lnd tells the payer, such as `FAILURE_REASON_NO_ROUTE`. Null if it sends no payment. */
+  readonly code: string | null;
+
+  constructor(reason: PaymentFailureReason, message: string, code: string | null = null) {
+    super(reason === "invalid_invoice" ? "invalid" : "conflict", message);
+    this.reason = reason;
+    this.code = code;
+  }
+}

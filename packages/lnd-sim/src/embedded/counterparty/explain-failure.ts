@@ -1,0 +1,120 @@
+/** Finds the actual cause of a failed payment, which lnd hides from the payer. */
+import type { Channel, Ledger } from "@leaderlab/ledger";
+import { PaymentError } from "./errors.ts";
+import { type CounterpartyNode, describeOffline, type Lab } from "./lab.ts";
+import { type FoundInvoice, isPastExpiry, type ParsedInvoice } from "./read-invoice.ts";
+
+/** What lnd reports whenever the payee rejects a payment. */
+export const rejectedCode = "FAILURE_REASON_INCORRECT_PAYMENT_DETAILS";
+
+const expiredText = "payment refused: the invoice has expired; create a new one";
+
+const formatSat = (msat: bigint) => `${String(msat / 1000n).replace(/\B(?=(\d{3})+$)/g, ",")} sat`;
+
+/** Throws a `PaymentError` if `amountMsat` cannot pay the invoice. Returns the amount to send. */
+export function checkAmount({ decoded }: ParsedInvoice, amountMsat: bigint | undefined): bigint {
+  const amount = amountMsat ?? decoded.amountMsat ?? 0n;
+  if (decoded.amountMsat !== undefined && amount < decoded.amountMsat) {
+    const [offered, wanted] = [amount, decoded.amountMsat].map((msat) =>
+      msat % 1000n === 0n ? formatSat(msat) : `${msat} msat`,
+    );
+    const message = `payment refused: ${offered} is less than the invoice's ${wanted}; omit the amount to pay in full`;
+    throw new PaymentError("amount_too_low", message, rejectedCode);
+  }
+  if (amount > 0n) return amount;
+  throw new PaymentError("no_amount", "the invoice has no amount; pass the amount to pay");
+}
+
+/** Returns the error if the invoice's state or its payee rules out a payment. */
+export async function explainInvoice(
+  invoice: FoundInvoice,
+  lab: Lab,
+): Promise<PaymentError | undefined> {
+  const { state, payee, payeeKey } = invoice;
+  if (state === "settled") {
+    const message = "payment refused: the invoice is already paid; create a new one";
+    return new PaymentError("already_paid", message, rejectedCode);
+  }
+  if (state === "held") {
+    const message = "payment refused: the invoice already holds a payment; settle or cancel it";
+    return new PaymentError("in_flight", message, rejectedCode);
+  }
+  if (isPastExpiry(invoice, lab)) return new PaymentError("expired", expiredText);
+  if (state === "expired") return new PaymentError("expired", expiredText, rejectedCode);
+  if (state === "canceled") {
+    const message = "payment refused: the invoice was canceled; create a new one";
+    return new PaymentError("canceled", message, rejectedCode);
+  }
+  if (await lab.deps.lightning.find(payeeKey)) return undefined;
+  const code = "FAILURE_REASON_NO_ROUTE";
+  if (payee !== undefined) {
+    return new PaymentError("payee_offline", `the payee ${describeOffline(payee)}`, code);
+  }
+  const offline = lab.deps.nodes().filter(({ isServing }) => !isServing);
+  const { ledger } = lab.deps.lightning;
+  if (ledger ? ledger.nodeOf(payeeKey) === undefined : offline.length === 0) {
+    const message = `no route: the payee ${payeeKey.slice(0, 12)}… is not on this network; use an invoice from one of this lab's nodes`;
+    return new PaymentError("no_route", message, code);
+  }
+  const names = offline.map(({ name }) => name).join(", ") || "it";
+  const message = `the payee is offline or not on this network; start ${names} and try again`;
+  return new PaymentError("payee_offline", message, code);
+}
+
+const activeChannels = (ledger: Ledger, identity: string): readonly Channel[] =>
+  ledger.channelsOf(identity).filter(({ isActive }) => isActive);
+
+const sum = (channels: readonly Channel[], amount: (channel: Channel) => bigint): bigint =>
+  channels.reduce((total, channel) => total + amount(channel), 0n);
+
+/** Returns how much a node can send over its active channels, or only over those with `peer`. */
+export function outboundMsat(ledger: Ledger, identity: string, peer?: string): bigint {
+  const channels = activeChannels(ledger, identity).filter((channel) =>
+    channel.has(peer ?? identity),
+  );
+  return sum(channels, (channel) => channel.spendableOf(identity));
+}
+
+/** Returns how much a node can receive over its active channels. */
+export function inboundMsat(ledger: Ledger, identity: string): bigint {
+  return sum(activeChannels(ledger, identity), (channel) =>
+    channel.spendableOf(channel.peerOf(identity)),
+  );
+}
+
+/** A payment for which the payer found no route. */
+export interface UnroutedPayment {
+  readonly invoice: FoundInvoice;
+  readonly payer: CounterpartyNode;
+  readonly payerKey: string;
+  readonly amountMsat: bigint;
+  /** lnd's failure reason. */
+  readonly code: string;
+}
+
+/** Explains a routing failure from the balances in the ledger. */
+export function explainRouting(payment: UnroutedPayment, ledger: Ledger, lab: Lab): PaymentError {
+  const { invoice, payer, payerKey, amountMsat, code } = payment;
+  const [from, to] = [payer.name, invoice.payee?.name ?? "the payee"];
+  const channels = activeChannels(ledger, payerKey);
+  const spendable = outboundMsat(ledger, payerKey);
+  if (channels.length > 0 && spendable < amountMsat) {
+    const balance = sum(channels, (channel) => channel.balanceOf(payerKey));
+    const reserve = sum(channels, (channel) => channel.limitsOf(payerKey).reserve * 1000n);
+    const message = `insufficient balance: ${from} can send at most ${formatSat(spendable)}, because it has ${formatSat(balance)} in its channels and must keep ${formatSat(reserve)} as the channel reserve; pay less, or open a channel from ${from}`;
+    return new PaymentError("insufficient_balance", message, code);
+  }
+  const offline = lab.deps.nodes().filter(({ isServing }) => !isServing);
+  const remedy = [
+    ...offline.map(({ name }) => `start ${name}`),
+    `open a channel from ${from} to ${to}`,
+  ].join(", or ");
+  const inbound = inboundMsat(ledger, invoice.payeeKey);
+  const cause =
+    channels.length === 0
+      ? `${from} has no active channel`
+      : inbound < amountMsat
+        ? `${to} can receive at most ${formatSat(inbound)}`
+        : `no path from ${from} to ${to} can carry ${formatSat(amountMsat)} plus fees`;
+  return new PaymentError("no_route", `no route: ${cause}; ${remedy}`, code);
+}

@@ -1,0 +1,49 @@
+import type { Ledger } from "@leaderlab/ledger";
+import { LabNetwork } from "../lab-network.ts";
+import { invalidArgument, maxSatoshis, requireInteger, requireString } from "./arguments.ts";
+import type { Counterparty } from "./counterparty.ts";
+import { CounterpartyError } from "./errors.ts";
+import { describeOffline, type Lab, readMacaroon } from "./lab.ts";
+
+/** The highest fee rate that can be set, in sat/vbyte. */
+const maxFeeRate = 10_000;
+
+/** Implements the counterparty's operations on the chain. */
+export function createChainOperations(
+  lab: Lab,
+): Pick<Counterparty, "mine" | "fund" | "setFeeRate"> {
+  const requireLedger = (): Ledger => {
+    const { lightning, chainHint } = lab.deps;
+    if (lightning.ledger !== undefined) return lightning.ledger;
+    throw new CounterpartyError("conflict", `this lab has no chain; ${chainHint}`);
+  };
+  const requireNetwork = () =>
+    lab.deps.chain ??
+    new LabNetwork(requireLedger(), () =>
+      lab.deps.nodes().map((node) => ({
+        name: node.name,
+        adminMacaroon: readMacaroon(node),
+        connect: () => node.connect(),
+      })),
+    );
+  return {
+    async mine(blocks = 1, { address } = {}) {
+      if (!Number.isSafeInteger(blocks)) throw invalidArgument("blocks", blocks, "a whole number");
+      if (address !== undefined) requireString("address", address);
+      return requireNetwork().mineInTurns(blocks, address);
+    },
+    async fund(to, satoshis, { confirmed = true } = {}) {
+      const node = lab.find(requireString("to", to));
+      requireInteger("satoshis", satoshis, 1, maxSatoshis);
+      if (typeof confirmed !== "boolean")
+        throw invalidArgument("confirmed", confirmed, "true or false");
+      const network = requireNetwork();
+      if (node?.isServing === false) throw new CounterpartyError("conflict", describeOffline(node));
+      return { txid: await network.fund(node?.name ?? to, satoshis, { confirmed }) };
+    },
+    async setFeeRate(satPerVbyte) {
+      requireLedger().fees.setRate(requireInteger("satPerVbyte", satPerVbyte, 1, maxFeeRate));
+      return { satPerVbyte };
+    },
+  };
+}

@@ -1,0 +1,172 @@
+import { expireCallKey } from "@leaderlab/lnd-lightning";
+import { sha256 } from "@leaderlab/lnd-node/crypto";
+import * as lnd from "@leaderlab/proto/lnd";
+import type { CallSettings, RpcClient } from "@leaderlab/rpc/client";
+import { invalidArgument, maxSatoshis, requireInteger, requireString } from "./arguments.ts";
+import type { Invoice, InvoiceOptions } from "./counterparty.ts";
+import { CounterpartyError } from "./errors.ts";
+import { type CounterpartyNode, describeOffline, type Lab } from "./lab.ts";
+import { waitUntilHeld } from "./pay-invoice.ts";
+import { describeInvoice, type FoundInvoice, findInvoice, parseInvoice } from "./read-invoice.ts";
+
+/** The peer that a lab without peers starts when it needs one. */
+const defaultPeer = "alice";
+/** lnd's limit on an invoice's expiry: one year. */
+const maxExpirySeconds = 365 * 86_400;
+/** How many other invoices may be added while a hold invoice is being created. */
+const maxInterleaved = 1000;
+
+/**
+ * Derives the preimage of a hold invoice from the index of the payee's previous invoice. Nothing
+ * has to be stored, so the invoice can still be settled after the lab has restarted.
+ */
+const holdPreimage = (payeeKey: string, previousIndex: number) =>
+  sha256(`hold invoice ${payeeKey} ${previousIndex}`);
+
+/** Creates, settles, cancels and expires invoices on a lab's nodes. */
+export class LabInvoices {
+  readonly #lab: Lab;
+  #addingPeer: Promise<unknown> | undefined;
+  /** Settles when the latest hold invoice has been created. */
+  #holdQueue: Promise<unknown> = Promise.resolve();
+
+  constructor(lab: Lab) {
+    this.#lab = lab;
+  }
+
+  async create(options: InvoiceOptions, signal: AbortSignal): Promise<Invoice> {
+    const { satoshis = 0, memo = "", outcome = "settle", expirySeconds } = options;
+    if (!["settle", "hold", "fail"].includes(outcome)) {
+      throw invalidArgument("outcome", outcome, "settle, hold or fail");
+    }
+    const terms = {
+      value: requireInteger("satoshis", satoshis, 0, maxSatoshis),
+      memo: requireString("memo", memo),
+      expiry:
+        expirySeconds === undefined
+          ? 0
+          : requireInteger("expirySeconds", expirySeconds, 1, maxExpirySeconds),
+    };
+    const payee = await this.#choosePayee(options.payee);
+    const request = await this.#lab.call(payee, signal, async (client, settings) => {
+      if (outcome === "hold") {
+        const payeeKey = (await this.#lab.identify(payee, signal)) ?? "";
+        const added = this.#holdQueue.then(() => addHoldInvoice(client, settings, payeeKey, terms));
+        this.#holdQueue = added.catch(() => {});
+        return added;
+      }
+      const added = await client.unary(lnd.lightning.methods.AddInvoice, terms, settings);
+      if (outcome === "fail") {
+        const { CancelInvoice } = lnd.invoices.methods;
+        await client.unary(CancelInvoice, { payment_hash: added.r_hash }, settings);
+      }
+      return added.payment_request;
+    });
+    return this.lookup(request, signal);
+  }
+
+  async lookup(text: string, signal: AbortSignal): Promise<Invoice> {
+    return describeInvoice(await this.#find(text, signal));
+  }
+
+  async settle(text: string, signal: AbortSignal): Promise<Invoice> {
+    const { invoice, payee } = await this.#findIn(
+      "settle",
+      ["open", "held", "settled"],
+      text,
+      signal,
+    );
+    if (invoice.state === "settled") return describeInvoice(invoice);
+    const preimage = findHoldPreimage(invoice);
+    if (preimage === undefined) {
+      throw new CounterpartyError(
+        "conflict",
+        "only an invoice that the lab created with the outcome hold can be settled; pay this one, or call SettleInvoice with its preimage",
+      );
+    }
+    await waitUntilHeld(invoice, payee, this.#lab, signal);
+    await this.#lab.call(payee, signal, (client, settings) =>
+      client.unary(lnd.invoices.methods.SettleInvoice, { preimage }, settings),
+    );
+    return this.lookup(text, signal);
+  }
+
+  /** Cancels an invoice. With the verb `expire`, its expiry time also moves to the present. */
+  async cancel(verb: "cancel" | "expire", text: string, signal: AbortSignal): Promise<Invoice> {
+    const states: readonly Invoice["state"][] =
+      verb === "expire" ? ["open", "expired"] : ["open", "held", "canceled", "expired"];
+    const { invoice, payee } = await this.#findIn(verb, states, text, signal);
+    await this.#lab.call(payee, signal, (client, settings) => {
+      const metadata = {
+        ...settings.metadata,
+        ...(verb === "expire" && { [expireCallKey]: "true" }),
+      };
+      const request = { payment_hash: invoice.decoded.paymentHash };
+      return client.unary(lnd.invoices.methods.CancelInvoice, request, { ...settings, metadata });
+    });
+    return this.lookup(text, signal);
+  }
+
+  #find(text: string, signal: AbortSignal): Promise<FoundInvoice> {
+    return findInvoice(parseInvoice(text, this.#lab.deps.network()), this.#lab, signal);
+  }
+
+  /** Finds an invoice at its payee, and throws unless it is in one of `states`. */
+  async #findIn(
+    verb: string,
+    states: readonly Invoice["state"][],
+    text: string,
+    signal: AbortSignal,
+  ) {
+    const invoice = await this.#find(text, signal);
+    const { payee, state } = invoice;
+    if (payee?.isServing === false) throw new CounterpartyError("conflict", describeOffline(payee));
+    if (payee === undefined || state === "unknown") {
+      const message =
+        "none of the lab's running nodes has this invoice; start its payee, or create a new one";
+      throw new CounterpartyError("notFound", message);
+    }
+    if (states.includes(state)) return { invoice, payee };
+    throw new CounterpartyError("conflict", `cannot ${verb} the invoice: it is ${state}`);
+  }
+
+  async #choosePayee(name: string | undefined): Promise<CounterpartyNode> {
+    const { deps } = this.#lab;
+    const listPeers = () => deps.nodes().filter(({ isPeer }) => isPeer);
+    if (name === undefined && listPeers().length === 0) {
+      const isTaken = this.#lab.find(defaultPeer) !== undefined;
+      this.#addingPeer ??= deps.addPeer(isTaken ? "bob" : defaultPeer).finally(() => {
+        this.#addingPeer = undefined;
+      });
+    }
+    await this.#addingPeer;
+    const peers = listPeers();
+    const payee = this.#lab.node(
+      "payee",
+      name ?? (peers.find((peer) => peer.isServing) ?? peers[0])?.name,
+    );
+    if (payee.isServing) return payee;
+    throw new CounterpartyError("conflict", describeOffline(payee));
+  }
+}
+
+async function addHoldInvoice(
+  client: RpcClient,
+  settings: CallSettings,
+  payeeKey: string,
+  terms: { readonly value: number; readonly memo: string; readonly expiry: number },
+): Promise<string> {
+  const newest = { reversed: true, num_max_invoices: 1 };
+  const { invoices } = await client.unary(lnd.lightning.methods.ListInvoices, newest, settings);
+  const hash = sha256(holdPreimage(payeeKey, Number(invoices[0]?.add_index ?? 0)));
+  const { AddHoldInvoice } = lnd.invoices.methods;
+  return (await client.unary(AddHoldInvoice, { ...terms, hash }, settings)).payment_request;
+}
+
+function findHoldPreimage({ payeeKey, addIndex, decoded }: FoundInvoice): Buffer | undefined {
+  for (let index = addIndex - 1; index >= Math.max(0, addIndex - maxInterleaved); index--) {
+    const preimage = holdPreimage(payeeKey, index);
+    if (sha256(preimage).equals(decoded.paymentHash)) return preimage;
+  }
+  return undefined;
+}

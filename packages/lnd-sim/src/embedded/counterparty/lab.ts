@@ -1,0 +1,124 @@
+import type { Clock } from "@leaderlab/clock";
+import { type LightningNetwork, setupCallKey } from "@leaderlab/lnd-lightning";
+import type { Network } from "@leaderlab/lnd-node";
+import * as lnd from "@leaderlab/proto/lnd";
+import type { CallSettings, RpcClient } from "@leaderlab/rpc/client";
+import type { LabCall } from "../call-log.ts";
+import type { LabNetwork, LabNode } from "../lab-network.ts";
+import { requireString } from "./arguments.ts";
+import { CounterpartyError } from "./errors.ts";
+
+/** A Lightning node that the counterparty can act on. A cluster counts as one node. */
+export interface CounterpartyNode extends LabNode {
+  /** Other names for the same wallet, such as those of a cluster's nodes. */
+  readonly aliases?: readonly string[];
+  /** Whether the node belongs to the counterparty. By default, peers pay and create invoices. */
+  readonly isPeer: boolean;
+  readonly isServing: boolean;
+  /** Stops and starts the node. Both do nothing if it is in that state already. */
+  readonly control?: { stop(): Promise<unknown>; start(): Promise<unknown> };
+}
+
+/** What the counterparty needs from a lab. */
+export interface CounterpartyDeps {
+  readonly lightning: LightningNetwork;
+  /** The chain to mine on and fund from. Default: that of `lightning`. */
+  readonly chain?: LabNetwork | undefined;
+  /** The clock by which invoices expire. */
+  readonly clock: Pick<Clock, "unixNow">;
+  /** The clock for timeouts. Pausing or speeding up the lab must not affect it. */
+  readonly timeoutClock: Pick<Clock, "setTimer">;
+  /** Aborts when the lab stops. */
+  readonly signal: AbortSignal;
+  /** Says how to start a lab that has a chain. */
+  readonly chainHint: string;
+  network(): Network;
+  nodes(): readonly CounterpartyNode[];
+  /** Starts a new peer, and resolves when it is serving. */
+  addPeer(name: string): Promise<unknown>;
+  /** Returns the recorded calls of all nodes. */
+  calls(): readonly LabCall[];
+  /** Awaits an operation. A simulated lab advances its clock until the operation settles. */
+  finish?<T>(work: Promise<T>): Promise<T>;
+}
+
+/** How long an operation may take, in milliseconds. */
+export const timeoutMs = 30_000;
+
+/** Finds a lab's nodes by name or by public key, and calls them. */
+export class Lab {
+  readonly deps: CounterpartyDeps;
+  readonly #identities = new Map<string, string>();
+  #nextHtlcIndex = 0;
+
+  constructor(deps: CounterpartyDeps) {
+    this.deps = deps;
+  }
+
+  /** Returns a new index for an HTLC that comes from outside the lab. */
+  nextHtlcIndex(): number {
+    return this.#nextHtlcIndex++;
+  }
+
+  find(name: string): CounterpartyNode | undefined {
+    return this.deps.nodes().find((node) => node.name === name || node.aliases?.includes(name));
+  }
+
+  /** Like `find`, but throws if there is no such node. `role` names the argument. */
+  node(role: string, name: unknown): CounterpartyNode {
+    const found = this.find(requireString(role, name));
+    if (found !== undefined) return found;
+    const names = this.deps.nodes().map((node) => node.name);
+    const message = `there is no node ${String(name).slice(0, 80)}, only ${names.join(", ")}`;
+    throw new CounterpartyError("notFound", message);
+  }
+
+  /** Returns a node's public key, or undefined if it has not been seen serving. */
+  async identify(node: CounterpartyNode, signal: AbortSignal): Promise<string | undefined> {
+    if (!this.#identities.has(node.name) && node.isServing) {
+      const info = await this.call(node, signal, (client, settings) =>
+        client.unary(lnd.lightning.methods.GetInfo, {}, settings),
+      ).catch(() => undefined);
+      if (info !== undefined) this.#identities.set(node.name, info.identity_pubkey);
+    }
+    return this.#identities.get(node.name);
+  }
+
+  async findByIdentity(key: string, signal: AbortSignal): Promise<CounterpartyNode | undefined> {
+    for (const node of this.deps.nodes()) {
+      if ((await this.identify(node, signal)) === key) return node;
+    }
+    return undefined;
+  }
+
+  /** Calls a node as its admin. The call is marked as the lab's own, so no history records it. */
+  async call<T>(
+    node: CounterpartyNode,
+    signal: AbortSignal,
+    request: (client: RpcClient, settings: CallSettings) => Promise<T>,
+  ): Promise<T> {
+    const client = node.connect();
+    try {
+      const metadata = { macaroon: readMacaroon(node), [setupCallKey]: "true" };
+      return await request(client, { metadata, signal });
+    } finally {
+      client.close();
+    }
+  }
+}
+
+/** Returns a node's admin macaroon, or an empty string if it runs with `--no-macaroons`. */
+export function readMacaroon(node: LabNode): string {
+  try {
+    return node.adminMacaroon;
+  } catch {
+    return "";
+  }
+}
+
+/** Explains that a node is needed but is not serving. */
+export function describeOffline({ name, isPeer }: CounterpartyNode): string {
+  return isPeer
+    ? `${name} is offline; start it and try again`
+    : `${name} is offline; start it, or wait until it is SERVER_ACTIVE`;
+}

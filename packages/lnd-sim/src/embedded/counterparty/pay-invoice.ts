@@ -1,0 +1,133 @@
+import * as lnd from "@leaderlab/proto/lnd";
+import { maxSatoshis, requireInteger } from "./arguments.ts";
+import type { Payment, PayOptions } from "./counterparty.ts";
+import { CounterpartyError, PaymentError } from "./errors.ts";
+import { checkAmount, explainInvoice, outboundMsat } from "./explain-failure.ts";
+import type { CounterpartyNode, Lab } from "./lab.ts";
+import { findInvoice, type ParsedInvoice, parseInvoice } from "./read-invoice.ts";
+import { payeeStopped, type Settlement, sendPayment } from "./send-payment.ts";
+
+/** Implements `Counterparty.pay`. `signal` aborts when the operation times out or has ended. */
+export async function pay(
+  text: string,
+  { from, satoshis }: PayOptions,
+  lab: Lab,
+  signal: AbortSignal,
+): Promise<Payment> {
+  const parsed = parseInvoice(text, lab.deps.network());
+  const named = from === undefined ? undefined : lab.node("from", from);
+  const offeredMsat =
+    satoshis === undefined
+      ? undefined
+      : BigInt(requireInteger("satoshis", satoshis, 1, maxSatoshis)) * 1000n;
+  const invoice = await findInvoice(parsed, lab, signal);
+  const failure = await explainInvoice(invoice, lab);
+  if (failure !== undefined) throw failure;
+  const amountMsat = checkAmount(invoice, offeredMsat);
+  const { payee, decoded } = invoice;
+  if (named !== undefined && named.name === payee?.name) {
+    const message = `${named.name} created this invoice; choose another node to pay it`;
+    throw new CounterpartyError("invalid", message);
+  }
+  const payer = named ?? (await choosePayer(invoice, amountMsat, lab, signal));
+  // A held payment outlives this operation. A node keeps it in flight on its own, but a payment
+  // from outside has to keep waiting until the lab stops.
+  const sending = sendPayment(
+    { invoice, amountMsat, payer },
+    lab,
+    payer ? signal : lab.deps.signal,
+  );
+  const held = payee?.isServing ? [waitUntilHeld(invoice, payee, lab, signal)] : [];
+  const settlement: Settlement | undefined = await Promise.race([
+    sending,
+    ...held.map(async (waiting) => ((await waiting) ? undefined : sending)),
+  ]);
+  return {
+    status: settlement ? "settled" : "held",
+    paymentHash: decoded.paymentHash.toString("hex"),
+    preimage: settlement?.preimage ?? null,
+    satoshis: Number(amountMsat) / 1000,
+    feeMsat: settlement?.feeMsat ?? null,
+    memo: decoded.description ?? "",
+    from: payer?.name ?? null,
+    to: payee?.name ?? null,
+  };
+}
+
+/**
+ * Implements `Lnd.payInvoice` for the node `name`, and resolves with the preimage once the invoice
+ * is settled, however long it is held.
+ */
+export async function payAndSettle(
+  name: string,
+  text: string,
+  offeredMsat: bigint | undefined,
+  lab: Lab,
+  signal: AbortSignal,
+): Promise<string> {
+  const invoice = parseInvoice(text, lab.deps.network());
+  const amountMsat = checkAmount(invoice, offeredMsat);
+  const send = async (payer: CounterpartyNode | undefined) =>
+    (await sendPayment({ invoice, amountMsat, payer }, lab, signal)).preimage;
+  if (!lab.deps.lightning.ledger?.channels.length) return send(undefined);
+  const node = lab.node("name", name);
+  if ((await lab.identify(node, signal)) !== invoice.payeeKey) return send(node);
+  // A node's own invoice has always been payable without inbound liquidity. If no other node can
+  // pay it over channels, the payment comes from outside.
+  return send(await choosePayer(invoice, amountMsat, lab, signal)).catch((error: unknown) => {
+    const reason = error instanceof PaymentError ? error.reason : undefined;
+    if (reason === "no_route" || reason === "insufficient_balance") return send(undefined);
+    if (reason === "payer_offline" && !signal.aborted) return send(undefined);
+    throw error;
+  });
+}
+
+/**
+ * Chooses among the nodes other than the payee: running nodes first, then peers, then those that
+ * can pay the payee directly, then those with the most to spend.
+ */
+async function choosePayer(
+  { payeeKey }: ParsedInvoice,
+  amountMsat: bigint,
+  lab: Lab,
+  signal: AbortSignal,
+): Promise<CounterpartyNode | undefined> {
+  const { ledger } = lab.deps.lightning;
+  const candidates: { readonly node: CounterpartyNode; readonly rank: readonly number[] }[] = [];
+  for (const node of lab.deps.nodes()) {
+    const key = (await lab.identify(node, signal)) ?? "";
+    if (key === payeeKey || (!node.isServing && !ledger?.channels.length)) continue;
+    const direct = ledger ? outboundMsat(ledger, key, payeeKey) : 0n;
+    const total = ledger ? outboundMsat(ledger, key) : 0n;
+    const rank = [node.isServing, node.isPeer, direct >= amountMsat, direct > 0n, total];
+    candidates.push({ node, rank: rank.map(Number) });
+  }
+  const compare = (a: readonly number[], b: readonly number[]) =>
+    b.map((value, index) => value - (a[index] ?? 0)).find((difference) => difference !== 0) ?? 0;
+  return candidates.sort((a, b) => compare(a.rank, b.rank))[0]?.node;
+}
+
+/** Resolves with true when an invoice holds a payment, or with false if it is resolved first. */
+export async function waitUntilHeld(
+  { decoded }: ParsedInvoice,
+  payee: CounterpartyNode,
+  lab: Lab,
+  signal: AbortSignal,
+): Promise<boolean> {
+  try {
+    return await lab.call(payee, signal, async (client, settings) => {
+      const { SubscribeSingleInvoice } = lnd.invoices.methods;
+      const request = { r_hash: decoded.paymentHash };
+      for await (const { state } of client.serverStream(
+        SubscribeSingleInvoice,
+        request,
+        settings,
+      )) {
+        if (state !== "OPEN") return state === "ACCEPTED";
+      }
+      throw payeeStopped();
+    });
+  } catch {
+    throw payeeStopped();
+  }
+}

@@ -1,0 +1,102 @@
+import {
+  blindedPayee,
+  type DecodedRequest,
+  decodePaymentRequest,
+  networkParams,
+} from "@leaderlab/lnd-lightning";
+import type { Network } from "@leaderlab/lnd-node";
+import * as lnd from "@leaderlab/proto/lnd";
+import { RpcError } from "@leaderlab/rpc";
+import { invalidArgument } from "./arguments.ts";
+import type { Invoice } from "./counterparty.ts";
+import { PaymentError } from "./errors.ts";
+import type { CounterpartyNode, Lab } from "./lab.ts";
+
+/** A decoded invoice. */
+export interface ParsedInvoice {
+  /** The payment request, in lower case and without a URI scheme. */
+  readonly request: string;
+  readonly decoded: DecodedRequest;
+  /** The payee's public key in hex, even if a blinded path hides it. */
+  readonly payeeKey: string;
+}
+
+/** An invoice with what its payee knows about it. */
+export interface FoundInvoice extends ParsedInvoice {
+  readonly payee: CounterpartyNode | undefined;
+  readonly state: Invoice["state"];
+  /** The invoice's position at its payee, or 0 if it is unknown. */
+  readonly addIndex: number;
+}
+
+/** Decodes an invoice as a user would paste it. Throws a `PaymentError` if it is invalid. */
+export function parseInvoice(text: unknown, network: Network): ParsedInvoice {
+  if (typeof text !== "string" || text.trim() === "") {
+    const { message } = invalidArgument("invoice", text, "a BOLT 11 payment request");
+    throw new PaymentError("invalid_invoice", message);
+  }
+  // Terminals and emails wrap long lines, so whitespace is removed from the middle too.
+  const compact = text.replace(/\s+/g, "").toLowerCase();
+  const request =
+    /^bitcoin:.*?[?&]lightning=([^&]*)/.exec(compact)?.[1] ??
+    compact.replace(/^lightning:(\/\/)?/, "");
+  const { name, requestPrefix: prefix } = networkParams(network);
+  try {
+    const decoded = decodePaymentRequest(request, { name, prefix });
+    const [path] = decoded.blindedPaths ?? [];
+    const payeeKey = path ? blindedPayee(path).pubKey : decoded.destination.toString("hex");
+    return { request, decoded, payeeKey };
+  } catch (error) {
+    throw new PaymentError(
+      "invalid_invoice",
+      `this is not a valid ${name} invoice (${(error as Error).message}); pass the whole payment request, which starts with ln${prefix}`,
+    );
+  }
+}
+
+/** Returns whether the expiry time that is written in an invoice has passed. */
+export function isPastExpiry({ decoded }: ParsedInvoice, { deps }: Lab): boolean {
+  return deps.clock.unixNow() > (decoded.timestampUnix + decoded.expirySeconds) * 1000;
+}
+
+/** Asks an invoice's payee for its state. */
+export async function findInvoice(
+  parsed: ParsedInvoice,
+  lab: Lab,
+  signal: AbortSignal,
+): Promise<FoundInvoice> {
+  const payee = await lab.findByIdentity(parsed.payeeKey, signal);
+  const unknown = { ...parsed, payee, state: "unknown", addIndex: 0 } as const;
+  if (payee === undefined || !payee.isServing) return unknown;
+  try {
+    const stored = await lab.call(payee, signal, (client, settings) => {
+      const request = { r_hash: parsed.decoded.paymentHash };
+      return client.unary(lnd.lightning.methods.LookupInvoice, request, settings);
+    });
+    const expiresAtMs = (Number(stored.creation_date) + Number(stored.expiry)) * 1000;
+    const canceled = lab.deps.clock.unixNow() >= expiresAtMs ? "expired" : "canceled";
+    const states = {
+      OPEN: "open",
+      ACCEPTED: "held",
+      SETTLED: "settled",
+      CANCELED: canceled,
+    } as const;
+    const state = states[stored.state as keyof typeof states];
+    return { ...unknown, state, addIndex: Number(stored.add_index) };
+  } catch (error) {
+    if (error instanceof RpcError && !signal.aborted) return unknown;
+    throw error;
+  }
+}
+
+/** Converts an invoice to the counterparty's result. */
+export function describeInvoice({ request, decoded, payee, state }: FoundInvoice): Invoice {
+  return {
+    invoice: request,
+    paymentHash: decoded.paymentHash.toString("hex"),
+    satoshis: decoded.amountMsat === undefined ? null : Number(decoded.amountMsat) / 1000,
+    memo: decoded.description ?? "",
+    payee: payee?.name ?? null,
+    state,
+  };
+}

@@ -1,0 +1,164 @@
+import { payFromOutside } from "@leaderlab/lnd-lightning";
+import * as lnd from "@leaderlab/proto/lnd";
+import { RpcError } from "@leaderlab/rpc";
+import { PaymentError } from "./errors.ts";
+import {
+  explainInvoice,
+  explainRouting,
+  inboundMsat,
+  outboundMsat,
+  rejectedCode,
+} from "./explain-failure.ts";
+import { type CounterpartyNode, describeOffline, type Lab } from "./lab.ts";
+import { findInvoice, type ParsedInvoice } from "./read-invoice.ts";
+
+/** A payment to send. */
+export interface PaymentOrder {
+  readonly invoice: ParsedInvoice;
+  readonly amountMsat: bigint;
+  /** The node that pays. Without one, the payment comes from outside and moves no balance. */
+  readonly payer: CounterpartyNode | undefined;
+}
+
+/** A settled payment. */
+export interface Settlement {
+  readonly preimage: string;
+  readonly feeMsat: number;
+}
+
+/** The feature bit of AMP invoices. */
+const ampFeature = 30;
+const routingCodes = ["FAILURE_REASON_NO_ROUTE", "FAILURE_REASON_INSUFFICIENT_BALANCE"];
+
+/** The error for a payee that went offline with the payment in flight. */
+export const payeeStopped = () =>
+  new PaymentError(
+    "payee_offline",
+    "the payee stopped before it replied; start it, and look up the invoice",
+  );
+
+/** Sends a payment and waits until it is settled. Rejects with a `PaymentError` if it fails. */
+export async function sendPayment(
+  order: PaymentOrder,
+  lab: Lab,
+  signal: AbortSignal,
+): Promise<Settlement> {
+  const { payer } = order;
+  if (payer?.isServing === false) {
+    throw new PaymentError("payer_offline", `the payer ${describeOffline(payer)}`);
+  }
+  const injected = lab.deps.lightning.failures?.next;
+  const result = await (payer === undefined
+    ? sendFromOutside(order, lab, signal)
+    : sendFromNode(order, payer, lab, signal));
+  if ("preimage" in result) return result;
+  const { code, text = code } = result;
+  if (code === injected) {
+    throw new PaymentError("injected", `the payment failed as requested, with ${code}`, code);
+  }
+  const invoice = await findInvoice(order.invoice, lab, signal);
+  const explained = await explainInvoice(invoice, lab);
+  if (explained !== undefined) throw explained;
+  const { ledger } = lab.deps.lightning;
+  const payerKey = payer && (await lab.identify(payer, signal));
+  if (ledger && payer && payerKey && code !== null && routingCodes.includes(code)) {
+    throw explainRouting({ ...order, invoice, payer, payerKey, code }, ledger, lab);
+  }
+  throw new PaymentError("rejected", `payment refused: ${text}`, code);
+}
+
+/** lnd's failure reason, or null with the error text if lnd did not start the payment. */
+interface Failure {
+  readonly code: string | null;
+  readonly text?: string;
+}
+
+async function sendFromOutside(
+  { invoice, amountMsat }: PaymentOrder,
+  lab: Lab,
+  signal: AbortSignal,
+): Promise<Settlement | Failure> {
+  const { lightning } = lab.deps;
+  const injected = lightning.failures?.take();
+  if (injected !== undefined) return { code: injected };
+  const payment = {
+    request: invoice.request,
+    chain: lab.deps.network(),
+    amountMsat,
+    blockHeight: lightning.ledger?.chain.tip.height ?? 1,
+    htlcIndex: lab.nextHtlcIndex(),
+  };
+  try {
+    return { preimage: await payFromOutside(lightning, payment, signal), feeMsat: 0 };
+  } catch (error) {
+    const reply = (error as Error).cause as { outcome?: string; detail?: string } | undefined;
+    if (reply?.outcome === "lost" || signal.aborted) throw payeeStopped();
+    return { code: rejectedCode, text: reply?.detail ?? (error as Error).message };
+  }
+}
+
+async function sendFromNode(
+  order: PaymentOrder,
+  payer: CounterpartyNode,
+  lab: Lab,
+  signal: AbortSignal,
+): Promise<Settlement | Failure> {
+  const isInjected = lab.deps.lightning.failures?.next !== undefined;
+  const send = (maxParts: number) =>
+    lab.call(payer, signal, async (client, settings): Promise<Settlement | Failure> => {
+      const request = { ...toRequest(order), max_parts: maxParts, no_inflight_updates: true };
+      const { SendPaymentV2 } = lnd.router.methods;
+      for await (const payment of client.serverStream(SendPaymentV2, request, settings)) {
+        if (payment.status === "FAILED") return { code: String(payment.failure_reason) };
+        if (payment.status !== "SUCCEEDED") continue;
+        return { preimage: payment.payment_preimage, feeMsat: Number(payment.fee_msat) };
+      }
+      throw new RpcError("UNAVAILABLE", "the stream ended early");
+    });
+  try {
+    // A split payment that finds routes for only some parts hangs for two minutes, so it is tried
+    // only if one part fails and several channels together have the liquidity.
+    const result = await send(1);
+    const isUnrouted = "code" in result && result.code === routingCodes[0] && !isInjected;
+    return isUnrouted && (await canSplit(order, payer, lab, signal)) ? await send(16) : result;
+  } catch (error) {
+    if (!(error instanceof RpcError)) throw error;
+    if (error.code !== "UNAVAILABLE" && error.code !== "CANCELLED") {
+      return { code: null, text: `${payer.name} says "${error.message}"` };
+    }
+    throw new PaymentError("payer_offline", `the payer ${describeOffline(payer)}`);
+  }
+}
+
+async function canSplit(
+  { invoice: { payeeKey }, amountMsat }: PaymentOrder,
+  payer: CounterpartyNode,
+  lab: Lab,
+  signal: AbortSignal,
+): Promise<boolean> {
+  const { ledger } = lab.deps.lightning;
+  const payerKey = await lab.identify(payer, signal);
+  if (ledger === undefined || payerKey === undefined) return false;
+  const ends = [payerKey, payeeKey].map((key) => ledger.channelsOf(key).length);
+  const liquidity = [outboundMsat(ledger, payerKey), inboundMsat(ledger, payeeKey)];
+  return ends.some((count) => count > 1) && liquidity.every((msat) => msat >= amountMsat);
+}
+
+function toRequest({ invoice: { request, decoded }, amountMsat }: PaymentOrder) {
+  const limits = {
+    timeout_seconds: 20,
+    fee_limit_msat: String(amountMsat + 1_000_000n),
+    amp: decoded.features.includes(ampFeature),
+  };
+  if (decoded.amountMsat === amountMsat) return { ...limits, payment_request: request };
+  const amount = { ...limits, amt_msat: String(amountMsat) };
+  if (decoded.amountMsat === undefined) return { ...amount, payment_request: request };
+  // lnd accepts no amount beside an invoice that has one, so an overpayment spells out its fields.
+  return {
+    ...amount,
+    dest: decoded.destination,
+    payment_hash: decoded.paymentHash,
+    payment_addr: decoded.paymentAddr ?? Buffer.alloc(0),
+    final_cltv_delta: decoded.minFinalCltvDelta,
+  };
+}
