@@ -56,6 +56,7 @@ export type { LedgerNode } from "./network/ledger-node.ts";
 export type { OpenOrder } from "./network/openings.ts";
 export type { AttemptChange, Forwarding } from "./network/payments.ts";
 export type { EdgeProbability, FoundRoute, RouteOrder } from "./routes/find-route.ts";
+export type { GraphView, NodeAnnouncement } from "./routes/graph-view.ts";
 export { type CustomRecords, directionOf, type Route, type RouteHop } from "./routes/route.ts";
 export type { HintedChannel } from "./routes/route-graph.ts";
 export type { RecordChange, SavedRecord } from "./state/state-records.ts";

@@ -13,6 +13,7 @@ import type { ChannelPolicy } from "./channels/policy.ts";
 import { LedgerFunctions } from "./ledger-functions.ts";
 import { type CloseRequest, Closings } from "./network/closings.ts";
 import type { LedgerEvent } from "./network/events.ts";
+import { Gossip, nextTimestamp } from "./network/gossip.ts";
 import type { LedgerNode } from "./network/ledger-node.ts";
 import { nodeTable } from "./network/node-table.ts";
 import { Openings, type OpenOrder } from "./network/openings.ts";
@@ -36,6 +37,8 @@ export class Ledger extends LedgerFunctions {
   readonly chain: Chain;
   readonly payments: Payments;
   readonly peers = new Peers();
+  /** Each node's view of the channel graph. */
+  readonly gossip: Gossip;
   readonly leases: Leases;
   readonly fees = new FeeEstimator();
   readonly #unixNow: () => number;
@@ -67,6 +70,8 @@ export class Ledger extends LedgerFunctions {
     this.leases = new Leases(unixNow);
     this.#faucet = new Faucet(this.chain);
     const emit = (to: string, event: LedgerEvent) => this.#emit(to, event);
+    const getOnline = (identity: string) => this.#online.get(identity);
+    this.gossip = new Gossip({ channels: this, peers: this.peers, unixNow, getOnline });
     this.payments = new Payments({
       unixNow,
       emit,
@@ -97,6 +102,7 @@ export class Ledger extends LedgerFunctions {
       ...this.chain.stateTables(),
       ...this.leases.stateTables(),
       ...this.peers.stateTables(),
+      ...this.gossip.stateTables(),
       ...this.#channels.stateTables(),
       ...this.payments.stateTables(),
       feeRate: valueTable(
@@ -190,11 +196,14 @@ export class Ledger extends LedgerFunctions {
       this.#outdated.recordReplaced(replaced, this.channelsOf(identity));
       this.#leave(identity);
     }
-    const isNew = !this.#nodes.has(identity);
     this.#online.set(identity, node);
     this.#nodes.set(identity, node);
-    if (isNew) this.announce(identity);
-    for (const peer of this.peers.comeBack(identity, (id) => this.#online.has(id))) {
+    this.announce(identity);
+    const channelPeers = this.gossip
+      .viewOf(identity)
+      .channelsOf(identity)
+      .map((channel) => channel.peerOf(identity));
+    for (const peer of this.peers.comeBack(identity, (id) => this.#online.has(id), channelPeers)) {
       this.#onConnected(identity, peer);
     }
     this.#closeOutdated(node);
@@ -203,13 +212,16 @@ export class Ledger extends LedgerFunctions {
     };
   }
 
-  /** Connects two nodes, or returns false if they already are. Throws if either is offline. */
-  connect(from: string, to: string): boolean {
+  /**
+   * Connects two nodes, or returns false if they already are. Throws if either is offline. Unless
+   * the connection is persistent or they have a channel, they do not reconnect after a restart.
+   */
+  connect(from: string, to: string, isPersistent = true): boolean {
     if (from === to) throw new LedgerError("samePeers");
     for (const id of [from, to]) {
       if (!this.#online.has(id)) throw new LedgerError("unknownNode", id);
     }
-    if (!this.peers.connect(from, to)) return false;
+    if (!this.peers.connect(from, to, isPersistent)) return false;
     this.#onConnected(from, to);
     return true;
   }
@@ -277,6 +289,10 @@ export class Ledger extends LedgerFunctions {
     if (!this.chain.outputOf(point)) throw new LedgerError("missingInput", pointText(point));
     const transaction = this.#closings.close(order);
     this.#channels.indexByClosingTx(order.channel, transaction.txid);
+    const { channel, by, isForced } = order;
+    for (const [side, policy] of channel.policies) {
+      if (side === by || !isForced) this.setPolicy(channel, side, { ...policy, isDisabled: true });
+    }
     this.onClosing(order.channel);
     return transaction;
   }
@@ -314,16 +330,17 @@ export class Ledger extends LedgerFunctions {
   }
 
   setPolicy(channel: Channel, from: string, policy: Omit<ChannelPolicy, "updatedAt">): void {
-    channel.policies.set(from, { ...policy, updatedAt: Math.floor(this.#unixNow() / 1000) });
+    const updatedAt = nextTimestamp(this.#unixNow(), channel.policies.get(from));
+    channel.policies.set(from, { ...policy, updatedAt });
     this.#emitAll({ kind: "graph", change: { kind: "policy", channel, from } });
   }
 
   findRoute(order: RouteOrder): FoundRoute {
-    return findRoute(this, order);
+    return findRoute(this.gossip.viewOf(order.viewer ?? order.from), order);
   }
 
   buildRoute(order: BuildRouteRequest): ReturnType<typeof buildRoute> {
-    return buildRoute(this, order);
+    return buildRoute(this.gossip.viewOf(order.from), order);
   }
 
   #closeOutdated(node: LedgerNode): void {
@@ -346,6 +363,7 @@ export class Ledger extends LedgerFunctions {
     for (const channel of this.channelsOf(from)) {
       if (channel.has(to) && channel.status === "open") this.#activate(channel);
     }
+    this.gossip.sync(from, to);
   }
 
   #onDisconnected(disconnected: string, peer: string): void {
@@ -388,11 +406,13 @@ export class Ledger extends LedgerFunctions {
   #emit(to: string, event: LedgerEvent): void {
     if (event.kind === "channel" && event.channel.abandonedAt.has(to)) return;
     this.onEvent(event);
-    this.#online.get(to)?.onEvent(event);
+    if (event.kind === "graph") this.gossip.publish(event.change);
+    else this.#online.get(to)?.onEvent(event);
   }
 
   #emitAll(event: LedgerEvent): void {
     this.onEvent(event);
-    for (const node of this.#online.values()) node.onEvent(event);
+    if (event.kind === "graph") this.gossip.publish(event.change);
+    else for (const node of this.#online.values()) node.onEvent(event);
   }
 }

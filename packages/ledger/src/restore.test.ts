@@ -17,6 +17,7 @@ const statelessFields = [
   "#faucet.script",
   "#online",
   "peers.#connected",
+  "peers.#redialed",
   "commitmentFormats",
   "psbt",
 ];

@@ -92,4 +92,5 @@ export const knownDifferences: Readonly<Record<string, readonly KnownDifference[
       ],
     },
   ],
+  network: [],
 };

@@ -1,7 +1,9 @@
 import { mainStory } from "./main/index.ts";
+import { networkStory } from "./network/index.ts";
 import type { StoryDefinition } from "./play-story.ts";
 
 /** All stories, by the name of their recording in test/data/lnd-stories. */
 export const stories: Readonly<Record<string, StoryDefinition>> = {
   main: mainStory,
+  network: networkStory,
 };

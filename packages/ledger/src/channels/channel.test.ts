@@ -23,12 +23,11 @@ test("a new channel has lnd's default policy, with HTLCs of up to 99 % of it", (
   assert.equal(policy.maxHtlcMsat, 990_000_000n);
 });
 
-test("peers that were disconnected stay apart, even after a restart", () => {
+test("peers with a channel stay disconnected only until one of them restarts", () => {
   const { ledger, alice, bob, channel } = twoNodes();
   ledger.disconnect(alice.identity, bob.identity);
-  bob.join();
   assert.deepEqual([ledger.peers.of(bob.identity), channel.isActive], [[], false]);
-  assert.ok(ledger.connect(bob.identity, alice.identity));
+  bob.join();
   assert.ok(channel.isActive && ledger.peers.hasDialed(bob.identity, alice.identity));
 });
 

@@ -68,7 +68,8 @@ function checkChannel(channel: Channel, offer: HtlcOffer): HtlcRefusal | undefin
   if (timeLock <= height + expiryBlocks.min) return refusalFromCode("EXPIRY_TOO_SOON");
   if (timeLock > height + expiryBlocks.max) return refusalFromCode("EXPIRY_TOO_FAR");
   if (amountMsat > channel.spendableOf(node)) return linkRefusals.noBandwidth;
-  const isDeltaTooSmall =
-    incoming !== undefined && incoming.timeLock < timeLock + policy.timeLockDelta;
-  return isDeltaTooSmall ? refusalFromCode("INCORRECT_CLTV_EXPIRY") : undefined;
+  if (incoming === undefined) return undefined;
+  const delta = incoming.timeLock - timeLock;
+  if (delta < policy.timeLockDelta) return refusalFromCode("INCORRECT_CLTV_EXPIRY");
+  return delta > expiryBlocks.max ? refusalFromCode("EXPIRY_TOO_FAR") : undefined;
 }

@@ -54,6 +54,8 @@ export interface FailedHtlc {
   readonly sourceIndex: number;
   /** The outgoing channel of that node, in the format of `directionOf`. */
   readonly direction: string;
+  /** Whether that node's interceptor failed the HTLC, before it chose an outgoing channel. */
+  readonly isIntercepted?: boolean;
 }
 
 /** An `ArrivedHtlc` in which only the `HtlcKey` fields are required. */

@@ -12,6 +12,8 @@ export interface LedgerNode {
   readonly features?: readonly number[];
   /** Its peer address, such as `127.0.0.1:9735`. */
   readonly address: string;
+  /** The ports at which it accepts peers. Default: the port of `address`. */
+  readonly ports?: readonly number[];
   /** The hex-encoded script that receives its share of closed channels. */
   readonly payoutScript: string;
   /** The addresses that it announces. */
@@ -24,6 +26,8 @@ export interface LedgerNode {
   readonly stored?: ReadonlyMap<string, number>;
   /** Its forwarding behaviour. By default it forwards whatever its policies allow. */
   readonly forwarder?: Forwarder;
+  /** Postpones the arrival of gossip, and must keep its order. By default it arrives at once. */
+  readonly delayGossip?: ((deliver: () => void) => void) | undefined;
   /** Called synchronously in the middle of ledger updates, so it must not throw. */
   onEvent(event: LedgerEvent): void;
 }

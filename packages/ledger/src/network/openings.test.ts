@@ -16,6 +16,7 @@ test("a channel is pending, opens at its confirmation, and is announced after si
   const network = new TestNetwork("alice", "bob", "carol");
   const { ledger } = network;
   ledger.connect("alice", "bob");
+  ledger.connect("bob", "carol");
   assert.deepEqual(
     network.captureEvents(() => network.open("alice", "bob")),
     ["bob PENDING_OPEN_CHANNEL", "bob backup", "alice PENDING_OPEN_CHANNEL", "alice backup"],
@@ -27,14 +28,19 @@ test("a channel is pending, opens at its confirmation, and is announced after si
     [
       ...["bob OPEN_CHANNEL", "bob backup", "alice OPEN_CHANNEL", "alice backup"],
       ...["bob ACTIVE_CHANNEL", "alice ACTIVE_CHANNEL"],
-      ...["alice policy of alice", "bob policy of bob"],
+      ...[
+        "alice policy of alice",
+        "bob policy of alice",
+        "bob policy of bob",
+        "alice policy of bob",
+      ],
     ],
   );
   assert.equal(channel.openedAt, network.nowMs);
   assert.deepEqual([network.captureEvents(() => ledger.mine(4)), channel.isAnnounced], [[], false]);
   assert.deepEqual(
     network.captureEvents(() => ledger.mine(1)).filter((words) => words.startsWith("carol")),
-    ["carol policy of alice", "carol policy of bob"],
+    ["carol policy of alice", "carol node of alice", "carol policy of bob", "carol node of bob"],
   );
   assert.deepEqual([network.captureEvents(() => ledger.mine(1)), channel.isAnnounced], [[], true]);
 });

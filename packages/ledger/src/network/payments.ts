@@ -1,6 +1,7 @@
 import type { Channel } from "../channels/channel.ts";
 import { chooseChannel } from "../htlcs/choose-channel.ts";
 import type {
+  FailedHtlc,
   ForwardChanges,
   Forwarder,
   HeldForward,
@@ -174,7 +175,8 @@ export class Payments {
     });
     if ("detail" in channel) return this.#refuse(attempt, channel, outgoing);
     // The onion is encrypted for a node other than the channel's peer.
-    if (channel.peerOf(node) !== hop.to) return this.#refuse(attempt, "INVALID_ONION_HMAC");
+    if (channel.peerOf(node) !== hop.to)
+      return this.#finish(attempt, failureAt(attempt, legs.length, "INVALID_ONION_HMAC"));
     const origin = previous && { channelId: previous.channel.id, index: previous.htlc.index };
     const htlc = channel.addHtlc({
       from: node,
@@ -231,7 +233,10 @@ export class Payments {
   #refuse(attempt: Attempt, refusal: HtlcRefusal | WireFailure, outgoing = zeroAmount): Outcome {
     const position = attempt.legs.length;
     if (typeof refusal === "string")
-      return this.#finish(attempt, failureAt(attempt, position, refusal));
+      return this.#finish(attempt, {
+        ...failureAt(attempt, position, refusal),
+        isIntercepted: true,
+      });
     const incoming = htlcAmount(attempt.legs.at(-1));
     const { code = "INCORRECT_OR_UNKNOWN_PAYMENT_DETAILS" } = refusal;
     const change = { kind: "linkFail", incoming, outgoing, refusal: { ...refusal, code } } as const;
@@ -307,7 +312,7 @@ function nodeAt({ from, route }: Attempt, position: number): string {
   return route.hops[position - 1]?.to ?? from;
 }
 
-function failureAt(attempt: Attempt, sourceIndex: number, code: WireFailure): Outcome {
+function failureAt(attempt: Attempt, sourceIndex: number, code: WireFailure): FailedHtlc {
   const { outgoingChannel } = circuitAt(attempt, sourceIndex);
   const direction = directionOf(outgoingChannel, nodeAt(attempt, sourceIndex));
   return { status: "failed", code, sourceIndex, direction };

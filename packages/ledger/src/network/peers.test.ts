@@ -2,12 +2,12 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { namedScript, TestNetwork } from "../testing/test-network.ts";
 
-test("a node is announced when it first joins, and stays known after it has left", () => {
+test("a node without channels is announced to nobody, and stays in the lab after it has left", () => {
   const network = new TestNetwork("alice");
   const { ledger } = network;
   assert.deepEqual(
     network.captureEvents(() => network.join("bob")),
-    ["alice node of bob", "bob node of bob"],
+    ["bob node of bob"],
   );
   network.leave("bob");
   assert.deepEqual(
@@ -19,7 +19,7 @@ test("a node is announced when it first joins, and stays known after it has left
   );
   assert.deepEqual(
     network.captureEvents(() => network.join("bob", { alias: "new" })),
-    [],
+    ["bob node of bob"],
   );
   assert.equal(ledger.nodeOf("bob")?.alias, "new");
 });
@@ -65,7 +65,13 @@ test("a node that is back reconnects to the peers that are online, and the first
   network.leave("alice");
   assert.deepEqual(
     network.captureEvents(() => network.join("alice")),
-    ["bob meets alice", "alice meets bob", "bob ACTIVE_CHANNEL", "alice ACTIVE_CHANNEL"],
+    [
+      "alice node of alice",
+      "bob meets alice",
+      "alice meets bob",
+      "bob ACTIVE_CHANNEL",
+      "alice ACTIVE_CHANNEL",
+    ],
   );
   assert.equal(toCarol?.isActive, false);
   network.join("carol");
@@ -84,7 +90,7 @@ test("a second process with a node's key takes over its connections, and outlive
   assert.ok(ledger.isConnected(first));
   assert.deepEqual(
     network.captureEvents(() => network.join("alice")),
-    ["bob loses alice", "bob meets alice", "alice meets bob"],
+    ["bob loses alice", "alice node of alice", "bob meets alice", "alice meets bob"],
   );
   leaveFirst();
   assert.deepEqual([ledger.isConnected(first), ledger.peers.of("bob")], [false, ["alice"]]);
@@ -105,13 +111,13 @@ test("a custom message reaches only a connected peer", () => {
   ]);
 });
 
-test("a new policy is dated, and reaches every node", () => {
+test("a new policy of an unannounced channel is dated, and reaches only its ends", () => {
   const network = new TestNetwork("carol");
   const channel = network.open("alice", "bob", { confirmations: 0 });
   network.nowMs += 5000;
   assert.deepEqual(
     network.captureEvents(() => network.setPolicy(channel, "bob", { feeRate: 7n })),
-    ["carol", "alice", "bob"].map((name) => `${name} policy of bob`),
+    ["bob", "alice"].map((name) => `${name} policy of bob`),
   );
   const { feeRate, updatedAt } = channel.policies.get("bob") ?? assert.fail();
   assert.deepEqual([feeRate, updatedAt], [7n, 1_766_000_005]);

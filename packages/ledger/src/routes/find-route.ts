@@ -1,13 +1,6 @@
 import { feeOf } from "../channels/policy.ts";
-import {
-  canCarry,
-  directionOf,
-  prepend,
-  type Route,
-  type RouteEdge,
-  type RouteTail,
-} from "./route.ts";
-import { type ChannelLookup, edgesTo, type GraphScope, toEdge } from "./route-graph.ts";
+import { directionOf, prepend, type Route, type RouteEdge, type RouteTail } from "./route.ts";
+import { edgesTo, type GraphScope, type RouteGraph, toEdge, unifyEdges } from "./route-graph.ts";
 
 /** Estimates the probability, from 0 to 1, that an edge can carry an amount. */
 export type EdgeProbability = (
@@ -31,6 +24,8 @@ export interface RouteOrder extends GraphScope {
   readonly through?: readonly string[];
   /** Defaults to 1 for every edge. Edges with probability 0 are not used. */
   readonly probability?: EdgeProbability | undefined;
+  /** Routes with a lower success probability are not used. Default: 0. */
+  readonly minProbability?: number;
   /** From -1, which optimizes for fees, to 1, which optimizes for reliability. */
   readonly timePreference?: number | undefined;
 }
@@ -55,20 +50,23 @@ interface Candidate {
  * Finds the best route by fee, time lock and probability, running Dijkstra's algorithm backwards
  * from the payee.
  */
-export function findRoute(lookup: ChannelLookup, order: RouteOrder): FoundRoute {
+export function findRoute(graph: RouteGraph, order: RouteOrder): FoundRoute {
   const { from, to, amountMsat, finalExpiry } = order;
-  if (lacksBalance(lookup, order)) return "insufficientBalance";
+  if (lacksBalance(graph, order)) return "insufficientBalance";
   const visited = new Set(from === to ? [] : [to]);
   const frontier = new Map<string, Candidate>();
   const tail = { hops: [], totalMsat: amountMsat, totalTimeLock: finalExpiry };
   let best: Candidate = { node: to, tail, probability: 1, cost: 0 };
   do {
-    for (const edge of edgesTo(lookup, best.node, order)) {
-      const next =
-        visited.has(edge.from) || !isAllowed(edge, order) ? undefined : extend(best, edge, order);
-      const existing = frontier.get(edge.from);
-      if (next && (existing === undefined || next.cost < existing.cost))
-        frontier.set(edge.from, next);
+    const parallelEdges = new Map<string, RouteEdge[]>();
+    for (const edge of edgesTo(graph, best.node, order)) {
+      if (visited.has(edge.from) || !isAllowed(edge, order)) continue;
+      if (!parallelEdges.get(edge.from)?.push(edge)) parallelEdges.set(edge.from, [edge]);
+    }
+    for (const [node, edges] of parallelEdges) {
+      const edge = unifyEdges(edges, best.tail);
+      const next = edge && extend(best, edge, order);
+      if (next && next.cost < (frontier.get(node)?.cost ?? Infinity)) frontier.set(node, next);
     }
     if (frontier.size === 0) return "noRoute";
     best = [...frontier.values()].reduce((a, b) => (b.cost < a.cost ? b : a));
@@ -80,11 +78,15 @@ export function findRoute(lookup: ChannelLookup, order: RouteOrder): FoundRoute 
 }
 
 /** Whether the payer's total balance is too low, so that splitting the payment would not help. */
-function lacksBalance(lookup: ChannelLookup, order: RouteOrder): boolean {
+function lacksBalance(graph: RouteGraph, order: RouteOrder): boolean {
   const { from, viewer = from } = order;
   if (from !== viewer) return false;
-  const localEdges = lookup.channelsOf(from).map((channel) => toEdge(channel, from, order));
-  return localEdges.reduce((sum, edge) => sum + (edge?.bandwidthMsat ?? 0n), 0n) < order.amountMsat;
+  let totalMsat = 0n;
+  for (const channel of graph.channelsOf(from)) {
+    if (totalMsat >= order.amountMsat) break;
+    totalMsat += toEdge(graph, channel, from, order)?.bandwidthMsat ?? 0n;
+  }
+  return totalMsat < order.amountMsat;
 }
 
 function isAllowed({ channelId, from, to }: RouteEdge, { excluded, through }: RouteOrder): boolean {
@@ -102,9 +104,9 @@ function extend(candidate: Candidate, edge: RouteEdge, order: RouteOrder): Candi
   const expiry = totalTimeLock + (isFirst ? 0 : edge.policy.timeLockDelta);
   const feeMsat = totalMsat - amountMsat;
   if (feeMsat > order.feeLimitMsat || expiry > maxExpiry) return undefined;
-  if (tail.hops.length > maxHops || !canCarry(edge, totalMsat)) return undefined;
+  if (tail.hops.length > maxHops) return undefined;
   const probability = candidate.probability * (order.probability?.(edge, totalMsat) ?? 1);
-  if (probability === 0) return undefined;
+  if (probability === 0 || probability < (order.minProbability ?? 0)) return undefined;
   const fees = Number(feeMsat + (isFirst ? 0n : feeOf(edge.policy, totalMsat)));
   const risk = Number(totalMsat) * (expiry - order.finalExpiry) * riskFactor;
   const cost = fees + risk + attemptCostMsat(order) / probability;

@@ -5,7 +5,7 @@ import { type ChannelPolicy, defaultPolicy } from "../channels/policy.ts";
 import { type BuildRouteRequest, buildRoute } from "./build-route.ts";
 import { findRoute, type RouteOrder } from "./find-route.ts";
 import { directionOf, forwardingFee } from "./route.ts";
-import { type ChannelLookup, edgesTo } from "./route-graph.ts";
+import { edgesTo, type RouteGraph } from "./route-graph.ts";
 
 const policyWith = (changes?: Partial<ChannelPolicy>) => ({
   ...defaultPolicy(1_000_000n, 0),
@@ -35,9 +35,10 @@ function graphOf(policies: Readonly<Record<string, Partial<ChannelPolicy>>>, sec
       isAnnounced: id !== secret,
     });
   });
-  const lookup: ChannelLookup = {
+  const lookup: RouteGraph = {
     channelOf: (id) => channels.find((channel) => channel.id === id),
-    channelsOf: (node) => channels.filter((channel) => channel.has(node)),
+    channelsOf: (node) => channels.filter((channel) => channel.has(node) && channel.id !== secret),
+    policyOf: (channel, from) => channel.policies.get(from),
   };
   const usual = { from: "a", amountMsat: 10_000_000n, finalExpiry: 200 };
   const find = (to: string, order: Partial<RouteOrder> = {}) =>
@@ -97,7 +98,21 @@ test("the cheapest route wins, whatever its length and the payer's own policy", 
   assert.equal(graphOf({ ...diamond, ab: own }).found("d"), "ab bd");
   const expensive = { baseFeeMsat: 5000n };
   assert.equal(graphOf({ ab: {}, bd: expensive, bc: {}, cd: {} }).found("d"), "ab bc cd");
-  assert.equal(graphOf({ ab: {}, bc: expensive, bc2: {}, bc3: expensive }).found("c"), "ab bc2");
+});
+
+test("a node with parallel channels is offered their highest fee and time lock", () => {
+  const { find, found } = graphOf({
+    ab: {},
+    bc: { timeLockDelta: 99 },
+    bc2: { baseFeeMsat: 5000n },
+    bc3: { baseFeeMsat: 9000n, isDisabled: true },
+  });
+  const route = find("c");
+  assert.equal(found("c"), "ab bc2");
+  assert.deepEqual(typeof route === "object" && [route.totalMsat, route.totalTimeLock], [
+    10_005_010n,
+    299,
+  ]);
 });
 
 test("a longer time lock costs 15 billionths of the amount a block", () => {
@@ -162,7 +177,7 @@ test("an order can choose the first channel, the last hop or all nodes, and excl
   assert.equal(found("d", { excluded: new Set([directionOf("bd", "d")]) }), "ab bd");
 });
 
-test("a route avoids a channel that is disabled, inactive, closing or too small", () => {
+test("a route avoids a channel that is disabled or too small", () => {
   const over = (bd: Partial<ChannelPolicy>, state: Partial<Channel> = {}) => {
     const { found, channel } = graphOf({ ...diamond, bd });
     Object.assign(channel("bd"), state);
@@ -170,11 +185,10 @@ test("a route avoids a channel that is disabled, inactive, closing or too small"
   };
   assert.equal(over({ maxHtlcMsat: 10_000_000n }), "ab bd");
   assert.equal(over({}, { isDraining: true }), "ab bd", "a payer knows only its own balances");
+  assert.equal(over({}, { isActive: false }), "ab bd", "and only its own peers");
   for (const route of [
     over({ maxHtlcMsat: 9_999_999n }),
     over({ isDisabled: true }),
-    over({}, { isActive: false }),
-    over({}, { status: "closing" }),
     over({}, { policies: new Map() }),
   ]) {
     assert.equal(route, "ac cd");
@@ -209,25 +223,16 @@ test("a node can pay itself in a circle", () => {
   assert.equal(built("bca"), "ab bc ca");
 });
 
-test("a private channel is known to its ends and from a hint; a new public one leads only to the payee", () => {
-  const { found, find, channel } = graphOf({ ab: {}, bc: {}, cd: {} }, "bc");
-  const policy = { baseFeeMsat: 0n, feeRate: 0n, timeLockDelta: 9 };
+test("a private channel is used only with a hint, at the hint's fee", () => {
+  const { found, find } = graphOf({ ab: {}, bc: {}, cd: {} }, "bc");
+  const policy = { baseFeeMsat: 7n, feeRate: 0n, timeLockDelta: 9 };
   const hints = [{ channelId: "bc", from: "b", to: "c", policy }];
   assert.deepEqual(
-    [found("c"), found("d"), found("d", { from: "b" })],
-    ["noRoute", "noRoute", "bc cd"],
+    [found("c"), found("d"), found("d", { hints })],
+    ["noRoute", "noRoute", "ab bc cd"],
   );
   const hinted = find("c", { hints });
-  assert.equal(
-    typeof hinted === "object" && hinted.totalMsat,
-    10_001_010n,
-    "its real policy counts",
-  );
-  channel("cd").isAnnounced = false;
-  assert.equal(found("d", { hints }), "ab bc cd");
-  const young = graphOf({ ab: {}, bc: {}, cd: {} });
-  young.channel("bc").isAnnounced = false;
-  assert.deepEqual([young.found("c"), young.found("d")], ["ab bc", "noRoute"]);
+  assert.equal(typeof hinted === "object" && hinted.totalMsat, 10_000_007n);
 });
 
 test("a hint of an unknown channel is believed, with 10 BTC and no minimum, unless it is the payer's", () => {

@@ -1,38 +1,27 @@
-import type { Channel, ChannelPolicy, GraphChange, Ledger } from "@leaderlab/ledger";
+import type { Channel, ChannelPolicy, GraphChange, GraphView } from "@leaderlab/ledger";
 import { describeFeatures } from "@leaderlab/lnd-node";
 import type * as lnd from "@leaderlab/proto/lnd";
 import { describeAddresses } from "./announcement.ts";
 import { getChannelPoint, toChannelPointMessage } from "./describe-channel.ts";
 
-/**
- * Returns whether a channel is in a node's graph. The graph contains every announced channel, plus
- * the node's own unannounced channels.
- */
-export function isInGraph(channel: Channel, identity: string): boolean {
-  return channel.status === "open" && (channel.isAnnounced || channel.has(identity));
-}
-
-/** Describes a node in the graph, or returns undefined if it is unknown. */
-export function describeLedgerNode(
-  ledger: Ledger,
-  identity: string,
-): lnd.LightningNodeInput | undefined {
-  const node = ledger.nodeOf(identity);
-  if (node === undefined) return undefined;
+/** Describes a node in the graph. Until its announcement arrives, only its key is known. */
+export function describeGraphMember(graph: GraphView, identity: string): lnd.LightningNodeInput {
+  const node = graph.announcementOf(identity);
+  if (node === undefined) return { pub_key: identity, color: "#000000" };
   return {
-    last_update: ledger.chain.tip.timestamp,
+    last_update: node.updatedAt,
     pub_key: identity,
     alias: node.alias,
     color: node.color,
     addresses: describeAddresses(node.addresses),
-    features: describeFeatures(node.features ?? []),
+    features: describeFeatures(node.features),
   };
 }
 
 /** Describes a channel in the graph. */
-export function describeEdge(channel: Channel): lnd.ChannelEdgeInput {
+export function describeEdge(graph: GraphView, channel: Channel): lnd.ChannelEdgeInput {
   const [node1, node2] = [channel.terms.funder, channel.terms.fundee].sort() as [string, string];
-  const policies = [node1, node2].map((side) => channel.policies.get(side));
+  const policies = [node1, node2].map((side) => graph.policyOf(channel, side));
   const [first, second] = policies;
   return {
     channel_id: graphId(channel),
@@ -49,7 +38,7 @@ export function describeEdge(channel: Channel): lnd.ChannelEdgeInput {
 /**
  * Returns a channel's id in the graph. A zero-conf channel uses its alias until it is announced.
  */
-function graphId({ isAnnounced, confirmedId, id }: Channel): string {
+export function graphId({ isAnnounced, confirmedId, id }: Channel): string {
   return isAnnounced ? confirmedId : id;
 }
 
@@ -69,11 +58,11 @@ function describePolicy(policy: ChannelPolicy): lnd.RoutingPolicyInput {
 
 /** Converts a graph change to a SubscribeChannelGraph message. */
 export function describeGraphChange(
-  ledger: Ledger,
+  graph: GraphView,
   change: GraphChange,
 ): lnd.GraphTopologyUpdateInput {
   if (change.kind === "node") {
-    const node = ledger.nodeOf(change.identity);
+    const node = graph.announcementOf(change.identity);
     return {
       node_updates: [
         {
@@ -96,7 +85,7 @@ export function describeGraphChange(
   if (change.kind === "closed") {
     return { closed_chans: [{ ...common, closed_height: change.height }] };
   }
-  const policy = channel.policies.get(change.from);
+  const policy = graph.policyOf(channel, change.from);
   return {
     channel_updates: [
       {

@@ -28,6 +28,7 @@ export const paymentFields = [
         amp_invoice_state: outputOnly,
       },
     },
+    ListPayments: { noEffect: { omit_hops: "as in lnd without native SQL" } },
     LookupHtlcResolution: { noEffect: { chan_id: notStored, htlc_index: notStored } },
   }),
   ...fieldRules(lnd.router, {

@@ -117,6 +117,8 @@ export interface PaymentLimits extends RouteLimits {
   readonly timeoutMs?: number;
   /** Whether the client's `dest_features` rule out every route. */
   readonly isUnroutable?: boolean;
+  /** Whether the graph must confirm that the payee accepts a payment address. */
+  readonly needsKnownFeatures?: boolean;
 }
 
 /**

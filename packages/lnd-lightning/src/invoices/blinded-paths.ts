@@ -3,7 +3,6 @@ import type { Channel, ChannelPolicy, Ledger } from "@leaderlab/ledger";
 import { LndError } from "@leaderlab/lnd-node";
 import { publicKeyOf } from "@leaderlab/lnd-node/crypto";
 import type * as lnd from "@leaderlab/proto/lnd";
-import { isInGraph } from "../channels/describe-graph.ts";
 import { readVertex } from "../htlc/check-limits.ts";
 import { encodeHopHint } from "../payment-request/encode-payment-request.ts";
 import type { BlindedPaymentPath, HopHint } from "../payment-request/payment-request.ts";
@@ -72,8 +71,8 @@ function findRelays(
   { identity, ledger, amountMsat }: BlindedPathOptions,
   { realHops, hops, omitted, incomingChannels }: ReturnType<typeof readLimits>,
 ): readonly (readonly Relay[])[] {
-  const graphChannels = (node: string) =>
-    ledger?.channelsOf(node).filter((channel) => isInGraph(channel, identity)) ?? [];
+  const graph = ledger?.gossip.viewOf(identity);
+  const graphChannels = (node: string) => graph?.channelsOf(node) ?? [];
   const candidates: (readonly Relay[])[] = [[]];
   for (const relays of candidates) {
     if (relays.length >= hops || candidates.length >= maxCandidates) break;
@@ -87,10 +86,10 @@ function findRelays(
     const excluded = [identity, ...omitted, ...relays.map(({ node }) => node)];
     for (const channel of channels) {
       const node = channel.peerOf(next);
-      const policy = channel.policies.get(node);
+      const policy = graph?.policyOf(channel, node);
       if (!policy || excluded.includes(node) || amountMsat > channel.terms.capacity * 1000n)
         continue;
-      if (ledger?.nodeOf(node)?.features?.includes(25))
+      if (graph?.announcementOf(node)?.features.includes(25))
         candidates.push([{ node, channel, policy }, ...relays]);
     }
   }

@@ -3,7 +3,7 @@ import type * as lnd from "@leaderlab/proto/lnd";
 import { encodeAddress } from "../chain/address.ts";
 import type { NetworkParams } from "../chain/network-params.ts";
 import { describeShare } from "../htlc/amp.ts";
-import { accountableRecord, encodeRecords, toRpcRecords } from "../htlc/custom-records.ts";
+import { encodeRecords, toRpcRecords } from "../htlc/custom-records.ts";
 import { readTrustedRequest } from "../payment-request/request-fields.ts";
 import { describeRouteHints } from "../payment-request/route-hints.ts";
 import { paidMsat } from "./htlc-sets.ts";
@@ -29,7 +29,8 @@ export function describeInvoice(
   return {
     memo: invoice.memo,
     r_preimage: Buffer.from(invoice.preimage, "hex"),
-    r_hash: Buffer.from(invoice.hash, "hex"),
+    // lnd derives the hash from the payment request or the preimage. Spontaneous AMP has neither.
+    r_hash: Buffer.from(request || invoice.preimage ? invoice.hash : "", "hex"),
     value: String(BigInt(invoice.valueMsat) / 1000n),
     value_msat: invoice.valueMsat,
     settled: state === "SETTLED",
@@ -76,8 +77,8 @@ function describeHtlc(htlc: InvoiceHtlc, invoice: InvoiceRecord): lnd.InvoiceHTL
         preimage: Buffer.from(htlc.amp.preimage, "hex"),
       },
     }),
-    custom_records: toRpcRecords({ ...accountableRecord, ...htlc.records }),
-    custom_channel_data: encodeRecords({ ...accountableRecord, ...htlc.records }),
+    custom_records: toRpcRecords(htlc.records ?? {}),
+    custom_channel_data: encodeRecords(htlc.records ?? {}),
   };
 }
 

@@ -121,6 +121,15 @@ export class InvoiceRegistry {
     });
   }
 
+  /** Deletes a canceled invoice. Rejects with an `LndError` if it is missing or not canceled. */
+  async deleteCanceled(hash: string): Promise<void> {
+    const invoice = await this.find(hash);
+    if (invoice === undefined)
+      throw new LndError((await this.isEmpty()) ? "noInvoices" : "invoiceNotFound");
+    if (invoice.state !== "CANCELED") throw new LndError("invoiceNotCanceled");
+    await this.#queue.run(hash, () => this.#store.delete(hash));
+  }
+
   /**
    * Settles an accepted hold invoice, unless it is already settled. Rejects with an `LndError` if
    * the invoice is open, canceled or missing.

@@ -50,6 +50,8 @@ export interface InvoiceStore {
    * index when the invoice becomes SETTLED.
    */
   update(hash: string, change: InvoiceUpdater): Promise<InvoiceRecord | undefined>;
+  /** Deletes an invoice that was never settled. Does nothing if it does not exist. */
+  delete(hash: string): Promise<void>;
   /** Iterates over invoices by add index. */
   list(from: ListCursor): AsyncIterable<InvoiceRecord>;
   /** Iterates over settled invoices in order of settlement. */
@@ -78,6 +80,7 @@ export function createInvoiceStore(store: KeyValueStore): InvoiceStore {
     findByAddress: (paymentAddr) => findByIndex(byAddress, hexKey(paymentAddr)),
     findBySetId: (setId) => findByIndex(bySetId, hexKey(setId)),
     update: (hash, change) => updateBuckets(store, (tx) => updateInvoice(tx, hash, change)),
+    delete: (hash) => updateBuckets(store, (tx) => deleteInvoice(tx, hash)),
     list: (from) => listInvoices(store, from),
     listSettled: (after) => listSettled(store, after),
   };
@@ -131,6 +134,16 @@ async function updateInvoice(
   }
   await tx.put(invoices, number, writeRecord(after));
   return after;
+}
+
+async function deleteInvoice(tx: BucketTx, hash: string): Promise<void> {
+  const number = (await tx.get(byHash, hexKey(hash)))?.toString("latin1");
+  if (number === undefined) return;
+  const invoice = readRecord<InvoiceRecord>(await tx.get(invoices, number), "addIndex");
+  tx.delete(invoices, number);
+  tx.delete(byHash, hexKey(hash));
+  if (invoice?.paymentAddr) tx.delete(byAddress, hexKey(invoice.paymentAddr));
+  for (const { amp } of invoice?.htlcs ?? []) if (amp) tx.delete(bySetId, hexKey(amp.setId));
 }
 
 /** Increments a counter and returns its new value, starting at 1. */

@@ -40,7 +40,7 @@ export function spontaneousInvoice(
     settledUnix: 0,
     expirySeconds: 0,
     finalCltvDelta: minDelta,
-    features: isKeysend ? [] : [8, 15, 30],
+    features: isKeysend ? [8] : [8, 15, 30],
     isHold: false,
     isKeysend,
     state: "OPEN",

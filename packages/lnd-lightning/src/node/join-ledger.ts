@@ -7,7 +7,7 @@ import type {
   LedgerEvent,
   LedgerNode,
 } from "@leaderlab/ledger";
-import type { KeyValueStore } from "@leaderlab/lnd-node";
+import { defaultPeerPort, type KeyValueStore } from "@leaderlab/lnd-node";
 import type * as lnd from "@leaderlab/proto/lnd";
 import { pendingUpdate } from "../chain/channel-point.ts";
 import type { NetworkParams } from "../chain/network-params.ts";
@@ -19,7 +19,7 @@ import {
   describeClosed,
   toChannelPointMessage,
 } from "../channels/describe-channel.ts";
-import { describeGraphChange, isInGraph } from "../channels/describe-graph.ts";
+import { describeGraphChange } from "../channels/describe-graph.ts";
 import type { AddressBook } from "../onchain/addresses.ts";
 import { describeTransaction, isWalletTransaction } from "../onchain/describe-transaction.ts";
 import { acceptChannel } from "../opening/accept-channel.ts";
@@ -32,6 +32,8 @@ export interface JoinLedgerDeps extends ChannelServices {
   readonly identity: string;
   readonly forwarder: Forwarder;
   readonly features: readonly number[];
+  /** The ports of `--listen`. */
+  readonly peerPorts: readonly number[];
   readonly network: NetworkParams;
   readonly addresses: AddressBook;
   readonly streams: NodeStreams;
@@ -44,9 +46,6 @@ export interface JoinLedgerDeps extends ChannelServices {
   /** Called with the height of each new block. */
   readonly onBlock: (height: number) => void;
 }
-
-/** The node's default peer address. No port is actually opened. */
-const peerAddress = "127.0.0.1:9735";
 
 /** A node's connection to the ledger. */
 export interface LedgerConnection {
@@ -81,7 +80,8 @@ export async function joinLedger(deps: JoinLedgerDeps): Promise<LedgerConnection
       return announcement.addresses;
     },
     features: deps.features,
-    address: announcement.addresses[0] ?? peerAddress,
+    address: announcement.addresses[0] ?? `127.0.0.1:${deps.peerPorts[0] ?? defaultPeerPort}`,
+    ports: deps.peerPorts,
     payoutScript: addressToScript(payout, network) ?? "",
     negotiate: (proposal) => acceptChannel(proposal, deps),
     forwarder: deps.forwarder,
@@ -125,13 +125,7 @@ function publish(event: LedgerEvent, deps: JoinLedgerDeps): void {
     if (isWalletTransaction(event.transaction, deps)) {
       streams.transactions.publish(describeTransaction(event.transaction, deps));
     }
-  } else if (event.change.kind === "node" || isVisible(event.change.channel, identity)) {
-    streams.graph.publish(describeGraphChange(ledger, event.change));
-  }
-}
-
-function isVisible(channel: Channel, identity: string): boolean {
-  return isInGraph(channel, identity) || channel.closing !== undefined;
+  } else streams.graph.publish(describeGraphChange(ledger.gossip.viewOf(identity), event.change));
 }
 
 /** Converts a channel change to a SubscribeChannelEvents message. */

@@ -24,6 +24,7 @@ export interface NodeServices extends PaymentServices, ChannelServices {
   readonly identity: string;
   readonly network: NetworkParams;
   readonly invoiceDeps: InvoiceDependencies;
+  readonly clock: Clock;
   readonly addresses: AddressBook;
   /** The lab's chain and channels, if the node has any. */
   readonly ledger: Ledger | undefined;
@@ -48,6 +49,7 @@ export interface NodeServicesDeps {
     | "payments"
     | "channelSettings"
     | "externalAddresses"
+    | "peerPorts"
     | "holdExpiryDelta"
   >;
   readonly store: KeyValueStore;
@@ -93,6 +95,7 @@ export async function createNodeServices(deps: NodeServicesDeps): Promise<NodeSe
     ...channels,
     identity,
     features: config.features,
+    peerPorts: config.peerPorts ?? [],
     store,
     signal,
     clock,
@@ -119,6 +122,7 @@ export async function createNodeServices(deps: NodeServicesDeps): Promise<NodeSe
     streams,
     ...paymentServices,
     invoiceDeps,
+    clock,
     stopping: signal,
     ...channels,
     macaroons: deps.macaroons,

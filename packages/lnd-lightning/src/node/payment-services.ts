@@ -75,6 +75,7 @@ export function createPaymentServices(deps: PaymentServicesDeps): PaymentService
       store: createPaymentStore(store, deps.blockHeight),
       paths,
       missionControl,
+      keepsFailedAttempts: config.payments.keepsFailedAttempts,
       sender: new HtlcSender(deps),
       onFault: (error) => log("ERR", "CRTR", `Payment failed: ${error}`),
     }),

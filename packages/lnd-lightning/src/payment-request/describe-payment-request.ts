@@ -29,7 +29,7 @@ export function describePaymentRequest(
     fallback_addr: request.fallback === undefined ? "" : encodeAddress(request.fallback, network),
     cltv_expiry: request.minFinalCltvDelta,
     route_hints: describeRouteHints(request.routeHints),
-    payment_addr: request.paymentAddr ?? Buffer.alloc(0),
+    payment_addr: request.paymentAddr ?? Buffer.alloc(32),
     blinded_paths: request.blindedPaths?.map(describeBlindedPath),
     num_msat: String(amountMsat),
     features: describeFeatures(request.features),

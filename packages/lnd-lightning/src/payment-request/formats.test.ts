@@ -72,7 +72,7 @@ test("BOLT 11's example of a cup of coffee is decoded, also in upper case", () =
     num_satoshis: "250000",
     timestamp: 1_496_314_658,
     expiry: 60,
-    cltv_expiry: 18,
+    cltv_expiry: 24,
     description: "1 cup coffee",
     payment_addr: bytes(32, 0x11),
     fallback_addr: "",
@@ -98,7 +98,7 @@ test("of two fields the first counts; unknown ones and hashes of another length 
     expiry: "3600",
     description_hash: "",
     fallback_addr: "",
-    payment_addr: bytes(0),
+    payment_addr: bytes(32, 0),
   });
   assertHas(decodeWith(field(19, toWords(key)), field(6, [1, 1])), {
     destination: key.toString("hex"),

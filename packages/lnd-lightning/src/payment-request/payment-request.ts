@@ -74,4 +74,4 @@ export const maxRequestLength = 7089;
 export const defaultExpirySeconds = 3600;
 
 /** The final CLTV delta if a request specifies none. */
-export const defaultFinalCltvDelta = 18;
+export const defaultFinalCltvDelta = 24;

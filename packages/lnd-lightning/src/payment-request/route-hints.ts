@@ -54,7 +54,7 @@ export function privateHints(ledger: Ledger, identity: string, amountMsat: bigin
     if (amountMsat > 0n && coveredMsat >= 2n * amountMsat) break;
     const peer = channel.peerOf(identity);
     const policy = channel.policies.get(peer);
-    if (!policy || !ledger.channelsOf(peer).some(({ isAnnounced }) => isAnnounced)) continue;
+    if (!policy || !ledger.gossip.viewOf(identity).isPublic(peer)) continue;
     coveredMsat += inboundMsat;
     const hop = {
       nodeId: Buffer.from(peer, "hex"),

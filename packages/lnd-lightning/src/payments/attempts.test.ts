@@ -18,7 +18,8 @@ import type {
   PaymentHop,
   PaymentRecord,
 } from "../htlc/payment-record.ts";
-import { MissionControl, pairResults } from "../routing/mission-control.ts";
+import { interpretResult } from "../routing/interpret-result.ts";
+import { MissionControl } from "../routing/mission-control.ts";
 import type { Pathfinder, RouteQuery } from "../routing/pathfinder.ts";
 import { mapConcurrently } from "../streams/map-concurrently.ts";
 import { failedAttempt } from "./failed-attempt.ts";
@@ -118,6 +119,8 @@ test("a payment ends with its last attempt, and keeps its first reason", () => {
   });
 });
 
+const payer = { identity: "a", ledger: undefined };
+
 test("only the payee's refusal and the payer's own wrong expiry end a payment; a blinded path hides the cause", () => {
   for (const [code, sourceIndex, reason] of [
     ["INCORRECT_OR_UNKNOWN_PAYMENT_DETAILS", 2, "FAILURE_REASON_INCORRECT_PAYMENT_DETAILS"],
@@ -126,7 +129,7 @@ test("only the payee's refusal and the payer's own wrong expiry end a payment; a
     ["EXPIRY_TOO_SOON", 1, undefined],
     ["UNKNOWN_NEXT_PEER", 0, undefined],
   ] as const) {
-    assert.equal(failedAttempt(failure(code, sourceIndex), makeRoute(1), undefined).reason, reason);
+    assert.equal(failedAttempt(failure(code, sourceIndex), makeRoute(1), payer).reason, reason);
   }
   for (const [blindedAt, sourceIndex, code] of [
     [0, 0, "MPP_TIMEOUT"],
@@ -139,7 +142,7 @@ test("only the payee's refusal and the payer's own wrong expiry end a payment; a
     const result = failedAttempt(
       failure("MPP_TIMEOUT", sourceIndex),
       { ...makeRoute(1), hops },
-      undefined,
+      payer,
     );
     assertHas(result.failure, { code, sourceIndex });
   }
@@ -152,7 +155,7 @@ test("a payment is halved down to 10,000 satoshis while parts are left, within w
       find: async (order: RouteQuery) => orders.push(order) && response,
     } as unknown as Pathfinder;
     const missionControl = new MissionControl("a", { unixNow: () => 0 });
-    await planAttempt({ ...payment, ...changes }, { identity: "a", paths, missionControl });
+    await planAttempt({ ...payment, ...changes }, { paths, missionControl });
     return { amounts: orders.map(({ amountMsat }) => Number(amountMsat)), order: orders[0] };
   };
   const limits = { feeMsat: "25", maxParts: 2 };
@@ -166,38 +169,29 @@ test("a payment is halved down to 10,000 satoshis while parts are left, within w
     order: { feeMsat: "15" },
   });
   assertHas(await plan({ ...large, limits: { ...limits, maxPartMsat: "1" } }), { amounts: [1] });
-  const { order } = await plan({ attempts: [failed(500, "TEMPORARY_CHANNEL_FAILURE", 1)] });
-  const chance = (from: string, to: string, amountMsat: bigint) =>
-    order?.probability?.({ from, to, capacityMsat: 0n }, amountMsat);
-  assert.deepEqual(
-    [
-      chance("b", "c", 500n),
-      chance("b", "c", 499n),
-      chance("b", "d", 500n),
-      chance("d", "c", 500n),
-    ],
-    [0, 0.6, 0.6, 0.6],
-  );
 });
 
-test("a failure is blamed on the pair after its source, and only some depend on the amount", () => {
-  const reached = { from: "a", to: "b", isSuccess: true, amountMsat: 510n };
-  const second = (isSuccess: boolean, amountMsat: bigint) => [
-    reached,
-    { from: "b", to: "c", isSuccess, amountMsat },
-  ];
-  for (const [ended, expected] of [
-    [attempt(500), []],
-    [failed(500, "UNKNOWN_NEXT_PEER", 0), []],
-    [succeeded(500), second(true, 500n)],
-    [failed(500, "MPP_TIMEOUT", 2), second(true, 500n)],
-    [failed(500, "TEMPORARY_CHANNEL_FAILURE", 1), second(false, 500n)],
-    [failed(500, "INVALID_ONION_BLINDING", 1), second(false, 500n)],
-    [failed(500, "FEE_INSUFFICIENT", 1), second(false, 0n)],
-    [failed(500, "FINAL_INCORRECT_HTLC_AMOUNT", 2), second(false, 0n)],
-  ] as const) {
-    assert.deepEqual(pairResults(ended, "a"), expected);
-  }
+test("a failure is blamed on a pair or a node, depending on its code and source", () => {
+  const blame = (...args: Parameters<typeof failure>) => {
+    const {
+      pairs,
+      failedNode = "nobody",
+      policyPair,
+    } = interpretResult(makeRoute(500), failure(...args));
+    const results = pairs.map(
+      ({ index, isSuccess, amountMsat }) => `${index}${isSuccess ? "+" : "-"}${amountMsat}`,
+    );
+    return [...results, failedNode, ...(policyPair ? ["second chance"] : [])].join(" ");
+  };
+  assert.equal(blame("UNKNOWN_NEXT_PEER", 0), "nobody");
+  assert.equal(blame("MPP_TIMEOUT", 2), "0+510 1+500 nobody");
+  assert.equal(blame("TEMPORARY_CHANNEL_FAILURE", 1), "0+510 1-500 nobody");
+  assert.equal(blame("UNKNOWN_NEXT_PEER", 1), "1-0 nobody");
+  assert.equal(blame("CHANNEL_DISABLED", 1), "0+510 1-0 nobody second chance");
+  assert.equal(blame("FEE_INSUFFICIENT", 1), "0-0 1-0 b second chance");
+  assert.equal(blame("EXPIRY_TOO_SOON", 1), "0-0 1-0 b");
+  assert.equal(blame("FINAL_INCORRECT_HTLC_AMOUNT", 2), "0+510 1-0 nobody");
+  assert.equal(blame("INVALID_ONION_BLINDING", 2), "0+510 1-0 c");
 });
 
 test("mission control keeps successes below failures, and a failure fades by half each hour", async () => {
@@ -209,7 +203,10 @@ test("mission control keeps successes below failures, and a failure fades by hal
     control.reportResult(ended);
     assertHas(control.pair("b", "c"), { successMsat, failMsat });
   };
-  assert.deepEqual([chance(1n), chance(1n, "b", 0n, "a"), chance(1n, "c", 1n)], [0.6, 1, 0.4497]);
+  assert.deepEqual(
+    [chance(1n), chance(1n, "b", 0n, "a"), chance(1n, "c", 1n)],
+    [0.6, 0.95, 0.4497],
+  );
   assert.equal(chance(9999n, "c", 10_000n), 0.45);
   learn(succeeded(500), 500n, 0n);
   learn(succeeded(400), 500n, 0n);
@@ -219,8 +216,9 @@ test("mission control keeps successes below failures, and a failure fades by hal
   await clock.advance(3_600_000);
   assert.deepEqual([chance(500n), chance(500n, "d")], [0.2, 0.4]);
   learn(succeeded(500), 500n, 501n);
+  learn(failed(500, "FEE_INSUFFICIENT", 1), 500n, 501n);
   learn(failed(500, "FEE_INSUFFICIENT", 1), 0n, 0n);
-  assert.equal(control.pairs.length, 2);
+  assert.equal(control.pairs.length, 4);
 });
 
 test("an attempt is stored only if its payment is as it was planned, and payments are listed across pages", async () => {
@@ -238,7 +236,8 @@ test("an attempt is stored only if its payment is as it was planned, and payment
     store.update("09", (same) => same),
     /isn't initiated/,
   );
-  const ascending = Array.from({ length: 1002 }, (_, index) => index + 1);
+  // The refused duplicate and the second part have each used up an index.
+  const ascending = [1, ...Array.from({ length: 1001 }, (_, index) => index + 4)];
   for (const index of ascending.slice(1))
     await store.begin({ ...payment, hash: String(index).padStart(4, "0") });
   const [forward, backward] = [[], []] as [number[], number[]];

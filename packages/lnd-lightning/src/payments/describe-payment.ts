@@ -16,7 +16,7 @@ import {
 const noPreimage = "00".repeat(32);
 
 /** Converts a payment to its RPC message. Mirrors: lnd routerrpc MarshallPayment. */
-export function describePayment(payment: PaymentRecord, omitHops = false): lnd.PaymentInput {
+export function describePayment(payment: PaymentRecord): lnd.PaymentInput {
   const feeMsat = payment.attempts
     .filter(({ status }) => status === "SUCCEEDED")
     .reduce((sum, { route }) => sum + routeFeeMsat(route), 0n);
@@ -33,7 +33,7 @@ export function describePayment(payment: PaymentRecord, omitHops = false): lnd.P
     payment_request: payment.paymentRequest,
     status: payment.status,
     creation_time_ns: nanoseconds(payment.createdUnixMs),
-    htlcs: payment.attempts.map((attempt) => describeAttempt(attempt, omitHops)),
+    htlcs: payment.attempts.map((attempt) => describeAttempt(attempt)),
     payment_index: payment.index,
     failure_reason: payment.failureReason,
     first_hop_custom_records: toRpcRecords(payment.firstHopRecords),
@@ -41,7 +41,7 @@ export function describePayment(payment: PaymentRecord, omitHops = false): lnd.P
 }
 
 /** Converts a payment attempt to its RPC message. */
-export function describeAttempt(attempt: PaymentAttempt, omitHops = false): lnd.HTLCAttemptInput {
+export function describeAttempt(attempt: PaymentAttempt): lnd.HTLCAttemptInput {
   const { failure, route } = attempt;
   return {
     attempt_id: attempt.id,
@@ -52,7 +52,6 @@ export function describeAttempt(attempt: PaymentAttempt, omitHops = false): lnd.
     route: {
       ...describeRoute(route),
       first_hop_amount_msat: route.totalMsat,
-      ...(omitHops && { hops: [] }),
     },
     ...(failure !== undefined && { failure: describeFailure(failure, route) }),
   };
@@ -68,6 +67,11 @@ function describeFailure(
     failure_source_index: sourceIndex,
     ...(code === "INCORRECT_OR_UNKNOWN_PAYMENT_DETAILS" && { height }),
     ...(isAmountFailure && { htlc_msat: String(incomingMsat(route, sourceIndex)) }),
+    ...(code === "FINAL_INCORRECT_HTLC_AMOUNT" && {
+      htlc_msat: String(incomingMsat(route, sourceIndex - 1)),
+    }),
+    // Onions are not simulated, so only the size is right.
+    ...(code.startsWith("INVALID_ONION") && { onion_sha_256: Buffer.alloc(32) }),
     ...(code.endsWith("INCORRECT_CLTV_EXPIRY") && {
       cltv_expiry: route.hops[sourceIndex - 2]?.expiry ?? route.totalTimeLock,
     }),
@@ -125,7 +129,8 @@ function fromHex(hex = ""): Buffer {
 }
 
 function toSat(msat: string | bigint): string {
-  return String(BigInt(msat) / 1000n);
+  // A negative fee in a client's route wraps around, because lnd's amounts are unsigned.
+  return String(BigInt.asUintN(64, BigInt(msat)) / 1000n);
 }
 
 function nanoseconds(unixMs: number): string {

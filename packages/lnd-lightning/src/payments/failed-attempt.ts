@@ -1,10 +1,6 @@
-import type { Ledger, WireFailure } from "@leaderlab/ledger";
-import type {
-  AttemptFailure,
-  FailureReason,
-  PaymentHop,
-  PaymentRoute,
-} from "../htlc/payment-record.ts";
+import type { Channel, Ledger, WireFailure } from "@leaderlab/ledger";
+import type { AttemptFailure, PaymentRoute } from "../htlc/payment-record.ts";
+import { interpretResult } from "../routing/interpret-result.ts";
 import type { AttemptResult } from "./payment-state.ts";
 
 /** The failure codes that include a channel update (BOLT 4). */
@@ -17,43 +13,49 @@ const codesWithUpdate: ReadonlySet<WireFailure> = new Set([
   "TEMPORARY_CHANNEL_FAILURE",
 ]);
 
-/**
- * Returns a failure as the payer sees it. `reason` is set if retrying over another route cannot
- * help.
- */
-export function failedAttempt(
-  failure: AttemptFailure,
-  { hops }: PaymentRoute,
-  ledger: Ledger | undefined,
-): AttemptResult {
-  const introduction = hops.findIndex(({ blindingPoint }) => blindingPoint !== undefined) + 1;
-  if (introduction > 0 && introduction < hops.length && failure.sourceIndex >= introduction) {
-    // A blinded path does not reveal what went wrong inside it.
-    return { failure: { ...failure, code: "INVALID_ONION_BLINDING", sourceIndex: introduction } };
-  }
-  const hop = hops[failure.sourceIndex];
-  const update =
-    hop && ledger && codesWithUpdate.has(failure.code)
-      ? buildChannelUpdate(ledger, hop)
-      : undefined;
-  return { failure: { ...failure, update }, reason: terminalReason(failure) };
+/** The node that sent a failed attempt. */
+export interface FailureContext {
+  readonly identity: string;
+  readonly ledger: Ledger | undefined;
+  /** Whether an interceptor failed the HTLC. Its update describes the incoming channel. */
+  readonly isIntercepted?: boolean | undefined;
 }
 
-function terminalReason({ code, sourceIndex }: AttemptFailure): FailureReason | undefined {
-  if (code === "INCORRECT_OR_UNKNOWN_PAYMENT_DETAILS")
-    return "FAILURE_REASON_INCORRECT_PAYMENT_DETAILS";
-  const isLocalFailure =
-    sourceIndex === 0 && (code === "EXPIRY_TOO_SOON" || code === "EXPIRY_TOO_FAR");
-  return isLocalFailure ? "FAILURE_REASON_ERROR" : undefined;
+/**
+ * Returns a failure as the payer sees it, and applies its channel update to the payer's graph.
+ * `reason` is set if retrying over another route cannot help.
+ */
+export function failedAttempt(
+  reported: AttemptFailure,
+  route: PaymentRoute,
+  { identity, ledger, isIntercepted }: FailureContext,
+): AttemptResult {
+  const { hops } = route;
+  const withReason = (failure: AttemptFailure) => ({
+    failure,
+    reason: interpretResult(route, failure).reason,
+  });
+  const { code, sourceIndex } = reported;
+  const introduction = hops.findIndex(({ blindingPoint }) => blindingPoint !== undefined) + 1;
+  if (introduction > 0 && introduction < hops.length && sourceIndex >= introduction) {
+    // A blinded path does not reveal what went wrong inside it.
+    return withReason({ ...reported, code: "INVALID_ONION_BLINDING", sourceIndex: introduction });
+  }
+  const channelId = hops[isIntercepted ? sourceIndex - 1 : sourceIndex]?.chanId ?? "";
+  const channel = codesWithUpdate.has(code) ? ledger?.channelOf(channelId) : undefined;
+  if (channel === undefined) return withReason(reported);
+  const source = hops[sourceIndex - 1]?.pubKey ?? identity;
+  ledger?.gossip.applyUpdate(identity, channel, source);
+  return withReason({ ...reported, update: buildChannelUpdate(channel, channelId, source) });
 }
 
 function buildChannelUpdate(
-  ledger: Ledger,
-  { chanId, pubKey: to }: PaymentHop,
+  channel: Channel,
+  chanId: string,
+  from: string,
 ): AttemptFailure["update"] {
-  const channel = ledger.channelOf(chanId);
-  const from = channel?.peerOf(to) ?? "";
-  const policy = channel?.policies.get(from);
+  const to = channel.peerOf(from);
+  const policy = channel.policies.get(from);
   if (policy === undefined) return undefined;
   return {
     chan_id: chanId,

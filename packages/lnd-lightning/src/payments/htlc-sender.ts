@@ -8,6 +8,7 @@ import type {
   Ledger,
   SentPayment,
 } from "@leaderlab/ledger";
+import { accountableRecord } from "../htlc/custom-records.ts";
 import { type IncomingPayment, toPayeeFailure } from "../htlc/incoming-payment.ts";
 import type { LightningNetwork, Reply } from "../htlc/lightning-network.ts";
 import {
@@ -44,6 +45,8 @@ interface Delivery {
   readonly attempt: PaymentAttempt;
   /** The route, with any blinded path resolved to real nodes. */
   readonly route: PaymentRoute;
+  /** The height at which the attempt was sent, which a payee reports if it rejects the HTLC. */
+  readonly height: number;
 }
 
 /**
@@ -71,14 +74,14 @@ export class HtlcSender {
   send(payment: PaymentRecord, attempt: PaymentAttempt): AttemptResult | Promise<AttemptResult> {
     const { identity, network } = this.#deps;
     const route = unblind(attempt.route);
-    const delivery = { payment, attempt, route };
+    const delivery = { payment, attempt, route, height: this.#deps.blockHeight() };
     const ledger = ledgerWithChannels(network);
     const isDirect = route.hops[0]?.chanId === directChannel(identity, getLastHop(route).pubKey);
     if (ledger === undefined || isDirect) return this.#sendDirectly(delivery);
     this.#deps.connect();
     const sent = toSentPayment(identity, delivery);
     return (
-      this.#toResult(ledger.payments.send(sent), attempt) ??
+      this.#toResult(ledger.payments.send(sent), delivery) ??
       this.#awaitResult(ledger, sent, delivery)
     );
   }
@@ -98,7 +101,7 @@ export class HtlcSender {
       const receive = await network.find(getLastHop(delivery.route).pubKey);
       signal.throwIfAborted();
       const progress = ledger.payments.send(sent);
-      const result = this.#toResult(progress, delivery.attempt);
+      const result = this.#toResult(progress, delivery);
       if (result !== undefined) return result;
       if (progress.status === "held") await waitForProgress(ledger, progress, signal);
       if (progress.status !== "arrived") continue;
@@ -109,7 +112,7 @@ export class HtlcSender {
       // it has not.
       else if (reply.outcome === "settled") ledger.payments.settle(progress, reply.preimage);
       else ledger.payments.fail(progress, toPayeeFailure());
-      if (reply?.outcome === "failed") return this.#replyToResult(reply, delivery.attempt);
+      if (reply?.outcome === "failed") return this.#replyToResult(reply, delivery);
     }
   }
 
@@ -124,7 +127,7 @@ export class HtlcSender {
       channelId !== directChannel(identity, pubKey) &&
       !(await network.find(pubKey))
     ) {
-      return this.#toFailedResult({ code: "UNKNOWN_NEXT_PEER", sourceIndex: 0 }, attempt);
+      return this.#toFailedResult({ code: "UNKNOWN_NEXT_PEER", sourceIndex: 0 }, delivery);
     }
     const outgoing = { amountMsat: BigInt(forwardMsat), timeLock: expiry };
     const htlc = {
@@ -153,7 +156,7 @@ export class HtlcSender {
           ? { kind: "settle", preimage: reply.preimage }
           : { kind: "forwardFail" },
       );
-      return this.#replyToResult(reply, attempt);
+      return this.#replyToResult(reply, delivery);
     }
   }
 
@@ -178,35 +181,37 @@ export class HtlcSender {
       totalMsat,
       amp,
       records,
-      wireRecords,
+      // Each forwarding node adds this record.
+      wireRecords: route.hops.length > 1 ? { ...accountableRecord, ...wireRecords } : wireRecords,
       paymentIndex: payment.index,
       htlc: { chanId, htlcIndex, acceptHeight: this.#deps.blockHeight(), expiryHeight },
     };
   }
 
-  #toResult(progress: HtlcProgress, attempt: PaymentAttempt): AttemptResult | undefined {
+  #toResult(progress: HtlcProgress, delivery: Delivery): AttemptResult | undefined {
     if (progress.status === "settled") return { preimage: progress.preimage };
-    return progress.status === "failed" ? this.#toFailedResult(progress, attempt) : undefined;
+    return progress.status === "failed" ? this.#toFailedResult(progress, delivery) : undefined;
   }
 
-  #replyToResult(
-    reply: Exclude<Reply, { outcome: "lost" }>,
-    attempt: PaymentAttempt,
-  ): AttemptResult {
+  #replyToResult(reply: Exclude<Reply, { outcome: "lost" }>, delivery: Delivery): AttemptResult {
     if (reply.outcome === "settled") return { preimage: reply.preimage };
     if (reply.outcome === "failed" && reply.reason !== "FAILURE_REASON_INCORRECT_PAYMENT_DETAILS") {
       return { reason: reply.reason };
     }
     const { code } = toPayeeFailure(reply.outcome === "refused" ? reply.detail : undefined);
-    return this.#toFailedResult({ code, sourceIndex: attempt.route.hops.length }, attempt);
+    return this.#toFailedResult(
+      { code, sourceIndex: delivery.attempt.route.hops.length },
+      delivery,
+    );
   }
 
   #toFailedResult(
-    { code, sourceIndex }: Pick<FailedHtlc, "code" | "sourceIndex">,
-    { route }: PaymentAttempt,
+    { code, sourceIndex, isIntercepted }: Omit<FailedHtlc, "status" | "direction">,
+    { attempt, height }: Delivery,
   ): AttemptResult {
-    const { network, blockHeight } = this.#deps;
-    return failedAttempt({ code, sourceIndex, height: blockHeight() }, route, network.ledger);
+    const { identity, network } = this.#deps;
+    const context = { identity, ledger: network.ledger, isIntercepted };
+    return failedAttempt({ code, sourceIndex, height }, attempt.route, context);
   }
 }
 

@@ -2,6 +2,7 @@ import type { Network } from "@leaderlab/lnd-node";
 import { networkParams } from "../chain/network-params.ts";
 import { childPreimage, sha256Hex } from "../htlc/amp.ts";
 import { blockPadding } from "../htlc/check-limits.ts";
+import { accountableRecord } from "../htlc/custom-records.ts";
 import type { LightningNetwork } from "../htlc/lightning-network.ts";
 import { decodePaymentRequest } from "../payment-request/decode-payment-request.ts";
 import { blindedPayee } from "../routing/blinded-route.ts";
@@ -47,6 +48,7 @@ export async function payFromOutside(
       ...(decoded.features.includes(30) && { amp, hash: sha256Hex(childPreimage(share, amp)) }),
       paymentAddr,
       amountMsat: amountMsat ?? decoded.amountMsat ?? 0n,
+      wireRecords: accountableRecord,
       htlc: {
         chanId: "1",
         htlcIndex,

@@ -73,7 +73,10 @@ export function readIntent(request: routerrpc.SendPaymentRequest, payer: Payer):
       timePreference: request.time_pref,
       maxParts: request.max_parts || partLimits.default,
       maxPartMsat: request.max_shard_size_msat,
-      timeoutMs: (request.timeout_seconds || defaultTimeoutSeconds) * 1000,
+      // A negative timeout means none.
+      ...(request.timeout_seconds >= 0 && {
+        timeoutMs: (request.timeout_seconds || defaultTimeoutSeconds) * 1000,
+      }),
       ...payment.limits,
       hints: [...hints, ...(payment.limits.hints ?? [])],
     },
@@ -150,6 +153,7 @@ function directIntent(
     paymentAddr,
     isAmp,
     limits: {
+      needsKnownFeatures: paymentAddr !== "" && !isAmp && features.length === 0,
       isUnroutable: paymentAddr !== "" && lacksFeature("PAYMENT_ADDR"),
       ...(!supportsMpp && { maxParts: 1 }),
     },

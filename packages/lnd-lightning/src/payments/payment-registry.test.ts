@@ -202,7 +202,7 @@ test("a payment in flight that an earlier release stored is completed, and keeps
   const stored = await lab.store.update(payment.hash, () => former as unknown as PaymentRecord);
   await lab.payments.resume();
   await outcomes(lab, stored);
-  const { htlcs = [] } = describePayment((await lab.payments.find(payment.hash)) ?? stored);
+  const { htlcs = [] } = describePayment((await lab.store.find(payment.hash)) ?? stored);
   assert.deepEqual(
     htlcs.map(({ status }) => status),
     ["FAILED", "SUCCEEDED"],

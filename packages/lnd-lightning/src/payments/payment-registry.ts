@@ -26,6 +26,8 @@ export interface PaymentRegistryDeps extends PlanDeps {
   readonly store: PaymentStore;
   readonly sender: HtlcSender;
   readonly network?: Pick<LightningNetwork, "failures">;
+  /** `--keep-failed-payment-attempts`. Default: false. */
+  readonly keepsFailedAttempts?: boolean | undefined;
   readonly clock: Pick<Clock, "unixNow" | "setTimer">;
   readonly random: Pick<Random, "nextBytes">;
   /**
@@ -113,19 +115,41 @@ export class PaymentRegistry {
    * this process has already started, which is possible before SERVER_ACTIVE.
    */
   async resume(): Promise<void> {
-    for await (const payment of this.list({ offset: 0, isReversed: false })) {
-      for (const attempt of payment.attempts) this.#deps.missionControl.reportResult(attempt);
+    const { store, missionControl } = this.#deps;
+    const resetUnixMs = await store.readResetTime();
+    for await (const payment of store.list({ offset: 0, isReversed: false })) {
+      for (const attempt of payment.attempts)
+        if (attempt.endUnixMs > resetUnixMs) missionControl.reportResult(attempt);
       const isActive = this.#activeIndexes.has(payment.index);
       if (payment.status === "IN_FLIGHT" && !isActive) this.#start(payment);
     }
   }
 
-  find(hash: string): Promise<PaymentRecord | undefined> {
-    return this.#deps.store.find(hash);
+  /** Clears mission control, and keeps the next process from rebuilding it from older attempts. */
+  async resetMissionControl(): Promise<void> {
+    const { store, missionControl, clock } = this.#deps;
+    await store.writeResetTime(clock.unixNow());
+    missionControl.reset();
   }
 
-  list(from: ListCursor): AsyncIterable<PaymentRecord> {
-    return this.#deps.store.list(from);
+  async find(hash: string): Promise<PaymentRecord | undefined> {
+    const payment = await this.#deps.store.find(hash);
+    return payment && this.#hideFailedAttempts(payment);
+  }
+
+  async *list(from: ListCursor): AsyncIterable<PaymentRecord> {
+    for await (const payment of this.#deps.store.list(from))
+      yield this.#hideFailedAttempts(payment);
+  }
+
+  /**
+   * lnd deletes the failed attempts of a payment that it routed once that has finished. They stay
+   * in our database, because mission control is rebuilt from them.
+   */
+  #hideFailedAttempts(payment: PaymentRecord): PaymentRecord {
+    const isKept =
+      this.#deps.keepsFailedAttempts || payment.isManual || payment.status === "IN_FLIGHT";
+    return isKept ? payment : { ...payment, attempts: liveAttempts(payment) };
   }
 
   /**

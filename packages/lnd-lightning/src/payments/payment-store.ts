@@ -54,6 +54,9 @@ export interface PaymentStore {
    * flight.
    */
   delete(hash: string, failedAttemptsOnly: boolean): Promise<boolean>;
+  /** Returns when mission control was last reset, in Unix milliseconds, or 0. */
+  readResetTime(): Promise<number>;
+  writeResetTime(unixMs: number): Promise<void>;
   /** Iterates over payments by index. */
   list(from: ListCursor): AsyncIterable<PaymentRecord>;
 }
@@ -68,8 +71,25 @@ export function createPaymentStore(store: KeyValueStore, blockHeight: () => numb
     hash: string,
     change: (tx: BucketTx, before?: PaymentRecord) => Promise<PaymentRecord>,
   ) => updateBuckets(store, async (tx) => put(tx, await change(tx, await find(tx, hash))));
+  /** Like `write`, for a new payment. As in lnd, a duplicate is refused but uses up an index. */
+  const start: typeof write = async (hash, change) => {
+    try {
+      return await write(hash, change);
+    } catch (error) {
+      const reason = error instanceof LndError && error.reason;
+      if (reason === "paymentInFlight" || reason === "alreadyPaid")
+        await updateBuckets(store, (tx) => nextIndex(tx, "index", 1));
+      throw error;
+    }
+  };
   return {
-    begin: (payment) => write(payment.hash, (tx, before) => begin(tx, payment, before)),
+    begin: (payment) => start(payment.hash, (tx, before) => begin(tx, payment, before)),
+    readResetTime: () =>
+      viewBuckets(store, async (view) =>
+        Number((await view.get(counters, "reset"))?.toString() ?? 0),
+      ),
+    writeResetTime: (unixMs) =>
+      updateBuckets(store, (tx) => tx.put(counters, "reset", Buffer.from(String(unixMs)))),
     find: (hash) => viewBuckets(store, (view) => find(view, hash)),
     update: (hash, change) => write(hash, async (_tx, before) => change(requirePayment(before))),
     attempt: (planned, attempt) =>
@@ -80,8 +100,9 @@ export function createPaymentStore(store: KeyValueStore, blockHeight: () => numb
         return isUnchanged ? addAttempt(tx, current, attempt) : current;
       }),
     attemptManually: (payment, attempt, isPart) =>
-      write(payment.hash, async (tx, before) => {
+      start(payment.hash, async (tx, before) => {
         const joinsExisting = isPart && before?.status === "IN_FLIGHT";
+        if (joinsExisting) await nextIndex(tx, "index", 1);
         return addAttempt(tx, joinsExisting ? before : await begin(tx, payment, before), attempt);
       }),
     delete: (hash, failedAttemptsOnly) =>

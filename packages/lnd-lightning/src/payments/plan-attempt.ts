@@ -1,3 +1,4 @@
+import type * as lnd from "@leaderlab/proto/lnd";
 import { childPreimage, combineShares, sha256Hex } from "../htlc/amp.ts";
 import { blockPadding } from "../htlc/check-limits.ts";
 import {
@@ -9,7 +10,7 @@ import {
   routeFeeMsat,
   withPayload,
 } from "../htlc/payment-record.ts";
-import { type MissionControl, pairResults } from "../routing/mission-control.ts";
+import type { MissionControl } from "../routing/mission-control.ts";
 import type { Pathfinder, RouteQuery } from "../routing/pathfinder.ts";
 import { liveAttempts, maxAttempts, remainingMsat } from "./payment-state.ts";
 
@@ -18,18 +19,12 @@ export type PlannedAttempt = Pick<PaymentAttempt, "route" | "hash">;
 
 /** The dependencies of `planAttempt`. */
 export interface PlanDeps {
-  readonly identity: string;
   readonly paths: Pathfinder;
   readonly missionControl: MissionControl;
 }
 
 /** The smallest part that lnd splits a payment into. */
 const minPartMsat = 10_000_000n;
-/**
- * The lowest probability for a node pair that failed only in other payments. It is above 0, so that
- * a test can retry the route immediately.
- */
-const minProbability = 0.01;
 
 /**
  * Returns the next attempt, or the failure reason if there is no route. Halves the amount until a
@@ -39,7 +34,14 @@ export async function planAttempt(
   payment: PaymentRecord,
   deps: PlanDeps,
 ): Promise<PlannedAttempt | FailureReason> {
-  const { maxParts = 1, maxPartMsat = "0", isUnroutable } = payment.limits ?? {};
+  const {
+    maxParts = 1,
+    maxPartMsat = "0",
+    isUnroutable,
+    needsKnownFeatures,
+  } = payment.limits ?? {};
+  if (needsKnownFeatures && !deps.paths.knowsFeatures(payment.destination))
+    return "FAILURE_REASON_NO_ROUTE";
   if (isUnroutable || payment.attempts.length >= maxAttempts) return "FAILURE_REASON_NO_ROUTE";
   const query = buildQuery(payment, deps);
   const maySplit = liveAttempts(payment).length + 1 < maxParts;
@@ -58,29 +60,41 @@ export async function planAttempt(
 
 function buildQuery(
   payment: PaymentRecord,
-  { identity, missionControl }: PlanDeps,
+  { missionControl }: PlanDeps,
 ): Omit<RouteQuery, "amountMsat"> {
   const feeMsat = liveAttempts(payment).reduce(
     (rest, { route }) => rest - routeFeeMsat(route),
     BigInt(payment.limits?.feeMsat ?? 0),
   );
-  const failures = payment.attempts
-    .flatMap((attempt) => pairResults(attempt, identity))
-    .filter(({ isSuccess }) => !isSuccess);
   return {
     ...payment.limits,
     feeMsat: String(feeMsat),
     to: payment.destination,
     finalCltvDelta: payment.finalCltvDelta + blockPadding,
     records: payment.records,
-    probability(edge, amountMsat) {
-      const hasFailed = failures.some(
-        (failure) =>
-          failure.from === edge.from && failure.to === edge.to && failure.amountMsat <= amountMsat,
-      );
-      return hasFailed ? 0 : Math.max(minProbability, missionControl.probability(edge, amountMsat));
-    },
+    hints: updateHints(payment),
+    probability: missionControl.probability,
   };
+}
+
+/** Returns a payment's route hints, with the policies that its failed attempts have reported. */
+function updateHints({ limits, attempts }: PaymentRecord): readonly lnd.RouteHint[] {
+  const updates = new Map(
+    attempts.flatMap(({ failure }) =>
+      failure?.update ? [[failure.update.chan_id, failure.update]] : [],
+    ),
+  );
+  return (limits?.hints ?? []).map(({ hop_hints }) => ({
+    hop_hints: hop_hints.map((hop) => {
+      const update = updates.get(hop.chan_id);
+      return {
+        ...hop,
+        fee_base_msat: update?.base_fee ?? hop.fee_base_msat,
+        fee_proportional_millionths: update?.fee_rate ?? hop.fee_proportional_millionths,
+        cltv_expiry_delta: update?.time_lock_delta ?? hop.cltv_expiry_delta,
+      };
+    }),
+  }));
 }
 
 function addPayload(payment: PaymentRecord, found: PaymentRoute): PlannedAttempt {

@@ -1,5 +1,5 @@
 import assert from "node:assert/strict";
-import { test } from "node:test";
+import { beforeEach, test } from "node:test";
 import { sha256 } from "@leaderlab/lnd-node/crypto";
 import { assertHas } from "@leaderlab/lnd-node/testing";
 import type * as lnd from "@leaderlab/proto/lnd";
@@ -44,6 +44,8 @@ async function routeToCarol() {
 const toKey = (request: lnd.routerrpc.ForwardHtlcInterceptRequest) => ({
   incoming_circuit_key: { ...request.incoming_circuit_key },
 });
+
+beforeEach(() => alice.call(router.ResetMissionControl));
 
 let probes = 0;
 const probe = async (route: lnd.RouteInput) =>
@@ -105,7 +107,6 @@ test("a fee is estimated from the graph for a node, and by a probe for an invoic
 });
 
 test("a forwarding node's failure has the amount or expiry that it got, and its policy", async () => {
-  await alice.call(router.ResetMissionControl);
   const route = await routeToCarol();
   assertHas(route, {
     total_fees: "1",
@@ -136,10 +137,13 @@ test("a forwarding node's failure has the amount or expiry that it got, and its 
     cltv_expiry,
     htlc_msat: "0",
   });
-  const now = String(lab.nowUnix());
+  // Bob's second policy failure within a minute counts against all of his channels.
+  const history = { success_time: "0", fail_time: String(lab.nowUnix()), fail_amt_sat: "0" };
   assertHas((await alice.call(router.QueryMissionControl)).pairs, [
-    { node_to: bob.keyBytes, history: { success_amt_sat: "6", success_time: now, fail_time: "0" } },
-    { node_to: carol.keyBytes, history: { success_time: "0", fail_time: now, fail_amt_sat: "0" } },
+    { node_from: alice.keyBytes, node_to: bob.keyBytes, history },
+    { node_from: bob.keyBytes, node_to: alice.keyBytes, history },
+    { node_from: bob.keyBytes, node_to: carol.keyBytes, history },
+    { node_from: carol.keyBytes, node_to: bob.keyBytes, history },
   ]);
   const pair = { from_node: bob.keyBytes, to_node: carol.keyBytes, amt_msat: 1 };
   assertHas(await alice.call(router.QueryProbability, pair), { probability: 0 });
@@ -154,9 +158,6 @@ test("a forwarding node's failure has the amount or expiry that it got, and its 
     channel_update: { channel_flags: bob.key < carol.key ? 2 : 3 },
   });
   await bob.call(router.UpdateChanStatus, { chan_point: second.point, action: "ENABLE" });
-  await carol.assertRejects(router.BuildRoute, { hop_pubkeys: [dave.keyBytes] }, [
-    [{ payment_addr: bytes(32) }, "cannot attach payment addr"],
-  ]);
 });
 
 test("an invalid answer ends an interceptor's stream, and its HTLC is forwarded", async () => {
@@ -214,6 +215,7 @@ test("a payment whose client has left begins no more attempts, if it is cancelab
     [true, "FAILURE_REASON_CANCELED"],
     [false, "FAILURE_REASON_NO_ROUTE"],
   ] as const) {
+    await alice.call(router.ResetMissionControl);
     const states = send(alice, { ...(await createInvoice(carol, { value: 5 })), cancelable });
     const request = await interceptor.one();
     states.cancel();
@@ -353,6 +355,8 @@ test("a route over a blinded path shows its whole fee at the first hop, and keep
     code: "INVALID_ONION_BLINDING",
     failure_source_index: 1,
   });
+  assertHas(await pay(alice, request), { failure_reason: "FAILURE_REASON_NO_ROUTE", htlcs: [] });
+  await alice.call(router.ResetMissionControl);
   const paid = await pay(alice, request);
   assertHas(paid, { status: "SUCCEEDED", fee_msat: String(feeMsat) });
   assertHas(await dave.call(ln.LookupInvoice, { r_hash: hex(paid.payment_hash) }), {

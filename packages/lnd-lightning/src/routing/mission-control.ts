@@ -1,16 +1,7 @@
 import type { Clock } from "@leaderlab/clock";
 import type { EdgeProbability } from "@leaderlab/ledger";
-import { getLastHop, incomingMsat, type PaymentAttempt } from "../htlc/payment-record.ts";
-
-/**
- * What one attempt revealed about a pair of nodes. A failure with amount 0 applies to every amount.
- */
-export interface PairResult {
-  readonly from: string;
-  readonly to: string;
-  readonly isSuccess: boolean;
-  readonly amountMsat: bigint;
-}
+import type { PaymentAttempt } from "../htlc/payment-record.ts";
+import { interpretResult, type PairResult } from "./interpret-result.ts";
 
 /**
  * The history of a node pair: the largest amount that succeeded, and the most recent amount that
@@ -34,26 +25,9 @@ export const apriori = {
 /** The success probability of an amount that has succeeded before. */
 const prevSuccessProbability = 0.95;
 const maxPairs = 10_000;
-
-/**
- * Returns an attempt's result for each node pair. Every pair before the node that reported a
- * failure counts as a success. Local failures are not recorded.
- */
-export function pairResults(
-  { route, failure, status }: PaymentAttempt,
-  identity: string,
-): readonly PairResult[] {
-  if (status !== "SUCCEEDED" && !failure?.sourceIndex) return [];
-  const { code = "", sourceIndex = route.hops.length } = failure ?? {};
-  const failedAt = code.startsWith("FINAL_") ? sourceIndex - 1 : sourceIndex;
-  const dependsOnAmount = code === "TEMPORARY_CHANNEL_FAILURE" || code === "INVALID_ONION_BLINDING";
-  return route.hops.slice(0, failedAt + 1).map(({ pubKey: to }, index) => {
-    const isSuccess = index < failedAt;
-    const sentMsat = incomingMsat(route, index) || BigInt(getLastHop(route).forwardMsat);
-    const from = route.hops[index - 1]?.pubKey ?? identity;
-    return { from, to, isSuccess, amountMsat: isSuccess || dependsOnAmount ? sentMsat : 0n };
-  });
-}
+/** For this long, a failure outweighs failures of larger amounts, and a second chance is used up. */
+const relaxMs = 60_000;
+const maxMsat = 2n ** 64n;
 
 /**
  * Tracks payment results to estimate the success probability of routes. Mirrors: lnd
@@ -64,6 +38,8 @@ export class MissionControl {
   readonly #clock: Pick<Clock, "unixNow">;
   /** Pair histories, keyed by `from` and then by `to`. */
   readonly #pairs = new Map<string, Map<string, PairRecord>>();
+  /** When each pair last got a second chance, keyed by both nodes. */
+  readonly #secondChances = new Map<string, number>();
   #count = 0;
 
   constructor(identity: string, clock: Pick<Clock, "unixNow">) {
@@ -81,36 +57,73 @@ export class MissionControl {
 
   reset(): void {
     this.#pairs.clear();
+    this.#secondChances.clear();
     this.#count = 0;
   }
 
-  reportResult(attempt: PaymentAttempt): void {
-    for (const { from, to, isSuccess, amountMsat } of pairResults(attempt, this.#identity)) {
-      const pair = this.pair(from, to) ?? this.#add(from, to);
-      if (isSuccess) {
-        pair.successUnixMs = attempt.endUnixMs;
-        if (amountMsat > pair.successMsat) pair.successMsat = amountMsat;
-        if (pair.failUnixMs > 0 && amountMsat >= pair.failMsat) pair.failMsat = amountMsat + 1n;
-      } else {
-        pair.failUnixMs = attempt.endUnixMs;
-        pair.failMsat = amountMsat;
-        if (amountMsat <= pair.successMsat) pair.successMsat = amountMsat && amountMsat - 1n;
-      }
+  reportResult({ route, status, failure, endUnixMs }: PaymentAttempt): void {
+    if (status !== "SUCCEEDED" && failure === undefined) return;
+    const { pairs, failedNode, policyPair } = interpretResult(route, failure);
+    const nodes = [this.#identity, ...route.hops.map(({ pubKey }) => pubKey)];
+    const ends = (index: number) => nodes.slice(index, index + 2) as [string, string];
+    if (policyPair !== undefined && this.#takeSecondChance(ends(policyPair).join(), endUnixMs))
+      return;
+    for (const pair of failedNode === undefined ? [] : this.pairs) {
+      if (pair.from !== failedNode && pair.to !== failedNode) continue;
+      Object.assign(pair, {
+        successMsat: 0n,
+        successUnixMs: 0,
+        failMsat: 0n,
+        failUnixMs: endUnixMs,
+      });
     }
+    for (const result of pairs) {
+      const [from, to] = ends(result.index);
+      this.#record(from, to, result, endUnixMs);
+      if (!result.isSuccess && result.amountMsat === 0n) this.#record(to, from, result, endUnixMs);
+    }
+  }
+
+  #record(from: string, to: string, { isSuccess, amountMsat }: PairResult, unixMs: number): void {
+    const pair = this.pair(from, to) ?? this.#add(from, to);
+    if (isSuccess) {
+      pair.successUnixMs = unixMs;
+      if (amountMsat > pair.successMsat) pair.successMsat = amountMsat;
+      if (pair.failUnixMs > 0 && amountMsat >= pair.failMsat) pair.failMsat = amountMsat + 1n;
+    } else if (
+      pair.failUnixMs === 0 ||
+      amountMsat <= pair.failMsat ||
+      unixMs - pair.failUnixMs >= relaxMs
+    ) {
+      pair.failUnixMs = unixMs;
+      pair.failMsat = amountMsat;
+      if (amountMsat <= pair.successMsat) pair.successMsat = amountMsat && amountMsat - 1n;
+    }
+  }
+
+  /** A node is not blamed for an outdated policy, unless that happens twice within a minute. */
+  #takeSecondChance(pair: string, unixMs: number): boolean {
+    if (unixMs - (this.#secondChances.get(pair) ?? -Infinity) <= relaxMs) return false;
+    if (this.#secondChances.size >= maxPairs) this.#secondChances.clear();
+    this.#secondChances.set(pair, unixMs);
+    return true;
   }
 
   /**
    * Estimates the success probability of an edge. An untried pair is estimated from the other pairs
    * of its source node. Failures decay with the half-life.
    */
-  readonly probability: EdgeProbability = ({ from, to, capacityMsat }, amountMsat) => {
-    if (from === this.#identity) return 1;
+  readonly probability: EdgeProbability = ({ from, to, capacityMsat }, sentMsat) => {
+    // The node knows its own balances, so only its failures count, whatever their amount.
+    const isLocal = from === this.#identity;
+    const amountMsat = isLocal ? maxMsat : sentMsat;
     const hasSucceeded = (pair: PairRecord) => amountMsat <= pair.successMsat;
     const penalty = ({ failMsat, failUnixMs }: PairRecord) =>
       failUnixMs > 0 && amountMsat >= failMsat
         ? 2 ** (Math.min(0, failUnixMs - this.#clock.unixNow()) / 1000 / apriori.halfLifeSeconds)
         : 0;
     const history = this.pair(from, to);
+    if (isLocal) return prevSuccessProbability * (1 - (history ? penalty(history) : 0));
     if (history && hasSucceeded(history)) return prevSuccessProbability;
     const siblings = [...(this.#pairs.get(from)?.values() ?? [])];
     const successes = siblings.filter(hasSucceeded).length;

@@ -41,6 +41,9 @@ export interface PathfinderDeps {
 /** The size of an onion, and the approximate size of a hop without custom records. */
 export const onionSize = { bytes: 1300, hopBytes: 50 } as const;
 
+/** The default of `--routerrpc.minrtprob`: less promising routes are not tried. */
+export const minProbability = 0.01;
+
 /** Returns a fake channel id for a direct payment between two nodes. */
 export function directChannel(payer: string, payee: string): string {
   return String(sha256(`${payer} ${payee}`).readBigUInt64BE() >> 1n);
@@ -73,6 +76,20 @@ export class Pathfinder {
       .sort((a, b) => Number(a.route.totalMsat) - Number(b.route.totalMsat));
     if (cheapest === undefined) return results[0] as FoundPath;
     return { ...cheapest, route: withPayload(cheapest.route, { records }) };
+  }
+
+  /** Whether the graph says which features a node supports. Direct payments do not need that. */
+  knowsFeatures(node: string): boolean {
+    const { identity, network } = this.#deps;
+    const graph = ledgerWithChannels(network)?.gossip.viewOf(identity);
+    return graph === undefined || graph.announcementOf(node) !== undefined;
+  }
+
+  /** Whether the graph has a channel from one node to another. */
+  hasEdge(from: string, to: string): boolean {
+    const { identity, network } = this.#deps;
+    const graph = ledgerWithChannels(network)?.gossip.viewOf(identity);
+    return graph === undefined || graph.channelsOf(from).some((channel) => channel.has(to));
   }
 
   /**
@@ -116,6 +133,7 @@ export class Pathfinder {
       maxExpiry: height + (query.cltvLimit || maxCltvExpiry),
       feeLimitMsat: BigInt(query.feeMsat),
       maxHops,
+      minProbability,
       lastHop: query.lastHop || undefined,
       firstChannels: query.firstChannels?.length ? query.firstChannels : undefined,
       hints: hintedChannels(query),
@@ -133,7 +151,8 @@ export class Pathfinder {
     // lnd reports a lack of channels as insufficient balance.
     if (!isAllowed || !(await network.find(to))) return "FAILURE_REASON_INSUFFICIENT_BALANCE";
     const probability = query.probability?.({ from, to, capacityMsat: 0n }, amountMsat) ?? 1;
-    if (probability === 0 || (query.lastHop || from) !== from) return "FAILURE_REASON_NO_ROUTE";
+    if (probability < minProbability || (query.lastHop || from) !== from)
+      return "FAILURE_REASON_NO_ROUTE";
     const [forwardMsat, expiry] = [String(amountMsat), blockHeight() + query.finalCltvDelta];
     const hops = [{ chanId, pubKey: to, forwardMsat, expiry }];
     return { route: { hops, totalMsat: forwardMsat, totalTimeLock: expiry }, probability };
@@ -144,14 +163,16 @@ export class Pathfinder {
    */
   async #findBlinded(query: RouteQuery, path: BlindedPaymentPath): Promise<FoundPath> {
     const { amountMsat, from = this.#deps.identity } = query;
-    const [introduction = "", next] = path.hops.map(({ node }) => node);
+    const nodes = path.hops.map(({ node }) => node);
+    const [introduction = "", next] = nodes;
     const feeMsat =
       BigInt(path.baseFeeMsat) + (amountMsat * BigInt(path.feeRate) + 999_999n) / 1_000_000n;
-    const entry = { from: introduction, to: next ?? "", capacityMsat: 0n };
+    // Mission control blames the last pair for any failure inside the path.
+    const lastPair = { from: nodes.at(-2) ?? "", to: nodes.at(-1) ?? "", capacityMsat: 0n };
     const isUsable =
       amountMsat >= BigInt(path.minHtlcMsat) &&
       amountMsat <= BigInt(path.maxHtlcMsat) &&
-      query.probability?.(entry, amountMsat) !== 0;
+      (query.probability?.(lastPair, amountMsat) ?? 1) >= minProbability;
     if (introduction === from || (next !== undefined && !isUsable))
       return "FAILURE_REASON_NO_ROUTE";
     const found = await this.#findUnblinded({

@@ -1,4 +1,4 @@
-import type { Ledger } from "@leaderlab/ledger";
+import type { GraphView, Ledger } from "@leaderlab/ledger";
 import { LndError } from "@leaderlab/lnd-node";
 import type * as lnd from "@leaderlab/proto/lnd";
 import type { AmpShare } from "../htlc/amp.ts";
@@ -19,7 +19,7 @@ export function readRoute(
   let pubKey = identity;
   let availableBytes: number = onionSize.bytes;
   const hops = route.hops.map((hop): PaymentHop => {
-    pubKey = readHopNode(hop, pubKey, ledger);
+    pubKey = readHopNode(hop, pubKey, ledger?.gossip.viewOf(identity));
     const records = readRecords(hop.custom_records, "customRecordType");
     availableBytes -=
       onionSize.hopBytes + encodeRecords(records).length + hop.encrypted_data.length;
@@ -53,11 +53,11 @@ function readMsat(inMsat: string, inSat: string): string {
 function readHopNode(
   { pub_key, chan_id }: lnd.Hop,
   previous: string,
-  ledger: Ledger | undefined,
+  graph: GraphView | undefined,
 ): string {
   if (!/^([0-9a-f]{2})*$/i.test(pub_key)) throw new LndError("undecodableHopKey", pub_key);
   if (pub_key !== "") return pub_key.toLowerCase().padEnd(66, "0").slice(0, 66);
-  const channel = ledger?.channelOf(chan_id);
+  const channel = graph?.channelOf(chan_id);
   if (channel === undefined) throw new LndError("hopChannelUnknown", chan_id);
   if (!channel.has(previous)) throw new LndError("hopChannelMismatch");
   return channel.peerOf(previous);

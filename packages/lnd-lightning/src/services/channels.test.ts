@@ -267,7 +267,7 @@ test("a policy is accepted up to each of its limits, and the graph's subscribers
     const [changed] = (await graph.one()).channel_updates;
     assert.equal(changed?.routing_policy?.disabled, action === "DISABLE");
   }
-  await alice.assertRejects(router.UpdateChanStatus, {}, [[{}, "channel not found"]]);
+  await alice.assertRejects(router.UpdateChanStatus, {}, [[{}, "invalid hash length of 0"]]);
 });
 
 test("an announcement reports each change, and survives a restart without flags", async () => {
@@ -307,7 +307,7 @@ test("peers exchange custom messages, and their channels are inactive while they
   ];
   const message = { peer: bob.keyBytes, type: 32_768, data: bytes(2) };
   await alice.assertRejects(ln.SendCustomMessage, message, [
-    [{ type: 32_767 }, "type below 32768"],
+    [{ type: 32_767 }, "32767 not in custom range"],
     [{ peer: hex(foreignKey) }, "peer is not connected"],
   ]);
   await alice.call(ln.SendCustomMessage, message);
@@ -315,7 +315,10 @@ test("peers exchange custom messages, and their channels are inactive while they
   await alice.assertRejects(ln.ConnectPeer, {}, [
     [{}, "need: lnc pubkeyhash@hostname"],
     [{ addr: { pubkey: alice.key } }, "connection to self"],
-    [{ addr: { pubkey: bob.key, host: "bob" } }, `already connected to peer: ${bob.key}@bob:9735`],
+    [
+      { addr: { pubkey: bob.key, host: "bob" } },
+      `already connected to peer: ${bob.key}@127.0.0.1:9735`,
+    ],
     [{ addr: { pubkey: foreignKey, host: "x:1" } }, "dial tcp x:1: connect: connection refused"],
   ]);
   await alice.assertRejects(ln.DisconnectPeer, {}, [

@@ -1,10 +1,19 @@
+import type { GraphView } from "@leaderlab/ledger";
 import { LndError } from "@leaderlab/lnd-node";
 import type { routerrpc } from "@leaderlab/proto/lnd";
 import { blockPadding, defaultTimeoutSeconds } from "../htlc/check-limits.ts";
 import { accountableRecord } from "../htlc/custom-records.ts";
-import { type NewPayment, type PaymentRoute, routeFeeMsat } from "../htlc/payment-record.ts";
+import {
+  type FailureReason,
+  type NewPayment,
+  type PaymentRoute,
+  routeFeeMsat,
+} from "../htlc/payment-record.ts";
 import type { NodeServices } from "../node/node-services.ts";
-import { decodePaymentRequest } from "../payment-request/decode-payment-request.ts";
+import {
+  type DecodedRequest,
+  decodePaymentRequest,
+} from "../payment-request/decode-payment-request.ts";
 import { describeRouteHints } from "../payment-request/route-hints.ts";
 import { requireRoute } from "./lightning/query-routes.ts";
 
@@ -22,7 +31,7 @@ export async function estimateRouteFee(
 ): Promise<routerrpc.RouteFeeResponseInput> {
   const { dest, amt_sat, payment_request } = request;
   if ((dest.length === 0) === (payment_request === "")) throw new LndError("estimateTarget");
-  if (payment_request !== "") return probe(services, request, signal);
+  if (payment_request !== "") return probeInvoice(services, request, signal);
   if (dest.length !== 33) throw new LndError("estimateKeyLength");
   if (BigInt(amt_sat) <= 0n) throw new LndError("estimateAmount");
   const { route } = await requireRoute(services.paths, {
@@ -36,31 +45,97 @@ export async function estimateRouteFee(
   return describeFee(route);
 }
 
+/** How many of an invoice's Lightning service providers (LSPs) are probed. */
+const maxLsps = 3;
+
+/** The end of a probe: the payee, or a public node just before it. */
+interface ProbeTarget
+  extends Pick<DecodedRequest, "destination" | "minFinalCltvDelta" | "routeHints" | "paymentAddr"> {
+  readonly amountMsat: bigint;
+}
+
 /**
- * Probes a route by sending a payment with a random hash. If the rejection comes from the payee,
- * the route works.
+ * Probes an invoice's payee. For a private payee, probes each LSP from its route hints instead, and
+ * returns the most expensive result. Mirrors: lnd routerrpc probePaymentRequest.
  */
-async function probe(
-  { network, payments, invoiceDeps }: NodeServices,
+async function probeInvoice(
+  services: NodeServices,
   request: routerrpc.RouteFeeRequest,
   signal: AbortSignal,
 ): Promise<routerrpc.RouteFeeResponseInput> {
-  const { name, requestPrefix: prefix } = network;
-  const decoded = decodePaymentRequest(request.payment_request, { name, prefix });
-  if (!decoded.amountMsat) throw new LndError("estimateRequestAmount");
+  const { network, ledger, identity } = services;
+  const invoice = decodePaymentRequest(request.payment_request, {
+    name: network.name,
+    prefix: network.requestPrefix,
+  });
+  const { amountMsat } = invoice;
+  if (!amountMsat) throw new LndError("estimateRequestAmount");
+  const payee = { ...invoice, amountMsat };
+  const lsps = ledger ? findLsps(payee, ledger.gossip.viewOf(identity)) : [];
+  if (lsps.length === 0) {
+    const route = await probe(services, request, payee, signal);
+    return typeof route === "string" ? { failure_reason: route } : describeFee(route);
+  }
+  let worst: PaymentRoute | undefined;
+  for (const lsp of lsps.slice(0, maxLsps)) {
+    const route = await probe(services, request, lsp, signal);
+    if (typeof route !== "string" && BigInt(route.totalMsat) > BigInt(worst?.totalMsat ?? 0))
+      worst = route;
+  }
+  if (worst === undefined) throw new LndError("lspProbesFailed");
+  return {
+    routing_fee_msat: String(BigInt(worst.totalMsat) - amountMsat),
+    time_lock_delay: worst.totalTimeLock + invoice.minFinalCltvDelta,
+  };
+}
+
+/** Returns the known nodes that lead to an unknown payee, each with its most expensive hint. */
+function findLsps(payee: ProbeTarget, graph: GraphView): readonly ProbeTarget[] {
+  const lsps = new Map<string, ProbeTarget>();
+  if (graph.hasNode(payee.destination.toString("hex"))) return [];
+  for (const hops of payee.routeHints) {
+    const hop = hops.at(-1);
+    const key = hop?.nodeId.toString("hex") ?? "";
+    if (hop === undefined || !graph.hasNode(key)) continue;
+    const feeMsat =
+      BigInt(hop.feeBaseMsat) +
+      (payee.amountMsat * BigInt(hop.feeProportionalMillionths)) / 1_000_000n;
+    const { amountMsat = 0n, minFinalCltvDelta = 0, routeHints = [] } = lsps.get(key) ?? {};
+    lsps.set(key, {
+      ...payee,
+      destination: hop.nodeId,
+      amountMsat: amountMsat > payee.amountMsat + feeMsat ? amountMsat : payee.amountMsat + feeMsat,
+      minFinalCltvDelta: Math.max(minFinalCltvDelta, hop.cltvExpiryDelta),
+      routeHints: hops.length > 1 ? [...routeHints, hops.slice(0, -1)] : routeHints,
+    });
+  }
+  return [...lsps.values()];
+}
+
+/**
+ * Probes a route by sending a payment with a random hash. If the rejection comes from the target,
+ * the route works.
+ */
+async function probe(
+  { identity, payments, invoiceDeps }: NodeServices,
+  request: routerrpc.RouteFeeRequest,
+  target: ProbeTarget,
+  signal: AbortSignal,
+): Promise<PaymentRoute | FailureReason> {
+  if (target.destination.toString("hex") === identity) throw new LndError("selfPayment");
   const payment: NewPayment = {
     hash: Buffer.from(invoiceDeps.random.nextBytes(32)).toString("hex"),
-    destination: decoded.destination.toString("hex"),
-    paymentAddr: decoded.paymentAddr?.toString("hex") ?? "",
-    valueMsat: String(decoded.amountMsat),
+    destination: target.destination.toString("hex"),
+    paymentAddr: target.paymentAddr?.toString("hex") ?? "",
+    valueMsat: String(target.amountMsat),
     paymentRequest: "",
-    finalCltvDelta: decoded.minFinalCltvDelta,
+    finalCltvDelta: target.minFinalCltvDelta,
     createdUnixMs: invoiceDeps.clock.unixNow(),
     firstHopRecords: accountableRecord,
     limits: {
       feeMsat,
       firstChannels: request.outgoing_chan_ids ?? [],
-      hints: describeRouteHints(decoded.routeHints),
+      hints: describeRouteHints(target.routeHints),
       timeoutMs: (request.timeout || defaultTimeoutSeconds) * 1000,
     },
   };
@@ -68,9 +143,9 @@ async function probe(
     if (status === "IN_FLIGHT") continue;
     const probeAttempt =
       failureReason === "FAILURE_REASON_INCORRECT_PAYMENT_DETAILS" && attempts.at(-1);
-    return probeAttempt ? describeFee(probeAttempt.route) : { failure_reason: failureReason };
+    return probeAttempt ? probeAttempt.route : failureReason;
   }
-  return { failure_reason: "FAILURE_REASON_CANCELED" };
+  return "FAILURE_REASON_CANCELED";
 }
 
 function describeFee(route: PaymentRoute): routerrpc.RouteFeeResponseInput {

@@ -80,7 +80,7 @@ test("invoices and payments are listed by index, time and state, from either end
       {
         creation_date: String(start),
         creation_time_ns: `${start}000000000`,
-        htlcs: [{ route: { hops: [], total_amt: "1" } }],
+        htlcs: [{ route: { hops: [{}], total_amt: "1" } }],
       },
     ],
   });

@@ -31,16 +31,18 @@ export function missionControlHandlers({
       })),
     }),
     QueryProbability({ from_node, to_node, amt_msat }) {
-      const { missionControl } = getServices();
+      const { missionControl, paths } = getServices();
       const [from, to] = [readVertex(from_node), readVertex(to_node)];
       const pair = missionControl.pair(from, to);
       return {
-        probability: missionControl.probability({ from, to, capacityMsat: 0n }, BigInt(amt_msat)),
+        probability: paths.hasEdge(from, to)
+          ? missionControl.probability({ from, to, capacityMsat: 0n }, BigInt(amt_msat))
+          : 0,
         history: pair ? describePair(pair) : {},
       };
     },
-    ResetMissionControl() {
-      getServices().missionControl.reset();
+    async ResetMissionControl() {
+      await getServices().payments.resetMissionControl();
       return {};
     },
     GetMissionControlConfig: () => ({ config: settings }),

@@ -62,7 +62,7 @@ test("a request to pay names either an invoice or a node with an amount and a ha
     [{ dest_custom_records: { 65536: bytes(1242) } }, "FAILURE_REASON_INCORRECT_PAYMENT_DETAILS"],
     [{ outgoing_chan_ids: [1] }, noBalance],
     [{ dest: payer.keyBytes, allow_self_payment: true }, noBalance],
-    [{ timeout_seconds: -1 }, "FAILURE_REASON_TIMEOUT"],
+    [{ timeout_seconds: -1 }, "FAILURE_REASON_INCORRECT_PAYMENT_DETAILS"],
   ] as const) {
     assertHas(await pay(payer, { ...direct, ...request }), { status: "FAILED", failure_reason });
   }

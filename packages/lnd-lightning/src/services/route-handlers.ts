@@ -1,7 +1,7 @@
 import { LndError } from "@leaderlab/lnd-node";
 import type * as lnd from "@leaderlab/proto/lnd";
 import type { Handlers } from "@leaderlab/rpc";
-import { formatChannelPoint, requireChannel } from "../chain/channel-point.ts";
+import { formatChannelPoint } from "../chain/channel-point.ts";
 import { readPaymentAddr, readVertex } from "../htlc/check-limits.ts";
 import { readRecords } from "../htlc/custom-records.ts";
 import {
@@ -24,21 +24,35 @@ export function routeHandlers({ getServices }: HandlerDeps): Handlers<lnd.router
       route: describeRoute(await buildRoute(getServices(), request)),
     }),
     SendToRouteV2: async (request) => describeAttempt(await sendToRoute(getServices(), request)),
-    UpdateChanStatus({ chan_point, action }) {
-      const { ledger, identity } = getServices();
-      if (ledger === undefined || chan_point === null) throw new LndError("channelNotFound");
-      const channel = requireChannel(ledger, identity, formatChannelPoint(chan_point));
-      const policy = channel.policies.get(identity);
-      if (policy === undefined) throw new LndError("channelNotFound");
-      ledger.setPolicy(channel, identity, { ...policy, isDisabled: action === "DISABLE" });
+    UpdateChanStatus(request) {
+      updateChannelStatus(getServices(), request);
       return {};
     },
     EstimateRouteFee: (request, call) => estimateRouteFee(getServices(), request, call.signal),
   };
 }
 
+/** Mirrors: lnd netann.ChanStatusManager. */
+function updateChannelStatus(
+  { ledger, identity }: NodeServices,
+  { chan_point, action }: lnd.routerrpc.UpdateChanStatusRequest,
+): void {
+  if (chan_point === null) throw new LndError("hashLength", 0);
+  const point = formatChannelPoint(chan_point);
+  const channel = ledger?.channelAt(point);
+  if (!channel || !ledger?.gossip.viewOf(identity).has(channel))
+    throw new LndError("statusOfUnknownEdge", point);
+  const policy = channel.policies.get(identity);
+  if (policy === undefined) throw new LndError("statusOfForeignEdge");
+  if (action === "ENABLE" && !channel.isActive) throw new LndError("enableInactiveChannel");
+  // Deviates: AUTO enables the channel at once. lnd waits until some time after a reconnect.
+  const isDisabled = action === "DISABLE";
+  if (isDisabled !== policy.isDisabled)
+    ledger.setPolicy(channel, identity, { ...policy, isDisabled });
+}
+
 async function buildRoute(
-  { paths, ledger, identity, channelSettings }: NodeServices,
+  { paths, channelSettings }: NodeServices,
   request: lnd.routerrpc.BuildRouteRequest,
 ): Promise<PaymentRoute> {
   const { outgoing_chan_id: firstChannel } = request;
@@ -56,9 +70,7 @@ async function buildRoute(
   const paymentAddr = readPaymentAddr(request.payment_addr);
   if (paymentAddr === "") return route;
   const { pubKey, forwardMsat } = getLastHop(route);
-  const isInGraph =
-    pubKey === identity || ledger?.channelsOf(pubKey).some((channel) => channel.isAnnounced);
-  if (ledger?.channels.length && !isInGraph) throw new LndError("cannotAttachAddr");
+  if (!paths.knowsFeatures(pubKey)) throw new LndError("cannotAttachAddr");
   return withPayload(route, { paymentAddr, totalMsat: forwardMsat });
 }
 

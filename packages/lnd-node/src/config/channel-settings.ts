@@ -113,3 +113,10 @@ export function toChannelPolicy({ policy }: ChannelSettings): Partial<ChannelPol
     minHtlcMsat: BigInt(minHtlcMsat),
   };
 }
+
+/** Returns the ports of `--listen`. Invalid addresses are left to the validation of the config. */
+export function readPeerPorts(values: FlagValues): readonly number[] {
+  return values
+    .get("listen")
+    .map((text) => Number(/(?:^|:)(\d+)$/.exec(text)?.[1] ?? defaultPeerPort));
+}

@@ -63,4 +63,4 @@ export const invoiceFeatures = [8, 14, 17, 25] as const;
 /** The feature bits of an AMP invoice, which can be paid several times. */
 export const ampInvoiceFeatures = [8, 14, 30] as const;
 /** The feature bits of an invoice with blinded paths, which has no payment address. */
-export const blindedInvoiceFeatures = [8, 15, 17, 25, 262] as const;
+export const blindedInvoiceFeatures = [8, 15, 17, 24, 262] as const;

@@ -9,6 +9,7 @@ import {
   type ChannelSettings,
   readChannelSettings,
   readExternalAddresses,
+  readPeerPorts,
 } from "./channel-settings.ts";
 import { cleanAndExpandPath } from "./clean-path.ts";
 import { ConfigError } from "./config-error.ts";
@@ -110,6 +111,8 @@ export interface LndConfig {
   readonly channelSettings?: ChannelSettings;
   /** `--externalip`, as `HOST:PORT`. */
   readonly externalAddresses?: readonly string[];
+  /** The ports of `--listen`. Default: none. */
+  readonly peerPorts?: readonly number[];
   /** `--invoices.holdexpirydelta` */
   readonly holdExpiryDelta: number;
   readonly alias: string;
@@ -222,6 +225,7 @@ export function buildLndConfig(
     channelConfirmations: values.get("bitcoin.defaultchanconfs"),
     channelSettings: readChannelSettings(values),
     externalAddresses: readExternalAddresses(values),
+    peerPorts: readPeerPorts(values),
     holdExpiryDelta: values.get("invoices.holdexpirydelta"),
     alias: values.get("alias"),
     color: values.get("color"),

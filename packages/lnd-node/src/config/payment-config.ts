@@ -2,6 +2,8 @@ import type { FlagValues } from "./flag-values.ts";
 
 /** How a node receives and forwards payments. */
 export interface PaymentConfig {
+  /** Whether finished payments keep their failed attempts. Default: false. */
+  readonly keepsFailedAttempts?: boolean;
   readonly acceptsAmp: boolean;
   readonly rejectsForwards: boolean;
   readonly allowsCircularRoutes: boolean;
@@ -12,6 +14,7 @@ export interface PaymentConfig {
 
 export function readPaymentConfig(values: FlagValues): PaymentConfig {
   return {
+    keepsFailedAttempts: values.get("keep-failed-payment-attempts"),
     acceptsAmp: values.get("accept-amp"),
     rejectsForwards: values.get("rejecthtlc"),
     allowsCircularRoutes: values.get("allow-circular-route"),

@@ -77,6 +77,9 @@ export const lightningErrors = {
   /** This and the next two are from lnd's source. */
   invoiceSettled: goError("invoice already settled"),
   invoiceCanceled: goError("invoice already canceled"),
+  invoiceNotCanceled: goError("invoice not canceled"),
+  noInvoiceHash: goError("invoice hash must be provided"),
+  hashTextLength: goError((length: number) => `invalid hash string length of ${length}, want 64`),
   invoiceStillOpen: goError("invoice still open"),
 
   // Payments. The first eight are from lnd's source.
@@ -257,9 +260,9 @@ export const lightningErrors = {
   noLabel: goError("cannot label transaction with empty label"),
 
   customMessageType: goError(
-    (min: number) => `refusing to send message with type below ${min} (custom range)`,
+    (type: number) => `msg type: ${type} not in custom range: <unknown> and not overridden`,
   ),
-  peerUnknown: goError("peer is not connected"),
+  peerUnknown: codedError("NOT_FOUND", "peer is not connected"),
   outputLocked: goError("output already locked"),
   outputNotFound: goError("unknown output"),
   lockId: goError("id must be 32 random bytes"),

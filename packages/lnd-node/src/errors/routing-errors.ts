@@ -46,6 +46,24 @@ export const routingErrors = {
   estimateAmount: goError("amount must be greater than 0"),
   estimateRequestAmount: goError("payment request amount must be greater than 0"),
 
+  lspProbesFailed: goError("all LSP probe payments failed"),
+
+  // The graph and peers.
+  outpointFormat: goError("outpoint should be of the form txid:index"),
+  outpointTxid: goError("outpoint txid should be 64 hex chars"),
+  outpointIndex: goError(
+    (index: string, reason: string) =>
+      `invalid output index: strconv.ParseUint: parsing ${index}: ${reason}`,
+  ),
+  edgeAtPointNotFound: codedError("NOT_FOUND", (point: string) => `edge not found: op=${point}`),
+  statusOfUnknownEdge: goError((point: string) => `edge not found: op=${point}`),
+  statusOfForeignEdge: goError("unable to extract ChannelUpdate"),
+  enableInactiveChannel: goError("unable to enable channel which is not currently active"),
+  peerPortSyntax: goError((port: string) => `strconv.Atoi: parsing ${port}: invalid syntax`),
+  peerPortRange: goError((port: string) => `address ${port}: invalid port`),
+  /** The node at the address has another key, so it closes the connection during the handshake. */
+  handshakeClosed: goError("EOF"),
+
   // Blinded paths.
   hintsAndBlindedPaths: goError("can't set both hop hints and add blinded payment paths"),
   noBlindedPathsWanted: goError("blinded max num paths cannot be 0"),

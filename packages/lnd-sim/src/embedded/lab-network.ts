@@ -127,7 +127,7 @@ export class LabNetwork {
       const { methods } = lnd.lightning;
       const peers = await client.unary(methods.ListPeers, {}, { metadata });
       if (!peers.peers.some(({ pub_key }) => pub_key === identity)) {
-        const addr = { pubkey: identity, host: "127.0.0.1:9735" };
+        const addr = { pubkey: identity, host: this.#ledger.nodeOf(identity)?.address };
         await client.unary(methods.ConnectPeer, { addr }, { metadata });
       }
       const order = { node_pubkey: Buffer.from(identity, "hex"), push_sat: pushed };

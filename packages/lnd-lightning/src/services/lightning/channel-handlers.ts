@@ -39,7 +39,8 @@ export function channelHandlers({ getServices, release }: HandlerDeps): Lightnin
         channels: await mapInTurns(found, (channel) => ({
           ...describeChannel(channel, { ledger, identity, network, nowMs }),
           ...(request.peer_alias_lookup && {
-            peer_alias: ledger.nodeOf(channel.peerOf(identity))?.alias ?? "",
+            peer_alias:
+              ledger.gossip.viewOf(identity).announcementOf(channel.peerOf(identity))?.alias ?? "",
           }),
         })),
       };

@@ -1,9 +1,9 @@
 import { mapInTurns } from "@leaderlab/clock";
 import type * as lnd from "@leaderlab/proto/lnd";
 import { getChannelPoint } from "../../channels/describe-channel.ts";
+import { graphId } from "../../channels/describe-graph.ts";
 import type { NodeServices } from "../../node/node-services.ts";
 import type { HandlerDeps, LightningHandlers } from "../handler-deps.ts";
-import { listOpenChannels } from "./channel-handlers.ts";
 import { defaultListLength } from "./invoice-handlers.ts";
 
 const dayMs = 86_400_000;
@@ -28,19 +28,22 @@ function reportFees(services: NodeServices): lnd.FeeReportResponseInput {
         1000n,
     );
   return {
-    channel_fees: listOpenChannels(services).map((channel) => {
-      const policy = channel.policies.get(identity);
-      const rate = policy?.feeRate ?? 0n;
-      return {
-        chan_id: channel.id,
-        channel_point: getChannelPoint(channel),
-        base_fee_msat: String(policy?.baseFeeMsat ?? 0n),
-        inbound_base_fee_msat: Number(policy?.inboundBaseFeeMsat ?? 0n),
-        inbound_fee_per_mil: Number(policy?.inboundFeeRate ?? 0n),
-        fee_per_mil: String(rate),
-        fee_rate: Number(rate) / 1_000_000,
-      };
-    }),
+    channel_fees: ledger?.gossip
+      .viewOf(identity)
+      .channelsOf(identity)
+      .map((channel) => {
+        const policy = channel.policies.get(identity);
+        const rate = policy?.feeRate ?? 0n;
+        return {
+          chan_id: graphId(channel),
+          channel_point: getChannelPoint(channel),
+          base_fee_msat: String(policy?.baseFeeMsat ?? 0n),
+          inbound_base_fee_msat: Number(policy?.inboundBaseFeeMsat ?? 0n),
+          inbound_fee_per_mil: Number(policy?.inboundFeeRate ?? 0n),
+          fee_per_mil: String(rate),
+          fee_rate: Number(rate) / 1_000_000,
+        };
+      }),
     day_fee_sum: feesEarned(1),
     week_fee_sum: feesEarned(7),
     month_fee_sum: feesEarned(30),
@@ -67,10 +70,13 @@ async function listForwardings(
         matchesFilter(request.outgoing_chan_ids, outgoingChannel),
     ) ?? [];
   const page = forwards.slice(offset, offset + (num_max_events || defaultListLength));
-  const peerAlias = (id: string) =>
-    includeAliases
-      ? (ledger?.nodeOf(ledger.channelOf(id)?.peerOf(identity) ?? "")?.alias ?? "")
-      : "";
+  const graph = ledger?.gossip.viewOf(identity);
+  const peerAlias = (id: string, subject: string) => {
+    if (!includeAliases) return "";
+    const peer = graph?.channelOf(id)?.peerOf(identity);
+    if (peer !== undefined) return graph?.announcementOf(peer)?.alias ?? "";
+    return `unable to lookup ${subject}: rpc error: code = NotFound desc = edge not found`;
+  };
   return {
     forwarding_events: await mapInTurns(page, (forward) => ({
       timestamp: Math.floor(forward.atMs / 1000),
@@ -83,8 +89,9 @@ async function listForwardings(
       fee_msat: String(forward.incomingMsat - forward.outgoingMsat),
       amt_in_msat: String(forward.incomingMsat),
       amt_out_msat: String(forward.outgoingMsat),
-      peer_alias_in: peerAlias(forward.incomingChannel),
-      peer_alias_out: peerAlias(forward.outgoingChannel),
+      peer_alias_in: peerAlias(forward.incomingChannel, "peer alias"),
+      // The missing space is in lnd too.
+      peer_alias_out: peerAlias(forward.outgoingChannel, "peeralias"),
       incoming_htlc_id: forward.incomingIndex,
       outgoing_htlc_id: forward.outgoingIndex,
     })),

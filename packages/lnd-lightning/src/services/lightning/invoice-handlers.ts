@@ -41,6 +41,13 @@ export function invoiceHandlers({ getServices, release }: HandlerDeps): Lightnin
       }
       return describeInvoice(found, network);
     },
+    async DeleteCanceledInvoice({ invoice_hash: text }) {
+      if (text === "") throw new LndError("noInvoiceHash");
+      if (text.length !== 64) throw new LndError("hashTextLength", text.length);
+      const hash = readHex(text).toString("hex");
+      await getServices().invoices.deleteCanceled(hash);
+      return { status: `canceled invoice deleted successfully: invoice hash ${hash}` };
+    },
     async ListInvoices(request) {
       const { invoices, network } = getServices();
       const found = await collectPage(invoices.list(readListCursor(request)), request);

@@ -13,7 +13,8 @@ export function messageHandlers({ getServices }: HandlerDeps): LightningHandlers
       if (msg.length === 0) throw new LndError("nothingToVerify");
       const signer = recoverSigner(msg, signature)?.toString("hex");
       const { identity, ledger } = getServices();
-      const isInGraph = signer === identity || ledger?.nodeOf(signer ?? "") !== undefined;
+      const isInGraph =
+        signer === identity || ledger?.gossip.viewOf(identity).hasNode(signer ?? "") === true;
       return { valid: isInGraph, pubkey: signer ?? "" };
     },
   };

@@ -43,6 +43,6 @@ function countChannels({ getServices, getNodeInfo }: HandlerDeps): lnd.GetInfoRe
     num_active_channels: count(({ status, isActive }) => status === "open" && isActive),
     num_inactive_channels: count(({ status, isActive }) => status === "open" && !isActive),
     num_peers: ledger.peers.of(identity).length,
-    synced_to_graph: getNodeInfo().isServing && ledger.peers.of(identity).length > 0,
+    synced_to_graph: getNodeInfo().isServing && ledger.peers.hasHadPeer(identity),
   };
 }

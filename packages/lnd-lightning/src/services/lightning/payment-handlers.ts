@@ -26,7 +26,7 @@ export function paymentHandlers({ getServices }: HandlerDeps): LightningHandlers
       }
       if (request.reversed) found.reverse();
       return {
-        payments: await mapInTurns(found, (payment) => describePayment(payment, request.omit_hops)),
+        payments: await mapInTurns(found, (payment) => describePayment(payment)),
         first_index_offset: found.at(0)?.index ?? 0,
         last_index_offset: found.at(-1)?.index ?? 0,
         total_num_payments: request.count_total_payments

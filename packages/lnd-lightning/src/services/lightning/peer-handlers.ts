@@ -1,11 +1,16 @@
 import type { Ledger } from "@leaderlab/ledger";
 import { describeFeatures, LndError, peerFeatures, readHex, wrapError } from "@leaderlab/lnd-node";
 import type * as lnd from "@leaderlab/proto/lnd";
+import { acceptsPeersAt, parsePeerAddress } from "../../channels/peer-address.ts";
 import { parsePublicKey } from "../../encoding/parse-public-key.ts";
+import { readVertex } from "../../htlc/check-limits.ts";
+import type { NodeServices } from "../../node/node-services.ts";
 import { type HandlerDeps, type LightningHandlers, requireStarted } from "../handler-deps.ts";
 
 /** Message types below this are reserved for the protocol. */
 const minCustomType = 32_768;
+/** lnd's first backoff for a peer that it lost: twice `--minbackoff`. */
+const redialMs = 2000;
 
 /** Returns the peer handlers. Without a ledger there are no peers. */
 export function peerHandlers(deps: HandlerDeps): LightningHandlers {
@@ -23,12 +28,23 @@ export function peerHandlers(deps: HandlerDeps): LightningHandlers {
       const { ledger, identity } = getServices();
       if (ledger === undefined) throw new LndError("notSimulated", "ConnectPeer");
       if (peer === identity) throw new LndError("selfConnection");
-      const peerAddress = `${peer}@${withPort(addr.host)}`;
-      if (ledger.peers.has(identity, peer)) throw new LndError("peerAlreadyConnected", peerAddress);
-      if (ledger.isOnline(peer)) ledger.connect(identity, peer);
-      else if (!perm) throw new LndError("connectionRefused", withPort(addr.host));
-      else if (ledger.nodeOf(peer) !== undefined) ledger.peers.want(identity, peer);
-      return { status: `connection to ${peerAddress} initiated` };
+      const { port, text } = parsePeerAddress(addr.host);
+      const target = ledger.nodeOf(peer);
+      if (ledger.peers.has(identity, peer))
+        throw new LndError("peerAlreadyConnected", `${peer}@${target?.address}`);
+      const listeners = ledger.nodes.filter(
+        (node) => ledger.isOnline(node.identity) && acceptsPeersAt(node, port),
+      );
+      if (target && listeners.includes(target)) ledger.connect(identity, peer, false);
+      else if (!perm) {
+        // Nodes that all use the default port would have to be on different hosts.
+        const isOtherNode = listeners.length === 1 && !(target && acceptsPeersAt(target, port));
+        throw isOtherNode
+          ? new LndError("handshakeClosed")
+          : new LndError("connectionRefused", text);
+      }
+      if (perm && target) ledger.peers.redial(identity, peer);
+      return { status: `connection to ${peer}@${text} initiated` };
     },
     DisconnectPeer({ pub_key }) {
       requireStarted(deps);
@@ -38,14 +54,17 @@ export function peerHandlers(deps: HandlerDeps): LightningHandlers {
       if (ledger?.peers.has(identity, peer) !== true) {
         throw new LndError("peerNotConnected", peer);
       }
+      const willRedial = redials(ledger, peer, identity);
       ledger.disconnect(identity, peer);
+      if (willRedial) scheduleRedial(ledger, peer, getServices());
       return { status: "disconnect initiated" };
     },
-    SendCustomMessage({ peer, type, data }) {
-      const to = parsePublicKey(peer).toString("hex");
-      if (type < minCustomType) throw new LndError("customMessageType", minCustomType);
+    SendCustomMessage({ peer, type: wideType, data }) {
+      const [to, type] = [readVertex(peer), wideType & 0xffff];
       const { ledger, identity } = getServices();
-      if (ledger?.sendMessage(identity, to, type, data) !== true) throw new LndError("peerUnknown");
+      if (!ledger?.peers.has(identity, to)) throw new LndError("peerUnknown");
+      if (type < minCustomType) throw new LndError("customMessageType", type);
+      ledger.sendMessage(identity, to, type, data);
       return { status: "message sent successfully" };
     },
     SubscribeCustomMessages: (_request, call) =>
@@ -77,7 +96,26 @@ function describePeer(ledger: Ledger, identity: string, localKey: string): lnd.P
   };
 }
 
-/** Adds the default peer port to a host without one. */
-function withPort(host: string): string {
-  return /:\d+$/.test(host) ? host : `${host}:9735`;
+/** Whether `from` dials `to` again after losing it: it must want to, and know an address. */
+function redials(ledger: Ledger, from: string, to: string): boolean {
+  const graph = ledger.gossip.viewOf(from);
+  const hasChannel = ledger
+    .channelsOf(from)
+    .some((channel) => channel.has(to) && channel.status !== "closed");
+  const hasAddress =
+    ledger.peers.hasDialed(from, to) || Boolean(graph.announcementOf(to)?.addresses.length);
+  return hasAddress && (hasChannel || ledger.peers.redials(from, to));
+}
+
+function scheduleRedial(
+  ledger: Ledger,
+  peer: string,
+  { identity, clock, stopping }: NodeServices,
+): void {
+  clock.sleep(redialMs, AbortSignal.any([stopping])).then(
+    () =>
+      ledger.isOnline(peer) && ledger.isOnline(identity) && ledger.connect(peer, identity, false),
+    // The node has stopped. Peers with a channel reconnect when it starts again.
+    () => {},
+  );
 }

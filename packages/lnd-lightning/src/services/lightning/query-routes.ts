@@ -10,9 +10,6 @@ import { checkRouteHints } from "../../payment-request/route-hints.ts";
 import { describeRoute } from "../../payments/describe-payment.ts";
 import type { Pathfinder, RouteQuery } from "../../routing/pathfinder.ts";
 
-/** The default of `--routerrpc.minrtprob`. */
-const minProbability = 0.01;
-
 /** Implements Lightning.QueryRoutes. */
 export async function queryRoutes(
   services: NodeServices,
@@ -115,9 +112,6 @@ function createEstimator(
   }
   return (edge, amountMsat) => {
     if (nodes.has(edge.from) || pairs.has(edge.from + edge.to)) return 0;
-    const probability = request.use_mission_control
-      ? missionControl.probability(edge, amountMsat)
-      : 1;
-    return probability < minProbability ? 0 : probability;
+    return request.use_mission_control ? missionControl.probability(edge, amountMsat) : 1;
   };
 }

@@ -65,7 +65,11 @@ export const applicationRows = {
       "[]string",
       "Address or unix socket for REST; repeatable (default: localhost:8080)",
     ),
-    accepted("listen", "[]string"),
+    used(
+      "listen",
+      "[]string",
+      "The port at which the lab's other nodes can connect; no socket is opened",
+    ),
     used("externalip", "[]string", "An address to announce"),
     used("externalhosts", "[]string", "A host name to announce"),
     used("restcors", "[]string", "An origin allowed by CORS, or * for all; repeatable"),
@@ -144,7 +148,11 @@ export const applicationRows = {
     accepted("pending-commit-interval", "time.Duration", "1m0s"),
     accepted("channel-commit-batch-size", "uint32", "10"),
     accepted("fwd-history-delete-batch-size", "int", "10000"),
-    accepted("keep-failed-payment-attempts", "bool"),
+    used(
+      "keep-failed-payment-attempts",
+      "bool",
+      "Keep listing the failed attempts of finished payments",
+    ),
     accepted("store-final-htlc-resolutions", "bool"),
     used(
       "default-remote-max-htlcs",
