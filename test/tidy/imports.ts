@@ -38,6 +38,7 @@ export const allowedImports: { readonly [name: string]: readonly string[] } = {
   proto: [],
   "lnd-timing": ["clock", "golang"],
   ledger: [],
+  bitcoind: ["clock", "files", "ledger"],
   rpc: ["clock", "files", "golang", "proto"],
   election: ["clock", "options"],
   "etcd-server": [
@@ -105,6 +106,7 @@ export const allowedImports: { readonly [name: string]: readonly string[] } = {
     "etcd-server",
     "lnd-sim",
     "lncli",
+    "bitcoind",
     "ledger",
     "cluster",
     "leader-proxy",

@@ -40,6 +40,10 @@ export const commands = {
     summary: "A client for a simulated lnd or a real one, with lncli's own flags and commands.",
     load: async () => (await import("./lncli/run-lncli.ts")).runLncliCommand,
   },
+  "bitcoin-cli": {
+    summary: "Mines and sends coins on a lab's chain, with bitcoin-cli's own flags and commands.",
+    load: async () => (await import("./bitcoin-cli/run-bitcoin-cli.ts")).runBitcoinCliCommand,
+  },
   check: {
     summary: "Checks that probes, proxies and deployments find the leader.",
     load: async () => (await import("./commands/check.ts")).runCheck,
@@ -130,7 +134,7 @@ export const commands = {
 } satisfies { readonly [name: string]: CommandEntry };
 
 /** Commands that imitate real programs. Their output is passed through byte for byte. */
-const dropInCommands: ReadonlySet<string> = new Set(["etcd", "lnd", "lncli"]);
+const dropInCommands: ReadonlySet<string> = new Set(["etcd", "lnd", "lncli", "bitcoin-cli"]);
 
 /**
  * Commands that use exit code 1 for a negative result, and therefore exit with 2 when they cannot

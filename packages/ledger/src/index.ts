@@ -8,9 +8,12 @@
  * @module
  */
 
+export { addressToScript, deriveSpendingKey, scriptToAddress } from "./chain/addresses.ts";
 export type { ChainBlock } from "./chain/block.ts";
 export { bytesToHex, hexToBytes } from "./chain/bytes.ts";
 export type { Chain, ChainTransaction, Coin } from "./chain/chain.ts";
+export { decodeDetails, disassemble } from "./chain/decode.ts";
+export { faucetKeySeed } from "./chain/faucet.ts";
 export type { FeeEstimator } from "./chain/fee-estimator.ts";
 export { LedgerError } from "./chain/ledger-error.ts";
 export type { FundedPsbt, PsbtParts } from "./chain/psbt.ts";

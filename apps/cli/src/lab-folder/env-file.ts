@@ -1,5 +1,5 @@
 import { tryReadText } from "../files/ready-file.ts";
-import { getDefaultNode, type LabInfo } from "./lab-info.ts";
+import { type BitcoindInfo, getDefaultNode, type LabInfo } from "./lab-info.ts";
 
 /** The first line of the text files that a lab writes. A file without it is never replaced. */
 export const generatedHeader = "# Written by leaderlab.";
@@ -21,6 +21,18 @@ export function toEnvironment(info: LabInfo): Readonly<Record<string, string>> {
     LND_MACAROON_HEX: macaroon.toString("hex"),
     LND_MACAROON_BASE64: macaroon.toString("base64"),
     LEADERLAB_API: info.apiUrl,
+    ...(info.bitcoind && toBitcoindVariables(info.bitcoind)),
+  };
+}
+
+function toBitcoindVariables({ url, user, password }: BitcoindInfo) {
+  const { hostname, port } = new URL(url);
+  return {
+    BITCOIND_RPC_URL: url,
+    BITCOIND_RPC_HOST: hostname,
+    BITCOIND_RPC_PORT: port,
+    BITCOIND_RPC_USER: user,
+    BITCOIND_RPC_PASSWORD: password,
   };
 }
 

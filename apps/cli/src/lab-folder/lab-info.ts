@@ -19,6 +19,24 @@ export interface NodeInfo {
   readonly macaroonPath: string;
 }
 
+/** How to connect to the lab's simulated bitcoind. */
+export interface BitcoindInfo {
+  /** The URL of its JSON-RPC, without credentials. */
+  readonly url: string;
+  readonly user: string;
+  readonly password: string;
+}
+
+/** bitcoind's regtest port. */
+export const defaultBitcoindPort = 18_443;
+
+/** The connection details of `up --bitcoind-port 18443` without `--dir`. */
+export const defaultBitcoind: BitcoindInfo = {
+  url: `http://127.0.0.1:${defaultBitcoindPort}`,
+  user: "leaderlab",
+  password: "leaderlab",
+};
+
 /** The content of `lab.json`, which docs/development.md documents. Fields are only ever added. */
 export interface LabInfo {
   readonly format: typeof infoFormat;
@@ -36,6 +54,8 @@ export interface LabInfo {
   readonly proxy: Pick<NodeInfo, "grpcHost" | "restUrl"> | null;
   /** Empty unless the lab has two or more nodes. */
   readonly etcdEndpoints: readonly string[];
+  /** Null with `--no-bitcoind`. */
+  readonly bitcoind?: BitcoindInfo | null;
 }
 
 /** The `format` field, which tells a lab's `lab.json` from any other file of that name. */

@@ -13,6 +13,8 @@ export interface BannerInfo {
   readonly webUrl: string | undefined;
   /** The URL that commands such as `leaderlab time` use to reach the cluster. */
   readonly apiUrl: string;
+  /** The URL of bitcoind's JSON-RPC, if it is served. */
+  readonly bitcoindUrl?: string | undefined;
   /** Nodes outside the cluster. */
   readonly peers: readonly Peer[];
   readonly isEmbeddedEtcd: boolean;
@@ -40,6 +42,7 @@ export function renderBanner(info: BannerInfo, style: Style): string {
         ]),
     ...folderLines(info, style),
     ...listenLine(info, style),
+    ...bitcoindLine(info, style),
     ...snapshot.etcdEndpoints.map((endpoint, index) => {
       const name = (snapshot.members[index]?.name ?? "etcd").padEnd(6);
       return `  ${arrow}  ${style.bold(name)}  ${style.accent(endpoint)}  ${style.dim(kind)}`;
@@ -90,6 +93,15 @@ function listenLine({ listen = loopback }: BannerInfo, style: Style): string[] {
   const text = "other hosts can reach the nodes; containers use host.docker.internal";
   return [
     `  ${style.good("➜")}  ${style.bold("Listen")}  ${style.accent(listen)}  ${style.dim(text)}`,
+  ];
+}
+
+function bitcoindLine({ bitcoindUrl, stored }: BannerInfo, style: Style): string[] {
+  if (bitcoindUrl === undefined) return [];
+  const flag = stored ? `--dir ${quote(stored.dir)}` : `-rpcport=${new URL(bitcoindUrl).port}`;
+  const text = `bitcoind's JSON-RPC: leaderlab bitcoin-cli ${flag} help`;
+  return [
+    `  ${style.good("➜")}  ${style.bold("Chain")}   ${style.accent(bitcoindUrl)}  ${style.dim(text)}`,
   ];
 }
 

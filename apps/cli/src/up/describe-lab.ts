@@ -9,7 +9,7 @@ type Addresses = Pick<Peer, "name" | "rpcAddress" | "restAddress" | "tlsCertPath
 /** Collects the content of `lab.json`. */
 export async function describeLab(
   { cluster, peers, network }: StartedLab,
-  { apiUrl, listen }: Pick<LabInfo, "apiUrl" | "listen">,
+  { apiUrl, listen, bitcoind = null }: Pick<LabInfo, "apiUrl" | "listen" | "bitcoind">,
 ): Promise<LabInfo> {
   const { nodes, proxy, etcdEndpoints } = cluster.snapshot();
   const pubkeys = await network?.readPubkeys();
@@ -36,5 +36,6 @@ export async function describeLab(
     ],
     proxy: proxy && { grpcHost: proxy.grpcAddress ?? "", restUrl: `https://${proxy.restAddress}` },
     etcdEndpoints,
+    bitcoind,
   };
 }

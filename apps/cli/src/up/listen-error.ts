@@ -12,7 +12,8 @@ export function explainListenError(error: unknown, options: UpOptions): string |
   if (code === undefined || port === undefined) return undefined;
   const isProxyPort = Object.values(options.proxy ?? {}).includes(port);
   const { webPort = defaultWebPort } = options;
-  const flag = port === webPort ? "--port" : isProxyPort ? "--proxy-ports" : "--etcd-port";
+  const otherFlag = port === options.bitcoindPort ? "--bitcoind-port" : "--etcd-port";
+  const flag = port === webPort ? "--port" : isProxyPort ? "--proxy-ports" : otherFlag;
   if (code === "EADDRINUSE") return describePortInUse(String(port), flag);
   return `cannot listen on port ${port} (${code}); choose another one with ${flag}`;
 }

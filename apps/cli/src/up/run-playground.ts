@@ -21,6 +21,7 @@ import { checkLndFlags } from "./lnd-flags.ts";
 import { buildNetworkPlan } from "./network-plan.ts";
 import { openPage } from "./open-page.ts";
 import { listenToKeys } from "./playground-keys.ts";
+import { type RunningBitcoind, serveBitcoind } from "./serve-bitcoind.ts";
 import { electionPrefix, type StartedLab, type StartLabDeps, startLab } from "./start-lab.ts";
 import { openStoredLab, type StoredLab } from "./stored-lab.ts";
 import { defaultWebPort } from "./up-flags.ts";
@@ -93,14 +94,26 @@ async function run(options: UpOptions, deps: RunDeps): Promise<void> {
   const started = await startLab(options, deps);
   const { cluster, peers } = started;
   let playground: Playground | undefined;
+  let bitcoind: RunningBitcoind | undefined;
   try {
+    bitcoind = await serveBitcoind(options, started.lightning, deps.random);
     playground = await serve(started, options, terminal);
-    await stored?.publish(await describeLab(started, { ...options, apiUrl: playground.url }));
+    await stored?.publish(
+      await describeLab(started, {
+        ...options,
+        apiUrl: playground.url,
+        bitcoind: bitcoind?.info ?? null,
+      }),
+    );
     if (options.timelinePath !== undefined) {
       const recording = { path: options.timelinePath, clock: terminal.clock, onProblem: warn };
       recordTimeline(cluster.timeline, recording);
     }
-    printOutput({ ...started, playground, stored }, options, terminal);
+    printOutput(
+      { ...started, playground, stored, bitcoindUrl: bitcoind?.info.url },
+      options,
+      terminal,
+    );
     if (terminal.keys !== undefined && !options.isJson) {
       const { keys, out } = terminal;
       const webUrl = options.hasWeb ? playground.url : undefined;
@@ -110,6 +123,7 @@ async function run(options: UpOptions, deps: RunDeps): Promise<void> {
     await Promise.race([deps.stopped, ...(failed ? [failed] : [])]);
     if (!options.isJson) terminal.out("\n  stopping …\n");
   } finally {
+    await bitcoind?.stop();
     await playground?.stop();
     await Promise.all(peers.map((peer) => peer.stop()));
     await cluster.stop();
@@ -138,12 +152,13 @@ async function serve(
 
 interface RunningPlayground extends StartedLab {
   readonly playground: Playground;
+  readonly bitcoindUrl: string | undefined;
   readonly stored: StoredLab | undefined;
 }
 
 /** Prints the startup banner and the events so far, then each new event. */
 function printOutput(
-  { cluster, peers, playground, stored }: RunningPlayground,
+  { cluster, peers, playground, stored, bitcoindUrl }: RunningPlayground,
   options: UpOptions,
   terminal: Terminal,
 ): void {
@@ -160,6 +175,7 @@ function printOutput(
       ...times,
       webUrl,
       apiUrl,
+      bitcoindUrl,
       dir: stored?.paths.dir,
       ...snapshot,
       peer,
@@ -179,6 +195,7 @@ function printOutput(
     snapshot,
     webUrl,
     apiUrl,
+    bitcoindUrl,
     peers,
     isEmbeddedEtcd,
     isEmbeddedPostgres,

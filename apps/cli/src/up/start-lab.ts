@@ -56,6 +56,7 @@ export interface StartedLab {
   readonly peers: readonly Peer[];
   /** The chain and its channels. Undefined if the lab has no chain. */
   readonly network: LabNetwork | undefined;
+  readonly lightning: LightningNetwork;
 }
 
 /**
@@ -65,6 +66,7 @@ export interface StartedLab {
 export async function startLab(options: UpOptions, deps: StartLabDeps): Promise<StartedLab> {
   const lightning = deps.stored?.store.lightning ?? (await createNetwork(options, deps.clock));
   const { ledger } = lightning;
+  if (options.feeRate !== undefined) ledger?.fees.setRate(options.feeRate);
   const clusterPromise = startNodes(options, lightning, deps);
   const peers: LabPeer[] = [];
   const peerPromises = options.network.peers.map(async (name, index) => {
@@ -81,7 +83,7 @@ export async function startLab(options: UpOptions, deps: StartLabDeps): Promise<
     if (ledger !== undefined) await watchLedger(ledger, cluster, peers);
     if (network !== undefined) await setUpNetwork(network, cluster, options, deps);
     if (options.speed !== 1) cluster.time.setSpeed(options.speed);
-    return { cluster, peers, network };
+    return { cluster, peers, network, lightning };
   } catch (error) {
     await Promise.all(peers.map((peer) => peer.stop()));
     await clusterPromise.then((cluster) => cluster.stop()).catch(() => {});
@@ -90,11 +92,12 @@ export async function startLab(options: UpOptions, deps: StartLabDeps): Promise<
 }
 
 async function createNetwork(
-  { lightningNetworkDir, network }: UpOptions,
+  { lightningNetworkDir, network, bitcoindPort, feeRate }: UpOptions,
   clock: Clock,
 ): Promise<LightningNetwork> {
   if (lightningNetworkDir !== "") return createFolderNetwork(lightningNetworkDir, clock);
-  return network.peers.length > 0 ? createChainNetwork(clock) : createLightningNetwork();
+  const needsChain = network.peers.length > 0 || (bitcoindPort ?? feeRate) !== undefined;
+  return needsChain ? createChainNetwork(clock) : createLightningNetwork();
 }
 
 function startNodes(

@@ -18,6 +18,7 @@ const inheritedFlags = [
   ["ttl"],
   ["etcd-members"],
   ["proxy"],
+  ["bitcoind-auth"],
 ];
 
 /** The network of a new lab without network flags: one channel with half its capacity on each side. */
@@ -138,6 +139,7 @@ export function listPortRanges(options: UpOptions): readonly PortRange[] {
       count: 1,
       host: options.apiListen,
     },
+    ...listBitcoindPort(options),
     ...(nodes < 2
       ? []
       : [
@@ -159,6 +161,18 @@ export function listPortRanges(options: UpOptions): readonly PortRange[] {
   ];
 }
 
+function listBitcoindPort({
+  bitcoindPort: first,
+  rpcPort,
+  givenFlags,
+  listen: host,
+}: UpOptions): readonly PortRange[] {
+  if (first === undefined) return [];
+  // If the nodes may move to free ports, so may bitcoind, unless it has its own flag.
+  const flag = rpcPort === 0 && !givenFlags.has("bitcoind-port") ? "rpc-port" : "bitcoind-port";
+  return [{ name: "bitcoind", flag, first, count: 1, host }];
+}
+
 /** Applies the ports that were chosen for the ranges of `listPortRanges`. */
 export function withPorts(options: UpOptions, ports: LabManifest["ports"]): UpOptions {
   const {
@@ -166,6 +180,7 @@ export function withPorts(options: UpOptions, ports: LabManifest["ports"]): UpOp
     rest = 0,
     api = 0,
     etcd = 0,
+    bitcoind = 0,
     proxyGrpc = 0,
     proxyRest = 0,
     proxyAdmin = 0,
@@ -176,6 +191,7 @@ export function withPorts(options: UpOptions, ports: LabManifest["ports"]): UpOp
     restPort: rest,
     webPort: api,
     etcdPort: etcd,
+    bitcoindPort: options.bitcoindPort === undefined ? undefined : bitcoind,
     proxy: options.proxy && { grpcPort: proxyGrpc, restPort: proxyRest, adminPort: proxyAdmin },
   };
 }

@@ -12,6 +12,7 @@ import {
   toggle,
 } from "../command-line/flag.ts";
 import { UsageError } from "../command-line/usage-error.ts";
+import { defaultBitcoindPort } from "../lab-folder/lab-info.ts";
 import { readLabDir } from "../lab-folder/lab-paths.ts";
 import { versionFlag } from "../lnd/version-flag.ts";
 
@@ -94,7 +95,7 @@ export const upFlags = {
   }),
   listen: flag({
     placeholder: "ADDRESS",
-    help: "The IP address of the nodes, the peers and the proxy, such as 0.0.0.0 for containers and phones. It is added to the certificates.",
+    help: "The IP address of the nodes, the peers, the proxy and bitcoind, such as 0.0.0.0 for containers and phones. It is added to the certificates.",
     initial: loopback,
     read: readListenAddress,
   }),
@@ -114,6 +115,22 @@ export const upFlags = {
     placeholder: "P",
     help: `The port of the page and the API. For this and the other port flags, 0 picks a free port. Default: ${defaultWebPort}.`,
     read: port,
+  }),
+  "bitcoind-port": flag({
+    placeholder: "P",
+    help: `Serves bitcoind's JSON-RPC for the lab's chain on this port. With --dir that is the default, on port ${defaultBitcoindPort}.`,
+    read: port,
+  }),
+  "bitcoind-auth": flag({
+    placeholder: "USER:PASSWORD",
+    help: "The credentials of the JSON-RPC. Default: leaderlab:leaderlab, or with --dir the random password in .env.",
+    read: readCredentials,
+  }),
+  "no-bitcoind": toggle("Do not serve bitcoind's JSON-RPC, even with --dir."),
+  "fee-rate": flag({
+    placeholder: "N",
+    help: "The fee estimate in sat/vbyte. lnd with bitcoind on regtest estimates 25. Default: 1, or what a stored lab last had.",
+    read: integerBetween(1, 10_000),
   }),
   "etcd-port": flag({
     placeholder: "P",
@@ -249,4 +266,10 @@ function readListenAddress(text: string, name: string): string {
   throw new UsageError(
     `--${name} takes an IP address without a port, such as 0.0.0.0 or 192.168.1.20, not "${text}"`,
   );
+}
+
+function readCredentials(text: string, name: string) {
+  const [, user, password] = /^([^:\p{Cc}]+):(\P{Cc}+)$/u.exec(text) ?? [];
+  if (user !== undefined && password !== undefined) return { user, password };
+  throw new UsageError(`--${name} takes USER:PASSWORD, and neither may be empty`);
 }

@@ -5,7 +5,8 @@ import { parseEtcdEndpoint, parseEtcdUser } from "../command-line/etcd-endpoint.
 import type { FlagValues } from "../command-line/flag.ts";
 import { UsageError } from "../command-line/usage-error.ts";
 import { checkOutput } from "../files/check-output.ts";
-import { upFlags as flags, maxPort, type ProxyPorts } from "./up-flags.ts";
+import { defaultBitcoindPort } from "../lab-folder/lab-info.ts";
+import { upFlags as flags, loopback, maxPort, type ProxyPorts } from "./up-flags.ts";
 
 /** The options of `leaderlab up`. */
 export interface UpOptions {
@@ -38,6 +39,11 @@ export interface UpOptions {
   readonly etcdMembers: number;
   readonly restPort: number;
   readonly rpcPort: number;
+  /** The port of bitcoind's JSON-RPC. Undefined if it is not served. */
+  readonly bitcoindPort: number | undefined;
+  readonly bitcoindAuth: { readonly user: string; readonly password: string } | undefined;
+  /** The fee estimate to set at the start, in sat/vbyte. */
+  readonly feeRate: number | undefined;
   /** The ports of the proxy in front of the nodes. Undefined if there is no proxy. */
   readonly proxy: ProxyPorts | undefined;
   /** Peers outside the cluster, channels and mining. */
@@ -113,6 +119,9 @@ export const upCommandLine: CommandLine<typeof flags, UpOptions> = {
       etcdMembers: values["etcd-members"],
       restPort: firstPort("rest-port"),
       rpcPort: firstPort("rpc-port"),
+      bitcoindPort: readBitcoindPort(values, givenFlags),
+      bitcoindAuth: values["bitcoind-auth"],
+      feeRate: values["fee-rate"],
       proxy: values["proxy-ports"] ?? (values.proxy ? defaultProxyPorts : undefined),
       network,
       lightningNetworkDir: values["lightning-network"],
@@ -191,6 +200,30 @@ function readNetworkOptions(values: Values): PeersOptions {
     );
   }
   return { peers, channels, file, mineEveryMs: values["mine-every"] || undefined };
+}
+
+function readBitcoindPort(values: Values, given: GivenFlags): number | undefined {
+  const { dir, listen, "bitcoind-port": port, "bitcoind-auth": auth } = values;
+  const chainFlag = ["bitcoind-port", "fee-rate"].find((name) => given.has(name));
+  if (chainFlag !== undefined && values["lightning-network"] !== "") {
+    throw new UsageError(
+      `--${chainFlag} cannot be combined with --lightning-network: its nodes share no chain`,
+    );
+  }
+  if (values["no-bitcoind"]) {
+    if (port === undefined) return undefined;
+    throw new UsageError("--bitcoind-port cannot be combined with --no-bitcoind");
+  }
+  // A lab whose nodes are off their default ports probably runs beside another one.
+  if (dir !== undefined) return port ?? (given.has("rpc-port") ? 0 : defaultBitcoindPort);
+  if (port === undefined && auth !== undefined)
+    throw new UsageError("--bitcoind-auth needs --bitcoind-port or --dir");
+  if (port !== undefined && auth === undefined && listen !== loopback) {
+    throw new UsageError(
+      "--bitcoind-port with --listen needs --bitcoind-auth, because the default password is public",
+    );
+  }
+  return port;
 }
 
 const defaultProxyPorts: ProxyPorts = { grpcPort: 11_009, restPort: 8090, adminPort: 9110 };

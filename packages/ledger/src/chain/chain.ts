@@ -1,4 +1,10 @@
-import { comparedTable, listTable, type StateTables } from "../state/state-table.ts";
+import {
+  comparedTable,
+  listTable,
+  type StateTable,
+  type StateTables,
+  TrackedMap,
+} from "../state/state-table.ts";
 import { buildCoinbase, type ChainBlock, genesis, mineBlock, subsidyAt } from "./block.ts";
 import { LedgerError } from "./ledger-error.ts";
 import { type Outpoint, pointText, type Transaction, type TxOutput } from "./transaction.ts";
@@ -27,6 +33,8 @@ const coinbaseMaturity = 100;
 
 /** A regtest chain with its blocks, UTXO set and mempool. */
 export class Chain {
+  /** Plain data that the simulated bitcoind saves with the chain. Replace values; do not mutate. */
+  readonly bitcoindRecords: Map<string, unknown> & StateTable = new TrackedMap();
   readonly #unixNow: () => number;
   readonly #blocks: ChainBlock[] = [genesis];
   readonly #byHash = new Map<string, ChainBlock>([[genesis.hash, genesis]]);
@@ -217,6 +225,7 @@ export class Chain {
         restore: (transaction) => this.#addToMempool(transaction),
         hasImmutableRows: true,
       }),
+      bitcoind: this.bitcoindRecords,
     };
   }
 

@@ -1,12 +1,10 @@
-import { secp256k1 } from "@noble/curves/secp256k1.js";
-import { sha256 } from "@noble/hashes/sha2.js";
-import { utf8ToBytes } from "@noble/hashes/utils.js";
-import { p2wpkh } from "@scure/btc-signer";
-import { bytesToHex } from "./bytes.ts";
+import { deriveSpendingKey } from "./addresses.ts";
 import type { Chain, ChainTransaction } from "./chain.ts";
 import { LedgerError } from "./ledger-error.ts";
 import { type OwnCoin, spend } from "./spend.ts";
 
+/** The text from which the faucet's key is derived. */
+export const faucetKeySeed = "the faucet of the lab";
 /** An upper bound on the fee of a faucet transaction. */
 const maxFee = 1_000_000n;
 const limits = { min: 1000n, max: 100_000_000_000n } as const;
@@ -14,10 +12,9 @@ const limits = { min: 1000n, max: 100_000_000_000n } as const;
 /** Owns the rewards of blocks that are not mined to an address, and pays them out on request. */
 export class Faucet {
   readonly #chain: Chain;
-  readonly #secret = sha256(utf8ToBytes("the faucet of the lab"));
-  readonly #publicKey = secp256k1.getPublicKey(this.#secret, true);
+  readonly #key = deriveSpendingKey(faucetKeySeed, "witness");
   /** The hex-encoded script that receives block rewards. */
-  readonly script = bytesToHex(p2wpkh(this.#publicKey).script);
+  readonly script: string = this.#key.script;
 
   constructor(chain: Chain) {
     this.#chain = chain;
@@ -42,8 +39,7 @@ export class Faucet {
     for (const coin of this.#chain.eachCoinOf(this.script)) {
       if (total >= amount) break;
       total += coin.amount;
-      const privateKey = () => this.#secret;
-      coins.push({ ...coin, lock: "witness", publicKey: this.#publicKey, privateKey });
+      coins.push({ ...coin, ...this.#key });
     }
     return coins;
   }

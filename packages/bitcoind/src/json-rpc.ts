@@ -1,0 +1,133 @@
+import { partsInTurns } from "@leaderlab/clock";
+import type { Ledger } from "@leaderlab/ledger";
+import { chainMethods } from "./methods/chain-methods.ts";
+import type { CallContext, Handlers } from "./methods/handlers.ts";
+import { walletMethods } from "./methods/wallet-methods.ts";
+import { bindArguments, type Params } from "./protocol/arguments.ts";
+import { formatJson, isJsonObject, parseJson } from "./protocol/json.ts";
+import { errorCodes, RpcError } from "./protocol/rpc-error.ts";
+import { isMethodName, type MethodName } from "./protocol/signatures.ts";
+import { Wallets } from "./wallet/wallets.ts";
+
+/** The status and body of an HTTP response. */
+export interface HttpReply {
+  readonly status: number;
+  readonly body: string;
+}
+
+/** Answers the body of a request. `walletName` is the NAME in a path `/wallet/NAME`. */
+export type JsonRpcHandler = (body: string, walletName?: string) => Promise<HttpReply>;
+
+const handlers: Handlers = { ...chainMethods, ...walletMethods };
+const maxBatchSize = 10_000;
+const maxResponseLength = 256 * 1024 * 1024;
+const noContent: HttpReply = { status: 204, body: "" };
+
+/** Creates the JSON-RPC 1.0 and 2.0 interface of a ledger. Mirrors: Bitcoin Core HTTPReq_JSONRPC. */
+export function createJsonRpc(ledger: Ledger): JsonRpcHandler {
+  const state = { ledger, wallets: new Wallets(ledger), addedNodes: new Set<string>() };
+  return async (body, walletName) => {
+    const context = { ...state, walletName };
+    let request: unknown;
+    try {
+      request = parseJson(body);
+    } catch {
+      return reject(new RpcError("parseError", "Parse error"));
+    }
+    if (Array.isArray(request)) return answerBatch(request, context);
+    if (isJsonObject(request)) return answer(request, context);
+    return reject(new RpcError("parseError", "Top-level object parse error"));
+  };
+}
+
+async function answerBatch(requests: readonly unknown[], context: CallContext): Promise<HttpReply> {
+  if (requests.length > maxBatchSize) {
+    return reject(
+      new RpcError(
+        "invalidRequest",
+        `A batch may have at most ${maxBatchSize} requests. Split it.`,
+      ),
+    );
+  }
+  const bodies: string[] = [];
+  let length = 0;
+  for await (const part of partsInTurns(requests)) {
+    for (const request of part) {
+      const { body } = await answer(request, context);
+      length += body.length;
+      if (length > maxResponseLength)
+        return reject(new RpcError("misc", "The response is too large. Split the batch."));
+      if (body !== "") bodies.push(body.trimEnd());
+    }
+  }
+  return bodies.length === 0 && requests.length > 0
+    ? noContent
+    : { status: 200, body: `[${bodies.join(",")}]\n` };
+}
+
+/** What a reply repeats from its request. */
+interface Envelope {
+  /** Undefined if the request has none. In version 2, that makes it a notification. */
+  readonly id: unknown;
+  readonly isVersion2: boolean;
+}
+
+async function answer(request: unknown, context: CallContext): Promise<HttpReply> {
+  if (!isJsonObject(request))
+    return reject(new RpcError("invalidRequest", "Invalid Request object"));
+  const { id, jsonrpc, method, params } = request;
+  const envelope = { id, isVersion2: jsonrpc === "2.0" };
+  const problem = findProblem(request);
+  if (problem !== undefined) return reject(new RpcError("invalidRequest", problem), envelope);
+  let reply: HttpReply;
+  try {
+    const result = (await call(method as string, (params ?? []) as Params, context)) ?? null;
+    reply = { status: 200, body: formatReply({ result }, envelope) };
+  } catch (error) {
+    const known =
+      error instanceof RpcError ? error : new RpcError("misc", (error as Error).message);
+    reply = { ...reject(known, envelope), ...(envelope.isVersion2 && { status: 200 }) };
+  }
+  return envelope.isVersion2 && id === undefined ? noContent : reply;
+}
+
+/** Mirrors: Bitcoin Core JSONRPCRequest::parse. */
+function findProblem({
+  jsonrpc = null,
+  method = null,
+  params = null,
+}: Readonly<Record<string, unknown>>): string | undefined {
+  if (jsonrpc !== null && typeof jsonrpc !== "string") return "jsonrpc field must be a string";
+  if (jsonrpc !== null && jsonrpc !== "1.0" && jsonrpc !== "2.0")
+    return "JSON-RPC version not supported";
+  if (method === null) return "Missing method";
+  if (typeof method !== "string") return "Method must be a string";
+  const hasValidParams = params === null || Array.isArray(params) || isJsonObject(params);
+  return hasValidParams ? undefined : "Params must be an array or object";
+}
+
+function call(method: string, params: Params, context: CallContext): unknown {
+  if (isMethodName(method)) return callHandler(method, params, context);
+  throw new RpcError(
+    "methodNotFound",
+    `Method not found: leaderlab does not simulate ${method}. "help" lists the methods that it does.`,
+  );
+}
+
+function callHandler<M extends MethodName>(method: M, params: Params, context: CallContext) {
+  return handlers[method](bindArguments(method, params), context);
+}
+
+function reject(
+  { code, message }: RpcError,
+  envelope: Envelope = { id: null, isVersion2: false },
+): HttpReply {
+  const status =
+    code === errorCodes.invalidRequest ? 400 : code === errorCodes.methodNotFound ? 404 : 500;
+  return { status, body: formatReply({ error: { code, message } }, envelope) };
+}
+
+function formatReply(outcome: object, { id, isVersion2 }: Envelope): string {
+  const defaults = isVersion2 ? { jsonrpc: "2.0" } : { result: null, error: null };
+  return `${formatJson({ ...defaults, ...outcome, id })}\n`;
+}

@@ -1,0 +1,154 @@
+import { mapInTurns } from "@leaderlab/clock";
+import { addressToScript, bytesToHex, type ChainBlock, type Ledger } from "@leaderlab/ledger";
+import { checkEstimateRequest, readHash } from "../protocol/arguments.ts";
+import { toBitcoins } from "../protocol/json.ts";
+import { notSimulated, RpcError } from "../protocol/rpc-error.ts";
+import { formatUsage, isMethodName, type MethodName, signatures } from "../protocol/signatures.ts";
+import { countConfirmations } from "../wallet/wallet.ts";
+import {
+  describeBlock,
+  describeHeader,
+  describeTransaction,
+  getChainWork,
+  getMedianTime,
+  regtestWork,
+} from "./describe-chain.ts";
+import type { Handlers } from "./handlers.ts";
+
+const maxBlocksPerCall = 10_000;
+const maxAddedNodes = 1000;
+/** The minimum relay fee rate, in satoshis per 1,000 vbytes. */
+export const minSatPerKvb = 1000n;
+
+/** Returns the lab's fee estimate in satoshis per 1,000 vbytes. */
+export function estimateSatPerKvb({ fees }: Ledger): bigint {
+  return BigInt(Math.round((fees.rate ?? 1) * 1000));
+}
+
+function findBlock({ chain }: Ledger, hash: string, name: string): ChainBlock {
+  const block = chain.blockOf(readHash(hash, name));
+  if (block === undefined) throw new RpcError("invalidAddressOrKey", "Block not found");
+  return block;
+}
+
+/** The methods that need no wallet. */
+export const chainMethods = {
+  getblockcount: (_args, { ledger }) => ledger.chain.tip.height,
+  getbestblockhash: (_args, { ledger }) => ledger.chain.tip.hash,
+  getblockhash({ height }, { ledger }) {
+    const block = ledger.chain.blockAt(height);
+    if (block === undefined) throw new RpcError("invalidParameter", "Block height out of range");
+    return block.hash;
+  },
+  getblockchaininfo(_args, { ledger }) {
+    const { height, hash, timestamp } = ledger.chain.tip;
+    return {
+      chain: "regtest",
+      blocks: height,
+      headers: height,
+      bestblockhash: hash,
+      ...regtestWork,
+      time: timestamp,
+      mediantime: getMedianTime(ledger, height),
+      verificationprogress: 1,
+      initialblockdownload: false,
+      chainwork: getChainWork(height),
+      size_on_disk: 0,
+      pruned: false,
+      warnings: [],
+    };
+  },
+  getblock({ blockhash, verbosity = 1 }, { ledger }) {
+    const block = findBlock(ledger, blockhash, "blockhash");
+    return verbosity <= 0
+      ? bytesToHex(ledger.encode(block))
+      : describeBlock(ledger, block, verbosity);
+  },
+  getblockheader({ blockhash, verbose = true }, { ledger }) {
+    const block = findBlock(ledger, blockhash, "hash");
+    return verbose ? describeHeader(ledger, block) : bytesToHex(block.header);
+  },
+  getrawmempool({ verbose, mempool_sequence }, { ledger }) {
+    if (verbose || mempool_sequence)
+      throw notSimulated("getrawmempool with verbose or mempool_sequence");
+    return ledger.chain.mempool.map(({ txid }) => txid);
+  },
+  getrawtransaction({ txid, verbosity = 0, blockhash }, { ledger }) {
+    const { chain } = ledger;
+    const transaction = chain.transaction(readHash(txid, "parameter 1"));
+    const given =
+      blockhash === undefined ? undefined : chain.blockOf(readHash(blockhash, "parameter 3"));
+    if (blockhash !== undefined && !given)
+      throw new RpcError("invalidAddressOrKey", "Block hash not found");
+    if (transaction === undefined || (given && given.height !== transaction.height)) {
+      const problem = given
+        ? "No such transaction found in the provided block"
+        : "No such mempool or blockchain transaction";
+      throw new RpcError(
+        "invalidAddressOrKey",
+        `${problem}. Use gettransaction for wallet transactions.`,
+      );
+    }
+    if (verbosity <= 0) return bytesToHex(transaction.raw);
+    const block = chain.blockAt(transaction.height ?? -1);
+    const hasPrevouts = verbosity > 1 && block !== undefined;
+    return {
+      in_active_chain: given && true,
+      ...describeTransaction(ledger, transaction, { hasFee: hasPrevouts, hasPrevouts }),
+      ...(block && {
+        blockhash: block.hash,
+        confirmations: countConfirmations(ledger, block),
+        time: block.timestamp,
+        blocktime: block.timestamp,
+      }),
+    };
+  },
+  generatetoaddress({ nblocks, address }, { ledger }) {
+    const script = addressToScript(address);
+    if (script === undefined) throw new RpcError("invalidAddressOrKey", "Error: Invalid address");
+    if (nblocks > maxBlocksPerCall)
+      throw notSimulated(`mining more than ${maxBlocksPerCall} blocks in one call`);
+    return mapInTurns(Array.from({ length: nblocks }), () => ledger.mine(1, script)[0]?.hash);
+  },
+  estimatesmartfee({ conf_target, estimate_mode }, { ledger }) {
+    checkEstimateRequest(conf_target, estimate_mode);
+    return { feerate: toBitcoins(estimateSatPerKvb(ledger)), blocks: Math.max(2, conf_target) };
+  },
+  addnode({ node, command }, { addedNodes }) {
+    if (command === "remove") {
+      if (addedNodes.delete(node)) return;
+      throw new RpcError(
+        "nodeNotAdded",
+        "Error: Node could not be removed. It has not been added previously.",
+      );
+    }
+    if (command === "onetry") return;
+    if (command !== "add") throw new RpcError("misc", formatUsage("addnode"));
+    if (addedNodes.has(node)) throw new RpcError("nodeAlreadyAdded", "Error: Node already added");
+    if (addedNodes.size >= maxAddedNodes)
+      throw notSimulated(`more than ${maxAddedNodes} added nodes`);
+    addedNodes.add(node);
+  },
+  getnetworkinfo: () => ({
+    version: 300_000,
+    subversion: "/Satoshi:30.0.0(leaderlab)/",
+    protocolversion: 70_016,
+    localservices: "0000000000000009",
+    localservicesnames: ["NETWORK", "WITNESS"],
+    localrelay: true,
+    timeoffset: 0,
+    networkactive: true,
+    connections: 0,
+    connections_in: 0,
+    connections_out: 0,
+    networks: [],
+    relayfee: toBitcoins(minSatPerKvb),
+    incrementalfee: toBitcoins(minSatPerKvb),
+    localaddresses: [],
+    warnings: [],
+  }),
+  help({ command }) {
+    if (!command) return (Object.keys(signatures) as MethodName[]).map(formatUsage).join("\n");
+    return isMethodName(command) ? formatUsage(command) : `help: unknown command: ${command}`;
+  },
+} satisfies Partial<Handlers>;

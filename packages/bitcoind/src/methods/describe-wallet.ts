@@ -1,0 +1,90 @@
+import {
+  type ChainTransaction,
+  decodeDetails,
+  type Ledger,
+  scriptToAddress,
+} from "@leaderlab/ledger";
+import { toBitcoins } from "../protocol/json.ts";
+import { countConfirmations, sumAmounts, type Wallet } from "../wallet/wallet.ts";
+
+/** The comments that `sendtoaddress` stores with a transaction. */
+export interface Comments {
+  readonly comment: string | undefined;
+  readonly to: string | undefined;
+}
+
+/** Returns the key of a transaction's comments in the ledger's records. */
+export function commentsKey(wallet: Wallet, txid: string): string {
+  return `comments ${txid} ${wallet.name}`;
+}
+
+/** Returns the fee that a wallet paid for a transaction, or undefined if it did not send it. */
+export function getFee(wallet: Wallet, transaction: ChainTransaction): bigint | undefined {
+  const debits = wallet.sumDebits(transaction);
+  return debits > 0n ? debits - sumAmounts(transaction.outputs) : undefined;
+}
+
+/** The highest sequence number that signals replaceability (BIP 125). */
+const maxReplaceableSequence = 0xfffffffd;
+
+/** Mirrors: Bitcoin Core WalletTxToJSON. */
+export function describeStatus(ledger: Ledger, wallet: Wallet, transaction: ChainTransaction) {
+  const { txid, height, timestamp } = transaction;
+  const block = height === undefined ? undefined : ledger.chain.blockAt(height);
+  const { wtxid, inputs } = decodeDetails(transaction);
+  const isReplaceable =
+    block === undefined && inputs.some(({ sequence }) => sequence <= maxReplaceableSequence);
+  return {
+    confirmations: countConfirmations(ledger, transaction),
+    generated: transaction.inputs.length === 0 || undefined,
+    blockhash: block?.hash,
+    blockheight: height,
+    blockindex: block?.transactions.findIndex((other) => other.txid === txid),
+    blocktime: block?.timestamp,
+    trusted: block === undefined ? wallet.isTrusted(transaction) : undefined,
+    txid,
+    wtxid,
+    walletconflicts: [],
+    mempoolconflicts: [],
+    time: timestamp,
+    timereceived: timestamp,
+    "bip125-replaceable": isReplaceable ? "yes" : "no",
+    ...(ledger.chain.bitcoindRecords.get(commentsKey(wallet, txid)) as Comments | undefined),
+  };
+}
+
+/** Lists what a transaction sent and received, without change. Mirrors: ListTransactions. */
+export function listEntries(wallet: Wallet, transaction: ChainTransaction) {
+  const fee = getFee(wallet, transaction);
+  const isCoinbase = transaction.inputs.length === 0;
+  const outputs = transaction.outputs
+    .map((output, vout) => ({ ...output, vout, own: wallet.findAddress(output.script) }))
+    .filter(({ own }) => fee === undefined || own === undefined || own.label !== undefined);
+  const describe = (
+    { script, vout, own }: (typeof outputs)[number],
+    category: string,
+    amount: bigint,
+  ) => ({
+    address: scriptToAddress(script),
+    category,
+    amount: toBitcoins(amount),
+    label: own?.label,
+    vout,
+    fee: category === "send" ? toBitcoins(-(fee ?? 0n)) : undefined,
+    abandoned: false,
+  });
+  const sent =
+    fee === undefined ? [] : outputs.map((output) => describe(output, "send", -output.amount));
+  const received = outputs
+    .filter(({ own }) => own !== undefined)
+    .map((output) => {
+      const reward = wallet.isImmature(transaction, output.script) ? "immature" : "generate";
+      return describe(output, isCoinbase ? reward : "receive", output.amount);
+    });
+  return [...sent, ...received];
+}
+
+/** Returns the `lastprocessedblock` member of a wallet's results. */
+export function describeTip({ chain: { tip } }: Ledger) {
+  return { lastprocessedblock: { hash: tip.hash, height: tip.height } };
+}

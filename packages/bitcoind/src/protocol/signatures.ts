@@ -1,0 +1,104 @@
+/**
+ * A parameter's JSON type. An `amount` is a number or a string, and a `verbosity` is a number or a
+ * boolean.
+ */
+export type ParameterType = "string" | "number" | "bool" | "amount" | "verbosity";
+
+/** A method's parameters, in order. A name that ends in `?` is optional, and `|` separates aliases. */
+export type Signature = Readonly<Record<string, ParameterType>>;
+
+/** The methods that are served, with Bitcoin Core's parameters. */
+export const signatures = {
+  addnode: { node: "string", command: "string", "v2transport?": "bool" },
+  createwallet: {
+    wallet_name: "string",
+    "disable_private_keys?": "bool",
+    "blank?": "bool",
+    "passphrase?": "string",
+    "avoid_reuse?": "bool",
+    "descriptors?": "bool",
+    "load_on_startup?": "bool",
+    "external_signer?": "bool",
+  },
+  estimatesmartfee: { conf_target: "number", "estimate_mode?": "string" },
+  generatetoaddress: { nblocks: "number", address: "string", "maxtries?": "number" },
+  getbalance: {
+    "dummy?": "string",
+    "minconf?": "number",
+    "include_watchonly?": "bool",
+    "avoid_reuse?": "bool",
+  },
+  getbalances: {},
+  getbestblockhash: {},
+  getblock: { blockhash: "string", "verbosity|verbose?": "verbosity" },
+  getblockchaininfo: {},
+  getblockcount: {},
+  getblockhash: { height: "number" },
+  getblockheader: { blockhash: "string", "verbose?": "bool" },
+  getnetworkinfo: {},
+  getnewaddress: { "label?": "string", "address_type?": "string" },
+  getrawmempool: { "verbose?": "bool", "mempool_sequence?": "bool" },
+  getrawtransaction: { txid: "string", "verbosity|verbose?": "verbosity", "blockhash?": "string" },
+  gettransaction: { txid: "string", "include_watchonly?": "bool", "verbose?": "bool" },
+  getwalletinfo: {},
+  help: { "command?": "string" },
+  listtransactions: {
+    "label?": "string",
+    "count?": "number",
+    "skip?": "number",
+    "include_watchonly?": "bool",
+  },
+  listwallets: {},
+  loadwallet: { filename: "string", "load_on_startup?": "bool" },
+  sendtoaddress: {
+    address: "string",
+    amount: "amount",
+    "comment?": "string",
+    "comment_to?": "string",
+    "subtractfeefromamount?": "bool",
+    "replaceable?": "bool",
+    "conf_target?": "number",
+    "estimate_mode?": "string",
+    "avoid_reuse?": "bool",
+    "fee_rate?": "amount",
+    "verbose?": "bool",
+  },
+  unloadwallet: { "wallet_name?": "string", "load_on_startup?": "bool" },
+} as const satisfies Readonly<Record<string, Signature>>;
+
+/** The name of a method that is served. */
+export type MethodName = keyof typeof signatures;
+
+/** A parameter of a method. */
+export interface Parameter {
+  /** The name, followed by any aliases. */
+  readonly names: readonly [string, ...string[]];
+  readonly type: ParameterType;
+  readonly isOptional: boolean;
+}
+
+/** Returns whether a method is served. */
+export function isMethodName(name: string): name is MethodName {
+  return Object.hasOwn(signatures, name);
+}
+
+/** Returns a method's parameters, in order. */
+export function listParameters(method: MethodName): readonly Parameter[] {
+  return Object.entries<ParameterType>(signatures[method]).map(([key, type]) => ({
+    names: key.replace("?", "").split("|") as [string],
+    type,
+    isOptional: key.endsWith("?"),
+  }));
+}
+
+/** Returns the first line of a method's help, such as `getblock "blockhash" ( verbosity )`. */
+export function formatUsage(method: MethodName): string {
+  const format = (isOptional: boolean) =>
+    listParameters(method)
+      .filter((parameter) => parameter.isOptional === isOptional)
+      .map(({ names: [name], type }) => (type === "string" ? `"${name}"` : name));
+  const optional = format(true);
+  return [method, ...format(false), ...(optional.length > 0 ? ["(", ...optional, ")"] : [])].join(
+    " ",
+  );
+}

@@ -1,0 +1,232 @@
+import {
+  type ChainTransaction,
+  type Coin,
+  type CoinLock,
+  deriveSpendingKey,
+  faucetKeySeed,
+  type Ledger,
+  LedgerError,
+  type OwnCoin,
+  type TxOutput,
+} from "@leaderlab/ledger";
+import { RpcError } from "../protocol/rpc-error.ts";
+
+/** An address that a wallet has issued. */
+export interface AddressRecord {
+  readonly wallet: string;
+  readonly lock: CoinLock;
+  /** The text from which its key is derived. */
+  readonly seed: string;
+  /** Undefined for a change address. */
+  readonly label: string | undefined;
+}
+
+/** A wallet's balances, in satoshis. */
+export interface Balances {
+  readonly trusted: bigint;
+  readonly untrustedPending: bigint;
+  readonly immature: bigint;
+}
+
+/** A payment from a wallet. */
+export interface Payment extends TxOutput {
+  /** The fee rate in satoshis per 1,000 vbytes. */
+  readonly satPerKvb: bigint;
+  readonly subtractsFee: boolean;
+}
+
+/** The name of the default wallet, which also owns the lab's faucet. */
+export const defaultWalletName = "";
+/** Bitcoin Core's wallet waits one block longer than consensus requires. */
+const walletMaturity = 101;
+const maxAddresses = 100_000;
+/** Keeps a transaction below the standard weight, and its signing below a few seconds. */
+const maxInputs = 1000;
+const faucetScript = deriveSpendingKey(faucetKeySeed, "witness").script;
+
+/** A bitcoind wallet: its addresses, and their coins on the ledger's chain. */
+export class Wallet {
+  readonly name: string;
+  readonly #ledger: Ledger;
+  readonly #addresses = new Map<string, AddressRecord>();
+
+  constructor(name: string, ledger: Ledger) {
+    this.name = name;
+    this.#ledger = ledger;
+    if (name === defaultWalletName) {
+      this.#addresses.set(faucetScript, {
+        wallet: name,
+        lock: "witness",
+        seed: faucetKeySeed,
+        label: undefined,
+      });
+    }
+    for (const [key, value] of ledger.chain.bitcoindRecords) {
+      const [kind, script = ""] = key.split(" ");
+      const record = value as AddressRecord;
+      if (kind === "address" && record.wallet === name) this.#addresses.set(script, record);
+    }
+  }
+
+  /** Returns the wallet's address with this script, if it has one. */
+  findAddress(script: string): AddressRecord | undefined {
+    return this.#addresses.get(script);
+  }
+
+  /** Issues an address and returns its script. Without a label it is a change address. */
+  issueAddress(lock: CoinLock, label?: string): string {
+    if (this.#addresses.size >= maxAddresses) {
+      throw new RpcError(
+        "wallet",
+        `The wallet has ${maxAddresses} addresses, which is the limit. Create another wallet.`,
+      );
+    }
+    const seed = `bitcoind wallet ${this.#addresses.size} ${this.name}`;
+    const { script } = deriveSpendingKey(seed, lock);
+    const record: AddressRecord = { wallet: this.name, lock, seed, label };
+    this.#addresses.set(script, record);
+    this.#ledger.chain.bitcoindRecords.set(`address ${script}`, record);
+    return script;
+  }
+
+  /** Returns the wallet's transactions, oldest first. */
+  listTransactions(): readonly ChainTransaction[] {
+    const { chain } = this.#ledger;
+    const found = new Map<string, ChainTransaction>();
+    for (const script of this.#addresses.keys()) {
+      for (const transaction of chain.historyOf(script)) found.set(transaction.txid, transaction);
+    }
+    const blocks = [...new Set([...found.values()].flatMap(({ height }) => height ?? []))].sort(
+      (a, b) => a - b,
+    );
+    const ordered = [
+      ...blocks.flatMap((height) => chain.blockAt(height)?.transactions ?? []),
+      ...chain.mempool,
+    ];
+    return ordered.flatMap(({ txid }) => found.get(txid) ?? []);
+  }
+
+  /** Returns the value of the wallet's coins that a transaction spends. */
+  sumDebits({ inputs }: ChainTransaction): bigint {
+    const spent = inputs.flatMap((input) => this.#ledger.chain.outputOf(input) ?? []);
+    return sumAmounts(spent.filter(({ script }) => this.#addresses.has(script)));
+  }
+
+  /** Whether a transaction is confirmed, or spends only the wallet's own coins. */
+  isTrusted({ height, inputs }: ChainTransaction): boolean {
+    const { chain } = this.#ledger;
+    return (
+      height !== undefined ||
+      inputs.every((input) => this.#addresses.has(chain.outputOf(input)?.script ?? ""))
+    );
+  }
+
+  /** Whether an output is a block reward that cannot be spent yet. The faucet need not wait. */
+  isImmature(transaction: ChainTransaction, script: string): boolean {
+    const isCoinbase = transaction.inputs.length === 0;
+    return (
+      isCoinbase &&
+      script !== faucetScript &&
+      countConfirmations(this.#ledger, transaction) < walletMaturity
+    );
+  }
+
+  getBalances(minConfirmations = 0): Balances {
+    const sum = (kind: keyof Balances) =>
+      sumAmounts(
+        this.#listCoins(kind).filter(
+          (coin) => countConfirmations(this.#ledger, coin) >= minConfirmations,
+        ),
+      );
+    return {
+      trusted: sum("trusted"),
+      untrustedPending: sum("untrustedPending"),
+      immature: sum("immature"),
+    };
+  }
+
+  /** Signs and broadcasts a payment, and returns its ID. Throws an RpcError. */
+  send({ script, amount, satPerKvb, subtractsFee }: Payment): string {
+    const ledger = this.#ledger;
+    const candidates = this.#listCoins("trusted").map((coin) => this.#withKey(coin));
+    const base = {
+      satPerVbyte: satPerKvb / 1000n,
+      satPerKw: (satPerKvb + 3n) / 4n,
+      change: faucetScript,
+    };
+    const select = (satPerKw: bigint) =>
+      ledger.selectCoins({ ...base, satPerKw, coins: candidates, outputs: [{ script, amount }] });
+    try {
+      const { coins, changeIndex } = select(subtractsFee ? 0n : base.satPerKw);
+      if (coins.length > maxInputs)
+        throw new RpcError("insufficientFunds", "Transaction too large");
+      const surplus = sumAmounts(coins) - amount;
+      const change = changeIndex < 0 ? faucetScript : this.issueAddress("witness");
+      // To subtract the fee, swap the roles: the change is fixed, and the recipient gets the rest.
+      const outputs = subtractsFee
+        ? { outputs: changeIndex < 0 ? [] : [{ script: change, amount: surplus }], change: script }
+        : { outputs: [{ script, amount }], change };
+      const order = { ...base, ...outputs, coins, isAll: true };
+      if (subtractsFee && !canPayFee(() => ledger.selectCoins(order).changeIndex >= 0)) {
+        throw new RpcError(
+          "insufficientFunds",
+          "The transaction amount is too small to pay the fee",
+        );
+      }
+      return ledger.broadcast(ledger.spend(order)).txid;
+    } catch (error) {
+      throw isInsufficient(error) ? new RpcError("insufficientFunds", "Insufficient funds") : error;
+    }
+  }
+
+  #listCoins(kind: keyof Balances): readonly Coin[] {
+    const { chain } = this.#ledger;
+    const classify = ({ txid, script }: Coin): keyof Balances => {
+      const transaction = chain.transaction(txid) as ChainTransaction;
+      if (this.isImmature(transaction, script)) return "immature";
+      return this.isTrusted(transaction) ? "trusted" : "untrustedPending";
+    };
+    return [...this.#addresses.keys()]
+      .flatMap((script) => chain.coinsOf(script))
+      .filter((coin) => classify(coin) === kind);
+  }
+
+  /** Derives the key only if the coin is selected, because that takes a millisecond. */
+  #withKey(coin: Coin): OwnCoin {
+    const { seed, lock } = this.#addresses.get(coin.script) as AddressRecord;
+    return {
+      ...coin,
+      lock,
+      get publicKey() {
+        return deriveSpendingKey(seed, lock).publicKey;
+      },
+      privateKey: () => deriveSpendingKey(seed, lock).privateKey(),
+    };
+  }
+}
+
+/** Returns the confirmations of a block, transaction or coin, or 0 if it is in the mempool. */
+export function countConfirmations(
+  { chain }: Ledger,
+  { height }: { readonly height: number | undefined },
+): number {
+  return height === undefined ? 0 : chain.tip.height - height + 1;
+}
+
+/** Adds up amounts in satoshis. */
+export function sumAmounts(outputs: readonly { readonly amount: bigint }[]): bigint {
+  return outputs.reduce((total, { amount }) => total + amount, 0n);
+}
+
+function isInsufficient(error: unknown): boolean {
+  return error instanceof LedgerError && error.reason === "insufficientFunds";
+}
+
+function canPayFee(leavesRemainder: () => boolean): boolean {
+  try {
+    return leavesRemainder();
+  } catch (error) {
+    if (isInsufficient(error)) return false;
+    throw error;
+  }
+}
