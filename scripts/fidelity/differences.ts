@@ -128,12 +128,12 @@ export const lndDifferences: readonly Difference[] = [
   {
     topic: "channels",
     description:
-      "Both sides agree instantly, without per-hop delays. The commitment fee is 500 sat per 1000 weight units. When a channel closes, funds locked in HTLCs are first returned to their payer, without on-chain transactions. The side that is paid by a force close gets an ordinary output. Pending channels are limited only if --maxpendingchannels is set. Both sides of a zero-conf channel use the same alias, and routes keep using it. Every node of the lab is in every graph, even without a channel. See also [channels.md](channels.md). If two leaders share a wallet, the one that last started or sent a payment holds the peer connections; real nodes keep taking them from each other.",
+      "Both sides agree instantly, without per-hop delays. The commitment fee is 500 sat per 1000 weight units. Force closes are resolved on chain, but there are no breaches. Both sides of a zero-conf channel use the same alias, and routes keep using it. Every node of the lab is in every graph, even without a channel. See also [channels.md](channels.md). If two leaders share a wallet, the one that last started or sent a payment holds the peer connections; real nodes keep taking them from each other.",
   },
   {
     topic: "chain",
     description:
-      "The chain is regtest, with real blocks and signed transactions, and is kept in the lab's memory. Mined coins can be spent immediately, there are no reorgs, and any fee is sufficient: the estimate for every target is 1 sat/vbyte. Signatures must be present, but are not verified. Only BumpFee replaces transactions, and only those that it created.",
+      "The chain is regtest, with real blocks and signed transactions, and is kept in the lab's memory. Mined coins can be spent immediately, there are no reorgs, and any fee is sufficient: the estimate for every target is 1 sat/vbyte. PublishTransaction verifies the signatures of single-key inputs, but runs no scripts. Only sweeps and rbf-coop-close transactions are replaced.",
   },
   {
     topic: "large gRPC requests",
@@ -216,7 +216,7 @@ export const lndDifferences: readonly Difference[] = [
 export const lndRefusals: readonly { readonly calls: RegExp; readonly reason: string }[] = [
   { calls: /OnionMessage/, reason: "onions are not simulated" },
   {
-    calls: /BumpForceCloseFee|RemoveTransaction/,
+    calls: /RemoveTransaction/,
     reason: "every transaction is confirmed in the next block, so no transaction gets stuck",
   },
   { calls: /LocalChanAlias/, reason: "each side has one fixed alias for a channel" },

@@ -32,7 +32,10 @@ export type {
   CommitmentType,
   SideTerms,
 } from "./channels/channel-terms.ts";
+export type { Closing, Contract, Resolution } from "./channels/closing.ts";
 export { type ChannelPolicy, feeOf } from "./channels/policy.ts";
+export type { PendingSweep, SweepParams, SweepRequest } from "./contracts/sweep-input.ts";
+export type { SweepWallet } from "./contracts/sweeper.ts";
 export type {
   Arrived,
   ArrivedHtlc,

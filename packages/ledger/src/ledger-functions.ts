@@ -2,6 +2,8 @@ import { type ChainBlock, encodeBlock } from "./chain/block.ts";
 import { createPsbt, finalizePsbt, fundPsbt, readPsbt, signPsbt } from "./chain/psbt.ts";
 import { type SpendOrder, selectCoins, spend, spendInSteps } from "./chain/spend.ts";
 import { findUnsignedInput, readTransaction, type Transaction } from "./chain/transaction.ts";
+import { verifyInputs } from "./chain/verify.ts";
+import { dustThreshold } from "./chain/weight.ts";
 import { commitmentFormats, defaultLimits } from "./channels/channel-terms.ts";
 
 /**
@@ -19,6 +21,8 @@ export class LedgerFunctions {
 
   readonly selectCoins = selectCoins;
   readonly findUnsignedInput = findUnsignedInput;
+  readonly verifyInputs = verifyInputs;
+  readonly dustThreshold = dustThreshold;
   readonly defaultLimits = defaultLimits;
   readonly commitmentFormats = commitmentFormats;
 

@@ -183,17 +183,17 @@ test("a channel opens, is lost with its peer, comes back, and closes, block by b
   ledger.mine(1);
   assert.equal(first.status, "closed");
   assert.equal(alice.reported().at(-1), "FULLY_RESOLVED_CHANNEL");
-  assert.equal(alice.funds - before, 800_000n - 336n);
+  assert.equal(alice.funds - before, 800_000n - 206n);
 });
 
 test("the side that force closes gets its balance after the delay", () => {
   const { ledger, bob, carol, second } = threeNodes();
   const before = bob.funds;
   ledger.closeChannel({ channel: second, by: bob.identity, isForced: true, satPerVbyte: 2n });
-  ledger.mine(second.delay);
+  ledger.mine(second.delay - 1);
   assert.equal(bob.funds, before);
   ledger.mine(2);
-  assert.equal(bob.funds - before, 1_998_778n - 122n);
+  assert.equal(bob.funds - before, 1_998_778n - 121n);
   assert.equal(bob.reported().at(-1), "FULLY_RESOLVED_CHANNEL");
   assert.equal(carol.reported().at(-1), "FULLY_RESOLVED_CHANNEL");
 });

@@ -4,17 +4,19 @@ import { Faucet } from "./chain/faucet.ts";
 import { FeeEstimator } from "./chain/fee-estimator.ts";
 import { Leases } from "./chain/leases.ts";
 import { LedgerError } from "./chain/ledger-error.ts";
-import { pointText, type Transaction, type TxOutput } from "./chain/transaction.ts";
+import type { Transaction, TxOutput } from "./chain/transaction.ts";
 import type { Channel } from "./channels/channel.ts";
 import { ChannelIndex } from "./channels/channel-index.ts";
 import type { CommitmentType } from "./channels/channel-terms.ts";
 import { channelKeys } from "./channels/channel-transactions.ts";
 import type { ChannelPolicy } from "./channels/policy.ts";
+import { Sweeper } from "./contracts/sweeper.ts";
 import { LedgerFunctions } from "./ledger-functions.ts";
 import { type CloseRequest, Closings } from "./network/closings.ts";
 import type { LedgerEvent } from "./network/events.ts";
 import { Gossip, nextTimestamp } from "./network/gossip.ts";
 import type { LedgerNode } from "./network/ledger-node.ts";
+import { activateLink, deactivateLink } from "./network/links.ts";
 import { nodeTable } from "./network/node-table.ts";
 import { Openings, type OpenOrder } from "./network/openings.ts";
 import { OutdatedChannels } from "./network/outdated-channels.ts";
@@ -40,6 +42,7 @@ export class Ledger extends LedgerFunctions {
   /** Each node's view of the channel graph. */
   readonly gossip: Gossip;
   readonly leases: Leases;
+  readonly sweeper: Sweeper;
   readonly fees = new FeeEstimator();
   readonly #unixNow: () => number;
   readonly #faucet: Faucet;
@@ -69,34 +72,39 @@ export class Ledger extends LedgerFunctions {
     this.chain = new Chain(unixNow);
     this.leases = new Leases(unixNow);
     this.#faucet = new Faucet(this.chain);
-    const emit = (to: string, event: LedgerEvent) => this.#emit(to, event);
     const getOnline = (identity: string) => this.#online.get(identity);
     this.gossip = new Gossip({ channels: this, peers: this.peers, unixNow, getOnline });
-    this.payments = new Payments({
+    const deps = {
       unixNow,
-      emit,
+      chain: this.chain,
+      fees: this.fees,
+      emit: this.#emit,
+      emitAll: (event: LedgerEvent) => this.#emitAll(event),
+      broadcast: (transaction: Transaction) => this.broadcast(transaction),
+      getOnlineNode: getOnline,
+    };
+    this.payments = new Payments({
+      ...deps,
       channels: this,
       height: () => this.chain.tip.height,
       getForwarder: (identity) => this.#online.get(identity)?.forwarder,
+      onDecided: (channel) => this.#closings.resolve(channel),
     });
     this.#openings = new Openings({
-      chain: this.chain,
+      ...deps,
       channels: this.#channels,
       peers: this.peers,
-      fees: this.fees,
-      unixNow,
-      emit,
-      emitAll: (event) => this.#emitAll(event),
-      broadcast: (transaction) => this.broadcast(transaction),
-      activate: (channel) => this.#activate(channel),
+      activate: (channel) => activateLink(channel, this.#emit),
     });
+    this.sweeper = new Sweeper({ ...deps, setLabel: (...args) => this.setLabel(...args) });
     this.#closings = new Closings({
-      emit,
+      ...deps,
+      channels: this.#channels,
+      sweeper: this.sweeper,
       payments: this.payments,
-      broadcast: (transaction) => this.broadcast(transaction),
-      setLabel: (identity, txid, label) => this.setLabel(identity, txid, label),
       getPayoutScript: (identity) => this.#nodes.get(identity)?.payoutScript ?? this.#faucet.script,
-      emitAll: (event) => this.#emitAll(event),
+      setPolicy: (...args) => this.setPolicy(...args),
+      onClosing: (channel) => this.onClosing(channel),
     });
     this.#records = new StateRecords({
       ...this.chain.stateTables(),
@@ -110,6 +118,7 @@ export class Ledger extends LedgerFunctions {
         (rate) => this.fees.setRate(rate),
       ),
       nodes: nodeTable(this.#nodes),
+      sweeps: mapTable(this.sweeper.pending),
       watchedScripts: mapTable(this.#watched),
       labels: this.#labels,
     });
@@ -206,7 +215,9 @@ export class Ledger extends LedgerFunctions {
     for (const peer of this.peers.comeBack(identity, (id) => this.#online.has(id), channelPeers)) {
       this.#onConnected(identity, peer);
     }
-    this.#closeOutdated(node);
+    for (const channel of this.#outdated.find(node, this.channelsOf(identity))) {
+      this.#closings.recover(channel, identity);
+    }
     return () => {
       if (this.#online.get(identity) === node) this.#leave(identity);
     };
@@ -285,21 +296,12 @@ export class Ledger extends LedgerFunctions {
 
   /** Closes a channel cooperatively or by force, and returns the closing transaction. */
   closeChannel(order: CloseRequest): Transaction {
-    const { point } = order.channel.terms;
-    if (!this.chain.outputOf(point)) throw new LedgerError("missingInput", pointText(point));
-    const transaction = this.#closings.close(order);
-    this.#channels.indexByClosingTx(order.channel, transaction.txid);
-    const { channel, by, isForced } = order;
-    for (const [side, policy] of channel.policies) {
-      if (side === by || !isForced) this.setPolicy(channel, side, { ...policy, isDisabled: true });
-    }
-    this.onClosing(order.channel);
-    return transaction;
+    return this.#closings.close(order);
   }
 
   /** Makes one side forget a channel without closing it. The other side sees it as inactive. */
   abandonChannel(channel: Channel, by: string): void {
-    this.#deactivate(channel, by);
+    deactivateLink(channel, by, this.#emit);
     channel.lostBy.add(by);
     channel.abandonedAt.set(by, this.chain.tip.height);
     this.#channels.removeFromNode(channel, by);
@@ -311,9 +313,7 @@ export class Ledger extends LedgerFunctions {
   restoreChannel(channel: Channel, side: string): boolean {
     if (!channel.lostBy.delete(side)) return false;
     if (channel.abandonedAt.delete(side)) this.#channels.addToNode(channel, side);
-    if (channel.closing === undefined && this.chain.transaction(channel.terms.point.txid)) {
-      this.closeChannel({ channel, by: channel.peerOf(side), isForced: true, satPerVbyte: 1n });
-    }
+    this.#closings.recover(channel, side);
     return true;
   }
 
@@ -343,14 +343,6 @@ export class Ledger extends LedgerFunctions {
     return buildRoute(this.gossip.viewOf(order.from), order);
   }
 
-  #closeOutdated(node: LedgerNode): void {
-    for (const channel of this.#outdated.find(node, this.channelsOf(node.identity))) {
-      if (!this.chain.outputOf(channel.terms.point)) continue;
-      const by = channel.peerOf(node.identity);
-      this.closeChannel({ channel, by, isForced: true, satPerVbyte: 1n });
-    }
-  }
-
   #leave(identity: string): void {
     for (const peer of this.peers.leave(identity)) this.#onDisconnected(identity, peer);
     this.#online.delete(identity);
@@ -361,7 +353,7 @@ export class Ledger extends LedgerFunctions {
     this.#emit(to, { kind: "peer", identity: from, isOnline: true });
     this.#emit(from, { kind: "peer", identity: to, isOnline: true });
     for (const channel of this.channelsOf(from)) {
-      if (channel.has(to) && channel.status === "open") this.#activate(channel);
+      if (channel.has(to) && channel.status === "open") activateLink(channel, this.#emit);
     }
     this.gossip.sync(from, to);
   }
@@ -369,23 +361,7 @@ export class Ledger extends LedgerFunctions {
   #onDisconnected(disconnected: string, peer: string): void {
     this.#emit(peer, { kind: "peer", identity: disconnected, isOnline: false });
     for (const channel of this.channelsOf(disconnected)) {
-      if (channel.has(peer)) this.#deactivate(channel, disconnected);
-    }
-  }
-
-  #deactivate(channel: Channel, by: string): void {
-    if (!channel.isActive) return;
-    channel.isActive = false;
-    for (const side of [by, channel.peerOf(by)]) {
-      this.#emit(side, { kind: "channel", change: "INACTIVE_CHANNEL", channel });
-    }
-  }
-
-  #activate(channel: Channel): void {
-    if (channel.abandonedAt.size > 0) return;
-    channel.isActive = true;
-    for (const side of [channel.terms.fundee, channel.terms.funder]) {
-      this.#emit(side, { kind: "channel", change: "ACTIVE_CHANNEL", channel });
+      if (channel.has(peer)) deactivateLink(channel, disconnected, this.#emit);
     }
   }
 
@@ -401,14 +377,16 @@ export class Ledger extends LedgerFunctions {
       this.#closings.confirm(channel, block);
       this.#channels.untrackIfSettled(channel);
     }
+    this.#closings.closeExpired(block.height);
+    this.sweeper.onBlock();
   }
 
-  #emit(to: string, event: LedgerEvent): void {
+  readonly #emit = (to: string, event: LedgerEvent): void => {
     if (event.kind === "channel" && event.channel.abandonedAt.has(to)) return;
     this.onEvent(event);
     if (event.kind === "graph") this.gossip.publish(event.change);
     else this.#online.get(to)?.onEvent(event);
-  }
+  };
 
   #emitAll(event: LedgerEvent): void {
     this.onEvent(event);

@@ -11,6 +11,10 @@ const texts = {
     `the chain has reached its limit of ${max} blocks; start a new lab to mine more`,
   insufficientFunds: (available: bigint, needed: bigint) =>
     `the coins are worth ${available} satoshis, and ${needed} are needed`,
+  closeFeeTooHigh: (fee: bigint, max: bigint) =>
+    `the closing fee of ${fee} satoshis is above the funder's limit of ${max}; propose a lower fee rate, or close from the funder's side`,
+  replacementRejected: () =>
+    "the earlier closing transaction cannot be replaced: it has confirmed, its outputs are spent, or the new fee rate is not at least 1 sat/vbyte higher",
   faucetAmount: () => "the faucet pays from 1000 satoshis to 1000 bitcoins",
   unknownNode: (identity: string) => `no node ${identity} is on this network`,
   samePeers: () => "a node cannot connect to itself",
@@ -23,6 +27,8 @@ type Texts = typeof texts;
 export class LedgerError extends Error {
   override readonly name = "LedgerError";
   readonly reason: keyof Texts;
+  /** The values in the message. */
+  readonly args: readonly unknown[];
   /** The gRPC status to report. lnd uses UNKNOWN for errors without a specific code. */
   readonly code = "UNKNOWN";
 
@@ -31,5 +37,6 @@ export class LedgerError extends Error {
   ) {
     super((texts[reason] as (...args: readonly unknown[]) => string)(...args));
     this.reason = reason;
+    this.args = args;
   }
 }

@@ -177,7 +177,12 @@ export function finalizePsbt(bytes: Uint8Array): {
 } {
   const transaction = Transaction.fromPSBT(bytes, options);
   for (const position of indexes(transaction.inputsLength)) {
-    if (!isFinalInput(transaction, position)) transaction.finalizeIdx(position);
+    if (isFinalInput(transaction, position)) continue;
+    try {
+      transaction.finalizeIdx(position);
+    } catch (cause) {
+      throw new Error("error finalizing PSBT: PSBT is not finalizable", { cause });
+    }
   }
   return { psbt: transaction.toPSBT(0), transaction: readTransaction(transaction.extract()) };
 }

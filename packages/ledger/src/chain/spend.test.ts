@@ -59,19 +59,20 @@ function assertSigned({ raw }: Transaction, coins: readonly OwnCoin[]): void {
   }
 }
 
-test("the fee is that of the signed size: 68, 91 or 57.5 vB an input, 31 vB an output, 10.5 vB for the rest", () => {
-  for (const [lock, inputVbytes] of [
-    ["witness", 68],
-    ["nested", 91],
-    ["taproot", 57.5],
+test("each of lnd's three estimators sizes a transaction as the real one does", () => {
+  for (const [lock, estimator, weight] of [
+    ["witness", "wallet", 564n],
+    ["witness", "funding", 563n],
+    ["nested", "wallet", 656n],
+    ["nested", "sweep", 655n],
+    ["taproot", "wallet", 524n],
+    ["taproot", "funding", 520n],
+    ["taproot", "sweep", 521n],
   ] as const) {
-    for (const count of [1, 2, 4]) {
-      const coins = Array.from({ length: count }, () => coinOf(50_000n, lock));
-      const expected = 10n * BigInt(Math.ceil(10.5 + count * inputVbytes + 2 * 31));
-      for (const inputs of [{ coins, isAll: true }, { given: coins }]) {
-        const { fee } = selectCoins(orderOf([], 1000n, { ...inputs, satPerVbyte: 10n }));
-        assert.equal(fee, expected, `${count} × ${lock}`);
-      }
+    const coins = [coinOf(50_000n, lock)];
+    for (const inputs of [{ coins }, { given: coins }]) {
+      const { fee } = selectCoins(orderOf([], 1000n, { ...inputs, estimator, satPerKw: 1000n }));
+      assert.equal(fee, weight, `${lock}, ${estimator}`);
     }
   }
 });
@@ -91,13 +92,13 @@ test("the largest coins are taken first, unless their order is given, until they
   assert.deepEqual(taken(1n, { isAll: true }), [9000n, 5000n, 2000n]);
 });
 
-test("change of up to 354 satoshis goes to the miner, unless an output is there to take it", () => {
+test("change that is dust goes to the miner, unless an output is there to take it", () => {
   const select = (left: bigint, changeIndex?: number) => {
     const selection = selectCoins(orderOf([coinOf(1141n + left)], 1000n, { changeIndex }));
     return [amountsOf(selection.outputs), selection.changeIndex, selection.fee];
   };
-  assert.deepEqual(select(355n), [[1000n, 355n], 1, 141n]);
-  assert.deepEqual(select(354n), [[1000n], -1, 495n]);
+  assert.deepEqual(select(294n), [[1000n, 294n], 1, 141n]);
+  assert.deepEqual(select(293n), [[1000n], -1, 434n]);
   assert.deepEqual(select(-30n, 0), [[1001n], 0, 110n]);
   assert.deepEqual(select(-31n, 0), [[1000n], 0, 110n]);
   const outputs = [1n, 2n].map((amount) => ({ amount, script: payee }));

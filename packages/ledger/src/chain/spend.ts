@@ -3,6 +3,16 @@ import { hexToBytes } from "./bytes.ts";
 import type { Coin } from "./chain.ts";
 import { LedgerError } from "./ledger-error.ts";
 import { readTransaction, type Transaction as Signed, type TxOutput } from "./transaction.ts";
+import {
+  baseWeight,
+  compareOutputs,
+  dustThreshold,
+  feeForWeight,
+  keySpendWeight,
+  outputWeight,
+  type SizeEstimator,
+  segwitWeight,
+} from "./weight.ts";
 
 /** The type of a coin's locking script, which is P2WPKH, P2WPKH nested in P2SH, or P2TR. */
 export type CoinLock = "witness" | "nested" | "taproot";
@@ -33,6 +43,10 @@ export interface SpendOrder {
   readonly given?: readonly TxOutput[];
   /** An existing output to add the change to, instead of creating one. */
   readonly changeIndex?: number | undefined;
+  /** How the transaction's size is estimated. Default: `wallet`. */
+  readonly estimator?: SizeEstimator;
+  /** Whether to sort inputs and outputs according to BIP 69, as channel openings do. */
+  readonly isSorted?: boolean;
 }
 
 /** The result of coin selection. */
@@ -44,11 +58,8 @@ export interface Selection {
   readonly fee: bigint;
 }
 
-/** Outputs below this many satoshis are not relayed. */
+/** The smallest change output of a channel opening, in satoshis. */
 export const dustLimit = 354n;
-
-/** The weight of an empty transaction and of each input type. */
-const weights = { base: 42n, witness: 272n, nested: 364n, taproot: 230n } as const;
 
 /** Builds and signs a transaction. Throws a LedgerError if the coins are insufficient. */
 export function spend(order: SpendOrder): Signed {
@@ -64,7 +75,13 @@ export function spend(order: SpendOrder): Signed {
  * takes milliseconds to sign.
  */
 export function* spendInSteps(order: SpendOrder): Generator<undefined, Signed> {
-  const { coins, outputs } = selectCoins(order);
+  let { coins, outputs } = selectCoins(order);
+  if (order.isSorted) {
+    coins = coins.toSorted(
+      (a, b) => Number(a.txid > b.txid) - Number(a.txid < b.txid) || a.index - b.index,
+    );
+    outputs = outputs.toSorted(compareOutputs);
+  }
   const transaction = new Transaction({ allowUnknownOutputs: true, disableScriptCheck: true });
   for (const coin of coins) {
     transaction.addInput(toBuilderInput(coin));
@@ -90,7 +107,7 @@ export function* spendInSteps(order: SpendOrder): Generator<undefined, Signed> {
  */
 export function selectCoins(order: SpendOrder): Selection {
   const { outputs, change, changeIndex = outputs.length } = order;
-  const { given: existingInputs = [], isAll: spendAll = false } = order;
+  const { given: existingInputs = [], isAll: spendAll = false, estimator = "wallet" } = order;
   const { satPerKw = order.satPerVbyte * 250n } = order;
   const target = sumAmounts(outputs);
   const sorted = order.isOrdered
@@ -98,46 +115,43 @@ export function selectCoins(order: SpendOrder): Selection {
     : order.coins.toSorted((a, b) => Number(b.amount - a.amount));
   const coins: OwnCoin[] = [];
   let total = sumAmounts(existingInputs);
-  let weight: bigint = weights.base;
-  for (const { script } of existingInputs) weight += inputWeight(script);
-  for (const { script } of outputs) weight += outputWeight(script);
+  let weight = baseWeight + segwitWeight;
+  for (const { script } of existingInputs) weight += keySpendWeight(script, estimator);
+  for (const output of outputs) weight += outputWeight(output);
   const existingChange = outputs[changeIndex];
-  const changeWeight = existingChange === undefined ? outputWeight(change) : 0n;
-  const feeWith = (extraWeight: bigint) => (((weight + extraWeight + 3n) / 4n) * satPerKw) / 250n;
+  const changeWeight = existingChange === undefined ? outputWeight({ script: change }) : 0n;
+  const feeWith = (extraWeight: bigint) => feeForWeight(satPerKw, weight + extraWeight, estimator);
+  // btcwallet always pays for a change output, even if it then drops it.
+  const minFee = () => feeWith(estimator === "wallet" ? changeWeight : 0n);
   for (const coin of sorted) {
-    if (!spendAll && total >= target + feeWith(changeWeight)) break;
+    if (!spendAll && total > 0n && total >= target + minFee()) break;
     coins.push(coin);
     total += coin.amount;
-    weight += weights[coin.lock];
+    weight += keySpendWeight(coin.script, estimator);
   }
   const fee = feeWith(changeWeight);
   const remainder = total - target - fee;
-  if (remainder > (existingChange === undefined ? dustLimit : 0n)) {
+  const minChange = estimator === "funding" ? dustLimit : dustThreshold(change);
+  if (remainder >= (existingChange === undefined ? minChange : 1n)) {
     const changeOutput = {
       amount: remainder + (existingChange?.amount ?? 0n),
       script: existingChange?.script ?? change,
     };
     return { coins, outputs: outputs.toSpliced(changeIndex, 1, changeOutput), changeIndex, fee };
   }
-  if (outputs.length === 0 || total === 0n || total < target + feeWith(0n)) {
-    throw new LedgerError("insufficientFunds", total, target + fee);
+  if (outputs.length === 0 || total === 0n || total < target + minFee()) {
+    throw new LedgerError(
+      "insufficientFunds",
+      total,
+      target + (estimator === "sweep" ? fee : minFee()),
+    );
   }
   return { coins, outputs, changeIndex: order.changeIndex ?? -1, fee: total - target };
 }
 
-function sumAmounts(outputs: readonly TxOutput[]): bigint {
+/** Returns the total of coins or outputs, in satoshis. */
+export function sumAmounts(outputs: readonly TxOutput[]): bigint {
   return outputs.reduce((total, { amount }) => total + amount, 0n);
-}
-
-/** Returns an output's weight: 8 bytes of amount, 1 of script length, and the script. */
-function outputWeight(script: string): bigint {
-  return BigInt(4 * (9 + script.length / 2));
-}
-
-/** Returns the weight of a single-key input that spends this script. */
-function inputWeight(script: string): bigint {
-  if (script.startsWith("5120")) return weights.taproot;
-  return script.startsWith("a914") ? weights.nested : weights.witness;
 }
 
 /** An input in the format of the transaction builder. */

@@ -23,16 +23,17 @@ export class ChannelIndex {
   readonly #byTransaction = new Map<string, Channel[]>();
 
   add(channel: Channel): void {
-    const { point, funder, fundee, confirmations } = channel.terms;
+    const { point, funder, fundee, confirmations, hasAliases = true } = channel.terms;
     this.all.push(channel);
     this.unsettled.add(channel);
     this.#byPoint.set(pointText(point), channel);
     for (const side of [funder, fundee]) {
+      this.addToNode(channel, side);
+      if (!hasAliases && confirmations > 0) continue;
       const nodeAlias = this.#nextAlias.get(side) ?? firstAlias;
       this.#nextAlias.set(side, nodeAlias + 1n);
       const alias = confirmations === 0 ? firstSharedAlias + BigInt(this.all.length) : nodeAlias;
       channel.aliases.set(side, String(alias));
-      this.addToNode(channel, side);
     }
     append(this.#byTransaction, point.txid, channel);
   }
@@ -121,9 +122,10 @@ export class ChannelIndex {
 /**
  * Whether a channel is unaffected by further blocks, because it is fully open or fully resolved.
  */
-function isSettled({ status, isAnnounced, terms, closing, confirmedId }: Channel): boolean {
+function isSettled(channel: Channel): boolean {
+  const { status, isAnnounced, terms, closing, confirmedId } = channel;
   if (status === "open") return isAnnounced || (terms.isPrivate && confirmedId !== "0");
-  return status === "closed" && closing?.isSwept === true;
+  return status === "closed" && closing?.isSwept === true && !closing.unresolved?.size;
 }
 
 function append(lists: Map<string, Channel[]>, key: string, channel: Channel): void {

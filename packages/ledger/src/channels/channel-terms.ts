@@ -42,6 +42,8 @@ export interface ChannelTerms {
   readonly pendingId: string;
   /** The confirmations that the fundee requires, or 0 for a zero-conf channel. */
   readonly confirmations: number;
+  /** Whether each side assigns it an alias, as nodes with option-scid-alias do. Default: true. */
+  readonly hasAliases?: boolean;
   /** Default: ANCHORS. */
   readonly commitment?: CommitmentType;
   /** The commitment fee rate in sat/kw. `Ledger.openChannel` defaults it to the lab's estimate. */
@@ -59,6 +61,10 @@ export interface ChannelProposal
   readonly commitment: CommitmentType;
   readonly wantsZeroConf: boolean;
   readonly wantsAlias: boolean;
+  /** How many other channels the funder has proposed to this peer and not funded. Default: 0. */
+  readonly unfunded?: number;
+  /** Whether the lab itself opens it, in which case `--maxpendingchannels` does not apply. */
+  readonly isSetup?: boolean;
   readonly demands: ChannelLimits;
 }
 

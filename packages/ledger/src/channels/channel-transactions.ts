@@ -1,14 +1,7 @@
 import { secp256k1 } from "@noble/curves/secp256k1.js";
 import { sha256 } from "@noble/hashes/sha2.js";
 import { utf8ToBytes } from "@noble/hashes/utils.js";
-import {
-  p2ms,
-  p2tr,
-  p2wsh,
-  RawTx,
-  Script,
-  Transaction as TransactionBuilder,
-} from "@scure/btc-signer";
+import { p2ms, p2tr, p2wsh, Transaction as TransactionBuilder } from "@scure/btc-signer";
 import { bytesToHex, hexToBytes } from "../chain/bytes.ts";
 import {
   type Outpoint,
@@ -17,8 +10,6 @@ import {
   type TxOutput,
 } from "../chain/transaction.ts";
 import { type ChannelTerms, commitmentFormats } from "./channel-terms.ts";
-
-const sighashAll = 1;
 
 /** A channel's funding keys. The ledger holds both sides' keys, so it can sign for them. */
 export interface ChannelKeys {
@@ -83,80 +74,4 @@ export function spendFunding(
   for (const secret of isTaproot ? [secrets[0]] : secrets) transaction.sign(secret);
   transaction.finalize();
   return readTransaction(transaction.extract());
-}
-
-/**
- * Builds the script of the output that the force-closing side can spend after the CSV delay.
- * Mirrors: BOLT 3, to_local.
- */
-export function delayedScript({ secrets }: ChannelKeys, delay: number): Uint8Array {
-  const [localKey, remoteKey] = secrets.map((secret) => secp256k1.getPublicKey(secret, true));
-  return Script.encode([
-    "IF",
-    remoteKey as Uint8Array,
-    "ELSE",
-    delay,
-    "CHECKSEQUENCEVERIFY",
-    "DROP",
-    localKey as Uint8Array,
-    "ENDIF",
-    "CHECKSIG",
-  ]);
-}
-
-/** Returns the P2WSH output script for a witness script. */
-export function lockScript(witnessScript: Uint8Array): string {
-  return `0020${bytesToHex(sha256(witnessScript))}`;
-}
-
-/**
- * Builds the anchor outputs, with which either side can bump the commitment's fee. Mirrors: BOLT 3,
- * to_local_anchor.
- */
-export function anchorOutputs({ secrets }: ChannelKeys, amount: bigint): readonly TxOutput[] {
-  if (amount === 0n) return [];
-  return secrets.map((secret) => {
-    const key = secp256k1.getPublicKey(secret, true);
-    const script = Script.encode([
-      key,
-      "CHECKSIG",
-      "IFDUP",
-      "NOTIF",
-      16,
-      "CHECKSEQUENCEVERIFY",
-      "ENDIF",
-    ]);
-    return { amount, script: lockScript(script) };
-  });
-}
-
-/** Builds the transaction that sweeps a force close's delayed output to a wallet. */
-export function sweepDelayed(
-  keys: ChannelKeys,
-  delay: number,
-  coin: Outpoint & { readonly amount: bigint },
-  output: TxOutput,
-): Transaction {
-  const script = delayedScript(keys, delay);
-  const builder = new TransactionBuilder({ allowUnknownInputs: true, allowUnknownOutputs: true });
-  const input = { txid: hexToBytes(coin.txid), index: coin.index, sequence: delay };
-  builder.addInput({
-    ...input,
-    witnessUtxo: { script: hexToBytes(lockScript(script)), amount: coin.amount },
-  });
-  const outputs = [{ amount: output.amount, script: hexToBytes(output.script) }];
-  for (const sweepOutput of outputs) builder.addOutput(sweepOutput);
-  const digest = builder.preimageWitnessV0(0, script, sighashAll, coin.amount);
-  const signature = secp256k1.sign(digest, keys.secrets[0], { prehash: false, format: "der" });
-  const witness = [new Uint8Array([...signature, sighashAll]), new Uint8Array(), script];
-  return readTransaction(
-    RawTx.encode({
-      version: 2,
-      segwitFlag: true,
-      inputs: [{ ...input, finalScriptSig: new Uint8Array() }],
-      outputs,
-      witnesses: [witness],
-      lockTime: 0,
-    }),
-  );
 }

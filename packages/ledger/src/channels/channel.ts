@@ -8,6 +8,7 @@ import {
   dustLimit,
   scaleWithAmount,
 } from "./channel-terms.ts";
+import type { Closing } from "./closing.ts";
 import type { ChannelPolicy } from "./policy.ts";
 
 /** An HTLC: an amount locked in a channel until the payment settles or fails. */
@@ -22,22 +23,10 @@ export interface Htlc {
   readonly expiry: number;
   /** The incoming HTLC that this one forwards. Undefined if the offering side is the payer. */
   readonly origin: { readonly channelId: string; readonly index: number } | undefined;
-}
-
-/** The state of a channel close. */
-export interface Closing {
-  readonly txid: string;
-  /** The side that initiated it. */
-  readonly by: string;
-  readonly isForced: boolean;
-  /** The height at which the closing transaction confirmed. */
-  height: number | undefined;
-  /** What each side gets, in satoshis, by identity. */
-  readonly payouts: ReadonlyMap<string, bigint>;
-  /** For a force close, the height at which the initiator can sweep its funds. */
-  maturity: number | undefined;
-  /** Whether the initiator's funds have reached its wallet. */
-  isSwept: boolean;
+  /** Set once the receiver has settled it in a force-closed channel. */
+  preimage?: string;
+  /** Whether the receiver has failed it in a force-closed channel. */
+  isCanceled?: boolean;
 }
 
 /** A channel is `pending` until its funding confirms, and `closing` until its close is final. */
@@ -46,7 +35,13 @@ export type ChannelStatus = "pending" | "open" | "closing" | "closed";
 /** The default commitment fee rate, in satoshis per 1000 weight units. */
 export const feePerKw: 500n = defaultCommitmentSatPerKw;
 /** Mirrors: lnd input.HTLCWeight. */
-const weights = { htlc: 172n, empty: 428n, output: 172n } as const;
+const weights = {
+  htlc: 172n,
+  empty: 428n,
+  output: 172n,
+  keyPathSaving: 158n,
+  keyHashSaving: 48n,
+} as const;
 /** The minimum number of confirmations for a close to be final. */
 export const finalAfter = 3;
 
@@ -162,6 +157,26 @@ export class Channel {
     return identity === this.terms.funder || identity === this.terms.fundee;
   }
 
+  /** Returns the status as one side sees it. A peer learns of a force close only when it is final. */
+  statusFor(identity: string): ChannelStatus {
+    const view = this.closing?.by === identity ? undefined : this.closing?.peerView;
+    if (view === undefined) return this.status;
+    return view === "pending" ? "pending" : "open";
+  }
+
+  /** Whether one side lists the channel as active. */
+  isActiveFor(identity: string): boolean {
+    return (
+      (this.isActive && !this.isDraining) ||
+      (this.closing?.peerView === "active" && this.closing.by !== identity)
+    );
+  }
+
+  /** Whether a side has nothing left to resolve on chain after the channel's close. */
+  isResolvedFor(identity: string): boolean {
+    return this.status === "closed" && this.closing?.unresolved?.has(identity) !== true;
+  }
+
   /** Returns the identity of the other side. */
   peerOf(identity: string): string {
     return identity === this.terms.funder ? this.terms.fundee : this.terms.funder;
@@ -224,8 +239,14 @@ export class Channel {
       remoteMsat,
       unsettledMsat: this.#lockedMsat(),
       commitFee: this.terms.capacity - balances - locked - anchors * this.anchor,
-      commitWeight: weights.empty + weights.output * count,
+      commitWeight: weights.empty + weights.output * count - this.#weightSaving(remoteMsat),
     };
+  }
+
+  /** Returns how much less a commitment weighs than one with anchors and as many outputs. */
+  #weightSaving(remoteMsat: bigint): bigint {
+    if (commitmentFormats[this.commitment].isTaproot) return weights.keyPathSaving;
+    return this.anchor === 0n && remoteMsat / 1000n >= dustLimit ? weights.keyHashSaving : 0n;
   }
 
   /** Adds an HTLC, which locks its amount. */

@@ -46,6 +46,11 @@ export interface HeldForward extends Omit<ArrivedHtlc, "status"> {
   readonly nextChannel: string;
 }
 
+/** An HTLC that its receiver has settled or failed, but that must be resolved on chain. */
+export interface OnChainHtlc extends Required<HtlcKey> {
+  readonly status: "onChain";
+}
+
 /** A failed attempt. */
 export interface FailedHtlc {
   readonly status: "failed";
@@ -68,6 +73,7 @@ export type Stopped = Pick<FailedHtlc, "direction" | "sourceIndex"> & Partial<Fa
 export type HtlcProgress =
   | HeldForward
   | ArrivedHtlc
+  | OnChainHtlc
   | FailedHtlc
   | { readonly status: "settled"; readonly preimage: string };
 

@@ -2,16 +2,12 @@ import assert from "node:assert/strict";
 import { createHash } from "node:crypto";
 import { test } from "node:test";
 import { schnorr, secp256k1 } from "@noble/curves/secp256k1.js";
-import { RawTx } from "@scure/btc-signer";
+import { RawTx, Script } from "@scure/btc-signer";
 import { bytesToHex, hexToBytes } from "../chain/bytes.ts";
 import { sighasherOf } from "../chain/sighash.ts";
+import { sumAmounts } from "../chain/spend.ts";
 import type { Channel } from "../channels/channel.ts";
-import {
-  anchorOutputs,
-  channelKeys,
-  spendFunding,
-  sweepDelayed,
-} from "../channels/channel-transactions.ts";
+import { channelKeys, spendFunding } from "../channels/channel-transactions.ts";
 import { namedScript, TestNetwork, termsWithLimits } from "../testing/test-network.ts";
 import { type CloseRequest, channelPoint } from "./closings.ts";
 import type { OpenOrder } from "./openings.ts";
@@ -59,7 +55,7 @@ test("a cooperative close is reported at its first confirmation, and resolved at
     [],
   ]);
   assert.deepEqual([channel.closing?.height, channel.closing?.maturity], [107, undefined]);
-  assert.deepEqual([network.coinsOf("alice"), network.coinsOf("bob")], [[799_664n], [200_000n]]);
+  assert.deepEqual([network.coinsOf("alice"), network.coinsOf("bob")], [[799_774n], [200_000n]]);
 });
 
 test("a close whose transaction is not in a block has no confirmations", () => {
@@ -74,8 +70,8 @@ test("a cooperative close pays to an upfront script, else where the closing side
       .close(by, { deliverTo: namedScript("asked") })
       .outputs.map(({ script }) => script);
   const sides = new Map([["bob", termsWithLimits({}, { closeScript: namedScript("upfront") })]]);
-  assert.deepEqual(paidTo("alice"), ["asked", "bob"].map(namedScript));
-  assert.deepEqual(paidTo("bob", { sides }), ["alice", "upfront"].map(namedScript));
+  assert.deepEqual(paidTo("alice"), ["bob", "asked"].map(namedScript));
+  assert.deepEqual(paidTo("bob", { sides }), ["upfront", "alice"].map(namedScript));
 });
 
 test("a part below 354 satoshis is not paid out", () => {
@@ -89,52 +85,105 @@ test("a part below 354 satoshis is not paid out", () => {
   }
 });
 
-test("the fee of a cooperative close may take all that the funder has, but no more", () => {
-  const short = opened({ pushed: 1_000_000n - 1679n });
-  assert.throws(() => short.close("bob", { satPerVbyte: 10n }), {
-    message: "the coins are worth 1679 satoshis, and 1680 are needed",
-  });
-  assert.deepEqual([short.channel.status, short.channel.isActive], ["open", true]);
-  const { outputs } = opened({ pushed: 998_320n }).close("bob", { satPerVbyte: 10n });
-  assert.deepEqual(outputs, [{ amount: 998_320n, script: namedScript("bob") }]);
+test("the two sides negotiate the fee, up to three times what the funder wanted", () => {
+  const feeOf = (by: string, more: Partial<CloseRequest>) =>
+    1_000_000n - sumAmounts(opened().close(by, more).outputs);
+  // The transaction weighs 676 units, so the side that does not close offers 171 satoshis.
+  assert.equal(feeOf("alice", { satPerVbyte: 1n }), 171n);
+  assert.equal(feeOf("alice", { satPerVbyte: 4n }), 299n);
+  assert.throws(() => feeOf("bob", { satPerVbyte: 50n }), /above the funder's limit of 513/);
 });
 
-test("a force close pays the peer at once, and the closing side after its own delay", () => {
-  const { network, ledger, channel, close, mine } = opened();
-  const { txid, outputs } = close("bob", { isForced: true });
+test("with rbf-coop-close the closing side pays, and can raise the fee until it confirms", () => {
+  const { network, ledger, channel, close } = opened();
+  const bump = (satPerVbyte: bigint) => close("bob", { isReplaceable: true, satPerVbyte });
+  const first = bump(2n);
+  assert.throws(() => bump(2n), /cannot be replaced/);
+  const second = bump(10n);
   assert.deepEqual(
-    outputs.map(({ amount }) => amount),
-    [200_000n, 798_778n, 330n, 330n],
+    [ledger.chain.transaction(first.txid), channel.closing?.txid],
+    [undefined, second.txid],
   );
-  assert.deepEqual(mine(4), [leftGraph, [], [...closed, "alice FULLY_RESOLVED_CHANNEL"], []]);
-  assert.deepEqual([network.coinsOf("alice"), network.coinsOf("bob")], [[798_778n], []]);
-  assert.equal(channel.closing?.maturity, 111);
-  assert.deepEqual(mine(2), [["bob FULLY_RESOLVED_CHANNEL"], []]);
-  assert.deepEqual(network.coinsOf("bob"), [200_000n - 122n]);
-  const sweep = ledger.chain.spenderOf({ txid, index: 0 }) ?? assert.fail();
+  ledger.mine(1);
+  assert.throws(() => bump(20n), /cannot be replaced/);
   assert.deepEqual(
-    ["alice", "bob"].map((name) => ledger.labelOf(name, sweep.txid)),
-    ["", "0:sweep"],
+    [network.coinsOf("alice"), network.coinsOf("bob")],
+    [[800_000n], [200_000n - 1690n]],
+  );
+});
+
+test("the funder must be able to pay the fee of a cooperative close", () => {
+  const { ledger, channel, close } = opened({ pushed: 998_000n });
+  ledger.fees.setRate(20);
+  assert.throws(() => close("bob", { satPerVbyte: 20n }), {
+    message: "the coins are worth 2000 satoshis, and 3380 are needed",
+  });
+  assert.deepEqual([channel.status, channel.isActive], ["open", true]);
+});
+
+test("the peer learns of a force close when it is final, and each side sweeps its own output", () => {
+  const { network, ledger, channel, close, mine } = opened();
+  assert.deepEqual(
+    network.captureEvents(() => close("bob", { isForced: true })),
+    ["bob INACTIVE_CHANNEL", "bob policy of bob", "alice policy of bob"],
+  );
+  const views = () =>
+    ["alice", "bob"].map((side) => [channel.statusFor(side), channel.isActiveFor(side)]);
+  assert.deepEqual(mine(2), [leftGraph, []]);
+  assert.deepEqual(views(), [
+    ["open", true],
+    ["closing", false],
+  ]);
+  assert.deepEqual(mine(3), [
+    ["alice INACTIVE_CHANNEL", ...closed],
+    ["alice FULLY_RESOLVED_CHANNEL"],
+    ["bob FULLY_RESOLVED_CHANNEL"],
+  ]);
+  assert.deepEqual(
+    [network.coinsOf("alice"), network.coinsOf("bob")],
+    [[798_778n - 112n], [200_000n - 121n]],
+  );
+  const { txid = "", maturity } = channel.closing ?? {};
+  const sweep = ledger.chain.spenderOf({ txid, index: 2 }) ?? assert.fail();
+  assert.deepEqual(
+    [sweep.height, maturity, ledger.labelOf("bob", sweep.txid)],
+    [111, 111, "0:sweep"],
   );
   const { inputs, witnesses } = RawTx.decode(sweep.raw);
+  const [signature = assert.fail(), , script = assert.fail()] = witnesses?.[0] ?? [];
   assert.equal(inputs[0]?.sequence, 4);
-  assert.equal(p2wsh(bytesToHex(witnesses?.[0]?.[2] ?? assert.fail())), outputs[0]?.script);
+  assert.equal(p2wsh(bytesToHex(script)), ledger.chain.outputOf({ txid, index: 2 })?.script);
+  const digest = sighasherOf(sweep.raw).preimageWitnessV0(0, script, 1, 200_000n);
+  const key = Script.decode(script).at(-3) as Uint8Array;
+  assert.ok(
+    secp256k1.verify(signature.slice(0, -1), digest, key, { prehash: false, format: "der" }),
+  );
 });
 
-test("a delayed output is swept only when the close is final, and when it is worth its fee", () => {
+test("a balance that cannot pay for its own sweep stays in limbo", () => {
   for (const [pushed, coins] of [
-    [475n, []],
-    [476n, [354n]],
+    [400n, []],
+    [450n, [329n]],
   ] as const) {
-    const sides = new Map([["alice", termsWithLimits({ delay: 1 })]]);
-    const { network, close, mine } = opened({ pushed, sides });
+    const { network, ledger, channel, close } = opened({ pushed });
     close("bob", { isForced: true });
+    ledger.mine(10);
     assert.deepEqual(
-      mine(3).map((events) => events.includes("bob FULLY_RESOLVED_CHANNEL")),
-      [false, false, true],
+      [network.coinsOf("bob"), channel.isResolvedFor("bob")],
+      [coins, coins.length > 0],
     );
-    assert.deepEqual(network.coinsOf("bob"), coins);
   }
+});
+
+test("a node sweeps only while it is online", () => {
+  const { network, ledger, close } = opened();
+  network.leave("alice");
+  close("bob", { isForced: true });
+  ledger.mine(10);
+  assert.deepEqual(network.coinsOf("alice"), []);
+  network.join("alice");
+  ledger.mine(2);
+  assert.equal(network.coinsOf("alice").length, 1);
 });
 
 test("a channel that is force closed while pending never opens", () => {
@@ -178,21 +227,6 @@ test("only taproot channels are funded to a taproot key, whose spend has one sig
     assert.deepEqual([keys.fundingScript.slice(0, 4), rest], ["5120", []]);
     assert.ok(schnorr.verify(signature, digest, script.subarray(2)));
   }
-});
-
-test("anchors and the delayed output have the scripts of BOLT 3", () => {
-  const keys = channelKeys({ pendingId: "01" });
-  const [own, other] = keys.secrets.map(keyOf);
-  assert.deepEqual(
-    anchorOutputs(keys, 330n),
-    [own, other].map((key) => ({ amount: 330n, script: p2wsh(`21${key}ac736460b268`) })),
-  );
-  const { raw } = sweepDelayed(keys, 144, { ...point, amount: 9n }, { amount: 1n, script: "51" });
-  const [signature, branch, script] = RawTx.decode(raw).witnesses?.[0]?.map(bytesToHex) ?? [];
-  assert.deepEqual(
-    [signature?.slice(-2), branch, script],
-    ["01", "", `6321${other}67029000b27521${own}68ac`],
-  );
 });
 
 test("a side that abandons a channel hears no more of it, and its peer keeps it inactive", () => {

@@ -1,44 +1,46 @@
 import type { ChainBlock } from "../chain/block.ts";
+import type { FeeEstimator } from "../chain/fee-estimator.ts";
 import { LedgerError } from "../chain/ledger-error.ts";
-import { pointText, type Transaction, type TxOutput } from "../chain/transaction.ts";
+import { sumAmounts } from "../chain/spend.ts";
+import { pointText, type Transaction } from "../chain/transaction.ts";
 import type { Channel } from "../channels/channel.ts";
-import { dustLimit } from "../channels/channel-terms.ts";
-import {
-  anchorOutputs,
-  channelKeys,
-  delayedScript,
-  lockScript,
-  spendFunding,
-  sweepDelayed,
-} from "../channels/channel-transactions.ts";
-import type { LedgerEvent } from "./events.ts";
+import { channelKeys, spendFunding } from "../channels/channel-transactions.ts";
+import type { Closing } from "../channels/closing.ts";
+import { buildCommitment } from "../channels/commitment.ts";
+import { type CloseOptions, planCooperativeClose } from "../channels/cooperative-close.ts";
+import type { ChannelPolicy } from "../channels/policy.ts";
+import { listContracts, listDustHtlcs } from "../contracts/list-contracts.ts";
+import { Resolver, type ResolverDeps } from "../contracts/resolver.ts";
+import type { ChannelChange, LedgerEvent } from "./events.ts";
+import type { LedgerNode } from "./ledger-node.ts";
 import type { Payments } from "./payments.ts";
 
 /** A request to close a channel. */
-export interface CloseRequest {
+export interface CloseRequest extends CloseOptions {
   readonly channel: Channel;
   readonly by: string;
   /**
    * Whether to close unilaterally with the latest commitment, which delays the initiator's funds.
    */
   readonly isForced: boolean;
+  /** The fee rate that the initiator of a cooperative close proposes. */
   readonly satPerVbyte: bigint;
-  /** The script to which a cooperative close pays the initiator. Defaults to its wallet. */
-  readonly deliverTo?: string | undefined;
+  /** The same rate in satoshis per 1000 weight units. Overrides `satPerVbyte`. */
+  readonly satPerKw?: bigint;
 }
 
 /** The ledger functions that `Closings` needs. */
-export interface ClosingsDeps {
+export interface ClosingsDeps
+  extends Omit<ResolverDeps, "onOutgoingResolved" | "onIncomingResolved"> {
   readonly emit: (to: string, event: LedgerEvent) => void;
   readonly emitAll: (event: LedgerEvent) => void;
-  readonly broadcast: (transaction: Transaction) => void;
   readonly getPayoutScript: (identity: string) => string;
-  readonly setLabel: (identity: string, txid: string, label: string) => void;
+  readonly getOnlineNode: (identity: string) => LedgerNode | undefined;
+  readonly setPolicy: (channel: Channel, from: string, policy: ChannelPolicy) => void;
+  readonly onClosing: (channel: Channel) => void;
+  readonly fees: FeeEstimator;
   readonly payments: Payments;
 }
-
-/** The virtual sizes of a cooperative close and of a sweep. */
-const vbytes = { close: 168n, sweep: 122n } as const;
 
 /** Runs cooperative and force closes. */
 export class Closings {
@@ -48,30 +50,59 @@ export class Closings {
     this.#deps = deps;
   }
 
-  close(order: CloseRequest): Transaction {
+  /** Makes the peer force close a channel whose state `side` has lost. */
+  recover(channel: Channel, side: string): void {
+    this.#forceClose(channel, channel.peerOf(side), true);
+  }
+
+  /** Force closes the inactive channels in which an online node has offered an expired HTLC. */
+  closeExpired(height: number): void {
+    for (const { channel, htlc } of this.#deps.payments.listStuck(height)) {
+      if (this.#deps.getOnlineNode(htlc.from)) this.#forceClose(channel, htlc.from, false);
+    }
+  }
+
+  close(order: CloseRequest, isPeerAware = !order.isForced): Transaction {
     const { channel, by, isForced } = order;
     const { point, capacity } = channel.terms;
-    // Fail pending HTLCs first, because simulated commitments have no HTLC outputs.
-    this.#deps.payments.failThrough(channel);
-    const { outputs, payouts } = isForced
-      ? this.#forcedOutputs(channel, by)
-      : this.#cooperativeOutputs(order);
+    if (!this.#deps.chain.outputOf(point)) throw new LedgerError("missingInput", pointText(point));
+    if (isForced && channel.closing !== undefined)
+      return this.#contest(channel, channel.closing, by);
+    const { outputs, ...shares } = isForced ? forceClose(channel, by) : this.#negotiate(order);
     const transaction = spendFunding(channelKeys(channel.terms), point, capacity, outputs);
-    const { txid } = transaction;
-    const wasActive = channel.isActive;
-    channel.isActive = false;
-    channel.status = "closing";
-    channel.closing = {
-      txid,
+    const { isActive: wasActive, status } = channel;
+    const closing: Closing = {
+      ...shares,
+      txid: transaction.txid,
       by,
       isForced,
-      payouts,
       height: undefined,
       maturity: undefined,
       isSwept: !isForced,
+      commitments: new Map(
+        bothSides(channel).map((side) => [side, buildCommitment(channel, side).txid]),
+      ),
+      peerView: isPeerAware
+        ? undefined
+        : status === "pending"
+          ? "pending"
+          : wasActive
+            ? "active"
+            : "inactive",
+      unresolved: new Set(bothSides(channel)),
+      contracts: [],
+      resolutions: [],
     };
-    if (wasActive) this.#notifyBoth(channel, "INACTIVE_CHANNEL");
+    Object.assign(channel, { closing, isActive: false, status: "closing" });
+    if (wasActive) this.#notify(channel, "INACTIVE_CHANNEL", isPeerAware ? undefined : [by]);
+    this.#deps.channels.indexByClosingTx(channel, transaction.txid);
     this.#deps.broadcast(transaction);
+    for (const [side, policy] of channel.policies) {
+      if (side === by || !isForced)
+        this.#deps.setPolicy(channel, side, { ...policy, isDisabled: true });
+    }
+    this.#deps.onClosing(channel);
+    if (isForced) this.#goOnChain(channel, closing, by);
     return transaction;
   }
 
@@ -88,104 +119,119 @@ export class Closings {
       if (!closing.isForced) this.#notifyClosed(channel);
     }
     if (channel.status === "closing" && height - closing.height + 1 >= channel.closeConfirmations) {
-      channel.status = "closed";
-      if (closing.isForced) this.#notifyClosed(channel);
-      const resolvedSides = closing.isForced ? [channel.peerOf(closing.by)] : bothSides(channel);
-      for (const side of resolvedSides) this.#notifyResolved(channel, side);
+      this.#finalize(channel, closing);
     }
-    if (
-      channel.status === "closed" &&
-      !closing.isSwept &&
-      closing.maturity !== undefined &&
-      height >= closing.maturity
-    ) {
-      this.#sweep(channel);
+    this.resolve(channel, true);
+  }
+
+  /** Lets each side that is online act on a final close. */
+  resolve(channel: Channel, isDuringBlock = false): void {
+    const { closing, status, lostBy } = channel;
+    if (closing === undefined || status !== "closed") return;
+    for (const side of closing.unresolved ?? []) {
+      if (closing.isForced && (!this.#deps.getOnlineNode(side) || lostBy.has(side))) continue;
+      if (!this.#createResolver(channel, closing, side).advance(isDuringBlock)) continue;
+      if (!closing.unresolved?.delete(side)) continue;
+      if (side === closing.by) closing.isSwept = true;
+      this.#notify(channel, "FULLY_RESOLVED_CHANNEL", [side]);
     }
   }
 
-  /** Returns the outputs of a cooperative close. The funder pays the fee. */
-  #cooperativeOutputs({ channel, by, satPerVbyte, deliverTo }: CloseRequest) {
-    const fee = satPerVbyte * vbytes.close;
-    const { funder, fundee, capacity, sides } = channel.terms;
-    const fundeeAmount = channel.balanceOf(fundee) / 1000n;
-    const funderAmount = capacity - fundeeAmount - fee;
-    if (funderAmount < 0n) throw new LedgerError("insufficientFunds", capacity - fundeeAmount, fee);
-    const shares = [
-      [funder, funderAmount],
-      [fundee, fundeeAmount],
-    ] as const;
-    return this.#payOut(
-      shares,
-      (side) => sides?.get(side)?.closeScript ?? (side === by ? deliverTo : undefined),
-    );
+  #forceClose(channel: Channel, by: string, isPeerAware: boolean): void {
+    if (channel.closing !== undefined || !this.#deps.chain.outputOf(channel.terms.point)) return;
+    this.close({ channel, by, isForced: true, satPerVbyte: 1n }, isPeerAware);
   }
 
-  #payOut(
-    shares: readonly (readonly [identity: string, amount: bigint])[],
-    getScript?: (identity: string) => string | undefined,
-  ) {
-    const nonDustShares = shares.filter(([, amount]) => amount >= dustLimit);
-    const outputs = nonDustShares.map(
-      ([identity, amount]): TxOutput => ({
-        amount,
-        script: getScript?.(identity) ?? this.#deps.getPayoutScript(identity),
-      }),
-    );
-    return { outputs, payouts: new Map(nonDustShares) };
-  }
-
-  /** Returns the outputs of a force close. The initiator's output is delayed. */
-  #forcedOutputs(channel: Channel, by: string) {
-    const keys = channelKeys(channel.terms);
-    const toLocal = channel.balanceOf(by) / 1000n;
-    const toRemote = this.#payOut([
-      [channel.peerOf(by), channel.balanceOf(channel.peerOf(by)) / 1000n],
-    ]);
-    const delayedOutput = {
-      amount: toLocal,
-      script: lockScript(delayedScript(keys, channel.limitsOf(by).delay)),
+  #createResolver(channel: Channel, closing: Closing, side: string): Resolver {
+    const { payments, emit } = this.#deps;
+    const circuit = { incomingChannel: channel.id, outgoingChannel: "0", outgoingIndex: 0 };
+    const deps: ResolverDeps = {
+      ...this.#deps,
+      onOutgoingResolved: (htlc, preimage) => payments.resolveOnChain(htlc, preimage),
+      onIncomingResolved({ index: incomingIndex }, isSettled) {
+        const change = { kind: "final", isSettled, isOnChain: true } as const;
+        emit(side, { kind: "htlc", htlc: { ...circuit, incomingIndex, type: "UNKNOWN", change } });
+      },
     };
-    const outputs = [
-      ...(toLocal >= dustLimit ? [delayedOutput] : []),
-      ...toRemote.outputs,
-      ...anchorOutputs(keys, channel.anchor),
-    ];
-    return { outputs, payouts: new Map([...toRemote.payouts, [by, toLocal]]) };
+    return new Resolver(deps, channel, closing, side);
   }
 
-  /** Sweeps the delayed output to the initiator's wallet. */
-  #sweep(channel: Channel): void {
-    const { closing, terms } = channel;
-    if (closing === undefined) return;
-    closing.isSwept = true;
-    const amount = closing.payouts.get(closing.by) ?? 0n;
-    if (amount >= dustLimit + vbytes.sweep) {
-      const output = {
-        amount: amount - vbytes.sweep,
-        script: this.#deps.getPayoutScript(closing.by),
-      };
-      const coin = { txid: closing.txid, index: 0, amount };
-      const { delay } = channel.limitsOf(closing.by);
-      const sweep = sweepDelayed(channelKeys(terms), delay, coin, output);
-      this.#deps.setLabel(closing.by, sweep.txid, "0:sweep");
-      this.#deps.broadcast(sweep);
+  /** Plans a cooperative close. If it bumps the fee of an earlier one, evicts that one. */
+  #negotiate(order: CloseRequest) {
+    const { chain, fees, payments, getPayoutScript } = this.#deps;
+    const { channel, isReplaceable } = order;
+    payments.failThrough(channel);
+    const plan = planCooperativeClose(channel, {
+      ...order,
+      satPerKw: order.satPerKw ?? order.satPerVbyte * 250n,
+      peerSatPerKw: fees.satPerKw,
+      getPayoutScript,
+    });
+    const replaced = isReplaceable && chain.transaction(channel.closing?.txid ?? "");
+    if (replaced) {
+      const extraFee = sumAmounts(replaced.outputs) - sumAmounts(plan.outputs);
+      if (extraFee * 4n < replaced.weight || !chain.evict(replaced.txid))
+        throw new LedgerError("replacementRejected");
     }
-    this.#notifyResolved(channel, closing.by);
+    return plan;
+  }
+
+  /** Force closes a channel that is already closing. The chain rejects this second spend. */
+  #contest(channel: Channel, closing: Closing, by: string): Transaction {
+    const { point, capacity } = channel.terms;
+    if (closing.peerView === "active") this.#notify(channel, "INACTIVE_CHANNEL", [by]);
+    closing.peerView = undefined;
+    closing.contestedBy = by;
+    this.#goOnChain(channel, closing, by);
+    const { outputs } = buildCommitment(channel, by);
+    return spendFunding(channelKeys(channel.terms), point, capacity, outputs);
+  }
+
+  #goOnChain(channel: Channel, closing: Closing, side: string): void {
+    this.#failDust(channel, side, [side]);
+    this.#createResolver(channel, closing, side).offerAnchors();
+  }
+
+  /** Fails the HTLCs of these offerers that a commitment has no output for. */
+  #failDust(channel: Channel, holder: string, offerers: readonly string[]): void {
+    for (const htlc of listDustHtlcs(channel, holder)) {
+      if (offerers.includes(htlc.from)) this.#deps.payments.resolveOnChain(htlc);
+    }
+  }
+
+  /** Ends a channel whose closing transaction has enough confirmations. */
+  #finalize(channel: Channel, closing: Closing): void {
+    const wasActive = closing.peerView === "active";
+    channel.status = "closed";
+    closing.peerView = undefined;
+    const point = channelPoint(channel);
+    for (const side of bothSides(channel)) {
+      this.#deps.sweeper.drop(
+        side,
+        ({ anchorOf, txid }) => anchorOf === point && txid !== closing.txid,
+      );
+    }
+    if (!closing.isForced) return;
+    closing.contracts?.push(...listContracts(channel, closing));
+    if (wasActive) this.#notify(channel, "INACTIVE_CHANNEL", [channel.peerOf(closing.by)]);
+    this.#notifyClosed(channel);
+    this.#failDust(channel, closing.by, bothSides(channel));
   }
 
   #notifyClosed(channel: Channel): void {
-    this.#notifyBoth(channel, "CLOSED_CHANNEL");
+    this.#notify(channel, "CLOSED_CHANNEL");
     for (const side of bothSides(channel)) this.#deps.emit(side, { kind: "backup" });
   }
 
-  #notifyResolved(channel: Channel, side: string): void {
-    this.#deps.emit(side, { kind: "channel", change: "FULLY_RESOLVED_CHANNEL", channel });
+  #notify(channel: Channel, change: ChannelChange, sides = bothSides(channel)): void {
+    for (const side of sides) this.#deps.emit(side, { kind: "channel", change, channel });
   }
+}
 
-  #notifyBoth(channel: Channel, change: "INACTIVE_CHANNEL" | "CLOSED_CHANNEL"): void {
-    for (const side of bothSides(channel))
-      this.#deps.emit(side, { kind: "channel", change, channel });
-  }
+function forceClose(channel: Channel, by: string) {
+  const { outputs } = buildCommitment(channel, by);
+  const balances = outputs.filter(({ kind }) => kind === "balance");
+  return { outputs, payouts: new Map(balances.map(({ side, amount }) => [side, amount])) };
 }
 
 function bothSides({ terms }: Channel): readonly string[] {

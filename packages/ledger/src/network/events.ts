@@ -36,7 +36,7 @@ export interface HtlcNotice {
         readonly outgoing?: HtlcAmount;
         readonly refusal: HtlcRefusal;
       }
-    | { readonly kind: "final"; readonly isSettled: boolean };
+    | { readonly kind: "final"; readonly isSettled: boolean; readonly isOnChain?: boolean };
 }
 
 /** An event delivered to a node. It refers to mutable ledger objects, so read it synchronously. */

@@ -1,4 +1,5 @@
 import type { ChannelAcceptance, ChannelProposal } from "../channels/channel-terms.ts";
+import type { SweepWallet } from "../contracts/sweeper.ts";
 import type { Forwarder } from "../htlcs/htlc-progress.ts";
 import type { LedgerEvent } from "./events.ts";
 
@@ -14,8 +15,10 @@ export interface LedgerNode {
   readonly address: string;
   /** The ports at which it accepts peers. Default: the port of `address`. */
   readonly ports?: readonly number[];
-  /** The hex-encoded script that receives its share of closed channels. */
+  /** The hex-encoded script that receives its share of closed channels. Read on each use. */
   readonly payoutScript: string;
+  /** Its wallet, which signs fee bumps and pays the fees of second-level HTLC transactions. */
+  readonly wallet?: SweepWallet;
   /** The addresses that it announces. */
   readonly addresses?: readonly string[];
   /** Responds to a request to open a channel. Rejects if the node declines. */

@@ -261,16 +261,16 @@ test("a watcher is called once, after its HTLC has moved, unless it was cancelle
   assert.deepEqual(calls, [1]);
 });
 
-test("closing a channel fails the payments that are locked in it, and no others", () => {
+test("closing a channel cooperatively fails the payments that are locked in it, and no others", () => {
   const { ledger, first, second, routeOf, send } = threeNodes();
   const direct = routeOf({ hops: routeOf().hops.slice(0, 1) });
   const both = () => [send(routeOf(), { id: "far" }), send(direct, { id: "near" })].map(outcome);
   both();
-  ledger.closeChannel({ channel: second, by: "bob", isForced: true, satPerVbyte: 1n });
+  ledger.closeChannel({ channel: second, by: "bob", isForced: false, satPerVbyte: 1n });
   assert.deepEqual(both(), ["PERMANENT_CHANNEL_FAILURE at 1", "arrived"]);
-  ledger.closeChannel({ channel: first, by: "bob", isForced: true, satPerVbyte: 1n });
+  ledger.closeChannel({ channel: first, by: "bob", isForced: false, satPerVbyte: 1n });
   assert.equal(both()[1], "PERMANENT_CHANNEL_FAILURE at 0");
-  assert.equal(first.closing?.payouts.get("alice"), 798_778n);
+  assert.equal(first.closing?.payouts.get("bob"), 200_000n);
 });
 
 test("of more than 100,000 attempts the oldest that has ended is forgotten", () => {

@@ -1,20 +1,27 @@
-import type { Channel } from "../channels/channel.ts";
+import type { Channel, Htlc } from "../channels/channel.ts";
 import { chooseChannel } from "../htlcs/choose-channel.ts";
 import type {
-  FailedHtlc,
   ForwardChanges,
   Forwarder,
   HeldForward,
-  HtlcAmount,
   HtlcKey,
   HtlcProgress,
   SentPayment,
 } from "../htlcs/htlc-progress.ts";
 import { type HtlcRefusal, refusalFromCode, type WireFailure } from "../htlcs/htlc-refusal.ts";
-import { type CustomRecords, directionOf, type RouteHop } from "../routes/route.ts";
+import type { CustomRecords, RouteHop } from "../routes/route.ts";
 import type { ChannelLookup } from "../routes/route-graph.ts";
 import { listTable, type StateTables, TrackedMap } from "../state/state-table.ts";
 import { type Attempt, attemptTable, type Leg } from "./attempt-table.ts";
+import {
+  circuitAt,
+  failureAt,
+  formatHtlcKey,
+  htlcAmount,
+  isOnChain,
+  nodeAt,
+  zeroAmount,
+} from "./circuit.ts";
 import type { HtlcNotice, LedgerEvent } from "./events.ts";
 
 /** An entry in a node's forwarding history. */
@@ -40,7 +47,6 @@ type Change = HtlcNotice["change"];
 
 /** How many forwards and attempt results to keep. The oldest are evicted first. */
 const maxHistory = 100_000;
-const zeroAmount: HtlcAmount = { amountMsat: 0n, timeLock: 0 };
 
 /** The ledger state and functions that `Payments` needs. */
 export interface PaymentsDeps {
@@ -49,9 +55,14 @@ export interface PaymentsDeps {
   readonly height: () => number;
   readonly emit: (to: string, event: LedgerEvent) => void;
   readonly unixNow: () => number;
+  /** Called when the receiver of an HTLC in a force-closed channel has settled or failed it. */
+  readonly onDecided?: (channel: Channel) => void;
 }
 
-/** Moves payments over channels, hop by hop. All HTLCs of an attempt settle or fail together. */
+/**
+ * Moves payments over channels, hop by hop. A result travels back to the payer at once, but stops
+ * at a force-closed channel until that HTLC is resolved on chain.
+ */
 export class Payments {
   readonly #deps: PaymentsDeps;
   /** Attempts in flight, keyed by the HTLC at which they are waiting. */
@@ -102,6 +113,12 @@ export class Payments {
     });
   }
 
+  /** Returns the expired HTLCs in inactive channels, which their offerers must take on chain. */
+  listStuck(height: number): readonly Leg[] {
+    const legs = [...this.#waiting.values()].flatMap((attempt) => attempt.legs);
+    return legs.filter(({ channel, htlc }) => !channel.isActive && htlc.expiry <= height);
+  }
+
   /** Forwards a held HTLC. */
   resume(held: HeldForward, changes: ForwardChanges = {}): void {
     this.#advance(formatHtlcKey(held), (attempt) => this.#offer(attempt, changes));
@@ -109,9 +126,7 @@ export class Payments {
 
   /** Settles a pending HTLC and all earlier HTLCs on its route. A second call has no effect. */
   settle(key: HtlcKey, preimage: string): void {
-    this.#advance(this.#resolveKey(key), (attempt) =>
-      this.#finish(attempt, { status: "settled", preimage }),
-    );
+    this.#decide(key, (attempt) => this.#finish(attempt, { status: "settled", preimage }));
   }
 
   /**
@@ -119,17 +134,34 @@ export class Payments {
    * passes only a failure code.
    */
   fail(key: HtlcKey, refusal: HtlcRefusal | WireFailure): void {
-    this.#advance(this.#resolveKey(key), (attempt) => this.#refuse(attempt, refusal));
+    this.#decide(key, (attempt) => this.#refuse(attempt, refusal));
   }
 
-  /** Fails all attempts with an HTLC in a channel that is closing. */
+  /** Fails all attempts with an HTLC in a channel that is closing cooperatively. */
   failThrough(channel: Channel): void {
-    for (const [key, { legs }] of [...this.#waiting]) {
-      const sourceIndex = legs.findIndex((leg) => leg.channel === channel);
-      if (sourceIndex < 0) continue;
-      this.#advance(key, (attempt) =>
-        this.#finish(attempt, failureAt(attempt, sourceIndex, "PERMANENT_CHANNEL_FAILURE")),
-      );
+    for (const htlc of [...channel.htlcs]) this.resolveOnChain(htlc);
+  }
+
+  /**
+   * Passes on the result of an HTLC that its channel can no longer resolve: a claim with
+   * `preimage`, or else a timeout. Later HTLCs on the route that are still pending fail with it.
+   */
+  resolveOnChain(htlc: Htlc, preimage?: string): void {
+    for (const [key, { legs }] of this.#waiting) {
+      const position = legs.findIndex((leg) => leg.htlc === htlc);
+      if (position < 0) continue;
+      this.#advance(key, (attempt) => {
+        for (const leg of legs.splice(position + 1)) this.#release(leg, undefined);
+        if (!isOnChain(legs[position])) this.#release(legs[position] as Leg, undefined);
+        const failure = failureAt(attempt, position, "PERMANENT_CHANNEL_FAILURE");
+        this.#finish(
+          attempt,
+          preimage ? { status: "settled", preimage } : failure,
+          undefined,
+          position,
+        );
+      });
+      return;
     }
   }
 
@@ -140,6 +172,12 @@ export class Payments {
       attemptProgress: this.#progress,
       forwardings: listTable(this.forwardings, (entry) => this.forwardings.push(entry)),
     };
+  }
+
+  #decide(key: HtlcKey, step: (attempt: Attempt) => void): void {
+    const resolvedKey = this.#resolveKey(key);
+    const { id = "" } = this.#waiting.get(resolvedKey) ?? {};
+    if (this.#progress.get(id)?.status !== "onChain") this.#advance(resolvedKey, step);
   }
 
   #advance(key: string, step: (attempt: Attempt) => void): void {
@@ -230,7 +268,7 @@ export class Payments {
     return progress;
   }
 
-  #refuse(attempt: Attempt, refusal: HtlcRefusal | WireFailure, outgoing = zeroAmount): Outcome {
+  #refuse(attempt: Attempt, refusal: HtlcRefusal | WireFailure, outgoing = zeroAmount) {
     const position = attempt.legs.length;
     if (typeof refusal === "string")
       return this.#finish(attempt, {
@@ -243,30 +281,58 @@ export class Payments {
     return this.#finish(attempt, failureAt(attempt, position, code), change);
   }
 
-  /** Propagates the result back to the payer and removes the HTLCs. */
-  #finish(attempt: Attempt, outcome: Outcome, lastNodeChange?: Change): Outcome {
+  /** Propagates a result from the node at `from` towards the payer, and removes the HTLCs. */
+  #finish(
+    attempt: Attempt,
+    outcome: Outcome,
+    lastNodeChange?: Change,
+    from = attempt.legs.length,
+  ): HtlcProgress {
     const { legs, watchers: _watchers, ...sent } = attempt;
-    const isSettled = outcome.status === "settled";
-    const change: Change = isSettled
-      ? { kind: "settle", preimage: outcome.preimage }
-      : { kind: "forwardFail" };
-    this.#progress.set(sent.id, outcome);
-    this.#notify(attempt, legs.length, lastNodeChange ?? change);
-    for (let position = legs.length - 1; position >= 0; position--) {
+    const preimage = outcome.status === "settled" ? outcome.preimage : undefined;
+    const isSettled = preimage !== undefined;
+    const change: Change = isSettled ? { kind: "settle", preimage } : { kind: "forwardFail" };
+    const stop = legs.slice(0, from).findLastIndex(isOnChain);
+    if (stop < 0) this.#progress.set(sent.id, outcome);
+    if (from === legs.length && (stop < 0 || stop < from - 1)) {
+      this.#notify(attempt, from, lastNodeChange ?? change);
+    }
+    for (let position = Math.min(from, legs.length - 1); position > stop; position--) {
       this.#notify(attempt, position, change);
       if (isSettled && position > 0) this.#recordForward(attempt, position);
     }
-    for (const { channel, htlc } of legs) {
-      channel.removeHtlc(htlc, isSettled);
-      this.#notifyUpdate(channel, [htlc.from, channel.peerOf(htlc.from)]);
-    }
-    for (let position = legs.length; position > 0; position--) {
+    for (const leg of legs.slice(stop + 1, from)) this.#release(leg, preimage);
+    for (let position = from; position > stop + 1; position--) {
       const circuit = { ...circuitAt(attempt, position), outgoingChannel: "0", outgoingIndex: 0 };
       const htlc = { ...circuit, type: "UNKNOWN", change: { kind: "final", isSettled } } as const;
       this.#deps.emit(nodeAt(attempt, position), { kind: "htlc", htlc });
     }
-    this.onChange({ ...sent, status: outcome.status });
-    return outcome;
+    const blocked = legs[stop];
+    if (blocked === undefined) {
+      this.onChange({ ...sent, status: outcome.status });
+      return outcome;
+    }
+    legs.length = stop + 1;
+    const key = { node: nodeAt(attempt, stop + 1), channelId: blocked.channel.id };
+    const progress = this.#wait(attempt, {
+      ...key,
+      htlcIndex: blocked.htlc.index,
+      status: "onChain",
+    });
+    this.#release(blocked, preimage);
+    return progress;
+  }
+
+  /** Applies the receiver's decision. A force-closed channel keeps its HTLCs as they were. */
+  #release(leg: Leg, preimage: string | undefined): void {
+    const { channel, htlc } = leg;
+    if (isOnChain(leg)) {
+      Object.assign(htlc, preimage === undefined ? { isCanceled: true } : { preimage });
+      this.#deps.onDecided?.(channel);
+      return;
+    }
+    channel.removeHtlc(htlc, preimage !== undefined);
+    this.#notifyUpdate(channel, [htlc.from, channel.peerOf(htlc.from)]);
   }
 
   #notify(attempt: Attempt, position: number, change: Change): void {
@@ -296,42 +362,9 @@ export class Payments {
   /** Evicts the oldest finished attempt. */
   #evictOldest(): void {
     for (const [id, { status }] of this.#progress) {
-      if (status === "held" || status === "arrived") continue;
+      if (status !== "settled" && status !== "failed") continue;
       this.#progress.delete(id);
       return;
     }
   }
-}
-
-function formatHtlcKey({ node, channelId, htlcIndex }: Required<HtlcKey>): string {
-  return `${node}:${channelId}:${htlcIndex}`;
-}
-
-/** Returns the node at a position in the route. The payer is 0. */
-function nodeAt({ from, route }: Attempt, position: number): string {
-  return route.hops[position - 1]?.to ?? from;
-}
-
-function failureAt(attempt: Attempt, sourceIndex: number, code: WireFailure): FailedHtlc {
-  const { outgoingChannel } = circuitAt(attempt, sourceIndex);
-  const direction = directionOf(outgoingChannel, nodeAt(attempt, sourceIndex));
-  return { status: "failed", code, sourceIndex, direction };
-}
-
-function htlcAmount(leg: Leg | undefined): HtlcAmount {
-  return leg ? { amountMsat: leg.htlc.amountMsat, timeLock: leg.htlc.expiry } : zeroAmount;
-}
-
-/** Describes the incoming and outgoing HTLCs at a position in the route. */
-function circuitAt(
-  { legs, route }: Attempt,
-  position: number,
-): Omit<HtlcNotice, "type" | "change"> {
-  const [incoming, outgoing] = [legs[position - 1], legs[position]];
-  return {
-    incomingChannel: incoming?.channel.id ?? "0",
-    incomingIndex: incoming?.htlc.index ?? 0,
-    outgoingChannel: outgoing?.channel.id ?? route.hops[position]?.channelId ?? "0",
-    outgoingIndex: outgoing?.htlc.index ?? 0,
-  };
 }

@@ -7,13 +7,28 @@ export function txidToBytes(txid: string): Buffer {
   return Buffer.from(txid, "hex").reverse();
 }
 
+/** The inverse of `txidToBytes`. Throws an `LndError` unless there are 32 bytes. */
+export function formatTxid(bytes: Uint8Array): string {
+  if (bytes.length !== 32) throw new LndError("hashLength", bytes.length);
+  return Buffer.from(bytes).reverse().toString("hex");
+}
+
+/** Normalizes a hex txid. Throws an `LndError`. Mirrors: btcd chainhash.NewHashFromStr. */
+export function parseTxid(text: string): string {
+  if (text.length > 64) throw new LndError("hashStringTooLong");
+  return readHex(text.padStart(64, "0")).toString("hex");
+}
+
 /** Formats a request's channel point as `TXID:INDEX`. Throws an `LndError` for an invalid txid. */
 export function formatChannelPoint(point: lnd.ChannelPoint): string {
   const { funding_txid_bytes: bytes, funding_txid_str: text, output_index } = point;
-  const txid =
-    text === undefined ? Buffer.from(bytes ?? []).reverse() : readHex(text.padStart(64, "0"));
-  if (txid.length !== 32) throw new LndError("hashLength", txid.length);
-  return `${txid.toString("hex")}:${output_index}`;
+  const txid = text === undefined ? formatTxid(bytes ?? new Uint8Array()) : parseTxid(text);
+  return `${txid}:${output_index}`;
+}
+
+/** Converts an outpoint to its RPC message, which has the txid both as bytes and in hex. */
+export function describeOutpoint({ txid, index }: Outpoint): lnd.OutPointInput {
+  return { txid_bytes: txidToBytes(txid), txid_str: txid, output_index: index };
 }
 
 /** Returns a node's channel with this channel point, unless it is closed or abandoned. */

@@ -4,6 +4,7 @@ import { txidToBytes } from "../chain/channel-point.ts";
 import type { NetworkParams } from "../chain/network-params.ts";
 import { describeScript } from "../chain/script.ts";
 import { dustLimit } from "../opening/limits.ts";
+import { describeResolutions, timeLockedBalance } from "./describe-contracts.ts";
 
 /** The node from whose point of view a channel is described. */
 export interface ChannelViewContext {
@@ -26,9 +27,10 @@ export function toChannelPointMessage({ terms }: Channel): lnd.ChannelPointInput
   return { funding_txid_bytes: txidToBytes(terms.point.txid), output_index: terms.point.index };
 }
 
-/** Returns the short channel id alias that a node has assigned to a channel. */
-export function getScidAlias(channel: Channel, identity: string): string {
-  return channel.aliases.get(identity) ?? "0";
+/** Returns the short channel id aliases that a node has assigned to a channel. */
+export function listScidAliases(channel: Channel, identity: string): readonly string[] {
+  const alias = channel.aliases.get(identity);
+  return alias === undefined ? [] : [alias];
 }
 
 function describeLimits(limits: ChannelLimits): lnd.ChannelConstraintsInput {
@@ -49,7 +51,7 @@ function zeroConfId({ terms, confirmedId }: Channel): string {
 /** Describes an open channel from one side. Mirrors: lnd rpcserver createRPCOpenChannel. */
 export function describeChannel(
   channel: Channel,
-  { identity, network, nowMs }: ChannelViewContext,
+  { ledger, identity, network, nowMs }: ChannelViewContext,
 ): lnd.ChannelInput {
   const { capacity, funder, pushed, isPrivate, memo, sides, confirmations } = channel.terms;
   const view = channel.viewOf(identity);
@@ -57,7 +59,7 @@ export function describeChannel(
   const seconds = Math.max(0, Math.floor((nowMs - channel.openedAt) / 1000));
   const [local, remote] = [channel.limitsOf(identity), channel.limitsOf(peer)];
   return {
-    active: channel.isActive,
+    active: channel.isActiveFor(identity),
     remote_pubkey: peer,
     channel_point: getChannelPoint(channel),
     chan_id: channel.id,
@@ -67,20 +69,13 @@ export function describeChannel(
     commit_fee: String(view.commitFee),
     commit_weight: String(view.commitWeight),
     fee_per_kw: String(channel.feePerKw),
-    unsettled_balance: sats(view.unsettledMsat),
+    unsettled_balance: String(
+      channel.htlcs.reduce((sum, htlc) => sum + htlc.amountMsat / 1000n, 0n),
+    ),
     total_satoshis_sent: sats(channel.sentMsat.get(identity) ?? 0n),
     total_satoshis_received: sats(channel.sentMsat.get(peer) ?? 0n),
     num_updates: channel.updates,
-    pending_htlcs: channel.htlcs.map((htlc) => ({
-      incoming: htlc.from !== identity,
-      amount: sats(htlc.amountMsat),
-      hash_lock: Buffer.from(htlc.hash, "hex"),
-      expiration_height: htlc.expiry,
-      htlc_index: htlc.index,
-      forwarding_channel: htlc.from === identity ? (htlc.origin?.channelId ?? 0) : 0,
-      forwarding_htlc_index: htlc.from === identity ? (htlc.origin?.index ?? 0) : 0,
-      locked_in: htlc.from === identity,
-    })),
+    pending_htlcs: describeHtlcs(channel, identity, ledger),
     csv_delay: local.delay,
     private: isPrivate,
     initiator: identity === funder,
@@ -93,14 +88,43 @@ export function describeChannel(
     zero_conf: confirmations === 0,
     zero_conf_confirmed_scid: zeroConfId(channel),
     lifetime: seconds,
-    uptime: channel.isActive ? seconds : 0,
+    uptime: channel.isActiveFor(identity) ? seconds : 0,
     push_amount_sat: String(pushed),
     local_constraints: describeLimits(local),
     remote_constraints: describeLimits(remote),
-    alias_scids: [getScidAlias(channel, identity)],
-    peer_scid_alias: getScidAlias(channel, peer),
+    alias_scids: listScidAliases(channel, identity),
+    peer_scid_alias: channel.aliases.get(peer) ?? 0,
     memo: identity === funder ? memo : "",
   };
+}
+
+function describeHtlcs(
+  channel: Channel,
+  identity: string,
+  ledger: Ledger,
+): readonly lnd.HTLCInput[] {
+  /** The outgoing HTLC for each incoming one that the node has forwarded, by the incoming index. */
+  const forwards = new Map<number, { readonly channelId: string; readonly index: number }>();
+  const hasIncoming = channel.htlcs.some(({ from }) => from !== identity);
+  for (const { id, htlcs } of hasIncoming ? ledger.channelsOf(identity) : []) {
+    for (const { from, origin, index } of htlcs) {
+      if (from === identity && origin?.channelId === channel.id)
+        forwards.set(origin.index, { channelId: id, index });
+    }
+  }
+  return channel.htlcs.map((htlc) => {
+    const circuit = htlc.from === identity ? htlc.origin : forwards.get(htlc.index);
+    return {
+      incoming: htlc.from !== identity,
+      amount: sats(htlc.amountMsat),
+      hash_lock: Buffer.from(htlc.hash, "hex"),
+      expiration_height: htlc.expiry,
+      htlc_index: htlc.index,
+      forwarding_channel: circuit?.channelId ?? 0,
+      forwarding_htlc_index: circuit?.index ?? 0,
+      locked_in: true,
+    };
+  });
 }
 
 /** Describes a closed channel from one side. Mirrors: lnd rpcserver createRPCClosedChannel. */
@@ -111,8 +135,9 @@ export function describeClosed(
   const { closing, terms } = channel;
   const initiator = (side: string | undefined) =>
     side === identity ? "INITIATOR_LOCAL" : "INITIATOR_REMOTE";
-  const settledSat = closing?.payouts.get(identity) ?? 0n;
-  const isLocalForceClose = closing?.isForced === true && closing.by === identity;
+  const settledSat = channel.abandonedAt.has(identity)
+    ? channel.balanceOf(identity) / 1000n
+    : (closing?.payouts.get(identity) ?? 0n);
   return {
     channel_point: getChannelPoint(channel),
     chan_id: channel.id,
@@ -121,14 +146,23 @@ export function describeClosed(
     remote_pubkey: channel.peerOf(identity),
     capacity: String(terms.capacity),
     zero_conf_confirmed_scid: zeroConfId(channel),
-    close_height: channel.abandonedAt.get(identity) ?? closing?.height ?? 0,
+    close_height: getCloseHeight(channel, identity),
     settled_balance: String(settledSat),
-    time_locked_balance: isLocalForceClose ? String(settledSat) : 0,
+    time_locked_balance: String(timeLockedBalance(channel, identity)),
+    resolutions: describeResolutions(channel, identity),
     close_type: getCloseType(channel, identity),
     open_initiator: initiator(terms.funder),
-    close_initiator: initiator(closing?.by ?? identity),
-    alias_scids: [getScidAlias(channel, identity)],
+    close_initiator:
+      closing?.replaceable || (closing?.contestedBy === identity && closing.by !== identity)
+        ? "INITIATOR_BOTH"
+        : initiator(closing?.by ?? identity),
+    alias_scids: listScidAliases(channel, identity),
   };
+}
+
+/** Returns the height at which a channel was closed or abandoned. */
+export function getCloseHeight({ closing, abandonedAt }: Channel, identity: string): number {
+  return abandonedAt.get(identity) ?? closing?.height ?? 0;
 }
 
 /** Returns how a channel was closed, as seen from one side. */

@@ -37,7 +37,7 @@ function describeChange(change: HtlcNotice["change"]): lnd.routerrpc.HtlcEventIn
         },
       };
     case "final":
-      return { final_htlc_event: { settled: change.isSettled, offchain: true } };
+      return { final_htlc_event: { settled: change.isSettled, offchain: !change.isOnChain } };
   }
 }
 

@@ -1,7 +1,7 @@
 import type { Channel, Ledger } from "@leaderlab/ledger";
-import { sha256 } from "@leaderlab/lnd-node/crypto";
 import type * as lnd from "@leaderlab/proto/lnd";
 import { getChannelPoint } from "./describe-channel.ts";
+import { describeContracts, limboBalance } from "./describe-contracts.ts";
 
 const fundingExpiryBlocks = 2016;
 
@@ -13,14 +13,9 @@ export function describePending(
 ): lnd.PendingChannelsResponseInput {
   const channels = ledger.channelsOf(identity);
   const { height } = ledger.chain.tip;
-  // Once a force close has confirmed, the other side has nothing left to wait for.
-  const waitingClose = channels.filter(
-    ({ status, closing }) =>
-      status === "closing" &&
-      !(closing?.isForced && closing.by !== identity && closing.height !== undefined),
-  );
+  const waitingClose = channels.filter((channel) => channel.statusFor(identity) === "closing");
   const forceClosing = channels.filter(
-    ({ status, closing }) => status === "closed" && closing?.by === identity && !closing.isSwept,
+    (channel) => channel.status === "closed" && !channel.isResolvedFor(identity),
   );
   const limboSat =
     sum(waitingClose.map((channel) => localBalance(channel, identity))) +
@@ -28,14 +23,14 @@ export function describePending(
   return {
     total_limbo_balance: String(limboSat),
     pending_open_channels: channels
-      .filter(({ status }) => status === "pending")
+      .filter((channel) => channel.statusFor(identity) === "pending")
       .map((channel) => {
-        const { commitFee, commitWeight } = channel.viewOf(identity);
+        const { commitWeight } = channel.viewOf(identity);
         const { fundingHeight, terms } = channel;
         const confirmations = fundingHeight === undefined ? 0 : height - fundingHeight + 1;
         return {
           channel: describePendingChannel(channel, identity),
-          commit_fee: String(commitFee),
+          commit_fee: String(channel.commitmentFee),
           commit_weight: String(commitWeight),
           fee_per_kw: String(channel.feePerKw),
           funding_expiry_blocks: fundingExpiryBlocks - confirmations,
@@ -43,41 +38,53 @@ export function describePending(
           confirmation_height: fundingHeight ?? 0,
         };
       }),
-    waiting_close_channels: waitingClose.map((channel) => {
-      const { closing } = channel;
-      const confirmations = closing?.height === undefined ? 0 : height - closing.height + 1;
-      return {
-        channel: describePendingChannel(channel, identity),
-        limbo_balance: String(localBalance(channel, identity)),
-        closing_txid: closing?.txid ?? "",
-        blocks_til_close_confirmed: channel.closeConfirmations - confirmations,
-        closing_tx_hex: includeRawTx ? closingHex(ledger, channel) : "",
-        close_height: closing?.height ?? 0,
-        commitments: describeCommitments(channel, identity),
-      };
-    }),
-    pending_force_closing_channels: forceClosing.map((channel) => {
-      const { closing } = channel;
-      const maturity = closing?.maturity ?? 0;
-      return {
-        channel: {
-          ...describePendingChannel(channel, identity),
-          local_chan_reserve_sat: 0,
-          remote_chan_reserve_sat: 0,
-          chan_status_flags: "",
-        },
-        closing_txid: closing?.txid ?? "",
-        limbo_balance: String(limboBalance(channel, identity)),
-        maturity_height: maturity,
-        blocks_til_maturity: maturity - height,
-        anchor: "LIMBO",
-      };
-    }),
+    waiting_close_channels: waitingClose.map((channel) =>
+      describeWaitingClose(channel, identity, ledger, includeRawTx),
+    ),
+    pending_force_closing_channels: forceClosing.map((channel) => ({
+      channel: {
+        ...describePendingChannel(channel, identity),
+        local_balance: String(channel.closing?.payouts.get(identity) ?? 0n),
+        local_chan_reserve_sat: 0,
+        remote_chan_reserve_sat: 0,
+      },
+      closing_txid: channel.closing?.txid ?? "",
+      ...describeContracts(channel, identity, height),
+    })),
   };
 }
 
-function closingHex({ chain }: Ledger, { closing }: Channel): string {
-  return Buffer.from(chain.transaction(closing?.txid ?? "")?.raw ?? []).toString("hex");
+function describeWaitingClose(
+  channel: Channel,
+  identity: string,
+  { chain }: Ledger,
+  includeRawTx: boolean,
+): lnd.PendingChannelsResponse_WaitingCloseChannelInput {
+  const { txid = "", height, commitments, contestedBy } = channel.closing ?? {};
+  const confirmations = height === undefined ? 0 : chain.tip.height - height + 1;
+  const localTxid = commitments?.get(identity) ?? "";
+  const closingTxid = contestedBy === identity ? localTxid : txid;
+  const raw = includeRawTx ? chain.transaction(closingTxid)?.raw : undefined;
+  const fee = String(channel.commitmentFee);
+  return {
+    channel: {
+      ...describePendingChannel(channel, identity),
+      chan_status_flags: statusFlags(channel, identity),
+      // lnd stores one package for each revocation that it receives.
+      num_forwarding_packages: channel.updates,
+    },
+    limbo_balance: String(localBalance(channel, identity)),
+    closing_txid: closingTxid,
+    blocks_til_close_confirmed: channel.closeConfirmations - confirmations,
+    closing_tx_hex: Buffer.from(raw ?? []).toString("hex"),
+    close_height: height ?? 0,
+    commitments: {
+      local_txid: localTxid,
+      remote_txid: commitments?.get(channel.peerOf(identity)) ?? "",
+      local_commit_fee_sat: fee,
+      remote_commit_fee_sat: fee,
+    },
+  };
 }
 
 function sum(amounts: readonly bigint[]): bigint {
@@ -88,41 +95,12 @@ function localBalance(channel: Channel, identity: string): bigint {
   return channel.viewOf(identity).localMsat / 1000n;
 }
 
-function describeCommitments(
-  channel: Channel,
-  identity: string,
-): lnd.PendingChannelsResponse_CommitmentsInput {
-  const fee = String(channel.commitmentFee);
-  return {
-    local_txid: commitmentTxid(channel, identity),
-    remote_txid: commitmentTxid(channel, channel.peerOf(identity)),
-    local_commit_fee_sat: fee,
-    remote_commit_fee_sat: fee,
-  };
-}
-
-/**
- * Returns the txid of one side's latest commitment. The txid is fake unless that side has published
- * the commitment.
- */
-function commitmentTxid(channel: Channel, side: string): string {
-  const { closing, updates } = channel;
-  if (closing?.isForced && closing.by === side) return closing.txid;
-  return sha256(Buffer.from(`${getChannelPoint(channel)} ${side} ${updates}`)).toString("hex");
-}
-
-/** Returns the funds that are still time-locked after a force close: the balance and the anchor. */
-function limboBalance({ closing, anchor }: Channel, identity: string): bigint {
-  return (closing?.payouts.get(identity) ?? 0n) + anchor;
-}
-
 function describePendingChannel(
   channel: Channel,
   identity: string,
 ): lnd.PendingChannelsResponse_PendingChannelInput {
   const { capacity, funder, isPrivate, memo } = channel.terms;
   const { localMsat, remoteMsat } = channel.viewOf(identity);
-  const isClosing = channel.closing !== undefined;
   return {
     remote_node_pub: channel.peerOf(identity),
     channel_point: getChannelPoint(channel),
@@ -133,7 +111,6 @@ function describePendingChannel(
     remote_chan_reserve_sat: String(channel.limitsOf(channel.peerOf(identity)).reserve),
     initiator: funder === identity ? "INITIATOR_LOCAL" : "INITIATOR_REMOTE",
     commitment_type: channel.commitment,
-    chan_status_flags: isClosing ? statusFlags(channel, identity) : "",
     private: isPrivate,
     memo: funder === identity ? memo : "",
   };
@@ -141,8 +118,11 @@ function describePendingChannel(
 
 /** Formats the status flags of a closing channel. Mirrors: lnd channeldb ChannelStatus. */
 function statusFlags({ closing }: Channel, identity: string): string {
-  const side = closing?.by === identity ? "Local" : "Remote";
-  const kind =
-    closing?.isForced === true ? "ChanStatusCommitBroadcasted" : "ChanStatusCoopBroadcasted";
-  return `${kind}|ChanStatus${side}CloseInitiator`;
+  const hasForced =
+    closing?.contestedBy === identity || (closing?.isForced && closing.by === identity);
+  if (hasForced)
+    return "ChanStatusBorked|ChanStatusCommitBroadcasted|ChanStatusLocalCloseInitiator";
+  // Only a node that has lost its state knows of its peer's force close this early.
+  if (closing?.isForced) return "ChanStatusLocalDataLoss";
+  return `ChanStatusCoopBroadcasted|ChanStatus${closing?.by === identity ? "Local" : "Remote"}CloseInitiator`;
 }

@@ -166,8 +166,9 @@ test("a backup brings back the coins of an abandoned channel, and leaves the oth
   assert.equal((await bob.channel(channel_point)).active, false);
   assert.equal((await alice.call(ln.ClosedChannels, { abandoned: true })).channels.length, 1);
   assert.equal(await restore(), 1);
-  assert.equal((await alice.call(ln.WalletBalance)).unconfirmed_balance, "98778");
   network.mine(3);
+  assert.equal((await alice.call(ln.WalletBalance)).unconfirmed_balance, String(98_778 - 124));
+  network.mine();
   assert.equal((await alice.call(ln.ClosedChannels, { remote_force: true })).channels.length, 1);
 });
 

@@ -6,6 +6,7 @@ const unsupportedTypes = [
   "commitment_type=SIMPLE_TAPROOT_OVERLAY",
 ] as const;
 const ignoredByLnd = "lnd ignores it too";
+const onlyTxidText = "as in lnd, only `txid_str` is read";
 const noAuthProof = "channel announcements are not signed, so no edge has an `auth_proof`";
 const readFromBackup = "the channels are read from the backup itself";
 
@@ -16,17 +17,25 @@ export const channelFields = [
   ...fieldRules(lnd.lightning, {
     OpenChannel: {
       refused: ["funding_shim.chan_point_shim", ...unsupportedTypes],
-      noEffect: { node_pubkey_string: "as in lnd, only OpenChannelSync reads it" },
+      noEffect: {
+        node_pubkey_string: "as in lnd, only OpenChannelSync reads it",
+        "outpoints.txid_bytes": onlyTxidText,
+      },
     },
     OpenChannelSync: {
       refused: unsupportedTypes,
-      noEffect: { funding_shim: "as in lnd, only OpenChannel uses it" },
+      noEffect: {
+        funding_shim: "as in lnd, only OpenChannel uses it",
+        "outpoints.txid_bytes": onlyTxidText,
+      },
     },
     BatchOpenChannel: { refused: unsupportedTypes.map((type) => `channels.${type}` as const) },
     FundingStateStep: {
       refused: ["shim_register.chan_point_shim"],
       noEffect: { "shim_register.psbt_shim": "fails as in lnd; pass it to OpenChannel" },
     },
+    SendCoins: { noEffect: { "outpoints.txid_bytes": onlyTxidText } },
+    EstimateFee: { noEffect: { "inputs.txid_bytes": onlyTxidText } },
     UpdateChannelPolicy: {
       noEffect: { create_missing_edge: "no open channel is missing from the graph" },
     },

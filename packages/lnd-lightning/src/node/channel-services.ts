@@ -3,9 +3,9 @@ import type { ChannelSettings, ResolvedLndConfig } from "@leaderlab/lnd-node";
 import { type ChannelBackup, createChannelBackup } from "../backup/channel-backup.ts";
 import { type Announcement, initialAnnouncement } from "../channels/announcement.ts";
 import { Coins, type CoinsDeps } from "../onchain/coins.ts";
-import { Sweeper } from "../onchain/sweeper.ts";
 import { ChannelAcceptors } from "../opening/channel-acceptors.ts";
 import { PsbtFundings } from "../opening/psbt-fundings.ts";
+import { Reservations } from "../opening/reservations.ts";
 
 /** A node's services for channels and coins. */
 export interface ChannelServices {
@@ -14,9 +14,9 @@ export interface ChannelServices {
   readonly coins: Coins;
   readonly backup: ChannelBackup;
   readonly acceptors: ChannelAcceptors;
-  /** `psbtFundings` and `sweeper` are undefined if the node has no ledger. */
+  readonly reservations: Reservations;
+  /** Undefined if the node has no ledger. */
   readonly psbtFundings: PsbtFundings | undefined;
-  readonly sweeper: Sweeper | undefined;
 }
 
 /** The dependencies of `createChannelServices`. */
@@ -35,13 +35,14 @@ export function createChannelServices(deps: ChannelServicesDeps): ChannelService
   const { config, ledger, identity, keys, clock, random, signal } = deps;
   const { channelSettings } = config;
   const coins = new Coins(deps);
+  const reservations = new Reservations();
   return {
     channelSettings,
     coins,
     announcement: initialAnnouncement(identity, config, ledger?.nodeOf(identity)),
     backup: createChannelBackup(keys, random, ledger),
     acceptors: new ChannelAcceptors(clock, channelSettings.acceptorTimeoutMs),
-    psbtFundings: ledger && new PsbtFundings({ ledger, coins, clock, signal }),
-    sweeper: ledger && new Sweeper(ledger, identity),
+    psbtFundings: ledger && new PsbtFundings({ ledger, coins, reservations, clock, signal }),
+    reservations,
   };
 }

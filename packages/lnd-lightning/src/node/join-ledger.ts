@@ -11,7 +11,6 @@ import { defaultPeerPort, type KeyValueStore } from "@leaderlab/lnd-node";
 import type * as lnd from "@leaderlab/proto/lnd";
 import { pendingUpdate } from "../chain/channel-point.ts";
 import type { NetworkParams } from "../chain/network-params.ts";
-import { addressToScript } from "../chain/script.ts";
 import { ChannelPersister, type ChannelPersisterDeps } from "../channels/channel-persister.ts";
 import { createChannelStore } from "../channels/channel-store.ts";
 import {
@@ -20,7 +19,6 @@ import {
   toChannelPointMessage,
 } from "../channels/describe-channel.ts";
 import { describeGraphChange } from "../channels/describe-graph.ts";
-import type { AddressBook } from "../onchain/addresses.ts";
 import { describeTransaction, isWalletTransaction } from "../onchain/describe-transaction.ts";
 import { acceptChannel } from "../opening/accept-channel.ts";
 import type { NodeStreams } from "../streams/node-streams.ts";
@@ -35,7 +33,6 @@ export interface JoinLedgerDeps extends ChannelServices {
   /** The ports of `--listen`. */
   readonly peerPorts: readonly number[];
   readonly network: NetworkParams;
-  readonly addresses: AddressBook;
   readonly streams: NodeStreams;
   readonly clock: Pick<Clock, "unixNow">;
   readonly store: KeyValueStore;
@@ -58,8 +55,7 @@ export interface LedgerConnection {
 
 /** Registers a node with the ledger, and publishes the ledger's events to the node's streams. */
 export async function joinLedger(deps: JoinLedgerDeps): Promise<LedgerConnection> {
-  const { ledger, identity, announcement, network, addresses, coins } = deps;
-  const payout = await addresses.unused("taproot");
+  const { ledger, identity, announcement, coins } = deps;
   await coins.refresh();
   const store = createChannelStore(deps.store, identity);
   const persister = new ChannelPersister({
@@ -82,7 +78,10 @@ export async function joinLedger(deps: JoinLedgerDeps): Promise<LedgerConnection
     features: deps.features,
     address: announcement.addresses[0] ?? `127.0.0.1:${deps.peerPorts[0] ?? defaultPeerPort}`,
     ports: deps.peerPorts,
-    payoutScript: addressToScript(payout, network) ?? "",
+    get payoutScript() {
+      return coins.scripts.payoutScript;
+    },
+    wallet: coins.forSweeper,
     negotiate: (proposal) => acceptChannel(proposal, deps),
     forwarder: deps.forwarder,
     stored: await store.read(),
@@ -90,7 +89,6 @@ export async function joinLedger(deps: JoinLedgerDeps): Promise<LedgerConnection
       if (event.kind === "channel") persister.markChanged(event.channel);
       if (event.kind === "block") deps.onBlock(event.block.height);
       publish(event, deps);
-      if (event.kind === "block") deps.sweeper?.onBlock();
       if (event.kind === "peer" && !event.isOnline) deps.psbtFundings?.dropPeer(event.identity);
     },
   };

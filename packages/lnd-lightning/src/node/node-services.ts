@@ -104,8 +104,7 @@ export async function createNodeServices(deps: NodeServicesDeps): Promise<NodeSe
     onBlock: paymentServices.expireHtlcs,
     forwarder: paymentServices.htlcInterceptor,
   };
-  const connection =
-    ledger && (await joinLedger({ ...ledgerDeps, ledger, network, addresses, streams }));
+  const connection = ledger && (await joinLedger({ ...ledgerDeps, ledger, network, streams }));
   paymentServices.htlcInterceptor.release();
   const leaveAll = () => {
     leave();

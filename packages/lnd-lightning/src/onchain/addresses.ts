@@ -35,6 +35,10 @@ export interface AddressBook {
   next(kind: AddressKind, isChange?: boolean): Promise<string>;
   /** Returns the most recently issued address, or issues the first one. */
   unused(kind: AddressKind): Promise<string>;
+  /** Returns a receiving address without issuing it. */
+  peek(kind: AddressKind, index: number): IssuedAddress;
+  /** Marks the receiving addresses up to `index` as issued. */
+  issueThrough(kind: AddressKind, index: number): Promise<void>;
   /** Returns every address issued so far, including by earlier leaders. */
   issued(): Promise<readonly IssuedAddress[]>;
   /** Returns the next index in one of lnd's key families, starting at 0. */
@@ -51,24 +55,17 @@ export function createAddressBook(
   keys: NodeKeys,
   network: NetworkParams,
 ): AddressBook {
-  const deriveAddress = (kind: AddressKind, branch: 0 | 1, index: number): IssuedAddress => {
-    // lnd uses coin type 0 for these accounts on every network.
-    const path = { purpose: purposes[kind], coinType: 0, account: 0 };
-    const publicKey = keys.addressKey(path, branch, index);
-    const address = publicKeyToAddress(publicKey, kind, network);
-    const script = addressToScript(address, network) ?? "";
-    return { address, kind, branch, index, publicKey, script };
-  };
+  const deriveAddress = createDeriver(keys, network);
   const lastIndexes = new Map<string, number>();
   let queue: Promise<unknown> = Promise.resolve();
-  /** Advances a counter by `step`, but to at least 0, and returns the new index. */
-  const advance = (counter: string, step: 0 | 1): Promise<number> => {
+  /** Advances a counter by `step`, but to at least `min`, and returns the new index. */
+  const advance = (counter: string, step: 0 | 1, min = 0): Promise<number> => {
     const newIndex = queue.then(async () => {
       const path: BucketPath = ["walletdb", "waddrmgr", "scope", `last-${counter}`];
       const cached = lastIndexes.get(counter);
       const index = await updateBuckets(store, async (tx) => {
         const last = cached ?? (await tx.get(path, "index"))?.readUInt32BE() ?? -1;
-        const next = Math.max(0, last + step);
+        const next = Math.max(min, last + step);
         if (next !== last) {
           await tx.put(path, "index", Buffer.from(numberKey(next, 4), "latin1"));
         }
@@ -97,8 +94,21 @@ export function createAddressBook(
       const branch = isChange ? 1 : 0;
       return deriveAddress(kind, branch, await advance(`${purposes[kind]}-${branch}`, 1)).address;
     },
+    peek: (kind, index) => deriveAddress(kind, 0, index),
+    issueThrough: async (kind, index) => void (await advance(`${purposes[kind]}-0`, 0, index)),
     nextKeyIndex: (family) => advance(`family-${family}`, 1),
     unused: async (kind) => deriveAddress(kind, 0, await advance(`${purposes[kind]}-0`, 0)).address,
+  };
+}
+
+function createDeriver(keys: NodeKeys, network: NetworkParams) {
+  return (kind: AddressKind, branch: 0 | 1, index: number): IssuedAddress => {
+    // lnd uses coin type 0 for these accounts on every network.
+    const path = { purpose: purposes[kind], coinType: 0, account: 0 };
+    const publicKey = keys.addressKey(path, branch, index);
+    const address = publicKeyToAddress(publicKey, kind, network);
+    const script = addressToScript(address, network) ?? "";
+    return { address, kind, branch, index, publicKey, script };
   };
 }
 

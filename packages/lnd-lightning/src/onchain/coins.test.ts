@@ -5,7 +5,7 @@ import { foreignAddress as addr, startChannelLab } from "../testing/channel-lab.
 
 const ln = lnd.lightning.methods;
 const kit = lnd.walletKit.methods;
-const { network, alice, bob, carol } = await startChannelLab();
+const { network, alice, bob, carol } = await startChannelLab({ flags: ["--maxpendingchannels=2"] });
 const hex = (text: string) => Buffer.from(text, "hex");
 
 test("concurrent sends take different coins, or each other's change if they may", async () => {
@@ -15,14 +15,14 @@ test("concurrent sends take different coins, or each other's change if they may"
   await Promise.all([false, false, false].map(send));
   await assert.rejects(send(false), /insufficient funds/);
   await Promise.all([true, true, true, true].map(send));
-  assert.equal(Number((await alice.call(ln.WalletBalance)).total_balance), 600_000 - 7 * 10_143);
+  assert.equal(Number((await alice.call(ln.WalletBalance)).total_balance), 600_000 - 7 * 10_144);
   network.mine();
 });
 
 test("FundPsbt spends exactly the named inputs, which are locked until their owner releases them", async () => {
   const { utxos } = await alice.call(kit.ListUnspent, { min_confs: 1 });
   const outpoint =
-    utxos.find(({ amount_sat }) => amount_sat === "89857")?.outpoint ?? assert.fail();
+    utxos.find(({ amount_sat }) => amount_sat === "89856")?.outpoint ?? assert.fail();
   const fund = (amount: number) =>
     alice.call(kit.FundPsbt, {
       raw: { inputs: [outpoint], outputs: { [addr]: amount } },
@@ -31,7 +31,7 @@ test("FundPsbt spends exactly the named inputs, which are locked until their own
   await assert.rejects(fund(90_000), /insufficient funds/);
   const { locked_utxos, change_output_index } = await fund(80_000);
   assert.equal(change_output_index, 0, "the smaller output comes first");
-  assert.equal((await alice.call(ln.WalletBalance)).locked_balance, "89857");
+  assert.equal((await alice.call(ln.WalletBalance)).locked_balance, "89856");
   assert.equal((await alice.call(kit.ListUnspent)).utxos.length, 2);
   await assert.rejects(
     alice.call(ln.SendCoins, { addr, amount: 1000, outpoints: [outpoint] }),
@@ -66,7 +66,7 @@ test("with coin_select a second wallet adds a coin for a higher fee, and both si
   assert.deepEqual(signed_inputs, [0]);
   const { raw_final_tx } = await carol.call(kit.FinalizePsbt, { funded_psbt: signed_psbt });
   await carol.call(kit.PublishTransaction, { tx_hex: raw_final_tx });
-  assert.equal(Number((await carol.call(ln.WalletBalance)).total_balance), 60_000 - (2630 - 165));
+  assert.equal(Number((await carol.call(ln.WalletBalance)).total_balance), 60_000 - (2631 - 165));
   const conflicting = await bob.call(kit.SignPsbt, { funded_psbt: psbt });
   const late = await bob.call(kit.FinalizePsbt, { funded_psbt: conflicting.signed_psbt });
   await assert.rejects(
@@ -87,11 +87,11 @@ test("BumpFee sweeps an unconfirmed output, and replaces that sweep within its b
     (await alice.call(kit.ListSweeps, { verbose: true })).transaction_details?.transactions.map(
       ({ total_fees }) => Number(total_fees),
     );
-  await assert.rejects(bump({ outpoint: { txid_str: txid } }), /doesn't belong to the wallet/);
+  await assert.rejects(bump({ outpoint: { txid_str: txid } }), /does not belong to the wallet/);
   assert.match((await bump({ sat_per_vbyte: 10 })).status, /CPFP/);
-  assert.deepEqual(await fees(), [1110]);
-  assert.match((await bump({ sat_per_vbyte: 50, budget: 2300 })).status, /rbf/);
-  assert.deepEqual(await fees(), [2220]);
+  assert.deepEqual(await fees(), [1112]);
+  assert.match((await bump({ sat_per_vbyte: 30, budget: 2300 })).status, /rbf/);
+  assert.deepEqual(await fees(), [2299]);
   assert.equal((await alice.call(kit.PendingSweeps)).pending_sweeps[0]?.broadcast_attempts, 2);
   network.mine();
   assert.deepEqual((await alice.call(kit.PendingSweeps)).pending_sweeps, []);

@@ -3,10 +3,12 @@ import type {
   ChainTransaction,
   Coin,
   Ledger,
+  LedgerError,
   Outpoint,
   OwnCoin,
   Selection,
   SpendOrder,
+  SweepWallet,
   Transaction,
   TxOutput,
 } from "@leaderlab/ledger";
@@ -15,6 +17,8 @@ import type { AddressKind } from "../chain/address.ts";
 import type { NetworkParams } from "../chain/network-params.ts";
 import { addressToScript } from "../chain/script.ts";
 import { type AddressBook, type IssuedAddress, purposes } from "./addresses.ts";
+import { checkOutput } from "./check-output.ts";
+import { WalletScripts } from "./wallet-scripts.ts";
 
 /** The dependencies of the on-chain wallet. */
 export interface CoinsDeps {
@@ -46,15 +50,29 @@ export interface CoinSelectionOptions {
 /** Describes a transaction to build from the wallet's coins. */
 export interface SpendParams
   extends CoinSelectionOptions,
-    Pick<SpendOrder, "outputs" | "isAll" | "given" | "changeIndex"> {
+    Pick<SpendOrder, "outputs" | "isAll" | "given" | "changeIndex" | "estimator" | "isSorted"> {
   /** The script that receives the remainder. Default: a new change address. */
   readonly remainderScript?: string;
   /** The type of the change address. Default: taproot. */
   readonly changeKind?: "taproot" | "witness";
 }
 
+/** The coins cannot pay for a transaction. */
+export class InsufficientFundsError extends LndError<"insufficientFunds"> {
+  /** The satoshis that the outputs and the fee need, if every eligible coin is spent. */
+  readonly needed: bigint;
+
+  constructor(needed: bigint) {
+    super("insufficientFunds");
+    this.needed = needed;
+  }
+}
+
 /** Scripts of the right size, for estimating fees without using up an address. */
-export const placeholderScripts = { taproot: "00".repeat(34), witness: "00".repeat(22) } as const;
+export const placeholderScripts = {
+  taproot: `5120${"00".repeat(32)}`,
+  witness: `0014${"00".repeat(20)}`,
+} as const;
 /** The offset of hardened indexes in a BIP 32 path. */
 export const hardened = 2 ** 31;
 
@@ -68,39 +86,41 @@ const maxReserve = 100_000n;
  */
 export class Coins {
   readonly #deps: CoinsDeps;
-  #addressesByScript = new Map<string, IssuedAddress>();
+  readonly scripts: WalletScripts;
+  readonly #published = new Set<string>();
   #queue: Promise<unknown> = Promise.resolve();
   /** Watch-only scripts. */
   readonly imported: Set<string>;
 
   constructor(deps: CoinsDeps) {
     this.#deps = deps;
+    this.scripts = new WalletScripts(deps.addresses, deps.ledger);
     this.imported = deps.ledger?.watchedBy(deps.identity) ?? new Set();
   }
 
   /** Picks up addresses that have been issued since the last call. */
-  async refresh(): Promise<void> {
-    const { ledger, addresses } = this.#deps;
-    if (ledger === undefined) return;
-    const issued = await addresses.issued();
-    if (issued.length === this.#addressesByScript.size) return;
-    this.#addressesByScript = new Map(issued.map((entry) => [entry.script, entry] as const));
+  refresh(): Promise<void> {
+    return this.scripts.refresh();
   }
 
   /** Returns the wallet's address for a script, as of the last `refresh`. */
   findAddress(script: string): IssuedAddress | undefined {
-    return this.#addressesByScript.get(script);
+    return this.scripts.all.get(script);
   }
 
   /** Returns whether a script belongs to the wallet or is watch-only. */
   watches(script: string): boolean {
-    return this.#addressesByScript.has(script) || this.imported.has(script);
+    return this.scripts.all.has(script) || this.imported.has(script);
   }
 
   /** Returns the wallet's own coins, including leased ones. */
   async list(): Promise<readonly WalletCoin[]> {
     await this.refresh();
-    return [...this.#addressesByScript].flatMap(([script, issued]) =>
+    return this.#listKnown();
+  }
+
+  #listKnown(): readonly WalletCoin[] {
+    return [...this.scripts.all].flatMap(([script, issued]) =>
       this.listByScript(script).map((coin) => ({ ...coin, issued })),
     );
   }
@@ -124,20 +144,58 @@ export class Coins {
     );
   }
 
+  /** Returns the leased coins. A lease lasts until it expires or the coin's spend confirms. */
+  async listLeased(): Promise<readonly (Outpoint & TxOutput)[]> {
+    const { ledger } = this.#deps;
+    if (ledger === undefined) return [];
+    const unspent = await this.list();
+    const spending = ledger.chain.mempool
+      .flatMap(({ inputs }) => inputs)
+      .map((input) => ({ ...input, ...(ledger.chain.outputOf(input) as TxOutput) }))
+      .filter(({ script }) => this.scripts.all.has(script));
+    return [...unspent, ...spending].filter((coin) => ledger.leases.of(coin));
+  }
+
+  /** The wallet as the ledger's sweeper uses it. */
+  readonly forSweeper: SweepWallet = {
+    listSpendable: () =>
+      this.#listKnown()
+        .filter((coin) => coin.confirmations > 0 && !this.#deps.ledger?.leases.of(coin))
+        .map((coin) => this.#withKeys(coin)),
+    findCoin: (output) => {
+      const issued = this.findAddress(output.script);
+      return issued && this.#withKeys({ ...output, issued, height: undefined, confirmations: 0 });
+    },
+  };
+
   /** Returns the transactions of one account, or of all accounts, oldest first. */
   async history(account = ""): Promise<readonly ChainTransaction[]> {
     const { ledger } = this.#deps;
     if (ledger === undefined) return [];
     await this.refresh();
     const found = new Map<string, ChainTransaction>();
-    const ownScripts =
-      account === "" || account === "default" ? this.#addressesByScript.keys() : [];
+    const ownScripts = account === "" || account === "default" ? this.scripts.all.keys() : [];
     const imported = account === "" || account === "imported" ? this.imported : [];
     for (const script of [...ownScripts, ...imported]) {
       for (const tx of ledger.chain.historyOf(script)) found.set(tx.txid, tx);
     }
+    for (const tx of account === "" ? this.#listForeign(ledger) : []) {
+      // The wallet does not watch these transactions, so it never sees them confirm.
+      if (!found.has(tx.txid)) found.set(tx.txid, { ...tx, height: undefined });
+    }
     const sortHeight = ({ height = Number.MAX_SAFE_INTEGER }: ChainTransaction) => height;
     return [...found.values()].sort((a, b) => sortHeight(a) - sortHeight(b));
+  }
+
+  /** Returns the transactions that the node has published, whether or not they touch the wallet. */
+  #listForeign(ledger: Ledger): readonly ChainTransaction[] {
+    const { identity } = this.#deps;
+    const closes = ledger
+      .channelsOf(identity)
+      .flatMap(({ closing }) =>
+        closing && (!closing.isForced || closing.by === identity) ? [closing.txid] : [],
+      );
+    return [...closes, ...this.#published].flatMap((txid) => ledger.chain.transaction(txid) ?? []);
   }
 
   /** The amount that the wallet must reserve for its public anchor channels. */
@@ -147,7 +205,8 @@ export class Coins {
       ledger
         ?.channelsOf(identity)
         .filter(
-          ({ status, terms, anchor }) => status !== "closed" && !terms.isPrivate && anchor > 0n,
+          (channel) =>
+            !channel.isResolvedFor(identity) && !channel.terms.isPrivate && channel.anchor > 0n,
         ) ?? [];
     return capReserve(BigInt(open.length) * reservePerChannel);
   }
@@ -167,7 +226,7 @@ export class Coins {
   ): Promise<bigint> {
     const spent = new Set(inputs.map(formatOutpoint));
     const kept = (await this.listAvailable(0)).filter((coin) => !spent.has(formatOutpoint(coin)));
-    const received = outputs.filter(({ script }) => this.#addressesByScript.has(script));
+    const received = outputs.filter(({ script }) => this.scripts.all.has(script));
     const missing = this.reserveWith(newChannels) - sumAmounts(kept) - sumAmounts(received);
     return missing > 0n ? missing : 0n;
   }
@@ -205,9 +264,9 @@ export class Coins {
   /** Selects coins without changing anything. Rejects with an `LndError`. */
   async plan(params: SpendParams): Promise<Selection & { readonly order: SpendOrder }> {
     const { ledger } = this.#deps;
-    if (ledger === undefined) throw new LndError("insufficientFunds");
+    if (ledger === undefined) throw new InsufficientFundsError(sumAmounts(params.outputs));
     for (const [index, output] of params.outputs.entries()) {
-      if (index !== params.changeIndex) checkOutput(output);
+      if (index !== params.changeIndex) checkOutput(output, ledger);
     }
     const order = {
       ...params,
@@ -219,7 +278,8 @@ export class Coins {
     try {
       return { ...ledger.selectCoins(order), order };
     } catch (error) {
-      throw isLedgerError(error, "insufficientFunds") ? new LndError("insufficientFunds") : error;
+      if (!isLedgerError(error, "insufficientFunds")) throw error;
+      throw new InsufficientFundsError(error.args[1] as bigint);
     }
   }
 
@@ -255,7 +315,7 @@ export class Coins {
    */
   async build(params: SpendParams, newChannels = 0): Promise<Transaction> {
     const { ledger } = this.#deps;
-    if (ledger === undefined) throw new LndError("insufficientFunds");
+    if (ledger === undefined) throw new InsufficientFundsError(sumAmounts(params.outputs));
     const transaction = await workInTurns(ledger.spendInSteps(await this.prepareSpend(params)), 1);
     if ((await this.shortfall(transaction, newChannels)) > 0n)
       throw new LndError("reserveInvalidated");
@@ -272,28 +332,16 @@ export class Coins {
     }
     ledger?.setLabel(identity, transaction.txid, label);
     ledger?.broadcast(transaction);
+    this.#published.add(transaction.txid);
   }
 
   /** Builds, signs and broadcasts a transaction. Rejects with an `LndError`. */
   send(params: SpendParams, label: string): Promise<Transaction> {
     return this.withCoinSelectLock(async () => {
-      const isSweep = params.remainderScript !== undefined;
-      const transaction = await this.build(isSweep ? await this.#addReserveOutput(params) : params);
+      const transaction = await this.build(params);
       this.publish(transaction, label);
       return transaction;
     });
-  }
-
-  /** Adds an output for the reserve if a sweep would otherwise spend it. */
-  async #addReserveOutput(params: SpendParams): Promise<SpendParams> {
-    const { coins: inputs, outputs } = await this.plan(params);
-    if ((await this.shortfall({ inputs, outputs })) === 0n) return params;
-    const kept = {
-      ...params,
-      outputs: [{ amount: this.reserve, script: await this.newChangeScript() }],
-    };
-    if ((await this.plan(kept)).changeIndex < 0) throw new LndError("insufficientFunds");
-    return kept;
   }
 
   #withKeys({ issued, ...coin }: WalletCoin): OwnCoin {
@@ -325,28 +373,8 @@ function capReserve(amount: bigint): bigint {
   return amount > maxReserve ? maxReserve : amount;
 }
 
-/** The total supply of bitcoin, in satoshis. */
-const maxAmount = 2_100_000_000_000_000n;
-/** The minimum size of an input, and the size of an output without its script, in bytes. */
-const sizes = { input: 67, output: 9 } as const;
-/** An output is dust unless it is worth three times the cost of spending it. */
-const dustFactor = 3;
-
-/**
- * Throws an `LndError` for an output that no node would relay. Mirrors: btcwallet txrules
- * CheckOutput.
- */
-function checkOutput({ amount, script }: TxOutput): void {
-  if (amount < 0n) throw new LndError("outputNegative");
-  if (amount > maxAmount) throw new LndError("outputTooLarge");
-  // OP_RETURN outputs are never spent, so they cannot be dust.
-  if (script.startsWith("6a")) return;
-  const bytes = script.length / 2 + sizes.output + sizes.input;
-  if (amount < BigInt(dustFactor * bytes)) throw new LndError("outputDust");
-}
-
 /** Returns whether an error is a `LedgerError` with the given reason. */
-function isLedgerError(error: unknown, reason: string): boolean {
+function isLedgerError(error: unknown, reason: string): error is LedgerError {
   return error instanceof Error && error.name === "LedgerError" && "reason" in error
     ? error.reason === reason
     : false;

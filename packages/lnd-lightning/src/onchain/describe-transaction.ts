@@ -75,6 +75,8 @@ function isOwnOutput(
   return output !== undefined && coins.watches(output.script);
 }
 
+/** The label of a transaction that sweeps an output into the wallet. */
+export const sweepLabel = "0:sweep";
 /** The label of a funding transaction that the node published. */
 export const fundingLabel = "0:openchannel";
 
@@ -88,8 +90,8 @@ function getLabel(
 ) {
   const label = ledger.labelOf(identity, txid);
   const channel = ledger.channelsIn(txid).find((channel) => channel.has(identity));
-  if (height === undefined || channel === undefined || channel.confirmedId === "0") return label;
+  if (channel === undefined || channel.confirmedId === "0") return label;
   const id = `shortchanid-${channel.confirmedId}`;
-  if (label === fundingLabel) return `${label}:${id}`;
+  if (label === fundingLabel && height !== undefined) return `${label}:${id}`;
   return label === "" && channel.closing?.txid === txid ? `0:closechannel:${id}` : label;
 }

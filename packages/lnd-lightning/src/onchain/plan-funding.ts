@@ -2,6 +2,7 @@ import { bitcoins, LndError } from "@leaderlab/lnd-node";
 import {
   type CoinSelectionOptions,
   type Coins,
+  InsufficientFundsError,
   placeholderScripts,
   type SpendParams,
   sumAmounts,
@@ -18,8 +19,11 @@ export async function checkFunding(
 ): Promise<void> {
   const availableSat = sumAmounts(await coins.candidates(params));
   const { fee, outputs } = await coins.plan(params).catch((error) => {
-    if (!isInsufficientFunds(error)) throw error;
-    const requiredSat = sumAmounts(params.outputs);
+    if (!(error instanceof InsufficientFundsError)) throw error;
+    // lnd adds the fee only once the coins cover the outputs.
+    const outputsSat = sumAmounts(params.outputs) - sumAmounts(params.given ?? []);
+    const requiredSat =
+      availableSat < outputsSat ? outputsSat : error.needed - sumAmounts(params.given ?? []);
     throw new LndError("noFundingCoins", bitcoins(requiredSat), bitcoins(availableSat));
   });
   if (!(maxFeeRatio > 0 && maxFeeRatio <= 1))
@@ -48,14 +52,11 @@ export async function computeMaxFunding(
       ...selection,
       outputs: reserveOutputs,
       isAll: true,
+      estimator: "funding",
     });
     return outputs[changeIndex]?.amount ?? 0n;
   } catch (error) {
-    if (isInsufficientFunds(error)) return 0n;
+    if (error instanceof InsufficientFundsError) return 0n;
     throw error;
   }
-}
-
-function isInsufficientFunds(error: unknown): boolean {
-  return error instanceof LndError && error.reason === "insufficientFunds";
 }

@@ -1,6 +1,7 @@
 import type { Ledger, Outpoint, PsbtParts, Transaction, TxOutput } from "@leaderlab/ledger";
-import { type ChannelSettings, LndError, readHex } from "@leaderlab/lnd-node";
+import { type ChannelSettings, LndError } from "@leaderlab/lnd-node";
 import type * as lnd from "@leaderlab/proto/lnd";
+import { formatTxid, parseTxid } from "../chain/channel-point.ts";
 import type { NetworkParams } from "../chain/network-params.ts";
 import { addressToScript } from "../chain/script.ts";
 import type { CoinSelectionOptions } from "./coins.ts";
@@ -32,6 +33,14 @@ export function readFeeRate(request: FeeRequest, ledger?: Ledger): bigint {
   if (rate !== 0n && target_conf !== 0) throw new LndError("feePreferenceConflict");
   if (rate === 0n) return ledger?.fees.satPerKw ?? floorSatPerKw;
   return rate > floorSatPerKw ? rate : floorSatPerKw;
+}
+
+/** Returns the fee rate of a WalletKit request, which lnd does not raise to the relay rate. */
+export function readExactRate({ sat_per_vbyte = "0", sat_per_kw = "0" }: FeeRequest): {
+  readonly satPerKw?: bigint;
+} {
+  const satPerKw = BigInt(sat_per_vbyte) * oneSatPerVbyte || BigInt(sat_per_kw);
+  return satPerKw > 0n ? { satPerKw } : {};
 }
 
 /** The fields that every spending request has. */
@@ -68,8 +77,14 @@ export function readCoinSelection(
     minConfirmations: spend_unconfirmed ? 0 : Math.max(1, min_confs),
     isRandom:
       strategy === "STRATEGY_RANDOM" || (strategy !== "STRATEGY_LARGEST" && picksRandomCoins),
-    from: outpoints.map(readOutpoint),
+    from: outpoints.map(readSelectedOutpoint),
   };
+}
+
+/** Reads a coin to spend. lnd ignores `txid_bytes` here. Mirrors: lnd toWireOutpoints. */
+function readSelectedOutpoint({ txid_str: text, output_index: index }: lnd.OutPoint): Outpoint {
+  if (!/^[0-9a-f]{0,64}$/i.test(text)) throw new LndError("invalidOutpoints");
+  return { txid: parseTxid(text), index };
 }
 
 /**
@@ -80,8 +95,7 @@ export function readOutpoint(outpoint: lnd.OutPoint | null): Outpoint {
   if (outpoint === null) throw new LndError("noOutpoint");
   const { txid_bytes: bytes, txid_str: text, output_index: index } = outpoint;
   if (bytes.length === 0 && text === "") throw new LndError("noOutpointTxid");
-  const txid = bytes.length > 0 ? Buffer.from(bytes).reverse() : readHex(text);
-  return { txid: txid.toString("hex"), index };
+  return { txid: bytes.length > 0 ? formatTxid(bytes) : parseTxid(text), index };
 }
 
 /**
@@ -103,9 +117,18 @@ export function readScript(address: string, network: NetworkParams): string {
   return script;
 }
 
-/** Like `readScript`, but returns undefined for an empty address. */
-export function readOptionalScript(address: string, network: NetworkParams): string | undefined {
-  return address === "" ? undefined : readScript(address, network);
+/**
+ * Like `readScript`, but returns undefined for an empty address. lnd's calls word the error for an
+ * address of another network differently, so the caller creates it.
+ */
+export function readOptionalScript(
+  address: string,
+  network: NetworkParams,
+  otherNetwork = (): Error => new LndError("addressNotFor", network.name),
+): string | undefined {
+  const script = address === "" ? undefined : addressToScript(address, network);
+  if (address !== "" && script === undefined) throw otherNetwork();
+  return script;
 }
 
 /** Converts a map of amounts by address to outputs. Throws an `LndError` for an invalid address. */
@@ -113,15 +136,17 @@ export function readOutputs(
   amounts: Readonly<Record<string, string>>,
   network: NetworkParams,
 ): readonly TxOutput[] {
-  return Object.entries(amounts).map(([address, amount]) => ({
-    amount: BigInt(amount),
-    script: readScript(address, network),
-  }));
+  return Object.entries(amounts).map(([address, amount]) => {
+    const script = addressToScript(address, network);
+    if (script === undefined) throw new LndError("addressNotFor", network.name);
+    return { amount: BigInt(amount), script };
+  });
 }
 
 /** Parses a PSBT. Throws an `LndError` if it is invalid. */
 export function readPsbt(bytes: Uint8Array, ledger: Ledger): Required<PsbtParts> {
   if (bytes.length === 0) throw new LndError("refusedValue", "EOF");
+  if (bytes.length < psbtMagic.length) throw new LndError("refusedValue", "unexpected EOF");
   if (!psbtMagic.equals(bytes.subarray(0, psbtMagic.length))) throw new LndError("psbtMagic");
   try {
     return ledger.psbt.read(bytes);

@@ -41,11 +41,12 @@ export async function acceptChannel(
   deps: FundeeDeps,
 ): Promise<ChannelAcceptance> {
   const { ledger, identity, channelSettings: settings } = deps;
-  const { funder, capacity, pushed } = proposal;
+  const { funder, capacity, pushed, unfunded = 0, isSetup } = proposal;
   const pending = ledger
     .channelsOf(identity)
-    .filter((channel) => channel.status === "pending" && channel.has(funder));
-  if (pending.length >= settings.maxPending) throw new LndError("tooManyPending");
+    .filter((channel) => channel.statusFor(identity) === "pending" && channel.has(funder));
+  if (!isSetup && pending.length + unfunded >= settings.maxPending)
+    throw new LndError("tooManyPending");
   if (capacity > settings.maxSize)
     throw new LndError("aboveMaxChanSize", capacity, BigInt(settings.maxSize));
   if (capacity < settings.minSize)
@@ -80,6 +81,7 @@ async function queryAcceptors(
   proposal: ChannelProposal,
   { acceptors, ledger, network }: FundeeDeps,
 ): Promise<AcceptorParams> {
+  if (proposal.wantsZeroConf && acceptors.count === 0) throw new LndError("channelRejected");
   let merged: AcceptorParams = {};
   for await (const response of acceptors.query(
     proposal.pendingId,

@@ -26,6 +26,11 @@ export class ChannelAcceptors {
     this.#timeoutMs = timeoutMs;
   }
 
+  /** The number of connected clients. */
+  get count(): number {
+    return this.#acceptors.size;
+  }
+
   /** Serves a client until it disconnects or ends its stream. */
   async *serve(
     responses: AsyncIterable<lnd.ChannelAcceptResponse>,

@@ -8,6 +8,7 @@ const bits = {
   ANCHORS: 23,
   alias: 47,
   zeroConf: 51,
+  rbfClose: 161,
   TAPROOT: 81,
   SIMPLE_TAPROOT: 181,
 } as const;

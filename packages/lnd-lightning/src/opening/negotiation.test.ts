@@ -14,12 +14,12 @@ import {
 import type { MemoryNode } from "../testing/memory-node.ts";
 
 const lab = await createChainLab();
-const modern = ["--protocol.zero-conf", "--protocol.option-scid-alias"];
+const modern = ["--maxpendingchannels=100", "--protocol.zero-conf", "--protocol.option-scid-alias"];
 const [alice, bob, picky] = [
   await lab.start(...modern, "--protocol.simple-taproot-chans"),
   await lab.start(...modern, "--protocol.simple-taproot-chans", "--acceptortimeout=3s"),
   await lab.start(
-    ...["--minchansize=50000", "--maxchansize=60000", "--rejectpush", "--maxpendingchannels=1"],
+    ...["--minchansize=50000", "--maxchansize=60000", "--rejectpush"],
     ...["--protocol.no-anchors", "--bitcoin.maxlocaldelay=200", "--bitcoin.defaultchanconfs=2"],
   ),
 ];
@@ -47,7 +47,7 @@ test("a request just beyond a limit is refused", async () => {
     [{ push_sat: -1 }, "amount cannot be negative"],
     [{ local_funding_amount: 0 }, "must be non-zero"],
     [{ push_sat: 100_000 }, "must be below the local funding amount"],
-    [{ push_sat: 100_000 - 1222 - 708 }, "too small (708) with fee=562 sat, minimum=708"],
+    [{ push_sat: 100_000 - 1222 - 708 }, "too small (708000) with fee=562 sat, minimum=708"],
     [{ remote_chan_reserve_sat: 20_000 }, "less than the %20"],
     [{ remote_chan_reserve_sat: 353 }, "353 sat is too small, min is 354"],
     [{ local_funding_amount: 16_777_216 }, "max channel size is: 0.16777215 BTC"],
@@ -59,7 +59,7 @@ test("a request just beyond a limit is refused", async () => {
     [{ min_htlc_msat: -1 }, "too large: 18446744073709551615 mSAT"],
     [{ remote_csv_delay: 201, max_local_csv: 200 }, "CSV delay too large: 201, max is 200"],
     [{ remote_csv_delay: 100, max_local_csv: 143 }, "CSV delay too large: 144, max is 143"],
-    [{ node_pubkey: bytes(0) }, "NodePubkey is not set"],
+    [{ node_pubkey: bytes(0) }, "malformed public key: invalid length: 0"],
     [{ node_pubkey: bytes(0), node_pubkey_string: alice.key }, "channel to self"],
     [{ node_pubkey: hex(foreignKey) }, "is not online"],
     [{ close_address: "x" }, "error parsing upfront shutdown"],
@@ -68,7 +68,7 @@ test("a request just beyond a limit is refused", async () => {
     [{ commitment_type: "LEGACY" }, "legacy commitment type is deprecated"],
     [{ commitment_type: "SIMPLE_TAPROOT" }, "taproot channels must be private"],
     [{ commitment_type: "ANCHORS", scid_alias: true }, "chantype for public channel"],
-    [{ commitment_type: "ANCHORS", zero_conf: true }, "due to internal error"],
+    [{ commitment_type: "ANCHORS", zero_conf: true }, "channel rejected"],
     [{ fund_max: true }, "funding amount and fundmax"],
     [
       { fund_max: true, local_funding_amount: 0, min_confs: 9 },
@@ -76,7 +76,7 @@ test("a request just beyond a limit is refused", async () => {
     ],
     [{ fund_max: true, local_funding_amount: 0, push_sat: 4e7 }, "minimum amount(0.40000000 BTC)"],
     [{ fund_max: true, local_funding_amount: 0, push_sat: 2e7 }, "must be below the local funding"],
-    [{ outpoints: [{ ...coin.outpoint, output_index: 9 }] }, "already spent or locked"],
+    [{ outpoints: [{ ...coin.outpoint, output_index: 9 }] }, "does not belong to the wallet"],
     [{ sat_per_vbyte: 40_000 }, "exceeds max fee"],
   ]);
   await alice.assertRejects(
@@ -88,7 +88,7 @@ test("a request just beyond a limit is refused", async () => {
       [{ target_conf: 1 }, "not supported for PSBT funding"],
       [
         { funding_shim: { psbt_shim: { pending_chan_id: bytes(32), base_psbt: bytes(1) } } },
-        "base PSBT: Invalid Psbt",
+        "base PSBT: unexpected EOF",
       ],
     ],
   );
@@ -113,6 +113,8 @@ test("a request exactly at each limit is accepted", async () => {
     const funding_amount = String(request.local_funding_amount ?? 100_000);
     assertHas(await propose(request).one(), { psbt_fund: { funding_amount } });
   }
+  // Let the proposals expire, because they count as pending channels.
+  await lab.clock.advance(600_000);
 });
 
 test("a peer refuses what its flags rule out, and gets the best type that both support", async () => {

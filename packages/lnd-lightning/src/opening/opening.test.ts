@@ -9,6 +9,7 @@ const ln = lnd.lightning.methods;
 const kit = lnd.walletKit.methods;
 const { network, alice, bob, carol } = await startChannelLab({
   flags: [
+    "--maxpendingchannels=10",
     "--protocol.zero-conf",
     "--protocol.option-scid-alias",
     "--protocol.simple-taproot-chans",
@@ -177,11 +178,11 @@ test("a refused request spends nothing", async () => {
     [{ remote_max_htlcs: 4 }, /maxHtlcs is too small: 4, min is 5/],
     [{ max_local_csv: 100 }, /CSV delay too large: 144, max is 100/],
     [{ commitment_type: "SIMPLE_TAPROOT" }, /must be private/],
-    [{ commitment_type: "ANCHORS", zero_conf: true }, /funding failed due to internal error/],
+    [{ commitment_type: "ANCHORS", zero_conf: true }, /channel rejected/],
     [{ commitment_type: "ANCHORS", scid_alias: true }, /for public channel/],
     [{ commitment_type: "SCRIPT_ENFORCED_LEASE" }, /not simulated/],
     [{ sat_per_vbyte: 2, target_conf: 6 }, /fee preference conflict/],
-    [{ outpoints: [{ txid_str: "ab".repeat(32) }] }, /outpoint already spent or locked/],
+    [{ outpoints: [{ txid_str: "ab".repeat(32) }] }, /does not belong to the wallet/],
     [{ local_funding_amount: before - 5000 }, /reserved wallet balance invalidated/],
   ];
   for (const [request, text] of refusals) await assert.rejects(alice.open(bob, request), text);
@@ -200,8 +201,8 @@ test("a batch opens all its channels with one transaction, or none", async () =>
   await assert.rejects(batch(25_000), /batch funding failed: .*initial negotiation failed/);
   await batch(60_000);
   assert.equal((await alice.call(ln.GetInfo)).num_pending_channels, 2);
-  const [newest] = (await alice.call(ln.GetTransactions)).transactions;
-  assert.deepEqual([newest?.label, newest?.output_details.length], ["both", 3]);
+  const { transactions } = await alice.call(ln.GetTransactions);
+  assert.equal(transactions.find(({ label }) => label === "both")?.output_details.length, 3);
 });
 
 test("an acceptor refuses channels, sets their terms, and allows zero-conf; silence refuses", async () => {

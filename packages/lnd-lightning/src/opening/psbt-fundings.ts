@@ -5,6 +5,7 @@ import type * as lnd from "@leaderlab/proto/lnd";
 import { type Coins, formatOutpoint, sumAmounts } from "../onchain/coins.ts";
 import { readPsbt, readTransaction } from "../onchain/read-spending.ts";
 import { type Agreement, fundChannel } from "./agreement.ts";
+import type { Reservations } from "./reservations.ts";
 
 /** How long a peer waits for the funding. Mirrors: lnd chanfunding.DefaultReservationTimeout. */
 const reservationMs = 600_000;
@@ -22,6 +23,7 @@ interface Funding {
 export interface PsbtFundingsDeps {
   readonly ledger: Ledger;
   readonly coins: Coins;
+  readonly reservations: Reservations;
   readonly clock: Clock;
   /** Aborts when the node shuts down. */
   readonly signal: AbortSignal;
@@ -59,6 +61,7 @@ export class PsbtFundings {
       this.#take(id).channel.reject(new LndError("peerCanceled", refusal.message));
     });
     this.#fundings.set(id, { agreement, isWithheld, channel, timer });
+    this.#deps.reservations.add(fundee);
     return channel.promise;
   }
 
@@ -131,6 +134,7 @@ export class PsbtFundings {
     const funding = this.#find(id);
     funding.timer.cancel();
     this.#fundings.delete(id);
+    this.#deps.reservations.release(funding.agreement.terms.fundee);
     return funding;
   }
 }

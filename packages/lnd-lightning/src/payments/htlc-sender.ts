@@ -103,7 +103,8 @@ export class HtlcSender {
       const progress = ledger.payments.send(sent);
       const result = this.#toResult(progress, delivery);
       if (result !== undefined) return result;
-      if (progress.status === "held") await waitForProgress(ledger, progress, signal);
+      if (progress.status === "held" || progress.status === "onChain")
+        await waitForProgress(ledger, progress, signal);
       if (progress.status !== "arrived") continue;
       const reply = await receive?.(this.#toIncomingPayment(delivery, progress), signal);
       signal.throwIfAborted();

@@ -214,7 +214,7 @@ test("ListPayments returns 100 by default", async () => {
   assert.deepEqual([listed.payments.length, listed.total_num_payments], [100, "101"]);
 });
 
-test("a hold invoice cannot be settled after a forced close has returned its payment", async () => {
+test("a held payment stays in flight after a force close, until the payee claims it on chain", async () => {
   const { bob, dave } = lab;
   const preimage = Buffer.alloc(32, 3);
   const { payment_request } = await dave.call(AddHoldInvoice, {
@@ -231,6 +231,13 @@ test("a hold invoice cannot be settled after a forced close has returned its pay
       force: true,
     })
     .next();
-  assert.equal((await paying).status, "FAILED");
-  await assert.rejects(dave.call(SettleInvoice, { preimage }), /already canceled/);
+  lab.network.mine(6);
+  await dave.call(SettleInvoice, { preimage });
+  await lab.network.advance("1s");
+  const { payments } = await bob.call(lnd.lightning.methods.ListPayments, {
+    include_incomplete: true,
+  });
+  assert.equal(payments.at(-1)?.status, "IN_FLIGHT");
+  lab.network.mine(2);
+  assert.equal((await paying).status, "SUCCEEDED");
 });

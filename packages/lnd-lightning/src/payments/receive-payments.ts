@@ -40,7 +40,7 @@ export function createPaymentReceiver(stopping: AbortSignal, deps: ReceiveDeps):
     const { chanId: channelId, htlcIndex } = payment.htlc;
     const key: HtlcKey = { node: deps.identity, channelId, htlcIndex };
     const payments = deps.ledger?.payments.has(key) ? deps.ledger.payments : undefined;
-    // If a channel on the route closes, the payer gets a refund, so the invoice must not count this
+    // If an earlier HTLC on the route times out on chain, the payer gets a refund, so the invoice must not count this
     // HTLC.
     const unwatch = payments?.watch(key, () => {
       deps.invoices.cancelHtlc(payment).catch(deps.onFault);

@@ -7,6 +7,7 @@ import { type AddressKind, publicKeyToAddress } from "../chain/address.ts";
 import { compactSize } from "../encoding/compact-size.ts";
 import { type IssuedAddress, purposes } from "../onchain/addresses.ts";
 import type { HandlerDeps } from "./handler-deps.ts";
+import { checkAccount } from "./lightning/chain-handlers.ts";
 
 /** lnd's account type for each address type. */
 const accountTypes = {
@@ -20,8 +21,12 @@ const kinds = ["nested", "witness", "taproot"] as const;
  */
 const lndPurpose = 1017;
 const keyFamilyCount = 256;
-/** The version bytes of an extended public key. */
-const keyVersions = { main: 0x0488b21e, test: 0x043587cf } as const;
+/** The version bytes of an extended public key on mainnet and elsewhere, by purpose (SLIP 132). */
+const keyVersions: Readonly<Record<number, readonly [number, number]>> = {
+  49: [0x049d7cb2, 0x044a5262],
+  84: [0x04b24746, 0x045f1cf6],
+};
+const defaultKeyVersions = [0x0488b21e, 0x043587cf] as const;
 const compactHeader = 31;
 
 /** Returns WalletKit's handlers for accounts, addresses, and signing messages with an address. */
@@ -32,11 +37,12 @@ export function accountHandlers({
     const issued = (await getServices().addresses.issued()).find(
       (entry) => entry.address === address,
     );
-    if (issued === undefined) throw new LndError("unknownAddress");
+    if (issued === undefined) throw new LndError("addressNotInWallet", address);
     return issued;
   };
   return {
     async ListAccounts({ name, address_type }) {
+      await getServices().coins.refresh();
       const issued = await getServices().addresses.issued();
       const matchesFilter = (account: lnd.walletrpc.AccountInput) =>
         (name === "" || account.name === name) &&
@@ -58,10 +64,12 @@ export function accountHandlers({
         address_type: accountTypes.witness,
         family,
       }));
+      // lnd looks a name up among the wallet's address accounts only.
+      if (name !== "imported") checkAccount(name);
       return {
         accounts: [
           ...defaults.filter(matchesFilter),
-          ...families.filter(matchesFilter).map(({ family, ...row }) => ({
+          ...(name === "" ? families : []).filter(matchesFilter).map(({ family, ...row }) => ({
             ...describeAccount(lndPurpose, coinType, family),
             ...row,
           })),
@@ -73,6 +81,7 @@ export function accountHandlers({
         throw new LndError("accountNotFound", account_name);
       }
       const { coins, addresses } = getServices();
+      await coins.refresh();
       const issued = await addresses.issued();
       const balances = new Map<string, bigint>();
       for (const { script, amount } of await coins.list()) {
@@ -118,7 +127,9 @@ export function accountHandlers({
     const { keys, network } = getServices();
     const key = keys.account({ purpose, coinType, account });
     const { publicKey, chainCode, depth, index, parentFingerprint } = key;
-    const version = network.name === "mainnet" ? keyVersions.main : keyVersions.test;
+    const version = (keyVersions[purpose] ?? defaultKeyVersions)[
+      network.name === "mainnet" ? 0 : 1
+    ];
     const versions = { public: version, private: 0 };
     if (publicKey === null || chainCode === null) throw new Error("an account has no public key");
     const position = { depth, index, parentFingerprint };

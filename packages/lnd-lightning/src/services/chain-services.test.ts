@@ -57,7 +57,12 @@ test("a confirmation is reported at the wanted depth, for a transaction or a scr
   const script = hex(toScript(foreignAddress));
   const height = lab.height() + 1;
   const register = (request: lnd.chainrpc.ConfRequestInput) =>
-    node.stream(notifier.RegisterConfirmationsNtfn, { num_confs: 1, script, ...request });
+    node.stream(notifier.RegisterConfirmationsNtfn, {
+      num_confs: 1,
+      script,
+      height_hint: 1,
+      ...request,
+    });
   const byId = register({ txid: reversed(txid), script: bytes(1), num_confs: 2 });
   const byScript = register({ txid: bytes(32, 0), height_hint: height, include_block: true });
   const [tooLate, deepest] = [register({ height_hint: height + 1 }), register({ num_confs: 144 })];
@@ -74,7 +79,9 @@ test("a confirmation is reported at the wanted depth, for a transaction or a scr
   assertHas(await register({}).one(), { conf: { block_height: height } });
   assert.deepEqual([await tooLate.take(), await deepest.take()], [[], []]);
   assert.deepEqual([byId.end, deepest.end], [undefined, undefined]);
-  await node.assertRejects(notifier.RegisterConfirmationsNtfn, {}, [
+  await node.assertRejects(notifier.RegisterConfirmationsNtfn, { script, num_confs: 1 }, [
+    [{ script: bytes(0) }, "an output script must be provided"],
+    [{}, "a height hint greater than 0"],
     [{ num_confs: 0 }, "between 1 and 144"],
     [{ num_confs: 145 }, "between 1 and 144"],
   ]);
@@ -84,7 +91,7 @@ test("a spend is reported once it is in a block, for an outpoint or a script", a
   const coins = [await lab.fund(node, 50_000), await lab.fund(node, 60_000)];
   const height = lab.height() + 1;
   const register = (request: lnd.chainrpc.SpendRequestInput) =>
-    node.stream(notifier.RegisterSpendNtfn, request);
+    node.stream(notifier.RegisterSpendNtfn, { script: bytes(1), height_hint: 1, ...request });
   const watched = coins.map(({ txid, outpoint, script }) => {
     const point = { hash: reversed(txid), index: outpoint.output_index };
     const byScript = {
@@ -125,8 +132,12 @@ test("a node without a chain knows one empty block, and has no coins, peers or c
   assert.deepEqual((await lone.call(GetBlock)).raw_block, Buffer.concat([header, bytes(1, 0)]));
   const silent = [
     lone.stream(notifier.RegisterBlockEpochNtfn),
-    lone.stream(notifier.RegisterSpendNtfn),
-    lone.stream(notifier.RegisterConfirmationsNtfn, { num_confs: 1 }),
+    lone.stream(notifier.RegisterSpendNtfn, { script: bytes(1), height_hint: 1 }),
+    lone.stream(notifier.RegisterConfirmationsNtfn, {
+      num_confs: 1,
+      script: bytes(1),
+      height_hint: 1,
+    }),
   ];
   for (const stream of silent) {
     assert.deepEqual([await stream.take(), stream.end], [[], undefined]);

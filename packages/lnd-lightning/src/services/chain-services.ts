@@ -83,8 +83,10 @@ export function createChainNotifier({ getNodeInfo, getServices }: HandlerDeps): 
       { txid, script, height_hint, num_confs, include_block },
       call,
     ) {
+      if (script.length === 0) throw new LndError("noNotifierScript");
       if (num_confs < 1 || num_confs > maxConfirmations)
         throw new LndError("confirmationCount", maxConfirmations);
+      if (height_hint === 0) throw new LndError("noHeightHint");
       const { ledger } = getServices();
       if (ledger === undefined) return yield* emptyStreamUntil(call.signal);
       const newBlocks = subscribeBlocks(call.signal);
@@ -103,6 +105,8 @@ export function createChainNotifier({ getNodeInfo, getServices }: HandlerDeps): 
       yield* emptyStreamUntil(call.signal);
     },
     async *RegisterSpendNtfn({ outpoint, script, height_hint }, call) {
+      if (script.length === 0) throw new LndError("noNotifierScript");
+      if (height_hint === 0) throw new LndError("noHeightHint");
       const { ledger } = getServices();
       if (ledger === undefined) return yield* emptyStreamUntil(call.signal);
       const newBlocks = subscribeBlocks(call.signal);

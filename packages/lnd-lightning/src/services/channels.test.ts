@@ -67,10 +67,7 @@ test("each side sees a channel with its own balance first; the funder pays the c
     { local_balance: "100000", remote_balance: own, initiator: false, memo: "", peer_alias: "" },
   ]);
   assert.deepEqual(await getIds(alice, { private_only: true }), [hidden.id]);
-  assertHas((await alice.call(ln.ListAliases)).alias_maps, [
-    { base_scid: first.id, aliases: channels[0]?.alias_scids ?? [] },
-    { base_scid: hidden.id },
-  ]);
+  assert.deepEqual((await alice.call(ln.ListAliases)).alias_maps, []);
   await alice.assertRejects(ln.ListChannels, {}, [
     [{ active_only: true, inactive_only: true }, "either `active_only`"],
     [{ public_only: true, private_only: true }, "either `public_only`"],
@@ -192,7 +189,12 @@ test("a held payment is unsettled on both sides of each channel, and blocks a co
   };
   const forwarded = { ...htlc, forwarding_channel: first.id, forwarding_htlc_index: "1" };
   assertHas((await bob.call(ln.ListChannels)).channels, [
-    { unsettled_balance: "2001", pending_htlcs: [{ ...htlc, incoming: true, locked_in: false }] },
+    {
+      unsettled_balance: "2001",
+      pending_htlcs: [
+        { ...forwarded, forwarding_channel: onward.id, incoming: true, locked_in: true },
+      ],
+    },
     {
       unsettled_balance: "2000",
       pending_htlcs: [{ ...forwarded, incoming: false, locked_in: true }],

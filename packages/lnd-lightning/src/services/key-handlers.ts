@@ -33,6 +33,7 @@ export function keyHandlers({
           : type === "TAPROOT_PUBKEY"
             ? "taproot"
             : "witness";
+      await coins.refresh();
       const addr = await addresses.next(kind, change);
       await coins.refresh();
       return { addr };

@@ -47,7 +47,7 @@ test("accounts and addresses are listed, and an address signs", async () => {
     accounts.slice(0, 4).map(({ derivation_path }) => derivation_path),
     ["m/49'/0'/0'", "m/84'/0'/0'", "m/86'/0'/0'", "m/1017'/1'/0'"],
   );
-  assert.match(accounts[0]?.extended_public_key ?? "", /^tpub/);
+  assert.match(accounts[0]?.extended_public_key ?? "", /^upub/);
   for (const type of ["WITNESS_PUBKEY_HASH", "NESTED_PUBKEY_HASH", "TAPROOT_PUBKEY"] as const) {
     const { address: addr } = await node.call(ln.NewAddress, { type });
     const signed = await node.call(kit.SignMessageWithAddr, { msg, addr });

@@ -1,12 +1,12 @@
-import type { Outpoint, OwnCoin } from "@leaderlab/ledger";
+import type { Outpoint, OwnCoin, Transaction } from "@leaderlab/ledger";
 import { LndError } from "@leaderlab/lnd-node";
 import type * as lnd from "@leaderlab/proto/lnd";
 import type { Handlers } from "@leaderlab/rpc";
+import { describeOutpoint } from "../chain/channel-point.ts";
 import { type OnChainServices, requireLedger } from "../node/on-chain.ts";
 import { formatOutpoint } from "../onchain/coins.ts";
 import { readOutpoint } from "../onchain/read-spending.ts";
 import type { HandlerDeps } from "./handler-deps.ts";
-import { describeOutpoint } from "./lightning/chain-handlers.ts";
 
 const defaultLeaseSeconds = 600;
 /** The length of a lease id. */
@@ -52,7 +52,7 @@ export function leaseHandlers({
     },
     async ListLeases() {
       const { ledger, coins } = getServices();
-      const utxos = ledger === undefined ? [] : await coins.list();
+      const utxos = await coins.listLeased();
       return {
         locked_utxos: utxos.flatMap((coin) => {
           const lease = ledger?.leases.of(coin);
@@ -75,6 +75,11 @@ export function leaseOutput(
   const lease = { outpoint: { txid, index }, id, untilMs };
   ledger.leases.set(lease);
   return lease;
+}
+
+/** Leases the inputs of a transaction that lnd has built itself, until it confirms. */
+export function leaseInputs(services: OnChainServices, { inputs }: Transaction): void {
+  for (const input of inputs) leaseOutput(services, input, internalLockId, 0);
 }
 
 /** Converts a lease to its RPC message. */

@@ -2,7 +2,9 @@ import type { FundedPsbt } from "@leaderlab/ledger";
 import { LndError, type NodeKeys, rethrowAs, wrapError } from "@leaderlab/lnd-node";
 import type * as lnd from "@leaderlab/proto/lnd";
 import type { Handlers } from "@leaderlab/rpc";
+import { addressToScript } from "../chain/script.ts";
 import { type OnChainServices, requireLedger } from "../node/on-chain.ts";
+import { checkOutput } from "../onchain/check-output.ts";
 import {
   type CoinSelectionOptions,
   formatOutpoint,
@@ -12,6 +14,7 @@ import {
 import { checkFunding } from "../onchain/plan-funding.ts";
 import {
   readCoinSelection,
+  readExactRate,
   readOutpoint,
   readOutputs,
   readPsbt,
@@ -36,11 +39,13 @@ export function psbtHandlers({
     FundPsbt(request) {
       const services = requireLedger(getServices(), "FundPsbt");
       const { coin_select, custom_lock_id, change_type, max_fee_ratio } = request;
-      if (request.fees === undefined) throw new LndError("noPsbtFee");
+      if (![request.target_conf, request.sat_per_vbyte, request.sat_per_kw].some(Number))
+        throw new LndError("noPsbtFee");
       if (![0, lockIdBytes].includes(custom_lock_id.length)) throw new LndError("customLockId");
       checkAccount(request.account);
       const selection: FundingOptions = {
         ...readCoinSelection(request, services),
+        ...readExactRate(request),
         changeKind: change_type === "CHANGE_ADDRESS_TYPE_P2TR" ? "taproot" : "witness",
       };
       const id = custom_lock_id.toString("hex") || internalLockId;
@@ -90,6 +95,13 @@ function readTemplate(
 ): Uint8Array {
   if (psbt !== undefined) return psbt;
   if (raw === undefined) throw new LndError("noPsbtTemplate");
+  for (const address of Object.keys(raw.outputs)) {
+    try {
+      addressToScript(address, network);
+    } catch (error) {
+      throw new LndError("psbtAddress", address, network.name, (error as Error).message);
+    }
+  }
   const template = {
     inputs: raw.inputs.map(readOutpoint),
     outputs: readOutputs(raw.outputs, network),
@@ -112,6 +124,7 @@ async function fundFromWallet(
     (input) => !available.some((coin) => isSameOutpoint(coin, input)),
   );
   if (missingIndex >= 0) throw new LndError("psbtInput", missingIndex);
+  for (const output of outputs) wrapError("psbtFunds", () => checkOutput(output, services.ledger));
   const params = { ...selection, outputs, from: inputs, isAll: inputs.length > 0 };
   return fund(services, params, { psbt, isSorted: true }).catch(
     rethrowAs(params.isAll ? "psbtFunds" : "psbtWithoutCoins"),
@@ -144,7 +157,13 @@ async function addCoins(
     if (output === undefined) throw new LndError("inputWeightUnknown");
     return output;
   });
-  const params = { ...selection, outputs, given: prevOutputs, changeIndex };
+  const params = {
+    ...selection,
+    outputs,
+    given: prevOutputs,
+    changeIndex,
+    estimator: "funding",
+  } as const;
   await checkFunding(coins, params, maxFeeRatio || undefined).catch(rethrowAs("psbtCoinSelection"));
   return fund(services, params, { psbt, isSorted: false }).catch(rethrowAs("psbtCoinSelection"));
 }

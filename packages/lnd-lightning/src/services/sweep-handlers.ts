@@ -1,16 +1,14 @@
 import { mapInTurns } from "@leaderlab/clock";
+import type { Ledger, PendingSweep, SweepParams } from "@leaderlab/ledger";
 import { LndError } from "@leaderlab/lnd-node";
 import type * as lnd from "@leaderlab/proto/lnd";
 import type { Handlers } from "@leaderlab/rpc";
+import { describeOutpoint, formatChannelPoint, requireChannel } from "../chain/channel-point.ts";
 import type { NodeServices } from "../node/node-services.ts";
-import { describeTransaction } from "../onchain/describe-transaction.ts";
-import { readOutpoint } from "../onchain/read-spending.ts";
-import { sweepLabel } from "../onchain/sweeper.ts";
+import { describeTransaction, sweepLabel } from "../onchain/describe-transaction.ts";
+import { oneSatPerVbyte, readOutpoint } from "../onchain/read-spending.ts";
 import type { HandlerDeps } from "./handler-deps.ts";
-import { describeOutpoint } from "./lightning/chain-handlers.ts";
 
-/** The default deadline of a sweep, in blocks. Mirrors: lnd sweep.DefaultDeadlineDelta. */
-const defaultDeadline = 1008;
 const witnessTypes = {
   witness: "WITNESS_KEY_HASH",
   nested: "NESTED_WITNESS_KEY_HASH",
@@ -24,19 +22,15 @@ export function sweepHandlers({
   return {
     BumpFee: (request) =>
       getServices().coins.withCoinSelectLock(() => bumpFee(getServices(), request)),
-    PendingSweeps: () => ({
-      pending_sweeps: (getServices().sweeper?.pending ?? []).map((sweep) => ({
-        outpoint: describeOutpoint(sweep.coin),
-        witness_type: witnessTypes[sweep.coin.lock],
-        amount_sat: Number(BigInt.asUintN(32, sweep.coin.amount)),
-        sat_per_vbyte: String(sweep.published?.rate ?? 0n),
-        requested_sat_per_vbyte: String(sweep.requestedRate),
-        broadcast_attempts: sweep.attempts,
-        immediate: sweep.isImmediate,
-        budget: String(sweep.budget),
-        deadline_height: sweep.deadline >>> 0,
-      })),
-    }),
+    BumpForceCloseFee: (request) =>
+      getServices().coins.withCoinSelectLock(() => bumpForceClose(getServices(), request)),
+    PendingSweeps() {
+      const { ledger, identity } = getServices();
+      return {
+        pending_sweeps:
+          ledger?.sweeper.list(identity).map((sweep) => describeSweep(sweep, ledger)) ?? [],
+      };
+    },
     async ListSweeps({ verbose, start_height }) {
       const { coins, ledger, identity } = getServices();
       if (ledger === undefined)
@@ -55,45 +49,94 @@ export function sweepHandlers({
   };
 }
 
-async function bumpFee(
-  { coins, ledger, sweeper }: NodeServices,
-  request: lnd.walletrpc.BumpFeeRequest,
-): Promise<lnd.walletrpc.BumpFeeResponseInput> {
-  const outpoint = readOutpoint(request.outpoint);
-  const { rate, budget, delta, isImmediate } = readBumpFeeRequest(request);
-  const existing = sweeper?.find(outpoint);
-  const coin = existing?.coin ?? (await coins.createCoinLookup())(outpoint);
-  if (!coin || !ledger || !sweeper) throw new LndError("foreignOutput");
-  if (coin.height !== undefined) throw new LndError("bumpConfirmed");
-  const { height } = ledger.chain.tip;
-  sweeper.register({
-    coin,
-    isImmediate,
-    script: existing?.script ?? (await coins.newChangeScript()),
-    requestedRate: rate || (existing?.requestedRate ?? 0n),
-    budget: budget || (existing?.budget ?? coin.amount / 2n),
-    deadline: delta > 0 ? height + delta : (existing?.deadline ?? height + defaultDeadline),
-  });
+function describeSweep(sweep: PendingSweep, ledger: Ledger): lnd.walletrpc.PendingSweepInput {
   return {
-    status: `Successfully registered ${existing ? "rbf-tx with" : "CPFP-tx with the"} sweeper`,
+    outpoint: describeOutpoint(sweep),
+    witness_type: sweep.witnessType as lnd.walletrpc.WitnessType,
+    amount_sat: Number(BigInt.asUintN(32, sweep.amount)),
+    sat_per_vbyte: String((sweep.published?.rate ?? 0n) / oneSatPerVbyte),
+    requested_sat_per_vbyte: String((sweep.startingRate ?? 0n) / oneSatPerVbyte),
+    broadcast_attempts: ledger.sweeper.attemptsOf(sweep),
+    immediate: sweep.isImmediate === true,
+    budget: String(sweep.budget),
+    deadline_height: sweep.deadline >>> 0,
+    maturity_height: ledger.sweeper.maturityOf(sweep),
   };
 }
 
-/** Validates a BumpFee request. Mirrors: lnd walletrpc validateBumpFeeRequest. */
-function readBumpFeeRequest(request: lnd.walletrpc.BumpFeeRequest) {
-  const {
-    sat_per_byte,
-    sat_per_vbyte,
+async function bumpFee(
+  { coins, ledger, identity }: NodeServices,
+  request: lnd.walletrpc.BumpFeeRequest,
+): Promise<lnd.walletrpc.BumpFeeResponseInput> {
+  const outpoint = readOutpoint(request.outpoint);
+  const changes = readBumpRequest(request, ledger);
+  await coins.refresh();
+  const existing = ledger?.sweeper.find(identity, outpoint);
+  if (existing !== undefined) {
+    ledger?.sweeper.offer(identity, { ...existing, ...changes });
+    return { status: "Successfully registered rbf-tx with sweeper" };
+  }
+  const output = ledger?.chain.outputOf(outpoint);
+  const address = output && coins.findAddress(output.script);
+  if (!ledger || !output || !address) throw new LndError("notWalletOutput");
+  if (ledger.chain.transaction(outpoint.txid)?.height !== undefined)
+    throw new LndError("bumpConfirmed");
+  ledger.sweeper.offer(identity, {
+    ...outpoint,
+    ...output,
+    witnessType: witnessTypes[address.kind],
+    heightHint: ledger.chain.tip.height,
+    budget: output.amount / 2n,
+    ...changes,
+  });
+  return { status: "Successfully registered CPFP-tx with the sweeper" };
+}
+
+async function bumpForceClose(
+  { coins, ledger, identity }: NodeServices,
+  request: lnd.walletrpc.BumpForceCloseFeeRequest,
+): Promise<lnd.walletrpc.BumpForceCloseFeeResponseInput> {
+  const { chan_point, starting_feerate, target_conf, immediate, budget, deadline_delta } = request;
+  if (chan_point === null) throw new LndError("noChanPoint");
+  await coins.refresh();
+  const point = formatChannelPoint(chan_point);
+  const channel = requireChannel(ledger, identity, point);
+  if (!ledger || channel.statusFor(identity) !== "closing") throw new LndError("channelNotFound");
+  if (channel.anchor === 0n) throw new LndError("bumpWithoutAnchors");
+  const anchors = ledger.sweeper.list(identity).filter(({ anchorOf }) => anchorOf === point);
+  if (anchors.length === 0) throw new LndError("noPendingAnchors");
+  const fields = {
+    sat_per_vbyte: starting_feerate,
     target_conf,
-    force,
     immediate,
-    deadline_delta: delta,
-  } = request;
-  const rate = BigInt(sat_per_vbyte) || BigInt(sat_per_byte);
+    budget,
+    deadline_delta,
+  };
+  const changes = readBumpRequest({ ...fields, sat_per_byte: 0, force: false }, ledger);
+  for (const anchor of anchors) ledger.sweeper.offer(identity, { ...anchor, ...changes });
+  return {
+    status:
+      "Successfully registered anchor-cpfp transaction tobump channel force close transaction",
+  };
+}
+
+/** Returns the parameters that a request sets. Mirrors: lnd walletrpc validateBumpFeeRequest. */
+function readBumpRequest(
+  request: Omit<lnd.walletrpc.BumpFeeRequest, "outpoint">,
+  ledger: Ledger | undefined,
+): Partial<SweepParams> {
+  const { sat_per_byte, sat_per_vbyte, target_conf, force, immediate, deadline_delta } = request;
+  const rate = (BigInt(sat_per_vbyte) || BigInt(sat_per_byte)) * oneSatPerVbyte;
   const budget = BigInt(request.budget);
   if (sat_per_byte !== 0 && sat_per_vbyte !== "0") throw new LndError("twoBumpRates");
   if (target_conf !== 0 && rate !== 0n) throw new LndError("bumpRateAndTarget");
   if (force && immediate) throw new LndError("forceAndImmediate");
-  if (delta !== 0 && budget === 0n) throw new LndError("deadlineWithoutBudget");
-  return { rate: target_conf === 0 ? rate : 1n, budget, delta, isImmediate: force || immediate };
+  if (deadline_delta !== 0 && budget === 0n) throw new LndError("deadlineWithoutBudget");
+  const startingRate = target_conf === 0 ? rate : (ledger?.fees.satPerKw ?? 0n);
+  return {
+    isImmediate: force || immediate,
+    ...(startingRate > 0n && { startingRate }),
+    ...(budget > 0n && { budget }),
+    ...(deadline_delta > 0 && { deadline: (ledger?.chain.tip.height ?? 0) + deadline_delta }),
+  };
 }

@@ -1,7 +1,9 @@
 import { LndError } from "@leaderlab/lnd-node";
 import type * as lnd from "@leaderlab/proto/lnd";
 import type { Handlers } from "@leaderlab/rpc";
+import { formatTxid, parseTxid } from "../chain/channel-point.ts";
 import { requireLedger } from "../node/on-chain.ts";
+import { checkPublishable } from "../onchain/check-publish.ts";
 import { sumAmounts } from "../onchain/coins.ts";
 import { describeTransaction } from "../onchain/describe-transaction.ts";
 import { readCoinSelection, readLabel, readTransaction } from "../onchain/read-spending.ts";
@@ -12,19 +14,22 @@ export function transactionHandlers({
   getServices,
 }: HandlerDeps): Handlers<lnd.walletrpc.WalletKitService> {
   return {
-    async GetTransaction({ txid }) {
+    async GetTransaction(request) {
+      if (request.txid === "") throw new LndError("noTxid");
+      const txid = parseTxid(request.txid);
       const { ledger, coins } = getServices();
       const found = (await coins.history()).find((tx) => tx.txid === txid);
-      if (ledger === undefined || found === undefined) throw new LndError("unknownTransaction");
+      if (ledger === undefined || found === undefined)
+        throw new LndError("transactionNotFound", txid);
       return describeTransaction(found, { ...getServices(), ledger });
     },
     async PublishTransaction({ tx_hex, label }) {
       const { ledger, coins } = requireLedger(getServices(), "PublishTransaction");
       if (tx_hex.length === 0) throw new LndError("nothingToPublish");
       const transaction = readTransaction(tx_hex, ledger);
-      const unsignedIndex = ledger.findUnsignedInput(transaction);
-      if (unsignedIndex >= 0) throw new LndError("fundingUnsigned", unsignedIndex);
-      await coins.withCoinSelectLock(async () => coins.publish(transaction, readLabel(label)));
+      const name = readLabel(label);
+      await checkPublishable(ledger, transaction);
+      await coins.withCoinSelectLock(async () => coins.publish(transaction, name));
       return {};
     },
     async SendOutputs(request) {
@@ -42,14 +47,16 @@ export function transactionHandlers({
     },
     async LabelTransaction({ txid, label, overwrite }) {
       if (label === "") throw new LndError("noLabel");
+      readLabel(label);
       const { ledger, identity, coins } = getServices();
-      const id = Buffer.from(txid).reverse().toString("hex");
+      const id = formatTxid(txid);
       const isWalletTransaction = (await coins.history()).some((tx) => tx.txid === id);
-      if (ledger === undefined || !isWalletTransaction) throw new LndError("unknownTransaction");
+      if (ledger === undefined || !isWalletTransaction)
+        throw new LndError("labelUnknownTransaction");
       if (ledger.labelOf(identity, id) !== "" && !overwrite) {
         throw new LndError("transactionLabelled");
       }
-      ledger.setLabel(identity, id, readLabel(label));
+      ledger.setLabel(identity, id, label);
       return { status: `transaction label '${label}' added` };
     },
   };

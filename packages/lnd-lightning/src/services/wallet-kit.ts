@@ -1,7 +1,7 @@
 import { LndError } from "@leaderlab/lnd-node";
 import * as lnd from "@leaderlab/proto/lnd";
 import { type Implementation, implement } from "@leaderlab/rpc";
-import { floorSatPerKw } from "../onchain/read-spending.ts";
+import { floorSatPerKw, oneSatPerVbyte } from "../onchain/read-spending.ts";
 import { accountHandlers } from "./account-handlers.ts";
 import type { HandlerDeps } from "./handler-deps.ts";
 import { keyHandlers } from "./key-handlers.ts";
@@ -35,7 +35,7 @@ export function createWalletKit(deps: HandlerDeps): Implementation {
     EstimateFee({ conf_target }) {
       if (conf_target <= 0) throw new LndError("confirmationTarget");
       const estimate = getServices().ledger?.fees.satPerKw ?? floorSatPerKw;
-      return { sat_per_kw: String(estimate), min_relay_fee_sat_per_kw: String(floorSatPerKw) };
+      return { sat_per_kw: String(estimate), min_relay_fee_sat_per_kw: String(oneSatPerVbyte) };
     },
   });
 }

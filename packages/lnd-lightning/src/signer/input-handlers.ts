@@ -53,7 +53,7 @@ export function inputHandlers(getServices: () => NodeServices): Handlers<signrpc
       const issued = await addresses.issued();
       const input_scripts = (await readInputs(request)).map((input) => {
         const address = issued.find(({ script }) => script === input.script);
-        if (address === undefined) throw new LndError("signForeignOutput");
+        if (address === undefined) throw new LndError("notWalletOutput");
         return spendAddress(input, address, addressPrivateKey(keys, address));
       });
       return { input_scripts };

@@ -93,10 +93,9 @@ test("an account's extended key derives its addresses, which sign messages as Bi
   });
   assertHas(accounts, [
     { derivation_path: "m/84'/0'/0'", external_key_count: 2, internal_key_count: 1 },
-    { derivation_path: "m/1017'/1'/0'" },
   ]);
-  const tpub = { public: 0x043587cf, private: 0x04358394 };
-  const account = HDKey.fromExtendedKey(accounts[0]?.extended_public_key ?? "", tpub);
+  const vpub = { public: 0x045f1cf6, private: 0x045f18bc };
+  const account = HDKey.fromExtendedKey(accounts[0]?.extended_public_key ?? "", vpub);
   assertHas(account, { depth: 3, index: 2 ** 31 });
   const public_key = Buffer.from(account.deriveChild(1).deriveChild(0).publicKey ?? []);
   const listed = await node.call(kit.ListAddresses, { account_name: "default" });
@@ -112,8 +111,8 @@ test("an account's extended key derives its addresses, which sign messages as Bi
     },
   ]);
   await node.assertRejects(kit.ListAddresses, {}, [[{ account_name: "x" }, "'x' not found"]]);
-  assert.equal((await node.call(kit.ListAccounts, { name: "act:255" })).accounts.length, 1);
-  assert.equal((await node.call(kit.ListAccounts, { name: "act:256" })).accounts.length, 0);
+  assert.equal((await node.call(kit.ListAccounts)).accounts.at(-1)?.name, "act:255");
+  await node.assertRejects(kit.ListAccounts, {}, [[{ name: "x" }, "'x' not found"]]);
 
   const { signature } = await node.call(kit.SignMessageWithAddr, { msg, addr });
   const compact = Buffer.from(signature, "base64");
@@ -125,7 +124,9 @@ test("an account's extended key derives its addresses, which sign messages as Bi
     node.call(kit.VerifyMessageWithAddr, { msg, addr, signature, ...changes });
   assert.deepEqual(await verify({}), { valid: true, pubkey: public_key });
   assertHas(await verify({ signature: "" }), { valid: false });
-  await node.assertRejects(kit.SignMessageWithAddr, {}, [[{ addr: "x" }, "not found in wallet"]]);
+  await node.assertRejects(kit.SignMessageWithAddr, {}, [
+    [{ addr: "x" }, "unable to find key for addr"],
+  ]);
 });
 
 test("a node's message verifies in its own graph, and another message gives an unknown key", async () => {

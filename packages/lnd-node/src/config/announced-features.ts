@@ -1,4 +1,4 @@
-import { featuresInRelease } from "../versions/version-changes.ts";
+import { featuresInRelease, hasChange } from "../versions/version-changes.ts";
 import type { FlagValues } from "./flag-values.ts";
 
 /** Feature bits that no flag can turn off. */
@@ -13,6 +13,10 @@ export function announcedFeatures(values: FlagValues): readonly number[] {
   const isAccountabilityOff =
     values.get("protocol.no-experimental-accountability") ||
     values.get("protocol.no-experimental-endorsement");
+  // The release that finalized taproot channels also made them turn on rbf-coop-close.
+  const hasRbfClose =
+    values.get("protocol.rbf-coop-close") ||
+    (values.get("protocol.simple-taproot-chans") && hasChange(values.release, "finalTaproot"));
   const optionalFeatures: readonly (readonly [isEnabled: boolean, ...bits: number[]])[] = [
     [values.get("protocol.wumbo-channels"), 19],
     [hasAnchors, 23],
@@ -22,6 +26,7 @@ export function announcedFeatures(values: FlagValues): readonly number[] {
     [values.get("protocol.option-scid-alias"), 47],
     [values.get("protocol.zero-conf"), 51],
     [values.get("accept-keysend"), 55],
+    [hasRbfClose, 61, 161],
     [hasAnchors && values.get("protocol.simple-taproot-chans"), 81, 181],
     [!isAccountabilityOff, 261],
     [hasAnchors && !values.get("protocol.no-script-enforced-lease"), 2023],

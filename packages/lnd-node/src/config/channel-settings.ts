@@ -27,9 +27,7 @@ export interface ChannelSettings {
   /** The smallest channel that the node accepts, in satoshis. */
   readonly minSize: number;
   readonly maxSize: number;
-  /**
-   * The maximum number of pending channels per peer. Deviates: unlimited unless the flag is set.
-   */
+  /** The maximum number of pending channels per peer. */
   readonly maxPending: number;
   readonly rejectsPush: boolean;
   /** Required confirmations. 0 scales them with the channel's size. */
@@ -57,9 +55,7 @@ export function readChannelSettings(values: FlagValues): ChannelSettings {
     minSize: values.get("minchansize"),
     maxSize:
       values.get("maxchansize") || Number(allowsWumbo ? channelSizes.maxWumbo : channelSizes.max),
-    maxPending: values.isSet("maxpendingchannels")
-      ? values.get("maxpendingchannels")
-      : Number.MAX_SAFE_INTEGER,
+    maxPending: values.get("maxpendingchannels"),
     rejectsPush: values.get("rejectpush"),
     confirmations: values.get("bitcoin.defaultchanconfs"),
     acceptorTimeoutMs: Number(values.get("acceptortimeout") / 1_000_000n),

@@ -29,6 +29,9 @@ export const channelErrors = {
     (count: number, max: number) => `remote-max-htlcs (${count}) cannot be greater than ${max}`,
   ),
   invalidCloseAddress: wrappingError("error parsing upfront shutdown: invalid address"),
+  notAddressOf: goError(
+    (address: string, network: string) => `${address} is not a ${network} address`,
+  ),
   zeroConfWithoutType: goError("use anchors for zero-conf"),
   legacyChannel: goError(
     "the legacy commitment type is deprecated, new channels must use the static remote key commitment type or later",
@@ -148,12 +151,14 @@ export const channelErrors = {
       `cannot coop close channel with active htlcs (number of active htlcs: ${count}), bypass this check and initiate the coop close by setting no_wait=true`,
   ),
   invalidDeliveryAddress: wrappingError("invalid delivery address"),
+  deliveryAddressNotFor: goError((network: string) => `delivery address is not for ${network}`),
   closeAddressMismatch: goError("shutdown script does not match upfront shutdown script"),
   maxCloseFee: goError(
     (max: bigint, rate: bigint) =>
       `max_fee_per_vbyte (${max} sat/kw) is less than the required fee rate (${rate} sat/kw)`,
   ),
   abandonUnconfirmed: goError("AbandonChannel RPC call only available in dev builds"),
+  noCloseSummary: goError("unable to find closed channel summary"),
   notShimFunded: goError(
     (point: string) => `channel ${point} is not externally funded or not pending`,
   ),

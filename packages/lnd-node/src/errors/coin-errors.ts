@@ -4,6 +4,17 @@ import { goError, wrappingError } from "./error-definition.ts";
 /** lnd's errors about the on-chain wallet. From the source of v0.21. */
 export const coinErrors = {
   // Spending.
+  invalidOutpoints: goError("can't create outpoints cannot create chainhash"),
+  hashStringTooLong: goError("max hash string length is 64 bytes"),
+  addressNotFor: goError((network: string) => `address is not for ${network}`),
+  sweepCoinUnknown: goError(
+    (point: string) =>
+      `unable to fetch+lock wallet utxos: unknown utxo: NewSubMap: missing key ${point}`,
+  ),
+  sweepInputsTooSmall: goError(
+    (inputs: string, outputs: string) =>
+      `insufficient input to create sweep tx: input_sum=${inputs}, output_sum=${outputs}`,
+  ),
   twoByteRates: goError("either SatPerByte or SatPerVByte should be set, but not both"),
   feePreferenceConflict: goError("fee preference conflict"),
   negativeMinConfs: goError("minimum number of confirmations must be a non-negative number"),
@@ -28,6 +39,26 @@ export const coinErrors = {
   noOutputsToCreate: goError("must specify at least one output to create"),
   nothingToPublish: goError("must provide a transaction to publish"),
   doubleSpend: goError("transaction rejected: output already spent"),
+  inputsBelowOutputs: goError("bad txns in belowout"),
+  dustRejected: goError("dust"),
+  insufficientFee: goError("insufficient fee"),
+  invalidSignature: goError(
+    (input: string, spent: string) =>
+      `undefined: failed to validate input ${input} which references output ${spent}`,
+  ),
+  psbtAddress: goError(
+    (address: string, network: string, reason: string) =>
+      `error parsing address ${address} for network ${network}: ${reason}`,
+  ),
+  noTxid: goError("must provide a transaction hash"),
+  transactionNotFound: goError((txid: string) => `can not find transaction: txid ${txid}`),
+  labelUnknownTransaction: goError("cannot label transaction not known to wallet"),
+  addressNotInWallet: goError(
+    (address: string) =>
+      `address could not be found in the wallet database: unable to find key for addr ${address}`,
+  ),
+  noNotifierScript: goError("an output script must be provided"),
+  noHeightHint: goError("a height hint greater than 0 must be provided"),
   reservedLockId: goError("reserved id cannot be used"),
   unlockNotAllowed: goError("output unlock not alowed"),
   confirmationCount: goError(
@@ -66,7 +97,9 @@ export const coinErrors = {
   ),
   forceAndImmediate: goError("either Force or Immediate should be set, but not both"),
   deadlineWithoutBudget: goError("budget must be set if deadline-delta is set"),
-  foreignOutput: goError("the passed output doesn't belong to the wallet"),
+  noChanPoint: goError("no chan_point provided"),
+  bumpWithoutAnchors: goError("not able to bump the fee of a non-anchor channel"),
+  noPendingAnchors: goError("unable to find pending anchor outputs"),
   bumpConfirmed: goError("unable to bump fee of a confirmed transaction"),
 
   // Imports.

@@ -239,7 +239,7 @@ export const lightningErrors = {
     (address: string, network: string) =>
       `address: ${address} is not valid for this network: ${network}`,
   ),
-  noOutputs: goError("at least one output must be specified"),
+  noOutputs: goError("no outputs"),
   outputNegative: goError("transaction output amount is negative"),
   outputTooLarge: goError("transaction output amount exceeds maximum value"),
   outputDust: goError("transaction output is dust"),
@@ -254,8 +254,6 @@ export const lightningErrors = {
   verifyNoKey: goError("a pubkey to verify MUST be passed in"),
   noEphemeralKey: goError("must provide ephemeral pubkey"),
   keyLocatorTwice: goError("use either key_desc or key_loc"),
-  unknownAddress: goError("address not found in wallet"),
-  unknownTransaction: codedError("NOT_FOUND", "transaction not found"),
   transactionLabelled: goError("transaction already labelled"),
   noLabel: goError("cannot label transaction with empty label"),
 

@@ -42,7 +42,7 @@ export const signerErrors = {
   tapTweakMissing: goError("tap tweak must be specified for key spend with root hash"),
   inputIndexRange: goError((index: number, count: number) => `idx ${index} but ${count} txins`),
   taprootSighashType: goError((type: number) => `invalid taproot sighash type: ${type}`),
-  signForeignOutput: goError("the passed output does not belong to the wallet"),
+  notWalletOutput: goError("the passed output does not belong to the wallet"),
   /** Not in lnd, which does not check this. */
   signNoOutput: goError("sign_descs.output must be set"),
 

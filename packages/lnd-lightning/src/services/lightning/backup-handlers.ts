@@ -13,13 +13,14 @@ export function backupHandlers(deps: HandlerDeps): LightningHandlers {
   return {
     ExportAllChannelBackups: () => describeBackup(getServices()),
     ExportChannelBackup({ chan_point }) {
-      const point = chan_point === null ? "" : formatChannelPoint(chan_point);
+      if (chan_point === null) throw new LndError("hashLength", 0);
+      const point = formatChannelPoint(chan_point);
       const found = getServices()
         .backup.channels()
         .find((channel) => getChannelPoint(channel) === point);
       if (found === undefined) throw new LndError("targetChannelNotFound");
       return {
-        chan_point: toChannelPointMessage(found),
+        chan_point,
         chan_backup: getServices().backup.encrypt(found),
       };
     },

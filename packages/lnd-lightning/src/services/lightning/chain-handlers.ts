@@ -1,10 +1,9 @@
 import { mapInTurns } from "@leaderlab/clock";
-import type { Outpoint } from "@leaderlab/ledger";
 import { LndError } from "@leaderlab/lnd-node";
 import type * as lnd from "@leaderlab/proto/lnd";
 import type { AddressKind } from "../../chain/address.ts";
-import { txidToBytes } from "../../chain/channel-point.ts";
-import { describeScript } from "../../chain/script.ts";
+import { describeOutpoint } from "../../chain/channel-point.ts";
+import { addressToScript, describeScript } from "../../chain/script.ts";
 import type { NodeServices } from "../../node/node-services.ts";
 import { addressTypes, sumAmounts } from "../../onchain/coins.ts";
 import { describeTransaction } from "../../onchain/describe-transaction.ts";
@@ -29,8 +28,11 @@ export function chainHandlers({ getServices }: HandlerDeps): LightningHandlers {
     async NewAddress({ type, account }) {
       checkAccount(account);
       const [kind, reuseUnused] = requestedTypes[type];
-      const { addresses, coins } = getServices();
-      const address = await (reuseUnused ? addresses.unused(kind) : addresses.next(kind));
+      const { addresses, coins, ledger, network } = getServices();
+      await coins.refresh();
+      const last = reuseUnused ? await addresses.unused(kind) : undefined;
+      const isUsed = last && ledger?.chain.historyOf(addressToScript(last, network) ?? "").length;
+      const address = last && !isUsed ? last : await addresses.next(kind);
       await coins.refresh();
       return { address };
     },
@@ -49,8 +51,8 @@ export function chainHandlers({ getServices }: HandlerDeps): LightningHandlers {
         transactions: await mapInTurns(page.reverse(), (tx) =>
           describeTransaction(tx, { ...getServices(), ledger }),
         ),
-        first_index: index_offset,
-        last_index: Math.max(0, index_offset + page.length - 1),
+        first_index: page.length === 0 ? 0 : index_offset,
+        last_index: page.length === 0 ? 0 : index_offset + page.length - 1,
       };
     },
     async ListUnspent({ min_confs, max_confs, account }) {
@@ -77,7 +79,7 @@ async function describeBalance(
   { account, min_confs }: lnd.WalletBalanceRequest,
 ): Promise<lnd.WalletBalanceResponseInput> {
   if (account !== "imported") checkAccount(account);
-  const { coins, ledger } = services;
+  const { coins } = services;
   const accounts = await coinsByAccount(services, account);
   const all = [...accounts.values()].flat();
   const splitByConfirmation = (utxos: Readonly<typeof all>) => {
@@ -92,9 +94,7 @@ async function describeBalance(
   return {
     total_balance: String(sumAmounts(all)),
     ...splitByConfirmation(all),
-    locked_balance: String(
-      sumAmounts((await coins.list()).filter((coin) => ledger?.leases.of(coin))),
-    ),
+    locked_balance: String(sumAmounts(await coins.listLeased())),
     reserved_balance_anchor_chan: String(coins.reserve),
     account_balance: Object.fromEntries(
       [...accounts].map(([name, utxos]) => [name, splitByConfirmation(utxos)]),
@@ -122,11 +122,6 @@ export async function listUnspent(
     outpoint: describeOutpoint(coin),
     confirmations: coin.confirmations,
   }));
-}
-
-/** Converts an outpoint to its RPC message, which has the txid both as bytes and in hex. */
-export function describeOutpoint({ txid, index }: Outpoint): lnd.OutPointInput {
-  return { txid_bytes: txidToBytes(txid), txid_str: txid, output_index: index };
 }
 
 /** Throws an `LndError` for an unknown account. */

@@ -5,8 +5,9 @@ import type * as lnd from "@leaderlab/proto/lnd";
 import {
   describeChannel,
   describeClosed,
+  getCloseHeight,
   getCloseType,
-  getScidAlias,
+  listScidAliases,
 } from "../../channels/describe-channel.ts";
 import { describePending } from "../../channels/describe-pending.ts";
 import type { NodeServices } from "../../node/node-services.ts";
@@ -29,8 +30,8 @@ export function channelHandlers({ getServices, release }: HandlerDeps): Lightnin
       const nowMs = invoiceDeps.clock.unixNow();
       const found = listOpenChannels(getServices()).filter(
         (channel) =>
-          !(request.active_only && !channel.isActive) &&
-          !(request.inactive_only && channel.isActive) &&
+          !(request.active_only && !channel.isActiveFor(identity)) &&
+          !(request.inactive_only && channel.isActiveFor(identity)) &&
           !(request.public_only && channel.terms.isPrivate) &&
           !(request.private_only && !channel.terms.isPrivate) &&
           (peer === "" || channel.peerOf(identity) === peer),
@@ -54,10 +55,12 @@ export function channelHandlers({ getServices, release }: HandlerDeps): Lightnin
       const { ledger, identity } = getServices();
       if (ledger === undefined) return {};
       return {
-        alias_maps: listOpenChannels(getServices()).map((channel) => ({
-          base_scid: channel.id,
-          aliases: [getScidAlias(channel, identity)],
-        })),
+        alias_maps: ledger.channelsOf(identity).flatMap((channel) => {
+          const aliases = listScidAliases(channel, identity);
+          return aliases.length > 0 && channel.id !== "0"
+            ? [{ base_scid: channel.id, aliases }]
+            : [];
+        }),
       };
     },
     SubscribeChannelEvents(_request, call) {
@@ -77,14 +80,18 @@ async function* withoutUpdates(events: AsyncIterable<lnd.ChannelEventUpdateInput
 
 /** Returns the node's open channels. */
 export function listOpenChannels({ ledger, identity }: NodeServices): readonly Channel[] {
-  return ledger?.channelsOf(identity).filter(({ status }) => status === "open") ?? [];
+  return (
+    ledger?.channelsOf(identity).filter((channel) => channel.statusFor(identity) === "open") ?? []
+  );
 }
 
 /** Builds the ChannelBalance response. Mirrors: lnd rpcserver ChannelBalance. */
 function describeBalance(services: NodeServices): lnd.ChannelBalanceResponseInput {
   const { ledger, identity } = services;
   const open = listOpenChannels(services);
-  const pending = ledger?.channelsOf(identity).filter(({ status }) => status === "pending") ?? [];
+  const pending =
+    ledger?.channelsOf(identity).filter((channel) => channel.statusFor(identity) === "pending") ??
+    [];
   const amount = (channels: readonly Channel[], getMsat: (channel: Channel) => bigint) => {
     const msat = channels.reduce((total, channel) => total + getMsat(channel), 0n);
     return { sat: String(msat / 1000n), msat: String(msat) };
@@ -134,11 +141,9 @@ async function listClosed(
   ].includes(true);
   const found = ledger
     .channelsOf(identity)
-    .filter(
-      ({ status, closing }) =>
-        status === "closed" && (closing?.isSwept || closing?.by !== identity),
-    )
+    .filter((channel) => channel.isResolvedFor(identity))
     .concat(ledger.channels.filter(({ abandonedAt }) => abandonedAt.has(identity)))
-    .filter((channel) => isUnfiltered || filters[getCloseType(channel, identity)]);
+    .filter((channel) => isUnfiltered || filters[getCloseType(channel, identity)])
+    .sort((a, b) => getCloseHeight(a, identity) - getCloseHeight(b, identity));
   return mapInTurns(found, (channel) => describeClosed(channel, { ledger, identity }));
 }

@@ -8,8 +8,11 @@ import {
   requireChannel,
   txidToBytes,
 } from "../../chain/channel-point.ts";
+import type { NetworkParams } from "../../chain/network-params.ts";
+import { addressToScript } from "../../chain/script.ts";
 import { type OnChainServices, requireLedger } from "../../node/on-chain.ts";
-import { oneSatPerVbyte, readFeeRate, readOptionalScript } from "../../onchain/read-spending.ts";
+import { oneSatPerVbyte, readFeeRate } from "../../onchain/read-spending.ts";
+import { bothSupport } from "../../opening/channel-type.ts";
 import { type HandlerDeps, type LightningHandlers, requireStarted } from "../handler-deps.ts";
 
 /** Returns the handlers that close and abandon channels. */
@@ -29,11 +32,20 @@ export function closingHandlers(deps: HandlerDeps): LightningHandlers {
         : cooperativeClose(services, channel, request);
       if (no_wait) yield { close_instant: { num_pending_htlcs } };
       const transaction = await closing;
-      yield { close_pending: pendingUpdate({ txid: transaction.txid, index: 0 }) };
+      const replaceable = force ? undefined : channel.closing?.replaceable;
+      yield {
+        close_pending: {
+          ...pendingUpdate({ txid: transaction.txid, index: 0 }),
+          fee_per_vbyte: String(replaceable?.satPerVbyte ?? 0n),
+          local_close_tx: replaceable?.payer === identity,
+        },
+      };
       const isDone = () =>
-        force ? channel.closing?.height !== undefined : channel.status === "closed";
+        force
+          ? ledger?.chain.transaction(transaction.txid)?.height !== undefined
+          : channel.status === "closed";
       if (await until(streams.blocks, isDone, call.signal)) {
-        yield { chan_close: describeClose(channel, transaction, identity) };
+        yield { chan_close: describeClose(channel, identity) };
       }
     },
     AbandonChannel({
@@ -43,7 +55,7 @@ export function closingHandlers(deps: HandlerDeps): LightningHandlers {
     }) {
       const { ledger, identity } = deps.getServices();
       if (!userConfirmed && !pending_funding_shim_only) throw new LndError("abandonUnconfirmed");
-      if (channel_point === null) throw new LndError("noOutpoint");
+      if (channel_point === null) throw new LndError("hashLength", 0);
       const point = formatChannelPoint(channel_point);
       const channel = findChannel(ledger, identity, point);
       if (channel !== undefined) {
@@ -51,15 +63,26 @@ export function closingHandlers(deps: HandlerDeps): LightningHandlers {
         // by PSBT has none.
         if (!userConfirmed) throw new LndError("notShimFunded", point);
         ledger?.abandonChannel(channel, identity);
-      }
+      } else if (!ledger?.channelAt(point)?.has(identity)) throw new LndError("noCloseSummary");
       return { status: `channel ${point} abandoned` };
     },
   };
 }
 
 function forceClose({ ledger, identity }: OnChainServices, channel: Channel): Transaction {
-  if (channel.closing !== undefined) throw new LndError("alreadyForceClosed");
-  return ledger.closeChannel({ channel, by: identity, isForced: true, satPerVbyte: 1n });
+  const { closing } = channel;
+  const hasForced =
+    closing?.isForced && (closing.by === identity || closing.peerView === undefined);
+  if (hasForced || closing?.contestedBy === identity) throw new LndError("alreadyForceClosed");
+  const commitment = ledger.closeChannel({
+    channel,
+    by: identity,
+    isForced: true,
+    satPerVbyte: 1n,
+  });
+  // The channel stays marked as force closed, although the mempool keeps the earlier transaction.
+  if (closing !== undefined && closing.height === undefined) throw new LndError("insufficientFee");
+  return commitment;
 }
 
 /**
@@ -72,13 +95,14 @@ function cooperativeClose(
   request: lnd.CloseChannelRequest,
 ): Transaction | Promise<Transaction> {
   const { ledger, identity, network, streams, stopping } = services;
-  if (!channel.isActive) throw new LndError("peerOfflineClose");
+  const peer = channel.peerOf(identity);
+  const isReplaceable = bothSupport(ledger, [identity, peer], "rbfClose");
+  const isBump = channel.closing?.replaceable !== undefined && ledger.peers.has(identity, peer);
+  if (!channel.isActive && !isBump) throw new LndError("peerOfflineClose");
   const rate = readFeeRate(request, ledger);
   const { htlcs } = channel;
   if (htlcs.length > 0 && !request.no_wait) throw new LndError("closeWithHtlcs", htlcs.length);
-  const deliveryScript = wrapError("invalidDeliveryAddress", () =>
-    readOptionalScript(request.delivery_address, network),
-  );
+  const deliveryScript = readDeliveryScript(request.delivery_address, network);
   const max = BigInt(request.max_fee_per_vbyte) * oneSatPerVbyte;
   if (max !== 0n && max < rate) throw new LndError("maxCloseFee", max, rate);
   const upfrontScript = channel.terms.sides?.get(identity)?.closeScript;
@@ -89,6 +113,9 @@ function cooperativeClose(
     by: identity,
     isForced: false,
     satPerVbyte: rate / oneSatPerVbyte,
+    satPerKw: rate,
+    maxSatPerKw: max,
+    isReplaceable,
     deliverTo: deliveryScript,
   };
   if (htlcs.length === 0) return ledger.closeChannel(order);
@@ -104,27 +131,31 @@ function cooperativeClose(
   return closed;
 }
 
-/** Describes a completed close. Only a cooperative close reports both outputs. */
-function describeClose(
-  channel: Channel,
-  { txid, outputs }: Transaction,
-  identity: string,
-): lnd.ChannelCloseUpdateInput {
-  const closed = { closing_txid: txidToBytes(txid), success: true };
-  const payouts = channel.closing?.payouts;
-  if (payouts === undefined || channel.closing?.isForced === true) return closed;
-  const sides = [...payouts.keys()];
+function readDeliveryScript(address: string, network: NetworkParams): string | undefined {
+  if (address === "") return undefined;
+  const script = wrapError("invalidDeliveryAddress", () => addressToScript(address, network));
+  if (script === undefined) throw new LndError("deliveryAddressNotFor", network.name);
+  return script;
+}
+
+/**
+ * Describes a completed close. Only a cooperative close reports both outputs, and as in lnd their
+ * amounts are the last commitment's balances, without regard to the closing fee.
+ */
+function describeClose(channel: Channel, identity: string): lnd.ChannelCloseUpdateInput {
   const describeOutput = (side: string): lnd.CloseOutputInput | undefined => {
-    const output = outputs[sides.indexOf(side)];
-    if (output === undefined) return undefined;
+    const script = channel.closing?.deliveryScripts?.get(side);
+    const anchors = side === channel.terms.funder ? 2n * channel.anchor : 0n;
+    if (script === undefined || channel.closing?.replaceable) return undefined;
     return {
-      amount_sat: String(output.amount),
-      pk_script: Buffer.from(output.script, "hex"),
+      amount_sat: String(channel.balanceOf(side) / 1000n + anchors),
+      pk_script: Buffer.from(script, "hex"),
       is_local: side === identity,
     };
   };
   return {
-    ...closed,
+    closing_txid: txidToBytes(channel.closing?.txid ?? ""),
+    success: true,
     local_close_output: describeOutput(identity),
     remote_close_output: describeOutput(channel.peerOf(identity)),
   };

@@ -39,9 +39,11 @@ function countChannels({ getServices, getNodeInfo }: HandlerDeps): lnd.GetInfoRe
   const channels = ledger.channelsOf(identity);
   const count = (predicate: (channel: Channel) => boolean) => channels.filter(predicate).length;
   return {
-    num_pending_channels: count(({ status }) => status === "pending"),
-    num_active_channels: count(({ status, isActive }) => status === "open" && isActive),
-    num_inactive_channels: count(({ status, isActive }) => status === "open" && !isActive),
+    num_pending_channels: count((channel) => channel.statusFor(identity) === "pending"),
+    num_active_channels: count((channel) => channel.isActiveFor(identity)),
+    num_inactive_channels: count(
+      (channel) => channel.statusFor(identity) === "open" && !channel.isActiveFor(identity),
+    ),
     num_peers: ledger.peers.of(identity).length,
     synced_to_graph: getNodeInfo().isServing && ledger.peers.hasHadPeer(identity),
   };

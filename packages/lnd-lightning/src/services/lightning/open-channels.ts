@@ -1,4 +1,4 @@
-import type { Channel } from "@leaderlab/ledger";
+import type { Channel, Outpoint } from "@leaderlab/ledger";
 import { channelSizes, LndError, rethrowAs, toChannelLimits } from "@leaderlab/lnd-node";
 import type { OnChainServices } from "../../node/on-chain.ts";
 import {
@@ -7,12 +7,15 @@ import {
   placeholderScripts,
 } from "../../onchain/coins.ts";
 import { checkFunding, computeMaxFunding } from "../../onchain/plan-funding.ts";
+import { oneSatPerVbyte } from "../../onchain/read-spending.ts";
 import { type Agreement, checkPeerOnline, fundChannel } from "../../opening/agreement.ts";
-import { negotiateChannelType } from "../../opening/channel-type.ts";
+import { bothSupport, negotiateChannelType } from "../../opening/channel-type.ts";
 import { checkLimits, dustLimit, withOverrides } from "../../opening/limits.ts";
+import { leaseInputs } from "../lease-handlers.ts";
 import { type ChannelRequest, checkAmounts } from "./read-open-request.ts";
 
 const maxConfirmations = 144;
+const fundingRules = { estimator: "funding", isSorted: true } as const;
 
 /**
  * Opens a channel funded from the wallet. A capacity of 0 uses the largest possible amount. Rejects
@@ -23,11 +26,13 @@ export async function openFromWallet(
   requested: ChannelRequest,
   selection: CoinSelectionOptions,
 ): Promise<Channel> {
-  const { ledger, coins, stopping } = services;
+  const { ledger, coins, reservations, stopping } = services;
   const newChannels = Number(chooseType(services, requested).needsReserve);
   const available = new Set(
     (await coins.listAvailable(selection.minConfirmations)).map(formatOutpoint),
   );
+  const isOwn = (coin: Outpoint) => coins.watches(ledger.chain.outputOf(coin)?.script ?? "");
+  if (selection.from?.some((coin) => !isOwn(coin))) throw new LndError("notWalletOutput");
   const missingOutpoint = selection.from
     ?.map(formatOutpoint)
     .find((point) => !available.has(point));
@@ -37,17 +42,23 @@ export async function openFromWallet(
     clampCapacity(services, requested, await computeMaxFunding(coins, selection, newChannels));
   await checkFunding(coins, {
     ...selection,
+    ...fundingRules,
     outputs: [{ amount: capacity, script: placeholderScripts.taproot }],
   });
   // The peer's acceptor may be slow, so negotiate before taking the coin selection lock.
   const agreement = await negotiate(services, { ...requested, capacity });
-  return coins.withCoinSelectLock(async () => {
-    const params = { ...selection, outputs: [agreement.output] };
-    await checkFunding(coins, params);
-    const transaction = await coins.build(params, newChannels);
-    if (stopping.aborted) throw new LndError("peerNotOnline", requested.fundee);
-    return fundChannel(ledger, agreement, transaction);
-  });
+  reservations.add(requested.fundee);
+  return coins
+    .withCoinSelectLock(async () => {
+      const params = { ...selection, ...fundingRules, outputs: [agreement.output] };
+      await checkFunding(coins, params);
+      const transaction = await coins.build(params, newChannels);
+      if (stopping.aborted) throw new LndError("peerNotOnline", requested.fundee);
+      const channel = fundChannel(ledger, agreement, transaction);
+      leaseInputs(services, transaction);
+      return channel;
+    })
+    .finally(() => reservations.release(requested.fundee));
 }
 
 /** Opens several channels with one transaction. If this rejects, no channel is opened. */
@@ -57,27 +68,41 @@ export async function openBatch(
   selection: CoinSelectionOptions,
   label: string,
 ): Promise<readonly Channel[]> {
-  const { ledger, coins } = services;
-  const agreementsById = new Map<string, Agreement>();
-  for (const item of requested) {
-    if (agreementsById.has(item.pendingId)) throw new LndError("pendingIdTaken", item.pendingId);
-    agreementsById.set(
-      item.pendingId,
-      await negotiate(services, item).catch(rethrowAs("batchNegotiation")),
-    );
+  const agreements: Agreement[] = [];
+  try {
+    for (const item of requested) {
+      if (agreements.some(({ terms }) => terms.pendingId === item.pendingId))
+        throw new LndError("pendingIdTaken", item.pendingId);
+      agreements.push(await negotiateForPsbt(services, item).catch(rethrowAs("batchNegotiation")));
+      services.reservations.add(item.fundee);
+    }
+    return await fundBatch(services, agreements, selection, label);
+  } finally {
+    for (const { terms } of agreements) services.reservations.release(terms.fundee);
   }
-  const agreements = [...agreementsById.values()];
+}
+
+function fundBatch(
+  services: OnChainServices,
+  agreements: readonly Agreement[],
+  selection: CoinSelectionOptions,
+  label: string,
+): Promise<readonly Channel[]> {
+  const { ledger, coins } = services;
+  // lnd passes the rate on in whole sat/vbyte.
+  const satPerKw = (selection.satPerKw / oneSatPerVbyte) * oneSatPerVbyte;
   const outputs = agreements.map(({ output }) => output);
   const newChannels = agreements.filter(({ needsReserve }) => needsReserve).length;
   return coins.withCoinSelectLock(async () => {
     const transaction = await coins
-      .build({ ...selection, outputs }, newChannels)
+      .build({ ...selection, satPerKw, outputs, isSorted: true }, newChannels)
       .catch(rethrowAs("psbtWithoutCoins"))
       .catch(rethrowAs("batchFunding"));
     for (const { terms } of agreements) checkPeerOnline(ledger, terms);
     ledger.chain.checkSpend(transaction);
     const channels = agreements.map((item) => fundChannel(ledger, item, transaction, true));
     coins.publish(transaction, label);
+    leaseInputs(services, transaction);
     return channels;
   });
 }
@@ -86,10 +111,7 @@ export async function openBatch(
  * Proposes a channel to the peer. Rejects with an `LndError` if either side rejects the other's
  * terms.
  */
-export async function negotiate(
-  services: OnChainServices,
-  requested: ChannelRequest,
-): Promise<Agreement> {
+async function negotiate(services: OnChainServices, requested: ChannelRequest): Promise<Agreement> {
   const { ledger, identity: funder, channelSettings } = services;
   const { fundee, pendingId, capacity, pushed, isPrivate, memo, closeScript, policy, maxDelay } =
     requested;
@@ -99,7 +121,7 @@ export async function negotiate(
   const fee = (feePerKw * weight) / 1000n;
   const balance = capacity - pushed - fee - 2n * anchor;
   if (balance <= 2n * dustLimit)
-    throw new LndError("funderBalanceDust", balance, fee, 2n * dustLimit);
+    throw new LndError("funderBalanceDust", balance * 1000n, fee, 2n * dustLimit);
   const demands = withOverrides(
     ledger.defaultLimits(capacity),
     toChannelLimits(channelSettings),
@@ -117,7 +139,13 @@ export async function negotiate(
   };
   const response = await ledger
     .nodeOf(fundee)
-    ?.negotiate?.({ ...commonTerms, ...type, demands })
+    ?.negotiate?.({
+      ...commonTerms,
+      ...type,
+      demands,
+      unfunded: services.reservations.count(fundee),
+      isSetup: requested.isSetup === true,
+    })
     .catch((error) => {
       throw error instanceof LndError
         ? new LndError("peerRefused", fundee, pendingId, error.message)
@@ -133,10 +161,29 @@ export async function negotiate(
     [fundee, remoteTerms],
   ]);
   return {
-    terms: { ...commonTerms, fundee, memo, confirmations, sides },
+    terms: {
+      ...commonTerms,
+      fundee,
+      memo,
+      confirmations,
+      sides,
+      hasAliases: bothSupport(ledger, [funder, fundee], "alias"),
+    },
     output: ledger.fundingOf(pendingId, capacity, type.commitment),
     needsReserve,
   };
+}
+
+/** Like `negotiate`, with lnd's wording for a channel that a PSBT funds. */
+export function negotiateForPsbt(
+  services: OnChainServices,
+  requested: ChannelRequest,
+): Promise<Agreement> {
+  return negotiate(services, requested).catch((error) => {
+    if (error instanceof LndError && error.reason === "peerRefused")
+      rethrowAs("peerCanceled")(error);
+    throw error;
+  });
 }
 
 function chooseType(

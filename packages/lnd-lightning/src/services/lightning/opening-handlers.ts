@@ -7,20 +7,22 @@ import { toChannelPointMessage } from "../../channels/describe-channel.ts";
 import type { NodeServices } from "../../node/node-services.ts";
 import { type OnChainServices, requireLedger } from "../../node/on-chain.ts";
 import { readCoinSelection, readLabel, readPsbt } from "../../onchain/read-spending.ts";
+import { setupCallKey } from "../../versions/api-usage.ts";
 import { type HandlerDeps, type LightningHandlers, requireStarted } from "../handler-deps.ts";
-import { negotiate, openBatch, openFromWallet } from "./open-channels.ts";
+import { negotiateForPsbt, openBatch, openFromWallet } from "./open-channels.ts";
 import { pendingIdBytes, readOpenRequest } from "./read-open-request.ts";
 
 /** Returns the handlers that open channels. */
 export function openingHandlers(deps: HandlerDeps): LightningHandlers {
   return {
-    async OpenChannelSync(request) {
+    async OpenChannelSync(request, call) {
       const services = requireStarted(deps);
       if (request.funding_shim && request.fund_max) throw new LndError("shimAndFundMax");
       const node_pubkey =
         request.node_pubkey.length > 0 ? request.node_pubkey : readHex(request.node_pubkey_string);
+      const isSetup = call.metadata(setupCallKey).length > 0;
       return toChannelPointMessage(
-        await openSingle(services, { ...request, node_pubkey }, "OpenChannelSync"),
+        await openSingle(services, { ...request, node_pubkey }, "OpenChannelSync", isSetup),
       );
     },
     async *OpenChannel(request, call) {
@@ -61,9 +63,11 @@ export function openingHandlers(deps: HandlerDeps): LightningHandlers {
 function openSingle(
   services: NodeServices,
   request: lnd.OpenChannelRequest,
-  name: string,
+  name: "OpenChannel" | "OpenChannelSync",
+  isSetup = false,
 ): Promise<Channel> {
-  const requested = readOpenRequest({ ...request, pending_chan_id: Buffer.alloc(0) }, services);
+  const fields = { ...request, pending_chan_id: Buffer.alloc(0) };
+  const requested = { ...readOpenRequest(fields, services, name === "OpenChannelSync"), isSetup };
   if (request.fund_max && requested.capacity !== 0n) throw new LndError("amountAndFundMax");
   return openFromWallet(
     requireLedger(services, name),
@@ -107,11 +111,7 @@ async function* openFromPsbt(
   if ([request.sat_per_byte, request.sat_per_vbyte, request.target_conf].some(Number))
     throw new LndError("feeWithPsbt");
   if (base_psbt.length > 0) wrapError("basePsbt", () => readPsbt(base_psbt, ledger));
-  const agreement = await negotiate(services, requested).catch((error) => {
-    if (error instanceof LndError && error.reason === "peerRefused")
-      rethrowAs("peerCanceled")(error);
-    throw error;
-  });
+  const agreement = await negotiateForPsbt(services, requested);
   const { output } = agreement;
   const psbt = wrapError("basePsbt", () =>
     ledger.psbt.create({ inputs: [], outputs: [output] }, base_psbt),

@@ -9,10 +9,9 @@ import {
   minCltvDelta,
 } from "@leaderlab/lnd-node";
 import type * as lnd from "@leaderlab/proto/lnd";
-import { findChannel, formatChannelPoint } from "../../chain/channel-point.ts";
+import { describeOutpoint, findChannel, formatChannelPoint } from "../../chain/channel-point.ts";
 import type { NodeServices } from "../../node/node-services.ts";
 import type { HandlerDeps, LightningHandlers } from "../handler-deps.ts";
-import { describeOutpoint } from "./chain-handlers.ts";
 import { listOpenChannels } from "./channel-handlers.ts";
 
 const maxTimeLockDelta = 65_535;

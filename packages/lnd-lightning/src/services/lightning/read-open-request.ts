@@ -24,6 +24,8 @@ export interface ChannelRequest extends Omit<SideTerms, "demands"> {
   /** The constraints to impose on the peer. A value of 0 uses the default. */
   readonly demands: ChannelLimits;
   readonly maxDelay: number;
+  /** Whether the lab itself opens it. */
+  readonly isSetup?: boolean;
 }
 
 /**
@@ -33,6 +35,7 @@ export interface ChannelRequest extends Omit<SideTerms, "demands"> {
 export function readOpenRequest(
   request: lnd.BatchOpenChannel & { readonly fund_max?: boolean },
   services: NodeServices,
+  isSync = false,
 ): ChannelRequest {
   const { identity, network, channelSettings: settings, invoiceDeps } = services;
   const { node_pubkey, pending_chan_id: id, remote_max_htlcs: maxHtlcs, memo } = request;
@@ -42,11 +45,15 @@ export function readOpenRequest(
   if (pushed < 0n) throw new LndError("negativeAmount");
   if (!request.fund_max) checkAmounts({ capacity, pushed, reserve }, settings.allowsWumbo);
   if (maxHtlcs > htlcCounts.max) throw new LndError("remoteMaxHtlcs", maxHtlcs, htlcCounts.max);
-  if (node_pubkey.length === 0) throw new LndError("noNodeKey");
+  if (node_pubkey.length === 0 && !isSync) throw new LndError("noNodeKey");
   const fundee = parsePublicKey(node_pubkey).toString("hex");
   if (fundee === identity) throw new LndError("channelToSelf");
   const closeScript = wrapError("invalidCloseAddress", () =>
-    readOptionalScript(request.close_address, network),
+    readOptionalScript(
+      request.close_address,
+      network,
+      () => new LndError("notAddressOf", request.close_address, network.name),
+    ),
   );
   const type = readChannelType(request);
   const memoBytes = Buffer.byteLength(memo);

@@ -99,7 +99,7 @@ export const applicationRows = {
     hidden("mutexprofile", "int"),
     hidden("unsafe-disconnect", "bool"),
     accepted("unsafe-replay", "bool"),
-    used("maxpendingchannels", "int", "Maximum pending channels per peer; unlimited unless set", {
+    used("maxpendingchannels", "int", "Maximum pending channels per peer", {
       default: "1",
     }),
     accepted("backupfilepath", "string"),

@@ -92,7 +92,11 @@ export const networkRows = {
     accepted("protocol.simple-taproot-overlay-chans", "bool"),
     testBuild("protocol.anchors", "bool"),
     used("protocol.no-anchors", "bool", "Do not announce anchor channels (bit 23)"),
-    accepted("protocol.rbf-coop-close", "bool"),
+    used(
+      "protocol.rbf-coop-close",
+      "bool",
+      "Let the closing side pay the fee, and raise it by closing again",
+    ),
     testBuild("protocol.script-enforced-lease", "bool"),
     used("protocol.no-script-enforced-lease", "bool", "Do not announce bit 2023"),
     used("protocol.option-scid-alias", "bool", "Allow channels of the scid-alias type"),

@@ -1,0 +1,46 @@
+import type { TxOutput } from "./transaction.ts";
+
+/**
+ * Selects one of lnd's size estimators, which differ by a few weight units. `wallet` is btcwallet's
+ * and sizes payments and PSBTs, `funding` sizes channel openings, and `sweep` sizes sweeps.
+ */
+export type SizeEstimator = "wallet" | "funding" | "sweep";
+
+/** The weight of the version, the input and output counts, and the locktime. */
+export const baseWeight = 40n;
+/** The weight of the segwit marker and flag. */
+export const segwitWeight = 2n;
+/** The weight of an input without its signature script and witness. */
+export const inputWeight = 164n;
+
+const keyHashWitness = 109n;
+const nestedScriptWeight = 92n;
+
+/** Returns an output's weight: 8 bytes of amount, 1 of script length, and the script. */
+export function outputWeight({ script }: Pick<TxOutput, "script">): bigint {
+  return BigInt(4 * (9 + script.length / 2));
+}
+
+/** Returns the worst-case weight of a single-key input that spends this script. */
+export function keySpendWeight(script: string, estimator: SizeEstimator): bigint {
+  if (script.startsWith("5120")) return inputWeight + (estimator === "funding" ? 66n : 67n);
+  return inputWeight + keyHashWitness + (script.startsWith("a914") ? nestedScriptWeight : 0n);
+}
+
+/** Returns the fee for a weight, at a rate in satoshis per 1000 weight units. */
+export function feeForWeight(satPerKw: bigint, weight: bigint, estimator?: SizeEstimator): bigint {
+  // btcwallet counts one more witness byte, and rounds up to whole virtual bytes.
+  const billed = estimator === "wallet" ? ((weight + 1n + 3n) / 4n) * 4n : weight;
+  return (billed * satPerKw) / 1000n;
+}
+
+/** Returns the smallest amount that nodes relay in an output with this script. */
+export function dustThreshold(script: string): bigint {
+  const isSegwit = /^(00|5[1-9a-f]|60)/.test(script);
+  return 3n * (BigInt(script.length / 2 + 9) + (isSegwit ? 67n : 148n));
+}
+
+/** Orders outputs by amount, then by script. Mirrors: BIP 69. */
+export function compareOutputs(a: TxOutput, b: TxOutput): number {
+  return Number(a.amount - b.amount) || Number(a.script > b.script) - Number(a.script < b.script);
+}

@@ -1,0 +1,68 @@
+import type { Outpoint } from "../chain/transaction.ts";
+
+/** An output of a force close that one side must resolve on chain. Amounts are in satoshis. */
+export interface Contract {
+  readonly owner: string;
+  readonly type: "COMMIT" | "ANCHOR" | "INCOMING_HTLC" | "OUTGOING_HTLC";
+  /** The output of the commitment transaction. */
+  readonly outpoint: Outpoint;
+  /**
+   * The output that lnd reports. For an HTLC of the owner's own commitment, this is the output of
+   * the presigned second-level transaction.
+   */
+  readonly claimOutpoint: Outpoint;
+  readonly amount: bigint;
+  /** The HTLC's position in `Channel.htlcs`. */
+  readonly htlcPosition?: number;
+  /** `contested` while an HTLC waits for its preimage or its expiry. */
+  state: "contested" | "sweeping" | "secondLevel" | "resolved";
+  /** The stage and the maturity height that PendingChannels reports. */
+  stage: 1 | 2;
+  maturity: number;
+  /** Whether the owner has swept the funds. lnd counts every other output as in limbo. */
+  isRecovered: boolean;
+}
+
+/** What became of a contract, with lnd's names. */
+export interface Resolution {
+  readonly owner: string;
+  readonly type: Contract["type"];
+  readonly outcome: "CLAIMED" | "ABANDONED" | "FIRST_STAGE" | "TIMEOUT";
+  readonly outpoint: Outpoint;
+  readonly amount: bigint;
+  readonly sweepTxid: string | undefined;
+}
+
+/** The state of a channel close. */
+export interface Closing {
+  readonly txid: string;
+  /** The side that initiated it. */
+  readonly by: string;
+  readonly isForced: boolean;
+  /** The height at which the closing transaction confirmed. */
+  height: number | undefined;
+  /** What each side gets, in satoshis, by identity. HTLCs are not included. */
+  readonly payouts: ReadonlyMap<string, bigint>;
+  /** For a force close, the height at which the initiator can sweep its funds. */
+  maturity: number | undefined;
+  /** Whether the initiator's funds have reached its wallet. */
+  isSwept: boolean;
+  /** The txid of each side's latest commitment, by identity. */
+  readonly commitments?: ReadonlyMap<string, string>;
+  /** For a cooperative close, the script that each side is paid to, by identity. */
+  readonly deliveryScripts?: ReadonlyMap<string, string>;
+  /** For a close by the rbf-coop-close protocol, the side that pays the fee, and its rate. */
+  readonly replaceable?: { readonly payer: string; readonly satPerVbyte: bigint };
+  /**
+   * How the initiator's peer still lists a force-closed channel. It learns of the close from the
+   * chain, so this is set until the close is final.
+   */
+  peerView?: "pending" | "active" | "inactive" | undefined;
+  /** A side that force closed the channel as well, and whose commitment lost the race. */
+  contestedBy?: string;
+  /** The sides that still have contracts to resolve. */
+  readonly unresolved?: Set<string>;
+  /** Both sides' contracts. They are added when a force close is final. */
+  readonly contracts?: Contract[];
+  readonly resolutions?: Resolution[];
+}

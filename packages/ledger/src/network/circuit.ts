@@ -1,0 +1,48 @@
+import type { FailedHtlc, HtlcAmount, HtlcKey } from "../htlcs/htlc-progress.ts";
+import type { WireFailure } from "../htlcs/htlc-refusal.ts";
+import { directionOf } from "../routes/route.ts";
+import type { Attempt, Leg } from "./attempt-table.ts";
+import type { HtlcNotice } from "./events.ts";
+
+export const zeroAmount: HtlcAmount = { amountMsat: 0n, timeLock: 0 };
+
+/** Whether an HTLC is in a channel that is closing. */
+export function isOnChain(leg: Leg | undefined): boolean {
+  return leg?.channel.closing !== undefined;
+}
+
+/** Returns the key under which an attempt waits at an HTLC. */
+export function formatHtlcKey({ node, channelId, htlcIndex }: Required<HtlcKey>): string {
+  return `${node}:${channelId}:${htlcIndex}`;
+}
+
+/** Returns the node at a position in the route. The payer is 0. */
+export function nodeAt({ from, route }: Attempt, position: number): string {
+  return route.hops[position - 1]?.to ?? from;
+}
+
+/** Returns a failure that the node at `sourceIndex` reports. */
+export function failureAt(attempt: Attempt, sourceIndex: number, code: WireFailure): FailedHtlc {
+  const { outgoingChannel } = circuitAt(attempt, sourceIndex);
+  const direction = directionOf(outgoingChannel, nodeAt(attempt, sourceIndex));
+  return { status: "failed", code, sourceIndex, direction };
+}
+
+/** Returns an HTLC's amount and expiry, or zeros if there is none. */
+export function htlcAmount(leg: Leg | undefined): HtlcAmount {
+  return leg ? { amountMsat: leg.htlc.amountMsat, timeLock: leg.htlc.expiry } : zeroAmount;
+}
+
+/** Describes the incoming and outgoing HTLCs at a position in the route. */
+export function circuitAt(
+  { legs, route }: Attempt,
+  position: number,
+): Omit<HtlcNotice, "type" | "change"> {
+  const [incoming, outgoing] = [legs[position - 1], legs[position]];
+  return {
+    incomingChannel: incoming?.channel.id ?? "0",
+    incomingIndex: incoming?.htlc.index ?? 0,
+    outgoingChannel: outgoing?.channel.id ?? route.hops[position]?.channelId ?? "0",
+    outgoingIndex: outgoing?.htlc.index ?? 0,
+  };
+}
