@@ -290,7 +290,11 @@ export class InvoiceRegistry {
   #scheduleExpiry(invoice: InvoiceRecord): Timer {
     const delayMs = expiresAtUnixMs(invoice) - this.#clock.unixNow();
     return this.#clock.setTimer(delayMs, async () => {
-      const current = await this.find(invoice.hash).catch(() => undefined);
+      // Garbage collection may have deleted the invoice.
+      const current = await this.find(invoice.hash).then(
+        (found) => found ?? this.#withExpiry(invoice),
+        () => undefined,
+      );
       if (current?.state === "CANCELED") this.#events.publish({ kind: "state", invoice: current });
     });
   }

@@ -11,6 +11,8 @@ import {
 import { type NetworkParams, networkParams } from "../chain/network-params.ts";
 import type { LightningNetwork } from "../htlc/lightning-network.ts";
 import type { InvoiceDependencies } from "../invoices/draft-invoice.ts";
+import { deleteCanceledInvoices } from "../invoices/invoice-gc.ts";
+import { createInvoiceStore } from "../invoices/invoice-store.ts";
 import { type AddressBook, createAddressBook } from "../onchain/addresses.ts";
 import { createNodeStreams, type NodeStreams } from "../streams/node-streams.ts";
 import { type ChannelServices, createChannelServices } from "./channel-services.ts";
@@ -77,6 +79,8 @@ export async function createNodeServices(deps: NodeServicesDeps): Promise<NodeSe
   const keys = createNodeKeys(deps.entropy, config.coinType);
   const network = networkParams(config.network);
   const identity = keys.identity.toString("hex");
+  if (config.payments.invoiceGc?.runsOnStartup)
+    await deleteCanceledInvoices(createInvoiceStore(store), clock.unixNow());
   const streams = createNodeStreams();
   const paymentServices = createPaymentServices({
     ...deps,

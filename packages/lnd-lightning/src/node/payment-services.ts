@@ -8,8 +8,9 @@ import {
 import { networkParams } from "../chain/network-params.ts";
 import type { ReceivePayment } from "../htlc/lightning-network.ts";
 import { HtlcModifier } from "../invoices/htlc-modifier.ts";
+import { deletingCanceledInvoices } from "../invoices/invoice-gc.ts";
 import { InvoiceRegistry } from "../invoices/invoice-registry.ts";
-import { createInvoiceStore } from "../invoices/invoice-store.ts";
+import { createInvoiceStore, type InvoiceStore } from "../invoices/invoice-store.ts";
 import { HtlcInterceptor } from "../payments/htlc-interceptor.ts";
 import { HtlcSender, type HtlcSenderDeps } from "../payments/htlc-sender.ts";
 import { PaymentRegistry } from "../payments/payment-registry.ts";
@@ -46,11 +47,18 @@ export interface PaymentServicesDeps extends HtlcSenderDeps {
   readonly serverStarted: Promise<void>;
 }
 
+function openInvoiceStore({ store, config, clock }: PaymentServicesDeps): InvoiceStore {
+  const invoices = createInvoiceStore(store);
+  return config.payments.invoiceGc?.runsOnTheFly
+    ? deletingCanceledInvoices(invoices, clock)
+    : invoices;
+}
+
 /** Creates the payment services, which run until the signal aborts. */
 export function createPaymentServices(deps: PaymentServicesDeps): PaymentServices {
   const { identity, config, store, clock, signal, log } = deps;
   const { ledger } = deps.network;
-  const invoices = new InvoiceRegistry(createInvoiceStore(store), clock, deps.serverStarted);
+  const invoices = new InvoiceRegistry(openInvoiceStore(deps), clock, deps.serverStarted);
   const paths = new Pathfinder(deps);
   const missionControl = new MissionControl(identity, clock);
   const rejectDelta = finalCltvRejectDelta(config.release);

@@ -10,6 +10,8 @@ export interface PaymentConfig {
   readonly requiresInterceptor: boolean;
   /** Whether a payment without attempts has the status INITIATED. Default: false. */
   readonly usesInitiatedStatus?: boolean;
+  /** When canceled invoices are deleted. Default: never. */
+  readonly invoiceGc?: { readonly runsOnStartup: boolean; readonly runsOnTheFly: boolean };
 }
 
 export function readPaymentConfig(values: FlagValues): PaymentConfig {
@@ -20,5 +22,9 @@ export function readPaymentConfig(values: FlagValues): PaymentConfig {
     allowsCircularRoutes: values.get("allow-circular-route"),
     requiresInterceptor: values.get("requireinterceptor"),
     usesInitiatedStatus: values.get("routerrpc.usestatusinitiated"),
+    invoiceGc: {
+      runsOnStartup: values.get("gc-canceled-invoices-on-startup"),
+      runsOnTheFly: values.get("gc-canceled-invoices-on-the-fly"),
+    },
   };
 }

@@ -108,3 +108,13 @@ test("a client certificate for etcd needs both of its files", () => {
     );
   }
 });
+
+test("half a pair is generated again only since lnd 0.20.1", async () => {
+  const { config } = await load();
+  rmSync(config.certPath);
+  const deps = { clock: { unixNow: () => startMs }, random: createSystemRandom(), log: () => {} };
+  const loadOn = (patch: number) =>
+    loadTlsFiles(config, { ...deps, release: { api: "0.20", minor: 20, patch } });
+  await assert.rejects(loadOn(0), /tls.cert: no such file or directory/);
+  assert.match((await loadOn(1)).cert, /BEGIN CERTIFICATE/);
+});

@@ -88,3 +88,8 @@ test("only services that must work without a wallet need no macaroon", () => {
     true,
   ]);
 });
+
+test("no release allows StopDaemon in UNLOCKED", () => {
+  const release = { api: "0.21", minor: 21, patch: 2 };
+  assert.equal(checkRpcAllowed("UNLOCKED", stopDaemon, release)?.reason, "rpcStarting");
+});

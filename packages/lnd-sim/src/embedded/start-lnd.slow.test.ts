@@ -1,6 +1,7 @@
 import assert from "node:assert/strict";
 import { createHash } from "node:crypto";
 import { existsSync, readFileSync } from "node:fs";
+import { connect } from "node:net";
 import { test } from "node:test";
 import { createLightningNetwork } from "@leaderlab/lnd-lightning";
 import * as lnd from "@leaderlab/proto/lnd";
@@ -158,4 +159,13 @@ test("a port that is in use is named with its flag's error, and a payment that w
   }
   await node.stop();
   await paying;
+});
+
+test("REST closes a connection whose headers take longer than --http-header-timeout", async () => {
+  await using node = await startLnd({ flags: ["--no-rest-tls", "--http-header-timeout=50ms"] });
+  const { hostname, port } = new URL(node.restUrl);
+  const socket = connect(Number(port), hostname).on("error", () => {});
+  socket.resume().write("GET /v1/state HTTP/1.1\r\nHost: lnd\r\n");
+  await new Promise((resolve) => socket.once("close", resolve));
+  assert.equal(socket.bytesRead, 0);
 });
