@@ -60,6 +60,18 @@ function fromJson(json: unknown): unknown {
   return Object.fromEntries(entries.map(([key, field]) => [key, fromJson(field)]));
 }
 
+/** Returns a deep copy of plain data. It is several times faster than `structuredClone`. */
+export function copyData(value: unknown): unknown {
+  if (typeof value !== "object" || value === null) return value;
+  if (Array.isArray(value)) return value.map(copyData);
+  if (value instanceof Uint8Array) return Uint8Array.from(value);
+  if (value instanceof Set) return new Set(Array.from(value, copyData));
+  if (value instanceof Map) return new Map(Array.from(value, copyData) as [unknown, unknown][]);
+  const copy: Record<string, unknown> = { ...value };
+  for (const key in copy) if (typeof copy[key] === "object") copy[key] = copyData(copy[key]);
+  return copy;
+}
+
 /** Compares plain data by value. An undefined property equals a missing one. */
 export function isSameData(a: unknown, b: unknown): boolean {
   if (Object.is(a, b)) return true;

@@ -1,6 +1,6 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { decodeData, encodeData, isSameData } from "./plain-data.ts";
+import { copyData, decodeData, encodeData, isSameData } from "./plain-data.ts";
 import { StateRecords } from "./state-records.ts";
 import { listTable, mapTable, TrackedMap } from "./state-table.ts";
 
@@ -23,6 +23,7 @@ test("plain data survives encoding, and equals only itself", () => {
   for (const sample of samples) {
     const copy = decodeData(encodeData(sample));
     assert.deepEqual(copy, sample);
+    assert.deepEqual(copyData(sample), sample);
     assert.deepEqual(
       samples.filter((other) => isSameData(other, copy)),
       [sample],

@@ -1,4 +1,4 @@
-import { decodeData, encodeData, isSameData } from "./plain-data.ts";
+import { copyData, isSameData } from "./plain-data.ts";
 
 /** A row's key, and its new value or undefined if the row was deleted. */
 export type RowChange = readonly [key: string, value: unknown];
@@ -30,8 +30,7 @@ export interface ComparedTableOptions<Row> {
 export function comparedTable<Row>(options: ComparedTableOptions<Row>): StateTable {
   const { rows, restore, hasImmutableRows = false } = options;
   const saved = new Map<string, { readonly copy: unknown; row: Row }>();
-  const remember = (key: string, row: Row) =>
-    saved.set(key, { copy: decodeData(encodeData(row)), row });
+  const remember = (key: string, row: Row) => saved.set(key, { copy: copyData(row), row });
   return {
     takeChanges() {
       const changes: RowChange[] = [];

@@ -10,7 +10,7 @@ import {
 } from "./key-value-store.ts";
 import { type LogFile, type OpenedLog, openLogFile } from "./log-file.ts";
 import type { SortedEntries } from "./sorted-entries.ts";
-import { realDisk, type StoreDisk } from "./store-disk.ts";
+import { inlineDisk, realDisk, type StoreDisk } from "./store-disk.ts";
 
 /** Options of a file store. */
 export interface FileStoreOptions extends LockOptions {
@@ -37,7 +37,7 @@ export async function openFileStore(
   path: string,
   options: FileStoreOptions,
 ): Promise<KeyValueStore> {
-  const { signal, disk = realDisk, deferredSync } = options;
+  const { signal, deferredSync, disk = deferredSync ? inlineDisk : realDisk } = options;
   let release = () => {};
   try {
     const file = realPathForWriting(path);

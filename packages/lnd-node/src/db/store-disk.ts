@@ -54,6 +54,16 @@ export const realDisk: StoreDisk = {
 };
 
 /**
+ * The real file system, written from the main thread. A write into the page cache is quicker than
+ * a trip through the thread pool, which matters when no sync follows it.
+ */
+export const inlineDisk: StoreDisk = {
+  ...realDisk,
+  open: async (path) => inlineFile(await open(path, "r+")),
+  create: async (path) => inlineFile(await open(path, "w", 0o600)),
+};
+
+/**
  * The real file system without fsync, for temporary folders. Data survives a process crash but not
  * a power failure. Syncs and the thread pool would otherwise dominate the time of a payment.
  */
@@ -71,6 +81,13 @@ const commitsPerTurn = 16;
 
 function scratchFile(file: FileHandle): StoreFile {
   let commits = 0;
+  return {
+    ...inlineFile(file),
+    sync: async () => (++commits % commitsPerTurn === 0 ? nextTurn() : undefined),
+  };
+}
+
+function inlineFile(file: FileHandle): StoreFile {
   const base = storeFile(file);
   return {
     ...base,
@@ -78,7 +95,6 @@ function scratchFile(file: FileHandle): StoreFile {
       const written = writeSync(file.fd, bytes, 0, bytes.length, offset);
       if (written < bytes.length) await base.write(bytes.subarray(written), offset + written);
     },
-    sync: async () => (++commits % commitsPerTurn === 0 ? nextTurn() : undefined),
   };
 }
 
