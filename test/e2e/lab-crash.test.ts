@@ -121,8 +121,9 @@ class Workload {
       .catch((error) => {
         if (status !== undefined || error.code !== "NOT_FOUND") throw error;
       });
-    if (status === "SUCCEEDED" || status === "FAILED") assert.equal(payment?.status, status);
-    else if (payment) this.interruptedCount += 1;
+    // The network always has enough liquidity, so even an interrupted payment must succeed.
+    if (payment) assert.equal(payment.status, "SUCCEEDED", payment.failure_reason);
+    if (payment && status !== "SUCCEEDED") this.interruptedCount += 1;
     const { client, options } = lab.node(payee);
     const invoice = await client.unary(lightning.methods.LookupInvoice, { r_hash: hash }, options);
     assert.equal(invoice.state, payment?.status === "SUCCEEDED" ? "SETTLED" : "OPEN");

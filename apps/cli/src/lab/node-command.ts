@@ -15,7 +15,8 @@ export function createNodeCommand(action: string, description: string): LabComma
       if (name === undefined || extraArgs.length > 0)
         throw new UsageError("expected one node, such as lnd-1");
       const path = `nodes/${encodeURIComponent(name)}/${action}`;
-      const { nodes, members, leader, peers } = await api.post<ClusterSnapshot>(path);
+      const { nodes, members, leader, peers, etcdEndpoints } =
+        await api.post<ClusterSnapshot>(path);
       const peer = peers?.find((candidate) => candidate.name === name);
       if (peer !== undefined) return { json: peer, text: `${name} is ${peer.status}` };
       const member = members.find((candidate) => candidate.name === name);
@@ -23,8 +24,9 @@ export function createNodeCommand(action: string, description: string): LabComma
       const node = nodes.find((candidate) => candidate.name === name);
       const status = node?.isPaused === true ? "paused" : node?.status;
       const state = node?.state === null || node?.state === undefined ? "" : `, ${node.state}`;
-      const leaderText = leader === null ? "no node leads" : `${leader} leads`;
-      return { json: node, text: `${name} is ${status}${state}; ${leaderText}` };
+      const leaderText = leader === null ? "; no node leads" : `; ${leader} leads`;
+      const hasElection = etcdEndpoints?.length !== 0;
+      return { json: node, text: `${name} is ${status}${state}${hasElection ? leaderText : ""}` };
     },
   };
 }

@@ -172,6 +172,7 @@ async function setUpNetwork(
   // Wait for the wallet: channels need it, and scripts read the macaroon as soon as the banner is
   // printed.
   const isServing = options.nodes === 0 || (await waitForLeader(cluster, stored !== undefined));
+  stored?.store.resumePayments();
   // `.env` points at the proxy, so it must be routing before the lab is ready.
   if (stored && cluster.proxy && isServing) await waitForProxy(cluster);
   if (stored?.isNew !== false) {

@@ -254,6 +254,7 @@ export class RunningCluster implements Cluster {
   }
 
   async openProgramLink(name: string): Promise<ProgramLink> {
+    if (this.#endpoints.length === 0) throw new FaultError("this lab has no etcd to connect to");
     const programLink = await this.#runtime.openProgramLink?.(name, this.#endpoints);
     if (programLink === undefined)
       throw new FaultError("a simulated cluster has no network addresses; use the sockets runtime");
@@ -300,7 +301,7 @@ export class RunningCluster implements Cluster {
       isEtcdRunning: this.etcd.isRunning,
       members: this.etcd.members,
       programs: this.#programLinkNames,
-      isOwnEtcd: etcd !== undefined,
+      isOwnEtcd: etcd !== undefined || etcdEndpoints.length === 0,
       electionPrefix: this.#electionPrefix,
       proxy: this.#proxy?.snapshot ?? null,
     };

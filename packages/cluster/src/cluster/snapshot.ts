@@ -96,8 +96,8 @@ export interface ClusterSnapshot {
   /** The members of the lab's etcd. Empty for a single-member etcd. */
   readonly members: readonly MemberSnapshot[];
   /**
-   * True for the built-in etcd, false for an external one. Controlling etcd and the clock requires
-   * the built-in etcd.
+   * False if the cluster uses an external etcd, in which case neither etcd nor the clock can be
+   * controlled.
    */
   readonly isOwnEtcd: boolean;
   readonly nodes: readonly NodeSnapshot[];

@@ -33,6 +33,11 @@ export interface LightningNetwork {
    */
   save?(): Promise<void> | undefined;
   /**
+   * Resolves when all nodes of a persistent lab are back. Until then no node resumes its payments,
+   * because they would fail at nodes that merely start a moment later.
+   */
+  readonly restored?: Promise<void>;
+  /**
    * Registers a node under its hex public key, and resolves with a function that removes it. A
    * later node with the same key replaces it. Rejects if the network cannot be joined.
    */

@@ -90,7 +90,7 @@ export function createLightningServer(
         lightning: lightning ?? createLightningNetwork(),
         blockHeight: () => getNodeInfo().tip.height,
       });
-      return createHooks(node, wallet, services);
+      return createHooks(node, wallet, services, lightning?.restored);
     },
   };
 }
@@ -107,6 +107,7 @@ function createHooks(
   { config, files, log }: NodeContext,
   { store, signal, channelBackups }: UnlockedWallet,
   services: NodeServices,
+  restored: Promise<void> | undefined,
 ): ServerHooks {
   const { backup, streams, payments } = services;
   const path = goJoinPath(config.networkDir, "channel.backup");
@@ -119,7 +120,8 @@ function createHooks(
     },
     onServing() {
       // An unreachable database must not stop the node here.
-      payments.resume().catch((error) => {
+      const resume = () => payments.resume();
+      (restored?.then(resume) ?? resume()).catch((error) => {
         if (!signal.aborted) log("ERR", "CRTR", String(error));
       });
     },

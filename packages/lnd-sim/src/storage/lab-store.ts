@@ -42,13 +42,19 @@ export class LabStore {
   readonly #unsaved = new Map<string, string | undefined>();
   /** The number of transactions that have picked up changes and are still being written. */
   #pendingWrites = 0;
+  readonly #restored = new Deferred<void>();
   readonly #failed = new Deferred<Error>();
   #failure: Error | undefined;
 
   private constructor(file: KeyValueStore, ledger: Ledger, options: LabStoreOptions) {
     this.#file = file;
     this.#beforeWrite = options.beforeWrite ?? (() => {});
-    this.lightning = { ...createLightningNetwork({ ledger }), ledger, save: () => this.save() };
+    this.lightning = {
+      ...createLightningNetwork({ ledger }),
+      ledger,
+      save: () => this.save(),
+      restored: this.#restored.promise,
+    };
   }
 
   /**
@@ -77,6 +83,11 @@ export class LabStore {
   /** The error of the write that failed, if any. */
   get failure(): Error | undefined {
     return this.#failure;
+  }
+
+  /** Lets the nodes resume their payments. Call it once all of them are serving. */
+  resumePayments(): void {
+    this.#restored.resolve();
   }
 
   /** Opens a wallet's database. The nodes of a cluster use the same name, and so share it. */
