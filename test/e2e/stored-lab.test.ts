@@ -93,6 +93,7 @@ describe("leaderlab up --dir", { timeout: 300_000, concurrency: 2 }, () => {
       "--nodes=2",
       "--proxy-ports=0,0,0",
       "--ttl=60",
+      ...(process.platform === "linux" ? ["--etcd-listen=127.0.0.2"] : []),
     );
     assert.equal(readEnv(folder.path)["LND_GRPC_HOST"], first.info.proxy?.grpcHost);
     const follower = first.node("lnd-2");

@@ -90,7 +90,7 @@ function folderLines({ stored }: BannerInfo, style: Style): string[] {
 
 function listenLine({ listen = loopback }: BannerInfo, style: Style): string[] {
   if (listen === loopback) return [];
-  const text = "other hosts can reach the nodes; containers use host.docker.internal";
+  const text = "the nodes' certificates include it, and host.docker.internal";
   return [
     `  ${style.good("➜")}  ${style.bold("Listen")}  ${style.accent(listen)}  ${style.dim(text)}`,
   ];
@@ -203,6 +203,12 @@ function nextCommands(info: BannerInfo): string[] {
   const [first] = snapshot.nodes;
   const [peer] = peers;
   const endpoints = snapshot.etcdEndpoints.join(",");
+  if (first === undefined && peer !== undefined) {
+    return [
+      `npx --no ${labCommand("mine 6", info)}`,
+      `npx --no ${labCommand(`fund ${peer.name} 1btc`, info)}`,
+    ];
+  }
   if (first === undefined) {
     return [
       `etcdctl --endpoints=${endpoints} put key value`,

@@ -142,7 +142,10 @@ export class LinkedMachine {
 
   #toRelayAddress(endpoint: string): string {
     const relay = endpoint === this.#etcdHost ? this.#etcdRelay : undefined;
-    return relay === undefined ? endpoint : `${parseAddress(endpoint).host}:${relay.address.port}`;
+    if (relay === undefined) return endpoint;
+    // Keep the name `localhost`, which etcd's certificate may have instead of the address.
+    const host = parseAddress(endpoint).host === "localhost" ? "localhost" : relay.address.host;
+    return `${host}:${relay.address.port}`;
   }
 
   async #openPorts(
