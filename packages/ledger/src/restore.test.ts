@@ -12,8 +12,7 @@ const names = ["alice", "bob", "carol", "dave"];
 /** Fields that are rightly the same in every ledger whose nodes are offline. */
 const statelessFields = [
   "chain.#alwaysMature",
-  "#faucet.#secret",
-  "#faucet.#publicKey",
+  "#faucet.#key",
   "#faucet.script",
   "#online",
   "peers.#connected",
@@ -41,12 +40,12 @@ class Disk {
   }
 }
 
-function send({ ledger }: TestNetwork, id: string): ArrivedHtlc {
+function send({ ledger }: TestNetwork, id: string, from = "alice", to = "carol"): ArrivedHtlc {
   const finalExpiry = ledger.chain.tip.height + 400;
-  const order = { from: "alice", to: "carol", amountMsat: 20_000_000n, feeLimitMsat: 10_000n };
+  const order = { from, to, amountMsat: 20_000_000n, feeLimitMsat: 10_000n };
   const route = ledger.findRoute({ ...order, finalExpiry });
   assert.ok(typeof route !== "string", `${route}`);
-  const progress = ledger.payments.send({ id, from: "alice", hash: id.repeat(64), route });
+  const progress = ledger.payments.send({ id, from, hash: id.repeat(64), route });
   assert.ok(progress.status === "arrived");
   return progress;
 }
@@ -64,7 +63,9 @@ const story: readonly ((network: TestNetwork) => unknown)[] = [
   (network) => network.ledger.payments.settle(send(network, "1"), "ab".repeat(32)),
   (network) => network.ledger.payments.fail(send(network, "2"), "MPP_TIMEOUT"),
   (network) => send(network, "3"),
+  (network) => send(network, "4", "bob", "dave"),
   ({ ledger }) => closeChannel(ledger, 2, true),
+  ({ ledger }) => ledger.chain.bitcoindRecords.set("wallet test", { loadsOnStartup: true }),
   ({ ledger }) => ledger.abandonChannel(ledger.channels[4] as Channel, "bob"),
   (network) => network.setPolicy(network.ledger.channels[0] as Channel, "bob", { feeRate: 7n }),
   ({ ledger }) => ledger.noteSaved("alice", ledger.channels[0] as Channel, 3),
@@ -170,7 +171,9 @@ test("a restored ledger goes on as the original would, and saves only what chang
     ledger.payments.settle({ channelId: channel.id, htlcIndex }, "cd".repeat(32));
     assert.equal(channel.balanceOf("carol"), 40_000_000n);
     assert.deepEqual(ledger.channels[0]?.htlcs, []);
-    ledger.mine(150);
+    assert.ok(ledger.channels[2]?.htlcs.length && ledger.sweeper.list("carol").length);
+    ledger.mine(650);
+    assert.deepEqual(ledger.channels[2]?.closing?.unresolved, new Set());
   }
   assert.equal(restored.chain.tip.hash, network.ledger.chain.tip.hash);
   disk.save(restored);

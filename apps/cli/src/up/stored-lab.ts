@@ -95,8 +95,9 @@ export async function openStoredLab(
   }
 }
 
-function explainWriteFailure(error: Error): string {
+function explainWriteFailure(error: Error): string | undefined {
   if (error instanceof LabFolderError) return `stopped, because ${error.message}`;
+  if (!(error instanceof DatabaseError)) return undefined;
   return `stopped, because the lab cannot be saved: ${error.message}. Nothing that was acknowledged is lost. Free some disk space, then start the lab again.`;
 }
 

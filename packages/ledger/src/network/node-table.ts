@@ -1,23 +1,34 @@
 import { comparedTable, type StateTable } from "../state/state-table.ts";
 import type { LedgerNode } from "./ledger-node.ts";
 
-/** What the network remembers about a node, without the hooks into its process. */
-type SavedNode = Omit<LedgerNode, "negotiate" | "stored" | "forwarder" | "onEvent">;
+/** Whether each field is saved. The others are hooks into the node's process, and end with it. */
+const isSaved: Readonly<Record<keyof LedgerNode, boolean>> = {
+  identity: true,
+  alias: true,
+  color: true,
+  features: true,
+  address: true,
+  addresses: true,
+  ports: true,
+  payoutScript: true,
+  wallet: false,
+  negotiate: false,
+  stored: false,
+  forwarder: false,
+  delayGossip: false,
+  onEvent: false,
+};
+const savedFields = (Object.keys(isSaved) as (keyof LedgerNode)[]).filter((name) => isSaved[name]);
 
 /** Creates the table that saves the nodes. They are restored offline, until they join again. */
 export function nodeTable(nodes: Map<string, LedgerNode>): StateTable {
-  return comparedTable<SavedNode>({
+  return comparedTable<object>({
     rows: () =>
-      Array.from(nodes, ([identity, node]) => {
-        const {
-          negotiate: _negotiate,
-          stored: _stored,
-          forwarder: _forwarder,
-          onEvent: _onEvent,
-          ...saved
-        } = node;
-        return [identity, saved];
-      }),
-    restore: (saved, identity) => nodes.set(identity, { ...saved, onEvent: () => {} }),
+      Array.from(nodes, ([identity, node]) => [
+        identity,
+        Object.fromEntries(savedFields.map((name) => [name, node[name]])),
+      ]),
+    restore: (saved, identity) =>
+      nodes.set(identity, { ...saved, onEvent: () => {} } as LedgerNode),
   });
 }
