@@ -1,5 +1,5 @@
-// Package leaderlab tests programs that elect a leader through etcd. It starts an in-memory etcd, runs copies of a
-// program that each have their own link to etcd, injects faults, and checks that two copies never work at once.
+// Package leaderlab tests programs that elect a leader. It starts an in-memory etcd or uses your own server, runs copies
+// of a program that each have their own link to it, injects faults, and checks that two copies never work at once.
 package leaderlab
 
 import (
@@ -35,6 +35,15 @@ type Lab struct {
 	Control  string        // The URL of the control API, for `leaderlab fault --api` and similar commands.
 	Limit    time.Duration // The timeout of Await. The default is 30 seconds.
 
+	// TTL is how long a copy may take to notice that it has lost its lock, after HalfOpen on a backend or after an
+	// allowed freeze. The default is 3 seconds.
+	TTL time.Duration
+	// AllowFreezeOverlap accepts a copy that works on for up to TTL after Wake, as client-go's leader does.
+	AllowFreezeOverlap bool
+
+	backend string                 // The address of the user's server, or "" for the in-memory etcd.
+	links   map[string]backendLink // The links to the backend, by name.
+
 	t          testing.TB
 	copies     []*Copy
 	activeCuts map[string]string // Fault IDs by link name.
@@ -60,17 +69,16 @@ type Copy struct {
 // leaderlab on PATH, or else the version that npm has installed for the current directory.
 func Start(t testing.TB, flags ...string) *Lab {
 	t.Helper()
-	command := []string{"leaderlab"}
-	if _, err := exec.LookPath("leaderlab"); err != nil {
-		command = []string{"npx", "--no", "leaderlab"}
+	if address, found := findBackendFlag(t, flags); found {
+		return StartBackend(t, address)
 	}
 	readyFile := filepath.Join(t.TempDir(), "ready.json")
-	command = append(command, "etcd", "--control=0", "--ready-file="+readyFile, "--log-level=warn",
+	command := append(leaderlabCommand(), "etcd", "--control=0", "--ready-file="+readyFile, "--log-level=warn",
 		"--listen-client-urls=http://127.0.0.1:0", "--advertise-client-urls=http://127.0.0.1:0")
 	server := &Copy{Name: "etcd"}
 	server.process = startProcess(t, exec.Command(command[0], append(command[1:], flags...)...), server.record)
 	t.Cleanup(server.Terminate)
-	lab := &Lab{Limit: 30 * time.Second, t: t, activeCuts: map[string]string{}}
+	lab := newLab(t)
 	waitUntil(time.Minute, func() bool {
 		content, _ := os.ReadFile(readyFile)
 		return json.Unmarshal(content, lab) == nil || server.process.finished.Load()
@@ -82,27 +90,48 @@ func Start(t testing.TB, flags ...string) *Lab {
 	return lab
 }
 
-// Address opens a named link to etcd and returns its host:port. With several members it returns one address for each,
+func newLab(t testing.TB) *Lab {
+	return &Lab{Limit: 30 * time.Second, TTL: 3 * time.Second, t: t, activeCuts: map[string]string{}}
+}
+
+// leaderlabCommand returns the leaderlab on PATH, or else the version that npm has installed for the current directory.
+func leaderlabCommand() []string {
+	if _, err := exec.LookPath("leaderlab"); err != nil {
+		return []string{"npx", "--no", "leaderlab"}
+	}
+	return []string{"leaderlab"}
+}
+
+// Address opens a named link to the server and returns its host:port. With several members it returns one address for each,
 // separated by commas.
 func (lab *Lab) Address(name string) string {
+	if lab.backend != "" {
+		return lab.openBackendLink(name)
+	}
 	var program struct{ Endpoints []string }
 	lab.request("POST", "programs", map[string]any{"name": name}, &program)
 	return strings.Join(program.Endpoints, ",")
 }
 
 // Cut partitions the named link. Its connections stay open, but nothing gets through.
-func (lab *Lab) Cut(name string) {
+func (lab *Lab) Cut(name string) { lab.inject(name, "blackhole") }
+
+// HalfOpen closes only the server's side of the named link's open connections, which releases a session lock without
+// notice. It replaces a Cut.
+func (lab *Lab) HalfOpen(name string) { lab.inject(name, "halfOpen") }
+
+func (lab *Lab) inject(name, kind string) {
 	var fault struct{ ID string }
 	lab.Heal(name)
-	lab.request("POST", "faults", map[string]any{"kind": "blackhole", "link": name + ":etcd"}, &fault)
+	lab.requestAt(lab.controlOf(name), "POST", "faults", map[string]any{"kind": kind, "link": name + ":" + lab.serverName()}, &fault)
 	lab.activeCuts[name] = fault.ID
 	lab.cutLinks = append(lab.cutLinks, name)
 }
 
-// Heal undoes Cut.
+// Heal undoes Cut or HalfOpen.
 func (lab *Lab) Heal(name string) {
 	if id, isCut := lab.activeCuts[name]; isCut {
-		lab.request("DELETE", "faults/"+id, nil, nil)
+		lab.requestAt(lab.controlOf(name), "DELETE", "faults/"+id, nil, nil)
 		delete(lab.activeCuts, name)
 	}
 }
@@ -117,23 +146,31 @@ func (lab *Lab) Advance(duration time.Duration) {
 // Run starts a copy of a program. The copy gets etcd's address in ETCD_ENDPOINTS and in place of {etcd} in its
 // arguments, and its name in LAB_NAME and in place of {name}. Run waits up to 10 seconds for a key with a lease to
 // appear, so that the first copy becomes the leader.
+//
+// With a backend, the address is in LAB_BACKEND, {backend}, {backend-host} and {backend-port}, and Run waits up to 10
+// seconds for the copy to connect. Call Await to be sure that it leads.
 func (lab *Lab) Run(program string, args ...string) *Copy {
 	lab.t.Helper()
 	c := &Copy{Name: fmt.Sprintf("copy-%d", len(lab.copies)+1), lab: lab}
-	etcd := lab.Address(c.Name)
-	placeholders := strings.NewReplacer("{etcd}", etcd, "{name}", c.Name)
+	address, server, variable := lab.Address(c.Name), lab.serverName(), "ETCD_ENDPOINTS"
+	isReady := lab.hasLeasedKey
+	if lab.backend != "" {
+		variable, isReady = "LAB_BACKEND", func() bool { return lab.wasLinkUsed(c.Name) }
+	}
+	host, port, _ := strings.Cut(strings.Split(address, ",")[0], ":")
+	placeholders := strings.NewReplacer("{"+server+"}", address, "{"+server+"-host}", host, "{"+server+"-port}", port, "{name}", c.Name)
 	cmd := exec.Command(program)
 	for _, arg := range args {
 		cmd.Args = append(cmd.Args, placeholders.Replace(arg))
 	}
-	cmd.Env = append(os.Environ(), "ETCD_ENDPOINTS="+etcd, "LAB_NAME="+c.Name, "PYTHONUNBUFFERED=1")
+	cmd.Env = append(os.Environ(), variable+"="+address, "LAB_NAME="+c.Name, "PYTHONUNBUFFERED=1")
 	c.process = startProcess(lab.t, cmd, c.record)
 	lab.t.Cleanup(func() {
 		defer c.Kill()
 		lab.runPostponed()
 	})
 	lab.copies = append(lab.copies, c)
-	waitUntil(10*time.Second, func() bool { return lab.hasLeasedKey() || c.process.finished.Load() })
+	waitUntil(10*time.Second, func() bool { return isReady() || c.process.finished.Load() })
 	return c
 }
 
@@ -167,6 +204,7 @@ func (lab *Lab) checkNeverTwo(begins, ends string) {
 	lab.t.Helper()
 	time.Sleep(2 * minOverlap) // An overlap may have only just begun.
 	run := history{now: time.Now(), cutLinks: lab.cutLinks, usedLinks: map[string]bool{}}
+	rules := judgeRules{hasBackend: lab.backend != "", ttl: lab.TTL, allowFreezeOverlap: lab.AllowFreezeOverlap}
 	names := append([]string{}, lab.cutLinks...)
 	for _, c := range lab.copies {
 		c.mu.Lock()
@@ -177,7 +215,7 @@ func (lab *Lab) checkNeverTwo(begins, ends string) {
 	for _, name := range names {
 		run.usedLinks[name] = lab.wasLinkUsed(name)
 	}
-	summary, problems := judge(run, begins, ends)
+	summary, problems := rules.judge(run, begins, ends)
 	for _, problem := range problems {
 		lab.t.Errorf("%s", problem)
 	}
@@ -203,10 +241,17 @@ func (c *Copy) Await(text string) {
 	}
 }
 
-// Cut partitions the copy from etcd. Its connections stay open, but nothing gets through.
+// Cut partitions the copy from the server. Its connections stay open, but nothing gets through.
 func (c *Copy) Cut() { c.lab.Cut(c.Name) }
 
-// Heal ends the partition after one more second, because the copy must stop working before it can reach etcd again.
+// HalfOpen closes only the server's side of the copy's open connections, which releases a session lock without notice.
+// With a backend, NeverTwo then gives the copy lab.TTL to stop.
+func (c *Copy) HalfOpen() {
+	c.record(event{kind: halfOpened, at: time.Now()})
+	c.lab.HalfOpen(c.Name)
+}
+
+// Heal undoes Cut or HalfOpen after one more second, because the copy must stop working before it can reach the server again.
 func (c *Copy) Heal() {
 	time.Sleep(time.Second)
 	c.lab.Heal(c.Name)
@@ -291,12 +336,24 @@ func (lab *Lab) wasLinkUsed(name string) bool {
 		return true
 	}
 	var traffic struct{ AcceptedConnections int }
-	lab.request("GET", "programs/"+name, nil, &traffic)
+	path := "programs/" + name
+	if lab.backend != "" {
+		path = "traffic"
+	}
+	lab.requestAt(lab.controlOf(name), "GET", path, nil, &traffic)
 	return traffic.AcceptedConnections > 0
 }
 
 // request calls the control API, and fails the test if that does not succeed.
 func (lab *Lab) request(method, path string, body, reply any) {
+	lab.t.Helper()
+	if lab.backend != "" {
+		lab.t.Fatalf("leaderlab: this needs control of the server, which a lab with a backend does not have")
+	}
+	lab.requestAt(lab.Control, method, path, body, reply)
+}
+
+func (lab *Lab) requestAt(control, method, path string, body, reply any) {
 	lab.t.Helper()
 	check := func(err error) {
 		lab.t.Helper()
@@ -306,7 +363,7 @@ func (lab *Lab) request(method, path string, body, reply any) {
 	}
 	encoded, err := json.Marshal(body)
 	check(err)
-	request, err := http.NewRequest(method, lab.Control+"/api/"+path, bytes.NewReader(encoded))
+	request, err := http.NewRequest(method, control+"/api/"+path, bytes.NewReader(encoded))
 	check(err)
 	request.Header.Set("Content-Type", "application/json")
 	response, err := httpClient.Do(request)

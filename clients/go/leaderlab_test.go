@@ -39,7 +39,7 @@ func TestJudge(t *testing.T) {
 		{"inconclusive: a never used its link", []string{"a"}, []copyHistory{recorded("a"), b}},
 		{"inconclusive: a printed so much", nil, []copyHistory{{name: "a", dropped: 1}, b}},
 	} {
-		got, problems := judge(history{time.UnixMilli(9000), tc.copies, tc.cut, map[string]bool{"b": true}}, "go", "stop")
+		got, problems := judgeRules{}.judge(history{time.UnixMilli(9000), tc.copies, tc.cut, map[string]bool{"b": true}}, "go", "stop")
 		if len(problems) > 0 {
 			got = strings.Join(problems, "\n")
 		}
@@ -96,9 +96,12 @@ func TestCheckWithSingleCopyIsRepeatedAtCleanup(t *testing.T) {
 // The test reruns itself as a child that starts sleep and then dies. Both hold a pipe, which closes once both are gone.
 func TestWatchdogKillsGroupWhenTestProcessDies(t *testing.T) {
 	if os.Getenv("WATCHDOG_TEST_CHILD") != "" {
-		sleep := exec.Command("sleep", "120")
+		// Where there is setsid, a second sleep leaves the group.
+		sleep := exec.Command("sh", "-c", "(setsid sh -c 'echo up; exec sleep 120' || echo up) & exec sleep 120")
 		sleep.ExtraFiles = []*os.File{os.Stdout}
-		startProcess(t, sleep, func(event) {})
+		printed := make(chan event, 10)
+		startProcess(t, sleep, func(e event) { printed <- e })
+		<-printed
 		fmt.Print("started")
 		_ = syscall.Kill(os.Getpid(), syscall.SIGKILL)
 		select {}

@@ -2,9 +2,12 @@ package leaderlab
 
 import (
 	"bufio"
+	"bytes"
+	"fmt"
 	"io"
 	"os"
 	"os/exec"
+	"path/filepath"
 	"strconv"
 	"strings"
 	"sync/atomic"
@@ -16,9 +19,16 @@ import (
 // keptBytes is the number of bytes kept from each end of an overlong line.
 const keptBytes = 32 << 10
 
+// watchdogScript waits for its input to close. Then it kills the group $0, and each process that has the variable $1.
+const watchdogScript = `read -r _; kill -KILL "-$0"
+for file in $(grep -lz "^$1=" /proc/[0-9]*/environ); do pid=${file#/proc/}; kill -KILL "${pid%/*}"; done`
+
+var groupCount atomic.Int64
+
 // processGroup is a process and its children, which are killed when it exits.
 type processGroup struct {
 	pid      int
+	marker   string // The name of a variable that every descendant inherits.
 	exitedAt atomic.Pointer[time.Time]
 	finished atomic.Bool // Set once the process has exited and its output has been read.
 }
@@ -33,12 +43,14 @@ func startProcess(t testing.TB, cmd *exec.Cmd, record func(event)) *processGroup
 	defer input.Close()
 	cmd.Stdout, cmd.Stderr = input, input
 	cmd.SysProcAttr = &syscall.SysProcAttr{Setpgid: true}
+	marker := fmt.Sprintf("LEADERLAB_GROUP_%d_%d_%d", os.Getpid(), time.Now().UnixNano(), groupCount.Add(1))
+	cmd.Env = append(cmd.Environ(), marker+"=1")
 	if err := cmd.Start(); err != nil {
 		output.Close()
 		t.Fatalf("leaderlab: %v", err)
 	}
-	group := &processGroup{pid: cmd.Process.Pid}
-	stopWatchdog := startWatchdog(group.pid)
+	group := &processGroup{pid: cmd.Process.Pid, marker: marker}
+	stopWatchdog := startWatchdog(group.pid, marker)
 	drained := make(chan struct{})
 	go func() {
 		defer close(drained)
@@ -55,7 +67,7 @@ func startProcess(t testing.TB, cmd *exec.Cmd, record func(event)) *processGroup
 		_ = cmd.Wait()
 		exitedAt := time.Now()
 		group.exitedAt.Store(&exitedAt)
-		_ = syscall.Kill(-group.pid, syscall.SIGKILL)
+		group.signalAll(syscall.SIGKILL)
 		stopWatchdog()
 		select {
 		case <-drained:
@@ -70,8 +82,8 @@ func startProcess(t testing.TB, cmd *exec.Cmd, record func(event)) *processGroup
 
 // startWatchdog starts a shell that kills the group if the test process dies without cleaning up, as it does after
 // `go test -timeout`. It is only a fallback, so a failure to start it is ignored.
-func startWatchdog(groupID int) (stop func()) {
-	watchdog := exec.Command("/bin/sh", "-c", `read -r _; kill -KILL "-$0"`, strconv.Itoa(groupID))
+func startWatchdog(groupID int, marker string) (stop func()) {
+	watchdog := exec.Command("/bin/sh", "-c", watchdogScript, strconv.Itoa(groupID), marker)
 	watchdog.SysProcAttr = &syscall.SysProcAttr{Setpgid: true}
 	if _, err := watchdog.StdinPipe(); err != nil || watchdog.Start() != nil {
 		return func() {}
@@ -84,7 +96,24 @@ func startWatchdog(groupID int) (stop func()) {
 
 func (group *processGroup) signal(signal syscall.Signal) {
 	if group.exitedAt.Load() == nil {
-		_ = syscall.Kill(-group.pid, signal)
+		group.signalAll(signal)
+	}
+}
+
+// signalAll signals the group and, on Linux, the descendants that have left it, for example with setsid. Those do not
+// get SIGTERM, because their graceful shutdown is up to the program.
+func (group *processGroup) signalAll(signal syscall.Signal) {
+	_ = syscall.Kill(-group.pid, signal)
+	if signal == syscall.SIGTERM {
+		return
+	}
+	files, _ := filepath.Glob("/proc/[0-9]*/environ")
+	for _, file := range files {
+		if environment, _ := os.ReadFile(file); bytes.Contains(environment, []byte(group.marker+"=")) {
+			if pid, err := strconv.Atoi(filepath.Base(filepath.Dir(file))); err == nil {
+				_ = syscall.Kill(pid, signal)
+			}
+		}
 	}
 }
 

@@ -198,3 +198,13 @@ test("the playground's API has every field that it had", async () => {
     assert.deepEqual(missing, [], `${name} of ${version}`);
   }
 });
+
+test("version 1 of a race's recording is read with its faults and findings", () => {
+  const path = new URL("../data/race-recordings/version-1.jsonl", import.meta.url);
+  const { race } = parseTimeline(readFileSync(path, "utf8"), "version-1.jsonl").header;
+  const [finding] = race?.findings ?? [];
+  assert.deepEqual(
+    [race?.version, race?.verdict, finding?.kind, race?.faults[finding?.fault ?? -1]?.status],
+    [1, "fail", "two", "failed"],
+  );
+});

@@ -79,6 +79,7 @@ export const parts = {
   nginx: { program: debianServer("nginx"), install: "apt-get install nginx" },
   caddy: { program: "caddy", install: "apt-get install caddy" },
   postgres: { program: postgresProgram(), install: "apt-get install postgresql" },
+  redis: { program: "redis-server", install: "apt-get install redis-server" },
   chromium: { program: "chromium", install: "apt-get install chromium" },
   /** Any Python 3, without packages. */
   anyPython: { program: "python3", install: "apt-get install python3" },

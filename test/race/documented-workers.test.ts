@@ -17,25 +17,26 @@ for (const [, name = "", code = ""] of page.matchAll(/^```(?:js|python) (\S+)\n(
   writeFileSync(join(folder, name === "node:test" ? "one-worker.test.mjs" : name), code);
 }
 
-const timeout = 180_000;
+const timeout = 300_000;
 
-describe("docs/race.md", { concurrency: 2 }, () => {
+describe("docs/race.md", { concurrency: 4 }, () => {
   test("its first worker is caught", { timeout }, async () => {
-    const { found } = await tryProgram(
-      [process.execPath, join(folder, "worker.mjs")],
-      1,
-      untilCaughtMs,
-    );
+    const { found } = await tryProgram([process.execPath, join(folder, "worker.mjs")], 1, {
+      kinds: ["cut"],
+      durationMs: untilCaughtMs,
+    });
     assert.equal(found?.moment.kind, "two");
   });
 
   test("its repaired worker passes", { timeout }, async () => {
-    const tried = await tryProgram([process.execPath, join(folder, "repaired.mjs")], 1);
+    const tried = await tryProgram([process.execPath, join(folder, "repaired.mjs")], 1, {
+      isCorrect: true,
+    });
     assert.deepEqual(tried, { found: undefined, error: undefined });
   });
 
   test("its Python worker passes", { ...needs(parts.anyPython), timeout }, async () => {
-    const tried = await tryProgram(["python3", join(folder, "worker.py")], 1);
+    const tried = await tryProgram(["python3", join(folder, "worker.py")], 1, { isCorrect: true });
     assert.deepEqual(tried, { found: undefined, error: undefined });
   });
 

@@ -7,11 +7,11 @@ import { root } from "../tidy/source-files.ts";
 const code = `
   import { startRace } from "@leaderlab/race";
   const race = await startRace();
-  const copy = await race.run("sh", "-c", "echo child $$; sleep 1000");
+  const copy = await race.run("sh", "-c", "setsid sh -c 'echo child $$; exec sleep 1000' || { echo child $$; sleep 1000; }");
   console.log(await copy.awaitLine("child"));
 `;
 
-test("copies end with the process that started them, even if it is killed", {
+test("a copy's children end with the process that started them, even if it is killed", {
   timeout: 60_000,
 }, async () => {
   const flags = ["--import", "tsx", "--conditions=source", "--input-type=module", "-e", code];

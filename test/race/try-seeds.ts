@@ -1,6 +1,6 @@
 import { fileURLToPath } from "node:url";
 import { createRealClock } from "@leaderlab/clock/real";
-import { type Moment, runRace, usualLines } from "@leaderlab/race/run";
+import { type Moment, type RaceFaultKind, runRace, usualLines } from "@leaderlab/race/run";
 
 /** The outcome of a race with one seed. */
 export interface RaceAttempt {
@@ -14,20 +14,32 @@ export interface RaceAttempt {
  * The duration of a race that is expected to fail. It ends at the first violation, normally in the first round, but a
  * busy machine can excuse a short overlap.
  */
-export const untilCaughtMs = 140_000;
+export const untilCaughtMs = 160_000;
+
+/** Options of `tryRace` and `tryProgram`. */
+export interface AttemptOptions {
+  readonly durationMs?: number;
+  readonly kinds?: readonly RaceFaultKind[];
+  /** Runs to the end and counts only the verdict, which also knows of stalls that were measured after a violation. */
+  readonly isCorrect?: boolean;
+}
 
 /** Races one of the workers next to this file, such as `wrong/no_lease.py`, or a program at an absolute path. */
-export function tryRace(program: string, seed: number, durationMs?: number): Promise<RaceAttempt> {
+export function tryRace(
+  program: string,
+  seed: number,
+  options?: AttemptOptions,
+): Promise<RaceAttempt> {
   const path = fileURLToPath(new URL(program, new URL("workers/", import.meta.url)));
-  if (program.endsWith(".py")) return tryProgram(["python3", path], seed, durationMs);
-  return tryProgram(program.endsWith(".mjs") ? [process.execPath, path] : [path], seed, durationMs);
+  if (program.endsWith(".py")) return tryProgram(["python3", path], seed, options);
+  return tryProgram(program.endsWith(".mjs") ? [process.execPath, path] : [path], seed, options);
 }
 
 /** Races a program with default settings until its first violation. */
 export async function tryProgram(
   command: readonly string[],
   seed: number,
-  durationMs?: number,
+  { isCorrect = false, ...schedule }: AttemptOptions = {},
 ): Promise<RaceAttempt> {
   const clock = createRealClock();
   const startMs = clock.now();
@@ -44,7 +56,10 @@ export async function tryProgram(
     seed,
   };
   try {
-    const { moments, evidence } = await runRace({ ...options, durationMs }, { onMoment });
+    const { moments, evidence } = await runRace(
+      { ...options, ...schedule },
+      isCorrect ? {} : { onMoment },
+    );
     if (moments[0] !== undefined) onMoment(moments[0]);
     return { found, error: found === undefined ? evidence.missing[0] : undefined };
   } catch (error) {

@@ -8,7 +8,7 @@ import etcd3gw
 
 TTL = 3
 # Allows for clock drift and for work that has only just started.
-MARGIN = 0.7
+MARGIN = 1.2
 
 host, port = os.environ["ETCD_ENDPOINTS"].split(",")[0].split(":")
 

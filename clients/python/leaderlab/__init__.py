@@ -1,4 +1,4 @@
-"""Tests programs that elect a leader through etcd.
+"""Tests programs that elect a leader through etcd, or through a server of your own.
 
 A `Lab` is an in-memory etcd whose clock and links the test controls. It runs copies of a program, each with its own
 link to etcd, injects faults, and checks that two copies never work at once.
@@ -8,6 +8,7 @@ from __future__ import annotations
 
 import json
 import os
+import re
 import shutil
 import signal
 import tempfile
@@ -17,8 +18,9 @@ import urllib.error
 import urllib.request
 from typing import Any, Callable
 
+from ._backend import BackendLink, check_reachable, split_backend_flag
 from ._process import ProcessGroup
-from ._verdict import MIN_OVERLAP_SECONDS, Event, History, InconclusiveError, judge
+from ._verdict import MIN_OVERLAP_SECONDS, Event, History, InconclusiveError, Rules, judge
 
 __all__ = ["Copy", "InconclusiveError", "Lab", "LabError"]
 
@@ -68,20 +70,45 @@ class Lab:
     control API, for `leaderlab fault --api` and similar commands.
     """
 
-    def __init__(self, *flags: str, limit: float = 30) -> None:
+    def __init__(
+        self,
+        *flags: str,
+        limit: float = 30,
+        backend: str | None = None,
+        ttl: float = 3,
+        allow_freeze_overlap: bool = False,
+    ) -> None:
         """Start etcd. The flags are passed to `leaderlab etcd`, and `limit` is the timeout of `wait_for` in seconds.
 
         It runs the leaderlab on PATH, or else the version that npm has installed for the current directory.
+
+        With `backend`, or the flag --backend, it starts nothing, and gives each copy a link to the server at that
+        host:port, such as Redis or Postgres. `advance`, `endpoint` and `control` are then not available.
+
+        `ttl` is how many seconds a copy may take to notice that it has lost its lock, after `half_open` on a backend or
+        after a freeze. The latter needs `allow_freeze_overlap`, and is how client-go's leader behaves.
         """
+        flag_value, other_flags = split_backend_flag(flags)
+        self._backend = flag_value if backend is None else backend
+        self._rules = Rules(self._backend is not None, ttl, allow_freeze_overlap)
+        self._links: dict[str, BackendLink] = {}
         self.limit = limit
         self._copies: list[Copy] = []
         self._active_cuts: dict[str, str] = {}  # Fault IDs by link name.
         self._cut_links: list[str] = []
         self._postponed: tuple[str, str] | None = None  # The arguments of a `never_two` call that `close` must repeat.
+        if self._backend is not None:
+            if other_flags:
+                raise LabError(f"{other_flags[0]} is a flag of the built-in server. Leave it out, or the backend.")
+            try:
+                check_reachable(self._backend)
+            except OSError as error:
+                raise LabError(str(error)) from None
+            return
         self._folder = tempfile.TemporaryDirectory(prefix="leaderlab-")
         ready_file = os.path.join(self._folder.name, "ready.json")
         command = [
-            *(["leaderlab"] if shutil.which("leaderlab") else ["npx", "--no", "leaderlab"]),
+            *_leaderlab_command(),
             "etcd",
             "--control=0",
             f"--ready-file={ready_file}",
@@ -123,24 +150,42 @@ class Lab:
         finally:
             for copy in self._copies:
                 copy.kill()
-            self._server.stop(signal.SIGTERM)
-            self._folder.cleanup()
+            for link in self._links.values():
+                link.close()
+            if self._backend is None:
+                self._server.stop(signal.SIGTERM)
+                self._folder.cleanup()
 
     def address(self, name: str) -> str:
-        """Open a named link to etcd and return its host:port, or one for each member separated by commas."""
-        return ",".join(self._request("POST", "programs", {"name": name})["endpoints"])
+        """Open a named link to the server and return its host:port, or one for each member separated by commas."""
+        if self._backend is None:
+            return ",".join(self._request("POST", "programs", {"name": name})["endpoints"])
+        if name in self._links:
+            raise LabError(f"there is a link {name} already")
+        try:
+            self._links[name] = BackendLink(_leaderlab_command(), name, self._backend)
+        except OSError as error:
+            raise LabError(str(error)) from None
+        return self._links[name].address
 
     def cut(self, name: str) -> None:
         """Partition the named link. Its connections stay open, but nothing gets through."""
+        self._inject(name, "blackhole")
+
+    def half_open(self, name: str) -> None:
+        """Close only the server's side of the named link's open connections. It replaces a `cut`."""
+        self._inject(name, "halfOpen")
+
+    def _inject(self, name: str, kind: str) -> None:
         self.heal(name)
-        fault = {"kind": "blackhole", "link": f"{name}:etcd"}
-        self._active_cuts[name] = self._request("POST", "faults", fault)["id"]
+        fault = {"kind": kind, "link": f"{name}:{self._server_name}"}
+        self._active_cuts[name] = self._request("POST", "faults", fault, link=name)["id"]
         self._cut_links.append(name)
 
     def heal(self, name: str) -> None:
-        """Undo `cut`."""
+        """Undo `cut` or `half_open`."""
         if name in self._active_cuts:
-            self._request("DELETE", f"faults/{self._active_cuts.pop(name)}")
+            self._request("DELETE", f"faults/{self._active_cuts.pop(name)}", link=name)
 
     def advance(self, seconds: float) -> None:
         """Move etcd's clock forward, so that leases expire. The copies' clocks are not affected."""
@@ -154,11 +199,24 @@ class Lab:
         The copy gets etcd's address in ETCD_ENDPOINTS and in place of {etcd} in its arguments, and its name in LAB_NAME
         and in place of {name}. This waits up to 10 seconds for a key with a lease to appear, so that the first copy
         becomes the leader.
+
+        With a backend, the address is in LAB_BACKEND, {backend}, {backend-host} and {backend-port}, and this waits up
+        to 10 seconds for the copy to connect. Call `wait_for` to be sure that it leads.
         """
         copy = Copy(self, f"copy-{len(self._copies) + 1}", command)
         self._copies.append(copy)
-        _wait_until(10, lambda: copy.has_ended or any(lease["keys"] for lease in self._request("GET", "etcd/leases")))
+        _wait_until(10, lambda: copy.has_ended or self._has_started(copy.name))
         return copy
+
+    def _has_started(self, name: str) -> bool:
+        if self._backend is not None:
+            return self._was_link_used(name)
+        return any(lease["keys"] for lease in self._request("GET", "etcd/leases"))
+
+    @property
+    def _server_name(self) -> str:
+        """The second half of a link's name, and the name of the server's placeholder."""
+        return "etcd" if self._backend is None else "backend"
 
     def never_two(self, begins: str, ends: str = "") -> str:
         """Raise AssertionError if two copies have ever worked at once. Otherwise return what was exercised.
@@ -190,16 +248,25 @@ class Lab:
                     f"inconclusive: {copy.name} printed so much that its first lines were dropped. Make it log less."
                 )
         used_links = {name for name in {*events, *self._cut_links} if self._was_link_used(name)}
-        return judge(History(now, events, self._cut_links, used_links), begins, ends)
+        return judge(History(now, events, self._cut_links, used_links), begins, ends, self._rules)
 
     def _was_link_used(self, name: str) -> bool:
         # "*" is a partition of every link.
-        return name == "*" or self._request("GET", f"programs/{name}")["acceptedConnections"] > 0
+        path = f"programs/{name}" if self._backend is None else "traffic"
+        return name == "*" or self._request("GET", path, link=name)["acceptedConnections"] > 0
 
-    def _request(self, method: str, path: str, body: object = None) -> Any:
+    def _request(self, method: str, path: str, body: object = None, link: str | None = None) -> Any:
+        if self._backend is None:
+            control = self.control
+        elif link is None:
+            raise LabError("this needs control of the server, which a lab with a backend does not have")
+        elif link not in self._links:
+            raise LabError(f"there is no link {link}. Open it with address or run first.")
+        else:
+            control = self._links[link].control
         data = None if body is None else json.dumps(body).encode()
         request = urllib.request.Request(
-            f"{self.control}/api/{path}", data, {"Content-Type": "application/json"}, method=method
+            f"{control}/api/{path}", data, {"Content-Type": "application/json"}, method=method
         )
         try:
             with _opener.open(request, timeout=60) as response:
@@ -217,10 +284,13 @@ class Copy:
         self._recording = _Recording()
         self.lines = self._recording.lines
         self._awaited = 0  # The number of lines that `wait_for` has consumed, including dropped ones.
-        etcd = lab.address(name)
+        address, server = lab.address(name), lab._server_name
+        host, _, port = address.split(",")[0].partition(":")
+        values = {server: address, f"{server}-host": host, f"{server}-port": port, "name": name}
+        variable = "ETCD_ENDPOINTS" if server == "etcd" else "LAB_BACKEND"
         self._process = ProcessGroup(
-            [word.replace("{etcd}", etcd).replace("{name}", name) for word in command],
-            {"ETCD_ENDPOINTS": etcd, "LAB_NAME": name, "PYTHONUNBUFFERED": "1"},
+            [re.sub(r"\{([a-z-]+)\}", lambda found: values.get(found[1], found[0]), word) for word in command],
+            {variable: address, "LAB_NAME": name, "PYTHONUNBUFFERED": "1"},
             self._recording.add,
         )
 
@@ -243,11 +313,19 @@ class Copy:
             time.sleep(0.01)
 
     def cut(self) -> None:
-        """Partition the copy from etcd. Its connections stay open, but nothing gets through."""
+        """Partition the copy from the server. Its connections stay open, but nothing gets through."""
         self._lab.cut(self.name)
 
+    def half_open(self) -> None:
+        """Close only the server's side of the copy's open connections, which releases a session lock without notice.
+
+        With a backend, `never_two` then gives the copy the lab's `ttl` to stop.
+        """
+        self._recording.add(Event(time.monotonic(), "half_opened"))
+        self._lab.half_open(self.name)
+
     def heal(self) -> None:
-        """End the partition after one more second, because the copy must stop working before it can reach etcd again."""
+        """Undo `cut` or `half_open` after one more second, because the copy must stop before it can reach the server."""
         time.sleep(1)
         self._lab.heal(self.name)
 
@@ -278,6 +356,10 @@ class Copy:
                 if text in self.lines[self._awaited - dropped - 1]:
                     return True
         return False
+
+
+def _leaderlab_command() -> list[str]:
+    return ["leaderlab"] if shutil.which("leaderlab") else ["npx", "--no", "leaderlab"]
 
 
 def _wait_until(timeout: float, is_done: Callable[[], bool]) -> None:

@@ -2,11 +2,14 @@
 
 from __future__ import annotations
 
+import contextlib
+import glob
 import os
 import signal
 import subprocess
 import threading
 import time
+import uuid
 from typing import IO, Callable, Iterator, Mapping, Sequence
 
 from ._verdict import Event
@@ -14,14 +17,20 @@ from ._verdict import Event
 # The number of bytes kept from each end of an overlong line.
 _KEPT_BYTES = 32 * 1024
 
+# Waits for its input to close. Then it kills the group $0, and each process that has the variable $1.
+_WATCHDOG_SCRIPT = """read -r _; kill -KILL "-$0"
+for file in $(grep -lz "^$1=" /proc/[0-9]*/environ); do pid=${file#/proc/}; kill -KILL "${pid%/*}"; done"""
+
 
 class ProcessGroup:
     """A process and its children, which are killed when it exits or when the test process dies."""
 
     def __init__(self, command: Sequence[str], env: Mapping[str, str], record: Callable[[Event], None]) -> None:
+        # The name of a variable that every descendant inherits.
+        self._marker = f"LEADERLAB_GROUP_{uuid.uuid4().hex}"
         self._popen = subprocess.Popen(
             command,
-            env={**os.environ, **env},
+            env={**os.environ, **env, self._marker: "1"},
             stdin=subprocess.DEVNULL,
             stdout=subprocess.PIPE,
             stderr=subprocess.STDOUT,
@@ -34,7 +43,7 @@ class ProcessGroup:
         self._record = record
         # The watchdog's stdin closes even if this process is killed, for example by a CI timeout.
         self._watchdog = subprocess.Popen(
-            ["/bin/sh", "-c", 'read -r _; kill -KILL "-$0"', str(self.pid)],
+            ["/bin/sh", "-c", _WATCHDOG_SCRIPT, str(self.pid), self._marker],
             stdin=subprocess.PIPE,
             stdout=subprocess.DEVNULL,
             stderr=subprocess.DEVNULL,
@@ -60,6 +69,11 @@ class ProcessGroup:
             os.killpg(self.pid, number)
         except (ProcessLookupError, PermissionError):  # macOS reports the latter for a group of zombies.
             pass
+        # On Linux, descendants that have left the group get the signal too. Their graceful shutdown is up to the program.
+        for path in glob.glob("/proc/[0-9]*/environ") if number != signal.SIGTERM else []:
+            with contextlib.suppress(OSError), open(path, "rb") as file:
+                if f"{self._marker}=".encode() in file.read():
+                    os.kill(int(path.split("/")[2]), number)
 
     def _read(self) -> None:
         assert self._popen.stdout is not None

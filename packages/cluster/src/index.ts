@@ -32,6 +32,11 @@ export {
   type ReadinessProbesParts,
   startReadinessProbes,
 } from "./clients/readiness-probes.ts";
+export {
+  type BackendLinks,
+  type BackendLinksOptions,
+  createBackendLinks,
+} from "./cluster/backend-links.ts";
 export { type ClusterOptions, type LabCluster, startCluster } from "./cluster/cluster.ts";
 export { createClusterCounterparty } from "./cluster/cluster-counterparty.ts";
 export { type ClusterNode, NodeStateError } from "./cluster/cluster-node.ts";

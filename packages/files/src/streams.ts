@@ -7,5 +7,5 @@
  * child.stdout.on("data", (chunk) => lines.push(chunk)).on("end", () => lines.end());
  * @module
  */
-export { LineSplitter } from "./line-splitter.ts";
+export { LineSplitter, type LineSplitterOptions } from "./line-splitter.ts";
 export { BodyTooLargeError, readBody } from "./read-body.ts";

@@ -1,7 +1,8 @@
 import { createRealClock } from "@leaderlab/clock/real";
 import { type LiveHarness, startLiveHarness } from "./live/live-harness.ts";
 import { pollWork, probeHttp } from "./live/poll-work.ts";
-import type { RacedProgram } from "./live/program-copy.ts";
+import type { RacedProgram } from "./live/raced-program.ts";
+import { RaceError } from "./model/race-error.ts";
 import type { LineSign } from "./model/work-lines.ts";
 import { conductRace } from "./schedule/conduct-race.ts";
 import type { RaceResult, ScheduleHooks, ScheduleOptions } from "./schedule/race-options.ts";
@@ -25,18 +26,23 @@ export interface RaceOptions extends ScheduleOptions {
   readonly program: RacedProgram;
   readonly copies: number;
   readonly sign: WorkSign;
+  /**
+   * The `HOST:PORT` of a server that holds the lock, such as Redis. Each copy gets its own link to it, in LAB_BACKEND
+   * and `{backend}`. Default: an etcd in this process.
+   */
+  readonly backend?: string | undefined;
 }
 
 /** Callbacks that report a race's progress. */
 export interface RaceHooks extends ScheduleHooks {
   /** Called for each line that a copy prints. */
   onLine?(copy: string, line: string): void;
-  /** Called with the harness once etcd is running, before the first copy starts. */
+  /** Called with the harness once the server is ready, before the first copy starts. */
   onStage?(harness: LiveHarness): void;
 }
 
 /**
- * Runs copies of a program against an etcd in this process, injects faults, and checks that exactly one copy works at
+ * Runs copies of a program against an etcd in this process or a backend, injects faults, and checks that exactly one copy works at
  * a time. Rejects with a RaceError if the program cannot be started or never works.
  *
  * @example
@@ -54,7 +60,11 @@ export async function runRace(
 ): Promise<Required<RaceResult>> {
   const { clock = createRealClock() } = hooks;
   const { lines, httpPath, key } = options.sign;
+  const { backend } = options;
+  if (backend !== undefined && key !== undefined)
+    throw new RaceError("--key cannot read a backend's keys. Use --begins, --http or LAB_WORK.");
   const harness = await startLiveHarness({
+    backend,
     lines,
     etcdMembers: options.etcdMembers,
     clock,

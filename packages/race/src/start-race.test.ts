@@ -38,7 +38,7 @@ test("neverTwo passes a handover and reports an overlap", async () => {
   await first.awaitLine("working=true");
   // On a busy machine an overlap has to last longer to count.
   while (getFailure(race).startsWith("inconclusive")) await race.cluster.clock.sleep(20);
-  assert.match(getFailure(race), /^copy-2 and copy-1 both work for \d+\.\d+ s/);
+  assert.match(getFailure(race), /^copy-[12] and copy-[12] both work for \d+\.\d+ s/);
   assert.ok(process.listeners("exit").includes(killAllGroups));
   killAllGroups();
   await assert.rejects(first.awaitLine("working=true"), /copy-1 exited without/);

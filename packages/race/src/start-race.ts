@@ -1,14 +1,17 @@
 import { type Clock, formatSeconds } from "@leaderlab/clock";
 import { createRealClock } from "@leaderlab/clock/real";
-import type { Cluster } from "@leaderlab/cluster";
+import type { Cluster, ClusterLink } from "@leaderlab/cluster";
 import { checkOptions, type OptionTable } from "@leaderlab/options";
 import { type LiveHarness, startLiveHarness } from "./live/live-harness.ts";
 import { killAllGroups } from "./live/process-group.ts";
 import { type ProgramCopy, toWorkEvent } from "./live/program-copy.ts";
+import type { Template } from "./live/raced-program.ts";
 import { isWorkSignal } from "./model/copy-event.ts";
 import { RaceError } from "./model/race-error.ts";
 import { type LineSign, quoteLastLines, usualLines } from "./model/work-lines.ts";
+import { defaultTtlMs } from "./schedule/conduct-race.ts";
 import { assertNeverTwo } from "./verdict/never-two.ts";
+import type { Tolerances } from "./verdict/violations.ts";
 
 /** Options of `startRace`. */
 export interface StartRaceOptions {
@@ -16,6 +19,17 @@ export interface StartRaceOptions {
   readonly etcdMembers?: number;
   /** Extra environment variables for the copies. Values can contain `{etcd}`, `{name}`, `{port}` and `{work}`. */
   readonly env?: Readonly<Record<string, string>>;
+  /**
+   * The `HOST:PORT` of a server that holds the lock, such as Redis. Each copy gets its own link to it, in LAB_BACKEND
+   * and `{backend}`. Default: an etcd in this process.
+   */
+  readonly backend?: string;
+  /** Config files that are rendered into each copy's `{folder}`. `{template}` is the path of the first one. */
+  readonly templates?: readonly Template[];
+  /** How long a copy may take to notice that it has lost its lock, after `halfOpen` or an allowed freeze. Default: 3,000. */
+  readonly ttlMs?: number;
+  /** Accepts a copy that works on for up to `ttlMs` after `wake`, as client-go's leader does. Default: false. */
+  readonly allowFreezeOverlap?: boolean;
 }
 
 /** Options of `awaitLine`. */
@@ -24,7 +38,7 @@ export interface AwaitLineOptions {
   readonly limitMs?: number;
 }
 
-/** One copy of a program, with its own link to etcd. */
+/** One copy of a program, with its own link to the server. */
 export interface RaceCopy {
   /** `copy-1`, `copy-2` and so on. */
   readonly name: string;
@@ -36,9 +50,9 @@ export interface RaceCopy {
    * previous call returned. Rejects with a RaceError on timeout, or if the process exits without printing it.
    */
   awaitLine(pattern: string | RegExp, options?: AwaitLineOptions): Promise<string>;
-  /** Partitions the copy from etcd. Its connections stay open, but nothing gets through. */
+  /** Partitions the copy from the server. Its connections stay open, but nothing gets through. */
   cut(): Promise<void>;
-  /** Ends the partition. */
+  /** Ends the partition, and resets the connections that `halfOpen` has left. */
   heal(): Promise<void>;
   /** Pauses the process with SIGSTOP. */
   freeze(): void;
@@ -52,9 +66,20 @@ export interface RaceCopy {
   start(): Promise<void>;
 }
 
-/** An etcd, and copies of programs that elect a leader through it. */
+/** A copy that `startRace` has started. */
+export interface LinkedRaceCopy extends RaceCopy {
+  /**
+   * Closes only the server's side of its open connections, which releases a session lock without notice. With a
+   * backend, `neverTwo` then gives the copy `ttlMs` to stop.
+   */
+  halfOpen(): Promise<void>;
+  /** Its link, for other faults such as `link.latency({ latencyMs: 200 })`. */
+  readonly link: ClusterLink;
+}
+
+/** Copies of programs that elect a leader through the built-in etcd or a backend. */
 export interface Race extends AsyncDisposable {
-  /** Gives access to other faults, such as `cluster.etcd.stop()` and `cluster.link("copy-1", "etcd").latency(…)`. */
+  /** Gives access to other faults, such as `cluster.etcd.stop()` and `cluster.link("copy-1", "etcd").latency(…)`. Throws if the race has a backend. */
   readonly cluster: Cluster;
   /** A summary of the last successful `neverTwo`, such as `copies: 2, partitions: 1, handovers: 1`. */
   readonly evidence?: string | undefined;
@@ -78,7 +103,19 @@ export interface Race extends AsyncDisposable {
   stop(): Promise<void>;
 }
 
-const optionTable: OptionTable<StartRaceOptions> = { etcdMembers: true, env: true } as never;
+/** A race that `startRace` has started. */
+export interface RunningRace extends Race {
+  run(program: string, ...args: string[]): Promise<LinkedRaceCopy>;
+}
+
+const optionTable: OptionTable<StartRaceOptions> = {
+  etcdMembers: true,
+  env: true,
+  backend: true,
+  templates: true,
+  ttlMs: true,
+  allowFreezeOverlap: true,
+} as never;
 const defaultLineTimeoutMs = 30_000;
 
 /**
@@ -93,18 +130,27 @@ const defaultLineTimeoutMs = 30_000;
  * await second.awaitLine("working=true");
  * race.neverTwo();
  */
-export async function startRace(options: StartRaceOptions = {}): Promise<Race> {
+export async function startRace(options: StartRaceOptions = {}): Promise<RunningRace> {
   checkOptions("startRace", options, optionTable);
   const clock = createRealClock();
-  const { etcdMembers = 1, env = {} } = options;
+  const {
+    etcdMembers = 1,
+    env = {},
+    backend,
+    templates,
+    ttlMs = defaultTtlMs,
+    allowFreezeOverlap,
+  } = options;
+  const tolerances = { ttlMs, allowFreezeOverlap };
   if (!process.listeners("exit").includes(killAllGroups)) process.on("exit", killAllGroups);
-  const harness = await startLiveHarness({ etcdMembers, clock });
+  const harness = await startLiveHarness({ etcdMembers, backend, clock });
   let evidence: string | undefined;
   let stopped: Promise<void> | undefined;
   let postponedMarkers: LineSign | undefined;
   const close = async () => {
     try {
-      if (postponedMarkers !== undefined) evidence = checkNeverTwo(harness, postponedMarkers);
+      if (postponedMarkers !== undefined)
+        evidence = checkNeverTwo(harness, postponedMarkers, tolerances);
     } finally {
       await harness.close();
     }
@@ -114,20 +160,22 @@ export async function startRace(options: StartRaceOptions = {}): Promise<Race> {
     return stopped;
   };
   return {
-    cluster: harness.cluster,
+    get cluster() {
+      return harness.cluster;
+    },
     get evidence() {
       return evidence;
     },
     async run(...command) {
-      const copy = await harness.addCopy({ command, env });
+      const copy = await harness.addCopy({ command, env, templates });
       await copy.start();
-      return createRaceCopy(copy, clock);
+      return createRaceCopy(copy, harness, clock);
     },
     neverTwo(begins = usualLines.begins, ends = usualLines.ends) {
       const markers = { begins, ends };
       postponedMarkers =
         stopped === undefined && shouldPostponeCheck(harness, markers) ? markers : undefined;
-      if (postponedMarkers === undefined) evidence = checkNeverTwo(harness, markers);
+      if (postponedMarkers === undefined) evidence = checkNeverTwo(harness, markers, tolerances);
     },
     stop,
     [Symbol.asyncDispose]: stop,
@@ -144,7 +192,11 @@ function shouldPostponeCheck({ copies, record }: LiveHarness, markers: LineSign)
   );
 }
 
-function checkNeverTwo({ copies, record }: LiveHarness, markers: LineSign): string {
+function checkNeverTwo(
+  { copies, record, backend }: LiveHarness,
+  markers: LineSign,
+  tolerances: Tolerances,
+): string {
   const { lags, isTruncated, rejectedReport, nowMs } = record;
   const lineEvents = copies.flatMap(({ name, lines }) =>
     lines.flatMap((line) => toWorkEvent(name, line, markers) ?? []),
@@ -152,6 +204,8 @@ function checkNeverTwo({ copies, record }: LiveHarness, markers: LineSign): stri
   return assertNeverTwo({
     // A copy's last lines have the same timestamp as its exit, and must sort before it.
     events: [...lineEvents, ...record.events],
+    ...tolerances,
+    backend,
     lags,
     isTruncated,
     rejectedReport,
@@ -166,10 +220,17 @@ function checkNeverTwo({ copies, record }: LiveHarness, markers: LineSign): stri
   });
 }
 
-function createRaceCopy(copy: ProgramCopy, clock: Clock): RaceCopy {
+function createRaceCopy(
+  copy: ProgramCopy,
+  { record, backend }: LiveHarness,
+  clock: Clock,
+): LinkedRaceCopy {
   let nextLine = 0;
+  const halfOpenUndos: (() => Promise<void>)[] = [];
+  const undoHalfOpen = () => Promise.all(halfOpenUndos.splice(0).map((undo) => undo()));
   return {
     name: copy.name,
+    link: copy.link,
     get output() {
       return copy.lines.map(({ text }) => text);
     },
@@ -205,7 +266,12 @@ function createRaceCopy(copy: ProgramCopy, clock: Clock): RaceCopy {
         search();
       }),
     cut: () => copy.cut(),
-    heal: () => copy.heal(),
+    async halfOpen() {
+      await undoHalfOpen();
+      if (backend !== undefined) record.add(copy.name, { kind: "deposed" });
+      halfOpenUndos.push(await copy.halfOpen());
+    },
+    heal: async () => void (await Promise.all([copy.heal(), undoHalfOpen()])),
     freeze: () => copy.freeze(),
     wake: () => copy.wake(),
     kill: () => copy.kill(),

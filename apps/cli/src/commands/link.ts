@@ -30,6 +30,7 @@ const flags = {
     help: "The random seed for jitter. Default: random.",
     read: integerBetween(0, 0xffff_ffff),
   }),
+  raw: toggle("Never parse the traffic as etcd's gRPC. Use it for any other protocol."),
   json: toggle("Print the addresses as one JSON object."),
 };
 
@@ -39,6 +40,7 @@ interface LinkOptions {
   readonly to: Address;
   readonly controlPort: number;
   readonly seed: number | undefined;
+  readonly readsGrpc: boolean;
   readonly isJson: boolean;
 }
 
@@ -49,13 +51,13 @@ const linkCommandLine: CommandLine<typeof flags, LinkOptions> = {
     "A TCP proxy that injects faults between any two programs, such as a real lnd and a real etcd. Point the client at --listen. Traffic passes unchanged until you add a fault with `leaderlab fault --api http://127.0.0.1:5171`.",
   flags,
   examples: ["--listen 127.0.0.1:12379 --to 127.0.0.1:2379"],
-  read({ listen, to, name, control, seed, json }) {
+  read({ listen, to, name, control, seed, raw, json }) {
     if (listen === undefined || to === undefined) {
       throw new UsageError(
         "--listen and --to are required, such as --listen 127.0.0.1:12379 --to 127.0.0.1:2379",
       );
     }
-    return { listen, to, name, controlPort: control, seed, isJson: json };
+    return { listen, to, name, controlPort: control, seed, readsGrpc: !raw, isJson: json };
   },
 };
 
@@ -69,6 +71,7 @@ export const runLink = defineCommand(linkCommandLine, async (options, terminal) 
       listen,
       to,
       control: { host: "127.0.0.1", port: options.controlPort },
+      readsGrpc: options.readsGrpc,
       clock: terminal.clock,
       random: seed === undefined ? terminal.random : createSeededRandom(seed),
     });

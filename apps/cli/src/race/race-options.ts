@@ -3,12 +3,14 @@ import {
   placeholders,
   type RaceOptions,
   raceFaultKinds,
+  serverFaultKinds,
   usualLines,
 } from "@leaderlab/race/run";
 import type { CommandLine } from "../command-line/command-line.ts";
 import {
   anyString,
   duration,
+  type FlagValues,
   flag,
   integerBetween,
   oneOf,
@@ -26,6 +28,7 @@ export interface RaceCommandOptions {
   readonly seed: number | undefined;
   /** The time limit for rerunning a failed race with fewer faults. */
   readonly shrinkMs: number;
+  readonly templatePaths: readonly string[];
   readonly timelinePath: string | undefined;
   readonly showsOutput: boolean;
   readonly isJson: boolean;
@@ -41,9 +44,14 @@ const flags = {
     initial: "3",
     read: integerBetween(2, 20),
   }),
+  backend: flag({
+    placeholder: "HOST:PORT",
+    help: "Race against this server, such as Redis, Postgres or a Kubernetes API server. Each copy gets its own link to it, in LAB_BACKEND and {backend}. Faults that need control of the server are skipped.",
+    read: anyString,
+  }),
   for: flag({
     placeholder: "D",
-    help: "How long to race after the first copy starts working, such as 1m. Default: one round of all faults, which takes about ten times the TTL.",
+    help: "How long to race after the first copy starts working, such as 1m. Default: one round of all faults, which takes about twenty times the TTL.",
     read: duration,
   }),
   begins: flag({
@@ -71,6 +79,11 @@ const flags = {
     help: "An extra environment variable for the program: ETCD_URL=http://{etcd}.",
     read: readVariable,
   }),
+  template: repeatedFlag({
+    placeholder: "FILE",
+    help: "A config file with placeholders, which is rendered into each copy's {folder}. An argument that equals FILE becomes the path of the rendered file, as does {template}.",
+    read: anyString,
+  }),
   "real-lnd": flag({
     placeholder: "PATH",
     help: "Race copies of this lnd, with the flags that an election needs. Extra lnd flags go after --.",
@@ -78,7 +91,7 @@ const flags = {
   }),
   faults: flag({
     placeholder: "KINDS",
-    help: `The faults to inject, separated by commas: ${raceFaultKinds.join(", ")}. A pass needs each of them to take effect.`,
+    help: `The faults to inject, separated by commas: ${raceFaultKinds.join(", ")}. A pass needs each of them to take effect. Default: all but deleteKey.`,
     read: (text, name) => text.split(",").map((kind) => oneOf(raceFaultKinds)(kind, name)),
   }),
   seed: flag({
@@ -99,9 +112,12 @@ const flags = {
   }),
   ttl: flag({
     placeholder: "D",
-    help: "The timeout of the program's lock, which the faults must outlast. Default: the longest TTL of its leases, or 3s if it has none.",
+    help: "The timeout of the program's lock, which the faults must outlast. Default: the longest TTL of its leases, or 3s if it has none or there is a --backend.",
     read: duration,
   }),
+  "allow-freeze-overlap": toggle(
+    "Accept a copy that works on for up to one TTL after a freeze, as client-go's leader does by design. Only fencing prevents that.",
+  ),
   "start-timeout": flag({
     placeholder: "D",
     help: "How long the first copy may take to start working, and a periodic job to run again.",
@@ -127,11 +143,13 @@ const flags = {
 export const raceCommandLine: CommandLine<typeof flags, RaceCommandOptions> = {
   name: "race",
   forms: ["[flags] -- PROGRAM [ARG ...]", "--real-lnd PATH [flags] [-- LNDFLAG ...]"],
-  about: `Runs copies of any program that elects a leader through etcd, injects faults, and reports whenever two copies work at once, or none works although one could. Each copy gets its own etcd address in ETCD_ENDPOINTS. Its arguments can contain ${placeholders.join(", ")}.\nA POST to the URL in LAB_WORK also counts as work. Its body can name the run of a job and carry a fencing token, {"job": "backup-12:00", "token": 17}, so that duplicate runs and stale tokens are reported.`,
+  about: `Runs copies of any program that elects a leader through etcd or through a --backend of yours, injects faults, and reports whenever two copies work at once, or none works although one could. Each copy gets its own etcd address in ETCD_ENDPOINTS. Its arguments can contain ${placeholders.join(", ")}, and {port-2} to {port-9} for further ports.\nA POST to the URL in LAB_WORK also counts as work. Its body can name the run of a job and carry a fencing token, {"job": "backup-12:00", "token": 17}, so that duplicate runs and stale tokens are reported.`,
   flags,
   examples: [
     "-- ./worker",
     "--begins 'became leader' --ends 'lost leadership' -- python3 worker.py",
+    "--backend 127.0.0.1:6379 --ttl 3s -- ./worker --redis {backend}",
+    "--template patroni.yml --http /leader -- patroni patroni.yml",
   ],
   notes: "Exit code 0: pass, which is not a proof; 1: fail; 2: inconclusive, or bad input.",
   allowPositionals: true,
@@ -156,8 +174,11 @@ export const raceCommandLine: CommandLine<typeof flags, RaceCommandOptions> = {
     if (values.ends !== undefined && values.begins === undefined) {
       throw new UsageError("--ends needs --begins: the line that marks the start of work");
     }
+    if (values.backend !== undefined) checkBackendFlags(values);
     return {
       race: {
+        backend: values.backend,
+        allowFreezeOverlap: values["allow-freeze-overlap"],
         program: { command, env: Object.fromEntries(values.env) },
         copies: values.copies,
         etcdMembers: values["etcd-members"],
@@ -174,12 +195,29 @@ export const raceCommandLine: CommandLine<typeof flags, RaceCommandOptions> = {
       },
       seed: values.seed,
       shrinkMs,
+      templatePaths: values.template,
       timelinePath: values.timeline,
       showsOutput: values.output,
       isJson: values.json,
     };
   },
 };
+
+function checkBackendFlags(values: FlagValues<typeof flags>): void {
+  const conflict = [
+    values["etcd-members"] !== 1 && "--etcd-members",
+    values["real-lnd"] !== undefined && "--real-lnd",
+    values.key !== undefined && "--key",
+  ].find((name) => name !== false);
+  if (conflict !== undefined)
+    throw new UsageError(`${conflict} needs the built-in server. Leave it out, or --backend.`);
+  if (values.faults?.every((kind) => serverFaultKinds.includes(kind))) {
+    const possible = raceFaultKinds.filter((kind) => !serverFaultKinds.includes(kind));
+    throw new UsageError(
+      `these --faults need control of the server. With --backend, choose from ${possible.join(", ")}.`,
+    );
+  }
+}
 
 interface SignalFlags {
   readonly begins: string | RegExp | undefined;

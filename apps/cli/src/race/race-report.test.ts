@@ -136,3 +136,15 @@ test("faults are called sufficient only after a rerun", () => {
     );
   }
 });
+
+test("an overlap after a freeze is explained, and accepted overlaps are listed", () => {
+  const afterFreeze = { ...overlap, kind: "afterFreeze" } as const;
+  assert.match(
+    renderRace(finished({ verdict: "fail", moments: [afterFreeze] })),
+    /both work after a wakes up.*\n.*client-go.*Only fencing.*Pass --allow-freeze-overlap/,
+  );
+  assert.match(
+    renderRace(finished({ evidence: { ...evidence, acceptedOverlaps: [afterFreeze] } })),
+    /^Apart from the accepted overlaps, .*^Accepted: a and b both work after a wakes up, for 10\.25 s/ms,
+  );
+});

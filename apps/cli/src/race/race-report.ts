@@ -1,8 +1,10 @@
 import { formatSeconds } from "@leaderlab/clock";
 import {
   causeOf,
-  describeFault,
-  describeMoment,
+  describeInjection,
+  describeViolation,
+  findAdvice,
+  getServerNames,
   type RaceResult,
   type SmallestRace,
 } from "@leaderlab/race/run";
@@ -11,6 +13,8 @@ import {
 export interface FinishedRace {
   readonly seed: number;
   readonly copies: number;
+  /** The address of the user's server. Undefined for the built-in etcd. */
+  readonly backend?: string | undefined;
   readonly result: Required<RaceResult>;
   /** Undefined unless the race failed and was rerun with fewer faults. */
   readonly smallest: SmallestRace | undefined;
@@ -31,12 +35,14 @@ const wasMachineBusy = ({ lateMs, ranMs }: RaceResult) => lateMs >= ranMs * busy
 
 /** Renders the report as text. */
 export function renderRace(race: FinishedRace): string {
-  const { seed, copies, result } = race;
+  const { seed, copies, result, backend } = race;
   const { faults, ranMs, ttlMs } = result;
-  const ttl = ttlMs === undefined ? "no leases" : `TTL ${formatSeconds(ttlMs)}`;
+  const unknownTtl = backend === undefined ? "no leases" : "TTL assumed to be 3 s";
+  const ttl = ttlMs === undefined ? unknownTtl : `TTL ${formatSeconds(ttlMs)}`;
   return [
     `${copies} copies for ${formatSeconds(ranMs, 1)}, ${pluralize(faults.length, "fault")}, ${ttl}, seed ${seed}`,
     ...renderVerdict(race),
+    ...renderNotes(race),
     ...listWarnings(race).map((warning) => `Warning: ${warning}`),
     "",
   ].join("\n");
@@ -44,13 +50,14 @@ export function renderRace(race: FinishedRace): string {
 
 /** Renders the report as JSON. Version 1 of the format may gain fields, but never loses any. */
 export function renderRaceJson(race: FinishedRace): string {
-  const { seed, copies, result, smallest } = race;
+  const { seed, copies, result, smallest, backend } = race;
   const { verdict, evidence, moments, faults, ranMs, ttlMs } = result;
   return JSON.stringify({
     version: 1,
     verdict,
     seed,
     copies,
+    backend,
     ranMs: Math.round(ranMs),
     ttlMs: ttlMs ?? null,
     moments: moments.map((violation) => ({
@@ -89,10 +96,10 @@ export function renderAbortedRaceJson(seed: number, copies: number, reason: stri
   });
 }
 
-function renderVerdict({ result, smallest, seed }: FinishedRace): readonly string[] {
+function renderVerdict({ result, smallest, seed, backend }: FinishedRace): readonly string[] {
   const { verdict, evidence, faults, longestGapMs } = result;
   if (verdict === "fail")
-    return [...renderViolations(result), ...renderShrinkResult(smallest, seed)];
+    return [...renderViolations(result, backend), ...renderShrinkResult(smallest, seed)];
   if (verdict === "inconclusive")
     return evidence.missing.map((reason) => `Inconclusive: ${reason}`);
   const { confirmedFaults, handovers, namedJobs, untestedFaults } = evidence;
@@ -108,19 +115,22 @@ function renderVerdict({ result, smallest, seed }: FinishedRace): readonly strin
   ];
   return [
     `Pass: ${exercised.join("; ")}.`,
-    `Two copies never worked at once, and work never stopped for more than ${formatSeconds(longestGapMs, 1)} while a copy could reach etcd.`,
+    `${evidence.acceptedOverlaps ? "Apart from the accepted overlaps, two" : "Two"} copies never worked at once, and work never stopped for more than ${formatSeconds(longestGapMs, 1)} while a copy could reach ${getServerNames(backend).server}.`,
     `Tested: ${[...kinds].filter((kind) => !untestedFaults.includes(kind)).join(", ")}.${untestedFaults.length > 0 ? ` Not tested: ${untestedFaults.join(", ")}.` : ""}`,
     caveat,
   ];
 }
 
-function renderViolations({ moments, faults }: RaceResult): readonly string[] {
+function renderViolations(
+  { moments, faults }: RaceResult,
+  backend: string | undefined,
+): readonly string[] {
   const rows = moments.slice(0, maxListedViolations).map((violation) => {
     const cause = causeOf(violation, faults);
     return {
       time: formatSeconds(violation.fromMs, 1).padStart(7),
-      description: `${describeMoment(violation)}, for ${formatSeconds(violation.toMs - violation.fromMs, 2)}`,
-      reason: cause === undefined ? "no fault before it" : describeFault(cause, cause.fromMs),
+      description: `${describeViolation(violation, backend)}, for ${formatSeconds(violation.toMs - violation.fromMs, 2)}`,
+      reason: cause === undefined ? "no fault before it" : describeInjection(cause, backend),
     };
   });
   const width = Math.max(...rows.map(({ description }) => description.length));
@@ -145,6 +155,34 @@ function renderShrinkResult(smallest: SmallestRace | undefined, seed: number): r
     `${smallest.isTried ? shrinkSummary : "The faults before it (not confirmed by a rerun)"}: ${kinds.join(", ")}`,
     `To repeat: leaderlab race --seed ${seed}${faultsFlag} …`,
   ];
+}
+
+/** Explains what the verdict leaves out, and the findings that need an explanation. */
+function renderNotes({ result, backend }: FinishedRace): readonly string[] {
+  const { moments, faults, evidence } = result;
+  const { acceptedOverlaps = [], skippedFaults = [], repeatedFaults = 0 } = evidence;
+  const afterFreeze = moments.find(({ kind }) => kind === "afterFreeze");
+  const advice = afterFreeze && findAdvice(afterFreeze, undefined);
+  const accepted = acceptedOverlaps.slice(0, maxListedViolations).map((overlap) => {
+    const cause = causeOf(overlap, faults);
+    const reason = cause === undefined ? "" : `; ${describeInjection(cause, backend)}`;
+    return `Accepted: ${describeViolation(overlap, backend)}, for ${formatSeconds(overlap.toMs - overlap.fromMs, 2)}${reason}.`;
+  });
+  const skipped = [...new Set(skippedFaults.map(({ reason }) => reason))].map((reason) => {
+    const names = skippedFaults.filter((fault) => fault.reason === reason).map(({ name }) => name);
+    return `Skipped, because each ${reason}: ${names.join(", ")}.`;
+  });
+  return [
+    advice && `${advice.likelyCause} ${advice.usualFix} Pass --allow-freeze-overlap to accept it.`,
+    ...accepted,
+    accepted.length > 0 &&
+      "A copy cannot know at once that it has lost its lock. Only fencing tokens make such an overlap safe.",
+    evidence.hasSessionLock &&
+      "The lock lasts as long as its connection: while its holder was partitioned or frozen, no other copy could work. Set a session timeout on the server to limit that.",
+    repeatedFaults > 0 &&
+      `${pluralize(repeatedFaults, "fault")} coincided with a stall of this machine, so the race repeated them and counted the repeats.`,
+    ...skipped,
+  ].filter((line) => typeof line === "string");
 }
 
 function listWarnings({ result, warnings }: FinishedRace): readonly string[] {

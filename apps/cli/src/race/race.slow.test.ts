@@ -1,5 +1,7 @@
 import assert from "node:assert/strict";
-import { existsSync, mkdtempSync, readFileSync, rmSync } from "node:fs";
+import { once } from "node:events";
+import { existsSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { type AddressInfo, createServer } from "node:net";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { after, test } from "node:test";
@@ -44,6 +46,44 @@ test("copies that all work are reported, with exit code 1, and recorded", async 
   assert.match(err, /^Looking for the fewest faults, for up to 30 s …$/m);
   assert.doesNotMatch(err, /The TTL is|stopped early|leads now/);
   assert.match(readFileSync(path, "utf8"), /"kind":"windowOpened","window":"overlap"/);
+  assert.match(err, /^Expect the race to take about 5 s\.$/m);
+});
+
+test("a race with a backend and a UTF-16 template is recorded, and nothing in its output mentions etcd", async (t) => {
+  const server = createServer((socket) => socket.on("error", () => {}).resume());
+  await once(server.listen(0, "127.0.0.1"), "listening");
+  t.after(() => server.close());
+  const backend = `127.0.0.1:${(server.address() as AddressInfo).port}`;
+  const [template, path] = [join(folder, "worker.json"), join(folder, "backend.jsonl")];
+  writeFileSync(template, '\ufeff{ "port": {backend-port} }', "utf16le");
+  const worker = `
+    import fs from "node:fs";
+    import net from "node:net";
+    const { port } = JSON.parse(fs.readFileSync(process.env.CONFIG, "utf8"));
+    net.connect(port, "127.0.0.1").on("error", () => {}).write("hi", () => console.log("working=true"));
+    net.createServer().listen(0, "127.0.0.1");
+  `;
+  const flags = ["--copies=2", "--for=8s", "--shrink=0s", "--backend", backend, "--timeline", path];
+  const config = ["--template", template, `--env=CONFIG=${template}`, "--env=PASSWORD=hunter2"];
+  const { ending, out, err } = await race(...flags, ...config, ...node(worker));
+  assert.deepEqual(ending, { code: 1 });
+  assert.match(out, /^Skipped, because each needs control of the server: restart, revoke, /m);
+  const recording = readFileSync(path, "utf8");
+  assert.doesNotMatch((out + err + recording).replaceAll(folder, ""), /etcd|hunter2/i);
+  const { race: recorded } = JSON.parse(recording.split("\n")[0] ?? "");
+  assert.deepEqual(
+    [recorded.backend.name, recorded.verdict, recorded.findings[0].title, recorded.output[0].text],
+    [backend, "fail", "Split brain", "working=true"],
+  );
+});
+
+test("a program that crashes or exits at once is reported as such", async () => {
+  const [crashed, exited] = await Promise.all([
+    race("--copies=2", "--", "sh", "-c", "ulimit -c 0; kill -SEGV $$"),
+    race("--copies=2", "--", "true"),
+  ]);
+  assert.match(crashed.err, /with SIGSEGV: it crashed/);
+  assert.match(exited.err, /with exit code 0\. The program must keep running/);
 });
 
 test("a program that does not use the etcd of the race is refused", async () => {
@@ -96,6 +136,10 @@ test("bad input is rejected with a hint", async () => {
     [["--faults=cut,fire", "--", "w"], "--faults takes cut, reset, slow"],
     [["--faults=memberAway", "--", "w"], "Pass --etcd-members 3."],
     [["--start-timeout=0s", "--", "w"], "--start-timeout takes a duration from 1s to 1h"],
+    [["--backend=127.0.0.1:1", "--faults=revoke", "--", "w"], "choose from cut, reset"],
+    [["--backend=127.0.0.1:1", "--key={name}", "--", "w"], "--key needs the built-in server"],
+    [["--template", join(folder, "missing"), "--", "w"], "--template: cannot read"],
+    [["--template=/dev/null", "--", "w"], "the program is never given /dev/null"],
     [["--env=URL", "--", "w"], "--env takes NAME=TEXT"],
     [
       ["--", join(folder, "missing")],

@@ -1,14 +1,10 @@
 import { formatSeconds } from "@leaderlab/clock";
-import { type Timeline, writeTimeline } from "@leaderlab/cluster";
 import { writeOutput } from "@leaderlab/files";
 import {
-  describeFault,
-  describeMoment,
-  followOnTimeline,
   killAllGroups,
   RaceError,
-  type RaceHooks,
   type RaceOptions,
+  RaceRecorder,
   runRace,
   type SmallestRace,
   shrinkRace,
@@ -22,10 +18,11 @@ import {
   type Terminal,
 } from "../terminal/terminal.ts";
 import type { RaceCommandOptions } from "./race-options.ts";
+import { reportProgress } from "./race-progress.ts";
 import { renderAbortedRaceJson, renderRace, renderRaceJson } from "./race-report.ts";
+import { readTemplates } from "./read-templates.ts";
+import { buildRepeatCommand } from "./repeat-command.ts";
 
-/** A TTL above this prints a hint, because one round of faults would take minutes. */
-const longTtlMs = 15_000;
 const exitCodes = { pass: 0, fail: 1, inconclusive: 2 } as const;
 
 /** Runs the race, reruns a failed one with fewer faults, and prints the report. */
@@ -38,7 +35,9 @@ export async function runRaces(
   if (problem !== undefined) throw new InputError(problem);
   const { clock, random } = terminal;
   const seed = options.seed ?? random.nextUint32() % 100_000;
-  const race = { ...options.race, seed };
+  const { program, backend } = options.race;
+  const templates = readTemplates(options.templatePaths, program);
+  const race = { ...options.race, seed, program: { ...program, templates } };
   const abortController = new AbortController();
   let receivedSignal: ShutdownSignal | undefined;
   terminal.onExit(killAllGroups);
@@ -48,26 +47,14 @@ export async function runRaces(
     abortController.abort();
   });
   const log = (line: string) => terminal.err(`${line}\n`);
-  let timeline: Timeline | undefined;
   try {
-    const result = await runRace(race, {
-      ...createProgressHooks(seed, options.showsOutput, log),
-      clock,
-      signal: abortController.signal,
-      onStage(harness) {
-        if (timelinePath !== undefined) followOnTimeline(harness, clock);
-        timeline = harness.cluster.timeline;
-      },
-    });
+    const { result, recorder } = await runAndRecord(
+      race,
+      options,
+      terminal,
+      abortController.signal,
+    );
     const warnings = listOptionWarnings(race);
-    if (timelinePath !== undefined && timeline !== undefined) {
-      await writeOutput(timelinePath, writeTimeline(timeline.events), clock).catch(
-        (error: Error) => {
-          warnings.push(`The timeline was not saved: ${error.message}`);
-          log(`--timeline: ${error.message}`);
-        },
-      );
-    }
     const failed = result.verdict === "fail";
     let smallest: SmallestRace | undefined;
     if (failed && shrinkMs > 0 && receivedSignal === undefined) {
@@ -76,7 +63,21 @@ export async function runRaces(
       smallest = await shrinkRace(race, result, { clock, signal: abortController.signal });
       timer.cancel();
     }
-    const finishedRace = { seed, copies: race.copies, result, smallest, warnings };
+    if (timelinePath !== undefined && recorder !== undefined) {
+      const reproduce = buildRepeatCommand(race, smallest);
+      const text = recorder.serialize({
+        result,
+        seed,
+        command: program.command,
+        smallest,
+        reproduce,
+      });
+      await writeOutput(timelinePath, text, clock).catch((error: Error) => {
+        warnings.push(`The timeline was not saved: ${error.message}`);
+        log(`--timeline: ${error.message}`);
+      });
+    }
+    const finishedRace = { backend, seed, copies: race.copies, result, smallest, warnings };
     if (receivedSignal !== undefined) log(`The race was stopped early by ${receivedSignal}.`);
     terminal.out(isJson ? `${renderRaceJson(finishedRace)}\n` : renderRace(finishedRace));
     return receivedSignal !== undefined && !failed
@@ -90,35 +91,45 @@ export async function runRaces(
   }
 }
 
-function createProgressHooks(
-  seed: number,
-  showsOutput: boolean,
-  log: (line: string) => void,
-): RaceHooks {
-  return {
-    onWork(ttlMs = 0) {
-      log(`A copy is working. Injecting faults with seed ${seed}.`);
-      if (ttlMs > longTtlMs) {
-        log(
-          `The TTL is ${formatSeconds(ttlMs)}, and a round of faults takes about ten times that. A TTL of 3 s keeps a race short.`,
-        );
-      }
-    },
-    onFault: (fault) => log(`  ${describeFault(fault, fault.fromMs)}`),
-    onMoment: (violation) =>
-      void log(`  ${describeMoment(violation)}, from ${formatSeconds(violation.fromMs, 1)} on`),
-    onLine(copy, line) {
-      if (showsOutput) log(`${copy} | ${line}`);
-    },
-  };
+/** Runs the race once and prints its progress. There is a recorder only if the options ask for a timeline. */
+async function runAndRecord(
+  race: RaceOptions,
+  { timelinePath, showsOutput }: RaceCommandOptions,
+  terminal: Terminal,
+  signal: AbortSignal,
+) {
+  const { clock } = terminal;
+  const log = (line: string) => terminal.err(`${line}\n`);
+  const { stop, ...progressHooks } = reportProgress(race, clock, log);
+  let recorder: RaceRecorder | undefined;
+  try {
+    const result = await runRace(race, {
+      ...progressHooks,
+      clock,
+      signal,
+      onStage(harness) {
+        if (timelinePath !== undefined)
+          recorder = new RaceRecorder(harness, race.sign.lines, clock);
+      },
+      onLine(copy, line) {
+        recorder?.addLine(copy, line);
+        if (showsOutput) log(`${copy} | ${line}`);
+      },
+    });
+    return { result, recorder };
+  } finally {
+    stop();
+    recorder?.stop();
+  }
 }
 
-function listOptionWarnings({ sign, kinds, etcdMembers }: RaceOptions): string[] {
+function listOptionWarnings({ sign, kinds, etcdMembers, backend }: RaceOptions): string[] {
   return [
     sign.key !== undefined &&
       "--key shows only the state of etcd. If the key expires with the copy's lease, a partitioned copy that keeps working goes unnoticed. Report the work to LAB_WORK as well.",
     kinds?.includes("memberAway") === true &&
       etcdMembers === 1 &&
+      backend === undefined &&
       "memberAway was skipped. It needs --etcd-members 3.",
   ].filter((warning) => typeof warning === "string");
 }

@@ -17,7 +17,7 @@ import (
 const (
 	ttl = 3 * time.Second
 	// Allows for clock drift and for work that has only just started.
-	margin = 700 * time.Millisecond
+	margin = 1200 * time.Millisecond
 )
 
 func main() {

@@ -8,6 +8,7 @@ import { dropKeepAlives } from "./kinds/drop-keep-alives.ts";
 import { dropWatchEvents } from "./kinds/drop-watch-events.ts";
 import { duplicate } from "./kinds/duplicate.ts";
 import { etcdDown } from "./kinds/etcd-down.ts";
+import { halfOpen } from "./kinds/half-open.ts";
 import { latency } from "./kinds/latency.ts";
 import { loss } from "./kinds/loss.ts";
 import { pause } from "./kinds/pause.ts";
@@ -38,6 +39,7 @@ export const faultKinds = {
   etcdDown,
   rpcError,
   rpcDelay,
+  halfOpen,
 };
 
 /**

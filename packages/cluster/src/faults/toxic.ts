@@ -43,6 +43,11 @@ export interface Toxic {
   readonly openJudge?: (random: Random) => Judge;
   /** Whether to reset open connections when the toxic is added, and new ones as they are opened. */
   readonly resetsConnections?: boolean;
+  /**
+   * Whether to close the server's side of the connections that are open when the toxic is added.
+   * Their clients are reset when it is removed. Only supported on sockets.
+   */
+  readonly closesServerSide?: boolean;
   /** Whether new connections are accepted and then left hanging. Default: false. */
   readonly holdsNewConnections?: boolean;
   /** How long to delay a FIN, in milliseconds. */

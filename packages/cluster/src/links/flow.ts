@@ -61,7 +61,7 @@ export class Flow {
       this.#isBlocked = false;
       this.#flush();
     });
-    sink.on("close", () => this.#finish());
+    sink.on("close", () => this.close());
     source.resume();
   }
 
@@ -81,6 +81,13 @@ export class Flow {
       entry.dueMs = undefined;
     }
     this.#flush();
+  }
+
+  /** Discards the queue and everything that the source sends from now on. */
+  close(): void {
+    this.#isClosed = true;
+    this.#timer?.cancel();
+    this.#clearQueue();
   }
 
   #push(payload: Entry["payload"]): void {
@@ -153,11 +160,5 @@ export class Flow {
     this.#queue.length = 0;
     this.#queuedBytes = 0;
     this.#isBlocked = false;
-  }
-
-  #finish(): void {
-    this.#isClosed = true;
-    this.#timer?.cancel();
-    this.#clearQueue();
   }
 }

@@ -42,6 +42,10 @@ export class LinkToxics {
     return this.#some(({ toxic }) => toxic.resetsConnections === true);
   }
 
+  get closesServerSide(): boolean {
+    return this.#some(({ toxic }) => toxic.closesServerSide === true);
+  }
+
   get holdsNewConnections(): boolean {
     return this.#some(({ toxic }) => toxic.holdsNewConnections === true);
   }
@@ -59,7 +63,7 @@ export class LinkToxics {
   }
 
   /** Calls `onHit` on every toxic that has the given property. */
-  reportHit(property: "resetsConnections" | "holdsNewConnections"): void {
+  reportHit(property: "resetsConnections" | "closesServerSide" | "holdsNewConnections"): void {
     for (const { toxic } of this.#toxics) if (toxic[property] === true) toxic.onHit?.();
   }
 

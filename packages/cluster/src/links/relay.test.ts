@@ -189,6 +189,23 @@ test("a slow close keeps a finished connection open for a while", async () => {
   await client.ended;
 });
 
+test("a half-open connection is closed for the server, silent for the client, and reset when healed", async () => {
+  await using bench = await startRelayHarness();
+  const { client, server } = await connected(bench);
+  const undo = bench.inject({ kind: "halfOpen" });
+  await server.ended;
+  client.socket.write("ping");
+  const fresh = await connected(bench);
+  bench.inject({ kind: "latency", latencyMs: 0 });
+  fresh.client.socket.write("new");
+  await fresh.server.bytes(3);
+  await bench.settled();
+  assert.deepEqual([server.received, client.hasEnded, client.socket.closed], ["", false, false]);
+  await undo();
+  assert.equal(await client.closed, "ECONNRESET");
+  assert.equal(fresh.client.socket.closed, false);
+});
+
 test("a partitioned link slows the sender down: its buffer is limited, and nothing is lost", async () => {
   await using bench = await startRelayHarness();
   const { client, server } = await connected(bench);

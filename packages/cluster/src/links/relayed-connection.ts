@@ -34,6 +34,9 @@ export class RelayedConnection {
   readonly #filter: GrpcFilter | undefined;
   #server: Socket | undefined;
   #flows: { readonly [direction in Direction]: Flow } | undefined;
+  /** The last seen value of `toxics.closesServerSide`. That toxic spares newer connections. */
+  #closesServerSide: boolean;
+  #isHalfOpen = false;
   /** Resolves when both sides are closed. */
   readonly closed: Promise<void>;
 
@@ -41,6 +44,7 @@ export class RelayedConnection {
     this.#options = options;
     const { client, toxics, clock } = options;
     this.#connectionToxics = new ConnectionToxics(toxics, options.random);
+    this.#closesServerSide = toxics.closesServerSide;
     if (options.readsGrpc) {
       this.#filter = new GrpcFilter({
         shouldDrop: (direction, content) =>
@@ -84,9 +88,19 @@ export class RelayedConnection {
 
   #toxicsChanged(): void {
     const { toxics, client } = this.#options;
+    const startsHalfOpen = toxics.closesServerSide && !this.#closesServerSide;
+    this.#closesServerSide = toxics.closesServerSide;
     if (toxics.resetsConnections) {
       toxics.reportHit("resetsConnections");
       this.reset();
+    } else if (this.#isHalfOpen) {
+      if (!toxics.closesServerSide) resetSocket(client);
+    } else if (startsHalfOpen && this.#flows !== undefined) {
+      toxics.reportHit("closesServerSide");
+      this.#isHalfOpen = true;
+      this.#flows.toServer.close();
+      this.#flows.toClient.close();
+      this.#server?.destroy();
     } else if (this.#flows !== undefined) {
       this.#flows.toServer.reevaluate();
       this.#flows.toClient.reevaluate();

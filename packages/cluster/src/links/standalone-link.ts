@@ -13,6 +13,7 @@ import {
 import { isFromForeignSite } from "./foreign-site.ts";
 import { Link } from "./link.ts";
 import { LinkRegistry } from "./link-registry.ts";
+import type { Relay } from "./relay.ts";
 import type { Address } from "./relayed-connection.ts";
 
 export interface StandaloneLinkOptions {
@@ -23,6 +24,8 @@ export interface StandaloneLinkOptions {
   readonly control: Address;
   readonly clock: Clock;
   readonly random: Random;
+  /** Whether to parse the traffic as etcd's gRPC, so that single messages can be dropped. Default: true. */
+  readonly readsGrpc?: boolean;
 }
 
 /** A link between two external programs. */
@@ -41,12 +44,12 @@ const maxBodyBytes = 16_384;
 
 /**
  * Starts a link between any two programs, such as a real lnd and a real etcd, with the same
- * `/api/faults` API as the playground. Rejects with Node's error (such as EADDRINUSE) if it cannot
- * listen.
+ * `/api/faults` API as the playground. `GET /api/traffic` returns its counters. Rejects with Node's
+ * error (such as EADDRINUSE) if it cannot listen.
  */
 export async function startStandaloneLink(options: StandaloneLinkOptions): Promise<StandaloneLink> {
-  const { name, clock, random, listen, to, control } = options;
-  const link = new Link({ name, clock, random, readsGrpc: true });
+  const { name, clock, random, listen, to, control, readsGrpc = true } = options;
+  const link = new Link({ name, clock, random, readsGrpc });
   const relay = await link.startRelay({ listen, to: () => to });
   const links = new LinkRegistry();
   links.add(link);
@@ -56,7 +59,7 @@ export async function startStandaloneLink(options: StandaloneLinkOptions): Promi
     onChange: () => {},
   });
   const server = createServer(
-    (request, response) => void handleRequest(registry, request, response),
+    (request, response) => void handleRequest(registry, relay, request, response),
   );
   const stop = async () => {
     server.closeAllConnections();
@@ -80,7 +83,8 @@ export async function startStandaloneLink(options: StandaloneLinkOptions): Promi
   return { address: relay.address, controlUrl, inject, stop, [Symbol.asyncDispose]: stop };
 }
 
-function createLinkOnlyTargets(links: LinkRegistry): FaultTargets {
+/** Returns fault targets for links that lead to servers outside the lab. */
+export function createLinkOnlyTargets(links: LinkRegistry): FaultTargets {
   const unsupported = (): never => {
     throw new FaultError(
       "this is a single link without nodes or an etcd: only faults on links are possible",
@@ -98,6 +102,7 @@ function createLinkOnlyTargets(links: LinkRegistry): FaultTargets {
 
 async function handleRequest(
   registry: FaultBoard,
+  relay: Relay,
   request: IncomingMessage,
   response: ServerResponse,
 ) {
@@ -108,6 +113,10 @@ async function handleRequest(
   try {
     if (isFromForeignSite(request.headers)) {
       return reply(403, { error: "cross-site requests are not allowed" });
+    }
+    if (request.method === "GET" && request.url === "/api/traffic") {
+      const { traffic: bytes, acceptedConnections, connections: openConnections } = relay;
+      return reply(200, { bytes, acceptedConnections, openConnections });
     }
     const { status, body } = await route(registry, request);
     reply(status, body);

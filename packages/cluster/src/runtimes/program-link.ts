@@ -1,3 +1,5 @@
+import type { Direction, Toxic, Undo } from "../faults/index.ts";
+
 /** Dedicated etcd endpoints for one external program, so that faults can target it alone. */
 export interface ProgramLink {
   /** The program's name. A program named `worker-1` has the link `worker-1:etcd`. */
@@ -11,6 +13,8 @@ export interface ProgramLink {
     readonly acceptedConnections: number;
     readonly openConnections: number;
   };
+  /** Applies a custom toxic. Unlike a fault, it does not appear on the timeline. */
+  addToxic?(toxic: Toxic, direction: Direction | "both"): Undo;
   /** Closes the endpoints and resets their connections. */
   close(): Promise<void>;
 }

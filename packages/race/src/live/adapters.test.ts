@@ -2,7 +2,6 @@ import assert from "node:assert/strict";
 import { once } from "node:events";
 import { createServer } from "node:http";
 import type { AddressInfo } from "node:net";
-import { Readable } from "node:stream";
 import { test } from "node:test";
 import { createVirtualClock } from "@leaderlab/clock";
 import { RaceRecord } from "../schedule/race-record.ts";
@@ -10,33 +9,8 @@ import { type Row, toEvents } from "../testing/events.ts";
 import { followOnTimeline } from "./follow-on-timeline.ts";
 import { findFreePort } from "./free-port.ts";
 import { pollWork, probeHttp } from "./poll-work.ts";
-import { readLines } from "./read-lines.ts";
 import { startReportServer } from "./report-server.ts";
 import { retryWhilePortInUse } from "./retry-port.ts";
-
-async function split(...chunks: (string | Buffer)[]) {
-  const stream = Readable.from(
-    chunks.map((chunk) => Buffer.from(chunk)),
-    { objectMode: false, highWaterMark: 1 },
-  );
-  const lines: string[] = [];
-  readLines(stream, (line) => lines.push(line));
-  await once(stream, "close");
-  return lines;
-}
-
-test("lines may end in LF, CRLF, CR or nothing", async () => {
-  assert.deepEqual(await split("\na\r", "\nb\rc\r\n", "\nd", "e"), ["", "a", "b", "c", "", "de"]);
-  assert.deepEqual(await split(Buffer.from([0xc3]), Buffer.from([0xa9, 10])), ["é"]);
-});
-
-test("an overlong line keeps its start and its end", async () => {
-  const dots = (count: number) => ".".repeat(count);
-  assert.ok((await split(dots(65_536)))[0] === dots(65_536));
-  const [long, next] = await split(`<${dots(65_536)}`, `${dots(65_536)}>\nnext`);
-  assert.ok(long === `<${dots(32_767)} [truncated] ${dots(32_767)}>`);
-  assert.equal(next, "next");
-});
 
 test("LAB_WORK records valid reports, and remembers the first invalid one", async (t) => {
   const clock = createVirtualClock();

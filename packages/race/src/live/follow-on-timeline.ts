@@ -2,12 +2,13 @@ import type { Clock, Timer } from "@leaderlab/clock";
 import { continuousWorkMs } from "../verdict/spans.ts";
 import type { LiveHarness } from "./live-harness.ts";
 
-/** Mirrors the copies' events onto the cluster's timeline, where a working copy appears as a serving node. */
+/** Mirrors the copies' events onto the timeline, where a working copy appears as a serving node. */
 export function followOnTimeline(
-  { cluster, record, copies }: Pick<LiveHarness, "cluster" | "record" | "copies">,
+  harness: Pick<LiveHarness, "cluster" | "record" | "copies"> &
+    Partial<Pick<LiveHarness, "timeline">>,
   clock: Clock,
 ): void {
-  const { timeline } = cluster;
+  const { record, copies, timeline = harness.cluster.timeline } = harness;
   const workingCopies = new Set<string>();
   const idleTimers = new Map<string, Timer>();
   const setWorking = (node: string, isWorking: boolean) => {

@@ -2,20 +2,24 @@ import { mkdirSync, mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import type { Clock } from "@leaderlab/clock";
-import { type Cluster, startCluster } from "@leaderlab/cluster";
+import type { Cluster, Timeline } from "@leaderlab/cluster";
 import { RaceError } from "../model/race-error.ts";
 import type { LineSign } from "../model/work-lines.ts";
-import type { EtcdControl, Harness } from "../schedule/harness.ts";
+import type { Harness } from "../schedule/harness.ts";
 import { RaceRecord } from "../schedule/race-record.ts";
 import { measureLag } from "../verdict/lag.ts";
-import { EtcdObserver } from "./etcd-observer.ts";
+import { startBuiltInEtcd } from "./built-in-etcd.ts";
+import { connectBackend } from "./connect-backend.ts";
+import type { LockServer } from "./lock-server.ts";
 import { waitUntilGone } from "./process-tree.ts";
-import { ProgramCopy, type RacedProgram } from "./program-copy.ts";
+import { ProgramCopy } from "./program-copy.ts";
+import { checkProgram, type RacedProgram } from "./raced-program.ts";
 import { startReportServer } from "./report-server.ts";
-import { retryWhilePortInUse } from "./retry-port.ts";
 
 export interface LiveHarnessOptions {
   readonly etcdMembers: number;
+  /** The `HOST:PORT` of the user's server. Default: an etcd in this process. */
+  readonly backend?: string | undefined;
   readonly clock: Clock;
   /** The lines that are recorded as work events, if any. */
   readonly lines?: LineSign | undefined;
@@ -23,50 +27,51 @@ export interface LiveHarnessOptions {
   readonly onLine?: ((copy: string, line: string) => void) | undefined;
 }
 
-/** The harness for real programs. It runs etcd in this process, and gives each copy its own link to etcd. */
+/** The harness for real programs. It gives each copy its own link to the server. */
 export interface LiveHarness extends Harness {
+  /** The built-in etcd. Reading it throws a RaceError if the race has a backend. */
   readonly cluster: Cluster;
+  readonly timeline: Timeline;
   readonly copies: readonly ProgramCopy[];
-  /** `hasKey` throws while etcd is down. */
-  readonly etcd: EtcdControl & { hasKey(key: string): boolean };
+  readonly etcd: LockServer["etcd"];
   /** Adds a copy without starting it. */
   addCopy(program: RacedProgram): Promise<ProgramCopy>;
-  /** Kills every copy, then stops etcd. */
+  /** Kills every copy, then closes the links and stops the built-in etcd. */
   close(): Promise<void>;
 }
 
-/** Starts etcd and the LAB_WORK server. If that fails, nothing is left running. */
-export async function startLiveHarness({
-  etcdMembers,
-  clock,
-  lines,
-  onLine,
-}: LiveHarnessOptions): Promise<LiveHarness> {
-  const observer = new EtcdObserver();
-  const getEtcdVersion = () => observer.readVersion();
-  const cluster = await startCluster({
-    nodes: 0,
-    etcdMembers,
-    onEtcdCore: (core) => observer.attach(core),
-  });
+/** Starts etcd or connects to the backend, and starts the LAB_WORK server. If that fails, nothing is left running. */
+export async function startLiveHarness(options: LiveHarnessOptions): Promise<LiveHarness> {
+  const { backend, clock, lines, onLine } = options;
+  const server = await openServer(options);
   const record = new RaceRecord(clock);
-  const reportServer = await startReportServer(record, getEtcdVersion).catch(async (error) => {
-    await cluster.stop();
+  const reportServer = await startReportServer(record, server.readVersion).catch(async (error) => {
+    await server.stop();
     throw error;
   });
-  const stopMeasuring = measureLag(clock, (lateMs) => record.noteLag(lateMs));
   const copies: ProgramCopy[] = [];
+  const stopMeasuring = measureLag(
+    clock,
+    (lateMs) => record.noteLag(lateMs),
+    () => Math.max(0, ...copies.map((copy) => copy.takeCpuWaitMs())),
+  );
   let copyCount = 0;
   let root: string | undefined;
   let isClosed = false;
   return {
-    cluster,
+    get cluster() {
+      if (server.cluster !== undefined) return server.cluster;
+      throw new RaceError("a race with a backend has no cluster. Use the link of a copy instead.");
+    },
+    timeline: server.timeline,
+    backend,
     record,
     copies,
-    etcd: controlEtcd(cluster, observer, clock),
+    etcd: server.etcd,
     async addCopy(program) {
       if (isClosed)
         throw new RaceError("the race has been stopped. Call startRace to start another.");
+      checkProgram(program, backend);
       const name = `copy-${++copyCount}`;
       root ??= mkdtempSync(join(tmpdir(), "leaderlab-race-"));
       const folder = join(root, name);
@@ -74,13 +79,12 @@ export async function startLiveHarness({
       const copy = new ProgramCopy({
         name,
         program,
-        cluster,
+        server,
         record,
         clock,
         folder,
         lines,
-        getEtcdVersion,
-        link: await cluster.openProgramLink(name),
+        link: await server.openProgramLink(name),
         workUrl: reportServer.register(name),
         onLine: (line) => onLine?.(name, line),
       });
@@ -92,40 +96,32 @@ export async function startLiveHarness({
       stopMeasuring();
       await Promise.all(copies.map((copy) => copy.kill()));
       await reportServer.close();
-      await cluster.stop();
+      await server.stop();
       await waitUntilGone(
         copies.flatMap(({ orphans }) => orphans),
         clock,
       );
-      try {
-        if (root !== undefined) rmSync(root, { recursive: true, force: true });
-      } catch {
-        // A leftover temporary folder must not prevent the verdict from being reported.
-      }
+      if (root !== undefined) removeFolder(root);
     },
   };
 }
 
-function controlEtcd({ etcd }: Cluster, observer: EtcdObserver, clock: Clock): LiveHarness["etcd"] {
-  return {
-    members: etcd.members.map((member) => ({
-      name: member.name,
-      kill: () => member.kill(),
-      start: () => retryWhilePortInUse(() => member.start(), clock),
-    })),
-    get hasWrites() {
-      return observer.readVersion().revision > 1;
-    },
-    listLeaseTtls() {
-      try {
-        return etcd.store.leases().map(({ grantedTtlSeconds }) => grantedTtlSeconds * 1000);
-      } catch {
-        // etcd is down or is electing a leader.
-        return [];
-      }
-    },
-    hasKey: (key) => etcd.store.list(key).some((found) => found.key === key),
-    stop: () => etcd.stop(),
-    start: () => retryWhilePortInUse(() => etcd.start(), clock),
-  };
+async function openServer({
+  backend,
+  etcdMembers,
+  clock,
+}: LiveHarnessOptions): Promise<LockServer> {
+  if (backend === undefined) return startBuiltInEtcd(etcdMembers, clock);
+  if (etcdMembers === 1) return connectBackend(backend, clock);
+  throw new RaceError(
+    "etcdMembers applies only to the built-in etcd. Leave it out, or the backend.",
+  );
+}
+
+function removeFolder(path: string): void {
+  try {
+    rmSync(path, { recursive: true, force: true });
+  } catch {
+    // A leftover temporary folder must not prevent the verdict from being reported.
+  }
 }

@@ -1,14 +1,36 @@
-const names = ["etcd", "etcd-host", "etcd-port", "work", "name", "port", "folder"] as const;
+const names = [
+  "etcd",
+  "etcd-host",
+  "etcd-port",
+  "work",
+  "name",
+  "port",
+  "folder",
+  "backend",
+  "backend-host",
+  "backend-port",
+  "template",
+] as const;
 
-/** One copy's value for each placeholder. docs/race.md explains them. */
-export type PlaceholderValues = Readonly<Record<(typeof names)[number], string>>;
+/** One copy's value for each placeholder, by name. docs/race.md explains them. */
+export type PlaceholderValues = ReadonlyMap<string, string>;
 
-/** The placeholders that a program's arguments and environment variables can contain, such as `{etcd}`. */
+/**
+ * The placeholders that a program's arguments, environment variables and templates can contain, such as `{etcd}`.
+ * `{port-2}` to `{port-9}` are further ports.
+ */
 export const placeholders: readonly string[] = names.map((name) => `{${name}}`);
 
 /** Replaces the known placeholders in `text`, and leaves other braces alone. */
 export function expandPlaceholders(text: string, values: PlaceholderValues): string {
-  return text.replaceAll(/\{([a-z-]+)\}/g, (placeholder, name: keyof PlaceholderValues) =>
-    names.includes(name) ? values[name] : placeholder,
+  return text.replaceAll(
+    /\{([a-z][a-z0-9-]*)\}/g,
+    (placeholder, name: string) => values.get(name) ?? placeholder,
   );
+}
+
+/** Returns the names of the further ports that these texts use, such as `port-2`. */
+export function findExtraPorts(texts: readonly string[]): readonly string[] {
+  const found = texts.flatMap((text) => [...text.matchAll(/\{(port-[2-9])\}/g)]);
+  return [...new Set(found.map(([, name = ""]) => name))];
 }

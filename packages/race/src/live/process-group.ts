@@ -1,15 +1,23 @@
 import { type ChildProcess, spawn } from "node:child_process";
+import type { Readable } from "node:stream";
+import { createSystemRandom } from "@leaderlab/clock";
 import { createRealClock } from "@leaderlab/clock/real";
-import { RaceError } from "../model/race-error.ts";
+import { LineSplitter } from "@leaderlab/files/streams";
 import type { ExitStatus } from "../schedule/harness.ts";
-import { findDetachedDescendants, type ProcessInfo, stillExists } from "./process-tree.ts";
-import { readLines } from "./read-lines.ts";
+import { explainSpawnError } from "./explain-spawn-error.ts";
+import {
+  findDetachedDescendants,
+  type ProcessInfo,
+  readCpuWaitMs,
+  readProcess,
+  stillExists,
+} from "./process-tree.ts";
 
 /** Options of `ProcessGroup.start`. */
 export interface ProcessGroupOptions {
   readonly command: readonly string[];
   readonly env: Readonly<Record<string, string | undefined>>;
-  /** Called for each line of output. Lines over 64 KiB are truncated. */
+  /** Called for each line of output. A line over 64 KiB loses its middle. */
   onLine(line: string, from: "stdout" | "stderr"): void;
   /** Called as soon as the process exits. Its last lines may still follow. */
   onExit?(): void;
@@ -27,9 +35,13 @@ export function killAllGroups(): void {
   for (const group of runningGroups) group.signal("SIGKILL");
 }
 
+/** Waits for its input to close. Then it kills the group `$0`, and each process that has the variable `$1`. */
+const watchdogScript = `read -r _; kill -KILL "-$0"
+for file in $(grep -lz "^$1=" /proc/[0-9]*/environ); do pid=\${file#/proc/}; kill -KILL "\${pid%/*}"; done`;
+
 /** Starts a watchdog that kills the group when this process dies without cleaning up, such as from SIGKILL. */
-function startWatchdog(groupId: number): ChildProcess {
-  const watchdog = spawn("/bin/sh", ["-c", 'read -r _; kill -KILL "-$0"', String(groupId)], {
+function startWatchdog(groupId: number, variable: string): ChildProcess {
+  const watchdog = spawn("/bin/sh", ["-c", watchdogScript, String(groupId), variable], {
     detached: true,
     stdio: ["pipe", "ignore", "ignore"],
   });
@@ -48,10 +60,13 @@ export class ProcessGroup {
   readonly #child: ChildProcess;
   /** Descendants outside the group. They are tracked here because they cannot be found once their parent has exited. */
   readonly #detached = new Map<number, ProcessInfo>();
+  readonly #marker: { readonly variable: string; readonly startTime: string };
   #hasExited = false;
+  #cpuWaitMs = 0;
 
-  private constructor(child: ChildProcess) {
+  private constructor(child: ChildProcess, variable: string) {
     this.#child = child;
+    this.#marker = { variable, startTime: readProcess(child.pid ?? 0)?.startTime ?? "0" };
   }
 
   /** Starts a process. Rejects with a RaceError if the program does not exist or is not executable. */
@@ -63,16 +78,18 @@ export class ProcessGroup {
     onEnd,
   }: ProcessGroupOptions): Promise<ProcessGroup> {
     const [program = "", ...args] = command;
+    // The name is unique, so that a group inside another group keeps both markers.
+    const variable = `LEADERLAB_GROUP_${Buffer.from(createSystemRandom().nextBytes(8)).toString("hex")}`;
     return new Promise((resolve, reject) => {
       const child = spawn(program, args, {
         detached: true,
-        env,
+        env: { ...env, [variable]: "1" },
         stdio: ["ignore", "pipe", "pipe"],
       });
-      child.on("error", (error) => reject(explainSpawnError(program, error)));
+      child.on("error", (error) => reject(explainSpawnError(program, error, env["PATH"])));
       if (child.pid === undefined) return;
-      const group = new ProcessGroup(child);
-      const watchdog = startWatchdog(child.pid);
+      const group = new ProcessGroup(child, variable);
+      const watchdog = startWatchdog(child.pid, variable);
       const pipes = [child.stdout, child.stderr];
       readLines(child.stdout, (line) => onLine(line, "stdout"));
       readLines(child.stderr, (line) => onLine(line, "stderr"));
@@ -105,12 +122,24 @@ export class ProcessGroup {
     return [...this.#detached.values()];
   }
 
+  /** Returns how long the process has waited for a processor since the previous call, in milliseconds. */
+  takeCpuWaitMs(): number {
+    const previousMs = this.#cpuWaitMs;
+    this.#cpuWaitMs = Math.max(previousMs, readCpuWaitMs(this.#child.pid ?? 0));
+    return this.#cpuWaitMs - previousMs;
+  }
+
   /** Sends a signal to the process and its descendants. Does nothing after it has exited. */
   signal(name: NodeJS.Signals): void {
     const { pid } = this.#child;
     if (pid === undefined || this.#hasExited) return;
-    for (const info of findDetachedDescendants(pid)) this.#detached.set(info.pid, info);
-    sendSignal(-pid, name);
+    // The search can take a while, so a freeze comes first. Any other signal could end the parents that it follows.
+    const isPause = name === "SIGSTOP" || name === "SIGCONT";
+    if (isPause) sendSignal(-pid, name);
+    if (name !== "SIGCONT")
+      for (const info of findDetachedDescendants(pid, this.#marker))
+        this.#detached.set(info.pid, info);
+    if (!isPause) sendSignal(-pid, name);
     // Detached children do not get SIGTERM, because their graceful shutdown is up to the program.
     if (!["SIGKILL", "SIGSTOP", "SIGCONT"].includes(name)) return;
     for (const info of this.#detached.values()) if (stillExists(info)) sendSignal(info.pid, name);
@@ -125,12 +154,11 @@ function sendSignal(pid: number, name: NodeJS.Signals): void {
   }
 }
 
-function explainSpawnError(program: string, error: NodeJS.ErrnoException): Error {
-  if (error.code === "ENOENT") {
-    return new RaceError(
-      `there is no program ${program}: give its path, such as ./worker. If it is a script, check that the interpreter in its #! line exists.`,
-    );
-  }
-  if (error.code !== "EACCES") return error;
-  return new RaceError(`${program} is not executable. If it is a script, run chmod +x on it.`);
+/** An overlong line keeps its end, because a work marker often follows output that has no newline, such as progress dots. */
+function readLines(stream: Readable, onLine: (line: string) => void): void {
+  const lines = new LineSplitter(onLine, undefined, { keepEnd: true, splitOnCarriageReturn: true });
+  stream.on("data", (chunk: Buffer) => lines.push(chunk));
+  // A broken pipe ends the output like any other close.
+  stream.on("error", () => {});
+  stream.on("close", () => lines.end());
 }

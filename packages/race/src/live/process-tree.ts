@@ -13,12 +13,20 @@ export interface ProcessInfo {
 }
 
 /**
- * Returns the descendants of a process group's leader that have left the group, for example with `setsid`. It needs
- * /proc, so it returns nothing on macOS.
+ * Returns the descendants of a process group's leader that have left the group, for example with `setsid`. A daemon
+ * whose parent has exited is found by `marker`, an environment variable that it has inherited. This needs /proc, so it
+ * returns nothing on macOS.
  */
-export function findDetachedDescendants(groupId: number): readonly ProcessInfo[] {
+export function findDetachedDescendants(
+  groupId: number,
+  marker?: { readonly variable: string; readonly startTime: string },
+): readonly ProcessInfo[] {
   const processes = listPids().flatMap((pid) => readProcess(pid) ?? []);
-  const tree = new Set(processes.filter((info) => info.groupId === groupId));
+  const isMarked = ({ pid, startTime }: ProcessInfo) =>
+    marker !== undefined &&
+    Number(startTime) >= Number(marker.startTime) &&
+    readProcFile(pid, "environ").includes(`${marker.variable}=`);
+  const tree = new Set(processes.filter((info) => info.groupId === groupId || isMarked(info)));
   // A Set's iterator also visits the members that are added along the way.
   for (const parent of tree) {
     for (const info of processes) if (info.parentPid === parent.pid) tree.add(info);
@@ -40,6 +48,19 @@ export async function waitUntilGone(
   while (processes.some(stillExists) && clock.now() < deadlineMs) await clock.sleep(pollIntervalMs);
 }
 
+/** Returns how long a process's main thread has waited for a processor in total, in milliseconds. It is 0 without /proc. */
+export function readCpuWaitMs(pid: number): number {
+  return Number(readProcFile(pid, "schedstat").split(" ")[1] ?? 0) / 1e6;
+}
+
+function readProcFile(pid: number, name: string): string {
+  try {
+    return readFileSync(`/proc/${pid}/${name}`, "latin1");
+  } catch {
+    return "";
+  }
+}
+
 function listPids(): readonly number[] {
   try {
     return readdirSync("/proc").map(Number).filter(Number.isInteger);
@@ -48,7 +69,8 @@ function listPids(): readonly number[] {
   }
 }
 
-function readProcess(pid: number): ProcessInfo | undefined {
+/** Returns undefined if there is no such process. */
+export function readProcess(pid: number): ProcessInfo | undefined {
   try {
     // The fields follow the command name, which is in parentheses and may contain anything. See proc_pid_stat(5).
     const fields = readFileSync(`/proc/${pid}/stat`, "latin1")

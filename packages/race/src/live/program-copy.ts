@@ -1,26 +1,20 @@
 import type { Clock } from "@leaderlab/clock";
-import type { ActiveFault, Cluster, ProgramLink } from "@leaderlab/cluster";
+import type { ActiveFault, ClusterLink, ProgramLink } from "@leaderlab/cluster";
 import type { CopyEvent, EtcdVersion } from "../model/copy-event.ts";
 import { classifyLine, type LineSign, matches } from "../model/work-lines.ts";
 import type { Copy, ExitStatus, LinkTraffic, Undo } from "../schedule/harness.ts";
 import type { RaceRecord } from "../schedule/race-record.ts";
-import { findFreePort } from "./free-port.ts";
-import { expandPlaceholders, type PlaceholderValues } from "./placeholders.ts";
+import { allocatePort } from "./free-port.ts";
+import type { LockServer } from "./lock-server.ts";
+import { findExtraPorts, type PlaceholderValues } from "./placeholders.ts";
 import { ProcessGroup } from "./process-group.ts";
 import { type ProcessInfo, stillExists } from "./process-tree.ts";
-
-/** The program under test. */
-export interface RacedProgram {
-  /** The program and its arguments, which can contain `placeholders`. */
-  readonly command: readonly string[];
-  /** Extra environment variables, which can contain the same placeholders. */
-  readonly env?: Readonly<Record<string, string>>;
-}
+import { listTexts, type RacedProgram, renderProgram } from "./raced-program.ts";
 
 export interface ProgramCopyOptions {
   readonly name: string;
   readonly program: RacedProgram;
-  readonly cluster: Cluster;
+  readonly server: LockServer;
   readonly link: ProgramLink;
   readonly record: RaceRecord;
   readonly clock: Clock;
@@ -30,7 +24,6 @@ export interface ProgramCopyOptions {
   readonly folder: string;
   /** The lines that are recorded as work events, if any. */
   readonly lines: LineSign | undefined;
-  getEtcdVersion(): EtcdVersion;
   onLine(line: string): void;
 }
 
@@ -62,14 +55,9 @@ export function toWorkEvent(
   return kind === "begins" ? { kind, copy, atMs, etcd } : { kind, copy, atMs };
 }
 
-/** A copy that is a real process, connected to etcd over real sockets. */
+/** A copy that is a real process, connected to the server over real sockets. */
 export class ProgramCopy implements Copy {
   readonly name: string;
-  /**
-   * The copy's value of PORT and `{port}`. It changes on a restart only if something else has taken
-   * the port.
-   */
-  port = 0;
   isFrozen = false;
   /** Whether `kill` or `terminate` was called since the last start. */
   wasAsked = false;
@@ -86,6 +74,8 @@ export class ProgramCopy implements Copy {
   orphans: readonly ProcessInfo[] = [];
   readonly #options: ProgramCopyOptions;
   readonly #listeners = new Set<() => void>();
+  /** The ports by placeholder name. One changes on a restart only if something else has taken it. */
+  readonly #ports = new Map<string, number>();
   #characterCount = 0;
   #starting: Promise<void> | undefined;
   #process: ProcessGroup | undefined;
@@ -96,12 +86,23 @@ export class ProgramCopy implements Copy {
     this.name = options.name;
   }
 
+  /** The copy's value of PORT and `{port}`, or 0 before its first start. */
+  get port(): number {
+    return this.#ports.get("port") ?? 0;
+  }
+
+  /** The copy's link, with a method for each kind of link fault. */
+  get link(): ClusterLink {
+    const { server } = this.#options;
+    return server.link(this.name, server.name);
+  }
+
   /** Stays true after an exit until the last line has been read. */
   get isRunning(): boolean {
     return this.#process !== undefined;
   }
 
-  /** Whether the copy is partitioned from etcd. */
+  /** Whether the copy is partitioned from the server. */
   get isCut(): boolean {
     return this.#partition !== undefined;
   }
@@ -134,8 +135,8 @@ export class ProgramCopy implements Copy {
   freeze(): void {
     if (this.#process === undefined || this.isFrozen) return;
     this.isFrozen = true;
-    this.#process.signal("SIGSTOP");
     this.#options.record.add(this.name, { kind: "frozen" });
+    this.#process.signal("SIGSTOP");
   }
 
   wake(): void {
@@ -147,7 +148,7 @@ export class ProgramCopy implements Copy {
 
   async cut(): Promise<void> {
     if (this.isCut) return;
-    this.#partition = this.#link.blackhole();
+    this.#partition = this.link.blackhole();
     this.#options.record.add(this.name, { kind: "isolated" });
     await this.#partition;
   }
@@ -161,13 +162,42 @@ export class ProgramCopy implements Copy {
   }
 
   async slowDown(): Promise<Undo> {
-    const fault = await this.#link.latency(slowLinkLatency);
+    const fault = await this.link.latency(slowLinkLatency);
     return () => fault.undo();
   }
 
   async resetConnections(): Promise<Undo> {
-    const fault = await this.#link.reset();
+    const fault = await this.link.reset();
     return () => fault.undo();
+  }
+
+  resetRequests(onReset: () => void): Undo {
+    const openJudge = () => {
+      let hasRequest = false;
+      return ({ direction, byteLength }: { direction: string; byteLength: number }) => {
+        hasRequest ||= direction === "toServer" && byteLength > 0;
+        if (direction === "toServer" || !hasRequest) return "pass";
+        onReset();
+        return "reset";
+      };
+    };
+    const undo = this.#options.link.addToxic?.({ openJudge }, "both");
+    return async () => undo?.();
+  }
+
+  async halfOpen(): Promise<Undo> {
+    const fault = await this.#options.server.inject({ kind: "halfOpen", link: this.link.name });
+    return () => fault.undo();
+  }
+
+  async delay(direction: "toServer" | "toClient", latencyMs: number): Promise<Undo> {
+    const fault = await this.link.latency({ direction, latencyMs: Math.round(latencyMs) });
+    return () => fault.undo();
+  }
+
+  /** Returns how long its process has waited for a processor since the previous call, in milliseconds. */
+  takeCpuWaitMs(): number {
+    return this.#process?.takeCpuWaitMs() ?? 0;
   }
 
   onChange(listener: () => void): () => void {
@@ -184,32 +214,26 @@ export class ProgramCopy implements Copy {
     return offset < 0 ? undefined : start + offset;
   }
 
-  get #link() {
-    return this.#options.cluster.link(this.name, "etcd");
-  }
-
   async #spawn(): Promise<void> {
-    const { program, record } = this.#options;
+    const { program, record, server, folder } = this.#options;
     this.wasAsked = false;
-    this.port = await findFreePort(this.port).catch(() => findFreePort());
+    for (const name of ["port", ...findExtraPorts(listTexts(program))])
+      this.#ports.set(name, await allocatePort(this.#ports.get(name)));
     const values = this.#placeholderValues();
-    const env = Object.entries(program.env ?? {}).map(([name, text]) => [
-      name,
-      expandPlaceholders(text, values),
-    ]);
+    const { command, env } = renderProgram(program, values, folder);
     // Lines that are read after the exit get the exit's timestamp, so that a dead copy never appears to work.
     let exitMs: number | undefined;
     this.#process = await ProcessGroup.start({
-      command: program.command.map((word) => expandPlaceholders(word, values)),
+      command,
       env: {
         ...process.env,
         // Lines must arrive when they are printed, not when a buffer is full.
         PYTHONUNBUFFERED: "1",
-        ETCD_ENDPOINTS: values.etcd,
-        LAB_WORK: values.work,
-        LAB_NAME: values.name,
-        PORT: values.port,
-        ...Object.fromEntries(env),
+        [server.name === "etcd" ? "ETCD_ENDPOINTS" : "LAB_BACKEND"]: values.get(server.name),
+        LAB_WORK: values.get("work"),
+        LAB_NAME: this.name,
+        PORT: String(this.port),
+        ...env,
       },
       onLine: (text) => this.#addLine(text, exitMs ?? record.nowMs),
       onExit: () => {
@@ -243,8 +267,8 @@ export class ProgramCopy implements Copy {
   }
 
   #addLine(text: string, atMs: number): void {
-    const { record, lines: markers, getEtcdVersion, onLine } = this.#options;
-    const line = { text, atMs, etcd: getEtcdVersion() };
+    const { record, lines: markers, server, onLine } = this.#options;
+    const line = { text, atMs, etcd: server.readVersion() };
     const event = markers && toWorkEvent(this.name, line, markers);
     if (event !== undefined) record.add(this.name, event, atMs);
     onLine(text);
@@ -263,17 +287,17 @@ export class ProgramCopy implements Copy {
   }
 
   #placeholderValues(): PlaceholderValues {
-    const { link, workUrl, folder } = this.#options;
+    const { link, workUrl, folder, server } = this.#options;
     const [first = ""] = link.endpoints;
     const [host = "", port = ""] = first.split(":");
-    return {
-      etcd: link.endpoints.join(","),
-      "etcd-host": host,
-      "etcd-port": port,
-      work: workUrl,
-      name: this.name,
-      port: String(this.port),
-      folder,
-    };
+    return new Map([
+      [server.name, link.endpoints.join(",")],
+      [`${server.name}-host`, host],
+      [`${server.name}-port`, port],
+      ["work", workUrl],
+      ["name", this.name],
+      ["folder", folder],
+      ...[...this.#ports].map(([name, number]) => [name, String(number)] as const),
+    ]);
   }
 }

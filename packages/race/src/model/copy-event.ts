@@ -14,10 +14,16 @@ export type CopyEventBody =
   | { readonly kind: "frozen" }
   /** The process received SIGCONT. */
   | { readonly kind: "woken" }
-  /** The copy lost access to etcd, because of a partition or an etcd restart. The two causes can overlap. */
+  /** The copy lost access to the server, because of a partition or an etcd restart. The two causes can overlap. */
   | { readonly kind: "isolated" }
   /** The cause of one earlier `isolated` event was removed. */
   | { readonly kind: "connected" }
+  /** A fault may keep the lock from this copy although it can reach the server. Several such faults can overlap. */
+  | { readonly kind: "blocked" }
+  /** The cause of one earlier `blocked` event was removed. */
+  | { readonly kind: "unblocked" }
+  /** The copy's lock may have been taken away without notice, for example by a revocation. */
+  | { readonly kind: "deposed" }
   /** The copy announced that it started working. */
   | { readonly kind: "begins"; readonly etcd?: EtcdVersion }
   /** The copy announced that it stopped working. */

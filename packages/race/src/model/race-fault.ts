@@ -1,11 +1,11 @@
 import { formatSeconds } from "@leaderlab/clock";
+import { getServerNames } from "./server-names.ts";
 
-/** A kind of fault that a race injects into a copy, its link or etcd. */
+/** A kind of fault that a race injects into a copy, its link or the server. */
 export type RaceFaultKind = (typeof raceFaultKinds)[number];
 
 /**
- * All kinds of fault, as `--faults` names them. `cut` partitions the leader from etcd, and `outage` partitions every
- * copy. `etcdAway` restarts etcd, and `memberAway` restarts one of its members.
+ * All kinds of fault, as `--faults` names them. docs/race.md describes each one.
  */
 export const raceFaultKinds = [
   "cut",
@@ -17,7 +17,38 @@ export const raceFaultKinds = [
   "etcdAway",
   "outage",
   "memberAway",
+  "halfOpen",
+  "cutStandby",
+  "delay",
+  "revoke",
+  "deleteKey",
+  "compact",
+  "errors",
 ] as const;
+
+/** The faults that need control of the server, and so cannot be injected into the user's own backend. */
+export const serverFaultKinds: readonly RaceFaultKind[] = [
+  "etcdAway",
+  "memberAway",
+  "revoke",
+  "deleteKey",
+  "compact",
+  "errors",
+];
+
+/** The faults that are injected only on request. etcd's own lock recipe never notices that its key was deleted. */
+export const optionalFaultKinds: readonly RaceFaultKind[] = ["deleteKey"];
+
+/** The faults that hit the standbys. The damage shows only in the next election, so a `kill` of the leader follows. */
+export const standbyFaultKinds: readonly RaceFaultKind[] = ["cutStandby", "compact"];
+
+/** A kind of fault that a race could not inject. */
+export interface SkippedFault {
+  /** The kind, or `restart` for a restart of the server. */
+  readonly name: string;
+  /** Such as `needs control of the server`. */
+  readonly reason: string;
+}
 
 /** The faults that affect only the leader, so that another copy has to take over. */
 export const leaderFaultKinds: readonly RaceFaultKind[] = ["cut", "freeze", "kill", "terminate"];
@@ -33,13 +64,15 @@ export interface PlannedFault {
   readonly lastsMs: number;
   /** For `memberAway`, the index of the etcd member to kill. Default: 0. */
   readonly member?: number;
+  /** For `kill`, keeps the copy down until a standby takes over or the standbys count as idle. */
+  readonly awaitsTakeover?: true;
 }
 
 /**
  * What a fault was observed to do.
  *
  * - `confirmed`: it took effect, and the race went on long enough to see the consequences.
- * - `noTraffic`: the affected links carried no traffic.
+ * - `noTraffic`: the affected links carried no traffic, or the fault had nothing else to act on.
  * - `ignored`: the partitioned leader kept working and no other copy took over.
  * - `noTakeover`: the leader stopped, but no other copy took over.
  * - `unfinished`: the race ended too early to tell.
@@ -49,7 +82,7 @@ export type FaultEffect = "confirmed" | "noTraffic" | "ignored" | "noTakeover" |
 /** An injected fault. Times are milliseconds since the start of the race. */
 export interface PlayedFault {
   readonly kind: RaceFaultKind;
-  /** The copy or etcd member; undefined if the fault affects all copies. */
+  /** The copy or etcd member; undefined if the fault affects several copies. */
   readonly target: string | undefined;
   readonly fromMs: number;
   /** Undefined while the fault is active. */
@@ -58,19 +91,57 @@ export interface PlayedFault {
   readonly effect?: FaultEffect;
 }
 
-const descriptions: { readonly [Kind in RaceFaultKind]: (target: string) => string } = {
-  cut: (target) => `${target} was partitioned from etcd`,
-  reset: (target) => `${target}'s connections to etcd were reset`,
-  slow: () => "latency was added to all links",
-  freeze: (target) => `${target} was frozen`,
-  kill: (target) => `${target} was killed`,
-  terminate: (target) => `${target} received SIGTERM`,
-  etcdAway: () => "etcd was restarted",
-  outage: () => "all copies were partitioned from etcd",
-  memberAway: (target) => `member ${target} was killed`,
+type Phrases = (target: string, server: string) => readonly [title: string, sentence: string];
+
+const phrases: { readonly [Kind in RaceFaultKind]: Phrases } = {
+  cut: (target, server) => [
+    `Partition ${target} from ${server}`,
+    `${target} was partitioned from ${server}`,
+  ],
+  reset: (target, server) => [
+    `Reset ${target}'s connections`,
+    `${target}'s connections to ${server} were reset`,
+  ],
+  slow: () => ["100 ms latency, all copies", "latency was added to all links"],
+  freeze: (target) => [`Freeze ${target}`, `${target} was frozen`],
+  kill: (target) => [`kill -9 ${target}`, `${target} was killed`],
+  terminate: (target) => [`Send SIGTERM to ${target}`, `${target} received SIGTERM`],
+  etcdAway: () => ["Restart etcd", "etcd was restarted"],
+  outage: (_, server) => [
+    `Partition all copies from ${server}`,
+    `all copies were partitioned from ${server}`,
+  ],
+  memberAway: (target) => [`Kill member ${target}`, `member ${target} was killed`],
+  halfOpen: (target) => [
+    `Half-close ${target}'s connections`,
+    `${target}'s connections were closed on the server's side`,
+  ],
+  cutStandby: (_, server) => [
+    `Partition the standbys from ${server}`,
+    `the standbys were partitioned from ${server}`,
+  ],
+  delay: (target) => [`Delay ${target}'s traffic`, `${target}'s traffic was delayed by seconds`],
+  revoke: (target) => [`Revoke ${target}'s lease`, `${target}'s lease was revoked`],
+  deleteKey: (target) => [`Delete ${target}'s key`, `${target}'s key was deleted`],
+  compact: () => ["Compact etcd's history", "etcd's history was compacted"],
+  errors: () => ["Fail all requests to etcd", "etcd answered all requests with errors"],
 };
 
-/** Describes a fault, as in `copy-1 was partitioned from etcd at 4.9 s`. */
-export function describeFault({ kind, target = "" }: PlayedFault, atMs: number): string {
-  return `${descriptions[kind](target)} at ${formatSeconds(atMs, 1)}`;
+/** Describes a fault in a race on the built-in etcd, as in `copy-1 was partitioned from etcd at 4.9 s`. */
+export function describeFault(fault: PlayedFault, atMs: number): string {
+  return describeInjection({ ...fault, fromMs: atMs }, undefined);
+}
+
+/** Describes a fault and its time in a race that may have a backend. */
+export function describeInjection(
+  { kind, target = "", fromMs }: PlayedFault,
+  backend: string | undefined,
+): string {
+  const [, sentence] = phrases[kind](target, getServerNames(backend).server);
+  return `${sentence} at ${formatSeconds(fromMs, 1)}`;
+}
+
+/** Returns a fault's heading, as in `Partition copy-1 from etcd`. */
+export function getFaultTitle({ kind, target = "" }: PlayedFault, backend?: string): string {
+  return phrases[kind](target, getServerNames(backend).server)[0];
 }

@@ -4,14 +4,16 @@ import { RaceError } from "../model/race-error.ts";
 import { quoteLastLines } from "../model/work-lines.ts";
 import { describeMoment } from "../verdict/describe-violation.ts";
 import { continuousWorkMs, findGaps, findWorkSpans } from "../verdict/spans.ts";
-import type { Harness } from "./harness.ts";
+import type { ExitStatus, Harness } from "./harness.ts";
 import type { ScheduleOptions } from "./race-options.ts";
 
 const defaultStartTimeoutMs = 30_000;
-/** A program must write to etcd within this time after it starts working. */
+/** A program must write to the server within this time after it starts working. */
 const firstWriteTimeoutMs = 10_000;
 /** A program may crash a few times while its link is slow. After this many crashes of every copy, the race gives up. */
 const maxFailures = 3;
+/** It also gives up after this many clean exits of every copy, unless one has connected to the server. */
+const maxCleanExits = 5;
 const pollIntervalMs = 50;
 /**
  * The minimum wait for a job's second run before its absence is an error. A race that waits less is
@@ -28,13 +30,13 @@ export interface ProgramProfile {
   readonly periodMs: number;
 }
 
-/** Waits until a copy works, and profiles the program. Rejects with a RaceError if none works, or none uses etcd. */
+/** Waits until a copy works, and profiles the program. Rejects with a RaceError if none works, or none uses the server. */
 export async function awaitStartup(
   harness: Harness,
   options: Pick<ScheduleOptions, "startTimeoutMs" | "durationMs" | "longestGapMs">,
   { clock, signal }: { readonly clock: Clock; readonly signal: AbortSignal },
 ): Promise<ProgramProfile> {
-  const { copies, record, etcd } = harness;
+  const { copies, record, etcd, backend } = harness;
   const { startTimeoutMs = defaultStartTimeoutMs, durationMs = Number.POSITIVE_INFINITY } = options;
   let ttlMs: number | undefined;
   const sampleLeases = () => {
@@ -51,17 +53,21 @@ export async function awaitStartup(
   const unsubscribe = record.onEvent(sampleLeases);
   try {
     const findFirstWork = () => record.events.find(isWorkSignal);
-    const keepsCrashing = () => copies.every(({ failures }) => failures >= maxFailures);
-    await waitUntil(() => findFirstWork() !== undefined || keepsCrashing(), startTimeoutMs);
+    await waitUntil(() => findFirstWork() !== undefined || keepsExiting(harness), startTimeoutMs);
     const firstWorkMs = findFirstWork()?.atMs;
     if (firstWorkMs === undefined) {
       if (signal.aborted) throw new RaceError("the race was stopped before any copy worked");
-      throw new RaceError(explainNoWork(harness, keepsCrashing() ? undefined : startTimeoutMs));
+      throw new RaceError(
+        explainNoWork(harness, keepsExiting(harness) ? undefined : startTimeoutMs),
+      );
     }
     const deadline = (timeoutMs: number) => firstWorkMs + Math.min(timeoutMs, durationMs);
-    const usesEtcd = () => ttlMs !== undefined || etcd.hasWrites;
-    await waitUntil(usesEtcd, deadline(firstWriteTimeoutMs));
-    if (!usesEtcd()) requireOverlapOnEtcd(harness);
+    const usesServer = () =>
+      backend === undefined
+        ? ttlMs !== undefined || etcd.hasWrites
+        : copies.some(({ traffic }) => traffic.bytes > 0);
+    await waitUntil(usesServer, deadline(firstWriteTimeoutMs));
+    if (!usesServer()) requireOverlapOnServer(harness);
     const listWorkSpans = () => findWorkSpans(record.events, record.nowMs);
     const hasWorkedAfter = (runMs: number) =>
       listWorkSpans().some(({ toMs }) => toMs >= runMs + continuousWorkMs);
@@ -85,14 +91,42 @@ export async function awaitStartup(
   }
 }
 
-/** Handles a program that has not written to etcd. Throws unless its copies are connected and already overlap. */
-function requireOverlapOnEtcd({ copies, record }: Harness): void {
+function keepsExiting({ copies, record }: Harness): boolean {
+  if (copies.every(({ failures }) => failures >= maxFailures)) return true;
+  const countExits = (name: string) =>
+    record.events.filter(({ kind, copy }) => kind === "ended" && copy === name).length;
+  return copies.every(
+    ({ name, traffic }) => traffic.bytes === 0 && countExits(name) >= maxCleanExits,
+  );
+}
+
+/** Handles a program that has not written to the server. Throws unless its copies are connected and already overlap. */
+function requireOverlapOnServer({ copies, record, backend }: Harness): void {
   const [violation] = record.moments({ longestGapMs: Number.POSITIVE_INFINITY });
   if (violation !== undefined && copies.some(({ traffic }) => traffic.bytes > 0)) return;
   const observation = violation === undefined ? "a copy works" : describeMoment(violation);
-  throw new RaceError(
-    `${observation}, but none has written to the etcd of this race. The program must hold its election at the address in ETCD_ENDPOINTS, or {etcd} in its arguments.`,
-  );
+  const problem =
+    backend === undefined
+      ? "none has written to the etcd of this race. The program must hold its election at the address in ETCD_ENDPOINTS, or {etcd} in its arguments."
+      : "no traffic has passed through the link of any copy. The program must hold its lock at the address in LAB_BACKEND, or {backend} in its arguments.";
+  throw new RaceError([`${observation}, but ${problem}`, ...mentionExits(copies)].join("\n"));
+}
+
+/** Points out a copy that has exited, which may be the real cause of a failed start. */
+function mentionExits(copies: Harness["copies"]): readonly string[] {
+  const copy = copies.find(({ lastEnd }) => lastEnd !== undefined);
+  if (copy?.lastEnd === undefined) return [];
+  return [`${copy.name} exited on its own, with ${describeExit(copy.lastEnd)}`];
+}
+
+function describeExit({ code, signal }: ExitStatus): string {
+  if (signal === "SIGKILL") return "SIGKILL. Check whether it ran out of memory.";
+  if (signal !== null) return `${signal}: it crashed.`;
+  if (code === 0)
+    return "exit code 0. The program must keep running in the foreground, rather than finish or daemonize.";
+  return code === 127
+    ? "exit code 127, which means that a command was not found."
+    : `exit code ${code}`;
 }
 
 /** Throws if the program may be a healthy job with a long interval, which the race would wrongly report as idle. */
@@ -105,15 +139,18 @@ function rejectUnknownInterval({ record }: Harness, waitedMs: number): void {
   );
 }
 
-function explainNoWork({ copies, record }: Harness, timeoutMs: number | undefined): string {
+function explainNoWork(
+  { copies, record, backend }: Harness,
+  timeoutMs: number | undefined,
+): string {
   const [copy] = copies.toSorted((a, b) => b.lines.length - a.lines.length);
-  const { code, signal } = copy?.lastEnd ?? {};
   const reason =
     timeoutMs === undefined
-      ? `every copy exited before it started working, with ${signal ?? `exit code ${code}`}`
-      : `no copy worked within ${formatSeconds(timeoutMs)}. Pass --start-timeout if the program needs longer, or --begins, --http or --key if it signals its work in another way.`;
+      ? `every copy exited before it started working, with ${describeExit(copy?.lastEnd ?? { code: null, signal: null })}`
+      : `no copy worked within ${formatSeconds(timeoutMs)}. Pass --start-timeout if the program needs longer, or ${backend === undefined ? "--begins, --http or --key" : "--begins or --http"} if it signals its work in another way.`;
   return [
     reason,
+    ...(timeoutMs === undefined ? [] : mentionExits(copies)),
     ...(record.rejectedReport
       ? [`A request to LAB_WORK was rejected: ${record.rejectedReport}.`]
       : []),

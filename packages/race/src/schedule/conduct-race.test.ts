@@ -25,7 +25,7 @@ test("a correct worker passes with every fault confirmed, and one that never sto
     const behaviour = jobMs === undefined ? {} : { jobMs };
     const result = await race(behaviour, { seed, etcdMembers: 3 });
     assert.equal(outcome(result), "pass: ", `${jobMs} ${seed}`);
-    assert.deepEqual([result.evidence.confirmedFaults, result.evidence.untestedFaults], [10, []]);
+    assert.deepEqual([result.evidence.confirmedFaults, result.evidence.untestedFaults], [18, []]);
     const { moments } = await race({ ...behaviour, neverStops: true }, { seed, kinds: ["cut"] });
     assert.equal(moments[0]?.kind, "two", `${jobMs} ${seed}`);
   }
@@ -60,21 +60,21 @@ test("each fault hits the current leader, and the next one waits for the success
       "freeze b 6100-9100",
       "outage all 11100-14400",
       "terminate a 15500-15800",
-      "reset a 19500-19600",
-      "etcdAway all 20600-21100",
-      "slow all 21600-22300",
-      "kill a 22600-22900",
+      "reset a 19500-20800",
+      "etcdAway all 22800-23300",
+      "slow all 23800-24500",
+      "kill a 24800-25100",
     ].map((fault) => `${fault} confirmed`),
   );
   assert.deepEqual(harness.actions, [
     ...onAll("0 slow"),
     ...onAll("1600 fast"),
-    "19500 reset a",
-    "19600 accept a",
-    "20600 stop etcd",
-    "21100 start etcd",
-    ...onAll("21600 slow"),
-    ...onAll("22300 fast"),
+    "20800 reset a",
+    "20800 accept a",
+    "22800 stop etcd",
+    "23300 start etcd",
+    ...onAll("23800 slow"),
+    ...onAll("24500 fast"),
   ]);
   assert.deepEqual(progress, [
     "latency was added to all links at 0.0 s",
@@ -84,12 +84,12 @@ test("each fault hits the current leader, and the next one waits for the success
     "all copies were partitioned from etcd at 11.1 s",
     "a received SIGTERM at 15.5 s",
     "a's connections to etcd were reset at 19.5 s",
-    "etcd was restarted at 20.6 s",
-    "latency was added to all links at 21.6 s",
-    "a was killed at 22.6 s",
+    "etcd was restarted at 22.8 s",
+    "latency was added to all links at 23.8 s",
+    "a was killed at 24.8 s",
   ]);
   assert.deepEqual([result.plan, result.longestGapMs, result.lateMs], [plan, 8000, 0]);
-  assert.equal(result.ranMs, 27_900);
+  assert.equal(result.ranMs, 30_100);
   await harness.clock.advance(5000);
   assert.ok(
     harness.copies.every(({ isRunning, isCut, isFrozen }) => isRunning && !isCut && !isFrozen),
@@ -127,11 +127,11 @@ test("a copy that bypasses its link makes the race inconclusive", async () => {
   assert.equal(faults[0]?.toMs, 6100);
 });
 
-test("a reset of an idle connection counts", async () => {
+test("a reset waits for a request, and then counts an idle connection", async () => {
   const harness = createSimulatedHarness({ bypasses: "always" });
   for (const { traffic } of harness.copies) traffic.openConnections = 1;
   assert.deepEqual(schedule(await harness.race({ plan: [planned("reset", 0)] })), [
-    "reset a 1100-1100 confirmed",
+    "reset a 1100-6100 confirmed",
   ]);
 });
 
@@ -147,10 +147,10 @@ test("a race that is too short for the TTL is inconclusive, and ends on time", a
 });
 
 test("a round is not cut off, however long the TTL", async () => {
-  const result = await race({ ttlMs: 80_000 });
+  const result = await race({ ttlMs: 40_000 });
   assert.deepEqual(
     [result.verdict, result.evidence.confirmedFaults, result.ranMs > 650_000],
-    ["pass", 9, true],
+    ["pass", 17, true],
   );
 });
 

@@ -1,17 +1,19 @@
 import { type Clock, createSeededRandom } from "@leaderlab/clock";
 import { RaceError } from "../model/race-error.ts";
-import { type PlannedFault, type RaceFaultKind, raceFaultKinds } from "../model/race-fault.ts";
-import { judgeRace } from "../verdict/judge-race.ts";
+import type { PlannedFault } from "../model/race-fault.ts";
+import { findFaultsToRepeat, judgeRace } from "../verdict/judge-race.ts";
+import type { RaceLog } from "../verdict/race-log.ts";
 import { awaitStartup } from "./await-startup.ts";
-import { drawRound, type RoundOptions, slowStart } from "./draw-faults.ts";
+import { drawRound, drawSecondHalf, type RoundOptions, slowStart } from "./draw-faults.ts";
 import { FaultScheduler } from "./fault-scheduler.ts";
 import type { Harness } from "./harness.ts";
 import type { RaceResult, ScheduleHooks, ScheduleOptions } from "./race-options.ts";
 import { restartCopies } from "./restart-copies.ts";
+import { selectFaults } from "./select-faults.ts";
 import { WorkTracker } from "./work-tracker.ts";
 
 /** The TTL that is assumed for a program without leases. */
-const defaultTtlMs = 3000;
+export const defaultTtlMs = 3000;
 /** A standby normally takes over within the TTL plus this margin. */
 const takeoverMarginMs = 2000;
 /** A program must reconnect and win an election within the TTL plus this margin. */
@@ -26,14 +28,13 @@ export async function conductRace(
   hooks: ScheduleHooks & { readonly clock: Clock },
 ): Promise<Required<RaceResult>> {
   const { clock, signal = new AbortController().signal } = hooks;
-  const { copies, record } = harness;
-  const { plan, etcdMembers, durationMs = Number.POSITIVE_INFINITY } = options;
-  const kinds = selectKinds(options);
+  const { copies, record, backend } = harness;
+  const { plan, etcdMembers, allowFreezeOverlap, durationMs = Number.POSITIVE_INFINITY } = options;
   const workers = new WorkTracker(record);
   const scheduler = new FaultScheduler({ harness, workers, clock, hooks, signal });
   const stopRestarts = restartCopies(copies, clock);
   try {
-    const [first] = plan ?? (kinds.includes("slow") ? [slowStart] : []);
+    const [first] = plan ?? ((options.kinds?.includes("slow") ?? true) ? [slowStart] : []);
     if (first?.isAtStart) await scheduler.injectAtStart(first);
     await Promise.all(copies.map((copy) => copy.start()));
     const profile = await awaitStartup(harness, options, { clock, signal });
@@ -43,45 +44,45 @@ export async function conductRace(
     // The leader can fail just before a run, and its successor can wait a full interval before its own first run.
     const { longestGapMs = ttlMs + 2 * periodMs + recoveryMarginMs } = options;
     workers.periodMs = periodMs;
-    hooks.onWork?.(knownTtlMs);
-    const rounds = generateRounds(options, {
-      kinds,
-      ttlMs,
+    const hasLeases = profile.ttlMs !== undefined || backend !== undefined;
+    const { kinds, skipped } = selectFaults(options, { backend, hasLeases });
+    const hasWarmUp = durationMs >= minTtlsForWarmUp * ttlMs;
+    const roundOptions = { kinds, ttlMs, periodMs, etcdMembers, hasLeases, hasWarmUp };
+    const limits = { ttlMs, longestGapMs, allowFreezeOverlap };
+    const requiresAllKinds = (plan ?? options.kinds) !== undefined;
+    const readLog = (): RaceLog => ({
+      ...snapshot(harness, scheduler),
+      ...limits,
       periodMs,
-      etcdMembers,
-      hasLeases: profile.ttlMs !== undefined,
-      hasWarmUp: durationMs >= minTtlsForWarmUp * ttlMs,
-    });
-    const takeoverMs = ttlMs + periodMs + takeoverMarginMs;
-    const endMs = firstWorkMs + durationMs;
-    await scheduler.run(rounds, { firstWorkMs, endMs, longestGapMs, takeoverMs });
-    const { lags, isTruncated, rejectedReport, nowMs: ranMs } = record;
-    const events = [...record.events];
-    const { violations, ...judgement } = judgeRace({
-      events,
-      lags,
-      isTruncated,
-      rejectedReport,
-      ranMs,
-      periodMs,
-      longestGapMs,
       kinds,
-      requiresAllKinds: (plan ?? options.kinds) !== undefined,
-      faults: scheduler.observed,
-      stopReason: scheduler.stopReason ?? "finished",
+      requiresAllKinds,
     });
+    await scheduler.run({
+      rounds: generateRounds(options, roundOptions),
+      timing: {
+        ...limits,
+        firstWorkMs,
+        endMs: firstWorkMs + durationMs,
+        takeoverMs: ttlMs + periodMs + takeoverMarginMs,
+      },
+      onStart: (progress) => hooks.onWork?.(knownTtlMs, progress),
+      findRepeats: () => (plan === undefined ? findFaultsToRepeat(readLog()) : []),
+    });
+    const log = readLog();
+    const { violations, evidence, ...judgement } = judgeRace(log);
     if (scheduler.error !== undefined && violations.length === 0) {
       throw new RaceError(`a fault could not be injected or undone: ${scheduler.error.message}`);
     }
     return {
       ...judgement,
+      evidence: { ...evidence, ...(skipped.length > 0 && { skippedFaults: skipped }) },
       moments: violations,
       plan: scheduler.plan,
-      events,
-      ranMs,
+      events: log.events,
+      ranMs: log.ranMs,
       ttlMs: knownTtlMs,
       longestGapMs,
-      lateMs: lags.reduce((sum, { lateMs }) => sum + lateMs, 0),
+      lateMs: log.lags.reduce((sum, { lateMs }) => sum + lateMs, 0),
     };
   } finally {
     stopRestarts();
@@ -89,16 +90,21 @@ export async function conductRace(
   }
 }
 
-/** Returns the kinds of fault that the race will inject once there is a leader. */
-function selectKinds({
-  plan,
-  kinds = raceFaultKinds,
-  etcdMembers,
-}: ScheduleOptions): readonly RaceFaultKind[] {
-  const selected =
-    plan?.filter(({ isAtStart }) => !isAtStart).map(({ kind }) => kind) ??
-    kinds.filter((kind) => kind !== "memberAway" || etcdMembers > 1);
-  return [...new Set(selected)];
+/** Returns what has been recorded so far. */
+function snapshot({ record, copies, backend }: Harness, scheduler: FaultScheduler) {
+  const { events, lags, isTruncated, rejectedReport, nowMs } = record;
+  const unused = copies.filter(({ traffic }) => backend !== undefined && traffic.bytes === 0);
+  return {
+    events: [...events],
+    lags,
+    isTruncated,
+    rejectedReport,
+    ranMs: nowMs,
+    backend,
+    unusedLinks: unused.map(({ name }) => name),
+    faults: scheduler.observed,
+    stopReason: scheduler.stopReason ?? "finished",
+  };
 }
 
 function* generateRounds(
@@ -106,8 +112,13 @@ function* generateRounds(
   options: Omit<RoundOptions, "isFirst">,
 ): Generator<readonly PlannedFault[]> {
   if (plan !== undefined) return yield plan.filter(({ isAtStart }) => !isAtStart);
+  // Each half has its own generator, so that a seed from a release without the second half gives the same first half.
   const random = createSeededRandom(seed);
-  const draw = (isFirst: boolean) => drawRound(random, { ...options, isFirst });
+  const secondRandom = createSeededRandom(~seed >>> 0);
+  const draw = (isFirst: boolean) => [
+    ...drawRound(random, { ...options, isFirst }),
+    ...drawSecondHalf(secondRandom, options),
+  ];
   yield draw(true);
   while (durationMs !== undefined) yield draw(false);
 }

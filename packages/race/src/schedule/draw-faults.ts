@@ -1,5 +1,5 @@
 import type { Random } from "@leaderlab/clock";
-import type { PlannedFault, RaceFaultKind } from "../model/race-fault.ts";
+import { type PlannedFault, type RaceFaultKind, standbyFaultKinds } from "../model/race-fault.ts";
 
 /** The inputs that determine the order and durations of a round of faults. */
 export interface RoundOptions {
@@ -21,19 +21,13 @@ export interface RoundOptions {
 export const slowStart: PlannedFault = { kind: "slow", isAtStart: true, afterMs: 0, lastsMs: 1000 };
 
 /**
- * Generates one fault of each selected kind, with random durations. Faults that should cause a
+ * Generates the first half of a round: one fault of each selected kind, with random durations. Faults that should cause a
  * takeover outlast the lease. The first round starts with the faults that find the most bugs.
  * Later rounds are shuffled.
  */
 export function drawRound(random: Random, options: RoundOptions): readonly PlannedFault[] {
   const { ttlMs, periodMs, hasLeases, etcdMembers, isFirst, hasWarmUp } = options;
-  const randomBetween = (min: number, max: number) =>
-    Math.round(min + random.nextFloat() * (max - min));
-  const draw = (kind: RaceFaultKind, minMs: number, maxMs: number, periods = 0): PlannedFault => ({
-    kind,
-    afterMs: randomBetween(400, 900) + periodMs,
-    lastsMs: randomBetween(minMs, maxMs) + periods * periodMs,
-  });
+  const draw = createDrawer(random, periodMs);
   const outage = draw("outage", 1.1 * ttlMs, 1.3 * ttlMs, 1);
   const longFaults = [
     draw("cut", 2 * ttlMs, 2.4 * ttlMs, 2),
@@ -68,6 +62,38 @@ export function drawRound(random: Random, options: RoundOptions): readonly Plann
   return round.map((fault, index) =>
     index === 0 && hasWarmUp ? { ...fault, afterMs: Math.round(1.5 * ttlMs) } : fault,
   );
+}
+
+/** Generates the second half of a round, in random order. Its faults are injected one at a time. */
+export function drawSecondHalf(
+  random: Random,
+  { ttlMs, periodMs, kinds }: Pick<RoundOptions, "ttlMs" | "periodMs" | "kinds">,
+): readonly PlannedFault[] {
+  const draw = createDrawer(random, periodMs);
+  const faults = [
+    draw("halfOpen", 1.4 * ttlMs, 1.6 * ttlMs, 1),
+    draw("cutStandby", 1.3 * ttlMs, 1.5 * ttlMs),
+    draw("delay", 2.4 * ttlMs, 2.6 * ttlMs, 1),
+    draw("revoke", 0, 0),
+    draw("deleteKey", 0, 0),
+    draw("compact", 0, 0),
+    draw("errors", 1.1 * ttlMs, 1.3 * ttlMs, 1),
+  ];
+  const election = (): PlannedFault => ({ ...draw("kill", 300, 1000), awaitsTakeover: true });
+  return shuffle(faults, random)
+    .filter(({ kind }) => kinds.includes(kind))
+    .flatMap((fault) => (standbyFaultKinds.includes(fault.kind) ? [fault, election()] : [fault]));
+}
+
+/** Returns a function that draws a fault which lasts from `minMs` to `maxMs`, plus a number of job intervals. */
+function createDrawer(random: Random, periodMs: number) {
+  const randomBetween = (min: number, max: number) =>
+    Math.round(min + random.nextFloat() * (max - min));
+  return (kind: RaceFaultKind, minMs: number, maxMs: number, periods = 0): PlannedFault => ({
+    kind,
+    afterMs: randomBetween(400, 900) + periodMs,
+    lastsMs: randomBetween(minMs, maxMs) + periods * periodMs,
+  });
 }
 
 function shuffle<Item>(items: readonly Item[], random: Random): Item[] {

@@ -1,10 +1,19 @@
 import type { Clock } from "@leaderlab/clock";
-import { leaderFaultKinds, type PlannedFault, type RaceFaultKind } from "../model/race-fault.ts";
+import {
+  leaderFaultKinds,
+  type PlannedFault,
+  type RaceFaultKind,
+  standbyFaultKinds,
+} from "../model/race-fault.ts";
 import { type ObservedFault, observationMs } from "../verdict/fault-effect.ts";
-import type { RaceLog } from "../verdict/judge-race.ts";
+import { lagAllowanceMs } from "../verdict/lag.ts";
+import type { RaceLog } from "../verdict/race-log.ts";
+import type { Tolerances } from "../verdict/violations.ts";
+import { estimateDuration } from "./estimate-duration.ts";
+import type { InjectedFault, RaceTiming } from "./fault-context.ts";
 import type { Copy, Harness } from "./harness.ts";
-import { type InjectedFault, injectFault } from "./inject-fault.ts";
-import type { ScheduleHooks } from "./race-options.ts";
+import { injectFault } from "./inject-fault.ts";
+import type { RaceProgress, ScheduleHooks } from "./race-options.ts";
 import type { WorkTracker } from "./work-tracker.ts";
 
 const pollIntervalMs = 50;
@@ -16,8 +25,25 @@ const minCheckIntervalMs = 500;
 const eventsPerCheckMs = 20;
 /** How much longer than `takeoverMs` a fault may be held while it waits for a takeover. */
 const takeoverSlackMs = 2000;
-/** The fault-free time after SIGCONT. A woken copy may delete its successor's lock, which takes a while to cause an overlap. */
-const postResumeDelayMs = 1000;
+/**
+ * The fault-free time after a freeze, a reset or an exclusive fault. Their damage takes a while to show, as when a woken
+ * copy deletes its successor's lock, and the next fault could hide it.
+ */
+const settleMs = 1000;
+/** How often the faults that a stall has spoiled are repeated. */
+const maxRepeats = 3;
+
+/** These faults start only when no other is active, and the next one waits for their end. */
+const exclusiveFaultKinds: readonly RaceFaultKind[] = [
+  ...standbyFaultKinds,
+  "halfOpen",
+  "delay",
+  "revoke",
+  "deleteKey",
+  "errors",
+];
+/** Besides the faults of the leader, these end its term. */
+const deposingFaultKinds: readonly RaceFaultKind[] = [...leaderFaultKinds, "outage", "errors"];
 
 /** Two of these faults at once would lose etcd's quorum or restart a member twice. */
 const etcdFaultKinds: readonly RaceFaultKind[] = ["etcdAway", "memberAway"];
@@ -30,15 +56,14 @@ export interface FaultSchedulerDeps {
   readonly hooks: Pick<ScheduleHooks, "onFault" | "onMoment">;
 }
 
-/** The time limits of a race, derived from the program's TTL. */
-export interface RaceTiming {
-  readonly firstWorkMs: number;
-  /** When the race ends at the latest. */
-  readonly endMs: number;
-  /** How long all copies may be idle while one could work. */
-  readonly longestGapMs: number;
-  /** How long a standby normally needs to replace a leader that has vanished. */
-  readonly takeoverMs: number;
+/** The faults of a race. */
+export interface Schedule {
+  readonly rounds: Iterable<readonly PlannedFault[]>;
+  readonly timing: RaceTiming & Tolerances;
+  /** Called before the first fault. */
+  onStart(progress: RaceProgress): void;
+  /** Returns the indexes of the injected faults that have to be repeated. */
+  findRepeats(): readonly number[];
 }
 
 interface ActiveFault {
@@ -60,12 +85,15 @@ export class FaultScheduler {
   readonly #activeFaults = new Set<ActiveFault>();
   readonly #reportedViolations = new Set<string>();
   /** The limits are infinite until `run` sets them. */
-  #timing: RaceTiming = {
+  #timing: Schedule["timing"] = {
+    ttlMs: Number.POSITIVE_INFINITY,
     firstWorkMs: Number.POSITIVE_INFINITY,
     endMs: Number.POSITIVE_INFINITY,
     longestGapMs: Number.POSITIVE_INFINITY,
     takeoverMs: Number.POSITIVE_INFINITY,
   };
+  /** The faults of the current round that have not been injected yet. */
+  #queue: PlannedFault[] = [];
   #lastCheckMs = Number.NEGATIVE_INFINITY;
   /** The time of the latest fault that should depose the leader. */
   #lastDeposedMs = Number.NEGATIVE_INFINITY;
@@ -81,19 +109,23 @@ export class FaultScheduler {
   }
 
   /** Injects each round of faults, until there are no more rounds or the time is up. */
-  async run(rounds: Iterable<readonly PlannedFault[]>, timing: RaceTiming): Promise<void> {
+  async run({ rounds, timing, onStart, findRepeats }: Schedule): Promise<void> {
     this.#timing = timing;
+    let isFirstRound = true;
     for (const round of rounds) {
-      for (const fault of round) await this.#runFault(fault);
+      this.#queue = [...round];
+      if (isFirstRound) onStart(this.#progress());
+      isFirstRound = false;
+      await this.#runQueue();
       if (this.#isOver() || round.length === 0) break;
     }
-    await this.#waitUntil(() => this.#activeFaults.size === 0);
-    const healedMs = this.#nowMs;
-    // The last fault counts only if the leader after it is observed for a while.
-    await this.#findLeader();
-    await this.#waitFor(observationMs + this.#deps.workers.periodMs + pollIntervalMs);
-    await this.#waitFor(timing.takeoverMs, healedMs);
-    await this.#findLeader();
+    await this.#observeRecovery();
+    for (let count = 0; count < maxRepeats && !this.#isOver(); count++) {
+      this.#queue = findRepeats().flatMap((index) => this.#withElection(index));
+      if (this.#queue.length === 0) break;
+      await this.#runQueue();
+      await this.#observeRecovery();
+    }
     await this.stop();
   }
 
@@ -107,9 +139,44 @@ export class FaultScheduler {
     return this.#deps.harness.record.nowMs;
   }
 
+  /** Returns an injected fault, together with its other half if it is a standby fault or the election after one. */
+  #withElection(index: number): readonly PlannedFault[] {
+    const from = this.plan[index]?.awaitsTakeover ? index - 1 : index;
+    const count = this.plan[from + 1]?.awaitsTakeover ? 2 : 1;
+    return this.plan.slice(from, from + count).map((fault) => ({ ...fault }));
+  }
+
+  #progress(): RaceProgress {
+    const injected = this.plan.length;
+    const { endMs } = this.#timing;
+    if (Number.isFinite(endMs))
+      return { injected, planned: undefined, remainingMs: Math.max(0, endMs - this.#nowMs) };
+    const current = this.plan.slice(-1).filter(({ isAtStart }) => !isAtStart);
+    const faults = [...current.map((fault) => ({ ...fault, afterMs: 0 })), ...this.#queue];
+    const remainingMs = estimateDuration(faults, this.#timing);
+    return { injected, planned: injected + this.#queue.length, remainingMs };
+  }
+
+  async #runQueue(): Promise<void> {
+    for (let fault = this.#queue.shift(); fault !== undefined; fault = this.#queue.shift())
+      await this.#runFault(fault);
+  }
+
+  async #observeRecovery(): Promise<void> {
+    await this.#waitUntil(() => this.#activeFaults.size === 0);
+    const healedMs = this.#nowMs;
+    // The last fault counts only if the leader after it is observed for a while.
+    await this.#findLeader();
+    await this.#waitFor(observationMs + this.#deps.workers.periodMs + pollIntervalMs);
+    await this.#waitFor(this.#timing.takeoverMs, healedMs);
+    await this.#findLeader();
+  }
+
   async #runFault(fault: PlannedFault): Promise<void> {
     const { workers } = this.#deps;
     const isFirst = this.plan.every(({ isAtStart }) => isAtStart);
+    const isExclusive = exclusiveFaultKinds.includes(fault.kind);
+    if (isExclusive) await this.#waitUntil(() => this.#activeFaults.size === 0);
     if (!isFirst) await this.#findLeader();
     // Let the new leader work for a while, so that it overlaps with an old leader that fails to stop.
     await this.#waitFor(fault.afterMs, isFirst ? this.#timing.firstWorkMs : this.#nowMs);
@@ -129,20 +196,27 @@ export class FaultScheduler {
     if (leader === undefined) return;
     await this.#inject(fault, leader).catch((error) => this.#fail(error));
     // A frozen copy's bugs show only if its successor is still working when the copy wakes up.
-    await this.#waitUntil(() => !leader.isFrozen);
-    if (fault.kind === "freeze") await this.#waitFor(postResumeDelayMs);
+    if (!isExclusive && fault.kind !== "freeze" && fault.kind !== "reset") return;
+    await this.#waitUntil(() => ![...this.#activeFaults].some(({ kind }) => kind === fault.kind));
+    await this.#waitFor(settleMs);
   }
 
   async #inject(fault: PlannedFault, leader: Copy): Promise<void> {
-    const { harness, hooks } = this.#deps;
+    const { harness, workers, hooks } = this.#deps;
     const { kind, isAtStart = false } = fault;
     const fromMs = this.#nowMs;
-    if (kind === "outage" || leaderFaultKinds.includes(kind)) this.#lastDeposedMs = fromMs;
-    const injected = await injectFault(fault, leader, harness);
+    if (deposingFaultKinds.includes(kind)) this.#lastDeposedMs = fromMs;
+    const injected = await injectFault(fault, {
+      harness,
+      workers,
+      leader,
+      timing: this.#timing,
+      wait: (timeoutMs, isDone = () => false) => this.#waitUntil(isDone, this.#nowMs + timeoutMs),
+    });
     const { target } = injected;
     const index = this.plan.push(fault) - 1;
     const undoWhenDue = async () => {
-      await this.#hold(fault, injected, fromMs);
+      await this.#hold(fault, injected, fromMs).catch((error) => this.#fail(error));
       const completed = !this.#isOver();
       const sawTraffic = injected.sawTraffic();
       // There is no point in restarting a copy once the race is over.
@@ -161,25 +235,31 @@ export class FaultScheduler {
     const undone = undoWhenDue().then(() => void this.#activeFaults.delete(active));
     const active: ActiveFault = { kind, target, undone };
     this.#activeFaults.add(active);
-    hooks.onFault?.({ kind, target, fromMs, toMs: undefined });
+    hooks.onFault?.(
+      { kind, target, fromMs, toMs: undefined },
+      isAtStart ? undefined : this.#progress(),
+    );
   }
 
   /** Waits for the planned duration of a fault, and then for a limited time until it has had its effect. */
   async #hold(fault: PlannedFault, injected: InjectedFault, fromMs: number): Promise<void> {
-    const { kind, lastsMs, isAtStart } = fault;
-    const { workers } = this.#deps;
+    const { kind, lastsMs, isAtStart, awaitsTakeover } = fault;
+    const { workers, harness } = this.#deps;
     if (isAtStart) return this.#waitUntil(() => this.#nowMs >= this.#timing.firstWorkMs + lastsMs);
-    await injected.applied;
-    await this.#waitFor(lastsMs);
-    const { takeoverMs } = this.#timing;
-    if (kind === "reset") return this.#waitUntil(injected.sawTraffic, fromMs + takeoverMs);
+    await (injected.hold?.() ?? this.#waitFor(lastsMs));
+    const { takeoverMs, longestGapMs } = this.#timing;
+    const tookOver = () => workers.hasSuccessor(injected.target ?? "", fromMs);
+    if (awaitsTakeover) {
+      const lagMs = () => lagAllowanceMs({ fromMs, toMs: this.#nowMs }, harness.record.lags);
+      const isOverdue = () => this.#nowMs > fromMs + longestGapMs + takeoverSlackMs + lagMs();
+      return this.#waitUntil(() => tookOver() || isOverdue());
+    }
     // A copy that restarts quickly may win the election again, so it stays down until the first handover.
     const needsTakeover =
       kind === "cut" ||
       kind === "freeze" ||
       (leaderFaultKinds.includes(kind) && !workers.sawHandover);
     if (!needsTakeover) return;
-    const tookOver = () => workers.hasSuccessor(injected.target ?? "", fromMs);
     await this.#waitUntil(tookOver, fromMs + takeoverMs + takeoverSlackMs);
   }
 
@@ -243,7 +323,7 @@ export class FaultScheduler {
     if (this.#nowMs < this.#timing.firstWorkMs || this.#nowMs - this.#lastCheckMs < intervalMs)
       return;
     this.#lastCheckMs = this.#nowMs;
-    for (const violation of record.moments(this.#timing)) {
+    for (const violation of record.moments({ ...this.#timing, isLive: true })) {
       const key = `${violation.kind} ${violation.fromMs}`;
       if (this.#reportedViolations.has(key)) continue;
       this.#reportedViolations.add(key);

@@ -4,7 +4,10 @@ import type { RaceRecord } from "./race-record.ts";
 export interface Harness {
   readonly record: RaceRecord;
   readonly copies: readonly Copy[];
+  /** With a `backend`, it has no members and no leases, and cannot be used for faults. */
   readonly etcd: EtcdControl;
+  /** The address of the user's server. Undefined for the built-in etcd. */
+  readonly backend?: string | undefined;
 }
 
 /** Removes a fault. */
@@ -16,7 +19,7 @@ export interface ExitStatus {
   readonly signal: NodeJS.Signals | null;
 }
 
-/** Counters of a copy's link to etcd. */
+/** Counters of a copy's link to the server. */
 export interface LinkTraffic {
   /** The number of bytes sent over the link, including bytes that a fault has blocked. */
   readonly bytes: number;
@@ -24,12 +27,12 @@ export interface LinkTraffic {
   readonly openConnections: number;
 }
 
-/** One copy of the program, with its own link to etcd. It outlives restarts of its process. */
+/** One copy of the program, with its own link to the server. It outlives restarts of its process. */
 export interface Copy {
   readonly name: string;
   readonly isRunning: boolean;
   readonly isFrozen: boolean;
-  /** Whether the copy is partitioned from etcd. */
+  /** Whether the copy is partitioned from the server. */
   readonly isCut: boolean;
   /** Whether `kill` or `terminate` was called since the last start. */
   readonly wasAsked: boolean;
@@ -50,14 +53,20 @@ export interface Copy {
   freeze(): void;
   /** Sends SIGCONT. */
   wake(): void;
-  /** Partitions the copy from etcd. Connections stay open, but nothing gets through. */
+  /** Partitions the copy from the server. Connections stay open, but nothing gets through. */
   cut(): Promise<void>;
   /** Ends the partition. */
   heal(): Promise<void>;
   /** Adds latency to its link. */
   slowDown(): Promise<Undo>;
-  /** Resets its open connections to etcd, and keeps resetting new connections until the fault is undone. */
+  /** Resets its open connections, and keeps resetting new connections until the fault is undone. */
   resetConnections(): Promise<Undo>;
+  /** Resets each connection that has carried a request as soon as its response is due, and then calls `onReset`. */
+  resetRequests(onReset: () => void): Undo;
+  /** Closes the server's side of its open connections. Undoing it resets the copy's side. */
+  halfOpen(): Promise<Undo>;
+  /** Delays one direction of its link. */
+  delay(direction: "toServer" | "toClient", latencyMs: number): Promise<Undo>;
   /** Calls the listener after each line and each exit. Returns a function that unsubscribes. */
   onChange(listener: () => void): () => void;
 }
@@ -76,4 +85,12 @@ export interface EtcdControl {
   listLeaseTtls(): readonly number[];
   stop(): Promise<void>;
   start(): Promise<void>;
+  /** Revokes the leases of a copy's keys. Returns false if there were none, or etcd refused. */
+  revokeLeases(copy: string): Promise<boolean>;
+  /** Deletes the keys that have a lease of this copy, and keeps the leases. Returns false like `revokeLeases`. */
+  deleteKeys(copy: string): Promise<boolean>;
+  /** Advances the revision and discards all history before it. Returns false if etcd refused. */
+  compact(): Promise<boolean>;
+  /** Answers every request with UNAVAILABLE. */
+  failRequests(): Promise<Undo>;
 }

@@ -1,94 +1,72 @@
-import type { RaceFaultKind } from "../model/race-fault.ts";
-import type { Copy, Harness, Undo } from "./harness.ts";
+import type { PlannedFault } from "../model/race-fault.ts";
+import {
+  excuseIdling,
+  type FaultContext,
+  type InjectedFault,
+  undoAll,
+  watchTraffic,
+} from "./fault-context.ts";
+import type { Undo } from "./harness.ts";
+import { closeServerSide, delayTraffic, partition, resetConnections } from "./link-faults.ts";
+import { compactHistory, restartEtcd, restartMember, takeLockAway } from "./server-faults.ts";
 
 /** The time between SIGTERM and SIGKILL. Kubernetes allows 30 s, which would make a race slow. */
 const terminationGraceMs = 5000;
 
-/** A fault that is active. */
-export interface InjectedFault {
-  /** The copy or etcd member; undefined if the fault affects all copies. */
-  readonly target: string | undefined;
-  /** For `terminate`, resolves when the process has exited. */
-  readonly applied?: Promise<void>;
-  /** Returns true if the affected links have been in use. */
-  sawTraffic(): boolean;
-  readonly undo: Undo;
-}
-
-/** Injects a fault. `leader` is the target if the fault affects a single copy. */
+/** Injects a fault. The context's `leader` is the target if the fault affects a single copy. */
 export async function injectFault(
-  { kind, member = 0 }: { readonly kind: RaceFaultKind; readonly member?: number },
-  leader: Copy,
-  harness: Harness,
+  fault: PlannedFault,
+  context: FaultContext,
 ): Promise<InjectedFault> {
-  const { copies, etcd } = harness;
+  const { harness, leader, wait } = context;
+  const { copies } = harness;
   const target = leader.name;
-  const usesEtcd = () => leader.traffic.bytes > 0;
-  switch (kind) {
+  const usesLink = () => leader.traffic.bytes > 0;
+  // A lock that belongs to a session stays taken for as long as its holder is partitioned or frozen.
+  const mayKeepLock = (undo: Undo) =>
+    harness.backend === undefined ? undo : excuseIdling(harness, undo);
+  switch (fault.kind) {
     case "cut":
       await leader.cut();
-      return { target, sawTraffic: watchTraffic([leader]), undo: () => leader.heal() };
+      return { target, sawTraffic: watchTraffic([leader]), undo: mayKeepLock(() => leader.heal()) };
     case "freeze":
       leader.freeze();
-      return { target, sawTraffic: usesEtcd, undo: async () => leader.wake() };
+      return { target, sawTraffic: usesLink, undo: mayKeepLock(async () => leader.wake()) };
     case "kill":
       await leader.kill();
-      return { target, sawTraffic: usesEtcd, undo: () => leader.start() };
+      return { target, sawTraffic: usesLink, undo: () => leader.start() };
     case "terminate": {
-      const applied = leader.terminate(terminationGraceMs);
-      return { target, applied, sawTraffic: usesEtcd, undo: () => leader.start() };
-    }
-    case "reset": {
-      const wasConnected = leader.traffic.openConnections > 0;
-      const hasConnected = watchTraffic([leader]);
-      const undo = await leader.resetConnections();
-      return { target, sawTraffic: () => wasConnected || hasConnected(), undo };
+      const exited = leader.terminate(terminationGraceMs);
+      const hold = () => exited.then(() => wait(fault.lastsMs));
+      return { target, hold, sawTraffic: usesLink, undo: () => leader.start() };
     }
     case "slow": {
       const undos = await Promise.all(copies.map((copy) => copy.slowDown()));
       return { target: undefined, sawTraffic: watchTraffic(copies), undo: undoAll(undos) };
     }
-    case "outage": {
-      const connected = copies.filter(({ isCut }) => !isCut);
-      await Promise.all(connected.map((copy) => copy.cut()));
-      const undo = undoAll(connected.map((copy) => () => copy.heal()));
-      return { target: undefined, sawTraffic: watchTraffic(connected), undo };
-    }
-    case "etcdAway": {
-      await etcd.stop();
-      const undo = isolateAll(harness, () => etcd.start());
-      return { target: undefined, sawTraffic: usesEtcd, undo };
-    }
-    case "memberAway": {
-      const victim = etcd.members[member];
-      if (victim === undefined)
-        return { target: undefined, sawTraffic: () => false, undo: undoAll([]) };
-      await victim.kill();
-      const restart = () => victim.start();
-      // A cluster of two members loses its quorum.
-      const undo = etcd.members.length === 2 ? isolateAll(harness, restart) : restart;
-      return { target: victim.name, sawTraffic: usesEtcd, undo };
+    case "outage":
+      return partition(copies);
+    case "cutStandby":
+      return partition(copies.filter((copy) => copy !== leader));
+    case "reset":
+      return resetConnections(context);
+    case "halfOpen":
+      return closeServerSide(fault, context);
+    case "delay":
+      return delayTraffic(fault, context);
+    case "etcdAway":
+      return restartEtcd(context);
+    case "memberAway":
+      return restartMember(fault.member ?? 0, context);
+    case "revoke":
+      return takeLockAway("revokeLeases", context);
+    case "deleteKey":
+      return takeLockAway("deleteKeys", context);
+    case "compact":
+      return compactHistory(context);
+    case "errors": {
+      const undo = excuseIdling(harness, await harness.etcd.failRequests());
+      return { target: undefined, sawTraffic: watchTraffic(copies), undo };
     }
   }
-}
-
-/** Returns a function that reports whether any of these copies has used its link since this call. */
-function watchTraffic(copies: readonly Copy[]): () => boolean {
-  const count = () =>
-    copies.reduce((sum, { traffic }) => sum + traffic.bytes + traffic.acceptedConnections, 0);
-  const before = count();
-  return () => count() > before;
-}
-
-function undoAll(undos: readonly Undo[]): Undo {
-  return async () => void (await Promise.all(undos.map((undo) => undo())));
-}
-
-/** Records that no copy can use etcd until `restore` has run, so that no copy is blamed for being idle. */
-function isolateAll({ copies, record }: Harness, restore: Undo): Undo {
-  for (const { name } of copies) record.add(name, { kind: "isolated" });
-  return async () => {
-    await restore();
-    for (const { name } of copies) record.add(name, { kind: "connected" });
-  };
 }

@@ -13,7 +13,7 @@ export interface ScheduleOptions {
   readonly durationMs?: number | undefined;
   /** Faults to inject instead of random faults. */
   readonly plan?: readonly PlannedFault[] | undefined;
-  /** The kinds of fault to inject. If this is set, a pass requires each kind to take effect. Default: all. */
+  /** The kinds of fault to inject. If this is set, a pass requires each kind to take effect. Default: all but `deleteKey`. */
   readonly kinds?: readonly RaceFaultKind[] | undefined;
   /** How long all copies may be idle while one could work. Default: the TTL, plus two job intervals, plus 5 s. */
   readonly longestGapMs?: number | undefined;
@@ -21,6 +21,18 @@ export interface ScheduleOptions {
   readonly ttlMs?: number | undefined;
   /** How long the first copy may take to start working, and a periodic job to run again. Default: 30 s. */
   readonly startTimeoutMs?: number | undefined;
+  /** Accepts a copy that works on for up to one TTL after a freeze, as client-go's leader does. Default: false. */
+  readonly allowFreezeOverlap?: boolean | undefined;
+}
+
+/** How far a race has come. */
+export interface RaceProgress {
+  /** The number of faults injected so far. */
+  readonly injected: number;
+  /** The expected total. Undefined if the race runs for a fixed time. */
+  readonly planned: number | undefined;
+  /** An estimate of the time until the verdict. */
+  readonly remainingMs: number;
 }
 
 /** Callbacks that report a race's progress. */
@@ -30,8 +42,9 @@ export interface ScheduleHooks {
   /** Stops the race early. It then fails if there was a violation, and is inconclusive otherwise. */
   readonly signal?: AbortSignal;
   /** Called once the program is working, with the TTL that the faults are scaled to. */
-  onWork?(ttlMs: number | undefined): void;
-  onFault?(fault: PlayedFault): void;
+  onWork?(ttlMs: number | undefined, progress?: RaceProgress): void;
+  /** Called for each fault. `progress` is absent for a fault that is injected before the copies start. */
+  onFault?(fault: PlayedFault, progress?: RaceProgress): void;
   /**
    * Called when a violation (a "moment") is detected. The violation may still be ongoing. Return
    * false to stop the race.

@@ -52,7 +52,7 @@ export class RaceRecord implements Recording {
     for (const listener of this.#listeners) listener(event);
   }
 
-  /** Records that a timer of this process has just fired `lateMs` too late. */
+  /** Records a stall of `lateMs` that has just ended. */
   noteLag(lateMs: number): void {
     if (this.#lags.length < this.#maxEvents) this.#lags.push({ atMs: this.nowMs, lateMs });
   }

@@ -38,7 +38,15 @@ export async function shrinkPlan(
   const triesEmptyFirst = earlierFaults.every(({ isAtStart }) => isAtStart);
   if (triesEmptyFirst && (await attempt([]))) return smallest;
   for (const fault of new Set([likelyCause, ...earlierFaults])) {
-    if (fault === undefined || !(await attempt([fault]))) continue;
+    if (fault === undefined) continue;
+    // A standby fault does its damage only in the election that follows it.
+    const index = plan.indexOf(fault);
+    if (
+      !(await attempt(
+        fault.awaitsTakeover ? plan.slice(Math.max(0, index - 1), index + 1) : [fault],
+      ))
+    )
+      continue;
     if (!triesEmptyFirst) await attempt([]);
     return smallest;
   }

@@ -25,6 +25,12 @@ export interface Behaviour {
   /** Crashes soon after starting, from this time on. */
   readonly crashesFromMs?: number;
   readonly ignoresSigterm?: boolean;
+  /** Keeps working this long after a freeze, as client-go does. */
+  readonly worksAfterFreezeMs?: number;
+  /** Races against a backend instead of etcd. A session lock never expires, and is released when its connection closes. */
+  readonly backend?: "ttl" | "session";
+  /** Stops campaigning for good if it is a standby during a compaction. */
+  readonly breaksOnCompaction?: boolean;
 }
 
 const tickMs = 100;
@@ -33,6 +39,7 @@ const tickMs = 100;
 class SimulatedEtcd {
   isUp = true;
   holder: { readonly process: object; expiresMs: number } | undefined;
+  isFailing = false;
   version: EtcdVersion = { revision: 1, lockVersion: 0, usesLeases: true };
 
   /** Acquires or renews the lock. Returns false if another process holds it. */
@@ -68,7 +75,12 @@ class SimulatedCopy implements Copy {
   readonly #context: SimulationContext;
   readonly #listeners = new Set<() => void>();
   #timerStartMs = 0;
-  #process: { readonly startMs: number; validUntilMs: number; isWorking: boolean } | undefined;
+  #process:
+    | { readonly startMs: number; validUntilMs: number; isWorking: boolean; isStuck?: boolean }
+    | undefined;
+  /** The number of faults that keep its requests from succeeding. */
+  #obstacles = 0;
+  #onRequest: (() => void) | undefined;
 
   constructor(name: string, context: SimulationContext) {
     this.name = name;
@@ -98,6 +110,7 @@ class SimulatedCopy implements Copy {
   }
 
   exit(exitStatus: ExitStatus): void {
+    this.#closeSession();
     this.#process = undefined;
     this.lastEnd = exitStatus;
     if (!this.wasAsked) this.failures += 1;
@@ -111,8 +124,11 @@ class SimulatedCopy implements Copy {
   }
 
   wake(): void {
+    const { record, behaviour } = this.#context;
     this.isFrozen = false;
-    this.#context.record.add(this.name, { kind: "woken" });
+    if (this.#process !== undefined && behaviour.worksAfterFreezeMs !== undefined)
+      this.#process.validUntilMs = record.nowMs + behaviour.worksAfterFreezeMs;
+    record.add(this.name, { kind: "woken" });
   }
 
   async cut(): Promise<void> {
@@ -133,6 +149,47 @@ class SimulatedCopy implements Copy {
   async resetConnections() {
     this.#context.log(`reset ${this.name}`);
     return async () => this.#context.log(`accept ${this.name}`);
+  }
+
+  resetRequests(onReset: () => void) {
+    this.#onRequest = onReset;
+    return async () => {
+      this.#onRequest = undefined;
+    };
+  }
+
+  async halfOpen() {
+    this.#closeSession();
+    return this.#obstruct();
+  }
+
+  async delay(direction: string) {
+    return direction === "toServer" ? this.#obstruct() : async () => {};
+  }
+
+  /** Releases the lock if this copy holds it. The copy then needs a moment to campaign again. */
+  loseLock(): boolean {
+    const { etcd, clock } = this.#context;
+    if (etcd.holder === undefined || etcd.holder.process !== this.#process) return false;
+    etcd.holder.expiresMs = 0;
+    clock.setTimer(3 * tickMs, this.#obstruct());
+    return true;
+  }
+
+  noticeCompaction(): void {
+    if (this.#process?.isWorking === false && this.#context.behaviour.breaksOnCompaction)
+      this.#process.isStuck = true;
+  }
+
+  #closeSession(): void {
+    if (this.#context.behaviour.backend === "session") this.loseLock();
+  }
+
+  #obstruct() {
+    this.#obstacles += 1;
+    return async () => {
+      this.#obstacles -= 1;
+    };
   }
 
   onChange(listener: () => void): () => void {
@@ -157,10 +214,20 @@ class SimulatedCopy implements Copy {
       return;
     }
     if (nowMs - process.startMs >= connectsAfterMs) {
-      if (bypasses !== "always") this.traffic.bytes += 1;
+      if (bypasses !== "always") {
+        this.traffic.bytes += 1;
+        this.traffic.openConnections = 1;
+        this.#onRequest?.();
+      }
+      const isConnected = (!this.isCut && this.#obstacles === 0) || bypasses !== undefined;
       const canLock =
-        etcd.isUp && (!this.isCut || bypasses !== undefined) && onlyCandidate === this.name;
-      if (canLock && etcd.lock(process, nowMs, ttlMs)) process.validUntilMs = nowMs + ttlMs - 1000;
+        etcd.isUp &&
+        !etcd.isFailing &&
+        isConnected &&
+        onlyCandidate === this.name &&
+        !process.isStuck;
+      const holdMs = behaviour.backend === "session" ? Number.POSITIVE_INFINITY : ttlMs;
+      if (canLock && etcd.lock(process, nowMs, holdMs)) process.validUntilMs = nowMs + ttlMs - 1000;
     }
     const isWorking =
       behaviour.ignoresLock || process.validUntilMs > (behaviour.neverStops ? 0 : nowMs);
@@ -175,6 +242,47 @@ class SimulatedCopy implements Copy {
   }
 }
 
+function controlEtcd(
+  { etcd, record, log, behaviour: { ttlMs = 3000, backend } }: SimulationContext,
+  copies: readonly SimulatedCopy[],
+  memberCount: number,
+) {
+  const takeLock = async (name: string) =>
+    copies.find((copy) => copy.name === name)?.loseLock() === true;
+  return {
+    members: Array.from({ length: memberCount > 1 ? memberCount : 0 }, (_, index) => ({
+      name: `etcd-${index + 1}`,
+      kill: async () => log(`kill etcd-${index + 1}`),
+      start: async () => log(`start etcd-${index + 1}`),
+    })),
+    get hasWrites() {
+      return etcd.holder !== undefined;
+    },
+    listLeaseTtls: (): readonly number[] => (etcd.holder === undefined || backend ? [] : [ttlMs]),
+    async stop() {
+      etcd.isUp = false;
+      log("stop etcd");
+    },
+    async start() {
+      etcd.isUp = true;
+      if (etcd.holder !== undefined) etcd.holder.expiresMs = record.nowMs + ttlMs;
+      log("start etcd");
+    },
+    revokeLeases: takeLock,
+    deleteKeys: takeLock,
+    async compact() {
+      for (const copy of copies) copy.noticeCompaction();
+      return true;
+    },
+    async failRequests() {
+      etcd.isFailing = true;
+      return async () => {
+        etcd.isFailing = false;
+      };
+    },
+  };
+}
+
 /** Creates three simulated copies on a virtual clock. `actions` lists the faults that leave no event. */
 export function createSimulatedHarness(behaviour: Behaviour = {}, etcdMembers = 1) {
   const clock = createVirtualClock(undefined, { settle: "microtasks" });
@@ -185,7 +293,6 @@ export function createSimulatedHarness(behaviour: Behaviour = {}, etcdMembers = 
   const copies = ["a", "b", "c"].map(
     (name) => new SimulatedCopy(name, { clock, record, etcd, behaviour, log }),
   );
-  const { ttlMs = 3000 } = behaviour;
   const timer = clock.setTimer(tickMs, () => {
     for (const copy of copies) copy.tick();
     timer.reset(tickMs);
@@ -193,26 +300,8 @@ export function createSimulatedHarness(behaviour: Behaviour = {}, etcdMembers = 
   const harness = {
     record,
     copies,
-    etcd: {
-      members: Array.from({ length: etcdMembers > 1 ? etcdMembers : 0 }, (_, index) => ({
-        name: `etcd-${index + 1}`,
-        kill: async () => log(`kill etcd-${index + 1}`),
-        start: async () => log(`start etcd-${index + 1}`),
-      })),
-      get hasWrites() {
-        return etcd.holder !== undefined;
-      },
-      listLeaseTtls: (): readonly number[] => (etcd.holder === undefined ? [] : [ttlMs]),
-      async stop() {
-        etcd.isUp = false;
-        log("stop etcd");
-      },
-      async start() {
-        etcd.isUp = true;
-        if (etcd.holder !== undefined) etcd.holder.expiresMs = record.nowMs + ttlMs;
-        log("start etcd");
-      },
-    },
+    backend: behaviour.backend && "127.0.0.1:6379",
+    etcd: controlEtcd({ clock, record, etcd, behaviour, log }, copies, etcdMembers),
   } satisfies Harness;
   /** Runs a race to its end in virtual time. */
   const race = async (options: Partial<ScheduleOptions> = {}, hooks: ScheduleHooks = {}) => {

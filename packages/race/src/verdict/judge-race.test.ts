@@ -275,3 +275,30 @@ test("neverTwo fails on an overlap, and is inconclusive if it could not have see
     /inconclusive: A request to LAB_WORK/,
   );
 });
+
+test("neverTwo waits for a deposed copy's grace period before it passes or fails", () => {
+  const check = (nowMs: number, ...rows: Row[]) =>
+    assertNeverTwo({
+      events: toEvents([
+        [0, "a", "begins"],
+        [1000, "a", "deposed"],
+        [1100, "b", "begins"],
+        ...rows,
+      ]),
+      lags: [],
+      isTruncated: false,
+      rejectedReport: undefined,
+      nowMs,
+      ttlMs: 3000,
+      begins: "go",
+      copies: ["a", "b"].map((name) => ({
+        name,
+        isRunning: true,
+        usedLink: true,
+        droppedLines: 0,
+      })),
+    });
+  assert.throws(() => check(4000), /inconclusive: a has lost its lock and is still working/);
+  assert.throws(() => check(4001), /a and b both work/);
+  assert.match(check(9000, [4000, "a", "rests"]), /handovers: 1/);
+});

@@ -1,7 +1,7 @@
 import type { Clock } from "@leaderlab/clock";
 import type { Span } from "./spans.ts";
 
-/** A timer of this process that fired `lateMs` too late. */
+/** A stall: this process or a copy was kept from running for `lateMs`, until `atMs`. */
 export interface Lag {
   readonly atMs: number;
   readonly lateMs: number;
@@ -12,13 +12,18 @@ const sampleIntervalMs = 50;
 const ignoredLagMs = 20;
 
 /**
- * Measures event loop lag until the returned function is called. On an overloaded machine the copies are delayed about
- * as much as this process, so even a correct copy may stop late.
+ * Measures stalls until the returned function is called. On an overloaded machine even a correct copy may stop late.
+ * Each sample is the larger of the event loop's lag and `readCpuWaitMs`, the longest time that a copy has waited for a
+ * processor since the previous sample.
  */
-export function measureLag(clock: Clock, onLag: (lateMs: number) => void): () => void {
+export function measureLag(
+  clock: Clock,
+  onLag: (lateMs: number) => void,
+  readCpuWaitMs: () => number = () => 0,
+): () => void {
   let dueMs = clock.now() + sampleIntervalMs;
   const timer = clock.setTimer(sampleIntervalMs, () => {
-    const lateMs = clock.now() - dueMs;
+    const lateMs = Math.max(clock.now() - dueMs, readCpuWaitMs());
     if (lateMs > ignoredLagMs) onLag(lateMs);
     dueMs = clock.now() + sampleIntervalMs;
     timer.reset(sampleIntervalMs);
@@ -26,13 +31,20 @@ export function measureLag(clock: Clock, onLag: (lateMs: number) => void): () =>
   return () => timer.cancel();
 }
 
-/** A copy needs several steps to stop working, and each step can be delayed by the full lag. */
+/**
+ * We measure one stall at a time, but a copy can be stalled at each step of stopping: when its timer fires, when it
+ * prints that it has stopped, and when this process reads that line. So it is allowed three times the longest stall.
+ */
 const lagMultiplier = 3;
-/** A delay can take this long to show in a copy's output. */
+/** A stall can take this long to show in a copy's output. */
 const lookbackMs = 2000;
+/** A stall is recorded at the first sample after it, which can be just after the violation that it caused. */
+const lookaheadMs = 2 * sampleIntervalMs;
 
-/** Returns how much longer a violation in this span must last to count, given the lag measured around it. */
+/** Returns how much longer a violation in this span must last to count, given the stalls around it. */
 export function lagAllowanceMs({ fromMs, toMs }: Span, lags: readonly Lag[]): number {
-  const nearby = lags.filter(({ atMs }) => atMs >= fromMs - lookbackMs && atMs <= toMs);
+  const nearby = lags.filter(
+    ({ atMs, lateMs }) => atMs >= fromMs - lookbackMs && atMs - lateMs <= toMs + lookaheadMs,
+  );
   return lagMultiplier * nearby.reduce((max, { lateMs }) => Math.max(max, lateMs), 0);
 }

@@ -1,20 +1,21 @@
 import { formatSeconds } from "@leaderlab/clock";
 import { isWorkSignal, sortEvents } from "../model/copy-event.ts";
 import { RaceError } from "../model/race-error.ts";
+import { getServerNames } from "../model/server-names.ts";
 import { findBlindSpots, type Recording } from "./blind-spots.ts";
 import { describeMoment } from "./describe-violation.ts";
 import { countHandovers } from "./fault-effect.ts";
-import { findViolations } from "./violations.ts";
+import { classifyFindings, type Tolerances } from "./violations.ts";
 
 /** The recording of a race whose faults a test injects by hand. */
-export interface ManualRace extends Recording {
+export interface ManualRace extends Recording, Tolerances {
   readonly nowMs: number;
   /** The marker that starts work, for error messages. */
   readonly begins: string | RegExp;
   readonly copies: readonly {
     readonly name: string;
     readonly isRunning: boolean;
-    /** Whether its link to etcd has ever carried traffic. */
+    /** Whether its link has ever carried traffic. */
     readonly usedLink: boolean;
     readonly droppedLines: number;
   }[];
@@ -22,11 +23,12 @@ export interface ManualRace extends Recording {
 
 /** Returns a summary of what was exercised. Throws a RaceError if two copies worked at once, or evidence is missing. */
 export function assertNeverTwo(race: ManualRace): string {
-  const { nowMs, lags, copies } = race;
+  const { nowMs, copies, backend } = race;
+  const { server, address } = getServerNames(backend);
   const events = sortEvents(race.events);
-  const violations = findViolations(events, nowMs, {
+  const { violations, accepted } = classifyFindings(events, nowMs, {
+    ...race,
     longestGapMs: Number.POSITIVE_INFINITY,
-    lags,
   });
   if (violations.length > 0) {
     const lines = violations.map(
@@ -50,8 +52,19 @@ export function assertNeverTwo(race: ManualRace): string {
         `${name} printed so much that its first ${droppedLines} lines were dropped. Make it log less.`,
       partitioned.includes(name) &&
         !usedLink &&
-        `${name} never used its link to etcd, so cutting it had no effect. It must connect to ETCD_ENDPOINTS.`,
+        `${name} never used its link to ${server}, so cutting it had no effect. It must connect to ${address}.`,
+      backend !== undefined &&
+        workers.has(name) &&
+        !partitioned.includes(name) &&
+        !usedLink &&
+        `${name} worked without ever using its link to ${server}. It must connect to ${address}.`,
     ]),
+    ...accepted
+      .filter(({ toMs }) => toMs >= nowMs)
+      .map(
+        ({ copies: [copy] }) =>
+          `${copy} has lost its lock and is still working, but has time left to stop. Wait until it stops.`,
+      ),
     ...findBlindSpots(race, nowMs),
   ].filter((reason) => typeof reason === "string");
   if (missing.length > 0)

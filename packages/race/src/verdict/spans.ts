@@ -29,7 +29,7 @@ export function findWorkSpans(
   return mapCopies(events, (copyEvents) => findCopyWorkSpans(copyEvents, nowMs, termStarts));
 }
 
-/** Returns the intervals in which each copy could have worked: it was running, not frozen, and able to reach etcd. */
+/** Returns the intervals in which each copy could have worked: it was running, not frozen, and able to get the lock. */
 export function findEligibleSpans(
   events: readonly CopyEvent[],
   nowMs: number,
@@ -115,8 +115,8 @@ function findCopyEligibleSpans(events: readonly CopyEvent[], nowMs: number): rea
   for (const { kind, atMs } of events) {
     if (kind === "started" || kind === "woken") isAwake = true;
     if (kind === "ended" || kind === "frozen") isAwake = false;
-    if (kind === "isolated") isolations += 1;
-    if (kind === "connected") isolations -= 1;
+    if (kind === "isolated" || kind === "blocked") isolations += 1;
+    if (kind === "connected" || kind === "unblocked") isolations -= 1;
     const isEligible = isAwake && isolations === 0;
     if (!isEligible && sinceMs !== undefined) spans.push({ fromMs: sinceMs, toMs: atMs });
     sinceMs = isEligible ? (sinceMs ?? atMs) : undefined;

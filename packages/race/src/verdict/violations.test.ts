@@ -269,7 +269,7 @@ test("lag around an overlap raises the threshold by three times the lag", () => 
   );
   const allowance = (atMs: number) =>
     lagAllowanceMs({ fromMs: 5000, toMs: 6000 }, [{ atMs, lateMs: 10 }]);
-  assert.deepEqual([2999, 3000, 6000, 6001].map(allowance), [0, 30, 30, 0]);
+  assert.deepEqual([2999, 3000, 6110, 6111].map(allowance), [0, 30, 30, 0]);
 });
 
 test("lag is sampled every 50 ms, and up to 20 ms is ignored", async () => {

@@ -1,13 +1,16 @@
 import { type CopyEvent, sortEvents } from "../model/copy-event.ts";
+import { findCoveringPeriod, findGracePeriods } from "./grace-periods.ts";
 import { type Lag, lagAllowanceMs } from "./lag.ts";
 import {
   findDuplicateRuns,
   findInterleavings,
   findTermStarts,
   listWorkSignals,
+  type WorkSignal,
 } from "./periodic-jobs.ts";
 import {
   type CopySpan,
+  continuousWorkMs,
   findEligibleSpans,
   findGaps,
   findWorkSpans,
@@ -20,19 +23,31 @@ import {
 export interface Violation extends Span {
   /**
    * - `two`: several copies worked at once, or took turns without a handover (split brain).
-   * - `none`: no copy worked, although `copies` were running and could reach etcd.
+   * - `none`: no copy worked, although `copies` were running and could reach the server.
    * - `oldToken`: a copy worked with a stale fencing token.
    * - `duplicate`: several copies reported the same run of a job.
+   * - `afterFreeze`: a copy worked next to its successor after a freeze, but stopped within the TTL.
+   * - `afterLockLoss`: the same after its lock was taken away without notice. This is always accepted.
    */
-  readonly kind: "two" | "none" | "oldToken" | "duplicate";
+  readonly kind: "two" | "none" | "oldToken" | "duplicate" | "afterFreeze" | "afterLockLoss";
   /** The copies involved. For `two` and `duplicate`, they are in the order in which they started working. */
   readonly copies: readonly string[];
   /** For `duplicate`, the name of the run. */
   readonly job?: string;
 }
 
+/** Which overlaps are told apart from a split brain. */
+export interface Tolerances {
+  /** How long a copy may take to notice that it has lost its lock. Default: every overlap is a split brain. */
+  readonly ttlMs?: number | undefined;
+  /** Whether `afterFreeze` is accepted. Default: false. */
+  readonly allowFreezeOverlap?: boolean | undefined;
+}
+
 /** Thresholds for `findViolations`. */
-export interface ViolationLimits {
+export interface ViolationLimits extends Tolerances {
+  /** Whether the race is still running, so that an overlap within its grace period cannot be judged yet. */
+  readonly isLive?: boolean;
   /** How long all copies may be idle while one could work. */
   readonly longestGapMs: number;
   /** Measured lag, which raises the thresholds. Default: none. */
@@ -47,14 +62,71 @@ const maxStaleTokenAllowanceMs = 300;
 
 type Overlap = Pick<Violation, "fromMs" | "toMs" | "copies">;
 
+/** The findings of a race, in time order. */
+export interface Findings {
+  readonly violations: readonly Violation[];
+  /** The overlaps that do not fail the race. */
+  readonly accepted: readonly Violation[];
+}
+
 /** Returns all violations up to `nowMs`, in time order. */
 export function findViolations(
   events: readonly CopyEvent[],
   nowMs: number,
-  { longestGapMs, lags = [] }: ViolationLimits,
+  limits: ViolationLimits,
 ): readonly Violation[] {
+  return classifyFindings(events, nowMs, limits).violations;
+}
+
+/** Finds everything that breaks the rule up to `nowMs`, and sorts out the overlaps that are accepted. */
+export function classifyFindings(
+  events: readonly CopyEvent[],
+  nowMs: number,
+  limits: ViolationLimits,
+): Findings {
+  const { lags = [], allowFreezeOverlap = false, isLive = false } = limits;
   const signals = listWorkSignals(events);
   const workSpans = findWorkSpans(events, nowMs, findTermStarts(signals));
+  const periods = findGracePeriods(events, limits.ttlMs);
+  const violations: Violation[] = [];
+  const accepted: Violation[] = [];
+  for (const found of findBreaches({ events, signals, workSpans }, nowMs, limits)) {
+    const period = found.kind === "none" ? undefined : findCoveringPeriod(found, periods, lags);
+    if (period === undefined) {
+      violations.push(found);
+      continue;
+    }
+    const { copy, kind } = period;
+    // The copy that should have stopped comes first.
+    const copies = [copy, ...found.copies.filter((other) => other !== copy)];
+    const excused = { ...found, kind, copies };
+    const stopMs =
+      workSpans.find((span) => span.copy === copy && span.toMs >= found.toMs)?.toMs ?? found.toMs;
+    const mayContinue = stopMs >= nowMs - continuousWorkMs;
+    // The overlap can also have ended because the successor stopped.
+    if (kind === "afterFreeze" && stopMs > period.toMs + lagAllowanceMs(period, lags))
+      violations.push(found);
+    else if (kind === "afterLockLoss" || allowFreezeOverlap) {
+      // A stale token is the same overlap, seen by the database.
+      if (found.kind !== "oldToken") accepted.push(excused);
+    } else if (found.kind !== "two") violations.push(found);
+    else if (!mayContinue) violations.push(excused);
+    else if (!isLive) violations.push(found);
+  }
+  return { violations, accepted };
+}
+
+interface WorkHistory {
+  readonly events: readonly CopyEvent[];
+  readonly signals: readonly WorkSignal[];
+  readonly workSpans: readonly CopySpan[];
+}
+
+function findBreaches(
+  { events, signals, workSpans }: WorkHistory,
+  nowMs: number,
+  { longestGapMs, lags = [] }: ViolationLimits,
+): readonly Violation[] {
   const lastsAtLeast = (minMs: number) => (span: Span) =>
     span.toMs - span.fromMs >= minMs + lagAllowanceMs(span, lags);
   const overlaps = findOverlaps(workSpans).filter(lastsAtLeast(minOverlapMs));

@@ -11,6 +11,8 @@ export interface ProgramLinksDeps {
   readonly clock: Clock;
   readonly random: Random;
   readonly registry: LinkRegistry;
+  /** The second half of each link's name. Only traffic to `etcd`, the default, is parsed. */
+  readonly server?: string;
 }
 
 /** The maximum number of programs with a link. */
@@ -27,9 +29,12 @@ export class ProgramLinks {
   }
 
   /** Opens a program's link. Rejects with a FaultError if the name is invalid or already in use. */
-  async open(name: string, etcd: readonly EtcdEndpoint[]): Promise<ProgramLink> {
-    const { clock, random, registry } = this.#deps;
-    const link = parseLinkName(`${name}:etcd`);
+  async open(
+    name: string,
+    etcd: readonly Pick<EtcdEndpoint, "address" | "isTls">[],
+  ): Promise<ProgramLink> {
+    const { clock, random, registry, server = "etcd" } = this.#deps;
+    const link = parseLinkName(`${name}:${server}`);
     if (link === undefined || name === "*") {
       throw new FaultError(`"${name}" is not a valid program name: use letters, digits, . _ and -`);
     }
@@ -43,14 +48,14 @@ export class ProgramLinks {
       name: link,
       clock,
       random,
-      readsGrpc: etcd.every(({ isTls }) => !isTls),
+      readsGrpc: server === "etcd" && etcd.every(({ isTls }) => !isTls),
     });
     registry.add(programLink);
     const relays = new Map<string, Relay>();
     this.#relays.set(name, relays);
     for (const { address } of etcd) {
       const { hostname: host, port } = new URL(`http://${address}`);
-      const to = { host: host.replace(/^\[|\]$/g, ""), port: Number(port) };
+      const to = { host: host.replace(/^\[|\]$/g, ""), port: Number(port || 80) };
       relays.set(address, await programLink.startRelay({ to: () => to }));
     }
     return {
@@ -61,6 +66,7 @@ export class ProgramLinks {
         acceptedConnections: sum(relays, (relay) => relay.acceptedConnections ?? 0),
         openConnections: sum(relays, (relay) => relay.connections),
       }),
+      addToxic: (toxic, direction) => programLink.addToxic({ toxic, direction }),
       close: async () => {
         if (this.#relays.get(name) !== relays) return;
         this.#relays.delete(name);

@@ -1,0 +1,42 @@
+import { basename } from "node:path";
+import type { RacedProgram, Template } from "@leaderlab/race/run";
+import { InputError } from "../command-line/usage-error.ts";
+import { decodeText, readFile } from "../files/read-file.ts";
+
+const maxTemplateBytes = 1024 * 1024;
+
+/** Reads the files of `--template`. Throws an InputError if one is unreadable, or if the program would never see it. */
+export function readTemplates(
+  paths: readonly string[],
+  program: RacedProgram,
+): readonly Template[] {
+  const templates = paths.map((path) => ({ path, text: readText(path) }));
+  const words = [...program.command, ...Object.values(program.env ?? {})];
+  const texts = [...words, ...templates.map(({ text }) => text)];
+  const unused = paths.find(
+    (path, index) =>
+      !words.some((word) => word.replace(/^-[\w-]+=/, "") === path) &&
+      !words.some((word) => word.includes("{folder}")) &&
+      !texts.some((text) => text.includes(`{folder}/${basename(path)}`)) &&
+      !(index === 0 && texts.some((text) => text.includes("{template}"))),
+  );
+  if (unused === undefined) return templates;
+  throw new InputError(
+    `--template: the program is never given ${unused}. Put ${unused} or {folder}/${basename(unused)} in its arguments or in --env.`,
+  );
+}
+
+function readText(path: string): string {
+  let text: string;
+  try {
+    text = decodeText(readFile(path, maxTemplateBytes));
+  } catch (error) {
+    if (error instanceof InputError) throw error;
+    throw new InputError(
+      `--template: cannot read ${path} (${(error as NodeJS.ErrnoException).code})`,
+    );
+  }
+  if (/[\0\ufffd]/.test(text))
+    throw new InputError(`--template: ${path} is not UTF-8 text. Save it as UTF-8.`);
+  return text;
+}

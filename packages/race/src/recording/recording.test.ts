@@ -1,0 +1,84 @@
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import type { PlayedFault } from "../model/race-fault.ts";
+import { findAdvice } from "../verdict/advice.ts";
+import { type Aftermath, describeOutcome } from "./describe-outcome.ts";
+import { KeyLog } from "./key-log.ts";
+import { maskCommand } from "./mask-secrets.ts";
+
+const cut: PlayedFault = {
+  kind: "cut",
+  target: "a",
+  fromMs: 2000,
+  toMs: 8000,
+  effect: "confirmed",
+};
+const overlap = { kind: "two", copies: ["a", "b"], fromMs: 4800, toMs: 5750 } as const;
+
+test("a fault's outcome is its finding, or else what happened to the work", () => {
+  const outcome = (aftermath: Partial<Aftermath>, fault = cut) =>
+    Object.values(
+      describeOutcome(fault, {
+        violations: [],
+        accepted: [],
+        work: [],
+        untilMs: 9000,
+        ...aftermath,
+      }),
+    ).join(": ");
+  const first = { copy: "a", fromMs: 0, toMs: 5000 };
+  assert.deepEqual(
+    [
+      outcome({ violations: [overlap] }),
+      outcome({ accepted: [{ ...overlap, kind: "afterLockLoss" }] }),
+      outcome({ work: [first, { copy: "b", fromMs: 4800, toMs: 9000 }] }),
+      outcome({ work: [first] }),
+      outcome({ work: [{ ...first, toMs: 9000 }] }),
+      outcome({}, { ...cut, effect: "noTakeover" }),
+    ],
+    [
+      "Split brain for 0.95 s: failed",
+      "Overlap after a lost lock for 0.95 s, accepted: passed",
+      "Failover in 2.8 s: passed",
+      "Work stopped after 3.0 s: passed",
+      "No effect: passed",
+      "No failover: untested",
+    ],
+  );
+});
+
+test("there is advice only if the fault hit the copy that should have stopped", () => {
+  assert.match(findAdvice(overlap, cut)?.likelyCause ?? "", /^a keeps working .* after etcd/);
+  assert.equal(findAdvice(overlap, { ...cut, target: "b" }), undefined);
+  assert.equal(findAdvice(overlap, { ...cut, kind: "kill" }), undefined);
+});
+
+test("a key is logged with its owner, its renewals and its end", () => {
+  const log = new KeyLog();
+  const lease = (remainingMs: number) => [
+    { id: 7n, ttlMs: 3000, remainingMs, keys: ["k"], findOwner: () => "a" },
+  ];
+  log.sample(lease(2900), 1000);
+  log.sample(lease(2790), 1100);
+  log.sample(lease(2950), 1200);
+  log.sample([], 1300);
+  assert.deepEqual(log.keys, [
+    { key: "k", copy: "a", ttlMs: 3000, fromMs: 1000, toMs: 1300, renewalsMs: [900, 1150] },
+  ]);
+});
+
+test("passwords in a command are masked", () => {
+  const words = [
+    "redis://:pw@h/0",
+    "postgres://app:p@ss@h",
+    "--password",
+    "pw",
+    "--env=DB_TOKEN=x",
+    "host=h password=x",
+    "--key=k",
+  ];
+  assert.equal(
+    maskCommand(words).join(" "),
+    "redis://:***@h/0 postgres://app:***@h --password *** --env=DB_TOKEN=*** host=h password=*** --key=k",
+  );
+});

@@ -1,0 +1,114 @@
+import { formatSeconds } from "@leaderlab/clock";
+import { isWorkSignal } from "../model/copy-event.ts";
+import {
+  describeInjection,
+  type FaultEffect,
+  leaderFaultKinds,
+  type RaceFaultKind,
+} from "../model/race-fault.ts";
+import { getServerNames } from "../model/server-names.ts";
+import type { ObservedFault } from "./fault-effect.ts";
+import type { RaceLog } from "./race-log.ts";
+
+/** A fault and what it was seen to do. */
+export type AssessedFault = ObservedFault & { readonly effect: FaultEffect };
+
+/** Returns the reasons why the faults were not enough to test the election. */
+export function findMissingEvidence(
+  log: RaceLog,
+  faults: readonly AssessedFault[],
+  testedKinds: readonly RaceFaultKind[],
+  handovers: number,
+): readonly string[] {
+  const { kinds, requiresAllKinds, stopReason, ranMs, backend, unusedLinks = [] } = log;
+  if (stopReason === "aborted") return ["The race was stopped early. Let it run to the end."];
+  if (stopReason === "stalled") {
+    return [
+      `No copy was working when the race gave up at ${formatSeconds(ranMs, 1)}, and no copy stayed up long enough to count as idle. Pass --output to see why the copies exit.`,
+    ];
+  }
+  if (unusedLinks.length > 0) {
+    const { server, address } = getServerNames(backend);
+    return [
+      `No traffic passed through the link of ${unusedLinks.join(", ")}, so faults could not reach it. Each copy must connect to ${server} at its own address in ${address}.`,
+    ];
+  }
+  const expectsNoTakeover = !requiresAllKinds && holdsSessionLock(log, faults);
+  const ineffectiveFaults = faults.filter(({ kind, effect, isAtStart }) => {
+    if (isAtStart || effect === "confirmed" || effect === "unfinished") return false;
+    if (effect === "noTakeover" && expectsNoTakeover) return false;
+    // A copy that escapes a partition once may escape every fault on its link.
+    if (kind === "cut" && effect !== "noTakeover") return true;
+    return !testedKinds.includes(kind) && (requiresAllKinds || leaderFaultKinds.includes(kind));
+  });
+  if (ineffectiveFaults.length > 0)
+    return ineffectiveFaults.map((fault) => explainIneffective(fault, backend));
+  const untestedKinds = kinds.filter((kind) => !testedKinds.includes(kind));
+  const targetsLeader = kinds.some((kind) => leaderFaultKinds.includes(kind));
+  const hitLeader = testedKinds.some((kind) => leaderFaultKinds.includes(kind));
+  if (kinds.length === 0) return ["No fault was injected. Select at least one."];
+  if (requiresAllKinds ? untestedKinds.length > 0 : !hitLeader) {
+    return [
+      `The race ended before these faults could take effect: ${untestedKinds.join(", ")}. Pass a longer --for, omit it, or give the program a shorter lease TTL.`,
+    ];
+  }
+  if (targetsLeader && handovers === 0) {
+    return [
+      "Only one copy ever worked, so no handover was tested. Pass --output to see why the others do not take over.",
+    ];
+  }
+  return [];
+}
+
+/**
+ * Returns true if the lock behaves like a Postgres advisory lock: it outlasts a partition or a freeze, but another copy
+ * gets it once the holder's connection is closed.
+ */
+export function holdsSessionLock(
+  { backend, events }: RaceLog,
+  faults: readonly AssessedFault[],
+): boolean {
+  const causedTakeover = ({ target, fromMs, toMs }: AssessedFault) =>
+    events.some(
+      (event) =>
+        isWorkSignal(event) && event.copy !== target && event.atMs > fromMs && event.atMs <= toMs,
+    );
+  const pauses = faults.filter(({ kind }) => kind === "cut" || kind === "freeze");
+  return (
+    backend !== undefined &&
+    pauses.some(({ effect }) => effect === "noTakeover") &&
+    !pauses.some(({ effect }) => effect === "confirmed") &&
+    faults.some((fault) => ["halfOpen", "kill"].includes(fault.kind) && causedTakeover(fault))
+  );
+}
+
+/** Why a fault had nothing to act on, for the kinds that need more than traffic. */
+const missingTargets: Partial<Record<RaceFaultKind, string>> = {
+  halfOpen: "it had no open connection",
+  revoke: "it held no key with a lease",
+  deleteKey: "it held no key with a lease",
+  compact: "etcd refused the compaction",
+};
+
+function explainIneffective(fault: AssessedFault, backend: string | undefined): string {
+  const { server, address } = getServerNames(backend);
+  const description = describeInjection(fault, backend);
+  const missingTarget = missingTargets[fault.kind];
+  if (missingTarget !== undefined)
+    return `The fault had no effect: ${description}, but ${missingTarget}. Leave ${fault.kind} out of --faults.`;
+  if (fault.effect === "noTraffic") {
+    return `The fault had no effect: ${description}, but no traffic was affected. Each copy must reach ${server} through its own address in ${address}.`;
+  }
+  if (fault.effect === "ignored") {
+    const ttlHint =
+      backend === undefined
+        ? "If the lock's timeout is not an etcd lease, pass it as --ttl."
+        : "Check that --ttl is the lock's timeout.";
+    return `The fault had no effect: ${description}, but it kept working and no other copy took over. Each copy must hold its lock through its own address in ${address}. ${ttlHint}`;
+  }
+  const sessionHint =
+    backend === undefined
+      ? ""
+      : " A lock that lasts as long as its session needs halfOpen instead.";
+  return `No overlap was possible: ${description}, but no other copy took over. Pass --output to see why, or a longer --ttl if the standbys need more time.${sessionHint}`;
+}
