@@ -193,7 +193,7 @@ const steps: Record<string, (lab: RecordedLab) => void | Promise<void>> = {
   async "force close bob→carol"(lab) {
     const channel = await channelOf(lab, "bob");
     lab.open.push(lab.ask("bob", `DELETE /v1/channels/${channel}?force=true`));
-    await until(lab, "carol", "GET /v1/channels", /"channels":\[\]/);
+    await until(lab, "bob", "GET /v1/channels", /"channels":\[\]/);
   },
   "mine 1 confirm force close": ({ network }) => network.mine(1),
   "mine 2 sweep": ({ network }) => network.mine(152),
@@ -232,7 +232,7 @@ for (const run of [1, 2] as const) {
   }, async (t) => {
     await using network = await startNetwork({
       nodes: names,
-      flags: ["--accept-keysend", "--bitcoin.defaultchanconfs=1"],
+      flags: ["--accept-keysend", "--bitcoin.defaultchanconfs=1", "--protocol.option-scid-alias"],
       channels:
         run === 1
           ? []

@@ -93,4 +93,16 @@ export const knownDifferences: Readonly<Record<string, readonly KnownDifference[
     },
   ],
   network: [],
+  "channel-types": [
+    {
+      reason:
+        "Dust outputs are rejected, as bitcoind does. The recording's btcd relays them on regtest.",
+      steps: ["publishing/dust"],
+    },
+    {
+      reason:
+        "A replaced sweep leaves the wallet at once. lnd counts it in the unconfirmed balance until its replacement confirms.",
+      steps: ["bumping/again: balance", "bumping/too little: balance"],
+    },
+  ],
 };

@@ -1,3 +1,5 @@
+import { channelTypesStory } from "./chain/channel-types.ts";
+import { forceClosesStory } from "./chain/force-closes.ts";
 import { mainStory } from "./main/index.ts";
 import { networkStory } from "./network/index.ts";
 import type { StoryDefinition } from "./play-story.ts";
@@ -5,5 +7,7 @@ import type { StoryDefinition } from "./play-story.ts";
 /** All stories, by the name of their recording in test/data/lnd-stories. */
 export const stories: Readonly<Record<string, StoryDefinition>> = {
   main: mainStory,
+  "channel-types": channelTypesStory,
+  "force-closes": forceClosesStory,
   network: networkStory,
 };

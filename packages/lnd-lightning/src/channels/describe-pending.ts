@@ -124,5 +124,11 @@ function statusFlags({ closing }: Channel, identity: string): string {
     return "ChanStatusBorked|ChanStatusCommitBroadcasted|ChanStatusLocalCloseInitiator";
   // Only a node that has lost its state knows of its peer's force close this early.
   if (closing?.isForced) return "ChanStatusLocalDataLoss";
-  return `ChanStatusCoopBroadcasted|ChanStatus${closing?.by === identity ? "Local" : "Remote"}CloseInitiator`;
+  const initiator = closing?.by === identity ? "Local" : "Remote";
+  // With rbf-coop-close, each side makes an offer of its own.
+  const initiators = closing?.replaceable ? ["Local", "Remote"] : [initiator];
+  return [
+    "ChanStatusCoopBroadcasted",
+    ...initiators.map((side) => `ChanStatus${side}CloseInitiator`),
+  ].join("|");
 }

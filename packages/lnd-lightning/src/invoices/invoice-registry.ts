@@ -38,6 +38,8 @@ export class InvoiceRegistry {
   readonly #store: InvoiceStore;
   readonly #clock: Pick<Clock, "unixNow" | "setTimer">;
   readonly #serverStarted: Promise<void>;
+  /** Returns the height up to which held HTLCs are too close to their expiry. */
+  readonly #holdCutoff: () => number;
   readonly #events = createBroadcast<InvoiceEvent>();
   readonly #queue = new KeyedQueue();
   /** HTLCs that are waiting for the rest of their set, or for a hold invoice to be resolved. */
@@ -51,7 +53,9 @@ export class InvoiceRegistry {
     store: InvoiceStore,
     clock: Pick<Clock, "unixNow" | "setTimer">,
     serverStarted: Promise<void> = Promise.resolve(),
+    holdCutoff: () => number = () => 0,
   ) {
+    this.#holdCutoff = holdCutoff;
     this.#store = store;
     this.#clock = clock;
     this.#serverStarted = serverStarted;
@@ -93,7 +97,7 @@ export class InvoiceRegistry {
 
   async *list(from: ListCursor): AsyncIterable<InvoiceRecord> {
     for await (const invoice of this.#store.list(from)) {
-      yield applyExpiry(invoice, this.#clock.unixNow());
+      yield this.#withExpiry(invoice) ?? invoice;
     }
   }
 
@@ -136,7 +140,7 @@ export class InvoiceRegistry {
    */
   async settle(hash: string, preimage: string): Promise<void> {
     const found = await this.#update(hash, (stored) => {
-      const invoice = applyExpiry(stored, this.#clock.unixNow());
+      const invoice = this.#withExpiry(stored) ?? stored;
       if (invoice.state === "OPEN") throw new LndError("invoiceStillOpen");
       if (invoice.state === "CANCELED") throw new LndError("invoiceCanceled");
       return isPending(invoice)
@@ -330,8 +334,15 @@ export class InvoiceRegistry {
     this.#events.publish(event);
   }
 
+  /** Applies the expiry by time, and by blocks that were mined while the node was down. */
   #withExpiry(invoice: InvoiceRecord | undefined): InvoiceRecord | undefined {
-    return invoice && applyExpiry(invoice, this.#clock.unixNow());
+    const nowMs = this.#clock.unixNow();
+    const isTooLate =
+      invoice?.state === "ACCEPTED" &&
+      invoice.htlcs.some(
+        (htlc) => htlc.state === "ACCEPTED" && htlc.expiryHeight <= this.#holdCutoff(),
+      );
+    return isTooLate ? cancelInvoice(invoice, nowMs) : invoice && applyExpiry(invoice, nowMs);
   }
 }
 

@@ -58,7 +58,13 @@ function openInvoiceStore({ store, config, clock }: PaymentServicesDeps): Invoic
 export function createPaymentServices(deps: PaymentServicesDeps): PaymentServices {
   const { identity, config, store, clock, signal, log } = deps;
   const { ledger } = deps.network;
-  const invoices = new InvoiceRegistry(openInvoiceStore(deps), clock, deps.serverStarted);
+  const holdCutoff = () => deps.blockHeight() + config.holdExpiryDelta;
+  const invoices = new InvoiceRegistry(
+    openInvoiceStore(deps),
+    clock,
+    deps.serverStarted,
+    holdCutoff,
+  );
   const paths = new Pathfinder(deps);
   const missionControl = new MissionControl(identity, clock);
   const rejectDelta = finalCltvRejectDelta(config.release);

@@ -283,11 +283,12 @@ export class Coins {
     }
   }
 
-  /** Selects coins, and issues a change address if the transaction needs one. */
+  /** Selects coins, and issues a change address. */
   async prepareSpend(params: SpendParams): Promise<SpendOrder> {
     const { order, outputs } = await this.plan(params);
-    if (params.remainderScript !== undefined || outputs.length === params.outputs.length)
-      return order;
+    // btcwallet uses up a change address even if it then drops the change as dust.
+    const hasChange = params.estimator === undefined || outputs.length > params.outputs.length;
+    if (params.remainderScript !== undefined || !hasChange) return order;
     return { ...order, change: await this.newChangeScript(params.changeKind) };
   }
 

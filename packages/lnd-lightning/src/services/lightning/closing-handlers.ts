@@ -27,6 +27,7 @@ export function closingHandlers(deps: HandlerDeps): LightningHandlers {
       const channel = requireChannel(ledger, identity, formatChannelPoint(channel_point));
       const services = requireLedger(deps.getServices(), "CloseChannel");
       const num_pending_htlcs = channel.htlcs.length;
+      const balances = readBalances(channel);
       const closing = force
         ? forceClose(services, channel)
         : cooperativeClose(services, channel, request);
@@ -45,7 +46,7 @@ export function closingHandlers(deps: HandlerDeps): LightningHandlers {
           ? ledger?.chain.transaction(transaction.txid)?.height !== undefined
           : channel.status === "closed";
       if (await until(streams.blocks, isDone, call.signal)) {
-        yield { chan_close: describeClose(channel, identity) };
+        yield { chan_close: describeClose(channel, identity, balances) };
       }
     },
     AbandonChannel({
@@ -131,6 +132,15 @@ function cooperativeClose(
   return closed;
 }
 
+/** Returns each side's balance in satoshis, with the anchors counted as the funder's. */
+function readBalances(channel: Channel): ReadonlyMap<string, bigint> {
+  const { funder, fundee } = channel.terms;
+  return new Map([
+    [funder, channel.balanceOf(funder) / 1000n + 2n * channel.anchor],
+    [fundee, channel.balanceOf(fundee) / 1000n],
+  ]);
+}
+
 function readDeliveryScript(address: string, network: NetworkParams): string | undefined {
   if (address === "") return undefined;
   const script = wrapError("invalidDeliveryAddress", () => addressToScript(address, network));
@@ -140,15 +150,18 @@ function readDeliveryScript(address: string, network: NetworkParams): string | u
 
 /**
  * Describes a completed close. Only a cooperative close reports both outputs, and as in lnd their
- * amounts are the last commitment's balances, without regard to the closing fee.
+ * amounts are the balances when the close began, not what the transaction pays.
  */
-function describeClose(channel: Channel, identity: string): lnd.ChannelCloseUpdateInput {
+function describeClose(
+  channel: Channel,
+  identity: string,
+  balances: ReadonlyMap<string, bigint>,
+): lnd.ChannelCloseUpdateInput {
   const describeOutput = (side: string): lnd.CloseOutputInput | undefined => {
     const script = channel.closing?.deliveryScripts?.get(side);
-    const anchors = side === channel.terms.funder ? 2n * channel.anchor : 0n;
     if (script === undefined || channel.closing?.replaceable) return undefined;
     return {
-      amount_sat: String(channel.balanceOf(side) / 1000n + anchors),
+      amount_sat: String(balances.get(side)),
       pk_script: Buffer.from(script, "hex"),
       is_local: side === identity,
     };
