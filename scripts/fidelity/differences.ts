@@ -128,12 +128,12 @@ export const lndDifferences: readonly Difference[] = [
   {
     topic: "channels",
     description:
-      "Both sides agree instantly, without per-hop delays. The commitment fee is 500 sat per 1000 weight units. Force closes are resolved on chain, but there are no breaches. Both sides of a zero-conf channel use the same alias, and routes keep using it. Every node of the lab is in every graph, even without a channel. See also [channels.md](channels.md). If two leaders share a wallet, the one that last started or sent a payment holds the peer connections; real nodes keep taking them from each other.",
+      "Both sides agree instantly, without per-hop delays. A channel keeps the commitment fee rate that it was opened with: 500 sat per 1000 weight units, unless the lab has a fee rate. Between different lnd versions, the side that closes decides when the close is final. Force closes are resolved on chain, but there are no breaches. Both sides of a zero-conf channel use the same alias, and routes keep using it. Every node of the lab is in every graph, even without a channel. See also [channels.md](channels.md). If two leaders share a wallet, the one that last started or sent a payment holds the peer connections; real nodes keep taking them from each other.",
   },
   {
     topic: "chain",
     description:
-      "The chain is regtest, with real blocks and signed transactions, and is kept in the lab's memory. Mined coins can be spent immediately, there are no reorgs, and any fee is sufficient: the estimate for every target is 1 sat/vbyte. PublishTransaction verifies the signatures of single-key inputs, but runs no scripts. Only sweeps and rbf-coop-close transactions are replaced.",
+      "The chain is regtest, with real blocks and signed transactions, and is kept in the lab's memory. There are no reorgs, and any fee is sufficient. The estimate for every target is 1 sat/vbyte, unless `up --fee-rate` or `set-fee-rate` changes it. For bitcoind's JSON-RPC, see [regtest.md](regtest.md#differences-from-bitcoind). PublishTransaction verifies the signatures of single-key inputs, but runs no scripts. Only sweeps and rbf-coop-close transactions are replaced.",
   },
   {
     topic: "large gRPC requests",
@@ -143,7 +143,7 @@ export const lndDifferences: readonly Difference[] = [
   {
     topic: "REST",
     description:
-      "If several query parameters are invalid, the error names the first; lnd names a random one.",
+      "If several query parameters are invalid, the error names the first; lnd names a random one. `--http-header-timeout` applies only to the first request of a connection.",
   },
   {
     topic: "on-chain wallet",

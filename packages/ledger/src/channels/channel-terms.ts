@@ -2,7 +2,12 @@ import type { Outpoint } from "../chain/transaction.ts";
 import type { ChannelPolicy } from "./policy.ts";
 
 /** Commitment types, with lnd's names. */
-export type CommitmentType = "ANCHORS" | "STATIC_REMOTE_KEY" | "SIMPLE_TAPROOT" | "TAPROOT";
+export type CommitmentType =
+  | "LEGACY"
+  | "ANCHORS"
+  | "STATIC_REMOTE_KEY"
+  | "SIMPLE_TAPROOT"
+  | "TAPROOT";
 
 /** The constraints that one side of a channel imposes on the other. */
 export interface ChannelLimits {
@@ -100,6 +105,7 @@ export function defaultLimits(capacity: bigint): ChannelLimits {
  */
 export const commitmentFormats = {
   ANCHORS: { weight: 1124n, anchor: 330n, isTaproot: false },
+  LEGACY: { weight: 724n, anchor: 0n, isTaproot: false },
   STATIC_REMOTE_KEY: { weight: 724n, anchor: 0n, isTaproot: false },
   SIMPLE_TAPROOT: { weight: 968n, anchor: 330n, isTaproot: true },
   TAPROOT: { weight: 968n, anchor: 330n, isTaproot: true },

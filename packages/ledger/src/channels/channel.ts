@@ -144,7 +144,7 @@ export class Channel {
 
   /** The confirmations that make its close final. Mirrors: lnd lnwallet.CloseConfsForCapacity. */
   get closeConfirmations(): number {
-    return scaleWithAmount(this.terms.capacity, finalAfter, 6);
+    return this.closing?.confirmations ?? scaleWithAmount(this.terms.capacity, finalAfter, 6);
   }
 
   /** Returns the constraints that apply to a side. */

@@ -38,6 +38,8 @@ export interface Closing {
   readonly txid: string;
   /** The side that initiated it. */
   readonly by: string;
+  /** The confirmations that make it final. By default they grow with the channel's capacity. */
+  readonly confirmations?: number | undefined;
   readonly isForced: boolean;
   /** The height at which the closing transaction confirmed. */
   height: number | undefined;

@@ -48,6 +48,9 @@ export function describeWitness(
   path: SpendPath,
 ): { readonly witnessType: string; readonly witnessSize: number } {
   const [type, size, taprootType, taprootSize] = spends[path];
+  if (commitment === "LEGACY" && path === "toRemote") {
+    return { witnessType: "COMMITMENT_NO_DELAY", witnessSize: 109 };
+  }
   if (commitment === "STATIC_REMOTE_KEY" && path === "toRemote") {
     return { witnessType: "COMMITMENT_NO_DELAY_TWEAKLESS", witnessSize: 109 };
   }

@@ -76,6 +76,7 @@ export class Closings {
       txid: transaction.txid,
       by,
       isForced,
+      confirmations: this.#deps.getOnlineNode(by)?.closeConfirmations,
       height: undefined,
       maturity: undefined,
       isSwept: !isForced,

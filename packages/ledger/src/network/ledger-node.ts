@@ -21,6 +21,8 @@ export interface LedgerNode {
   readonly wallet?: SweepWallet;
   /** The addresses that it announces. */
   readonly addresses?: readonly string[];
+  /** The confirmations that make its closes final. By default they grow with the capacity. */
+  readonly closeConfirmations?: number | undefined;
   /** Responds to a request to open a channel. Rejects if the node declines. */
   negotiate?(proposal: ChannelProposal): Promise<ChannelAcceptance>;
   /**

@@ -11,6 +11,7 @@ const isSaved: Readonly<Record<keyof LedgerNode, boolean>> = {
   addresses: true,
   ports: true,
   payoutScript: true,
+  closeConfirmations: false,
   wallet: false,
   negotiate: false,
   stored: false,

@@ -3,7 +3,13 @@ import { LndError } from "@leaderlab/lnd-node";
 import { txidToBytes } from "../chain/channel-point.ts";
 
 /** The backup version for each commitment type. Mirrors: lnd chanbackup.SingleBackupVersion. */
-const versions = { STATIC_REMOTE_KEY: 1, ANCHORS: 3, SIMPLE_TAPROOT: 5, TAPROOT: 7 } as const;
+const versions = {
+  LEGACY: 0,
+  STATIC_REMOTE_KEY: 1,
+  ANCHORS: 3,
+  SIMPLE_TAPROOT: 5,
+  TAPROOT: 7,
+} as const;
 /** The offset of each field in a single-channel backup. */
 const offsets = {
   length: 1,

@@ -82,6 +82,7 @@ export async function joinLedger(deps: JoinLedgerDeps): Promise<LedgerConnection
       return coins.scripts.payoutScript;
     },
     wallet: coins.forSweeper,
+    closeConfirmations: deps.channelSettings.closeConfirmations,
     negotiate: (proposal) => acceptChannel(proposal, deps),
     forwarder: deps.forwarder,
     stored: await store.read(),

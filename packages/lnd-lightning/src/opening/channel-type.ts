@@ -4,6 +4,8 @@ import type * as lnd from "@leaderlab/proto/lnd";
 
 /** The feature bit that both nodes must announce for each channel type or option. */
 const bits = {
+  // The legacy type needs no feature, and every node has bit 0.
+  LEGACY: 0,
   STATIC_REMOTE_KEY: 12,
   ANCHORS: 23,
   alias: 47,
@@ -37,8 +39,7 @@ export function readChannelType(
     if (zero_conf) throw new LndError("zeroConfWithoutType");
     return undefined;
   }
-  if (name === "LEGACY") throw new LndError("legacyChannel");
-  if (name === "STATIC_REMOTE_KEY") return withoutOptions(name);
+  if (name === "LEGACY" || name === "STATIC_REMOTE_KEY") return withoutOptions(name);
   const commitment = name === "SIMPLE_TAPROOT_FINAL" ? "TAPROOT" : name;
   if (commitment !== "ANCHORS" && commitment !== "TAPROOT" && commitment !== "SIMPLE_TAPROOT") {
     throw new LndError("unsupportedChannelType");

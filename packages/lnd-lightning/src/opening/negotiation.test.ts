@@ -2,6 +2,7 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { assertHas } from "@leaderlab/lnd-node/testing";
 import type * as lnd from "@leaderlab/proto/lnd";
+import { startChannelLab } from "../testing/channel-lab.ts";
 import {
   bytes,
   createChainLab,
@@ -65,7 +66,6 @@ test("a request just beyond a limit is refused", async () => {
     [{ close_address: "x" }, "error parsing upfront shutdown"],
     [{ memo: "x".repeat(501) }, "of length 501, exceeds 500"],
     [{ zero_conf: true }, "use anchors for zero-conf"],
-    [{ commitment_type: "LEGACY" }, "legacy commitment type is deprecated"],
     [{ commitment_type: "SIMPLE_TAPROOT" }, "taproot channels must be private"],
     [{ commitment_type: "ANCHORS", scid_alias: true }, "chantype for public channel"],
     [{ commitment_type: "ANCHORS", zero_conf: true }, "channel rejected"],
@@ -288,4 +288,15 @@ test("a funding ends with its own peer's connection, after ten minutes, or with 
   await last.one();
   await alice.process.kill();
   assert.match(await last.finalStatus(), /is not online/);
+});
+
+test("a legacy channel opens, and the peer's share of a force close reaches its wallet", async () => {
+  const { alice, bob, network, open } = await startChannelLab();
+  const { point } = await open(alice, bob, { commitment_type: "LEGACY", push_sat: 100_000 });
+  const { commitment_type, static_remote_key, commit_weight } = await bob.channel(point);
+  assert.deepEqual([commitment_type, static_remote_key, commit_weight], ["LEGACY", false, "724"]);
+  await alice.stream(ln.CloseChannel, { channel_point: point, force: true }).next();
+  network.mine(6);
+  const { confirmed_balance } = await bob.call(ln.WalletBalance);
+  assert.ok(Number(confirmed_balance) > 99_000, confirmed_balance);
 });

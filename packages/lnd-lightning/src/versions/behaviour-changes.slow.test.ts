@@ -71,6 +71,26 @@ type Case = readonly [
 
 const cases: readonly Case[] = [
   [
+    "closeConfirmations",
+    /^0$/,
+    /^1$/,
+    async ({ alice, openChannel, mine }) => {
+      const { point: channel_point } = await openChannel();
+      await alice.stream(ln.CloseChannel, { channel_point }).next();
+      await mine();
+      return (await alice.call(ln.PendingChannels)).waiting_close_channels.length;
+    },
+  ],
+  [
+    "fundMaxLimit",
+    /OK/,
+    /exceeds maximum chan size/,
+    async ({ alice, bob, fund }) => {
+      await fund(alice, 5_000_000);
+      return outcomeOf(alice.open(bob, { local_funding_amount: 0, fund_max: true }));
+    },
+  ],
+  [
     "ampFlag",
     /SUCCEEDED/,
     /the AMP flag/,
@@ -261,6 +281,7 @@ for (const [id, before, after, observe] of cases) {
             `--sim.version=${version}`,
             "--accept-keysend",
             "--rpcmiddleware.enable",
+            "--maxchansize=2000000",
           ]),
         ),
       );

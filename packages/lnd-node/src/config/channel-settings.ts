@@ -1,4 +1,5 @@
 import type { ChannelLimits, ChannelPolicy } from "@leaderlab/ledger";
+import { hasChange } from "../versions/version-changes.ts";
 import { ConfigError } from "./config-error.ts";
 import type { FlagValues } from "./flag-values.ts";
 import {
@@ -45,6 +46,10 @@ export interface ChannelSettings {
   readonly picksRandomCoins: boolean;
   /** The highest commitment fee rate of a channel with anchors, in sat/vbyte. Default: 10. */
   readonly maxAnchorFeeRate?: number;
+  /** The confirmations that make a close final. Default: 3 to 6, depending on the capacity. */
+  readonly closeConfirmations?: number;
+  /** Whether `maxSize` also limits `fund_max`, as before lnd 0.21. Default: false. */
+  readonly limitsFundMax?: boolean;
 }
 
 /** Reads the channel and coin selection flags. */
@@ -75,6 +80,8 @@ export function readChannelSettings(values: FlagValues): ChannelSettings {
     allowsPositiveInboundFees: values.get("accept-positive-inbound-fees"),
     picksRandomCoins: values.get("coin-selection-strategy") === "random",
     maxAnchorFeeRate: values.get("max-commit-fee-rate-anchors"),
+    ...(!hasChange(values.release, "closeConfirmations") && { closeConfirmations: 1 }),
+    ...(!hasChange(values.release, "fundMaxLimit") && { limitsFundMax: true }),
   };
 }
 

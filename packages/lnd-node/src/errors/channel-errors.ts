@@ -33,9 +33,6 @@ export const channelErrors = {
     (address: string, network: string) => `${address} is not a ${network} address`,
   ),
   zeroConfWithoutType: goError("use anchors for zero-conf"),
-  legacyChannel: goError(
-    "the legacy commitment type is deprecated, new channels must use the static remote key commitment type or later",
-  ),
   publicTaproot: goError("taproot channels must be private"),
   publicAlias: goError("option-scid-alias chantype for public channel"),
   unsupportedChannelType: goError("requested channel type not supported"),

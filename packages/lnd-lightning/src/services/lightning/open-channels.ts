@@ -201,11 +201,12 @@ function chooseType(
 
 /** Returns the capacity for `fund_max`. */
 function clampCapacity(
-  { channelSettings: { allowsWumbo } }: OnChainServices,
+  { channelSettings: { allowsWumbo, limitsFundMax, maxSize } }: OnChainServices,
   { pushed, demands }: ChannelRequest,
   funds: bigint,
 ): bigint {
-  const max = allowsWumbo ? channelSizes.maxWumbo : channelSizes.max;
+  const protocolMax = allowsWumbo ? channelSizes.maxWumbo : channelSizes.max;
+  const max = limitsFundMax ? BigInt(maxSize) : protocolMax;
   const min = pushed > channelSizes.min ? pushed : channelSizes.min;
   if (funds < min) throw new LndError("fundsBelowMinimum", funds, min);
   const capacity = funds < max ? funds : max;
