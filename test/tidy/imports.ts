@@ -139,6 +139,7 @@ export const npmHomes: { readonly [name: string]: RegExp } = {
   "@noble/ciphers":
     /^packages\/(lnd-lightning\/src\/backup\/channel-backup|lnd-node\/src\/crypto\/portable-crypto)\.ts$/,
   zod: /^packages\/(cluster|check)\/|^apps\/playground-page\/|\/describe-api\.test\.ts$/,
+  uqr: /^apps\/playground-page\/web\/develop\/qr-code\.ts$/,
   express: /^apps\/playground\//,
 };
 

@@ -1,6 +1,7 @@
 import { readQuestionLink } from "../src/lessons/custom-question.ts";
 import { readLink } from "../src/run-link.ts";
 import { createSimulationClient } from "./create-simulation-client.ts";
+import { DevelopScreen } from "./develop/develop-screen.ts";
 import { part } from "./dom/elements.ts";
 import { IncidentScreen } from "./incident/incident-screen.ts";
 import { trialScreen } from "./incident/trial-screen.ts";
@@ -10,7 +11,7 @@ import { LessonScreen } from "./lessons/lesson-screen.ts";
 import { listScreen } from "./lessons/list-screen.ts";
 import { linkedQuestionScreen, QuestionScreen } from "./lessons/question-screen.ts";
 import { onFileDrop } from "./runs/file-run.ts";
-import { opensLive } from "./runs/live-lab.ts";
+import { liveHash, opensLive } from "./runs/live-lab.ts";
 import { fileScreen, liveScreen, simulationScreen } from "./runs/run-screen.ts";
 import { SimulatedRun } from "./runs/simulated-run.ts";
 import { drawSource } from "./runs/source-view.ts";
@@ -45,7 +46,7 @@ class Page {
     if (isSavedPage) {
       for (const name of ["lessons", "copy-link", "save", "make-question"]) part(name).remove();
     }
-    if (opensLive) part("brand").setAttribute("href", "#live");
+    if (opensLive) part("brand").setAttribute("href", liveHash);
     addEventListener("hashchange", () => this.#navigate(location.hash));
     this.#navigate(location.hash);
   }
@@ -69,7 +70,9 @@ class Page {
     if (hash === "#lessons") return listScreen(course);
     const file = /^#file=([\w.-]+)$/.exec(hash)?.[1];
     if (file !== undefined) return fileScreen(view, file, this.#simulation);
-    if (hash === "#live" || (hash === "" && opensLive)) return liveScreen(view);
+    const labView = hash === "" && opensLive ? liveHash : hash;
+    if (labView === "#develop") return new DevelopScreen();
+    if (labView === "#live") return liveScreen(view);
     if (hash === "") return course.progress.isNewReader ? this.#introScreen() : listScreen(course);
     const question = readQuestionLink(hash);
     if (question !== undefined) return linkedQuestionScreen(view, this.#simulation, question);

@@ -10,10 +10,14 @@ import { serveApp } from "./http/serve-app.ts";
 export const pageFolder = fileURLToPath(new URL("../../../dist/site", import.meta.url));
 
 /** Serves the web page alongside a cluster's API. `apiUrl` is relative to the page. */
-export function servePage(apiUrl: string, initialView: "live" | "simulation"): RequestHandler[] {
+export function servePage(
+  apiUrl: string,
+  initialView: "live" | "develop" | "simulation",
+): RequestHandler[] {
+  const opens = initialView === "simulation" ? initialView : "live";
   const html = readFileSync(join(pageFolder, "index.html"), "utf8").replace(
     "<html ",
-    `<html data-api="${apiUrl}" data-opens="${initialView}" `,
+    `<html data-api="${apiUrl}" data-opens="${opens}" data-view="${initialView}" `,
   );
   return [
     (request, response, next) => {

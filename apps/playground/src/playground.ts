@@ -53,7 +53,7 @@ export async function startPlayground(options: PlaygroundOptions): Promise<Playg
   app.use(serviceRoutes(cluster));
   if (hasPage) {
     app.use("/learn", servePage("../api/", "simulation"));
-    app.use(servePage("api/", "live"));
+    app.use(servePage("api/", options.connection?.dir === undefined ? "live" : "develop"));
   }
   app.use((_request, response) => {
     // Express's default 404 page would override the security headers.

@@ -4,6 +4,7 @@ export {
   CounterpartyError,
   type Invoice,
   type InvoiceOptions,
+  type InvoiceOutcome,
   isLabRefusal,
   type LabCall,
   type LabNetwork,

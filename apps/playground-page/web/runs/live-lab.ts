@@ -33,6 +33,10 @@ export const apiAddress = document.documentElement.dataset["api"];
 /** Whether the page opens on the running lab instead of a simulation. */
 export const opensLive = document.documentElement.dataset["opens"] === "live";
 
+/** The running lab's default view: Develop if the lab has a folder, and otherwise Break things. */
+export const liveHash =
+  document.documentElement.dataset["view"] === "develop" ? "#develop" : "#live";
+
 /**
  * Sends a request to the lab's API. Resolves to an error message, or an empty string on success.
  */
@@ -57,7 +61,8 @@ export async function callApi(method: string, path: string, body?: object): Prom
   }
 }
 
-function toSentence(text: string): string {
+/** Capitalizes one of the API's messages and ends it with a full stop. */
+export function toSentence(text: string): string {
   const capitalized = `${text.charAt(0).toUpperCase()}${text.slice(1)}`;
   return /[.!?]$/.test(capitalized) ? capitalized : `${capitalized}.`;
 }

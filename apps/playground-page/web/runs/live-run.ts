@@ -1,6 +1,8 @@
 import type { ClusterState, TimelineEvent } from "@leaderlab/cluster/state";
 import { buildFault, getFaultId, isFaultType } from "../../src/faults.ts";
-import { type Action, toStep } from "../../src/run-link.ts";
+import type { Action } from "../../src/run-link.ts";
+import { findShortfall } from "../../src/top-up.ts";
+import { clusterName } from "../../src/view/money-view.ts";
 import type { PageChild } from "../dom/elements.ts";
 import type { Player } from "../player/player.ts";
 import { drawLabControls } from "./lab-controls.ts";
@@ -108,9 +110,18 @@ export class LiveRun implements RunSource {
       );
       return this.#callApi("DELETE", `faults/${encodeURIComponent(fault?.id ?? on)}`);
     }
-    if (verb === "pay") return this.#callApi("POST", "payments", toStep({ verb, on }).pay);
+    if (verb === "pay") return this.#pay(on);
     if (isFaultType(verb)) return this.#callApi("POST", "faults", buildFault(verb, on));
     return this.#callApi("POST", `nodes/${encodeURIComponent(on)}/${verb}`);
+  }
+
+  /** Makes a payment. A peer that has too little in its channel first gets the difference. */
+  async #pay(on: string): Promise<void> {
+    const [from = "", to = "", amount] = on.split(":");
+    const order = { from, to, satoshis: Number(amount) };
+    const satoshis = from === clusterName ? 0 : findShortfall(this.#player.state.channels, order);
+    if (satoshis > 0) await this.#callApi("POST", "payments", { from: to, to: from, satoshis });
+    await this.#callApi("POST", "payments", order);
   }
 
   async #callApi(method: string, path: string, body?: object): Promise<void> {

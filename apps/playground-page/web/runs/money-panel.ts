@@ -1,5 +1,6 @@
 import { type ChannelBalances, formatSatoshis } from "@leaderlab/cluster/state";
 import type { Action } from "../../src/run-link.ts";
+import { findShortfall } from "../../src/top-up.ts";
 import {
   channelRows,
   clusterName,
@@ -19,6 +20,7 @@ import { select } from "./fault-form.ts";
 export function drawMoneyPanel(
   player: Player,
   onAction: ((action: Action) => void) | undefined,
+  isLive: boolean,
 ): PageChild {
   const { channels } = player.state;
   const channel =
@@ -35,7 +37,7 @@ export function drawMoneyPanel(
     ),
     drawBalances(channel),
     drawLastPayment(player),
-    ...(onAction === undefined ? [] : drawAvailableActions(channels, channel, onAction)),
+    ...(onAction === undefined ? [] : drawAvailableActions(channels, channel, onAction, isLive)),
   );
 }
 
@@ -84,6 +86,7 @@ function drawAvailableActions(
   channels: readonly ChannelBalances[],
   selectedChannel: ChannelBalances,
   onAction: (action: Action) => void,
+  isLive: boolean,
 ): readonly PageChild[] {
   const [first, second] =
     channelRows(channels, 2).find((row) =>
@@ -103,13 +106,19 @@ function drawAvailableActions(
       make("strong", {}, caption),
       make("span", { class: "quiet" }, effect),
     );
+  const shortfall = findShortfall(channels, { from: first.far, to: clusterName, satoshis: 5000 });
+  const amount = `${formatSatoshis(shortfall)} sat`;
+  // A live lab tops up the payer. A simulation only runs the steps that are in its link.
+  const remedy = isLive
+    ? `after sending ${first.far} ${amount}`
+    : `fails: ${first.far} lacks ${amount}`;
   return [
     make("h3", {}, "Move money"),
     payButton(`${clusterName}:${payee}:10000`, `Pay ${payee} 10,000 sat`, "from the cluster"),
     payButton(
       `${first.far}:${clusterName}:5000`,
       `Let ${first.far} pay 5,000 sat`,
-      "to the cluster",
+      shortfall === 0 ? "to the cluster" : remedy,
     ),
   ];
 }

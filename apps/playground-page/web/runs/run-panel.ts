@@ -3,6 +3,7 @@ import { type AvailableAction, listAvailableActions } from "../../src/available-
 import type { Action } from "../../src/run-link.ts";
 import { formatTime } from "../../src/view/format-time.ts";
 import { viewMembers } from "../../src/view/member-view.ts";
+import { drawViewSwitch } from "../develop/view-switch.ts";
 import { copyButton } from "../dom/copy-link.ts";
 import { keyCap, make, type PageChild, render } from "../dom/elements.ts";
 import type { Player } from "../player/player.ts";
@@ -39,6 +40,7 @@ export class RunPanel {
     selected: string,
     callbacks: RunPanelCallbacks,
   ): void {
+    const isLive = run.name === "Live";
     render(
       panel,
       // Wrap this in one element, so that later siblings keep their position and focus as the story
@@ -46,10 +48,11 @@ export class RunPanel {
       make(
         "div",
         { class: "opening" },
+        isLive && drawViewSwitch("live"),
         ...(player.anchor === undefined ? introduction(player) : drawStory(player, callbacks)),
         run.problem !== "" && make("p", { class: "problem", role: "alert" }, run.problem),
       ),
-      drawMoneyPanel(player, run.canAct ? callbacks.onAction : undefined),
+      drawMoneyPanel(player, run.canAct ? callbacks.onAction : undefined, isLive),
       ...this.drawAvailableActions(player, run, selected, callbacks),
       ...drawDetails(player, run, selected),
       ...run.drawControls(selected),

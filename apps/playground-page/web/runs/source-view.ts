@@ -1,6 +1,6 @@
 import { make, render } from "../dom/elements.ts";
 import { isSavedPage } from "../screens/save.ts";
-import { apiAddress } from "./live-lab.ts";
+import { apiAddress, liveHash } from "./live-lab.ts";
 
 /** Draws the navigation between run sources, marking the current one. */
 export function drawSource(element: HTMLElement, name: string): void {
@@ -9,7 +9,7 @@ export function drawSource(element: HTMLElement, name: string): void {
     return;
   }
   const sources = [
-    ...(apiAddress === undefined ? [] : [["Live", "#live"]]),
+    ...(apiAddress === undefined ? [] : [["Live", liveHash]]),
     ["Simulation", "#seed=1"],
     ["Your cluster", "#cluster"],
   ] as const;

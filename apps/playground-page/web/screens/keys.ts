@@ -43,7 +43,7 @@ export function listenToKeys(actions: PageActions): void {
   reserveSpaceForPlayback(actions.toggle);
   addEventListener("keydown", (event) => {
     const { key, target } = event;
-    if (event.ctrlKey || event.metaKey || event.altKey || isDialogOpen()) return;
+    if (event.ctrlKey || event.metaKey || event.altKey || areKeysOff()) return;
     const element = target as HTMLElement;
     const isNextStep = key === "n" && element.matches(".guess-field input");
     if (element.matches("input, textarea, select") && key !== "Escape" && !isNextStep) return;
@@ -60,8 +60,9 @@ export function listenToKeys(actions: PageActions): void {
   });
 }
 
-function isDialogOpen(): boolean {
-  return document.querySelector("dialog[open]") !== null;
+/** Dialogs and the Develop view have no player, so keys keep their usual meaning there. */
+function areKeysOff(): boolean {
+  return document.querySelector("dialog[open], [data-screen=develop]") !== null;
 }
 
 /**
@@ -76,7 +77,7 @@ function reserveSpaceForPlayback(toggle: () => void): void {
   });
   const onKey = (event: KeyboardEvent) => {
     if (event.key === "Tab") clickedButton = null;
-    if (event.key !== " " || event.target !== clickedButton || isDialogOpen()) return;
+    if (event.key !== " " || event.target !== clickedButton || areKeysOff()) return;
     event.preventDefault();
     event.stopPropagation();
     toggle();

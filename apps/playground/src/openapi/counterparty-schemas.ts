@@ -61,6 +61,8 @@ export const counterpartySchemas = {
     dir: described(orNull(text), "The lab's folder, if it persists."),
     listen: text,
     hosts: described(listOf(text), "The names in the nodes' certificates, besides loopback."),
+    height: described(orNull(number), "The block height, or null without a chain."),
+    unixMs: described(number, "The time on the lab's clock."),
     nodes: listOf({ $ref: "#/components/schemas/Connection" }),
   }),
   Connection: object({

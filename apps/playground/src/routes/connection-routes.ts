@@ -48,7 +48,9 @@ export function connectionRoutes(cluster: Cluster, options: ConnectionOptions = 
           ]
         : [];
     response.setHeader("Cache-Control", "no-store");
-    response.json({ dir, listen, hosts, nodes: [...proxies, ...nodes, ...peers] });
+    const height = cluster.lightning.ledger?.chain.tip.height ?? null;
+    const unixMs = cluster.clock.unixNow();
+    response.json({ dir, listen, hosts, height, unixMs, nodes: [...proxies, ...nodes, ...peers] });
   });
   return router;
 }

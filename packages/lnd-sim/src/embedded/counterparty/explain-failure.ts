@@ -96,12 +96,15 @@ export interface UnroutedPayment {
 export function explainRouting(payment: UnroutedPayment, ledger: Ledger, lab: Lab): PaymentError {
   const { invoice, payer, payerKey, amountMsat, code } = payment;
   const [from, to] = [payer.name, invoice.payee?.name ?? "the payee"];
-  const channels = activeChannels(ledger, payerKey);
-  const spendable = outboundMsat(ledger, payerKey);
+  // If the payer is the payee's only neighbour, the payer's other channels cannot help.
+  const lastHops = activeChannels(ledger, invoice.payeeKey);
+  const isOnlyNeighbour = lastHops.length > 0 && lastHops.every((channel) => channel.has(payerKey));
+  const channels = isOnlyNeighbour ? lastHops : activeChannels(ledger, payerKey);
+  const spendable = sum(channels, (channel) => channel.spendableOf(payerKey));
   if (channels.length > 0 && spendable < amountMsat) {
     const balance = sum(channels, (channel) => channel.balanceOf(payerKey));
     const reserve = sum(channels, (channel) => channel.limitsOf(payerKey).reserve * 1000n);
-    const message = `insufficient balance: ${from} can send at most ${formatSat(spendable)}, because it has ${formatSat(balance)} in its channels and must keep ${formatSat(reserve)} as the channel reserve; pay less, or open a channel from ${from}`;
+    const message = `insufficient balance: ${from} can send at most ${formatSat(spendable)}, because it has ${formatSat(balance)} in ${channels.length === 1 ? "the channel" : "its channels"} and must keep ${formatSat(reserve)} as the channel reserve; pay less, or open a channel from ${from} to ${to}`;
     return new PaymentError("insufficient_balance", message, code);
   }
   const offline = lab.deps.nodes().filter(({ isServing }) => !isServing);
@@ -114,7 +117,7 @@ export function explainRouting(payment: UnroutedPayment, ledger: Ledger, lab: La
     channels.length === 0
       ? `${from} has no active channel`
       : inbound < amountMsat
-        ? `${to} can receive at most ${formatSat(inbound)}`
+        ? `${to} can receive at most ${formatSat(inbound)} after the channel reserves`
         : `no path from ${from} to ${to} can carry ${formatSat(amountMsat)} plus fees`;
   return new PaymentError("no_route", `no route: ${cause}; ${remedy}`, code);
 }

@@ -107,7 +107,9 @@ async function sendFromNode(
   const send = (maxParts: number) =>
     lab.call(payer, signal, async (client, settings): Promise<Settlement | Failure> => {
       const request = { ...toRequest(order), max_parts: maxParts, no_inflight_updates: true };
-      const { SendPaymentV2 } = lnd.router.methods;
+      const { ResetMissionControl, SendPaymentV2 } = lnd.router.methods;
+      // A peer must not avoid a route because it failed earlier. The app's node is left as it is.
+      if (payer.isPeer) await client.unary(ResetMissionControl, {}, settings);
       for await (const payment of client.serverStream(SendPaymentV2, request, settings)) {
         if (payment.status === "FAILED") return { code: String(payment.failure_reason) };
         if (payment.status !== "SUCCEEDED") continue;

@@ -1,0 +1,103 @@
+/** Turns a lab's connection details into what an app needs: variables, hosts and lndconnect URIs. */
+
+/** The response of `GET /api/connections`. */
+export interface Connections {
+  /** The lab's folder, or null if the lab does not persist. */
+  readonly dir: string | null;
+  readonly listen: string;
+  /** The names and addresses in the nodes' certificates, besides loopback. */
+  readonly hosts: readonly string[];
+  /** The block height, or null if the lab has no chain. */
+  readonly height: number | null;
+  readonly nodes: readonly NodeConnection[];
+}
+
+export type MacaroonScope = "admin" | "invoice" | "readonly";
+
+/** How to connect to one node, peer or proxy. */
+export interface NodeConnection {
+  readonly name: string;
+  readonly kind: "node" | "peer" | "proxy";
+  readonly state: string | null;
+  readonly version: string;
+  readonly network: string;
+  readonly rpcAddress: string;
+  readonly restAddress: string;
+  readonly tlsCertPath: string;
+  /** The certificate in PEM format, or null if it does not exist yet. */
+  readonly cert: string | null;
+  readonly macaroons: Readonly<
+    Record<MacaroonScope, { readonly path: string; readonly hex: string | null }>
+  >;
+}
+
+/** Where the user's app runs. */
+export type AppLocation = "local" | "docker" | "phone";
+
+/** The host at which an app reaches the nodes. */
+export interface AppHost {
+  /** The name or address, or undefined for the one that each node reports. */
+  readonly host: string | undefined;
+  /** The command that makes the lab reachable, if it is not. */
+  readonly listenCommand: string | undefined;
+}
+
+const wildcards = ["0.0.0.0", "::"];
+/** The Android emulator's name for its host, which a real phone cannot use. */
+const emulatorHost = "10.0.2.2";
+
+/** Chooses the host for an app in `location`. */
+export function chooseHost({ dir, listen, hosts }: Connections, location: AppLocation): AppHost {
+  if (location === "local") return { host: undefined, listenCommand: undefined };
+  const isLoopback = listen.startsWith("127.") || listen === "::1";
+  if (!isLoopback && !wildcards.includes(listen)) return { host: listen, listenCommand: undefined };
+  const lanAddress = hosts.find((host) => /^[\d.]+$/.test(host) && host !== emulatorHost);
+  const command = `leaderlab up${dir === null ? "" : ` --dir ${shellQuote(dir)}`} --listen 0.0.0.0`;
+  return {
+    host: location === "docker" ? "host.docker.internal" : lanAddress,
+    listenCommand: isLoopback ? command : undefined,
+  };
+}
+
+/** Replaces the host in `HOST:PORT`. */
+export function withHost(address: string, host: string | undefined): string {
+  if (host === undefined) return address;
+  return `${host.includes(":") ? `[${host}]` : host}:${address.split(":").at(-1)}`;
+}
+
+/** Quotes a word for a POSIX shell, in a way that dotenv libraries read too. */
+export function shellQuote(word: string): string {
+  if (/^[\w@%+=:,./-]+$/.test(word)) return word;
+  return word.includes("'") ? `"${word.replaceAll(/["$`\\]/g, "\\$&")}"` : `'${word}'`;
+}
+
+/** Returns the lines of a `.env` file, with the names that `leaderlab up --dir` writes. */
+export function formatEnv(node: NodeConnection, scope: MacaroonScope, host?: string): string {
+  const variables = {
+    LND_GRPC_HOST: withHost(node.rpcAddress, host),
+    LND_REST_URL: `https://${withHost(node.restAddress, host)}`,
+    LND_CERT_PATH: node.tlsCertPath,
+    LND_MACAROON_PATH: node.macaroons[scope].path,
+    LND_NETWORK: node.network,
+  };
+  return Object.entries(variables)
+    .map(([name, value]) => `${name}=${shellQuote(value)}\n`)
+    .join("");
+}
+
+/** Encodes ASCII text in hex. */
+export function textToHex(text: string): string {
+  return Array.from(text, (char) => char.charCodeAt(0).toString(16).padStart(2, "0")).join("");
+}
+
+export function hexToBase64(hex: string): string {
+  return btoa(hex.replaceAll(/../g, (byte) => String.fromCharCode(Number.parseInt(byte, 16))));
+}
+
+/** Returns an lndconnect URI, which has the certificate (DER) and the macaroon in base64url. */
+export function lndconnectUri(address: string, certPem: string, macaroonHex: string): string {
+  const toUrl = (base64: string) =>
+    base64.replaceAll("+", "-").replaceAll("/", "_").replaceAll("=", "");
+  const cert = certPem.replaceAll(/-----[^-]+-----|\s/g, "");
+  return `lndconnect://${address}?cert=${toUrl(cert)}&macaroon=${toUrl(hexToBase64(macaroonHex))}`;
+}

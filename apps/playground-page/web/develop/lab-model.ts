@@ -1,0 +1,119 @@
+import type { LabCall } from "@leaderlab/cluster";
+import type { ChannelBalances } from "@leaderlab/cluster/state";
+import type { Connections, NodeConnection } from "../../src/develop/connection.ts";
+import { apiAddress, toSentence } from "../runs/live-lab.ts";
+
+/** The lab gives up on an operation after 30 s, so this only ends requests to a lab that hangs. */
+const timeoutMs = 45_000;
+const refreshMs = 1000;
+
+/** The lab rejected a request or did not respond. `reason` and `code` are set for a payment. */
+export class ApiError extends Error {
+  override readonly name = "ApiError";
+  reason: string | undefined;
+  code: string | undefined;
+}
+
+/** Sends a GET request to the lab's API, or a POST request if there is a body. */
+export async function request<Reply>(path: string, body?: object): Promise<Reply> {
+  const post = { method: "POST", headers: { "Content-Type": "application/json" } };
+  const init = { ...(body && { ...post, body: JSON.stringify(body) }) };
+  let response: Response;
+  let reply: { readonly error?: string; readonly reason?: string; readonly code?: string | null };
+  try {
+    response = await fetch(`${apiAddress}${path}`, {
+      ...init,
+      signal: AbortSignal.timeout(timeoutMs),
+    });
+    reply = await response.json();
+  } catch {
+    throw new ApiError("The lab is not responding. Start it with leaderlab up.");
+  }
+  if (response.ok) return reply as Reply;
+  const error = new ApiError(toSentence(reply.error ?? `the lab returned ${response.status}`));
+  throw Object.assign(error, { reason: reply.reason, code: reply.code ?? undefined });
+}
+
+/** The state of the running lab, which the Develop view polls while it is visible. */
+export class LabModel {
+  connections: (Connections & { readonly unixMs: number }) | undefined;
+  channels: readonly ChannelBalances[] = [];
+  calls: readonly LabCall[] = [];
+  /** Why the lab cannot be reached, or an empty string. */
+  problem = "";
+  /** Redraws the view. */
+  readonly invalidate: () => void;
+  /** Called after each successful refresh. */
+  onRefresh: () => void = () => {};
+  #nextRefreshMs = 0;
+  #latestRefresh = 0;
+
+  constructor(invalidate: () => void) {
+    this.invalidate = invalidate;
+  }
+
+  get peers(): readonly NodeConnection[] {
+    return this.connections?.nodes.filter(({ kind }) => kind === "peer") ?? [];
+  }
+
+  /** The names that can pay and be paid: the peers, then `lnd` for the cluster. */
+  get parties(): readonly string[] {
+    const hasCluster = this.connections?.nodes.some(({ kind }) => kind === "node");
+    return [...this.peers.map(({ name }) => name), ...(hasCluster ? ["lnd"] : [])];
+  }
+
+  /** Refreshes the state if it is due. Call this on every frame. */
+  tick(): void {
+    if (performance.now() >= this.#nextRefreshMs) void this.refresh();
+  }
+
+  async refresh(): Promise<void> {
+    const refresh = ++this.#latestRefresh;
+    this.#nextRefreshMs = Infinity;
+    try {
+      const state = await Promise.all([
+        request<LabModel["connections"]>("connections"),
+        request<readonly ChannelBalances[]>("channels"),
+        request<readonly LabCall[]>("calls"),
+      ]);
+      if (refresh !== this.#latestRefresh) return;
+      [this.connections, this.channels, this.calls] = state;
+      this.problem = "";
+      this.onRefresh();
+    } catch (error) {
+      if (refresh !== this.#latestRefresh) return;
+      this.problem = (error as Error).message;
+    }
+    this.#nextRefreshMs = performance.now() + refreshMs;
+    this.invalidate();
+  }
+}
+
+/** The progress and result of what a card is doing. A card does one thing at a time. */
+export class CardAction {
+  isBusy = false;
+  /** The confirmation of the last action, or an empty string. */
+  message = "";
+  error: ApiError | undefined;
+  readonly #model: LabModel;
+
+  constructor(model: LabModel) {
+    this.#model = model;
+  }
+
+  /** Runs `work`, which resolves with its confirmation, and then refreshes the view. */
+  async run(work: () => Promise<string>): Promise<void> {
+    if (this.isBusy) return;
+    this.isBusy = true;
+    this.message = "";
+    this.error = undefined;
+    this.#model.invalidate();
+    try {
+      this.message = await work();
+    } catch (error) {
+      this.error = error as ApiError;
+    }
+    this.isBusy = false;
+    await this.#model.refresh();
+  }
+}
