@@ -5,6 +5,7 @@ import { root } from "../tidy/source-files.ts";
 export const pagesWithExamples = [
   "README.md",
   "docs/embedding.md",
+  "docs/counterparty.md",
   "docs/election.md",
   "docs/etcd-operations.md",
   "docs/contract.md",

@@ -20,6 +20,7 @@ const oldPages = pages.map(({ page, needed }) => ({
 }));
 const examples = [
   ...pages.flatMap(examplesOf),
+  ...examplesOf({ page: "docs/counterparty.md", needed: [parts.lndClients] }),
   ...examplesOf({ page: "docs/election.md", needed: [] }),
   ...examplesOf({ page: "docs/etcd-operations.md", needed: [] }),
   ...oldPages.flatMap(examplesOf).filter(({ runner }) => runner === "node:test"),

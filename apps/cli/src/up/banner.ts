@@ -237,7 +237,7 @@ function storedLabCommands(info: BannerInfo, dir: string): string[] {
   const lncli = `npx --no leaderlab lncli --dir ${dir}`;
   return [
     `${lncli} addinvoice 1000`,
-    ...(payer ? [`${lncli} --node ${payer.name} payinvoice --force PAYMENT_REQUEST`] : []),
+    ...(payer ? [`npx --no ${labCommand("pay PAYMENT_REQUEST", info)}`] : []),
     `npx --no ${labCommand("mine 6", info)}`,
   ];
 }

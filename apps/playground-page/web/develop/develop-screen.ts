@@ -1,5 +1,6 @@
 import { make, type PageChild, part, render } from "../dom/elements.ts";
 import { apiAddress } from "../runs/live-lab.ts";
+import { drawViewSwitch } from "../runs/view-switch.ts";
 import type { Screen } from "../screens/screen.ts";
 import { CallsTable } from "./calls-table.ts";
 import { ConnectPanel } from "./connect-panel.ts";
@@ -9,7 +10,6 @@ import { LabCards } from "./lab-cards.ts";
 import { LabModel } from "./lab-model.ts";
 import { drawNetworkStrip } from "./network-strip.ts";
 import { PayCard } from "./pay-card.ts";
-import { drawViewSwitch } from "./view-switch.ts";
 
 /** On a phone, the view shows one of these at a time. */
 const tabs = [

@@ -3,7 +3,6 @@ import { type AvailableAction, listAvailableActions } from "../../src/available-
 import type { Action } from "../../src/run-link.ts";
 import { formatTime } from "../../src/view/format-time.ts";
 import { viewMembers } from "../../src/view/member-view.ts";
-import { drawViewSwitch } from "../develop/view-switch.ts";
 import { copyButton } from "../dom/copy-link.ts";
 import { keyCap, make, type PageChild, render } from "../dom/elements.ts";
 import type { Player } from "../player/player.ts";
@@ -11,6 +10,7 @@ import { EventList } from "./event-list.ts";
 import { drawFaults, FaultForm } from "./fault-form.ts";
 import { drawMoneyPanel } from "./money-panel.ts";
 import type { RunSource } from "./simulated-run.ts";
+import { drawViewSwitch } from "./view-switch.ts";
 
 /** The maximum number of story lines. The rest are on the timeline. */
 const maxLines = 9;

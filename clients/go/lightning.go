@@ -1,0 +1,267 @@
+package leaderlab
+
+import (
+	"bytes"
+	"crypto/tls"
+	"crypto/x509"
+	"encoding/json"
+	"io"
+	"net/http"
+	"net/url"
+	"os"
+	"os/exec"
+	"path/filepath"
+	"strconv"
+	"strings"
+	"testing"
+	"time"
+)
+
+// LightningLab is a funded lnd node with a channel to its peer alice, and lets the test act as the other party. It stops
+// when the test ends. Except for Pay, its methods fail the test if the lab rejects a request.
+type LightningLab struct {
+	GRPCHost     string   // 127.0.0.1:PORT
+	RESTURL      string   // https://127.0.0.1:PORT
+	CertPath     string   // The path of tls.cert.
+	MacaroonPath string   // The path of admin.macaroon.
+	Macaroon     string   // The admin macaroon in hex.
+	Env          []string // The lab's .env as NAME=VALUE, for exec.Cmd.
+	Control      string   // The URL of the control API.
+
+	t testing.TB
+}
+
+// Payment is a payment that has reached its payee. Status is "settled" or "held".
+type Payment struct {
+	Status, PaymentHash, Preimage, Memo, From, To string
+	Satoshis                                      float64
+	FeeMsat                                       int64
+}
+
+// PaymentError is a failed payment. Reason is its actual cause, such as "expired", and Code is lnd's failure reason.
+type PaymentError struct {
+	Message      string `json:"error"`
+	Reason, Code string
+}
+
+func (e *PaymentError) Error() string { return e.Message }
+
+// Invoice is an invoice. State is "open", "held", "settled", "canceled", "expired" or "unknown".
+type Invoice struct {
+	Invoice, PaymentHash, Memo, Payee, State string
+	Satoshis                                 float64
+}
+
+// PayOptions are the options of Pay.
+type PayOptions struct {
+	From     string `json:"from,omitempty"`     // The default is the peer that is best placed to reach the payee.
+	Satoshis int64  `json:"satoshis,omitempty"` // Required if the invoice has no amount.
+}
+
+// InvoiceOptions are the options of CreateInvoice. All are optional.
+type InvoiceOptions struct {
+	Satoshis      int64  `json:"satoshis,omitempty"`
+	Memo          string `json:"memo,omitempty"`
+	Outcome       string `json:"outcome,omitempty"` // "settle" (the default), "hold" or "fail".
+	Payee         string `json:"payee,omitempty"`
+	ExpirySeconds int64  `json:"expirySeconds,omitempty"`
+}
+
+// Block is a block of the lab's chain.
+type Block struct {
+	Height int
+	Hash   string
+}
+
+// Call is an RPC call that your app made. Status is "OK", a gRPC error code, or "OPEN".
+type Call struct {
+	ID, Responses                          int
+	UnixMs, DurationMs                     int64
+	Node, Method, Transport, Status, Error string
+	Request, Response                      map[string]any
+	IsTruncated                            bool
+	Notice                                 *struct{ Kind, Text string } // Set for a deprecated or removed method.
+}
+
+// StartLightning starts a lab for this test. The flags are passed to `leaderlab up`.
+func StartLightning(t testing.TB, flags ...string) *LightningLab {
+	t.Helper()
+	dir := t.TempDir()
+	command := append(leaderlabCommand(), "up", "--dir="+dir, "--no-web", "--port=0", "--rpc-port=0", "--rest-port=0", "--bitcoind-port=0")
+	server := &Copy{Name: "leaderlab up"}
+	server.process = startProcess(t, exec.Command(command[0], append(command[1:], flags...)...), server.record)
+	t.Cleanup(server.Terminate)
+	var content []byte
+	waitUntil(2*time.Minute, func() bool {
+		content, _ = os.ReadFile(filepath.Join(dir, ".env"))
+		return len(content) > 0 || server.process.finished.Load()
+	})
+	if len(content) == 0 {
+		t.Fatalf("leaderlab up did not start. Is leaderlab on PATH, or installed for this directory?\n%s", server.lastLines())
+	}
+	lab, env := &LightningLab{t: t}, map[string]string{}
+	for _, line := range strings.Split(string(content), "\n") {
+		if name, value, found := strings.Cut(line, "="); found {
+			env[name] = strings.Trim(value, `'"`)
+			lab.Env = append(lab.Env, name+"="+env[name])
+		}
+	}
+	lab.GRPCHost, lab.RESTURL, lab.Control = env["LND_GRPC_HOST"], env["LND_REST_URL"], strings.TrimRight(env["LEADERLAB_API"], "/")
+	lab.CertPath, lab.MacaroonPath, lab.Macaroon = env["LND_CERT_PATH"], env["LND_MACAROON_PATH"], env["LND_MACAROON_HEX"]
+	return lab
+}
+
+// Pay pays an invoice as your app's customer, and returns when it is settled or held. The error is a *PaymentError.
+func (lab *LightningLab) Pay(invoice string, options ...PayOptions) (payment Payment, err error) {
+	lab.t.Helper()
+	body := struct {
+		Invoice string `json:"invoice"`
+		PayOptions
+	}{Invoice: invoice}
+	if len(options) > 0 {
+		body.PayOptions = options[0]
+	}
+	if failure := lab.try("invoices/pay", body, &payment); failure != nil {
+		return payment, failure
+	}
+	return payment, nil
+}
+
+// CreateInvoice creates an invoice for your app to pay.
+func (lab *LightningLab) CreateInvoice(options InvoiceOptions) Invoice {
+	lab.t.Helper()
+	return request[Invoice](lab, "invoices", options)
+}
+
+// LookupInvoice decodes an invoice, and asks its payee for its state.
+func (lab *LightningLab) LookupInvoice(invoice string) Invoice {
+	return lab.onInvoice("lookup", invoice)
+}
+
+// SettleInvoice settles an invoice with the outcome "hold", once its payment has arrived.
+func (lab *LightningLab) SettleInvoice(invoice string) Invoice {
+	return lab.onInvoice("settle", invoice)
+}
+
+// CancelInvoice cancels an open or held invoice.
+func (lab *LightningLab) CancelInvoice(invoice string) Invoice {
+	return lab.onInvoice("cancel", invoice)
+}
+
+// ExpireInvoice makes an open invoice expire now, without moving any clock.
+func (lab *LightningLab) ExpireInvoice(invoice string) Invoice {
+	return lab.onInvoice("expire", invoice)
+}
+
+// FailNextPayment makes the next payment fail, whichever node sends it. The reason is "no_route", "timeout" and so on.
+func (lab *LightningLab) FailNextPayment(reason string) {
+	request[any](lab, "payments/fail-next", map[string]any{"reason": reason})
+}
+
+// Mine mines blocks, and returns the last.
+func (lab *LightningLab) Mine(blocks int) Block {
+	return request[Block](lab, "chain/mine", map[string]any{"blocks": blocks})
+}
+
+// MineTo is like Mine, and pays the rewards to an address.
+func (lab *LightningLab) MineTo(blocks int, address string) Block {
+	return request[Block](lab, "chain/mine", map[string]any{"blocks": blocks, "address": address})
+}
+
+// Fund sends coins to a node ("lnd" is yours) or an address, mines a block if confirmed is true, and returns the txid.
+func (lab *LightningLab) Fund(to string, satoshis int64, confirmed bool) string {
+	body := map[string]any{"to": to, "satoshis": satoshis, "confirmed": confirmed}
+	return request[struct{ Txid string }](lab, "chain/fund", body).Txid
+}
+
+// SetFeeRate sets the fee rate that the chain estimates.
+func (lab *LightningLab) SetFeeRate(satPerVbyte int) {
+	request[any](lab, "chain/fee-rate", map[string]any{"satPerVbyte": satPerVbyte})
+}
+
+// StopPeer takes a peer offline.
+func (lab *LightningLab) StopPeer(name string) {
+	request[any](lab, "peers/"+url.PathEscape(name)+"/stop", struct{}{})
+}
+
+// StartPeer starts a stopped peer.
+func (lab *LightningLab) StartPeer(name string) {
+	request[any](lab, "peers/"+url.PathEscape(name)+"/start", struct{}{})
+}
+
+// Calls returns your app's latest calls to a method such as "AddInvoice", oldest first. An empty method selects all.
+func (lab *LightningLab) Calls(method string) []Call {
+	query := url.Values{"limit": {strconv.Itoa(maxCalls)}}
+	if method != "" {
+		query.Set("method", method)
+	}
+	return request[[]Call](lab, "calls?"+query.Encode(), nil)
+}
+
+// maxCalls is the most calls that the lab returns.
+const maxCalls = 1000
+
+// REST calls your node's REST API as the app would: GET, or POST if body is not nil. For a stream, it returns the last
+// message.
+func (lab *LightningLab) REST(path string, body any) (reply map[string]any) {
+	lab.t.Helper()
+	cert, _ := os.ReadFile(lab.CertPath)
+	roots := x509.NewCertPool()
+	roots.AppendCertsFromPEM(cert)
+	transport := &http.Transport{TLSClientConfig: &tls.Config{RootCAs: roots}, DisableKeepAlives: true}
+	content, ok := lab.send(&http.Client{Transport: transport, Timeout: 2 * time.Minute}, lab.RESTURL+path, body)
+	lines := bytes.Split(bytes.TrimSpace(content), []byte("\n"))
+	if !ok || json.Unmarshal(lines[len(lines)-1], &reply) != nil {
+		lab.t.Fatalf("leaderlab: %s: %s", path, content)
+	}
+	return reply
+}
+
+func (lab *LightningLab) onInvoice(action, invoice string) Invoice {
+	return request[Invoice](lab, "invoices/"+action, map[string]any{"invoice": invoice})
+}
+
+func request[Reply any](lab *LightningLab, path string, body any) (reply Reply) {
+	if failure := lab.try(path, body, &reply); failure != nil {
+		lab.t.Fatalf("leaderlab: %s: %v", path, failure)
+	}
+	return reply
+}
+
+// try sends a request to the control API. It returns a failed payment, and fails the test on any other error.
+func (lab *LightningLab) try(path string, body, reply any) (failure *PaymentError) {
+	lab.t.Helper()
+	content, ok := lab.send(httpClient, lab.Control+"/api/"+path, body)
+	if !ok {
+		reply = &failure
+	}
+	if json.Unmarshal(content, reply) != nil || (failure != nil && failure.Reason == "") {
+		lab.t.Fatalf("leaderlab: %s: %s", path, content)
+	}
+	return failure
+}
+
+func (lab *LightningLab) send(client *http.Client, address string, body any) (content []byte, ok bool) {
+	lab.t.Helper()
+	check := func(err error) {
+		if err != nil {
+			lab.t.Fatalf("leaderlab: %v", err)
+		}
+	}
+	method, data := "GET", []byte(nil)
+	var err error
+	if body != nil {
+		method = "POST"
+		data, err = json.Marshal(body)
+		check(err)
+	}
+	outgoing, err := http.NewRequest(method, address, bytes.NewReader(data))
+	check(err)
+	outgoing.Header = http.Header{"Content-Type": {"application/json"}, "Grpc-Metadata-Macaroon": {lab.Macaroon}}
+	response, err := client.Do(outgoing)
+	check(err)
+	defer response.Body.Close()
+	content, err = io.ReadAll(io.LimitReader(response.Body, maxResponseBytes))
+	check(err)
+	return content, response.StatusCode == http.StatusOK
+}

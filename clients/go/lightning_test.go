@@ -1,0 +1,52 @@
+package leaderlab
+
+import (
+	"errors"
+	"testing"
+)
+
+func TestLightningLab(t *testing.T) {
+	lab := StartLightning(t)
+	expect := func(what string, got, want any) {
+		t.Helper()
+		if got != want {
+			t.Errorf("%s: got %v, want %v", what, got, want)
+		}
+	}
+	addInvoice := func() string {
+		return lab.REST("/v1/invoices", map[string]any{"value": 2100})["payment_request"].(string)
+	}
+	reasonOf := func(_ Payment, err error) string {
+		var failure *PaymentError
+		if !errors.As(err, &failure) {
+			return ""
+		}
+		return failure.Reason
+	}
+
+	invoice := addInvoice()
+	payment, err := lab.Pay(invoice)
+	expect("the error", err, nil)
+	expect("the invoice at the node", lab.REST("/v1/invoice/"+payment.PaymentHash, nil)["state"], "SETTLED")
+	expect("a second payment", reasonOf(lab.Pay(invoice)), "already_paid")
+	expect("an expired invoice", reasonOf(lab.Pay(lab.ExpireInvoice(addInvoice()).Invoice)), "expired")
+	expect("a canceled invoice", reasonOf(lab.Pay(lab.CancelInvoice(addInvoice()).Invoice)), "canceled")
+	expect("the app's calls", len(lab.Calls("AddInvoice")), 3)
+
+	held := lab.CreateInvoice(InvoiceOptions{Satoshis: 500, Outcome: "hold"}).Invoice
+	lab.FailNextPayment("timeout")
+	expect("the next payment", reasonOf(lab.Pay(held, PayOptions{From: "lnd"})), "injected")
+	lab.StopPeer("alice")
+	expect("a stopped payee", reasonOf(lab.Pay(held)), "payee_offline")
+	lab.StartPeer("alice")
+	payment, _ = lab.Pay(held)
+	expect("a hold invoice", payment.Status+" "+lab.LookupInvoice(held).State, "held held")
+	expect("a settled invoice", lab.SettleInvoice(held).State, "settled")
+
+	height := lab.Mine(1).Height
+	lab.SetFeeRate(10)
+	expect("the length of a txid", len(lab.Fund("lnd", 50_000, false)), 64)
+	expect("the unconfirmed balance", lab.REST("/v1/balance/blockchain", nil)["unconfirmed_balance"], "50000")
+	address := lab.REST("/v1/newaddress", nil)["address"].(string)
+	expect("the height", lab.MineTo(2, address).Height, height+2)
+}

@@ -1,0 +1,103 @@
+/** The variables with which the snippets in the docs' tables run. */
+import { createRealClock } from "@leaderlab/clock/real";
+import { Election, Mutex, observeLeader, openSession } from "@leaderlab/election";
+import { createEtcd3Client } from "@leaderlab/election/etcd3";
+import { startEtcd } from "@leaderlab/etcd-server";
+import { createLightningNetwork, startLnd, startNetwork } from "@leaderlab/lnd-sim";
+
+/** What the snippets of one row can use. */
+export interface Scope {
+  readonly variables?: object;
+  /** The object that bare members such as `mine(6)` belong to. */
+  readonly subject?: object;
+  /** Puts a snippet's value to use, if the snippet is an argument rather than a call. */
+  use?(value: unknown): unknown;
+}
+
+/** Starts what a table needs, and returns a function that prepares the scope of each row. */
+type CreateScope = (
+  defer: (cleanup: () => unknown) => void,
+) => Promise<() => Scope | Promise<Scope>>;
+
+/** The scopes, by page and heading. */
+export const createScopes: Readonly<Record<string, CreateScope>> = {
+  async "docs/embedding.md#Start an etcd"(defer) {
+    const etcd = await startEtcd();
+    defer(() => etcd.stop());
+    return () => ({ variables: { etcd, key: "a", value: "1", prefix: "a" } });
+  },
+  async "docs/embedding.md#Make requests fail"(defer) {
+    const etcd = await startEtcd();
+    defer(() => etcd.stop());
+    return () => ({ use: (fault) => etcd.injectFault(fault as object).undo() });
+  },
+  async "docs/embedding.md#Lose a member"(defer) {
+    const etcd = await startEtcd({ members: 3 });
+    defer(() => etcd.stop());
+    const member = etcd.member(2);
+    return async () => {
+      if (!member.isRunning) await member.start();
+      while (etcd.leader === undefined || member.leaderId !== etcd.leader.id) {
+        await createRealClock().sleep(20);
+      }
+      return { variables: { etcd, member }, subject: member };
+    };
+  },
+  async "docs/embedding.md#Receive a payment"(defer) {
+    const node = await startLnd();
+    defer(() => node.stop());
+    const { invoice: request } = await node.counterparty.createInvoice({
+      payee: "lnd",
+      satoshis: 1,
+    });
+    const variables = { startLnd, request, lightning: createLightningNetwork() };
+    return () => ({ variables, subject: node });
+  },
+  async "docs/embedding.md#Pay over channels"(defer) {
+    const network = await startNetwork();
+    defer(() => network.stop());
+    const { invoice: request } = await network.counterparty.createInvoice({ satoshis: 1 });
+    return () => ({ variables: { startNetwork, request, name: "alice" }, subject: network });
+  },
+  async "docs/counterparty.md#Operations"(defer) {
+    const { counterparty, stop } = await startLnd({ chain: true });
+    defer(stop);
+    return async () => {
+      const create = async (options: object) =>
+        (await counterparty.createInvoice({ satoshis: 1000, ...options })).invoice;
+      // Each snippet gets a new invoice of the app, and each row one that holds a payment.
+      const invoices = [await create({ payee: "lnd" }), await create({ payee: "lnd" })];
+      const held = await create({ outcome: "hold" });
+      // The previous row may have made the next payment fail.
+      await counterparty.pay(held).catch(() => counterparty.pay(held));
+      const variables = {
+        held,
+        get invoice() {
+          return invoices.pop();
+        },
+      };
+      return { variables, subject: counterparty };
+    };
+  },
+  async "docs/election.md#API"(defer) {
+    const etcd = await startEtcd();
+    defer(() => etcd.stop());
+    const clock = createRealClock();
+    const client = createEtcd3Client({ endpoints: etcd.endpoints, clock });
+    defer(() => client.close());
+    const open: typeof openSession = async (...args) => {
+      const session = await openSession(...args);
+      defer(() => session.orphan());
+      return session;
+    };
+    let rowCount = 0;
+    return async () => {
+      const session = await open(client, { clock });
+      const [name, { signal }] = [`row-${++rowCount}`, session];
+      const election = new Election(session, name);
+      await election.campaign("first", { signal });
+      const values = { client, clock, session, election, name, signal, value: "a", ttlSeconds: 60 };
+      return { variables: { ...values, openSession: open, observeLeader, Mutex } };
+    };
+  },
+};
