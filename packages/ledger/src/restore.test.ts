@@ -83,7 +83,7 @@ const story: readonly ((network: TestNetwork) => unknown)[] = [
 
 function closeChannel(ledger: Ledger, index: number, isForced: boolean): void {
   const channel = ledger.channels[index] as Channel;
-  ledger.closeChannel({ channel, by: channel.terms.funder, isForced, satPerVbyte: 1n });
+  ledger.closeChannel({ channel, by: channel.terms.fundee, isForced, satPerVbyte: 1n });
 }
 
 /** Plays the story, saving after each step, and then takes every node offline. */
@@ -171,7 +171,7 @@ test("a restored ledger goes on as the original would, and saves only what chang
     ledger.payments.settle({ channelId: channel.id, htlcIndex }, "cd".repeat(32));
     assert.equal(channel.balanceOf("carol"), 40_000_000n);
     assert.deepEqual(ledger.channels[0]?.htlcs, []);
-    assert.ok(ledger.channels[2]?.htlcs.length && ledger.sweeper.list("carol").length);
+    assert.ok(ledger.channels[2]?.htlcs.length && ledger.sweeper.list("dave").length);
     ledger.mine(650);
     assert.deepEqual(ledger.channels[2]?.closing?.unresolved, new Set());
   }

@@ -1,0 +1,49 @@
+import assert from "node:assert/strict";
+import { readFileSync, writeFileSync } from "node:fs";
+import { join } from "node:path";
+import { test } from "node:test";
+import { TestProcess } from "../harness/child-process.ts";
+import { leaderlab } from "../harness/leaderlab.ts";
+import { freePortFlags } from "../harness/running-lab.ts";
+import { temporaryFolder } from "../harness/temporary-folder.ts";
+import { root } from "../tidy/source-files.ts";
+
+const guide = readFileSync(join(root, "docs/development.md"), "utf8");
+
+/** Returns the arguments of the guide's first command line that matches. */
+function findCommand(pattern: RegExp): readonly string[] {
+  return (pattern.exec(guide)?.[1] ?? assert.fail(`the guide has no ${pattern}`)).split(" ");
+}
+
+test("the app of docs/development.md gets paid, and has the same balance after kill -9", {
+  timeout: 240_000,
+}, async () => {
+  using folder = temporaryFolder();
+  const cwd = folder.path;
+  writeFileSync(join(cwd, "app.mjs"), /^```js\n(.*?)^```/ms.exec(guide)?.[1] ?? "");
+  const startLab = async () => {
+    const lab = leaderlab([...findCommand(/^npx --no leaderlab (up .*)/m), ...freePortFlags], {
+      cwd,
+    });
+    await lab.line(/Ctrl-C stops everything/);
+    return lab;
+  };
+  const startApp = () =>
+    new TestProcess([process.execPath, ...findCommand(/^node (.*)/m)], { cwd });
+  await using lab = await startLab();
+  await using app = startApp();
+  const before = Number(/\d+/.exec(await app.line(/^Balance/)));
+  const invoice = (await app.line(/^Please pay/)).split(" ").at(-1) ?? "";
+  const pay = findCommand(/^npx --no leaderlab ([^#\n]*INVOICE[^#\n]*?) *(?:#|$)/m);
+  await using payer = leaderlab(
+    pay.map((word) => word.replace("INVOICE", invoice)),
+    { cwd },
+  );
+  assert.equal((await payer.ended).code, 0, payer.output);
+  assert.equal(await app.line(/^Paid/), `Paid. Balance: ${before + 2100} sat`);
+  await lab.kill("SIGKILL");
+
+  await using _reopened = await startLab();
+  await using appAgain = startApp();
+  assert.equal(await appAgain.line(/^Balance/), `Balance: ${before + 2100} sat`);
+});
