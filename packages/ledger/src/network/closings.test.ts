@@ -304,3 +304,14 @@ test("a replaced process is judged by its own copy of a channel once, then by it
   ledger.join(first);
   assert.equal(channel.status, "open");
 });
+
+test("a node that restarts while its force close matures still resolves it", () => {
+  const { network, ledger, channel, close } = opened();
+  ledger.noteSaved("alice", channel, 0);
+  close("alice", { isForced: true });
+  ledger.mine(3);
+  // A node deletes a channel from its open channels once the close is final.
+  network.join("alice", { stored: new Map() });
+  ledger.mine(6);
+  assert.ok(channel.isResolvedFor("alice"));
+});

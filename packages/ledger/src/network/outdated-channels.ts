@@ -20,6 +20,8 @@ export class OutdatedChannels {
     const snapshot = this.#snapshots.get(node);
     this.#snapshots.delete(node);
     return channels.filter((channel) => {
+      // A node deletes a closed channel from its database, although it may still have to sweep it.
+      if (channel.status === "closed") return false;
       const point = pointText(channel.terms.point);
       const isMissing = snapshot === undefined && stored?.has(point) === false;
       if (isMissing && channel.saved.has(identity)) channel.lostBy.add(identity);
