@@ -27,6 +27,8 @@ import { openStoredLab, type StoredLab } from "./stored-lab.ts";
 import { defaultWebPort } from "./up-flags.ts";
 import type { UpOptions } from "./up-options.ts";
 
+const maxStartAttempts = 3;
+
 interface RunDeps extends StartLabDeps {
   readonly terminal: Terminal;
   /** Resolves when the process receives a signal. */
@@ -48,11 +50,21 @@ export async function runPlayground(given: UpOptions, terminal: Terminal): Promi
       warn(problem);
       return { code: 1 };
     }
-    if (given.dir !== undefined)
-      stored = await openStoredLab(given.dir, given, { terminal, clock, warn });
-    const options = stored?.options ?? resolveOptions(given, folder);
-    await run(options, { terminal, stopped, clock, random: terminal.random, folder, stored, warn });
-    return { code: 0 };
+    const deps = { terminal, stopped, clock, random: terminal.random, folder, warn };
+    for (let attempt = 1; ; attempt++) {
+      if (given.dir !== undefined) stored = await openStoredLab(given.dir, given, deps);
+      const options = stored?.options ?? resolveOptions(given, folder);
+      try {
+        await run(options, { ...deps, stored });
+        return { code: 0 };
+      } catch (error) {
+        // Another program took a port after it was chosen. Choosing again moves it, or reports it.
+        const isPortTaken = explainListenError(error, options) !== undefined;
+        if (stored === undefined || !isPortTaken || attempt === maxStartAttempts) throw error;
+        await stored.close();
+        stored = undefined;
+      }
+    }
   } catch (error) {
     const text = stored?.explainFailure() ?? explainError(error, stored?.options ?? given);
     if (text === undefined) throw addFolderToError(error, given.dir ?? folder);
