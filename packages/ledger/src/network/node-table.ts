@@ -23,7 +23,7 @@ const savedFields = (Object.keys(isSaved) as (keyof LedgerNode)[]).filter((name)
 
 /** Creates the table that saves the nodes. They are restored offline, until they join again. */
 export function nodeTable(nodes: Map<string, LedgerNode>): StateTable {
-  return comparedTable<object>({
+  return comparedTable<Partial<LedgerNode>>({
     rows: () =>
       Array.from(nodes, ([identity, node]) => [
         identity,
