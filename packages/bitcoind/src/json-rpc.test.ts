@@ -1,4 +1,5 @@
 import assert from "node:assert/strict";
+import { createHash } from "node:crypto";
 import { test } from "node:test";
 import { addressToScript, Ledger } from "@leaderlab/ledger";
 import { createJsonRpc } from "./json-rpc.ts";
@@ -256,4 +257,20 @@ test("a restart keeps wallets and never repeats an address, and loads only those
   assert.notEqual(await call("getnewaddress"), address);
   await call("sendtoaddress", [foreign, 1]);
   await call("loadwallet", ["manual"]);
+});
+
+test("a wallet in the format that was first saved still opens, with the same key", async () => {
+  const ledger = new Ledger(now);
+  const address = "bcrt1qk7zm2hyts53yg43722ytu60wf9s844ekhrc2xw";
+  const script = addressToScript(address) ?? "";
+  const record = { wallet: "old", lock: "witness", seed: "bitcoind wallet 1 ", label: "" };
+  ledger.chain.bitcoindRecords
+    .set("wallet old", { loadsOnStartup: true })
+    .set(`address ${script}`, record);
+  ledger.fund(script, 100_000n);
+  const { call } = start(ledger);
+  const txid = await call("sendtoaddress", [foreign, 0.0005]);
+  const { vin } = await call("getrawtransaction", [txid, 1]);
+  const keyHash = createHash("sha256").update(vin[0].txinwitness[1], "hex").digest();
+  assert.equal(`0014${createHash("ripemd160").update(keyHash).digest("hex")}`, script);
 });
