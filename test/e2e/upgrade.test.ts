@@ -69,20 +69,20 @@ test("the JSON report has the outcome of each call, and every field that 425fbad
     await get("/v1/payments", "00");
     await get("/v1/payments");
     const headers = { "Grpc-Metadata-macaroon": env.LND_MACAROON_HEX };
-    await fetch(env.LND_REST_URL + "/v1/invoices", { method: "DELETE", headers });
+    await fetch(env.LND_REST_URL + "/v1/onionmessage", { method: "POST", headers, body: "{}" });
     const reply = await fetch(env.LND_REST_URL + "/v1/channels/transactions", { method: "POST", headers, body: "{}" });
     process.exit(reply.status === 404 ? 1 : 0);`);
   assert.deepEqual([status, report.version, report.verdict], [1, 1, "breaks"]);
   assert.deepEqual(report.to.methods, [
+    { name: "lnrpc.Lightning.GetInfo", calls: 1, succeeded: 1, failed: 0, notSimulated: 0 },
+    { name: "lnrpc.Lightning.ListPayments", calls: 2, succeeded: 1, failed: 1, notSimulated: 0 },
     {
-      name: "lnrpc.Lightning.DeleteCanceledInvoice",
+      name: "lnrpc.Lightning.SendOnionMessage",
       calls: 1,
       succeeded: 0,
       failed: 0,
       notSimulated: 1,
     },
-    { name: "lnrpc.Lightning.GetInfo", calls: 1, succeeded: 1, failed: 0, notSimulated: 0 },
-    { name: "lnrpc.Lightning.ListPayments", calls: 2, succeeded: 1, failed: 1, notSimulated: 0 },
     {
       name: "lnrpc.Lightning.SendPaymentSync",
       calls: 1,

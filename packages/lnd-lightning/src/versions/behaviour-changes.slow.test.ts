@@ -71,6 +71,16 @@ type Case = readonly [
 
 const cases: readonly Case[] = [
   [
+    "dateFilters",
+    /^0$/,
+    /^1$/,
+    async ({ bob, clock, nowUnix }) => {
+      await clock.advance(500);
+      await createInvoice(bob, {});
+      return (await bob.call(ln.ListInvoices, { creation_date_end: nowUnix() })).invoices.length;
+    },
+  ],
+  [
     "closeConfirmations",
     /^0$/,
     /^1$/,

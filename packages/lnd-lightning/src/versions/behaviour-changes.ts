@@ -33,6 +33,17 @@ const maxInteger = String(Number.MAX_SAFE_INTEGER);
 
 const isShortDelta = (delta: string | number) => Number(delta) >= 18 && Number(delta) < 24;
 
+interface DateFilter {
+  readonly creation_date_end: string;
+}
+
+const hasEndDate = ({ creation_date_end }: DateFilter) => creation_date_end !== "0";
+
+/** Older releases compare exact times, so they leave out what was created during the last second. */
+function excludeLastSecond<T extends DateFilter>(request: T): T {
+  return { ...request, creation_date_end: String(BigInt(request.creation_date_end) - 1n || 1n) };
+}
+
 function rejectOneBlock(): never {
   throw new LndError("oneBlockTarget");
 }
@@ -88,12 +99,8 @@ export const behaviourChanges: readonly BehaviourChange[] = [
   change("minCltvDelta", ln.UpdateChannelPolicy, {
     applies: ({ time_lock_delta }) => isShortDelta(time_lock_delta),
   }),
-  change("dateFilters", ln.ListPayments, {
-    applies: (request) => request.creation_date_end !== "0",
-  }),
-  change("dateFilters", ln.ListInvoices, {
-    applies: (request) => request.creation_date_end !== "0",
-  }),
+  change("dateFilters", ln.ListPayments, { applies: hasEndDate, request: excludeLastSecond }),
+  change("dateFilters", ln.ListInvoices, { applies: hasEndDate, request: excludeLastSecond }),
   change("paymentsPageSize", ln.ListPayments, {
     applies: (request) => request.max_payments === "0",
     request: (request) => ({ ...request, max_payments: maxInteger }),

@@ -14,7 +14,7 @@ export const responseChanges = {
     "The opener of a channel keeps a buffer for fees, so it can send less of its balance.",
     { methods: router("SendPaymentV2", "SendToRouteV2") },
   ),
-  dateFilters: notSimulated("0.18", "compares whole seconds, so the last second is included", {
+  dateFilters: simulated("0.18", "compares whole seconds, so the last second is included", {
     methods: lightning("ListPayments", "ListInvoices"),
     when: "with creation_date_end",
   }),
