@@ -30,6 +30,6 @@ export function nodeTable(nodes: Map<string, LedgerNode>): StateTable {
         Object.fromEntries(savedFields.map((name) => [name, node[name]])),
       ]),
     restore: (saved, identity) =>
-      nodes.set(identity, { ...saved, onEvent: () => {} } as LedgerNode),
+      nodes.set(identity, { ...(saved as LedgerNode), onEvent: () => {} }),
   });
 }
