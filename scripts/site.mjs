@@ -1,6 +1,6 @@
 // Builds dist/site, a static site with the page, its simulation and its lessons.
 import { readdirSync, readFileSync, rmSync } from "node:fs";
-import { join } from "node:path";
+import { basename, join } from "node:path";
 import { fileURLToPath } from "node:url";
 import { root } from "./install.mjs";
 import { replaceFiles } from "./replace-files.mjs";
@@ -10,8 +10,11 @@ const site = join(root, "dist", "site");
 /** A temporary bundle that parses the lessons during the build. */
 const lessonReader = join(root, "dist", "lesson-reader.mjs");
 
-/** Builds the site. Rejects if esbuild fails, after esbuild has printed the error. */
-export async function buildSite() {
+/**
+ * Builds the site. `siteUrl` is its public address, which link previews need for their images.
+ * Rejects if esbuild fails, after esbuild has printed the error.
+ */
+export async function buildSite(siteUrl = "") {
   const { build, stop } = await import("esbuild");
   const shared = { absWorkingDir: page, bundle: true, format: "esm", conditions: ["source"] };
   const browserOptions = {
@@ -44,7 +47,10 @@ export async function buildSite() {
   });
   const buildingReader = build({
     ...shared,
-    entryPoints: ["src/lessons/lesson.ts"],
+    stdin: {
+      contents: 'export * from "./lessons/lesson.ts"; export * from "./course/share-pages.ts";',
+      resolveDir: join(page, "src"),
+    },
     outfile: lessonReader,
     platform: "node",
     external: ["yaml", "zod"],
@@ -52,16 +58,50 @@ export async function buildSite() {
   const built = await Promise.all([buildingPage, buildingBoot, buildingSimulation, buildingReader]);
   // Stop esbuild's service, because `npm start` goes on to run the lab in this process.
   await stop();
-  const { readLesson } = await import(lessonReader);
+  const reader = await import(lessonReader);
+  const course = readLessons(reader.readLesson);
   rmSync(lessonReader);
   replaceFiles(site, [
     ...built.flatMap(({ outputFiles = [] }) => outputFiles),
-    ...["index.html", "icon.svg"].map((name) => ({
-      path: join(site, name),
+    ...["icon.svg", "previews/course.png", "previews/three-leaders.png"].map((name) => ({
+      path: join(site, basename(name)),
       contents: readFileSync(join(page, "web", name)),
     })),
-    { path: join(site, "lessons.json"), contents: JSON.stringify(readLessons(readLesson)) },
+    ...renderPages(reader, course.lessons, siteUrl),
+    { path: join(site, "lessons.json"), contents: JSON.stringify(course) },
   ]);
+}
+
+/** Returns index.html with its preview tags, and a page for each link that has its own preview. */
+function renderPages(reader, lessons, siteUrl) {
+  const { listPreviews, previewPageName, renderPreviewPage, renderPreviewTags, sitePreview } =
+    reader;
+  const index = readFileSync(join(page, "web", "index.html"), "utf8").replace(
+    "<title>leaderlab</title>",
+    () => renderPreviewTags(sitePreview, siteUrl),
+  );
+  return [
+    { path: join(site, "index.html"), contents: index },
+    ...[...listPreviews(lessons)].map(([hash, preview]) => ({
+      path: join(site, previewPageName(hash)),
+      contents: renderPreviewPage(hash, preview, siteUrl),
+    })),
+  ];
+}
+
+/** Returns the value of `--url` with a trailing slash. Exits if the arguments are invalid. */
+function readSiteUrl(args) {
+  if (args.length === 0) return "";
+  const [flag, text = "", ...rest] = args.flatMap((arg) => arg.split(/(?<=^--url)=/));
+  if (
+    flag === "--url" &&
+    rest.length === 0 &&
+    /^https?:\/\/[^?#]+$/.test(text) &&
+    URL.canParse(text)
+  )
+    return new URL(text).href.replace(/\/?$/, "/");
+  console.error("Usage: npm run site -- [--url https://NAME.github.io/leaderlab/]");
+  process.exit(2);
 }
 
 /**
@@ -98,6 +138,6 @@ const stubNodeModules = {
 };
 
 if (process.argv[1] === fileURLToPath(import.meta.url)) {
-  await buildSite();
+  await buildSite(readSiteUrl(process.argv.slice(2)));
   console.log("The site is in dist/site; serve it with any web server.");
 }

@@ -5,8 +5,8 @@
  */
 import { readdirSync, readFileSync, writeFileSync } from "node:fs";
 import { fileURLToPath } from "node:url";
+import { openingLesson } from "../apps/playground-page/src/course/opening-lesson.ts";
 import { readLesson } from "../apps/playground-page/src/lessons/lesson.ts";
-import { openingLesson } from "../apps/playground-page/src/lessons/opening-lesson.ts";
 import { Simulation } from "../apps/playground-page/src/worker/simulation.ts";
 
 const lessons = new URL("../apps/playground-page/lessons/", import.meta.url);

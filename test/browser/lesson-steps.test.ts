@@ -26,17 +26,19 @@ describeInLooks("learning on the page", (look) => {
     await site.page.route("**/simulation.js", () => {});
     const release = await holdBack(site.page, "page.js");
     const page = await site.visit("");
-    await page.getByRole("heading", { name: "Both think that they lead. For how long?" }).waitFor();
+    await page
+      .getByRole("heading", { name: "Both think they're the leader. For how long?" })
+      .waitFor();
     await inEveryLook(page, async (name) =>
       assert.ok(await isOnScreen(button(page, "About 40 seconds")), name),
     );
     await button(page, "About 10 seconds").click();
     await page.getByRole("progressbar", { name: "Loading" }).waitFor();
     release();
-    await announced(page, "For 40 seconds. You said 10.");
+    await announced(page, "For 40 seconds. You guessed 10.");
     await inEveryLook(page);
     await button(page, "Why?").click();
-    await announced(page, /You said 10\ss\. It took 40\.\d s/);
+    await announced(page, /You guessed 10\ss\. It took 40\.\d s/);
     assert.match(page.url(), /#lesson=two-leaders$/);
 
     await page.goBack();
@@ -59,7 +61,7 @@ describeInLooks("learning on the page", (look) => {
     // On a phone, a choice must be confirmed.
     await page.keyboard.type(look.isPhone ? "2n" : "2");
     release();
-    await announced(page, "You said “An error”. The answer: 10, the old price.");
+    await announced(page, "You guessed “An error”. The answer: 10, the old price.");
     assert.equal(await page.locator(look.isPhone ? "[data-name]" : "[data-node]").count(), 2);
   });
 
@@ -75,34 +77,34 @@ describeInLooks("learning on the page", (look) => {
 
   test("each step focuses its heading and has one button to the next step", async () => {
     const page = await site.visit("#lesson=crash-or-goodbye");
-    await announced(page, "For how long can no customer pay?");
+    await announced(page, "How long are payments down?");
     assert.equal(await page.locator(".guess").count(), 0, "no flag before a guess");
     assert.ok(await button(page, "See what happens").isDisabled());
     await checkStep("See what happens");
     await page.getByLabel("Your guess in seconds").fill("90");
     await button(page, look.isPhone ? "See what happens" : "▶ Play").click();
-    await announced(page, /You said 90\ss\. Right/);
-    await checkStep("Now repair it");
-    await button(page, "Now repair it").click();
+    await announced(page, /You guessed 90\ss\. Right/);
+    await checkStep("Next lesson");
+    await button(page, "Now fix it").click();
     await button(page, "SIGSTOP").click();
     await button(page, "Run again").click();
     await announced(page, "Not yet.");
-    await page.getByText(/Every invoice gets through \(none for \d+\.\d s\)/).waitFor();
+    await page.getByText(/No invoice fails \(down for \d+\.\d s\)/).waitFor();
     await checkStep("Run again");
     await button(page, "SIGTERM").click();
     await button(page, "Run again").click();
     await announced(page, "Solved.");
-    await checkStep("Next lesson: A cut cable");
+    await checkStep("Next lesson: Two of four members die");
     await button(page, "Next lesson").click();
-    await announced(page, "Both think that they lead.");
+    await announced(page, "Two of four members are down.");
   });
 
   test("the explanation keeps the first run's times, and custom settings are validated and used", async () => {
     const page = await site.visit("#lesson=two-leaders");
-    await button(page, "Show me without a guess").click();
+    await button(page, "Skip the guess").click();
     await announced(page, "It took");
     const explanation = await page.locator(".step-text").textContent();
-    await button(page, "Now repair it").click();
+    await button(page, "Now fix it").click();
     await page.getByText("With your own settings").click();
     await page.getByLabel("Lines of your lnd.conf").fill("alias=bob");
     await button(page, "Run again").click();
@@ -112,7 +114,7 @@ describeInLooks("learning on the page", (look) => {
       .fill("[healthcheck]\r\nhealthcheck.leader.interval=10s\r\n");
     await button(page, "Run again").click();
     await announced(page, "Solved.");
-    assert.equal(await page.locator(".moment-link").count(), 0);
+    assert.equal(await page.locator(".moments").count(), 0);
     await button(page, "Try other settings").click();
     await button(page, "Back to the explanation").click();
     await announced(page, "It took");
@@ -121,11 +123,11 @@ describeInLooks("learning on the page", (look) => {
     await inEveryLook(page, async (name) =>
       assert.match(
         (await page.locator(".step-text").textContent()) ?? "",
-        /took 40\.0\ss.*timed out at 5\.0\ss/s,
+        /took 40\.0\ss.*\+5\.0\ss: lnd-1.s leader check times out/s,
         name,
       ),
     );
-    await button(page, "its own check timed out").click();
+    await button(page, "leader check times out").click();
     const keyless =
       '[data-node="lnd-1"][data-look=keyless], [data-name="lnd-1"][data-small=keyless]';
     await page.locator(keyless).filter({ visible: true }).waitFor();
@@ -133,56 +135,57 @@ describeInLooks("learning on the page", (look) => {
 
   test("on a phone the small timeline takes the guess and pauses the run", async () => {
     const page = await site.visit("#lesson=crash-or-goodbye");
-    await announced(page, "For how long can no customer pay?");
+    await announced(page, "How long are payments down?");
     await page.setViewportSize({ width: 390, height: 667 });
     await page.emulateMedia({ reducedMotion: "no-preference" });
     const lanes = page.locator(".small-lanes svg");
     await lanes.getByText("30 s").click();
     await button(page, "5 s more").click();
     await button(page, "See what happens").click();
-    await announced(page, "You said 35 s.");
+    await announced(page, "You guessed 35 s.");
     await lanes.click();
     await button(page, /^Play$/).waitFor();
     assert.doesNotMatch(await page.locator("body").innerText(), /Space/);
     await button(page, "Skip to the answer").click();
     const [took] = /\d+\.\d s/.exec(await announced(page, "It took")) ?? [];
-    await lanes.getByText(`no invoice for ${took}`).waitFor();
+    await lanes.getByText(`downtime: ${took}`).waitFor();
     await page.locator('[data-name="lnd-2"][data-small=leads]').waitFor();
   });
 
   test("the picture does not answer the question, and a phone shows no service during an outage", async () => {
     const page = await site.visit("#lesson=documented-probe");
     await announced(page, "does this probe pass?");
-    assert.doesNotMatch(await page.locator("main:visible").innerText(), /no invoice|invoices fail/);
+    assert.doesNotMatch(await page.locator("main:visible").innerText(), /downtime|invoices fail/);
     await page.setViewportSize({ width: 390, height: 844 });
     await page.locator(".small-cluster").waitFor();
     await button(page, "In none").click();
     await button(page, "See what happens").click();
     await announced(page, "Right.");
-    await page.locator(".small-lanes").getByText("leads, invoices fail").waitFor();
+    await page.locator(".small-lanes").getByText("leader, invoices failing").waitFor();
   });
 
   test("Present shows question, choices and verdict, and digits and N lead through a lesson", async () => {
     const page = await site.visit("#lesson=half-are-left");
-    await announced(page, "What happens to a write?");
+    await announced(page, "What happens to the write?");
     // A phone has no Present button, but may be connected to a keyboard and a projector.
     if (look.isPhone) await page.keyboard.press("p");
     else await button(page, "Present").click();
     await inEveryLook(page, async (name) =>
-      assert.ok(await isOnScreen(button(page, "It hangs for 7 s")), name),
+      assert.ok(await isOnScreen(button(page, "It hangs")), name),
     );
     await page.setViewportSize({ width: 1920, height: 1080 });
     await drawn(page);
     const drawingTop = async () => (await page.locator(".cluster").boundingBox())?.y;
     const top = await drawingTop();
     await page.keyboard.press("1");
-    await button(page, "It succeeds ✕ wrong").waitFor();
-    await button(page, "then fails ✓ right").waitFor();
+    await button(page, "half are left ✕ wrong").waitFor();
+    await button(page, "times out ✓ right").waitFor();
     assert.equal(await drawingTop(), top);
     await inEveryLook(page);
     await page.keyboard.press("n");
     await announced(page, "Why?");
-    await page.keyboard.type("n3n");
+    await button(page, "Now fix it").click();
+    await page.keyboard.type("3n");
     await announced(page, "Solved.");
     await button(page, "Leave").click();
     await button(page, "Present").waitFor();
@@ -193,14 +196,14 @@ describeInLooks("learning on the page", (look) => {
       `localStorage.clear(); localStorage["leaderlab-solved-lessons"] = '["frozen","wrong-second"]'`,
     );
     const page = await site.visit("#lesson=wrong-second");
-    const again = page.getByRole("region", { name: "Again?" });
+    const again = page.getByRole("region", { name: "Time to review" });
     const guess = async (seconds: string) => {
       await announced(page, "When does it get an answer?");
       await page.getByLabel("Your guess in seconds").fill(seconds);
       await page.keyboard.press("n");
       await announced(page, /took/);
       await page.getByRole("link", { name: "← Lessons" }).click();
-      await page.locator("[data-lesson=frozen] .tick").waitFor();
+      await page.locator("[data-lesson=frozen] .tick").waitFor({ state: "attached" });
     };
     const passDays = async (days: number) => {
       await page.evaluate(`{
@@ -241,34 +244,31 @@ describeInLooks("learning on the page", (look) => {
 
     const sentence = "A cut </script><b>cable</b> & 100%.";
     if (look.isPhone) await button(page, /^Save$/).click();
-    await button(
-      page,
-      look.isPhone ? "A question about this moment" : "Make this a question",
-    ).click();
+    await button(page, look.isPhone ? "A quiz about this moment" : "Turn this into a quiz").click();
     await page.getByLabel("What has happened").fill(sentence);
     await inEveryLook(page);
     await button(page, "Copy the link anyway").click();
     await button(page, "Copied").waitFor();
     const link = String(await page.evaluate("navigator.clipboard.readText()"));
-    await page.getByLabel("Your question").selectOption("Which node leads next?");
+    await page.getByLabel("Your question").selectOption("Which node becomes leader next?");
     const download = page.waitForEvent("download");
     await button(page, "Save one HTML file").click();
     const file = join(folder.path, "question.html");
     await (await download).saveAs(file);
 
     await page.goto(pathToFileURL(file).href);
-    await announced(page, `${sentence} Which node leads next?`);
+    await announced(page, `${sentence} Which node becomes leader next?`);
     if (look.isPhone) {
       await button(page, "lnd-3").click();
       await button(page, "See what happens").click();
     } else await page.locator('[data-node="lnd-3"]').click();
-    await announced(page, "You said “lnd-3”. The answer: lnd-2.");
+    await announced(page, "You guessed “lnd-3”. The answer: lnd-2.");
 
     await page.goto(link);
-    await announced(page, `${sentence} How long until invoices get through again?`);
+    await announced(page, `${sentence} How long until the service recovers?`);
     await page.getByLabel("Your guess in seconds").fill("50");
     await button(page, "See what happens").click();
     await announced(page, /Right: it took 52\.\d s/);
-    await checkStep("Try it differently");
+    await checkStep("Open in the simulator");
   });
 });

@@ -1,10 +1,11 @@
 import assert from "node:assert/strict";
 import { readdirSync, readFileSync } from "node:fs";
-import { test } from "node:test";
+import { describe, test } from "node:test";
 import { readLesson } from "../../apps/playground-page/src/lessons/lesson.ts";
 import { getPrompt } from "../../apps/playground-page/src/lessons/prompt.ts";
 import { announced, button, useLessonPage } from "../harness/lesson-page.ts";
-import { describeInLooks } from "../harness/looks.ts";
+import { laptop } from "../harness/looks.ts";
+import { needs, parts } from "../harness/required-part.ts";
 import { root } from "../tidy/source-files.ts";
 
 const folder = `${root}/apps/playground-page/lessons`;
@@ -12,55 +13,67 @@ const lessons = readdirSync(folder)
   .filter((file) => file.endsWith(".md"))
   .map((file) => readLesson(readFileSync(`${folder}/${file}`, "utf8"), file));
 
-describeInLooks("the lessons in a browser", (look) => {
-  const site = useLessonPage(look);
+// The phone's layout is the same for every lesson, and course.test.ts plays the core path in it.
+describe("the lessons in a browser", { ...needs(parts.chromium), timeout: 1_200_000 }, () => {
+  const site = useLessonPage(laptop);
 
   for (const lesson of lessons) {
-    test(`${lesson.lesson}: exactly one guess is correct, and the key idea appears only after the repair`, async () => {
+    test(`${lesson.lesson}: exactly one guess is correct, its actors are drawn, and it can be solved`, async () => {
       const page = await site.visit(`#lesson=${lesson.lesson}`);
       const { ask, choices } = getPrompt(lesson);
-      const assertNoSpoiler = async () => {
+      const assertHidden = async (...spoilers: readonly string[]) => {
         const text = await page.locator("body").innerText();
-        assert.ok(!text.includes(lesson.idea) && !text.includes("In a terminal"), text);
+        assert.ok(!spoilers.some((spoiler) => text.includes(spoiler)), text);
       };
       let rightGuesses = 0;
       for (const [index, choice] of choices.entries()) {
         if (index > 0) await page.keyboard.press("r");
         await announced(page, ask);
-        await assertNoSpoiler();
+        await assertHidden(lesson.idea, ...lesson.moments.flatMap(({ text }) => text || []));
         const isTime = typeof choice === "number";
         if (isTime) await page.getByLabel("Your guess in seconds").fill(String(choice / 1000));
         else await page.keyboard.press(String(index + 1));
-        if (isTime || look.isPhone) await button(page, "See what happens").click();
+        if (isTime) await button(page, "See what happens").click();
         const verdict = await announced(page, /Right|It took|The answer/);
         assert.ok(
-          verdict.startsWith(`You said ${isTime ? `${choice / 1000} s` : `“${choice}”`}.`),
+          verdict.startsWith(`You guessed ${isTime ? `${choice / 1000} s` : `“${choice}”`}.`),
           verdict,
         );
         if (verdict.includes("Right")) rightGuesses += 1;
       }
       assert.equal(rightGuesses, 1);
-      await assertNoSpoiler();
-      await page.keyboard.press("n");
+      assert.equal(await page.locator(".idea").textContent(), lesson.idea);
+      assert.equal(await page.locator(".moments li").count(), lesson.moments.length);
+      assert.equal(await page.locator(".marker").count(), lesson.moments.length);
+
+      const drawing = (await page.locator("[data-part=cluster]").textContent()) ?? "";
+      const story = [ask, lesson.text.split("\n## ")[0], JSON.stringify(lesson.moments)].join(" ");
+      for (const [name] of story.matchAll(/\b(lnd|etcd|worker|shop)-\w\b/g)) {
+        assert.ok(drawing.includes(name), `${name} is not in the drawing`);
+      }
+      if (!lesson.scenario.startsNodes) assert.doesNotMatch(drawing, /lnd|wallet|invoice/);
+
+      await button(page, "Now fix it").click();
       await button(page, "Show a solution").click();
-      await assertNoSpoiler();
+      await assertHidden("In a terminal", "Trade-off");
       await page.keyboard.press("n");
       await announced(page, "Solved.");
-      assert.equal(await page.locator(".idea").textContent(), lesson.idea);
+      assert.equal(await page.locator(".cost").count(), lesson.task.cost === undefined ? 0 : 1);
       assert.deepEqual(site.errors, []);
     });
   }
 
-  test("after a reload, the list has the idea of each solved lesson, in two chapters", async () => {
+  test("after a reload, every lesson is listed under its topic and marked as done", async () => {
     const page = await site.visit("");
     await page.locator(".tick").first().waitFor();
-    assert.deepEqual(
-      await page.locator("[data-lesson] strong").allTextContents(),
-      lessons.map(({ idea }) => idea),
-    );
-    assert.deepEqual(await page.locator(".course h2").allTextContents(), [
-      "Clusters",
+    assert.equal(await page.locator(".topic [data-lesson] .tick").count(), lessons.length);
+    assert.deepEqual(await page.locator(".topic h3").allTextContents(), [
+      "Split brain",
+      "Quorum",
+      "Leases",
+      "Fencing",
       "Probes and proxies",
+      "Running lnd",
     ]);
   });
 });

@@ -71,7 +71,7 @@ describeInLooks("service in a running cluster", (look) => {
     await using lab = await openLab(look);
     const { page, errors } = lab;
     const title = page.locator("[data-part=title]");
-    assert.equal(await title.textContent(), "lnd-1 leads.");
+    assert.equal(await title.textContent(), "lnd-1 is the leader.");
     await page.locator("[data-part=save]").click();
     await page.keyboard.press("e");
     await page.keyboard.press("Escape");
@@ -79,11 +79,11 @@ describeInLooks("service in a running cluster", (look) => {
     await looks(page, "lnd-1", "dead");
     assert.doesNotMatch(lab.up.output, /etcdStopped/, "a key in a dialog must not reach the lab");
     await looks(page, "lnd-2", "leads");
-    assert.equal(await title.textContent(), "lnd-2 leads.");
-    await page.getByText(/An invoice gets through again, after \d+\.\d s/).waitFor();
+    assert.equal(await title.textContent(), "lnd-2 is the leader.");
+    await page.getByText(/Recovered after \d+\.\d s/).waitFor();
     await page.getByText("All events").click();
     const failover = page.locator('[data-part=events] [data-kind="failover"]');
-    assert.match((await failover.textContent()) ?? "", /lnd-1 → lnd-2: no invoice for \d+\.\d+ s/);
+    assert.match((await failover.textContent()) ?? "", /lnd-1 → lnd-2: downtime: \d+\.\d+ s/);
     await deed(page, "start lnd-1").click();
     await looks(page, "lnd-1", "waits");
     assert.deepEqual(errors, []);
@@ -111,11 +111,28 @@ describeInLooks("service in a running cluster", (look) => {
 });
 
 describe("the page of a running cluster in Chromium", options, () => {
-  test("a lab without nodes says so", async () => {
+  test("a lab without nodes draws its programs and leased keys, and partitions a program", async () => {
     await using up = leaderlab(["up", "--json", "--nodes", "0", ...freePorts]);
     const { webUrl } = JSON.parse(await up.line(/"kind":"ready"/)) as Ready;
     await using opened = await openPage(webUrl);
-    await opened.page.getByText("There are no nodes.").first().waitFor();
+    const { page } = opened;
+    await page.getByText("Register a program to give it its own link").waitFor();
+    const post = async (url: string, body: object) => {
+      const headers = { "Content-Type": "application/json" };
+      return (await fetch(url, { method: "POST", headers, body: JSON.stringify(body) })).json();
+    };
+    const program = (await post(`${webUrl}api/programs`, { name: "billing" })) as {
+      endpoints: string[];
+    };
+    const etcd = `http://${program.endpoints[0]}/v3`;
+    await post(`${etcd}/lease/grant`, { ID: "7", TTL: "600" });
+    await post(`${etcd}/kv/put`, { key: btoa("jobs/nightly"), lease: "7" });
+    await page.getByRole("img", { name: "Key jobs/nightly, 600 s lease" }).waitFor();
+    await page.locator('[data-link="billing:etcd"] .scissors circle').first().click();
+    await page.getByRole("heading", { name: "billing is partitioned from etcd." }).waitFor();
+    await inEveryLook(page);
+    await deed(page, "heal billing:etcd").click();
+    await looks(page, "billing", "idle");
     assert.deepEqual(opened.errors, []);
   });
 
@@ -133,7 +150,7 @@ describe("the page of a running cluster in Chromium", options, () => {
     await holdPayment(ready);
     const payment = page.locator("[data-payment]");
     await payment.waitFor();
-    await page.getByText("2,500 sat are on their way from alice to the cluster.").waitFor();
+    await page.getByText("2,500 sat are in flight from alice to the cluster.").waitFor();
     await deed(page, "kill lnd-1").click();
     await looks(page, "lnd-2", "leads");
     assert.equal(await payment.count(), 1);
@@ -155,18 +172,21 @@ describe("the page of a running cluster in Chromium", options, () => {
     const { page, errors } = lab;
     await page.locator('[data-link="lnd-2:etcd"]').click();
     const faults = page.locator("[data-part=faults] li");
-    assert.match((await faults.textContent()) ?? "", /The link lnd-2 – etcd is cut/);
+    assert.match((await faults.textContent()) ?? "", /lnd-2 partitioned from etcd/);
     await page.locator('[data-link="lnd-2:etcd"]').click();
     await faults.waitFor({ state: "detached" });
 
-    await page.getByText("Break something else").click();
+    await page.getByText("More faults").click();
     const form = page.locator("[data-part=break-form]");
     await form.getByLabel("What").selectOption("slow");
     await form.getByLabel("Where").selectOption("lnd-2:etcd");
     await form.getByLabel("ms").fill("500");
     await form.getByRole("button").click();
     const latency = page.locator('[data-part=faults] [data-kind="latency"]');
-    assert.match((await latency.textContent()) ?? "", /lnd-2 – etcd is 0\.50 s late/);
+    assert.match(
+      (await latency.textContent()) ?? "",
+      /500 ms of latency added between lnd-2 and etcd/,
+    );
     await latency.locator("button").click();
     await latency.waitFor({ state: "detached" });
 
@@ -180,43 +200,43 @@ describe("the page of a running cluster in Chromium", options, () => {
     await using lab = await openLab(laptop, "--ttl", "60", "--etcd-members", "3");
     const { page, errors } = lab;
     const member = (name: string) => page.locator(`[data-member="${name}"]`);
-    await page.getByText("3 of 3 members agree.").waitFor();
+    await page.getByText("3 of 3 members are up: etcd has quorum.").waitFor();
     const leader = await page.locator("[data-member][data-look=leads]").getAttribute("data-member");
     const [one = "", other = ""] = ["etcd-1", "etcd-2", "etcd-3"].filter((name) => name !== leader);
 
     const link = page.locator(`[data-link="${one}:${other}"]`);
     await link.locator(".scissors circle").first().click();
     const faults = page.locator("[data-part=faults] li");
-    assert.match((await faults.textContent()) ?? "", /The link etcd-\d – etcd-\d is cut/);
+    assert.match((await faults.textContent()) ?? "", /etcd-\d partitioned from etcd-\d/);
     await link.focus();
     await page.keyboard.press("Enter");
     await faults.waitFor({ state: "detached" });
 
     await member(one).click();
-    await page.getByText("one more with each vote").waitFor();
+    await page.getByText("increases with each election").waitFor();
     await page.keyboard.press("c");
     await page.locator(`[data-member="${one}"][data-look=cut]`).waitFor();
-    await page.getByText("2 of 3 members agree: that is a majority, so etcd works.").waitFor();
+    await page.getByText("2 of 3 members are connected: etcd has quorum.").waitFor();
     assert.match(
       (await member(one).getAttribute("aria-label")) ?? "",
-      /^etcd-\d cut off from etcd-\d and etcd-\d, member, used by lnd-\d$/,
+      /^etcd-\d Partitioned from etcd-\d and etcd-\d, member, used by lnd-\d$/,
     );
     await page.keyboard.press("c");
     await page.locator(`[data-member="${one}"][data-look=follows]`).waitFor();
     await member(leader ?? "").click();
     await page.keyboard.press("k");
-    await page.getByText(/leads etcd, term [3-9]/).waitFor();
+    await page.getByText(/etcd leader, term [3-9]/).waitFor();
     assert.deepEqual(errors, []);
   });
 
   test("time is paused and advanced; a node is frozen, and another is held in a state", async () => {
     await using lab = await openLab(laptop, "--nodes", "2");
     const { page, errors } = lab;
-    await page.getByRole("button", { name: "Stop time" }).click();
+    await page.getByRole("button", { name: "Pause the clock" }).click();
     await page.getByRole("button", { name: "+ 60 s" }).click();
     await page.getByText("All events").click();
     await page.locator('[data-part=events] [data-kind="timeAdvanced"]').waitFor();
-    await page.getByRole("button", { name: "Let it run" }).click();
+    await page.getByRole("button", { name: "Resume" }).click();
     await page.locator('[data-speed="1"]').waitFor();
     await page.locator('[data-node="lnd-2"]').click();
     await deed(page, "pause lnd-2").click();
@@ -235,10 +255,7 @@ describe("the page of a running cluster in Chromium", options, () => {
     assert.match((await alert.textContent()) ?? "", /npm start/);
     assert.equal(await page.locator("[data-deed]").count(), 0);
     await inEveryLook(page, async () => {
-      assert.equal(
-        await page.locator("[data-part=title]").textContent(),
-        "The lab does not answer.",
-      );
+      assert.equal(await page.locator("[data-part=title]").textContent(), "Can't reach the lab.");
     });
     const port = new URL(page.url()).port;
     await using again = leaderlab(["up", "--json", ...freePorts, "--port", port]);

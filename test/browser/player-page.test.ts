@@ -7,7 +7,10 @@ import { pathToFileURL } from "node:url";
 import { startCluster, writeTimeline } from "@leaderlab/cluster";
 import { playgroundScenario } from "../../apps/playground-page/src/run-link.ts";
 import { startRun } from "../../apps/playground-page/src/simulation/start-run.ts";
+import { raceRecording, raceScript } from "../../apps/playground-page/src/testing/race.ts";
+import { buildTimeline } from "../../apps/playground-page/src/testing/timelines.ts";
 import { openPage } from "../harness/browser.ts";
+import { inEveryLook } from "../harness/every-look.ts";
 import { leaderlab } from "../harness/leaderlab.ts";
 import { needs, parts } from "../harness/required-part.ts";
 import { type StaticServer, serveFolder } from "../harness/static-server.ts";
@@ -45,15 +48,18 @@ describe("the player, from a plain web server in a subfolder", options, () => {
     const { page, errors } = opened;
     const title = page.locator("[data-part=title]");
     await page.locator('[data-node="lnd-1"][data-look="keyless"]').waitFor();
-    assert.equal(await title.textContent(), "lnd-1 and lnd-2 both lead.");
+    assert.equal(
+      await title.textContent(),
+      "Split brain: lnd-1 and lnd-2 are both acting as leader.",
+    );
 
     await page.keyboard.press("Home");
     await page.locator("[data-part=past]").waitFor();
-    assert.equal(await title.textContent(), "Nobody leads yet.");
+    assert.equal(await title.textContent(), "No leader yet.");
     await page.keyboard.press("End");
     await page.locator('[data-node="lnd-1"][data-look="keyless"]').waitFor();
 
-    await page.getByRole("button", { name: /The link lnd-1 – etcd is cut/ }).click();
+    await page.getByRole("button", { name: /lnd-1 partitioned from etcd/ }).click();
     await page.locator('[data-node="lnd-1"][data-look="leads"]').waitFor();
     await page.locator('[data-deed="heal lnd-1:etcd"]').click();
     await page.locator('[data-node="lnd-1"][data-look="leads"]').waitFor();
@@ -113,8 +119,8 @@ describe("the player, from a plain web server in a subfolder", options, () => {
     const { page, errors } = opened;
     await page.locator("[data-look=leads]").waitFor();
     assert.equal(await page.locator("[data-member]").count(), 0);
-    await page.getByText("Another cluster").click();
-    await page.getByLabel("Members of etcd").selectOption("3");
+    await page.getByText("Cluster settings").click();
+    await page.getByLabel("etcd members").selectOption("3");
     await page.locator("[data-member][data-look=leads]").waitFor();
     assert.match(page.url(), /members=3/);
 
@@ -168,6 +174,29 @@ describe("the player, from a plain web server in a subfolder", options, () => {
     assert.deepEqual(errors, []);
   });
 
+  test("a race opens at its finding, lists each fault's effect, and shows only its own actors", async () => {
+    await using opened = await openPage(`${site.url}#lessons`);
+    const { page, errors } = opened;
+    const text = writeTimeline(buildTimeline(...raceScript), { race: raceRecording });
+    await page.locator(".path").waitFor();
+    await page.evaluate(`{
+      const dataTransfer = new DataTransfer();
+      dataTransfer.items.add(new File([${JSON.stringify(text)}], "race.jsonl"));
+      dispatchEvent(new DragEvent("drop", { dataTransfer, cancelable: true }));
+    }`);
+    await page.locator("h2:focus", { hasText: "Failed: 1 finding" }).waitFor();
+    await page.getByRole("heading", { name: "Split brain: two copies are working" }).waitFor();
+    const shown = await page.locator("body").innerText();
+    assert.match(shown, /worker <b>.*Fault 2 alone is enough.*copy-1 has no deadline/s);
+    assert.doesNotMatch(shown, /etcd|lnd|Lightning|wallet/);
+    await inEveryLook(page);
+    await page.getByRole("button", { name: /Add latency.*passed: No effect/ }).click();
+    await page.getByRole("heading", { name: "copy-1 is working." }).waitFor();
+    await page.getByRole("button", { name: "Jump to finding" }).click();
+    await page.locator('[data-node="copy-1"][data-look=keyless]').waitFor();
+    assert.deepEqual(errors, []);
+  });
+
   test("the page reports the invalid parts of a link", async () => {
     await using opened = await openPage(
       `${site.url}#nodes=3&colour=<b>red</b>&do=5s.explode.lnd-1`,
@@ -175,7 +204,7 @@ describe("the player, from a plain web server in a subfolder", options, () => {
     const alert = opened.page.locator(".problem");
     assert.match(
       (await alert.textContent()) ?? "",
-      /colour is not a part of a link; do=5s\.explode\.lnd-1 is not understood/,
+      /colour is not a known parameter; do=5s\.explode\.lnd-1 is not a valid action/,
     );
     assert.deepEqual(opened.errors, []);
   });
@@ -193,11 +222,15 @@ describe("the player beside a running cluster, and with a recording", options, (
     await page.locator('[data-deed="kill lnd-1"]').click();
     await page.locator('[data-node="lnd-1"][data-look="dead"]').waitFor();
     await page.locator('[data-node="lnd-2"][data-look="leads"]').waitFor();
-    await page.getByRole("button", { name: /lnd-1 is killed/ }).click();
+    await page.getByRole("button", { name: /lnd-1 was killed/ }).click();
     await page.locator("[data-part=past]").waitFor();
     assert.equal(await page.locator("[data-deed]").count(), 0, "the past cannot be changed");
-    await page.keyboard.press("End");
+    await page.getByRole("button", { name: "Go live" }).click();
     await page.locator('[data-node="lnd-2"][data-look="leads"]').waitFor();
+    // Only a page that follows the lab again shows an event that happens after the click.
+    await fetch(`${webUrl}api/nodes/lnd-3/kill`, { method: "POST" });
+    await page.locator('[data-node="lnd-3"][data-look="dead"]').waitFor();
+    await page.locator('[data-deed="start lnd-1"]').waitFor();
     assert.deepEqual(errors, []);
   });
 
@@ -214,7 +247,7 @@ describe("the player beside a running cluster, and with a recording", options, (
     const [url = ""] = /http:\S+/.exec(await replay.line(/events at/)) ?? [];
     await using opened = await openPage(url);
     await opened.page.locator('[data-node="lnd-2"][data-look="leads"]').waitFor();
-    await opened.page.getByText("A recording: nothing can be changed").waitFor();
+    await opened.page.getByText("Recording (read-only)").waitFor();
     assert.deepEqual(opened.errors, []);
 
     writeFileSync(file, "no timeline\n");

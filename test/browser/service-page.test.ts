@@ -54,25 +54,25 @@ describeInLooks("customer impact on the page", (look) => {
 
   test("a partitioned leader serves no customers, and every part of the page shows that", async () => {
     await visit("seed=1&do=66s.cut.lnd-1:etcd&at=170s", ".outage");
-    assert.equal(await textOf(".outage text"), look.isPhone ? "57.7 s" : "no invoice for 57.7 s");
-    assert.match(
-      await textOf(".story"),
-      /gets through again, after 57\.7 s.*lnd-1 cannot reach etcd/,
-    );
+    assert.equal(await textOf(".outage text"), look.isPhone ? "57.7 s" : "downtime: 57.7 s");
+    assert.match(await textOf(".story"), /Recovered after 57\.7 s.*lnd-1 couldn't reach etcd/);
     await page.getByText("All events").click();
-    await page.getByText("failover lnd-1 → lnd-2: no invoice for 57.7 s").waitFor();
+    await page.getByText("failover lnd-1 → lnd-2: downtime: 57.7 s").waitFor();
     await page.getByText("All events").click();
     await inEveryLook(page, async () => {
       await press("End");
       await page.locator(".outage").click();
       await page.locator('[data-node="lnd-1"][data-look=failing]').waitFor();
-      assert.equal(await part("title").textContent(), "lnd-1 leads, but no invoice gets through.");
-      assert.match(await textOf(".story [aria-current]"), /^\+0\.3 sThe first invoice hangs/);
+      assert.equal(
+        await part("title").textContent(),
+        "lnd-1 is the leader, but invoices are failing.",
+      );
+      assert.match(await textOf(".story [aria-current]"), /^\+0\.3 sDowntime began/);
       assert.equal(await page.locator(".story button:not(.later)").count(), 2);
       assert.deepEqual(await overlappingLabels(), []);
     });
     await press("End");
-    await page.getByRole("button", { name: /No invoice for 57\.7 s/ }).press("Enter");
+    await page.getByRole("button", { name: /Downtime for 57\.7 s/ }).press("Enter");
     await page.locator("[data-look=failing]").waitFor();
   });
 
@@ -104,13 +104,13 @@ describeInLooks("customer impact on the page", (look) => {
       await page.locator('[data-node="lnd-3"] .body').click({ position: { x: 130, y: 10 } });
       await page.locator('[data-node="lnd-3"][aria-pressed=true]').waitFor();
       await page.locator('[data-node="lnd-1"]').click();
-      await page.getByText("no answer: it times out").waitFor();
+      await page.getByText("no response (times out)").waitFor();
       assert.deepEqual(await overlappingLabels(), []);
     });
   });
 
   test("the drawing switches to its narrow layout at the style sheet's breakpoint", async () => {
-    await visit("nodes=1&seed=1&at=10s", "text=Nobody waits to take over.");
+    await visit("nodes=1&seed=1&at=10s", "text=No standby is available.");
     for (const width of [640, 641, 1440]) {
       await page.setViewportSize({ width, height: 900 });
       await drawn(page);
@@ -136,7 +136,7 @@ describeInLooks("customer impact on the page", (look) => {
 
   test("a screen reader announces no running counters, and at most one sentence in five seconds", async () => {
     await visit("seed=1&ttl=6s&do=10s.kill.lnd-1&at=30s", "[data-node=lnd-2][data-look=leads]");
-    await part("spoken").getByText("lnd-2 leads.").waitFor();
+    await part("spoken").getByText("lnd-2 is the leader.").waitFor();
     await page.evaluate(`{
       const region = document.querySelector("[data-part=spoken]");
       globalThis.heard = [];
@@ -145,9 +145,9 @@ describeInLooks("customer impact on the page", (look) => {
     await inEveryLook(page, async () => {
       for (const key of ["Home", "End", "Home"]) await press(key);
     });
-    await part("spoken").getByText("Nobody leads yet.").waitFor();
+    await part("spoken").getByText("No leader yet.").waitFor();
     await page.locator(".outage").click();
-    await part("spoken").getByText("Nobody serves.", { exact: true }).waitFor();
+    await part("spoken").getByText("No leader: the service is down.", { exact: true }).waitFor();
     const heard = await page.evaluate<number[]>("heard");
     assert.ok(
       heard.slice(1).every((atMs, index) => atMs - (heard[index] ?? 0) > 4000),

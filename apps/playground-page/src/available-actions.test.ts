@@ -29,10 +29,10 @@ test("a member of etcd is cut off and reconnected, frozen, killed and started wi
   await fault.undo();
   await using link = await cluster.inject({ kind: "blackhole", link: "etcd-2:etcd-3" });
   assert.deepEqual(said("C")?.action, { verb: "heal", on: "etcd-2:etcd-3" });
-  assert.equal(said("C")?.caption, "Reconnect it with etcd-3");
+  assert.equal(said("C")?.caption, "Reconnect to etcd-3");
   await link.undo();
   await cluster.process("etcd-2").pause();
-  assert.equal(said("F")?.caption, "Wake it up");
+  assert.equal(said("F")?.caption, "Unfreeze");
   await cluster.process("etcd-2").kill();
   assert.deepEqual(
     offers().map(({ caption }) => caption),
@@ -55,6 +55,6 @@ test("each key undoes what it did to a node, and a frozen node cannot be stopped
 
 test("killing the member that leads etcd is announced as an election", () => {
   const effectOn = (name: string) => listAvailableActions(stateAfter(members(3)), name)[0]?.effect;
-  assert.deepEqual(["etcd-1", "etcd-2"].map(effectOn), ["the others vote", "like a power cut"]);
+  assert.deepEqual(["etcd-1", "etcd-2"].map(effectOn), ["forces an election", "like a power cut"]);
   assert.equal(deedsFor("etcd-1"), "K kill etcd-1, C cut *:etcd-1, F pause etcd-1");
 });

@@ -3,7 +3,7 @@ import { getFaultId } from "./faults.ts";
 import type { Action } from "./run-link.ts";
 import { findPartition } from "./view/find-partition.ts";
 import { type MemberView, viewMembers } from "./view/member-view.ts";
-import { type NodeView, viewNodes } from "./view/node-view.ts";
+import { type DisplayedState, isPartitioned, type NodeView, viewNodes } from "./view/node-view.ts";
 
 /** An action that can currently be taken on a node or an etcd member. */
 export interface AvailableAction {
@@ -16,11 +16,13 @@ export interface AvailableAction {
 
 /** Returns the actions available for a node or member in this state. */
 export function listAvailableActions(
-  state: ClusterState,
+  state: DisplayedState,
   name: string,
 ): readonly AvailableAction[] {
   const node = viewNodes(state).find((view) => view.name === name);
-  if (node !== undefined) return nodeActions(node);
+  if (node !== undefined)
+    return nodeActions(node).filter(({ key }) => key !== "C" || !state.isStandalone);
+  if (state.programs?.includes(name)) return [linkAction(name, isPartitioned(state, name))];
   const member = viewMembers(state).find((view) => view.name === name);
   return member === undefined ? [] : memberActions(member, state);
 }
@@ -31,11 +33,10 @@ function nodeActions({ name, appearance, isPartitioned }: NodeView): readonly Av
       {
         action: { verb: "start", on: name },
         caption: `Start ${name}`,
-        effect: "it queues up",
+        effect: "joins the queue",
         key: "K",
       },
     ];
-  const link = `${name}:etcd`;
   const isFrozen = appearance === "frozen";
   return [
     {
@@ -54,33 +55,33 @@ function nodeActions({ name, appearance, isPartitioned }: NodeView): readonly Av
             key: "S",
           } as const,
         ]),
-    isPartitioned
-      ? {
-          action: { verb: "heal", on: link },
-          caption: "Repair its link to etcd",
-          effect: "",
-          key: "C",
-        }
-      : {
-          action: { verb: "cut", on: link },
-          caption: "Cut it off from etcd",
-          effect: "it keeps running",
-          key: "C",
-        },
+    linkAction(name, isPartitioned),
     isFrozen
       ? {
           action: { verb: "resume", on: name },
-          caption: "Wake it up",
-          effect: "where it left off",
+          caption: "Unfreeze",
+          effect: "like SIGCONT",
           key: "F",
         }
       : {
           action: { verb: "pause", on: name },
-          caption: "Freeze it",
-          effect: "wakes up later",
+          caption: "Freeze",
+          effect: "like SIGSTOP",
           key: "F",
         },
   ];
+}
+
+function linkAction(name: string, isCut: boolean): AvailableAction {
+  const on = `${name}:etcd`;
+  return isCut
+    ? { action: { verb: "heal", on }, caption: "Heal the partition", effect: "", key: "C" }
+    : {
+        action: { verb: "cut", on },
+        caption: "Partition from etcd",
+        effect: "keeps running",
+        key: "C",
+      };
 }
 
 function memberActions(
@@ -92,7 +93,7 @@ function memberActions(
       {
         action: { verb: "start", on: name },
         caption: `Start ${name}`,
-        effect: "it catches up",
+        effect: "catches up",
         key: "K",
       },
     ];
@@ -105,34 +106,34 @@ function memberActions(
     {
       action: { verb: "kill", on: name },
       caption: `Kill ${name}`,
-      effect: isLeader ? "the others vote" : "like a power cut",
+      effect: isLeader ? "forces an election" : "like a power cut",
       key: "K",
     },
     faultId === undefined
       ? {
           action: { verb: "cut", on: `*:${name}` },
-          caption: "Cut it off from the others",
+          caption: "Partition from its peers",
           effect: "",
           key: "C",
         }
       : {
           action: { verb: "heal", on: faultId },
           ...(faultId.endsWith(`*:${name}`)
-            ? { caption: `Reconnect ${name}`, effect: "it catches up" }
-            : { caption: `Reconnect it with ${partitionedPeer}`, effect: "" }),
+            ? { caption: `Reconnect ${name}`, effect: "catches up" }
+            : { caption: `Reconnect to ${partitionedPeer}`, effect: "" }),
           key: "C",
         },
     appearance === "frozen"
       ? {
           action: { verb: "resume", on: name },
-          caption: "Wake it up",
-          effect: "it catches up",
+          caption: "Unfreeze",
+          effect: "catches up",
           key: "F",
         }
       : {
           action: { verb: "pause", on: name },
-          caption: "Freeze it",
-          effect: "wakes up later",
+          caption: "Freeze",
+          effect: "like SIGSTOP",
           key: "F",
         },
   ];

@@ -1,4 +1,5 @@
-import type { ClusterState, FaultSpec } from "@leaderlab/cluster/state";
+import type { FaultSpec } from "@leaderlab/cluster/state";
+import type { DisplayedState } from "./view/node-view.ts";
 
 /** A fault that the page offers. */
 interface FaultDefinition {
@@ -16,34 +17,34 @@ interface FaultDefinition {
 
 const faultDefinitions = {
   cut: {
-    caption: "Nothing passes",
+    caption: "Partition (drop all traffic)",
     onLink: (link) => ({ kind: "blackhole", link }),
     onEtcd: () => ({ kind: "etcdDown" }),
   },
-  reset: { caption: "Connections are reset", onLink: (link) => ({ kind: "reset", link }) },
+  reset: { caption: "Reset connections", onLink: (link) => ({ kind: "reset", link }) },
   slow: {
-    caption: "Everything is late",
+    caption: "Add latency",
     amount: { unit: "ms", defaultValue: 2000 },
     onLink: (link, latencyMs) => ({ kind: "latency", link, latencyMs }),
     onEtcd: (delayMs) => ({ kind: "rpcDelay", method: "*", delayMs }),
   },
   narrow: {
-    caption: "Few bytes pass",
+    caption: "Limit bandwidth",
     amount: { unit: "bytes/s", defaultValue: 1000 },
     onLink: (link, bytesPerSecond) => ({ kind: "bandwidth", link, bytesPerSecond }),
   },
   mute: {
-    caption: "Keep-alives get lost",
+    caption: "Drop keep-alives",
     needsEtcd: true,
     onLink: (link) => ({ kind: "dropKeepAlives", link }),
   },
   deaf: {
-    caption: "Watch events get lost",
+    caption: "Drop watch events",
     needsEtcd: true,
     onLink: (link) => ({ kind: "dropWatchEvents", link }),
   },
   refuse: {
-    caption: "etcd refuses transactions",
+    caption: "Reject transactions",
     onEtcd: () => ({ kind: "rpcError", method: "Txn", code: "UNAVAILABLE" }),
   },
 } as const satisfies Readonly<Record<string, FaultDefinition>>;
@@ -111,12 +112,12 @@ function getAmount(spec: FaultSpec): number | undefined {
  */
 export function listFaultTargets(
   type: FaultType,
-  { nodes, members, proxyTarget }: ClusterState,
+  { nodes, members, proxyTarget, programs = [], isStandalone }: DisplayedState,
 ): readonly string[] {
   const names = nodes.map(({ name }) => name);
   const peers = members.map(({ name }) => name);
   const targets = [
-    ...names.map((name) => `${name}:etcd`),
+    ...[...names, ...programs].map((name) => `${name}:etcd`),
     "*:etcd",
     ...(proxyTarget === undefined ? [] : names.map((name) => `proxy:${name}`)),
     ...names.map((name) => `client:${name}`),
@@ -124,5 +125,7 @@ export function listFaultTargets(
     ...peers.flatMap((name, index) => peers.slice(index + 1).map((other) => `${name}:${other}`)),
     "etcd",
   ];
-  return targets.filter((target) => buildFault(type, target) !== undefined);
+  return targets
+    .filter((target) => !isStandalone || !target.endsWith("etcd"))
+    .filter((target) => buildFault(type, target) !== undefined);
 }

@@ -36,10 +36,10 @@ test("invalid parts of a link are reported, and the rest applies", () => {
     "#nodes=99&colour=red&do=5s.explode.lnd-1,6s.kill.lnd-1&ttl=long",
   );
   assert.deepEqual(problems, [
-    "colour is not a part of a link",
+    "colour is not a known parameter",
     "nodes=99 is not a number up to 12",
     "ttl=long is not a duration such as 66s",
-    "do=5s.explode.lnd-1 is not understood",
+    "do=5s.explode.lnd-1 is not a valid action",
   ]);
   assert.deepEqual(spec.steps, [{ atMs: 6000, step: { kill: "lnd-1" } }]);
 });
@@ -111,7 +111,17 @@ test("an action needs a time, a valid target and a payable amount", () => {
     "1s.pay.a:b:100000000",
   ]) {
     const { spec, problems } = readLink(`do=${action}`);
-    assert.deepEqual([spec.steps, problems], [[], [`do=${action} is not understood`]]);
+    assert.deepEqual([spec.steps, problems], [[], [`do=${action} is not a valid action`]]);
   }
   assert.throws(() => toStep({ verb: "mute", on: "etcd" }), /mute cannot happen to etcd/);
+});
+
+test("times beyond the length of a simulation are reported and ignored", () => {
+  const { atMs, spec, problems } = readLink("do=5s.kill.lnd-1,999h.kill.lnd-2&at=99999999s");
+  assert.deepEqual([atMs, spec.steps.length], [undefined, 1]);
+  assert.deepEqual(problems, [
+    "do=999h.kill.lnd-2 is too late: a simulation lasts at most 2 hours",
+    "at=99999999s is too late: a simulation lasts at most 2 hours",
+  ]);
+  assert.equal(readLink("at=2h").atMs, 7_200_000);
 });

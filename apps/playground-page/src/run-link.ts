@@ -13,6 +13,12 @@ export interface LinkedRun {
   readonly problems: readonly string[];
 }
 
+/**
+ * The maximum length of a simulated run. Opening a link replays its run from the start, so this
+ * also limits how long a link takes to load.
+ */
+export const maxRunMs = 7_200_000;
+
 /** The channels of the default topology, which is a line: cluster, bob, carol. */
 const defaultChannels = [
   { from: "lnd", to: "bob", capacity: 1_000_000, pushed: 200_000 },
@@ -106,7 +112,7 @@ export function readLink(hash: string): LinkedRun {
   const fields = new URLSearchParams(hash.replace(/^#/, ""));
   const knownParams = new Set(["nodes", "members", "peers", "ttl", "seed", "do", "at", "view"]);
   for (const name of fields.keys()) {
-    if (!knownParams.has(name)) problems.push(`${name} is not a part of a link`);
+    if (!knownParams.has(name)) problems.push(`${name} is not a known parameter`);
   }
   const readInteger = (name: string, defaultValue: number, max: number) => {
     const text = fields.get(name);
@@ -130,6 +136,11 @@ export function readLink(hash: string): LinkedRun {
   const members = readInteger("members", 1, 7);
   const ttlMs = readDuration("ttl", fields.get("ttl") ?? "60s") ?? 60_000;
   const ttl = `${Math.min(600, Math.max(2, Math.round(ttlMs / 1000)))}s`;
+  const limitTime = (field: string, ms: number | undefined) => {
+    if (ms === undefined || ms <= maxRunMs) return ms;
+    problems.push(`${field} is too late: a simulation lasts at most ${maxRunMs / 3_600_000} hours`);
+    return undefined;
+  };
   const at = fields.get("at");
   const steps = (fields.get("do") ?? "").split(",").flatMap((text) => {
     if (text === "") return [];
@@ -141,9 +152,10 @@ export function readLink(hash: string): LinkedRun {
       : [...nodeVerbs, "heal"].includes(verb) ||
         /^pay\.[\w-]+:[\w-]+:[1-9]\d{0,7}$/.test(`${verb}.${target}`);
     if (atMs === undefined || !isValidAction || target === "") {
-      problems.push(`do=${text} is not understood`);
+      problems.push(`do=${text} is not a valid action`);
       return [];
     }
+    if (limitTime(`do=${text}`, atMs) === undefined) return [];
     return [{ atMs, step: toStep({ verb, on: target } as Action) }];
   });
   const spec = {
@@ -156,5 +168,6 @@ export function readLink(hash: string): LinkedRun {
     seed: readInteger("seed", 1, 1e9),
     steps,
   };
-  return { spec, atMs: at === null ? undefined : readDuration("at", at), problems };
+  const atMs = at === null ? undefined : limitTime(`at=${at}`, readDuration("at", at));
+  return { spec, atMs, problems };
 }

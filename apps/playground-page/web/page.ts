@@ -1,18 +1,21 @@
+import { basicsLesson, parseScore } from "../src/course/curriculum.ts";
 import { readQuestionLink } from "../src/lessons/custom-question.ts";
 import { readLink } from "../src/run-link.ts";
 import { createSimulationClient } from "./create-simulation-client.ts";
 import { DevelopScreen } from "./develop/develop-screen.ts";
-import { part } from "./dom/elements.ts";
+import { part, render } from "./dom/elements.ts";
 import { IncidentScreen } from "./incident/incident-screen.ts";
 import { trialScreen } from "./incident/trial-screen.ts";
+import { BasicsScreen } from "./lessons/basics-screen.ts";
 import { Course } from "./lessons/course.ts";
 import { IntroScreen } from "./lessons/intro-screen.ts";
 import { LessonScreen } from "./lessons/lesson-screen.ts";
 import { listScreen } from "./lessons/list-screen.ts";
 import { linkedQuestionScreen, QuestionScreen } from "./lessons/question-screen.ts";
 import { onFileDrop } from "./runs/file-run.ts";
+import { FileScreen } from "./runs/file-screen.ts";
 import { liveHash, opensLive } from "./runs/live-lab.ts";
-import { fileScreen, liveScreen, simulationScreen } from "./runs/run-screen.ts";
+import { liveScreen, simulationScreen } from "./runs/run-screen.ts";
 import { SimulatedRun } from "./runs/simulated-run.ts";
 import { drawSource } from "./runs/source-view.ts";
 import { listenToButtons, listenToKeys, type PageActions } from "./screens/keys.ts";
@@ -56,7 +59,7 @@ class Page {
     const view = this.#view;
     const embeddedTimeline = savedTimeline();
     if (embeddedTimeline !== undefined)
-      return fileScreen(view, new File([embeddedTimeline], "Recording"), undefined);
+      return new FileScreen(view, new File([embeddedTimeline], "Recording"), undefined);
     if (/^#cluster(&|$)/.test(hash))
       return (
         trialScreen(view, this.#simulation, hash) ?? new IncidentScreen(this.#simulation, hash)
@@ -66,10 +69,16 @@ class Page {
       return new QuestionScreen(view, async () => embeddedQuestion);
     const course = this.#course;
     const name = /^#lesson=(.{0,100})/.exec(hash)?.[1];
+    if (name === basicsLesson.lesson) return new BasicsScreen(course.progress);
     if (name !== undefined) return new LessonScreen(view, course, { name });
+    const result = /^#result=(.{0,100})/.exec(hash)?.[1];
+    if (result !== undefined)
+      return new LessonScreen(view, course, { name: result, answered: { guess: undefined } });
+    if (hash.startsWith("#score="))
+      return listScreen(course, parseScore(hash.slice("#score=".length)));
     if (hash === "#lessons") return listScreen(course);
     const file = /^#file=([\w.-]+)$/.exec(hash)?.[1];
-    if (file !== undefined) return fileScreen(view, file, this.#simulation);
+    if (file !== undefined) return new FileScreen(view, file, this.#simulation);
     const labView = hash === "" && opensLive ? liveHash : hash;
     if (labView === "#develop") return new DevelopScreen();
     if (labView === "#live") return liveScreen(view);
@@ -101,6 +110,8 @@ class Page {
     this.#view.player.setPlaying(false);
     part("panel").scrollTop = 0;
     part("solo").replaceChildren();
+    part("definition").hidePopover();
+    render(part("diagram-note"));
     scrollTo(0, 0);
     beginLoading();
     const { signal } = this.#screenAbort;
@@ -150,7 +161,7 @@ class Page {
     showKeysOnInput();
     listenToKeys(actions);
     listenToButtons(actions);
-    bindSaveDialog(() => ({ events: player.events, ttlMs: view.ttlMs }));
+    bindSaveDialog(() => ({ events: player.events, ttlMs: view.ttlMs, race: this.#screen?.race }));
     part("break").addEventListener("click", () => {
       part<HTMLDialogElement>("sheet").showModal();
       player.invalidate();
@@ -164,7 +175,7 @@ class Page {
       part(name).addEventListener("click", () => this.#screen && share(this.#screen, view));
     }
     const simulation = isSavedPage ? undefined : this.#simulation;
-    onFileDrop((file) => void this.#open(fileScreen(view, file, simulation)));
+    onFileDrop((file) => void this.#open(new FileScreen(view, file, simulation)));
     addEventListener("resize", () => player.invalidate());
   }
 }

@@ -28,7 +28,7 @@ const findOutageEnd: Topic["find"] = (events, stopMs) => {
 
 /** The questions that can be asked about any run, keyed by their name in links. */
 export const questionTopics: ReadonlyMap<string, Topic> = new Map<string, Topic>([
-  ["invoice", { ask: "How long until invoices get through again?", find: findOutageEnd }],
+  ["invoice", { ask: "How long until the service recovers?", find: findOutageEnd }],
   [
     "election",
     { ask: "How long until the next node is elected?", find: findNextEvent({ kind: "elected" }) },
@@ -36,7 +36,7 @@ export const questionTopics: ReadonlyMap<string, Topic> = new Map<string, Topic>
   [
     "one-leader",
     {
-      ask: "How long until only one node leads again?",
+      ask: "How long until the split brain ends?",
       find: findNextEvent({ kind: "windowClosed", window: "overlap" }),
     },
   ],
@@ -46,7 +46,11 @@ export const questionTopics: ReadonlyMap<string, Topic> = new Map<string, Topic>
   ],
   [
     "who-leads",
-    { ask: "Which node leads next?", answerIsNode: true, find: findNextEvent({ kind: "elected" }) },
+    {
+      ask: "Which node becomes leader next?",
+      answerIsNode: true,
+      find: findNextEvent({ kind: "elected" }),
+    },
   ],
   [
     "who-exits",

@@ -1,10 +1,8 @@
-import type { TimelineEvent } from "@leaderlab/cluster/state";
-
 /** An inline span of a paragraph. */
-export type InlineSpan =
-  | { readonly kind: "text" | "code" | "strong"; readonly text: string }
-  /** A link to the first event of this kind after the question. */
-  | { readonly kind: "moment"; readonly text: string; readonly target: string };
+export interface InlineSpan {
+  readonly kind: "text" | "code" | "strong";
+  readonly text: string;
+}
 
 /** A paragraph or a code block. */
 export type TextBlock =
@@ -19,7 +17,7 @@ export interface LessonText {
 
 /**
  * Parses the Markdown subset that lessons use: paragraphs, `##` headings, fenced code blocks,
- * `code`, **strong** and [links to an event](at:leaseExpired). Anything else is plain text.
+ * `code` and **strong**. Anything else is plain text.
  */
 export function readText(text: string): LessonText {
   const [before = "", ...sections] = text.split(/^## +/m);
@@ -30,24 +28,6 @@ export function readText(text: string): LessonText {
       return { title: title.trim(), blocks: readBlocks(lines.join("\n")) };
     }),
   };
-}
-
-/** Returns the event kinds that the text links to. */
-export function listLinkTargets({ before, sections }: LessonText): readonly string[] {
-  return [...before, ...sections.flatMap(({ blocks }) => blocks)].flatMap((block) =>
-    block.kind === "commands"
-      ? []
-      : block.spans.flatMap((span) => (span.kind === "moment" ? [span.target] : [])),
-  );
-}
-
-/** Returns the event that a link refers to: the first of its kind at or after the question. */
-export function findLinkedEvent(
-  kind: string,
-  questionEvent: TimelineEvent,
-  events: readonly TimelineEvent[],
-): TimelineEvent | undefined {
-  return events.find((event) => event.seq >= questionEvent.seq && event.kind === kind);
 }
 
 function readBlocks(text: string): readonly TextBlock[] {
@@ -61,17 +41,16 @@ function readBlocks(text: string): readonly TextBlock[] {
   });
 }
 
-const inlineMarkup = /`([^`]+)`|\*\*([^*]+)\*\*|\[([^\]]+)\]\(at:(\w+)\)/g;
+const inlineMarkup = /`([^`]+)`|\*\*([^*]+)\*\*/g;
 
 function parseInlineSpans(text: string): readonly InlineSpan[] {
   const spans: InlineSpan[] = [];
   let offset = 0;
   for (const match of text.matchAll(inlineMarkup)) {
-    const [matchedText, code, strong, link, target = ""] = match;
+    const [matchedText, code, strong = ""] = match;
     if (match.index > offset) spans.push({ kind: "text", text: text.slice(offset, match.index) });
     if (code !== undefined) spans.push({ kind: "code", text: code });
-    else if (strong !== undefined) spans.push({ kind: "strong", text: strong });
-    else spans.push({ kind: "moment", text: link ?? "", target });
+    else spans.push({ kind: "strong", text: strong });
     offset = match.index + matchedText.length;
   }
   if (offset < text.length) spans.push({ kind: "text", text: text.slice(offset) });

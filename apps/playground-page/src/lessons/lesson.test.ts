@@ -19,7 +19,7 @@ import { buildQuestion, readQuestionLink, writeQuestionLink } from "./custom-que
 import { applyCustomSettings } from "./custom-settings.ts";
 import { changeScenario, readLesson } from "./lesson.ts";
 import { currentChoice } from "./lesson-choices.ts";
-import { findLinkedEvent, listLinkTargets, readText } from "./lesson-text.ts";
+import { readText } from "./lesson-text.ts";
 import { choiceLabel, getPrompt, isCorrectGuess } from "./prompt.ts";
 
 const { scenario, task } = lessonHeader;
@@ -70,8 +70,8 @@ test("a lesson's texts and goals may be short, but not empty", () => {
 });
 
 test("a lesson's header lies between its first line and the next ---, and the rest is its text", () => {
-  const { text, chapter } = lessonWith({}, "One\n---\nTwo\n");
-  assert.deepEqual([text, chapter], ["One\n---\nTwo", "clusters"]);
+  const { text, seed } = lessonWith({}, "One\n---\nTwo\n");
+  assert.deepEqual([text, seed], ["One\n---\nTwo", 1]);
   const header = JSON.stringify(lessonHeader);
   assert.equal(readLesson(`\uFEFF---\r${header}\r---`, "x").lesson, "small");
   for (const file of [`Text\n${header}\n---`, `---\n${header}\n`]) {
@@ -108,16 +108,14 @@ test("a choice goes into a copy of the scenario by its label, and is found there
   assert.throws(() => changeScenario(lesson, { ttl: "9s" }), /ttl cannot be 9s/);
 });
 
-test("a lesson's text has paragraphs, headings, commands, code, emphasis and links to moments", () => {
-  const text = readText(
-    "`a` and\n  **b**\n\n[c](at:killed).\n## Why \nd\n```sh\nx\n\n  y\n```\n[e](at:exited)",
-  );
+test("a lesson's text has paragraphs, headings, commands, code and emphasis", () => {
+  const text = readText("`a` and\n  **b**\n\nc.\n## Why \nd\n```sh\nx\n\n  y\n```\ne");
   const paragraph = (...spans: readonly object[]) => ({ kind: "paragraph", spans });
   const plain = (caption: string) => ({ kind: "text", text: caption });
   assert.deepEqual(text, {
     before: [
       paragraph({ kind: "code", text: "a" }, plain(" and "), { kind: "strong", text: "b" }),
-      paragraph({ kind: "moment", text: "c", target: "killed" }, plain(".")),
+      paragraph(plain("c.")),
     ],
     sections: [
       {
@@ -125,21 +123,16 @@ test("a lesson's text has paragraphs, headings, commands, code, emphasis and lin
         blocks: [
           paragraph(plain("d")),
           { kind: "commands", text: "x\n\n  y" },
-          paragraph({ kind: "moment", text: "e", target: "exited" }),
+          paragraph(plain("e")),
         ],
       },
     ],
   });
-  assert.deepEqual(listLinkTargets(text), ["killed", "exited"]);
 });
 
-test("a link may mean the event of the question itself, but a time is measured to a later one", () => {
+test("a time is measured to an event after the question", () => {
   const events = buildTimeline(1, killed, 2, killed, 3, elected("b"), 7, killed);
   const [, stop = assert.fail()] = events;
-  assert.deepEqual(
-    [findLinkedEvent("killed", stop, events), findLinkedEvent("elected", stop, events)?.atMs],
-    [stop, 3],
-  );
   assert.deepEqual(
     ["killed", "exited"].map((kind) => timeUntil({ kind }, stop, events)),
     [5, undefined],
@@ -183,7 +176,7 @@ test("a missed goal says what was measured", async () => {
   const instant = ["0s", "0s"];
   const event = { kind: "killed" };
   const goals = [
-    [{ window: "noInvoice", lasts: instant }, "none for 2 min 10 s"],
+    [{ window: "noInvoice", lasts: instant }, "down for 2 min 10 s"],
     [{ window: "overlap", lasts: instant }, "lasted 40.0 s"],
     [{ event, within: instant }, "took 1.0 s"],
     [{ event, times: 1 }, "2 times"],
@@ -262,7 +255,7 @@ test("a custom question is answered by the first matching event after its time",
     [1000, 2000, 3000, 4000, "b", "a", undefined],
   );
   assert.deepEqual(pose("who-leads", ...script)?.prompt, {
-    ask: "Which node leads next?",
+    ask: "Which node becomes leader next?",
     choices: ["a", "b"],
   });
   assert.equal(pose("invoice", invoiceAdded, 11_000, invoiceFails), undefined);

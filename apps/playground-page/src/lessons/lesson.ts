@@ -7,6 +7,7 @@ import {
   spanSchema,
 } from "@leaderlab/cluster/scenarios";
 import * as z from "zod";
+import { type Topic, topics } from "../course/curriculum.ts";
 import { readChoice } from "./lesson-choices.ts";
 
 /** One option that a task offers. */
@@ -110,16 +111,59 @@ const taskSchema = z.strictObject({
   solution: z
     .record(z.string(), z.union([z.string(), z.int()]))
     .describe("choices that meet every goal, checked by tests"),
+  cost: z.string().min(1).exactOptional().describe("the trade-off of the solution"),
 });
+
+/** A numbered step of the explanation. */
+const momentSchema = z.strictObject({
+  at: eventPatternSchema
+    .exactOptional()
+    .describe("the next such event; default: the previous moment"),
+  after: spanSchema.exactOptional().describe("a delay to add to that time"),
+  title: z.string().min(1),
+  text: z.string().default(""),
+  took: z
+    .string()
+    .min(1)
+    .exactOptional()
+    .describe("names the time since the previous moment in the sum"),
+  verdict: z
+    .enum(["here", "midway"])
+    .exactOptional()
+    .describe(
+      "pauses the verdict here, or halfway to the next moment; default: at the last moment",
+    ),
+});
+
+/** A lesson's own names for parts of the diagram. */
+const labelsSchema = z.strictObject({
+  clients: z.string().max(12).exactOptional().describe("the box that sends requests"),
+  nodes: z.string().exactOptional().describe("the heading above the nodes"),
+  notes: z
+    .record(z.string(), z.string())
+    .exactOptional()
+    .describe("a line in a node's box, by node"),
+  showsProbe: z.boolean().exactOptional().describe("shows each node's readiness"),
+});
+
+/** A lesson's own names for parts of the diagram. */
+export type DiagramLabels = z.infer<typeof labelsSchema>;
 
 const lessonSchema = z.strictObject({
   lesson: z.string().regex(/^[a-z0-9-]+$/, { error: "may only contain a-z, 0-9 and -" }),
-  chapter: z.enum(["clusters", "probes"]).default("clusters"),
+  topic: z.enum(Object.keys(topics) as Topic[]),
+  seed: z.int().min(0).default(1),
   title: z.string().min(1).describe("describes the situation without revealing the answer"),
-  idea: z.string().min(1).describe("the takeaway, shown once the lesson is solved"),
+  idea: z.string().min(1).describe("the takeaway, shown with the verdict"),
   lanes: z.array(z.string()).max(5).exactOptional().describe("the lanes that a phone shows"),
+  labels: labelsSchema.exactOptional(),
   scenario: lessonScenarioSchema,
   question: questionSchema,
+  moments: z.array(momentSchema).max(6).default([]),
+  evidence: z
+    .strictObject({ title: z.string().min(1), text: z.string().min(1) })
+    .exactOptional()
+    .describe("how the result was confirmed outside the simulator"),
   task: taskSchema,
 });
 

@@ -4,12 +4,14 @@ import { test } from "node:test";
 import { fileURLToPath } from "node:url";
 import { judgeFile } from "@leaderlab/check/lint";
 import { parseSpan } from "@leaderlab/cluster/scenarios";
+import { corePath, resolveLessonName } from "../course/curriculum.ts";
 import { findAnswer, isQuestionEvent, timeUntil } from "../simulation/find-answer.ts";
 import { judgeTask } from "../simulation/judge-task.ts";
 import { judgeRun, startLessonRun } from "../simulation/start-run.ts";
+import { formatDuration } from "../view/format-time.ts";
 import { changeScenario, type LessonScenario, readLesson } from "./lesson.ts";
 import { currentChoice } from "./lesson-choices.ts";
-import { findLinkedEvent, listLinkTargets, readText } from "./lesson-text.ts";
+import { explainRun } from "./moments.ts";
 import { getPrompt, isCorrectGuess } from "./prompt.ts";
 
 const folder = fileURLToPath(new URL("../../lessons/", import.meta.url));
@@ -21,8 +23,8 @@ const files = readdirSync(folder).map(
 );
 const recordings = new Map(files.filter(([name]) => name.endsWith(".jsonl")));
 
-async function run(scenario: LessonScenario) {
-  const played = await startLessonRun({ scenario, seed: 1, steps: [] }, recordings);
+async function run(scenario: LessonScenario, seed: number) {
+  const played = await startLessonRun({ scenario, seed, steps: [] }, recordings);
   await played.runToEnd(limitMs);
   assert.deepEqual(played.problems, []);
   return played;
@@ -44,7 +46,7 @@ for (const [file, text] of files.filter(([name]) => name.endsWith(".md"))) {
   test(`${file}: its question has one answer, its task fails at first and can be solved`, async () => {
     const lesson = readLesson(text, file);
     const { scenario, question, task } = lesson;
-    const played = await run(scenario);
+    const played = await run(scenario, lesson.seed);
     const failures = async (expectations: typeof scenario.expect) =>
       (await judgeRun(expectations, played, scenario)).filter(
         ({ problem }) => problem !== undefined,
@@ -67,8 +69,26 @@ for (const [file, text] of files.filter(([name]) => name.endsWith(".md"))) {
       assert.deepEqual(right, [await findAnswer(question, played, scenario)]);
     } else assert.match(String(await findAnswer(question, played, scenario)), /^lnd-\d$/);
 
-    for (const target of listLinkTargets(readText(lesson.text))) {
-      assert.ok(findLinkedEvent(target, stop, played.events) !== undefined, `at:${target}`);
+    const { moments, sum, verdictMs } = explainRun(lesson, played.events, stop.atMs);
+    const times = moments.map(({ atMs }) => atMs);
+    assert.ok(times.length >= 2 && times.every((ms) => ms <= played.nowMs), `moments at ${times}`);
+    assert.deepEqual(
+      times,
+      times.toSorted((a, b) => a - b),
+    );
+    assert.ok(verdictMs >= stop.atMs, "the verdict is about a moment after the question");
+    if (sum !== undefined) {
+      const answer = formatDuration(Number(await findAnswer(question, played, scenario)));
+      assert.ok(sum.endsWith(`= ${answer}`), `${sum} adds up to the answer, ${answer}`);
+    }
+    if ("choose" in question) {
+      const withNumber = question.choose.filter(({ says }) => /(?<!-)\b\d/.test(says));
+      const answer = await findAnswer(question, played, scenario);
+      assert.notDeepEqual(
+        withNumber.map(({ says }) => says),
+        [answer],
+        "only the answer has a number",
+      );
     }
     for (const path of Object.keys(task.change)) {
       assert.notEqual(currentChoice(lesson, path), "", `${path} has one of its choices`);
@@ -77,7 +97,7 @@ for (const [file, text] of files.filter(([name]) => name.endsWith(".md"))) {
       (await judgeTask(task, of, by)).filter(({ problem }) => problem !== undefined);
     assert.notDeepEqual(await missed(played, scenario), [], "the task is not solved yet");
     const changed = changeScenario(lesson, task.solution);
-    const repaired = await run(changed);
+    const repaired = await run(changed, lesson.seed);
     assert.deepEqual(await missed(repaired, changed), []);
     const lastInvoice = repaired.events.findLast(({ kind }) => kind.startsWith("invoice"));
     assert.notEqual(
@@ -89,6 +109,15 @@ for (const [file, text] of files.filter(([name]) => name.endsWith(".md"))) {
     if (isAboutTimes) assert.deepEqual(await rulesAgainst(changed), []);
   });
 }
+
+test("every question of the core path is a lesson, and so is the target of a merged one", () => {
+  const names = files
+    .filter(([name]) => name.endsWith(".md"))
+    .map(([name, text]) => readLesson(text, name).lesson);
+  for (const name of [...corePath.slice(1), resolveLessonName("200-is-not-ready")]) {
+    assert.ok(names.includes(name), name);
+  }
+});
 
 test("an invalid lesson reports where the error is", () => {
   const text = readFileSync(`${folder}02-two-leaders.md`, "utf8");

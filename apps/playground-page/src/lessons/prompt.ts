@@ -1,6 +1,8 @@
+import type { EtcdSample } from "@leaderlab/cluster/memory";
 import { parseSpan } from "@leaderlab/cluster/scenarios";
 import type { TimelineEvent } from "@leaderlab/cluster/state";
-import type { Lesson } from "./lesson.ts";
+import type { DiagramLabels, Lesson } from "./lesson.ts";
+import type { Explanation } from "./moments.ts";
 
 /** A guess or an answer: milliseconds after the question, or the label of a choice. */
 export type GuessValue = number | string;
@@ -32,6 +34,10 @@ export interface QuestionRun {
   readonly stopMs: number;
   readonly ttlMs: number;
   readonly answer: GuessValue | undefined;
+  /** The contents of etcd over time. If it is set, etcd's clients are drawn instead of lnd nodes. */
+  readonly etcdTrace?: readonly EtcdSample[];
+  readonly explanation?: Explanation;
+  readonly labels?: DiagramLabels | undefined;
 }
 
 /** A question together with its run, which is all that a saved page needs. */

@@ -36,7 +36,7 @@ function describeMeasurement(
 ): string {
   if ("readyIn" in expectation) return problem;
   if ("window" in expectation && expectation.window === "noInvoice") {
-    return `none for ${formatDuration(measureService(run.events).longestMs(run.nowMs))}`;
+    return `down for ${formatDuration(measureService(run.events).longestMs(run.nowMs))}`;
   }
   const seconds = /([\d.]+) s$/.exec(problem)?.[1];
   if (seconds === undefined) return /\d+ times/.exec(problem)?.[0] ?? "";

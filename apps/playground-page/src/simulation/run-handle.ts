@@ -1,3 +1,4 @@
+import type { EtcdSample } from "@leaderlab/cluster/memory";
 import {
   type Expectation,
   type ExpectationResult,
@@ -10,6 +11,7 @@ import { parseTimeline, StateHistory, type TimelineEvent } from "@leaderlab/clus
 export interface RunHandle {
   readonly events: readonly TimelineEvent[];
   readonly nowMs: number;
+  readonly etcdTrace?: readonly EtcdSample[];
   /** Errors from steps that could not be executed. */
   readonly problems: readonly string[];
   runToEnd(limitMs: number): Promise<void>;

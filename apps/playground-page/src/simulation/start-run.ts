@@ -37,6 +37,7 @@ export async function startRun({ scenario, seed, steps }: RunSpec): Promise<Scen
     },
     seed,
     extraSteps: steps,
+    tracesEtcd: !scenario.startsNodes,
     probes: {
       readiness: readiness === undefined ? undefined : await compileProbe(readiness),
       liveness: liveness === undefined ? undefined : await compileProbe(liveness),

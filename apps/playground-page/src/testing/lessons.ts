@@ -5,6 +5,7 @@ import { buildTimeline, type Script } from "./timelines.ts";
 /** A small valid lesson, in which a node is killed. */
 export const lessonHeader = {
   lesson: "small",
+  topic: "leases",
   title: "T",
   idea: "I",
   scenario: {

@@ -22,32 +22,34 @@ export function etcdStatus(state: ClusterState): EtcdStatus {
     const activeCount = views.filter(
       ({ appearance }) => appearance === "leads" || appearance === "follows",
     ).length;
-    const agreementText = `${activeCount} of ${total} members agree`;
+    const isAllUp = members.every(({ isRunning, isPaused }) => isRunning && !isPaused);
+    const condition = isAllUp && activeCount < total ? "connected" : "up";
     const term = members.find(({ name }) => name === leader.name)?.term;
     return {
-      sentence:
-        activeCount === total
-          ? [`${agreementText}.`]
-          : [`${agreementText}:`, "that is a majority, so etcd works."],
-      caption: `${leader.name} leads, term ${term}, ${activeCount} of ${total} agree`,
+      sentence: [`${activeCount} of ${total} members are ${condition}:`, "etcd has quorum."],
+      caption: `leader: ${leader.name}, term ${term}, ${activeCount} of ${total} ${condition}`,
       isProblem: false,
       hasMajority: true,
     };
   }
   const largestGroup = Math.max(0, ...members.map((member) => countReachable(member, state)));
   if (largestGroup === 0) {
-    const sentence = ["No member answers:", "nobody can renew a key."];
-    return { sentence, caption: "no member answers", isProblem: true, hasMajority: false };
+    const sentence = ["All members are down:", "no reads or writes."];
+    return { sentence, caption: "down", isProblem: true, hasMajority: false };
   }
   if (largestGroup < quorumSize(members)) {
-    const noQuorumText = `${largestGroup} of ${total} members ${largestGroup === 1 ? "is" : "are"} no majority`;
-    const sentence = [`${noQuorumText}:`, "nobody can renew a key."];
-    return { sentence, caption: "no majority", isProblem: true, hasMajority: false };
+    const upCount = members.filter(({ isRunning, isPaused }) => isRunning && !isPaused).length;
+    const verb = `${largestGroup === 1 ? "is" : "are"} ${upCount > largestGroup ? "connected" : "up"}`;
+    const sentence = [
+      `Only ${largestGroup} of ${total} members ${verb}:`,
+      "no quorum, so no writes.",
+    ];
+    return { sentence, caption: "no quorum", isProblem: true, hasMajority: false };
   }
   if (members.every(({ term }) => term === 0)) {
-    const sentence = ["The members vote for their first leader."];
-    return { sentence, caption: "votes", isProblem: false, hasMajority: true };
+    const sentence = ["Electing the first etcd leader."];
+    return { sentence, caption: "election", isProblem: false, hasMajority: true };
   }
-  const sentence = ["The members vote for a leader.", "Until then nobody can write."];
-  return { sentence, caption: "votes", isProblem: true, hasMajority: true };
+  const sentence = ["Election in progress.", "Writes are blocked."];
+  return { sentence, caption: "election", isProblem: true, hasMajority: true };
 }

@@ -50,21 +50,24 @@ test("the headline of one leader names the worst thing about it, or else its suc
     satoshis: 5000,
   } as const;
   for (const [state, expected] of [
-    [stateAfter(leads("a")), "a leads. Nobody waits to take over."],
-    [stateAfter(leads("a"), waits("b"), waits("c"), waits("b")), "a leads. c is next in line."],
+    [stateAfter(leads("a")), "a is the leader. No standby is available."],
+    [
+      stateAfter(leads("a"), waits("b"), waits("c"), waits("b")),
+      "a is the leader. c is next in line.",
+    ],
     [
       stateAfter(leads("a"), payment),
-      "a leads. 5,000 sat are on their way from the cluster to bob.",
+      "a is the leader. 5,000 sat are in flight from the cluster to bob.",
     ],
     [
       stateAfter(leads("a"), cut("a:etcd")),
-      "a leads. It is cut off from etcd, and its clients still reach it.",
+      "a is the leader. It is partitioned from etcd, but clients can still reach it.",
     ],
     [
       stateAfter(leads("a"), expires("a")),
-      "! a leads without a key. Its key is gone, and it does not know it yet.",
+      "! a is still acting as leader without a key. Its lease has expired, and it hasn't noticed.",
     ],
-    [failing(leads("a")), "! a leads, but no invoice gets through. None for 10.0 s."],
+    [failing(leads("a")), "! a is the leader, but invoices are failing. Downtime: 10.0 s."],
   ] as const) {
     assert.equal(said(state), expected);
   }
@@ -73,18 +76,18 @@ test("the headline of one leader names the worst thing about it, or else its suc
 test("the headline says what a member's trouble means for the node that uses it", () => {
   const withMembers = (...script: Script) =>
     said(stateAfter(members(3), leads("a", "etcd-2"), waits("b", "etcd-3"), ...script));
-  assert.equal(withMembers(), "a leads. b is next in line.");
+  assert.equal(withMembers(), "a is the leader. b is next in line.");
   assert.equal(
     withMembers(down("etcd-2")),
-    "a leads. But its member of etcd is down: its key will run out.",
+    "a is the leader. But its etcd member is down: its lease will expire.",
   );
   assert.equal(
     withMembers(frozen("etcd-3"), expires("b")),
-    "a leads. b cannot take over: its member of etcd is frozen.",
+    "a is the leader. b can't take over: its etcd member is frozen.",
   );
   assert.equal(
     withMembers(cut("*:etcd-2"), expires("a"), leads("b")),
-    "! a and b both lead. a has not noticed that its member of etcd is cut off.",
+    "! Split brain: a and b are both acting as leader. a hasn't noticed that its etcd member is partitioned.",
   );
 });
 
@@ -92,46 +95,49 @@ test("several leaders are always bad news", () => {
   const two = [leads("b"), leads("a"), expires("a")];
   assert.equal(
     said(stateAfter(...two), 55_000),
-    "! b and a both lead. a lost its key 5.0 s ago and does not know it.",
+    "! Split brain: b and a are both acting as leader. a lost its key 5.0 s ago and hasn't noticed.",
   );
   assert.equal(
     said(stateAfter(...two)),
-    "! b and a both lead. Nothing keeps them from writing to one wallet.",
+    "! Split brain: b and a are both acting as leader. Nothing stops them from writing to the same wallet.",
   );
-  assert.equal(said(failing(...two)), "! b and a both lead. No invoice for 10.0 s.");
+  assert.equal(
+    said(failing(...two)),
+    "! Split brain: b and a are both acting as leader. Downtime: 10.0 s.",
+  );
   assert.equal(
     said(stateAfter(leads("a"), leads("b"), leads("c")), 0),
-    "! a, b and c all lead. Nothing keeps them from writing to one wallet.",
+    "! Split brain: 3 leaders, one wallet. Nothing stops them from writing to the same wallet.",
   );
 });
 
 test("without a leader the headline says for how long, and what comes next", () => {
   const vacancy = [20_000, { kind: "windowOpened", window: "noLeader", nodes: [] }] as const;
-  const lingers = "a's key stays first until its lease ends.";
+  const lingers = "Failover has to wait until a's lease expires.";
   for (const [script, next] of [
     [[waits("b"), waits("a")], "b is first in line."],
-    [[waits("a"), waits("b"), elected("b")], "b takes over."],
-    [[waits("a"), expires("a")], "No node waits for the lead."],
+    [[waits("a"), waits("b"), elected("b")], "b is taking over."],
+    [[waits("a"), expires("a")], "No standby is available."],
     [[leads("a"), waits("b"), { kind: "killed", node: "a" }], lingers],
     [[leads("a"), { kind: "paused", node: "a" }], lingers],
     [[{ kind: "queued", node: "a", lease: "1" }, waits("b")], lingers],
   ] as const) {
-    assert.equal(said(stateAfter(...script)), `Nobody leads yet. ${next}`);
+    assert.equal(said(stateAfter(...script)), `No leader yet. ${next}`);
     assert.equal(
       said(stateAfter(...script, ...vacancy)),
-      `! Nobody serves. No leader for 40.0 s. ${next}`,
+      `! No leader: the service is down. No leader for 40.0 s. ${next}`,
     );
     assert.equal(
       said(failing(...script, ...vacancy)),
-      `! Nobody serves. No invoice for 10.0 s. ${next}`,
+      `! No leader: the service is down. Downtime: 10.0 s. ${next}`,
     );
   }
 });
 
 test("an etcd without nodes is not a cluster that has yet to start", () => {
-  assert.equal(said(stateAfter()), "There are no nodes. This etcd is for programs of your own.");
-  assert.match(said(initialState()), /^Nobody leads yet/);
-  assert.match(said(stateAfter(etcdStops)), /^Nobody leads yet/);
+  assert.equal(said(stateAfter()), "etcd is running. No programs are connected yet.");
+  assert.match(said(initialState()), /^No leader yet/);
+  assert.match(said(stateAfter(etcdStops)), /^No leader yet/);
 });
 
 test("a node has an appearance and a caption for each lifecycle state", () => {
@@ -140,16 +146,16 @@ test("a node has an appearance and a caption for each lifecycle state", () => {
   const stopping = { kind: "stopping", node } as const;
   const inState = (state: "LOCKED" | "SERVER_ACTIVE") => ({ kind: "state", node, state }) as const;
   for (const [script, expected] of [
-    [[started], "runs: Starts"],
+    [[started], "runs: Starting"],
     [[started, inState("LOCKED")], "runs: LOCKED"],
-    [[started, inState("SERVER_ACTIVE")], "leads: Serves"],
-    [[waits(node), expires(node)], "runs: Starts"],
-    [[{ ...started, member: "etcd-1" }], "runs: Starts"],
-    [[waits(node, "etcd-1"), expires(node)], "stranded: Cannot take over"],
-    [[waits(node), elected(node)], "starting: Takes over"],
-    [[waits(node), elected(node), inState("LOCKED")], "starting: Takes over: LOCKED"],
-    [[leads(node), stopping], "leads: Leads and serves"],
-    [[leads(node), expires(node)], "keyless: Leads without a key"],
+    [[started, inState("SERVER_ACTIVE")], "leads: Serving"],
+    [[waits(node), expires(node)], "runs: Starting"],
+    [[{ ...started, member: "etcd-1" }], "runs: Starting"],
+    [[waits(node, "etcd-1"), expires(node)], "stranded: No key: can't take over"],
+    [[waits(node), elected(node)], "starting: Taking over"],
+    [[waits(node), elected(node), inState("LOCKED")], "starting: Taking over: LOCKED"],
+    [[leads(node), stopping], "leads: Leader"],
+    [[leads(node), expires(node)], "keyless: Acting as leader, no key"],
     [[leads(node), { kind: "paused", node }], "frozen: Frozen"],
     [[leads(node), { kind: "killed", node }], "dead: Killed"],
     [[leads(node), stopping, { kind: "exited", node, code: 0 }], "dead: Stopped"],
@@ -159,7 +165,7 @@ test("a node has an appearance and a caption for each lifecycle state", () => {
   }
   assert.deepEqual(
     viewNodes(failing(leads("a"), waits("b"))).map(({ caption }) => caption),
-    ["Leads, invoices fail", "Waits, 2nd in line"],
+    ["Leader, invoices failing", "Standby, 2nd in line"],
   );
   assert.equal(viewNodes(initialState(["a"]))[0]?.hasLostKey, false);
   assert.deepEqual(
@@ -226,31 +232,25 @@ test("the nodes without a row are counted by what they do", () => {
   const looks = ["keyless", "failing", "runs", "stranded", "frozen"] as const;
   assert.equal(
     describeOthers(looks.map((appearance) => nodeOf("", appearance))),
-    "and 5 more: 2 leading, 1 starting, 1 without a key, 1 frozen",
+    "and 5 more: 2 acting as leader, 1 starting, 1 without a key, 1 frozen",
   );
 });
 
 test("etcd works with a leader that reaches a majority, and can recover while a majority is joined", () => {
   const [one, two, three] = ["etcd-1", "etcd-2", "etcd-3"] as const;
   for (const [script, caption, isProblem, hasMajority, start] of [
-    [[members(3)], "etcd-1 leads, term 2, 3 of 3 agree", false, true, "3 of 3 members agree."],
-    [[members(3, false)], "votes", false, true, "The members vote for their first leader."],
-    [
-      [members(3, false), follows(two, null, 1)],
-      "votes",
-      true,
-      true,
-      "The members vote for a leader.",
-    ],
-    [[members(3), cut("*:etcd-1")], "votes", true, true, "The members vote for a leader."],
+    [[members(3)], "leader: etcd-1, term 2, 3 of 3 up", false, true, "3 of 3 members are up:"],
+    [[members(3, false)], "election", false, true, "Electing the first etcd leader."],
+    [[members(3, false), follows(two, null, 1)], "election", true, true, "Election in progress."],
+    [[members(3), cut("*:etcd-1")], "election", true, true, "Election in progress."],
     [
       [members(4), down(two), frozen(three)],
-      "no majority",
+      "no quorum",
       true,
       false,
-      "2 of 4 members are no majority:",
+      "Only 2 of 4 members are up:",
     ],
-    [[members(2), down(one), frozen(two)], "no member answers", true, false, "No member answers:"],
+    [[members(2), down(one), frozen(two)], "down", true, false, "All members are down:"],
   ] as const) {
     const { sentence, ...status } = etcdStatus(stateAfter(...script));
     assert.deepEqual([status, sentence[0]], [{ caption, isProblem, hasMajority }, start]);
@@ -264,17 +264,17 @@ test("a member follows a leader that it reaches, unless it has called a later el
       .join("; ");
   assert.equal(
     wordsOf(follows("etcd-2", null, 1), follows("etcd-3", null, 2)),
-    "leads etcd, term 2; follows; asks for votes",
+    "etcd leader, term 2; Follower; Candidate",
   );
   assert.equal(
     wordsOf(inject({ kind: "reset", link: "etcd-3:etcd-1" })),
-    "leads etcd, term 2; follows; cut off",
+    "etcd leader, term 2; Follower; Partitioned",
   );
   assert.equal(
     wordsOf(inject({ kind: "latency", link: "*:etcd-3", latencyMs: 1 })),
-    "leads etcd, term 2; follows; follows",
+    "etcd leader, term 2; Follower; Follower",
   );
-  assert.equal(wordsOf(down("etcd-2"), frozen("etcd-3")), "no majority; no process; frozen");
+  assert.equal(wordsOf(down("etcd-2"), frozen("etcd-3")), "No quorum; Down; Frozen");
 });
 
 test("a link between members is idle without a leader or with a silent end, and gone with a dead one", () => {

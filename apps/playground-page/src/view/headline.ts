@@ -33,44 +33,55 @@ export function buildHeadline(
     const splitBrain = describeSplitBrain(actingLeaders, state, atMs, getKeyLostMs);
     return outageDuration === undefined
       ? splitBrain
-      : { ...splitBrain, detail: `No invoice for ${outageDuration}.` };
+      : { ...splitBrain, detail: `Downtime: ${outageDuration}.` };
   }
   const [leader] = actingLeaders;
   if (leader === undefined) return describeNoLeader(nodes, state, atMs);
   if (outageDuration !== undefined) {
-    const title = `${leader.name} leads, but no invoice gets through.`;
-    return { title, detail: `None for ${outageDuration}.`, isProblem: true };
+    const title = `${leader.name} is the leader, but invoices are failing.`;
+    return { title, detail: `Downtime: ${outageDuration}.`, isProblem: true };
   }
   if (leader.appearance === "keyless") {
-    const detail = "Its key is gone, and it does not know it yet.";
-    return { title: `${leader.name} leads without a key.`, detail, isProblem: true };
+    const detail = "Its lease has expired, and it hasn't noticed.";
+    return {
+      title: `${leader.name} is still acting as leader without a key.`,
+      detail,
+      isProblem: true,
+    };
+  }
+  if (state.isStandalone) {
+    return {
+      title: `${leader.name} is serving.`,
+      detail: describePayments(state) ?? "",
+      isProblem: false,
+    };
   }
   if (leader.isPartitioned) {
-    const detail = "It is cut off from etcd, and its clients still reach it.";
-    return { title: `${leader.name} leads.`, detail, isProblem: false };
+    const detail = "It is partitioned from etcd, but clients can still reach it.";
+    return { title: `${leader.name} is the leader.`, detail, isProblem: false };
   }
   const note = describeMembers(leader, nodes, state) ?? describePayments(state);
-  if (note !== undefined) return { title: `${leader.name} leads.`, detail: note, isProblem: false };
+  if (note !== undefined)
+    return { title: `${leader.name} is the leader.`, detail: note, isProblem: false };
   const [next] = nodes
     .filter(({ appearance }) => appearance === "waits")
     .toSorted((a, b) => a.queuePosition - b.queuePosition);
-  const detail =
-    next === undefined ? "Nobody waits to take over." : `${next.name} is next in line.`;
-  return { title: `${leader.name} leads.`, detail, isProblem: false };
+  const detail = next === undefined ? "No standby is available." : `${next.name} is next in line.`;
+  return { title: `${leader.name} is the leader.`, detail, isProblem: false };
 }
 
 const noNodesHeadline: Headline = {
-  title: "There are no nodes.",
-  detail: "This etcd is for programs of your own.",
+  title: "etcd is running.",
+  detail: "No programs are connected yet.",
   isProblem: false,
 };
 
 /** Describes why a node's member cannot reach a quorum, if it cannot. */
 function describeMemberProblem({ member }: NodeView, state: ClusterState): string | undefined {
   const appearance = viewMembers(state).find(({ name }) => name === member)?.appearance;
-  if (appearance === "cut") return "its member of etcd is cut off";
-  if (appearance === "dead") return "its member of etcd is down";
-  return appearance === "frozen" ? "its member of etcd is frozen" : undefined;
+  if (appearance === "cut") return "its etcd member is partitioned";
+  if (appearance === "dead") return "its etcd member is down";
+  return appearance === "frozen" ? "its etcd member is frozen" : undefined;
 }
 
 /** Describes how the members' state affects the leader and the standbys. */
@@ -80,20 +91,20 @@ function describeMembers(
   state: ClusterState,
 ): string | undefined {
   if (state.members.length === 0) return undefined;
-  if (etcdStatus(state).isProblem) return "While etcd has no leader, nobody can take over.";
+  if (etcdStatus(state).isProblem) return "Failover is impossible while etcd has no leader.";
   const problem = describeMemberProblem(leader, state);
-  if (problem !== undefined) return `But ${problem}: its key will run out.`;
+  if (problem !== undefined) return `But ${problem}: its lease will expire.`;
   const strandedNode = nodes.find(({ appearance }) => appearance === "stranded");
   if (strandedNode === undefined) return undefined;
   const reason =
-    describeMemberProblem(strandedNode, state) ?? "its key is gone until it is started again";
-  return `${strandedNode.name} cannot take over: ${reason}.`;
+    describeMemberProblem(strandedNode, state) ?? "it has no key until it is restarted";
+  return `${strandedNode.name} can't take over: ${reason}.`;
 }
 
 function describePayments({ payments: [first] }: ClusterState): string | undefined {
   if (first === undefined) return undefined;
   const { satoshis, from, to } = first;
-  return `${formatSatoshis(satoshis)} sat are on their way from ${displayName(from)} to ${displayName(to)}.`;
+  return `${formatSatoshis(satoshis)} sat are in flight from ${displayName(from)} to ${displayName(to)}.`;
 }
 
 function describeSplitBrain(
@@ -103,18 +114,21 @@ function describeSplitBrain(
   getKeyLostMs: (node: string) => number | undefined,
 ): Headline {
   const names = actingLeaders.map(({ name }) => name);
-  const title = `${names.slice(0, -1).join(", ")} and ${names.at(-1)} ${names.length === 2 ? "both" : "all"} lead.`;
+  const title =
+    names.length === 2
+      ? `Split brain: ${names.join(" and ")} are both acting as leader.`
+      : `Split brain: ${names.length} leaders, one wallet.`;
   const keylessLeader = actingLeaders.find(({ appearance }) => appearance === "keyless");
   const problem = keylessLeader && describeMemberProblem(keylessLeader, state);
   if (problem !== undefined) {
-    const detail = `${keylessLeader?.name} has not noticed that ${problem}.`;
+    const detail = `${keylessLeader?.name} hasn't noticed that ${problem}.`;
     return { title, detail, isProblem: true };
   }
   const lostMs = keylessLeader && getKeyLostMs(keylessLeader.name);
   const detail =
     keylessLeader === undefined || lostMs === undefined
-      ? "Nothing keeps them from writing to one wallet."
-      : `${keylessLeader.name} lost its key ${formatDuration(atMs - lostMs)} ago and does not know it.`;
+      ? "Nothing stops them from writing to the same wallet."
+      : `${keylessLeader.name} lost its key ${formatDuration(atMs - lostMs)} ago and hasn't noticed.`;
   return { title, detail, isProblem: true };
 }
 
@@ -127,22 +141,26 @@ function describeNoLeader(
   const next = describeSuccessor(nodes, state);
   const noLeaderWindow = windows.find(({ window }) => window === "noLeader");
   if (noLeaderWindow === undefined)
-    return { title: "Nobody leads yet.", detail: next, isProblem: false };
+    return { title: "No leader yet.", detail: next, isProblem: false };
   const durationText =
     outage === undefined
       ? `No leader for ${formatDuration(atMs - noLeaderWindow.sinceMs)}.`
-      : `No invoice for ${formatDuration(atMs - outage.fromMs)}.`;
-  return { title: "Nobody serves.", detail: `${durationText} ${next}`, isProblem: true };
+      : `Downtime: ${formatDuration(atMs - outage.fromMs)}.`;
+  return {
+    title: "No leader: the service is down.",
+    detail: `${durationText} ${next}`,
+    isProblem: true,
+  };
 }
 
 function describeSuccessor(nodes: readonly NodeView[], { queue: [first] }: ClusterState): string {
   const startingNode = nodes.find(({ appearance }) => appearance === "starting");
-  if (startingNode !== undefined) return `${startingNode.name} takes over.`;
-  if (first === undefined) return "No node waits for the lead.";
+  if (startingNode !== undefined) return `${startingNode.name} is taking over.`;
+  if (first === undefined) return "No standby is available.";
   const holder = nodes.find(({ name }) => name === first.node);
   const isHolderDown =
     holder === undefined || holder.appearance === "dead" || holder.appearance === "frozen";
   return isHolderDown
-    ? `${first.node}'s key stays first until its lease ends.`
+    ? `Failover has to wait until ${first.node}'s lease expires.`
     : `${first.node} is first in line.`;
 }

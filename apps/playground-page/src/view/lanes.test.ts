@@ -76,7 +76,7 @@ test("lanes have the order of the page, whichever comes first, and each node and
   );
   assert.deepEqual(
     lanes.all.map(({ name }) => name),
-    ["invoices", "payments", "a", "b", "first key", "etcd", "x", "y", "proxy", "probes"],
+    ["invoices", "payments", "a", "b", "Oldest key", "etcd", "x", "y", "proxy", "probes"],
   );
   assert.deepEqual(spansOf(lanes, "x"), ["0– none frozen"]);
 });
@@ -92,11 +92,11 @@ test("a node's lane follows its key too, and marks the end of each process", () 
     ],
   );
   assert.deepEqual(spansOf(lanes, "a"), [
-    "0–2 leads serves",
-    "2–3 keyless leads without a key",
+    "0–2 leads leader",
+    "2–3 keyless leader, no key",
     "3– dead",
   ]);
-  assert.deepEqual(spansOf(lanes, "b"), ["0–4 waits waits", "4– dead"]);
+  assert.deepEqual(spansOf(lanes, "b"), ["0–4 waits standby", "4– dead"]);
   assert.deepEqual(
     ["a", "b", "c"].map((name) => laneOf(lanes, name).marks),
     [[{ atMs: 3, isSuccess: false }], [{ atMs: 4, isSuccess: false }], []],
@@ -110,7 +110,7 @@ test("only an invoice that gets through leaves a mark", () => {
 
 test("the lane of the first key shows its owner while etcd runs", () => {
   const lanes = lanesOf(etcdStarts, 1, waits("a"), 2, waits("b"), 3, expires("a"), 4, etcdStops);
-  assert.deepEqual(spansOf(lanes, "first key"), [
+  assert.deepEqual(spansOf(lanes, "Oldest key"), [
     "0–1 none no key",
     "1–3 first a",
     "3–4 first b",
@@ -125,10 +125,10 @@ test("the lanes of members, proxy and probes follow the majority, the target and
     ...[ready("a", true), 2, ready("a", false), ready("b", false)],
   );
   assert.deepEqual(spansOf(lanes, "etcd"), [
-    "0–1 majority etcd-1 leads, term 2, 3 of 3 agree",
-    "1– minority votes",
+    "0–1 majority leader: etcd-1, term 2, 3 of 3 up",
+    "1– minority election",
   ]);
-  assert.deepEqual(spansOf(lanes, "proxy"), ["0–1 none to nobody", "1– proxy to a"]);
+  assert.deepEqual(spansOf(lanes, "proxy"), ["0–1 none no backend", "1– proxy to a"]);
   assert.deepEqual(spansOf(lanes, "probes"), [
     "0–1 ready ready: b",
     "1–2 several ready: a, b",
@@ -163,7 +163,7 @@ test("two leaders and no leader are incidents, each with its own end", () => {
   assert.deepEqual(joinedLate.incidents, [{ window: "noLeader", fromMs: 4, toMs: undefined }]);
   assert.deepEqual(
     [spansOf(joinedLate, "a"), spansOf(new Lanes(state), "a")],
-    [["9– leads serves"], ["0– leads serves"]],
+    [["9– leads leader"], ["0– leads leader"]],
   );
 });
 

@@ -28,6 +28,8 @@ export interface LaneSpan {
     | "majority"
     | "minority";
   readonly caption: string;
+  /** Set on a lease's lane, whose spans slope down to the time at which the lease expires. */
+  readonly lease?: { readonly ttlMs: number; readonly expiresMs: number };
 }
 
 /** A point event on a lane: an invoice, or a process exit. */
@@ -44,6 +46,7 @@ export interface TimelineLane {
     | "etcd"
     | "members"
     | "client"
+    | "lease"
     | "proxy"
     | "probes"
     | "payments"
@@ -60,12 +63,12 @@ export interface Incident {
 }
 
 const laneCaptions: { readonly [L in NodeAppearance]: string } = {
-  leads: "serves",
-  failing: "leads, invoices fail",
-  keyless: "leads without a key",
+  leads: "leader",
+  failing: "leader, invoices failing",
+  keyless: "leader, no key",
   starting: "",
-  waits: "waits",
-  stranded: "has no key, cannot take over",
+  waits: "standby",
+  stranded: "no key: can't take over",
   frozen: "frozen",
   dead: "",
   runs: "",
@@ -124,7 +127,7 @@ export class Lanes {
       const first = state.queue[0]?.node;
       const caption = state.isEtcdRunning ? (first ?? "no key") : "etcd is down";
       this.#setSpan(
-        "first key",
+        "Oldest key",
         "etcd",
         atMs,
         first === undefined || !state.isEtcdRunning ? "none" : "first",
@@ -137,7 +140,7 @@ export class Lanes {
     }
     if (state.proxyTarget !== before.proxyTarget) {
       const { proxyTarget } = state;
-      const caption = proxyTarget === null ? "to nobody" : `to ${proxyTarget}`;
+      const caption = proxyTarget === null ? "no backend" : `to ${proxyTarget}`;
       this.#setSpan("proxy", "proxy", atMs, proxyTarget === null ? "none" : "proxy", caption);
     }
     if (state.ready !== before.ready) {

@@ -43,20 +43,20 @@ describe("an etcd of three members, of which etcd-3 leads", () => {
 
   test("each member has an appearance, and a status line says whether etcd works", () => {
     assert.deepEqual(looks(19), ["follows", "follows", "leads"]);
-    assert.equal(sentence(19), "3 of 3 members agree.");
+    assert.equal(sentence(19), "3 of 3 members are up: etcd has quorum.");
     assert.deepEqual(looks(21), ["follows", "cut", "leads"]);
-    assert.equal(sentence(21), "2 of 3 members agree: that is a majority, so etcd works.");
+    assert.equal(sentence(21), "2 of 3 members are connected: etcd has quorum.");
     assert.deepEqual(looks(50.1), ["votes", "votes", "dead"]);
-    assert.equal(sentence(50.1), "The members vote for a leader. Until then nobody can write.");
+    assert.equal(sentence(50.1), "Election in progress. Writes are blocked.");
     assert.deepEqual(looks(61), ["frozen", "cut", "dead"]);
-    assert.equal(sentence(61), "1 of 3 members is no majority: nobody can renew a key.");
+    assert.equal(sentence(61), "Only 1 of 3 members is up: no quorum, so no writes.");
   });
 
   test("a member says from whom it is cut off, and who uses it", () => {
     const [, second] = viewMembers(stateAt(21));
     assert.deepEqual(
       [second?.caption, second?.partitionedFrom, second?.clientNodes],
-      ["cut off", ["etcd-1", "etcd-3"], ["lnd-2"]],
+      ["Partitioned", ["etcd-1", "etcd-3"], ["lnd-2"]],
     );
     assert.deepEqual(
       viewMemberLinks(stateAt(21), viewMembers(stateAt(21))).map(({ name, appearance }) => [
@@ -75,25 +75,25 @@ describe("an etcd of three members, of which etcd-3 leads", () => {
     const nodes = (seconds: number) => viewNodes(stateAt(seconds)).map(({ caption }) => caption);
     const more = (seconds: number) =>
       buildHeadline(stateAt(seconds), seconds * 1000, () => undefined).detail;
-    assert.deepEqual(nodes(30), ["Leads and serves", "Cannot take over", "Waits, 2nd in line"]);
-    assert.equal(more(30), "lnd-2 cannot take over: its member of etcd is cut off.");
-    assert.equal(nodes(45)[1], "Cannot take over");
-    assert.equal(more(45), "lnd-2 cannot take over: its key is gone until it is started again.");
-    assert.equal(more(61), "While etcd has no leader, nobody can take over.");
+    assert.deepEqual(nodes(30), ["Leader", "No key: can't take over", "Standby, 2nd in line"]);
+    assert.equal(more(30), "lnd-2 can't take over: its etcd member is partitioned.");
+    assert.equal(nodes(45)[1], "No key: can't take over");
+    assert.equal(more(45), "lnd-2 can't take over: it has no key until it is restarted.");
+    assert.equal(more(61), "Failover is impossible while etcd has no leader.");
   });
 
   test("the members have a lane beside that of the first key, and their elections appear in the story", () => {
     const lanes = new Lanes();
     for (const event of events) lanes.add(event);
     const names = lanes.all.map(({ name }) => name);
-    assert.deepEqual(names.slice(3, 5), ["first key", "etcd"]);
+    assert.deepEqual(names.slice(3, 5), ["Oldest key", "etcd"]);
     const caption = lanes.all[4]?.spans.map((span) => span.caption) ?? [];
-    assert.ok(caption.includes("etcd-3 leads, term 2, 2 of 3 agree"), caption.join("; "));
-    assert.equal(caption.at(-1), "no majority");
+    assert.ok(caption.includes("leader: etcd-3, term 2, 2 of 3 connected"), caption.join("; "));
+    assert.equal(caption.at(-1), "no quorum");
     const { last } = new StateHistory(events);
     const story = events.flatMap((event) => storyLine(event, last)?.caption ?? []);
-    assert.ok(story.includes("etcd-2 is cut off from the other members"));
-    assert.ok(story.some((line) => /^The members elect etcd-[12]: it leads etcd$/.test(line)));
+    assert.ok(story.includes("etcd-2 partitioned from its peers"));
+    assert.ok(story.some((line) => /^etcd-[12] was elected etcd leader$/.test(line)));
   });
 });
 
@@ -114,5 +114,5 @@ test("an etcd of one member has none to show", async () => {
   assert.deepEqual(viewMembers(state), []);
   const lanes = new Lanes();
   for (const event of events) lanes.add(event);
-  assert.deepEqual(lanes.all.map(({ name }) => name).slice(3, 5), ["first key", "proxy"]);
+  assert.deepEqual(lanes.all.map(({ name }) => name).slice(3, 5), ["Oldest key", "proxy"]);
 });

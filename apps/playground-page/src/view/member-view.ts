@@ -90,16 +90,16 @@ function getCaption(
 ): string {
   switch (appearance) {
     case "leads":
-      return `leads etcd, term ${term}`;
+      return `etcd leader, term ${term}`;
     case "follows":
-      return "follows";
+      return "Follower";
     case "votes":
-      return "asks for votes";
+      return "Candidate";
     case "cut":
-      return isPartitioned ? "cut off" : "no majority";
+      return isPartitioned ? "Partitioned" : "No quorum";
     case "frozen":
-      return "frozen";
+      return "Frozen";
     case "dead":
-      return "no process";
+      return "Down";
   }
 }

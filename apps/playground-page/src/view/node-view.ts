@@ -1,7 +1,13 @@
 import { type ClusterState, type NodeState, type Outage, placeOf } from "@leaderlab/cluster/state";
 
 /** The cluster's state at one point in time, with the ongoing outage, if any. */
-export type DisplayedState = ClusterState & { readonly outage?: Outage | undefined };
+export type DisplayedState = ClusterState & {
+  readonly outage?: Outage | undefined;
+  /** The user's programs that have their own link to a live lab's etcd. */
+  readonly programs?: readonly string[];
+  /** Whether the lab runs a single node without an election, and so without etcd. */
+  readonly isStandalone?: boolean;
+};
 
 /** How a node is drawn. Each value has its own fill, border, icon and caption. */
 export type NodeAppearance =
@@ -75,21 +81,23 @@ export function getNodeAppearance(node: NodeState, queuePosition: number): NodeA
 function getCaption(node: NodeState, appearance: NodeAppearance, queuePosition: number): string {
   switch (appearance) {
     case "leads":
-      return node.isElected ? "Leads and serves" : "Serves";
+      return node.isElected ? "Leader" : "Serving";
     case "keyless":
-      return "Leads without a key";
+      return "Acting as leader, no key";
     case "failing":
-      return "Leads, invoices fail";
+      return "Leader, invoices failing";
     case "starting":
-      return node.state === "WAITING_TO_START" ? "Takes over" : `Takes over: ${node.state}`;
+      return node.state === "WAITING_TO_START" ? "Taking over" : `Taking over: ${node.state}`;
     case "waits":
-      return queuePosition === 1 ? "Its turn is next" : `Waits, ${ordinal(queuePosition)} in line`;
+      return queuePosition === 1
+        ? "Standby, first in line"
+        : `Standby, ${ordinal(queuePosition)} in line`;
     case "stranded":
-      return "Cannot take over";
+      return "No key: can't take over";
     case "frozen":
       return "Frozen";
     case "runs":
-      return node.state === "WAITING_TO_START" ? "Starts" : (node.state ?? "Starts");
+      return node.state === "WAITING_TO_START" ? "Starting" : (node.state ?? "Starting");
     case "dead":
       return deadCaption(node);
   }
@@ -97,7 +105,7 @@ function getCaption(node: NodeState, appearance: NodeAppearance, queuePosition: 
 
 function deadCaption({ status, exit }: NodeState): string {
   if (status === "killed") return "Killed";
-  if (status === "exited") return `Ended with code ${exit?.code ?? 1}`;
+  if (status === "exited") return `Exited (code ${exit?.code ?? 1})`;
   return "Stopped";
 }
 
@@ -129,10 +137,12 @@ export function selectVisibleNodes(
   selected: string | undefined,
 ): readonly NodeView[] {
   if (nodes.length <= maxRows) return nodes;
-  const rank = ({ name, appearance, queuePosition, isPartitioned }: NodeView) => {
+  const rank = ({ name, appearance, queuePosition, isPartitioned, hasLostKey }: NodeView) => {
     if (appearance !== "waits" && appearance !== "dead") return 0;
     if (name === selected || isPartitioned) return 1;
-    return appearance === "dead" && queuePosition === 0 ? 100 : 1 + queuePosition;
+    if (appearance !== "dead" || queuePosition > 0) return 1 + queuePosition;
+    // A node whose lease expired explains a failover, so it ranks just below the first standbys.
+    return hasLostKey ? 4.5 : 100;
   };
   const visibleNodes = new Set(nodes.toSorted((a, b) => rank(a) - rank(b)).slice(0, maxRows));
   return nodes.filter((node) => visibleNodes.has(node));
@@ -141,13 +151,13 @@ export function selectVisibleNodes(
 /** Summarizes the nodes without a row: `and 25 more: 3 waiting, 22 down`. */
 export function describeOthers(others: readonly NodeView[]): string {
   const caption: Partial<Record<NodeAppearance, string>> = {
-    waits: "waiting",
+    waits: "on standby",
     dead: "down",
     frozen: "frozen",
     stranded: "without a key",
   };
   const states = others.map(
-    (node) => caption[node.appearance] ?? (actsAsLeader(node) ? "leading" : "starting"),
+    (node) => caption[node.appearance] ?? (actsAsLeader(node) ? "acting as leader" : "starting"),
   );
   const kinds = [...new Set(states)];
   if (kinds.length === 1) return `and ${others.length} more, ${kinds[0]}`;

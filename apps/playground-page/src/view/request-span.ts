@@ -17,7 +17,15 @@ export function requestSpan(event: TimelineEvent): RequestSpan | undefined {
     }
     case "etcdAnswered": {
       const { client, code } = event;
-      if (code !== "OK") return { client, appearance: "several", caption: "error" };
+      if (code !== "OK")
+        return {
+          client,
+          appearance: "several",
+          caption:
+            event.message?.includes("timed out") || code === "DEADLINE_EXCEEDED"
+              ? "timed out"
+              : "error",
+        };
       return { client, appearance: "ready", caption: describeResult(event) };
     }
     case "changeSeen":
@@ -33,7 +41,7 @@ export function requestSpan(event: TimelineEvent): RequestSpan | undefined {
     case "clientResumed":
       return { client: event.client, appearance: "ready", caption: "awake" };
     case "clientKilled":
-      return { client: event.client, appearance: "none", caption: "dead" };
+      return { client: event.client, appearance: "none", caption: "crashed" };
     default:
       return undefined;
   }
@@ -43,7 +51,7 @@ const verbs = { get: "reads", watch: "watches", lock: "wants the lock" } as cons
 
 function describeResult(event: Extract<TimelineEvent, { kind: "etcdAnswered" }>): string {
   const { request, key, value, found } = event;
-  if (event.isFencedOff) return "is refused: its lock is gone";
+  if (event.isFencedOff) return "rejected: stale fencing token";
   if (found === null) return `not written: no ${key}`;
   if (found !== undefined) return `not written: ${key} is ${found}`;
   if (request === "lock") return `has the lock ${key}`;

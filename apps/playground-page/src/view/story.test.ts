@@ -35,40 +35,40 @@ const answered = { ...asked, kind: "etcdAnswered", code: "OK", tookMs: 1 } as co
 test("the story separates what the user did from what followed, and marks what is bad", () => {
   const payment = { payment: "", from: "bob", to: "lnd", satoshis: 1234 };
   const cases: readonly (readonly [EventInput, string | undefined])[] = [
-    [{ kind: "killed", node }, "> lnd-1 is killed"],
-    [{ kind: "stopping", node }, "> lnd-1 is stopped"],
-    [{ kind: "paused", node }, "> lnd-1 is frozen"],
-    [{ kind: "resumed", node }, "> lnd-1 wakes up"],
-    [{ kind: "nodeStarted", node }, "> lnd-1 starts"],
-    [{ kind: "nodeStarted", node, cause: 1 }, "lnd-1 starts"],
-    [{ kind: "exited", node, code: 1 }, "lnd-1 ends"],
-    [{ kind: "faultUndone", fault: "" }, "> That is repaired"],
-    [{ kind: "memberStopped", member }, "> etcd-2 is down"],
-    [{ kind: "memberPaused", member }, "> etcd-2 is frozen"],
-    [{ kind: "memberResumed", member }, "> etcd-2 wakes up"],
-    [{ kind: "memberStarted", member, endpoint: "" }, "etcd-2 starts"],
-    [
-      { kind: "memberFollows", member, leader: member, term: 2 },
-      "The members elect etcd-2: it leads etcd",
-    ],
+    [{ kind: "killed", node }, "> lnd-1 was killed"],
+    [{ kind: "stopping", node }, "> lnd-1 was stopped"],
+    [{ kind: "paused", node }, "> lnd-1 was frozen"],
+    [{ kind: "resumed", node }, "> lnd-1 was unfrozen"],
+    [{ kind: "nodeStarted", node }, "> lnd-1 started"],
+    [{ kind: "nodeStarted", node, cause: 1 }, "lnd-1 started"],
+    [{ kind: "exited", node, code: 1 }, "lnd-1 exited"],
+    [{ kind: "faultUndone", fault: "" }, "> Fault removed"],
+    [{ kind: "memberStopped", member }, "> etcd-2 went down"],
+    [{ kind: "memberPaused", member }, "> etcd-2 was frozen"],
+    [{ kind: "memberResumed", member }, "> etcd-2 was unfrozen"],
+    [{ kind: "memberStarted", member, endpoint: "" }, "etcd-2 started"],
+    [{ kind: "memberFollows", member, leader: member, term: 2 }, "etcd-2 was elected etcd leader"],
     [{ kind: "memberFollows", member, leader: "etcd-1", term: 2 }, undefined],
     [{ ...asked, kind: "etcdAsked", request: "get" }, "> app reads k"],
     [{ ...answered, request: "lock" }, "app has the lock k"],
     [
       { ...answered, request: "get", code: "UNAVAILABLE", message: "no leader" },
-      "! app gets an error: no leader",
+      "! app got an error: no leader",
     ],
-    [{ kind: "clientPaused", client }, "> app is frozen"],
-    [{ kind: "clientResumed", client }, "> app wakes up"],
-    [{ kind: "clientKilled", client }, "> app is killed"],
-    [expires(node), "! lnd-1's lease ends, and etcd deletes its key"],
-    [elected(node), "lnd-1's key is first: it is elected"],
+    [{ kind: "clientPaused", client }, "> app was frozen"],
+    [{ kind: "clientResumed", client }, "> app was unfrozen"],
+    [{ kind: "clientKilled", client }, "> app was killed"],
+    [expires(node), "! lnd-1's lease expired; etcd deleted its key"],
+    [elected(node), "lnd-1 won the election"],
     [{ kind: "state", node, state: "RPC_ACTIVE" }, undefined],
-    [{ kind: "paymentSent", ...payment }, "1,234 sat leave bob for the cluster"],
-    [{ kind: "paymentEnded", payment: "", isSettled: true }, "The payment is settled"],
-    [{ kind: "paymentEnded", payment: "", isSettled: false }, "! The payment fails"],
-    [{ kind: "channelClosed", by: "bob", isForced: true }, "! A channel is force-closed by bob"],
-    [{ kind: "channelClosed", by: "lnd", isForced: false }, "! A channel is closed by the cluster"],
+    [{ kind: "paymentSent", ...payment }, "1,234 sat sent from bob to the cluster"],
+    [{ kind: "paymentEnded", payment: "", isSettled: true }, "The payment settled"],
+    [{ kind: "paymentEnded", payment: "", isSettled: false }, "! The payment failed"],
+    [{ kind: "channelClosed", by: "bob", isForced: true }, "! A channel was force-closed by bob"],
+    [
+      { kind: "channelClosed", by: "lnd", isForced: false },
+      "! A channel was closed by the cluster",
+    ],
     [invoiceAdded, undefined],
   ];
   for (const [input, expected] of cases) assert.equal(lineOf(input), expected);
@@ -76,41 +76,41 @@ test("the story separates what the user did from what followed, and marks what i
 
 test("a node that comes up beside a leader is a second leader", () => {
   const active = { kind: "state", node, state: "SERVER_ACTIVE" } as const;
-  assert.equal(lineOf(active, waits("lnd-2")), "lnd-1 is up and leads");
-  assert.equal(lineOf(active, leads("lnd-2")), "! lnd-1 leads too: two leaders");
+  assert.equal(lineOf(active, waits("lnd-2")), "lnd-1 began serving as leader");
+  assert.equal(lineOf(active, leads("lnd-2")), "! Split brain: lnd-1 also became leader");
 });
 
 test("a leader learns that it lost only when etcd can answer it", () => {
   const slow = inject({ kind: "rpcDelay", method: "*", delayMs: 9000 });
   for (const [script, why] of [
-    [[leads(node), etcdStops], "cannot reach etcd"],
-    [[leads(node), cut("lnd-1:etcd")], "cannot reach etcd"],
-    [[members(3), leads(node, member), cut("*:etcd-2")], "gets no answer from etcd-2"],
-    [[members(3), leads(node, member), expires(node)], "learns that it no longer leads"],
-    [[waits("lnd-2"), leads(node), expires(node)], "learns that it no longer leads"],
-    [[leads(node), expires(node), slow], "cannot confirm that it leads"],
-    [[leads(node)], "cannot confirm that it leads"],
+    [[leads(node), etcdStops], "couldn't reach etcd"],
+    [[leads(node), cut("lnd-1:etcd")], "couldn't reach etcd"],
+    [[members(3), leads(node, member), cut("*:etcd-2")], "got no response from etcd-2"],
+    [[members(3), leads(node, member), expires(node)], "learned that it was deposed"],
+    [[waits("lnd-2"), leads(node), expires(node)], "learned that it was deposed"],
+    [[leads(node), expires(node), slow], "failed its leader check"],
+    [[leads(node)], "failed its leader check"],
   ] as const) {
     assert.equal(
       lineOf({ kind: "leadershipLost", node }, ...script),
-      `! lnd-1 ${why}, and begins to stop`,
+      `! lnd-1 ${why} and began shutting down`,
     );
   }
 });
 
 test("the first failed invoice of an outage is explained by the node that it was sent to", () => {
   for (const [script, why] of [
-    [[leads("lnd-2")], ": there is no node to take it"],
+    [[leads("lnd-2")], ": no node is available"],
     [[leads(node), { kind: "killed", node }], ": lnd-1 is down"],
     [[leads(node), { kind: "paused", node }], ": lnd-1 is frozen"],
-    [[waits(node)], ": lnd-1 does not lead"],
-    [[leads(node), cut("lnd-1:etcd")], ": lnd-1 cannot save it in etcd"],
-    [[leads(node), etcdStops], ": lnd-1 cannot save it in etcd"],
-    [[leads(node)], " on lnd-1"],
+    [[waits(node)], ": lnd-1 isn't the leader"],
+    [[leads(node), cut("lnd-1:etcd")], ": lnd-1 can't write to etcd"],
+    [[leads(node), etcdStops], ": lnd-1 can't write to etcd"],
+    [[leads(node)], ": invoices are failing on lnd-1"],
   ] as const) {
     assert.equal(
       outageLine(buildOutage(5000), stateAfter(...script)).caption,
-      `The first invoice fails${why}`,
+      `Downtime began${why}`,
     );
   }
 });
@@ -126,14 +126,14 @@ test("an outage begins where a hanging invoice was sent, and ends with the time 
   });
   assert.deepEqual(outageLine(outage, state), {
     event: { ...first, atMs: 5000 },
-    caption: "The first invoice hangs on lnd-2",
+    caption: "Downtime began: invoices are failing on lnd-2",
     isAction: false,
     isProblem: true,
   });
   const event = buildEvent(invoiceAdded, 16_000);
   assert.deepEqual(recoveryLine(event, outage), {
     event,
-    caption: "An invoice gets through again, after 12.0 s",
+    caption: "Recovered after 12.0 s of downtime",
     isAction: false,
     isProblem: false,
   });
@@ -143,21 +143,27 @@ test("a fault is described with its place and its amount", () => {
   const link = "lnd-1:etcd";
   const drift = { kind: "clockDrift", node, partsPerMillion: 0 } as const;
   const cases: readonly (readonly [FaultSpec, string])[] = [
-    [{ kind: "etcdDown" }, "etcd stops"],
-    [{ kind: "rpcDelay", method: "*", delayMs: 2000 }, "etcd answers 2.0 s late"],
-    [{ kind: "rpcError", method: "Txn", code: "UNAVAILABLE" }, "etcd refuses Txn (UNAVAILABLE)"],
-    [{ ...drift, skewMs: 1 }, "lnd-1's clock jumps ahead"],
-    [{ ...drift, skewMs: -1 }, "lnd-1's clock jumps back"],
+    [{ kind: "etcdDown" }, "etcd went down"],
+    [{ kind: "rpcDelay", method: "*", delayMs: 2000 }, "etcd responses delayed by 2.0 s"],
+    [
+      { kind: "rpcError", method: "Txn", code: "UNAVAILABLE" },
+      "etcd is rejecting Txn (UNAVAILABLE)",
+    ],
+    [{ ...drift, skewMs: 1 }, "lnd-1's clock jumped ahead"],
+    [{ ...drift, skewMs: -1 }, "lnd-1's clock jumped back"],
     [drift, "lnd-1: clockDrift"],
-    [{ kind: "blackhole", link: "*:etcd" }, "Every link to etcd is cut"],
-    [{ kind: "blackhole", link: "*:etcd-2" }, "etcd-2 is cut off from the other members"],
-    [{ kind: "blackhole", link: "etcd-1:etcd-2" }, "The link etcd-1 – etcd-2 is cut"],
-    [{ kind: "reset", link: "*:etcd-2" }, "Every link to etcd-2 resets its connections"],
-    [{ kind: "latency", link, latencyMs: 250 }, "The link lnd-1 – etcd is 0.25 s late"],
-    [{ kind: "bandwidth", link, bytesPerSecond: 9 }, "The link lnd-1 – etcd carries 9 bytes/s"],
-    [{ kind: "dropKeepAlives", link }, "The link lnd-1 – etcd loses keep-alives"],
-    [{ kind: "dropWatchEvents", link }, "The link lnd-1 – etcd loses watch events"],
-    [{ kind: "loss", link, rate: 1 }, "The link lnd-1 – etcd: loss"],
+    [{ kind: "blackhole", link: "*:etcd" }, "All clients partitioned from etcd"],
+    [{ kind: "blackhole", link: "*:etcd-2" }, "etcd-2 partitioned from its peers"],
+    [{ kind: "blackhole", link: "etcd-1:etcd-2" }, "etcd-1 partitioned from etcd-2"],
+    [{ kind: "reset", link: "*:etcd-2" }, "Connections reset on all links to etcd-2"],
+    [{ kind: "latency", link, latencyMs: 250 }, "250 ms of latency added between lnd-1 and etcd"],
+    [
+      { kind: "bandwidth", link, bytesPerSecond: 9 },
+      "Bandwidth limited to 9 bytes/s between lnd-1 and etcd",
+    ],
+    [{ kind: "dropKeepAlives", link }, "Keep-alives dropped between lnd-1 and etcd"],
+    [{ kind: "dropWatchEvents", link }, "Watch events dropped between lnd-1 and etcd"],
+    [{ kind: "loss", link, rate: 1 }, "Fault loss between lnd-1 and etcd"],
   ];
   for (const [spec, expected] of cases) assert.equal(describeFault(spec), expected);
 });
@@ -170,7 +176,7 @@ test("a client's lane shows what it asks of etcd, and what comes of it", () => {
     [{ ...asked, kind: "etcdAsked", request: "lock" }, "starting: wants the lock k"],
     [{ ...answered, request: "put", value: "1" }, "ready: wrote k = 1"],
     [{ ...answered, request: "put", code: "UNAVAILABLE" }, "several: error"],
-    [{ ...answered, request: "put", isFencedOff: true }, "ready: is refused: its lock is gone"],
+    [{ ...answered, request: "put", isFencedOff: true }, "ready: rejected: stale fencing token"],
     [{ ...answered, request: "put", found: "2" }, "ready: not written: k is 2"],
     [{ ...answered, request: "get", value: "1" }, "ready: k = 1"],
     [{ ...answered, request: "get", value: null }, "ready: no k"],
@@ -180,7 +186,7 @@ test("a client's lane shows what it asks of etcd, and what comes of it", () => {
     [{ kind: "lockLost", client, key: "k" }, "several: lost k"],
     [{ kind: "clientPaused", client }, "none: frozen"],
     [{ kind: "clientResumed", client }, "ready: awake"],
-    [{ kind: "clientKilled", client }, "none: dead"],
+    [{ kind: "clientKilled", client }, "none: crashed"],
   ];
   for (const [input, expected] of cases) {
     const span = requestSpan(buildEvent(input));

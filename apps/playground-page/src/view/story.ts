@@ -22,10 +22,14 @@ export interface StoryLine {
 
 /**
  * Describes an event, or returns undefined if it does not affect leadership. `state` is the state
- * after the event.
+ * after the event, and `before` the state before it.
  */
-export function storyLine(event: TimelineEvent, state: ClusterState): StoryLine | undefined {
-  const description = describe(event, state);
+export function storyLine(
+  event: TimelineEvent,
+  state: ClusterState,
+  before = state,
+): StoryLine | undefined {
+  const description = describe(event, state, before);
   if (description === undefined) return undefined;
   const [caption, kind] = description;
   return { event, caption, isAction: kind === "action", isProblem: kind === "problem" };
@@ -33,65 +37,77 @@ export function storyLine(event: TimelineEvent, state: ClusterState): StoryLine 
 
 type Description = readonly [caption: string, kind?: "action" | "problem"];
 
-function describe(event: TimelineEvent, state: ClusterState): Description | undefined {
+function describe(
+  event: TimelineEvent,
+  state: ClusterState,
+  before: ClusterState,
+): Description | undefined {
+  if ("client" in event) return describeClient(event);
   const { cause } = event;
   switch (event.kind) {
     case "killed":
-      return [`${event.node} is killed`, "action"];
+      return [`${event.node} was killed`, "action"];
     case "stopping":
-      return [`${event.node} is stopped`, "action"];
+      return [`${event.node} was stopped`, "action"];
     case "paused":
-      return [`${event.node} is frozen`, "action"];
+      return [`${event.node} was frozen`, "action"];
     case "resumed":
-      return [`${event.node} wakes up`, "action"];
+      return [`${event.node} was unfrozen`, "action"];
     case "nodeStarted":
-      return cause === undefined ? [`${event.node} starts`, "action"] : [`${event.node} starts`];
+      return cause === undefined ? [`${event.node} started`, "action"] : [`${event.node} started`];
     case "faultInjected":
       return [describeFault(event.spec), "action"];
     case "faultUndone":
-      return ["That is repaired", "action"];
+      return [describeHealing(before.faults.find(({ id }) => id === event.fault)?.spec), "action"];
     case "memberStopped":
-      return [`${event.member} is down`, "action"];
+      return [`${event.member} went down`, "action"];
     case "memberPaused":
-      return [`${event.member} is frozen`, "action"];
+      return [`${event.member} was frozen`, "action"];
     case "memberResumed":
-      return [`${event.member} wakes up`, "action"];
+      return [`${event.member} was unfrozen`, "action"];
     case "memberStarted":
-      return [`${event.member} starts`];
+      return [`${event.member} started`];
     case "memberFollows":
       return event.leader === event.member
-        ? [`The members elect ${event.member}: it leads etcd`]
+        ? [`${event.member} was elected etcd leader`]
         : undefined;
+    case "leaseExpired":
+      return [`${event.node}'s lease expired; etcd deleted its key`, "problem"];
+    case "elected":
+      return [`${event.node} won the election`];
+    case "state":
+      if (event.state !== "SERVER_ACTIVE") return undefined;
+      return viewNodes(state).filter(actsAsLeader).length > 1
+        ? [`Split brain: ${event.node} also became leader`, "problem"]
+        : [`${event.node} began serving as leader`];
+    case "leadershipLost":
+      return [
+        `${event.node} ${describeFailedCheck(event.node, state)} and began shutting down`,
+        "problem",
+      ];
+    case "exited":
+      return [`${event.node} exited`];
+    default:
+      return describeMoney(event);
+  }
+}
+
+function describeClient(event: TimelineEvent): Description | undefined {
+  switch (event.kind) {
     case "etcdAsked":
       return [`${event.client} ${requestSpan(event)?.caption}`, "action"];
     case "etcdAnswered":
       return event.code === "OK"
         ? [`${event.client} ${requestSpan(event)?.caption}`]
-        : [`${event.client} gets an error: ${event.message}`, "problem"];
+        : [`${event.client} got an error: ${event.message}`, "problem"];
     case "clientPaused":
-      return [`${event.client} is frozen`, "action"];
+      return [`${event.client} was frozen`, "action"];
     case "clientResumed":
-      return [`${event.client} wakes up`, "action"];
+      return [`${event.client} was unfrozen`, "action"];
     case "clientKilled":
-      return [`${event.client} is killed`, "action"];
-    case "leaseExpired":
-      return [`${event.node}'s lease ends, and etcd deletes its key`, "problem"];
-    case "elected":
-      return [`${event.node}'s key is first: it is elected`];
-    case "state":
-      if (event.state !== "SERVER_ACTIVE") return undefined;
-      return viewNodes(state).filter(actsAsLeader).length > 1
-        ? [`${event.node} leads too: two leaders`, "problem"]
-        : [`${event.node} is up and leads`];
-    case "leadershipLost":
-      return [
-        `${event.node} ${describeFailedCheck(event.node, state)}, and begins to stop`,
-        "problem",
-      ];
-    case "exited":
-      return [`${event.node} ends`];
+      return [`${event.client} was killed`, "action"];
     default:
-      return describeMoney(event);
+      return undefined;
   }
 }
 
@@ -99,13 +115,13 @@ function describeMoney(event: TimelineEvent): Description | undefined {
   switch (event.kind) {
     case "paymentSent":
       return [
-        `${formatSatoshis(event.satoshis)} sat leave ${displayName(event.from)} for ${displayName(event.to)}`,
+        `${formatSatoshis(event.satoshis)} sat sent from ${displayName(event.from)} to ${displayName(event.to)}`,
       ];
     case "paymentEnded":
-      return event.isSettled ? ["The payment is settled"] : ["The payment fails", "problem"];
+      return event.isSettled ? ["The payment settled"] : ["The payment failed", "problem"];
     case "channelClosed":
       return [
-        `A channel is ${event.isForced ? "force-closed" : "closed"} by ${displayName(event.by)}`,
+        `A channel was ${event.isForced ? "force-closed" : "closed"} by ${displayName(event.by)}`,
         "problem",
       ];
     default:
@@ -118,12 +134,12 @@ function describeMoney(event: TimelineEvent): Description | undefined {
  * responds.
  */
 function describeFailedCheck(name: string, state: ClusterState): string {
-  if (!state.isEtcdRunning || isPartitioned(state, name)) return "cannot reach etcd";
+  if (!state.isEtcdRunning || isPartitioned(state, name)) return "couldn't reach etcd";
   const { member, hasLostKey } = state.nodes.find((node) => node.name === name) ?? {};
   const { appearance = "leads" } = viewMembers(state).find((view) => view.name === member) ?? {};
-  if (appearance !== "leads" && appearance !== "follows") return `gets no answer from ${member}`;
+  if (appearance !== "leads" && appearance !== "follows") return `got no response from ${member}`;
   const isLossConfirmed = hasLostKey && state.faults.length === 0;
-  return isLossConfirmed ? "learns that it no longer leads" : "cannot confirm that it leads";
+  return isLossConfirmed ? "learned that it was deposed" : "failed its leader check";
 }
 
 /**
@@ -133,54 +149,70 @@ function describeFailedCheck(name: string, state: ClusterState): string {
 export function outageLine({ first, failedMs }: Outage, state: ClusterState): StoryLine {
   const target = first.target === "proxy" ? state.proxyTarget : first.target;
   const node = viewNodes(state).find(({ name }) => name === target);
-  const caption = `The first invoice ${first.hungMs === undefined ? "fails" : "hangs"}${describeCause(node, state)}`;
+  const caption = `Downtime began${describeCause(node, state)}`;
   return { event: { ...first, atMs: failedMs }, caption, isAction: false, isProblem: true };
 }
 
 function describeCause(node: NodeView | undefined, { isEtcdRunning }: ClusterState): string {
-  if (node === undefined) return ": there is no node to take it";
+  if (node === undefined) return ": no node is available";
   if (node.appearance === "dead") return `: ${node.name} is down`;
   if (node.appearance === "frozen") return `: ${node.name} is frozen`;
-  if (!actsAsLeader(node)) return `: ${node.name} does not lead`;
+  if (!actsAsLeader(node)) return `: ${node.name} isn't the leader`;
   return node.isPartitioned || !isEtcdRunning
-    ? `: ${node.name} cannot save it in etcd`
-    : ` on ${node.name}`;
+    ? `: ${node.name} can't write to etcd`
+    : `: invoices are failing on ${node.name}`;
 }
 
 /** Describes the invoice that ends an outage. */
 export function recoveryLine(event: TimelineEvent, { fromMs }: Outage): StoryLine {
-  const caption = `An invoice gets through again, after ${formatDuration(event.atMs - fromMs)}`;
+  const caption = `Recovered after ${formatDuration(event.atMs - fromMs)} of downtime`;
   return { event, caption, isAction: false, isProblem: false };
 }
 
 /** Describes a fault for display. */
 export function describeFault(spec: FaultSpec): string {
-  if (spec.kind === "etcdDown") return "etcd stops";
-  if (spec.kind === "rpcDelay") return `etcd answers ${formatDuration(spec.delayMs)} late`;
-  if (spec.kind === "rpcError") return `etcd refuses ${spec.method} (${spec.code})`;
+  if (spec.kind === "etcdDown") return "etcd went down";
+  if (spec.kind === "rpcDelay") return `etcd responses delayed by ${formatDelay(spec.delayMs)}`;
+  if (spec.kind === "rpcError") return `etcd is rejecting ${spec.method} (${spec.code})`;
   if (spec.kind === "clockDrift" && spec.skewMs) {
-    return `${spec.node}'s clock jumps ${spec.skewMs > 0 ? "ahead" : "back"}`;
+    return `${spec.node}'s clock jumped ${spec.skewMs > 0 ? "ahead" : "back"}`;
   }
   if ("node" in spec) return `${spec.node}: ${spec.kind}`;
   const [from = "", to = ""] = spec.link.split(":");
-  if (from === "*" && spec.kind === "blackhole" && to !== "etcd") {
-    return `${to} is cut off from the other members`;
-  }
-  const link = from === "*" ? `Every link to ${to}` : `The link ${from} – ${to}`;
+  const link = from === "*" ? `on all links to ${to}` : `between ${from} and ${to}`;
   switch (spec.kind) {
     case "blackhole":
-      return `${link} is cut`;
+      if (from !== "*") return `${from} partitioned from ${to}`;
+      return to === "etcd"
+        ? "All clients partitioned from etcd"
+        : `${to} partitioned from its peers`;
     case "reset":
-      return `${link} resets its connections`;
+      return `Connections reset ${link}`;
     case "latency":
-      return `${link} is ${formatDuration(spec.latencyMs)} late`;
+      return `${formatDelay(spec.latencyMs)} of latency added ${link}`;
     case "bandwidth":
-      return `${link} carries ${spec.bytesPerSecond} bytes/s`;
+      return `Bandwidth limited to ${spec.bytesPerSecond} bytes/s ${link}`;
     case "dropKeepAlives":
-      return `${link} loses keep-alives`;
+      return `Keep-alives dropped ${link}`;
     case "dropWatchEvents":
-      return `${link} loses watch events`;
+      return `Watch events dropped ${link}`;
     default:
-      return `${link}: ${spec.kind}`;
+      return `Fault ${spec.kind} ${link}`;
   }
+}
+
+function formatDelay(ms: number): string {
+  return ms < 1000 ? `${ms} ms` : formatDuration(ms);
+}
+
+const healingCaptions: Partial<Record<FaultSpec["kind"], string>> = {
+  blackhole: "Partition healed",
+  etcdDown: "etcd is back up",
+  latency: "Latency removed",
+  rpcDelay: "Latency removed",
+  bandwidth: "Bandwidth limit removed",
+};
+
+function describeHealing(spec: FaultSpec | undefined): string {
+  return (spec && healingCaptions[spec.kind]) ?? "Fault removed";
 }

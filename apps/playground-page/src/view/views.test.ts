@@ -22,13 +22,13 @@ test("the headline, the nodes and the lanes show a stale leader", async () => {
   const history = new StateHistory(events);
   const sentence = (atMs: number) => buildHeadline(history.at(atMs), atMs, () => 120_000).title;
   const looks = (atMs: number) => viewNodes(history.at(atMs)).map(({ appearance }) => appearance);
-  assert.equal(sentence(60_000), "lnd-1 leads.");
+  assert.equal(sentence(60_000), "lnd-1 is the leader.");
   assert.deepEqual(looks(60_000), ["leads", "waits", "waits"]);
   assert.deepEqual(
     viewNodes(history.at(60_000)).map(({ caption }) => caption),
-    ["Leads and serves", "Waits, 2nd in line", "Waits, 3rd in line"],
+    ["Leader", "Standby, 2nd in line", "Standby, 3rd in line"],
   );
-  assert.equal(sentence(125_000), "lnd-1 and lnd-2 both lead.");
+  assert.equal(sentence(125_000), "Split brain: lnd-1 and lnd-2 are both acting as leader.");
   assert.deepEqual(looks(125_000), ["keyless", "leads", "waits"]);
   assert.deepEqual(looks(180_000), ["dead", "leads", "waits"]);
 
@@ -49,8 +49,8 @@ test("the headline, the nodes and the lanes show a stale leader", async () => {
     ["leads", "failing", "keyless"],
   );
   const story = events.flatMap((event) => storyLine(event, history.at(event.atMs)) ?? []);
-  assert.equal(story.find(({ isAction }) => isAction)?.caption, "lnd-1 starts");
-  assert.ok(story.some(({ caption }) => caption === "The link lnd-1 – etcd is cut"));
+  assert.equal(story.find(({ isAction }) => isAction)?.caption, "lnd-1 started");
+  assert.ok(story.some(({ caption }) => caption === "lnd-1 partitioned from etcd"));
 });
 
 test("payments have a lane when there is one, from its beginning to its end", () => {
@@ -132,8 +132,8 @@ test("dead nodes say how they ended, and are not counted as waiting", () => {
   const views = viewNodes({ ...state, nodes, queue: [{ lease: "1", node: "c" }] });
   assert.deepEqual(
     views.map(({ caption }) => caption),
-    ["Ended with code 0", "Ended with code 1", "Its turn is next"],
+    ["Exited (code 0)", "Exited (code 1)", "Standby, first in line"],
   );
-  assert.equal(describeOthers(views), "and 3 more: 2 down, 1 waiting");
+  assert.equal(describeOthers(views), "and 3 more: 2 down, 1 on standby");
   assert.equal(describeOthers(views.slice(0, 2)), "and 2 more, down");
 });

@@ -66,6 +66,7 @@ export class Simulation {
         await run.runToEnd(lessonLimitMs);
         return {
           ...this.#buildUpdate(run, 0),
+          ...(!scenario.startsNodes && { etcdTrace: run.etcdTrace ?? [] }),
           stop: run.events.find((event) => isQuestionEvent(lesson.question, event)),
           answer: await findAnswer(lesson.question, run, scenario),
           pass: await judgeTask(lesson.task, run, scenario),

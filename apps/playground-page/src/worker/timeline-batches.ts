@@ -1,4 +1,5 @@
 import { parseTimeline, type TimelineEvent } from "@leaderlab/cluster/state";
+import { type RaceReport, readRaceReport } from "../scene/race-report.ts";
 
 /** A summary of a parsed timeline file. */
 export interface TimelineSummary {
@@ -7,6 +8,8 @@ export interface TimelineSummary {
   readonly endMs: number;
   /** The lease TTL, if the file records it. */
   readonly ttlMs: number | undefined;
+  /** Set if the file is the recording of a race. */
+  readonly race?: RaceReport;
 }
 
 /** The page can process this many events at once without a visible pause. */
@@ -21,11 +24,13 @@ export class TimelineBatches {
     const { events, header } = parseTimeline(text, name);
     this.#events = events;
     const { sessionTtlSeconds, ttlSeconds } = header.options ?? {};
+    const race = readRaceReport(header.race, events);
     const ttl = sessionTtlSeconds ?? ttlSeconds;
     return {
       count: events.length,
       endMs: events.at(-1)?.atMs ?? 0,
       ttlMs: typeof ttl === "number" ? ttl * 1000 : undefined,
+      ...(race && { race }),
     };
   }
 

@@ -1,3 +1,4 @@
+import type { EtcdSample } from "@leaderlab/cluster/memory";
 import type { ExpectationResult } from "@leaderlab/cluster/scenarios";
 import type { TimelineEvent } from "@leaderlab/cluster/state";
 import type { AnalysisProgress } from "../incident/analysis-progress.ts";
@@ -51,6 +52,8 @@ export interface LessonResult extends RunUpdate {
   readonly stop: TimelineEvent | undefined;
   /** The answer: milliseconds after the question, the correct choice, or a node's name. */
   readonly answer: number | string | undefined;
+  /** The contents of etcd over time. Only set for lessons about etcd's own clients. */
+  readonly etcdTrace?: readonly EtcdSample[];
   readonly pass: readonly ExpectationResult[];
   /** The lesson's readiness probe, if it has one, and the states in which it passes. */
   readonly probe: { readonly command: string; readonly readyIn: readonly string[] } | undefined;

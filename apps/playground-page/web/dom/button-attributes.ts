@@ -1,7 +1,7 @@
 import type { Attributes } from "./elements.ts";
 
 /** Returns attributes that make an element act as a button for clicks, Enter and Space. */
-export function buttonAttributes(onActivate: () => void): Attributes {
+export function buttonAttributes(onActivate: (event: Event) => void): Attributes {
   return {
     role: "button",
     tabindex: 0,
@@ -11,7 +11,7 @@ export function buttonAttributes(onActivate: () => void): Attributes {
       if (key !== "Enter" && key !== " ") return;
       event.preventDefault();
       event.stopPropagation();
-      onActivate();
+      onActivate(event);
     },
   };
 }

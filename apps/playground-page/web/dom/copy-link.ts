@@ -1,3 +1,4 @@
+import { previewPageName } from "../../src/course/share-pages.ts";
 import { afterFrames } from "./announce.ts";
 import { make } from "./elements.ts";
 
@@ -16,17 +17,36 @@ export function flashConfirmation(button: Element, caption: string): void {
   });
 }
 
-/** Copies the page's URL with this fragment, and resolves to the confirmation to show. */
-export async function copyLink(hash: string): Promise<string> {
-  const link = `${location.href.split("#")[0]}#${hash}`;
+/** Copies text to the clipboard. Resolves to false if that fails, as in an insecure context. */
+export async function copyText(text: string): Promise<boolean> {
   try {
-    await navigator.clipboard.writeText(link);
-    return "Copied";
+    await navigator.clipboard.writeText(text);
+    return true;
   } catch {
-    // The clipboard needs a secure context, so fall back to the address bar.
-    history.replaceState(null, "", link);
-    return "The address has it";
+    return false;
   }
+}
+
+/** Copies a link to this fragment, and resolves to the confirmation to show. */
+export async function copyLink(hash: string): Promise<string> {
+  if (await copyText(shareUrl(hash))) return "Copied";
+  history.replaceState(null, "", `#${hash}`);
+  return "Copy it from the address bar";
+}
+
+/** Shares a fragment through a phone's share sheet, or else copies it and confirms on `button`. */
+export async function shareLink(hash: string, text: string, button: Element): Promise<void> {
+  const url = shareUrl(hash);
+  if ("share" in navigator && matchMedia("(pointer: coarse)").matches) {
+    // Dismissing the sheet rejects, which is not an error.
+    return navigator.share({ text, url }).catch(() => {});
+  }
+  flashConfirmation(button, await copyLink(hash));
+}
+
+/** Returns the URL to share for a fragment: its preview page if it has one, or else this page. */
+export function shareUrl(hash: string): string {
+  return new URL(previewPageName(hash) ?? `#${hash}`, location.href).href;
 }
 
 /** Draws a command that is copied when clicked. */

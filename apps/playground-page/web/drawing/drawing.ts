@@ -1,4 +1,5 @@
 import type { ClusterState } from "@leaderlab/cluster/state";
+import type { DiagramLabels } from "../../src/lessons/lesson.ts";
 import { type ClusterLayout, layOut } from "../../src/view/cluster-layout.ts";
 import {
   actsAsLeader,
@@ -8,18 +9,19 @@ import {
   selectVisibleNodes,
   viewNodes,
 } from "../../src/view/node-view.ts";
-import { buttonAttributes } from "../dom/button-attributes.ts";
 import { make, type PageChild, render } from "../dom/elements.ts";
 import { boxHeight, drawBox } from "./draw-box.ts";
 import { drawEtcdLink } from "./etcd-link.ts";
 import { drawKey, type LeaseView } from "./key-drawing.ts";
-import type { Point } from "./link-icons.ts";
 import { drawMembers, drawMembersHeading } from "./member-drawing.ts";
 import { drawMoney, type MoneyOptions } from "./money-drawing.ts";
+import { drawProcess, keyShape } from "./process-box.ts";
 
 /** Options for `drawCluster`. */
 export interface DrawingOptions extends LeaseView, MoneyOptions {
   readonly selected: string | undefined;
+  /** A lesson's own names for parts of the diagram. */
+  readonly labels?: DiagramLabels | undefined;
   readonly isCompact: boolean;
   readonly canAct: boolean;
   onSelect(node: string): void;
@@ -69,19 +71,23 @@ export function drawCluster(
     svg,
     drawHatchPattern(),
     members && make("rect", { ...members.background, rx: 10, class: "etcd-ground" }),
-    ...drawHeadings(layout, state, isNarrow),
+    ...drawHeadings(layout, state, options),
     money?.element,
     make("g", {}, ...(hasPayer ? drawPayments(state, nodes, layout, rowY) : [])),
     !isNarrow &&
       make(
         "g",
         { class: state.outage && "no-service" },
-        ...drawClientPath(state, nodes, layout, rowY),
+        ...drawClientPath(state, nodes, layout, rowY, options),
       ),
     ...nodes.flatMap((node, index) => [
-      drawEtcdLink(node, state, layout, rowY(index), options),
-      drawNode(node, layout, rowY(index), options),
-      drawKey(node, state, { ...keys, y: rowY(index) }, options),
+      hasElection(state) && drawEtcdLink(node, state, layout, rowY(index), options),
+      drawProcess(
+        { ...node, note: describeNode(node.name, state, options) },
+        { x: layout.nodeX, y: rowY(index), width: layout.nodeWidth, height: rowHeight },
+        options,
+      ),
+      hasElection(state) && drawKey(node, state, { ...keys, y: rowY(index) }, options),
     ]),
     ...(members === undefined ? [] : drawMembers(state, members, options)),
     hiddenCount > 0 &&
@@ -90,6 +96,13 @@ export function drawCluster(
         { x: layout.nodeX, y: layout.moreY, class: "quiet" },
         describeOthers(allNodes.filter((node) => !nodes.includes(node))),
       ),
+  );
+}
+
+/** A node that serves without ever having campaigned runs with leader election turned off. */
+function hasElection({ isStandalone, nodes }: DisplayedState): boolean {
+  return (
+    !isStandalone && !nodes.some(({ state, lease }) => state === "SERVER_ACTIVE" && lease === null)
   );
 }
 
@@ -115,29 +128,33 @@ export function drawHatchPattern(): Element {
 
 function drawHeadings(
   layout: ClusterLayout,
-  state: ClusterState,
-  isNarrow: boolean,
+  state: DisplayedState,
+  { isNarrow, labels }: DrawingOptions,
 ): readonly PageChild[] {
   const heading = (x: number, text: string, anchor = "middle") =>
     make("text", { x, y: 18, "text-anchor": anchor, class: "quiet" }, text);
   if (isNarrow)
-    return [heading(2, "nodes", "start"), heading(layout.keyX, "keys in etcd", "start")];
+    return [
+      heading(2, "Nodes", "start"),
+      hasElection(state) && heading(layout.keyX, "Keys in etcd", "start"),
+    ];
   const { appsWidth, proxyX, proxyWidth, nodeX, nodeWidth, keyX, keyWidth, members } = layout;
   return [
-    heading(7 + appsWidth / 2, "clients"),
-    state.proxyTarget !== undefined && heading(proxyX + proxyWidth / 2 - 1, "proxy"),
-    heading(nodeX + nodeWidth / 2, "Lightning nodes, one shared wallet"),
+    heading(7 + appsWidth / 2, "Clients"),
+    state.proxyTarget !== undefined && heading(proxyX + proxyWidth / 2 - 1, "Proxy"),
+    heading(nodeX + nodeWidth / 2, labels?.nodes ?? "lnd nodes sharing one wallet"),
     ...(members === undefined
       ? [
-          heading(
-            keyX + keyWidth / 2,
-            state.isEtcdRunning ? "etcd: keys in order, first leads" : "etcd is down",
-          ),
+          hasElection(state) &&
+            heading(
+              keyX + keyWidth / 2,
+              state.isEtcdRunning ? "etcd: the oldest key wins" : "etcd is down",
+            ),
         ]
       : [
           drawMembersHeading({ x: 612, y: 18 }),
           make("path", { d: keyShape({ x: keyX + 16, y: 13 }, 0.6), class: "key-sign" }),
-          heading(keyX + 46, "keys in order: first leads", "start"),
+          heading(keyX + 46, "The oldest key wins", "start"),
         ]),
   ];
 }
@@ -184,6 +201,7 @@ function drawClientPath(
   nodes: readonly NodeView[],
   layout: ClusterLayout,
   rowY: (index: number) => number,
+  { labels, isGuessing }: DrawingOptions,
 ): readonly PageChild[] {
   const { nodeX, rowHeight, appsWidth, proxyX, proxyWidth } = layout;
   const appsEnd = 8 + appsWidth;
@@ -191,7 +209,11 @@ function drawClientPath(
   const middle = isAbovePeers ? rowY(0) + rowHeight / 2 : verticalCentre(layout);
   const hasProxy = state.proxyTarget !== undefined;
   const serving = nodes.filter(actsAsLeader);
-  const targets = hasProxy ? [state.proxyTarget] : (state.ready ?? serving.map(({ name }) => name));
+  const hidesRouting = isGuessing && labels?.showsProbe === true;
+  const ready = hidesRouting
+    ? []
+    : (state.ready ?? (labels?.showsProbe ? [] : serving.map(({ name }) => name)));
+  const targets = hasProxy ? [state.proxyTarget] : ready;
   const startX = hasProxy ? proxyX + proxyWidth : appsEnd;
   const lines = nodes
     .map((node, index) => ({ isUsed: targets.includes(node.name), y: rowY(index) + rowHeight / 2 }))
@@ -212,7 +234,7 @@ function drawClientPath(
   const box = (x: number, width: number, title: string, text: string) =>
     drawBox({ x, y: middle - boxHeight / 2 }, width, [title, text]);
   const hasTarget = targets.some((name) => name !== null && name !== undefined);
-  const appsCaption = hasTarget ? "find a node" : "find nobody";
+  const appsCaption = hidesRouting ? "?" : hasTarget ? "connected" : "no backend";
   return [
     ...lines,
     hasProxy && make("path", { d: `M${appsEnd} ${middle}H${proxyX - 16}`, class: "way used" }),
@@ -220,87 +242,28 @@ function drawClientPath(
     make(
       "g",
       { class: "apps" },
-      box(8, appsWidth, "apps", state.outage ? "no invoice" : appsCaption),
+      box(8, appsWidth, labels?.clients ?? "apps", state.outage ? "errors" : appsCaption),
     ),
     hasProxy &&
       box(
         proxyX,
         proxyWidth,
         "one address",
-        state.proxyTarget === null ? "leads nowhere" : `to ${state.proxyTarget}`,
+        state.proxyTarget === null ? "no backend" : `to ${state.proxyTarget}`,
       ),
   ];
 }
 
-function drawNode(
-  node: NodeView,
-  layout: ClusterLayout,
-  y: number,
+/** Returns the line below a node's caption: the lesson's label, or else what the node reports. */
+function describeNode(
+  name: string,
+  state: ClusterState,
   options: DrawingOptions,
-): Element {
-  const { nodeX: x, nodeWidth: width, rowHeight: height } = layout;
-  const isSelected = node.name === options.selected;
-  return make(
-    "g",
-    {
-      ...buttonAttributes(() => options.onSelect(node.name)),
-      class: `node ${node.appearance}`,
-      "aria-pressed": String(isSelected),
-      "data-key": `node ${node.name}`,
-      "data-node": node.name,
-      "data-look": node.appearance,
-    },
-    isSelected &&
-      make("rect", {
-        x: x - 6,
-        y: y - 6,
-        width: width + 12,
-        height: height + 12,
-        rx: 15,
-        class: "chosen",
-      }),
-    make("rect", { x, y, width, height, rx: 10, class: "body" }),
-    make("text", { x: x + 22, y: y + height / 2 - 6, class: "name" }, node.name),
-    make("text", { x: x + 22, y: y + height / 2 + 19, class: "words" }, node.caption),
-    drawIcon(node, x + width - 48, y + height / 2),
-  );
-}
-
-/** Draws an icon next to the caption, so that no state is conveyed by colour alone. */
-function drawIcon({ appearance }: NodeView, x: number, y: number): Element | undefined {
-  const key = keyShape({ x, y });
-  switch (appearance) {
-    case "leads":
-    case "failing":
-      return make("path", { d: key, class: "sign" });
-    case "keyless":
-      return make("path", { d: `${key}M${x + 2} ${y + 15}L${x + 34} ${y - 15}`, class: "sign" });
-    case "starting":
-      return make("path", {
-        d: `M${x + 6} ${y - 9}l12 9l-12 9M${x + 20} ${y - 9}l12 9l-12 9`,
-        class: "sign",
-      });
-    case "frozen":
-      return make("path", {
-        d: `M${x + 12} ${y - 10}v20M${x + 24} ${y - 10}v20`,
-        class: "sign heavy",
-      });
-    case "dead":
-      return make("path", {
-        d: `M${x + 8} ${y - 10}l20 20M${x + 28} ${y - 10}l-20 20`,
-        class: "sign",
-      });
-    default:
-      return make(
-        "g",
-        { class: "dots" },
-        ...[8, 19, 30].map((dx) => make("circle", { cx: x + dx, cy: y, r: 3.6 })),
-      );
-  }
-}
-
-function keyShape({ x, y }: Point, size = 1): string {
-  const scaled = (units: number) => units * size;
-  const ring = `a${scaled(8)} ${scaled(8)} 0 1 0`;
-  return `M${x + scaled(2)} ${y}${ring} ${scaled(16)} 0${ring} ${-scaled(16)} 0M${x + scaled(18)} ${y}h${scaled(18)}v${scaled(7)}M${x + scaled(29)} ${y}v${scaled(6)}`;
+): string | undefined {
+  const { labels, isGuessing } = options;
+  const label = labels?.notes?.[name];
+  const walletState = state.nodes.find((node) => node.name === name)?.state;
+  if (label !== undefined || isGuessing || !walletState) return label;
+  if (!labels?.showsProbe) return walletState;
+  return `${walletState}, probe ${state.ready?.includes(name) ? "passes" : "fails"}`;
 }

@@ -37,7 +37,7 @@ export function drawEtcdLink(
       ? {
           ...buttonAttributes(() => onLink(link, node.isPartitioned)),
           class: "link",
-          "aria-label": `${node.isPartitioned ? "cut: heal" : "Cut"} the link between ${node.name} and ${node.member ?? "etcd"}`,
+          "aria-label": `${node.isPartitioned ? "partitioned: heal" : "Partition"} the link between ${node.name} and ${node.member ?? "etcd"}`,
           "data-key": `link ${link}`,
           "data-link": link,
         }
@@ -82,6 +82,6 @@ function drawLabel(
   { x, y }: Point,
 ): PageChild {
   const text = { x, y: y - 18, "text-anchor": "middle" };
-  if (isPartitioned) return make("text", { ...text, class: "bad small" }, "cut");
+  if (isPartitioned) return make("text", { ...text, class: "bad small" }, "partitioned");
   return showsMemberName && make("text", { ...text, class: "quiet small" }, member ?? "");
 }

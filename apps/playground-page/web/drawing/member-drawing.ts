@@ -1,11 +1,13 @@
 import type { ClusterState } from "@leaderlab/cluster/state";
 import { getFaultId } from "../../src/faults.ts";
+import type { StoreView } from "../../src/scene/scene.ts";
 import type { Box, MembersLayout } from "../../src/view/cluster-layout.ts";
 import { etcdStatus } from "../../src/view/etcd-status.ts";
 import { type MemberLink, viewMemberLinks } from "../../src/view/member-links.ts";
 import { type MemberView, viewMembers } from "../../src/view/member-view.ts";
 import { buttonAttributes } from "../dom/button-attributes.ts";
 import { make, type PageChild } from "../dom/elements.ts";
+import { fitText } from "./fit-text.ts";
 import { drawCross, drawScissors, type Point } from "./link-icons.ts";
 
 /** Options for `drawMembers`. */
@@ -55,7 +57,7 @@ export function drawMembersHeading({ x, y }: Point): Element {
     "g",
     {},
     drawCrown({ x, y: y - 14 }),
-    make("text", { x: x + 28, y, class: "quiet" }, "etcd's members: votes decide"),
+    make("text", { x: x + 28, y, class: "quiet" }, "etcd members"),
   );
 }
 
@@ -63,15 +65,16 @@ function drawCrown({ x, y }: Point): Element {
   return make("path", { d: `M${x} ${y + 3}l5 5l5-8l5 8l5-5v13h-20z`, class: "crown" });
 }
 
-function drawMember(
-  member: MemberView,
+/** Draws a member. The lower part of a tall box shows its copy of the data. */
+export function drawMember(
+  member: MemberView & Partial<Pick<StoreView, "values">>,
   { x, y, width, height }: Box,
   options: MemberDrawingOptions,
 ): Element {
-  const { name, appearance } = member;
-  const caption = options.isNarrow ? member.caption.replace(" etcd", "") : member.caption;
+  const { name, appearance, values = [] } = member;
+  const caption = options.isNarrow ? member.caption.replace("etcd l", "L") : member.caption;
   const isSelected = name === options.selected;
-  const middle = y + height / 2;
+  const middle = y + (height - 30 * values.length) / 2;
   const outline = { x: x - 6, y: y - 6, width: width + 12, height: height + 12, rx: 13 };
   const padding = options.isNarrow ? 10 : 16;
   return make(
@@ -80,18 +83,28 @@ function drawMember(
       ...buttonAttributes(() => options.onSelect(name)),
       class: `member ${appearance}`,
       "aria-pressed": String(isSelected),
-      "aria-label": describeMember(member, caption),
+      "aria-label": describeMember(member, [caption, ...values.map(({ text }) => text)].join(" ")),
       "data-key": `member ${name}`,
       "data-member": name,
       "data-look": appearance,
     },
     isSelected && make("rect", { ...outline, class: "chosen" }),
     make("rect", { x, y, width, height, rx: 8, class: "body" }),
-    make("text", { x: x + padding, y: middle - 5, class: "strong" }, name),
+    make("text", { x: x + padding, y: middle - 5, class: "name" }, fitText(name, (width - 50) / 9)),
     // Separate the two texts for screen readers.
     " ",
     make("text", { x: x + padding, y: middle + 16, class: "words" }, caption),
     drawMemberIcon(appearance, { x: x + width - (options.isNarrow ? 28 : 38), y: middle - 10 }),
+    ...values.map(({ text, isStale }, index) => {
+      const top = y + height - 30 * (values.length - index) - 4;
+      return make(
+        "g",
+        { class: isStale ? "value stale" : "value" },
+        " ",
+        make("rect", { x: x + 10, y: top, width: width - 20, height: 26, rx: 5 }),
+        make("text", { x: x + 17, y: top + 18 }, fitText(text, (width - 30) / 8.4)),
+      );
+    }),
   );
 }
 
@@ -108,7 +121,7 @@ function describeMember(
   const parts = [
     `${name} ${caption}${isIsolated ? ` from ${list(partitionedFrom)}` : ""}`,
     "member",
-    !isIsolated && partitionedFrom.length > 0 && `cut off from ${list(partitionedFrom)}`,
+    !isIsolated && partitionedFrom.length > 0 && `partitioned from ${list(partitionedFrom)}`,
     clientNodes.length > 0 && `used by ${list(clientNodes)}`,
   ];
   return parts.filter((part) => part !== false).join(", ");
@@ -141,7 +154,7 @@ function drawMemberIcon(
 }
 
 /** The SVG path of a link, and its midpoint. */
-interface LinkPath {
+export interface LinkPath {
   readonly d: string;
   readonly middle: Point;
 }
@@ -164,14 +177,15 @@ function pathBetween(from: Box, to: Box, areAdjacent: boolean): LinkPath {
   return { d: `M${ax} ${ay}L${bx} ${by}`, middle: { x: (ax + bx) / 2, y: (ay + by) / 2 } };
 }
 
-function drawMemberLink(
+/** Draws the link between two members, as a button that partitions or heals it. */
+export function drawMemberLink(
   { name, ends, appearance, fault }: MemberLink,
   { d, middle }: LinkPath,
   { canAct, onLink }: MemberDrawingOptions,
 ): Element {
   const isPartitioned = appearance === "cut";
   const toggle = () => onLink((fault && getFaultId(fault)) ?? name, isPartitioned);
-  const caption = `${isPartitioned ? "cut: heal" : "Cut"} the link between ${ends.join(" and ")}`;
+  const caption = `${isPartitioned ? "Heal" : "Partition"} the link between ${ends.join(" and ")}`;
   return make(
     "g",
     canAct

@@ -1,6 +1,6 @@
 import { readTrialLink } from "../../src/incident/incident-input.ts";
 import type { SimulationClient } from "../../src/worker/simulation-client.ts";
-import { fileScreen } from "../runs/run-screen.ts";
+import { FileScreen } from "../runs/file-screen.ts";
 import type { PlayerView } from "../screens/player-view.ts";
 import type { Screen } from "../screens/screen.ts";
 
@@ -23,7 +23,7 @@ export function trialScreen(
     link: hash.slice(1),
     async open(abortSignal) {
       const { text, worstMomentMs } = await simulation.request("trial", { link });
-      recording = fileScreen(view, new File([text], name), simulation);
+      recording = new FileScreen(view, new File([text], name), simulation);
       await recording.open(abortSignal);
       view.player.seek(worstMomentMs);
     },

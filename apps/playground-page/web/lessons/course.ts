@@ -1,19 +1,15 @@
 import { parseSpan } from "@leaderlab/cluster/scenarios";
+import { basicsLesson, resolveLessonName } from "../../src/course/curriculum.ts";
+import { openingLesson } from "../../src/course/opening-lesson.ts";
 import type { CustomSettings } from "../../src/lessons/custom-settings.ts";
 import type { Lesson } from "../../src/lessons/lesson.ts";
-import { openingLesson } from "../../src/lessons/opening-lesson.ts";
+import { explainRun } from "../../src/lessons/moments.ts";
 import type { QuestionRun } from "../../src/lessons/prompt.ts";
 import type { SimulationClient } from "../../src/worker/simulation-client.ts";
 import type { LessonResult } from "../../src/worker/worker-messages.ts";
 import { LessonProgress } from "./lesson-progress.ts";
 
 const loadTimeoutMs = 60_000;
-
-/** The chapter titles, in order. */
-export const chapterTitles: Readonly<Record<Lesson["chapter"], string>> = {
-  clusters: "Clusters",
-  probes: "Probes and proxies",
-};
 
 /** The contents of lessons.json, which `npm run site` writes. */
 interface LessonsFile {
@@ -49,12 +45,9 @@ export class Course {
       const signal = AbortSignal.any([abortSignal, AbortSignal.timeout(loadTimeoutMs)]);
       const file = (await (await fetch("lessons.json", { signal })).json()) as LessonsFile;
       this.lessons = file.lessons;
-      const openingLessonRun = this.#withTimes(
-        this.lessonNamed(openingLesson),
-        {},
-        file.openingRun,
-      );
-      this.#firstRuns.set(openingLesson, openingLessonRun);
+      const opening = this.lessonNamed(openingLesson);
+      const run = this.#withTimes(opening, {}, file.openingRun);
+      this.#firstRuns.set(openingLesson, withExplanation(opening, run));
       // Ignore errors here. If the worker fails to load, the first run reports it.
       for (const recording of file.recordings)
         this.#simulation.request("recording", recording).catch(() => {});
@@ -65,30 +58,41 @@ export class Course {
 
   /** Returns a lesson by name. Throws if there is none. */
   lessonNamed(name: string): Lesson {
-    const match = this.lessons.find(({ lesson }) => lesson === name);
+    const match = this.lessons.find(({ lesson }) => lesson === resolveLessonName(name));
     if (match === undefined) throw new Error(`There is no lesson “${name}”.`);
     return match;
   }
 
-  /** Returns a lesson's number within its chapter. */
-  indexInChapter(lesson: Lesson): number {
-    return this.lessons.filter(({ chapter }) => chapter === lesson.chapter).indexOf(lesson) + 1;
+  /** Returns the title of a lesson, including lesson 0. */
+  titleOf(name: string): string {
+    return name === basicsLesson.lesson ? basicsLesson.title : this.lessonNamed(name).title;
+  }
+
+  /** Returns the lessons of a topic, in order. */
+  lessonsOn(topic: string): readonly Lesson[] {
+    return this.lessons.filter((lesson) => lesson.topic === topic);
   }
 
   /** Returns the run that answers the lesson's question. */
   async firstRun(lesson: Lesson): Promise<LessonRun> {
     const run =
-      this.#firstRuns.get(lesson.lesson) ?? (await this.run(lesson, {}, { conf: "", probe: "" }));
+      this.#firstRuns.get(lesson.lesson) ??
+      withExplanation(lesson, await this.run(lesson, {}, { conf: "", probe: "" }));
     this.#firstRuns.set(lesson.lesson, run);
     return run;
   }
 
   /** Runs a lesson with the reader's choices. */
   async run(lesson: Lesson, chosen: TaskChoices, custom: CustomSettings): Promise<LessonRun> {
-    const result = await this.#simulation.request("lessonRun", { lesson, chosen, custom, seed: 1 });
+    const result = await this.#simulation.request("lessonRun", {
+      lesson,
+      chosen,
+      custom,
+      seed: lesson.seed,
+    });
     const [problem] = result.problems;
     if (problem !== undefined)
-      throw new Error(`The incident did not play out with these settings (${problem}).`);
+      throw new Error(`The scenario failed with these settings (${problem}).`);
     return this.#withTimes(lesson, chosen, result);
   }
 
@@ -96,6 +100,20 @@ export class Course {
     // A fix may prevent the event at which the question was asked.
     const stopMs = result.stop?.atMs ?? this.#firstRuns.get(lesson.lesson)?.stopMs ?? 0;
     const ttlMs = parseSpan(String(chosen["ttl"] ?? lesson.scenario.ttl)) ?? 0;
-    return { ...result, stopMs, ttlMs };
+    // The notes describe the original settings, which a rerun may have changed.
+    const labels = { ...lesson.labels, ...(Object.keys(chosen).length > 0 && { notes: {} }) };
+    return { ...result, stopMs, ttlMs, labels };
   }
+}
+
+/**
+ * Adds the numbered moments, and ends the run soon after the last one. A run whose answer is a time
+ * keeps its length, because the end of the timeline would give the answer away.
+ */
+function withExplanation(lesson: Lesson, run: LessonRun): LessonRun {
+  const explanation = explainRun(lesson, run.events, run.stopMs);
+  const lastMs = explanation.moments.at(-1)?.atMs;
+  if (lastMs === undefined || "mark" in lesson.question) return { ...run, explanation };
+  const nowMs = Math.min(run.nowMs, lastMs + Math.max(2500, 0.15 * (lastMs - run.stopMs)));
+  return { ...run, explanation, nowMs };
 }

@@ -1,4 +1,5 @@
-import { openingLesson } from "../../src/lessons/opening-lesson.ts";
+import { openingLesson } from "../../src/course/opening-lesson.ts";
+import { sitePreview } from "../../src/course/share-pages.ts";
 import { type GuessValue, getPrompt, isCorrectGuess } from "../../src/lessons/prompt.ts";
 import { make, part, render, setText } from "../dom/elements.ts";
 import type { Screen } from "../screens/screen.ts";
@@ -43,7 +44,7 @@ export class IntroScreen implements Screen {
   }
 
   draw(): void {
-    document.title = "leaderlab";
+    document.title = `${sitePreview.title} · leaderlab`;
   }
 
   /** Also receives button clicks, which boot.ts turns into key presses. */
@@ -71,7 +72,7 @@ export class IntroScreen implements Screen {
     const seconds = Number(this.#guess) / 1000;
     const verdict = isCorrect
       ? "You were right."
-      : `You said ${seconds < 1 ? "under one" : seconds}.`;
+      : `You guessed ${seconds < 1 ? "under one" : seconds}.`;
     const answer = `For ${Math.round(this.#answerMs / 1000)} seconds.`;
     render(
       part("intro-heading"),

@@ -1,14 +1,41 @@
+import { coreQuestions, resolveLessonName, type Score } from "../../src/course/curriculum.ts";
+import { openingLesson } from "../../src/course/opening-lesson.ts";
+
+const firstGuessesKey = "leaderlab-first-guesses";
 const solvedKey = "leaderlab-solved-lessons";
 const missedKey = "leaderlab-missed-lessons";
 const weekMs = 7 * 86_400_000;
 
-/** Tracks solved lessons and wrong guesses in localStorage. Nothing leaves the browser. */
+/** Tracks guesses and solved lessons in localStorage. Nothing leaves the browser. */
 export class LessonProgress {
   /** A fallback for values that localStorage rejected. It lasts until the page closes. */
   readonly #fallback = new Map<string, readonly unknown[]>();
 
   get solved(): ReadonlySet<string> {
-    return new Set(this.#read(solvedKey).filter((name) => typeof name === "string"));
+    return new Set(
+      this.#read(solvedKey)
+        .filter((name) => typeof name === "string")
+        .map(resolveLessonName),
+    );
+  }
+
+  /** Whether the first guess in each lesson was correct. It is null if the reader skipped it. */
+  get firstGuesses(): ReadonlyMap<string, boolean | null> {
+    const isEntry = (entry: unknown): entry is [string, boolean | null] =>
+      Array.isArray(entry) && typeof entry[0] === "string";
+    return new Map(this.#read(firstGuessesKey).filter(isEntry));
+  }
+
+  /** The lessons whose verdict the reader has seen. */
+  get finished(): ReadonlySet<string> {
+    return new Set([...this.firstGuesses.keys(), ...this.solved]);
+  }
+
+  /** The score on the core path, or undefined until all of its questions are finished. */
+  get score(): Score | undefined {
+    const { finished, firstGuesses } = this;
+    if (!coreQuestions.every(({ lesson }) => finished.has(lesson))) return undefined;
+    return coreQuestions.map(({ lesson }) => firstGuesses.get(lesson) === true);
   }
 
   /**
@@ -21,8 +48,16 @@ export class LessonProgress {
     return new Set(dueEntries.map(([name]) => name));
   }
 
+  /** Whether the reader has done nothing beyond the opening question. */
   get isNewReader(): boolean {
-    return this.solved.size + this.due.size === 0;
+    const hasContinued = [...this.firstGuesses.keys()].some((name) => name !== openingLesson);
+    return !hasContinued && this.solved.size + this.due.size === 0;
+  }
+
+  /** Records that the reader has seen a lesson's verdict. Only the first guess counts. */
+  markFinished(name: string, isCorrect: boolean | null = null): void {
+    const { firstGuesses } = this;
+    if (!firstGuesses.has(name)) this.#write(firstGuessesKey, [...firstGuesses, [name, isCorrect]]);
   }
 
   markSolved(name: string): void {
@@ -34,6 +69,7 @@ export class LessonProgress {
    * review, because repeating an answer that was just shown proves nothing.
    */
   markGuessed(name: string, isCorrect: boolean): void {
+    this.markFinished(name, isCorrect);
     const missedLessons = this.#missedLessons;
     if (!isCorrect) missedLessons.set(name, unixNow());
     else if (this.due.has(name)) missedLessons.delete(name);

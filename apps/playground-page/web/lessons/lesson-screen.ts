@@ -1,7 +1,9 @@
+import { corePath, resolveLessonName, topics } from "../../src/course/curriculum.ts";
 import type { GuessValue, QuestionWithRun } from "../../src/lessons/prompt.ts";
+import { ClientCast } from "../../src/scene/client-cast.ts";
 import { make } from "../dom/elements.ts";
 import type { PlayerView } from "../screens/player-view.ts";
-import { type Course, chapterTitles } from "./course.ts";
+import type { Course } from "./course.ts";
 import { LessonSession } from "./lesson-session.ts";
 import { lessonStep } from "./lesson-steps.ts";
 import { StepScreen } from "./step-screen.ts";
@@ -24,7 +26,7 @@ export class LessonScreen extends StepScreen<LessonSession> {
 
   constructor(view: PlayerView, course: Course, options: LessonOptions) {
     super(view);
-    this.link = `lesson=${options.name}`;
+    this.link = `lesson=${resolveLessonName(options.name)}`;
     this.#course = course;
     this.#options = options;
   }
@@ -42,7 +44,8 @@ export class LessonScreen extends StepScreen<LessonSession> {
     const session = new LessonSession(lesson, this.view.player, this.#course);
     this.session = session;
     document.title = `${lesson.title} · leaderlab`;
-    session.player.showPlaceholder(lesson.scenario);
+    if (lesson.scenario.startsNodes) session.player.showPlaceholder(lesson.scenario);
+    else session.player.setCast(new ClientCast([], []));
     session.begin(await this.#course.firstRun(lesson));
     if (answered === undefined) return;
     session.setGuess(answered.guess);
@@ -52,7 +55,10 @@ export class LessonScreen extends StepScreen<LessonSession> {
   protected readonly step = lessonStep;
 
   protected header({ lesson, phase }: LessonSession): Element {
-    const breadcrumb = `${chapterTitles[lesson.chapter]}, lesson ${this.#course.indexInChapter(lesson)}`;
+    const siblings = this.#course.lessonsOn(lesson.topic);
+    const breadcrumb = corePath.includes(lesson.lesson)
+      ? `Core path, question ${corePath.indexOf(lesson.lesson)} of ${corePath.length - 1}`
+      : `${topics[lesson.topic].title}, ${siblings.indexOf(lesson) + 1} of ${siblings.length}`;
     return make(
       "div",
       { class: "step-header" },

@@ -67,8 +67,9 @@ export class LessonSession extends QuestionSession {
 
   protected override finish(): void {
     const { progress } = this.course;
-    if (this.phase === "watch" && this.guess !== undefined) {
-      progress.markGuessed(this.lesson.lesson, this.isCorrect);
+    if (this.phase === "watch") {
+      if (this.guess === undefined) progress.markFinished(this.lesson.lesson);
+      else progress.markGuessed(this.lesson.lesson, this.isCorrect);
     }
     super.finish();
     if (this.phase !== "rerun" || this.isComputing) return;

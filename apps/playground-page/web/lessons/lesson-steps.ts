@@ -1,12 +1,15 @@
 import { lndStates } from "@leaderlab/check/judge";
+import { corePath, nextOnPath } from "../../src/course/curriculum.ts";
+import { previewPageName } from "../../src/course/share-pages.ts";
 import { readText } from "../../src/lessons/lesson-text.ts";
+import { shareLink } from "../dom/copy-link.ts";
 import { make, type PageChild } from "../dom/elements.ts";
 import type { LessonSession } from "./lesson-session.ts";
 import { questionStep } from "./question-steps.ts";
 import { drawSmallLanes } from "./small-lanes.ts";
-import { type LessonStep, stepLayout } from "./step.ts";
+import { type LessonStep, type StepButton, stepLayout } from "./step.ts";
 import { drawChanges, drawCustomSettings, drawGoals } from "./task-form.ts";
-import { drawText } from "./text-view.ts";
+import { drawMoments, drawText } from "./text-view.ts";
 
 /** Returns the current step of a lesson. */
 export function lessonStep(session: LessonSession): LessonStep {
@@ -24,18 +27,73 @@ export function lessonStep(session: LessonSession): LessonStep {
     };
   }
   const { before, sections } = readText(lesson.text);
-  const why = drawText(sections[0]?.blocks ?? [], session);
-  const repairButton = { caption: "Now repair it", onClick: () => session.goTo("repair") };
-  if (phase === "why") return { heading: ["Why?"], body: why, next: repairButton };
-  return questionStep(session, {
+  const why = [
+    make(
+      "div",
+      { class: "takeaway" },
+      make("p", { class: "idea" }, lesson.idea),
+      session.run?.explanation?.sum && make("p", { class: "sum" }, session.run.explanation.sum),
+    ),
+    ...drawText(sections.find(({ title }) => title === "Why")?.blocks ?? []),
+  ];
+  const fixButton = { caption: "Now fix it", onClick: () => session.goTo("repair") };
+  // On the core path the fix is optional, which keeps the path to ten minutes.
+  const isOnPath = corePath.includes(lesson.lesson);
+  const buttons = isOnPath
+    ? { next: nextLessonButton(session), third: fixButton }
+    : { next: fixButton, third: shareButton(session) };
+  if (phase === "why")
+    return { heading: ["Why?"], body: [drawMoments(session), why[0]], ...buttons };
+  const isStrip = stepLayout() === "strip";
+  const step = questionStep(session, {
     before: drawText(before),
     lanes,
-    why: [...why, drawProbe(session)],
-    nextButton:
-      stepLayout() === "strip"
-        ? { caption: "Why?", onClick: () => session.goTo("why") }
-        : repairButton,
+    why: [...why, drawProbe(session), drawEvidence(session)],
+    nextButton: isStrip ? { caption: "Why?", onClick: () => session.goTo("why") } : buttons.next,
   });
+  return phase === "reveal" && !isStrip ? { ...step, third: buttons.third } : step;
+}
+
+/** Leads along the core path and then to the score, or else through the lesson's topic. */
+function nextLessonButton({ lesson, course }: LessonSession): StepButton {
+  const isOnPath = corePath.includes(lesson.lesson);
+  const siblings = course.lessonsOn(lesson.topic);
+  const next = isOnPath
+    ? nextOnPath(course.progress.finished, lesson.lesson)
+    : siblings[siblings.indexOf(lesson) + 1]?.lesson;
+  if (next === undefined) {
+    return {
+      caption: isOnPath ? "See your score" : "All lessons",
+      onClick: () => location.assign("#lessons"),
+    };
+  }
+  return {
+    caption: `Next lesson: ${course.titleOf(next)}`,
+    onClick: () => location.assign(`#lesson=${next}`),
+  };
+}
+
+/** Returns the button that shares a lesson's result, if that has a preview of its own. */
+function shareButton({ lesson }: LessonSession): StepButton | undefined {
+  const hash = `result=${lesson.lesson}`;
+  if (previewPageName(hash) === undefined) return undefined;
+  return {
+    caption: "Share this result",
+    onClick: (event) => void shareLink(hash, lesson.idea, event?.target as Element),
+  };
+}
+
+function drawEvidence({ lesson }: LessonSession): PageChild {
+  const { evidence, text } = lesson;
+  if (evidence === undefined) return undefined;
+  const steps = readText(text).sections.find(({ title }) => title === "Reproduce it");
+  return make(
+    "div",
+    { class: "takeaway" },
+    make("strong", {}, evidence.title),
+    make("p", {}, evidence.text),
+    steps && make("details", {}, make("summary", {}, steps.title), ...drawText(steps.blocks)),
+  );
 }
 
 function repairStep(session: LessonSession, lanes: PageChild): LessonStep {
@@ -65,34 +123,26 @@ function repairStep(session: LessonSession, lanes: PageChild): LessonStep {
   };
 }
 
-/**
- * Returns the final step. The lesson's takeaway (`idea`), advice and commands appear only here,
- * because they would give away the solution.
- */
+/** Returns the final step. Advice and commands appear only here, because they give away the fix. */
 function solvedStep(session: LessonSession, lanes: PageChild): LessonStep {
-  const { lesson, course, displayedRun } = session;
-  const nextLesson = course.lessons[course.lessons.indexOf(lesson) + 1];
+  const { lesson, displayedRun } = session;
   const layout = stepLayout();
-  const advice = layout === "strip" ? [] : readText(lesson.text).sections.slice(1);
-  const allLessonsButton = { caption: "All lessons", onClick: () => location.assign("#lessons") };
+  const { sections } = readText(lesson.text);
+  const advice = layout === "strip" ? [] : sections.filter(({ title }) => title !== "Why");
+  const { cost } = lesson.task;
   return {
     heading: [make("strong", { class: "right", "data-part": "solved" }, "Solved.")],
     body: [
       lanes,
-      make("p", { class: "idea" }, lesson.idea),
       drawGoals(displayedRun?.pass ?? []),
+      cost && make("p", { class: "problem cost" }, make("strong", {}, "Trade-off: "), cost),
+      make("div", { class: "takeaway" }, make("p", { class: "idea" }, lesson.idea)),
       ...advice.flatMap(({ title, blocks }) => [
         make(layout === "phone" ? "h2" : "h3", { class: "section" }, title),
         ...drawText(blocks),
       ]),
     ],
-    next:
-      nextLesson === undefined
-        ? allLessonsButton
-        : {
-            caption: `Next lesson: ${nextLesson.title}`,
-            onClick: () => location.assign(`#lesson=${nextLesson.lesson}`),
-          },
+    next: nextLessonButton(session),
     other: { caption: "Try other settings", onClick: () => session.goTo("repair") },
   };
 }

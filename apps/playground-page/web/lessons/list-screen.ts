@@ -1,87 +1,226 @@
+import {
+  basicsLesson,
+  corePath,
+  coreQuestions,
+  describeScore,
+  nextOnPath,
+  type Score,
+  topics,
+} from "../../src/course/curriculum.ts";
+import { glossary } from "../../src/course/glossary.ts";
 import type { Lesson } from "../../src/lessons/lesson.ts";
-import { make, part, render } from "../dom/elements.ts";
+import { make, type PageChild, part, render } from "../dom/elements.ts";
 import type { Screen } from "../screens/screen.ts";
-import { type Course, chapterTitles } from "./course.ts";
+import type { Course } from "./course.ts";
+import { drawScoreCard } from "./score-card.ts";
+import { stepLayout } from "./step.ts";
 
-/**
- * Lists all lessons by chapter. A solved lesson shows its takeaway (`idea`) instead of its title.
- */
-export function listScreen(course: Course): Screen {
+const minutesPerQuestion = 1.5;
+
+/** The course's home: the core path, the score and the topics. `friendsScore` comes from a link. */
+export function listScreen(course: Course, friendsScore?: Score): Screen {
+  let hasFocused = false;
   return {
     name: "Lessons",
     layout: "list",
     open: (abortSignal) => course.load(abortSignal),
-    draw: () => drawList(course),
+    draw: () => {
+      if (course.lessons.length === 0) return;
+      drawCourse(course, friendsScore);
+      if (!hasFocused) document.querySelector<HTMLElement>("[data-part=score]")?.focus();
+      hasFocused = true;
+    },
     press: (key) => document.querySelector<HTMLElement>(`.course [data-press="${key}"]`)?.click(),
   };
 }
 
-function drawList(course: Course): void {
-  const { solved, due } = course.progress;
-  const { lessons } = course;
-  const next = lessons.find(({ lesson }) => !solved.has(lesson));
-  const drawLesson = (entry: Lesson) => {
-    // Hide the idea if it would answer a question that is due for review.
-    const showsIdea = solved.has(entry.lesson) && !due.has(entry.lesson);
-    const link = make(
-      "a",
-      {
-        href: `#lesson=${entry.lesson}`,
-        "data-lesson": entry.lesson,
-        class: showsIdea && "earned",
-      },
-      make("span", { class: "quiet" }, String(course.indexInChapter(entry))),
-      make("strong", {}, showsIdea ? entry.idea : entry.title),
-      solved.has(entry.lesson) &&
-        make("span", { class: "tick", role: "img", "aria-label": "solved" }, "✓"),
-    );
-    return make("li", {}, link);
-  };
-  const drawSection = (title: string, sectionLessons: readonly Lesson[], note?: string) =>
-    sectionLessons.length > 0 &&
-    make(
-      "section",
-      { "aria-label": title },
-      make("h2", {}, title),
-      note && make("p", { class: "quiet" }, note),
-      make("ol", { class: "lesson-list" }, ...sectionLessons.map(drawLesson)),
-    );
-  const links = make(
-    "p",
-    { class: "ways" },
-    next &&
-      make(
-        "a",
-        { class: "next", href: `#lesson=${next.lesson}`, "data-press": "N" },
-        `Next lesson: ${next.title}`,
-      ),
-    make("a", { href: "#seed=1" }, "Break a cluster yourself"),
-    make("a", { href: "#cluster" }, "Try your own cluster"),
-  );
-  document.title = "Lessons · leaderlab";
+function drawCourse(course: Course, friendsScore: Score | undefined): void {
+  const { score, due, finished } = course.progress;
+  const next = nextOnPath(finished);
+  const dueLessons = course.lessons.filter(({ lesson }) => due.has(lesson));
+  document.title = "How clusters fail, in ten minutes · leaderlab";
   render(
     part("solo"),
     make(
       "div",
-      { class: "course" },
-      make("h1", {}, "Lessons"),
+      { class: score ? "course complete" : "course" },
+      drawHeader(course, next, friendsScore),
+      make(
+        "ol",
+        { class: "path", "aria-label": "Core path" },
+        ...corePath.map((name) => drawStop(course, name, next)),
+      ),
+      score && drawScoreCard(score),
+      make(
+        "div",
+        { class: "deeper" },
+        dueLessons.length > 0 &&
+          make(
+            "section",
+            { "aria-label": "Time to review" },
+            make(
+              "h2",
+              {},
+              "Time to review ",
+              make("small", { class: "quiet" }, "You missed these a week or more ago."),
+            ),
+            drawLessons(dueLessons, new Set()),
+          ),
+        make(
+          "h2",
+          {},
+          "Go deeper, by topic ",
+          make(
+            "small",
+            { class: "quiet" },
+            `${course.lessons.length} lessons, in any order. Each ends with a fix for you to find.`,
+          ),
+        ),
+        make(
+          "div",
+          { class: "topics" },
+          ...Object.entries(topics).map(([name, topic]) =>
+            drawTopic(topic, course.lessonsOn(name), finished),
+          ),
+        ),
+        drawFooter(),
+      ),
+    ),
+  );
+}
+
+function drawHeader(
+  course: Course,
+  next: string | undefined,
+  friendsScore: Score | undefined,
+): Element {
+  const { finished } = course.progress;
+  const doneCount = corePath.filter((name) => finished.has(name)).length;
+  const questionsLeft = coreQuestions.filter(({ lesson }) => !finished.has(lesson)).length;
+  const minutes =
+    Math.ceil(questionsLeft * minutesPerQuestion) + Number(next === basicsLesson.lesson);
+  return make(
+    "header",
+    {},
+    make(
+      "div",
+      {},
+      friendsScore &&
+        make(
+          "p",
+          { class: "takeaway friend" },
+          `A friend got ${describeScore(friendsScore)}. Your turn.`,
+        ),
+      make("h1", {}, "How clusters fail, in ten minutes"),
       make(
         "p",
         { class: "quiet" },
-        "Guess, watch what the cluster does, then repair it. Three minutes each.",
+        "The core path: seven short lessons. Guess what happens, then watch it play out in your browser.",
       ),
-      links,
-      drawSection(
-        "Again?",
-        lessons.filter(({ lesson }) => due.has(lesson)),
-        "You missed these a week or more ago.",
-      ),
-      ...Object.entries(chapterTitles).map(([name, title]) =>
-        drawSection(
-          title,
-          lessons.filter(({ chapter }) => chapter === name),
+    ),
+    next !== undefined &&
+      make(
+        "p",
+        { class: "ways" },
+        make(
+          "span",
+          { class: "quiet" },
+          make("strong", {}, `${doneCount} of ${corePath.length} done`),
+          ` about ${minutes} minutes left`,
+        ),
+        make(
+          "a",
+          { class: "next", href: `#lesson=${next}`, "data-press": "N" },
+          `${doneCount === 0 ? "Start" : "Continue"}: ${course.titleOf(next)}`,
         ),
       ),
+  );
+}
+
+function drawStop(course: Course, name: string, next: string | undefined): Element {
+  const { finished, firstGuesses } = course.progress;
+  const concept = coreQuestions.find(({ lesson }) => lesson === name)?.concept;
+  const isDone = finished.has(name);
+  const guess = firstGuesses.get(name);
+  const pending = name === next ? "Up next" : concept === undefined ? "About 1 min" : "About 90 s";
+  const status =
+    typeof guess === "boolean"
+      ? make(
+          "span",
+          { class: guess ? "right" : "wrong" },
+          guess ? "✓ You guessed right" : "✕ This one surprised you",
+        )
+      : make("span", { class: "quiet" }, isDone ? "Done" : pending);
+  return make(
+    "li",
+    { class: isDone && "done" },
+    make(
+      "a",
+      { href: `#lesson=${name}`, "aria-current": name === next && "step" },
+      make("span", { class: "quiet" }, concept ?? "The basics"),
+      make("strong", {}, course.titleOf(name)),
+      status,
+    ),
+  );
+}
+
+function drawTopic(
+  { title, summary }: { readonly title: string; readonly summary: string },
+  lessons: readonly Lesson[],
+  finished: ReadonlySet<string>,
+): Element {
+  const doneCount = lessons.filter(({ lesson }) => finished.has(lesson)).length;
+  return make(
+    "details",
+    { class: "topic", open: stepLayout() !== "phone" },
+    make(
+      "summary",
+      {},
+      make("h3", {}, title),
+      make("span", {}, `${doneCount} of ${lessons.length}`),
+      make("span", {}, summary),
+    ),
+    drawLessons(lessons, finished),
+  );
+}
+
+function drawLessons(lessons: readonly Lesson[], finished: ReadonlySet<string>): Element {
+  const items = lessons.map(({ lesson, title, evidence }) =>
+    make(
+      "li",
+      {},
+      make(
+        "a",
+        { href: `#lesson=${lesson}`, "data-lesson": lesson },
+        finished.has(lesson)
+          ? make("span", { class: "tick", role: "img", "aria-label": "done" }, "✓")
+          : make("span", { class: "quiet", "aria-hidden": "true" }, "○"),
+        make("span", {}, title, " ", evidence && make("small", {}, "seen on real lnd")),
+      ),
+    ),
+  );
+  return make("ul", { class: "lesson-list" }, ...items);
+}
+
+function drawFooter(): PageChild {
+  const entries = glossary.flatMap(({ name, definition }) => [
+    make("dt", {}, name),
+    make("dd", {}, definition),
+  ]);
+  return make(
+    "div",
+    {},
+    make(
+      "p",
+      { class: "ways" },
+      make("a", { href: "#seed=1" }, "Break a cluster yourself"),
+      make("a", { href: "#cluster" }, "Try your own cluster"),
+    ),
+    make(
+      "details",
+      { class: "glossary" },
+      make("summary", {}, "Glossary"),
+      make("dl", {}, ...entries),
     ),
   );
 }

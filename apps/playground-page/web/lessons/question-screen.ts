@@ -36,7 +36,7 @@ export function linkedQuestionScreen(
     const [problem] = questionTopics.has(question.topic)
       ? problems
       : [`ask must be one of ${[...questionTopics.keys()].join(", ")}`];
-    if (problem !== undefined) throw new Error(`The link was not understood: ${problem}.`);
+    if (problem !== undefined) throw new Error(`This link is invalid: ${problem}.`);
     const times = { stopMs, ttlMs: parseSpan(spec.scenario.ttl) ?? 0 };
     let isStarted = false;
     const result = await simulateUntilAnswered(question, times, async (untilMs) => {
@@ -85,11 +85,15 @@ export class QuestionScreen extends StepScreen<QuestionSession> {
     return questionStep(session, {
       before: drawText(before),
       lanes: drawSmallLanes(session),
-      why: why === undefined ? [this.#drawStory(session)] : drawText(why.blocks),
+      why:
+        why === undefined ? [!session.markers && this.#drawStory(session)] : drawText(why.blocks),
       nextButton:
         this.#runLink === undefined
           ? { caption: "Ask again", onClick: () => void this.open() }
-          : { caption: "Try it differently", onClick: () => location.assign(`#${this.#runLink}`) },
+          : {
+              caption: "Open in the simulator",
+              onClick: () => location.assign(`#${this.#runLink}`),
+            },
     });
   }
 

@@ -4,7 +4,9 @@ import {
   type QuestionPrompt,
   type QuestionRun,
 } from "../../src/lessons/prompt.ts";
+import { ClientCast } from "../../src/scene/client-cast.ts";
 import type { Player } from "../player/player.ts";
+import type { Marker } from "../timeline/markers.ts";
 import type { VisibleTime } from "../timeline/timeline-scale.ts";
 
 /**
@@ -14,7 +16,7 @@ import type { VisibleTime } from "../timeline/timeline-scale.ts";
 export type LessonPhase = "guess" | "watch" | "reveal" | "why" | "repair" | "rerun" | "solved";
 
 /** How long the part of the run after the question takes to play. */
-const watchMs = 8000;
+const watchMs = 6000;
 /** The longest time that can be guessed. */
 export const maxGuessMs = 3_600_000;
 
@@ -53,6 +55,24 @@ export class QuestionSession {
     return this.stopMs + this.guess;
   }
 
+  /**
+   * The numbered moments that playback has reached. Undefined if the displayed run has no
+   * explanation.
+   */
+  get markers(): readonly Marker[] | undefined {
+    const moments = this.displayedRun?.explanation?.moments;
+    if (moments === undefined) return undefined;
+    const { presentMs, cursorMs } = this.player;
+    const reached = this.phase === "guess" ? [] : moments.filter(({ atMs }) => atMs <= presentMs);
+    const current = reached.findLastIndex(({ atMs }) => atMs <= cursorMs);
+    return reached.map(({ atMs, title }, index) => ({
+      number: index + 1,
+      atMs,
+      title,
+      isCurrent: index === current,
+    }));
+  }
+
   /** Whether a click on the timeline sets the guess. */
   get isPickingTime(): boolean {
     return this.phase === "guess" && this.prompt.time !== undefined;
@@ -67,10 +87,14 @@ export class QuestionSession {
   /** The range from shortly before the incident to the end of the run. */
   get time(): VisibleTime {
     const { actions, knownMs } = this.player;
-    const toMs = Math.max(knownMs, this.stopMs + 5000);
+    const toMs = Math.max(knownMs, this.stopMs + 2500);
     const earliestMs = this.stopMs - 2 * (toMs - this.stopMs);
     const first = actions.find(({ event }) => event.atMs >= earliestMs);
-    const incidentStartMs = Math.min(this.stopMs, first?.event.atMs ?? this.stopMs);
+    const firstMomentMs = this.displayedRun?.explanation?.moments[0]?.atMs;
+    const incidentStartMs = Math.min(
+      this.stopMs,
+      firstMomentMs ?? first?.event.atMs ?? this.stopMs,
+    );
     return { fromMs: Math.max(0, incidentStartMs - 0.08 * (toMs - incidentStartMs)), toMs };
   }
 
@@ -123,7 +147,11 @@ export class QuestionSession {
   }
 
   protected finish(): void {
-    if (this.phase === "watch") this.goTo("reveal");
+    if (this.phase !== "watch") return;
+    this.goTo("reveal");
+    const { answer, explanation } = this.run ?? {};
+    const answerMs = typeof answer === "number" ? this.stopMs + answer : this.player.cursorMs;
+    this.player.seek(explanation?.verdictMs ?? answerMs);
   }
 
   protected show(run: QuestionRun): void {
@@ -134,7 +162,8 @@ export class QuestionSession {
       kind === "invoiceFailed" ? atMs < run.stopMs : atMs <= run.stopMs,
     );
     this.player.load(this.phase === "guess" ? pastEvents : run.events, run.nowMs, run.stopMs);
-    this.player.anchorAtPresent();
+    if (run.etcdTrace !== undefined) this.player.setCast(new ClientCast(run.events, run.etcdTrace));
+    this.player.anchorAt(run.stopMs);
   }
 
   protected playRest(durationMs = watchMs): void {

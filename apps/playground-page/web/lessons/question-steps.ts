@@ -4,6 +4,7 @@ import { formatDuration } from "../../src/view/format-time.ts";
 import { keyCap, make, type PageChild } from "../dom/elements.ts";
 import { maxGuessMs, type QuestionSession } from "./question-session.ts";
 import { type LessonStep, type StepButton, stepLayout } from "./step.ts";
+import { drawMoments } from "./text-view.ts";
 
 /** The content around a question. */
 export interface QuestionContent {
@@ -33,13 +34,13 @@ export function questionStep(
         caption: "See what happens",
         onClick: guess === undefined ? undefined : () => session.watch(guess),
       },
-      other: { caption: "Show me without a guess", onClick: () => session.watch(undefined) },
+      other: { caption: "Skip the guess", onClick: () => session.watch(undefined) },
     };
   }
   // In presentation mode, keep the content so that the layout below does not shift.
   const reminder = isStrip
     ? [...before, choices]
-    : [make("p", { class: "quiet" }, prompt.ask), lanes];
+    : [make("p", { class: "quiet" }, prompt.ask), lanes, drawMoments(session)];
   if (phase === "watch") {
     return {
       heading: [guess === undefined ? "Watch what happens." : describeGuess(session)],
@@ -59,14 +60,16 @@ export function questionStep(
     heading: drawVerdict(session),
     body: isStrip ? reminder : [...reminder, ...why],
     next: nextButton,
-    other: { caption: "Watch it again", onClick: () => session.watch(guess) },
+    other: { caption: "Watch again", onClick: () => session.watch(guess) },
   };
 }
 
 function describeGuess({ guess = "", prompt }: QuestionSession): string {
   if (typeof guess === "string" && stepLayout() === "strip")
-    return `You said ${prompt.choices.indexOf(guess) + 1}.`;
-  return typeof guess === "number" ? `You said ${formatSeconds(guess)}.` : `You said “${guess}”.`;
+    return `You guessed answer ${prompt.choices.indexOf(guess) + 1}.`;
+  return typeof guess === "number"
+    ? `You guessed ${formatSeconds(guess)}.`
+    : `You guessed “${guess}”.`;
 }
 
 function drawVerdict(session: QuestionSession): readonly PageChild[] {

@@ -1,69 +1,77 @@
-import type { ClusterState } from "@leaderlab/cluster/state";
+import type { ProcessView, StoreView } from "../../src/scene/scene.ts";
 import { viewMembers } from "../../src/view/member-view.ts";
-import { type NodeAppearance, type NodeView, viewNodes } from "../../src/view/node-view.ts";
+import { type NodeAppearance, viewNodes } from "../../src/view/node-view.ts";
 import { make } from "../dom/elements.ts";
+import type { Player } from "../player/player.ts";
 
-const maxNodes = 3;
+const maxProcesses = 3;
 const keyIcon = "M10 8a4 4 0 1 0 0 .1M10 8h12v4M17 8v3";
 const dotsIcon = "M7 8h.5M14 8h.5M21 8h.5";
 
-const nodeStyles: Readonly<
+/** Each appearance's icon, and its short caption for an lnd node. */
+const styles: Readonly<
   Record<NodeAppearance, { readonly caption: string; readonly icon: string }>
 > = {
-  leads: { caption: "leads", icon: keyIcon },
-  failing: { caption: "invoices fail", icon: keyIcon },
-  keyless: { caption: "leads, no key", icon: `${keyIcon}M5 15L19 1` },
-  starting: { caption: "takes over", icon: "M8 3l6 5-6 5M16 3l6 5-6 5" },
-  waits: { caption: "waits", icon: dotsIcon },
-  stranded: { caption: "has no key", icon: dotsIcon },
-  runs: { caption: "starts", icon: dotsIcon },
-  frozen: { caption: "frozen", icon: "M14 2v12M21 2v12" },
-  dead: { caption: "down", icon: "M10 2l12 12M22 2L10 14" },
+  leads: { caption: "Leader", icon: keyIcon },
+  failing: { caption: "Leader, failing", icon: keyIcon },
+  keyless: { caption: "Leader, no key", icon: `${keyIcon}M5 15L19 1` },
+  starting: { caption: "Taking over", icon: "M8 3l6 5-6 5M16 3l6 5-6 5" },
+  waits: { caption: "Standby", icon: dotsIcon },
+  stranded: { caption: "Standby, no key", icon: "M20 2v7M20 14v.5" },
+  runs: { caption: "Starting", icon: dotsIcon },
+  frozen: { caption: "Frozen", icon: "M14 2v12M21 2v12" },
+  dead: { caption: "Down", icon: "M10 2l12 12M22 2L10 14" },
 };
 
-/** Draws the cluster for phones: a row of nodes, and a row of etcd members if there are several. */
-export function drawSmallCluster(state: ClusterState): Element {
-  const nodes = viewNodes(state);
-  const members = viewMembers(state).map(({ name, appearance, partitionedFrom }) => {
-    const caption = {
-      leads: "leads",
-      follows: "follows",
-      votes: "votes",
-      cut: partitionedFrom.length > 0 ? "cut off" : "minority",
-      frozen: "frozen",
-      dead: "down",
-    };
-    return make(
-      "li",
-      { "data-small": appearance },
-      make("strong", {}, name),
-      make("span", {}, caption[appearance]),
-    );
-  });
-  const hiddenCount = nodes.length - maxNodes;
+/** Draws the cluster for phones: a row of processes, and a row of etcd members with their values. */
+export function drawSmallCluster({ state, cast, cursorMs }: Player, isGuessing: boolean): Element {
+  const scene = cast?.scene(state, cursorMs, isGuessing);
+  const processes =
+    scene?.processes.map((process, index) => ({
+      ...process,
+      note: scene.keys?.rows[index]?.caption,
+    })) ?? viewNodes(state).map((node) => ({ ...node, caption: styles[node.appearance].caption }));
+  const stores = scene?.stores ?? viewMembers(state).map((member) => ({ ...member, values: [] }));
+  const hiddenCount = processes.length - maxProcesses;
   return make(
     "div",
     { class: "small-cluster" },
-    make("ul", { "aria-label": "Nodes" }, ...nodes.slice(0, maxNodes).map(drawNode)),
-    members.length > 0 &&
-      make("ul", { class: "of-etcd", "aria-label": "Members of etcd" }, ...members),
+    make(
+      "ul",
+      { "aria-label": scene?.processesTitle ?? "Nodes" },
+      ...processes.slice(0, maxProcesses).map(drawProcess),
+    ),
+    stores.length > 0 &&
+      make("ul", { class: "of-etcd", "aria-label": "etcd members" }, ...stores.map(drawStore)),
     hiddenCount > 0 && make("p", { class: "quiet" }, `and ${hiddenCount} more`),
-    !state.isEtcdRunning && nodes.length > 0 && make("p", { class: "wrong" }, "etcd is down"),
+    !state.isEtcdRunning && processes.length > 0 && make("p", { class: "wrong" }, "etcd is down"),
   );
 }
 
-function drawNode({ name, appearance, queuePosition, isPartitioned }: NodeView): Element {
-  const { caption, icon } = nodeStyles[appearance];
+function drawProcess({ name, appearance, caption, note, isPartitioned }: ProcessView): Element {
   return make(
     "li",
     { "data-small": appearance, "data-name": name },
     make("strong", {}, name),
-    make("svg", { viewBox: "0 0 24 16", "aria-hidden": "true" }, make("path", { d: icon })),
-    make(
-      "span",
-      {},
-      appearance === "waits" && queuePosition <= 2 ? "is next" : caption,
-      isPartitioned && appearance === "leads" && ", cut off",
+    appearance !== "idle" &&
+      make(
+        "svg",
+        { viewBox: "0 0 24 16", "aria-hidden": "true" },
+        make("path", { d: styles[appearance].icon }),
+      ),
+    make("span", {}, caption),
+    (isPartitioned || note !== undefined) && make("span", {}, note ?? "partitioned"),
+  );
+}
+
+function drawStore({ name, appearance, caption, values }: StoreView): Element {
+  return make(
+    "li",
+    { "data-small": appearance },
+    make("strong", {}, name),
+    make("span", {}, appearance === "leads" ? "etcd leader" : caption),
+    ...values.map(({ text, isStale }) =>
+      make("span", { class: isStale ? "value wrong" : "value" }, text),
     ),
   );
 }

@@ -9,12 +9,14 @@ import {
 } from "../../src/view/lanes.ts";
 import { make, type PageChild } from "../dom/elements.ts";
 import type { Player } from "../player/player.ts";
+import { drawLeaseRamps } from "../timeline/lease-ramps.ts";
+import { drawMarkers, markersHeight } from "../timeline/markers.ts";
 import type { TimelineScale } from "../timeline/timeline-scale.ts";
 import type { QuestionSession } from "./question-session.ts";
 import { stepLayout } from "./step.ts";
 
 const width = 336;
-const labelWidth = 58;
+const labelWidth = 64;
 const rowHeight = 32;
 const barHeight = 26;
 const markerHeight = 32;
@@ -29,8 +31,10 @@ const rulerSeconds = [2, 5, 10, 20, 30, 60, 120, 300, 600, 1800];
 export function drawSmallLanes(session: QuestionSession, names?: readonly string[]): PageChild {
   if (stepLayout() !== "phone") return undefined;
   const { player, time, guessMarkerMs, stopMs } = session;
-  const lanes = chooseLanes(player.lanes.all, names);
-  const top = session.isPickingTime || guessMarkerMs !== undefined ? markerHeight : 2;
+  const lanes = chooseLanes(player.visibleLanes, names);
+  const { markers = [] } = session;
+  const guessTop = session.isPickingTime || guessMarkerMs !== undefined ? markerHeight : 2;
+  const top = guessTop + (markers.length > 0 ? markersHeight : 0);
   const bottom = top + Math.max(1, lanes.length) * rowHeight;
   const msPerPixel = (time.toMs - time.fromMs) / (width - labelWidth);
   const x = (ms: number) =>
@@ -65,15 +69,16 @@ export function drawSmallLanes(session: QuestionSession, names?: readonly string
       class: "unknown",
     }),
     drawRuler(scale, stopMs, top),
+    make("g", { transform: `translate(0 ${guessTop})` }, ...drawMarkers(markers, scale)),
+    player.isPast && make("path", { d: `M${x(player.cursorMs)} ${top}V${bottom}`, class: "cause" }),
     ...lanes.map((lane, row) =>
       make(
         "g",
         { transform: `translate(0 ${top + 3 + row * rowHeight})` },
-        make("text", { y: 17, class: "quiet" }, lane.name),
+        make("text", { y: 17, class: "quiet" }, lane.kind === "lease" ? "lease left" : lane.name),
         ...drawLane(lane, player, scale),
       ),
     ),
-    player.isPast && make("path", { d: `M${x(player.cursorMs)} ${top}V${bottom}`, class: "cause" }),
     guessMarkerMs !== undefined && drawGuessMarker(session, x(guessMarkerMs), bottom),
   );
   return make("div", { class: "small-lanes" }, svg);
@@ -85,7 +90,7 @@ function chooseLanes(
 ): readonly TimelineLane[] {
   if (names !== undefined) return allLanes.filter(({ name }) => names.includes(name));
   const hasClients = allLanes.some(({ kind }) => kind === "client");
-  const kinds = hasClients ? ["members", "client"] : ["invoices", "etcd"];
+  const kinds = hasClients ? ["lease", "members", "client"] : ["invoices", "etcd"];
   return allLanes.filter(({ kind }) => kinds.includes(kind));
 }
 
@@ -138,7 +143,7 @@ function drawInvoices(
       return drawBar(
         { fromMs: startMs, toMs },
         "outage",
-        [`no invoice for ${duration}`, `none for ${duration}`, duration],
+        [`downtime: ${duration}`, duration],
         scale,
       );
     }),
@@ -163,6 +168,7 @@ function drawPayments({ events }: Player, { x }: TimelineScale): readonly PageCh
 
 function drawLane(lane: TimelineLane, player: Player, scale: TimelineScale): readonly PageChild[] {
   if (lane.kind === "invoices") return drawInvoices(lane, player, scale);
+  if (lane.kind === "lease") return drawLeaseRamps(lane.spans, { y: 0, height: barHeight }, scale);
   if (lane.kind === "payments") return drawPayments(player, scale);
   return visibleSpans(withOutages(lane.spans, player.outages), scale).map((span) =>
     drawBar(span, span.appearance, labelCandidates(span), scale),
@@ -172,8 +178,8 @@ function drawLane(lane: TimelineLane, player: Player, scale: TimelineScale): rea
 /** Returns a span's caption, followed by shorter alternatives. */
 function labelCandidates({ appearance, caption }: LaneSpan): readonly string[] {
   if (appearance === "dead") return ["down"];
-  if (appearance === "keyless") return [caption, "still leads", "leads"];
-  if (appearance === "starting" && caption === "") return ["takes over"];
+  if (appearance === "keyless") return [caption, "no key"];
+  if (appearance === "starting" && caption === "") return ["taking over"];
   if (caption.startsWith("ready: ")) return [caption, caption.replace("ready: ", "")];
   const withoutKey = caption.replace(/ \w+ =|(?<=lock) \w+$/, "");
   return [caption, withoutKey, caption.replace(/[:,].*/, ""), caption.replace(/.*= /, "")];

@@ -1,6 +1,7 @@
 import { keyCap, make, part, render } from "../dom/elements.ts";
 import type { PlayerView } from "../screens/player-view.ts";
 import type { Screen } from "../screens/screen.ts";
+import { defineTerms } from "./define-terms.ts";
 import type { QuestionSession } from "./question-session.ts";
 import { drawSmallCluster } from "./small-cluster.ts";
 import { type LessonStep, stepLayout } from "./step.ts";
@@ -55,7 +56,7 @@ export abstract class StepScreen<Session extends QuestionSession> implements Scr
     render(
       container,
       this.header(session),
-      isPhone && drawSmallCluster(session.player.state),
+      isPhone && drawSmallCluster(session.player, session.phase === "guess"),
       drawStep(this.step(session), session.phase),
     );
     if (session.phase !== this.#drawnPhase) part("step-heading").focus();
@@ -69,6 +70,9 @@ export abstract class StepScreen<Session extends QuestionSession> implements Scr
       time,
       isGuessing: session.phase === "guess",
       guessMs: guessMarkerMs,
+      markers: session.phase === "guess" ? undefined : session.markers,
+      labels: displayedRun?.labels,
+      since: session.markers && "from the question",
       onPoint: session.isPickingTime ? (atMs) => session.mark(atMs) : undefined,
       onSelect: (node) => {
         if (session.phase === "guess" && prompt.choices.includes(node)) session.watch(node);
@@ -79,7 +83,7 @@ export abstract class StepScreen<Session extends QuestionSession> implements Scr
 
 /** Prevents line breaks inside terms such as "lnd-2" and "90 s". */
 function preventBreaksInTerms(text: Element): Element {
-  for (const parent of text.querySelectorAll("h1, h2, p, [data-part=result], .moment-link")) {
+  for (const parent of text.querySelectorAll("h1, h2, p, [data-part=result]")) {
     for (const node of [...parent.childNodes].filter((child) => child instanceof Text)) {
       const segments = node.data.split(/(\b[a-z]+-\d+|[\d.]+ s\b)/);
       node.replaceWith(
@@ -92,7 +96,7 @@ function preventBreaksInTerms(text: Element): Element {
   return text;
 }
 
-function drawStep({ heading, body, next, other }: LessonStep, phase: string): Element {
+function drawStep({ heading, body, next, other, third }: LessonStep, phase: string): Element {
   const onsubmit = (event: Event) => {
     event.preventDefault();
     next.onClick?.();
@@ -107,7 +111,9 @@ function drawStep({ heading, body, next, other }: LessonStep, phase: string): El
     "form",
     { class: "step", "data-key": phase, onsubmit },
     // Make it focusable, so that it can be scrolled with the keyboard.
-    preventBreaksInTerms(make("div", { class: "step-text", tabindex: 0 }, title, ...body)),
+    preventBreaksInTerms(
+      defineTerms(make("div", { class: "step-text", tabindex: 0 }, title, ...body)),
+    ),
     make(
       "div",
       { class: "step-buttons" },
@@ -131,6 +137,8 @@ function drawStep({ heading, body, next, other }: LessonStep, phase: string): El
           other.caption,
           isNextDisabled && other.onClick && keyCap("N"),
         ),
+      third &&
+        make("button", { type: "button", class: "plain", onclick: third.onClick }, third.caption),
     ),
   );
 }

@@ -10,7 +10,7 @@ export type StepLayout = "panel" | "phone" | "strip";
 export interface StepButton {
   readonly caption: string;
   /** The click handler. Undefined disables the button. */
-  readonly onClick: (() => void) | undefined;
+  readonly onClick: ((event?: Event) => void) | undefined;
   /** Shows a progress bar, from 0 to 1. */
   readonly progress?: number;
 }
@@ -24,6 +24,8 @@ export interface LessonStep {
   readonly next: StepButton;
   /** The secondary button below it. */
   readonly other?: StepButton;
+  /** Another secondary button, beside `other`. */
+  readonly third?: StepButton | undefined;
 }
 
 /** Returns the layout for the current window. */

@@ -46,7 +46,7 @@ function drawChange(
       },
       digit <= 9 && keyCap(String(digit)),
       make("span", {}, label),
-      isOriginal && make("small", { class: "quiet" }, "as it was"),
+      isOriginal && make("small", { class: "quiet" }, "original"),
     );
   });
   return make(

@@ -1,36 +1,44 @@
-import { findLinkedEvent, type InlineSpan, type TextBlock } from "../../src/lessons/lesson-text.ts";
-import { formatDuration } from "../../src/view/format-time.ts";
-import { buttonAttributes } from "../dom/button-attributes.ts";
+import type { TextBlock } from "../../src/lessons/lesson-text.ts";
+import { formatTime } from "../../src/view/format-time.ts";
 import { make, type PageChild } from "../dom/elements.ts";
-import type { Player } from "../player/player.ts";
-import type { LessonRun } from "./course.ts";
-
-/** The run whose events a text links to, and the player that shows it. */
-interface LinkContext {
-  readonly run: LessonRun | undefined;
-  readonly player: Player;
-}
+import type { QuestionSession } from "./question-session.ts";
 
 /** Draws a lesson's paragraphs and code blocks. */
-export function drawText(blocks: readonly TextBlock[], context?: LinkContext): readonly Element[] {
+export function drawText(blocks: readonly TextBlock[]): readonly Element[] {
   return blocks.map((block) =>
     block.kind === "commands"
       ? make("pre", {}, make("code", {}, block.text))
-      : make("p", {}, ...block.spans.map((span) => drawSpan(span, context))),
+      : make(
+          "p",
+          {},
+          ...block.spans.map(({ kind, text }) => (kind === "text" ? text : make(kind, {}, text))),
+        ),
   );
 }
 
-function drawSpan(span: InlineSpan, context: LinkContext | undefined): PageChild {
-  if (span.kind === "text") return span.text;
-  if (span.kind !== "moment") return make(span.kind, {}, span.text);
-  const { stop: questionEvent, events = [] } = context?.run ?? {};
-  const event = questionEvent && findLinkedEvent(span.target, questionEvent, events);
-  if (questionEvent === undefined || event === undefined) return span.text;
-  const jump = () => {
-    context?.player.setPlaying(false);
-    context?.player.seek(event.atMs);
-  };
-  // Use a span, because a button element would not wrap with the surrounding text.
-  const caption = `${span.text} at ${formatDuration(event.atMs - questionEvent.atMs)}`;
-  return make("span", { class: "moment-link", ...buttonAttributes(jump) }, caption);
+/** Draws the numbered moments that playback has reached. Clicking one jumps to it. */
+export function drawMoments({ run, markers = [], player, stopMs }: QuestionSession): PageChild {
+  const items = markers.map(({ number, atMs, title, isCurrent }) => {
+    const jump = () => {
+      player.setPlaying(false);
+      player.seek(atMs);
+    };
+    const offsetMs = Math.round((atMs - stopMs) / 100) * 100;
+    const time = offsetMs === 0 ? "0 s" : formatTime(offsetMs, 0);
+    const text = run?.explanation?.moments[number - 1]?.text;
+    return make(
+      "li",
+      { class: isCurrent && "current" },
+      make(
+        "button",
+        { type: "button", "aria-current": isCurrent && "step", onclick: jump },
+        make("span", { class: "number" }, String(number)),
+        make("span", {}, `${time}: ${title}`),
+      ),
+      text ? make("p", {}, text) : undefined,
+    );
+  });
+  return (
+    items.length > 0 && make("ol", { class: "moments", "aria-label": "What happened" }, ...items)
+  );
 }

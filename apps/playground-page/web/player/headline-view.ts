@@ -1,14 +1,15 @@
+import type { Scene } from "../../src/scene/scene.ts";
 import { buildHeadline, type Headline } from "../../src/view/headline.ts";
 import { announce } from "../dom/announce.ts";
 import { part, setText } from "../dom/elements.ts";
 import type { Player } from "./player.ts";
 
 /** Shows the headline for the cursor's time, on the page and in the tab's title. */
-export function drawHeadline(player: Player): void {
+export function drawHeadline(player: Player, scene?: Scene): void {
   const { isPast, isOffline } = player;
   const latestLine = player.story.findLast(({ event }) => event.atMs <= player.cursorMs);
   showHeadline(
-    headlineAtCursor(player),
+    headlineAtCursor(player, scene),
     latestLine?.event.kind === "paymentEnded" ? latestLine.caption : undefined,
   );
   part("cluster").classList.toggle("offline", isOffline && !isPast);
@@ -24,14 +25,17 @@ export function showHeadline({ title, detail, isProblem }: Headline, spoken = ti
   document.title = `${title.replace(/\.$/, "")} · leaderlab`;
 }
 
-function headlineAtCursor(player: Player): Headline {
+function headlineAtCursor(player: Player, scene: Scene | undefined): Headline {
   if (player.isOffline && !player.isPast) {
     return {
-      title: "The lab does not answer.",
-      detail: "Below is the last thing it reported.",
+      title: "Can't reach the lab.",
+      detail: "This is its last known state.",
       isProblem: true,
     };
   }
-  if (player.isPlaceholder) return { title: "The cluster starts.", detail: "", isProblem: false };
-  return buildHeadline(player.state, player.cursorMs, (node) => player.getKeyLostMs(node));
+  if (player.isPlaceholder) return { title: "Starting the cluster…", detail: "", isProblem: false };
+  return (
+    scene?.headline ??
+    buildHeadline(player.state, player.cursorMs, (node) => player.getKeyLostMs(node))
+  );
 }

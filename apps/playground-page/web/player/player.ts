@@ -2,19 +2,17 @@ import {
   type ClusterState,
   causesOf,
   countFirst,
-  initialState,
   type Outage,
   ServiceMeter,
   StateHistory,
   type TimelineEvent,
 } from "@leaderlab/cluster/state";
-import type { LessonScenario } from "../../src/lessons/lesson.ts";
-import { Lanes } from "../../src/view/lanes.ts";
+import { type MessageInTransit, MessagePacer } from "../../src/scene/message-pacer.ts";
+import type { Cast } from "../../src/scene/scene.ts";
+import { Lanes, type TimelineLane } from "../../src/view/lanes.ts";
 import type { DisplayedState } from "../../src/view/node-view.ts";
 import { outageLine, recoveryLine, type StoryLine, storyLine } from "../../src/view/story.ts";
-
-/** What is known about a cluster before its run has been simulated. */
-type PendingCluster = Pick<LessonScenario, "nodes" | "proxy" | "etcdMembers">;
+import { type PendingCluster, placeholderState } from "./placeholder-state.ts";
 
 /**
  * The playback state. It holds a run's events, which may come from a simulation, a file or a live
@@ -44,6 +42,12 @@ export class Player {
   #origin: StoryLine | undefined;
   #isPlaceholder = false;
   #selectedChannel: string | undefined;
+  #cast: Cast | undefined;
+  #pacer = new MessagePacer();
+  /** The user's programs that have their own link to a live lab's etcd. */
+  programs: readonly string[] = [];
+  /** Whether a live lab has no etcd. */
+  isStandalone = false;
   isPlaying = false;
   /** Whether a live lab has stopped responding. */
   isOffline = false;
@@ -77,6 +81,27 @@ export class Player {
     return this.#lanes;
   }
 
+  /** The participants of a run without lnd nodes. Loading another run resets it. */
+  get cast(): Cast | undefined {
+    return this.#cast;
+  }
+
+  setCast(cast: Cast | undefined): void {
+    this.#cast = cast;
+    this.#pacer = new MessagePacer(cast?.messages);
+    this.#version += 1;
+  }
+
+  /** The lanes to draw, in order. */
+  get visibleLanes(): readonly TimelineLane[] {
+    return this.#cast?.lanes(this.#lanes.all) ?? this.#lanes.all;
+  }
+
+  /** The messages to draw at the cursor. */
+  get messages(): readonly MessageInTransit[] {
+    return this.#pacer.visibleAt(this.#cursorMs, this.isPlaying);
+  }
+
   /** The events that affect leadership, up to the present. */
   get story(): readonly StoryLine[] {
     return this.#story;
@@ -97,7 +122,13 @@ export class Player {
   }
 
   get state(): DisplayedState {
-    return { ...this.#history.at(this.#cursorMs), outage: this.#serviceMeter.at(this.#cursorMs) };
+    const outage = this.#serviceMeter.at(this.#cursorMs);
+    return {
+      ...this.#history.at(this.#cursorMs),
+      outage,
+      programs: this.programs,
+      isStandalone: this.isStandalone,
+    };
   }
 
   /** The outages up to the present. */
@@ -143,11 +174,11 @@ export class Player {
     return this.#origin ?? before ?? this.#actions[0];
   }
 
-  /** Measures displayed times from the present for the rest of this run. Used for questions. */
-  anchorAtPresent(): void {
+  /** Measures displayed times from `atMs` for the rest of this run. */
+  anchorAt(atMs: number): void {
     const last = this.events.at(-1);
     const line = { caption: "the question", isAction: false, isProblem: false };
-    this.#origin = last && { ...line, event: { ...last, atMs: this.#presentMs } };
+    this.#origin = last && { ...line, event: { ...last, atMs } };
   }
 
   /** Loads a run and sets its present. `before` is the cluster's state before the first event. */
@@ -169,7 +200,9 @@ export class Player {
     this.#lanes = new Lanes(before, events[0]?.atMs);
     this.#story = [];
     this.#actions = [];
-    this.#version += 1;
+    this.setCast(undefined);
+    this.programs = [];
+    this.isStandalone = false;
     this.#knownMs = knownMs;
     this.#presentMs = 0;
     this.#cursorMs = presentMs;
@@ -181,19 +214,9 @@ export class Player {
    * Shows a starting cluster as a placeholder while its run is simulated, unless a run is already
    * displayed.
    */
-  showPlaceholder({ nodes: count, proxy, etcdMembers = 1 }: PendingCluster): void {
+  showPlaceholder(cluster: PendingCluster): void {
     if (this.state.nodes.length > 0) return;
-    const members = Array.from({ length: etcdMembers > 1 ? etcdMembers : 0 }, (_, index) => {
-      return { name: `etcd-${index + 1}`, isRunning: true, isPaused: false, leader: null, term: 0 };
-    });
-    const names = Array.from({ length: count }, (_, index) => `lnd-${index + 1}`);
-    const baseState = initialState(names);
-    const nodes = baseState.nodes.map((node, index) => {
-      const { name: member } = members[index % members.length] ?? {};
-      return { ...node, status: "running", ...(member !== undefined && { member }) } as const;
-    });
-    const proxyTarget = proxy ? null : undefined;
-    this.load([], 0, 0, { ...baseState, nodes, members, isEtcdRunning: true, proxyTarget });
+    this.load([], 0, 0, placeholderState(cluster));
     this.#isPlaceholder = true;
   }
 
@@ -239,7 +262,7 @@ export class Player {
   /** Advances playback by some real time, moving the present along as far as events are known. */
   advance(realMs: number): void {
     if (!this.isPlaying) return;
-    const atMs = Math.min(this.#cursorMs + realMs * this.speed, this.#knownMs);
+    const atMs = Math.min(this.#pacer.advance(this.#cursorMs, realMs, this.speed), this.#knownMs);
     if (atMs > this.#presentMs) this.#advancePresent(atMs);
     this.#cursorMs = atMs;
     this.#notifyListeners();
@@ -293,9 +316,10 @@ export class Player {
     for (let index = this.#history.events.length; index < this.#events.length; index++) {
       const event = this.#events[index] as TimelineEvent;
       if (event.atMs > atMs) break;
+      const before = this.#history.last;
       this.#history.add(event);
       this.#lanes.add(event);
-      const line = this.#toStoryLine(event);
+      const line = this.#toStoryLine(event, before);
       if (line !== undefined) this.#story.push(line);
       if (line?.isAction && event.kind !== "nodeStarted") this.#actions.push(line);
     }
@@ -303,8 +327,8 @@ export class Player {
     this.#addOutageLines();
   }
 
-  #toStoryLine(event: TimelineEvent): StoryLine | undefined {
-    if (event.kind !== "invoiceAdded") return storyLine(event, this.#history.last);
+  #toStoryLine(event: TimelineEvent, before: ClusterState): StoryLine | undefined {
+    if (event.kind !== "invoiceAdded") return storyLine(event, this.#history.last, before);
     const endedOutage = this.#serviceMeter.at(event.atMs - 0.001);
     return endedOutage && recoveryLine(event, endedOutage);
   }

@@ -37,17 +37,17 @@ export function drawClusterForm({ scenario, seed }: RunSpec): PageChild {
   return make(
     "details",
     { "data-key": "another cluster", "data-part": "cluster-form" },
-    make("summary", {}, "Another cluster"),
+    make("summary", {}, "Cluster settings"),
     make(
       "div",
       { class: "break" },
       field("Nodes", choices.nodes, String(nodes), (value) =>
         start(Number(value), ttl, etcdMembers, peers),
       ),
-      field("Members of etcd", choices.members, String(etcdMembers), (value) =>
+      field("etcd members", choices.members, String(etcdMembers), (value) =>
         start(nodes, ttl, Number(value), peers),
       ),
-      field("A lease lasts", choices.ttl, ttl, (value) => start(nodes, value, etcdMembers, peers)),
+      field("Lease TTL", choices.ttl, ttl, (value) => start(nodes, value, etcdMembers, peers)),
       field("Peers with channels", choices.peers, String(peers), (value) =>
         start(nodes, ttl, etcdMembers, Number(value)),
       ),

@@ -47,7 +47,7 @@ export class EventList {
     }
     const names = state.nodes.map(({ name }) => [name, name] as const);
     return [
-      select("Of", [["", "all"], ...names], this.#nodeFilter, ({ target }) => {
+      select("Node", [["", "all"], ...names], this.#nodeFilter, ({ target }) => {
         this.#nodeFilter = (target as HTMLSelectElement).value;
         onChange();
       }),
@@ -79,7 +79,7 @@ function describeFailover(
   const outage = outages.findLast(({ fromMs }) => fromMs <= atMs);
   const endMs = outage?.toMs ?? presentMs;
   if (outage === undefined || endMs < atMs - durationMs) return undefined;
-  return `failover ${from} → ${to}: no invoice for ${formatDuration(endMs - outage.fromMs)}`;
+  return `failover ${from} → ${to}: downtime: ${formatDuration(endMs - outage.fromMs)}`;
 }
 
 function drawEvent(

@@ -89,7 +89,7 @@ export function drawFaults(
 ): readonly PageChild[] {
   if (faults.length === 0) return [];
   return [
-    make("h3", {}, "Broken now"),
+    make("h3", {}, "Active faults"),
     make(
       "ul",
       { class: "faults", "data-part": "faults" },

@@ -1,3 +1,4 @@
+import type { RaceReport } from "../../src/scene/race-report.ts";
 import type { SimulationClient } from "../../src/worker/simulation-client.ts";
 import { TimelineBatches } from "../../src/worker/timeline-batches.ts";
 import type { Player } from "../player/player.ts";
@@ -10,6 +11,8 @@ export class FileRun implements RunSource {
   readonly earlier = [];
   problem = "";
   ttlMs = 60_000;
+  /** Set if the file is the recording of a race. */
+  race: RaceReport | undefined;
   readonly #player: Player;
 
   constructor(player: Player, name: string) {
@@ -26,6 +29,7 @@ export class FileRun implements RunSource {
     const batches = new TimelineBatches();
     const timeline = await (simulation?.request("timeline", { file, name }) ??
       batches.read(await file.text(), name));
+    this.race = timeline.race;
     this.ttlMs = timeline.ttlMs ?? this.ttlMs;
     this.#player.load([], timeline.endMs, 0);
     this.#player.setPlaying(false);

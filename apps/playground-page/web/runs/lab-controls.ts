@@ -16,10 +16,10 @@ export function drawLabControls(
 ): readonly PageChild[] {
   const node = nodes.find(({ name }) => name === selected);
   return [
-    make("h3", {}, "Time in the lab"),
+    make("h3", {}, "Lab clock"),
     isOwnEtcd
       ? drawTime(time.speed, send)
-      : make("p", { class: "quiet" }, "Real time: the leases of this etcd run by themselves."),
+      : make("p", { class: "quiet" }, "The clock can't be controlled with an external etcd."),
     node !== undefined && drawHold(selected, node.knobs.holdIn, send),
   ];
 }
@@ -42,12 +42,12 @@ function drawTime(speed: number, send: SendRequest): PageChild {
     { class: "lab-time", "data-speed": speed },
     ...(isStopped
       ? [
-          button("Let it run", { action: "resume" }),
-          button("To the next event", { action: "step" }),
+          button("Resume", { action: "resume" }),
+          button("Step to next event", { action: "step" }),
           button("+ 10 s", { action: "advance", ms: 10_000 }),
           button("+ 60 s", { action: "advance", ms: 60_000 }),
         ]
-      : [button("Stop time", { action: "pause" })]),
+      : [button("Pause the clock", { action: "pause" })]),
     !isStopped &&
       select(
         "Speed",
@@ -72,7 +72,7 @@ function drawHold(name: string, holdIn: string | null, send: SendRequest): PageC
     { class: "lab-hold" },
     select(
       `Hold ${name} in`,
-      [["", "no state"], ...states.map((state) => [state, state] as const)],
+      [["", "don't hold"], ...states.map((state) => [state, state] as const)],
       holdIn ?? "",
       ({ target }) => {
         const { value } = target as HTMLSelectElement;

@@ -11,7 +11,14 @@ export interface LiveSnapshot {
   readonly queue: readonly { readonly lease: string; readonly leaseRemainingMs: number | null }[];
   readonly nodes: readonly LiveNode[];
   /** The etcd members. Empty for a single-member etcd. */
-  readonly members: readonly { readonly name: string; readonly endpoint: string }[];
+  readonly members: readonly {
+    readonly name: string;
+    readonly endpoint: string;
+    readonly leader: string | null;
+  }[];
+  readonly isEtcdRunning: boolean;
+  /** The links that faults can target, including `NAME:etcd` for each registered program. */
+  readonly links: readonly string[];
   readonly faults: readonly { readonly id: string; readonly spec: FaultSpec }[];
 }
 
@@ -57,7 +64,7 @@ export async function callApi(method: string, path: string, body?: object): Prom
       : `Refused with status ${response.status}.`;
   } catch (error) {
     const isTimeout = error instanceof DOMException && error.name === "TimeoutError";
-    return isTimeout ? `No answer within ${formatSeconds(timeoutMs)}.` : "The lab does not answer.";
+    return isTimeout ? `No answer within ${formatSeconds(timeoutMs)}.` : "Can't reach the lab.";
   }
 }
 

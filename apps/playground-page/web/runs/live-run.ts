@@ -7,16 +7,18 @@ import type { PageChild } from "../dom/elements.ts";
 import type { Player } from "../player/player.ts";
 import { drawLabControls } from "./lab-controls.ts";
 import { apiAddress, callApi, type LiveSnapshot, shellCommands } from "./live-lab.ts";
+import { drawProgramHelp, LivePrograms } from "./live-programs.ts";
 import type { RunSource } from "./simulated-run.ts";
 
 const offlineMessage =
-  "The lab does not answer: it was stopped, or this page cannot reach it. Start it with `npm start` or `leaderlab up`; this page then continues.";
+  "Can't reach the lab. If it was stopped, start it with `npm start` or `leaderlab up`, and this page will reconnect.";
 
 /** Follows a running cluster. `leaderlab up` serves this page alongside its API. */
 export class LiveRun implements RunSource {
   readonly name = "Live";
   readonly earlier = [];
   readonly #player: Player;
+  readonly #programs: LivePrograms;
   #snapshot: LiveSnapshot | undefined;
   /** The browser's time when the snapshot arrived. */
   #receivedMs = 0;
@@ -27,6 +29,7 @@ export class LiveRun implements RunSource {
 
   constructor(player: Player) {
     this.#player = player;
+    this.#programs = new LivePrograms(player);
   }
 
   get ttlMs(): number {
@@ -44,7 +47,7 @@ export class LiveRun implements RunSource {
     } catch {
       this.problem =
         apiAddress === undefined
-          ? "No lab runs beside this page: start one with `leaderlab up`."
+          ? "This page isn't served by a running lab. Start one with `leaderlab up`."
           : offlineMessage;
       this.#player.isOffline = true;
       return this.#player.invalidate();
@@ -59,6 +62,7 @@ export class LiveRun implements RunSource {
       this.#receivedMs = performance.now();
       if (this.problem === offlineMessage) this.problem = "";
       this.#player.isOffline = false;
+      this.#programs.update(this.#snapshot);
       const { unixMs, queue } = this.#snapshot;
       const atMs = unixMs - this.#startUnixMs;
       this.#player.recordLeaseExpiries(
@@ -95,9 +99,13 @@ export class LiveRun implements RunSource {
 
   drawControls(selected: string): readonly PageChild[] {
     if (this.#snapshot === undefined || !this.canAct) return [];
-    return drawLabControls(this.#snapshot, selected, (method, path, body) => {
+    const controls = drawLabControls(this.#snapshot, selected, (method, path, body) => {
       void this.#callApi(method, path, body);
     });
+    return [
+      ...(this.#snapshot.nodes.length === 0 ? drawProgramHelp(this.#snapshot) : []),
+      ...controls,
+    ];
   }
 
   async act({ verb, on }: Action): Promise<void> {

@@ -62,8 +62,8 @@ export class RunPanel {
         make(
           "button",
           { type: "button", class: "teaser", onclick: callbacks.onLessons, "data-key": "lessons" },
-          make("strong", {}, "Lessons, three minutes each"),
-          make("span", { class: "quiet" }, "Guess, watch, repair"),
+          make("strong", {}, "Take the ten-minute course"),
+          make("span", { class: "quiet" }, "Guess, watch, then fix it"),
         ),
     );
   }
@@ -83,21 +83,21 @@ export class RunPanel {
       ? {
           action: { verb: "cut", on: "etcd" },
           caption: "Stop etcd",
-          effect: "nobody can renew",
+          effect: "leases can't be renewed",
           key: "E",
         }
-      : { action: { verb: "heal", on: "etcd" }, caption: "Start etcd again", effect: "", key: "E" };
+      : { action: { verb: "heal", on: "etcd" }, caption: "Start etcd", effect: "", key: "E" };
     return [
       title,
       player.isPast &&
         make("p", { class: "quiet" }, "A change in the past starts a new run. This one is kept."),
-      ...[...listAvailableActions(state, selected), etcd].map((availableAction) =>
-        drawActionButton(availableAction, onAction),
+      ...[...listAvailableActions(state, selected), ...(state.isStandalone ? [] : [etcd])].map(
+        (availableAction) => drawActionButton(availableAction, onAction),
       ),
       make(
         "details",
         { "data-key": "more faults" },
-        make("summary", {}, "Break something else"),
+        make("summary", {}, "More faults"),
         this.#form.draw(state, selected, onAction, onChange),
       ),
       ...drawFaults(state, true, onAction),
@@ -125,20 +125,28 @@ function drawActionButton(
 }
 
 function actionsTitle({ isPast, isOffline }: Player, { canAct, name }: RunSource): string {
-  if (isOffline) return "Nothing can be changed until the lab is back";
-  if (canAct) return isPast ? "Try it differently from here" : "Break something";
-  return name === "Live" ? "Back to now to break things" : "A recording: nothing can be changed";
+  if (isOffline) return "Controls are disabled until the lab is back";
+  if (canAct) return isPast ? "Branch from here" : "Break something";
+  return name === "Live" ? "Go live to break things" : "Recording (read-only)";
 }
 
 function introduction({ state }: Player): readonly PageChild[] {
-  if (state.nodes.length === 0) return [];
+  if (state.nodes.length === 0 || state.isStandalone) return [];
   if (state.channels.length > 0)
     return [
-      make("h2", {}, "The channels belong to the wallet. Whichever node leads can use them."),
+      make(
+        "h2",
+        {},
+        "The channels belong to the wallet. Whichever node is the leader can use them.",
+      ),
     ];
   return [
-    make("h2", {}, "Several Lightning nodes share one wallet. Only one may serve."),
-    make("p", { class: "quiet" }, "etcd decides which. Break something, and watch who takes over."),
+    make("h2", {}, "Several lnd nodes share one wallet. Only one may be active."),
+    make(
+      "p",
+      { class: "quiet" },
+      "etcd decides which. Break something, and watch who is taking over.",
+    ),
   ];
 }
 
@@ -217,10 +225,10 @@ function listDetails(
   if (node !== undefined) {
     const queuePosition = placeOf(node, state);
     const { exit } = node;
-    const answer = node.state === null ? "no answer" : `{"state":"${node.state}"}`;
+    const answer = node.state === null ? "no response" : `{"state":"${node.state}"}`;
     return [
       [
-        ["/v1/state", node.isPaused ? "no answer: it times out" : answer],
+        ["/v1/state", node.isPaused ? "no response (times out)" : answer],
         ["its key", queuePosition === 0 ? "none" : `${queuePosition} of ${state.queue.length}`],
       ],
       exit === null ? [] : [["last exit", `${exit.code} ${exit.message ?? ""}`]],
@@ -232,7 +240,7 @@ function listDetails(
   return [
     [
       ["its leader", member.leader ?? "none known"],
-      ["term", `${member.term} (one more with each vote)`],
+      ["term", `${member.term} (increases with each election)`],
       ["used by", clientNodes.join(", ") || "no node"],
     ],
     [],

@@ -1,10 +1,8 @@
 import { listAvailableActions } from "../../src/available-actions.ts";
 import { type Action, type LinkedRun, writeLink } from "../../src/run-link.ts";
-import type { SimulationClient } from "../../src/worker/simulation-client.ts";
 import { part, render } from "../dom/elements.ts";
 import type { PlayerView } from "../screens/player-view.ts";
 import type { Screen } from "../screens/screen.ts";
-import { FileRun } from "./file-run.ts";
 import { LiveRun } from "./live-run.ts";
 import { RunPanel, type RunPanelCallbacks } from "./run-panel.ts";
 import { type RunSource, SimulatedRun } from "./simulated-run.ts";
@@ -17,7 +15,7 @@ export function simulationScreen(
 ): Screen {
   return new RunScreen(view, run, async () => {
     await run.show(spec, atMs);
-    if (problems.length > 0) run.problem = `The link was not understood: ${problems.join("; ")}.`;
+    if (problems.length > 0) run.problem = `This link is invalid: ${problems.join("; ")}.`;
     view.applySelectedSpeed();
     view.player.setPlaying(atMs === undefined);
   });
@@ -29,26 +27,8 @@ export function liveScreen(view: PlayerView): Screen {
   return new RunScreen(view, run, (abortSignal) => run.start(abortSignal));
 }
 
-/** Creates the screen for a recording, given as a file or as the name of one next to the page. */
-export function fileScreen(
-  view: PlayerView,
-  file: File | string,
-  simulation: SimulationClient | undefined,
-): Screen {
-  const isName = typeof file === "string";
-  const run = new FileRun(view.player, isName ? file : file.name);
-  return new RunScreen(view, run, async (signal) => {
-    try {
-      await run.open(isName ? await (await fetch(file, { signal })).blob() : file, simulation);
-      view.zoom.showAll();
-    } catch (error) {
-      run.problem = (error as Error).message;
-    }
-  });
-}
-
 /** The screen for a run outside a lesson, with the panel for injecting and healing faults. */
-class RunScreen implements Screen {
+export class RunScreen implements Screen {
   readonly layout = "run";
   readonly open: Screen["open"];
   readonly #view: PlayerView;

@@ -1,6 +1,6 @@
 import type { TimedStep } from "@leaderlab/cluster/memory";
 import { parseSpan } from "@leaderlab/cluster/scenarios";
-import { type Action, toStep } from "../../src/run-link.ts";
+import { type Action, maxRunMs, toStep } from "../../src/run-link.ts";
 import type { RunSpec } from "../../src/simulation/start-run.ts";
 import type { SimulationClient } from "../../src/worker/simulation-client.ts";
 import type { PageChild } from "../dom/elements.ts";
@@ -9,8 +9,6 @@ import { drawClusterForm } from "./cluster-form.ts";
 
 /** The time at which a new cluster is first shown. Its first leader is serving by then. */
 const initialMs = 10_000;
-/** The maximum length of a run in virtual time. */
-const maxRunMs = 86_400_000;
 
 /** A source of events for the player: a simulation, a live lab or a file. */
 export interface RunSource {
@@ -114,7 +112,7 @@ export class SimulatedRun implements RunSource {
     if (this.#pendingRequest || knownMs - presentMs > this.#lookaheadMs / 2 || knownMs >= maxRunMs)
       return;
     await this.#compute(async () => {
-      const untilMs = presentMs + this.#lookaheadMs;
+      const untilMs = Math.min(maxRunMs, presentMs + this.#lookaheadMs);
       const update = await this.#simulation.request("extend", { untilMs });
       this.#player.extend(update.events, update.nowMs);
     });

@@ -9,6 +9,7 @@ export function drawSource(element: HTMLElement, name: string): void {
     return;
   }
   const sources = [
+    ["Lessons", "#lessons"],
     ...(apiAddress === undefined ? [] : [["Live", liveHash]]),
     ["Simulation", "#seed=1"],
     ["Your cluster", "#cluster"],
@@ -18,6 +19,6 @@ export function drawSource(element: HTMLElement, name: string): void {
     ...sources.map(([caption, href]) =>
       make("a", { href, "aria-current": caption === name && "page" }, caption),
     ),
-    sources.every(([caption]) => caption !== name) && name !== "Lessons" && make("span", {}, name),
+    sources.every(([caption]) => caption !== name) && make("span", {}, name),
   );
 }

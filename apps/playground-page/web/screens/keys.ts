@@ -43,6 +43,8 @@ export function listenToKeys(actions: PageActions): void {
   reserveSpaceForPlayback(actions.toggle);
   addEventListener("keydown", (event) => {
     const { key, target } = event;
+    // Leave Escape to the browser while it has a definition to close.
+    if (key === "Escape" && part("definition").matches(":popover-open")) return;
     if (event.ctrlKey || event.metaKey || event.altKey || areKeysOff()) return;
     const element = target as HTMLElement;
     const isNextStep = key === "n" && element.matches(".guess-field input");

@@ -30,7 +30,7 @@ export function errorScreen(message: string): Screen {
     make(
       "div",
       { class: "course" },
-      make("h1", {}, "This did not open"),
+      make("h1", {}, "Couldn't open this link"),
       make("p", { class: "problem", role: "alert" }, message),
       make(
         "p",

@@ -1,10 +1,15 @@
+import type { DiagramLabels } from "../../src/lessons/lesson.ts";
 import type { Action } from "../../src/run-link.ts";
+import type { Scene } from "../../src/scene/scene.ts";
 import { formatDuration, formatTime } from "../../src/view/format-time.ts";
 import { selectVisibleNodes, viewNodes } from "../../src/view/node-view.ts";
-import { part, setText } from "../dom/elements.ts";
+import { type PageChild, part, render, setText } from "../dom/elements.ts";
 import { drawCluster } from "../drawing/drawing.ts";
+import type { MemberDrawingOptions } from "../drawing/member-drawing.ts";
+import { drawScene } from "../drawing/scene-drawing.ts";
 import { drawHeadline } from "../player/headline-view.ts";
 import { Player } from "../player/player.ts";
+import type { Marker } from "../timeline/markers.ts";
 import { bindPointer } from "../timeline/pointer.ts";
 import { laneHeight, type VisibleTime } from "../timeline/timeline-scale.ts";
 import { TimelineView } from "../timeline/timeline-view.ts";
@@ -19,11 +24,22 @@ export interface PlayerViewOptions {
   readonly ttlMs: number;
   /** Hides the speed control, which does not apply to a live run. */
   readonly isLive?: boolean;
+  /** Hides the speed control of a run whose screen sets the speed. */
+  readonly hidesSpeed?: boolean;
   /** The visible range until the user zooms. Defaults to the time around the last action. */
   readonly time?: VisibleTime;
   /** Hides lease countdowns and cause lines, which would give away the answer. */
   readonly isGuessing?: boolean;
   readonly guessMs?: number | undefined;
+  /** Numbered points in time, drawn above the lanes instead of the user's actions. */
+  readonly markers?: readonly Marker[] | undefined;
+  /** What the displayed time is measured from. Default: the last action. */
+  readonly since?: string | undefined;
+  readonly labels?: DiagramLabels | undefined;
+  /** Shown between the diagram and the timeline. */
+  readonly diagramNote?: PageChild;
+  /** Shown above the lanes. */
+  readonly overview?: PageChild;
   /** Called with the user's actions. Undefined makes the diagram read-only. */
   readonly onAction?: ((action: Action) => void) | undefined;
   /** Called when the user clicks a node or member. */
@@ -76,11 +92,15 @@ export class PlayerView {
     step: (direction) => {
       const line = this.player.neighbour(direction);
       if (line !== undefined) this.jump(line.event.atMs);
-      else if (direction === 1) this.jump(this.player.presentMs);
+      else if (direction === 1) this.actions.toEnd();
     },
     seek: (byMs) => this.jump(this.player.cursorMs + byMs),
     toStart: () => this.jump(0),
-    toEnd: () => this.jump(this.player.presentMs),
+    toEnd: () => {
+      this.jump(this.player.presentMs);
+      // A live lab keeps running, so a paused cursor would fall behind again at once.
+      if (this.#options.isLive) this.player.setPlaying(true);
+    },
     zoom: (factor) => this.#changeZoom(() => this.zoom.by(factor, this.#time)),
     showAll: () => this.#changeZoom(() => this.zoom.showAll()),
     selectNext: (direction) => {
@@ -97,26 +117,29 @@ export class PlayerView {
 
   draw(options: PlayerViewOptions): void {
     this.#options = options;
-    const { ttlMs, isLive = false, onAction, onSelect } = options;
-    const { state, cursorMs, anchor, isPlaying, leaseExpiries } = this.player;
+    const { isLive = false, onAction } = options;
+    const { state, cursorMs, anchor, isPlaying } = this.player;
     if (!this.#names.includes(this.#selected)) this.#selected = this.#names[0] ?? this.#selected;
-    drawHeadline(this.player);
-    part("speed").parentElement?.toggleAttribute("hidden", isLive);
+    const scene = this.player.cast?.scene(state, cursorMs, options.isGuessing ?? false);
+    drawHeadline(this.player, scene);
+    part("speed").parentElement?.toggleAttribute("hidden", isLive || options.hidesSpeed === true);
+    setText("to-end-words", isLive ? "Go live" : "Jump to end");
     part("break").hidden = onAction === undefined;
     setText("play", isPlaying ? "❚❚ Pause" : "▶ Play");
     setText("moment", formatTime(cursorMs, anchor?.event.atMs));
-    setText("since", anchor?.isAction ? `after “${anchor.caption}”` : "");
-    drawCluster(part<SVGSVGElement>("cluster"), state, {
+    setText("since", options.since ?? (anchor?.isAction ? `after “${anchor.caption}”` : ""));
+    render(part("diagram-note"), options.diagramNote);
+    render(part("overview"), options.overview);
+    this.#drawDiagram(scene);
+    this.#drawTimeline();
+  }
+
+  #drawDiagram(scene: Scene | undefined): void {
+    const { player } = this;
+    const { ttlMs, onAction, onSelect, labels, time, isGuessing = false } = this.#options;
+    const svg = part<SVGSVGElement>("cluster");
+    const shared: MemberDrawingOptions = {
       selected: this.#selected,
-      leaseExpiries,
-      hidesCountdown: options.isGuessing ?? false,
-      isCompact: options.time !== undefined && document.body.classList.contains("presenting"),
-      payments: this.player.lanes.payments,
-      hopMs: hopMs * this.player.speed,
-      selectedChannel: this.player.selectedChannel,
-      onChannel: (channelPoint) => this.player.selectChannel(channelPoint),
-      atMs: cursorMs,
-      ttlMs,
       isNarrow: innerWidth <= 640,
       canAct: onAction !== undefined,
       onSelect: (name) => {
@@ -125,13 +148,30 @@ export class PlayerView {
       },
       onLink: (link, isPartitioned) =>
         onAction?.({ verb: isPartitioned ? "heal" : "cut", on: link }),
+    };
+    if (scene !== undefined) {
+      const messages = player.cast?.messages.length === 0 ? undefined : player.messages;
+      drawScene(svg, scene, player.state, { ...shared, messages });
+      return;
+    }
+    drawCluster(svg, player.state, {
+      ...shared,
+      labels,
+      isGuessing,
+      leaseExpiries: player.leaseExpiries,
+      isCompact: time !== undefined && document.body.classList.contains("presenting"),
+      payments: player.lanes.payments,
+      hopMs: hopMs * player.speed,
+      selectedChannel: player.selectedChannel,
+      onChannel: (channelPoint) => player.selectChannel(channelPoint),
+      atMs: player.cursorMs,
+      ttlMs,
     });
-    this.#drawTimeline();
   }
 
   #drawTimeline(): void {
     const { player, jump: onJump } = this;
-    const { guessMs } = this.#options;
+    const { guessMs, markers, isGuessing } = this.#options;
     const nodes = new Set(
       selectVisibleNodes(viewNodes(player.presentState), this.#selected).map(({ name }) => name),
     );
@@ -146,8 +186,9 @@ export class PlayerView {
       onJump,
       guessMs,
       nodes,
-      isShort,
-      causes: this.#options.isGuessing ? [] : player.causes,
+      markers,
+      isShort: isShort && player.cast === undefined,
+      causes: isGuessing || markers !== undefined ? [] : player.causes,
     });
     this.#timeline.placeCursor(part("cursor"), player, time);
     const slider = part("lanes");
@@ -162,8 +203,11 @@ export class PlayerView {
   }
 
   get #names(): readonly string[] {
-    const { nodes, members } = this.player.state;
-    return [...nodes, ...members].map(({ name }) => name);
+    const { nodes, members, programs = [] } = this.player.state;
+    return [
+      ...(nodes.length === 0 ? programs : []),
+      ...[...nodes, ...members].map(({ name }) => name),
+    ];
   }
 
   #select(name: string): void {

@@ -4,12 +4,14 @@ import {
   timelineHeaderLine,
 } from "@leaderlab/cluster/state";
 import type { QuestionWithRun } from "../../src/lessons/prompt.ts";
+import type { RaceReport } from "../../src/scene/race-report.ts";
 import { part } from "../dom/elements.ts";
 
 /** The data needed to save a run. */
 interface SavedRun {
   readonly events: readonly TimelineEvent[];
   readonly ttlMs: number;
+  readonly race?: RaceReport | undefined;
 }
 
 /** Downloads text as a file. */
@@ -27,8 +29,11 @@ function saveEvents(run: SavedRun): void {
   download("run.jsonl", "application/jsonl", timelineText(run));
 }
 
-function timelineText({ events, ttlMs }: SavedRun): string {
-  const header = timelineHeaderLine({ options: { sessionTtlSeconds: ttlMs / 1000 } });
+function timelineText({ events, ttlMs, race }: SavedRun): string {
+  const header = timelineHeaderLine({
+    options: { sessionTtlSeconds: ttlMs / 1000 },
+    ...(race?.verdict && { race: { ...race, verdict: race.verdict } }),
+  });
   return [header, ...events.map(timelineEventLine)].join("");
 }
 

@@ -1,4 +1,5 @@
 import type { QuestionWithRun } from "../../src/lessons/prompt.ts";
+import type { RaceReport } from "../../src/scene/race-report.ts";
 
 /** A top-level view such as a run, a lesson or the lesson list. The page shows one at a time. */
 export interface Screen {
@@ -10,6 +11,8 @@ export interface Screen {
   readonly link?: string | undefined;
   /** The screen's question, for saving it as a page. */
   readonly question?: QuestionWithRun | undefined;
+  /** The report of a replayed race, which is saved along with its events. */
+  readonly race?: RaceReport | undefined;
   /**
    * Loads the screen's content, while key presses are buffered. `abortSignal` aborts when another
    * screen opens. The screen must not touch the player after that, and its pending worker requests

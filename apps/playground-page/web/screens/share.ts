@@ -29,7 +29,7 @@ export async function shareScreen(
 }
 
 /**
- * Handles "Make this a question". It only offers the questions that the run answers after the
+ * Handles "Turn this into a quiz". It only offers the questions that the run answers after the
  * cursor.
  */
 export function makeQuestion({ link }: Screen, { player, ttlMs }: PlayerView): void {
@@ -43,7 +43,7 @@ export function makeQuestion({ link }: Screen, { player, ttlMs }: PlayerView): v
   const topics = [...questionTopics].filter(([topic]) =>
     buildQuestion({ topic, sentence: "" }, run),
   );
-  const title = "Make this a question";
+  const title = "Turn this into a quiz";
   if (topics.length === 0) {
     const advice =
       "Nothing happens after this moment. Break something, or go back on the timeline to before the cluster recovers.";
@@ -63,7 +63,7 @@ export function makeQuestion({ link }: Screen, { player, ttlMs }: PlayerView): v
   const readQuestionForm = () => ({ topic: topic.value, sentence: sentence.value.trim() });
   showDialog(
     title,
-    make("p", { class: "quiet" }, "It opens stopped at this moment, and asks for a guess."),
+    make("p", { class: "quiet" }, "The quiz opens paused at this moment and asks for a guess."),
     make("label", {}, "What has happened, in one sentence", sentence),
     make("label", {}, "Your question", topic),
     ...drawShareOptions(
@@ -92,7 +92,7 @@ function drawShareOptions(
   const file = button("Save one HTML file", isLoopback || link === undefined, () =>
     save().then(
       () => "Saved",
-      () => "Not saved: the server does not answer",
+      () => "Couldn't save: the server isn't responding",
     ),
   );
   if (link === undefined) return [file];

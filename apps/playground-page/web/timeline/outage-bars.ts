@@ -17,7 +17,7 @@ export function drawOutages(
 ): readonly PageChild[] {
   return outages.map(({ fromMs, failedMs, toMs = presentMs }, index) => {
     const durationText = formatDuration(toMs - fromMs);
-    const fullLabel = `no invoice for ${durationText}`;
+    const fullLabel = `downtime: ${durationText}`;
     const findFittingLabel = (availableWidth: number) =>
       [fullLabel, durationText].find(({ length }) => length * characterWidth + 12 < availableWidth);
     const innerLabel = findFittingLabel(x(toMs) - x(failedMs));
@@ -51,7 +51,7 @@ export function listOutages(
     return make(
       "button",
       { type: "button", class: "unseen", onclick: () => onJump(failedMs) },
-      `No invoice ${duration} ${formatTime(fromMs, undefined)}. Go to the first that failed`,
+      `Downtime ${duration} ${formatTime(fromMs, undefined)}. Go to the first failed invoice`,
     );
   });
 }

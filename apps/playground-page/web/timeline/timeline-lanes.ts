@@ -9,6 +9,8 @@ import {
 } from "../../src/view/lanes.ts";
 import { make, type PageChild } from "../dom/elements.ts";
 import type { Player } from "../player/player.ts";
+import { drawLeaseRamps } from "./lease-ramps.ts";
+import type { Marker } from "./markers.ts";
 import { drawOutages } from "./outage-bars.ts";
 import { drawPaymentMarks } from "./payment-marks.ts";
 import { lanesTop, laneTop, type TimelineScale } from "./timeline-scale.ts";
@@ -34,8 +36,13 @@ export function drawLanes(
   lanes: readonly TimelineLane[],
   scale: TimelineScale,
   onJump: (atMs: number) => void,
+  markers?: readonly Marker[],
 ): readonly PageChild[] {
   const { x, toMs, presentMs, bottom } = scale;
+  const times = markers?.map(({ atMs }) => atMs) ?? player.actions.map(({ event }) => event.atMs);
+  const lines = visibleItems(times, (atMs) => atMs, scale).map(
+    (atMs) => `M${x(atMs)} 56V${bottom}`,
+  );
   const payments = lanes.findIndex(({ kind }) => kind === "payments");
   const outages = visiblePeriods(player.outages, scale);
   return [
@@ -47,13 +54,15 @@ export function drawLanes(
       height: bottom - lanesTop + 6,
       class: "unknown",
     }),
+    lines.length <= maxActionLines &&
+      make("path", { d: lines.join(""), class: markers ? "deed faint" : "deed" }),
     ...lanes.flatMap((lane, index) =>
       drawLane(lane, laneTop(lanes, index), scale, { outages, onJump }),
     ),
     ...(payments < 0
       ? []
       : drawPaymentMarks(player.lanes.payments, laneTop(lanes, payments), scale, onJump)),
-    ...drawActions(player.actions, scale, onJump),
+    ...(markers === undefined ? drawActions(player.actions, scale, onJump) : []),
   ];
 }
 
@@ -96,12 +105,12 @@ function drawIncidents(
   const { x, bottom, presentMs } = scale;
   const top = lanes[0]?.kind === "invoices" ? laneTop(lanes, 1) - 5 : 32;
   const label = createLabelRow(25, "bad strong small", scale);
-  return visiblePeriods(player.lanes.incidents, scale).flatMap(
+  return visiblePeriods(player.cast?.incidents ?? player.lanes.incidents, scale).flatMap(
     ({ window, fromMs, toMs = presentMs }) => {
       const covers = (outage: Outage) => outage.fromMs < toMs && (outage.toMs ?? presentMs) >= toMs;
       if (window === "noLeader" && outages.some(covers)) return [];
       const width = Math.max(minWidth, x(toMs) - x(fromMs));
-      const caption = window === "overlap" ? "two leaders" : "no leader";
+      const caption = window === "overlap" ? "split brain:" : "no leader:";
       return [
         make("rect", {
           x: x(fromMs),
@@ -111,7 +120,7 @@ function drawIncidents(
           class: "incident-ground",
         }),
         make("rect", { x: x(fromMs), y: 29, width, height: 4, class: "incident-bar" }),
-        (width > 40 || window === "overlap") &&
+        (width > 40 || (window === "overlap" && toMs > fromMs)) &&
           label(x(fromMs) + width / 2, `${caption} ${formatDuration(toMs - fromMs)}`),
       ];
     },
@@ -123,12 +132,11 @@ function drawActions(
   scale: TimelineScale,
   onJump: (atMs: number) => void,
 ): readonly PageChild[] {
-  const { x, bottom } = scale;
+  const { x } = scale;
   const visibleActions = visibleItems(actions, ({ event }) => event.atMs, scale);
-  const lines = visibleActions.map(({ event }) => `M${x(event.atMs)} 56V${bottom}`).join("");
   const label = createLabelRow(10, "strong small", scale);
   let lastMarkX = Number.NEGATIVE_INFINITY;
-  const marks = visibleActions.map(({ event, caption }) => {
+  return visibleActions.map(({ event, caption }) => {
     const centreX = x(event.atMs);
     if (centreX - lastMarkX < markWidth) return undefined;
     lastMarkX = centreX;
@@ -140,10 +148,6 @@ function drawActions(
       label(centreX, caption),
     );
   });
-  return [
-    visibleActions.length <= maxActionLines && make("path", { d: lines, class: "deed" }),
-    ...marks,
-  ];
 }
 
 /** Draws one lane and its name, with its top at `y`. */
@@ -167,6 +171,13 @@ export function drawLane(
         ...drawMarks(lane, y + 5, scale),
         ...drawOutages(outages, y, scale, onJump),
       ),
+    ];
+  }
+  if (lane.kind === "lease") {
+    return [
+      drawName({ ...lane, name: lane.name.replace(/ lease$/, "") }, y + 8, scale),
+      make("text", { x: 2, y: y + 41, class: "quiet small" }, "lease time left"),
+      ...drawLeaseRamps(lane.spans, { y, height: 48 }, scale),
     ];
   }
   const visible = visibleSpans(withOutages(visibleSpans(lane.spans, scale), outages), scale);
@@ -196,9 +207,14 @@ export function drawLane(
 
 function drawName({ name, kind }: TimelineLane, y: number, { x, fromMs }: TimelineScale): Element {
   const maxCharacters = Math.floor(x(fromMs) / 8);
-  const isMain = kind === "node" || kind === "invoices" || kind === "payments";
+  const isName = kind === "node" || kind === "client" || kind === "lease";
+  const isMain = kind === "invoices" || kind === "payments";
   const label = name.length > maxCharacters ? `${name.slice(0, maxCharacters - 1)}…` : name;
-  return make("text", { x: 2, y: y + 15, class: isMain ? "strong" : "quiet" }, label);
+  return make(
+    "text",
+    { x: 2, y: y + 15, class: isName ? "mono strong" : isMain ? "strong" : "quiet" },
+    label,
+  );
 }
 
 function bar(x: number, y: number, width: number): string {

@@ -5,14 +5,14 @@ export const lanesTop = 64;
 /** The height of the area above the lanes, which holds actions, incidents and ticks. */
 export const rulerHeight = lanesTop - 6;
 
-/** The invoices lane is taller than the others. */
-const invoicesHeight = 40;
+/** The lanes that are taller than the others, by kind. */
+const tallLanes: Readonly<Record<string, number>> = { invoices: 40, lease: 58 };
 
 /** Returns the top of a lane. Passing `lanes.length` returns the bottom of the last one. */
 export function laneTop(lanes: readonly { readonly kind: string }[], index: number): number {
   return lanes
     .slice(0, Math.max(0, index))
-    .reduce((y, { kind }) => y + (kind === "invoices" ? invoicesHeight : laneHeight), lanesTop);
+    .reduce((y, { kind }) => y + (tallLanes[kind] ?? laneHeight), lanesTop);
 }
 
 /** The visible time range. */

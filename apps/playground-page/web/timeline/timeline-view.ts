@@ -3,6 +3,7 @@ import { formatTime } from "../../src/view/format-time.ts";
 import type { TimelineLane } from "../../src/view/lanes.ts";
 import { make, type PageChild, render } from "../dom/elements.ts";
 import type { Player } from "../player/player.ts";
+import { drawMarkers, type Marker, markersHeight } from "./markers.ts";
 import { listOutages } from "./outage-bars.ts";
 import { drawLanes } from "./timeline-lanes.ts";
 import { clearRulerAt, drawRuler } from "./timeline-ruler.ts";
@@ -19,6 +20,7 @@ import {
 export interface TimelineOptions {
   readonly onJump: (atMs: number) => void;
   readonly guessMs: number | undefined;
+  readonly markers: readonly Marker[] | undefined;
   /** The event at the cursor and its causes, latest first. */
   readonly causes: readonly TimelineEvent[];
   /** The nodes that have a lane. */
@@ -44,6 +46,7 @@ export class TimelineView {
   readonly #lanes = make<SVGGElement>("g");
   readonly #marks = make<SVGGElement>("g");
   readonly #outages = make("div");
+  readonly #markers = make<SVGSVGElement>("svg", { class: "markers" });
   /** Cached from a ResizeObserver, because measuring during a draw would force a reflow. */
   #width = defaultWidth;
   /** The cache keys of the layers as last drawn. */
@@ -54,6 +57,7 @@ export class TimelineView {
   constructor(svg: SVGSVGElement, onResize: () => void) {
     this.#svg = svg;
     svg.replaceChildren(this.#ruler, this.#lanes, this.#marks);
+    svg.parentElement?.before(this.#markers);
     svg.parentElement?.after(this.#outages);
     new ResizeObserver(([entry]) => {
       const width = entry?.contentRect.width || defaultWidth;
@@ -74,13 +78,27 @@ export class TimelineView {
   draw(
     player: Player,
     time: VisibleTime,
-    { onJump, guessMs, nodes, causes, isShort }: TimelineOptions,
+    { onJump, guessMs, nodes, causes, isShort, markers }: TimelineOptions,
   ): void {
     const { presentMs, anchor, version } = player;
-    const lanesKey = JSON.stringify([version, presentMs, this.#width, time, [...nodes], isShort]);
-    const marksKey = JSON.stringify([lanesKey, guessMs, anchor?.event.seq, causes[0]?.seq]);
+    const lanesKey = JSON.stringify([
+      version,
+      presentMs,
+      this.#width,
+      time,
+      [...nodes],
+      isShort,
+      markers?.length,
+    ]);
+    const marksKey = JSON.stringify([
+      lanesKey,
+      guessMs,
+      anchor?.event.seq,
+      causes[0]?.seq,
+      markers,
+    ]);
     if (marksKey === this.#lastMarksKey) return;
-    const lanes = player.lanes.all.filter(({ name, kind }) =>
+    const lanes = player.visibleLanes.filter(({ name, kind }) =>
       kind === "node"
         ? nodes.has(name)
         : !isShort || ["invoices", "client", "payments"].includes(kind),
@@ -90,9 +108,12 @@ export class TimelineView {
     if (lanesKey !== this.#lastLanesKey) {
       this.#svg.setAttribute("viewBox", `0 0 ${this.#width} ${height}`);
       this.#svg.style.height = `${height}px`;
-      render(this.#lanes, ...drawLanes(player, lanes, scale, onJump));
+      render(this.#lanes, ...drawLanes(player, lanes, scale, onJump, markers));
       render(this.#outages, ...listOutages(player.outages, onJump));
     }
+    this.#markers.toggleAttribute("hidden", markers === undefined);
+    this.#markers.setAttribute("viewBox", `0 0 ${this.#width} ${markersHeight}`);
+    render(this.#markers, ...drawMarkers(markers ?? [], scale, onJump));
     render(this.#ruler, ...drawRuler(scale, anchor?.event.atMs, guessMs));
     render(
       this.#marks,
@@ -127,7 +148,7 @@ function drawCauses(
   { x, fromMs, toMs }: TimelineScale,
 ): readonly PageChild[] {
   const eventPosition = (event: TimelineEvent) => {
-    const name = "node" in event ? event.node : "member" in event ? "etcd" : "first key";
+    const name = "node" in event ? event.node : "member" in event ? "etcd" : "Oldest key";
     const lane = lanes.findIndex((candidate) => candidate.name === name);
     return [x(event.atMs), laneTop(lanes, lane) + 10] as const;
   };

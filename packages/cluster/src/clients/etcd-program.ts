@@ -24,6 +24,8 @@ export interface EtcdProgramDeps {
   readonly members: readonly string[];
   /** Returns the next request ID, which is unique across all programs. */
   readonly nextRequestId: () => number;
+  /** Called with each lease that the client is granted. */
+  readonly onLease?: (lease: bigint) => void;
 }
 
 /**
@@ -184,6 +186,7 @@ export class EtcdProgram {
     const ttlSeconds = Math.round((parseSpan(ttl) ?? 0) / 1000);
     const session = await openSession(client, { clock, ttlSeconds, signal });
     this.#sessions.add(session);
+    this.#deps.onLease?.(session.lease);
     try {
       const mutex = new Mutex(session, key);
       await mutex.lock(signal);

@@ -6,6 +6,8 @@ const defaultName = "app";
 
 /** A scenario's etcd clients, by name. Each is created on its first request. */
 export class EtcdPrograms {
+  /** The name of the client that each lease was granted to, including clients that were killed. */
+  readonly leaseOwners = new Map<bigint, string>();
   readonly #cluster: Cluster;
   readonly #programs = new Map<string, EtcdProgram>();
   #requestCount = 0;
@@ -44,7 +46,9 @@ export class EtcdPrograms {
     const members =
       etcd.members.length === 0 ? ["etcd"] : etcd.members.map((member) => member.name);
     const nextRequestId = () => ++this.#requestCount;
-    const program = new EtcdProgram({ name, clock, timeline, connect, members, nextRequestId });
+    const onLease = (lease: bigint) => this.leaseOwners.set(lease, name);
+    const deps = { name, clock, timeline, connect, members, nextRequestId, onLease };
+    const program = new EtcdProgram(deps);
     this.#programs.set(name, program);
     return program;
   }

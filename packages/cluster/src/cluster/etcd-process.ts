@@ -1,5 +1,6 @@
 import { FaultError } from "../faults/fault-kind.ts";
 import type { ManagedEtcd, ManagedMember } from "../runtimes/cluster-runtime.ts";
+import type { EtcdReplica } from "../runtimes/etcd-replica.ts";
 import type { EtcdStore } from "../runtimes/etcd-store.ts";
 import type { Timeline } from "../timeline/timeline.ts";
 
@@ -25,6 +26,8 @@ export interface EtcdProcess {
   readonly members: readonly ManagedMember[];
   /** Returns the member with this name. Throws a FaultError if there is none. */
   member(name: string): ManagedMember;
+  /** Returns each member's copy of the data. Empty unless etcd is simulated. */
+  replicas?(): readonly EtcdReplica[];
 }
 
 /** Controls `etcd` and records its starts and stops. `onLoaded` is called after a dump is loaded. */
@@ -81,6 +84,7 @@ export function createEtcdProcess(
       return etcd?.members ?? [];
     },
     member: (name) => findMember(etcd?.members ?? [], name),
+    replicas: () => etcd?.replicas?.() ?? [],
     get isRunning() {
       return isRunning;
     },

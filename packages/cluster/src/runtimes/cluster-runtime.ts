@@ -5,6 +5,7 @@ import type { HostedNodeParts, LndConfig } from "@leaderlab/lnd-sim";
 import type { RpcClient } from "@leaderlab/rpc/client";
 import type { AppliedToxic, RpcFault, Undo } from "../faults/fault-kind.ts";
 import type { TimeControl } from "../time/time-control.ts";
+import type { EtcdReplica } from "./etcd-replica.ts";
 import type { EtcdStore } from "./etcd-store.ts";
 import type { EtcdEndpoint } from "./node-flags.ts";
 import type { ProgramLink } from "./program-link.ts";
@@ -163,6 +164,8 @@ export interface ManagedEtcd {
    * partitioned. Only available with several members.
    */
   observe?(): ClosableEtcdClient;
+  /** Returns each member's copy of the data. Only a simulated etcd supports this. */
+  replicas?(): readonly EtcdReplica[];
   readonly endpoint: EtcdEndpoint;
   /**
    * Direct access to the data. Undefined in a simulation and while etcd is down. It is read-only

@@ -1,4 +1,5 @@
 import { EtcdPrograms } from "../clients/etcd-programs.ts";
+import { type EtcdSample, traceEtcd } from "../clients/trace-etcd.ts";
 import type { Cluster } from "../cluster/running-cluster.ts";
 import { startMemoryCluster } from "../cluster/start-memory-cluster.ts";
 import type { ActiveFault } from "../faults/active-fault.ts";
@@ -35,6 +36,8 @@ export interface ScenarioRunOptions {
    * cost of a run.
    */
   readonly isDryRun?: boolean;
+  /** Whether to record each etcd member's keys and the leases in `etcdTrace`. Default: false. */
+  readonly tracesEtcd?: boolean;
 }
 
 /**
@@ -42,6 +45,8 @@ export interface ScenarioRunOptions {
  * or rerun with different steps from some point on.
  */
 export class ScenarioRun {
+  /** The contents of etcd over time. Empty unless `tracesEtcd` is set. */
+  readonly etcdTrace: readonly EtcdSample[];
   readonly #cluster: Cluster;
   readonly #scenario: ParsedScenario;
   readonly #log = new StepLog();
@@ -62,6 +67,7 @@ export class ScenarioRun {
     this.#programs = new EtcdPrograms(cluster);
     this.#events = [...cluster.timeline.events];
     cluster.timeline.onEvent((event) => this.#events.push(event));
+    this.etcdTrace = options.tracesEtcd ? traceEtcd(cluster, this.#programs.leaseOwners) : [];
     if (scenario.supervised) supervise(cluster);
     startClients({ ...scenario, isDryRun }, cluster, probes);
     if (scenario.peers.length > 0) this.#network = ScenarioNetwork.open(scenario, cluster);

@@ -9,6 +9,7 @@ import type {
   ManagedMember,
   MembersOptions,
 } from "../cluster-runtime.ts";
+import type { EtcdReplica } from "../etcd-replica.ts";
 import { CommittedStore } from "../members/committed-store.ts";
 import { PeerConnections } from "../members/peer-connections.ts";
 import type { EtcdEndpoint } from "../node-flags.ts";
@@ -83,6 +84,16 @@ export class MemoryMembers implements ManagedEtcd {
 
   observe(): ClosableEtcdClient {
     return this.#committedStore.observe();
+  }
+
+  replicas(): readonly EtcdReplica[] {
+    const leader = this.#leader;
+    return this.#hosts.map((host) => ({
+      name: host.info.name,
+      // `apply` brings the leader's lease timers up to date.
+      store: host === leader ? host.apply((core) => core) : host.core,
+      isLeader: host === leader,
+    }));
   }
 
   leaseRemainingMs(lease: bigint): number | undefined {

@@ -88,6 +88,10 @@ export class MemoryRuntime implements ClusterRuntime {
     return {
       endpoint: { address: etcdAddress, isTls: false, insecureSkipVerify: false },
       leaseRemainingMs: (lease) => etcd.core.leaseRemainingMs(lease),
+      replicas: () => {
+        const store = etcd.isRunning ? etcd.apply((core) => core) : etcd.core;
+        return [{ name: "etcd", store, isLeader: etcd.isRunning }];
+      },
       stop: async () => etcd.stop(),
       start: async () => etcd.start(),
       injectFault: (fault) => etcd.injectFault(fault),

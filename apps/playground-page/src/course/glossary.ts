@@ -1,0 +1,136 @@
+/** A term that lessons define in place. */
+export interface Term {
+  readonly name: string;
+  /** Matches the term in running text. */
+  readonly pattern: RegExp;
+  /** One sentence. */
+  readonly definition: string;
+}
+
+const term = (name: string, source: string, definition: string): Term => ({
+  name,
+  // Names such as etcd-1 and lnd.conf are not mentions of the term.
+  pattern: new RegExp(`(?<![\\w-])(?:${source})(?![\\w-]|\\.\\w)`, "i"),
+  definition,
+});
+
+/** The terms, in alphabetical order. */
+export const glossary: readonly Term[] = [
+  term(
+    "etcd",
+    "etcd",
+    "A small, replicated key-value store that servers use to agree on things, such as who the leader is.",
+  ),
+  term("failover", "failover", "The handover from a failed leader to a standby."),
+  term(
+    "fencing token",
+    "fencing token",
+    "A number that increases with each new lock holder, so that storage can reject writes from an earlier one.",
+  ),
+  term(
+    "invoice",
+    "invoices?",
+    "A Lightning payment request; a node that can't create one can't get paid.",
+  ),
+  term(
+    "keep-alive",
+    "keep-alives?",
+    "The message that renews a lease, sent after every third of its TTL.",
+  ),
+  term(
+    "key",
+    "keys?",
+    "A named entry in etcd; in an election each server stores one, and the oldest wins.",
+  ),
+  term("leader", "leaders?", "The one server that is currently allowed to do the work."),
+  term(
+    "leader check",
+    "leader check",
+    "lnd's periodic health check, which asks etcd whether this node is still the leader and shuts it down if not.",
+  ),
+  term(
+    "lease",
+    "leases?",
+    "A timer in etcd that its owner must keep renewing; when it runs out, etcd deletes the keys attached to it.",
+  ),
+  term(
+    "linearizable",
+    "linearizable",
+    "A read that first checks with a quorum, so it always returns the latest value.",
+  ),
+  term(
+    "liveness probe",
+    "liveness probe",
+    "A periodic check whose failure makes Kubernetes restart the container.",
+  ),
+  term(
+    "lnd",
+    "lnd",
+    "A Lightning Network payment server, several copies of which can share one wallet as long as only one is active.",
+  ),
+  term(
+    "lock",
+    "lock",
+    "A queue of keys in etcd, in which the owner of the oldest key has exclusive access to something.",
+  ),
+  term(
+    "member",
+    "members?",
+    "One of the servers in an etcd cluster, each with its own copy of the data.",
+  ),
+  term(
+    "partition",
+    "partition(?:ed)?",
+    "A network failure in which machines keep running but can't reach each other.",
+  ),
+  term(
+    "quorum",
+    "quorum",
+    "More than half of etcd's members, which must all store a write before it counts.",
+  ),
+  term(
+    "readiness probe",
+    "readiness probe",
+    "A periodic check that decides whether a node receives traffic.",
+  ),
+  term(
+    "serializable",
+    "serializable",
+    "In etcd, a read that one member answers from its own copy without asking the others.",
+  ),
+  term(
+    "session",
+    "sessions?",
+    "A client's lease, together with the background loop that keeps renewing it.",
+  ),
+  term("split brain", "split brain", "Two or more servers acting as the leader at the same time."),
+  term(
+    "standby",
+    "standbys?",
+    "A server that is running but does no work until it becomes the leader.",
+  ),
+  term("TTL", "TTL", "Time to live: how long a lease lasts after its last renewal."),
+];
+
+/**
+ * Splits text into plain parts and terms. Each term is marked only once: `seen` holds those that
+ * earlier text has marked, and is updated.
+ */
+export function markTerms(
+  text: string,
+  seen: Set<Term>,
+): readonly { readonly text: string; readonly term?: Term }[] {
+  const [first] = glossary
+    .flatMap((candidate) => {
+      const match = seen.has(candidate) ? null : candidate.pattern.exec(text);
+      return match === null ? [] : { term: candidate, start: match.index, text: match[0] };
+    })
+    .toSorted((a, b) => a.start - b.start || b.text.length - a.text.length);
+  if (first === undefined) return [{ text }];
+  seen.add(first.term);
+  return [
+    { text: text.slice(0, first.start) },
+    { text: first.text, term: first.term },
+    ...markTerms(text.slice(first.start + first.text.length), seen),
+  ];
+}

@@ -1,0 +1,103 @@
+import assert from "node:assert/strict";
+import { afterEach, test } from "node:test";
+import { drawn, inEveryLook } from "../harness/every-look.ts";
+import { announced, button, isOnScreen, useLessonPage } from "../harness/lesson-page.ts";
+import { describeInLooks } from "../harness/looks.ts";
+
+/** Each question of the core path with a guess, of which the second and the fourth are wrong. */
+const guesses = [
+  ["How long are payments down?", 75, "Right"],
+  ["Both think they're the leader.", 1, "It took"],
+  ["What happens to the write?", "It hangs", "Right"],
+  ["What does shop-b read?", "An error", "The answer"],
+  ["What does it get?", "10, the old price", "Right"],
+  ["What stops it?", "Nothing stops it", "Right"],
+] as const;
+
+describeInLooks("the course", (look) => {
+  const site = useLessonPage(look);
+  afterEach(() => assert.deepEqual(site.errors, []));
+  /** `inEveryLook` covers both sizes and both themes, so one of the two suites is enough for it. */
+  const checkAccessibility = () => (look.isPhone ? undefined : inEveryLook(site.page));
+
+  test("the core path leads from lesson 0 to a score, whose link opens the path for a friend", async () => {
+    const page = await site.visit("#lessons");
+    await page.getByRole("link", { name: "Start: Leader election in one minute" }).click();
+    for (const action of ["Add a second server", "Add a referee", "Crash server-1"]) {
+      assert.ok(await isOnScreen(button(page, action)), action);
+      await button(page, action).click();
+    }
+    await announced(page, "The lease runs out");
+    await page.getByRole("img", { name: "Its lease has 3 seconds left" }).waitFor();
+    await button(page, /^lease$/).press("Enter");
+    await page.getByRole("status").getByText("A timer in etcd").waitFor();
+    await checkAccessibility();
+    await page.keyboard.press("Escape");
+    await button(page, "Let the lease expire").click();
+    await announced(page, "That was a failover");
+
+    for (const [question, guess, verdict] of guesses) {
+      await button(page, "Next lesson").click();
+      await announced(page, question);
+      if (typeof guess === "string") await button(page, guess).click();
+      else await page.getByLabel("Your guess in seconds").fill(String(guess));
+      if (look.isPhone || typeof guess === "number") await button(page, "See what happens").click();
+      await announced(page, verdict);
+      assert.equal(
+        await page.evaluate("document.documentElement.scrollWidth"),
+        look.viewport.width,
+      );
+    }
+    await checkAccessibility();
+    await button(page, "See your score").click();
+    await announced(page, "4 of 6 outcomes predicted correctly");
+    await page.getByRole("link", { name: /A network partition.*surprised you/ }).waitFor();
+    await checkAccessibility();
+
+    await page.context().grantPermissions(["clipboard-read", "clipboard-write"]);
+    await button(page, "Copy link to share").click();
+    await button(page, "Copied").waitFor();
+    const link = String(await page.evaluate("navigator.clipboard.readText()"));
+    assert.match(link, /\/score-101011\.html$/);
+    const html = await (await fetch(link)).text();
+    assert.match(html, /og:title" content="How clusters fail: I got 4 of 6/);
+    const [, image = ""] = /og:image" content="([^"]+)"/.exec(html) ?? [];
+    assert.equal((await fetch(new URL(image, link))).status, 200);
+
+    // Only the first guess counts, so answering again does not change the score.
+    await page.getByRole("link", { name: "Retry the ones you missed" }).click();
+    await page.getByLabel("Your guess in seconds").fill("40");
+    await button(page, "See what happens").click();
+    await button(page, "See your score").click();
+    await announced(page, "4 of 6");
+
+    await page.evaluate("localStorage.clear()");
+    await page.goto(link, { waitUntil: "commit" });
+    await page.getByText("A friend got 4 of 6").waitFor();
+    await page.getByRole("link", { name: "Start: Leader election" }).waitFor();
+  });
+
+  test("a verdict stops at its moment, and the numbered moments jump to theirs", async () => {
+    const page = await site.visit("#result=three-leaders");
+    await announced(page, "The answer: Three.");
+    const keyless = page
+      .locator("[data-look=keyless], li[data-small=keyless]")
+      .filter({ visible: true });
+    assert.equal(await keyless.count(), 2);
+    assert.match(
+      (await page.locator(".moments [aria-current]").textContent()) ?? "",
+      /^4\+136\.\d s/,
+    );
+    await page.getByText("timed the outage just before a keep-alive").waitFor();
+    await checkAccessibility();
+    if (look.isPhone) await page.locator(".moments button").last().click();
+    else await page.locator('.markers [data-marker="5"]').click();
+    await page.locator(".moments [aria-current]", { hasText: "one leader is left" }).waitFor();
+    await drawn(page);
+    assert.equal(await keyless.count(), 0);
+  });
+
+  test("the link of a merged lesson opens the lesson that replaced it", async () => {
+    await announced(await site.visit("#lesson=200-is-not-ready"), "How many requests fail?");
+  });
+});
