@@ -105,4 +105,16 @@ export const knownDifferences: Readonly<Record<string, readonly KnownDifference[
       steps: ["bumping/again: balance", "bumping/too little: balance"],
     },
   ],
+  lifecycle: [
+    {
+      reason:
+        "A node that was offline during a force close sweeps at the usual rate. In the recording it paid a little more.",
+      steps: ["offline_close/wallet of the peer"],
+    },
+    {
+      reason:
+        "The peer of an abandoned channel lists it as inactive at once, and a backup restores it, so that a recovery can be rehearsed. lnd restores only into a database that has never had the channel.",
+      steps: ["recovery/peer", "recovery/restore"],
+    },
+  ],
 };

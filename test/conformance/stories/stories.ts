@@ -1,5 +1,6 @@
 import { channelTypesStory } from "./chain/channel-types.ts";
 import { forceClosesStory } from "./chain/force-closes.ts";
+import { lifecycleStory } from "./chain/lifecycle.ts";
 import { mainStory } from "./main/index.ts";
 import { networkStory } from "./network/index.ts";
 import type { StoryDefinition } from "./play-story.ts";
@@ -8,6 +9,7 @@ import type { StoryDefinition } from "./play-story.ts";
 export const stories: Readonly<Record<string, StoryDefinition>> = {
   main: mainStory,
   "channel-types": channelTypesStory,
+  lifecycle: lifecycleStory,
   "force-closes": forceClosesStory,
   network: networkStory,
 };

@@ -141,7 +141,7 @@ export function channelCases(): void {
     const central = nodes.filter(({ betweenness }: Foreign) => betweenness > 0);
     assert.deepEqual(column(central, "public_key"), [bob.key]);
     const { channels: aliases } = await carol.ln.getEphemeralChannelIds();
-    assert.deepEqual(column(aliases, "reference_id"), [channel.id]);
+    assert.deepEqual(aliases, [], "only nodes with option-scid-alias assign aliases");
   });
 
   test("backups are exported, announced, verified and restored", async () => {

@@ -294,7 +294,9 @@ export class Payments {
     const change: Change = isSettled ? { kind: "settle", preimage } : { kind: "forwardFail" };
     const stop = legs.slice(0, from).findLastIndex(isOnChain);
     if (stop < 0) this.#progress.set(sent.id, outcome);
-    if (from === legs.length && (stop < 0 || stop < from - 1)) {
+    const hasLink =
+      stop < 0 || stop < from - 1 || legs[stop]?.channel.isActiveFor(nodeAt(attempt, from));
+    if (from === legs.length && hasLink) {
       this.#notify(attempt, from, lastNodeChange ?? change);
     }
     for (let position = Math.min(from, legs.length - 1); position > stop; position--) {

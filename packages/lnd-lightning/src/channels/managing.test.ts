@@ -141,7 +141,10 @@ test("with no_wait a close waits for the last HTLC; it keeps to the address prom
   await bob.call(SettleInvoice, { preimage });
   await next();
   network.mine(3);
-  assert.equal((await next()).chan_close?.remote_close_output?.amount_sat, "5000");
+  // As in lnd, the update has the balance from before the HTLC settled.
+  assert.equal((await next()).chan_close?.remote_close_output?.amount_sat, "0");
+  const { channels } = await bob.call(ln.ClosedChannels);
+  assert.equal(channels.at(-1)?.settled_balance, "5000");
 });
 
 test("a backup brings back the coins of an abandoned channel, and leaves the others alone", async () => {

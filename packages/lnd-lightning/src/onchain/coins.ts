@@ -168,18 +168,18 @@ export class Coins {
     },
   };
 
-  /** Returns the transactions of one account, or of all accounts, oldest first. */
+  /** Returns the transactions of one account, or of all accounts for any other name, oldest first. */
   async history(account = ""): Promise<readonly ChainTransaction[]> {
     const { ledger } = this.#deps;
     if (ledger === undefined) return [];
     await this.refresh();
     const found = new Map<string, ChainTransaction>();
-    const ownScripts = account === "" || account === "default" ? this.scripts.all.keys() : [];
-    const imported = account === "" || account === "imported" ? this.imported : [];
+    const ownScripts = account !== "imported" ? this.scripts.all.keys() : [];
+    const imported = account !== "default" ? this.imported : [];
     for (const script of [...ownScripts, ...imported]) {
       for (const tx of ledger.chain.historyOf(script)) found.set(tx.txid, tx);
     }
-    for (const tx of account === "" ? this.#listForeign(ledger) : []) {
+    for (const tx of account !== "imported" ? this.#listForeign(ledger) : []) {
       // The wallet does not watch these transactions, so it never sees them confirm.
       if (!found.has(tx.txid)) found.set(tx.txid, { ...tx, height: undefined });
     }

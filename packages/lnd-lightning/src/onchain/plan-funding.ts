@@ -18,7 +18,11 @@ export async function checkFunding(
   maxFeeRatio = 0.2,
 ): Promise<void> {
   const availableSat = sumAmounts(await coins.candidates(params));
-  const { fee, outputs } = await coins.plan(params).catch((error) => {
+  const {
+    fee,
+    outputs,
+    coins: selected,
+  } = await coins.plan(params).catch((error) => {
     if (!(error instanceof InsufficientFundsError)) throw error;
     // lnd adds the fee only once the coins cover the outputs.
     const outputsSat = sumAmounts(params.outputs) - sumAmounts(params.given ?? []);
@@ -28,7 +32,8 @@ export async function checkFunding(
   });
   if (!(maxFeeRatio > 0 && maxFeeRatio <= 1))
     throw new LndError("feeRatioRange", maxFeeRatio.toFixed(2));
-  const total = sumAmounts(outputs);
+  // Once lnd has to select coins, it measures the fee against only what they pay for.
+  const total = sumAmounts(outputs) - (selected.length > 0 ? sumAmounts(params.given ?? []) : 0n);
   const max = BigInt(Math.floor(Number(total) * maxFeeRatio));
   if (fee > max) throw new LndError("feeOverRatio", fee, max, total, maxFeeRatio.toFixed(2));
 }

@@ -42,7 +42,7 @@ export function psbtHandlers({
       if (![request.target_conf, request.sat_per_vbyte, request.sat_per_kw].some(Number))
         throw new LndError("noPsbtFee");
       if (![0, lockIdBytes].includes(custom_lock_id.length)) throw new LndError("customLockId");
-      checkAccount(request.account);
+      wrapError("psbtFunds", () => checkAccount(request.account));
       const selection: FundingOptions = {
         ...readCoinSelection(request, services),
         ...readExactRate(request),

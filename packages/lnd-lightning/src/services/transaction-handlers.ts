@@ -6,7 +6,12 @@ import { requireLedger } from "../node/on-chain.ts";
 import { checkPublishable } from "../onchain/check-publish.ts";
 import { sumAmounts } from "../onchain/coins.ts";
 import { describeTransaction } from "../onchain/describe-transaction.ts";
-import { readCoinSelection, readLabel, readTransaction } from "../onchain/read-spending.ts";
+import {
+  oneSatPerVbyte,
+  readCoinSelection,
+  readLabel,
+  readTransaction,
+} from "../onchain/read-spending.ts";
 import type { HandlerDeps } from "./handler-deps.ts";
 
 /** Returns WalletKit's handlers that read, publish and label transactions. */
@@ -42,7 +47,14 @@ export function transactionHandlers({
       }));
       const remaining = sumAmounts(await coins.listAvailable(0)) - sumAmounts(outputs);
       if (remaining < coins.reserve) throw new LndError("outputsOverReserve");
-      const { raw } = await coins.send({ ...selection, outputs }, readLabel(request.label));
+      // lnd takes the rate as it is, so the mempool rejects a request without one.
+      const satPerKw = BigInt(request.sat_per_kw);
+      await coins.plan({ ...selection, outputs });
+      if (satPerKw < oneSatPerVbyte) throw new LndError("insufficientFee");
+      const { raw } = await coins.send(
+        { ...selection, satPerKw, outputs },
+        readLabel(request.label),
+      );
       return { raw_tx: raw };
     },
     async LabelTransaction({ txid, label, overwrite }) {

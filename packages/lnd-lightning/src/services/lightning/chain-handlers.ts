@@ -1,4 +1,5 @@
 import { mapInTurns } from "@leaderlab/clock";
+import type { ChainTransaction } from "@leaderlab/ledger";
 import { LndError } from "@leaderlab/lnd-node";
 import type * as lnd from "@leaderlab/proto/lnd";
 import type { AddressKind } from "../../chain/address.ts";
@@ -39,16 +40,21 @@ export function chainHandlers({ getServices }: HandlerDeps): LightningHandlers {
     async GetTransactions({ start_height, end_height, index_offset, max_transactions, account }) {
       const { coins, ledger } = getServices();
       if (ledger === undefined) return {};
-      const isInRange = ({ height }: { readonly height: number | undefined }) =>
-        height === undefined
-          ? end_height <= 0
-          : height >= start_height && (end_height <= 0 || height <= end_height);
-      const all = (await coins.history(account)).filter(isInRange);
+      // lnd treats -1 as the mempool, which is above every block, and can page downwards.
+      const [from, to] = [start_height, end_height || -1].map((height) =>
+        height < 0 ? Number.POSITIVE_INFINITY : height,
+      ) as [number, number];
+      const inRange = (await coins.history(account)).filter(
+        ({ height = Number.POSITIVE_INFINITY }) =>
+          height >= Math.min(from, to) && height <= Math.max(from, to),
+      );
+      const mined = inRange.filter(({ height }) => height !== undefined);
+      const all = [...(from > to ? mined.reverse() : mined), ...inRange.slice(mined.length)];
       const last = max_transactions === 0 ? undefined : index_offset + max_transactions;
       const page = all.slice(index_offset, last);
       return {
         // lnd lists the newest first.
-        transactions: await mapInTurns(page.reverse(), (tx) =>
+        transactions: await mapInTurns(page.toReversed().sort(newestFirst), (tx) =>
           describeTransaction(tx, { ...getServices(), ledger }),
         ),
         first_index: page.length === 0 ? 0 : index_offset,
@@ -61,6 +67,10 @@ export function chainHandlers({ getServices }: HandlerDeps): LightningHandlers {
     SubscribeTransactions: (_request, call) =>
       getServices().streams.transactions.subscribe(call.signal),
   };
+}
+
+function newestFirst(a: ChainTransaction, b: ChainTransaction): number {
+  return (b.height ?? Number.MAX_SAFE_INTEGER) - (a.height ?? Number.MAX_SAFE_INTEGER);
 }
 
 /** Returns the unleased coins of one account, or of all accounts. */
