@@ -44,8 +44,9 @@ export class LessonScreen extends StepScreen<LessonSession> {
     const session = new LessonSession(lesson, this.view.player, this.#course);
     this.session = session;
     document.title = `${lesson.title} · leaderlab`;
-    if (lesson.scenario.startsNodes) session.player.showPlaceholder(lesson.scenario);
-    else session.player.setCast(new ClientCast([], []));
+    const { scenario } = lesson;
+    session.player.showPlaceholder(scenario.startsNodes ? scenario : { ...scenario, nodes: 0 });
+    if (!scenario.startsNodes) session.player.setCast(new ClientCast([], []));
     session.begin(await this.#course.firstRun(lesson));
     if (answered === undefined) return;
     session.setGuess(answered.guess);
