@@ -19,7 +19,7 @@ type Network = Awaited<ReturnType<typeof startNetwork>>;
 export async function measureEveryday(isQuick: boolean): Promise<string> {
   const timings = [
     await listInvoices(isQuick ? 1000 : 10_000),
-    ...(await checkFiles(isQuick ? 50 : 500)),
+    ...(await checkFiles(isQuick ? 200 : 2000)),
     ...(needs(parts.chromium).skip === false ? [await showQuestion(1), await showQuestion(6)] : []),
   ];
   const rows = timings.map(([what, ms]) => `| ${what} | ${ms.toFixed(ms < 100 ? 1 : 0)} |`);
@@ -113,23 +113,56 @@ spec:
         - { name: web, image: nginx, readinessProbe: { httpGet: { path: /, port: 80 } } }
 `;
 
+/** A repository's other files, by extension. Some mention lnd without deploying it. */
+const otherFiles: readonly (readonly [extension: string, text: (name: string) => string])[] = [
+  ["yaml", otherManifest],
+  [
+    "yaml",
+    (name) =>
+      `apiVersion: v1\nkind: Service\nmetadata: { name: ${name} }\nspec: { selector: { app: ${name} }, ports: [{ port: 80 }] }\n`,
+  ],
+  [
+    "json",
+    (name) =>
+      JSON.stringify({ name, description: "a client of lnd", scripts: { test: "node --test" } }),
+  ],
+  ["sh", (name) => `#!/bin/sh\n# Builds ${name}, which talks to lnd.\nmake ${name}\n`],
+  [
+    "conf",
+    (name) =>
+      `server {\n  server_name ${name};\n  location / { proxy_pass http://127.0.0.1:3000; }\n}\n`,
+  ],
+];
+
+/** Makes a process print its CPU time in microseconds, including that of its threads, as it exits. */
+const printCpuTime = `data:text/javascript,import { isMainThread } from "node:worker_threads";
+if (isMainThread) process.on("exit", () => console.error(process.cpuUsage().user + process.cpuUsage().system));`;
+
 async function checkFiles(count: number): Promise<readonly Timing[]> {
   const run = (...args: string[]) => {
-    const ended = spawnSync(process.execPath, [leaderlabBin, ...args], { maxBuffer: 2 ** 26 });
+    const ended = spawnSync(process.execPath, ["--import", printCpuTime, leaderlabBin, ...args], {
+      maxBuffer: 2 ** 26,
+      encoding: "utf8",
+    });
     assert.equal(ended.status, 0, `${ended.stdout}${ended.stderr}`.slice(-2000));
-    return ended.stdout.toString();
+    return { stdout: ended.stdout, cpuMs: Number(ended.stderr.trim().split("\n").at(-1)) / 1000 };
   };
+  const medianCpuMs = (...args: string[]) =>
+    Array.from({ length: 5 }, () => run(...args).cpuMs).sort((a, b) => a - b)[2] ?? Number.NaN;
   using folder = temporaryFolder();
-  writeFileSync(join(folder.path, "lnd.yaml"), run("generate", "kubernetes"));
+  writeFileSync(join(folder.path, "lnd.yaml"), run("generate", "kubernetes").stdout);
   for (let index = 1; index < count; index++) {
-    writeFileSync(join(folder.path, `web-${index}.yaml`), otherManifest(`web-${index}`));
+    const [extension, text] = otherFiles[index % otherFiles.length] ?? assert.fail();
+    writeFileSync(join(folder.path, `web-${index}.${extension}`), text(`web-${index}`));
   }
-  const probe = "lncli state | grep -q SERVER_ACTIVE";
   return [
-    ["`check` one probe", await medianMs(5, () => run("check", "--command", probe))],
     [
-      `\`check\` ${count} manifests, one of them a cluster of lnd`,
-      await medianMs(5, () => run("check", folder.path)),
+      "`check` one probe, in CPU time",
+      medianCpuMs("check", "--command", "lncli state | grep -q SERVER_ACTIVE"),
+    ],
+    [
+      `\`check\` ${count.toLocaleString("en")} files, one of them a cluster of lnd, in CPU time`,
+      medianCpuMs("check", folder.path),
     ],
   ];
 }

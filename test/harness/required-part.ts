@@ -78,6 +78,12 @@ export const parts = {
   haproxy: { program: debianServer("haproxy"), install: "apt-get install haproxy" },
   nginx: { program: debianServer("nginx"), install: "apt-get install nginx" },
   caddy: { program: "caddy", install: "apt-get install caddy" },
+  helm: { program: "helm", install: "micromamba install -c conda-forge kubernetes-helm" },
+  kustomize: { program: "kustomize", install: "micromamba install -c conda-forge kustomize" },
+  compose: {
+    program: "docker-compose",
+    install: "micromamba install -c conda-forge docker-compose",
+  },
   postgres: { program: postgresProgram(), install: "apt-get install postgresql" },
   redis: { program: "redis-server", install: "apt-get install redis-server" },
   chromium: { program: "chromium", install: "apt-get install chromium" },

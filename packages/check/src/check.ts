@@ -3,6 +3,11 @@
  */
 
 export * from "./check/index.ts";
+export { checkLoaded } from "./check/project/check-paths.ts";
+export { expandPath } from "./check/project/expand-path.ts";
+export { describeEmptyInput, loadPaths } from "./check/project/load-paths.ts";
+export { type ConfiguredNode, readConfiguredNodes } from "./check/project/read-configured-nodes.ts";
+export { createSiblingLister, createSiblingReader } from "./check/project/sibling-reader.ts";
 export { type CheckReport, isSkipped } from "./model/check-report.ts";
 export { isKubernetesVersion } from "./model/cluster/kubernetes-version.ts";
 export { isBlank } from "./model/files/is-blank.ts";

@@ -13,7 +13,7 @@ spec:
     spec:
       containers:
       - name: lnd
-        image: lightninglabs/lnd:v0.20.1-beta
+        image: lightninglabs/lnd:v0.10.4-beta
         readinessProbe:
           exec:
             command: [sh, -c, "lncli state | jq -e '.state == \"SERVER_ACTIVE\"'"]

@@ -1,4 +1,8 @@
-import { isKubernetesVersion, type RunningProxySettings } from "@leaderlab/check/check";
+import {
+  type HelmOptions,
+  isKubernetesVersion,
+  type RunningProxySettings,
+} from "@leaderlab/check/check";
 import {
   type CheckContract,
   fileKinds,
@@ -35,6 +39,9 @@ export interface CheckOptions {
   readonly shells: readonly Shell[] | undefined;
   readonly role: ProbeRole | undefined;
   readonly kubernetes: string | undefined;
+  /** The number of nodes with which single nodes are checked as a cluster. */
+  readonly asCluster: number | undefined;
+  readonly helm: HelmOptions;
   readonly timeoutMs: number | undefined;
   /** The ports that the probes use for lnd. */
   readonly ports: { readonly rest: number; readonly rpc: number };
@@ -73,6 +80,21 @@ const flags = {
     read: readAddress,
   }),
   contract: checkContractFlag,
+  "as-cluster": flag({
+    placeholder: "N",
+    help: "Shows what would break with leader election: checks each single node as if it were one of N.",
+    read: integerBetween(2, 12),
+  }),
+  values: repeatedFlag({
+    placeholder: "FILE",
+    help: "A values file for Helm charts. May be given more than once.",
+    read: anyString,
+  }),
+  set: repeatedFlag({
+    placeholder: "NAME=VALUE",
+    help: "A value for Helm charts. May be given more than once.",
+    read: anyString,
+  }),
   kind: kindFlag(fileKinds),
   role: choice({
     placeholder: "ROLE",
@@ -107,7 +129,9 @@ const flags = {
     initial: "10009",
     read: readProbePort,
   }),
-  "lint-only": toggle("Does not start a proxy, a real shell or a cluster."),
+  "lint-only": toggle(
+    "Runs nothing on this machine: no proxy, real shell, helm, kustomize or docker compose.",
+  ),
   "run-anything": toggle(
     "Allows running on this machine: probes that call a program the virtual shell lacks, whole scripts with --shell, and proxy configurations that run programs.",
   ),
@@ -135,14 +159,15 @@ const flags = {
 export const checkCommandLine: CommandLine<typeof flags, CheckOptions> = {
   name: "check",
   forms: [
-    "[flags] FILE ...",
+    "[flags] FILE|FOLDER ...",
     "[flags] --command 'lncli state | grep -q SERVER_ACTIVE'",
     "[flags] --url https://localhost:8080/v1/state",
   ],
-  about: `Checks that a probe or a proxy finds the leader: runs it against a node in every state, applies the rules (leaderlab explain), and takes it through failovers, an etcd outage and a long wait. FILE is a Kubernetes manifest, a compose file, a proxy's configuration, a script or a Dockerfile; - is standard input. Commands and scripts run in a virtual shell with no access to this machine; --shell and --run-anything also run them in a real one.`,
+  about: `Checks that a probe or a proxy finds the leader: runs it against a node in every state, applies the rules (leaderlab explain), and takes it through failovers, an etcd outage and a long wait. FILE is a Kubernetes manifest, a compose file, a proxy's configuration, a script or a Dockerfile; - is standard input. In a FOLDER, only findings and a summary are printed. Charts, kustomizations and compose projects are loaded by helm, kustomize or docker compose, offline. Commands and scripts run in a virtual shell with no access to this machine; --shell and --run-anything also run them in a real one.`,
   flags,
   examples: [
     "deploy/lnd.yaml",
+    "--as-cluster 3 --values prod.yaml charts/lnd",
     "--lint-only docker-compose.yml haproxy.cfg",
     "--command 'lncli state | grep -q SERVER_ACTIVE'",
   ],
@@ -165,6 +190,8 @@ export const checkCommandLine: CommandLine<typeof flags, CheckOptions> = {
       shells: shell.length === 0 ? undefined : [...new Set(shell)],
       role: values.role,
       kubernetes: values.kubernetes,
+      asCluster: values["as-cluster"],
+      helm: { values: values.values, set: values.set },
       timeoutMs: values.timeout,
       ports: { rest: values["rest-port"], rpc: values["rpc-port"] },
       seed: values.seed,

@@ -12,6 +12,7 @@ import { tmpdir } from "node:os";
 import { dirname, join } from "node:path";
 import { test } from "node:test";
 import tls from "node:tls";
+import { createSiblingReader, expandPath } from "@leaderlab/check/check";
 import { createRunFolder } from "@leaderlab/cluster/run-folder";
 import {
   createFakeTerminal,
@@ -20,11 +21,9 @@ import {
   startAt,
 } from "../testing/fake-terminal.ts";
 import { tempFolder } from "../testing/fixtures.ts";
-import { expandPath } from "./expand-path.ts";
 import { createProgress } from "./progress.ts";
 import { readStdin } from "./read-stdin.ts";
 import { formatRunNotice } from "./run-notice.ts";
-import { createSiblingReader } from "./sibling-reader.ts";
 
 const script = `curl -s -k https://localhost:8080/v1/state | jq .'State' | grep -E 'SERVER_ACTIVE'`;
 const manifest = (command: string) => `apiVersion: v1
@@ -139,7 +138,7 @@ test("a folder's files are checked; those that have nothing to do with lnd are c
     write("node_modules/lnd/lnd.yaml", manifest(script));
     const others = await lint([folder]);
     assert.deepEqual(others.ending, { code: 2 }, others.seen);
-    assert.match(others.stdout, /Not judged: .*\n\n4 files have nothing to do with lnd\n$/);
+    assert.match(others.stdout, /Not judged: .*\n\n✗ Inconclusive: 4 files skipped\.\n$/);
     write("lnd.yaml", manifest("lncli state | grep -q SERVER_ACTIVE"));
     const good = await lint([folder]);
     assert.deepEqual(good.ending, { code: 0 }, good.seen);

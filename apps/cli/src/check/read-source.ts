@@ -23,9 +23,3 @@ function read(file: string): Buffer {
     throw new Error(goReadError(file, error));
   }
 }
-
-/** Returns the message for input that is empty or has only comments. */
-export function describeEmptyInput(file: string): string {
-  const name = file === "-" ? "standard input" : file;
-  return `${name} is empty or has only comments; check that the command that wrote it succeeded`;
-}

@@ -1,21 +1,19 @@
+import { statSync } from "node:fs";
 import {
   type CheckReport,
   type CheckSettings,
   checkCommand,
-  checkFiles,
+  checkLoaded,
   checkUrl,
   commandFile,
   conclusionOf,
   exitCodes,
   formatReports,
-  isBlank,
   isSkipped,
+  loadPaths,
   logLines,
   overallOutcome,
-  type SourceText,
-  withDuplicateIds,
 } from "@leaderlab/check/check";
-import { SourceError } from "@leaderlab/check/lint";
 import { removeRunFolders } from "@leaderlab/cluster/run-folder";
 import { writeOutput } from "@leaderlab/files";
 import { lncliInProcess } from "../lncli/lncli-in-process.ts";
@@ -28,12 +26,10 @@ import {
   type Terminal,
 } from "../terminal/terminal.ts";
 import type { CheckOptions } from "./check-options.ts";
-import { expandPath, type FoundFiles } from "./expand-path.ts";
 import { prepareProcess } from "./prepare-process.ts";
 import { createProgress } from "./progress.ts";
-import { describeEmptyInput, readSource } from "./read-source.ts";
+import { readSource } from "./read-source.ts";
 import { formatRunNotice } from "./run-notice.ts";
-import { createSiblingReader } from "./sibling-reader.ts";
 
 /**
  * Checks every target on the command line. On a signal, it stops running probes and removes
@@ -83,9 +79,14 @@ async function checkAll(
   const texts = new Map<string, string>();
   const reports: CheckReport[] = [];
   try {
-    const { sources: files, unchecked } = await readAll(options.files, settings, terminal);
-    for (const { file, text } of files) texts.set(file, text);
-    reports.push(...unchecked, ...(await checkFiles(files, settings, createSiblingReader)));
+    const loaded = await loadPaths(options.files, {
+      ...settings,
+      helm: options.helm,
+      readSource: (file) => readSource(file, terminal, signal),
+    });
+    for (const { file, text } of loaded.sources.flatMap((source) => source.renderedFrom ?? source))
+      texts.set(file, text);
+    reports.push(...(await checkLoaded(loaded, settings)));
     for (const command of options.commands) {
       texts.set(commandFile, command);
       reports.push(await checkCommand(command, settings));
@@ -96,8 +97,8 @@ async function checkAll(
   }
   // All commands share one file name, so an excerpt could come from the wrong command.
   if (options.commands.length > 1) texts.delete(commandFile);
-  const sources = [...texts].map(([file, text]) => ({ file, text }));
-  return printReports(withDuplicateIds(reports, sources), options, {
+
+  return printReports(reports, options, {
     terminal,
     sourceOf: (file) => texts.get(file),
   });
@@ -135,61 +136,13 @@ function createSettings(
     hasNoScenarios,
     runningProxy: options.runningProxy,
     ports: options.ports,
+    ...(options.asCluster !== undefined && { asCluster: options.asCluster }),
     ...(role !== undefined && { role }),
     ...(kind !== undefined && { kind }),
     ...(kubernetes !== undefined && { kubernetes }),
     ...(timeoutMs !== undefined && { timeoutMs }),
     ...(seed !== undefined && { seed }),
   };
-}
-
-interface ReadResult {
-  readonly sources: readonly SourceText[];
-  /** Reports for the paths that could not be read or are empty. */
-  readonly unchecked: readonly CheckReport[];
-}
-
-/** Reads the given files, and the files in the given folders. */
-async function readAll(
-  paths: readonly string[],
-  { signal, contract = "serving" }: CheckSettings,
-  terminal: Terminal,
-): Promise<ReadResult> {
-  const sources = new Map<string, SourceText>();
-  const unchecked: CheckReport[] = [];
-  const emptyReport = (target: string): CheckReport => {
-    const emptyResults = { probes: [], findings: [], notices: [], tables: [], scenarios: [] };
-    return { target, contract, ...emptyResults, problems: [] };
-  };
-  const fail = (target: string, error: unknown) => {
-    signal?.throwIfAborted();
-    unchecked.push({ ...emptyReport(target), problems: [(error as Error).message] });
-  };
-  for (const path of paths) {
-    let expansion: FoundFiles;
-    try {
-      expansion = expandPath(path);
-    } catch (error) {
-      fail(path, error);
-      continue;
-    }
-    for (const file of expansion.files) {
-      try {
-        const source = await readSource(file, terminal, signal);
-        // An empty file in a folder is harmless. An empty file that was named explicitly is usually
-        // the output of a failed command.
-        if (!isBlank(source.text)) sources.set(file, source);
-        else if (expansion.isFolder) unchecked.push({ ...emptyReport(file), isUnrelated: true });
-        else fail(file, new Error(describeEmptyInput(file)));
-      } catch (error) {
-        // A folder may also contain binaries and images.
-        if (!(expansion.isFolder && error instanceof SourceError)) fail(file, error);
-      }
-    }
-    if (expansion.files.length === 0)
-      fail(path, new Error(`${path} has no file that can be checked`));
-  }
-  return { sources: [...sources.values()], unchecked };
 }
 
 interface PrintContext {
@@ -199,11 +152,12 @@ interface PrintContext {
 
 async function printReports(
   reports: readonly CheckReport[],
-  { format, output }: CheckOptions,
+  { format, output, files }: CheckOptions,
   { terminal, sourceOf }: PrintContext,
 ): Promise<ExitStatus> {
   const hasColor = terminal.hasColor && output === undefined;
-  const text = formatReports(reports, format, { version, hasColor, sourceOf });
+  const isBrief = files.some((path) => isFolder(path));
+  const text = formatReports(reports, format, { version, hasColor, isBrief, sourceOf });
   const code = exitCodes[overallOutcome(reports)];
   if (output === undefined) {
     terminal.out(text);
@@ -215,7 +169,16 @@ async function printReports(
     terminal.err(`leaderlab check: cannot write the report: ${(error as Error).message}\n`);
     return { code: 2 };
   }
-  for (const report of reports) terminal.out(`${logLines(conclusionOf(report)).join(" ")}\n`);
+  for (const report of reports.filter((item) => !(isBrief && isSkipped(item))))
+    terminal.out(`${logLines(conclusionOf(report)).join(" ")}\n`);
   if (reports.every(isSkipped)) terminal.out("Not judged: found nothing about lnd to check.\n");
   return { code };
+}
+
+function isFolder(path: string): boolean {
+  try {
+    return statSync(path).isDirectory();
+  } catch {
+    return false;
+  }
 }

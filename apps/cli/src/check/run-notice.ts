@@ -17,5 +17,5 @@ export function formatRunNotice(commands: readonly string[]): string {
       ...(omitted > 0 ? [`    … and ${omitted} more lines`] : []),
     ];
   });
-  return `About to run on this machine, in a temporary folder (--lint-only runs nothing):\n${lines.join("\n")}\n\n`;
+  return `About to run on this machine (--lint-only runs nothing):\n${lines.join("\n")}\n\n`;
 }

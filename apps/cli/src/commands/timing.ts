@@ -6,6 +6,7 @@ import {
   splitBrainOutageMs,
 } from "@leaderlab/cluster/timing";
 import { defineCommand } from "../command-line/command-line.ts";
+import { InputError } from "../command-line/usage-error.ts";
 import { createStyle } from "../terminal/style.ts";
 import type { Terminal } from "../terminal/terminal.ts";
 import { defaultSeeds, type TimingOptions, timingCommandLine } from "../timing/timing-options.ts";
@@ -13,7 +14,10 @@ import { renderSuggestion, renderTimings } from "../timing/timing-table.ts";
 
 /** Runs `leaderlab timing`. Exits with 1 if a target cannot be met, and with 2 for bad input. */
 export const runTiming = defineCommand(timingCommandLine, async (options, terminal) => {
-  const results = await analyzeNodes(options, terminal);
+  const results = await analyzeNodes(
+    { ...options, nodes: [...options.nodes, ...(await readDeployments(options))] },
+    terminal,
+  );
   const { isJson } = options;
   if (isJson)
     terminal.out(
@@ -70,4 +74,19 @@ function toJson({ node, simulated, suggestion }: NodeResult) {
     simulated,
     ...(suggestion !== undefined && { suggestion }),
   };
+}
+
+async function readDeployments({
+  deployments,
+  toTimedNode,
+}: TimingOptions): Promise<TimingOptions["nodes"]> {
+  if (deployments.length === 0) return [];
+  const { readConfiguredNodes } = await import("@leaderlab/check/check");
+  const nodes = await Promise.all(deployments.map(readConfiguredNodes)).catch((error: unknown) => {
+    if ((error as Error).name !== "SourceError") throw error;
+    throw new InputError(
+      `${(error as Error).message}; pass the settings as flags instead, such as --ttl 30`,
+    );
+  });
+  return nodes.flat().map(toTimedNode);
 }

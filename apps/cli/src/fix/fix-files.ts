@@ -1,4 +1,9 @@
 import {
+  createSiblingLister,
+  createSiblingReader,
+  describeEmptyInput,
+} from "@leaderlab/check/check";
+import {
   type Finding,
   type FixedFile,
   isBlank,
@@ -9,8 +14,7 @@ import {
   visibleText,
 } from "@leaderlab/check/lint";
 import { replaceFile } from "@leaderlab/files";
-import { describeEmptyInput, readSource } from "../check/read-source.ts";
-import { createSiblingReader } from "../check/sibling-reader.ts";
+import { readSource } from "../check/read-source.ts";
 import type { ExitStatus, Terminal } from "../terminal/terminal.ts";
 import type { FixOptions } from "./fix-options.ts";
 
@@ -52,6 +56,7 @@ async function fixPath(file: string, options: FixOptions, terminal: Terminal): P
     fixed = await proposeFixes(source, {
       ...options.settings,
       readFile: createSiblingReader(file),
+      listFiles: createSiblingLister(file),
     });
   } catch (error) {
     if (!(error instanceof SourceError)) throw error;

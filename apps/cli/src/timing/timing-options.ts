@@ -1,3 +1,6 @@
+import { existsSync } from "node:fs";
+import { join } from "node:path";
+import type { ConfiguredNode } from "@leaderlab/check/check";
 import { formatSeconds } from "@leaderlab/clock";
 import {
   defaultProbe,
@@ -7,6 +10,7 @@ import {
   type TimingTarget,
 } from "@leaderlab/cluster/timing";
 import { goReadError } from "@leaderlab/golang";
+import { parseLndRelease } from "@leaderlab/lnd-sim";
 import {
   type LeaderSettings,
   leaderSettingFlags,
@@ -35,6 +39,10 @@ export interface TimedNode {
 /** The options of `leaderlab timing`. */
 export interface TimingOptions {
   readonly nodes: readonly TimedNode[];
+  /** The manifests, charts, compose files and units among the paths. */
+  readonly deployments: readonly string[];
+  /** Applies the command line to a node of one of those. */
+  toTimedNode(node: ConfiguredNode): TimedNode;
   readonly target: TimingTarget;
   /** The number of seeds to simulate. Undefined means as many as `defaultSeeds` allows. */
   readonly seeds: number | undefined;
@@ -135,9 +143,9 @@ type Values = FlagValues<typeof flags>;
 /** The command-line definition of `leaderlab timing`. */
 export const timingCommandLine: CommandLine<typeof flags, TimingOptions> = {
   name: "timing",
-  forms: ["[flags] [lnd.conf ...]"],
+  forms: ["[flags] [lnd.conf|MANIFEST ...]"],
   about:
-    "Calculates how long a failover can take and how long two nodes can both be leader, and measures both in simulations. Reads settings from flags or lnd.conf files. Suggests better settings if they conflict, or to meet --max-outage and --max-overlap. Every suggestion is verified in a simulation and passes `leaderlab check`. Flags take precedence over a file; missing settings have lnd's defaults.",
+    "Calculates how long a failover can take and how long two nodes can both be leader, and measures both in simulations. Reads settings from flags, lnd.conf files, or the lnd and readiness probe of a manifest, chart, compose file or systemd unit. Suggests better settings if they conflict, or to meet --max-outage and --max-overlap. Every suggestion is verified in a simulation and passes `leaderlab check`. Flags take precedence over a file; missing settings have lnd's defaults.",
   flags,
   examples: ["--ttl 30 --max-outage 40s", "--ttl 90 --simulate 200 --json"],
   notes: "Durations are written as in Go: 500ms, 5s, 1m30s.",
@@ -153,7 +161,9 @@ export const timingCommandLine: CommandLine<typeof flags, TimingOptions> = {
       },
       takeover: { minMs: Math.min(defaultTakeover.minMs, maxMs), maxMs },
     };
-    const files = paths.length === 0 ? [undefined] : paths;
+    const deployments = paths.filter(isDeployment);
+    const files =
+      paths.length === 0 ? [undefined] : paths.filter((path) => !deployments.includes(path));
     const nodes = files.map((path) => {
       const { sessionTtlSeconds, leaderCheck } = leaderSettings(path, values);
       const settings: TimingSettings = { ttlSeconds: sessionTtlSeconds, leaderCheck, ...rest };
@@ -164,6 +174,8 @@ export const timingCommandLine: CommandLine<typeof flags, TimingOptions> = {
     const { "max-outage": maxOutageMs, "max-overlap": maxOverlapMs } = values;
     return {
       nodes,
+      deployments,
+      toTimedNode: (node) => toTimedNode(node, values, rest),
       target: {
         ...(maxOutageMs !== undefined && { maxOutageMs }),
         ...(maxOverlapMs !== undefined && { maxOverlapMs }),
@@ -174,19 +186,58 @@ export const timingCommandLine: CommandLine<typeof flags, TimingOptions> = {
   },
 };
 
+function isDeployment(path: string): boolean {
+  return /\.(?:ya?ml|json|service)$/i.test(path) || existsSync(join(path, "Chart.yaml"));
+}
+
+/** Combines a deployed node with the command line. A probe flag counts if it differs from its default. */
+function toTimedNode(
+  { name, options, version = "master", probe }: ConfiguredNode,
+  values: Values,
+  rest: Pick<TimingSettings, "probe" | "takeover">,
+): TimedNode {
+  const pick = (key: keyof typeof defaultProbe) =>
+    (rest.probe[key] === defaultProbe[key] ? (probe ?? rest.probe) : rest.probe)[key];
+  try {
+    const { sessionTtlSeconds: ttlSeconds, leaderCheck } = readLeaderSettings(
+      undefined,
+      { ...options, ...leaderFlags(values) },
+      parseLndRelease(version),
+    );
+    const timings = {
+      periodMs: pick("periodMs"),
+      timeoutMs: pick("timeoutMs"),
+      failureThreshold: pick("failureThreshold"),
+      successThreshold: pick("successThreshold"),
+    };
+    const settings = { ...rest, ttlSeconds, leaderCheck, probe: timings };
+    const problem = explainBadCheck(settings);
+    if (problem !== undefined) throw new Error(problem);
+    return { name, settings };
+  } catch (error) {
+    throw new InputError(`${name}: ${(error as Error).message}`);
+  }
+}
+
+function leaderFlags(values: Values): Record<string, string> {
+  return Object.fromEntries(
+    leaderSettingFlags.flatMap((name) => {
+      const value =
+        values[name] ?? (name === "cluster.leader-session-ttl" ? values.ttl : undefined);
+      return typeof value === "string" ? [[name, value] as const] : [];
+    }),
+  );
+}
+
 function leaderSettings(path: string | undefined, values: Values): LeaderSettings {
-  const flagEntries = leaderSettingFlags.flatMap((name) => {
-    const value = values[name] ?? (name === "cluster.leader-session-ttl" ? values.ttl : undefined);
-    return typeof value === "string" ? [[name, value] as const] : [];
-  });
   try {
     const conf = path === undefined ? undefined : { path, text: readConf(path) };
-    return readLeaderSettings(conf, Object.fromEntries(flagEntries));
+    return readLeaderSettings(conf, leaderFlags(values));
   } catch (error) {
     if (error instanceof UsageError) throw error;
     const { message } = error as Error;
     if (path === undefined) throw new UsageError(message);
-    throw new InputError(`${message}; ${confAdvice(path)}`);
+    throw new InputError(`${message}; ${confAdvice}`);
   }
 }
 
@@ -195,15 +246,8 @@ function readConf(path: string): string {
     return readFile(path, maxConfBytes).toString("utf8");
   } catch (error) {
     if (error instanceof InputError) throw error;
-    throw new InputError(`${goReadError(path, error)}; ${confAdvice(path)}`);
+    throw new InputError(`${goReadError(path, error)}; ${confAdvice}`);
   }
-}
-
-/** Returns advice for a file that is not a valid lnd.conf. */
-function confAdvice(path: string): string {
-  const isManifest = /\.ya?ml$/i.test(path);
-  const advice = "pass an lnd.conf, or its settings as flags, such as --ttl 30";
-  return isManifest ? `${advice}; manifests are for \`leaderlab check\`` : advice;
 }
 
 /**
@@ -220,3 +264,5 @@ function validateOnly(check: ValueParser<unknown>): ValueParser<string> {
 function toDurationFlag(ms: number): string {
   return `${ms / 1000}s`;
 }
+
+const confAdvice = "pass an lnd.conf or a manifest, or the settings as flags, such as --ttl 30";

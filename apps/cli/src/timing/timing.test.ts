@@ -80,8 +80,11 @@ test("an invalid duration, file or flag is refused with what to write instead", 
     ["--takeover=-1s", /--takeover takes a duration/],
     ["--simulate=many", /--simulate takes a whole number from 0 to 100000/],
     ["--period=1s", /Unknown option '--period'/],
-    ["no-such.conf", /no such file or directory; pass an lnd\.conf, or its settings as flags/],
-    [manifest, /lnd\.yaml:1: .*; pass an lnd\.conf, .*; manifests are for `leaderlab check`/],
+    [
+      "no-such.conf",
+      /no such file or directory; pass an lnd\.conf or a manifest, or the settings as flags/,
+    ],
+    [manifest, /lnd\.yaml .*; pass the settings as flags instead/],
   ] as const;
   try {
     for (const [argument, message] of refused) {

@@ -1,32 +1,43 @@
 import { checkOptions } from "@leaderlab/options";
+import { fileKindOf } from "../formats/file-kinds.ts";
 import { proxyFormats } from "../formats/proxies/proxy-formats.ts";
 import type { CheckReport } from "../model/check-report.ts";
+import { isSkipped } from "../model/check-report.ts";
 import { isBlank } from "../model/files/is-blank.ts";
 import { mentionsLnd } from "../model/files/mentions-lnd.ts";
+import { deploysLnd, mayConcernLnd } from "../model/files/relevance.ts";
 import { SourceError } from "../model/files/source-error.ts";
 import type { SourceText } from "../model/files/source-text.ts";
+import { yamlRoots } from "../model/files/yaml-document.ts";
 import { formatPosition } from "../model/format.ts";
 import { Redactor } from "../model/secrets/redactor.ts";
-import { type CheckSettings, checkSettingTable, validateSettings } from "./check-settings.ts";
+import {
+  type CheckSettings,
+  checkSettingTable,
+  getContract,
+  validateSettings,
+} from "./check-settings.ts";
 import { judgeFile, type LintedFile } from "./judge-file.ts";
 import { planProbes, type TargetKind } from "./plan-probes.ts";
+import { tracePositions } from "./project/trace-positions.ts";
 import { redactReport } from "./redact-report.ts";
 import { emptyResult, type RunResults } from "./run-results.ts";
+import { settleWarnings } from "./settle-warnings.ts";
 import { unlessAborted } from "./unless-aborted.ts";
 import { withEvidence } from "./with-evidence.ts";
 import { withFixes } from "./with-fixes.ts";
 
-/**
- * Checks a file: parses it, runs its probes against simulated nodes, and applies the rules. Commands run on this machine
- * only if `shells` or `runsAnything` is set. A file that cannot be parsed becomes a problem in the report; the promise
- * rejects only with the signal's reason. Passwords and the data of Secrets are redacted.
- *
- * @example
- * const report = await checkFile({ file: "lnd.yaml", text }, { clock, random });
- * if (outcomeOf(report) !== "holds") console.log(formatReports([report], "table"));
- */
-export function checkFile(source: SourceText, settings: CheckSettings): Promise<CheckReport> {
+/** Checks the text of a file. This is `checkFile` without the file system. */
+export function checkText(source: SourceText, settings: CheckSettings): Promise<CheckReport> {
   checkOptions("checkFile", settings, checkSettingTable);
+  if (source.isInFolder === true && settings.kind === undefined && !mayConcernLnd(source)) {
+    return Promise.resolve({
+      target: source.file,
+      contract: getContract(settings),
+      ...emptyResult,
+      isUnrelated: true,
+    });
+  }
   const isExplicitProbe = settings.role !== undefined && settings.kind === "script";
   const target = isExplicitProbe || mentionsLnd(source.text) ? "lnd-file" : "other-file";
   return checkSource(source, settings, target);
@@ -55,7 +66,15 @@ export async function checkSource(
     readFile: readAndCollectSecrets,
     onRun: redactAndReportRun,
   };
-  return redactReport(await createReport(source, redactingSettings, target), source, redactor);
+  const report = await createReport(source, redactingSettings, target);
+  // A pod may use a Secret of another file.
+  const others =
+    isSkipped(report) || report.evidence?.kind !== "kubernetes" ? [] : (settings.manifests ?? []);
+  for (const other of others) if (other.text.includes("Secret")) redactor.learn(other);
+  const redactedReport = redactReport(report, source, redactor);
+  return source.renderedFrom === undefined
+    ? redactedReport
+    : tracePositions(redactedReport, source);
 }
 
 async function createReport(
@@ -66,7 +85,20 @@ async function createReport(
   const { contract = "serving", kind, role, timeoutMs, readFile, kubernetes, signal } = settings;
   const emptyReport: CheckReport = { target: source.file, contract, ...emptyResult };
   const shell = settings.shells?.[0];
-  const lintSettings = { contract, kind, role, timeoutMs, readFile, kubernetes, shell };
+  const { listFiles, manifests, asCluster, isSingleNode } = settings;
+  const lintSettings = {
+    contract,
+    kind,
+    role,
+    timeoutMs,
+    readFile,
+    kubernetes,
+    shell,
+    listFiles,
+    manifests,
+    asCluster,
+    isSingleNode,
+  };
   const isAboutLnd = target !== "other-file";
   if (isBlank(source.text)) {
     // Like any other file with nothing to check, a blank file is skipped if another file has
@@ -81,14 +113,17 @@ async function createReport(
   } catch (error) {
     const problems = [describeSourceError(error)];
     // A folder usually has other files too, in formats that are not supported.
-    return kind === undefined && !isAboutLnd
+    const isRelevant = source.isInFolder === true ? mayDeployLnd(source) : isAboutLnd;
+    return kind === undefined && !isRelevant
       ? { ...emptyReport, isUnrelated: true }
       : { ...emptyReport, problems };
   }
   const { containers, notices, tables = [], scenarios = [], survivals = [] } = linted;
-  const findings = settings.hasNoFixes
-    ? linted.findings.map(({ edits: _unverified, ...finding }) => finding)
-    : await unlessAborted(signal, withFixes(source, linted.findings, lintSettings));
+  // Fixes for a cluster that does not exist yet, or for the output of a tool, could not be applied.
+  const findings =
+    settings.hasNoFixes || asCluster !== undefined || source.renderedFrom !== undefined
+      ? linted.findings.map(({ edits: _unverified, ...finding }) => finding)
+      : await unlessAborted(signal, withFixes(source, linted.findings, lintSettings));
   const report: CheckReport = {
     ...emptyReport,
     probes: containers.flatMap(({ probes }) => probes),
@@ -98,7 +133,7 @@ async function createReport(
     scenarios,
     ...(survivals.length > 0 && { survivals }),
   };
-  if (settings.isLintOnly) return withEvidence(report, linted, isAboutLnd);
+  if (settings.isLintOnly) return withEvidence(settleWarnings(report), linted, isAboutLnd);
   const run = await runFile(source, linted, settings, target);
   const merged = {
     ...report,
@@ -108,7 +143,7 @@ async function createReport(
     scenarios: [...scenarios, ...run.scenarios],
     notices: [...notices, ...run.notices],
   };
-  return withEvidence(merged, linted, isAboutLnd);
+  return withEvidence(settleWarnings(merged), linted, isAboutLnd);
 }
 
 /** Does what `isLintOnly` skips: starts the proxy, or runs the probes in real shells and through the scenarios. */
@@ -119,6 +154,7 @@ async function runFile(
   target: TargetKind,
 ): Promise<RunResults> {
   if (linted.kind in proxyFormats) {
+    if (linted.judged === 0) return emptyResult;
     const { runProxyFile } = await import("./run-proxy.ts");
     return runProxyFile(source, linted, settings);
   }
@@ -143,4 +179,20 @@ function describeSourceError(error: unknown): string {
   if (!(error instanceof SourceError)) throw error;
   const { position, message } = error;
   return position === undefined ? message : `${formatPosition(position)}: ${message}`;
+}
+
+/** Returns whether a file in a folder that cannot be parsed is one that the user would want to hear about. */
+function mayDeployLnd(source: SourceText): boolean {
+  try {
+    const { name } = fileKindOf(source);
+    if (name in proxyFormats || name === "lnd.conf")
+      return mentionsLnd(`${source.file} ${source.text}`) && !source.text.includes("{{");
+    return deploysLnd(source.text);
+  } catch (error) {
+    if (error instanceof SourceError)
+      return (
+        /\.ya?ml$/.test(source.file) && yamlRoots(source).length === 0 && deploysLnd(source.text)
+      );
+    throw error;
+  }
 }

@@ -1,11 +1,15 @@
+import { checkOptions } from "@leaderlab/options";
 import { simulateJointDeployment } from "../findings/lint-deployment.ts";
 import { fileKindOf } from "../formats/file-kinds.ts";
 import type { CheckReport } from "../model/check-report.ts";
 import type { Deployment } from "../model/deployment/deployment.ts";
+import { mayConcernLnd, mentionsElection } from "../model/files/relevance.ts";
 import { SourceError } from "../model/files/source-error.ts";
 import type { SourceText } from "../model/files/source-text.ts";
-import { checkFile } from "./check-file.ts";
-import { type CheckSettings, getContract } from "./check-settings.ts";
+import type { Finding } from "../model/finding.ts";
+import { isSameFinding } from "../model/finding.ts";
+import { checkText } from "./check-file.ts";
+import { type CheckSettings, checkSettingTable, getContract } from "./check-settings.ts";
 import { unlessAborted } from "./unless-aborted.ts";
 
 /** Computing fixes is much slower than linting, so only this many files get fixes. */
@@ -15,42 +19,99 @@ const hasFixes = ({ findings }: CheckReport) => findings.some(({ edits }) => edi
 
 /**
  * Checks several files and returns one report for each. Their Kubernetes objects are treated as one
- * deployment. `filesBeside` returns the `readFile` setting for a file.
+ * deployment. `filesBeside` and `foldersBeside` return the `readFile` and `listFiles` settings for a file.
  */
 export async function checkFiles(
   sources: readonly SourceText[],
   settings: CheckSettings,
   filesBeside?: (file: string) => CheckSettings["readFile"],
+  foldersBeside?: (file: string) => CheckSettings["listFiles"],
 ): Promise<readonly CheckReport[]> {
-  const deployments = sources.flatMap((source) => readManifest(source, settings) ?? []);
-  const { kubernetes } = settings;
-  const together =
-    deployments.length < 2
-      ? undefined
-      : await unlessAborted(
-          settings.signal,
-          simulateJointDeployment(deployments, { contract: getContract(settings), kubernetes }),
-        );
+  checkOptions("checkFiles", settings, checkSettingTable);
+  const project = {
+    ...settings,
+    isSingleNode: settings.isSingleNode ?? isSingleNodeFolder(sources),
+  };
+  // The output of a tool is a whole deployment by itself.
+  const joint = await simulateTogether(
+    sources.filter(({ renderedFrom }) => renderedFrom === undefined),
+    project,
+  );
   const reports: CheckReport[] = [];
+  const findings: Finding[] = [];
+  let filesWithFixes = 0;
   for (const source of sources) {
     settings.signal?.throwIfAborted();
     const readFile = filesBeside?.(source.file);
-    const fileSettings = { ...(together && { together }), ...(readFile && { readFile }) };
-    const hasNoFixes =
-      reports.filter(hasFixes).length >= maxFilesWithFixes || settings.hasNoFixes === true;
-    reports.push(await checkFile(source, { ...settings, ...fileSettings, hasNoFixes }));
+    const listFiles = foldersBeside?.(source.file);
+    const hasNoFixes = filesWithFixes >= maxFilesWithFixes || settings.hasNoFixes === true;
+    const isRendered = source.renderedFrom !== undefined;
+    const fileSettings = {
+      ...(!isRendered && joint),
+      ...(readFile && { readFile: isRendered ? onlyMounts(readFile) : readFile }),
+      ...(listFiles && { listFiles }),
+    };
+    const report = await checkText(source, { ...project, ...fileSettings, hasNoFixes });
+    if (hasFixes(report)) filesWithFixes++;
+    reports.push(withoutRepeatedFindings(report, findings));
+    findings.push(...report.findings);
   }
-  return skipEmptyFiles(reports);
+  return skipEmptyFiles(reports, sources);
+}
+
+/** The output of compose already includes the override file and `.env`. */
+const onlyMounts = (readFile: (path: string) => string | undefined) => (path: string) =>
+  /^\.env$|\.ya?ml$/.test(path) ? undefined : readFile(path);
+
+/** Returns whether the files come from folders in which nothing turns on leader election or balances between nodes. */
+function isSingleNodeFolder(sources: readonly SourceText[]): boolean {
+  const isCluster = (source: SourceText) =>
+    mentionsElection(source.text) ||
+    (source.text.includes("WAITING_TO_START") && /leader|standby/i.test(source.text));
+  return (
+    sources.length > 0 && sources.every(({ isInFolder }) => isInFolder) && !sources.some(isCluster)
+  );
+}
+
+/** Simulates the Kubernetes objects of all files as one deployment. */
+async function simulateTogether(
+  sources: readonly SourceText[],
+  settings: CheckSettings,
+): Promise<Pick<CheckSettings, "together" | "manifests">> {
+  const isCandidate = (source: SourceText) =>
+    source.isInFolder !== true ||
+    mayConcernLnd(source) ||
+    /\b(?:Service|PodDisruptionBudget)["\s]/.test(source.text);
+  const manifests = sources.filter(({ text }) => /\bkind"?:\s*"?(?:ConfigMap|Secret)\b/.test(text));
+  const deployments = sources
+    .filter(isCandidate)
+    .flatMap((source) => readManifest(source, { ...settings, manifests }) ?? []);
+  if (deployments.length < 2) return { manifests };
+  const { kubernetes, asCluster, isSingleNode, signal } = settings;
+  const lintSettings = { contract: getContract(settings), kubernetes, asCluster, isSingleNode };
+  const together = await unlessAborted(signal, simulateJointDeployment(deployments, lintSettings));
+  return { manifests, ...(together && { together }) };
+}
+
+/** Drops the warnings and notes that an earlier report has too, as for a script that several files use. Errors stay, since they decide the outcome. */
+function withoutRepeatedFindings(report: CheckReport, earlier: readonly Finding[]): CheckReport {
+  const isRepeated = (finding: Finding) =>
+    finding.severity !== "error" && earlier.some((other) => isSameFinding(finding, other));
+  return { ...report, findings: report.findings.filter((finding) => !isRepeated(finding)) };
 }
 
 /**
- * Downgrades "nothing to judge" to a notice if another file was checked. Projects often contain
+ * Downgrades "nothing to judge" to a notice if another file was checked, or in a folder. Projects often contain
  * files without probes, such as volume manifests and script libraries.
  */
-function skipEmptyFiles(reports: readonly CheckReport[]): readonly CheckReport[] {
+function skipEmptyFiles(
+  reports: readonly CheckReport[],
+  sources: readonly SourceText[],
+): readonly CheckReport[] {
   const wasChecked = ({ isEmpty, isUnrelated }: CheckReport) => !(isEmpty || isUnrelated);
-  if (!reports.some(wasChecked)) return reports;
-  return reports.map((report) => {
+  const hasChecked = reports.some(wasChecked);
+  return reports.map((report, index) => {
+    if (!hasChecked && sources[index]?.isInFolder !== true) return report;
     // Something was piped in to be checked. If it is not about lnd, the command that produced it has probably failed.
     if (report.target === "-" && report.isUnrelated === true) {
       const problems = [
@@ -69,10 +130,14 @@ function skipEmptyFiles(reports: readonly CheckReport[]): readonly CheckReport[]
  * Reads a file's Kubernetes objects. Returns undefined for other files, and for errors, which the
  * file's own report shows.
  */
-function readManifest(source: SourceText, { kind: name }: CheckSettings): Deployment | undefined {
+function readManifest(
+  source: SourceText,
+  { kind: name, manifests }: CheckSettings,
+): Deployment | undefined {
   try {
+    if (!source.text.includes("apiVersion")) return undefined;
     const kind = fileKindOf(source, name);
-    return kind.name === "kubernetes" ? kind.read(source, {}) : undefined;
+    return kind.name === "kubernetes" ? kind.read(source, { manifests }) : undefined;
   } catch (error) {
     if (error instanceof SourceError) return undefined;
     throw error;

@@ -5,6 +5,7 @@ import type { CheckContract } from "../model/check-report.ts";
 import type { EvaluatedObjects } from "../model/cluster/evaluated-cluster.ts";
 import type { ProbeRole } from "../model/deployment/probe.ts";
 import type { Shell } from "../model/file-kind.ts";
+import type { SourceText } from "../model/files/source-text.ts";
 
 /** Details of an already running proxy that its URL does not give. */
 export interface RunningProxySettings {
@@ -40,6 +41,14 @@ export interface CheckSettings extends RunSettings {
   readonly timeoutMs?: number;
   /** Reads another file of the same project, by its path relative to the checked file. */
   readFile?(path: string): string | undefined;
+  /** Lists a folder of the same project, by its path relative to the checked file. */
+  listFiles?(folder: string): readonly string[];
+  /** Checks each node without an election as if it were one of this many nodes with one, from 2 to 12. Default: as configured. */
+  readonly asCluster?: number;
+  /** Whether the project has no election, so that its scripts need not handle standbys. `checkFiles` detects this for folders. */
+  readonly isSingleNode?: boolean;
+  /** The manifests whose ConfigMaps and Secrets the file's pods can use. `checkFiles` sets this. */
+  readonly manifests?: readonly SourceText[];
   /**
    * Whether to run probes in a real shell on this machine and ignore their results in the virtual
    * shell. Default: false.
@@ -83,13 +92,16 @@ export function validateSettings({
   contract = "serving",
   role = "readiness",
   timeoutMs = 1,
-}: Pick<CheckSettings, "contract" | "role" | "timeoutMs">): void {
+  asCluster = 2,
+}: Pick<CheckSettings, "asCluster" | "contract" | "role" | "timeoutMs">): void {
   const requireOneOf = (name: string, value: string, allowed: readonly string[]) => {
     if (allowed.includes(value)) return;
     throw new TypeError(`${name} must be one of ${allowed.join(", ")}, not "${value}"`);
   };
   requireOneOf("contract", contract, ["serving", "leader", "synced"]);
   requireOneOf("role", role, ["readiness", "liveness", "startup", "waiter"]);
+  if (!Number.isInteger(asCluster) || asCluster < 2 || asCluster > 12)
+    throw new TypeError(`asCluster must be from 2 to 12, not ${asCluster}`);
   if (!(timeoutMs > 0)) throw new TypeError(`timeoutMs must be above 0, not ${timeoutMs}`);
 }
 
@@ -111,6 +123,10 @@ export const checkSettingTable: OptionTable<CheckSettings> = {
   timeoutMs: true,
   kubernetes: true,
   readFile: true,
+  listFiles: true,
+  asCluster: true,
+  isSingleNode: true,
+  manifests: true,
   together: true,
   isOnMachine: true,
   isLintOnly: true,

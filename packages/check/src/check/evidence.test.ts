@@ -5,10 +5,10 @@ import { createSeededRandom, createVirtualClock } from "@leaderlab/clock";
 import { probeContract, proxyContract } from "../contracts/index.ts";
 import { outcomeOf } from "../model/check-report.ts";
 import { conclusionOf, formatReports, overallOutcome, reportFormats } from "../report/index.ts";
-import { checkFile } from "./check-file.ts";
 import { checkFiles } from "./check-files.ts";
 import { checkProxies } from "./check-proxy.ts";
 import { proposeFixes } from "./fix/fix-file.ts";
+import { checkFile } from "./project/check-paths.ts";
 
 const settings = { clock: createVirtualClock(), random: createSeededRandom(1), isLintOnly: true };
 const good = "lncli state | grep -q SERVER_ACTIVE";

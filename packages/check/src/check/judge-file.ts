@@ -4,6 +4,7 @@ import type { FileKind, Linted, LintSettings } from "../model/file-kind.ts";
 import { SourceError } from "../model/files/source-error.ts";
 import { assertSizeLimit, maxPlainChars } from "../model/files/source-limit.ts";
 import type { SourceText } from "../model/files/source-text.ts";
+import { isSameFinding } from "../model/finding.ts";
 import { lintEmbeddedFiles } from "./lint-embedded.ts";
 
 /** Options for `judgeFile` and `proposeFixes`. */
@@ -48,10 +49,21 @@ async function lintAsKind(
   const deployment = kind.read(source, settings);
   const outer = await lintDeployment(deployment, settings);
   if (!readsYaml(kind)) return outer;
-  const embedded = await lintEmbeddedFiles(source, settings, deployment);
+  const embedded = await lintEmbeddedFiles(
+    source,
+    settings,
+    deployment,
+    outer.isSingleNode === true,
+  );
   return {
     ...outer,
-    findings: [...outer.findings, ...embedded.findings],
+    // A mounted lnd.conf is linted both by itself and as part of its node.
+    findings: [
+      ...outer.findings.filter(
+        (item) => !embedded.findings.some((other) => isSameFinding(item, other)),
+      ),
+      ...embedded.findings,
+    ],
     notices: [...outer.notices, ...embedded.notices],
     judged: outer.judged + embedded.judged,
   };

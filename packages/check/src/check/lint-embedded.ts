@@ -19,6 +19,7 @@ export async function lintEmbeddedFiles(
   source: SourceText,
   settings: LintSettings,
   { containers }: Deployment,
+  isSingleNode: boolean,
 ): Promise<EmbeddedResult> {
   // A script that one of the file's probes runs has already been checked as part of that probe.
   const probeScripts = containers.flatMap(({ probes }) =>
@@ -29,10 +30,15 @@ export async function lintEmbeddedFiles(
   const isInLndsFile = mentionsLnd(source.text);
   let judged = 0;
   const files = embeddedFiles(source);
+  // The scripts next to nodes without an election have no standbys to deal with.
+  const embeddedSettings = {
+    ...settings,
+    isSingleNode: settings.isSingleNode === true || isSingleNode,
+  };
   for (const file of files) {
     if (probeScripts.includes(file.text.text)) continue;
     const inner = { file: file.name, text: file.text.text, isInLndsFile };
-    const linted = await lintEmbedded(inner, settings);
+    const linted = await lintEmbedded(inner, embeddedSettings);
     if (linted === undefined) continue;
     const found = toOuterFile(
       file,

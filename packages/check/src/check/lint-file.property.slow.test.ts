@@ -183,7 +183,7 @@ test("a field unknown to Kubernetes is reported, with its position and the likel
   await fc.assert(
     fc.asyncProperty(misspelt, async ({ name, written }) => {
       const text = `apiVersion: v1\nkind: Pod\nspec:\n  containers:\n  - name: lnd\n    livenessProbe: {exec: {command: [lncli, state]}, ${written}: 7}\n`;
-      const { notices } = await judgeFile({ file: "p.yaml", text }, settings);
+      const { unjudged: notices = [] } = await judgeFile({ file: "p.yaml", text }, settings);
       assert.equal(notices.length, 1);
       assert.match(
         notices[0]?.message ?? "",

@@ -5,9 +5,9 @@ import { applyPatch } from "diff";
 import type { CheckReport } from "../model/check-report.ts";
 import { formatReports, reportFormats } from "../report/index.ts";
 import { checkCommand } from "./check-command.ts";
-import { checkFile } from "./check-file.ts";
 import { checkUrl } from "./check-url.ts";
 import { proposeFixes } from "./fix/fix-file.ts";
+import { checkFile } from "./project/check-paths.ts";
 
 const settings = { clock: createVirtualClock(), random: createSeededRandom(1), isLintOnly: true };
 const base64 = (text: string) => Buffer.from(text).toString("base64");

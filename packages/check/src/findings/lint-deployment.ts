@@ -1,4 +1,5 @@
 import { toNodeFlags } from "../harness/lab/node-flags.ts";
+import { resolveDeployment } from "../harness/launch/resolve-deployment.ts";
 import type { EvaluatedObjects } from "../model/cluster/evaluated-cluster.ts";
 import type { Deployment } from "../model/deployment/deployment.ts";
 import { joinDeployments } from "../model/deployment/join-deployments.ts";
@@ -8,21 +9,38 @@ import { lintPools } from "./lint-pools.ts";
 import { lintProbes } from "./probes/lint-probes.ts";
 import type { ProbeResults } from "./probes/probe-results.ts";
 import { relaxStandbyRules } from "./relax-standby-rules.ts";
-import { evaluateClusters, selectRolloutResults } from "./rollouts/evaluate-clusters.ts";
+import {
+  evaluateClusters,
+  findUnsimulatedClusters,
+  selectRolloutResults,
+} from "./rollouts/evaluate-clusters.ts";
+import { findStartDeadlocks, suggestProbe } from "./starts/lint-pods.ts";
 import { addStartupResults } from "./starts/startup-results.ts";
 
 /** Runs a deployment's probes against simulated nodes, and applies all rules. */
 export async function lintDeployment(
-  deployment: Deployment,
+  declared: Deployment,
   settings: LintSettings,
 ): Promise<Linted> {
+  const deployment = await resolveDeployment(declared, settings);
   const probeResults = new Map<ParsedProbe, ProbeResults>();
   const probeLint = await lintProbes(deployment, settings, probeResults);
   const { kubernetes } = deployment;
   const clusters =
     kubernetes &&
     (settings.together ?? (await evaluateClusters(kubernetes, probeResults, settings)));
-  const relaxed = relaxStandbyRules(probeLint, deployment, clusters?.objects);
+  const findings = [
+    ...probeLint.findings,
+    ...findStartDeadlocks(deployment, clusters?.objects.services ?? [], probeResults),
+    ...suggestProbe(deployment),
+  ];
+  const elections = (deployment.nodes ?? []).flatMap(({ effective }) => effective?.election ?? []);
+  const isSingleNode = elections.length > 0 && elections.every((election) => election === "no");
+  const relaxed = relaxStandbyRules(
+    { ...probeLint, findings, ...(isSingleNode && { isSingleNode }) },
+    deployment,
+    clusters?.objects,
+  );
   const linted = addRolloutResults(
     deployment,
     await addStartupResults(deployment, relaxed),
@@ -32,7 +50,7 @@ export async function lintDeployment(
   if (pools === undefined) return linted;
   const flags = toNodeFlags(lnds[0]?.entries ?? []);
   const {
-    findings,
+    findings: poolFindings,
     notices,
     unjudged = [],
     judged,
@@ -40,7 +58,7 @@ export async function lintDeployment(
   } = await lintPools(pools, settings, flags);
   return {
     ...linted,
-    findings: [...linted.findings, ...findings],
+    findings: [...linted.findings, ...poolFindings],
     notices: [...linted.notices, ...notices],
     unjudged: [...(linted.unjudged ?? []), ...unjudged],
     judged: linted.judged + judged,
@@ -60,6 +78,7 @@ function addRolloutResults(
     ...linted,
     ...rollouts,
     judged: linted.judged + rollouts.judged,
+    unjudged: [...(linted.unjudged ?? []), ...findUnsimulatedClusters(deployment, clusters)],
     findings: [...linted.findings, ...rollouts.findings],
     scenarios: [...(linted.scenarios ?? []), ...rollouts.scenarios],
   };
@@ -74,7 +93,7 @@ export async function simulateJointDeployment(
   deployments: readonly Deployment[],
   settings: LintSettings,
 ): Promise<EvaluatedObjects | undefined> {
-  const jointDeployment = joinDeployments(deployments);
+  const jointDeployment = await resolveDeployment(joinDeployments(deployments), settings);
   if (jointDeployment.kubernetes === undefined) return undefined;
   const probeResults = new Map<ParsedProbe, ProbeResults>();
   await lintProbes(jointDeployment, settings, probeResults);

@@ -1,6 +1,7 @@
+import type { StateVerdict } from "../model/check-report.ts";
 import { type HeldState, lndStates } from "../model/check-report.ts";
 import type { Deployment } from "../model/deployment/deployment.ts";
-import { detectWorkloadElection, routesToLeader } from "../model/deployment/election.ts";
+import { routesToLeader } from "../model/deployment/election.ts";
 import type { ProbedContainer } from "../model/deployment/probe.ts";
 import type { KubernetesObjects } from "../model/deployment/workload.ts";
 import type { Linted } from "../model/file-kind.ts";
@@ -39,9 +40,13 @@ export function relaxStandbyRules(
       if (standbys === undefined || (standbys === "ready" && table.role !== "readiness")) {
         return table;
       }
-      const mayPass = standbys === "none" ? isListening : isUp;
+      // A single node may be in any state on its way up. PROBE022 and PROBE023 warn about those.
+      const isOpen = ({ state, expected }: StateVerdict) =>
+        standbys === "none"
+          ? state !== "nothing-listening" && state !== "SERVER_ACTIVE" && state !== "syncing"
+          : expected === "no" && isUp(state);
       const rows = table.rows.map((row) =>
-        row.expected === "no" && mayPass(row.state) ? { ...row, expected: "either" as const } : row,
+        isOpen(row) ? { ...row, expected: "either" as const } : row,
       );
       return { ...table, rows };
     }),
@@ -51,7 +56,7 @@ export function relaxStandbyRules(
 function detectStandbys(objects: KubernetesObjects, subject: string): ProbedContainer["standbys"] {
   const workload = objects.workloads.find(({ name }) => subject.startsWith(`${name}, `));
   if (workload === undefined) return undefined;
-  if (detectWorkloadElection(workload, objects) === "no") return "none";
+
   return routesToLeader(workload, objects) ? "ready" : undefined;
 }
 
@@ -62,6 +67,5 @@ function isIrrelevant({ rule, severity }: Finding, standbys: ProbedContainer["st
   return standbys === "none" && isAcceptable;
 }
 
-const isListening = (state: HeldState) => state !== "nothing-listening";
 const isUp = (state: HeldState) =>
   state === "migrating" || lndStates.some((item) => item === state);

@@ -2,19 +2,29 @@ import type { Cluster } from "@leaderlab/cluster";
 import { startMemoryCluster } from "@leaderlab/cluster/memory";
 import { leaderDefaults } from "@leaderlab/lnd-timing";
 
-/** lnd's default session TTL. A stopped standby stays in the election queue for this long. */
-export const sessionTtlSeconds = leaderDefaults.ttlSeconds;
+/** Returns the session TTL in seconds that a node has with these flags. A stopped standby stays in the election queue for this long. */
+export function getSessionTtl(flags: readonly string[] = []): number {
+  const flag = flags.findLast((item) => item.startsWith("--cluster.leader-session-ttl="));
+  const seconds = Number(flag?.split("=")[1]);
+  return seconds > 0 ? seconds : leaderDefaults.ttlSeconds;
+}
 
 /**
- * Creates an in-memory cluster with lnd's default timings and no node started yet. The same seed
- * gives the same run.
+ * Creates an in-memory cluster with no node started yet. `lndFlags` returns a node's flags, without
+ * which it has lnd's default timings. The same seed gives the same run.
  */
-export function startIdleCluster(nodes: number, seed = 1): Promise<Cluster> {
+export function startIdleCluster(
+  nodes: number,
+  seed = 1,
+  lndFlags: (index: number) => readonly string[] = () => [],
+): Promise<Cluster> {
+  const sessionTtlSeconds = leaderDefaults.ttlSeconds;
   return startMemoryCluster({
     runtime: "memory",
     seed,
     nodes,
     startsNodes: false,
     sessionTtlSeconds,
+    lndFlags,
   });
 }

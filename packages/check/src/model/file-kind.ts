@@ -30,6 +30,14 @@ export interface LintSettings {
    * undefined if it does not exist.
    */
   readonly readFile?: ((path: string) => string | undefined) | undefined;
+  /** Lists the names in a folder of the same project, by its path relative to the checked file. */
+  readonly listFiles?: ((folder: string) => readonly string[]) | undefined;
+  /** The manifests that are checked together with this file. Pods can use their ConfigMaps and Secrets. */
+  readonly manifests?: readonly SourceText[] | undefined;
+  /** Checks each node without an election as if it were one of this many nodes with one. Default: as configured. */
+  readonly asCluster?: number | undefined;
+  /** Whether the project is known to have no election, which then also applies to its scripts. Default: false. */
+  readonly isSingleNode?: boolean | undefined;
   /** The clusters of all files that are checked together. Default: the file is checked alone. */
   readonly together?: EvaluatedObjects | undefined;
 }
@@ -54,6 +62,8 @@ export interface Linted {
    * means that nothing was checked.
    */
   readonly judged: number;
+  /** Whether the file starts lnd, and none of its nodes has an election. */
+  readonly isSingleNode?: boolean;
   /** The truth table of each probe whose results are known. */
   readonly tables?: readonly TruthTable[];
   /** The results of starting, updating and draining its services or clusters. */
@@ -100,6 +110,6 @@ export interface FileKind {
   /** Parses a file. Throws a SourceError with a position if that fails. */
   read(
     source: SourceText,
-    settings: Pick<LintSettings, "role" | "timeoutMs" | "readFile">,
+    settings: Pick<LintSettings, "role" | "timeoutMs" | "readFile" | "listFiles" | "manifests">,
   ): Deployment;
 }

@@ -37,3 +37,10 @@ export interface Notice {
   readonly message: string;
   readonly position?: Position;
 }
+
+/** Returns whether two findings report the same rule at the same place. */
+export function isSameFinding(a: Finding, b: Finding): boolean {
+  const locate = ({ position, subject }: Finding) =>
+    position ? `${position.file}:${position.line}:${position.column}` : subject;
+  return a.rule === b.rule && a.severity === b.severity && locate(a) === locate(b);
+}

@@ -20,6 +20,9 @@ const ids = [
   "PROBE019",
   "PROBE020",
   "PROBE021",
+  "PROBE022",
+  "PROBE023",
+  "PROBE024",
   "PROXY001",
   "PROXY002",
   "PROXY003",
@@ -43,6 +46,8 @@ const ids = [
   "START004",
   "START005",
   "START006",
+  "START007",
+  "START008",
 ] as const;
 
 /** The stable ID of a rule. IDs are never reused. */

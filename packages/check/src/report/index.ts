@@ -50,7 +50,7 @@ export function formatReports(
   format: ReportFormatName,
   context: Partial<ReportContext> = {},
 ): string {
-  const { version = "0", hasColor = false, sourceOf = () => undefined } = context;
+  const { version = "0", hasColor = false, isBrief = false, sourceOf = () => undefined } = context;
   const listed = formatsListingUnrelated.has(format)
     ? reports
     : reports.filter((report) => report.isUnrelated !== true);
@@ -58,7 +58,7 @@ export function formatReports(
     ? [...listed, createNothingCheckedReport(reports)]
     : listed;
   const masked = maskSources(sourceOf, reports);
-  const text = formats[format](reportsToFormat, { version, hasColor, sourceOf: masked });
+  const text = formats[format](reportsToFormat, { version, hasColor, isBrief, sourceOf: masked });
   return withoutLogCommands(text, format);
 }
 

@@ -6,6 +6,8 @@ export interface ReportContext {
   readonly version: string;
   /** Whether the output is a terminal with colours; only `table` uses it. */
   readonly hasColor: boolean;
+  /** Whether `table` prints only findings and one summary, as it does for folders. Default: false. */
+  readonly isBrief?: boolean;
   /** Returns the text of a checked file for excerpts, or undefined if it is unavailable. */
   sourceOf(file: string): string | undefined;
 }

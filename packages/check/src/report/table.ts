@@ -6,6 +6,7 @@ import {
   type TruthTable,
 } from "../model/check-report.ts";
 import type { Finding } from "../model/finding.ts";
+import { isSameFinding } from "../model/finding.ts";
 import { formatPosition } from "../model/format.ts";
 import { conclusionOf, count, overallOutcome } from "./conclusion.ts";
 import type { ReportContext, ReportFormat } from "./report-format.ts";
@@ -21,6 +22,7 @@ import { shortText, visibleText } from "./visible-text.ts";
  */
 export const formatTable: ReportFormat = (reports, context) => {
   const style = createStyle(context.hasColor);
+  if (context.isBrief === true) return renderBrief(reports, context, style);
   const related = reports.filter((report) => report.isUnrelated !== true);
   const parts = related.map((report) => renderReport(report, context, style));
   const checkedReports = related.filter((report) => !isSkipped(report));
@@ -145,4 +147,102 @@ function tableLines(table: TruthTable, { contract }: CheckReport, style: Style):
     ...rest,
     ...mixedVerdictLines,
   ];
+}
+
+/** Renders what is wrong in any file, followed by one summary. A rule's advice is given once. */
+function renderBrief(
+  reports: readonly CheckReport[],
+  context: ReportContext,
+  style: Style,
+): string {
+  const checked = reports.filter((report) => !isSkipped(report));
+  const findings: Finding[] = [];
+  const parts = checked.flatMap((report) => {
+    const lines = report.findings.flatMap((finding) => {
+      const isFirst = !findings.some(
+        ({ rule, advice }) => rule === finding.rule && advice === finding.advice,
+      );
+      if (
+        findings.some((other) => isSameFinding(finding, other)) ||
+        (finding.severity === "note" && !isFirst)
+      )
+        return [];
+      findings.push(finding);
+      const all = findingLines(finding, context, style);
+      if (finding.severity === "note") return [`${all[0]}. ${visibleText(finding.advice)}`];
+      return [(isFirst ? all : all.slice(0, 1)).join("\n")];
+    });
+    const target = shortText(report.target, 200);
+    const isUnexplained =
+      outcomeOf(report) === "broken" &&
+      report.findings.every(({ severity }) => severity !== "error");
+    const problems = report.problems
+      .slice(0, maxBriefProblems)
+      .map((problem) =>
+        style.bad(
+          `${problemLabel(report)}: ${problem.startsWith(report.target) ? "" : `${target}: `}${visibleText(problem)}`,
+        ),
+      );
+    return [
+      ...(report.survivals ?? []).map((survival) => survivalLines(survival, style).join("\n")),
+      ...lines,
+      ...(isUnexplained ? [`${target}: ${conclusionLine(report, style)}`] : []),
+      ...(problems.length > 0 ? [problems.join("\n")] : []),
+    ];
+  });
+  return `${[...parts, summarizeFolder(reports, findings, style)].join("\n\n")}\n`;
+}
+
+const maxBriefProblems = 3;
+
+function summarizeFolder(
+  reports: readonly CheckReport[],
+  findings: readonly Finding[],
+  style: Style,
+): string {
+  const checked = reports.filter((report) => !isSkipped(report));
+  const sum = (measure: (report: CheckReport) => number) =>
+    checked.reduce((total, report) => total + measure(report), 0);
+  const counts = (pairs: readonly (readonly [number, string])[]) =>
+    pairs.flatMap(([number, noun]) => (number > 0 ? [count(number, noun)] : []));
+  const withSeverity = (name: string) =>
+    findings.filter(({ severity }) => severity === name).length;
+  const undecided = sum((report) => Number(outcomeOf(report) === "could-not-run"));
+  const judged = checked.length - undecided;
+  const evidence = counts([
+    [sum(({ probes }) => probes.length), "probe"],
+    [sum(({ scenarios }) => scenarios.length), "scenario"],
+  ]);
+  const details = [
+    ...counts([
+      [withSeverity("error"), "error"],
+      [withSeverity("warning"), "warning"],
+    ]),
+    ...(judged > 0
+      ? [
+          `${count(judged, "file")} checked${evidence.length > 0 ? ` (${evidence.join(", ")})` : ""}`,
+        ]
+      : []),
+    ...(undecided > 0 && (judged > 0 || checked.some(({ evidence }) => evidence !== undefined))
+      ? [`${undecided} not judged`]
+      : []),
+    ...(reports.length > checked.length
+      ? [`${count(reports.length - checked.length, judged > 0 ? "other file" : "file")} skipped`]
+      : []),
+  ].join(", ");
+  const outcome = overallOutcome(reports);
+  const verdict = {
+    holds: `✓ The contract "${reports[0]?.contract}" holds`,
+    broken: "✗ Broken",
+    "could-not-run": "✗ Inconclusive",
+  }[outcome];
+  const hint =
+    judged > 0
+      ? `\n${style.dim("For a file's states and scenarios, run leaderlab check FILE.")}`
+      : "";
+  return (
+    (outcome === "holds" ? style.good : style.bad)(
+      `${verdict}${details === "" ? "" : `: ${details}`}.`,
+    ) + hint
+  );
 }

@@ -114,7 +114,10 @@ test("a script is rewritten to query lnd with the same client, unless it does so
   await assertRows(rewritten, [
     [`wget -q ${url} || exit 1`, [`wget -q -O - --no-check-certificate ${url} ✓`]],
     [`curl --cacert /c.pem ${url}`, [`curl -s --cacert /c.pem ${url} ✓`]],
-    [`curl --cacert 'a b' ${url}`, []],
+    [
+      `curl --cacert 'a b' ${url}`,
+      ["it asks lnd, and a rewrite needs a way to trust that node's certificate"],
+    ],
     [
       "while ! lncli state; do sleep 2; done",
       ["while ! lncli state ✓; do sleep 2; done", "until lncli state ✓; do sleep 1; done"],

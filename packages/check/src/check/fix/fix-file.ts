@@ -200,7 +200,10 @@ async function selectFixes(
   const selection = new FixSelection(before);
   const candidates = subjects.map((subject) => {
     const rewrite = rewrites.find((item) => item.subject === subject);
-    return { subject, proposals: listCandidates(subject, before, rewrite) };
+    // A finding may be about a mounted script or lnd.conf, whose positions mean nothing in this file.
+    const isInFile = (edits: Candidate) =>
+      edits.every(({ position }) => position.file === source.file);
+    return { subject, proposals: listCandidates(subject, before, rewrite).filter(isInFile) };
   });
   const maxCandidates = Math.max(0, ...candidates.map(({ proposals }) => proposals.length));
   for (let round = 0; round < maxCandidates; round++) {

@@ -11,10 +11,14 @@ const maxOutput = 1000;
  */
 export function buildTruthTable(probe: ProbeResults): TruthTable | undefined {
   const { name, role } = probe.parsed.probe;
-  if (probe.script?.isDaemon || probe.isTask || probe.stopsLnd) return undefined;
+  if (probe.script?.isDaemon || probe.isTask || probe.stopsLnd || probe.startsLnd) return undefined;
   const expectations = expectationsOf(role, probe.settings.contract);
-  // A script that waits for getinfo may continue about 50 ms early. PROBE010 already reports that.
-  const mayPassEarly = probe.limitMs === undefined && probe.stateCommand() === undefined;
+  // getinfo answers shortly before lnd serves, which PROBE010 reports as a warning.
+  const mayPassEarly =
+    probe.script !== undefined &&
+    probe.stateCommand() === undefined &&
+    probe.gatesOnLeader &&
+    probe.settings.contract !== "leader";
   const rows = expectations.map(({ state, expected: contractExpectation }) => {
     // A script that unlocks the wallet may accept any of a leader's states.
     const acceptsEither = probe.unlocksWallet

@@ -1,8 +1,11 @@
 import { statesWithTraffic } from "@leaderlab/lnd-timing";
 import { parseLncli } from "../../harness/scripts/programs/lncli.ts";
+import { lndClients } from "../../harness/scripts/programs/lnd-clients.ts";
 import { findUrl } from "../../harness/scripts/programs/web-request.ts";
+import { literalText } from "../../model/scripts/syntax.ts";
 import { type CalledCommand, queries } from "./called-command.ts";
 import type { ProbeResults } from "./probe-results.ts";
+import { isLocalHost } from "./target-host.ts";
 
 const leaderStates = statesWithTraffic("leader")
   .map((state) => `-e ${state}`)
@@ -36,7 +39,11 @@ function buildQuery(probe: ProbeResults): string | undefined {
   const httpCommand = probe.commands.find(
     (command) => queries(command, "state") && command.name !== "lncli",
   );
-  if (!isInContainer && httpCommand !== undefined) return buildHttpQuery(httpCommand);
+  // Plain lncli asks localhost. Another host needs that node's certificate, which only the user can supply.
+  const isRemote = !probe.hosts.every(isLocalHost) || probe.commands.some(hasVariableHost);
+  if ((!isInContainer || isRemote) && httpCommand !== undefined)
+    return hasVariableHost(httpCommand) ? undefined : buildHttpQuery(httpCommand);
+  if (isRemote) return undefined;
   return ["lncli", ...(probe.parsed.lncliFlags ?? []), "state"].join(" ");
 }
 
@@ -57,4 +64,16 @@ function buildHttpQuery({ name, args }: CalledCommand): string | undefined {
   const file = caFlagIndex < 0 ? undefined : args[caFlagIndex + 1];
   if (caFlagIndex >= 0 && (file === undefined || !/^[\w/.-]+$/.test(file))) return undefined;
   return `curl -s ${file === undefined ? "-k" : `--cacert ${file}`} ${url}`;
+}
+
+/** Returns whether a client's address comes from a variable, whose value here is only a guess. */
+function hasVariableHost({ name, words, text, innerRange }: CalledCommand): boolean {
+  if (text === undefined || name === "lncli") return false;
+  const source = text.text.slice(...innerRange);
+  if (lndClients.get(name)?.isHttp)
+    return /:\/\/[^/\s]*\$|\s"?\$\{?\w+\}?(?:[/:"\s]|$)/.test(source);
+  return (
+    /^(?:nc|ncat|netcat|telnet|wait-.*|dockerize|grpc.*)$/.test(name) &&
+    words.some((word) => literalText(word) === undefined)
+  );
 }

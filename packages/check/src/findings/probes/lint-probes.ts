@@ -1,12 +1,14 @@
+import { findProbedNode } from "../../harness/launch/resolve-deployment.ts";
 import type { Deployment } from "../../model/deployment/deployment.ts";
 import { expectationsOf } from "../../model/deployment/expectations.ts";
-import { enablesElection, type LndSettings } from "../../model/deployment/lnd-settings.ts";
+import { enablesElection } from "../../model/deployment/lnd-settings.ts";
 import type { ProbedContainer } from "../../model/deployment/probe.ts";
 import type { ParsedContainer, ParsedProbe } from "../../model/deployment/read-probe.ts";
 import type { Linted, LintSettings, Unjudged } from "../../model/file-kind.ts";
-import type { Finding } from "../../model/finding.ts";
+import type { Finding, Notice } from "../../model/finding.ts";
 import { literalText, type SimpleCommand } from "../../model/scripts/syntax.ts";
 import { createFinding } from "../rules/create-finding.ts";
+import { lintRefusals } from "../settings/lint-refusals.ts";
 import { lintElectionSettings, sameIdFindings } from "../settings/lint-settings.ts";
 import { buildTruthTable } from "./build-truth-table.ts";
 import { ProbeResults } from "./probe-results.ts";
@@ -19,12 +21,14 @@ export async function lintProbes(
   settings: LintSettings,
   results = new Map<ParsedProbe, ProbeResults>(),
 ): Promise<Linted> {
-  const probes = containers.flatMap((container) => container.probes);
-  const lintedNodes = nodes.filter(({ isFile, entries }) =>
-    isFile === true ? entries.length > 0 : enablesElection(entries),
+  const lintedNodes = nodes.filter(({ isFile, entries, effective }) =>
+    isFile === true ? entries.length > 0 : enablesElection(entries) || effective?.election === "no",
   );
-  for (const parsed of probes) {
-    results.set(parsed, await ProbeResults.collect(parsed, settings, settingsFor(parsed, nodes)));
+  const launched = nodes.filter(({ launch }) => launch !== undefined);
+  for (const { name, standbys, probes } of containers) {
+    const node = findProbedNode(name, launched);
+    for (const parsed of probes)
+      results.set(parsed, await ProbeResults.collect(parsed, settings, node, standbys === "none"));
   }
   const gated = new Set(
     containers.flatMap((container) => findGatedLivenessProbes(container, results)),
@@ -32,7 +36,10 @@ export async function lintProbes(
   const linted = [...results].map(([parsed, probe]) => {
     const item = lintProbe(probe);
     if (!gated.has(parsed)) return item;
-    return { ...item, findings: item.findings.filter(({ rule }) => rule !== "PROBE006") };
+    return {
+      ...item,
+      findings: item.findings.filter(({ rule }) => rule !== "PROBE006" && rule !== "PROBE023"),
+    };
   });
   const select = (predicate: (probe: ProbeResults) => boolean): readonly ProbedContainer[] =>
     containers.flatMap(({ name, image, env, probes: all }) => {
@@ -42,7 +49,12 @@ export async function lintProbes(
           ? [parsed.probe]
           : [];
       });
-      const fields = { ...(image !== undefined && { image }), ...(env !== undefined && { env }) };
+      const lndFlags = findProbedNode(name, launched)?.effective?.flags ?? [];
+      const fields = {
+        ...(image !== undefined && { image }),
+        ...(env !== undefined && { env }),
+        ...(lndFlags.length > 0 && { lndFlags }),
+      };
       return selected.length === 0 ? [] : [{ name, ...fields, probes: selected }];
     });
   const lintedProbes = [...results.values()].filter(
@@ -54,6 +66,7 @@ export async function lintProbes(
     findings: [
       ...dedupeNotes(linted.flatMap(({ findings }) => findings)),
       ...nodes.flatMap(lintElectionSettings),
+      ...nodes.flatMap(lintRefusals),
       ...sameIdFindings(nodes),
     ],
     judged: lintedProbes.length + lintedNodes.length,
@@ -69,18 +82,6 @@ export async function lintProbes(
 }
 
 const needsTable = ({ isAboutLnd, parsed }: ProbeResults) => isAboutLnd && parsed.isHook !== true;
-
-/**
- * Returns the options of the lnd that a probe queries. That is the lnd in the probe's container, or
- * else the only lnd in the file.
- */
-function settingsFor(
-  { probe }: ParsedProbe,
-  nodes: readonly LndSettings[],
-): LndSettings["entries"] {
-  const containerLnd = nodes.find(({ subject }) => probe.name.startsWith(`${subject},`));
-  return (containerLnd ?? (nodes.length === 1 ? nodes[0] : undefined))?.entries ?? [];
-}
 
 /** Keeps only the first note of each rule, since notes are about style. */
 function dedupeNotes(findings: readonly Finding[]): readonly Finding[] {
@@ -109,7 +110,8 @@ function findGatedLivenessProbes(
 export function lintProbe(
   results: ProbeResults,
 ): Pick<Linted, "findings" | "notices"> & Required<Pick<Linted, "unjudged">> {
-  if (!results.isAboutLnd) return { findings: [], notices: [], unjudged: [] };
+  if (!results.isAboutLnd || results.isOrdinaryScript)
+    return { findings: [], notices: explainEarlyEnd(results), unjudged: [] };
   const { parsed, syntaxError } = results;
   const isHook = parsed.isHook === true;
   const found = probeRules
@@ -142,6 +144,7 @@ export function lintProbe(
  */
 function isInformational(results: ProbeResults): boolean {
   const { parsed, role, script } = results;
+  if (results.isOrdinaryScript) return true;
   if (parsed.hasNoLimit !== true || role === "waiter" || results.modifiesLnd) return false;
   const dependsOnData = !results.callsUnknownProgram && (script?.unknown.size ?? 0) > 0;
   return dependsOnData || (results.isTask && script?.unknown.size === 0);
@@ -150,7 +153,8 @@ function isInformational(results: ProbeResults): boolean {
 /** Returns whether a script's result is unknown in a state that matters for the contract. */
 function isUnknown(results: ProbeResults): boolean {
   const { parsed, role, script, settings } = results;
-  if (parsed.probe.action.kind !== "exec" || isInformational(results)) return false;
+  if (parsed.probe.action.kind !== "exec" || results.startsLnd || isInformational(results))
+    return false;
   // A daemon that keeps unlocking the wallet never exits, so it has no result.
   if (results.unlocksWallet && script?.isDaemon && script.unknown.size === 0) return false;
   // For a waiter or a task, only the result on a standby matters.
@@ -182,4 +186,22 @@ function explainUnknown({ parsed, script, callsUnknownProgram }: ProbeResults): 
 function findProgramPath(program: string, command: SimpleCommand | undefined): string {
   const words = (command?.words ?? []).map((word) => literalText(word) ?? "");
   return words.find((word) => word.endsWith(`/${program}`)) ?? program;
+}
+
+/** Names the line at which a script that calls lncli ended before it got there. */
+function explainEarlyEnd({ script, parsed }: ProbeResults): readonly Notice[] {
+  const run = script?.getRun("SERVER_ACTIVE");
+  const last = [...(run?.commands ?? [])].at(-1);
+  if (
+    script === undefined ||
+    script.queriedLnd ||
+    last === undefined ||
+    run?.exitCode === 0 ||
+    !/\blncli\b/.test(script.text)
+  )
+    return [];
+  const position = parsed.script?.text.position(last.range);
+  return position === undefined
+    ? []
+    : [{ message: "the script stops here, before it queries lnd", position }];
 }

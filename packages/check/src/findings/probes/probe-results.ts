@@ -9,13 +9,15 @@ import { parseLncli } from "../../harness/scripts/programs/lncli.ts";
 import { isReadOnlyCommand } from "../../harness/scripts/recording-node.ts";
 import { ScriptEvaluation } from "../../harness/scripts/script-evaluation.ts";
 import type { Judgement } from "../../harness/scripts/script-verdict.ts";
+import { startsDaemon } from "../../harness/scripts/startup-run.ts";
 import { type HeldState, heldStates, lndStates } from "../../model/check-report.ts";
-import type { ConfEntry } from "../../model/deployment/lnd-settings.ts";
+import type { LndSettings } from "../../model/deployment/lnd-settings.ts";
 import { explainUnreachable, type ParsedProbe } from "../../model/deployment/read-probe.ts";
 import type { LintSettings } from "../../model/file-kind.ts";
 import type { Position } from "../../model/finding.ts";
 import type { Block } from "../../model/scripts/syntax.ts";
 import { type CalledCommand, listCalledCommands, queries } from "./called-command.ts";
+import { findTargetHost, hasProbeName, isLocalHost } from "./target-host.ts";
 
 /** The states that the rules consider: lnd's six states, and the case that nothing is listening. */
 export const evaluatedStates = [...lndStates, "nothing-listening"] as const;
@@ -24,6 +26,8 @@ export const evaluatedStates = [...lndStates, "nothing-listening"] as const;
 export class ProbeResults {
   readonly parsed: ParsedProbe;
   readonly settings: LintSettings;
+  /** Whether the probed node has no election, and so no standbys. */
+  readonly isSingleNode: boolean;
   /** The programs that the probe called in any state. */
   readonly commands: readonly CalledCommand[];
   /** The script of an exec probe. Undefined for other probe types. */
@@ -36,8 +40,10 @@ export class ProbeResults {
     parsed: ParsedProbe,
     settings: LintSettings,
     results: ScriptEvaluation | ReadonlyMap<HeldState, NetworkOutcome>,
+    isSingleNode: boolean,
   ) {
     this.parsed = parsed;
+    this.isSingleNode = isSingleNode;
     this.settings = settings;
     if (!(results instanceof ScriptEvaluation)) {
       this.#outcomes = results;
@@ -59,17 +65,21 @@ export class ProbeResults {
    * known.
    */
   static async collect(
-    parsed: ParsedProbe,
+    declared: ParsedProbe,
     settings: LintSettings,
-    lnd: readonly ConfEntry[] = [],
+    lnd?: LndSettings,
+    isSingleNode = false,
   ): Promise<ProbeResults> {
-    const nodes = getSharedNodePool(toNodeFlags(lnd));
+    const { localPorts, flags = [] } = lnd?.effective ?? {};
+    const parsed = localPorts && declared.localPorts ? { ...declared, localPorts } : declared;
+    const versionFlags = flags.filter((flag) => flag.startsWith("--sim.version="));
+    const nodes = getSharedNodePool([...toNodeFlags(lnd?.entries ?? []), ...versionFlags]);
     const { action, role } = parsed.probe;
     if (action.kind !== "exec") {
       const outcomes = explainUnreachable(parsed)
         ? unreachableOutcomes
         : await runNetworkProbeInAllStates(action, nodes);
-      return new ProbeResults(parsed, settings, outcomes);
+      return new ProbeResults(parsed, settings, outcomes, isSingleNode);
     }
     const script = await ScriptEvaluation.read(action.command, {
       nodes,
@@ -78,7 +88,7 @@ export class ProbeResults {
       env: parsed.env,
     });
     await script.runInStates(heldStates);
-    return new ProbeResults(parsed, settings, script);
+    return new ProbeResults(parsed, settings, script, isSingleNode);
   }
 
   /** Returns the result in a state, given the number of spaces after a colon in lncli's output. */
@@ -138,9 +148,50 @@ export class ProbeResults {
     if (this.parsed.hasNoLimit !== true || this.role === "waiter") return false;
     return (
       this.modifiesLnd ||
+      this.isOrdinaryScript ||
       (this.passingStates().length > 0 &&
         evaluatedStates.every((state) => this.verdict(state) !== "no"))
     );
+  }
+
+  /**
+   * Whether a standalone script uses lnd rather than checks it: its name does not suggest a probe, it
+   * never asks for the state, and it calls something other than getinfo or only prints the reply.
+   */
+  get isOrdinaryScript(): boolean {
+    const { hasNoLimit, probe } = this.parsed;
+    if (
+      hasNoLimit !== true ||
+      this.role === "waiter" ||
+      this.modifiesLnd ||
+      hasProbeName(probe.name)
+    )
+      return false;
+    const calls = this.commands.filter((command) => queries(command, "info"));
+    if (calls.length === 0 || this.stateCommand() !== undefined) return false;
+    const onlyGetsInfo = calls.every(({ args }) => args.some((arg) => arg?.includes("getinfo")));
+    const testsReply = /\bgrep\b|\bjq +-\w*e|\btest |\[ |\bexit\b/.test(this.script?.text ?? "");
+    return (
+      !onlyGetsInfo || (!testsReply && this.script?.getRun("SERVER_ACTIVE")?.stdout.trim() !== "")
+    );
+  }
+
+  /** Whether the script starts lnd itself, and so has to go on while nothing listens. */
+  get startsLnd(): boolean {
+    return this.#programRuns.some(({ name, args }) => name === "lnd" && startsDaemon(args));
+  }
+
+  /** The hosts at which the probe looks for lnd. */
+  get hosts(): readonly string[] {
+    const { action } = this.parsed.probe;
+    if (action.kind !== "exec") return [(action.kind === "http" && action.host) || "localhost"];
+    const hosts = [
+      ...new Set(this.#programRuns.flatMap((run) => findTargetHost(run, this.parsed.env) ?? [])),
+    ];
+    // Inside `docker exec`, localhost is the container.
+    return hosts.some((host) => host.includes(" exec "))
+      ? hosts.filter((host) => !isLocalHost(host))
+      : hosts;
   }
 
   /** Whether the probe calls lncli with a command that is not read-only. */
@@ -180,7 +231,7 @@ export class ProbeResults {
    * continues.
    */
   get gatesOnLeader(): boolean {
-    return (this.role === "readiness" || this.role === "waiter") && !this.isTask;
+    return (this.role === "readiness" || this.role === "waiter") && !this.isTask && !this.startsLnd;
   }
 
   get block(): Block | undefined {

@@ -169,11 +169,11 @@ test("PROBE010 is silent where the output is examined, or getinfo follows a chec
   assert.equal(`${finding?.rule} ${finding?.severity}`, "PROBE010 error");
 });
 
-test("a waiter may continue at getinfo's first answer, and a readiness probe may not", async () => {
+test("a waiter or readiness probe may pass at getinfo's first answer", async () => {
   const { lint } = linterOf();
   for (const [role, expected] of [
     ["waiter", "either"],
-    ["readiness", "no"],
+    ["readiness", "either"],
   ] as const) {
     const { tables = [] } = await lint("until lncli getinfo; do sleep 1; done", { role });
     const row = tables[0]?.rows.find(({ state }) => state === "RPC_ACTIVE");

@@ -6,6 +6,7 @@ import type { Block, Range, ShellCommand } from "../../model/scripts/syntax.ts";
 import type { CalledCommand } from "./called-command.ts";
 import { buildCorrectCheck } from "./correct-check.ts";
 import { ProbeResults } from "./probe-results.ts";
+import { isLocalHost } from "./target-host.ts";
 
 /** Proposes full rewrites of a file's probes, for problems that a small edit cannot fix. */
 export async function proposeProbeRewrites(
@@ -22,7 +23,11 @@ export async function proposeProbeRewrites(
 function proposeRewrite(probe: ProbeResults): Rewrite {
   const subject = probe.parsed.probe.name;
   const check = buildCorrectCheck(probe);
-  if (check === undefined) return { subject, candidates: [], isPreferred: false };
+  if (check === undefined) {
+    const host = probe.hosts.find((item) => !isLocalHost(item));
+    const obstacle = `it asks ${host}, and a rewrite needs a way to trust that node's certificate`;
+    return { subject, candidates: [], isPreferred: false, ...(host !== undefined && { obstacle }) };
+  }
   const obstacle = findObstacle(probe);
   const edits: readonly (Edit | undefined)[] = [
     ...conditionEdits(probe, check),
@@ -52,6 +57,7 @@ const harmlessPrograms = new Set(
 /** Explains why a script cannot be replaced as a whole, or returns undefined if it can. */
 function findObstacle(probe: ProbeResults): string | undefined {
   if (probe.syntaxError !== undefined) return "its script is not understood";
+  if (probe.hosts.length > 1) return "it asks several hosts";
   for (const command of probe.commands) {
     const { name, args } = command;
     if (!harmlessPrograms.has(name) && !lndClients.has(name)) return `it also calls ${name}`;
@@ -81,7 +87,8 @@ function isBackgroundOrFunction(command: ShellCommand): boolean {
 /** Replaces the condition of each loop that waits for lnd's state. */
 function conditionEdits(probe: ProbeResults, check: string): readonly (Edit | undefined)[] {
   const { script } = probe.parsed;
-  if (probe.role !== "waiter" || script === undefined) return [];
+  // With several hosts, one check cannot stand in for every loop.
+  if (probe.role !== "waiter" || script === undefined || probe.hosts.length > 1) return [];
   return (probe.block?.items ?? []).flatMap((item) => {
     if (item.kind !== "loop" || !queriesLnd(probe, item.condition)) return [];
     const range = getRange(item.condition);

@@ -10,7 +10,6 @@ import {
   detectWorkloadElection,
   selects,
 } from "../../model/deployment/election.ts";
-import { findLastEntry } from "../../model/deployment/lnd-settings.ts";
 import type { ParsedProbe } from "../../model/deployment/read-probe.ts";
 import type {
   DisruptionBudget,
@@ -31,7 +30,7 @@ const isGoverningService = ({ name, isHeadless }: Service, { serviceName }: Work
   isHeadless && name === `Service ${serviceName}`;
 
 /** Larger clusters are not simulated. */
-const maxNodes = 12;
+export const maxClusterNodes = 12;
 
 /**
  * Groups workloads into clusters. Workloads belong to one cluster if they use the same etcd and
@@ -44,10 +43,10 @@ export function planClusters(
 ): readonly PlannedCluster[] {
   const groups = new Map<string, Workload[]>();
   for (const workload of objects.workloads) {
-    const election = detectWorkloadElection(workload, objects);
+    const election = detectWorkloadElection(workload);
     const mayElect = workload.replicas > 1 && clientServices(workload, objects).length > 0;
     if (election === "no" || (election === "unknown" && !mayElect)) continue;
-    let key = election === "yes" ? electionKey(workload, objects) : workload.name;
+    let key = election === "yes" ? (workload.lnds[0]?.effective?.electionKey ?? "") : workload.name;
     while (groups.get(key)?.some((item) => isSameObject(item, workload))) key += "'";
     groups.set(key, [...(groups.get(key) ?? []), workload]);
   }
@@ -55,28 +54,17 @@ export function planClusters(
     workloads.reduce((sum, { replicas }) => sum + replicas, 0);
   // A group this large is probably several clusters with similar settings.
   const clusters = [...groups.values()].flatMap((workloads) =>
-    countNodes(workloads) > maxNodes ? workloads.map((item) => [item]) : [workloads],
+    countNodes(workloads) > maxClusterNodes ? workloads.map((item) => [item]) : [workloads],
   );
   return clusters.flatMap((workloads) => {
     const nodes = countNodes(workloads);
-    if (nodes === 0 || nodes > maxNodes) return [];
+    if (nodes === 0 || nodes > maxClusterNodes) return [];
     return planCluster(workloads, objects, probeResults, settings) ?? [];
   });
 }
 
 const isSameObject = (a: KubernetesObject, b: KubernetesObject) =>
   a.name === b.name && a.namespace === b.namespace;
-
-/** Returns a key that identifies the election that a workload takes part in. */
-function electionKey(
-  { lnds, mounts, namespace = "" }: Workload,
-  { settings }: KubernetesObjects,
-): string {
-  const files = mounts.flatMap((name) => settings.get(name) ?? []);
-  const entries = [...files, ...lnds.flatMap((lnd) => lnd.entries)];
-  const names = ["cluster.etcd-election-prefix", "db.etcd.host", "db.etcd.namespace"];
-  return [namespace, ...names.map((name) => findLastEntry(entries, name)?.value ?? "")].join(" ");
-}
 
 function planCluster(
   workloads: readonly Workload[],
@@ -98,20 +86,31 @@ function planCluster(
       selectedWorkloads(budget).length > 0 &&
       all.findIndex((item) => isSameObject(item, budget)) === index,
   );
-  const planned = workloads.flatMap(({ replicas, control, minReadyMs, graceMs, containers }) => {
-    const probes = containers.map((container) => plannedProbes(container, probeResults));
-    const evaluatedProbes = probes.flatMap((item) => (item === undefined ? [] : [item]));
-    if (evaluatedProbes.length < probes.length) return [];
-    return [{ replicas, control, minReadyMs, graceMs, containers: evaluatedProbes }];
-  });
+  const planned = workloads.flatMap(
+    ({ replicas, control, minReadyMs, graceMs, containers, lnds }) => {
+      const probes = containers.map((container) => plannedProbes(container, probeResults));
+      const evaluatedProbes = probes.flatMap((item) => (item === undefined ? [] : [item]));
+      if (evaluatedProbes.length < probes.length) return [];
+      const { flags = [], shutdown } = lnds[0]?.effective ?? {};
+      return [
+        {
+          replicas,
+          control,
+          minReadyMs,
+          graceMs,
+          containers: evaluatedProbes,
+          flags,
+          stopDelayMs: shutdown?.delayMs ?? 0,
+        },
+      ];
+    },
+  );
   if (planned.length < workloads.length) return undefined;
   return {
     workloads,
     services,
     budgets,
-    election: workloads.every((item) => detectWorkloadElection(item, objects) === "yes")
-      ? "yes"
-      : "unknown",
+    election: workloads.every((item) => detectWorkloadElection(item) === "yes") ? "yes" : "unknown",
     plan: {
       version,
       contract,

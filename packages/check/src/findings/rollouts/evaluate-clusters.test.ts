@@ -85,7 +85,7 @@ test("a single node without an election is judged alike on Kubernetes and in com
 `;
   for (const [file, text] of Object.entries({ "lnd.yaml": manifest, "compose.yaml": compose })) {
     const { findings, tables = [] } = await judgeFile({ file, text }, settings);
-    assert.deepEqual(rulesIn({ findings }), [], file);
+    assert.deepEqual(rulesIn({ findings }), ["PROBE022 warning"], file);
     assert.equal(tables.length, 1, file);
     assert.deepEqual(
       tables.flatMap(({ rows }) => rows.filter(breaks)),

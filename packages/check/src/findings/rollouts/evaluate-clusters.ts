@@ -1,11 +1,13 @@
 import type { EvaluatedCluster, EvaluatedObjects } from "../../model/cluster/evaluated-cluster.ts";
 import type { Deployment } from "../../model/deployment/deployment.ts";
+import { detectWorkloadElection } from "../../model/deployment/election.ts";
 import type { ParsedProbe } from "../../model/deployment/read-probe.ts";
 import type { KubernetesObjects, Workload } from "../../model/deployment/workload.ts";
 import type { Linted, LintSettings } from "../../model/file-kind.ts";
+import type { Notice } from "../../model/finding.ts";
 import { simulateCluster } from "../cached-simulations.ts";
 import type { ProbeResults } from "../probes/probe-results.ts";
-import { planClusters } from "./cluster-plans.ts";
+import { maxClusterNodes, planClusters } from "./cluster-plans.ts";
 import { explainRun } from "./explain-run.ts";
 import { buildVerdicts, summarizeSurvival } from "./verdicts.ts";
 
@@ -53,4 +55,24 @@ export function selectRolloutResults(
       summarizeSurvival(cluster, run, faults),
     ),
   };
+}
+
+/** Names this file's workloads that hold an election and could not be simulated. */
+export function findUnsimulatedClusters(
+  { kubernetes }: Deployment,
+  { clusters }: EvaluatedObjects,
+): readonly Notice[] {
+  const isSimulated = ({ name }: Workload) =>
+    clusters.some(({ cluster }) => cluster.workloads.some((item) => item.name === name));
+  return (kubernetes?.workloads ?? [])
+    .filter(
+      (workload) =>
+        detectWorkloadElection(workload) === "yes" &&
+        workload.replicas > maxClusterNodes &&
+        !isSimulated(workload),
+    )
+    .map(({ name, position }) => ({
+      message: `${name} has more than ${maxClusterNodes} nodes, so its rollouts are not simulated`,
+      position,
+    }));
 }

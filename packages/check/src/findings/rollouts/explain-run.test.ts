@@ -3,6 +3,7 @@ import { test } from "node:test";
 import { readManifest } from "../../formats/manifests/kubernetes/read-manifest.ts";
 import type { ClusterResult } from "../../model/cluster/cluster-result.ts";
 import { assertRows } from "../../testing/assert-rows.ts";
+import { resolved } from "../../testing/resolved.ts";
 import { planClusters } from "./cluster-plans.ts";
 import { explainRun } from "./explain-run.ts";
 import { buildVerdicts, summarizeSurvival } from "./verdicts.ts";
@@ -24,20 +25,21 @@ const selecting = (kind: string, spec: string, name?: string) =>
   );
 const set = workload("StatefulSet", "replicas: 3, serviceName: a");
 
-function plansOf(documents: readonly string[]) {
+async function plansOf(documents: readonly string[]) {
   const objects =
-    readManifest({ file: "f", text: documents.join("\n---\n") }).kubernetes ?? assert.fail();
+    (await resolved(readManifest({ file: "f", text: documents.join("\n---\n") }))).kubernetes ??
+    assert.fail();
   return { objects, clusters: planClusters(objects, new Map(), { contract: "serving" }) };
 }
 
 type Changes = { readonly [Part in keyof ClusterResult]?: Partial<ClusterResult[Part]> };
 
 /** Explains a run in which everything went well, except for these changes. */
-function explained(documents: readonly string[], changes: Changes) {
+async function explained(documents: readonly string[], changes: Changes) {
   const {
     objects,
     clusters: [cluster = assert.fail()],
-  } = plansOf(documents);
+  } = await plansOf(documents);
   const part = { lanes: [{ name: "0/2 gets traffic", segments: [] }], outageMs: 2000 };
   const good = {
     start: { ...part, created: [3], services: [], ready: 1 },
@@ -64,18 +66,18 @@ function explained(documents: readonly string[], changes: Changes) {
 }
 
 /** `RULE SEVERITY: START OF THE MESSAGE → EDITS` */
-const summary = ([documents, changes]: readonly [readonly string[], Changes]) =>
-  explained(documents, changes)
-    .findings.map(({ rule, severity, message, edits = [] }) => {
+const summary = async ([documents, changes]: readonly [readonly string[], Changes]) =>
+  (await explained(documents, changes)).findings
+    .map(({ rule, severity, message, edits = [] }) => {
       const written = edits.map(({ text }) => text.replace(/^, |, $/g, "")).join(" ");
       return `${rule} ${severity}: ${message.split(/[:,]/)[0]} → ${written}`;
     })
     .join("\n");
 
 test("workloads form one cluster if they share an election, up to twelve nodes", async () => {
-  const clustersOf = (documents: string[]) =>
-    plansOf(documents)
-      .clusters.map(
+  const clustersOf = async (documents: string[]) =>
+    (await plansOf(documents)).clusters
+      .map(
         ({ workloads, election }) =>
           `${workloads.map(({ name }) => name.at(-1)).join("")} ${election}`,
       )
@@ -102,7 +104,7 @@ test("workloads form one cluster if they share an election, up to twelve nodes",
     headless("a"),
     headless("b"),
   ];
-  const { plan } = plansOf([set, ...others]).clusters[0] ?? assert.fail();
+  const { plan } = (await plansOf([set, ...others])).clusters[0] ?? assert.fail();
   assert.deepEqual(plan.budgets, [{ workloads: [0], maxUnavailable: 1, evictsUnready: false }]);
   assert.deepEqual(plan.services, [{ workloads: [0], publishesNotReady: false }]);
 });
@@ -144,8 +146,10 @@ test("an update that stalls or stops the cluster is explained, with the fields t
     [[[byHand], outage(90_000, true)], `ROLLOUT004 warning: ${atOnce} `],
     [[[deployment(3)], outage(90_000, true)], `ROLLOUT004 warning: ${atOnce} `],
   ]);
-  const [one, three, ofSet] = [deployment(1), deployment(3), set].map(
-    (text) => explained([text], left(1, 1)).findings[0],
+  const [one, three, ofSet] = await Promise.all(
+    [deployment(1), deployment(3), set].map(
+      async (text) => (await explained([text], left(1, 1))).findings[0],
+    ),
   );
   assert.match(
     `${one?.message} ${one?.advice}`,
@@ -188,9 +192,8 @@ test("a drain that hangs is blamed on the budget, and traffic to standbys on the
       "ROLLOUT006 error: it sends clients to standbys too → publishNotReadyAddresses: false",
     ],
   ]);
-  const unprobed = explained(service(""), {
-    start: { ...reached(2).start, created: [1] },
-  }).findings;
+  const unprobed = (await explained(service(""), { start: { ...reached(2).start, created: [1] } }))
+    .findings;
   assert.deepEqual(
     unprobed.map(({ rule }) => rule),
     ["PROBE015"],
@@ -202,8 +205,8 @@ test("a drain that hangs is blamed on the budget, and traffic to standbys on the
 });
 
 test("a cluster survives what has no error, and a warning takes the place of the outage", async () => {
-  const answers = ([text, changes]: readonly [string, Changes]) => {
-    const { survival, verdicts } = explained([text], changes);
+  const answers = async ([text, changes]: readonly [string, Changes]) => {
+    const { survival, verdicts } = await explained([text], changes);
     for (const { holds, demands } of verdicts)
       assert.deepEqual([demands[0]?.holds, demands[0]?.detail === ""], [holds, holds]);
     const details = survival.answers.map(
@@ -229,5 +232,5 @@ test("a cluster survives what has no error, and a warning takes the place of the
       "++ -only one node, +for 2 s",
     ],
   ]);
-  assert.equal(explained([set], {}).verdicts[0]?.lanes[0]?.name, "a-2 gets traffic");
+  assert.equal((await explained([set], {})).verdicts[0]?.lanes[0]?.name, "a-2 gets traffic");
 });

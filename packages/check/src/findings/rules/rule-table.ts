@@ -18,6 +18,19 @@ const otherRules = {
         'readinessProbe: {exec: {command: [sh, -c, "lncli state | grep -q SERVER_ACTIVE"]}, timeoutSeconds: 5}',
     },
   },
+  PROBE024: {
+    family: "probe",
+    severity: "note",
+    title: "a node without a probe",
+    reason:
+      "Without a readiness probe or healthcheck, a container counts as ready as soon as it runs. Clients then reach lnd while its wallet is still locked.",
+    advice: "Add a readiness probe or healthcheck: lncli state | grep -q SERVER_ACTIVE.",
+    example: {
+      wrong: "lnd: {image: lightninglabs/lnd}",
+      right:
+        'lnd:\n  image: lightninglabs/lnd\n  healthcheck: {test: ["CMD-SHELL", "lncli state | grep -q SERVER_ACTIVE"]}',
+    },
+  },
   PROXY001: {
     family: "proxy",
     severity: "error",

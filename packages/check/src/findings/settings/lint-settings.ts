@@ -1,3 +1,4 @@
+import { hasChange } from "@leaderlab/lnd-sim";
 import { leaderSettingFlags, readLeaderSettings } from "@leaderlab/lnd-sim/leader-settings";
 import {
   defaultProbe,
@@ -18,21 +19,61 @@ import {
 } from "../../model/deployment/lnd-settings.ts";
 import type { Edit, Finding } from "../../model/finding.ts";
 import { createFinding } from "../rules/create-finding.ts";
+import { ruleTable } from "../rules/rule-table.ts";
 
 /** Checks that the election timings are consistent, and that each node has its own ID. */
 export function lintElectionSettings(settings: LndSettings): readonly Finding[] {
   if (!enablesElection(settings.entries)) return [];
-  return [...timeFindings(settings), ...idFindings(settings)];
+  const neverStepsDown = versionFindings(settings);
+  return [
+    ...(neverStepsDown.length > 0 ? neverStepsDown : timeFindings(settings)),
+    ...idFindings(settings),
+    ...shutdownFindings(settings),
+  ];
 }
 
-/** Creates a finding about one option. */
-export const settingFinding = (
+/** Creates a finding about one option. For an option in a Secret, the rule's title replaces the message. */
+export function settingFinding(
   subject: string,
   rule: "TIME001" | "TIME002" | "START006",
   message: string,
-  { position }: ConfEntry,
-  overrides: Pick<Finding, "edits"> & { readonly severity?: Finding["severity"] } = {},
-): Finding => createFinding(rule, { subject, message, position, ...overrides });
+  { position, isSecret }: Pick<ConfEntry, "position" | "isSecret">,
+  { edits, severity }: Partial<Pick<Finding, "edits" | "severity">> = {},
+): Finding {
+  if (isSecret !== true)
+    return createFinding(rule, { subject, message, position, edits, severity });
+  return createFinding(rule, {
+    subject,
+    message: `${ruleTable[rule].title} (in lnd.conf, whose content is secret)`,
+    position,
+    severity,
+  });
+}
+
+/** Reports a version of lnd that has no leader health check. */
+function versionFindings({ subject, entries, effective }: LndSettings): readonly Finding[] {
+  const release = effective?.release;
+  const enabled = findLastEntry(entries, "cluster.enable-leader-election");
+  if (enabled === undefined || release === undefined || hasChange(release, "leaderCheck"))
+    return [];
+  const message =
+    "lnd before 0.18.3 never checks whether it still leads: a leader that loses etcd keeps running next to its successor";
+  return [
+    createFinding("TIME001", {
+      subject,
+      message,
+      position: enabled.position,
+      advice: "Upgrade the image to lnd 0.18.3 or later.",
+    }),
+  ];
+}
+
+function shutdownFindings({ subject, effective }: LndSettings): readonly Finding[] {
+  const position = effective?.shutdown.swallowedAt;
+  const message =
+    "lnd runs as a child of the shell and never gets SIGTERM: it is killed without resigning, so every stop costs a session TTL";
+  return position === undefined ? [] : [createFinding("START008", { subject, message, position })];
+}
 
 function timeFindings(settings: LndSettings): readonly Finding[] {
   const { subject, entries } = settings;
@@ -91,7 +132,13 @@ function editsFor(
     const changed = after.filter(([, value], index) => value !== before[index]);
     const edits = changed.flatMap(([name, text]) => {
       const entry = findLastEntry(entries, name);
-      if (entry !== undefined) return [{ position: entry.valuePosition, text }];
+      if (entry !== undefined) {
+        // A value that comes from a variable is not written at its position.
+        const { column, endColumn } = entry.valuePosition;
+        return endColumn - column - entry.value.length <= 2
+          ? [{ position: entry.valuePosition, text }]
+          : [];
+      }
       return isFile === true ? [insertLineAfter(anchor, `${name}=${text}`)] : [];
     });
     if (edits.length === changed.length) return edits;
@@ -142,8 +189,9 @@ export function sameIdFindings(
     const { subject, entries } = node;
     const id = findLastEntry(entries, "cluster.id");
     if (id === undefined || id.isOwn === true || !enablesElection(entries)) return [];
-    const first = seen.get(id.value);
-    seen.set(id.value, first ?? subject);
+    const key = `${node.effective?.electionKey} ${id.value}`;
+    const first = seen.get(key);
+    seen.set(key, first ?? subject);
     if (first === undefined) return [];
     const message = `${describe(node)} has the cluster.id ${id.value} of ${first}: both would believe that they lead`;
     return [settingFinding(subject, "TIME002", message, id)];

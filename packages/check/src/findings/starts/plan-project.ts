@@ -9,14 +9,20 @@ const remoteNodeName = "a node elsewhere";
 const maxNodes = 9;
 
 /**
- * Returns the services that take part in the election. If no service is known to take part, lnd
+ * Returns the services that take part in the largest election. If no service is known to take part, lnd
  * services with the same image and similar names are assumed to.
  */
 export function findClusterServices(
   services: readonly ComposeService[],
 ): readonly ComposeService[] {
   const elected = services.filter(({ election }) => election === "yes");
-  if (elected.length > 0) return elected.slice(0, maxNodes);
+  const countPeers = ({ electionKey }: ComposeService) =>
+    elected.filter((item) => item.electionKey === electionKey).length;
+  const [largest] = elected.toSorted((a, b) => countPeers(b) - countPeers(a));
+  if (largest !== undefined)
+    return elected
+      .filter(({ electionKey }) => electionKey === largest.electionKey)
+      .slice(0, maxNodes);
   const undecided = services.filter(
     ({ election, hasOtherSettings }) => election === "unknown" && !hasOtherSettings,
   );
@@ -49,7 +55,10 @@ export function planProject(
         passesIn && { health: { timings: probe.timings, passesIn } }),
       ...(isUnknown && { isHealthy: true }),
       dependsOn: dependsOn
-        .filter(({ service }) => services.some((item) => item.name === service))
+        .filter(
+          ({ service, isOptional }) =>
+            isOptional !== true && services.some((item) => item.name === service),
+        )
         .map(({ service, until }) => ({ service, until })),
     };
   });

@@ -54,9 +54,33 @@ export const startRules = {
   START006: {
     family: "start",
     severity: "error",
-    title: "an option that lnd does not have",
-    reason: "lnd refuses to start when lnd.conf has an option that it does not know.",
-    advice: "Compare the name with lnd --help of your version.",
+    title: "an option that lnd refuses",
+    reason:
+      "lnd refuses to start when its command line or lnd.conf has an option or a section that its version does not know, an option in the wrong section, or a value that it cannot use.",
+    advice: "Compare the option with lnd --help and sample-lnd.conf of your version.",
     example: { wrong: "db.etcd.certfile=/etcd.pem", right: "db.etcd.cert_file=/etcd.pem" },
+  },
+  START007: {
+    family: "start",
+    severity: "error",
+    title: "a pod that waits for its own lnd before it starts lnd",
+    reason:
+      "The kubelet starts lnd only after every init container has ended and every native sidecar has passed its startup probe. If one of them waits for that lnd, the pod never starts.",
+    advice: "Move the wait into an ordinary container of the pod, or into the pod of the client.",
+    example: {
+      wrong: "initContainers: [{command: [sh, -c, 'until lncli state; do sleep 1; done']}]",
+      right:
+        "containers: [{name: lnd}, {command: [sh, -c, 'until lncli state; do sleep 1; done; …']}]",
+    },
+  },
+  START008: {
+    family: "start",
+    severity: "warning",
+    title: "a shell that does not pass SIGTERM on to lnd",
+    reason:
+      "Only a container's main process gets SIGTERM. If that is a shell which runs lnd as its child, lnd is killed after the grace period without resigning, and the next node waits until the leader's session has expired.",
+    advice:
+      "Start lnd with exec, and not in a pipeline or in the background. Or forward the signal with a trap.",
+    example: { wrong: "sh -c 'lnd | tee lnd.log'", right: "sh -c 'exec lnd'" },
   },
 } as const satisfies { readonly [id: string]: Rule };

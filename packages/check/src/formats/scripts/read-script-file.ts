@@ -20,7 +20,9 @@ export function readScriptFile(
   const program = /^#!\s*\S*?(?:env\s+)?\b(bash|dash|ash|sh)\b/.exec(text.text)?.[1] ?? "sh";
   const shell = program as ShellProgram;
   const isLoop =
-    hasCommand("while|until|\\S*(?:wait-for|wait-on|dockerize|lndinit)\\S*", text.text) ||
+    hasCommand("until|\\S*(?:wait-for|wait-on|dockerize|lndinit)\\S*", text.text) ||
+    // A loop over lines of input waits for nothing.
+    hasCommand('while(?! +(?:IFS=\\S* +)?(?:read|getopts)\\b| +\\[+ +"?\\$#)', text.text) ||
     (hasCommand("for", text.text) &&
       hasCommand("sleep", text.text) &&
       /\b(?:break|exit|return)\b/.test(text.text));

@@ -74,8 +74,13 @@ export class ControlPlane implements AsyncDisposable {
   }
 
   static async start(plan: ClusterPlan, options: ControlPlaneOptions = {}): Promise<ControlPlane> {
-    const nodes = plan.workloads.reduce((sum, workload) => sum + maxNodesFor(workload), 0);
-    return new ControlPlane(plan, await startIdleCluster(nodes, options.seed), options);
+    const owners = listNodeOwners(plan);
+    const getFlags = (index: number) => plan.workloads[owners[index] ?? 0]?.flags ?? [];
+    return new ControlPlane(
+      plan,
+      await startIdleCluster(owners.length, options.seed, getFlags),
+      options,
+    );
   }
 
   get nowMs(): number {
@@ -232,8 +237,10 @@ export class ControlPlane implements AsyncDisposable {
 
   #create(owner: number, newPod: NewPod): void {
     const workload = this.plan.workloads[owner];
+    const owners = listNodeOwners(this.plan);
     const node = this.cluster.nodes.find(
-      (item) => !item.isUp && !this.#pods.some((pod) => pod.node === item),
+      (item, index) =>
+        owners[index] === owner && !item.isUp && !this.#pods.some((pod) => pod.node === item),
     );
     if (workload === undefined || node === undefined) return;
     const { clock } = this.cluster;
@@ -282,4 +289,11 @@ function maxNodesFor({ replicas, control }: PlannedWorkload): number {
   return control.kind === "Deployment" && control.update === "RollingUpdate"
     ? 2 * replicas + 1
     : replicas;
+}
+
+/** Returns the workload of each simulated node. A node keeps the flags of its workload. */
+function listNodeOwners({ workloads }: ClusterPlan): readonly number[] {
+  return workloads.flatMap((workload, owner) =>
+    Array.from({ length: maxNodesFor(workload) }, () => owner),
+  );
 }

@@ -61,6 +61,7 @@ export class Pod {
   readonly #options: PodOptions;
   readonly #kubelets: readonly Kubelet<PlannedProbe>[];
   #graceTimer: Timer | undefined;
+  #stopTimer: Timer | undefined;
 
   constructor(options: PodOptions) {
     const { name, owner, ordinal, revision, node, clock, workload } = options;
@@ -92,6 +93,8 @@ export class Pod {
 
   /** Handles the exit of its lnd process. */
   onExit(): void {
+    this.#stopTimer?.cancel();
+    this.#stopTimer = undefined;
     if (!this.isTerminating) {
       this.#kubelets[0]?.onExit();
       return;
@@ -101,7 +104,7 @@ export class Pod {
     this.update();
   }
 
-  /** Deletes the pod as `kubectl delete pod` does: SIGTERM, then SIGKILL after the grace period. */
+  /** Deletes the pod as `kubectl delete pod` does: the preStop hook, SIGTERM, and SIGKILL after the grace period. */
   delete(): void {
     if (this.isTerminating) return;
     this.isTerminating = true;
@@ -111,7 +114,13 @@ export class Pod {
       this.onExit();
       return;
     }
-    this.#graceTimer = clock.setTimer(workload.graceMs, () => void this.#kill());
+    const { graceMs, stopDelayMs = 0 } = workload;
+    // The kubelet interrupts a hook at the end of the grace period, and then allows two more seconds.
+    const killMs =
+      Number.isFinite(stopDelayMs) && stopDelayMs >= graceMs && stopDelayMs > 0
+        ? graceMs + 2000
+        : graceMs;
+    this.#graceTimer = clock.setTimer(killMs, () => void this.#kill());
     this.#stop();
     this.update();
   }
@@ -126,6 +135,15 @@ export class Pod {
   }
 
   #stop(): void {
+    const { clock, workload } = this.#options;
+    const { graceMs, stopDelayMs = 0 } = workload;
+    if (stopDelayMs === 0) this.#sendSigterm();
+    else if (Number.isFinite(stopDelayMs)) {
+      this.#stopTimer ??= clock.setTimer(Math.min(stopDelayMs, graceMs), () => this.#sendSigterm());
+    }
+  }
+
+  #sendSigterm(): void {
     // A paused process does not react to SIGTERM.
     if (this.node.status === "running" && !this.node.isPaused)
       void this.node.stop().catch(() => {});

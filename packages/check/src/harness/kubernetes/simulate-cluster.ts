@@ -5,15 +5,10 @@ import type {
   ScenarioResult,
   UpdateResult,
 } from "../../model/cluster/cluster-result.ts";
-import { sessionTtlSeconds } from "../start-idle-cluster.ts";
+import { getSessionTtl } from "../start-idle-cluster.ts";
 import { ControlPlane } from "./control-plane.ts";
 import { listEndpoints } from "./endpoints.ts";
 import type { Pod } from "./pod.ts";
-
-/** How long a stopped standby stays in the election queue. */
-const staleKeyMs = (sessionTtlSeconds + 10) * 1000;
-/** How long an election may take. */
-const electionTimeoutMs = 2 * staleKeyMs;
 
 /**
  * Simulates a cluster's first start, a rolling update, two drains and a failover, in that order.
@@ -38,12 +33,16 @@ export async function simulateCluster(plan: ClusterPlan): Promise<ClusterResult>
 
 class ClusterRun {
   readonly #controlPlane: ControlPlane;
+  /** How long a stopped standby stays in the election queue. */
+  readonly #staleKeyMs: number;
   readonly #idleTimeoutMs: number;
 
   constructor(controlPlane: ControlPlane) {
     this.#controlPlane = controlPlane;
-    this.#idleTimeoutMs =
-      electionTimeoutMs + Math.max(0, ...controlPlane.plan.workloads.map(slowestProbeMs));
+    const { workloads } = controlPlane.plan;
+    this.#staleKeyMs =
+      (Math.max(...workloads.map(({ flags }) => getSessionTtl(flags))) + 10) * 1000;
+    this.#idleTimeoutMs = 2 * this.#staleKeyMs + Math.max(0, ...workloads.map(slowestProbeMs));
   }
 
   async start() {
@@ -82,7 +81,8 @@ class ClusterRun {
     for (const owner of updateOrder) {
       const control = workloads[owner]?.control;
       if (control === undefined || control.kind === "plain") continue;
-      if (owner === leader?.owner && updateOrder.length > 1) await controlPlane.advance(staleKeyMs);
+      if (owner === leader?.owner && updateOrder.length > 1)
+        await controlPlane.advance(this.#staleKeyMs);
       controlPlane.apply(owner);
       if (control.update === "OnDelete") await this.#deletePodsManually(owner);
       const minOrdinal = "partition" in control ? control.partition : 0;
@@ -118,7 +118,7 @@ class ClusterRun {
     const controlPlane = this.#controlPlane;
     const ownedPods = controlPlane.pods.filter((pod) => pod.owner === owner).toSorted(leaderLast);
     for (const next of ownedPods) {
-      if (next.node.isElected && ownedPods.length > 1) await controlPlane.advance(staleKeyMs);
+      if (next.node.isElected && ownedPods.length > 1) await controlPlane.advance(this.#staleKeyMs);
       next.delete();
       await this.#until(() =>
         controlPlane.pods.some(({ name, node }) => name === next.name && node.isUp),
@@ -150,7 +150,7 @@ class ClusterRun {
   /** Waits until all pods are up, one leads, and no stale key is left in the election queue. */
   async settle(): Promise<void> {
     this.#controlPlane.repair();
-    await this.#controlPlane.advance(staleKeyMs);
+    await this.#controlPlane.advance(this.#staleKeyMs);
     await this.#until(
       () => this.#hasReadyLeader() && this.#controlPlane.pods.every(({ node }) => node.isUp),
     );

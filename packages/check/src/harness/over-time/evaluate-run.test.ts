@@ -121,7 +121,11 @@ test("each scenario does what its description says, for as long as it says", asy
       inject,
       etcd: { stop: noting("stop etcd"), start: noting("start etcd") },
     };
-    const lab = { cluster, advance: (ms: number) => noting(`${ms / 60_000} min`)() };
+    const lab = {
+      plan: { workloads: [] },
+      cluster,
+      advance: (ms: number) => noting(`${ms / 60_000} min`)(),
+    };
     await run(lab as unknown as ControlPlane, leader as unknown as Parameters<typeof run>[1]);
     stories.push([...steps, ...(hasFailover ? ["new leader"] : [])].join(", "));
   }

@@ -4,7 +4,7 @@ import type { ClusterPlan } from "../../model/cluster/cluster-plan.ts";
 import type { ProbedContainer } from "../../model/deployment/probe.ts";
 import { ControlPlane } from "../kubernetes/control-plane.ts";
 import { evaluateRun } from "./evaluate-run.ts";
-import { timeScenarios } from "./time-scenarios.ts";
+import { getExtraTtlMs, timeScenarios } from "./time-scenarios.ts";
 
 /** Options for `probeOverTime`. */
 export interface OverTimeOptions {
@@ -28,7 +28,7 @@ const settleMs = 300_000;
 const maxJitterMs = 60_000;
 
 /**
- * Runs a container's probes through each scenario, under a simulated kubelet and with lnd's default
+ * Runs a container's probes through each scenario, under a simulated kubelet and with its node's
  * timings. Time is virtual, so a scenario takes tens of milliseconds. Returns no verdicts for a
  * container that has only waiters.
  */
@@ -39,6 +39,7 @@ export async function probeOverTime(
   if (container.probes.every(({ role }) => role === "waiter")) return [];
   const { seed = 1, scenarios, signal } = options;
   const plan = createPlan(container, options);
+  const extraTtlMs = getExtraTtlMs(plan);
   const verdicts: ScenarioVerdict[] = [];
   for (const scenario of timeScenarios) {
     if (scenarios !== undefined && !scenarios.includes(scenario.name)) continue;
@@ -52,6 +53,8 @@ export async function probeOverTime(
     const wasReady = leader?.readySinceMs !== undefined;
     // A probe that keeps restarting every node leaves no leader to run the scenario on.
     if (leader !== undefined) await scenario.run(controlPlane, leader.node);
+    // With a long session, the election can outlast the scenario.
+    if (leader !== undefined && extraTtlMs > 0) await controlPlane.advance(2 * extraTtlMs);
     const firstLeader = leader?.name ?? "no node";
     const run = {
       scenario,
@@ -69,7 +72,7 @@ export async function probeOverTime(
 
 /** Returns a plan with three bare pods that run this container. */
 function createPlan(
-  { probes }: ProbedContainer,
+  { probes, lndFlags: flags = [] }: ProbedContainer,
   { contract, tables }: OverTimeOptions,
 ): ClusterPlan {
   const plannedProbes = probes.flatMap(({ name, role, timings }) => {
@@ -81,7 +84,7 @@ function createPlan(
     version: "one by one",
     contract,
     workloads: [
-      { replicas: 3, control, minReadyMs: 0, graceMs: 30_000, containers: [plannedProbes] },
+      { replicas: 3, control, minReadyMs: 0, graceMs: 30_000, containers: [plannedProbes], flags },
     ],
     budgets: [],
     services: [],

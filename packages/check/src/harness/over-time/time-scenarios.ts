@@ -1,5 +1,7 @@
 import type { ClusterNode } from "@leaderlab/cluster";
+import type { ClusterPlan } from "../../model/cluster/cluster-plan.ts";
 import type { ControlPlane } from "../kubernetes/control-plane.ts";
+import { getSessionTtl } from "../start-idle-cluster.ts";
 
 /** A sequence of events to run a container's probes through. */
 export interface TimeScenario {
@@ -19,8 +21,7 @@ const second = 1000;
 const minute = 60 * second;
 
 /**
- * All probe scenarios. They assume lnd's defaults: a session TTL of 90 s, and a leader check every
- * minute.
+ * All probe scenarios. Faults last long enough for lnd's default session TTL of 90 s, and longer if the nodes' TTL is.
  */
 export const timeScenarios: readonly TimeScenario[] = [
   {
@@ -49,7 +50,7 @@ export const timeScenarios: readonly TimeScenario[] = [
     async run(controlPlane, leader) {
       const link = `${leader.name}:etcd` as const;
       const fault = await controlPlane.cluster.inject({ kind: "blackhole", link });
-      await controlPlane.advance(5 * minute);
+      await controlPlane.advance(5 * minute + getExtraTtlMs(controlPlane.plan));
       await fault.undo();
       await controlPlane.advance(3 * minute);
     },
@@ -61,7 +62,7 @@ export const timeScenarios: readonly TimeScenario[] = [
     hasFailover: true,
     async run(controlPlane, leader) {
       await leader.pause();
-      await controlPlane.advance(150 * second);
+      await controlPlane.advance(150 * second + getExtraTtlMs(controlPlane.plan));
       if (leader.isPaused) await leader.resume();
       await controlPlane.advance(4 * minute);
     },
@@ -72,7 +73,7 @@ export const timeScenarios: readonly TimeScenario[] = [
     hasFailover: false,
     async run(controlPlane) {
       await controlPlane.cluster.etcd.stop();
-      await controlPlane.advance(2 * minute);
+      await controlPlane.advance(2 * minute + getExtraTtlMs(controlPlane.plan));
       await controlPlane.cluster.etcd.start();
       await controlPlane.advance(10 * minute);
     },
@@ -97,3 +98,8 @@ export const timeScenarios: readonly TimeScenario[] = [
     run: (controlPlane) => controlPlane.advance(100 * minute),
   },
 ];
+
+/** Returns by how much the nodes' session TTL exceeds lnd's default. */
+export function getExtraTtlMs({ workloads }: ClusterPlan): number {
+  return Math.max(0, getSessionTtl(workloads[0]?.flags) - getSessionTtl()) * second;
+}

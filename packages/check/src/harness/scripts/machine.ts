@@ -1,3 +1,4 @@
+import { unknownOutput } from "../../model/deployment/launch.ts";
 import type { SimpleCommand } from "../../model/scripts/syntax.ts";
 import type { ProgramResult, SimulatedNode } from "../lab/simulated-node.ts";
 import { VirtualTime } from "./virtual-time.ts";
@@ -38,6 +39,8 @@ export interface MachineOptions {
   readonly unknownSucceeds: boolean;
   /** Whether the script mentions lnd, so that a bare port is taken to be lnd's. */
   readonly isAboutLnd: boolean;
+  /** Whether the script runs as an entrypoint. The output of unknown programs is then marked as unknown. */
+  readonly isStartup?: boolean;
 }
 
 /**
@@ -72,12 +75,14 @@ export class Machine {
   /** Whether the last program read the clock. */
   hasReadClock = false;
   readonly #unknownSucceeds: boolean;
+  readonly #isStartup: boolean;
 
   constructor(options: MachineOptions) {
     this.node = options.node;
     this.spaces = options.spaces;
     this.isAboutLnd = options.isAboutLnd;
     this.#unknownSucceeds = options.unknownSucceeds;
+    this.#isStartup = options.isStartup === true;
   }
 
   /** Records a call of an unknown program, and makes up its result. */
@@ -86,6 +91,7 @@ export class Machine {
     if (isTested) this.unknown.set(name, this.command);
     if (isRead) this.unknownOutputs.set(name, this.command);
     const isFailure = isTested && !this.#unknownSucceeds;
+    if (this.#isStartup) return { exitCode: 0, stdout: `${unknownOutput(name)}\n`, stderr: "" };
     const stdout = isRead && !isFailure ? stdin || `${name}\n` : "";
     if (stdin === "") this.guessed.add(stdout);
     return { exitCode: Number(isFailure), stdout, stderr: "" };

@@ -1,6 +1,7 @@
 import type { SimpleCommand } from "../../model/scripts/syntax.ts";
 import type { ScriptNode, StatementNode } from "./just-bash.ts";
 import type { CommandUse, ScriptTarget } from "./machine.ts";
+import type { StartupOptions } from "./startup-run.ts";
 
 /** Options for one run of a script. */
 export interface ScriptRunOptions {
@@ -9,6 +10,7 @@ export interface ScriptRunOptions {
   readonly spaces?: 1 | 2;
   /** Whether unknown programs succeed. Default: true. */
   readonly unknownSucceeds?: boolean;
+  readonly startup?: StartupOptions;
 }
 
 /** A command of a script, and what the script does with its result. */

@@ -9,8 +9,8 @@ import {
   ShellSyntaxError,
   type SimpleCommand,
 } from "../../model/scripts/syntax.ts";
-import type { NodePool } from "../lab/simulated-node.ts";
-import { scriptMentionsLnd } from "./lnd-addresses.ts";
+import type { NodePool, SimulatedNode } from "../lab/simulated-node.ts";
+import { findObstacle } from "./find-obstacle.ts";
 import { lndClients } from "./programs/lnd-clients.ts";
 import { inlineScript } from "./programs/wrappers.ts";
 import { type Exchange, RecordingNode } from "./recording-node.ts";
@@ -46,6 +46,7 @@ const spacingSensitive =
   /[":]\s*[ .\\[*]|\b(?:awk|cut|sed|tr|read|case|test|wc|sort|\w+sum)\b|\[ |\[\[/;
 const emptyBlock = { items: [], range: [0, 0] } as const;
 const maxNestedScripts = 50;
+const maxObstacles = 20;
 const maxCachedScripts = 500;
 const cache = new WeakMap<NodePool, Map<string, Promise<ScriptEvaluation>>>();
 
@@ -67,8 +68,10 @@ export class ScriptEvaluation {
   readonly #recordings: {
     readonly exchanges: readonly Exchange[];
     readonly outcome: RunOutcome;
+    readonly files: string;
   }[] = [];
   #isDaemon = false;
+  #skippedObstacles = 0;
   #abortReason: string | undefined;
 
   private constructor(
@@ -147,27 +150,15 @@ export class ScriptEvaluation {
       // lncli's spacing only matters if the script looks at more than whole words.
       if (run.usedLncliOutput && spacingSensitive.test(this.text)) await this.at(state, 1);
     }
-    const waitLoopRange = this.#findUnrelatedWaitLoop();
-    if (waitLoopRange === undefined) return this.#markUncertain();
-    const remainingText = blankOut(waitLoopRange, this.#script.text);
+    const { block, text } = this.#script;
+    const obstacle = findObstacle(block, text, this.runs, this.#options.isWaiter);
+    if (obstacle === undefined || ++this.#skippedObstacles > maxObstacles)
+      return this.#markUncertain();
+    const remainingText = blankOut(obstacle, text);
     this.#script = await parseWith(remainingText, this.#options);
     for (const map of [this.#pendingOutcomes, this.#results]) map.clear();
     this.#recordings.length = 0;
     return this.#runInStates(states);
-  }
-
-  /**
-   * Finds a loop that waits for another program, and so keeps the script from ever reaching lnd.
-   */
-  #findUnrelatedWaitLoop(): Range | undefined {
-    const { runs } = this;
-    if (!scriptMentionsLnd(this.text)) return undefined;
-    if (runs.some(({ outcome, queriedLnd }) => outcome !== "waiting" || queriedLnd))
-      return undefined;
-    const [at = 0] = [...(runs[0]?.commands ?? [])].at(-1)?.range ?? [];
-    const isEnclosingLoop = ({ kind, range }: ShellCommand) =>
-      kind === "loop" && range[0] <= at && at < range[1];
-    return [...commandsIn(this.block)].findLast(isEnclosingLoop)?.range;
   }
 
   /** Returns the result in a state, running the script if necessary. */
@@ -222,14 +213,16 @@ export class ScriptEvaluation {
     if (script === undefined) throw new Error("a script with a syntax error cannot be run");
     const { nodes, isWaiter } = this.#options;
     const comparisonNode = await RecordingNode.in(state, nodes, spaces);
+    const files = describeFiles(comparisonNode, this.text);
     for (const recording of this.#recordings) {
+      if (recording.files !== files) continue;
       if (await comparisonNode.matchesExchanges(recording.exchanges)) return recording.outcome;
     }
     const node = await RecordingNode.in(state, nodes, spaces);
     const run = await script.run({ node, spaces });
     const passes = hasPassed(script.block, run, isWaiter);
     const outcome: RunOutcome = { run, judgement: passes ? "yes" : "no" };
-    if (!node.isModified) this.#recordings.push({ exchanges: node.exchanges, outcome });
+    if (!node.isModified) this.#recordings.push({ exchanges: node.exchanges, outcome, files });
     if (run.unknown.size === 0 || isLastUnknown(run, isWaiter)) return outcome;
     const failingRun = await script.run({
       node: await RecordingNode.in(state, nodes, spaces),
@@ -243,6 +236,7 @@ export class ScriptEvaluation {
       this.#recordings[this.#recordings.length - 1] = {
         exchanges: node.exchanges,
         outcome: unknownOutcome,
+        files,
       };
     return unknownOutcome;
   }
@@ -347,3 +341,9 @@ async function parseNested(block: Block, found: Map<string, Block>): Promise<voi
 
 const shellQuote = (word: string) =>
   /^[\w./:=@%+-]+$/.test(word) ? word : `'${word.replaceAll("'", "'\\''")}'`;
+
+/** Summarizes the files of a node that a script may look at, since they differ between states too. */
+function describeFiles({ files, state }: SimulatedNode, script: string): string {
+  if (!/macaroon|\.backup|\.cert|\.db\b|\.lnd\b/i.test(script)) return "";
+  return [state === "tls-changed", ...[...files.keys()].sort()].join();
+}

@@ -1,6 +1,7 @@
 import type { SimpleCommand } from "../../model/scripts/syntax.ts";
 import type { ProgramResult } from "../lab/simulated-node.ts";
 import type { ProgramRun } from "./machine.ts";
+import type { StartupResult } from "./startup-run.ts";
 
 /** The result of one run of a script. */
 export interface ScriptRun extends ProgramResult {
@@ -24,4 +25,6 @@ export interface ScriptRun extends ProgramResult {
   readonly usedLncliOutput: boolean;
   /** Whether it used any output or variable whose value was guessed. */
   readonly usesUnknownOutput: boolean;
+  /** Only present for a run as an entrypoint. */
+  readonly startup?: StartupResult;
 }

@@ -23,6 +23,8 @@ import { toProgramCall } from "./program-call.ts";
 import { programResult, type ShellProgram, unknownProgram } from "./programs/program.ts";
 import { programs } from "./programs/program-table.ts";
 import type { ScriptRun } from "./script-run.ts";
+import type { StartupResult } from "./startup-run.ts";
+import { snapshotFiles, startsDaemon } from "./startup-run.ts";
 import { ScopeTimeoutError, VirtualTime } from "./virtual-time.ts";
 
 /**
@@ -48,6 +50,8 @@ export class ShellSession {
   readonly #jobs: StatementNode[];
   #knownPrograms: ReadonlySet<string> = new Set();
   #shell: Bash | undefined;
+  readonly #isStartup: boolean;
+  #startup: StartupResult | undefined;
 
   private constructor(script: PreparedScript, options: ScriptRunOptions) {
     const { node, spaces = 2, unknownSucceeds = true } = options;
@@ -55,7 +59,14 @@ export class ShellSession {
     this.#script = script;
     this.#jobs = [...script.jobs];
     this.#loopDetector = new LoopDetector(script.text);
-    this.#machine = new Machine({ node, spaces, unknownSucceeds, isAboutLnd });
+    this.#isStartup = options.startup !== undefined;
+    this.#machine = new Machine({
+      node,
+      spaces,
+      unknownSucceeds,
+      isAboutLnd,
+      isStartup: this.#isStartup,
+    });
   }
 
   static async open(script: PreparedScript, options: ScriptRunOptions): Promise<ShellSession> {
@@ -67,7 +78,8 @@ export class ShellSession {
       internalPrograms.job,
     ]);
     // A shell with fewer programs starts faster.
-    const text = [script.text, ...script.env.values()].join(" ");
+    const files = options.startup?.files;
+    const text = [script.text, ...script.env.values(), ...Object.values(files ?? {})].join(" ");
     const words = new Set(text.match(/[\w.+-]+/g));
     const isReferenced = (name: string) => words.has(name) || implicitPrograms.has(name);
     session.#shell = await createShell({
@@ -75,7 +87,7 @@ export class ShellSession {
         ...Object.fromEntries(script.env),
         ...(words.has("SECONDS") && { [secondsVariable]: "0" }),
       },
-      files: machineFiles(options.node, text),
+      files: files ?? machineFiles(options.node, text),
       commands: builtInPrograms.filter(isReferenced),
       programs: [
         ...[...programs].flatMap(([name, program]) =>
@@ -105,6 +117,8 @@ export class ShellSession {
       result === "timeout" || !result ? programResult(124) : result;
     const isStopped =
       result === "timeout" || (exitCode === limitExitCode && limitReached.test(stderr));
+    if (this.#isStartup && this.#shell !== undefined)
+      this.#startup ??= { files: await snapshotFiles(this.#shell.fs) };
     const { queriedLnd, usedLncliOutput, unknown, unknownOutputs } = this.#machine;
     return {
       outcome: isStopped ? "waiting" : "ended",
@@ -119,6 +133,7 @@ export class ShellSession {
       unknown,
       unknownOutputs,
       usesUnknownOutput: unknownOutputs.size > 0 || this.#script.comparesExternalVariable,
+      ...(this.#startup && { startup: this.#startup }),
     };
   }
 
@@ -131,7 +146,9 @@ export class ShellSession {
     if (first?.type === "SimpleCommand" && wordText(first.name) === scriptPlaceholder) {
       const job = this.#jobs[Number(wordText(first.args[0] ?? null))];
       const mainScript = this.#script.script;
-      this.#registerUnknownPrograms(mainScript);
+      this.#registerUnknownPrograms(
+        job === undefined ? mainScript : { type: "Script", statements: [job] },
+      );
       return job === undefined
         ? mainScript
         : { type: "Script", statements: [...this.#script.functions, job] };
@@ -188,6 +205,10 @@ export class ShellSession {
       ...site?.use,
       ...(isNestedScript && { isRead: true }),
     };
+    if (this.#isStartup && name === "lnd" && startsDaemon(args)) {
+      this.#startup ??= { args, files: await snapshotFiles(context.fs) };
+      time.pass(Number.POSITIVE_INFINITY);
+    }
     if (name !== "date") this.#fastForward(site?.command ?? name, name === "sleep", context);
     const result = time.hasExpired
       ? programResult(1)

@@ -91,7 +91,8 @@ export class SupervisedNode {
   onExit(code: number): void {
     const reason = this.#exitReason ?? (code === 0 ? "clean" : "exit code");
     this.#cancelTimers();
-    if (restartsOn[this.#plan.restart]?.includes(reason) === true) {
+    const override = reason === "clean" ? this.#plan.restartsCleanExit : undefined;
+    if (override ?? restartsOn[this.#plan.restart]?.includes(reason)) {
       this.#schedule(this.#plan.restartDelayMs, () => this.start());
     } else this.isAbandoned = true;
   }

@@ -23,6 +23,10 @@ export interface PlannedWorkload
   extends Pick<Workload, "replicas" | "control" | "minReadyMs" | "graceMs"> {
   /** The probes of each container, lnd's first. A pod is ready when all of its containers are. */
   readonly containers: readonly (readonly PlannedProbe[])[];
+  /** The flags for its nodes' version and election timings. Default: lnd's defaults. */
+  readonly flags?: readonly string[];
+  /** The time from a pod's deletion until lnd is asked to stop. Default: 0. */
+  readonly stopDelayMs?: number;
 }
 
 /** A PodDisruptionBudget. */

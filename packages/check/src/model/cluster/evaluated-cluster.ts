@@ -1,4 +1,4 @@
-import type { ElectionUse } from "../deployment/election.ts";
+import type { ElectionUse } from "../deployment/lnd-settings.ts";
 import type {
   DisruptionBudget,
   KubernetesObjects,

@@ -1,5 +1,5 @@
 import type { Position } from "../finding.ts";
-import type { ElectionUse } from "./election.ts";
+import type { ElectionUse } from "./lnd-settings.ts";
 import type { Probe } from "./probe.ts";
 
 /** The condition that compose waits for before it starts a dependent service. */
@@ -9,6 +9,8 @@ export type StartCondition = "started" | "healthy" | "completed";
 export interface ServiceDependency {
   readonly service: string;
   readonly until: StartCondition;
+  /** Whether compose starts the service even if this dependency fails (`required: false`). */
+  readonly isOptional?: boolean;
   readonly position: Position;
 }
 
@@ -18,6 +20,8 @@ export interface ComposeService {
   readonly image: string;
   /** Whether its lnd uses leader election. Undefined if the service does not run lnd. */
   readonly election?: ElectionUse;
+  /** Equal for services that take part in the same election. */
+  readonly electionKey?: string;
   /** Whether it mounts configuration that is not among the project's files. */
   readonly hasOtherSettings: boolean;
   /**

@@ -1,6 +1,6 @@
 import type { Notice } from "../finding.ts";
 import type { ComposeProject } from "./compose-project.ts";
-import type { LndSettings } from "./lnd-settings.ts";
+import type { DeclaredNode } from "./declared-node.ts";
 import type { ProxiedPool } from "./proxied-pool.ts";
 import type { ParsedContainer } from "./read-probe.ts";
 import type { ServiceUnit } from "./service-unit.ts";
@@ -18,7 +18,7 @@ export interface Deployment {
   /** Parts that may contain probes but could not be read. */
   readonly unjudged?: readonly Notice[];
   /** The lnd nodes that it starts, with their options. */
-  readonly nodes?: readonly LndSettings[];
+  readonly nodes?: readonly DeclaredNode[];
   /** The Kubernetes objects related to lnd's pods. */
   readonly kubernetes?: KubernetesObjects;
   /** The services of a compose file. */

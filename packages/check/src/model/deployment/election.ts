@@ -1,48 +1,43 @@
-import { type ConfEntry, enablesElection } from "./lnd-settings.ts";
-import type { KubernetesObjects, Service, Workload } from "./workload.ts";
+import type { ElectionUse } from "./lnd-settings.ts";
+import type {
+  DisruptionBudget,
+  KubernetesObjects,
+  LabelExpression,
+  Service,
+  Workload,
+} from "./workload.ts";
 
-/**
- * Whether nodes use leader election. `unknown` means that their configuration is not in the files.
- */
-export type ElectionUse = "yes" | "no" | "unknown";
-
-/** Flags that reveal nothing about the rest of the configuration. */
-const uninformativeFlags = /^(configfile|lnddir|C|datadir|logdir|debuglevel)$/;
-
-/** Returns whether an lnd with these options uses leader election. */
-export function detectElection(entries: readonly ConfEntry[]): ElectionUse {
-  if (enablesElection(entries)) return "yes";
-  return entries.some(({ name }) => !uninformativeFlags.test(name)) ? "no" : "unknown";
-}
-
-/**
- * Returns whether a workload's nodes use leader election, judging by their flags and mounted files.
- * A single node whose configuration is visible and does not enable it has none.
- */
-export function detectWorkloadElection(
-  { lnds, mounts, replicas, isConfigured }: Workload,
-  { settings }: Pick<KubernetesObjects, "settings">,
-): ElectionUse {
-  const flags = lnds.flatMap(({ entries }) => entries);
-  const files = mounts.flatMap((name) => settings.get(name) ?? []);
-  if (enablesElection([...files, ...flags])) return "yes";
-  return files.length > 0 || (isConfigured && replicas <= 1) ? "no" : "unknown";
+/** Returns whether a workload's nodes use leader election. */
+export function detectWorkloadElection({ lnds }: Pick<Workload, "lnds">): ElectionUse {
+  const elections = lnds.map(({ effective }) => effective?.election ?? "unknown");
+  return (["yes", "unknown"] as const).find((item) => elections.includes(item)) ?? "no";
 }
 
 /** A Service or PodDisruptionBudget, which selects pods in its namespace by label. */
-type PodSelector = Pick<Service, "selector" | "namespace">;
+type PodSelector = Pick<Service, "selector" | "namespace"> & Pick<DisruptionBudget, "expressions">;
 
 /**
- * Returns whether a Service or budget selects a workload's pods. An empty selector selects none.
+ * Returns whether a Service or budget selects a workload's pods. A Service without a selector selects none, and a budget with an empty one selects all.
  */
 export function selects(
-  { selector, namespace }: PodSelector,
+  { selector, namespace, expressions }: PodSelector,
   workload: Pick<Workload, "labels" | "namespace">,
 ): boolean {
   const isSameNamespace =
     [namespace, undefined].includes(workload.namespace) || namespace === undefined;
   const hasLabel = ([key, value]: readonly [string, string]) => workload.labels.get(key) === value;
-  return isSameNamespace && selector.size > 0 && [...selector].every(hasLabel);
+  const hasSelector = selector.size > 0 || expressions !== undefined;
+  const matchesAll = (expressions ?? []).every((item) => matchesExpression(item, workload.labels));
+  return isSameNamespace && hasSelector && [...selector].every(hasLabel) && matchesAll;
+}
+
+function matchesExpression(
+  { key, operator, values }: LabelExpression,
+  labels: Workload["labels"],
+): boolean {
+  const value = labels.get(key);
+  const isFound = value !== undefined && (!operator.endsWith("In") || values.includes(value));
+  return operator === "In" || operator === "Exists" ? isFound : !isFound;
 }
 
 /** Returns the Services that send clients to every ready pod of a workload. */

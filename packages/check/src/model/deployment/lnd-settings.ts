@@ -1,4 +1,6 @@
-import type { Position } from "../finding.ts";
+import type { LndRelease } from "@leaderlab/lnd-sim";
+import type { Notice, Position } from "../finding.ts";
+import type { ImageVersion } from "./lnd-image.ts";
 
 /** One lnd option, from an lnd.conf or a command line. */
 export interface ConfEntry {
@@ -6,6 +8,8 @@ export interface ConfEntry {
   readonly value: string;
   /** Whether the value differs from node to node, because it comes from a pod's name or address. */
   readonly isOwn?: boolean;
+  /** Whether it comes from a Secret, so that no report may quote it. */
+  readonly isSecret?: boolean;
   /** The whole line, without surrounding white space. */
   readonly position: Position;
   readonly namePosition: Position;
@@ -25,6 +29,50 @@ export interface LndSettings {
   readonly hasOwnHostname?: boolean;
   /** Whether the options come from a file, so that a fix can add a line. */
   readonly isFile?: boolean;
+  /** What the node does with these options. Readers leave it out, and `resolveNode` adds it. */
+  readonly effective?: EffectiveConfig;
+}
+
+/** Whether nodes use leader election. `unknown` means that their configuration is not in the files. */
+export type ElectionUse = "yes" | "no" | "unknown";
+
+/** An option, section or combination of options that makes lnd exit at startup. */
+export interface Refusal {
+  /** lnd's own message. */
+  readonly message: string;
+  readonly position: Position;
+  readonly isSecret: boolean;
+  /** The option, if lnd does not know its name. */
+  readonly unknownOption?: ConfEntry;
+  /** The section of lnd.conf, if lnd does not know it. */
+  readonly unknownSection?: string;
+}
+
+/** What happens when the platform stops a node. */
+export interface Shutdown {
+  /** The time until lnd is asked to stop. Infinity if it never is, so that it is killed after the grace period. */
+  readonly delayMs: number;
+  /** The command that starts lnd, if its shell does not pass SIGTERM on. */
+  readonly swallowedAt?: Position;
+}
+
+/** The result of starting a node as its files say. Rules and simulations read only this and the entries. */
+export interface EffectiveConfig {
+  readonly election: ElectionUse;
+  /** Equal for nodes that take part in the same election. */
+  readonly electionKey: string;
+  /** The version of lnd in its image, if the tag tells. */
+  readonly version?: ImageVersion | undefined;
+  /** The release that stands in for that version. Undefined means the latest. */
+  readonly release?: LndRelease | undefined;
+  /** The flags that give a simulated node this node's version and election timings. */
+  readonly flags: readonly string[];
+  readonly refusals: readonly Refusal[];
+  /** The ports on which lnd listens on loopback only. Undefined if they are not known. */
+  readonly localPorts?: readonly number[] | undefined;
+  readonly shutdown: Shutdown;
+  /** What could not be read or is not simulated. In a cluster, any entry makes a pass inconclusive. */
+  readonly gaps: readonly Notice[];
 }
 
 /** Returns the last entry with this name, which is the one that takes effect. */
@@ -36,4 +84,9 @@ export function findLastEntry(entries: readonly ConfEntry[], name: string): Conf
 export function enablesElection(entries: readonly ConfEntry[]): boolean {
   const value = findLastEntry(entries, "cluster.enable-leader-election")?.value;
   return value !== undefined && /^(1|t|true|)$/i.test(value);
+}
+
+/** Creates an option that is implied by the text at `position`, rather than written there. */
+export function createEntry(name: string, value: string, position: Position): ConfEntry {
+  return { name, value, position, namePosition: position, valuePosition: position };
 }

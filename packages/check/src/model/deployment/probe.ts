@@ -54,5 +54,7 @@ export interface ProbedContainer {
    * something else routes traffic to the leader.
    */
   readonly standbys?: "none" | "ready";
+  /** The flags for its node's version and election timings. Default: lnd's defaults. */
+  readonly lndFlags?: readonly string[];
   readonly probes: readonly Probe[];
 }

@@ -1,5 +1,5 @@
 import type { Position } from "../finding.ts";
-import type { ElectionUse } from "./election.ts";
+import type { ElectionUse } from "./lnd-settings.ts";
 
 /**
  * How systemd or Docker supervises a process. Times are in milliseconds, and Infinity means no
@@ -16,6 +16,8 @@ export interface Supervision {
   readonly watchdogMs: number;
   /** The restart policy in systemd's terms, such as `no`, `always` or `on-failure`. */
   readonly restart: string;
+  /** Whether exit code 0 is restarted, if the unit overrides the policy for it. */
+  readonly restartsCleanExit?: boolean;
   readonly restartDelayMs: number;
   /** The start rate limit: at most `starts` within `withinMs`. */
   readonly burst: { readonly starts: number; readonly withinMs: number };

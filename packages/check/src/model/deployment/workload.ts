@@ -1,5 +1,5 @@
 import type { Edit, Position } from "../finding.ts";
-import type { ConfEntry, LndSettings } from "./lnd-settings.ts";
+import type { DeclaredNode } from "./declared-node.ts";
 import type { ProbeRole, ProbeTimings } from "./probe.ts";
 import type { ParsedProbe } from "./read-probe.ts";
 
@@ -83,15 +83,12 @@ export interface Workload extends KubernetesObject {
   /** lnd's container comes first. */
   readonly containers: readonly PodContainer[];
   /** The flags of each lnd container. There is usually one. */
-  readonly lnds: readonly LndSettings[];
+  readonly lnds: readonly DeclaredNode[];
+  /** The commands and probes that must pass before the kubelet starts lnd. */
+  readonly startGates?: readonly ParsedProbe[];
   /** lnd's container as findings name it, with an edit that adds a readiness probe. */
   readonly container: { readonly name: string; readonly position: Position; readonly probe?: Edit };
-  /**
-   * Whether the manifest shows how lnd is configured, through flags or a volume for its directory.
-   */
-  readonly isConfigured: boolean;
-  /** The ConfigMaps and Secrets that are mounted into the pods. */
-  readonly mounts: readonly string[];
+
   /**
    * The ports, by number and name, of a `leaderlab proxy` sidecar that has all nodes as backends.
    */
@@ -108,9 +105,18 @@ export interface Service extends KubernetesObject {
   readonly targets: readonly string[];
 }
 
+/** An entry of a label selector's `matchExpressions`. */
+export interface LabelExpression {
+  readonly key: string;
+  readonly operator: "In" | "NotIn" | "Exists" | "DoesNotExist";
+  readonly values: readonly string[];
+}
+
 /** A PodDisruptionBudget. */
 export interface DisruptionBudget extends KubernetesObject {
   readonly selector: ReadonlyMap<string, string>;
+  /** Undefined if the budget has no selector at all. */
+  readonly expressions?: readonly LabelExpression[];
   readonly minAvailable?: PodCount;
   readonly maxUnavailable?: PodCount;
   /** `unhealthyPodEvictionPolicy: AlwaysAllow`. */
@@ -122,8 +128,7 @@ export interface KubernetesObjects {
   readonly workloads: readonly Workload[];
   readonly services: readonly Service[];
   readonly budgets: readonly DisruptionBudget[];
-  /** The lnd options in ConfigMaps and Secrets, by object name. */
-  readonly settings: ReadonlyMap<string, readonly ConfEntry[]>;
+
   /** Whether `leaderlab proxy` runs in separate pods. */
   readonly hasLeaderProxy: boolean;
 }

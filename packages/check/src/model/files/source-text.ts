@@ -7,4 +7,8 @@ export interface SourceText {
   readonly isUtf16?: boolean;
   /** Whether this text is embedded in another file that mentions lnd. */
   readonly isInLndsFile?: boolean;
+  /** Whether the file was found in a folder rather than named. It is then skipped unless it deploys or probes lnd. */
+  readonly isInFolder?: boolean;
+  /** The files from which helm, kustomize or compose produced this text. Findings point into them. */
+  readonly renderedFrom?: readonly SourceText[];
 }

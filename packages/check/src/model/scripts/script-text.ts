@@ -68,18 +68,29 @@ export class ScriptText {
 
 /** Treats a whole file as a script. */
 export function scriptFromFile(
-  { text }: SourceText,
+  source: SourceText,
   positions: SourcePositions,
   substitution?: Substitution,
 ): ScriptText {
+  return scriptFromRange(source, positions, [0, source.text.length], substitution);
+}
+
+/** Treats a range of a file as a script. */
+export function scriptFromRange(
+  source: SourceText,
+  positions: SourcePositions,
+  range: Range,
+  substitution?: Substitution,
+): ScriptText {
+  const text = source.text.slice(...range);
   const whole = {
     text,
-    offsets: Array.from({ length: text.length + 1 }, (_, index) => index),
+    offsets: Array.from({ length: text.length + 1 }, (_, index) => range[0] + index),
   };
   const read = substitution === undefined ? whole : substitute(whole, substitution);
   return new ScriptText(read.text, positions, {
     offsets: read.offsets,
-    whole: [0, text.length],
+    whole: range,
     encode: (inner) => substitution?.escape(inner) ?? inner,
   });
 }

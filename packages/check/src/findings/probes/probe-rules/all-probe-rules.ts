@@ -8,10 +8,12 @@ import { missingTimeout } from "./missing-timeout.ts";
 import { neverPasses } from "./never-passes.ts";
 import { oneSpace } from "./one-space.ts";
 import { passesUnsynced } from "./passes-unsynced.ts";
+import { passesWhileLocked } from "./passes-while-locked.ts";
 import { passesWhileWaiting } from "./passes-while-waiting.ts";
 import { passesWithoutLnd } from "./passes-without-lnd.ts";
 import { pipefail } from "./pipefail.ts";
 import type { ProbeRule } from "./probe-rule.ts";
+import { restartsLockedNode } from "./restarts-locked-node.ts";
 import { shortStartup } from "./short-startup.ts";
 import { sleepsTooLong } from "./sleeps-too-long.ts";
 import { statusOnly } from "./status-only.ts";
@@ -43,5 +45,7 @@ export const probeRules = [
   passesUnsynced,
   neverPasses,
   passesWithoutLnd,
+  passesWhileLocked,
+  restartsLockedNode,
   unescapedVariable,
 ] as const satisfies readonly ProbeRule[];

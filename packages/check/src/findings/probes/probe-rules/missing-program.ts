@@ -1,3 +1,4 @@
+import { isOfficialImage, parseImageVersion } from "../../../model/deployment/lnd-image.ts";
 import { type ProbeRule, stateUrl } from "./probe-rule.ts";
 
 /** Programs that no version of lnd's own image contains. */
@@ -5,14 +6,20 @@ const neverInstalled = new Set(
   "grpc_health_probe grpcurl python python3 perl node ncat http httpie yq websocat".split(" "),
 );
 
-/** PROBE004: the official lnd image has lncli, but few other tools since 0.21. */
+/** The minor versions whose image has a program, according to lnd's Dockerfile at each tag. */
+const installedVersions = new Map<string, { readonly from: number; readonly to?: number }>([
+  ["jq", { from: 11 }],
+  ["curl", { from: 12, to: 20 }],
+]);
+
+/** PROBE004: the official lnd image has lncli, bash and jq, but few other tools. */
 export const missingProgram: ProbeRule<"PROBE004"> = {
   id: "PROBE004",
   family: "probe",
   severity: "error",
   title: "a program that the image does not have",
   reason:
-    "An exec probe runs inside the container. lnd's own image has lnd and lncli, but no curl since 0.21. A missing program makes the script exit with 127 in every state.",
+    "An exec probe runs inside the container. lnd's own image has lnd, lncli, bash, BusyBox and jq. It had curl from 0.12 to 0.20, and has wget instead since 0.21. A missing program makes the script exit with 127 in every state.",
   advice: "Use lncli state, which needs neither a macaroon nor an open wallet.",
   example: {
     wrong: `curl -s -k ${stateUrl} | grep -q SERVER_ACTIVE`,
@@ -27,10 +34,11 @@ export const missingProgram: ProbeRule<"PROBE004"> = {
       const { name } = command;
       if (seen.has(name) || installs.split(/\W+/).includes(name)) continue;
       seen.add(name);
-      // 0.21 removed curl and added jq.
-      const isMissing = name === "curl" ? version >= 21 : name === "jq" && version < 21;
+      const { from, to = Number.POSITIVE_INFINITY } = installedVersions.get(name) ?? {};
+      const isMissing = from !== undefined && (version < from || version > to);
       if (!isMissing && !neverInstalled.has(name)) continue;
-      const since = name === "curl" ? " since 0.21" : name === "jq" ? " before 0.21" : "";
+      const since =
+        from === undefined ? "" : version < from ? ` before 0.${from}` : ` since 0.${to + 1}`;
       yield {
         message: `${image} has no ${name}${since}: the probe fails in every state`,
         position: probe.positionOf(command),
@@ -44,8 +52,7 @@ export const missingProgram: ProbeRule<"PROBE004"> = {
  * for other images.
  */
 export function officialVersion(image: string): number | undefined {
-  const tag = /(?:^|\/)lightninglabs\/lnd(?:-debug)?(?:[:@](.*))?$/.exec(image);
-  if (tag === null) return undefined;
-  const minor = /^v?0\.(\d+)/.exec(tag[1] ?? "")?.[1];
-  return minor === undefined ? Number.POSITIVE_INFINITY : Number(minor);
+  return isOfficialImage(image)
+    ? (parseImageVersion(image)?.minor ?? Number.POSITIVE_INFINITY)
+    : undefined;
 }

@@ -1,4 +1,6 @@
 import { lndClients } from "../../../harness/scripts/programs/lnd-clients.ts";
+import { commandsIn } from "../../../harness/scripts/syntax/commands-in.ts";
+import { queries } from "../called-command.ts";
 import type { ProbeResults } from "../probe-results.ts";
 import { livenessAdvice, type ProbeRule } from "./probe-rule.ts";
 
@@ -6,6 +8,25 @@ import { livenessAdvice, type ProbeRule } from "./probe-rule.ts";
 function explainRequestFailure({ script }: ProbeResults): string | undefined {
   const runs = script?.getRun("SERVER_ACTIVE")?.programs ?? [];
   return runs.map(({ name, exitCode }) => lndClients.get(name)?.failures?.[exitCode]).find(Boolean);
+}
+
+/** Recognises a script whose only loop waits for a state that lnd never reports. */
+function explainEndlessWait(probe: ProbeResults): string | undefined {
+  const { script, commands } = probe;
+  if (
+    script?.isDaemon !== true ||
+    script.runs.some((run) => run.unknown.size > 0 || run.usesUnknownOutput)
+  )
+    return undefined;
+  const [loop, ...others] = [...commandsIn(script.block)].filter(
+    (command) => command.kind === "loop",
+  );
+  const [start = -1] = probe.stateCommand()?.range ?? [];
+  const isCondition =
+    loop !== undefined && loop.condition.range[0] <= start && start < loop.condition.range[1];
+  return isCondition && others.length === 0 && !commands.some((command) => queries(command, "info"))
+    ? "its condition is met in no state"
+    : undefined;
 }
 
 /** PROBE020: a probe that fails on every node takes a healthy cluster out of service. */
@@ -25,7 +46,10 @@ export const neverPasses: ProbeRule<"PROBE020"> = {
     if (probe.isTask) return;
     if (probe.role === "waiter") {
       // A script may wait for several states in sequence, so that no single state satisfies it.
-      const problem = probe.passingStates().length === 0 ? explainRequestFailure(probe) : undefined;
+      const problem =
+        probe.passingStates().length === 0
+          ? (explainRequestFailure(probe) ?? explainEndlessWait(probe))
+          : undefined;
       if (problem === undefined) return;
       const message = `it waits forever, even when lnd serves: ${problem}`;
       yield { message, position: probe.positionOf(probe.stateCommand()) };

@@ -1,4 +1,5 @@
 import { findEntry, nodeAt, textAt, type YamlNode } from "../../../model/files/yaml-node.ts";
+import type { Position } from "../../../model/finding.ts";
 
 /** Lists that an override file replaces. All other lists are appended to. */
 const replacedLists = /^(command|entrypoint|test)$/;
@@ -37,4 +38,21 @@ export function extendedService(
   const base = nodeAt(baseRoot, "services", name);
   if (baseRoot === undefined || base === undefined) return service;
   return mergeParts(extendedService(base, baseRoot, read, depth + 1), service);
+}
+
+/** Returns a place where one file has a list and the other a map, which only compose itself can merge. */
+export function findMixedForms(
+  base: YamlNode | undefined,
+  override: YamlNode | undefined,
+): Position | undefined {
+  if (
+    base === undefined ||
+    override === undefined ||
+    base.kind === "scalar" ||
+    override.kind === "scalar"
+  )
+    return undefined;
+  if (base.kind !== override.kind) return override.position;
+  const entries = override.kind === "map" ? override.entries : [];
+  return entries.map(({ key, value }) => findMixedForms(nodeAt(base, key), value)).find(Boolean);
 }

@@ -1,6 +1,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { SourceError } from "../../../model/files/source-error.ts";
+import { resolved } from "../../../testing/resolved.ts";
 import { readCompose } from "./read-compose.ts";
 
 const read = (healthcheck: string) =>
@@ -111,7 +112,7 @@ test("a variable of .env is replaced, and one that only the container has is los
   assert.throws(() => probeIn(`echo ${braced("STATE%%x")}`), /write \$\$/);
 });
 
-test("the files of a project are read together, and services that extend others are whole", () => {
+test("the files of a project are read together, and services that extend others are whole", async () => {
   const files: { readonly [path: string]: string } = {
     "compose.override.yaml":
       "services: {lnd: {environment: [B=2], command: [--bitcoin.regtest]}, app: {depends_on: {lnd: {condition: service_healthy}}}}",
@@ -119,9 +120,8 @@ test("the files of a project are read together, and services that extend others 
   };
   const text =
     "services: {lnd: {extends: {file: base.yml, service: node}, command: [--cluster.enable-leader-election]}, app: {image: app}}";
-  const { project, nodes } = readCompose(
-    { file: "deploy/compose.yaml", text },
-    { readFile: (path) => files[path] },
+  const { project, nodes } = await resolved(
+    readCompose({ file: "deploy/compose.yaml", text }, { readFile: (path) => files[path] }),
   );
   const [lnd, app] = project?.services ?? [];
   assert.deepEqual(

@@ -1,11 +1,15 @@
 import type { ComposeService } from "../../../model/deployment/compose-project.ts";
+import type { DeclaredNode } from "../../../model/deployment/declared-node.ts";
 import type { Deployment } from "../../../model/deployment/deployment.ts";
+import type { ElectionUse } from "../../../model/deployment/lnd-settings.ts";
 import type { FileKind, LintSettings } from "../../../model/file-kind.ts";
+import { mentionsLnd } from "../../../model/files/mentions-lnd.ts";
 import type { SourceText } from "../../../model/files/source-text.ts";
 import { yamlRoots } from "../../../model/files/yaml-document.ts";
-import { nodeAt } from "../../../model/files/yaml-node.ts";
+import { nodeAt, textAt } from "../../../model/files/yaml-node.ts";
 import type { Notice } from "../../../model/finding.ts";
 import { readLabelPools } from "../../proxies/traefik/traefik-labels.ts";
+import { findComposeFeatures, needsCompose } from "./compose-keys.ts";
 import { ComposeInterpolator } from "./compose-texts.ts";
 import { readEnvFile } from "./compose-variables.ts";
 import { extendedService } from "./merge-services.ts";
@@ -34,34 +38,46 @@ export function readCompose(
   source: SourceText,
   { readFile = () => undefined }: Pick<LintSettings, "readFile"> = {},
 ): Deployment {
-  const interpolator = new ComposeInterpolator(readEnvFile(readFile(".env") ?? ""));
+  const dotEnv = readEnvFile(readFile(".env") ?? "");
+  const interpolator = new ComposeInterpolator(dotEnv);
   const files = new ProjectFiles(source, interpolator, readFile);
   const root = files.readMerged();
   const servicesNode = nodeAt(root, "services");
   const entries = root !== undefined && servicesNode?.kind === "map" ? servicesNode.entries : [];
   const images = entries.map(({ value }) => interpolator.at(value, "image") ?? "");
   const hasAutoheal = images.some((image) => /autoheal/.test(image));
-  const resolveElection = guessElection(images, source.text);
+  const guess = guessElection(images, source.text);
   const parsedServices = entries.map(({ key, keyPosition, value }) => {
     const serviceNode =
       root === undefined ? value : extendedService(value, root, (file) => files.read(file));
-    const item = readService(key, serviceNode, { interpolator, readFile, hasAutoheal });
-    return { ...item, service: { ...resolveElection(item.service), position: keyPosition } };
+    const base = nodeAt(value, "extends");
+    const isPlain =
+      base === undefined ||
+      (serviceNode !== value && !/[^.]\/|\.\.\//.test(textAt(base, "file") ?? ""));
+    if (!isPlain) files.unresolved.push(needsCompose("extends", base.position));
+    const item = readService(key, serviceNode, { interpolator, root, readFile, hasAutoheal });
+    const service = {
+      ...item.service,
+      position: keyPosition,
+      ...(item.settings && guess === "yes" && { election: guess }),
+    };
+    return { ...item, node: serviceNode, isLnd: item.settings !== undefined, service };
   });
   const services = parsedServices.map(({ service }) => service);
-  const elections = services.flatMap(({ election }) => election ?? []);
-  const isWithoutElection = elections.length > 0 && elections.every((item) => item === "no");
+  const relevant = parsedServices.filter(({ isLnd, containers }) => isLnd || containers.length > 0);
   return {
-    containers: parsedServices.flatMap(({ containers, service }) =>
-      isWithoutElection || service.election === "no"
-        ? containers.map((container) => ({ ...container, standbys: "none" as const }))
-        : containers,
-    ),
+    containers: parsedServices.flatMap(({ containers }) => containers),
+    unjudged:
+      source.renderedFrom !== undefined || (relevant.length === 0 && !mentionsLnd(source.text))
+        ? []
+        : [...files.unresolved, ...findComposeFeatures(relevant, dotEnv, readFile)],
     notices: [
       ...parsedServices.flatMap(({ notices }) => notices),
       ...findUnknownHealthchecks(services),
     ],
-    nodes: parsedServices.map(({ settings }) => settings),
+    nodes: parsedServices.flatMap(({ settings }) =>
+      settings === undefined ? [] : [withGuess(settings, guess)],
+    ),
     project: { services },
   };
 }
@@ -86,10 +102,13 @@ function findUnknownHealthchecks(services: readonly ComposeService[]): readonly 
  * Guesses whether nodes with unknown settings hold an election. An etcd service implies that they
  * do. A project with its own chain backend that never mentions etcd implies that they do not.
  */
-function guessElection(images: readonly string[], text: string) {
+function guessElection(images: readonly string[], text: string): ElectionUse {
   const hasEtcd = images.some((image) => /\betcd\b/.test(image));
   const hasChain = images.some((image) => /bitcoin|btcd/.test(image)) && !text.includes("etcd");
-  const found = hasEtcd ? "yes" : hasChain ? "no" : "unknown";
-  return (service: ComposeService): ComposeService =>
-    service.election === "unknown" ? { ...service, election: found } : service;
+  return hasEtcd ? "yes" : hasChain ? "no" : "unknown";
+}
+
+function withGuess(node: DeclaredNode, guess: ElectionUse): DeclaredNode {
+  if (node.launch === undefined || guess === "unknown") return node;
+  return { ...node, launch: { ...node.launch, looksStandalone: guess === "no" } };
 }

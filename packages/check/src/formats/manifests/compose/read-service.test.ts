@@ -3,6 +3,7 @@ import { test } from "node:test";
 import { findClusterServices, planProject } from "../../../findings/starts/plan-project.ts";
 import type { Deployment } from "../../../model/deployment/deployment.ts";
 import { assertRows } from "../../../testing/assert-rows.ts";
+import { resolved } from "../../../testing/resolved.ts";
 import { errorIn, textIn } from "../../../testing/source-ranges.ts";
 import { readDockerfile } from "../dockerfile/read-dockerfile.ts";
 import { keepalivedKind } from "../keepalived/read-keepalived.ts";
@@ -60,21 +61,22 @@ test("a service runs lnd by its command or its image, and elects by its settings
     "./lnd/lnd.conf": "cluster.enable-leader-election=1",
     "./a.conf": "bitcoin.node=x",
   };
-  const electionOf = (services: string) => {
-    const [{ election, hasOtherSettings } = assert.fail()] = servicesIn(`a: ${services}`, conf);
+  const electionOf = async (services: string) => {
+    const { project } = await resolved(read(`a: ${services}`, conf));
+    const [{ election, hasOtherSettings } = assert.fail()] = project?.services ?? [];
     return `${election}${hasOtherSettings ? " elsewhere" : ""}`;
   };
   await assertRows(electionOf, [
     ["{image: 'r:1/my-lnd:v1'}", "unknown"],
-    ["{build: {context: ./lnd/}, command: --lnddir=/a}", "unknown"],
+    ["{build: {context: ./lnd/}, command: --lnddir=/a}", "no"],
     ["{image: lnd-exporter}", "undefined"],
     ["{image: lnd, entrypoint: [sh]}", "undefined"],
     ["{entrypoint: /bin/lnd, command: --a}", "no"],
     ["{command: [sh, -c, exec lnd --cluster.enable-leader-election]}", "yes"],
     ["{image: lnd, volumes: ['./lnd:/root/.lnd']}", "yes"],
     ["{image: lnd, volumes: [{source: ./a.conf, target: /lnd.conf}]}", "no"],
-    ["{image: lnd, volumes: ['/srv:/root/.lnd']}", "unknown elsewhere"],
-    ["{image: lnd, volumes: ['named:/root/.lnd', './a:/logs']}", "unknown"],
+    ["{image: lnd, volumes: ['/srv:/root/.lnd']}", "no elsewhere"],
+    ["{image: lnd, volumes: ['named:/root/.lnd', './a:/logs']}", "no"],
     ["{image: lnd, environment: {CONF: bitcoin.node=x}}", "no"],
     ["{image: lnd}, b: {image: etcd}", "yes"],
     ["{image: lnd}, b: {image: bitcoind}", "no"],
@@ -82,17 +84,13 @@ test("a service runs lnd by its command or its image, and elects by its settings
   ]);
   const settingsOf = (service: string) => {
     const [{ nodes, hasOwnHostname, entries } = assert.fail()] =
-      read(`a: {${service}}`).nodes ?? [];
-    return [
-      nodes,
-      hasOwnHostname,
-      ...entries.map(({ name, value, isOwn }) => `${name}=${value}${isOwn ? " own" : ""}`),
-    ].join();
+      read(`a: {image: lnd, ${service}}`).nodes ?? [];
+    return [nodes, hasOwnHostname, ...entries.map(({ name, value }) => `${name}=${value}`)].join();
   };
   await assertRows(settingsOf, [
     [
       "command: --a=$$B --nolisten x --c 'd' --e --f=$G, scale: 2",
-      "2,true,a=$B own,nolisten=,c=d,e=,f=$G own",
+      "2,true,a=$B,nolisten=,c=d,e=,f=$G",
     ],
     ["command: --a=$B, network_mode: host, deploy: {replicas: $N}", "1,false,a=$B"],
   ]);
@@ -161,7 +159,7 @@ test("a healthcheck and a command that waits become probes", async () => {
 
 test("a later file adds to lists, but replaces commands", () => {
   const text = "services: {a: {command: [--later], depends_on: [c], extends: a}}";
-  const main = "services: {a: {command: [--first], depends_on: [b], restart: always}}";
+  const main = "services: {a: {image: lnd, command: [--first], depends_on: [b], restart: always}}";
   const { nodes, project } = readCompose(
     { file: "compose.override.yml", text: text.replace(", extends: a", "") },
     beside({ "compose.yml": main }),
@@ -292,8 +290,8 @@ test("a unit's commands that wait for lnd are waiters, and its limits are system
     ],
   );
   assert.match(
-    unitOf("ExecStartPre=lncli 'a").notices[0]?.message ?? "",
-    /^ExecStartPre is not understood/,
+    unitOf("ExecStartPre=lncli 'a").unjudged?.[0]?.message ?? "",
+    /^ExecStartPre has a quote that is not closed/,
   );
   const { unit } = unitOf(
     "ExecStart=lnd; Type=forking; TimeoutSec=0; StartLimitBurst=0; ExecStartPost=-a; ExecStartPost=b",

@@ -3,8 +3,8 @@ import type {
   ComposeService,
   ServiceDependency,
 } from "../../../model/deployment/compose-project.ts";
-import { detectElection } from "../../../model/deployment/election.ts";
-import type { LndSettings } from "../../../model/deployment/lnd-settings.ts";
+import type { DeclaredNode } from "../../../model/deployment/declared-node.ts";
+import { isOfficialImage } from "../../../model/deployment/lnd-image.ts";
 import {
   createWaiter,
   isAboutLnd,
@@ -13,14 +13,13 @@ import {
 } from "../../../model/deployment/read-probe.ts";
 import { itemsAt, nodeAt, textAt, type YamlNode } from "../../../model/files/yaml-node.ts";
 import type { Notice } from "../../../model/finding.ts";
-import { flagEntries } from "../lnd-conf/flag-entries.ts";
-import type { ComposeInterpolator } from "./compose-texts.ts";
 import { type ContainerCommand, readContainerCommand } from "./read-command-field.ts";
 import { isDisabled, readHealthcheck, unknownFields } from "./read-healthcheck.ts";
+import { readServiceNode } from "./read-service-node.ts";
+import type { MountContext } from "./service-facts.ts";
 import {
-  mountedScripts,
-  mountedSettings,
-  mountsSettings,
+  mountsUnreadSettings,
+  readServiceMounts,
   readVariables,
   runsLnd,
 } from "./service-facts.ts";
@@ -28,16 +27,14 @@ import {
 /** The result of reading one compose service. */
 export interface ParsedService {
   readonly containers: readonly ParsedContainer[];
-  readonly settings: LndSettings;
+  /** Undefined if the service does not run lnd. */
+  readonly settings: DeclaredNode | undefined;
   readonly service: ComposeService;
   readonly notices: readonly Notice[];
 }
 
 /** Project-wide information that reading a service needs. */
-export interface ServiceContext {
-  readonly interpolator: ComposeInterpolator;
-  /** Reads a file of the project. */
-  readFile(path: string): string | undefined;
+export interface ServiceContext extends MountContext {
   /**
    * Whether the project runs autoheal, which restarts unhealthy containers. Docker itself does not.
    */
@@ -56,17 +53,17 @@ export function readService(name: string, node: YamlNode, context: ServiceContex
   const containerVariables = [...env]
     .filter(([, { isLiteral }]) => isLiteral)
     .map(([variable]) => variable);
-  const find = mountedScripts(node, context);
+  const mounts = readServiceMounts(node, context);
+  const find = (path: string) => mounts.readFile(path)?.text;
   const containerCommand = readContainerCommand(
     interpolator,
     [nodeAt(node, "entrypoint"), nodeAt(node, "command")],
     containerVariables,
   );
   const command = containerCommand && withScriptFile(containerCommand, find);
-  const settings = readSettings(subject, node, interpolator);
+
   const isLnd = runsLnd(node, command?.argv ?? [], interpolator);
-  const files = isLnd ? mountedSettings(node, context) : [];
-  const election = isLnd ? detectElection([...files, ...settings.entries]) : undefined;
+
   const healthcheck = nodeAt(node, "healthcheck");
   const notices = healthcheck?.kind === "map" ? [...unknownFields(healthcheck, subject)] : [];
   const values = new Map([...env].map(([variable, { value }]) => [variable, value]));
@@ -97,13 +94,15 @@ export function readService(name: string, node: YamlNode, context: ServiceContex
   ];
   return {
     containers: probes.length === 0 ? [] : [{ name: subject, ...containerFields, probes }],
-    settings,
+    settings: isLnd
+      ? readServiceNode(subject, node, { interpolator, mounts, argv: containerCommand?.argv ?? [] })
+      : undefined,
     notices,
     service: {
       name,
       image: image ?? "",
-      hasOtherSettings: isLnd && files.length === 0 && mountsSettings(node, interpolator),
-      ...(election !== undefined && { election }),
+      hasOtherSettings: isLnd && mountsUnreadSettings(node, mounts),
+      ...(isLnd && { election: "unknown" as const }),
       healthcheck:
         parsedProbe?.probe ??
         (healthcheck !== undefined && isDisabled(healthcheck) ? "none" : imageHealthcheck(image)),
@@ -118,37 +117,7 @@ export function readService(name: string, node: YamlNode, context: ServiceContex
 }
 
 /** The official lnd image has no healthcheck. Any other image might. */
-const imageHealthcheck = (image = "") =>
-  /^(?:docker\.io\/)?lightninglabs\/lnd\b/.test(image) ? "none" : "image";
-
-/**
- * Reads lnd's flags from a service's command. Each container has its own hostname unless it uses
- * the host network. A flag can only differ between replicas through `$$`, command substitution or a
- * Swarm template.
- */
-function readSettings(
-  subject: string,
-  node: YamlNode,
-  interpolator: ComposeInterpolator,
-): LndSettings {
-  const words = ["entrypoint", "command"].flatMap((field) => {
-    const fieldNode = nodeAt(node, field);
-    const items = fieldNode?.kind === "list" ? fieldNode.items : [fieldNode];
-    return items.flatMap((word) => (word?.kind === "scalar" ? [word] : []));
-  });
-  const variesByReplica = words.some(({ text }) => /\$\$|\$\(|\{\{/.test(text));
-  return {
-    subject,
-    entries: flagEntries(
-      words.map((word) => interpolator.script(word).text),
-      (value) => variesByReplica && /\$|\{\{/.test(value),
-    ),
-    nodes:
-      Number(interpolator.at(node, "deploy", "replicas") ?? interpolator.at(node, "scale") ?? 1) ||
-      1,
-    hasOwnHostname: textAt(node, "network_mode") !== "host",
-  };
-}
+const imageHealthcheck = (image = "") => (isOfficialImage(image) ? "none" : "image");
 
 /** Matches loops, and tools that wait for a port. */
 const waitPattern = /\b(?:while|until|for)\b|\b(?:wait-for|wait-on|dockerize)\b/;
@@ -182,6 +151,7 @@ function readDependencies(node: YamlNode): readonly ServiceDependency[] {
       : /completed/.test(condition)
         ? "completed"
         : "started";
-    return { service: key, until, position: value.position };
+    const isOptional = textAt(value, "required") === "false";
+    return { service: key, until, position: value.position, ...(isOptional && { isOptional }) };
   });
 }

@@ -1,7 +1,7 @@
-import { type FindScript, readSiblingScript } from "../../../harness/scripts/script-file.ts";
-import type { ConfEntry } from "../../../model/deployment/lnd-settings.ts";
+import { readSiblingScript } from "../../../harness/scripts/script-file.ts";
+import type { MountedFile, ProcessSpec, Volume } from "../../../model/deployment/launch.ts";
+import { findVolume } from "../../../model/deployment/launch.ts";
 import { itemsAt, nodeAt, textAt, type YamlNode } from "../../../model/files/yaml-node.ts";
-import { settingsIn } from "../lnd-conf/read-conf.ts";
 import type { ComposeInterpolator } from "./compose-texts.ts";
 
 /** Suffixes of images that are named after lnd but are only companion tools. */
@@ -20,8 +20,14 @@ export function runsLnd(
 ): boolean {
   const [program = ""] = argv;
   if (/(?:^|\/)lnd$/.test(program)) return true;
-  if (argv.some((word) => /(?:^|\s)(?:exec\s+)?(?:\S*\/)?lnd\s+--/.test(word))) return true;
-  if (nodeAt(node, "entrypoint") !== undefined) return false;
+  if (argv.some((word) => /(?:^|\s)(?:exec\s+)?(?:\S*\/)?lnd\s+(?:\\\s+)?"?(?:--|\$)/.test(word)))
+    return true;
+  const startsScript =
+    /\.sh$/.test(program) &&
+    argv.every((word) => !/\blncli\b/.test(word)) &&
+    /entrypoint|start|run|lnd/.test(program);
+  if ((nodeAt(node, "entrypoint") !== undefined && !startsScript) || /(?:^|\/)lncli$/.test(program))
+    return false;
   const image =
     interpolator.at(node, "image") ??
     interpolator.at(node, "build", "context") ??
@@ -70,60 +76,83 @@ export function readVariables(
   );
 }
 
-/** Lists a service's bind mounts, as host and container paths. */
-function readMounts(service: YamlNode, interpolator: ComposeInterpolator) {
-  return itemsAt(service, "volumes").flatMap((volume) => {
-    const [hostPath = "", containerPath = ""] = (interpolator.at(volume) ?? "").split(":");
-    const from = interpolator.at(volume, "source") ?? hostPath;
-    return /^[./~$]/.test(from)
-      ? [{ from, to: interpolator.at(volume, "target") ?? containerPath }]
-      : [];
-  });
+/** A volume or config of a service, with the way to read its files. */
+interface ServiceMount extends Volume {
+  read?(relativePath: string): MountedFile | undefined;
 }
 
-/** Returns the host paths at which a service may have a mounted lnd.conf. */
-const settingsPaths = (service: YamlNode, interpolator: ComposeInterpolator) =>
-  readMounts(service, interpolator)
-    .filter(({ to }) => /lnd/.test(to))
-    .map(({ from, to }) => (/\.conf$/.test(to) ? from : `${from}/lnd.conf`));
+/** What is needed to find the files that a service mounts. */
+export interface MountContext {
+  readonly interpolator: ComposeInterpolator;
+  /** The whole project, for its top-level `configs` and `secrets`. */
+  readonly root?: YamlNode | undefined;
+  /** Reads a file of the project. */
+  readFile(path: string): string | undefined;
+}
 
-/**
- * Returns a function that finds a script by its path in the container, through the service's bind
- * mounts.
- */
-export function mountedScripts(
+/** Resolves a service's `volumes`, `configs` and `secrets` to the files that it sees. */
+export function readServiceMounts(
   service: YamlNode,
-  {
-    interpolator,
-    readFile,
-  }: { readonly interpolator: ComposeInterpolator; readFile(path: string): string | undefined },
-): FindScript {
-  const mounts = readMounts(service, interpolator).filter(({ from }) => from.startsWith("."));
-  return (path) => {
-    const mount = mounts.find(({ to }) => path === to || path.startsWith(`${to}/`));
-    const file = mount && `${mount.from}${path.slice(mount.to.length)}`;
-    return readSiblingScript(service.position, file ?? "", readFile);
+  context: MountContext,
+): Pick<ProcessSpec, "volumes" | "paths" | "readFile"> {
+  const { interpolator, root, readFile } = context;
+  const bind = (from: string, path: string, { position }: YamlNode): ServiceMount => {
+    const read = (relativePath: string) => {
+      const text = from.startsWith(".")
+        ? readSiblingScript(service.position, from + relativePath, readFile)
+        : undefined;
+      return text && { text };
+    };
+    const message = `${from} is mounted as lnd's configuration, and is not among the checked files`;
+    return /\.conf$/.test(path) && read("") === undefined
+      ? { path, missing: { message, position } }
+      : { path, read, isPersistent: true };
+  };
+  const volumes = itemsAt(service, "volumes").map((item) => {
+    const [source = "", target = source] = (interpolator.at(item) ?? "").split(/:(?![^{]*\})/);
+    const path = (interpolator.at(item, "target") ?? target).replace(/\/+$/, "");
+    return bind(interpolator.at(item, "source") ?? source, path, item);
+  });
+  const configs = ["configs", "secrets"].flatMap((field) =>
+    itemsAt(service, field).map((item): ServiceMount => {
+      const name = textAt(item, "source") ?? textAt(item) ?? "";
+      const target = textAt(item, "target") ?? name;
+      const path = target.startsWith("/")
+        ? target
+        : `${field === "secrets" ? "/run/secrets" : ""}/${target}`;
+      const content = nodeAt(root, field, name, "content");
+      if (content?.kind === "scalar")
+        return { path, read: () => ({ text: interpolator.script(content).text }) };
+      const file = interpolator.at(root, field, name, "file");
+      const mount = bind(file === undefined ? name : file.replace(/^(?![./])/, "./"), path, item);
+      const read = (relativePath: string) => {
+        const found = mount.read?.(relativePath);
+        return found && { ...found, isSecret: field === "secrets" };
+      };
+      return { ...mount, read };
+    }),
+  );
+  // An override file's mount replaces an earlier one at the same path.
+  const mounts = [...volumes, ...configs].toReversed();
+  return {
+    volumes: mounts,
+    paths: mounts.flatMap(({ path }) =>
+      /\.(?:conf|sh)$/.test(path) ? [path] : /lnd/.test(path) ? [`${path}/lnd.conf`] : [],
+    ),
+    readFile: (path) => {
+      const mount = findVolume(mounts, path);
+      return mount?.read?.(path.slice(mount.path.length));
+    },
   };
 }
 
-/** Reports whether a service may get lnd settings from a mounted file. */
-export const mountsSettings = (service: YamlNode, interpolator: ComposeInterpolator) =>
-  settingsPaths(service, interpolator).length > 0;
-
-/** Reads the lnd settings that come from environment variables and readable mounted files. */
-export function mountedSettings(
+/** Returns whether a service may get lnd.conf from a path on the host that is not among the project's files. */
+export function mountsUnreadSettings(
   service: YamlNode,
-  {
-    interpolator,
-    readFile,
-  }: { readonly interpolator: ComposeInterpolator; readFile(path: string): string | undefined },
-): readonly ConfEntry[] {
-  const files = settingsPaths(service, interpolator)
-    .filter((path) => path.startsWith("."))
-    .map((file) => ({ file, text: readFile(file) ?? "" }));
-  const variables = [...readVariables(service, interpolator)].map(([file, { value }]) => ({
-    file,
-    text: value,
-  }));
-  return settingsIn([...files, ...variables]);
+  { paths, readFile }: Pick<ProcessSpec, "paths" | "readFile">,
+): boolean {
+  const hasBindMount = itemsAt(service, "volumes").some((item) =>
+    /^[./~$].*lnd/.test(textAt(item) ?? `${textAt(item, "source")}:${textAt(item, "target")}`),
+  );
+  return hasBindMount && paths.every((path) => readFile(path) === undefined);
 }

@@ -1,7 +1,7 @@
+import type { ProcessSpec } from "../../../model/deployment/launch.ts";
 import { shellOf } from "../../../model/deployment/read-probe.ts";
 import {
   itemsAt,
-  nodeAt,
   textAt,
   toPlainValue,
   type YamlNode,
@@ -43,19 +43,20 @@ export function isLnd(container: YamlNode): boolean {
  * Reports whether a container uses lnd's image only to run a script, for example to create the
  * wallet.
  */
-export function onlyRunsScript(container: YamlNode): boolean {
+export function onlyRunsScript(
+  container: YamlNode,
+  { readFile }: Pick<ProcessSpec, "readFile">,
+): boolean {
   const words = readContainerCommand(container).map(({ text }) => text);
-  return shellOf(words) !== undefined && !/(^|[\s/;&])lnd(\s|$)/m.test(words.join(" "));
-}
-
-/** Returns the environment variables that have a literal value in the manifest. */
-export function readEnv(container: YamlNode): ReadonlyMap<string, string> {
-  return new Map(
-    itemsAt(container, "env").flatMap((entry) => {
-      const [name, value] = [textAt(entry, "name"), textAt(entry, "value")];
-      return name === undefined || value === undefined ? [] : [[name, value] as const];
-    }),
-  );
+  if (/^(?:.*\/)?(?:lncli|lndinit)$/.test(words[0] ?? "")) return true;
+  const text = words.join(" ");
+  const scripts = (text.match(/(?:\/[\w.-]+)+/g) ?? [])
+    .flatMap((path) => readFile(path)?.text.text ?? [])
+    .filter((file) => file.startsWith("#!"));
+  const isKnown =
+    scripts.length > 0 ||
+    (shellOf(words) !== undefined && !/(?:entrypoint|start|run)[\w-]*\.sh\b/.test(text));
+  return isKnown && ![text, ...scripts].some((item) => /(^|[\s/;&])lnd(\s|$)/m.test(item));
 }
 
 /**
@@ -81,8 +82,7 @@ export function findLocalPorts(container: YamlNode): readonly number[] {
  * Implements the kubelet's expansion in commands: `$(NAME)` becomes the variable's value if it is
  * defined, and `$$` becomes `$`.
  */
-export function readVariables(container: YamlNode): Substitution {
-  const values = readEnv(container);
+export function readVariables(values: ReadonlyMap<string, string>): Substitution {
   return {
     pattern: /\$(?:(\$)|\(([-._A-Za-z][-._A-Za-z0-9]*)\))/g,
     replace: ([, dollar, name = ""]) => dollar ?? values.get(name),
@@ -91,31 +91,6 @@ export function readVariables(container: YamlNode): Substitution {
         whole === "$$" || values.has(name) ? whole.replaceAll("$", () => "$$") : whole,
       ),
   };
-}
-
-/**
- * Returns a predicate for whether an argument can differ between pods, because it uses a variable
- * from `valueFrom` or `envFrom`, or the hostname. Without a shell, only `$(NAME)` of a declared
- * variable is expanded, so `$(HOSTNAME)` stays literal.
- */
-export function detectPerPodValues(
-  container: YamlNode,
-  { isInShell, hasOwnHostname }: { readonly isInShell: boolean; readonly hasOwnHostname: boolean },
-): (value: string) => boolean {
-  const env = itemsAt(container, "env");
-  const hasEnvFrom = nodeAt(container, "envFrom") !== undefined;
-  const variesByPod = (name: string) => {
-    const found = env.find((entry) => textAt(entry, "name") === name);
-    if (found !== undefined) return nodeAt(found, "valueFrom") !== undefined;
-    return hasEnvFrom || (isInShell && name === "HOSTNAME" && hasOwnHostname);
-  };
-  return (value) =>
-    [...value.matchAll(/\$(\()?\{?(\w+)/g)].some(([, isCall, name = ""]) => {
-      if (!isInShell) return isCall !== undefined && variesByPod(name);
-      // `$(hostname)` is a command substitution here.
-      if (isCall !== undefined) return variesByPod(name) || name !== "hostname" || hasOwnHostname;
-      return variesByPod(name);
-    });
 }
 
 /**

@@ -21,15 +21,15 @@ import {
 } from "../../../model/files/yaml-node.ts";
 import type { Notice } from "../../../model/finding.ts";
 import { scriptFromScalar } from "../../../model/scripts/script-text.ts";
+import type { FindConfig } from "./config-objects.ts";
+import { resolveEnv, resolveMounts } from "./container-environment.ts";
 import {
   deriveLncliFlags,
   findLocalPorts,
   isLnd,
-  readEnv,
   readImage,
   readVariables,
 } from "./container-facts.ts";
-import { mountedScripts } from "./mounted-scripts.ts";
 import { type ProxyContainer, proxyContainer } from "./proxy-container.ts";
 import type { PodSource } from "./read-pods.ts";
 import {
@@ -59,11 +59,18 @@ interface PodContext {
   /** Collects the probes that target a `leaderlab proxy` sidecar. */
   readonly proxied: ProxiedProbe[];
   /** Undefined when the pod is not in the file. */
-  readonly podSpec?: YamlNode;
+  readonly podSpec: YamlNode | undefined;
+  readonly findConfig: FindConfig;
 }
 
 /** The context for a container whose pod is not in the file. */
-export const noPod: PodContext = { proxies: [], usesHostNetwork: false, proxied: [] };
+export const noPod: PodContext = {
+  proxies: [],
+  usesHostNetwork: false,
+  proxied: [],
+  podSpec: undefined,
+  findConfig: () => undefined,
+};
 
 /** The containers of a pod. */
 export interface ParsedPod {
@@ -71,6 +78,9 @@ export interface ParsedPod {
   readonly containers: readonly ParsedContainer[];
   /** All long-running containers, with lnd's first. */
   readonly parts: readonly PodContainer[];
+  /** The commands and probes that must pass before lnd's container starts. */
+  readonly startGates: readonly ParsedProbe[];
+  readonly findConfig: FindConfig;
   readonly proxies: readonly ProxyContainer[];
 }
 
@@ -88,11 +98,11 @@ export class ContainerReader {
   }
 
   /** Reads a pod's containers: those that probe lnd, and those that affect the pod's readiness. */
-  readPod({ name: owner, podSpec }: PodSource): ParsedPod {
+  readPod({ name: owner, podSpec }: PodSource, findConfig: FindConfig): ParsedPod {
     const [init, main] = [itemsAt(podSpec, "initContainers"), itemsAt(podSpec, "containers")];
     const proxies = [...init, ...main].flatMap((node) => proxyContainer(node) ?? []);
     const usesHostNetwork = textAt(podSpec, "hostNetwork") === "true";
-    const context: PodContext = { proxies, usesHostNetwork, proxied: [], podSpec };
+    const context: PodContext = { proxies, usesHostNetwork, proxied: [], podSpec, findConfig };
     const containers: ParsedContainer[] = [];
     const parts: (PodContainer & { readonly isLnd: boolean })[] = [];
     const read = (node: YamlNode, kind: string) => {
@@ -101,7 +111,7 @@ export class ContainerReader {
       const container = this.container(node, name, { ...context, proxied });
       if (container !== undefined) containers.push(container);
       // An app container may wait for lnd before it starts.
-      containers.push(...this.#readWaiter(node, name, podSpec, /\b(?:while|until|for)\b/));
+      containers.push(...this.#readWaiter(node, name, context, /\b(?:while|until|for)\b/));
       const probes = container?.probes.filter(({ isHook }) => isHook !== true) ?? [];
       parts.push({ probes, proxied, isLnd: isLnd(node) });
     };
@@ -110,15 +120,24 @@ export class ContainerReader {
       else {
         this.#rejectProbes(node);
         const name = this.#uniqueName(node, `${owner}, init container`);
-        containers.push(...this.#readWaiter(node, name, podSpec));
+        containers.push(...this.#readWaiter(node, name, context));
       }
     }
+    // The kubelet also waits for a sidecar's startup probe and postStart hook, but not for its command.
+    const startGates = containers.flatMap(({ name, probes }) =>
+      probes.filter(
+        ({ probe, isHook }) =>
+          name.includes(", init container ") || probe.role === "startup" || isHook,
+      ),
+    );
     for (const node of main) read(node, "container");
     for (const node of itemsAt(podSpec, "ephemeralContainers")) this.#rejectProbes(node);
     return {
       containers,
       parts: parts.toSorted((a, b) => Number(b.isLnd) - Number(a.isLnd)),
       proxies,
+      startGates,
+      findConfig,
     };
   }
 
@@ -149,7 +168,7 @@ export class ContainerReader {
       this.#readProbe(node, name, field, role, fieldNode, pod),
     );
     const all = [...probes, ...this.#readHook(node, name, pod)];
-    const env = readEnv(node);
+    const env = resolveEnv(node, pod).env;
     return all.length === 0 ? undefined : { name, ...readImage(node), env, probes: all };
   }
 
@@ -177,12 +196,16 @@ export class ContainerReader {
   }
 
   /** Reads a postStart hook that calls lnd. */
-  #readHook(container: YamlNode, name: string, { podSpec }: PodContext): readonly ParsedProbe[] {
+  #readHook(container: YamlNode, name: string, pod: PodContext): readonly ParsedProbe[] {
     const fieldNode = nodeAt(container, "lifecycle", "postStart", "exec");
-    const run = this.#readCommand(container, itemsAt(fieldNode, "command"), podSpec);
+    const run = this.#readCommand(container, itemsAt(fieldNode, "command"), pod);
     if (fieldNode === undefined || run.script === undefined || !isAboutLnd(run.script.text.text))
       return [];
-    const probeOptions = { ...readImage(container), env: readEnv(container), isHook: true };
+    const probeOptions = {
+      ...readImage(container),
+      env: resolveEnv(container, pod).env,
+      isHook: true,
+    };
     return [createWaiter(`${name}, postStart`, run, fieldNode.position, probeOptions)];
   }
 
@@ -198,8 +221,7 @@ export class ContainerReader {
     const action = readProbeAction(fieldNode, namedPorts(container), this.notices);
     if (action === undefined) return [];
     const words = itemsAt(fieldNode, "exec", "command");
-    const run =
-      action.kind === "exec" ? this.#readCommand(container, words, pod.podSpec) : undefined;
+    const run = action.kind === "exec" ? this.#readCommand(container, words, pod) : undefined;
     const expanded = run === undefined ? action : { kind: "exec" as const, command: run.argv };
     const probe = {
       name: `${name}, ${field}`,
@@ -215,8 +237,10 @@ export class ContainerReader {
         ...(run?.script !== undefined && { script: run.script }),
         lncliFlags: deriveLncliFlags(container),
         isContainer: true,
-        env: readEnv(container),
-        localPorts: targetsHost(fieldNode) && pod.usesHostNetwork ? [] : findLocalPorts(container),
+        env: resolveEnv(container, pod).env,
+        ...(!(targetsHost(fieldNode) && pod.usesHostNetwork) && {
+          localPorts: findLocalPorts(container),
+        }),
         asksMachine: targetsHost(fieldNode) && !pod.usesHostNetwork,
         fields: fieldPositions(fieldNode),
         ...locateHandler(fieldNode, this.#source, this.#positions),
@@ -230,26 +254,26 @@ export class ContainerReader {
   #readWaiter(
     node: YamlNode,
     name: string,
-    podSpec: YamlNode,
+    pod: PodContext,
     loopPattern = /(?:)/,
   ): readonly ParsedContainer[] {
     const words = [...itemsAt(node, "command"), ...itemsAt(node, "args")];
-    const command = this.#readCommand(node, words, podSpec);
+    const command = this.#readCommand(node, words, pod);
     const text = command.script?.text.text ?? command.argv.join(" ");
-    if (!loopPattern.test(text) || !/\blncli\b|\/v1\/state\b|\b10009\b/.test(text)) return [];
-    const parts = { ...readImage(node), env: readEnv(node) };
+    if (
+      !loopPattern.test(text) ||
+      !/\blncli\b|\/v1\/(?:state|getinfo)\b|\b10009\b|\bwait-ready\b/.test(text)
+    )
+      return [];
+    const parts = { ...readImage(node), env: resolveEnv(node, pod).env };
     const position = command.script?.text.position([0, text.length]) ?? words[0]?.position;
     return [
       { name, ...parts, probes: [createWaiter(`${name}, command`, command, position, parts)] },
     ];
   }
 
-  #readCommand(
-    container: YamlNode,
-    words: readonly YamlNode[],
-    podSpec: YamlNode | undefined,
-  ): ParsedCommand {
-    const substitution = readVariables(container);
+  #readCommand(container: YamlNode, words: readonly YamlNode[], pod: PodContext): ParsedCommand {
+    const substitution = readVariables(resolveEnv(container, pod).env);
     const scripts = words.map((word) =>
       word.kind === "scalar"
         ? scriptFromScalar(this.#source, this.#positions, word, substitution)
@@ -262,7 +286,12 @@ export class ContainerReader {
       argv,
       ...(shell !== undefined && text !== undefined && { script: { text, shell: shell.shell } }),
     };
-    return withScriptFile(command, mountedScripts(this.#source, podSpec, container));
+    const { readFile } = resolveMounts(container, pod);
+    return withScriptFile(command, (path) => {
+      const file = readFile(path);
+      // A report shows the commands of a probe, so a script in a Secret stays unknown.
+      return file?.isSecret === true ? undefined : file?.text;
+    });
   }
 
   #rejectProbes(node: YamlNode): void {

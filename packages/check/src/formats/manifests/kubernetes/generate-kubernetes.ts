@@ -15,9 +15,13 @@ ${extra}  selector: { app: lnd }
   - { name: grpc, port: ${grpcPort}, targetPort: grpc }
   - { name: rest, port: ${restPort}, targetPort: rest }
 `;
-  return `# A leader-elected lnd cluster. It needs an etcd and a bitcoind, at the addresses below, and one Secret:
+  return `# A leader-elected lnd cluster. It needs an etcd and a bitcoind, at the addresses below, and two Secrets:
 #   kubectl create secret generic lnd --from-literal=wallet-password=… --from-literal=bitcoind-user=… \\
 #     --from-literal=bitcoind-password=…
+# All pods share one TLS certificate, so that clients keep trusting lnd after a failover or a restart:
+#   openssl req -x509 -newkey ec -pkeyopt ec_paramgen_curve:prime256v1 -nodes -days 3650 -subj /CN=lnd \\
+#     -addext subjectAltName=DNS:lnd,DNS:localhost,IP:127.0.0.1 -keyout tls.key -out tls.cert
+#   kubectl create secret generic lnd-tls --from-file=tls.cert --from-file=tls.key
 # At the first start there is no wallet. Create it once, in the pod that says NON_EXISTING, with the same password:
 #   kubectl exec -it lnd-0 -- lncli --rpcserver=localhost:${grpcPort} create
 # After a change, delete the standbys' pods, and 90 s later the leader's: until then the old standbys' keys in
@@ -57,6 +61,8 @@ spec:
 ${buildContainer(grpcPort, restPort)}${buildProbes(grpcPort, contract)}      volumes:
       - name: wallet-password
         secret: { secretName: lnd, items: [{ key: wallet-password, path: wallet-password }] }
+      - name: tls
+        secret: { secretName: lnd-tls }
 `;
 }
 
@@ -99,6 +105,9 @@ function buildContainer(grpcPort: number, restPort: number): string {
         - { name: rest, containerPort: ${restPort} }
         volumeMounts:
         - { name: wallet-password, mountPath: /secrets, readOnly: true }
+        # lnd and lncli look for the certificate here by default.
+        - { name: tls, mountPath: /root/.lnd/tls.cert, subPath: tls.cert, readOnly: true }
+        - { name: tls, mountPath: /root/.lnd/tls.key, subPath: tls.key, readOnly: true }
 `;
 }
 
@@ -109,7 +118,7 @@ function buildContainer(grpcPort: number, restPort: number): string {
 function buildProbes(grpcPort: number, contract: GenerateOptions["contract"]): string {
   const pattern =
     contract === "serving" ? "SERVER_ACTIVE" : `(${statesWithTraffic(contract).join("|")})`;
-  return `        # The image has lncli but no curl; \`state\` needs neither macaroon nor wallet. Its JSON has one or two spaces
+  return `        # The image has lncli, and no curl since 0.21; \`state\` needs neither macaroon nor wallet. Its JSON has one or two spaces
         # after the colon, and UNLOCKED contains LOCKED, hence the pattern.
         readinessProbe:
           exec:

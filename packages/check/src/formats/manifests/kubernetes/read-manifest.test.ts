@@ -160,9 +160,9 @@ spec:
         readynessProbe: {}
         livenessProbe: {exec: {command: [lncli, state]}, timeOutSeconds: 3, nonsense: 1}
 `;
-  const { notices } = read(text);
+  const { unjudged = [] } = read(text);
   assert.deepEqual(
-    notices.map(({ message, position }) => `${position?.line}: ${message}`),
+    unjudged.map(({ message, position }) => `${position?.line}: ${message}`),
     [
       '5: Deployment.spec has no field "replica" (did you mean replicas?); it is ignored',
       '8: Deployment.spec.template.spec has no field "container" (did you mean containers?); it is ignored',

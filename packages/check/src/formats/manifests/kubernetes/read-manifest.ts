@@ -1,18 +1,16 @@
 import type { Deployment } from "../../../model/deployment/deployment.ts";
-import type { ConfEntry } from "../../../model/deployment/lnd-settings.ts";
 import type { KubernetesObjects } from "../../../model/deployment/workload.ts";
 import type { FileKind } from "../../../model/file-kind.ts";
 import type { SourceText } from "../../../model/files/source-text.ts";
 import { isKubernetesObject, readYaml, yamlRoots } from "../../../model/files/yaml-document.ts";
-import { itemsAt, nodeAt, textAt, type YamlNode } from "../../../model/files/yaml-node.ts";
+import { nodeAt, textAt } from "../../../model/files/yaml-node.ts";
 import type { Notice } from "../../../model/finding.ts";
-import { decodeBase64Text } from "../../../model/secrets/base64.ts";
 import { ingressPools } from "../../proxies/nginx/ingress-pools.ts";
 import { ingressRoutePools } from "../../proxies/traefik/ingress-routes.ts";
-import { settingsIn } from "../lnd-conf/read-conf.ts";
+import { createConfigLookup, flattenList } from "./config-objects.ts";
 import { ContainerReader } from "./container-reader.ts";
 import { ObjectWriter } from "./object-writer.ts";
-import { findPods, textsAt } from "./read-pods.ts";
+import { findPods } from "./read-pods.ts";
 import { readBudget, readService } from "./read-services.ts";
 import { readValues } from "./read-values.ts";
 import { readWorkload } from "./read-workload.ts";
@@ -28,8 +26,8 @@ export const kubernetesKind: FileKind = {
   name: "kubernetes",
   recognises: (source) =>
     yamlRoots(source).some(isKubernetesObject) || hasManifestKeys(source.text),
-  read: (source) => ({
-    ...withReleases(source, readManifest(source)),
+  read: (source, { manifests }) => ({
+    ...withReleases(source, readManifest(source, manifests)),
     pools: yamlRoots(source).flatMap((root) => [...ingressPools(root), ...ingressRoutePools(root)]),
   }),
 };
@@ -56,30 +54,42 @@ function withReleases(source: SourceText, manifest: Deployment): Deployment {
  * Reads the objects of a manifest that matter to lnd. Throws a SourceError for what the API server
  * would reject.
  */
-export function readManifest(source: SourceText): Deployment {
+export function readManifest(source: SourceText, others: readonly SourceText[] = []): Deployment {
   const notices: Notice[] = [];
   const unjudged: Notice[] = [];
   const reader = new ContainerReader(source, notices);
   const writer = new ObjectWriter(source);
   const roots = readYaml(source).map(({ root }) => root);
-  const pods = roots
-    .flatMap((root) => findPods(root, notices, unjudged))
-    .map((pod) => ({ pod, read: reader.readPod(pod) }));
+  const pods = roots.flatMap((root) => {
+    const unknownFields: Notice[] = [];
+    const found = findPods(root, unknownFields, unjudged).map((pod) => {
+      const findConfig = createConfigLookup(
+        source,
+        others,
+        textAt(pod.owner, "metadata", "namespace"),
+      );
+      const read = reader.readPod(pod, findConfig);
+      return { read, workload: readWorkload(pod, read, source, writer) };
+    });
+    // In lnd's own workload, an unknown field may be a misspelled one that matters.
+    const runsLnd = found.some(({ workload }) => workload !== undefined);
+    for (const item of unknownFields)
+      (runsLnd && item.message.includes(" has no field ") ? unjudged : notices).push(item);
+    return found;
+  });
   if (/\{\{[^}]*(\.Values|\.Release|\.Chart|include|template)\b/.test(source.text)) {
     const message =
       "this is a template of a Helm chart: render it (helm template) and check the output";
     unjudged.push({ message });
   }
-  const workloads = pods.flatMap(({ pod, read }) => readWorkload(pod, read, source, writer) ?? []);
+  const workloads = pods.flatMap(({ workload }) => workload ?? []);
   const objects = roots.flatMap(flattenList);
   const filterByKind = (kind: string) => objects.filter((root) => textAt(root, "kind") === kind);
   const kubernetes: KubernetesObjects = {
     workloads,
     services: filterByKind("Service").map((root) => readService(root, writer)),
     budgets: filterByKind("PodDisruptionBudget").map((root) => readBudget(root, writer)),
-    settings: new Map(
-      [...filterByKind("ConfigMap"), ...filterByKind("Secret")].flatMap(mountedSettings),
-    ),
+
     hasLeaderProxy: pods.some(({ read }) => read.proxies.some(({ knowsAll }) => knowsAll)),
   };
   return {
@@ -89,23 +99,4 @@ export function readManifest(source: SourceText): Deployment {
     nodes: workloads.flatMap(({ lnds }) => lnds),
     kubernetes,
   };
-}
-
-/** Returns the items of a List, or else the object itself. */
-function flattenList(root: YamlNode): readonly YamlNode[] {
-  const isList = (textAt(root, "kind") ?? "").endsWith("List");
-  return isList ? itemsAt(root, "items").flatMap(flattenList) : [root];
-}
-
-/** Returns the options of any lnd.conf in a ConfigMap or Secret, keyed by the object's name. */
-function mountedSettings(root: YamlNode): readonly (readonly [string, readonly ConfEntry[]])[] {
-  const file = textAt(root, "metadata", "name") ?? "";
-  const isEncoded = textAt(root, "kind") === "Secret";
-  const data = [...textsAt(root, "data")].map(
-    ([key, value]) => [key, isEncoded ? (decodeBase64Text(value) ?? "") : value] as const,
-  );
-  // `stringData` overrides a key of `data`.
-  const texts = [...new Map([...data, ...textsAt(root, "stringData")]).values()];
-  const entries = settingsIn(texts.map((text) => ({ file, text })));
-  return entries.length === 0 || nodeAt(root, "metadata") === undefined ? [] : [[file, entries]];
 }

@@ -1,4 +1,9 @@
-import type { DisruptionBudget, Service } from "../../../model/deployment/workload.ts";
+import type {
+  DisruptionBudget,
+  LabelExpression,
+  Service,
+} from "../../../model/deployment/workload.ts";
+import { SourceError } from "../../../model/files/source-error.ts";
 import { itemsAt, nodeAt, textAt, type YamlNode } from "../../../model/files/yaml-node.ts";
 import type { ObjectWriter } from "./object-writer.ts";
 import { countAt } from "./read-control.ts";
@@ -23,24 +28,37 @@ export function readBudget(root: YamlNode, writer: ObjectWriter): DisruptionBudg
     countAt(spec, "minAvailable"),
     countAt(spec, "maxUnavailable"),
   ];
+  if (minAvailable !== undefined && maxUnavailable !== undefined) {
+    throw new SourceError(
+      "the API server refuses a budget with both minAvailable and maxUnavailable: remove one",
+      spec?.position,
+    );
+  }
+  const selector = nodeAt(spec, "selector");
+  // An empty selector selects every pod, except in policy/v1beta1.
+  const selectsPods =
+    selector?.kind === "map" &&
+    (selector.entries.length > 0 || textAt(root, "apiVersion") !== "policy/v1beta1");
   return {
     ...writer.describeObject(root, "selector"),
-    selector: new Map([
-      ...textsAt(spec, "selector", "matchLabels"),
-      ...itemsAt(spec, "selector", "matchExpressions").flatMap(toLabel),
-    ]),
+    selector: textsAt(spec, "selector", "matchLabels"),
+    ...(selectsPods && {
+      expressions: itemsAt(spec, "selector", "matchExpressions").map(readExpression),
+    }),
     ...(minAvailable !== undefined && { minAvailable }),
     ...(maxUnavailable !== undefined && { maxUnavailable }),
     evictsUnready: textAt(spec, "unhealthyPodEvictionPolicy") === "AlwaysAllow",
   };
 }
 
-/**
- * Converts a single-valued expression such as `{key: app, operator: In, values: [lnd]}` to a label.
- */
-function toLabel(expression: YamlNode): readonly (readonly [string, string])[] {
-  const key = textAt(expression, "key");
-  const [value, ...others] = itemsAt(expression, "values").map((item) => textAt(item));
-  const hasSingleValue = textAt(expression, "operator") === "In" && others.length === 0;
-  return hasSingleValue && key !== undefined && value !== undefined ? [[key, value]] : [];
+function readExpression(node: YamlNode): LabelExpression {
+  const operators = ["In", "NotIn", "Exists", "DoesNotExist"] as const;
+  const operator = operators.find((name) => name === textAt(node, "operator"));
+  if (operator === undefined)
+    throw new SourceError(`operator must be one of ${operators.join(", ")}`, node.position);
+  return {
+    key: textAt(node, "key") ?? "",
+    operator,
+    values: itemsAt(node, "values").map((item) => textAt(item) ?? ""),
+  };
 }

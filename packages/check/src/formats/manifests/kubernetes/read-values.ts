@@ -1,4 +1,5 @@
 import type { Deployment } from "../../../model/deployment/deployment.ts";
+import { flagEntries } from "../../../model/deployment/flag-entries.ts";
 import { enablesElection, type LndSettings } from "../../../model/deployment/lnd-settings.ts";
 import type { ParsedContainer } from "../../../model/deployment/read-probe.ts";
 import type { FileKind } from "../../../model/file-kind.ts";
@@ -10,7 +11,6 @@ import { readYaml, yamlRoots } from "../../../model/files/yaml-document.ts";
 import { nodeAt, textAt, type YamlMap, type YamlNode } from "../../../model/files/yaml-node.ts";
 import { scriptFromScalar } from "../../../model/scripts/script-text.ts";
 import { embeddedFiles } from "../../embedded-files.ts";
-import { flagEntries } from "../lnd-conf/flag-entries.ts";
 import { settingsIn } from "../lnd-conf/read-conf.ts";
 import { ContainerReader, noPod, probeFields } from "./container-reader.ts";
 

@@ -36,8 +36,8 @@ test("invalid timings are reported with their position, but variables are not", 
   const ttl = (value: string) => `${elected}cluster.leader-session-ttl=${value}\n`;
   assert.deepEqual(await rulesFoundIn(lndConfKind, ttl("90s")), ["TIME001 line 4"]);
   assert.deepEqual(await rulesFoundIn(lndConfKind, ttl("$(TTL)")), []);
-  const noTime = `${ttl("90")}healthcheck.leader.timeout=0s\n`;
-  assert.deepEqual(await rulesFoundIn(lndConfKind, noTime), ["TIME001 line 5"]);
+  const noTime = `${ttl("90")}[healthcheck]\nhealthcheck.leader.timeout=0s\n`;
+  assert.deepEqual(await rulesFoundIn(lndConfKind, noTime), ["TIME001 line 6"]);
 });
 
 test("a missing cluster.id is a warning only with leader election", async () => {

@@ -1,4 +1,5 @@
 import type { Deployment } from "../../../model/deployment/deployment.ts";
+import { toMountedFile } from "../../../model/deployment/launch.ts";
 import type { FileKind } from "../../../model/file-kind.ts";
 import { hasLine } from "../../../model/files/has-line.ts";
 import type { SourceText } from "../../../model/files/source-text.ts";
@@ -14,7 +15,16 @@ export const lndConfKind: FileKind = {
     ),
   read(source: SourceText): Deployment {
     const entries = readConf(source);
-    const nodes = [{ subject: "lnd.conf", entries, isFile: true }];
+    const file = toMountedFile(source);
+    const env = new Map<string, string>();
+    const main = { argv: ["lnd"], env, volumes: [], paths: [], readFile: () => file };
+    // Flags may add to the file, so it need not be valid by itself.
+    const launch = {
+      position: file.text.position([0, 0]),
+      isPartial: true,
+      processes: () => ({ main }),
+    };
+    const nodes = [{ subject: "lnd.conf", entries, isFile: true, launch }];
     return { containers: [], nodes, notices: [] };
   },
 };

@@ -1,5 +1,6 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
+import { resolved } from "../../../testing/resolved.ts";
 import { readUnit } from "./read-unit.ts";
 import { unitTimeMs } from "./unit-settings.ts";
 
@@ -14,19 +15,21 @@ test("times are systemd's", () => {
   assert.deepEqual(times, [90_000, 320_000, 5_400_000, Number.POSITIVE_INFINITY, 500, undefined]);
 });
 
-test("a unit has systemd's defaults, and a drop-in changes it", () => {
+test("a unit has systemd's defaults, and a drop-in changes it", async () => {
   const text =
     "[Service]\nType=notify\nExecStart=/usr/bin/lnd \\\n  --cluster.enable-leader-election\n";
-  const { unit } = read(text);
+  const { unit } = await resolved(read(text));
   const { startsWhen, startLimitMs, restart, burst } = unit?.supervision ?? {};
   assert.deepEqual(
     [startsWhen, startLimitMs, restart, burst?.starts],
     ["notified", 90_000, "no", 5],
   );
   assert.equal(unit?.election, "yes");
-  const changed = read(
-    text,
-    "[Service]\nTimeoutStartSec=0\nExecStart=\nExecStart=/usr/bin/lnd --bitcoin.mainnet\n",
+  const changed = await resolved(
+    read(
+      text,
+      "[Service]\nTimeoutStartSec=0\nExecStart=\nExecStart=/usr/bin/lnd --bitcoin.mainnet\n",
+    ),
   );
   assert.deepEqual(
     [changed.unit?.supervision.startLimitMs, changed.unit?.election],

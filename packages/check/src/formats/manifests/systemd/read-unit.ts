@@ -1,12 +1,12 @@
-import { readCommand } from "../../../harness/scripts/read-command.ts";
 import {
   createSiblingLookup,
   type FindScript,
   withScriptFile,
 } from "../../../harness/scripts/script-file.ts";
+import type { DeclaredNode } from "../../../model/deployment/declared-node.ts";
 import type { Deployment } from "../../../model/deployment/deployment.ts";
-import { detectElection } from "../../../model/deployment/election.ts";
-import type { LndSettings } from "../../../model/deployment/lnd-settings.ts";
+import { flagEntries } from "../../../model/deployment/flag-entries.ts";
+import type { LndLaunch } from "../../../model/deployment/launch.ts";
 import {
   createWaiter,
   isAboutLnd,
@@ -17,8 +17,14 @@ import type { FileKind, LintSettings } from "../../../model/file-kind.ts";
 import { hasLine } from "../../../model/files/has-line.ts";
 import type { SourceText } from "../../../model/files/source-text.ts";
 import type { Notice } from "../../../model/finding.ts";
-import { flagEntries } from "../lnd-conf/flag-entries.ts";
-import { readUnitSettings, type UnitSetting, unitTimeMs } from "./unit-settings.ts";
+import type { UnitEnvironment } from "./unit-commands.ts";
+import { readUnitCommand, readUnitEnvironment } from "./unit-commands.ts";
+import {
+  findUnmodelledSettings,
+  readUnitSettings,
+  type UnitSetting,
+  unitTimeMs,
+} from "./unit-settings.ts";
 
 /** The file kind for systemd service units. */
 export const systemdKind: FileKind = {
@@ -33,13 +39,13 @@ const lndCommand = /^[-@:+!]*(?:.*[\s/'"])?lnd(?::\S+)?(?:\s|$|['"])/s;
 /** Reads a service unit: the lnd that it starts, its flags, and any commands that wait for lnd. */
 export function readUnit(
   source: SourceText,
-  { readFile = () => undefined }: Pick<LintSettings, "readFile"> = {},
+  { readFile = () => undefined, listFiles }: Pick<LintSettings, "readFile" | "listFiles"> = {},
 ): Deployment {
-  const unitFiles = withDropIn(source, readFile);
+  const unitFiles = withDropIns(source, readFile, listFiles);
   const settings = readUnitSettings(unitFiles);
   // A drop-in alone is not enough to tell how the unit starts.
   const isCompleteUnit = unitFiles.length > 1 || !source.file.endsWith(".conf");
-  const notices: Notice[] = [];
+  const unjudged: Notice[] = [];
   const execStart = settings.findLast(({ name }) => name === "ExecStart");
   const isLnd = execStart !== undefined && lndCommand.test(execStart.value);
   const waitCommands = settings.filter(
@@ -48,55 +54,44 @@ export function readUnit(
       (/^Exec(Start(Pre|Post)|Condition)$/.test(name) ||
         (name === "ExecStart" && !isLnd && /\b(?:while|until)\b/.test(value))),
   );
+  const readBeside = (name: string) =>
+    readFile(source.file.includes(".service.d/") ? `../${name}` : name);
   const find = createSiblingLookup(source, readFile);
+  const environment = readUnitEnvironment(settings, readBeside);
   const containers = waitCommands.flatMap((item) =>
-    readWaitCommand(item, describeSetting(settings, item), notices, find),
+    readWaitCommand(item, describeSetting(settings, item), { environment, unjudged, find }),
   );
-  const node = execStart === undefined ? undefined : readNode(execStart);
+  const node = execStart && readNode(execStart, settings, { environment, find, isLnd });
   return {
     containers,
-    notices,
+    notices: [],
+    unjudged,
     nodes: node === undefined ? [] : [node],
-    ...(isLnd && isCompleteUnit && { unit: buildUnit(settings, node?.entries ?? []) }),
+    ...(isLnd && isCompleteUnit && { unit: buildUnit(settings) }),
   };
 }
 
-/** Returns a unit together with its `override.conf` drop-in, whichever of the two was given. */
-function withDropIn(source: SourceText, readFile: (path: string) => string | undefined) {
-  const { file } = source;
-  const [, folder = "", unit = ""] = /^(.*?)([^/]+\.service)(?:\.d\/[^/]+)?$/.exec(file) ?? [];
-  const isDropIn = /\.service\.d\//.test(file);
-  const other = isDropIn ? `../${unit}` : `${unit}.d/override.conf`;
-  const text = unit === "" ? undefined : readFile(other);
-  if (text === undefined) return [source];
-  const path = `${folder}${isDropIn ? unit : other}`;
-  return isDropIn ? [{ file: path, text }, source] : [source, { file: path, text }];
-}
-
-/** Reads lnd's flags from ExecStart. Specifiers such as `%H` differ between machines. */
-function readNode({ text, range }: UnitSetting): LndSettings {
-  const command = text.within(text.text.slice(...range), range[0], () => undefined);
-  const entries = flagEntries([command], (value) => /%[HliImn]|\$\{?HOSTNAME/.test(value));
-  return { subject: "ExecStart", entries };
-}
-
-function buildUnit(settings: readonly UnitSetting[], entries: LndSettings["entries"]): ServiceUnit {
+function buildUnit(settings: readonly UnitSetting[]): ServiceUnit {
   const lastValue = (...names: readonly string[]) =>
     settings.findLast(({ name }) => names.includes(name))?.value;
   const parseTimeMs = (text: string | undefined, fallback: number) =>
     (text === undefined ? undefined : unitTimeMs(text)) ?? fallback;
   const type = lastValue("Type") ?? "simple";
+  const listsCleanExit = (key: string) =>
+    settings.some(({ name, value }) => name === key && /(?:^|\s)(?:0|SUCCESS)(?:\s|$)/.test(value));
   const afterStart = settings.filter(
     ({ name, value }) => name === "ExecStartPost" && !value.startsWith("-"),
   );
   return {
-    election: detectElection(entries),
+    election: "unknown",
     supervision: {
       startsWhen: /^notify/.test(type) ? "notified" : type === "forking" ? "exited" : "running",
       startLimitMs:
         parseTimeMs(lastValue("TimeoutStartSec", "TimeoutSec"), 90_000) || Number.POSITIVE_INFINITY,
       watchdogMs: parseTimeMs(lastValue("WatchdogSec"), 0) || Number.POSITIVE_INFINITY,
       restart: lastValue("Restart") ?? "no",
+      ...(listsCleanExit("RestartForceExitStatus") && { restartsCleanExit: true }),
+      ...(listsCleanExit("RestartPreventExitStatus") && { restartsCleanExit: false }),
       restartDelayMs: parseTimeMs(lastValue("RestartSec"), 100),
       burst: {
         starts: Number(lastValue("StartLimitBurst") ?? 5) || Number.POSITIVE_INFINITY,
@@ -117,19 +112,87 @@ function describeSetting(
   return isUnique ? name : `${name}, line ${position.line}`;
 }
 
+/** Returns a unit followed by its drop-ins in systemd's order, whichever of them was given. */
+function withDropIns(
+  source: SourceText,
+  readFile: (path: string) => string | undefined,
+  listFiles: LintSettings["listFiles"] = () => ["override.conf"],
+): readonly SourceText[] {
+  const [, folder = "", unit, dropIn] =
+    /^(.*?)([^/]+\.service)(?:\.d\/([^/]+))?$/.exec(source.file) ?? [];
+  if (unit === undefined) return [source];
+  const up = dropIn === undefined ? "" : "../";
+  const names = new Set([
+    ...listFiles(`${up}${unit}.d`).filter((name) => name.endsWith(".conf")),
+    ...(dropIn ? [dropIn] : []),
+  ]);
+  return [unit, ...[...names].sort().map((name) => `${unit}.d/${name}`)].flatMap((path) => {
+    if (folder + path === source.file) return [source];
+    const text = readFile(up + path);
+    return text === undefined ? [] : [{ file: folder + path, text }];
+  });
+}
+
+interface CommandContext {
+  readonly environment: UnitEnvironment;
+  /** Finds a file by its name, next to the unit. */
+  readonly find: FindScript;
+}
+
+/** Reads the flags that ExecStart spells out, and how systemd starts lnd. */
+function readNode(
+  execStart: UnitSetting,
+  settings: readonly UnitSetting[],
+  { environment, find, isLnd }: CommandContext & { readonly isLnd: boolean },
+): DeclaredNode {
+  const sources = [...settings.filter(({ name }) => name === "Environment"), execStart];
+  const scripts = sources.map(({ text, range }) =>
+    text.within(text.text.slice(...range), range[0], () => undefined),
+  );
+  // Specifiers such as %H differ between machines.
+  const entries = flagEntries(scripts, (value) => /%[HliImn]|\$\{?HOSTNAME/.test(value));
+  const words = readUnitCommand(execStart, environment)?.argv ?? [];
+  if (!isLnd) return { subject: "ExecStart", entries };
+  // With `docker run … IMAGE FLAGS`, lnd's flags follow the image.
+  const imageIndex = /(?:^|\/)(?:docker|podman)$/.test(words[0] ?? "")
+    ? words.findLastIndex((word) => /(?:^|\/)lnd(?:[:@]\S+)?$/.test(word) && !word.startsWith("-"))
+    : -1;
+  const argv = imageIndex < 0 ? words : ["lnd", ...words.slice(imageIndex + 1)];
+  const readFile = (path: string) => {
+    const text = /\.(?:conf|sh)$/.test(path) ? find(path) : undefined;
+    return text && { text };
+  };
+  const main = {
+    ...environment,
+    argv,
+    volumes: [{ path: "", isPersistent: true }],
+    paths: [],
+    readFile,
+  };
+  const launch: LndLaunch = {
+    position: execStart.position,
+    image: words[imageIndex],
+    // Specifiers and the machine's files are not known, so only the options that are there can be judged.
+    isPartial: true,
+    unmodelled: findUnmodelledSettings(settings),
+    processes: () => ({ main }),
+  };
+  return { subject: "ExecStart", entries, launch };
+}
+
 function readWaitCommand(
-  { name: kind, value, text, range, position }: UnitSetting,
+  setting: UnitSetting,
   name: string,
-  notices: Notice[],
-  find: FindScript,
+  { environment, find, unjudged }: CommandContext & { readonly unjudged: Notice[] },
 ): readonly ParsedContainer[] {
-  const prefixLength = /^[-@:+!]*/.exec(value)?.[0].length ?? 0;
-  const command = readCommand(text, [range[0] + prefixLength, range[1]]);
+  const { text, range, position } = setting;
+  const command = readUnitCommand(setting, environment);
   if (command === undefined) {
-    notices.push({ message: `${kind} is not understood, so it is not judged`, position });
+    unjudged.push({ message: `${setting.name} has a quote that is not closed`, position });
     return [];
   }
-  return [
-    { name, probes: [createWaiter(name, withScriptFile(command, find), text.position(range))] },
-  ];
+  const waiter = createWaiter(name, withScriptFile(command, find), text.position(range), {
+    env: environment.env,
+  });
+  return [{ name, probes: [waiter] }];
 }

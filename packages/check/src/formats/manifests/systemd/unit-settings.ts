@@ -1,6 +1,6 @@
 import { SourcePositions } from "../../../model/files/source-positions.ts";
 import type { SourceText } from "../../../model/files/source-text.ts";
-import type { Position } from "../../../model/finding.ts";
+import type { Notice, Position } from "../../../model/finding.ts";
 import { type ScriptText, scriptFromFile } from "../../../model/scripts/script-text.ts";
 import type { Range } from "../../../model/scripts/syntax.ts";
 import { parseProxyDuration } from "../../proxies/time-span.ts";
@@ -11,6 +11,7 @@ export interface UnitSetting {
   readonly value: string;
   /** The file that contains the setting. `range` locates the value in it. */
   readonly text: ScriptText;
+  readonly source: SourceText;
   readonly range: Range;
   readonly position: Position;
 }
@@ -26,14 +27,21 @@ export function readUnitSettings(sources: readonly SourceText[]): readonly UnitS
   let found: readonly UnitSetting[] = [];
   for (const source of sources) {
     const text = scriptFromFile(source, new SourcePositions(source));
+    let section: string | undefined;
+    let offset = 0;
     for (const match of source.text.matchAll(settingPattern)) {
       const [whole, name = "", rawValue = ""] = match;
       const end = match.index + whole.length;
       const range = [end - rawValue.length, end] as const;
       const value = rawValue.trim();
+      section =
+        [...source.text.slice(offset, match.index).matchAll(/^[ \t]*\[([\w-]+)\]/gm)].at(-1)?.[1] ??
+        section;
+      offset = end;
+      if (isIgnored(section, name)) continue;
       const position = text.position([match.index, end]);
       if (value === "") found = found.filter((item) => item.name !== name);
-      else found = [...found, { name, value, text, range, position }];
+      else found = [...found, { name, value, text, source, range, position }];
     }
   }
   return found;
@@ -50,4 +58,37 @@ export function unitTimeMs(text: string): number | undefined {
     (unit) => unit.trim()[0] ?? "",
   );
   return parseProxyDuration(abbreviated, "s");
+}
+
+/** Returns whether systemd ignores a setting in this section. */
+function isIgnored(section: string | undefined, name: string): boolean {
+  if (section === undefined) return false;
+  if (name === "StartLimitIntervalSec") return section !== "Unit";
+  return (
+    section !== "Service" &&
+    !(section === "Unit" && /^(?:StartLimit|JobTimeoutSec|JobRunningTimeoutSec)/.test(name))
+  );
+}
+
+/** The settings that are simulated. */
+const modelledSettings =
+  /^(?:Exec(?:Start(?:Pre|Post)?|Condition)|Environment(?:File)?|Restart(?:Sec|(?:Force|Prevent)ExitStatus)?|StartLimit(?:Burst|Interval(?:Sec)?)|Timeout(?:Start)?Sec|Type|User|WatchdogSec)$/;
+
+/** The settings that cannot affect an election: sandboxing, resources, logging, and how a service is stopped by hand. */
+const harmlessSettings =
+  /^(?:Ambient|AppArmor|Bind|CPU|Cache|Capability|Configuration|Device|Dynamic|Exec(?:Reload|Stop|Paths)|Final|Group|IO|IP|Inaccessible|Keyring|Kill|Limit|LoadCredential|Lock|Log|Managed|Memory|Mount|Nice|No(?:New|Exec)|OOM|PIDFile|Permissions|Private|Proc|Protect|Read|Remove|Restrict|RuntimeDirectory|SELinux|Se[ct]|Send|Slice|Standard|State|SuccessExitStatus|Supplementary|Syslog|SystemCall|Tasks|Temporary|Timeout(?:Stop|Abort)|UMask|Working)/;
+
+/** Lists the settings of a service that may matter and are not simulated. */
+export function findUnmodelledSettings(settings: readonly UnitSetting[]): readonly Notice[] {
+  const isKnown = ({ name, value }: UnitSetting) => {
+    if (name === "Type") return /^(?:simple|exec|idle|forking|notify(?:-reload)?)$/.test(value);
+    if (name === "NotifyAccess") return value !== "none";
+    return modelledSettings.test(name) || harmlessSettings.test(name);
+  };
+  return settings
+    .filter((item) => !isKnown(item))
+    .map(({ name, position }) => ({
+      message: `${name} is not simulated, and may change when systemd stops or restarts lnd`,
+      position,
+    }));
 }

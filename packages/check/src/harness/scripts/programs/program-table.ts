@@ -10,8 +10,10 @@ import { python } from "./python.ts";
 import { service } from "./services.ts";
 import { shell } from "./shells.ts";
 import {
+  envsubst,
   getent,
   hexDump,
+  hostname,
   prints,
   quietPrograms,
   shortenedList,
@@ -35,7 +37,7 @@ export const programs: ReadonlyMap<string, ShellProgram> = new Map([
   ...entriesFor("systemctl service", service),
   ...entriesFor("docker podman docker-compose kubectl oc", wrapper),
   ...entriesFor(
-    "sudo doas gosu su-exec s6-setuidgid runuser nohup nice ionice stdbuf setsid",
+    "sudo doas gosu su-exec s6-setuidgid runuser nohup nice ionice stdbuf setsid tini dumb-init",
     wrapper,
   ),
   ...entriesFor("sh bash dash ash", shell),
@@ -48,7 +50,8 @@ export const programs: ReadonlyMap<string, ShellProgram> = new Map([
   ...entriesFor("getent", getent),
   ...entriesFor("tail", tail),
   ...entriesFor("xxd hexdump od", hexDump),
-  ...entriesFor("hostname", prints("localhost")),
+  ...entriesFor("hostname", hostname),
+  ...entriesFor("envsubst", envsubst),
   ...entriesFor("id", prints("0")),
   ...entriesFor("uname", prints("Linux")),
   ...entriesFor("nproc", prints("2")),

@@ -51,3 +51,16 @@ export const shortenedList: ShellProgram = ({ args }) => {
     args.length <= maxListLength ? args : [...args.slice(0, firstTries), ...args.slice(-lastTries)];
   return programResult(0, `${shortenedArgs.join("\n")}\n`);
 };
+
+/** Simulates hostname. `-i` prints the pod's address. */
+export const hostname: ShellProgram = ({ args, env }) => {
+  const name = args.some((arg) => /^-i$/i.test(arg)) ? "POD_IP" : "HOSTNAME";
+  return programResult(0, `${env.get(name) ?? "localhost"}\n`);
+};
+
+/** Simulates envsubst. Variables that are not set are kept, so that they show up as unknown. */
+export const envsubst: ShellProgram = ({ stdin, env }) => {
+  const expand = (whole: string, braced?: string, plain?: string) =>
+    env.get(braced ?? plain ?? "") ?? whole;
+  return programResult(0, stdin.replace(/\$(?:\{(\w+)\}|(\w+))/g, expand));
+};

@@ -37,7 +37,9 @@ export function innerCommand(name: string, args: Arguments): Arguments | undefin
     const at = rest.findIndex((arg) => arg === undefined || !/^\w+=/.test(arg));
     return at < 0 ? undefined : rest.slice(at);
   }
-  return /^(?:sudo|doas|runuser|command|exec|nice|nohup|time|stdbuf|setsid|ionice)$/.test(name)
+  return /^(?:sudo|doas|runuser|command|exec|nice|nohup|time|stdbuf|setsid|ionice|tini|dumb-init)$/.test(
+    name,
+  )
     ? rest
     : undefined;
 }

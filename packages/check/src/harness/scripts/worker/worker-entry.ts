@@ -13,6 +13,8 @@ export const { url } = import.meta;
 
 /** Answers the main thread's requests for as long as the worker runs. */
 export function serve(port: MessagePort): void {
+  // The shell reads this global as it loads, which makes Node compile its whole HTTP client. Nothing here uses it.
+  Reflect.deleteProperty(globalThis, "Headers");
   const send = (message: FromWorker) => port.postMessage(message);
   const pendingCalls = new Map<number, (value: unknown) => void>();
   let nextId = 0;

@@ -3,7 +3,7 @@ import { join } from "node:path";
 import { goReadError } from "@leaderlab/golang";
 
 /** The maximum number of files that are read from one folder tree. */
-const maxFiles = 5000;
+const maxFiles = 20_000;
 /** Matches the names to skip: dependency folders and hidden files, except for CI configuration. */
 const skippedNamePattern = /^(node_modules|vendor|\.(?!github$|gitlab-ci\.ya?ml$).*)$/;
 /**

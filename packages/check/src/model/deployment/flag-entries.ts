@@ -1,5 +1,5 @@
-import type { ConfEntry } from "../../../model/deployment/lnd-settings.ts";
-import type { ScriptText } from "../../../model/scripts/script-text.ts";
+import type { ScriptText } from "../scripts/script-text.ts";
+import type { ConfEntry } from "./lnd-settings.ts";
 
 /** Boolean flags, which take no value. */
 const booleanFlags =

@@ -1,0 +1,77 @@
+import { createRealClock, createSystemRandom } from "@leaderlab/clock";
+import { checkOptions } from "@leaderlab/options";
+import type { CheckReport } from "../../model/check-report.ts";
+import { isSkipped } from "../../model/check-report.ts";
+import type { SourceText } from "../../model/files/source-text.ts";
+import { checkText } from "../check-file.ts";
+import { checkFiles } from "../check-files.ts";
+import type { CheckSettings } from "../check-settings.ts";
+import { checkSettingTable, getContract } from "../check-settings.ts";
+import { emptyResult } from "../run-results.ts";
+import { withDuplicateIds } from "../with-duplicate-ids.ts";
+import { loadPaths } from "./load-paths.ts";
+import type { HelmOptions } from "./render-job.ts";
+import type { LoadedSources } from "./render-sources.ts";
+import { createSiblingLister, createSiblingReader } from "./sibling-reader.ts";
+
+/** Options for `checkPaths`. The clock and the random source default to the real ones. */
+export interface CheckPathsOptions extends Partial<CheckSettings> {
+  /** Values for the Helm charts among the paths. */
+  readonly helm?: HelmOptions;
+}
+
+/**
+ * Checks files and folders as `leaderlab check` does, and returns a report for each file. Charts,
+ * kustomizations and compose projects are loaded by their own tools, unless `isLintOnly` is set.
+ *
+ * @example
+ * const reports = await checkPaths(["charts/lnd"], { helm: { set: ["replicas=3"] } });
+ */
+export async function checkPaths(
+  paths: readonly string[],
+  { helm, ...options }: CheckPathsOptions = {},
+): Promise<readonly CheckReport[]> {
+  const settings = { clock: createRealClock(), random: createSystemRandom(), ...options };
+  checkOptions("checkPaths", settings, checkSettingTable);
+  return checkLoaded(await loadPaths(paths, { ...settings, helm }), settings);
+}
+
+/** Checks what `loadPaths` has found. */
+export async function checkLoaded(
+  { sources, skipped, failures }: LoadedSources,
+  settings: CheckSettings,
+): Promise<readonly CheckReport[]> {
+  const empty = { contract: getContract(settings), ...emptyResult };
+  const reports = await checkFiles(sources, settings, createSiblingReader, createSiblingLister);
+  return [
+    ...failures.map(({ target, message }) => ({ ...empty, target, problems: [message] })),
+    ...skipped.map((target) => ({ ...empty, target, isUnrelated: true })),
+    ...withDuplicateIds(reports, sources),
+  ];
+}
+
+/**
+ * Checks a file: parses it, runs its probes against simulated nodes, and applies the rules. Commands run on this machine
+ * only if `shells` or `runsAnything` is set. A file that cannot be read or parsed becomes a problem in the report; the
+ * promise rejects only with the signal's reason. Passwords and the data of Secrets are redacted.
+ *
+ * Given a path, it also reads the files that this one refers to, and loads a chart, a kustomization or a compose
+ * project with its own tool. For a folder of several files, use `checkPaths`.
+ *
+ * @example
+ * const report = await checkFile("deploy/lnd.yaml");
+ * if (outcomeOf(report) !== "holds") console.log(formatReports([report], "table"));
+ */
+export function checkFile(path: string, settings?: CheckPathsOptions): Promise<CheckReport>;
+export function checkFile(source: SourceText, settings: CheckSettings): Promise<CheckReport>;
+export function checkFile(
+  source: string | SourceText,
+  settings: CheckPathsOptions = {},
+): Promise<CheckReport> {
+  if (typeof source !== "string") return checkText(source, settings as CheckSettings);
+  return checkPaths([source], settings).then((reports) => {
+    const [report = reports[0], ...others] = reports.filter((item) => !isSkipped(item));
+    if (report !== undefined && (others.length === 0 || report.problems.length > 0)) return report;
+    throw new TypeError(`${source} has ${others.length + 1} files to check: use checkPaths`);
+  });
+}

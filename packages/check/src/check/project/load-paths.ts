@@ -1,0 +1,80 @@
+import { readFile, stat } from "node:fs/promises";
+import { goReadError } from "@leaderlab/golang";
+import { isBlank } from "../../model/files/is-blank.ts";
+import { SourceError } from "../../model/files/source-error.ts";
+import { maxSourceBytes, tooLarge } from "../../model/files/source-limit.ts";
+import { sourceOf } from "../../model/files/source-of.ts";
+import type { SourceText } from "../../model/files/source-text.ts";
+import { expandPath } from "./expand-path.ts";
+import type { LoadedSources, LoadFailure, RenderOptions } from "./render-sources.ts";
+import { renderSources } from "./render-sources.ts";
+
+/** Options for `loadPaths`. */
+export interface LoadOptions extends RenderOptions {
+  /** Reads one file. Default: reads a regular file from disk. */
+  readonly readSource?: ((file: string) => Promise<SourceText>) | undefined;
+}
+
+/** Reads files and folders, and lets helm, kustomize and compose load the projects among them. */
+export async function loadPaths(
+  paths: readonly string[],
+  options: LoadOptions = {},
+): Promise<LoadedSources> {
+  const { readSource = readRegularFile, signal } = options;
+  const sources = new Map<string, SourceText>();
+  const blank: string[] = [];
+  const failures: LoadFailure[] = [];
+  const fail = (target: string, error: unknown) => {
+    signal?.throwIfAborted();
+    failures.push({ target, message: (error as Error).message });
+  };
+  for (const path of paths) {
+    try {
+      const { files, isFolder } = expandPath(path);
+      if (files.length === 0) throw new Error(`${path} has no file that can be checked`);
+      for (const file of files) {
+        // A folder may also contain binaries, dumps and files that its owner cannot read.
+        const source = await readSource(file).catch((error: unknown) => {
+          if (
+            !isFolder ||
+            (!(error instanceof SourceError) && /lnd|compose/i.test(file.slice(path.length)))
+          )
+            fail(file, error);
+        });
+        if (source === undefined) continue;
+        if (!isBlank(source.text))
+          sources.set(
+            file,
+            isFolder ? (sources.get(file) ?? { ...source, isInFolder: true }) : source,
+          );
+        else if (isFolder) blank.push(file);
+        // An empty file that was named is usually the output of a failed command.
+        else fail(file, new Error(describeEmptyInput(file)));
+      }
+    } catch (error) {
+      fail(path, error);
+    }
+  }
+  const rendered = await renderSources([...sources.values()], options);
+  return {
+    sources: rendered.sources,
+    skipped: [...blank, ...rendered.skipped],
+    failures: [...failures, ...rendered.failures],
+  };
+}
+
+async function readRegularFile(file: string): Promise<SourceText> {
+  const explain = (error: unknown): never => {
+    throw new Error(goReadError(file, error));
+  };
+  const stats = await stat(file).catch(explain);
+  if (!stats.isFile()) throw new Error(`${file} is not a regular file`);
+  if (stats.size > maxSourceBytes) throw new Error(tooLarge(file));
+  return sourceOf(file, await readFile(file).catch(explain));
+}
+
+/** Returns the message for input that is empty or has only comments. */
+export function describeEmptyInput(file: string): string {
+  const name = file === "-" ? "standard input" : file;
+  return `${name} is empty or has only comments; check that the command that wrote it succeeded`;
+}

@@ -1,0 +1,77 @@
+import { existsSync } from "node:fs";
+import { basename, dirname, join, relative } from "node:path";
+import { deploysLnd } from "../../model/files/relevance.ts";
+import type { SourceText } from "../../model/files/source-text.ts";
+import { expandPath } from "./expand-path.ts";
+import type { HelmOptions, RenderJob, RenderPlan } from "./render-job.ts";
+import { toLocalPath } from "./render-job.ts";
+import { readLocalFile } from "./sibling-reader.ts";
+
+/** Finds the Helm charts that deploy lnd. A named template or Chart.yaml stands for its whole chart. */
+export function planCharts(
+  sources: readonly SourceText[],
+  { values = [], set = [] }: HelmOptions,
+): RenderPlan {
+  const folders = new Set(sources.flatMap(findChartFolder));
+  const isInside = (folder: string, path: string) => !relative(folder, path).startsWith("..");
+  // A chart renders its subcharts itself.
+  const charts = [...folders].filter(
+    (folder) => basename(dirname(folder)) !== "charts" || !folders.has(dirname(dirname(folder))),
+  );
+  const jobs: RenderJob[] = [];
+  const consumed: SourceText[] = [];
+  for (const chart of charts) {
+    const given = sources.filter(
+      ({ file }) =>
+        isInside(chart, file) &&
+        /^(?:(?:Chart|values)[^/]*\.(?:ya?ml|json)$|(?:templates|charts|crds)[/\\])/.test(
+          relative(chart, file),
+        ),
+    );
+    consumed.push(...given);
+    const isNamed = given.some(({ isInFolder }) => isInFolder !== true);
+    const inputs = isNamed ? readFolder(chart) : given;
+    const isRelevant = inputs.some(
+      ({ file, text }) =>
+        deploysLnd(text) ||
+        (basename(file) === "Chart.yaml" && /^\W*name:\s*["']?lnd["']?\s*$/m.test(text)),
+    );
+    if (!isRelevant && !isNamed) continue;
+    const flags = [
+      ...values.map((file) => `--values=${toLocalPath(file)}`),
+      ...set.map((pair) => `--set=${pair}`),
+    ];
+    const hasRemoteSchema = inputs.some(
+      ({ file, text }) =>
+        file.endsWith("values.schema.json") && /"\$ref"\s*:\s*"https?:/.test(text),
+    );
+    jobs.push({
+      target: chart,
+      inputs,
+      fallback: given.filter(({ file }) => relative(chart, file) === "values.yaml"),
+      commands: [
+        [
+          "helm",
+          "template",
+          "lnd",
+          toLocalPath(chart),
+          ...flags,
+          ...(hasRemoteSchema ? ["--skip-schema-validation"] : []),
+        ],
+      ],
+    });
+  }
+  return { jobs, consumed };
+}
+
+function findChartFolder({ file, isInFolder }: SourceText): readonly string[] {
+  if (basename(file) === "Chart.yaml") return [dirname(file)];
+  const parent = /^(.*?)\/?\btemplates\//.exec(file)?.[1];
+  return parent !== undefined && isInFolder !== true && existsSync(join(parent, "Chart.yaml"))
+    ? [parent || "."]
+    : [];
+}
+
+function readFolder(folder: string): readonly SourceText[] {
+  return expandPath(folder).files.flatMap((file) => readLocalFile(file) ?? []);
+}

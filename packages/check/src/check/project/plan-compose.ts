@@ -1,0 +1,158 @@
+import { basename, dirname, join, relative } from "node:path";
+import { isComposeNeeded } from "../../formats/manifests/compose/compose-keys.ts";
+import { readCompose } from "../../formats/manifests/compose/read-compose.ts";
+import { mentionsLnd } from "../../model/files/mentions-lnd.ts";
+import { deploysLnd, mayConcernLnd } from "../../model/files/relevance.ts";
+import { SourceError } from "../../model/files/source-error.ts";
+import type { SourceText } from "../../model/files/source-text.ts";
+import { yamlRoots } from "../../model/files/yaml-document.ts";
+import { itemsAt, nodeAt, textAt } from "../../model/files/yaml-node.ts";
+import type { RenderJob, RenderPlan } from "./render-job.ts";
+import { toLocalPath } from "./render-job.ts";
+import { createSiblingReader, readLocalFile } from "./sibling-reader.ts";
+
+const mainName = /^(?:docker-)?compose\.ya?ml$/;
+
+/**
+ * Finds the compose projects that the built-in loader cannot read: those of several files, and those
+ * that use features such as profiles or `!override`. Plain files keep their positions and fixes.
+ */
+export function planComposeProjects(sources: readonly SourceText[]): RenderPlan {
+  const files = sources.filter(
+    ({ file, text }) =>
+      file !== "-" &&
+      /\.ya?ml$/.test(file) &&
+      /^(?:services|include):/m.test(text) &&
+      !/^apiVersion:/m.test(text),
+  );
+  const jobs: RenderJob[] = [];
+  const consumed = new Set<SourceText>();
+  for (const source of files.toSorted((a, b) => Number(isMain(b)) - Number(isMain(a)))) {
+    if (consumed.has(source)) continue;
+    const siblings = files.filter(
+      (other) => other !== source && dirname(other.file) === dirname(source.file),
+    );
+    const overrideFile = isMain(source)
+      ? source.file.replace(/\.ya?ml$/, ".override$&")
+      : undefined;
+    const project = listProjectFiles(source, siblings);
+    if (!project.some((item) => mayConcernLnd(item) || /^include:/m.test(item.text))) continue;
+    const override = siblings.find(({ file }) => file === overrideFile);
+    if (override !== undefined) consumed.add(override);
+    const references = project.flatMap(readReferences);
+    if (![...project, ...references].some(mayConcernLnd)) continue;
+    if (project.length === 1 && !needsTool(source)) continue;
+    const implicit =
+      project.length === 1 && overrideFile !== undefined ? (readLocalFile(overrideFile) ?? []) : [];
+    const loaded = [project, implicit].flat();
+    const args = [
+      ...loaded.map(({ file }) => `--file=${toLocalPath(file)}`),
+      ...selectProfiles(loaded),
+      "config",
+    ];
+    const own = source.isInFolder === true ? [source] : project;
+    for (const item of own) consumed.add(item);
+    jobs.push({
+      target: source.file,
+      inputs: [...references, ...loaded],
+      fallback: own,
+      adapt: (text) => withRelativePaths(text, dirname(source.file)),
+      isFallbackExplained: project.length === 1,
+      commands: [
+        ["docker", "compose", ...args],
+        ["docker-compose", ...args],
+      ],
+      obstacle: [...loaded, ...references].some(({ text }) =>
+        /^\s*(?:-|-? *(?:path|file):)\s*["']?(?:oci:\/\/|git@|\w+:\/\/\S+\.git\b)/m.test(text),
+      )
+        ? "it includes a remote file, and check never downloads anything"
+        : undefined,
+    });
+  }
+  return { jobs, consumed: [...consumed] };
+}
+
+const isMain = ({ file }: SourceText) => mainName.test(basename(file));
+
+/** Returns the files of the project that a file stands for, in the order in which compose merges them. */
+function listProjectFiles(
+  source: SourceText,
+  siblings: readonly SourceText[],
+): readonly SourceText[] {
+  if (source.isInFolder !== true) {
+    // Files that are named together are one project, unless each is complete by itself.
+    return [
+      source,
+      ...siblings.filter(
+        (other) =>
+          other.isInFolder !== true && (isMain(source) || isFragment(other)) && !isFragment(source),
+      ),
+    ];
+  }
+  const main = siblings.find(isMain);
+  return main !== undefined &&
+    !isMain(source) &&
+    isFragment(source) &&
+    /compose/.test(basename(source.file))
+    ? [main, source]
+    : [source];
+}
+
+/** Returns whether a file only makes sense on top of another one. */
+function isFragment(source: SourceText): boolean {
+  const [root] = yamlRoots(source);
+  const services = nodeAt(root, "services");
+  if (services?.kind !== "map" || nodeAt(root, "include") !== undefined) return false;
+  return services.entries.some(({ value }) => {
+    const dependsOn = nodeAt(value, "depends_on");
+    const names =
+      dependsOn?.kind === "map"
+        ? dependsOn.entries.map(({ key }) => key)
+        : itemsAt(dependsOn).map((item) => textAt(item) ?? "");
+    return (
+      ["image", "build", "extends"].every((key) => nodeAt(value, key) === undefined) ||
+      names.some((name) => nodeAt(services, name) === undefined)
+    );
+  });
+}
+
+function needsTool(source: SourceText): boolean {
+  try {
+    const { unjudged = [] } = readCompose(source, { readFile: createSiblingReader(source.file) });
+    return (
+      unjudged.some(isComposeNeeded) ||
+      (!mentionsLnd(source.text) && /^include:/m.test(source.text))
+    );
+  } catch (error) {
+    if (error instanceof SourceError) return false;
+    throw error;
+  }
+}
+
+/** Reads the files that a compose file includes or extends. */
+function readReferences(source: SourceText): readonly SourceText[] {
+  const paths = source.text.match(/[\w./-]+\.ya?ml\b/g) ?? [];
+  return [...new Set(paths)]
+    .slice(0, 50)
+    .flatMap((path) => readLocalFile(join(dirname(source.file), path)) ?? []);
+}
+
+/** If lnd only runs in profiles, selects the first of them. Otherwise the default services are checked. */
+function selectProfiles(files: readonly SourceText[]): readonly string[] {
+  const profiles = files.flatMap((file) => {
+    const services = nodeAt(yamlRoots(file)[0], "services");
+    const nodes = (services?.kind === "map" ? services.entries : []).filter(({ value }) =>
+      deploysLnd(`image: ${textAt(value, "image")}`),
+    );
+    return nodes.map(({ value }) => textAt(value, "profiles", 0));
+  });
+  return profiles.length === 0 || profiles.includes(undefined) ? [] : [`--profile=${profiles[0]}`];
+}
+
+/** Compose prints absolute paths, and only files of the project are read. */
+function withRelativePaths(text: string, folder: string): string {
+  return text.replace(/^(\s*(?:source|file): )(\/\S+)$/gm, (whole, key: string, path: string) => {
+    const local = relative(folder, path);
+    return local.startsWith("../../../") ? whole : key + toLocalPath(local);
+  });
+}

@@ -1,0 +1,97 @@
+import { existsSync } from "node:fs";
+import { basename, dirname, join } from "node:path";
+import { mentionsLnd } from "../../model/files/mentions-lnd.ts";
+import { deploysLnd } from "../../model/files/relevance.ts";
+import type { SourceText } from "../../model/files/source-text.ts";
+import { yamlRoots } from "../../model/files/yaml-document.ts";
+import type { YamlNode } from "../../model/files/yaml-node.ts";
+import type { RenderJob, RenderPlan } from "./render-job.ts";
+import { toLocalPath } from "./render-job.ts";
+import { readLocalFile } from "./sibling-reader.ts";
+
+const fileNames = ["kustomization.yaml", "kustomization.yml", "Kustomization"];
+/** The fields of a kustomization that only lists files. Those are checked directly, so that they can be fixed. */
+const listingFields = /^(?:apiVersion|kind|metadata|resources|bases)$/;
+const maxFiles = 2000;
+
+/** A kustomization with everything that it refers to. */
+interface Tree {
+  readonly files: Map<string, SourceText>;
+  /** Whether it changes or generates objects. */
+  transforms: boolean;
+  remote?: string;
+}
+
+/** Finds the kustomizations that deploy lnd and that no other one builds on. */
+export function planKustomizations(sources: readonly SourceText[]): RenderPlan {
+  const trees = sources
+    .filter(
+      ({ file, text }) => fileNames.includes(basename(file)) && !/^kind:\s*Component\b/m.test(text),
+    )
+    .map((source) => ({ source, tree: collect(source, { files: new Map(), transforms: false }) }));
+  const roots = trees.filter(({ source, tree }) => {
+    const isBase = trees.some(
+      (other) =>
+        other.tree !== tree &&
+        other.tree.files.has(join(source.file)) &&
+        !tree.files.has(join(other.source.file)),
+    );
+    const isNamed = source.isInFolder !== true;
+    return (
+      !isBase &&
+      (tree.transforms || isNamed) &&
+      [...tree.files.values()].some(
+        ({ text }) => deploysLnd(text) || (isNamed && mentionsLnd(text)),
+      )
+    );
+  });
+  const jobs = roots.map(({ source, tree }): RenderJob => {
+    const folder = toLocalPath(dirname(source.file));
+    return {
+      target: source.file,
+      inputs: [...tree.files.values()],
+      fallback: sources.filter(({ file }) => tree.files.has(join(file))),
+      commands: [
+        ["kustomize", "build", folder],
+        ["kubectl", "kustomize", folder],
+      ],
+      obstacle:
+        tree.remote &&
+        `it refers to ${tree.remote}, which is not on this machine, and check never downloads anything`,
+    };
+  });
+  return { jobs, consumed: jobs.flatMap(({ fallback }) => fallback) };
+}
+
+function collect(source: SourceText, tree: Tree): Tree {
+  tree.files.set(join(source.file), source);
+  const [root] = yamlRoots(source);
+  for (const { key, value } of root?.kind === "map" ? root.entries : []) {
+    tree.transforms ||= !listingFields.test(key);
+    for (const text of listStrings(value)) {
+      // A generator's file is written as PATH or as KEY=PATH.
+      const path = join(dirname(source.file), text.replace(/^[^=/]*=/, ""));
+      const isResource = /^(?:resources|bases|components)$/.test(key);
+      if (
+        !existsSync(path) &&
+        (isResource || (/^https?:\/\//.test(text) && !/annotations|labels/i.test(key)))
+      )
+        tree.remote ??= text;
+      const nested = fileNames.map((name) => join(path, name)).find((file) => existsSync(file));
+      const file =
+        tree.files.has(nested ?? path) || tree.files.size >= maxFiles
+          ? undefined
+          : readLocalFile(nested ?? path);
+      if (file !== undefined && nested !== undefined) collect(file, tree);
+      else if (file !== undefined) tree.files.set(path, file);
+    }
+  }
+  return tree;
+}
+
+function listStrings(node: YamlNode): readonly string[] {
+  if (node.kind === "scalar") return /^[^\n\0]{1,500}$/.test(node.text) ? [node.text] : [];
+  return (node.kind === "list" ? node.items : node.entries.map(({ value }) => value)).flatMap(
+    listStrings,
+  );
+}

@@ -1,0 +1,123 @@
+import { resolve } from "node:path";
+import type { SourceText } from "../../model/files/source-text.ts";
+import { Redactor } from "../../model/secrets/redactor.ts";
+import { quoteForShell } from "../../report/conclusion.ts";
+import type { CheckSettings } from "../check-settings.ts";
+import { planCharts } from "./plan-charts.ts";
+import { planComposeProjects } from "./plan-compose.ts";
+import { planKustomizations } from "./plan-kustomizations.ts";
+import type { HelmOptions, RenderJob } from "./render-job.ts";
+import type { Argv } from "./run-tool.ts";
+import { isInstalled, runTool } from "./run-tool.ts";
+/** Options for `renderSources`. */
+export interface RenderOptions
+  extends Pick<CheckSettings, "isLintOnly" | "signal" | "onRun" | "kind"> {
+  readonly helm?: HelmOptions | undefined;
+}
+
+/** A path that could not be loaded, and what to do about it. */
+export interface LoadFailure {
+  readonly target: string;
+  readonly message: string;
+}
+
+/** The files to check. */
+export interface LoadedSources {
+  readonly sources: readonly SourceText[];
+  /** The files that belong to a chart or another project, and are not checked by themselves. */
+  readonly skipped: readonly string[];
+  readonly failures: readonly LoadFailure[];
+}
+
+/** Replaces the files of charts, kustomizations and compose projects with the output of their own tools. */
+export async function renderSources(
+  files: readonly SourceText[],
+  options: RenderOptions,
+): Promise<LoadedSources> {
+  const { helm = {}, kind } = options;
+  if (kind !== undefined) return { sources: files, skipped: [], failures: [] };
+  let remaining = files;
+  const jobs: RenderJob[] = [];
+  const valuesFiles = new Set(helm.values?.map((file) => resolve(file)));
+  for (const plan of [
+    (items: typeof files) => planCharts(items, helm),
+    planKustomizations,
+    planComposeProjects,
+  ]) {
+    const result = plan(remaining);
+    const consumed = new Set(result.consumed);
+    jobs.push(...result.jobs);
+    remaining = remaining.filter(
+      (source) => !consumed.has(source) && !valuesFiles.has(resolve(source.file)),
+    );
+  }
+  const sources = new Set(remaining);
+  const failures: LoadFailure[] = [];
+  if (
+    (helm.values?.length || helm.set?.length) &&
+    !jobs.some(({ commands }) => commands[0][0] === "helm")
+  ) {
+    failures.push({
+      target: "--values and --set",
+      message: "there is no Helm chart for lnd to apply them to: pass the chart's folder",
+    });
+  }
+  for (const job of jobs) {
+    const result = await render(job, options);
+    if ("text" in result) {
+      sources.add({
+        file: job.target,
+        text: job.adapt?.(result.text) ?? result.text,
+        renderedFrom: job.inputs,
+        isInFolder: job.fallback[0]?.isInFolder ?? true,
+      });
+      continue;
+    }
+    for (const source of job.fallback) sources.add(source);
+    if (result.hasRun || job.isFallbackExplained !== true)
+      failures.push({ target: job.target, message: result.error });
+  }
+  const used = new Set([
+    ...[...sources].map(({ file }) => file),
+    ...jobs.flatMap(({ inputs }) => inputs.map(({ file }) => file)),
+  ]);
+  return {
+    sources: [...sources],
+    skipped: files.map(({ file }) => file).filter((file) => !used.has(file)),
+    failures,
+  };
+}
+
+async function render(
+  { commands, obstacle, inputs }: RenderJob,
+  { isLintOnly, signal, onRun }: RenderOptions,
+) {
+  const redactor = new Redactor();
+  const describe = (argv: Argv) => redactor.redact(argv.map(quoteForShell).join(" "));
+  const byHand = `run ${describe(commands[0])} | leaderlab check -`;
+  if (obstacle !== undefined) return { error: `${obstacle}: ${byHand}`, hasRun: true };
+  const tool = commands[0].slice(0, commands[0][0] === "docker" ? 2 : 1).join(" ");
+  if (isLintOnly === true)
+    return {
+      error: `it needs ${tool}, and --lint-only runs nothing: leave that flag out, or ${byHand}`,
+      hasRun: false,
+    };
+  for (const argv of commands) {
+    if (!isInstalled(argv[0])) continue;
+    // Docker may be installed without its compose plugin.
+    if (
+      argv[0] === "docker" &&
+      "error" in (await runTool(["docker", "compose", "version"], signal))
+    )
+      continue;
+    onRun?.([describe(argv)]);
+    const result = await runTool(argv, signal);
+    if ("text" in result) return result;
+    for (const input of inputs) redactor.learn(input);
+    return { error: `${describe(argv)} failed: ${redactor.redact(result.error)}`, hasRun: true };
+  }
+  return {
+    error: `it needs ${tool}, which is not installed: install it, or ${byHand}`,
+    hasRun: false,
+  };
+}

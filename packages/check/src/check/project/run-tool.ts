@@ -1,0 +1,85 @@
+import { execFile } from "node:child_process";
+import { accessSync, constants } from "node:fs";
+import { devNull } from "node:os";
+import { delimiter, join } from "node:path";
+import { maxSourceBytes, tooLarge } from "../../model/files/source-limit.ts";
+
+/** A program and its arguments. */
+export type Argv = readonly [string, ...string[]];
+
+/** The output of a tool, or the reason why there is none. */
+export type ToolResult = { readonly text: string } | { readonly error: string };
+
+const timeoutMs = 60_000;
+/** Nothing can listen on port 0, so a download through this proxy fails at once. */
+const noProxy = "http://127.0.0.1:0";
+
+/**
+ * The tools see no cluster, no daemon, no credentials and no plugins of helm. They do not inherit
+ * the user's variables either, so that a check gives the same result in every shell.
+ */
+function createEnv(): NodeJS.ProcessEnv {
+  const inherited = [
+    "PATH",
+    "HOME",
+    "USERPROFILE",
+    "SYSTEMROOT",
+    "ProgramFiles",
+    "ProgramData",
+    "TMPDIR",
+    "DOCKER_CONFIG",
+  ];
+  return {
+    ...Object.fromEntries(inherited.map((name) => [name, process.env[name]])),
+    HTTP_PROXY: noProxy,
+    HTTPS_PROXY: noProxy,
+    GIT_ALLOW_PROTOCOL: "none",
+    KUBECONFIG: devNull,
+    HELM_NO_PLUGINS: "1",
+    DOCKER_HOST: `unix://${devNull}`,
+    COMPOSE_EXPERIMENTAL_GIT_REMOTE: "false",
+    COMPOSE_EXPERIMENTAL_OCI_REMOTE: "false",
+  };
+}
+
+/** Returns whether a program is on the PATH. */
+export function isInstalled(program: string): boolean {
+  const name = process.platform === "win32" ? `${program}.exe` : program;
+  return (process.env["PATH"] ?? "").split(delimiter).some((folder) => {
+    try {
+      accessSync(join(folder, name), constants.X_OK);
+      return folder !== "";
+    } catch {
+      return false;
+    }
+  });
+}
+
+/** Runs helm, kustomize or compose without a shell. Rejects only with the signal's reason. */
+export async function runTool([program, ...args]: Argv, signal?: AbortSignal): Promise<ToolResult> {
+  const options = {
+    env: createEnv(),
+    timeout: timeoutMs,
+    killSignal: "SIGKILL",
+    maxBuffer: maxSourceBytes,
+    signal,
+  } as const;
+  const result = await new Promise<ToolResult>((resolve) => {
+    const child = execFile(program, args, options, (error, stdout, stderr) => {
+      const lines = stderr
+        .split("\n")
+        .filter(
+          (line) => line.trim() !== "" && !/level=warning|^# Warning|^Use --debug/.test(line),
+        );
+      if (error === null) resolve({ text: stdout });
+      else if (error.code === "ERR_CHILD_PROCESS_STDIO_MAXBUFFER")
+        resolve({ error: tooLarge("its output") });
+      else if (error.killed === true)
+        resolve({ error: `it did not finish within ${timeoutMs / 1000} s` });
+      else resolve({ error: lines.join(" ").slice(0, 300) || `exit code ${error.code}` });
+    });
+    child.stdin?.end();
+  });
+  signal?.throwIfAborted();
+  return result;
+}

@@ -1,0 +1,127 @@
+import type { CheckReport } from "../../model/check-report.ts";
+import type { SourceText } from "../../model/files/source-text.ts";
+import type { Position } from "../../model/finding.ts";
+import { formatPosition } from "../../model/format.ts";
+
+/**
+ * Points a report about the output of helm, kustomize or compose at the files that the output was
+ * made from. Edits are dropped, because they apply to the output only.
+ */
+export function tracePositions(report: CheckReport, rendered: SourceText): CheckReport {
+  const lines = rendered.text.split("\n");
+  const trace = (position: Position) =>
+    position.file === rendered.file
+      ? traceLine(lines, position.line - 1, rendered.renderedFrom ?? [])
+      : position;
+  const relocate = <Part extends { readonly position?: Position }>({ position, ...part }: Part) => {
+    const traced = position && trace(position);
+    return { ...part, ...(traced && { position: traced }) };
+  };
+  const prefix = `${rendered.file}:`;
+  return {
+    ...report,
+    probes: report.probes.map(relocate),
+    findings: report.findings.map(({ edits: _edits, ...finding }) => relocate(finding)),
+    notices: report.notices.map(relocate),
+    problems: report.problems.map((problem) => {
+      const [, line, message] =
+        (problem.startsWith(prefix) && /^(\d+):\d+: (.*)$/s.exec(problem.slice(prefix.length))) ||
+        [];
+      if (message === undefined) return problem;
+      const position = traceLine(lines, Number(line) - 1, rendered.renderedFrom ?? []);
+      return position === undefined ? message : `${formatPosition(position)}: ${message}`;
+    }),
+  };
+}
+
+const indentOf = (line: string) => line.search(/[^\s-]|-\S|$/);
+const contentOf = (line: string) => line.slice(indentOf(line)).trim().replace(/["']/g, "");
+const keyOf = (line: string) => /^([\w.-]+):(?:\s|$)/.exec(contentOf(line))?.[1];
+const isStructure = (line: string) => !/^\s*(?:#|\{\{|$)/.test(line);
+
+/**
+ * Finds the line of the inputs that corresponds to a line of the output. Templates are not valid YAML,
+ * so this follows the line's parent keys by indentation, and picks the input that matches most of them.
+ */
+function traceLine(
+  lines: readonly string[],
+  index: number,
+  inputs: readonly SourceText[],
+): Position | undefined {
+  const start = lines.findLastIndex((line, at) => at <= index && line.startsWith("---")) + 1;
+  const end = lines.findIndex((line, at) => at > index && line.startsWith("---"));
+  const document = lines.slice(start, end < 0 ? undefined : end);
+  const template = document.map((line) => /^# Source: [^/]+\/(.+)$/.exec(line)?.[1]).find(Boolean);
+  const kind = document.find((line) => line.startsWith("kind: "));
+  const chain: string[] = [];
+  for (const line of lines.slice(start, index + 1).reverse()) {
+    if (isStructure(line) && (chain.length === 0 || indentOf(line) < indentOf(chain[0] ?? "")))
+      chain.unshift(line);
+  }
+  const candidates = inputs.filter(({ file, text }) =>
+    template === undefined
+      ? kind === undefined || text.includes(kind)
+      : `/${file}`.endsWith(`/${template}`),
+  );
+  const matches = candidates.map(({ file, text }) => ({
+    file,
+    ...follow(text.split("\n"), chain, 0, text.split("\n").length),
+  }));
+  // An overlay comes before its base, and a compose override after its file, so exact matches decide.
+  const [best] = matches.toSorted((a, b) => b.score - a.score);
+  if (best === undefined) return undefined;
+  const { file, at, line } = best;
+  return {
+    file,
+    line: at + 1,
+    column: indentOf(line) + 1,
+    endLine: at + 1,
+    endColumn: line.trimEnd().length + 1,
+  };
+}
+
+interface Match {
+  readonly score: number;
+  readonly at: number;
+  readonly line: string;
+}
+
+const maxBranches = 4;
+
+/** Follows a chain of nested lines through a range of a file. An equal line scores more than an equal key. */
+function follow(
+  lines: readonly string[],
+  chain: readonly string[],
+  from: number,
+  to: number,
+): Match {
+  const [wanted, ...rest] = chain;
+  let best: Match = {
+    score: 0,
+    at: Math.max(0, from - 1),
+    line: lines[Math.max(0, from - 1)] ?? "",
+  };
+  if (wanted === undefined) return best;
+  const found = lines.slice(from, to).flatMap((line, offset) => {
+    const isEqual =
+      contentOf(line) === contentOf(wanted) ||
+      (rest.length === 0 && contentOf(wanted).length > 8 && line.includes(contentOf(wanted)));
+    const score = isEqual
+      ? 2
+      : keyOf(wanted) !== undefined && keyOf(line) === keyOf(wanted)
+        ? 1
+        : 0;
+    return score === 0 ? [] : [{ at: from + offset, line, score }];
+  });
+  const likeliest = found.toSorted(
+    (a, b) => b.score - a.score || indentOf(a.line) - indentOf(b.line),
+  );
+  for (const { at, line, score } of likeliest.slice(0, chain.length > 12 ? 1 : maxBranches)) {
+    const next = lines.findIndex(
+      (other, index) => index > at && isStructure(other) && indentOf(other) <= indentOf(line),
+    );
+    const inner = follow(lines, rest, at + 1, next < 0 ? to : Math.min(next, to));
+    if (score + inner.score > best.score) best = { ...inner, score: score + inner.score };
+  }
+  return best;
+}

@@ -1,0 +1,100 @@
+import { checkOptions, type OptionTable } from "@leaderlab/options";
+import { validateSettings } from "../check/check-settings.ts";
+import type { CheckPathsOptions } from "../check/project/check-paths.ts";
+import { checkPaths } from "../check/project/check-paths.ts";
+import type { CheckReport, SurvivalAnswer } from "../model/check-report.ts";
+import { overallOutcome } from "../report/conclusion.ts";
+import { casesOf } from "../report/report-case.ts";
+import type { Contract } from "./contract.ts";
+import { ContractError, inconclusive } from "./contract.ts";
+
+/** The path of a manifest, a folder of them or a chart. It is checked once per object, and all cases share the result. */
+export interface ManifestSubject {
+  readonly path: string;
+}
+
+/** Options for `manifestContract`. */
+export interface ManifestContractOptions
+  extends Pick<CheckPathsOptions, "contract" | "kubernetes" | "asCluster" | "helm" | "signal"> {
+  /** What the cluster must survive. Pass an empty list for a single node. Default: a failover, a rollout and a drain. */
+  readonly survives?: readonly SurvivalAnswer["question"][];
+}
+
+const questions = ["failover", "rollout", "drain"] as const;
+
+/**
+ * Returns the contract for a deployment: it passes `leaderlab check`, and its cluster survives a
+ * failover, a rollout and a drain. Probes run in the virtual shell.
+ *
+ * @example
+ * const manifest = { path: "deploy/lnd.yaml" };
+ * for (const { name, run } of manifestContract().cases) test(name, () => run(manifest));
+ */
+export function manifestContract(options: ManifestContractOptions = {}): Contract<ManifestSubject> {
+  checkOptions("manifestContract", options, manifestContractTable);
+  validateSettings(options);
+  const { survives = questions, ...settings } = options;
+  const results = new WeakMap<ManifestSubject, Promise<readonly CheckReport[]>>();
+  const getReports = (subject: ManifestSubject) => {
+    const reports =
+      results.get(subject) ?? checkPaths([subject.path], { ...settings, hasNoFixes: true });
+    results.set(subject, reports);
+    return reports;
+  };
+  return {
+    name: `a deployment of lnd, contract "${settings.contract ?? "serving"}"`,
+    cases: [
+      {
+        id: "rules",
+        name: "it breaks no rule, and its probes are right in every state",
+        run: async (subject) => assertHolds(await getReports(subject)),
+      },
+      ...survives.map((question) => ({
+        id: `survives/${question}`,
+        name: `it survives a ${question}`,
+        run: async (subject: ManifestSubject) =>
+          assertSurvives(await getReports(subject), question),
+      })),
+    ],
+  };
+}
+
+function assertHolds(reports: readonly CheckReport[]): void {
+  const failed = reports.flatMap(casesOf).filter(({ outcome }) => outcome === "failed");
+  if (failed.length > 0)
+    throw new ContractError(failed.map(({ name, message }) => `${name}: ${message}`).join("\n"));
+  if (overallOutcome(reports) !== "holds")
+    throw explainInconclusive(reports, "it has no lnd probe, proxy or configuration");
+}
+
+function assertSurvives(
+  reports: readonly CheckReport[],
+  question: SurvivalAnswer["question"],
+): void {
+  const answers = reports
+    .flatMap(({ survivals = [] }) => survivals)
+    .flatMap((item) => item.answers)
+    .filter((item) => item.question === question);
+  const failed = answers.filter(({ holds }) => !holds);
+  if (failed.length > 0) throw new ContractError(failed.map(({ detail }) => detail).join("\n"));
+  if (answers.length === 0 || reports.some(({ problems }) => problems.length > 0)) {
+    throw explainInconclusive(
+      reports,
+      `no ${question} was simulated: that needs Kubernetes workloads with leader election, or asCluster`,
+    );
+  }
+}
+
+function explainInconclusive(reports: readonly CheckReport[], fallback: string): ContractError {
+  return inconclusive(reports.flatMap(({ problems }) => problems).join("; ") || fallback);
+}
+
+/** The accepted option names, for rejecting typos. */
+const manifestContractTable: OptionTable<ManifestContractOptions> = {
+  contract: true,
+  kubernetes: true,
+  asCluster: true,
+  helm: { values: true, set: true },
+  signal: true,
+  survives: true,
+};

@@ -1,0 +1,35 @@
+import { lndClients } from "../../../harness/scripts/programs/lnd-clients.ts";
+import { spanWord } from "../../../model/format.ts";
+import type { ProbeRule } from "./probe-rule.ts";
+import { livenessAdvice } from "./probe-rule.ts";
+
+/** PROBE023: a restart neither unlocks a wallet nor finishes a migration. */
+export const restartsLockedNode: ProbeRule<"PROBE023"> = {
+  id: "PROBE023",
+  family: "probe",
+  severity: "warning",
+  title: "a liveness probe that restarts a single node before it serves",
+  reason:
+    "A node does not serve while it migrates its database or waits for its wallet password. A liveness probe that fails then restarts it, and the node begins again, locked.",
+  advice: livenessAdvice,
+  example: {
+    wrong: "livenessProbe: lncli getinfo",
+    right: "livenessProbe: lncli state >/dev/null",
+  },
+  *check(probe) {
+    if (
+      !probe.isSingleNode ||
+      probe.role !== "liveness" ||
+      probe.verdict("SERVER_ACTIVE") !== "yes"
+    )
+      return;
+    if (probe.verdict("LOCKED") !== "no" && probe.verdict("migrating") !== "no") return;
+    const { failureThreshold, periodMs, initialDelayMs } = probe.parsed.probe.timings;
+    const activity =
+      probe.verdict("LOCKED") === "no" ? "waits for its wallet password" : "migrates its database";
+    yield {
+      message: `it restarts a node that ${activity} for more than ${spanWord(initialDelayMs + failureThreshold * periodMs)}`,
+      position: probe.positionOf(probe.commands.find(({ name }) => lndClients.has(name))),
+    };
+  },
+};

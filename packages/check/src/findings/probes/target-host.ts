@@ -1,0 +1,45 @@
+import { internalPrograms } from "../../harness/scripts/adapt-script.ts";
+import type { ProgramRun } from "../../harness/scripts/machine.ts";
+import { lndClients } from "../../harness/scripts/programs/lnd-clients.ts";
+import { innerCommand } from "../../harness/scripts/programs/wrappers.ts";
+
+/** Returns whether a host name refers to the machine or pod that uses it. */
+export const isLocalHost = (host: string) =>
+  /^(?:localhost|127\.[\d.]+|0\.0\.0\.0|\[?::1?\]?|)$/.test(host);
+
+/** Returns whether a script's file name says that it is a health check. */
+export const hasProbeName = (file: string) =>
+  /health|probe|read(?:y|iness)|live|check|startup|wait|(?:^|[-_])is[-_]/i.test(
+    file.replace(/^.*\//, ""),
+  );
+
+/**
+ * Returns the host at which a program looked for lnd, or undefined if it queried something else. For
+ * `docker exec` and `kubectl exec`, that is the command up to the container.
+ */
+export function findTargetHost(
+  { name, args }: ProgramRun,
+  env?: ReadonlyMap<string, string>,
+): string | undefined {
+  if (/^(?:docker|podman|docker-compose|kubectl|oc)$/.test(name)) {
+    const inner = innerCommand(name, args);
+    const isLndClient = inner?.some((word) => /lncli|\/v1\/|\b10009\b/.test(word ?? "")) === true;
+    return isLndClient ? [name, ...args.slice(0, -inner.length)].join(" ") : undefined;
+  }
+  const text = args.join(" ");
+  if (name === "lncli" || (name === "lndinit" && args.includes("wait-ready"))) {
+    const address =
+      /-rpcserver[= ](\S+)/.exec(text)?.[1] ?? env?.get("LNCLI_RPCSERVER") ?? "localhost";
+    return address.replace(/:\d+$/, "");
+  }
+  if (/^(?:pidof|pgrep)$/.test(name)) return "localhost";
+  const isClient =
+    lndClients.has(name) ||
+    name === internalPrograms.connect ||
+    /^(?:telnet|wait-|dockerize)/.test(name);
+  const [, host] =
+    /([\w.-]+)[:/ ](?:1\d0[01]\d|80[89]\d|9735)\b/.exec(text) ??
+    /\/\/([\w.-]+)\S*\/v1\//.exec(text) ??
+    [];
+  return isClient ? host : undefined;
+}

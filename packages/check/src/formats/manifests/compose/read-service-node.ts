@@ -1,0 +1,80 @@
+import type { DeclaredNode } from "../../../model/deployment/declared-node.ts";
+import { flagEntries } from "../../../model/deployment/flag-entries.ts";
+import type { NodeProcesses, ProcessSpec } from "../../../model/deployment/launch.ts";
+import { isOfficialImage, withImageEntrypoint } from "../../../model/deployment/lnd-image.ts";
+import { createEntry } from "../../../model/deployment/lnd-settings.ts";
+import type { YamlNode } from "../../../model/files/yaml-node.ts";
+import { nodeAt, textAt } from "../../../model/files/yaml-node.ts";
+import { findUnmodelledKeys } from "./compose-keys.ts";
+import type { ComposeInterpolator } from "./compose-texts.ts";
+import { readVariables } from "./service-facts.ts";
+
+/** The parts of a service that `readService` has already read. */
+interface ServiceParts {
+  readonly interpolator: ComposeInterpolator;
+  readonly mounts: Pick<ProcessSpec, "volumes" | "paths" | "readFile">;
+  /** Its `entrypoint` and `command`. */
+  readonly argv: readonly string[];
+}
+
+/** Reads the flags that an lnd service spells out, and how Docker starts it. */
+export function readServiceNode(
+  subject: string,
+  node: YamlNode,
+  { interpolator, mounts, argv: words }: ServiceParts,
+): DeclaredNode {
+  const scalars = ["entrypoint", "command"].flatMap((field) => {
+    const value = nodeAt(node, field);
+    return (value?.kind === "list" ? value.items : [value]).filter(
+      (item) => item?.kind === "scalar",
+    );
+  });
+  const scripts = scalars.map((word) => interpolator.script(word).text);
+  const image = interpolator.at(node, "image");
+  const { argv, isPartial } = withImageEntrypoint(
+    image,
+    words,
+    nodeAt(node, "entrypoint") !== undefined,
+  );
+  const hostname = interpolator.at(node, "hostname");
+  const position = nodeAt(node, "hostname")?.position ?? node.position;
+  const variables = [...readVariables(node, interpolator)];
+  const hasUnresolved = scalars.some(({ text }) => /\$[\w{]/.test(text.replaceAll("$$", "")));
+  const hasUnknownEnv =
+    hasUnresolved || !isOfficialImage(image) || nodeAt(node, "env_file") !== undefined;
+  const processes = (ordinal: number): NodeProcesses => {
+    // Swarm fills in templates such as {{.Task.Slot}} for each replica.
+    const fill = (text: string) =>
+      text.replace(/\{\{\s*\.(?:Task|Node)\.\w+\s*\}\}/g, String(ordinal + 1));
+    const ownName = `${subject.replace("service ", "")}-${ordinal + 1}`;
+    const env = new Map([
+      ["HOSTNAME", fill(hostname ?? ownName)],
+      ...variables.map(([name, { value }]) => [name, fill(value)] as const),
+    ]);
+    return { main: { argv: argv.map(fill), env, hasUnknownEnv, ...mounts } };
+  };
+  const isConfigured = ["command", "entrypoint", "environment", "env_file", "volumes"].some(
+    (field) => nodeAt(node, field) !== undefined,
+  );
+  return {
+    subject,
+    entries: flagEntries(scripts),
+    nodes:
+      Number(interpolator.at(node, "deploy", "replicas") ?? interpolator.at(node, "scale") ?? 1) ||
+      1,
+    hasOwnHostname: textAt(node, "network_mode") !== "host",
+    launch: {
+      position: scalars[0]?.position ?? node.position,
+      image,
+      isPartial,
+      looksStandalone: isConfigured,
+      hostname:
+        hostname === undefined || hostname.includes("{{")
+          ? undefined
+          : createEntry("cluster.id", hostname, position),
+      scripts,
+      unmodelled: findUnmodelledKeys(node),
+      processes,
+    },
+  };
+}

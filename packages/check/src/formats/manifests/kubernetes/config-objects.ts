@@ -1,0 +1,83 @@
+import type { MountedFile } from "../../../model/deployment/launch.ts";
+import { unknownValue } from "../../../model/deployment/launch.ts";
+import { SourcePositions } from "../../../model/files/source-positions.ts";
+import type { SourceText } from "../../../model/files/source-text.ts";
+import { yamlRoots } from "../../../model/files/yaml-document.ts";
+import type { YamlNode } from "../../../model/files/yaml-node.ts";
+import { itemsAt, nodeAt, textAt } from "../../../model/files/yaml-node.ts";
+import { ScriptText, scriptFromScalar } from "../../../model/scripts/script-text.ts";
+import { decodeBase64Text } from "../../../model/secrets/base64.ts";
+
+/** The keys of a ConfigMap or Secret, with their decoded values. */
+export type ConfigData = ReadonlyMap<string, MountedFile>;
+
+/** Looks up a ConfigMap or Secret. Returns undefined if it is in none of the checked files. */
+export type FindConfig = (kind: "ConfigMap" | "Secret", name: string) => ConfigData | undefined;
+
+/**
+ * Returns the lookup for a pod in `source`. If several files define an object, as they do for
+ * different environments, the one nearest to `source` wins.
+ */
+export function createConfigLookup(
+  source: SourceText,
+  others: readonly SourceText[],
+  namespace: string | undefined,
+): FindConfig {
+  const cache = new Map<string, ConfigData | undefined>();
+  const find: FindConfig = (kind, name) => {
+    const candidates = others.filter(
+      ({ file, text }) => file !== source.file && text.includes(name),
+    );
+    const nearest = candidates.toSorted(
+      (a, b) => countSharedFolders(b, source) - countSharedFolders(a, source),
+    );
+    for (const file of [source, ...nearest]) {
+      const root = yamlRoots(file)
+        .flatMap(flattenList)
+        .find(
+          (item) =>
+            textAt(item, "kind") === kind &&
+            textAt(item, "metadata", "name") === name &&
+            (namespace === undefined ||
+              (textAt(item, "metadata", "namespace") ?? namespace) === namespace),
+        );
+      if (root !== undefined) return readData(file, root, kind === "Secret");
+    }
+    return undefined;
+  };
+  return (kind, name) => {
+    const key = `${kind} ${name}`;
+    if (!cache.has(key)) cache.set(key, find(kind, name));
+    return cache.get(key);
+  };
+}
+
+function countSharedFolders(a: SourceText, b: SourceText): number {
+  const folders = b.file.split("/");
+  return a.file.split("/").findIndex((name, index) => name !== folders[index]);
+}
+
+/** Returns the items of a List, or else the object itself. */
+export function flattenList(root: YamlNode): readonly YamlNode[] {
+  const isList = (textAt(root, "kind") ?? "").endsWith("List");
+  return isList ? itemsAt(root, "items").flatMap(flattenList) : [root];
+}
+
+function readData(source: SourceText, root: YamlNode, isSecret: boolean): ConfigData {
+  const positions = new SourcePositions(source);
+  const data = new Map<string, MountedFile>();
+  // `stringData` overrides a key of `data`.
+  for (const field of ["binaryData", "data", "stringData"]) {
+    const map = nodeAt(root, field);
+    const isEncoded = field === "binaryData" || (isSecret && field === "data");
+    for (const { key, value } of map?.kind === "map" ? map.entries : []) {
+      if (value.kind !== "scalar") continue;
+      const whole = { offsets: undefined, whole: value.range, encode: () => undefined };
+      const text = isEncoded
+        ? new ScriptText(decodeBase64Text(value.text) ?? unknownValue(key), positions, whole)
+        : scriptFromScalar(source, positions, value);
+      data.set(key, { text, isSecret: isSecret || isEncoded });
+    }
+  }
+  return data;
+}

@@ -1,0 +1,118 @@
+import type { MountedFile, ProcessSpec, Volume } from "../../../model/deployment/launch.ts";
+import { unknownValue } from "../../../model/deployment/launch.ts";
+import type { YamlNode } from "../../../model/files/yaml-node.ts";
+import { itemsAt, nodeAt, textAt } from "../../../model/files/yaml-node.ts";
+import type { FindConfig } from "./config-objects.ts";
+
+/** What a container's environment and files depend on. */
+export interface PodEnvironment {
+  readonly podSpec: YamlNode | undefined;
+  readonly findConfig: FindConfig;
+  /** The replica, if the values that differ between pods are needed. */
+  readonly pod?: { readonly name: string; readonly ordinal: number };
+}
+
+/**
+ * Resolves a container's `envFrom` and `env`. A value that is not in the checked files becomes a
+ * placeholder if `pod` is given, and is left out otherwise.
+ */
+export function resolveEnv(
+  container: YamlNode,
+  context: PodEnvironment,
+): Pick<ProcessSpec, "env" | "hasUnknownEnv"> {
+  const env = new Map<string, string>();
+  let hasUnknownEnv = false;
+  for (const item of itemsAt(container, "envFrom")) {
+    const secret = textAt(item, "secretRef", "name");
+    const data = context.findConfig(
+      secret === undefined ? "ConfigMap" : "Secret",
+      secret ?? textAt(item, "configMapRef", "name") ?? "",
+    );
+    hasUnknownEnv ||= data === undefined;
+    for (const [key, { text }] of data ?? [])
+      env.set(`${textAt(item, "prefix") ?? ""}${key}`, text.text);
+  }
+  for (const item of itemsAt(container, "env")) {
+    const name = textAt(item, "name") ?? "";
+    const from = nodeAt(item, "valueFrom");
+    const value =
+      from === undefined
+        ? expandReferences(textAt(item, "value") ?? "", env)
+        : (readReference(from, context) ?? (context.pod && unknownValue(name)));
+    if (value !== undefined) env.set(name, value);
+  }
+  return { env, hasUnknownEnv };
+}
+
+/** Implements the kubelet's expansion: `$(NAME)` becomes the variable's value if it is defined, and `$$` becomes `$`. */
+export function expandReferences(text: string, env: ReadonlyMap<string, string>): string {
+  return text.replace(
+    /\$(?:(\$)|\(([-.\w]+)\))/g,
+    (whole, dollar?: string, name = "") => dollar ?? env.get(name) ?? whole,
+  );
+}
+
+function readReference(from: YamlNode, { findConfig, pod }: PodEnvironment): string | undefined {
+  const field = textAt(from, "fieldRef", "fieldPath");
+  if (field !== undefined) {
+    if (pod === undefined) return undefined;
+    if (/^status\.(?:pod|host)IP/.test(field)) return `10.0.0.${pod.ordinal + 1}`;
+    if (field.includes("pod-index")) return String(pod.ordinal);
+    return /^metadata\.(?:name|uid)$|pod-name|^spec\.nodeName$/.test(field) ? pod.name : undefined;
+  }
+  const secret = nodeAt(from, "secretKeyRef");
+  const reference = secret ?? nodeAt(from, "configMapKeyRef");
+  const data = findConfig(
+    secret === undefined ? "ConfigMap" : "Secret",
+    textAt(reference, "name") ?? "",
+  );
+  return data?.get(textAt(reference, "key") ?? "")?.text.text;
+}
+
+/** Resolves a container's `volumeMounts` to the files that it sees. */
+export function resolveMounts(
+  container: YamlNode,
+  context: PodEnvironment,
+): Pick<ProcessSpec, "volumes" | "paths" | "readFile"> {
+  const files = new Map<string, MountedFile>();
+  const volumes = itemsAt(container, "volumeMounts").map((mount): Volume => {
+    const name = textAt(mount, "name") ?? "";
+    const path = (textAt(mount, "mountPath") ?? "").replace(/\/+$/, "");
+    const subPath = textAt(mount, "subPath");
+    const volume = itemsAt(context.podSpec, "volumes").find(
+      (item) => textAt(item, "name") === name,
+    );
+    const sources = [volume, ...itemsAt(volume, "projected", "sources")].flatMap((item) =>
+      readVolumeSource(item, context.findConfig),
+    );
+    for (const [key, file] of sources.flatMap(({ data }) => [...(data ?? [])])) {
+      if (subPath === undefined) files.set(`${path}/${key}`, file);
+      else if (`${key}/`.startsWith(`${subPath}/`))
+        files.set(path + key.slice(subPath.length), file);
+    }
+    if (sources.length === 0) {
+      const id = subPath === undefined ? name : `${name}/${subPath}`;
+      return { path, id, isPersistent: nodeAt(volume, "emptyDir") === undefined };
+    }
+    const missing = sources.find(({ data }) => data === undefined);
+    const message = `${missing?.name} may hold lnd.conf, and is not among the checked files: pass its manifest too`;
+    return { path, ...(missing && { missing: { message, position: missing.position } }) };
+  });
+  return { volumes, paths: [...files.keys()], readFile: (path) => files.get(path) };
+}
+
+/** Reads the ConfigMap or Secret of a volume, with its keys renamed as `items` says. */
+function readVolumeSource(volume: YamlNode | undefined, findConfig: FindConfig) {
+  const secret = nodeAt(volume, "secret");
+  const node = secret ?? nodeAt(volume, "configMap");
+  if (node === undefined) return [];
+  const kind = secret === undefined ? "ConfigMap" : "Secret";
+  const name = textAt(node, "secretName") ?? textAt(node, "name") ?? "";
+  const all = findConfig(kind, name);
+  const items = itemsAt(node, "items").flatMap((item) => {
+    const file = all?.get(textAt(item, "key") ?? "");
+    return file === undefined ? [] : [[textAt(item, "path") ?? "", file] as const];
+  });
+  const data = all && (nodeAt(node, "items") === undefined ? all : new Map(items));
+  return [{ name: `${kind} ${name}`, position: node.position, data }];
+}

@@ -1,0 +1,86 @@
+import type { LndLaunch, ProcessSpec } from "../../../model/deployment/launch.ts";
+import { unknownValue } from "../../../model/deployment/launch.ts";
+import { isOfficialImage, withImageEntrypoint } from "../../../model/deployment/lnd-image.ts";
+import type { ConfEntry } from "../../../model/deployment/lnd-settings.ts";
+import { createEntry } from "../../../model/deployment/lnd-settings.ts";
+import type { YamlNode } from "../../../model/files/yaml-node.ts";
+import { itemsAt, nodeAt, textAt, toPlainValue } from "../../../model/files/yaml-node.ts";
+import type { ScriptText } from "../../../model/scripts/script-text.ts";
+import type { FindConfig } from "./config-objects.ts";
+import { expandReferences, resolveEnv, resolveMounts } from "./container-environment.ts";
+import { readContainerCommand, readImage } from "./container-facts.ts";
+import type { PodSource } from "./read-pods.ts";
+import { findUnmodelledFields } from "./unmodelled-fields.ts";
+
+/** Describes how the kubelet starts and stops an lnd container. */
+export function readLaunch(
+  pod: PodSource,
+  container: YamlNode,
+  scripts: readonly ScriptText[],
+  findConfig: FindConfig,
+): LndLaunch {
+  const { podSpec, owner } = pod;
+  const { image } = readImage(container);
+  const hasEntrypoint = itemsAt(container, "command").length > 0;
+  const hostname = sharedHostname(pod);
+  const createProcess = (node: YamlNode, ordinal: number): ProcessSpec => {
+    const name = `${textAt(owner, "metadata", "name") ?? "lnd"}-${ordinal}`;
+    const context = { podSpec, findConfig, pod: { name, ordinal } };
+    const { env, hasUnknownEnv } = resolveEnv(node, context);
+    const words = readContainerCommand(node).map(({ text }) => {
+      const expanded = expandReferences(text, env);
+      return hasUnknownEnv
+        ? expanded.replace(/\$\(([A-Z_]\w*)\)/g, (_whole, variable) => unknownValue(variable))
+        : expanded;
+    });
+    return {
+      argv: node === container ? withImageEntrypoint(image, words, hasEntrypoint).argv : words,
+      env: new Map([["HOSTNAME", hostname?.value ?? name], ...env]),
+      hasUnknownEnv: hasUnknownEnv === true || !isOfficialImage(readImage(node).image),
+      ...resolveMounts(node, context),
+    };
+  };
+  const initContainers = itemsAt(podSpec, "initContainers").filter(
+    (node) => textAt(node, "restartPolicy") !== "Always",
+  );
+  const isConfigured = ["command", "args", "volumeMounts", "env", "envFrom"].some(
+    (field) => itemsAt(container, field).length > 0,
+  );
+  return {
+    position: container.position,
+    image,
+    isPartial: withImageEntrypoint(image, [], hasEntrypoint).isPartial,
+    looksStandalone:
+      isConfigured && !/etcd|cluster\.id/i.test(JSON.stringify(toPlainValue(podSpec))),
+    hostname,
+    scope: textAt(owner, "metadata", "namespace"),
+    scripts,
+    preStop: readPreStop(container),
+    unmodelled: findUnmodelledFields(pod, container),
+    processes: (ordinal) => ({
+      init: initContainers.map((node) => createProcess(node, ordinal)),
+      main: createProcess(container, ordinal),
+    }),
+  };
+}
+
+/** Returns the hostname that all pods share. A StatefulSet ignores that field. */
+function sharedHostname({ kind, podSpec }: PodSource): ConfEntry | undefined {
+  const node = nodeAt(podSpec, "hostname");
+  const value = textAt(node);
+  if (node === undefined || value === undefined || kind === "StatefulSet") return undefined;
+  return textAt(podSpec, "hostNetwork") === "true"
+    ? undefined
+    : createEntry("cluster.id", value, node.position);
+}
+
+/** Reads a preStop hook as a command. An httpGet hook returns at once, and so changes nothing. */
+function readPreStop(container: YamlNode): LndLaunch["preStop"] {
+  const hook = nodeAt(container, "lifecycle", "preStop");
+  const seconds = textAt(hook, "sleep", "seconds");
+  const argv =
+    seconds === undefined
+      ? itemsAt(hook, "exec", "command").map((word) => textAt(word) ?? "")
+      : ["sleep", seconds];
+  return hook === undefined || argv.length === 0 ? undefined : { argv, position: hook.position };
+}

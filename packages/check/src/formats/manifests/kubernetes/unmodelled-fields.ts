@@ -1,0 +1,109 @@
+import { SourceError } from "../../../model/files/source-error.ts";
+import type { YamlNode } from "../../../model/files/yaml-node.ts";
+import { findEntry, nodeAt, textAt, toPlainValue } from "../../../model/files/yaml-node.ts";
+import type { Notice } from "../../../model/finding.ts";
+import { workloadFields } from "./known-fields.ts";
+import type { PodSource } from "./read-pods.ts";
+import { textsAt } from "./read-pods.ts";
+
+/** The fields of a custom workload, such as an Argo Rollout, that mean the same as in a Deployment. */
+const deploymentFields = workloadFields["Deployment"] ?? new Set();
+
+/**
+ * Lists the valid fields that change how pods start, stop or become ready, and that are not
+ * simulated. Every other field in `knownFields` is either simulated or cannot affect an election.
+ */
+export function findUnmodelledFields(
+  { kind, owner, podSpec }: PodSource,
+  container: YamlNode,
+): readonly Notice[] {
+  const spec = nodeAt(owner, "spec");
+  const unless = (node: YamlNode | undefined, key: string, harmless = /^(?:false|0|\[\])$/) => {
+    const entry = findEntry(node, key);
+    if (entry === undefined) return [];
+    const value = toPlainValue(entry.value);
+    return value === null ||
+      harmless.test(typeof value === "string" ? value : JSON.stringify(value))
+      ? []
+      : [entry];
+  };
+  const except = (node: YamlNode | undefined, known: Iterable<string>) =>
+    node?.kind === "map" ? node.entries.filter(({ key }) => ![...known].includes(key)) : [];
+  const isCustom = kind !== "Pod" && !Object.hasOwn(workloadFields, kind);
+  const entries = [
+    ...(isCustom ? except(spec, deploymentFields) : []),
+    ...except(nodeAt(spec, "strategy"), ["type", "rollingUpdate"]),
+    ...except(nodeAt(spec, "updateStrategy"), ["type", "rollingUpdate"]),
+    ...except(nodeAt(spec, "strategy", "rollingUpdate"), ["maxSurge", "maxUnavailable"]),
+    ...except(nodeAt(spec, "updateStrategy", "rollingUpdate"), [
+      "partition",
+      "maxUnavailable",
+      "maxSurge",
+    ]),
+    ...unless(nodeAt(spec, "updateStrategy", "rollingUpdate"), "maxSurge"),
+    ...unless(spec, "paused"),
+    ...["readinessGates", "schedulingGates", "activeDeadlineSeconds"].flatMap((key) =>
+      unless(podSpec, key),
+    ),
+    ...[podSpec, container].flatMap((node) => unless(node, "restartPolicy", /^Always$/)),
+    ...unless(container, "restartPolicyRules"),
+    ...except(nodeAt(container, "lifecycle"), ["preStop", "postStart", "stopSignal"]),
+    ...unless(nodeAt(container, "lifecycle"), "stopSignal", /^SIG(?:TERM|INT|QUIT)$/),
+  ];
+  return entries.map(({ key, keyPosition }) => ({
+    message: `${key} is not simulated, and may change how the cluster starts, updates or fails over`,
+    position: keyPosition,
+  }));
+}
+
+/** Throws a SourceError for the settings of a workload that the API server refuses. */
+export function validateWorkload({ kind, owner, labels }: PodSource): void {
+  if (!/^(?:StatefulSet|Deployment|DaemonSet)$/.test(kind)) return;
+  const spec = nodeAt(owner, "spec");
+  const strategy = nodeAt(spec, kind === "Deployment" ? "strategy" : "updateStrategy");
+  const refuse = (reason: string, node: YamlNode | undefined): never => {
+    throw new SourceError(`the API server refuses this ${kind}: ${reason}`, node?.position);
+  };
+  const requireMatch = (
+    parent: YamlNode | undefined,
+    key: string,
+    pattern: RegExp,
+    expected: string,
+  ) => {
+    const text = textAt(parent, key);
+    if (text !== undefined && !pattern.test(text))
+      refuse(`${key} must be ${expected}, not ${JSON.stringify(text)}`, nodeAt(parent, key));
+  };
+  const types = {
+    Deployment: ["RollingUpdate", "Recreate"],
+    StatefulSet: ["RollingUpdate", "OnDelete", "Recreate"],
+  }[kind] ?? ["RollingUpdate", "OnDelete"];
+  requireMatch(strategy, "type", new RegExp(`^(?:${types.join("|")})$`), types.join(" or "));
+  requireMatch(
+    spec,
+    "podManagementPolicy",
+    /^(?:OrderedReady|Parallel)$/,
+    "OrderedReady or Parallel",
+  );
+  for (const key of ["replicas", "minReadySeconds"])
+    requireMatch(spec, key, /^\d+$/, "a whole number");
+  const rolling = nodeAt(strategy, "rollingUpdate");
+  for (const key of ["maxSurge", "maxUnavailable"])
+    requireMatch(rolling, key, /^\d+%?$/, "a number or a percentage");
+  const type = textAt(strategy, "type") ?? "RollingUpdate";
+  if (rolling?.kind === "map" && type !== "RollingUpdate" && kind !== "DaemonSet") {
+    refuse(
+      `rollingUpdate is only allowed with type RollingUpdate; remove it, or change type ${type}`,
+      rolling,
+    );
+  }
+  const mismatch = [...textsAt(spec, "selector", "matchLabels")].find(
+    ([key, value]) => labels.get(key) !== value,
+  );
+  if (mismatch !== undefined && labels.size > 0) {
+    refuse(
+      `its selector does not match the template's label ${mismatch[0]}`,
+      nodeAt(spec, "selector"),
+    );
+  }
+}

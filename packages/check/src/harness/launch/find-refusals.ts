@@ -1,0 +1,99 @@
+import { createFakeEnvironment, loadLndConfig } from "@leaderlab/lnd-sim";
+import { hasPlaceholder } from "../../model/deployment/launch.ts";
+import type { Refusal } from "../../model/deployment/lnd-settings.ts";
+import type { Position } from "../../model/finding.ts";
+import type { ConfFile, Flag } from "./read-options.ts";
+import { blankLines, readConfEntries } from "./read-options.ts";
+
+/** A node's command line and configuration file. */
+export interface NodeInput {
+  readonly flags: readonly Flag[];
+  readonly conf: ConfFile | undefined;
+  /** The `--sim.version` flag for its image, if any. */
+  readonly versionFlags: readonly string[];
+  /** Whether it has no other options, so that missing and conflicting ones can be reported too. */
+  readonly isComplete: boolean;
+  readonly position: Position;
+}
+
+const confPath = "/lnd.conf";
+const maxRefusals = 20;
+
+/** Runs lnd's configuration loader. Returns its error message, if any. */
+export function loadConfig(args: readonly string[], conf = ""): string | undefined {
+  const environment = createFakeEnvironment({ files: { [confPath]: conf } });
+  const outcome = loadLndConfig([`--configfile=${confPath}`, ...args], {
+    ...environment,
+    fileExists: () => true,
+  });
+  if (outcome.outcome === "config" || outcome.exitCode === 0) return undefined;
+  return outcome.stderr.at(-1)?.replace(/^failed to load config: /, "");
+}
+
+/**
+ * Passes a node's options to lnd's own loader, and returns what it refuses. lnd stops at the first
+ * mistake, so each one is removed before the next attempt.
+ */
+export function findRefusals(input: NodeInput): readonly Refusal[] {
+  const { conf, versionFlags, isComplete, position } = input;
+  const flags = input.flags.filter(({ entry }) => entry.name !== "configfile");
+  const refusals = [
+    ...flags.flatMap((flag) => checkFlag(flag, versionFlags)),
+    ...(conf ? checkConf(conf, versionFlags) : []),
+  ];
+  const args = flags.flatMap(({ words }) => words);
+  if (refusals.length > 0 || !isComplete || hasPlaceholder(`${args.join(" ")} ${conf?.text}`))
+    return refusals;
+  const message = loadConfig([...versionFlags, ...args], conf?.text);
+  if (message === undefined) return [];
+  return [{ message, position, isSecret: conf?.locate([0, 0]).isSecret === true }];
+}
+
+function checkFlag({ entry, words }: Flag, versionFlags: readonly string[]): readonly Refusal[] {
+  if (hasPlaceholder(entry.name)) return [];
+  const message = loadConfig(["--sim.strict", ...versionFlags, ...words]) ?? "";
+  const position = entry.namePosition;
+  if (message.startsWith("unknown flag"))
+    return [{ message, position, isSecret: false, unknownOption: entry }];
+  const isInvalid = /^(?:invalid argument for flag|bool flag|expected argument|Invalid value)/.test(
+    message,
+  );
+  return isInvalid && !hasPlaceholder(entry.value) ? [{ message, position, isSecret: false }] : [];
+}
+
+function checkConf(conf: ConfFile, versionFlags: readonly string[]): readonly Refusal[] {
+  const refusals: Refusal[] = [];
+  const entries = readConfEntries(conf);
+  let text = conf.text;
+  for (let attempt = 0; attempt < 10 * maxRefusals && refusals.length < maxRefusals; attempt++) {
+    const error = loadConfig(versionFlags, text) ?? "";
+    const lines = text.split("\n");
+    const section = /^could not find option group `(.*)'$/.exec(error)?.[1];
+    const [, lineNumber, message = error] = /^\/lnd\.conf:(\d+): (.*)$/s.exec(error) ?? [];
+    const index =
+      section === undefined
+        ? Number(lineNumber) - 1
+        : lines.findIndex((item) => item.trim().slice(1, -1).trim() === section);
+    const line = lines[index];
+    if (line === undefined) break;
+    const from = lines
+      .slice(0, index)
+      .reduce((sum, item) => sum + item.length + 1, line.search(/\S/));
+    const name = /^unknown option: (.*)$/.exec(message)?.[1];
+    const unknownOption = entries.find((entry) => entry.name === name);
+    const location = conf.locate([from, from + (name ?? line.trim()).length]);
+    if (!hasPlaceholder(name ?? line)) {
+      refusals.push({
+        message,
+        ...location,
+        ...(unknownOption && { unknownOption }),
+        ...(section !== undefined && { unknownSection: section }),
+      });
+    }
+    // The options of an unknown section go with it.
+    const nextHeading = lines.findIndex((item, at) => at > index && item.trim().startsWith("["));
+    const end = section === undefined ? index + 1 : nextHeading < 0 ? lines.length : nextHeading;
+    text = blankLines(text, (_item, at) => at >= index && at < end);
+  }
+  return refusals;
+}

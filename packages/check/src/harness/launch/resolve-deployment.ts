@@ -1,0 +1,81 @@
+import type { DeclaredNode } from "../../model/deployment/declared-node.ts";
+import type { Deployment } from "../../model/deployment/deployment.ts";
+import type { LndSettings } from "../../model/deployment/lnd-settings.ts";
+import type { ParsedContainer } from "../../model/deployment/read-probe.ts";
+import type { LintSettings } from "../../model/file-kind.ts";
+import { resolveNode } from "./resolve-node.ts";
+
+/**
+ * Replaces each node of a deployment with its effective configuration, and derives from it which
+ * workloads, services and probes have standbys.
+ */
+export async function resolveDeployment(
+  deployment: Deployment,
+  settings: Pick<LintSettings, "asCluster" | "isSingleNode">,
+): Promise<Deployment> {
+  const { kubernetes, project, unit } = deployment;
+  const resolved = new Map<DeclaredNode, DeclaredNode>();
+  for (const node of deployment.nodes ?? []) resolved.set(node, await resolveNode(node, settings));
+  const nodes = [...resolved.values()];
+  const launched = nodes.filter(({ effective }) => effective !== undefined);
+  const isCluster = ({ effective, nodes: count = 1 }: DeclaredNode) =>
+    effective?.election === "yes" || (effective?.election === "unknown" && count > 1);
+  const gapsOf = (inCluster: boolean) =>
+    launched.flatMap((node) => (isCluster(node) === inCluster ? (node.effective?.gaps ?? []) : []));
+  const workloads = kubernetes?.workloads.map((workload) => {
+    const lnds = workload.lnds.map((node) => resolved.get(node) ?? node);
+    return { ...workload, lnds, replicas: lnds[0]?.nodes ?? workload.replicas };
+  });
+  const services = project?.services.map((service) => {
+    const effective = launched.find(
+      ({ subject }) => subject === `service ${service.name}`,
+    )?.effective;
+    if (effective === undefined) return service;
+    const { election, electionKey } = effective;
+    return {
+      ...service,
+      electionKey,
+      election: election === "unknown" ? (service.election ?? election) : election,
+    };
+  });
+  return {
+    ...deployment,
+    nodes,
+    containers: deployment.containers.map((container) =>
+      withStandbys(container, launched, settings),
+    ),
+    notices: [...deployment.notices, ...gapsOf(false)],
+    unjudged: [...(deployment.unjudged ?? []), ...gapsOf(true)],
+    ...(kubernetes && workloads && { kubernetes: { ...kubernetes, workloads } }),
+    ...(services && { project: { services } }),
+    ...(unit && { unit: { ...unit, election: launched[0]?.effective?.election ?? unit.election } }),
+  };
+}
+
+/** Returns the node that a container's probes query: its own, the one in its pod, or the only one. */
+export function findProbedNode<Node extends LndSettings>(
+  name: string,
+  nodes: readonly Node[],
+): Node | undefined {
+  const owner = (subject: string) => subject.split(", ")[0];
+  return (
+    nodes.find(({ subject }) => subject === name) ??
+    nodes.find(({ subject }) => owner(subject) === owner(name)) ??
+    (nodes.length === 1 ? nodes[0] : undefined)
+  );
+}
+
+function withStandbys(
+  { standbys, ...container }: ParsedContainer,
+  nodes: readonly DeclaredNode[],
+  { asCluster, isSingleNode = false }: Pick<LintSettings, "asCluster" | "isSingleNode">,
+): ParsedContainer {
+  if (asCluster !== undefined) return container;
+  const node = findProbedNode(container.name, nodes);
+  const candidates = node === undefined ? nodes : [node];
+  const hasNone =
+    candidates.length === 0
+      ? isSingleNode || standbys === "none"
+      : candidates.every(({ effective }) => effective?.election === "no");
+  return hasNone ? { ...container, standbys: "none" } : container;
+}

@@ -1,0 +1,185 @@
+import { type LndRelease, leaderSettingFlags, parseLndRelease } from "@leaderlab/lnd-sim";
+import type { DeclaredNode } from "../../model/deployment/declared-node.ts";
+import { hasPlaceholder } from "../../model/deployment/launch.ts";
+import type { ImageVersion } from "../../model/deployment/lnd-image.ts";
+import { parseImageVersion } from "../../model/deployment/lnd-image.ts";
+import type {
+  ConfEntry,
+  EffectiveConfig,
+  ElectionUse,
+} from "../../model/deployment/lnd-settings.ts";
+import {
+  createEntry,
+  enablesElection,
+  findLastEntry,
+} from "../../model/deployment/lnd-settings.ts";
+import type { LintSettings } from "../../model/file-kind.ts";
+import type { Notice } from "../../model/finding.ts";
+import { findRefusals, loadConfig } from "./find-refusals.ts";
+import { resolveShutdown } from "./resolve-shutdown.ts";
+import type { Replica } from "./start-replica.ts";
+import { startReplica } from "./start-replica.ts";
+
+/** Flags that reveal nothing about the rest of the configuration. */
+const uninformativeFlags = /^(configfile|lnddir|datadir|logdir|debuglevel)$/;
+/** The options that decide how an election goes. */
+const electionOptions: readonly string[] = [
+  "cluster.enable-leader-election",
+  ...leaderSettingFlags,
+];
+/** Simulating a failover takes time in proportion to the session TTL. */
+const maxTtlSeconds = 3600;
+
+/**
+ * Resolves a node's effective configuration from its arguments, environment, mounted files,
+ * entrypoint and image, and passes it through lnd's own loader.
+ */
+export async function resolveNode(
+  node: DeclaredNode,
+  { asCluster, isSingleNode = false }: Pick<LintSettings, "asCluster" | "isSingleNode">,
+): Promise<DeclaredNode> {
+  const { launch } = node;
+  if (launch === undefined) return node;
+  const replica = await startReplica(node, launch, 0);
+  const version = parseImageVersion(launch.image);
+  const release = findRelease(version);
+  const versionFlags =
+    release === undefined
+      ? []
+      : [
+          `--sim.version=${release.api === "master" ? "master" : `0.${release.minor}.${release.patch}`}`,
+        ];
+  const refusals = findRefusals({ ...replica, versionFlags, position: launch.position });
+  const configured = detectElection(
+    replica,
+    launch.looksStandalone === true || isSingleNode,
+    node.nodes,
+  );
+  const isConverted = asCluster !== undefined && configured !== "yes" && node.isFile !== true;
+  const election = isConverted ? "yes" : configured;
+  const nodes = isConverted ? asCluster : (node.nodes ?? 1);
+  const entries = [
+    ...(launch.hostname && !isConverted ? [launch.hostname] : []),
+    ...(election === "yes" && nodes > 1
+      ? markPerNodeValues(replica, await startReplica(node, launch, 1))
+      : replica.entries),
+    ...(isConverted
+      ? [createEntry("cluster.enable-leader-election", "true", launch.position)]
+      : []),
+  ];
+  const { shutdown, gaps } =
+    election === "yes"
+      ? await resolveShutdown(launch, replica.entrypoint, replica.origins)
+      : { shutdown: { delayMs: 0 }, gaps: [] };
+  const names = ["cluster.etcd-election-prefix", "db.etcd.host", "db.etcd.namespace"];
+  const keyParts = isConverted
+    ? [node.subject]
+    : names.map((name) => findLastEntry(entries, name)?.value ?? "");
+  const effective: EffectiveConfig = {
+    election,
+    electionKey: [launch.scope ?? "", ...keyParts].join(" "),
+    version,
+    release,
+    flags: [...versionFlags, ...toTimingFlags(entries, versionFlags)],
+    refusals,
+    localPorts: findLoopbackPorts(replica),
+    shutdown,
+    gaps: [
+      ...replica.gaps,
+      ...findUnknownValues(entries, nodes),
+      ...gaps,
+      ...(election === "yes" ? (launch.unmodelled ?? []) : []),
+    ],
+  };
+  return { ...node, entries, nodes, effective, ...(isConverted && { hasOwnHostname: true }) };
+}
+
+function detectElection(
+  { entries, conf, gaps, flags }: Replica,
+  looksStandalone: boolean,
+  nodes = 1,
+): ElectionUse {
+  if (enablesElection(entries)) return "yes";
+  if (hasPlaceholder(findLastEntry(entries, "cluster.enable-leader-election")?.value ?? ""))
+    return "unknown";
+  const hasFlags = nodes <= 1 && flags.some(({ entry }) => !uninformativeFlags.test(entry.name));
+  const isVisible = gaps.length === 0 && (conf !== undefined || hasFlags);
+  return isVisible || (looksStandalone && nodes <= 1) ? "no" : "unknown";
+}
+
+/** Marks the options whose value differs between two replicas. */
+function markPerNodeValues({ entries }: Replica, other: Replica): readonly ConfEntry[] {
+  return entries.map((entry) => {
+    const isShared = other.entries.some(
+      ({ name, value }) => name === entry.name && value === entry.value,
+    );
+    return isShared && !entry.value.includes("${!") ? entry : { ...entry, isOwn: true };
+  });
+}
+
+function findUnknownValues(entries: readonly ConfEntry[], nodes: number): readonly Notice[] {
+  const id = findLastEntry(entries, "cluster.id");
+  const unknown = [
+    ...electionOptions
+      .flatMap((name) => findLastEntry(entries, name) ?? [])
+      .filter(({ value }) => hasPlaceholder(value)),
+    ...(nodes > 1 && id?.value.includes("${!") ? [id] : []),
+  ];
+  const ttl = findLastEntry(entries, "cluster.leader-session-ttl");
+  return [
+    ...unknown.map(({ name, position }) => ({
+      message: `the value of ${name} is not in the checked files`,
+      position,
+    })),
+    ...(ttl && Number(ttl.value) > maxTtlSeconds
+      ? [
+          {
+            message: `a session TTL above ${maxTtlSeconds} s is not simulated`,
+            position: ttl.position,
+          },
+        ]
+      : []),
+  ];
+}
+
+/** Returns the election timings as flags, without those that lnd refuses. The rules report these. */
+function toTimingFlags(
+  entries: readonly ConfEntry[],
+  versionFlags: readonly string[],
+): readonly string[] {
+  return leaderSettingFlags.flatMap((name) => {
+    const value = findLastEntry(entries, name)?.value;
+    const flag = `--${name}=${value}`;
+    // A leader that checks itself more than once a second would only slow the simulation down.
+    const isExtreme = name.endsWith("ttl")
+      ? Number(value) > maxTtlSeconds
+      : name.endsWith("interval") && /^(?:-|0|[\d.]+[mnuµ]s$)/.test(value ?? "");
+    return value === undefined || isExtreme || loadConfig([...versionFlags, flag]) !== undefined
+      ? []
+      : [flag];
+  });
+}
+
+/** Returns the ports on which lnd listens on loopback only, which is its default. */
+function findLoopbackPorts({
+  entries,
+  isComplete,
+  conf,
+  entrypoint,
+}: Replica): readonly number[] | undefined {
+  if (!isComplete && conf === undefined && entrypoint.scripts.length === 0) return undefined;
+  return Object.entries({ rpclisten: 10_009, restlisten: 8080 }).flatMap(([option, port]) => {
+    const addresses = entries.filter(({ name }) => name === option).map(({ value }) => value);
+    if (addresses.length === 0) return isComplete && entries.length > 0 ? [port] : [];
+    const isLocal = addresses.every((address) => /^(localhost|127\.|\[::1\])/.test(address));
+    return isLocal ? addresses.map((address) => Number(/:(\d+)$/.exec(address)?.[1] ?? port)) : [];
+  });
+}
+
+/** Returns an image's release, or the oldest simulated one if it is older. A newer image gets the default. */
+function findRelease(version: ImageVersion | undefined): LndRelease | undefined {
+  if (version === undefined) return undefined;
+  const { minor, patch } = version;
+  const series = Array.from({ length: 20 }, (_, step) => `0.${minor + step}`);
+  return [`0.${minor}.${patch}`, ...series].map((text) => parseLndRelease(text)).find(Boolean);
+}

@@ -1,0 +1,107 @@
+import type { LndLaunch, MountedFile } from "../../model/deployment/launch.ts";
+import type { Shutdown } from "../../model/deployment/lnd-settings.ts";
+import { shellOf } from "../../model/deployment/read-probe.ts";
+import type { Notice } from "../../model/finding.ts";
+import type { Range } from "../../model/scripts/syntax.ts";
+import { literalText, ShellSyntaxError } from "../../model/scripts/syntax.ts";
+import { getSharedNodePool } from "../lab/node-pool.ts";
+import { programName } from "../scripts/adapt-script.ts";
+import { parseLncli } from "../scripts/programs/lncli.ts";
+import { programs } from "../scripts/programs/program-table.ts";
+import { ScriptEvaluation } from "../scripts/script-evaluation.ts";
+import { withScriptFile } from "../scripts/script-file.ts";
+import { startsDaemon } from "../scripts/startup-run.ts";
+import { commandsIn } from "../scripts/syntax/commands-in.ts";
+import { IsolatedScript } from "../scripts/worker/isolated-script.ts";
+import type { EntrypointResult } from "./run-entrypoint.ts";
+import { unwrap } from "./run-entrypoint.ts";
+
+/**
+ * Works out when lnd is asked to stop: by its preStop hook, by SIGTERM after that hook, or never,
+ * because a shell keeps the signal to itself.
+ */
+export async function resolveShutdown(
+  launch: LndLaunch,
+  entrypoint: EntrypointResult,
+  origins: readonly MountedFile[],
+): Promise<{ readonly shutdown: Shutdown; readonly gaps: readonly Notice[] }> {
+  const { durationMs = 0, stopsAtMs, gaps = [] } = await runPreStop(launch);
+  if (stopsAtMs !== undefined) return { shutdown: { delayMs: stopsAtMs }, gaps };
+  for (const [index, text] of entrypoint.scripts.entries()) {
+    const range = await findUnsignalledLnd(text, index === 0 && entrypoint.isInline);
+    if (range === undefined) continue;
+    const origin = origins.find((item) => item.text.text === text);
+    const swallowedAt = origin?.text.position(range) ?? launch.position;
+    return { shutdown: { delayMs: Number.POSITIVE_INFINITY, swallowedAt }, gaps };
+  }
+  // A hook that never ends is interrupted at the end of the grace period.
+  return { shutdown: { delayMs: Math.min(durationMs, Number.MAX_SAFE_INTEGER) }, gaps };
+}
+
+interface HookResult {
+  readonly durationMs?: number;
+  /** When the hook itself stops lnd. */
+  readonly stopsAtMs?: number | undefined;
+  readonly gaps?: readonly Notice[];
+}
+
+/** Runs a preStop hook against a serving node. */
+async function runPreStop({ preStop, processes }: LndLaunch): Promise<HookResult> {
+  if (preStop === undefined) return {};
+  const { env, readFile } = processes(0).main;
+  const { argv } = withScriptFile({ argv: preStop.argv }, (path) => readFile(path)?.text);
+  const text = argv[shellOf(argv)?.index ?? -1];
+  const script = await ScriptEvaluation.read(argv, {
+    nodes: getSharedNodePool(),
+    text,
+    isWaiter: false,
+    env,
+  });
+  await script.runInStates(["SERVER_ACTIVE"]);
+  const run = script.getRun("SERVER_ACTIVE");
+  const stop = run?.programs.find(({ name, args }) =>
+    name === "lncli"
+      ? parseLncli(args).verb === "stop"
+      : /^(?:kill|pkill|killall)$/.test(name) && !args.includes("-0"),
+  );
+  const unknown = run?.programs.find(
+    ({ name, atMs }) => !programs.has(name) && atMs <= (stop?.atMs ?? atMs),
+  );
+  if (run !== undefined && unknown === undefined)
+    return { durationMs: run.durationMs, stopsAtMs: stop?.atMs };
+  const reason =
+    unknown === undefined ? "is not understood" : `runs ${unknown.name}, which is not known here`;
+  return {
+    gaps: [
+      {
+        message: `the preStop hook ${reason}, so the time that a pod takes to stop is unknown`,
+        position: preStop.position,
+      },
+    ],
+  };
+}
+
+/** Returns the range of a command that starts lnd as a child of the shell, unless a trap stops it. */
+async function findUnsignalledLnd(text: string, isInline: boolean): Promise<Range | undefined> {
+  if (!/\blnd\b/.test(text) || /\btrap\b.*\b(?:(?:SIG)?TERM|15)\b/.test(text)) return undefined;
+  const script = await IsolatedScript.parse(text).catch((error: unknown) => {
+    if (!(error instanceof ShellSyntaxError)) throw error;
+  });
+  if (script === undefined) return undefined;
+  const commands = [...commandsIn(script.block)];
+  const subshells = commands.filter(
+    (item) => item.kind === "background" || (item.kind === "pipeline" && item.commands.length > 1),
+  );
+  const last = script.block.items.at(-1);
+  // With -c, dash, bash and BusyBox replace themselves with the last command.
+  const tail = last?.kind === "and-or" ? last.rest.at(-1)?.command : last;
+  return commands.find((command) => {
+    if (command.kind !== "simple") return false;
+    const words = command.words.map((word) => literalText(word) ?? "");
+    const [program = "", ...args] = unwrap(words);
+    if (programName(program) !== "lnd" || !startsDaemon(args)) return false;
+    if (subshells.some(({ range }) => range[0] <= command.range[0] && command.range[1] <= range[1]))
+      return true;
+    return words[0] !== "exec" && !(isInline && command === tail);
+  })?.range;
+}

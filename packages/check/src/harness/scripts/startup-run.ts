@@ -1,0 +1,34 @@
+import type { CommandContext } from "./just-bash.ts";
+
+/** Runs a script as a container's entrypoint instead of as a probe. */
+export interface StartupOptions {
+  /** The container's files, by absolute path. lnd's own files do not exist yet. */
+  readonly files: { readonly [path: string]: string };
+}
+
+/** What an entrypoint had done when it started lnd, or when it ended without doing so. */
+export interface StartupResult {
+  /** lnd's arguments. Undefined if the script did not start lnd. */
+  readonly args?: readonly string[];
+  /** The text files at that moment, by absolute path. */
+  readonly files: { readonly [path: string]: string };
+}
+
+const maxFiles = 200;
+const systemFolders = /^\/(?:bin|usr\/bin|dev|proc)(?:\/|$)/;
+
+/** Reads the files of a virtual shell. */
+export async function snapshotFiles(fs: CommandContext["fs"]): Promise<StartupResult["files"]> {
+  const paths = fs.getAllPaths().filter((path) => !systemFolders.test(path));
+  const files: { [path: string]: string } = {};
+  for (const path of paths.slice(0, maxFiles)) {
+    const stats = await fs.stat(path).catch(() => undefined);
+    if (stats?.isFile === true) files[path] = await fs.readFile(path);
+  }
+  return files;
+}
+
+/** Returns whether these arguments make lnd run as a daemon, rather than print something and exit. */
+export function startsDaemon(args: readonly (string | undefined)[]): boolean {
+  return !args.some((arg) => /^(?:--version|-V|--help|-h)$/.test(arg ?? ""));
+}

@@ -1,0 +1,96 @@
+import { SourcePositions } from "../files/source-positions.ts";
+import type { SourceText } from "../files/source-text.ts";
+import type { Notice, Position } from "../finding.ts";
+import { type ScriptText, scriptFromFile, unixLines } from "../scripts/script-text.ts";
+import type { ConfEntry } from "./lnd-settings.ts";
+
+/** A file that a process can read, and whose content is in the checked files. */
+export interface MountedFile {
+  readonly text: ScriptText;
+  /** Whether it is the data of a Secret, which no report may quote. */
+  readonly isSecret?: boolean;
+}
+
+/** A folder or file that is mounted into a container. */
+export interface Volume {
+  readonly path: string;
+  /** Identifies the mounted folder among the containers of a pod, as `NAME` or `NAME/SUBPATH`. */
+  readonly id?: string;
+  /** Names the source if its content is not in the checked files, as in `ConfigMap lnd`. */
+  readonly missing?: Notice;
+  /** Whether it outlives the container, and so may hold files that were put there by hand. */
+  readonly isPersistent?: boolean;
+}
+
+/** A process as its platform starts it. */
+export interface ProcessSpec {
+  /** The program and its arguments. */
+  readonly argv: readonly string[];
+  readonly env: ReadonlyMap<string, string>;
+  /** Whether it gets further variables from a source that is not in the checked files. */
+  readonly hasUnknownEnv?: boolean;
+  readonly volumes: readonly Volume[];
+  /** The paths of the mounted files, as far as they can be listed. */
+  readonly paths: readonly string[];
+  readFile(path: string): MountedFile | undefined;
+}
+
+/** The processes that start and stop one node. */
+export interface NodeProcesses {
+  /** Init containers, which may write lnd's configuration into a shared volume. */
+  readonly init?: readonly ProcessSpec[];
+  readonly main: ProcessSpec;
+}
+
+/** How a platform starts lnd. Readers describe this, and `resolveNode` works out the result. */
+export interface LndLaunch {
+  readonly position: Position;
+  readonly image?: string | undefined;
+  /** Whether something that is not in the files, such as an image's own entrypoint, may add options. */
+  readonly isPartial: boolean;
+  /** Whether the files suggest a node without an election, in case its options do not tell. */
+  readonly looksStandalone?: boolean;
+  /** The hostname that the files set, as the `cluster.id` that it becomes by default. */
+  readonly hostname?: ConfEntry | undefined;
+  /** Names the network in which host names such as `etcd` are resolved. */
+  readonly scope?: string | undefined;
+  /** The arguments as they are written in the file, since they may be scripts that write lnd.conf. */
+  readonly scripts?: readonly ScriptText[];
+  /** A hook that runs before SIGTERM is sent. */
+  readonly preStop?: { readonly argv: readonly string[]; readonly position: Position } | undefined;
+  /** Settings that are not simulated and that affect how nodes start, stop or get traffic. */
+  readonly unmodelled?: readonly Notice[];
+  /** Returns the processes of one replica. */
+  processes(ordinal: number): NodeProcesses;
+}
+
+/** Stands for a value that is not in the checked files, and that all replicas share. */
+export const unknownValue = (name: string) => `\${?${name}}`;
+
+/** Stands for the output of a program that the virtual shell does not have. */
+export const unknownOutput = (program: string) => `\${!${program}}`;
+
+/** Returns whether a text contains a variable, a template expression or one of the placeholders above. */
+export function hasPlaceholder(text: string): boolean {
+  return /\$[\w{(]|\{[{%\w]|<[\w -]+>|%[\w.]+%|__\w+__/.test(text);
+}
+
+/** Returns the innermost volume that contains a path. */
+export function findVolume<T extends Pick<Volume, "path">>(
+  volumes: readonly T[],
+  path: string,
+): T | undefined {
+  return volumes
+    .filter((volume) => path === volume.path || path.startsWith(`${volume.path}/`))
+    .toSorted((a, b) => b.path.length - a.path.length)[0];
+}
+
+/** Describes a file of the project, so that findings point into it. */
+export function toMountedFile(source: SourceText): MountedFile {
+  return { text: scriptFromFile(source, new SourcePositions(source), unixLines()) };
+}
+
+/** Returns the default path of lnd.conf for a process. */
+export function defaultConfPath(env: ReadonlyMap<string, string>): string {
+  return `${env.get("HOME") ?? "/root"}/.lnd/lnd.conf`;
+}

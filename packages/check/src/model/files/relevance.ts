@@ -1,0 +1,39 @@
+import { hasLine } from "./has-line.ts";
+import type { SourceText } from "./source-text.ts";
+
+/** Matches every text in which a rule could find something. It is cheap, and errs on the side of matching. */
+const anyTrace =
+  /lnd|lncli|lightning|lnrpc|leaderlab|leader.?proxy|SERVER_ACTIVE|\/v1\/state|10009|^\s*(?:cluster|bitcoin)\.[\w-]+\s*=/im;
+
+/** Matches the ways in which a script can query lnd. */
+const queryTrace =
+  /lncli|\/v1\/|\b1\d0[01]\d\b|\b(?:8080|9735|lndinit|pgrep|pidof|is-active|grpc\w*)\b|\bn(?:c|cat|etcat) |\/dev\/tcp|wait-for/;
+
+/** Returns whether a file found in a folder is worth parsing. */
+export function mayConcernLnd({ file, text, renderedFrom }: SourceText): boolean {
+  if (renderedFrom !== undefined) return true;
+  if (!anyTrace.test(text) && !/lnd[^/]*$/i.test(file)) return false;
+  const isScript = /\.(?:ba|da|a)?sh$/.test(file) || text.startsWith("#!");
+  // Without an extension, a file is a script only if it says so. CHANGELOG and Makefile are not.
+  const isText =
+    !isScript &&
+    /(?:^|\/)(?!(?:docker|container|caddy)file)[^./]+$/i.test(file) &&
+    !/^\s*(?:server|upstream)\b.*\{/m.test(text);
+  return isScript ? queryTrace.test(text) : !isText;
+}
+
+/** Returns whether a text runs or probes lnd, as opposed to only mentioning it or connecting to it. */
+export function deploysLnd(text: string): boolean {
+  return hasLine(
+    text,
+    /^[^#]*(?:\blncli\b|\/v1\/state\b|\b(?:image|repository|newName)"?:\s*\S*\blnd["']?(?:[:@\s]|$)|enable-leader-election)/,
+  );
+}
+
+/** Returns whether a text turns on leader election, outside of a comment. */
+export function mentionsElection(text: string): boolean {
+  return (
+    text.includes("enable-leader-election") &&
+    hasLine(text, /^\s*(?![#;\s]).*enable-leader-election(?!\s*[=:]\s*"?(?:false|0))/)
+  );
+}
