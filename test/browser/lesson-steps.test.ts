@@ -127,7 +127,7 @@ describeInLooks("learning on the page", (look) => {
         name,
       ),
     );
-    await button(page, "leader check times out").click();
+    await page.locator(".moments button", { hasText: "leader check times out" }).click();
     const keyless =
       '[data-node="lnd-1"][data-look=keyless], [data-name="lnd-1"][data-small=keyless]';
     await page.locator(keyless).filter({ visible: true }).waitFor();
