@@ -125,6 +125,7 @@ export class NodeLifecycle {
     if (this.#isKilled) exit = { code: killedExitCode };
     await this.#cleanUp("close the ports", closePorts);
     await this.#disconnect();
+    this.loader.close();
     this.#report({ kind: "exited", exit });
     return exit;
   }

@@ -1,4 +1,4 @@
-import type { Clock } from "@leaderlab/clock";
+import type { Clock, Timer } from "@leaderlab/clock";
 import { RpcError } from "@leaderlab/rpc";
 import { Deferred } from "../async/deferred.ts";
 import { DatabaseError, type KeyValueStore } from "../db/key-value-store.ts";
@@ -64,6 +64,8 @@ export class WalletLoader {
   readonly #store: Promise<KeyValueStore>;
   #queue: Promise<unknown> = Promise.resolve();
   #isUnlocked = false;
+  #isClosed = false;
+  #replyTimer: Timer | undefined;
   readonly #unlocked = new Deferred<UnlockResult>();
 
   /** Calls wait until `store` has resolved. */
@@ -80,6 +82,12 @@ export class WalletLoader {
   /** Makes the node exit, because its wallet cannot be unlocked. */
   fail(error: Error): void {
     this.#unlocked.reject(error);
+  }
+
+  /** Called when the node has exited, so that a pending unlock does not keep the process alive. */
+  close(): void {
+    this.#isClosed = true;
+    this.#replyTimer?.cancel();
   }
 
   /** Creates and unlocks a wallet. Rejects with "wallet already exists" if there is one. */
@@ -138,6 +146,8 @@ export class WalletLoader {
       const timer = this.#deps.clock.setTimer(replyTimeoutMs, () =>
         reject(new LndError("unlockTimeout")),
       );
+      this.#replyTimer = timer;
+      if (this.#isClosed) timer.cancel();
       const reply = (adminMacaroon: Buffer) => {
         timer.cancel();
         resolve(adminMacaroon);
