@@ -113,7 +113,7 @@ export const lndDifferences: readonly Difference[] = [
   {
     topic: "scope",
     description:
-      "There is no peer protocol and no gossip. The nodes of one lab (`leaderlab up --peers`, `startNetwork`) share a simulated regtest chain and its channels. A standalone node behaves like lnd with `nochainbackend`, even if it is configured for btcd or bitcoind. With neutrino it stays in RPC_ACTIVE, like an lnd without peers.",
+      "There is no peer protocol. Gossip spreads over the simulated connections, instantly unless a node has `--sim.lag`. The nodes of one lab (`leaderlab up --peers`, `startNetwork`) share a simulated regtest chain and its channels. A standalone node behaves like lnd with `nochainbackend`, even if it is configured for btcd or bitcoind. With neutrino it stays in RPC_ACTIVE, like an lnd without peers.",
   },
   {
     topic: "services",
@@ -128,7 +128,7 @@ export const lndDifferences: readonly Difference[] = [
   {
     topic: "channels",
     description:
-      "Both sides agree instantly, without per-hop delays. A channel keeps the commitment fee rate that it was opened with: 500 sat per 1000 weight units, unless the lab has a fee rate. Between different lnd versions, the side that closes decides when the close is final. Force closes are resolved on chain, but there are no breaches. Both sides of a zero-conf channel use the same alias, and routes keep using it. Every node of the lab is in every graph, even without a channel. See also [channels.md](channels.md). If two leaders share a wallet, the one that last started or sent a payment holds the peer connections; real nodes keep taking them from each other.",
+      "Both sides agree instantly, without per-hop delays. A channel keeps the commitment fee rate that it was opened with: 500 sat per 1000 weight units, unless the lab has a fee rate. Between different lnd versions, the side that closes decides when the close is final. Force closes are resolved on chain, but there are no breaches. Both sides of a zero-conf channel use the same alias, and routes keep using it. See also [channels.md](channels.md). If two leaders share a wallet, the one that last started or sent a payment holds the peer connections; real nodes keep taking them from each other.",
   },
   {
     topic: "chain",
@@ -194,7 +194,11 @@ export const lndDifferences: readonly Difference[] = [
     description:
       "Schnorr signatures are valid, but not byte for byte the same as lnd's. Without `key_loc`, SignOutputRaw finds the keys of the wallet's addresses and roughly the last 250 keys that the process derived. DeriveSharedKey searches 200 keys of a family. The errors for malformed transactions and signatures are worded differently.",
   },
-  { topic: "ports", description: "No port is opened for Lightning peers (--listen)." },
+  {
+    topic: "ports",
+    description:
+      "No socket is opened for Lightning peers. ConnectPeer checks the port (--listen, --externalip), but not the host.",
+  },
   {
     topic: "end of SubscribeState over REST",
     description: "The connection is closed; lnd often sends one more line with an error first.",

@@ -218,6 +218,7 @@ export class Ledger extends LedgerFunctions {
     for (const channel of this.#outdated.find(node, this.channelsOf(identity))) {
       this.#closings.recover(channel, identity);
     }
+    this.payments.resumeBlocked();
     return () => {
       if (this.#online.get(identity) === node) this.#leave(identity);
     };
@@ -234,6 +235,7 @@ export class Ledger extends LedgerFunctions {
     }
     if (!this.peers.connect(from, to, isPersistent)) return false;
     this.#onConnected(from, to);
+    this.payments.resumeBlocked();
     return true;
   }
 

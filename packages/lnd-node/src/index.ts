@@ -25,6 +25,7 @@ export {
   peerFeatures,
 } from "./config/features.ts";
 export { maxFolderBytes, socketNameDigits } from "./config/folder-limits.ts";
+export type { LagConfig } from "./config/lag-config.ts";
 export {
   AddressError,
   defaultPeerPort,

@@ -3,6 +3,7 @@ import { forceClosesStory } from "./chain/force-closes.ts";
 import { lifecycleStory } from "./chain/lifecycle.ts";
 import { mainStory } from "./main/index.ts";
 import { networkStory } from "./network/index.ts";
+import { paymentsStory } from "./payments/index.ts";
 import type { StoryDefinition } from "./play-story.ts";
 
 /** All stories, by the name of their recording in test/data/lnd-stories. */
@@ -12,4 +13,5 @@ export const stories: Readonly<Record<string, StoryDefinition>> = {
   lifecycle: lifecycleStory,
   "force-closes": forceClosesStory,
   network: networkStory,
+  payments: paymentsStory,
 };

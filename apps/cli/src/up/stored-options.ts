@@ -14,6 +14,7 @@ const networkFlags = ["peer", "peers", "channel", "network"];
 const inheritedFlags = [
   ["lnd-flag", "accept-keysend", "accept-amp"],
   ["lnd-version"],
+  ["lag"],
   ["mine-every"],
   ["ttl"],
   ["etcd-members"],

@@ -190,6 +190,11 @@ export const upFlags = {
   }),
   "accept-keysend": toggle("Every node and peer accepts keysend payments."),
   "accept-amp": toggle("Every node and peer accepts AMP payments without an invoice."),
+  lag: flag({
+    placeholder: "SEED",
+    help: "Makes balances, chain sync and gossip lag as on a real network. 0, the default, turns it off.",
+    read: integerBetween(0, 2 ** 32 - 1),
+  }),
   "lnd-version": versionFlag("The version of lnd that every node and peer simulates"),
   "lnd-flag": repeatedFlag({
     placeholder: "FLAG",

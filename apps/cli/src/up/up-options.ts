@@ -176,9 +176,10 @@ function checkWithoutNodes(values: Values): void {
 function collectLndFlags(values: Values): readonly string[] {
   const enabledToggles = (["accept-keysend", "accept-amp"] as const).filter((name) => values[name]);
   const version = values["lnd-version"] ? [`sim.version=${values["lnd-version"].text}`] : [];
+  const lag = values.lag ? [`sim.lag=${values.lag}`] : [];
   // An empty flag clears those that a stored lab remembers.
   const others = values["lnd-flag"].filter((text) => text !== "");
-  return [...enabledToggles, ...version, ...others].map((item) =>
+  return [...enabledToggles, ...version, ...lag, ...others].map((item) =>
     item.startsWith("-") ? item : `--${item}`,
   );
 }

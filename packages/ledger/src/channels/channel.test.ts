@@ -142,10 +142,10 @@ test("a balance or an HTLC below 354 satoshis has no output, and goes to the min
   assert.deepEqual(shown(0n, 354_000n), [562n + 86n, 1116n], "an HTLC needs both anchors");
 });
 
-test("a side can spend all but its reserve, and the funder keeps the fee of one more HTLC", () => {
+test("a side can spend all but its reserve, and the funder keeps a fee buffer", () => {
   const channel = channelWith({ sides: new Map([["bob", termsWithLimits({ reserve: 50_000n })]]) });
   assert.equal(channel.reserve, 50_000n);
-  assert.equal(channel.spendableOf("alice"), (798_778n - 50_000n - 86n) * 1000n);
+  assert.equal(channel.spendableOf("alice"), (798_778n - 50_000n - 906n) * 1000n);
   assert.equal(channel.spendableOf("bob"), 190_000_000n);
   offer(channel, "bob", 189_999_999n);
   assert.equal(channel.spendableOf("bob"), 1n);

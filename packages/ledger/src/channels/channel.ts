@@ -118,6 +118,12 @@ export class Channel {
     return { ...this, isActive: false, fundeeMsat: this.#fundeeMsat, nextIndex: this.#nextIndex };
   }
 
+  /** Returns a copy that keeps the current status, balances and HTLCs. */
+  snapshot(): Channel {
+    const copies = { htlcs: [...this.htlcs], sentMsat: new Map(this.sentMsat) };
+    return Channel.restore({ ...this.save(), ...copies, isActive: this.isActive });
+  }
+
   /** The funder's CSV delay. See `limitsOf`. */
   get delay(): number {
     return this.limitsOf(this.terms.funder).delay;
@@ -208,9 +214,21 @@ export class Channel {
     return remaining > 0n ? remaining : 0n;
   }
 
+  /**
+   * What the funder keeps for the commitment fee when it adds an HTLC: enough for one more HTLC, at
+   * twice the fee rate. Mirrors: lnd lnwallet.CalcFeeBuffer.
+   */
+  #feeBuffer(): bigint {
+    const count = BigInt(this.#nonDustHtlcs().length + 2);
+    return (
+      (2n * this.feePerKw * (commitmentFormats[this.commitment].weight + weights.htlc * count)) /
+      1000n
+    );
+  }
+
   /** Returns the largest HTLC that a side can offer now, in millisatoshis. */
   spendableOf(identity: string): bigint {
-    const fee = identity === this.terms.funder ? (this.feePerKw * weights.htlc) / 1000n : 0n;
+    const fee = identity === this.terms.funder ? this.#feeBuffer() - this.commitmentFee : 0n;
     const { reserve, maxHtlcs, maxInFlightMsat } = this.limitsOf(identity);
     const offered = this.htlcs.filter(({ from }) => from === identity);
     if (this.isDraining || offered.length >= maxHtlcs) return 0n;

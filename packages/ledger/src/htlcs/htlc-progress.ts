@@ -46,9 +46,14 @@ export interface HeldForward extends Omit<ArrivedHtlc, "status"> {
   readonly nextChannel: string;
 }
 
-/** An HTLC that its receiver has settled or failed, but that must be resolved on chain. */
+/**
+ * An HTLC that its receiver has settled or failed, but whose channel is closed or offline. It is
+ * resolved on chain, unless the two sides reconnect first.
+ */
 export interface OnChainHtlc extends Required<HtlcKey> {
   readonly status: "onChain";
+  /** The result to pass on after a reconnect. */
+  readonly outcome?: FailedHtlc | { readonly status: "settled"; readonly preimage: string };
 }
 
 /** A failed attempt. */

@@ -46,3 +46,13 @@ export function circuitAt(
     outgoingIndex: outgoing?.htlc.index ?? 0,
   };
 }
+
+/** Whether a result cannot travel back over a leg's channel now. */
+export function isBlocked(leg: Leg): boolean {
+  return isOnChain(leg) || !leg.channel.isActive;
+}
+
+/** Notes on a blocked HTLC how its receiver has decided, in case it must be resolved on chain. */
+export function recordDecision({ htlc }: Leg, preimage: string | undefined): void {
+  Object.assign(htlc, preimage === undefined ? { isCanceled: true } : { preimage });
+}

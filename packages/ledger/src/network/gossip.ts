@@ -70,7 +70,7 @@ export class Gossip {
         const channel = known.has(id) ? undefined : this.#deps.channels.channelOf(id);
         if (channel === undefined) continue;
         for (const [side, policy] of Object.entries(policies)) {
-          this.#send(to, { kind: "policy", channel, from: side, policy });
+          this.#receive(to, { kind: "policy", channel, from: side, policy });
           this.#sendNode(from, to, side);
         }
       }
@@ -131,19 +131,18 @@ export class Gossip {
     }
   }
 
+  /** Sends a node announcement straight to one peer, which is never delayed. */
   #sendNode(from: string, to: string, identity: string): void {
     const announcement = this.#storeOf(from).nodes.get(identity);
-    if (announcement !== undefined) this.#send(to, { kind: "node", identity, announcement });
+    if (announcement !== undefined) this.#receive(to, { kind: "node", identity, announcement });
   }
 
   #relay(from: string, message: Message): void {
-    for (const peer of this.#deps.peers.of(from)) this.#send(peer, message);
-  }
-
-  #send(to: string, message: Message): void {
-    const node = this.#deps.getOnline(to);
-    if (node?.delayGossip === undefined) this.#receive(to, message);
-    else node.delayGossip(() => this.#receive(to, message));
+    for (const peer of this.#deps.peers.of(from)) {
+      const delay = this.#deps.getOnline(peer)?.delayGossip;
+      if (delay === undefined) this.#receive(peer, message);
+      else delay(() => this.#receive(peer, message));
+    }
   }
 
   /** Stores and relays a message, unless it is outdated or about nothing in the node's graph. */

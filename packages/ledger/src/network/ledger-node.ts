@@ -33,6 +33,8 @@ export interface LedgerNode {
   readonly forwarder?: Forwarder;
   /** Postpones the arrival of gossip, and must keep its order. By default it arrives at once. */
   readonly delayGossip?: ((deliver: () => void) => void) | undefined;
+  /** Makes a lagging node apply all that it has postponed. Returns whether there was anything. */
+  readonly catchUp?: (() => boolean) | undefined;
   /** Called synchronously in the middle of ledger updates, so it must not throw. */
   onEvent(event: LedgerEvent): void;
 }

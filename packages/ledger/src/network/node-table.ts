@@ -17,6 +17,7 @@ const isSaved: Readonly<Record<keyof LedgerNode, boolean>> = {
   stored: false,
   forwarder: false,
   delayGossip: false,
+  catchUp: false,
   onEvent: false,
 };
 const savedFields = (Object.keys(isSaved) as (keyof LedgerNode)[]).filter((name) => isSaved[name]);

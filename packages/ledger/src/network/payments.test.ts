@@ -89,7 +89,7 @@ test("an HTLC may be as large as the policy and the balance allow, and is never 
     if (progress.status === "arrived") payments.fail(progress, "MPP_TIMEOUT");
     return refusalIn(noticesOf("bob"))?.text;
   };
-  const spendable = (498_778n - 10_000n - 86n) * 1000n;
+  const spendable = (498_778n - 10_000n - 906n) * 1000n;
   assert.equal(detailOf(spendable), undefined);
   assert.equal(detailOf(spendable + 1n), "insufficient bandwidth to route htlc");
   network.setPolicy(second, "bob", { minHtlcMsat: 0n, maxHtlcMsat: 5n });

@@ -18,8 +18,10 @@ import {
   failureAt,
   formatHtlcKey,
   htlcAmount,
+  isBlocked,
   isOnChain,
   nodeAt,
+  recordDecision,
   zeroAmount,
 } from "./circuit.ts";
 import type { HtlcNotice, LedgerEvent } from "./events.ts";
@@ -137,6 +139,18 @@ export class Payments {
     this.#decide(key, (attempt) => this.#refuse(attempt, refusal));
   }
 
+  /** Passes on the results that were waiting for a channel's sides to reconnect. */
+  resumeBlocked(): void {
+    for (const [key, { id, legs, route }] of [...this.#waiting]) {
+      const progress = this.#progress.get(id);
+      if (progress?.status !== "onChain" || !progress.outcome || isBlocked(legs.at(-1) as Leg))
+        continue;
+      const { outcome } = progress;
+      const change = legs.length < route.hops.length ? "reported" : undefined;
+      this.#advance(key, (attempt) => this.#finish(attempt, outcome, change));
+    }
+  }
+
   /** Fails all attempts with an HTLC in a channel that is closing cooperatively. */
   failThrough(channel: Channel): void {
     for (const htlc of [...channel.htlcs]) this.resolveOnChain(htlc);
@@ -212,9 +226,6 @@ export class Payments {
       height: height(),
     });
     if ("detail" in channel) return this.#refuse(attempt, channel, outgoing);
-    // The onion is encrypted for a node other than the channel's peer.
-    if (channel.peerOf(node) !== hop.to)
-      return this.#finish(attempt, failureAt(attempt, legs.length, "INVALID_ONION_HMAC"));
     const origin = previous && { channelId: previous.channel.id, index: previous.htlc.index };
     const htlc = channel.addHtlc({
       from: node,
@@ -229,7 +240,18 @@ export class Payments {
       incoming: htlcAmount(previous),
       outgoing,
     });
-    this.#notifyUpdate(channel, [hop.to, node]);
+    this.#notifyUpdate(channel, [channel.peerOf(node), node]);
+    if (channel.peerOf(node) !== hop.to) {
+      // The onion is encrypted for another node, so the peer returns the HTLC as malformed.
+      const position = legs.length - 1;
+      this.#release({ channel, htlc }, undefined);
+      return this.#finish(
+        attempt,
+        failureAt(attempt, position, "INVALID_ONION_HMAC"),
+        undefined,
+        position,
+      );
+    }
     return this.#receive(attempt, hop, changes.wireRecords ?? {});
   }
 
@@ -285,18 +307,18 @@ export class Payments {
   #finish(
     attempt: Attempt,
     outcome: Outcome,
-    lastNodeChange?: Change,
+    lastNodeChange?: Change | "reported",
     from = attempt.legs.length,
   ): HtlcProgress {
     const { legs, watchers: _watchers, ...sent } = attempt;
     const preimage = outcome.status === "settled" ? outcome.preimage : undefined;
     const isSettled = preimage !== undefined;
     const change: Change = isSettled ? { kind: "settle", preimage } : { kind: "forwardFail" };
-    const stop = legs.slice(0, from).findLastIndex(isOnChain);
+    const stop = legs.slice(0, from).findLastIndex(isBlocked);
     if (stop < 0) this.#progress.set(sent.id, outcome);
     const hasLink =
       stop < 0 || stop < from - 1 || legs[stop]?.channel.isActiveFor(nodeAt(attempt, from));
-    if (from === legs.length && hasLink) {
+    if (lastNodeChange !== "reported" && from === legs.length && hasLink) {
       this.#notify(attempt, from, lastNodeChange ?? change);
     }
     for (let position = Math.min(from, legs.length - 1); position > stop; position--) {
@@ -320,8 +342,10 @@ export class Payments {
       ...key,
       htlcIndex: blocked.htlc.index,
       status: "onChain",
+      outcome,
     });
-    this.#release(blocked, preimage);
+    if (isOnChain(blocked)) this.#release(blocked, preimage);
+    else recordDecision(blocked, preimage);
     return progress;
   }
 
@@ -329,7 +353,7 @@ export class Payments {
   #release(leg: Leg, preimage: string | undefined): void {
     const { channel, htlc } = leg;
     if (isOnChain(leg)) {
-      Object.assign(htlc, preimage === undefined ? { isCanceled: true } : { preimage });
+      recordDecision(leg, preimage);
       this.#deps.onDecided?.(channel);
       return;
     }

@@ -57,8 +57,8 @@ function graphOf(policies: Readonly<Record<string, Partial<ChannelPolicy>>>, sec
   };
 }
 
-/** What the funder of such a channel can send: less the commitment, its reserve and the fee of an HTLC. */
-const spendable = (500_000n - 1222n - 10_000n - 86n) * 1000n;
+/** What the funder of such a channel can send: less the commitment, its reserve and the fee buffer. */
+const spendable = (500_000n - 1222n - 10_000n - 906n) * 1000n;
 /** Two ways from a to d; the one over b is cheaper by a millisatoshi. */
 const diamond = { ac: {}, cd: { baseFeeMsat: 1001n }, ab: {}, bd: {} };
 

@@ -10,8 +10,8 @@ export function describePending(
   ledger: Ledger,
   identity: string,
   includeRawTx: boolean,
+  channels: readonly Channel[],
 ): lnd.PendingChannelsResponseInput {
-  const channels = ledger.channelsOf(identity);
   const { height } = ledger.chain.tip;
   const waitingClose = channels.filter((channel) => channel.statusFor(identity) === "closing");
   const forceClosing = channels.filter(

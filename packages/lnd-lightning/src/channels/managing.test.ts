@@ -184,7 +184,7 @@ test("a channel can be spent down to its reserve; lnd 0.20 sends no event for th
     const request = { payment_request, max_parts: 1, no_inflight_updates: true };
     return (await old.alice.stream(lnd.router.methods.SendPaymentV2, request).next()).status;
   };
-  const spendableMsat = (98_778 - 1000 - 86) * 1000;
+  const spendableMsat = (98_778 - 1000 - 906) * 1000;
   assert.equal(await pay(spendableMsat + 1), "FAILED");
   assert.equal(await pay(spendableMsat), "SUCCEEDED");
   await old.alice.call(ln.DisconnectPeer, { pub_key: old.bob.key });

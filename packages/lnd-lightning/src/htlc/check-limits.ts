@@ -13,6 +13,11 @@ export const partLimits = { default: 16, max: 1000 } as const;
 /** How long a payment keeps making new attempts, unless its request sets a timeout. */
 export const defaultTimeoutSeconds = 60;
 
+/** Adds the block padding to a final CLTV delta. As in lnd, the sum has 16 bits. */
+export function padCltvDelta(finalCltvDelta: number): number {
+  return (finalCltvDelta + blockPadding) & 0xffff;
+}
+
 /** Returns a node's public key in hex. Throws an `LndError` unless it has 33 bytes. */
 export function readVertex(key: Buffer): string {
   if (key.length !== 33) throw new LndError("vertexLength", key.length);
@@ -86,6 +91,6 @@ export function checkAgainstLimits(
     throw new LndError("partsTooSmall", valueMsat, maxMsat, max, String(shardMsat));
   }
   const limit = request.cltv_limit || maxExpiry;
-  const delta = finalCltvDelta + blockPadding;
+  const delta = padCltvDelta(finalCltvDelta);
   if (limit <= delta) throw new LndError("cltvLimitTooSmall", limit, delta);
 }

@@ -136,7 +136,7 @@ function blind(
     feeRate: aggregateFee((hint) => hint.feeProportionalMillionths),
     cltvDelta: hints.reduce((sum, hint) => sum + hint.cltvExpiryDelta, options.finalCltvDelta),
     minHtlcMsat: String(amountMsat > 0n && amountMsat < min ? amountMsat : min),
-    maxHtlcMsat: String(Math.min(Number.MAX_SAFE_INTEGER, ...maxAmounts)),
+    maxHtlcMsat: String(length === 0 ? 0 : Math.min(Number.MAX_SAFE_INTEGER, ...maxAmounts)),
     blindingPoint,
     hops: [...hints.map(encodeHopHint), finalHopData].map((data, position) => ({
       node: position === 0 ? (relays[0]?.node ?? identity) : randomKey(),

@@ -66,6 +66,8 @@ export type InvoiceSecret =
   | { readonly kind: "preimage"; readonly preimage: Buffer }
   | { readonly kind: "hash"; readonly hash: Buffer };
 
+const zeroPreimageHash = sha256(Buffer.alloc(32));
+
 /** Throws an `LndError` unless a preimage has 32 bytes. */
 export function readPreimage(bytes: Buffer): Buffer {
   if (bytes.length !== 32) throw new LndError("preimageLength", bytes.length);
@@ -116,6 +118,7 @@ export function draftInvoice(
     options.is_blinded ? signDigest(deps.random.nextBytes(32), digest) : deps.keys.sign(digest),
   );
   if (paymentRequest.length > maxRequestLength) throw new LndError("requestTooLarge");
+  if (hash.equals(zeroPreimageHash)) throw new LndError("zeroPreimage");
   return {
     settleIndex: 0,
     hash: hash.toString("hex"),

@@ -108,6 +108,7 @@ export class InvoiceRegistry {
   async cancel(hash: string): Promise<void> {
     const found = await this.#update(hash, (invoice) => {
       if (invoice.state === "SETTLED") throw new LndError("invoiceSettled");
+      if (invoice.settledSets !== undefined) throw new LndError("htlcSettled");
       return isPending(invoice) ? cancelInvoice(invoice, this.#clock.unixNow()) : undefined;
     });
     if (found === undefined) throw new LndError("invoiceNotFound");
@@ -273,9 +274,9 @@ export class InvoiceRegistry {
         if (!isPending(last)) return;
         expiry = this.#scheduleExpiry(last);
       }
-      for await (const { invoice, setId } of events) {
-        if (invoice.hash !== hash || (invoice.state === last?.state && setId === undefined))
-          continue;
+      for await (const { invoice } of events) {
+        // As in lnd, AMP payments are not reported, because they leave the invoice open.
+        if (invoice.hash !== hash || invoice.state === last?.state) continue;
         last = invoice;
         yield invoice;
         if (!isPending(invoice)) return;

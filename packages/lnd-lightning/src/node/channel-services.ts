@@ -1,4 +1,5 @@
 import type { Clock } from "@leaderlab/clock";
+import type { Channel } from "@leaderlab/ledger";
 import type { ChannelSettings, ResolvedLndConfig } from "@leaderlab/lnd-node";
 import { type ChannelBackup, createChannelBackup } from "../backup/channel-backup.ts";
 import { type Announcement, initialAnnouncement } from "../channels/announcement.ts";
@@ -6,12 +7,17 @@ import { Coins, type CoinsDeps } from "../onchain/coins.ts";
 import { ChannelAcceptors } from "../opening/channel-acceptors.ts";
 import { PsbtFundings } from "../opening/psbt-fundings.ts";
 import { Reservations } from "../opening/reservations.ts";
+import { Lag } from "../streams/lag.ts";
 
 /** A node's services for channels and coins. */
 export interface ChannelServices {
   readonly channelSettings: ChannelSettings;
   readonly announcement: Announcement;
+  /** How often each peer has connected or disconnected, and when last, in Unix milliseconds. */
+  readonly flaps: Map<string, { readonly count: number; readonly lastUnixMs: number }>;
   readonly coins: Coins;
+  /** Undefined unless the node has `--sim.lag`. */
+  readonly lag: Lag | undefined;
   readonly backup: ChannelBackup;
   readonly acceptors: ChannelAcceptors;
   readonly reservations: Reservations;
@@ -23,7 +29,7 @@ export interface ChannelServices {
 export interface ChannelServicesDeps extends CoinsDeps {
   readonly config: Pick<
     ResolvedLndConfig,
-    "alias" | "color" | "externalAddresses" | "channelSettings"
+    "alias" | "color" | "externalAddresses" | "channelSettings" | "lag"
   >;
   readonly clock: Clock;
   /** Aborts when the node shuts down. */
@@ -34,15 +40,29 @@ export interface ChannelServicesDeps extends CoinsDeps {
 export function createChannelServices(deps: ChannelServicesDeps): ChannelServices {
   const { config, ledger, identity, keys, clock, random, signal } = deps;
   const { channelSettings } = config;
-  const coins = new Coins(deps);
+  const lag = config.lag && new Lag({ ...deps, config: config.lag, alias: config.alias });
+  const coins = new Coins({ ...deps, lag });
   const reservations = new Reservations();
   return {
     channelSettings,
+    flaps: new Map(),
     coins,
+    lag,
     announcement: initialAnnouncement(identity, config, ledger?.nodeOf(identity)),
     backup: createChannelBackup(keys, random, ledger),
     acceptors: new ChannelAcceptors(clock, channelSettings.acceptorTimeoutMs),
     psbtFundings: ledger && new PsbtFundings({ ledger, coins, reservations, clock, signal }),
     reservations,
   };
+}
+
+/** Returns a node's channels as it reports them, which may lag behind the ledger. */
+export function listReportedChannels({
+  ledger,
+  identity,
+  lag,
+}: Pick<ChannelServicesDeps, "ledger" | "identity"> &
+  Pick<ChannelServices, "lag">): readonly Channel[] {
+  const channels = ledger?.channelsOf(identity) ?? [];
+  return lag === undefined ? channels : channels.map((channel) => lag.view(channel));
 }

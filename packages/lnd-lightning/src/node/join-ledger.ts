@@ -85,14 +85,18 @@ export async function joinLedger(deps: JoinLedgerDeps): Promise<LedgerConnection
     closeConfirmations: deps.channelSettings.closeConfirmations,
     negotiate: (proposal) => acceptChannel(proposal, deps),
     forwarder: deps.forwarder,
+    delayGossip: deps.lag?.delayGossip,
+    catchUp: deps.lag?.catchUp,
     stored: await store.read(),
     onEvent(event) {
       if (event.kind === "channel") persister.markChanged(event.channel);
       if (event.kind === "block") deps.onBlock(event.block.height);
+      if (event.kind === "peer") countFlap(event.identity, deps);
       publish(event, deps);
       if (event.kind === "peer" && !event.isOnline) deps.psbtFundings?.dropPeer(event.identity);
     },
   };
+  deps.lag?.track(ledger.channelsOf(identity));
   const leave = ledger.join(node);
   return {
     leave,
@@ -102,13 +106,19 @@ export async function joinLedger(deps: JoinLedgerDeps): Promise<LedgerConnection
   };
 }
 
+function countFlap(peer: string, { flaps, clock }: JoinLedgerDeps): void {
+  flaps.set(peer, { count: (flaps.get(peer)?.count ?? 0) + 1, lastUnixMs: clock.unixNow() });
+}
+
 /**
  * Publishes a ledger event to the node's streams. The event is converted immediately, because the
  * next event may change the objects that it refers to.
  */
 function publish(event: LedgerEvent, deps: JoinLedgerDeps): void {
-  const { ledger, identity, streams } = deps;
-  if (event.kind === "block") streams.blocks.publish(event.block);
+  const { ledger, identity, streams, lag } = deps;
+  const publishLagging = <T>(stream: { publish(message: T): void }, message: T) =>
+    lag ? lag.apply(event, () => stream.publish(message)) : stream.publish(message);
+  if (event.kind === "block") publishLagging(streams.blocks, event.block);
   else if (event.kind === "htlc") streams.htlcs.publish(event.htlc);
   else if (event.kind === "backup") streams.backups.publish();
   else if (event.kind === "message") {
@@ -118,11 +128,11 @@ function publish(event: LedgerEvent, deps: JoinLedgerDeps): void {
     const type = event.isOnline ? "PEER_ONLINE" : "PEER_OFFLINE";
     streams.peers.publish({ pub_key: event.identity, type });
   } else if (event.kind === "channel") {
-    if (!streams.channels.hasSubscribers) return;
-    streams.channels.publish(describeChange(event.change, event.channel, deps));
+    if (!streams.channels.hasSubscribers && lag === undefined) return;
+    publishLagging(streams.channels, describeChange(event.change, event.channel, deps));
   } else if (event.kind === "transaction") {
     if (isWalletTransaction(event.transaction, deps)) {
-      streams.transactions.publish(describeTransaction(event.transaction, deps));
+      publishLagging(streams.transactions, describeTransaction(event.transaction, deps));
     }
   } else streams.graph.publish(describeGraphChange(ledger.gossip.viewOf(identity), event.change));
 }

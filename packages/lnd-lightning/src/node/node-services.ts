@@ -52,6 +52,7 @@ export interface NodeServicesDeps {
     | "channelSettings"
     | "externalAddresses"
     | "peerPorts"
+    | "lag"
     | "holdExpiryDelta"
   >;
   readonly store: KeyValueStore;

@@ -28,6 +28,8 @@ export interface CoinsDeps {
   readonly network: NetworkParams;
   readonly identity: string;
   readonly random: Random;
+  /** A lagging wallet treats coins above its synced height as unconfirmed. */
+  readonly lag?: { readonly syncedHeight: number | undefined } | undefined;
 }
 
 /** A UTXO of the wallet, with its address. */
@@ -130,9 +132,10 @@ export class Coins {
     const chain = this.#deps.ledger?.chain;
     if (chain === undefined) return [];
     const mature = chain.coinsOf(script).filter((coin) => chain.isMature(coin));
+    const height = this.#deps.lag?.syncedHeight ?? chain.tip.height;
     return mature.map((coin) => ({
       ...coin,
-      confirmations: coin.height === undefined ? 0 : chain.tip.height - coin.height + 1,
+      confirmations: coin.height === undefined ? 0 : Math.max(0, height - coin.height + 1),
     }));
   }
 

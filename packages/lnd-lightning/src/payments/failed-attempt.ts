@@ -43,7 +43,11 @@ export function failedAttempt(
   }
   const channelId = hops[isIntercepted ? sourceIndex - 1 : sourceIndex]?.chanId ?? "";
   const channel = codesWithUpdate.has(code) ? ledger?.channelOf(channelId) : undefined;
-  if (channel === undefined) return withReason(reported);
+  const isCircular =
+    !isIntercepted &&
+    channelId === hops[sourceIndex - 1]?.chanId &&
+    code === "TEMPORARY_CHANNEL_FAILURE";
+  if (channel === undefined || isCircular) return withReason(reported);
   const source = hops[sourceIndex - 1]?.pubKey ?? identity;
   ledger?.gossip.applyUpdate(identity, channel, source);
   return withReason({ ...reported, update: buildChannelUpdate(channel, channelId, source) });

@@ -1,6 +1,6 @@
 import type * as lnd from "@leaderlab/proto/lnd";
 import { childPreimage, combineShares, sha256Hex } from "../htlc/amp.ts";
-import { blockPadding } from "../htlc/check-limits.ts";
+import { padCltvDelta } from "../htlc/check-limits.ts";
 import {
   type FailureReason,
   getLastHop,
@@ -70,7 +70,7 @@ function buildQuery(
     ...payment.limits,
     feeMsat: String(feeMsat),
     to: payment.destination,
-    finalCltvDelta: payment.finalCltvDelta + blockPadding,
+    finalCltvDelta: padCltvDelta(payment.finalCltvDelta),
     records: payment.records,
     hints: updateHints(payment),
     probability: missionControl.probability,

@@ -149,6 +149,7 @@ export class MissionControl {
  */
 function capacityFactor(amountMsat: bigint, capacityMsat: bigint): number {
   if (capacityMsat === 0n) return 1;
+  if (amountMsat > capacityMsat) return 0;
   const share = Number(amountMsat) / Number(capacityMsat);
   return 1 - 0.5 / (1 + Math.exp((apriori.capacityFraction - share) / 0.025));
 }

@@ -85,11 +85,16 @@ export class Pathfinder {
     return graph === undefined || graph.announcementOf(node) !== undefined;
   }
 
-  /** Whether the graph has a channel from one node to another. */
-  hasEdge(from: string, to: string): boolean {
+  /**
+   * Returns the largest capacity of the known channels between two nodes, or undefined if there are
+   * none. Direct payments have capacity 0, which means unknown.
+   */
+  findCapacity(from: string, to: string): bigint | undefined {
     const { identity, network } = this.#deps;
     const graph = ledgerWithChannels(network)?.gossip.viewOf(identity);
-    return graph === undefined || graph.channelsOf(from).some((channel) => channel.has(to));
+    if (graph === undefined) return 0n;
+    const channels = graph.channelsOf(from).filter((channel) => channel.peerOf(from) === to);
+    return channels.map(({ terms }) => terms.capacity * 1000n).sort((a, b) => Number(b - a))[0];
   }
 
   /**

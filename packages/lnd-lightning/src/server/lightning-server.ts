@@ -154,8 +154,9 @@ function collectNodeInfo(
 ): NodeInfo {
   const { syncedToChain, blockHeight } = overrides.settings;
   const chain = lightning?.ledger?.chain;
+  const isSynced = services?.lag?.syncedHeight === undefined;
   const tip = chain
-    ? { ...chain.tip, isWalletSynced: true }
+    ? { ...chain.tip, isWalletSynced: isSynced }
     : chainTip(config.chainBackend, config.network, startedAt);
   return {
     identityPubkey: services?.identity ?? "",
@@ -167,7 +168,7 @@ function collectNodeInfo(
     network: config.network,
     startedAt,
     tip: blockHeight === null ? tip : { ...tip, height: blockHeight },
-    isSyncedToChain: syncedToChain || chain !== undefined,
+    isSyncedToChain: chain === undefined ? syncedToChain : isSynced,
     isServing: hub.state === "SERVER_ACTIVE",
   };
 }

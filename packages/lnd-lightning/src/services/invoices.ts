@@ -40,7 +40,7 @@ export function createInvoicesService({ getServices }: HandlerDeps): Implementat
       if (found === undefined) {
         throw new LndError((await invoices.isEmpty()) ? "noInvoices" : "invoiceNotLocated");
       }
-      return describeInvoice(found, network, selectSetId(request));
+      return describeInvoice(found, network, selectSetId(request), true);
     },
     HtlcModifier: (responses, call) => getServices().htlcModifier.serve(responses, call.signal),
     async *SubscribeSingleInvoice({ r_hash }, call) {

@@ -34,10 +34,12 @@ export function missionControlHandlers({
       const { missionControl, paths } = getServices();
       const [from, to] = [readVertex(from_node), readVertex(to_node)];
       const pair = missionControl.pair(from, to);
+      const capacityMsat = paths.findCapacity(from, to);
       return {
-        probability: paths.hasEdge(from, to)
-          ? missionControl.probability({ from, to, capacityMsat: 0n }, BigInt(amt_msat))
-          : 0,
+        probability:
+          capacityMsat === undefined
+            ? 0
+            : missionControl.probability({ from, to, capacityMsat }, BigInt(amt_msat)),
         history: pair ? describePair(pair) : {},
       };
     },

@@ -45,7 +45,8 @@ function updateChannelStatus(
   const policy = channel.policies.get(identity);
   if (policy === undefined) throw new LndError("statusOfForeignEdge");
   if (action === "ENABLE" && !channel.isActive) throw new LndError("enableInactiveChannel");
-  // Deviates: AUTO enables the channel at once. lnd waits until some time after a reconnect.
+  // AUTO only lifts the manual override, and leaves the channel as it is.
+  if (action === "AUTO") return;
   const isDisabled = action === "DISABLE";
   if (isDisabled !== policy.isDisabled)
     ledger.setPolicy(channel, identity, { ...policy, isDisabled });

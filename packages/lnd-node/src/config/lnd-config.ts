@@ -15,6 +15,7 @@ import { cleanAndExpandPath } from "./clean-path.ts";
 import { ConfigError } from "./config-error.ts";
 import type { FlagValues } from "./flag-values.ts";
 import { maxFolderBytes } from "./folder-limits.ts";
+import { type LagConfig, readLagConfig } from "./lag-config.ts";
 import type { ListenAddress } from "./listen-address.ts";
 import type { LndEnvironment } from "./lnd-environment.ts";
 import type { FlagName } from "./lnd-flags.ts";
@@ -111,6 +112,8 @@ export interface LndConfig {
   readonly channelSettings?: ChannelSettings;
   /** `--externalip`, as `HOST:PORT`. */
   readonly externalAddresses?: readonly string[];
+  /** `--sim.lag`. Default: nothing lags. */
+  readonly lag?: LagConfig | undefined;
   /** The ports of `--listen`. Default: none. */
   readonly peerPorts?: readonly number[];
   /** `--invoices.holdexpirydelta` */
@@ -225,6 +228,7 @@ export function buildLndConfig(
     channelConfirmations: values.get("bitcoin.defaultchanconfs"),
     channelSettings: readChannelSettings(values),
     externalAddresses: readExternalAddresses(values),
+    lag: readLagConfig(values),
     peerPorts: readPeerPorts(values),
     holdExpiryDelta: values.get("invoices.holdexpirydelta"),
     alias: values.get("alias"),

@@ -77,6 +77,8 @@ export const lightningErrors = {
   /** This and the next two are from lnd's source. */
   invoiceSettled: goError("invoice already settled"),
   invoiceCanceled: goError("invoice already canceled"),
+  zeroPreimage: goError("cannot use hash of all-zeroes preimage"),
+  htlcSettled: goError("htlc already settled"),
   invoiceNotCanceled: goError("invoice not canceled"),
   noInvoiceHash: goError("invoice hash must be provided"),
   hashTextLength: goError((length: number) => `invalid hash string length of ${length}, want 64`),

@@ -59,6 +59,7 @@ export const routingErrors = {
   statusOfUnknownEdge: goError((point: string) => `edge not found: op=${point}`),
   statusOfForeignEdge: goError("unable to extract ChannelUpdate"),
   enableInactiveChannel: goError("unable to enable channel which is not currently active"),
+  walletNotSynced: goError("channels cannot be created before the wallet is fully synced"),
   peerPortSyntax: goError((port: string) => `strconv.Atoi: parsing ${port}: invalid syntax`),
   peerPortRange: goError((port: string) => `address ${port}: invalid port`),
   /** The node at the address has another key, so it closes the connection during the handshake. */

@@ -123,6 +123,7 @@ export class LabNetwork {
   ): Promise<Channel> {
     const identity = await readPubkey(to, callNode);
     await this.#pay(from, capacity + extraFunds, callNode);
+    this.#catchUp();
     const point = await callNode(from, async (client, metadata) => {
       const { methods } = lnd.lightning;
       const peers = await client.unary(methods.ListPeers, {}, { metadata });
@@ -138,9 +139,16 @@ export class LabNetwork {
       .reverse()
       .toString("hex");
     this.mine(blocksToOpen);
+    this.#catchUp();
     const channel = this.#ledger.channelAt(`${txid}:${point.output_index}`);
     if (channel === undefined) throw new Error("the new channel is not in the ledger");
     return channel;
+  }
+
+  /** Ends all lag, so that a lab's channels are ready for payments. Gossip takes one round per hop. */
+  #catchUp(): void {
+    let hadLag = true;
+    while (hadLag) hadLag = this.#ledger.nodes.filter((node) => node.catchUp?.()).length > 0;
   }
 
   async #pay(to: string, amount: number, callNode: CallNode, confirmed = true): Promise<string> {

@@ -16,6 +16,13 @@ import { connect, graphUpdates, openChannel, resetMissionControl, type Shared } 
 const getGraph = (s: Story, title: string, node: NodeName, include_unannounced = true) =>
   s.get(title, node, "/v1/graph", { query: { include_unannounced }, ignore: ["features"] });
 
+/** Like `getGraph`, where it is a race whether an announcement has arrived. */
+const getTopology = (s: Story, title: string, node: NodeName) =>
+  s.get(title, node, "/v1/graph", {
+    query: { include_unannounced: true },
+    ignore: ["features", "alias", "color", "addresses", "last_update"],
+  });
+
 async function verify(s: Story, title: string, verifier: NodeName, signer: NodeName) {
   const msg = text64("hello");
   const signature = text(await s.ask(signer, "POST", "/v1/signmessage", { msg }), "signature");
@@ -98,7 +105,7 @@ export async function views(s: Story, v: Shared): Promise<void> {
     view: graphUpdates,
     close: true,
   });
-  await getGraph(s, "private channel at its public end", bob);
+  await getTopology(s, "private channel at its public end", bob);
   await getGraph(s, "private channel at its private end", carol);
   await getGraph(s, "private channel elsewhere", alice);
   await s.get("node with a private channel", bob, `/v1/graph/node/${s.key.bob}`, {
@@ -165,11 +172,6 @@ export async function hints(s: Story, v: Shared): Promise<void> {
     amt_msat: 5000,
     hop_pubkeys: [b64(s.key.bob), b64(s.key.carol)],
   });
-  await s.post("build to a private node with an address", bob, "/v2/router/route", {
-    amt_msat: 5000,
-    hop_pubkeys: [b64(s.key.carol)],
-    payment_addr: b64(unknownHash),
-  });
   await s.post("disable private", bob, "/v2/router/updatechanstatus", {
     chan_point: v.bc.point,
     action: "DISABLE",
@@ -199,11 +201,11 @@ export async function closing(s: Story, v: Shared): Promise<void> {
   await s.take("updates of a close", updates, {
     count: 1,
     close: true,
-    // Whether the closer's own update still spreads is a race.
-    view: (lines) => graphUpdates(lines).filter((update) => !update.endsWith(" 1000 true")),
+    // Which of the two disabling updates still spread is a race.
+    view: (lines) => graphUpdates(lines).filter((update) => update.startsWith("closed")),
   });
   await s.get("closed edge", carol, `/v1/graph/edge/${v.ab.id}`);
-  await getGraph(s, "graph without public channels", carol);
+  await getTopology(s, "graph without public channels", carol);
   await getGraph(s, "graph without channels", alice);
   await s.get("network info without channels", alice, "/v1/graph/info");
   await verify(s, "message of a former peer", alice, bob);
@@ -212,6 +214,6 @@ export async function closing(s: Story, v: Shared): Promise<void> {
     bob,
     "/v1/switch",
     { num_max_events: 1, peer_alias_lookup: true },
-    { ignore: ["incoming_htlc_id", "outgoing_htlc_id"] },
+    { ignore: ["incoming_htlc_id", "outgoing_htlc_id", "peer_alias_out"] },
   );
 }

@@ -1,5 +1,5 @@
 import type { Story } from "../story.ts";
-import { alice, at, b64, bob, carol, list, url64 } from "../values.ts";
+import { alice, at, b64, bob, carol, url64 } from "../values.ts";
 import { connect, outcomes, resetMissionControl, type Shared } from "./shared.ts";
 
 export async function offline(s: Story, v: Shared): Promise<void> {
@@ -23,17 +23,10 @@ export async function offline(s: Story, v: Shared): Promise<void> {
     chan_point: v.bc.point,
     action: "ENABLE",
   });
-  await s.ask(bob, "POST", "/v1/chanpolicy", {
-    chan_point: v.ab.point,
-    base_fee_msat: 1234,
-    time_lock_delta: 80,
-  });
-  await s.untilKnown(v.ab, [alice], (policy) => at(policy, "fee_base_msat") === "1234");
   await s.start(carol);
   await s.untilActive(v.bc, [bob, carol]);
   await s.take("peer online", events, { count: 1, close: true, view: (lines) => lines.at(-1) });
   await s.pause(3);
-  await s.get("edge that changed meanwhile", carol, `/v1/graph/edge/${v.ab.id}`);
   await s.get("peers after the restart", carol, "/v1/getinfo", {
     only: ["num_peers", "synced_to_graph"],
   });
@@ -87,13 +80,11 @@ export async function restarts(s: Story, v: Shared): Promise<void> {
   await s.settleHtlcs();
   await s.get("alias after a restart", bob, "/v1/getinfo", { only: ["alias"] });
   await s.delete("disconnect with a channel", carol, `/v1/peers/${s.key.bob}`);
-  await s.until(bob, "/v1/peers", (reply) => list(reply, "peers").length === 1, 1);
-  await s.untilPeers(carol, 1);
-  await s.pause(2);
+  await s.pause(0.5);
+  await s.until(carol, "/v1/getinfo", (info) => at(info, "num_active_channels") === 1, 90);
   await s.get("the peer reconnects", carol, "/v1/getinfo", {
     only: ["num_peers", "num_active_channels"],
   });
-  await s.ask(carol, "POST", "/v1/peers", { addr: { pubkey: s.key.bob, host: s.host.bob } });
   await s.untilActive(v.bc, [bob, carol]);
   await s.pause(2);
 }

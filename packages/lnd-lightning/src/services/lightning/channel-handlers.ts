@@ -10,8 +10,11 @@ import {
   listScidAliases,
 } from "../../channels/describe-channel.ts";
 import { describePending } from "../../channels/describe-pending.ts";
+import { listReportedChannels } from "../../node/channel-services.ts";
 import type { NodeServices } from "../../node/node-services.ts";
 import type { HandlerDeps, LightningHandlers } from "../handler-deps.ts";
+
+const noAliasText = "unable to lookup peer alias: alias for node not found";
 
 /** Returns the handlers that list the node's channels. Without a ledger there are none. */
 export function channelHandlers({ getServices, release }: HandlerDeps): LightningHandlers {
@@ -28,8 +31,9 @@ export function channelHandlers({ getServices, release }: HandlerDeps): Lightnin
       if (ledger === undefined) return {};
       const peer = request.peer.toString("hex");
       const nowMs = invoiceDeps.clock.unixNow();
-      const found = listOpenChannels(getServices()).filter(
+      const found = listReportedChannels(getServices()).filter(
         (channel) =>
+          channel.statusFor(identity) === "open" &&
           !(request.active_only && !channel.isActiveFor(identity)) &&
           !(request.inactive_only && channel.isActiveFor(identity)) &&
           !(request.public_only && channel.terms.isPrivate) &&
@@ -41,14 +45,17 @@ export function channelHandlers({ getServices, release }: HandlerDeps): Lightnin
           ...describeChannel(channel, { ledger, identity, network, nowMs }),
           ...(request.peer_alias_lookup && {
             peer_alias:
-              ledger.gossip.viewOf(identity).announcementOf(channel.peerOf(identity))?.alias ?? "",
+              ledger.gossip.viewOf(identity).announcementOf(channel.peerOf(identity))?.alias ??
+              noAliasText,
           }),
         })),
       };
     },
     PendingChannels({ include_raw_tx }) {
       const { ledger, identity } = getServices();
-      return ledger === undefined ? {} : describePending(ledger, identity, include_raw_tx);
+      return ledger === undefined
+        ? {}
+        : describePending(ledger, identity, include_raw_tx, listReportedChannels(getServices()));
     },
     ClosedChannels: async (request) => ({ channels: await listClosed(getServices(), request) }),
     ListAliases() {
@@ -87,11 +94,10 @@ export function listOpenChannels({ ledger, identity }: NodeServices): readonly C
 
 /** Builds the ChannelBalance response. Mirrors: lnd rpcserver ChannelBalance. */
 function describeBalance(services: NodeServices): lnd.ChannelBalanceResponseInput {
-  const { ledger, identity } = services;
-  const open = listOpenChannels(services);
-  const pending =
-    ledger?.channelsOf(identity).filter((channel) => channel.statusFor(identity) === "pending") ??
-    [];
+  const { identity } = services;
+  const channels = listReportedChannels(services);
+  const open = channels.filter((channel) => channel.statusFor(identity) === "open");
+  const pending = channels.filter((channel) => channel.statusFor(identity) === "pending");
   const amount = (channels: readonly Channel[], getMsat: (channel: Channel) => bigint) => {
     const msat = channels.reduce((total, channel) => total + getMsat(channel), 0n);
     return { sat: String(msat / 1000n), msat: String(msat) };

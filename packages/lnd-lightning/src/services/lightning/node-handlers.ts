@@ -1,6 +1,7 @@
 import type { Channel } from "@leaderlab/ledger";
 import { DebugLevelError, LndError, simulatedSubsystems, versionText } from "@leaderlab/lnd-node";
 import type * as lnd from "@leaderlab/proto/lnd";
+import { listReportedChannels } from "../../node/channel-services.ts";
 import { describeNode } from "../../node/describe-node.ts";
 import type { HandlerDeps, LightningHandlers } from "../handler-deps.ts";
 
@@ -36,7 +37,7 @@ export function nodeHandlers(deps: HandlerDeps): LightningHandlers {
 function countChannels({ getServices, getNodeInfo }: HandlerDeps): lnd.GetInfoResponseInput {
   const { ledger, identity } = getServices();
   if (ledger === undefined) return {};
-  const channels = ledger.channelsOf(identity);
+  const channels = listReportedChannels(getServices());
   const count = (predicate: (channel: Channel) => boolean) => channels.filter(predicate).length;
   return {
     num_pending_channels: count((channel) => channel.statusFor(identity) === "pending"),

@@ -16,7 +16,7 @@ import { pendingIdBytes, readOpenRequest } from "./read-open-request.ts";
 export function openingHandlers(deps: HandlerDeps): LightningHandlers {
   return {
     async OpenChannelSync(request, call) {
-      const services = requireStarted(deps);
+      const services = requireSynced(deps);
       if (request.funding_shim && request.fund_max) throw new LndError("shimAndFundMax");
       const node_pubkey =
         request.node_pubkey.length > 0 ? request.node_pubkey : readHex(request.node_pubkey_string);
@@ -26,7 +26,7 @@ export function openingHandlers(deps: HandlerDeps): LightningHandlers {
       );
     },
     async *OpenChannel(request, call) {
-      const services = requireStarted(deps);
+      const services = requireSynced(deps);
       const shim = request.funding_shim?.psbt_shim;
       const channel =
         shim === undefined
@@ -39,7 +39,7 @@ export function openingHandlers(deps: HandlerDeps): LightningHandlers {
       }
     },
     async BatchOpenChannel(request) {
-      const services = requireStarted(deps);
+      const services = requireSynced(deps);
       if (request.channels.length === 0) throw new LndError("emptyBatch");
       const channels = await openBatchRequest(
         requireLedger(services, "BatchOpenChannel"),
@@ -126,4 +126,11 @@ async function* openFromPsbt(
     },
   };
   return channel;
+}
+
+/** Returns the node's services once it may open channels. Mirrors: lnd rpcserver canOpenChannel. */
+function requireSynced(deps: HandlerDeps): NodeServices {
+  const services = requireStarted(deps);
+  if (services.lag?.syncedHeight !== undefined) throw new LndError("walletNotSynced");
+  return services;
 }

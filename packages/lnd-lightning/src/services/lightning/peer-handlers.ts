@@ -19,7 +19,7 @@ export function peerHandlers(deps: HandlerDeps): LightningHandlers {
     ListPeers() {
       const { ledger, identity } = getServices();
       const peers = ledger?.peers.of(identity) ?? [];
-      return { peers: peers.map((peer) => describePeer(ledger as Ledger, peer, identity)) };
+      return { peers: peers.map((peer) => describePeer(ledger as Ledger, peer, getServices())) };
     },
     ConnectPeer({ addr, perm }) {
       requireStarted(deps);
@@ -73,7 +73,11 @@ export function peerHandlers(deps: HandlerDeps): LightningHandlers {
   };
 }
 
-function describePeer(ledger: Ledger, identity: string, localKey: string): lnd.PeerInput {
+function describePeer(
+  ledger: Ledger,
+  identity: string,
+  { identity: localKey, flaps }: NodeServices,
+): lnd.PeerInput {
   const sharedChannels = ledger
     .channelsOf(localKey)
     .filter((channel) => channel.status === "open" && channel.has(identity));
@@ -84,8 +88,12 @@ function describePeer(ledger: Ledger, identity: string, localKey: string): lnd.P
         0n,
       ),
     );
+  // lnd reports flaps only for peers with channels.
+  const flap = sharedChannels.length > 0 ? flaps.get(identity) : undefined;
   return {
     pub_key: identity,
+    flap_count: flap?.count ?? 0,
+    last_flap_ns: String(BigInt(Math.floor(flap?.lastUnixMs ?? 0)) * 1_000_000n),
     address: ledger.nodeOf(identity)?.address ?? "",
     inbound: ledger.peers.hasDialed(identity, localKey),
     sat_sent: sentBy(localKey),

@@ -128,7 +128,9 @@ export const applicationRows = {
       choices: ["largest", "random"],
     }),
     accepted("payments-expiration-grace-period", "time.Duration"),
-    accepted("trickledelay", "int", "90000"),
+    used("trickledelay", "int", "With --sim.lag, the milliseconds between batches of gossip", {
+      default: "90000",
+    }),
     accepted("chan-enable-timeout", "time.Duration", "19m0s"),
     accepted("chan-disable-timeout", "time.Duration", "20m0s"),
     accepted("chan-status-sample-interval", "time.Duration", "1m0s"),

@@ -11,6 +11,11 @@ export const simulationRows = {
       "string",
       `The lnd version, such as 0.18.2: ${versionChoices} (the default)`,
     ),
+    used(
+      "sim.lag",
+      "uint32",
+      "A seed above 0 makes balances, chain sync and gossip lag as on a real network",
+    ),
     ...Object.values(overrideTable).map(({ flag }) => flag),
     used(
       "sim.lightning-network",
