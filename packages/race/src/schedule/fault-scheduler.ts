@@ -10,7 +10,7 @@ import { lagAllowanceMs } from "../verdict/lag.ts";
 import type { RaceLog } from "../verdict/race-log.ts";
 import type { Tolerances } from "../verdict/violations.ts";
 import { estimateDuration } from "./estimate-duration.ts";
-import type { InjectedFault, RaceTiming } from "./fault-context.ts";
+import { type InjectedFault, type RaceTiming, watchTraffic } from "./fault-context.ts";
 import type { Copy, Harness } from "./harness.ts";
 import { injectFault } from "./inject-fault.ts";
 import type { RaceProgress, ScheduleHooks } from "./race-options.ts";
@@ -30,6 +30,8 @@ const takeoverSlackMs = 2000;
  * copy deletes its successor's lock, and the next fault could hide it.
  */
 const settleMs = 1000;
+/** How long to wait for traffic from each standby. One that is blocked in a watch may send nothing. */
+const joinTimeoutMs = 4000;
 /** How often the faults that a stall has spoiled are repeated. */
 const maxRepeats = 3;
 
@@ -177,6 +179,7 @@ export class FaultScheduler {
     const isFirst = this.plan.every(({ isAtStart }) => isAtStart);
     const isExclusive = exclusiveFaultKinds.includes(fault.kind);
     if (isExclusive) await this.#waitUntil(() => this.#activeFaults.size === 0);
+    if (!isFirst) await this.#awaitTargets(fault);
     if (!isFirst) await this.#findLeader();
     // Let the new leader work for a while, so that it overlaps with an old leader that fails to stop.
     await this.#waitFor(fault.afterMs, isFirst ? this.#timing.firstWorkMs : this.#nowMs);
@@ -199,6 +202,19 @@ export class FaultScheduler {
     if (!isExclusive && fault.kind !== "freeze" && fault.kind !== "reset") return;
     await this.#waitUntil(() => ![...this.#activeFaults].some(({ kind }) => kind === fault.kind));
     await this.#waitFor(settleMs);
+  }
+
+  /** Waits for what a fault needs in order to hit anything: a server that answers, or standbys that campaign. */
+  async #awaitTargets({ kind }: PlannedFault): Promise<void> {
+    const isEtcdDown = () => [...this.#activeFaults].some((active) => active.kind === "etcdAway");
+    if (kind === "reset" && isEtcdDown()) {
+      await this.#waitUntil(() => !isEtcdDown());
+      await this.#waitFor(settleMs);
+    } else if (standbyFaultKinds.includes(kind)) {
+      // A copy that has just been restarted may not have joined the election yet.
+      const hasSent = this.#deps.harness.copies.map((copy) => watchTraffic([copy]));
+      await this.#waitUntil(() => hasSent.every((check) => check()), this.#nowMs + joinTimeoutMs);
+    }
   }
 
   async #inject(fault: PlannedFault, leader: Copy): Promise<void> {

@@ -151,3 +151,13 @@ test("a reset fits into a race that is much shorter than the TTL", async () => {
   const result = await race({ ttlMs: 600_000 }, { kinds: ["reset"], durationMs: 8000 });
   assert.equal(outcome(result), "pass: ");
 });
+
+test("a reset waits until etcd is back, and a standby fault until a restarted copy campaigns", async () => {
+  const gapMs = async (first: RaceFaultKind, second: RaceFaultKind) => {
+    const plan = [first, second].map((kind) => ({ kind, afterMs: 400, lastsMs: 1500 }));
+    const [before, after] = (await race({ connectsAfterMs: 2500 }, { plan })).faults;
+    return (after?.fromMs ?? 0) - (before?.toMs ?? 0);
+  };
+  assert.ok((await gapMs("etcdAway", "reset")) >= 1000);
+  assert.ok((await gapMs("kill", "compact")) >= 2500);
+});
