@@ -46,18 +46,12 @@ function drawCourse(course: Course, friendsScore: Score | undefined): void {
       { class: score ? "course complete" : "course" },
       drawHeader(course, next, friendsScore),
       make(
-        "ol",
-        { class: "path", "aria-label": "Core path" },
-        ...corePath.map((name) => drawStop(course, name, next)),
-      ),
-      score && drawScoreCard(score),
-      make(
         "div",
-        { class: "deeper" },
+        {},
         dueLessons.length > 0 &&
           make(
             "section",
-            { "aria-label": "Time to review" },
+            { class: "review", "aria-label": "Time to review" },
             make(
               "h2",
               {},
@@ -66,6 +60,16 @@ function drawCourse(course: Course, friendsScore: Score | undefined): void {
             ),
             drawLessons(dueLessons, new Set()),
           ),
+        make(
+          "ol",
+          { class: "path", "aria-label": "Core path" },
+          ...corePath.map((name) => drawStop(course, name, next)),
+        ),
+      ),
+      score && drawScoreCard(score),
+      make(
+        "div",
+        { class: "deeper" },
         make(
           "h2",
           {},
