@@ -192,6 +192,7 @@ describeInLooks("learning on the page", (look) => {
   });
 
   test("a wrongly answered question returns after a week, until it is answered correctly", async () => {
+    await site.visit("#lessons");
     await site.page.evaluate(
       `localStorage.clear(); localStorage["leaderlab-solved-lessons"] = '["frozen","wrong-second"]'`,
     );
