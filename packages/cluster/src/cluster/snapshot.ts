@@ -101,7 +101,7 @@ export interface ClusterSnapshot {
    */
   readonly isOwnEtcd: boolean;
   readonly nodes: readonly NodeSnapshot[];
-  /** The Lightning nodes outside the cluster. Absent in snapshots from earlier releases. */
+  /** The Lightning nodes outside the cluster. Absent if there are none. */
   readonly peers?: readonly PeerSnapshot[];
   /** The sequence number of the last event that this snapshot includes. */
   readonly seq: number;
@@ -175,7 +175,7 @@ export function describeCluster(
     })),
     isOwnEtcd: cluster.isOwnEtcd,
     nodes,
-    peers: cluster.peers.map(describePeer),
+    ...(cluster.peers.length > 0 && { peers: cluster.peers.map(describePeer) }),
     seq: cluster.timeline.events.at(-1)?.seq ?? 0,
   };
 }
