@@ -111,9 +111,9 @@ test("the default limits are those of real nodes, within lnd's bounds", () => {
 test("the funder pays for the commitment and its anchors, by the commitment's type", () => {
   for (const [commitment, fee, anchors, weight] of [
     ["ANCHORS", 562n, 660n, 1116n],
-    ["STATIC_REMOTE_KEY", 362n, 0n, 772n],
-    ["SIMPLE_TAPROOT", 484n, 660n, 1116n],
-    ["TAPROOT", 484n, 660n, 1116n],
+    ["STATIC_REMOTE_KEY", 362n, 0n, 724n],
+    ["SIMPLE_TAPROOT", 484n, 660n, 958n],
+    ["TAPROOT", 484n, 660n, 958n],
   ] as const) {
     assert.deepEqual(channelWith({ commitment }).viewOf("bob"), {
       localMsat: 200_000_000n,

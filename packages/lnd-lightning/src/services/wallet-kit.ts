@@ -34,8 +34,11 @@ export function createWalletKit(deps: HandlerDeps): Implementation {
     }),
     EstimateFee({ conf_target }) {
       if (conf_target <= 0) throw new LndError("confirmationTarget");
-      const estimate = getServices().ledger?.fees.satPerKw ?? floorSatPerKw;
-      return { sat_per_kw: String(estimate), min_relay_fee_sat_per_kw: String(oneSatPerVbyte) };
+      const { ledger } = getServices();
+      const estimate = ledger?.fees.satPerKw ?? floorSatPerKw;
+      // Without a chain backend, lnd reports its own floor as the relay fee.
+      const minRelay = ledger === undefined ? floorSatPerKw : oneSatPerVbyte;
+      return { sat_per_kw: String(estimate), min_relay_fee_sat_per_kw: String(minRelay) };
     },
   });
 }
