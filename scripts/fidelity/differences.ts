@@ -133,7 +133,7 @@ export const lndDifferences: readonly Difference[] = [
   {
     topic: "chain",
     description:
-      "The chain is regtest, with real blocks and signed transactions, and is kept in the lab's memory. There are no reorgs, and any fee is sufficient. The estimate for every target is 1 sat/vbyte, unless `up --fee-rate` or `set-fee-rate` changes it. For bitcoind's JSON-RPC, see [regtest.md](regtest.md#differences-from-bitcoind). PublishTransaction verifies the signatures of single-key inputs, but runs no scripts. Only sweeps and rbf-coop-close transactions are replaced.",
+      "The chain is regtest, with real blocks and signed transactions, and is kept in the lab's memory. There are no reorgs, and the minimum relay fee is enough for the next block. The estimate for every target is 1 sat/vbyte, unless `up --fee-rate` or `set-fee-rate` changes it. For bitcoind's JSON-RPC, see [regtest.md](regtest.md#differences-from-bitcoind). PublishTransaction checks time locks and the signatures of single-key inputs, but runs no scripts. Only sweeps and rbf-coop-close transactions are replaced.",
   },
   {
     topic: "large gRPC requests",

@@ -18,6 +18,7 @@ export type { FeeEstimator } from "./chain/fee-estimator.ts";
 export { LedgerError } from "./chain/ledger-error.ts";
 export type { FundedPsbt, PsbtParts } from "./chain/psbt.ts";
 export type { CoinLock, OwnCoin, Selection, SpendOrder } from "./chain/spend.ts";
+export { getMedianTime } from "./chain/time-locks.ts";
 export {
   type Outpoint,
   pointText,

@@ -1,6 +1,7 @@
 import { type ChainBlock, encodeBlock } from "./chain/block.ts";
 import { createPsbt, finalizePsbt, fundPsbt, readPsbt, signPsbt } from "./chain/psbt.ts";
 import { type SpendOrder, selectCoins, spend, spendInSteps } from "./chain/spend.ts";
+import { findTimeLock } from "./chain/time-locks.ts";
 import { findUnsignedInput, readTransaction, type Transaction } from "./chain/transaction.ts";
 import { verifyInputs } from "./chain/verify.ts";
 import { dustThreshold } from "./chain/weight.ts";
@@ -21,6 +22,7 @@ export class LedgerFunctions {
 
   readonly selectCoins = selectCoins;
   readonly findUnsignedInput = findUnsignedInput;
+  readonly findTimeLock = findTimeLock;
   readonly verifyInputs = verifyInputs;
   readonly dustThreshold = dustThreshold;
   readonly defaultLimits = defaultLimits;

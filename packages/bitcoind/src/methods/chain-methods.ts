@@ -1,5 +1,11 @@
 import { mapInTurns } from "@leaderlab/clock";
-import { addressToScript, bytesToHex, type ChainBlock, type Ledger } from "@leaderlab/ledger";
+import {
+  addressToScript,
+  bytesToHex,
+  type ChainBlock,
+  getMedianTime,
+  type Ledger,
+} from "@leaderlab/ledger";
 import { checkEstimateRequest, readHash } from "../protocol/arguments.ts";
 import { toBitcoins } from "../protocol/json.ts";
 import { notSimulated, RpcError } from "../protocol/rpc-error.ts";
@@ -10,7 +16,6 @@ import {
   describeHeader,
   describeTransaction,
   getChainWork,
-  getMedianTime,
   regtestWork,
 } from "./describe-chain.ts";
 import type { Handlers } from "./handlers.ts";
@@ -49,7 +54,7 @@ export const chainMethods = {
       bestblockhash: hash,
       ...regtestWork,
       time: timestamp,
-      mediantime: getMedianTime(ledger, height),
+      mediantime: getMedianTime(ledger.chain, height),
       verificationprogress: 1,
       initialblockdownload: false,
       chainwork: getChainWork(height),

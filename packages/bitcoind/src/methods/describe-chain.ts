@@ -3,6 +3,7 @@ import {
   type ChainBlock,
   decodeDetails,
   disassemble,
+  getMedianTime,
   type Ledger,
   scriptToAddress,
   type Transaction,
@@ -16,17 +17,6 @@ export const regtestWork = {
   target: "7fffff".padEnd(64, "0"),
   difficulty: new JsonNumber("4.656542373906925e-10"),
 } as const;
-
-const medianTimeSpan = 11;
-
-/** Returns the median time of a block and the ten before it. */
-export function getMedianTime({ chain }: Ledger, height: number): number {
-  const times = Array.from(
-    { length: Math.min(medianTimeSpan, height + 1) },
-    (_value, index) => chain.blockAt(height - index)?.timestamp ?? 0,
-  );
-  return times.sort((a, b) => a - b)[times.length >> 1] ?? 0;
-}
 
 /** Returns the expected number of hashes up to a block, which is two per block on regtest. */
 export function getChainWork(height: number): string {
@@ -46,7 +36,7 @@ export function describeHeader(ledger: Ledger, block: ChainBlock) {
     versionHex: version.toString(16).padStart(8, "0"),
     merkleroot: bytesToHex(header.subarray(36, 68).toReversed()),
     time: timestamp,
-    mediantime: getMedianTime(ledger, height),
+    mediantime: getMedianTime(ledger.chain, height),
     nonce: view.getUint32(76, true),
     ...regtestWork,
     chainwork: getChainWork(height),

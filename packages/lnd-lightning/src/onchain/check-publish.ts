@@ -12,6 +12,8 @@ export async function checkPublishable(ledger: Ledger, transaction: Transaction)
   if (chain.transaction(transaction.txid) !== undefined) return;
   const spent = transaction.inputs.flatMap((input) => chain.outputOf(input) ?? []);
   if (spent.length < transaction.inputs.length) throw new LndError("doubleSpend");
+  const timeLock = ledger.findTimeLock(chain, transaction);
+  if (timeLock) throw new LndError(timeLock === "absolute" ? "notFinal" : "sequenceLocked");
   const fee = sumAmounts(spent) - sumAmounts(transaction.outputs);
   if (fee < 0n) throw new LndError("inputsBelowOutputs");
   const isDust = transaction.outputs.some(

@@ -332,6 +332,7 @@ export class Coins {
     try {
       ledger?.chain.checkSpend(transaction);
     } catch (error) {
+      if (isLedgerError(error, "immatureCoinbase")) throw new LndError("notFinal");
       throw isLedgerError(error, "missingInput") ? new LndError("doubleSpend") : error;
     }
     ledger?.setLabel(identity, transaction.txid, label);

@@ -40,6 +40,8 @@ export const coinErrors = {
   nothingToPublish: goError("must provide a transaction to publish"),
   doubleSpend: goError("transaction rejected: output already spent"),
   inputsBelowOutputs: goError("bad txns in belowout"),
+  notFinal: goError("non final"),
+  sequenceLocked: goError("non BIP68 final"),
   dustRejected: goError("dust"),
   insufficientFee: goError("insufficient fee"),
   invalidSignature: goError(
