@@ -7,6 +7,7 @@ import { Coins, type CoinsDeps } from "../onchain/coins.ts";
 import { ChannelAcceptors } from "../opening/channel-acceptors.ts";
 import { PsbtFundings } from "../opening/psbt-fundings.ts";
 import { Reservations } from "../opening/reservations.ts";
+import { createUpfrontScriptSource, type UpfrontScriptSource } from "../opening/upfront-script.ts";
 import { Lag } from "../streams/lag.ts";
 
 /** A node's services for channels and coins. */
@@ -21,6 +22,7 @@ export interface ChannelServices {
   readonly backup: ChannelBackup;
   readonly acceptors: ChannelAcceptors;
   readonly reservations: Reservations;
+  readonly getUpfrontScript: UpfrontScriptSource;
   /** Undefined if the node has no ledger. */
   readonly psbtFundings: PsbtFundings | undefined;
 }
@@ -53,6 +55,7 @@ export function createChannelServices(deps: ChannelServicesDeps): ChannelService
     acceptors: new ChannelAcceptors(clock, channelSettings.acceptorTimeoutMs),
     psbtFundings: ledger && new PsbtFundings({ ledger, coins, reservations, clock, signal }),
     reservations,
+    getUpfrontScript: createUpfrontScriptSource(channelSettings, deps),
   };
 }
 

@@ -13,6 +13,7 @@ import { readOptionalScript } from "../onchain/read-spending.ts";
 import type { ChannelAcceptors } from "./channel-acceptors.ts";
 import { bothSupport } from "./channel-type.ts";
 import { checkLimits, dustLimit, htlcCounts, withOverrides } from "./limits.ts";
+import type { UpfrontScriptSource } from "./upfront-script.ts";
 
 /** The dependencies for accepting an incoming channel. */
 export interface FundeeDeps {
@@ -21,6 +22,7 @@ export interface FundeeDeps {
   readonly network: NetworkParams;
   readonly channelSettings: ChannelSettings;
   readonly acceptors: ChannelAcceptors;
+  readonly getUpfrontScript: UpfrontScriptSource;
 }
 
 /** The channel parameters that acceptors have set. Zero counts as unset. */
@@ -63,7 +65,7 @@ export async function acceptChannel(
     confirmations: isZeroConf
       ? 0
       : depth || settings.confirmations || defaultConfirmations(capacity + pushed),
-    closeScript,
+    closeScript: closeScript ?? (await deps.getUpfrontScript()),
     policy: toChannelPolicy(settings),
   };
 }

@@ -50,6 +50,10 @@ export interface ChannelSettings {
   readonly closeConfirmations?: number;
   /** Whether `maxSize` also limits `fund_max`, as before lnd 0.21. Default: false. */
   readonly limitsFundMax?: boolean;
+  /** The close address of new channels that name none. */
+  readonly upfrontAddress?: string;
+  /** Whether a channel without a close address gets a new one from the wallet. Default: false. */
+  readonly issuesUpfrontAddresses?: boolean;
 }
 
 /** Reads the channel and coin selection flags. */
@@ -80,6 +84,8 @@ export function readChannelSettings(values: FlagValues): ChannelSettings {
     allowsPositiveInboundFees: values.get("accept-positive-inbound-fees"),
     picksRandomCoins: values.get("coin-selection-strategy") === "random",
     maxAnchorFeeRate: values.get("max-commit-fee-rate-anchors"),
+    upfrontAddress: values.get("upfront-shutdown-address"),
+    issuesUpfrontAddresses: values.get("enable-upfront-shutdown"),
     ...(!hasChange(values.release, "closeConfirmations") && { closeConfirmations: 1 }),
     ...(!hasChange(values.release, "fundMaxLimit") && { limitsFundMax: true }),
   };

@@ -54,11 +54,13 @@ export const startupTexts = {
     "encrypted SCB: chacha20poly1305: message authentication failed",
   /** From lnd's source, not observed. */
   serverStart: (reason: string) => `unable to start server: ${reason}`,
+  /** From lnd's source, not observed. */
+  serverCreation: (reason: string) => `unable to create server: ${reason}`,
 } as const;
 
 /** Matches the prefix that says which step of lnd's main function failed. */
 const mainSteps =
-  /^(leadership campaign failed|unable to open databases|error creating wallet config|unable to start server): /;
+  /^(leadership campaign failed|unable to open databases|error creating wallet config|unable to (create|start) server): /;
 
 /** Formats a fatal error for lnd's log, which omits the step's prefix. Observed on master. */
 export function mainErrorText(lastLine: string): string {

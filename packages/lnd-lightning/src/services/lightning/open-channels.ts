@@ -113,8 +113,7 @@ function fundBatch(
  */
 async function negotiate(services: OnChainServices, requested: ChannelRequest): Promise<Agreement> {
   const { ledger, identity: funder, channelSettings } = services;
-  const { fundee, pendingId, capacity, pushed, isPrivate, memo, closeScript, policy, maxDelay } =
-    requested;
+  const { fundee, pendingId, capacity, pushed, isPrivate, memo, policy, maxDelay } = requested;
   const { needsReserve, ...type } = chooseType(services, requested);
   const { weight, anchor } = ledger.commitmentFormats[type.commitment];
   const feePerKw = ledger.fees.commitmentSatPerKw(anchor > 0n, channelSettings.maxAnchorFeeRate);
@@ -128,6 +127,7 @@ async function negotiate(services: OnChainServices, requested: ChannelRequest): 
     requested.demands,
   );
   checkLimits(demands, capacity, maxDelay);
+  const closeScript = requested.closeScript ?? (await services.getUpfrontScript());
   const commonTerms = {
     funder,
     pendingId,

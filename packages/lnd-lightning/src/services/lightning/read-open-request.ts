@@ -1,11 +1,11 @@
 import type { ChannelLimits, SideTerms } from "@leaderlab/ledger";
-import { bitcoins, channelSizes, LndError, toChannelPolicy, wrapError } from "@leaderlab/lnd-node";
+import { bitcoins, channelSizes, LndError, toChannelPolicy } from "@leaderlab/lnd-node";
 import type * as lnd from "@leaderlab/proto/lnd";
 import { parsePublicKey } from "../../encoding/parse-public-key.ts";
 import type { NodeServices } from "../../node/node-services.ts";
-import { readOptionalScript } from "../../onchain/read-spending.ts";
 import { type ChannelType, readChannelType } from "../../opening/channel-type.ts";
 import { htlcCounts } from "../../opening/limits.ts";
+import { readUpfrontAddress } from "../../opening/upfront-script.ts";
 
 /** The length of the temporary id that identifies a channel until it is funded. */
 export const pendingIdBytes = 32;
@@ -48,13 +48,7 @@ export function readOpenRequest(
   if (node_pubkey.length === 0 && !isSync) throw new LndError("noNodeKey");
   const fundee = parsePublicKey(node_pubkey).toString("hex");
   if (fundee === identity) throw new LndError("channelToSelf");
-  const closeScript = wrapError("invalidCloseAddress", () =>
-    readOptionalScript(
-      request.close_address,
-      network,
-      () => new LndError("notAddressOf", request.close_address, network.name),
-    ),
-  );
+  const closeScript = readUpfrontAddress(request.close_address, network);
   const type = readChannelType(request);
   const memoBytes = Buffer.byteLength(memo);
   if (memoBytes > maxMemoBytes)

@@ -186,7 +186,7 @@ export const applicationRows = {
       { default: "10" },
     ),
     accepted("dry-run-migration", "bool"),
-    accepted("enable-upfront-shutdown", "bool"),
+    used("enable-upfront-shutdown", "bool", "Commit each new channel to a new close address"),
     used("accept-keysend", "bool", "Accept keysend payments without an invoice"),
     used("accept-amp", "bool", "Accept AMP payments without an invoice"),
     accepted("keysend-hold-time", "time.Duration"),
@@ -207,6 +207,6 @@ export const applicationRows = {
     ),
     accepted("num-restricted-slots", "uint64", "100"),
     accepted("no-disconnect-on-pong-failure", "bool"),
-    accepted("upfront-shutdown-address", "string"),
+    used("upfront-shutdown-address", "string", "The default close address of new channels"),
   ],
 } as const;
