@@ -27,6 +27,7 @@ const samples: Readonly<Record<string, readonly [value: string, ...otherFlags: s
   configfile: ["/other.conf"],
   debuglevel: ["debug"],
   color: ["#000000"],
+  trickledelay: ["5000", "--sim.lag=1"],
   rpclisten: ["localhost:1"],
   restlisten: ["localhost:1"],
   maxchansize: ["500000"],
