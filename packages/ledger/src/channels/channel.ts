@@ -88,6 +88,8 @@ export class Channel {
   readonly abandonedAt: Map<string, number> = new Map();
   /** Whether the channel rejects new HTLCs because it will close once the pending HTLCs resolve. */
   isDraining = false;
+  /** Whether the funder keeps a fee buffer, as lnd does since 0.18. Its node sets this. */
+  hasFeeBuffer = true;
   closing: Closing | undefined;
   /** The number of commitment updates so far. */
   updates = 0;
@@ -216,9 +218,11 @@ export class Channel {
 
   /**
    * What the funder keeps for the commitment fee when it adds an HTLC: enough for one more HTLC, at
-   * twice the fee rate. Mirrors: lnd lnwallet.CalcFeeBuffer.
+   * twice the fee rate. Without a buffer it keeps only the fee itself.
+   * Mirrors: lnd lnwallet.CalcFeeBuffer.
    */
   #feeBuffer(): bigint {
+    if (!this.hasFeeBuffer) return this.#feeWith(this.#nonDustHtlcs().length + 1);
     const count = BigInt(this.#nonDustHtlcs().length + 2);
     return (
       (2n * this.feePerKw * (commitmentFormats[this.commitment].weight + weights.htlc * count)) /

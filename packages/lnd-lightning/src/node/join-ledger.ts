@@ -89,7 +89,12 @@ export async function joinLedger(deps: JoinLedgerDeps): Promise<LedgerConnection
     catchUp: deps.lag?.catchUp,
     stored: await store.read(),
     onEvent(event) {
-      if (event.kind === "channel") persister.markChanged(event.channel);
+      if (event.kind === "channel") {
+        persister.markChanged(event.channel);
+        // Set on each event, so that a channel follows its funder to another version of lnd.
+        if (event.channel.terms.funder === identity)
+          event.channel.hasFeeBuffer = deps.channelSettings.hasFeeBuffer ?? true;
+      }
       if (event.kind === "block") deps.onBlock(event.block.height);
       if (event.kind === "peer") countFlap(event.identity, deps);
       publish(event, deps);

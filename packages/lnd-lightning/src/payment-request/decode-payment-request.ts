@@ -72,7 +72,7 @@ export function decodePaymentRequest(
   return {
     features: [],
     expirySeconds: defaultExpirySeconds,
-    minFinalCltvDelta: defaultFinalCltvDelta,
+    minFinalCltvDelta: assumedCltvDelta(release),
     ...fields,
     networkPrefix: network.prefix,
     ...(amountMsat !== undefined && { amountMsat }),
@@ -80,6 +80,11 @@ export function decodePaymentRequest(
     paymentHash,
     destination,
   };
+}
+
+function assumedCltvDelta(release: LndRelease | undefined): number {
+  if (hasChange(release, "assumedCltvDelta24")) return defaultFinalCltvDelta;
+  return hasChange(release, "assumedCltvDelta18") ? 18 : 9;
 }
 
 function verifyPayee(declaredKey: Buffer | undefined, digest: Buffer, signature: Buffer): Buffer {

@@ -1,5 +1,5 @@
 import type { GraphView } from "@leaderlab/ledger";
-import { LndError } from "@leaderlab/lnd-node";
+import { hasChange, LndError } from "@leaderlab/lnd-node";
 import type { routerrpc } from "@leaderlab/proto/lnd";
 import { blockPadding, defaultTimeoutSeconds } from "../htlc/check-limits.ts";
 import { accountableRecord } from "../htlc/custom-records.ts";
@@ -48,6 +48,8 @@ export async function estimateRouteFee(
 /** How many of an invoice's Lightning service providers (LSPs) are probed. */
 const maxLsps = 3;
 
+type RouteHints = DecodedRequest["routeHints"];
+
 /** The end of a probe: the payee, or a public node just before it. */
 interface ProbeTarget
   extends Pick<DecodedRequest, "destination" | "minFinalCltvDelta" | "routeHints" | "paymentAddr"> {
@@ -64,14 +66,15 @@ async function probeInvoice(
   signal: AbortSignal,
 ): Promise<routerrpc.RouteFeeResponseInput> {
   const { network, ledger, identity } = services;
-  const invoice = decodePaymentRequest(request.payment_request, {
-    name: network.name,
-    prefix: network.requestPrefix,
-  });
+  const { release } = services.invoiceDeps;
+  const { name, requestPrefix: prefix } = network;
+  const invoice = decodePaymentRequest(request.payment_request, { name, prefix }, release);
   const { amountMsat } = invoice;
   if (!amountMsat) throw new LndError("estimateRequestAmount");
   const payee = { ...invoice, amountMsat };
-  const lsps = ledger ? findLsps(payee, ledger.gossip.viewOf(identity)) : [];
+  const probesSeveral = hasChange(release, "routeFeeProbes");
+  const findHints = probesSeveral ? findLspHints : findSingleLspHints;
+  const lsps = ledger ? groupByLsp(payee, findHints(payee, ledger.gossip.viewOf(identity))) : [];
   if (lsps.length === 0) {
     const route = await probe(services, request, payee, signal);
     return typeof route === "string" ? { failure_reason: route } : describeFee(route);
@@ -79,6 +82,7 @@ async function probeInvoice(
   let worst: PaymentRoute | undefined;
   for (const lsp of lsps.slice(0, maxLsps)) {
     const route = await probe(services, request, lsp, signal);
+    if (typeof route === "string" && !probesSeveral) return { failure_reason: route };
     if (typeof route !== "string" && BigInt(route.totalMsat) > BigInt(worst?.totalMsat ?? 0))
       worst = route;
   }
@@ -89,14 +93,27 @@ async function probeInvoice(
   };
 }
 
-/** Returns the known nodes that lead to an unknown payee, each with its most expensive hint. */
-function findLsps(payee: ProbeTarget, graph: GraphView): readonly ProbeTarget[] {
+/** Returns the hints that lead from a known node to an unknown payee. */
+function findLspHints({ destination, routeHints }: ProbeTarget, graph: GraphView): RouteHints {
+  if (graph.hasNode(destination.toString("hex"))) return [];
+  return routeHints.filter((hops) => graph.hasNode(hops.at(-1)?.nodeId.toString("hex") ?? ""));
+}
+
+/** Before 0.20.1, there is an LSP only if all hints end in unknown channels of the same node. */
+function findSingleLspHints({ routeHints }: ProbeTarget, graph: GraphView): RouteHints {
+  const lastHops = routeHints.flatMap((hops) => hops.slice(-1));
+  const nodes = new Set(lastHops.map(({ nodeId }) => nodeId.toString("hex")));
+  const hasKnownChannel = lastHops.some(({ channelId }) => graph.channelOf(String(channelId)));
+  return nodes.size === 1 && !hasKnownChannel ? routeHints : [];
+}
+
+/** Returns one target for each LSP, with the highest fee and CLTV delta among its hints. */
+function groupByLsp(payee: ProbeTarget, hints: RouteHints): readonly ProbeTarget[] {
   const lsps = new Map<string, ProbeTarget>();
-  if (graph.hasNode(payee.destination.toString("hex"))) return [];
-  for (const hops of payee.routeHints) {
+  for (const hops of hints) {
     const hop = hops.at(-1);
-    const key = hop?.nodeId.toString("hex") ?? "";
-    if (hop === undefined || !graph.hasNode(key)) continue;
+    if (hop === undefined) continue;
+    const key = hop.nodeId.toString("hex");
     const feeMsat =
       BigInt(hop.feeBaseMsat) +
       (payee.amountMsat * BigInt(hop.feeProportionalMillionths)) / 1_000_000n;

@@ -9,7 +9,16 @@ import { decodePaymentRequest } from "../payment-request/decode-payment-request.
 import { encodePaymentRequest } from "../payment-request/encode-payment-request.ts";
 import type { PaymentRequest } from "../payment-request/payment-request.ts";
 import { payeeKeys } from "../testing/draft-test-invoice.ts";
-import { bytes, createInvoice, invoices, kit, ln, router } from "../testing/memory-lab.ts";
+import {
+  bytes,
+  createInvoice,
+  foreignKey,
+  hex,
+  invoices,
+  kit,
+  ln,
+  router,
+} from "../testing/memory-lab.ts";
 import { measureHoldExpiry, outcomeOf, type Pair, startPair } from "../testing/probes.ts";
 import { behaviourChanges } from "./behaviour-changes.ts";
 
@@ -59,6 +68,21 @@ function keysend({ bob }: Pair): lnd.routerrpc.SendPaymentRequestInput {
   };
 }
 
+/** Returns the final CLTV delta that alice assumes for an invoice without one. */
+async function decodeWithoutDelta(pair: Pair) {
+  const pay_req = await forgeInvoice(pair, ({ minFinalCltvDelta: _, ...request }) => request);
+  return (await pair.alice.call(ln.DecodePayReq, { pay_req })).cltv_expiry;
+}
+
+/** Estimates the fee to an unknown payee behind bob, whose hint charges 7 msat, and other nodes. */
+async function estimateBehindBob(pair: Pair, ...otherNodes: Buffer[]) {
+  const hop = { channelId: 1n, feeBaseMsat: 7, feeProportionalMillionths: 0, cltvExpiryDelta: 40 };
+  const routeHints = [pair.bob.keyBytes, ...otherNodes].map((nodeId) => [{ ...hop, nodeId }]);
+  const payment_request = await forgeInvoice(pair, (request) => ({ ...request, routeHints }));
+  const estimate = await pair.alice.call(router.EstimateRouteFee, { payment_request });
+  return `${estimate.routing_fee_msat} ${estimate.failure_reason}`;
+}
+
 const setDelta = ({ alice }: Pair, time_lock_delta: number) =>
   outcomeOf(alice.call(ln.UpdateChannelPolicy, { global: true, time_lock_delta }));
 
@@ -98,6 +122,33 @@ const cases: readonly Case[] = [
     async ({ alice, bob, fund }) => {
       await fund(alice, 5_000_000);
       return outcomeOf(alice.open(bob, { local_funding_amount: 0, fund_max: true }));
+    },
+  ],
+  [
+    "feeBuffer",
+    /SUCCEEDED/,
+    /FAILED/,
+    async ({ bob, openChannel, pay }) => {
+      await openChannel();
+      // The capacity less the reserve, the anchors and the fee of a commitment with one HTLC.
+      return pay({ ...(await createInvoice(bob, { value: 988_692 })), max_parts: 1 });
+    },
+  ],
+  [
+    "flapCount",
+    /^1$/,
+    /^0$/,
+    async ({ bob }) => (await bob.call(ln.ListPeers)).peers[0]?.flap_count,
+  ],
+  ["assumedCltvDelta18", /^9$/, /^18$/, decodeWithoutDelta],
+  ["assumedCltvDelta24", /^18$/, /^24$/, decodeWithoutDelta],
+  [
+    "routeFeeProbes",
+    /^7 FAILURE_REASON_NONE,0 FAILURE_REASON_NO_ROUTE$/,
+    /^7 FAILURE_REASON_NONE,7 FAILURE_REASON_NONE$/,
+    async (pair) => {
+      await pair.openChannel();
+      return [await estimateBehindBob(pair), await estimateBehindBob(pair, hex(foreignKey))];
     },
   ],
   [
@@ -277,6 +328,7 @@ const previous: Readonly<Record<string, string>> = {
   "0.18.4": "0.18.3",
   "0.19": "0.18.5",
   "0.20": "0.19.3",
+  "0.20.1": "0.20.0",
   "0.20.2": "0.20.1",
   "0.21.1": "0.21.0",
   "0.21": "0.20.3",

@@ -54,6 +54,8 @@ export interface ChannelSettings {
   readonly upfrontAddress?: string;
   /** Whether a channel without a close address gets a new one from the wallet. Default: false. */
   readonly issuesUpfrontAddresses?: boolean;
+  /** Whether a funder keeps a fee buffer, as since lnd 0.18. Default: true. */
+  readonly hasFeeBuffer?: boolean;
 }
 
 /** Reads the channel and coin selection flags. */
@@ -88,6 +90,7 @@ export function readChannelSettings(values: FlagValues): ChannelSettings {
     issuesUpfrontAddresses: values.get("enable-upfront-shutdown"),
     ...(!hasChange(values.release, "closeConfirmations") && { closeConfirmations: 1 }),
     ...(!hasChange(values.release, "fundMaxLimit") && { limitsFundMax: true }),
+    ...(!hasChange(values.release, "feeBuffer") && { hasFeeBuffer: false }),
   };
 }
 

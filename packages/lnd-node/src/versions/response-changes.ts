@@ -9,7 +9,7 @@ export const responseChanges = {
     "With `routerrpc.usestatusinitiated`, a payment's first status is `INITIATED`.",
     { addsFlags: ["routerrpc.usestatusinitiated"] },
   ),
-  feeBuffer: notSimulated(
+  feeBuffer: simulated(
     "0.18",
     "The opener of a channel keeps a buffer for fees, so it can send less of its balance.",
     { methods: router("SendPaymentV2", "SendToRouteV2") },
@@ -18,6 +18,11 @@ export const responseChanges = {
     methods: lightning("ListPayments", "ListInvoices"),
     when: "with creation_date_end",
   }),
+  assumedCltvDelta18: simulated(
+    "0.18",
+    "An invoice that states no final CLTV delta is assumed to need 18 blocks instead of 9.",
+    { methods: lightning("DecodePayReq") },
+  ),
   lockedBalance: notSimulated(
     "0.18",
     "`locked_balance` counts outputs that are reserved for a channel.",
@@ -118,7 +123,7 @@ export const responseChanges = {
     "A routing policy's `custom_records` no longer repeats the inbound fee.",
     { methods: lightning("GetChanInfo", "DescribeGraph") },
   ),
-  flapCount: notSimulated("0.20", "Flaps are counted only for peers with channels.", {
+  flapCount: simulated("0.20", "Flaps are counted only for peers with channels.", {
     methods: lightning("ListPeers"),
   }),
   persistentAnnouncement: notSimulated(
@@ -126,7 +131,7 @@ export const responseChanges = {
     "The alias, colour and addresses of the node's announcement survive a restart.",
     { methods: ["peersrpc.Peers.UpdateNodeAnnouncement"] },
   ),
-  routeFeeProbes: notSimulated(
+  routeFeeProbes: simulated(
     "0.20.1",
     "Up to three service providers are probed, and the highest fee is returned.",
     { methods: router("EstimateRouteFee") },
@@ -155,6 +160,11 @@ export const responseChanges = {
       methods: [...invoices("AddHoldInvoice"), ...router("HtlcInterceptor")],
       oldDefaults: { "invoices.holdexpirydelta": "12" },
     },
+  ),
+  assumedCltvDelta24: simulated(
+    "0.21",
+    "An invoice that states no final CLTV delta is assumed to need 24 blocks instead of 18.",
+    { methods: lightning("DecodePayReq") },
   ),
   finalTaproot: simulated("0.21", "The final taproot channel type (feature bit 81) is new.", {
     addsFeatures: [[81]],

@@ -1,5 +1,12 @@
 import type { Ledger } from "@leaderlab/ledger";
-import { describeFeatures, LndError, peerFeatures, readHex, wrapError } from "@leaderlab/lnd-node";
+import {
+  describeFeatures,
+  hasChange,
+  LndError,
+  peerFeatures,
+  readHex,
+  wrapError,
+} from "@leaderlab/lnd-node";
 import type * as lnd from "@leaderlab/proto/lnd";
 import { acceptsPeersAt, parsePeerAddress } from "../../channels/peer-address.ts";
 import { parsePublicKey } from "../../encoding/parse-public-key.ts";
@@ -76,7 +83,7 @@ export function peerHandlers(deps: HandlerDeps): LightningHandlers {
 function describePeer(
   ledger: Ledger,
   identity: string,
-  { identity: localKey, flaps }: NodeServices,
+  { identity: localKey, flaps, invoiceDeps: { release } }: NodeServices,
 ): lnd.PeerInput {
   const sharedChannels = ledger
     .channelsOf(localKey)
@@ -88,8 +95,8 @@ function describePeer(
         0n,
       ),
     );
-  // lnd reports flaps only for peers with channels.
-  const flap = sharedChannels.length > 0 ? flaps.get(identity) : undefined;
+  const countsFlaps = sharedChannels.length > 0 || !hasChange(release, "flapCount");
+  const flap = countsFlaps ? flaps.get(identity) : undefined;
   return {
     pub_key: identity,
     flap_count: flap?.count ?? 0,
