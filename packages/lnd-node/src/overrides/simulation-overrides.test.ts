@@ -29,8 +29,8 @@ async function getStatus(promise: Promise<unknown>): Promise<string> {
   return Promise.race([settled, Promise.resolve("waits")]);
 }
 
-const makeCall = (signal: AbortSignal) =>
-  ({ method: lightning.methods.GetInfo, signal }) as unknown as Call;
+const makeCall = (signal: AbortSignal, setupValues: readonly string[] = []) =>
+  ({ method: lightning.methods.GetInfo, signal, metadata: () => setupValues }) as unknown as Call;
 
 test("a node that is held in a state continues when it is released", async () => {
   const { knobs } = knobsWith({ holdIn: "LOCKED" });
@@ -73,6 +73,7 @@ test("a call's delay is looked up by method, by service and method, or for all; 
   assert.equal(await getStatus(late), "waits");
   clock.advance(1);
   assert.equal(await getStatus(late), "resolved");
+  assert.equal(knobs.beforeCall(makeCall(signal, ["true"])), undefined, "the lab's own call");
   const client = new AbortController();
   knobs.update({ callDelayMs: { GetInfo: null } });
   const hanging = knobs.beforeCall(makeCall(client.signal)) ?? assert.fail();
