@@ -2,6 +2,7 @@ import type { Clock, Random } from "@leaderlab/clock";
 import type { Ledger } from "@leaderlab/ledger";
 import {
   createNodeKeys,
+  hasChange,
   type KeyValueStore,
   type Log,
   type MacaroonService,
@@ -14,6 +15,7 @@ import type { InvoiceDependencies } from "../invoices/draft-invoice.ts";
 import { deleteCanceledInvoices } from "../invoices/invoice-gc.ts";
 import { createInvoiceStore } from "../invoices/invoice-store.ts";
 import { type AddressBook, createAddressBook } from "../onchain/addresses.ts";
+import type { GetCapacity } from "../payments/describe-payment.ts";
 import { createNodeStreams, type NodeStreams } from "../streams/node-streams.ts";
 import { type ChannelServices, createChannelServices } from "./channel-services.ts";
 import { joinLedger } from "./join-ledger.ts";
@@ -30,6 +32,8 @@ export interface NodeServices extends PaymentServices, ChannelServices {
   readonly addresses: AddressBook;
   /** The lab's chain and channels, if the node has any. */
   readonly ledger: Ledger | undefined;
+  /** Looks up `Hop.chan_capacity` in the node's graph, which lnd did until 0.21. */
+  readonly getHopCapacity: GetCapacity;
   readonly streams: NodeStreams;
   /** Aborts when the node shuts down. */
   readonly stopping: AbortSignal;
@@ -123,6 +127,9 @@ export async function createNodeServices(deps: NodeServicesDeps): Promise<NodeSe
     network,
     addresses,
     ledger,
+    getHopCapacity: hasChange(release, "hopCapacity")
+      ? () => undefined
+      : (id) => ledger?.gossip.viewOf(identity).channelOf(id)?.terms.capacity,
     streams,
     ...paymentServices,
     invoiceDeps,

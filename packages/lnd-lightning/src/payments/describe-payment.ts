@@ -15,8 +15,14 @@ import {
 
 const noPreimage = "00".repeat(32);
 
+/** Returns the capacity to report for a hop's channel, or undefined to report the HTLC's amount. */
+export type GetCapacity = (channelId: string) => bigint | undefined;
+
 /** Converts a payment to its RPC message. Mirrors: lnd routerrpc MarshallPayment. */
-export function describePayment(payment: PaymentRecord): lnd.PaymentInput {
+export function describePayment(
+  payment: PaymentRecord,
+  getCapacity?: GetCapacity,
+): lnd.PaymentInput {
   const feeMsat = payment.attempts
     .filter(({ status }) => status === "SUCCEEDED")
     .reduce((sum, { route }) => sum + routeFeeMsat(route), 0n);
@@ -33,7 +39,7 @@ export function describePayment(payment: PaymentRecord): lnd.PaymentInput {
     payment_request: payment.paymentRequest,
     status: payment.status,
     creation_time_ns: nanoseconds(payment.createdUnixMs),
-    htlcs: payment.attempts.map((attempt) => describeAttempt(attempt)),
+    htlcs: payment.attempts.map((attempt) => describeAttempt(attempt, getCapacity)),
     payment_index: payment.index,
     failure_reason: payment.failureReason,
     first_hop_custom_records: toRpcRecords(payment.firstHopRecords),
@@ -41,7 +47,10 @@ export function describePayment(payment: PaymentRecord): lnd.PaymentInput {
 }
 
 /** Converts a payment attempt to its RPC message. */
-export function describeAttempt(attempt: PaymentAttempt): lnd.HTLCAttemptInput {
+export function describeAttempt(
+  attempt: PaymentAttempt,
+  getCapacity?: GetCapacity,
+): lnd.HTLCAttemptInput {
   const { failure, route } = attempt;
   return {
     attempt_id: attempt.id,
@@ -50,7 +59,7 @@ export function describeAttempt(attempt: PaymentAttempt): lnd.HTLCAttemptInput {
     resolve_time_ns: nanoseconds(attempt.endUnixMs),
     preimage: fromHex(attempt.preimage),
     route: {
-      ...describeRoute(route),
+      ...describeRoute(route, getCapacity),
       first_hop_amount_msat: route.totalMsat,
     },
     ...(failure !== undefined && { failure: describeFailure(failure, route) }),
@@ -87,26 +96,32 @@ function describeFailure(
 }
 
 /** Converts a route to its RPC message. */
-export function describeRoute(route: PaymentRoute): lnd.RouteInput {
+export function describeRoute(route: PaymentRoute, getCapacity?: GetCapacity): lnd.RouteInput {
   return {
     total_time_lock: route.totalTimeLock,
     total_fees: toSat(routeFeeMsat(route)),
     total_fees_msat: String(routeFeeMsat(route)),
     total_amt: toSat(route.totalMsat),
     total_amt_msat: route.totalMsat,
-    hops: route.hops.map((hop, index) => describeHop(hop, incomingMsat(route, index), route)),
+    hops: route.hops.map((hop, index) =>
+      describeHop(hop, incomingMsat(route, index), route, getCapacity?.(hop.chanId)),
+    ),
   };
 }
 
-function describeHop(hop: PaymentHop, incoming: bigint, route: PaymentRoute): lnd.HopInput {
+function describeHop(
+  hop: PaymentHop,
+  incoming: bigint,
+  route: PaymentRoute,
+  capacity: bigint | undefined,
+): lnd.HopInput {
   const { forwardMsat, paymentAddr, totalMsat: total_amt_msat } = hop;
   // The first hop of a blinded path reports the fee of the whole path.
   const outgoing = BigInt(forwardMsat) || BigInt(getLastHop(route).forwardMsat);
   const feeMsat = incoming === 0n ? 0n : incoming - outgoing;
   return {
     chan_id: hop.chanId,
-    // lnd reports the HTLC's amount here, not the channel's capacity.
-    chan_capacity: toSat(incoming),
+    chan_capacity: String(capacity ?? toSat(incoming)),
     amt_to_forward: toSat(forwardMsat),
     amt_to_forward_msat: forwardMsat,
     fee: toSat(feeMsat),

@@ -21,9 +21,10 @@ import type { HandlerDeps } from "./handler-deps.ts";
 export function routeHandlers({ getServices }: HandlerDeps): Handlers<lnd.routerrpc.RouterService> {
   return {
     BuildRoute: async (request) => ({
-      route: describeRoute(await buildRoute(getServices(), request)),
+      route: describeRoute(await buildRoute(getServices(), request), getServices().getHopCapacity),
     }),
-    SendToRouteV2: async (request) => describeAttempt(await sendToRoute(getServices(), request)),
+    SendToRouteV2: async (request) =>
+      describeAttempt(await sendToRoute(getServices(), request), getServices().getHopCapacity),
     UpdateChanStatus(request) {
       updateChannelStatus(getServices(), request);
       return {};

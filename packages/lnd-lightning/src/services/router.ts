@@ -20,7 +20,10 @@ export function createRouterService(deps: HandlerDeps): Implementation {
       if (finalOnly && isInFlight) continue;
       const isInitiated =
         isInFlight && payment.attempts.length === 0 && getServices().usesInitiatedStatus;
-      yield { ...describePayment(payment), ...(isInitiated && { status: "INITIATED" as const }) };
+      yield {
+        ...describePayment(payment, getServices().getHopCapacity),
+        ...(isInitiated && { status: "INITIATED" as const }),
+      };
     }
   }
   return implement(lnd.router, {

@@ -153,6 +153,22 @@ export const responseChanges = {
     "A close is final after 3 to 6 confirmations, depending on the capacity, instead of one.",
     { methods: lightning("CloseChannel", "PendingChannels", "ClosedChannels") },
   ),
+  hopCapacity: simulated(
+    "0.21",
+    "A hop's `chan_capacity` is the amount of its HTLC instead of the channel's capacity.",
+    {
+      methods: [
+        ...lightning("QueryRoutes", "ListPayments"),
+        ...router(
+          "BuildRoute",
+          "SendPaymentV2",
+          "SendToRouteV2",
+          "TrackPaymentV2",
+          "TrackPayments",
+        ),
+      ],
+    },
+  ),
   expiryDeltas: simulated(
     "0.21",
     "A held invoice is canceled 18 blocks before its HTLC expires instead of 12, and the last hop needs 19 blocks instead of 13.",

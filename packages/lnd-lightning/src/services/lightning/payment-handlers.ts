@@ -26,7 +26,9 @@ export function paymentHandlers({ getServices }: HandlerDeps): LightningHandlers
       }
       if (request.reversed) found.reverse();
       return {
-        payments: await mapInTurns(found, (payment) => describePayment(payment)),
+        payments: await mapInTurns(found, (payment) =>
+          describePayment(payment, getServices().getHopCapacity),
+        ),
         first_index_offset: found.at(0)?.index ?? 0,
         last_index_offset: found.at(-1)?.index ?? 0,
         total_num_payments: request.count_total_payments

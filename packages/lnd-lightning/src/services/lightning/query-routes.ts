@@ -40,7 +40,7 @@ export async function queryRoutes(
     timePreference: time_pref,
     probability: createEstimator(services, request),
   });
-  return { routes: [describeRoute(route)], success_prob: probability };
+  return { routes: [describeRoute(route, services.getHopCapacity)], success_prob: probability };
 }
 
 /** Finds a route, or rejects with an `LndError`. */
