@@ -168,7 +168,7 @@ export const lndDifferences: readonly Difference[] = [
   {
     topic: "files",
     description:
-      "A node writes tls.cert, tls.key, the eight macaroons, and channel.backup, which lists the channels but has none of their keys. It writes no log files.",
+      "A node writes tls.cert, tls.key, the eight macaroons, and channel.backup, which lists the channels but has none of their keys. It writes no log files: `GetDebugInfo` returns the last 1,000 lines that the process logged.",
   },
   {
     topic: "TLS to Postgres",

@@ -63,6 +63,8 @@ export const networkCommands: readonly Command[] = [
   {
     name: "getdebuginfo",
     usage: "Shows the node's flags.",
-    ...simpleCall(({ lightning }) => lightning.methods.GetDebugInfo),
+    flags: [booleanFlag("include_log", "include the node's log")],
+    needsMacaroon,
+    load: async () => (await import("../handlers/node.ts")).runDebugInfo,
   },
 ];

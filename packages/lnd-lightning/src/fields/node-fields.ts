@@ -8,7 +8,7 @@ const recoveryFields = {
 };
 const derivedFromAddress = "as in lnd, the output's address determines the key and script";
 
-/** Unsupported and ignored request fields for the wallet unlocker, the signer and debug calls. */
+/** Unsupported and ignored request fields for the wallet unlocker and the signer. */
 export const nodeFields = [
   ...fieldRules(lnd.walletUnlocker, {
     InitWallet: {
@@ -19,9 +19,6 @@ export const nodeFields = [
       },
     },
     UnlockWallet: { noEffect: recoveryFields },
-  }),
-  ...fieldRules(lnd.lightning, {
-    GetDebugInfo: { noEffect: { include_log: "there is no log file" } },
   }),
   ...fieldRules(lnd.signer, {
     ComputeInputScript: {

@@ -20,6 +20,8 @@ export interface HandlerDeps {
   readonly middleware: MiddlewareChain;
   readonly release: LndRelease;
   readonly logLevels: LogLevels;
+  /** Returns the last lines of the node's log, oldest first. */
+  readonly readLog?: () => readonly string[];
   /** Returns the node's flags, with passwords redacted. */
   describeFlags(): Readonly<Record<string, string>>;
   /** False with `--no-macaroons`. */

@@ -59,6 +59,12 @@ test("accounts and addresses are listed, and an address signs", async () => {
   }
 });
 
+test("GetDebugInfo returns the log with include_log", async () => {
+  const { log } = await node.call(ln.GetDebugInfo, { include_log: true });
+  assert.match(log[0] ?? "", /^[\d-]+ [\d:.]+ \[INF\] LTND: /);
+  assert.equal(log.at(-1), "");
+});
+
 test("GetDebugInfo shows the flags", async () => {
   const { config } = await node.call(ln.GetDebugInfo, {});
   assert.equal(config["alias"], "alice");

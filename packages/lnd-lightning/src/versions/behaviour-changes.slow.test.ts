@@ -94,6 +94,7 @@ type Case = readonly [
 ];
 
 const cases: readonly Case[] = [
+  ["debugLog", /\[INF\] LTND: /, /^$/, async ({ bob }) => (await bob.call(ln.GetDebugInfo)).log],
   [
     "hopCapacity",
     /^1000000,1000000,1000000,1000000$/,

@@ -117,7 +117,10 @@ export const behaviourChanges: readonly BehaviourChange[] = [
     applies: (request) => request.target_conf === 1,
     request: rejectOneBlock,
   }),
-  change("debugLog", ln.GetDebugInfo, { applies: (request) => !request.include_log }),
+  change("debugLog", ln.GetDebugInfo, {
+    applies: (request) => !request.include_log,
+    request: (request) => ({ ...request, include_log: true }),
+  }),
   change("fundMaxLimit", ln.OpenChannel, { applies: (request) => request.fund_max }),
   change("fundMaxLimit", ln.OpenChannelSync, { applies: (request) => request.fund_max }),
   change("routeBlindingBits", ln.GetInfo, {

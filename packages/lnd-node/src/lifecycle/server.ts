@@ -37,6 +37,8 @@ export interface NodeContext {
   readonly random: Random;
   readonly log: Log;
   readonly logLevels: LogLevels;
+  /** Returns the last lines of the node's log, oldest first. */
+  readonly readLog?: () => readonly string[];
   readonly files: Files;
   readonly middleware: MiddlewareChain;
   readonly hub: Pick<StateHub, "state">;

@@ -8,6 +8,7 @@ import type { HostEnvironment, OpenPorts } from "../host/host-environment.ts";
 import type { Candidacy } from "../leader/leader-elector.ts";
 import type { Log } from "../log/log.ts";
 import { LogLevels } from "../log/log-levels.ts";
+import { LogTail } from "../log/log-tail.ts";
 import { MiddlewareChain } from "../middleware/middleware-chain.ts";
 import type { SimulationOverrides } from "../overrides/simulation-overrides.ts";
 import { checkRpcAllowed, needsMacaroon, type WalletState } from "../state/wallet-state.ts";
@@ -70,7 +71,8 @@ export async function startNode(
 ): Promise<LndNode> {
   const { clock, random, machine } = options;
   const logLevels = new LogLevels(config.debugLevels);
-  const log = logLevels.filter(options.log);
+  const logTail = new LogTail(clock);
+  const log = logLevels.filter(logTail.record(options.log));
   const middleware = new MiddlewareChain(clock, config.middleware);
   const deps = { ...options, log, middleware };
   const lifecycle = new NodeLifecycle(config, deps);
@@ -80,6 +82,7 @@ export async function startNode(
     random,
     log,
     logLevels,
+    readLog: () => logTail.lines,
     files: machine.files,
     middleware,
     hub: lifecycle.hub,

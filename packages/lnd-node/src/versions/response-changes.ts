@@ -144,7 +144,7 @@ export const responseChanges = {
       addsApi: ["field routerrpc.ForwardHtlcInterceptRequest.outgoing_requested_node_id"],
     },
   ),
-  debugLog: notSimulated("0.21", "no longer returns the log; set include_log", {
+  debugLog: simulated("0.21", "no longer returns the log; set include_log", {
     methods: lightning("GetDebugInfo"),
     when: "without include_log",
   }),

@@ -13,8 +13,11 @@ export function nodeHandlers(deps: HandlerDeps): LightningHandlers {
       ...describeNode(deps.getNodeInfo()),
       ...countChannels(deps),
     }),
-    // The simulated lnd writes no log file.
-    GetDebugInfo: () => ({ config: deps.describeFlags(), log: [] }),
+    GetDebugInfo: ({ include_log }) => ({
+      config: deps.describeFlags(),
+      // lnd splits its log file at newlines, which leaves an empty last line.
+      log: include_log ? [...(deps.readLog?.() ?? []), ""] : [],
+    }),
     GetRecoveryInfo: () => ({}),
     RegisterRPCMiddleware: (messages, call) => deps.middleware.register(messages, call.signal),
     StopDaemon() {
