@@ -14,7 +14,7 @@ export { createHostClock, type HostClock, type HostClockOptions } from "./host-c
 export { createSeededRandom, createSystemRandom, type Random } from "./random.ts";
 export { createRealClock } from "./real-clock.ts";
 export { createScaledClock, type ScaledClock } from "./scaled-clock.ts";
-export { settle } from "./timer-queue.ts";
+export { nextTurn, settle } from "./timer-queue.ts";
 export { itemsPerTurn, mapInTurns, partsInTurns, workInTurns } from "./turns.ts";
 export {
   createVirtualClock,

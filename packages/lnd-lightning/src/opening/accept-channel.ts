@@ -1,3 +1,4 @@
+import { nextTurn } from "@leaderlab/clock";
 import type { ChannelAcceptance, ChannelLimits, ChannelProposal, Ledger } from "@leaderlab/ledger";
 import {
   type ChannelSettings,
@@ -44,6 +45,8 @@ export async function acceptChannel(
 ): Promise<ChannelAcceptance> {
   const { ledger, identity, channelSettings: settings } = deps;
   const { funder, capacity, pushed, unfunded = 0, isSetup } = proposal;
+  // A real proposal crosses the network, so an acceptor that connects at the same time sees it.
+  if (!isSetup) await nextTurn();
   const pending = ledger
     .channelsOf(identity)
     .filter((channel) => channel.statusFor(identity) === "pending" && channel.has(funder));

@@ -37,6 +37,7 @@ function propose(request: lnd.OpenChannelRequestInput = {}, shim: lnd.PsbtShimIn
   return Object.assign(updates, { pending_chan_id });
 }
 
+const connect = (node: MemoryNode) => node.bidi(ln.ChannelAcceptor);
 const step = (request: lnd.FundingTransitionMsgInput) => alice.call(ln.FundingStateStep, request);
 
 async function lastPending(node: MemoryNode) {
@@ -150,6 +151,19 @@ test("a peer refuses what its flags rule out, and gets the best type that both s
   assertHas((await alice.call(ln.FeeReport)).channel_fees, [
     { base_fee_msat: "5", fee_per_mil: "6" },
   ]);
+});
+
+test("an acceptor whose call arrives together with the proposal is asked", async () => {
+  const { alice, bob, network } = await startChannelLab();
+  await network.fund("alice", 200_000);
+  const updates = alice.stream(ln.OpenChannel, { ...toBob, node_pubkey: bob.keyBytes });
+  // Requests on two sockets are handled in separate callbacks of one event loop iteration.
+  const acceptor = await new Promise<ReturnType<typeof connect>>((resolve) =>
+    setImmediate(() => resolve(connect(bob))),
+  );
+  const { pending_chan_id } = await acceptor.one();
+  acceptor.send({ pending_chan_id, accept: false });
+  assert.match(await updates.finalStatus(), /channel rejected$/);
 });
 
 test("an acceptor sees the proposal, and an answer beyond a limit rejects it", async () => {

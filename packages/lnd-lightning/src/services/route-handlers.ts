@@ -1,3 +1,4 @@
+import { nextTurn } from "@leaderlab/clock";
 import { LndError } from "@leaderlab/lnd-node";
 import type * as lnd from "@leaderlab/proto/lnd";
 import type { Handlers } from "@leaderlab/rpc";
@@ -23,8 +24,12 @@ export function routeHandlers({ getServices }: HandlerDeps): Handlers<lnd.router
     BuildRoute: async (request) => ({
       route: describeRoute(await buildRoute(getServices(), request), getServices().getHopCapacity),
     }),
-    SendToRouteV2: async (request) =>
-      describeAttempt(await sendToRoute(getServices(), request), getServices().getHopCapacity),
+    async SendToRouteV2(request) {
+      // As in SendPaymentV2, subscribers that connect at the same time go first.
+      await nextTurn();
+      const services = getServices();
+      return describeAttempt(await sendToRoute(services, request), services.getHopCapacity);
+    },
     UpdateChanStatus(request) {
       updateChannelStatus(getServices(), request);
       return {};

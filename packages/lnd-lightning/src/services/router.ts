@@ -1,3 +1,4 @@
+import { nextTurn } from "@leaderlab/clock";
 import { LndError } from "@leaderlab/lnd-node";
 import * as lnd from "@leaderlab/proto/lnd";
 import { type Implementation, implement } from "@leaderlab/rpc";
@@ -30,11 +31,13 @@ export function createRouterService(deps: HandlerDeps): Implementation {
     ...routeHandlers(deps),
     ...missionControlHandlers(deps),
     async *SendPaymentV2(request, call) {
+      // Real HTLCs cross the network, so a subscriber that connects at the same time sees them.
+      await nextTurn();
       const { identity, network, invoiceDeps, payments, channelSettings } = getServices();
       const payer = { identity, network, clock: invoiceDeps.clock, release, channelSettings };
       const intent = readIntent(request, payer);
       const states = payments.send(intent, call.signal, request.cancelable);
-      yield* describeAll(states, request.no_inflight_updates);
+      yield* describeAll(deferResult(states), request.no_inflight_updates);
     },
     HtlcInterceptor: (responses, call) =>
       getServices().htlcInterceptor.serve(responses, call.signal),
@@ -64,4 +67,12 @@ export function createRouterService(deps: HandlerDeps): Implementation {
       }
     },
   });
+}
+
+/** Sends a payment's final state after the HTLC events that led to it, which is their order in lnd. */
+async function* deferResult(states: AsyncIterable<PaymentRecord>): AsyncIterable<PaymentRecord> {
+  for await (const payment of states) {
+    if (payment.status !== "IN_FLIGHT") await nextTurn();
+    yield payment;
+  }
 }
