@@ -4,11 +4,6 @@ import { Channel, type SavedChannel } from "./channel.ts";
 
 /** Mirrors: lnd aliasmgr.StartingAlias. */
 const firstAlias = 17_592_186_044_416_000_000n;
-/**
- * Both sides of a zero-conf channel share one alias. Shared aliases start here, above the range
- * used for per-node aliases.
- */
-const firstSharedAlias = firstAlias + 65_536n;
 
 /** Indexes all channels, including closed ones, by channel point, ID, node and transaction. */
 export class ChannelIndex {
@@ -27,12 +22,12 @@ export class ChannelIndex {
     this.all.push(channel);
     this.unsettled.add(channel);
     this.#byPoint.set(pointText(point), channel);
+    const sharedAlias = confirmations === 0 ? this.#findSharedAlias(funder, fundee) : undefined;
     for (const side of [funder, fundee]) {
       this.addToNode(channel, side);
       if (!hasAliases && confirmations > 0) continue;
-      const nodeAlias = this.#nextAlias.get(side) ?? firstAlias;
-      this.#nextAlias.set(side, nodeAlias + 1n);
-      const alias = confirmations === 0 ? firstSharedAlias + BigInt(this.all.length) : nodeAlias;
+      const alias = sharedAlias ?? this.#nextAlias.get(side) ?? firstAlias;
+      this.#nextAlias.set(side, alias + 1n);
       channel.aliases.set(side, String(alias));
     }
     append(this.#byTransaction, point.txid, channel);
@@ -102,6 +97,18 @@ export class ChannelIndex {
         hasImmutableRows: true,
       }),
     };
+  }
+
+  /**
+   * Returns the first alias that is free on both sides of a zero-conf channel. It also serves as
+   * the channel's ID, so no other channel in the lab may have it as its ID.
+   */
+  #findSharedAlias(funder: string, fundee: string): bigint {
+    const ofFunder = this.#nextAlias.get(funder) ?? firstAlias;
+    const ofFundee = this.#nextAlias.get(fundee) ?? firstAlias;
+    let alias = ofFunder > ofFundee ? ofFunder : ofFundee;
+    while (this.#byId.has(String(alias))) alias += 1n;
+    return alias;
   }
 
   #restore(channel: Channel): void {

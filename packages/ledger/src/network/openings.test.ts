@@ -74,6 +74,16 @@ test("each node counts its aliases up from lnd's first one", () => {
   });
 });
 
+test("a zero-conf channel's alias is new to both sides, and is the ID of no other channel", () => {
+  const network = new TestNetwork();
+  const openZeroConf = (from: string, to: string) =>
+    network.open(from, to, { confirmations: 0 }).id;
+  network.open("alice", "bob");
+  assert.equal(openZeroConf("carol", "bob"), "17592186044416000001");
+  assert.equal(openZeroConf("alice", "dave"), "17592186044416000002");
+  assert.equal(network.open("alice", "bob").aliases.get("alice"), "17592186044416000003");
+});
+
 test("a zero-conf channel works at once under a shared alias, and gets its real id later", () => {
   for (const isPrivate of [true, false]) {
     const network = new TestNetwork();
@@ -82,7 +92,7 @@ test("a zero-conf channel works at once under a shared alias, and gets its real 
     const funding = ledger.fundingOf("01", 1_000_000n);
     const { id } = channel;
     assert.deepEqual([channel.isActive, ...channel.aliases.values()], [true, id, id]);
-    assert.ok(BigInt(id) > 17_592_186_044_416_065_535n);
+    assert.equal(id, "17592186044416000000");
     ledger.mine(6);
     assert.deepEqual([channel.confirmedId, channel.isAnnounced], ["0", false]);
     const reward = { txid: ledger.chain.blockAt(1)?.transactions[0]?.txid ?? "", index: 0 };
