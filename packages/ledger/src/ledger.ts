@@ -27,7 +27,6 @@ import { type FoundRoute, findRoute, type RouteOrder } from "./routes/find-route
 import { type RecordChange, type SavedRecord, StateRecords } from "./state/state-records.ts";
 import { mapTable, TrackedMap, valueTable } from "./state/state-table.ts";
 
-const initialBlocks = 100;
 const blockSeconds = 600;
 
 /**
@@ -64,9 +63,10 @@ export class Ledger extends LedgerFunctions {
 
   /**
    * `unixNow` returns the lab's time in Unix milliseconds. `saved` restores a ledger from the
-   * records that `takeChanges` returned. Its nodes are offline until they join again.
+   * records that `takeChanges` returned. Its nodes are offline until they join again. Without
+   * records, the chain starts with `initialBlocks` blocks.
    */
-  constructor(unixNow: () => number, saved: readonly SavedRecord[] = []) {
+  constructor(unixNow: () => number, saved: readonly SavedRecord[] = [], initialBlocks = 100) {
     super();
     this.#unixNow = unixNow;
     this.chain = new Chain(unixNow);

@@ -75,12 +75,22 @@ export function createLightningNetwork({
 
 /**
  * Creates an empty network with a regtest chain, whose blocks are timestamped by `clock`. The
- * ledger's code is loaded lazily.
+ * ledger's code is loaded lazily. Rejects with a `LedgerError` if `height` is out of range.
+ *
+ * @example
+ * // Like a new bitcoind after its first block: the next 148 blocks pay 50 BTC each.
+ * const lightning = await createChainNetwork(createRealClock(), { height: 1 });
  */
 export async function createChainNetwork(
   clock: Pick<Clock, "unixNow">,
+  {
+    height,
+  }: {
+    /** The initial height, at least 1. The rewards of these blocks fund the faucet. Default 100. */
+    readonly height?: number;
+  } = {},
 ): Promise<LightningNetwork & { readonly ledger: Ledger }> {
   const { Ledger } = await import("@leaderlab/ledger");
-  const ledger = new Ledger(() => clock.unixNow());
+  const ledger = new Ledger(() => clock.unixNow(), [], height);
   return { ...createLightningNetwork({ ledger }), ledger };
 }
