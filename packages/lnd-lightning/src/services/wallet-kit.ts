@@ -36,8 +36,9 @@ export function createWalletKit(deps: HandlerDeps): Implementation {
       if (conf_target <= 0) throw new LndError("confirmationTarget");
       const { ledger } = getServices();
       const estimate = ledger?.fees.satPerKw ?? floorSatPerKw;
-      // Without a chain backend, lnd reports its own floor as the relay fee.
-      const minRelay = ledger === undefined ? floorSatPerKw : oneSatPerVbyte;
+      // lnd reports its own floor as the relay fee, with bitcoind and without a chain backend. A
+      // lab's default estimates imitate `--fee.url`, whose relay fee lnd does not round up.
+      const minRelay = ledger && ledger.fees.rate === undefined ? oneSatPerVbyte : floorSatPerKw;
       return { sat_per_kw: String(estimate), min_relay_fee_sat_per_kw: String(minRelay) };
     },
   });

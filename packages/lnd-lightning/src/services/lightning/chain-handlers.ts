@@ -123,7 +123,9 @@ export async function listUnspent(
   const { coins, network } = services;
   const found = [...(await coinsByAccount(services, account)).values()]
     .flat()
-    .filter(({ confirmations }) => confirmations >= min && confirmations <= max);
+    .filter(({ confirmations }) => confirmations >= min && confirmations <= max)
+    // btcwallet lists the newest coins first.
+    .sort((a, b) => a.confirmations - b.confirmations || b.index - a.index);
   return mapInTurns(found, (coin) => ({
     address_type: addressTypes[coins.findAddress(coin.script)?.kind ?? "taproot"],
     address: describeScript(coin.script, network).address,
