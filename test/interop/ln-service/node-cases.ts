@@ -124,8 +124,9 @@ export function nodeCases(): void {
     assert.deepEqual(await ln.getTowerServerInfo(), {});
     assert.equal((await ln.getAutopilot()).is_enabled, false);
     await assertFails(ln.setAutopilot({ is_enabled: true }), /ModifyStatus/);
-    await assertFails(ln.addAdvertisedFeature({ feature: 1001 }), /feature_updates/);
-    await assertFails(ln.removeAdvertisedFeature({ feature: 1001 }), /feature_updates/);
+    await ln.addAdvertisedFeature({ feature: 1001 });
+    await ln.removeAdvertisedFeature({ feature: 1001 });
+    await assertFails(ln.removeAdvertisedFeature({ feature: 1001 }), /already unset/);
     const settings = { baseline_success_rate: 500_000 };
     await assertFails(ln.updatePathfindingSettings(settings), /SetMissionControlConfig/);
   });

@@ -8,6 +8,8 @@ export interface Announcement {
   color: string;
   /** The addresses, as `HOST:PORT`. */
   addresses: readonly string[];
+  /** The feature bits. As in lnd, custom bits are lost on restart. */
+  features: readonly number[];
 }
 
 const defaultColor = "#3399ff";
@@ -18,15 +20,16 @@ const defaultColor = "#3399ff";
  */
 export function initialAnnouncement(
   identity: string,
-  config: Pick<ResolvedLndConfig, "alias" | "color" | "externalAddresses">,
+  config: Pick<ResolvedLndConfig, "alias" | "color" | "externalAddresses" | "features">,
   previous: LedgerNode | undefined,
 ): Announcement {
-  const { alias, externalAddresses } = config;
+  const { alias, externalAddresses, features } = config;
   const color = config.color.toLowerCase();
   return {
     alias: alias || previous?.alias || identity.slice(0, 20),
     color: color === defaultColor ? (previous?.color ?? color) : color,
     addresses: externalAddresses.length > 0 ? externalAddresses : (previous?.addresses ?? []),
+    features,
   };
 }
 

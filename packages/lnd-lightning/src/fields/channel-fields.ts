@@ -67,5 +67,4 @@ export const channelFields = [
       noEffect: { show_custom_accounts: "only the default account's addresses are listed" },
     },
   }),
-  ...fieldRules(lnd.peers, { UpdateNodeAnnouncement: { refused: ["feature_updates"] } }),
 ];

@@ -2,7 +2,6 @@ import * as lnd from "@leaderlab/proto/lnd";
 import { fieldRules } from "./field-rules.ts";
 
 const outputOnly = "output only, as in lnd";
-const notStored = "the call fails, as in lnd without --store-final-htlc-resolutions";
 const ignoredInRoute = "lnd does not read it from a route either";
 
 /** Unsupported and ignored request fields for payments, invoices, routes and forwarding. */
@@ -29,7 +28,6 @@ export const paymentFields = [
       },
     },
     ListPayments: { noEffect: { omit_hops: "as in lnd without native SQL" } },
-    LookupHtlcResolution: { noEffect: { chan_id: notStored, htlc_index: notStored } },
   }),
   ...fieldRules(lnd.router, {
     HtlcInterceptor: { refused: ["failure_message"] },

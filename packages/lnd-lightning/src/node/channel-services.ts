@@ -31,7 +31,7 @@ export interface ChannelServices {
 export interface ChannelServicesDeps extends CoinsDeps {
   readonly config: Pick<
     ResolvedLndConfig,
-    "alias" | "color" | "externalAddresses" | "channelSettings" | "lag"
+    "alias" | "color" | "externalAddresses" | "channelSettings" | "lag" | "features"
   >;
   readonly clock: Clock;
   /** Aborts when the node shuts down. */

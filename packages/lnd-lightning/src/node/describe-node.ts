@@ -17,6 +17,8 @@ export interface NodeInfo {
   readonly features: readonly number[];
   /** `--requireinterceptor` */
   readonly requiresInterceptor: boolean;
+  /** `--store-final-htlc-resolutions` */
+  readonly storesFinalHtlcs?: boolean | undefined;
   readonly network: string;
   readonly tip: ChainTip;
   readonly isSyncedToChain: boolean;
@@ -41,6 +43,7 @@ export function describeNode(info: NodeInfo): lnd.GetInfoResponseInput {
     chains: [{ chain: "bitcoin", network: info.network }],
     features: describeFeatures([...info.features, ...ampInvoiceFeatures]),
     require_htlc_interceptor: info.requiresInterceptor,
+    store_final_htlc_resolutions: info.storesFinalHtlcs ?? false,
     wallet_synced: info.tip.isWalletSynced,
     graph_cache_status: info.isServing ? "GRAPH_CACHE_STATUS_LOADED" : "GRAPH_CACHE_STATUS_LOADING",
   };

@@ -3,6 +3,7 @@ import type {
   Channel,
   ChannelChange,
   Forwarder,
+  HtlcNotice,
   Ledger,
   LedgerEvent,
   LedgerNode,
@@ -29,7 +30,6 @@ export interface JoinLedgerDeps extends ChannelServices {
   readonly ledger: Ledger;
   readonly identity: string;
   readonly forwarder: Forwarder;
-  readonly features: readonly number[];
   /** The ports of `--listen`. */
   readonly peerPorts: readonly number[];
   readonly network: NetworkParams;
@@ -40,6 +40,8 @@ export interface JoinLedgerDeps extends ChannelServices {
   readonly signal: AbortSignal;
   /** See `ChannelPersisterDeps`. */
   readonly batchClock?: ChannelPersisterDeps["batchClock"];
+  /** Called with each HTLC event, before it is published. */
+  readonly onHtlc: (htlc: HtlcNotice) => void;
   /** Called with the height of each new block. */
   readonly onBlock: (height: number) => void;
 }
@@ -75,7 +77,9 @@ export async function joinLedger(deps: JoinLedgerDeps): Promise<LedgerConnection
     get addresses() {
       return announcement.addresses;
     },
-    features: deps.features,
+    get features() {
+      return announcement.features;
+    },
     address: announcement.addresses[0] ?? `127.0.0.1:${deps.peerPorts[0] ?? defaultPeerPort}`,
     ports: deps.peerPorts,
     get payoutScript() {
@@ -95,6 +99,7 @@ export async function joinLedger(deps: JoinLedgerDeps): Promise<LedgerConnection
         if (event.channel.terms.funder === identity)
           event.channel.hasFeeBuffer = deps.channelSettings.hasFeeBuffer ?? true;
       }
+      if (event.kind === "htlc") deps.onHtlc(event.htlc);
       if (event.kind === "block") deps.onBlock(event.block.height);
       if (event.kind === "peer") countFlap(event.identity, deps);
       publish(event, deps);

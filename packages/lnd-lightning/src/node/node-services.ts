@@ -1,5 +1,5 @@
 import type { Clock, Random } from "@leaderlab/clock";
-import type { Ledger } from "@leaderlab/ledger";
+import type { HtlcNotice, Ledger } from "@leaderlab/ledger";
 import {
   createNodeKeys,
   hasChange,
@@ -103,7 +103,6 @@ export async function createNodeServices(deps: NodeServicesDeps): Promise<NodeSe
   const ledgerDeps = {
     ...channels,
     identity,
-    features: config.features,
     peerPorts: config.peerPorts ?? [],
     store,
     signal,
@@ -111,6 +110,7 @@ export async function createNodeServices(deps: NodeServicesDeps): Promise<NodeSe
     // A shared database gets every write at once, because its traffic is part of what is simulated.
     batchClock: config.db.backend === "bolt" ? clock : undefined,
     onBlock: paymentServices.expireHtlcs,
+    onHtlc: (htlc: HtlcNotice) => paymentServices.finalHtlcs?.record(htlc),
     forwarder: paymentServices.htlcInterceptor,
   };
   const connection = ledger && (await joinLedger({ ...ledgerDeps, ledger, network, streams }));

@@ -6,6 +6,7 @@ import {
   type ResolvedLndConfig,
 } from "@leaderlab/lnd-node";
 import { networkParams } from "../chain/network-params.ts";
+import { FinalHtlcs } from "../htlc/final-htlcs.ts";
 import type { ReceivePayment } from "../htlc/lightning-network.ts";
 import { HtlcModifier } from "../invoices/htlc-modifier.ts";
 import { deletingCanceledInvoices } from "../invoices/invoice-gc.ts";
@@ -27,6 +28,8 @@ export interface PaymentServices {
   readonly missionControl: MissionControl;
   readonly htlcInterceptor: HtlcInterceptor;
   readonly htlcModifier: HtlcModifier;
+  /** Undefined without `--store-final-htlc-resolutions`. */
+  readonly finalHtlcs: FinalHtlcs | undefined;
   /** `--routerrpc.usestatusinitiated` */
   readonly usesInitiatedStatus: boolean;
   readonly receive: ReceivePayment;
@@ -83,6 +86,7 @@ export function createPaymentServices(deps: PaymentServicesDeps): PaymentService
     missionControl,
     htlcInterceptor,
     htlcModifier,
+    finalHtlcs: config.payments.storesFinalHtlcs ? new FinalHtlcs(store, log) : undefined,
     usesInitiatedStatus: config.payments.usesInitiatedStatus ?? false,
     payments: new PaymentRegistry({
       ...deps,

@@ -8,6 +8,7 @@ import {
 } from "@leaderlab/lnd-node";
 import * as lnd from "@leaderlab/proto/lnd";
 import { type Implementation, implement } from "@leaderlab/rpc";
+import { applyFeatureUpdates, checkFeatureChange } from "../channels/update-features.ts";
 import type { HandlerDeps } from "./handler-deps.ts";
 
 const maxAliasBytes = 32;
@@ -18,6 +19,10 @@ export function createPeersService({ getServices }: HandlerDeps): Implementation
   return implement(lnd.peers, {
     UpdateNodeAnnouncement(request) {
       const { announcement, ledger, identity } = getServices();
+      const { features, actions: featureActions } = applyFeatureUpdates(
+        announcement.features,
+        request.feature_updates,
+      );
       const alias = request.alias || announcement.alias;
       const color = request.color.toLowerCase() || announcement.color;
       if (!/^#[0-9a-f]{6}$/.test(color)) throw new LndError("announcedColor");
@@ -28,13 +33,15 @@ export function createPeersService({ getServices }: HandlerDeps): Implementation
       );
       const rgb = Buffer.from(color.slice(1), "hex").join(" ");
       const ops: lnd.OpInput[] = [];
+      if (featureActions.length > 0) ops.push({ entity: "features", actions: featureActions });
       if (color !== announcement.color)
         ops.push({ entity: "color", actions: [`changed to {${rgb} 0}`] });
       if (alias !== announcement.alias)
         ops.push({ entity: "alias", actions: [`changed to ${alias}`] });
       if (request.address_updates.length > 0) ops.push({ entity: "addresses", actions });
       if (ops.length === 0) throw new LndError("announcementUnchanged");
-      Object.assign(announcement, { alias, color, addresses });
+      checkFeatureChange(announcement.features, features);
+      Object.assign(announcement, { alias, color, addresses, features });
       ledger?.announce(identity);
       return { ops };
     },

@@ -52,10 +52,11 @@ export function describeFeatures(bits: readonly number[]): { readonly [bit: stri
 }
 
 /**
- * Returns the features in the init message. Keysend and accountability appear only in the graph.
+ * Returns the features in the init message. Keysend, accountability and custom bits appear only in
+ * the graph.
  */
 export function peerFeatures(announced: readonly number[]): readonly number[] {
-  return announced.filter((bit) => bit !== 55 && bit !== 261);
+  return announced.filter((bit) => bit !== 55 && bit !== 261 && (bit & ~1) in names);
 }
 
 /** The feature bits of a regular invoice. */

@@ -10,6 +10,8 @@ export interface PaymentConfig {
   readonly requiresInterceptor: boolean;
   /** Whether a payment without attempts has the status INITIATED. Default: false. */
   readonly usesInitiatedStatus?: boolean;
+  /** Whether the resolutions of incoming HTLCs are stored. Default: false. */
+  readonly storesFinalHtlcs?: boolean;
   /** When canceled invoices are deleted. Default: never. */
   readonly invoiceGc?: { readonly runsOnStartup: boolean; readonly runsOnTheFly: boolean };
 }
@@ -22,6 +24,7 @@ export function readPaymentConfig(values: FlagValues): PaymentConfig {
     allowsCircularRoutes: values.get("allow-circular-route"),
     requiresInterceptor: values.get("requireinterceptor"),
     usesInitiatedStatus: values.get("routerrpc.usestatusinitiated"),
+    storesFinalHtlcs: values.get("store-final-htlc-resolutions"),
     invoiceGc: {
       runsOnStartup: values.get("gc-canceled-invoices-on-startup"),
       runsOnTheFly: values.get("gc-canceled-invoices-on-the-fly"),

@@ -214,6 +214,22 @@ export const channelErrors = {
     (bytes: number, max: number) =>
       `invalid alias value: alias too large: max is ${max}, got ${bytes}`,
   ),
+  announcedFeatures: wrappingError("error trying to update node features"),
+  featureAlreadySet: goError(
+    (bit: string) => `invalid add action for bit ${bit}, bit is already set`,
+  ),
+  featureAlreadyUnset: goError(
+    (bit: string) => `invalid remove action for bit ${bit}, bit is already unset`,
+  ),
+  featureAction: goError(
+    (action: string, bit: string) => `invalid update action (${action}) for bit ${bit}`,
+  ),
+  newAnnouncement: wrappingError("unable to generate new node announcement"),
+  featurePair: goError("feature pair exists"),
+  standardFeature: goError(
+    (verb: string, bit: number, name: string) =>
+      `can't ${verb} feature bit ${bit} (${name}): feature is used in standard protocol set`,
+  ),
   announcedAddresses: wrappingError("error trying to update node addresses"),
   unresolvedAddress: goError(
     (address: string, reason: string) => `unable to resolve address ${address}: ${reason}`,

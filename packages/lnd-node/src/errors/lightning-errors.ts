@@ -193,6 +193,7 @@ export const lightningErrors = {
   ),
   targetChannelNotFound: goError("unable to find target channel"),
   insufficientBalance: goError("insufficient local balance"),
+  htlcUnknown: codedError("NOT_FOUND", "htlc unknown"),
   htlcLookupOff: codedError(
     "UNAVAILABLE",
     "cannot lookup with flag --store-final-htlc-resolutions=false",

@@ -74,8 +74,12 @@ export function channelHandlers({ getServices, release }: HandlerDeps): Lightnin
       const events = getServices().streams.channels.subscribe(call.signal);
       return hasChange(release, "channelUpdateEvents") ? events : withoutUpdates(events);
     },
-    LookupHtlcResolution() {
-      throw new LndError("htlcLookupOff");
+    async LookupHtlcResolution({ chan_id, htlc_index }) {
+      const { finalHtlcs } = getServices();
+      if (finalHtlcs === undefined) throw new LndError("htlcLookupOff");
+      const resolution = await finalHtlcs.find(chan_id, htlc_index);
+      if (resolution === undefined) throw new LndError("htlcUnknown");
+      return resolution;
     },
   };
 }

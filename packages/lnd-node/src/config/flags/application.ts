@@ -155,7 +155,11 @@ export const applicationRows = {
       "bool",
       "Keep listing the failed attempts of finished payments",
     ),
-    accepted("store-final-htlc-resolutions", "bool"),
+    used(
+      "store-final-htlc-resolutions",
+      "bool",
+      "Store how incoming HTLCs end, for LookupHtlcResolution",
+    ),
     used(
       "default-remote-max-htlcs",
       "uint16",
