@@ -104,8 +104,7 @@ const cases: readonly Case[] = [
       await pay(await createInvoice(bob, { value: 5 }));
       const { payments } = await alice.call(ln.ListPayments);
       const { routes } = await alice.call(ln.QueryRoutes, { pub_key: bob.key, amt: 5 });
-      const hop_pubkeys = [bob.keyBytes];
-      const { route } = await alice.call(router.BuildRoute, { hop_pubkeys, amt_msat: 5000 });
+      const route = await alice.routeThrough([bob], { amt_msat: 5000 });
       const attempt = await alice.call(router.SendToRouteV2, { payment_hash: bytes(32), route });
       return [payments[0]?.htlcs[0]?.route, routes[0], route, attempt.route].map(
         (found) => found?.hops[0]?.chan_capacity,
