@@ -107,7 +107,7 @@ const cases: readonly Case[] = [
       const route = await alice.routeThrough([bob], { amt_msat: 5000 });
       const attempt = await alice.call(router.SendToRouteV2, { payment_hash: bytes(32), route });
       return [payments[0]?.htlcs[0]?.route, routes[0], route, attempt.route].map(
-        (found) => found?.hops[0]?.chan_capacity,
+        (found) => found?.hops?.[0]?.chan_capacity,
       );
     },
   ],
