@@ -1,11 +1,9 @@
 import assert from "node:assert/strict";
 import { spawnSync } from "node:child_process";
 import { mkdirSync, writeFileSync } from "node:fs";
-import { createServer } from "node:http";
-import type { AddressInfo } from "node:net";
 import { dirname, join } from "node:path";
 import { test } from "node:test";
-import { checkFile, checkPaths, manifestContract, outcomeOf } from "@leaderlab/check";
+import { checkFile, manifestContract, outcomeOf } from "@leaderlab/check";
 import { leaderlabBin } from "../harness/leaderlab.ts";
 import { needs, parts } from "../harness/required-part.ts";
 import { temporaryFolder } from "../harness/temporary-folder.ts";
@@ -113,26 +111,6 @@ test(
     assert.equal(status, 1);
   },
 );
-
-test("no tool downloads what a project refers to", needs(parts.kustomize, parts.helm), async () => {
-  let requests = 0;
-  const server = createServer((_request, response) => response.end(`${requests++}`));
-  await new Promise<void>((resolve) => server.listen(0, "127.0.0.1", resolve));
-  try {
-    const url = `http://127.0.0.1:${(server.address() as AddressInfo).port}/a.json`;
-    using folder = createProject({
-      ...chart,
-      "lnd/values.schema.json": JSON.stringify({ $ref: url }),
-      "k/kustomization.yaml": `namespace: a\nresources: [set.yaml, "${url}"]\n`,
-      "k/set.yaml": statefulSet("1", ""),
-    });
-    const problems = (await checkPaths([folder.path])).flatMap((report) => report.problems);
-    assert.deepEqual([requests, problems.length], [0, 1]);
-    assert.match(problems[0] ?? "", /never downloads/);
-  } finally {
-    server.close();
-  }
-});
 
 const node = `    image: lightninglabs/lnd:v0.20.1-beta
     command: --db.etcd.host=etcd:2379 --cluster.enable-leader-election

@@ -41,10 +41,6 @@ export function planCharts(
       ...values.map((file) => `--values=${toLocalPath(file)}`),
       ...set.map((pair) => `--set=${pair}`),
     ];
-    const hasRemoteSchema = inputs.some(
-      ({ file, text }) =>
-        file.endsWith("values.schema.json") && /"\$ref"\s*:\s*"https?:/.test(text),
-    );
     jobs.push({
       target: chart,
       inputs,
@@ -56,7 +52,7 @@ export function planCharts(
           "lnd",
           toLocalPath(chart),
           ...flags,
-          ...(hasRemoteSchema ? ["--skip-schema-validation"] : []),
+          ...(mayDownloadSchema(chart) ? ["--skip-schema-validation"] : []),
         ],
       ],
     });
@@ -74,4 +70,24 @@ function findChartFolder({ file, isInFolder }: SourceText): readonly string[] {
 
 function readFolder(folder: string): readonly SourceText[] {
   return expandPath(folder).files.flatMap((file) => readLocalFile(file) ?? []);
+}
+
+/** Returns whether validating a chart's values could make helm download a schema. Subcharts may be archives, and are not inspected. */
+function mayDownloadSchema(chart: string): boolean {
+  if (existsSync(join(chart, "charts"))) return true;
+  const path = join(chart, "values.schema.json");
+  if (!existsSync(path)) return false;
+  let isRemote = false;
+  try {
+    JSON.parse(readLocalFile(path)?.text ?? "", (key, value: unknown) => {
+      if (typeof value !== "string") return value;
+      if (/^\$(?:ref|dynamicRef|recursiveRef)$/.test(key)) isRemote ||= !value.startsWith("#");
+      // helm has the standard drafts built in.
+      if (key === "$schema") isRemote ||= !/^https?:\/\/json-schema\.org\//.test(value);
+      return value;
+    });
+    return isRemote;
+  } catch {
+    return true;
+  }
 }

@@ -4,7 +4,7 @@ import { mentionsLnd } from "../../model/files/mentions-lnd.ts";
 import { deploysLnd } from "../../model/files/relevance.ts";
 import type { SourceText } from "../../model/files/source-text.ts";
 import { yamlRoots } from "../../model/files/yaml-document.ts";
-import type { YamlNode } from "../../model/files/yaml-node.ts";
+import { textAt, type YamlNode } from "../../model/files/yaml-node.ts";
 import type { RenderJob, RenderPlan } from "./render-job.ts";
 import { toLocalPath } from "./render-job.ts";
 import { readLocalFile } from "./sibling-reader.ts";
@@ -12,6 +12,9 @@ import { readLocalFile } from "./sibling-reader.ts";
 const fileNames = ["kustomization.yaml", "kustomization.yml", "Kustomization"];
 /** The fields of a kustomization that only lists files. Those are checked directly, so that they can be fixed. */
 const listingFields = /^(?:apiVersion|kind|metadata|resources|bases)$/;
+/** The fields, of a kustomization or a built-in plugin, whose values kustomize loads from a path or URL. */
+const pathFields =
+  /^(?:resources|bases|components|crds|configurations|generators|transformers|validators|patches|patchesStrategicMerge|paths?|files|envs?|targetFilePath)$/i;
 const maxFiles = 2000;
 
 /** A kustomization with everything that it refers to. */
@@ -19,7 +22,7 @@ interface Tree {
   readonly files: Map<string, SourceText>;
   /** Whether it changes or generates objects. */
   transforms: boolean;
-  remote?: string;
+  remote?: string | undefined;
 }
 
 /** Finds the kustomizations that deploy lnd and that no other one builds on. */
@@ -66,24 +69,24 @@ export function planKustomizations(sources: readonly SourceText[]): RenderPlan {
 function collect(source: SourceText, tree: Tree): Tree {
   tree.files.set(join(source.file), source);
   const [root] = yamlRoots(source);
+  tree.remote ??= root && findUrl(root);
   for (const { key, value } of root?.kind === "map" ? root.entries : []) {
     tree.transforms ||= !listingFields.test(key);
     for (const text of listStrings(value)) {
       // A generator's file is written as PATH or as KEY=PATH.
       const path = join(dirname(source.file), text.replace(/^[^=/]*=/, ""));
       const isResource = /^(?:resources|bases|components)$/.test(key);
-      if (
-        !existsSync(path) &&
-        (isResource || (/^https?:\/\//.test(text) && !/annotations|labels/i.test(key)))
-      )
-        tree.remote ??= text;
+      if (isResource && !existsSync(path)) tree.remote ??= text;
       const nested = fileNames.map((name) => join(path, name)).find((file) => existsSync(file));
       const file =
         tree.files.has(nested ?? path) || tree.files.size >= maxFiles
           ? undefined
           : readLocalFile(nested ?? path);
       if (file !== undefined && nested !== undefined) collect(file, tree);
-      else if (file !== undefined) tree.files.set(path, file);
+      else if (file !== undefined) {
+        tree.files.set(path, file);
+        tree.remote ??= findPluginUrl(file);
+      }
     }
   }
   return tree;
@@ -94,4 +97,28 @@ function listStrings(node: YamlNode): readonly string[] {
   return (node.kind === "list" ? node.items : node.entries.map(({ value }) => value)).flatMap(
     listStrings,
   );
+}
+
+/** Returns the first URL that kustomize would download for a node. `key` is the field that holds the node. */
+function findUrl(node: YamlNode, key = ""): string | undefined {
+  if (/(?:annotations|labels|valuesInline)$/i.test(key)) return undefined;
+  if (node.kind === "list") return node.items.map((item) => findUrl(item, key)).find(Boolean);
+  if (node.kind === "map")
+    return node.entries.map((entry) => findUrl(entry.value, entry.key)).find(Boolean);
+  if (!pathFields.test(key)) return undefined;
+  // The rest of a URL may hold a token, and is left out of the report.
+  const url = /^(?:[^=\n]*=)?(https?:\/\/)(?:[^/@]*@)?([^/?]{0,100})/i.exec(node.text);
+  // A plugin's configuration can be written in place of its path.
+  return url === null
+    ? findPluginUrl({ file: "inline.yaml", text: node.text })
+    : url.slice(1).join("");
+}
+
+/** Returns the first URL in the configurations of built-in plugins, such as a PatchTransformer. */
+function findPluginUrl(source: SourceText): string | undefined {
+  if (!source.text.includes("builtin")) return undefined;
+  return yamlRoots(source)
+    .filter((root) => textAt(root, "apiVersion") === "builtin")
+    .map((root) => findUrl(root))
+    .find(Boolean);
 }

@@ -8,7 +8,8 @@ import { planComposeProjects } from "./plan-compose.ts";
 import { planKustomizations } from "./plan-kustomizations.ts";
 import type { HelmOptions, RenderJob } from "./render-job.ts";
 import type { Argv } from "./run-tool.ts";
-import { isInstalled, runTool } from "./run-tool.ts";
+import { findProgram, runTool } from "./run-tool.ts";
+
 /** Options for `renderSources`. */
 export interface RenderOptions
   extends Pick<CheckSettings, "isLintOnly" | "signal" | "onRun" | "kind"> {
@@ -103,15 +104,13 @@ async function render(
       hasRun: false,
     };
   for (const argv of commands) {
-    if (!isInstalled(argv[0])) continue;
+    const path = findProgram(argv[0]);
+    if (path === undefined) continue;
     // Docker may be installed without its compose plugin.
-    if (
-      argv[0] === "docker" &&
-      "error" in (await runTool(["docker", "compose", "version"], signal))
-    )
+    if (argv[0] === "docker" && "error" in (await runTool([path, "compose", "version"], signal)))
       continue;
     onRun?.([describe(argv)]);
-    const result = await runTool(argv, signal);
+    const result = await runTool([path, ...argv.slice(1)], signal);
     if ("text" in result) return result;
     for (const input of inputs) redactor.learn(input);
     return { error: `${describe(argv)} failed: ${redactor.redact(result.error)}`, hasRun: true };

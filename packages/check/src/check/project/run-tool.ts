@@ -1,7 +1,7 @@
 import { execFile } from "node:child_process";
-import { accessSync, constants } from "node:fs";
+import { accessSync, constants, statSync } from "node:fs";
 import { devNull } from "node:os";
-import { delimiter, join } from "node:path";
+import { delimiter, isAbsolute, join } from "node:path";
 import { maxSourceBytes, tooLarge } from "../../model/files/source-limit.ts";
 
 /** A program and its arguments. */
@@ -11,7 +11,10 @@ export type Argv = readonly [string, ...string[]];
 export type ToolResult = { readonly text: string } | { readonly error: string };
 
 const timeoutMs = 60_000;
-/** Nothing can listen on port 0, so a download through this proxy fails at once. */
+/**
+ * Nothing can listen on port 0, so a download through this proxy fails at once. Go ignores the proxy
+ * for loopback addresses, so the planners also look for URLs before a tool runs.
+ */
 const noProxy = "http://127.0.0.1:0";
 
 /**
@@ -20,7 +23,6 @@ const noProxy = "http://127.0.0.1:0";
  */
 function createEnv(): NodeJS.ProcessEnv {
   const inherited = [
-    "PATH",
     "HOME",
     "USERPROFILE",
     "SYSTEMROOT",
@@ -31,6 +33,7 @@ function createEnv(): NodeJS.ProcessEnv {
   ];
   return {
     ...Object.fromEntries(inherited.map((name) => [name, process.env[name]])),
+    PATH: listPathFolders().join(delimiter),
     HTTP_PROXY: noProxy,
     HTTPS_PROXY: noProxy,
     GIT_ALLOW_PROTOCOL: "none",
@@ -42,17 +45,24 @@ function createEnv(): NodeJS.ProcessEnv {
   };
 }
 
-/** Returns whether a program is on the PATH. */
-export function isInstalled(program: string): boolean {
+/** Leaves out relative entries such as `.`, which would find programs in the checked project. */
+function listPathFolders(): readonly string[] {
+  return (process.env["PATH"] ?? "").split(delimiter).filter((folder) => isAbsolute(folder));
+}
+
+/** Returns the absolute path of a program on the PATH, or undefined if it is not installed. */
+export function findProgram(program: string): string | undefined {
   const name = process.platform === "win32" ? `${program}.exe` : program;
-  return (process.env["PATH"] ?? "").split(delimiter).some((folder) => {
-    try {
-      accessSync(join(folder, name), constants.X_OK);
-      return folder !== "";
-    } catch {
-      return false;
-    }
-  });
+  return listPathFolders()
+    .map((folder) => join(folder, name))
+    .find((path) => {
+      try {
+        accessSync(path, constants.X_OK);
+        return statSync(path).isFile();
+      } catch {
+        return false;
+      }
+    });
 }
 
 /** Runs helm, kustomize or compose without a shell. Rejects only with the signal's reason. */
