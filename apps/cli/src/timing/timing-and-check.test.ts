@@ -58,7 +58,7 @@ test("check finds nothing wrong with the times that timing suggests", async () =
   await inFolder(async (folder) => {
     const rulesFor = async (name: string, text: string) => {
       writeFileSync(join(folder, name), text);
-      return (await run(runCheck, "--lint-only", join(folder, name))).out.match(/TIME\d+/g);
+      return (await run(runCheck, "--lint-only", join(folder, name))).out.match(/TIME00[12]/g);
     };
     for (const [name, textOf] of Object.entries(files)) {
       assert.notEqual(await rulesFor(name, textOf(["cluster.leader-session-ttl=30"])), null, name);

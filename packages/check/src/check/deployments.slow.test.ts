@@ -30,7 +30,7 @@ const summarize = (report: CheckReport) =>
   [
     outcomeOf(report),
     ...report.findings
-      .filter(({ rule }) => rule !== "PROBE017")
+      .filter(({ rule }) => rule !== "PROBE017" && rule !== "TIME003")
       .map(({ rule, severity }) => `${rule} ${severity}`),
   ].join(", ");
 const judge = async (options: ClusterManifestOptions) =>

@@ -18,7 +18,7 @@ import type { Edit, Finding, Notice, Position } from "../model/finding.ts";
 export async function lintEmbeddedFiles(
   source: SourceText,
   settings: LintSettings,
-  { containers }: Deployment,
+  { containers, nodes = [] }: Deployment,
   isSingleNode: boolean,
 ): Promise<EmbeddedResult> {
   // A script that one of the file's probes runs has already been checked as part of that probe.
@@ -45,7 +45,8 @@ export async function lintEmbeddedFiles(
       inner,
       file.isSecret ? hideSecretContent(linted, file.name) : linted,
     );
-    findings.push(...found.findings);
+    // A node's flags can override the TTL in its lnd.conf, so only the node gets that note.
+    findings.push(...found.findings.filter(({ rule }) => rule !== "TIME003" || nodes.length === 0));
     notices.push(...found.notices);
     judged += found.judged;
   }

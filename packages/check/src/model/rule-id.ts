@@ -32,6 +32,7 @@ const ids = [
   "PROXY007",
   "TIME001",
   "TIME002",
+  "TIME003",
   "ROLLOUT001",
   "ROLLOUT002",
   "ROLLOUT003",

@@ -9,7 +9,11 @@ import type { Finding, Notice } from "../../model/finding.ts";
 import { literalText, type SimpleCommand } from "../../model/scripts/syntax.ts";
 import { createFinding } from "../rules/create-finding.ts";
 import { lintRefusals } from "../settings/lint-refusals.ts";
-import { lintElectionSettings, sameIdFindings } from "../settings/lint-settings.ts";
+import {
+  lintElectionSettings,
+  lintOutageTolerance,
+  sameIdFindings,
+} from "../settings/lint-settings.ts";
 import { buildTruthTable } from "./build-truth-table.ts";
 import { ProbeResults } from "./probe-results.ts";
 import { probeRules } from "./probe-rules/all-probe-rules.ts";
@@ -67,6 +71,7 @@ export async function lintProbes(
       ...dedupeNotes(linted.flatMap(({ findings }) => findings)),
       ...nodes.flatMap(lintElectionSettings),
       ...nodes.flatMap(lintRefusals),
+      ...dedupeNotes(nodes.flatMap(lintOutageTolerance)),
       ...sameIdFindings(nodes),
     ],
     judged: lintedProbes.length + lintedNodes.length,

@@ -143,6 +143,19 @@ const otherRules = {
       right: "cluster.enable-leader-election=true\ncluster.id=lnd-1",
     },
   },
+  TIME003: {
+    family: "time",
+    severity: "note",
+    title: "an etcd outage of less than a minute can cause split brain",
+    reason:
+      "After an etcd outage, gRPC's reconnect backoff can outlast a standby's session. lnd doesn't watch its session, so it can become leader without a key. `leaderlab scenario run three-leaders` shows how. A longer TTL tolerates longer outages, but slows down failover after a crash.",
+    advice:
+      "To tolerate an outage of a minute, set cluster.leader-session-ttl=180; failover after a crash then takes up to 3 minutes.",
+    example: {
+      wrong: "cluster.leader-session-ttl=90",
+      right: "cluster.leader-session-ttl=180",
+    },
+  },
   ...rolloutRules,
   ...startRules,
 } as const satisfies { readonly [Id in RuleId]?: Rule };

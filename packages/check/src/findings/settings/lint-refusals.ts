@@ -44,7 +44,7 @@ type Explanation = Pick<Finding, "message"> & Partial<Pick<Finding, "severity" |
 
 /** An option that resembles no known one is only a warning if the version is unknown, since another version may have it. */
 function explainRefusal(
-  { message, unknownOption, unknownSection }: Refusal,
+  { message, unknownOption, unknownSection, mayBeSetElsewhere }: Refusal,
   { version, release }: EffectiveConfig,
 ): Explanation {
   const lnd =
@@ -54,11 +54,9 @@ function explainRefusal(
   const isCertain = version !== undefined && version.minor === release?.minor;
   if (unknownOption === undefined) {
     const wasRemoved = /^(?:litecoin|ltcd)/i.test(unknownSection ?? "") && !isCertain;
-    // Examples leave out what their readers have to fill in.
-    const isMissing = message.endsWith("must be set");
     return {
       message: `${lnd} refuses to start: ${message}`,
-      ...((wasRemoved || isMissing) && { severity: "warning" }),
+      ...((wasRemoved || mayBeSetElsewhere === true) && { severity: "warning" }),
     };
   }
   const { name, namePosition } = unknownOption;

@@ -7,7 +7,9 @@ import {
   electionOptions,
   explainBadCheck,
   explainLateNotice,
+  explainSplitBrainOutage,
   noticesInTime,
+  splitBrainOutageMs,
   suggestSettings,
   worstCaseOf,
 } from "@leaderlab/lnd-timing";
@@ -35,7 +37,7 @@ export function lintElectionSettings(settings: LndSettings): readonly Finding[] 
 /** Creates a finding about one option. For an option in a Secret, the rule's title replaces the message. */
 export function settingFinding(
   subject: string,
-  rule: "TIME001" | "TIME002" | "START006",
+  rule: "TIME001" | "TIME002" | "TIME003" | "START006",
   message: string,
   { position, isSecret }: Pick<ConfEntry, "position" | "isSecret">,
   { edits, severity }: Partial<Pick<Finding, "edits" | "severity">> = {},
@@ -103,6 +105,25 @@ function timeFindings(settings: LndSettings): readonly Finding[] {
   }
   const edits = editsFor(election, settings, anchor);
   return [settingFinding(subject, "TIME001", explainLateNotice(election), anchor, { edits })];
+}
+
+/** A restart or upgrade of etcd can cause an outage of up to this length. */
+const shortOutageMs = 60_000;
+
+/** Returns a note if a short etcd outage can cause split brain. Settings that break TIME001 get no note. */
+export function lintOutageTolerance(settings: LndSettings): readonly Finding[] {
+  const { subject, entries, effective } = settings;
+  const enabled = findLastEntry(entries, "cluster.enable-leader-election");
+  const ttl = findLastEntry(entries, "cluster.leader-session-ttl");
+  if (enabled === undefined || !enablesElection(entries)) return [];
+  // The TTL may be set in a part of the configuration that could not be read.
+  if (ttl === undefined && (effective === undefined || effective.gaps.length > 0)) return [];
+  const election = parseElection(
+    leaderSettingFlags.flatMap((name) => findLastEntry(entries, name) ?? []),
+  );
+  if (election === undefined || splitBrainOutageMs(election) >= shortOutageMs) return [];
+  if (versionFindings(settings).length > 0 || timeFindings(settings).length > 0) return [];
+  return [settingFinding(subject, "TIME003", explainSplitBrainOutage(election), ttl ?? enabled)];
 }
 
 /** Parses the election settings. Returns undefined if lnd would reject one of the values. */

@@ -87,10 +87,11 @@ async function lintRestartPolicies(
   services: readonly ComposeService[],
 ): Promise<readonly Finding[]> {
   const found: Finding[] = [];
-  for (const { name, election, restart, position } of services) {
+  for (const { name, election, restart, position, lndFlags } of services) {
     if (election !== "yes") continue;
     const { abandonedNodes } = await simulateSupervisor({
       ...dockerPlan,
+      lndFlags,
       restart: toSystemdRestart(restart),
     });
     if (abandonedNodes === 0) continue;

@@ -17,7 +17,11 @@ export async function evaluateUnit(
   tables: readonly TruthTable[],
 ): Promise<Required<Pick<Linted, "findings" | "scenarios">>> {
   const afterStart = evaluateExecStartPost(unit, tables);
-  const result = await simulateSupervisor({ ...unit.supervision, afterStart });
+  const result = await simulateSupervisor({
+    ...unit.supervision,
+    afterStart,
+    lndFlags: unit.lndFlags,
+  });
   const findings = collectFindings(unit, result);
   const problem = findings.find(({ severity }) => severity === "error");
   const scenario = {

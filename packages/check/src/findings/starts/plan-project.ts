@@ -39,29 +39,32 @@ export function planProject(
   tables: readonly TruthTable[],
 ): readonly PlannedService[] {
   const cluster = findClusterServices(services);
-  const planned = services.map(({ name, healthcheck, dependsOn, election }): PlannedService => {
-    const probe = typeof healthcheck === "string" ? undefined : healthcheck;
-    const rows = tables.find((table) => table.probe === probe?.name)?.rows;
-    const isNode = cluster.some((item) => item.name === name);
-    // Treat an unknown healthcheck result as healthy, to avoid false positives.
-    const passesIn = rows?.filter(({ verdict }) => verdict !== "no").map(({ state }) => state);
-    const isUnknown =
-      healthcheck === "image" || (probe !== undefined && (election === undefined || !rows));
-    return {
-      name,
-      isNode,
-      ...(probe !== undefined &&
-        !isUnknown &&
-        passesIn && { health: { timings: probe.timings, passesIn } }),
-      ...(isUnknown && { isHealthy: true }),
-      dependsOn: dependsOn
-        .filter(
-          ({ service, isOptional }) =>
-            isOptional !== true && services.some((item) => item.name === service),
-        )
-        .map(({ service, until }) => ({ service, until })),
-    };
-  });
+  const planned = services.map(
+    ({ name, healthcheck, dependsOn, election, lndFlags }): PlannedService => {
+      const probe = typeof healthcheck === "string" ? undefined : healthcheck;
+      const rows = tables.find((table) => table.probe === probe?.name)?.rows;
+      const isNode = cluster.some((item) => item.name === name);
+      // Treat an unknown healthcheck result as healthy, to avoid false positives.
+      const passesIn = rows?.filter(({ verdict }) => verdict !== "no").map(({ state }) => state);
+      const isUnknown =
+        healthcheck === "image" || (probe !== undefined && (election === undefined || !rows));
+      return {
+        name,
+        isNode,
+        ...(isNode && lndFlags?.length ? { lndFlags } : {}),
+        ...(probe !== undefined &&
+          !isUnknown &&
+          passesIn && { health: { timings: probe.timings, passesIn } }),
+        ...(isUnknown && { isHealthy: true }),
+        dependsOn: dependsOn
+          .filter(
+            ({ service, isOptional }) =>
+              isOptional !== true && services.some((item) => item.name === service),
+          )
+          .map(({ service, until }) => ({ service, until })),
+      };
+    },
+  );
   const isOnlyLocalNode = cluster.length === 1 && cluster[0]?.election === "yes";
   return isOnlyLocalNode
     ? [...planned, { name: remoteNodeName, isNode: true, dependsOn: [] }]

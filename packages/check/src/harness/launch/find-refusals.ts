@@ -1,6 +1,7 @@
 import { createFakeEnvironment, loadLndConfig } from "@leaderlab/lnd-sim";
 import { hasPlaceholder } from "../../model/deployment/launch.ts";
-import type { Refusal } from "../../model/deployment/lnd-settings.ts";
+import type { ConfEntry, Refusal } from "../../model/deployment/lnd-settings.ts";
+import { findLastEntry } from "../../model/deployment/lnd-settings.ts";
 import type { Position } from "../../model/finding.ts";
 import type { ConfFile, Flag } from "./read-options.ts";
 import { blankLines, readConfEntries } from "./read-options.ts";
@@ -13,6 +14,8 @@ export interface NodeInput {
   readonly versionFlags: readonly string[];
   /** Whether it has no other options, so that missing and conflicting ones can be reported too. */
   readonly isComplete: boolean;
+  readonly mayHaveHiddenConf: boolean;
+  readonly entries: readonly ConfEntry[];
   readonly position: Position;
 }
 
@@ -42,11 +45,24 @@ export function findRefusals(input: NodeInput): readonly Refusal[] {
     ...(conf ? checkConf(conf, versionFlags) : []),
   ];
   const args = flags.flatMap(({ words }) => words);
-  if (refusals.length > 0 || !isComplete || hasPlaceholder(`${args.join(" ")} ${conf?.text}`))
-    return refusals;
-  const message = loadConfig([...versionFlags, ...args], conf?.text);
+  if (refusals.length > 0 || !isComplete) return refusals;
+  const message = hasPlaceholder(`${args.join(" ")} ${conf?.text}`)
+    ? checkEtcdHost(input)
+    : loadConfig([...versionFlags, ...args], conf?.text);
   if (message === undefined) return [];
-  return [{ message, position, isSecret: conf?.locate([0, 0]).isSecret === true }];
+  const isSecret = conf?.locate([0, 0]).isSecret === true;
+  const mayBeSetElsewhere = input.mayHaveHiddenConf && message.endsWith("must be set");
+  return [{ message, position, isSecret, mayBeSetElsewhere }];
+}
+
+/** Looks for a missing etcd host among options whose values are not all known. Another option's value cannot supply it. */
+function checkEtcdHost({ entries, conf }: NodeInput): string | undefined {
+  const hasUnknownLine = conf?.text
+    .split("\n")
+    .some((line) => /^[ \t]*[^#;\s]/.test(line) && hasPlaceholder(line.split("=")[0] ?? ""));
+  const isSet = entries.some(({ name }) => /^db\.etcd\.(?:host|embedded)$/.test(name));
+  const isEtcd = findLastEntry(entries, "db.backend")?.value === "etcd";
+  return isEtcd && !isSet && !hasUnknownLine ? loadConfig(["--db.backend=etcd"]) : undefined;
 }
 
 function checkFlag({ entry, words }: Flag, versionFlags: readonly string[]): readonly Refusal[] {

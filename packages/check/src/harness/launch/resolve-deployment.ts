@@ -27,17 +27,18 @@ export async function resolveDeployment(
     return { ...workload, lnds, replicas: lnds[0]?.nodes ?? workload.replicas };
   });
   const services = project?.services.map((service) => {
-    const effective = launched.find(
-      ({ subject }) => subject === `service ${service.name}`,
-    )?.effective;
-    if (effective === undefined) return service;
-    const { election, electionKey } = effective;
+    const node = launched.find(({ subject }) => subject === `service ${service.name}`);
+    if (node?.effective === undefined) return service;
+    const { election, electionKey, flags } = node.effective;
+    const isAssumed = election === "unknown" && node.launch?.looksClustered === true;
     return {
       ...service,
       electionKey,
-      election: election === "unknown" ? (service.election ?? election) : election,
+      election: isAssumed ? ("yes" as const) : election,
+      lndFlags: flags,
     };
   });
+  const effective = launched[0]?.effective;
   return {
     ...deployment,
     nodes,
@@ -48,7 +49,8 @@ export async function resolveDeployment(
     unjudged: [...(deployment.unjudged ?? []), ...gapsOf(true)],
     ...(kubernetes && workloads && { kubernetes: { ...kubernetes, workloads } }),
     ...(services && { project: { services } }),
-    ...(unit && { unit: { ...unit, election: launched[0]?.effective?.election ?? unit.election } }),
+    ...(unit &&
+      effective && { unit: { ...unit, election: effective.election, lndFlags: effective.flags } }),
   };
 }
 

@@ -12,6 +12,7 @@ import {
   createEntry,
   enablesElection,
   findLastEntry,
+  isInformative,
 } from "../../model/deployment/lnd-settings.ts";
 import type { LintSettings } from "../../model/file-kind.ts";
 import type { Notice } from "../../model/finding.ts";
@@ -20,8 +21,6 @@ import { resolveShutdown } from "./resolve-shutdown.ts";
 import type { Replica } from "./start-replica.ts";
 import { startReplica } from "./start-replica.ts";
 
-/** Flags that reveal nothing about the rest of the configuration. */
-const uninformativeFlags = /^(configfile|lnddir|datadir|logdir|debuglevel)$/;
 /** The options that decide how an election goes. */
 const electionOptions: readonly string[] = [
   "cluster.enable-leader-election",
@@ -102,7 +101,7 @@ function detectElection(
   if (enablesElection(entries)) return "yes";
   if (hasPlaceholder(findLastEntry(entries, "cluster.enable-leader-election")?.value ?? ""))
     return "unknown";
-  const hasFlags = nodes <= 1 && flags.some(({ entry }) => !uninformativeFlags.test(entry.name));
+  const hasFlags = nodes <= 1 && flags.some(({ entry }) => isInformative(entry));
   const isVisible = gaps.length === 0 && (conf !== undefined || hasFlags);
   return isVisible || (looksStandalone && nodes <= 1) ? "no" : "unknown";
 }

@@ -2,6 +2,7 @@ import type { DeclaredNode } from "../../model/deployment/declared-node.ts";
 import { flagEntries } from "../../model/deployment/flag-entries.ts";
 import type { LndLaunch, MountedFile, ProcessSpec, Volume } from "../../model/deployment/launch.ts";
 import { defaultConfPath, findVolume, hasPlaceholder } from "../../model/deployment/launch.ts";
+import { isOfficialImage } from "../../model/deployment/lnd-image.ts";
 import type { ConfEntry } from "../../model/deployment/lnd-settings.ts";
 import { shellOf } from "../../model/deployment/read-probe.ts";
 import type { Notice } from "../../model/finding.ts";
@@ -19,6 +20,8 @@ export interface Replica {
   readonly entries: readonly ConfEntry[];
   /** Whether lnd has no options besides these. */
   readonly isComplete: boolean;
+  /** Whether a third-party image or an init container may supply an lnd.conf, although none is visible. */
+  readonly mayHaveHiddenConf: boolean;
   /** The sources of options that could not be read. */
   readonly gaps: readonly Notice[];
   readonly entrypoint: EntrypointResult;
@@ -91,7 +94,10 @@ export async function startReplica(
   const isComplete =
     !isPartial && gaps.length === 0 && (conf !== undefined || volume?.isPersistent !== true);
   const entries = [...(conf ? readConfEntries(conf) : []), ...flags.map(({ entry }) => entry)];
-  return { flags, conf, entries, isComplete, gaps, entrypoint, origins };
+  const mayHaveHiddenConf =
+    conf === undefined &&
+    (!isOfficialImage(launch.image) || (volume !== undefined && init.length > 0));
+  return { flags, conf, entries, isComplete, mayHaveHiddenConf, gaps, entrypoint, origins };
 }
 
 function listFiles({ paths, readFile }: ProcessSpec): readonly MountedFile[] {

@@ -14,6 +14,8 @@ export interface PlannedService {
   readonly name: string;
   /** Whether it runs a node of the cluster. */
   readonly isNode: boolean;
+  /** The flags that give a simulated node its version and election timings. Default: none. */
+  readonly lndFlags?: readonly string[] | undefined;
   /** Its healthcheck, and the lnd states in which that passes. */
   readonly health?: { readonly timings: ProbeTimings; readonly passesIn: readonly HeldState[] };
   /** Whether to assume that it becomes healthy. */
@@ -55,7 +57,11 @@ export async function simulateCompose(
   isReversed: boolean,
 ): Promise<ComposeResult> {
   const nodes = services.filter(({ isNode }) => isNode);
-  await using cluster = await startIdleCluster(Math.max(1, nodes.length));
+  await using cluster = await startIdleCluster(
+    Math.max(1, nodes.length),
+    1,
+    (index) => nodes[index]?.lndFlags ?? [],
+  );
   const startMs = cluster.clock.now();
   const lanes = new LaneRecorder();
   const containers = new Map<string, Container>();

@@ -1,3 +1,5 @@
+import { readLeaderSettings } from "@leaderlab/lnd-sim/leader-settings";
+import { noticeMs } from "@leaderlab/lnd-timing";
 import type { Lane } from "../../model/check-report.ts";
 import { LaneRecorder } from "../lane-recorder.ts";
 import { startIdleCluster } from "../start-idle-cluster.ts";
@@ -17,11 +19,12 @@ const minute = 60_000;
 const maxWaitMs = 12 * 60 * minute;
 
 /**
- * Starts two nodes under a supervisor, waits past its longest timeout, and then stops etcd for two
- * minutes.
+ * Starts two nodes under a supervisor, waits past its longest timeout, and then stops etcd until
+ * the leader has had time to notice.
  */
 export async function simulateSupervisor(plan: SupervisorPlan): Promise<SupervisorResult> {
-  await using cluster = await startIdleCluster(2);
+  const { lndFlags = [] } = plan;
+  await using cluster = await startIdleCluster(2, 1, () => lndFlags);
   const { clock } = cluster;
   const startMs = clock.now();
   const lanes = new LaneRecorder();
@@ -53,10 +56,18 @@ export async function simulateSupervisor(plan: SupervisorPlan): Promise<Supervis
   const terminations = nodes.flatMap((node) => node.terminations);
   const abandonedBeforeOutage = nodes.filter(({ isAbandoned }) => isAbandoned).length;
   await cluster.etcd.stop();
-  await cluster.time.advance(2 * minute);
+  await cluster.time.advance(getOutageMs(lndFlags));
   await cluster.etcd.start();
   await cluster.time.advance(10 * minute);
   const abandonedNodes =
     nodes.filter(({ isAbandoned }) => isAbandoned).length - abandonedBeforeOutage;
   return { terminations, abandonedNodes, lanes: lanes.lanes(startMs, clock.now()) };
+}
+
+/** Returns the length of an outage that makes the leader's health check fail: at least two minutes. */
+function getOutageMs(lndFlags: readonly string[]): number {
+  const options = Object.fromEntries(lndFlags.map((flag) => flag.slice(2).split("=")));
+  const untilExitMs = noticeMs(readLeaderSettings(undefined, options)) + minute / 2;
+  // A leader without a health check never notices.
+  return untilExitMs <= maxWaitMs ? Math.max(2 * minute, untilExitMs) : 2 * minute;
 }

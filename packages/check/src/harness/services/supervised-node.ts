@@ -6,6 +6,8 @@ import type { Supervision } from "../../model/deployment/service-unit.ts";
 export interface SupervisorPlan extends Supervision {
   /** What the ExecStartPost commands do on a standby. */
   readonly afterStart: "pass" | "wait" | "fail";
+  /** The flags that give a simulated node its version and election timings. Default: none. */
+  readonly lndFlags?: readonly string[] | undefined;
 }
 
 /** Why a process ended. `clean` means that it exited by itself with code 0. */

@@ -22,6 +22,8 @@ export interface ComposeService {
   readonly election?: ElectionUse;
   /** Equal for services that take part in the same election. */
   readonly electionKey?: string;
+  /** The flags that give a simulated node its version and election timings. Default: none. */
+  readonly lndFlags?: readonly string[] | undefined;
   /** Whether it mounts configuration that is not among the project's files. */
   readonly hasOtherSettings: boolean;
   /**

@@ -22,7 +22,7 @@ function joinObjects(all: readonly KubernetesObjects[]): KubernetesObjects {
     workloads: all.flatMap(({ workloads }) => workloads),
     services: all.flatMap(({ services }) => services),
     budgets: all.flatMap(({ budgets }) => budgets),
-
+    settings: new Map(all.flatMap(({ settings }) => [...settings])),
     hasLeaderProxy: all.some(({ hasLeaderProxy }) => hasLeaderProxy),
   };
 }

@@ -50,6 +50,8 @@ export interface LndLaunch {
   readonly isPartial: boolean;
   /** Whether the files suggest a node without an election, in case its options do not tell. */
   readonly looksStandalone?: boolean;
+  /** Whether the files suggest an election, in case its options do not tell. */
+  readonly looksClustered?: boolean;
   /** The hostname that the files set, as the `cluster.id` that it becomes by default. */
   readonly hostname?: ConfEntry | undefined;
   /** Names the network in which host names such as `etcd` are resolved. */

@@ -46,6 +46,8 @@ export interface Refusal {
   readonly unknownOption?: ConfEntry;
   /** The section of lnd.conf, if lnd does not know it. */
   readonly unknownSection?: string;
+  /** Whether an option is missing that a file outside the checked ones may set. */
+  readonly mayBeSetElsewhere?: boolean;
 }
 
 /** What happens when the platform stops a node. */
@@ -84,6 +86,17 @@ export function findLastEntry(entries: readonly ConfEntry[], name: string): Conf
 export function enablesElection(entries: readonly ConfEntry[]): boolean {
   const value = findLastEntry(entries, "cluster.enable-leader-election")?.value;
   return value !== undefined && /^(1|t|true|)$/i.test(value);
+}
+
+/** Returns whether an option reveals anything about the rest of a node's configuration. */
+export function isInformative({ name }: ConfEntry): boolean {
+  return !/^(configfile|C|lnddir|datadir|logdir|debuglevel)$/.test(name);
+}
+
+/** Returns whether the options that a file spells out use leader election. `resolveNode` has the final say. */
+export function detectDeclaredElection(entries: readonly ConfEntry[]): ElectionUse {
+  if (enablesElection(entries)) return "yes";
+  return entries.some(isInformative) ? "no" : "unknown";
 }
 
 /** Creates an option that is implied by the text at `position`, rather than written there. */

@@ -1,5 +1,6 @@
 import type { Edit, Position } from "../finding.ts";
 import type { DeclaredNode } from "./declared-node.ts";
+import type { ConfEntry } from "./lnd-settings.ts";
 import type { ProbeRole, ProbeTimings } from "./probe.ts";
 import type { ParsedProbe } from "./read-probe.ts";
 
@@ -88,7 +89,10 @@ export interface Workload extends KubernetesObject {
   readonly startGates?: readonly ParsedProbe[];
   /** lnd's container as findings name it, with an edit that adds a readiness probe. */
   readonly container: { readonly name: string; readonly position: Position; readonly probe?: Edit };
-
+  /** Whether the manifest shows how lnd is configured, through flags or a volume for its directory. */
+  readonly isConfigured: boolean;
+  /** The names of the ConfigMaps and Secrets that are mounted into the pods. */
+  readonly mounts: readonly string[];
   /**
    * The ports, by number and name, of a `leaderlab proxy` sidecar that has all nodes as backends.
    */
@@ -128,7 +132,8 @@ export interface KubernetesObjects {
   readonly workloads: readonly Workload[];
   readonly services: readonly Service[];
   readonly budgets: readonly DisruptionBudget[];
-
+  /** The lnd options in ConfigMaps and Secrets, by object name. */
+  readonly settings: ReadonlyMap<string, readonly ConfEntry[]>;
   /** Whether `leaderlab proxy` runs in separate pods. */
   readonly hasLeaderProxy: boolean;
 }

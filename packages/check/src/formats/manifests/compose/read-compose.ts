@@ -1,7 +1,10 @@
 import type { ComposeService } from "../../../model/deployment/compose-project.ts";
 import type { DeclaredNode } from "../../../model/deployment/declared-node.ts";
 import type { Deployment } from "../../../model/deployment/deployment.ts";
-import type { ElectionUse } from "../../../model/deployment/lnd-settings.ts";
+import {
+  detectDeclaredElection,
+  type ElectionUse,
+} from "../../../model/deployment/lnd-settings.ts";
 import type { FileKind, LintSettings } from "../../../model/file-kind.ts";
 import { mentionsLnd } from "../../../model/files/mentions-lnd.ts";
 import type { SourceText } from "../../../model/files/source-text.ts";
@@ -9,6 +12,7 @@ import { yamlRoots } from "../../../model/files/yaml-document.ts";
 import { nodeAt, textAt } from "../../../model/files/yaml-node.ts";
 import type { Notice } from "../../../model/finding.ts";
 import { readLabelPools } from "../../proxies/traefik/traefik-labels.ts";
+import { settingsIn } from "../lnd-conf/read-conf.ts";
 import { findComposeFeatures, needsCompose } from "./compose-keys.ts";
 import { ComposeInterpolator } from "./compose-texts.ts";
 import { readEnvFile } from "./compose-variables.ts";
@@ -59,7 +63,7 @@ export function readCompose(
     const service = {
       ...item.service,
       position: keyPosition,
-      ...(item.settings && guess === "yes" && { election: guess }),
+      ...(item.settings && { election: readElection(item.settings, guess) }),
     };
     return { ...item, node: serviceNode, isLnd: item.settings !== undefined, service };
   });
@@ -108,7 +112,21 @@ function guessElection(images: readonly string[], text: string): ElectionUse {
   return hasEtcd ? "yes" : hasChain ? "no" : "unknown";
 }
 
+/** Returns whether a service's flags and mounted files use leader election, or else the guess. */
+function readElection({ entries, launch }: DeclaredNode, guess: ElectionUse): ElectionUse {
+  const main = launch?.processes(0).main;
+  const files = (main?.paths ?? []).map((file) => ({
+    file,
+    text: main?.readFile(file)?.text.text ?? "",
+  }));
+  const election = detectDeclaredElection([...settingsIn(files), ...entries]);
+  return election === "unknown" ? guess : election;
+}
+
 function withGuess(node: DeclaredNode, guess: ElectionUse): DeclaredNode {
   if (node.launch === undefined || guess === "unknown") return node;
-  return { ...node, launch: { ...node.launch, looksStandalone: guess === "no" } };
+  return {
+    ...node,
+    launch: { ...node.launch, looksStandalone: guess === "no", looksClustered: guess === "yes" },
+  };
 }

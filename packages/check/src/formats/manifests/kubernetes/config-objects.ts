@@ -1,5 +1,6 @@
 import type { MountedFile } from "../../../model/deployment/launch.ts";
 import { unknownValue } from "../../../model/deployment/launch.ts";
+import type { ConfEntry } from "../../../model/deployment/lnd-settings.ts";
 import { SourcePositions } from "../../../model/files/source-positions.ts";
 import type { SourceText } from "../../../model/files/source-text.ts";
 import { yamlRoots } from "../../../model/files/yaml-document.ts";
@@ -7,6 +8,7 @@ import type { YamlNode } from "../../../model/files/yaml-node.ts";
 import { itemsAt, nodeAt, textAt } from "../../../model/files/yaml-node.ts";
 import { ScriptText, scriptFromScalar } from "../../../model/scripts/script-text.ts";
 import { decodeBase64Text } from "../../../model/secrets/base64.ts";
+import { settingsIn } from "../lnd-conf/read-conf.ts";
 
 /** The keys of a ConfigMap or Secret, with their decoded values. */
 export type ConfigData = ReadonlyMap<string, MountedFile>;
@@ -63,8 +65,30 @@ export function flattenList(root: YamlNode): readonly YamlNode[] {
   return isList ? itemsAt(root, "items").flatMap(flattenList) : [root];
 }
 
-function readData(source: SourceText, root: YamlNode, isSecret: boolean): ConfigData {
+/** Returns the options of any lnd.conf in these objects, by the name of its ConfigMap or Secret. */
+export function readConfigSettings(
+  source: SourceText,
+  objects: readonly YamlNode[],
+): ReadonlyMap<string, readonly ConfEntry[]> {
   const positions = new SourcePositions(source);
+  const settings = new Map<string, readonly ConfEntry[]>();
+  for (const root of objects) {
+    const kind = textAt(root, "kind");
+    const file = textAt(root, "metadata", "name");
+    if (file === undefined || (kind !== "ConfigMap" && kind !== "Secret")) continue;
+    const values = [...readData(source, root, kind === "Secret", positions).values()];
+    const entries = settingsIn(values.map(({ text }) => ({ file, text: text.text })));
+    if (entries.length > 0) settings.set(file, entries);
+  }
+  return settings;
+}
+
+function readData(
+  source: SourceText,
+  root: YamlNode,
+  isSecret: boolean,
+  positions = new SourcePositions(source),
+): ConfigData {
   const data = new Map<string, MountedFile>();
   // `stringData` overrides a key of `data`.
   for (const field of ["binaryData", "data", "stringData"]) {

@@ -7,7 +7,7 @@ import { nodeAt, textAt } from "../../../model/files/yaml-node.ts";
 import type { Notice } from "../../../model/finding.ts";
 import { ingressPools } from "../../proxies/nginx/ingress-pools.ts";
 import { ingressRoutePools } from "../../proxies/traefik/ingress-routes.ts";
-import { createConfigLookup, flattenList } from "./config-objects.ts";
+import { createConfigLookup, flattenList, readConfigSettings } from "./config-objects.ts";
 import { ContainerReader } from "./container-reader.ts";
 import { ObjectWriter } from "./object-writer.ts";
 import { findPods } from "./read-pods.ts";
@@ -89,7 +89,7 @@ export function readManifest(source: SourceText, others: readonly SourceText[] =
     workloads,
     services: filterByKind("Service").map((root) => readService(root, writer)),
     budgets: filterByKind("PodDisruptionBudget").map((root) => readBudget(root, writer)),
-
+    settings: readConfigSettings(source, objects),
     hasLeaderProxy: pods.some(({ read }) => read.proxies.some(({ knowsAll }) => knowsAll)),
   };
   return {

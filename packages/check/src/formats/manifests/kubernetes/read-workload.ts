@@ -63,7 +63,10 @@ export function readWorkload(
       position: container.position,
       ...(probe !== undefined && { probe }),
     },
-
+    isConfigured: ["command", "args", "volumeMounts"].some(
+      (field) => itemsAt(container, field).length > 0,
+    ),
+    mounts: readMounts(podSpec),
     proxyPorts: proxies.filter(({ knowsAll }) => knowsAll).flatMap(({ ports }) => ports),
   };
 }
@@ -95,4 +98,17 @@ function readSettings(
     hasOwnHostname: true,
     launch,
   };
+}
+
+/** Returns the names of the ConfigMaps and Secrets among a pod's volumes. */
+function readMounts(podSpec: YamlNode): readonly string[] {
+  return itemsAt(podSpec, "volumes")
+    .flatMap((volume) => [volume, ...itemsAt(volume, "projected", "sources")])
+    .flatMap(
+      (item) =>
+        textAt(item, "configMap", "name") ??
+        textAt(item, "secret", "secretName") ??
+        textAt(item, "secret", "name") ??
+        [],
+    );
 }

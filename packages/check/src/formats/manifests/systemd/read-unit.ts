@@ -7,6 +7,7 @@ import type { DeclaredNode } from "../../../model/deployment/declared-node.ts";
 import type { Deployment } from "../../../model/deployment/deployment.ts";
 import { flagEntries } from "../../../model/deployment/flag-entries.ts";
 import type { LndLaunch } from "../../../model/deployment/launch.ts";
+import { type ConfEntry, detectDeclaredElection } from "../../../model/deployment/lnd-settings.ts";
 import {
   createWaiter,
   isAboutLnd,
@@ -67,11 +68,11 @@ export function readUnit(
     notices: [],
     unjudged,
     nodes: node === undefined ? [] : [node],
-    ...(isLnd && isCompleteUnit && { unit: buildUnit(settings) }),
+    ...(isLnd && isCompleteUnit && { unit: buildUnit(settings, node?.entries ?? []) }),
   };
 }
 
-function buildUnit(settings: readonly UnitSetting[]): ServiceUnit {
+function buildUnit(settings: readonly UnitSetting[], entries: readonly ConfEntry[]): ServiceUnit {
   const lastValue = (...names: readonly string[]) =>
     settings.findLast(({ name }) => names.includes(name))?.value;
   const parseTimeMs = (text: string | undefined, fallback: number) =>
@@ -83,7 +84,7 @@ function buildUnit(settings: readonly UnitSetting[]): ServiceUnit {
     ({ name, value }) => name === "ExecStartPost" && !value.startsWith("-"),
   );
   return {
-    election: "unknown",
+    election: detectDeclaredElection(entries),
     supervision: {
       startsWhen: /^notify/.test(type) ? "notified" : type === "forking" ? "exited" : "running",
       startLimitMs:
