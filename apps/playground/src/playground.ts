@@ -3,6 +3,7 @@ import type { Cluster, LabNetwork } from "@leaderlab/cluster";
 import express from "express";
 import { handleError } from "./http/handle-error.ts";
 import { rejectCrossSite } from "./http/reject-cross-site.ts";
+import { rejectRebinding } from "./http/reject-rebinding.ts";
 import { saveBeforeReply } from "./http/save-before-reply.ts";
 import { securityHeaders } from "./http/security-headers.ts";
 import { serveApp } from "./http/serve-app.ts";
@@ -17,7 +18,10 @@ export interface PlaygroundOptions {
   readonly clock: Clock;
   /** The cluster's chain and channels, if it has any. */
   readonly network?: LabNetwork | undefined;
-  /** Tells the page how apps reach the nodes. Default: on loopback, until the lab stops. */
+  /**
+   * Tells the page how apps reach the nodes. If it is set, no route answers to a public DNS name.
+   * Default: on loopback, until the lab stops.
+   */
   readonly connection?: ConnectionOptions | undefined;
   /** The address to listen on. Default: 127.0.0.1. */
   readonly host?: string;
@@ -46,6 +50,8 @@ export async function startPlayground(options: PlaygroundOptions): Promise<Playg
   const app = express();
   app.disable("x-powered-by");
   app.use(securityHeaders, rejectCrossSite(host));
+  // A plain API on an external address answers to any name, except where it returns credentials.
+  app.use(options.connection ? "/" : ["/api/connections", "/api/calls"], rejectRebinding);
   const { lightning } = cluster;
   if (lightning.save !== undefined) app.use(saveBeforeReply(() => lightning.save?.()));
   const api = createApi(cluster, clock, options.network, options.connection);
