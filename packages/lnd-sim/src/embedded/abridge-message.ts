@@ -1,7 +1,29 @@
 import { secretFields } from "./secret-fields.ts";
 
+/** The signer's private keys and secret nonces are hidden too. */
+const hiddenFields = new Set([
+  ...secretFields,
+  "double_tweak",
+  "pregenerated_local_nonce",
+  "shared_key",
+]);
 /** GetDebugInfo returns the node's flags, among them database passwords, and its log. */
-const hiddenFields: ReadonlySet<string> = new Set([...secretFields, "config", "log", "shared_key"]);
+const hiddenDebugFields = new Set(["config", "log"]);
+/** Secrets that can be recognized in any text. */
+const secretText = new RegExp(
+  [
+    // lnd's macaroons, in hex and in base64.
+    /0201036[cC]6[eE]64[\da-fA-F]+/,
+    /AgEDbG5k[\w+/=%-]+/,
+    // Extended private keys.
+    /[xyztuv]prv[\dA-Za-z]{100,}/,
+    // lnd's error for a misspelled seed word.
+    /(?<=^word ).+(?= isn't a part of default word list)/,
+  ]
+    .map(({ source }) => source)
+    .join("|"),
+  "gs",
+);
 const hidden = "(hidden)";
 
 const maxListLength = 10;
@@ -18,8 +40,14 @@ export interface AbridgedMessage {
   readonly isTruncated: boolean;
 }
 
-/** Copies a decoded message for the call log. The copy can still be encoded. */
-export function abridgeMessage(message: object): AbridgedMessage {
+/** Hides the macaroons, private keys and seed words in an error, a path or a string field. */
+export function hideSecrets(text: string): string {
+  return text.replace(secretText, hidden);
+}
+
+/** Copies a decoded message of a method for the call log. The copy can still be encoded. */
+export function abridgeMessage(message: object, methodPath: string): AbridgedMessage {
+  const fields = methodPath.endsWith("/GetDebugInfo") ? hiddenDebugFields : hiddenFields;
   let remaining = maxBytes;
   let isTruncated = false;
   /** Yields items until there have been `max` of them or the size limit is reached. */
@@ -39,15 +67,15 @@ export function abridgeMessage(message: object): AbridgedMessage {
       remaining -= Math.min(value.length, maxStringLength);
       // Copy the bytes, because a slice would keep the whole value in memory.
       if (typeof value !== "string") return Buffer.from(value.subarray(0, maxStringLength));
-      if (value.length <= maxStringLength) return value;
-      return `${Buffer.from(value.slice(0, maxStringLength)).toString()}…`;
+      if (value.length <= maxStringLength) return hideSecrets(value);
+      return `${hideSecrets(Buffer.from(value.slice(0, maxStringLength)).toString())}…`;
     }
     if (Array.isArray(value)) return Array.from(take(value, maxListLength), copy);
     if (typeof value !== "object" || value === null) return value;
     return Object.fromEntries(
       Array.from(take(Object.entries(value), Infinity), ([name, field]) => [
         name,
-        hiddenFields.has(name) ? hide(field) : copy(field),
+        fields.has(name) ? hide(field) : copy(field),
       ]),
     );
   };

@@ -7,7 +7,12 @@ import {
 } from "@leaderlab/lnd-lightning";
 import type { MethodDefinition } from "@leaderlab/proto";
 import { type CreateInterceptor, writeProtoJson } from "@leaderlab/rpc";
-import { type AbridgedMessage, abridgeMessage, labelHiddenBytes } from "./abridge-message.ts";
+import {
+  type AbridgedMessage,
+  abridgeMessage,
+  hideSecrets,
+  labelHiddenBytes,
+} from "./abridge-message.ts";
 
 /** An RPC call that a node received, as plain JSON. It never contains macaroons, seeds or passwords. */
 export interface LabCall {
@@ -100,11 +105,11 @@ export class CallLog {
     const entry = this.#add(call.method, "", call.transport === "json" ? "rest" : "grpc");
     return {
       request(message) {
-        entry.request ??= abridgeMessage(message as object);
+        entry.request ??= abridgeMessage(message as object, call.method.path);
         return "pass";
       },
       response(message) {
-        entry.response = abridgeMessage(message as object);
+        entry.response = abridgeMessage(message as object, call.method.path);
         entry.responses += 1;
         return "pass";
       },
@@ -127,7 +132,9 @@ export class CallLog {
     const entry: Entry = {
       id: ++lastId,
       unixMs: this.#options.clock.unixNow(),
-      method: definition?.path.replace(/^.*\.(\w+)\//, "$1.") ?? name.slice(0, maxNameLength),
+      method:
+        definition?.path.replace(/^.*\.(\w+)\//, "$1.") ??
+        hideSecrets(name).slice(0, maxNameLength),
       transport,
       status: "OPEN",
       error: null,
@@ -154,7 +161,7 @@ export class CallLog {
 
   #end(entry: Entry, status: string, error: string | undefined): void {
     entry.status = status;
-    entry.error = error?.slice(0, maxErrorLength) ?? null;
+    entry.error = error === undefined ? null : hideSecrets(error).slice(0, maxErrorLength);
     entry.endUnixMs = this.#options.clock.unixNow();
   }
 }
