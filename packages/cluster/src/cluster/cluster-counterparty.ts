@@ -6,6 +6,7 @@ import {
   createCounterparty,
   type LabNetwork,
 } from "@leaderlab/lnd-sim";
+import { awaitEvent } from "../timeline/await-event.ts";
 import type { ClusterNode } from "./cluster-node.ts";
 import type { Cluster } from "./running-cluster.ts";
 
@@ -25,7 +26,7 @@ export function createClusterCounterparty(cluster: Cluster, chain?: LabNetwork):
     chainHint: "start it with --peer, or pass { chain: true } to startCluster",
     network: () => nodes[0]?.network ?? "regtest",
     nodes: () => [
-      ...asOneNode(nodes),
+      ...asOneNode(cluster),
       ...peers.all.map((peer) => ({
         name: peer.name,
         isPeer: true,
@@ -46,12 +47,12 @@ export function createClusterCounterparty(cluster: Cluster, chain?: LabNetwork):
   });
 }
 
+const isServing = ({ state, isPaused }: ClusterNode) => state === "SERVER_ACTIVE" && !isPaused;
+
 /** Returns the cluster as one node, or nothing if it has no nodes. */
-function asOneNode(nodes: readonly ClusterNode[]): readonly CounterpartyNode[] {
+function asOneNode({ nodes, timeline }: Cluster): readonly CounterpartyNode[] {
   // In a split brain, the node that was elected last holds the lease.
-  const [leader] = nodes
-    .filter(({ state, isPaused }) => state === "SERVER_ACTIVE" && !isPaused)
-    .sort((a, b) => b.keyRevision - a.keyRevision);
+  const [leader] = nodes.filter(isServing).sort((a, b) => b.keyRevision - a.keyRevision);
   const node = leader ?? nodes[0];
   if (node === undefined) return [];
   return [
@@ -64,6 +65,12 @@ function asOneNode(nodes: readonly ClusterNode[]): readonly CounterpartyNode[] {
         return node.adminMacaroon;
       },
       connect: () => node.connect(),
+      async waitUntilStarted(signal) {
+        while (!nodes.some(isServing) && nodes.some(({ isUp, isPaused }) => isUp && !isPaused)) {
+          const afterSeq = timeline.events.at(-1)?.seq ?? 0;
+          await awaitEvent(timeline, () => true, { afterSeq, signal });
+        }
+      },
     },
   ];
 }

@@ -206,6 +206,7 @@ for (const [title, start] of Object.entries(labs)) {
       assert.deepEqual(calls[3]?.request, { memo: "tea", value: "3" });
       assert.ok(!JSON.stringify(calls).includes(macaroon));
       assert.equal((await party.calls({ method: "GetInfo" })).length, 1);
+      assert.equal((await party.calls({ method: "getinfo" })).length, 1);
     });
   });
 }
@@ -222,3 +223,22 @@ test("a cluster's node has the cert, macaroon and history of a single node", asy
   );
   await assert.rejects(cluster.counterparty.mine(), /no chain.*chain: true/);
 });
+
+for (const runtime of [{}, { runtime: "memory", seed: 1 }] as const) {
+  const where = "runtime" in runtime ? "in memory" : "on sockets";
+  test(`fund waits for a leader while a node is running, ${where}`, async () => {
+    const options = { ...runtime, nodes: 2, chain: true, sessionTtlSeconds: 600 };
+    await using cluster = await startCluster(options);
+    const { counterparty } = cluster;
+    await counterparty.fund("lnd", 5000);
+    await cluster.finish(cluster.node("lnd-1").stop());
+    await counterparty.fund("lnd", 7000);
+    const leader = cluster.node("lnd-2");
+    const client = leader.connect();
+    const settings = { metadata: { macaroon: leader.macaroon } };
+    const balance = client.unary(WalletBalance, {}, settings).finally(() => client.close());
+    assert.equal((await cluster.finish(balance)).confirmed_balance, "12000");
+    await cluster.finish(leader.kill());
+    await assert.rejects(counterparty.fund("lnd", 5000), /lnd is offline/);
+  });
+}

@@ -66,7 +66,7 @@ export interface PeerStatus {
 
 /** Options of `Counterparty.calls`. */
 export interface CallFilter {
-  /** Only calls of this method, such as `AddInvoice` or `Lightning.AddInvoice`. */
+  /** Only calls of this method, such as `AddInvoice` or `Lightning.AddInvoice`, in any case. */
   readonly method?: string | undefined;
   /** Only calls to this node. */
   readonly node?: string | undefined;
@@ -113,7 +113,10 @@ export interface Counterparty {
     blocks?: number,
     options?: { readonly address?: string | undefined },
   ): Promise<{ readonly height: number; readonly hash: string }>;
-  /** Sends coins to a node or an address, and mines a block unless `confirmed` is false. */
+  /**
+   * Sends at least 1,000 satoshis to a node or an address, and mines a block unless `confirmed` is
+   * false. If a cluster is starting or failing over, it waits for the leader.
+   */
   fund(
     to: string,
     satoshis: number,

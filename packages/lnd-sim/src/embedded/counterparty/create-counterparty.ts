@@ -22,14 +22,15 @@ const optionNames = {
 const timeoutHints: Readonly<Record<string, string>> = {
   pay: "the payment may still be in flight, so look up the invoice before you pay it again",
   settleInvoice: "the invoice has to be paid before it can be settled",
-  default: "check that no node is paused or cut off from its database",
+  default:
+    "check that a node is SERVER_ACTIVE, and that none is paused or cut off from its database",
 };
 
 /** Creates the counterparty of a lab. This is the one implementation behind every interface. */
 export function createCounterparty(depsOrLab: CounterpartyDeps | Lab): Counterparty {
   const lab = depsOrLab instanceof Lab ? depsOrLab : new Lab(depsOrLab);
   const invoices = new LabInvoices(lab);
-  const chain = createChainOperations(lab);
+  const chain = (signal: AbortSignal) => createChainOperations(lab, signal);
   const run = <T>(name: string, work: (signal: AbortSignal) => Promise<T>, options?: object) =>
     runOperation(name, lab.deps, async (signal) => {
       if (options !== undefined) {
@@ -49,10 +50,12 @@ export function createCounterparty(depsOrLab: CounterpartyDeps | Lab): Counterpa
     expireInvoice: (invoice) =>
       run("expireInvoice", (signal) => invoices.cancel("expire", invoice, signal)),
     failNextPayment: async (reason) => failNextPayment(reason, lab.deps),
-    mine: (blocks, options = {}) => run("mine", () => chain.mine(blocks, options), options),
+    mine: (blocks, options = {}) =>
+      run("mine", (signal) => chain(signal).mine(blocks, options), options),
     fund: (to, satoshis, options = {}) =>
-      run("fund", () => chain.fund(to, satoshis, options), options),
-    setFeeRate: (satPerVbyte) => run("setFeeRate", () => chain.setFeeRate(satPerVbyte)),
+      run("fund", (signal) => chain(signal).fund(to, satoshis, options), options),
+    setFeeRate: (satPerVbyte) =>
+      run("setFeeRate", (signal) => chain(signal).setFeeRate(satPerVbyte)),
     stopPeer: (name) => run("stopPeer", (signal) => controlPeer("stop", name, lab, signal)),
     startPeer: (name) => run("startPeer", (signal) => controlPeer("start", name, lab, signal)),
     async calls(filter = {}) {
@@ -125,7 +128,11 @@ function listCalls({ method, node, limit = 100 }: CallFilter, lab: Lab) {
   const names = wallet?.name === node ? [node, ...(wallet?.aliases ?? [])] : [node];
   return lab.deps
     .calls()
-    .filter((call) => method === undefined || `.${call.method}`.endsWith(`.${method}`))
+    .filter(
+      (call) =>
+        method === undefined ||
+        `.${call.method.toLowerCase()}`.endsWith(`.${method.toLowerCase()}`),
+    )
     .filter((call) => node === undefined || names.includes(call.node))
     .sort((a, b) => a.id - b.id)
     .slice(-limit);

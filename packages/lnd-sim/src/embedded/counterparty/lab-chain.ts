@@ -3,14 +3,15 @@ import { LabNetwork } from "../lab-network.ts";
 import { invalidArgument, maxSatoshis, requireInteger, requireString } from "./arguments.ts";
 import type { Counterparty } from "./counterparty.ts";
 import { CounterpartyError } from "./errors.ts";
-import { describeOffline, type Lab, readMacaroon } from "./lab.ts";
+import { type Lab, readMacaroon } from "./lab.ts";
 
 /** The highest fee rate that can be set, in sat/vbyte. */
 const maxFeeRate = 10_000;
 
-/** Implements the counterparty's operations on the chain. */
+/** Implements the counterparty's operations on the chain. `signal` cancels their waits. */
 export function createChainOperations(
   lab: Lab,
+  signal: AbortSignal,
 ): Pick<Counterparty, "mine" | "fund" | "setFeeRate"> {
   const requireLedger = (): Ledger => {
     const { lightning, chainHint } = lab.deps;
@@ -38,7 +39,7 @@ export function createChainOperations(
       if (typeof confirmed !== "boolean")
         throw invalidArgument("confirmed", confirmed, "true or false");
       const network = requireNetwork();
-      if (node?.isServing === false) throw new CounterpartyError("conflict", describeOffline(node));
+      if (node !== undefined) await lab.requireServing(node, signal);
       return { txid: await network.fund(node?.name ?? to, satoshis, { confirmed }) };
     },
     async setFeeRate(satPerVbyte) {

@@ -47,7 +47,7 @@ export class LabInvoices {
           ? 0
           : requireInteger("expirySeconds", expirySeconds, 1, maxExpirySeconds),
     };
-    const payee = await this.#choosePayee(options.payee);
+    const payee = await this.#choosePayee(options.payee, signal);
     const request = await this.#lab.call(payee, signal, async (client, settings) => {
       if (outcome === "hold") {
         const payeeKey = (await this.#lab.identify(payee, signal)) ?? "";
@@ -130,7 +130,7 @@ export class LabInvoices {
     throw new CounterpartyError("conflict", `cannot ${verb} the invoice: it is ${state}`);
   }
 
-  async #choosePayee(name: string | undefined): Promise<CounterpartyNode> {
+  async #choosePayee(name: string | undefined, signal: AbortSignal): Promise<CounterpartyNode> {
     const { deps } = this.#lab;
     const listPeers = () => deps.nodes().filter(({ isPeer }) => isPeer);
     if (name === undefined && listPeers().length === 0) {
@@ -145,8 +145,7 @@ export class LabInvoices {
       "payee",
       name ?? (peers.find((peer) => peer.isServing) ?? peers[0])?.name,
     );
-    if (payee.isServing) return payee;
-    throw new CounterpartyError("conflict", describeOffline(payee));
+    return this.#lab.requireServing(payee, signal);
   }
 }
 

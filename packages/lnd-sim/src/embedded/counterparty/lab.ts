@@ -15,6 +15,8 @@ export interface CounterpartyNode extends LabNode {
   /** Whether the node belongs to the counterparty. By default, peers pay and create invoices. */
   readonly isPeer: boolean;
   readonly isServing: boolean;
+  /** Resolves when the node is serving, or when none of its processes is running. */
+  waitUntilStarted?(signal: AbortSignal): Promise<void>;
   /** Stops and starts the node. Both do nothing if it is in that state already. */
   readonly control?: { stop(): Promise<unknown>; start(): Promise<unknown> };
 }
@@ -71,6 +73,14 @@ export class Lab {
     const names = this.deps.nodes().map((node) => node.name);
     const message = `there is no node ${String(name).slice(0, 80)}, only ${names.join(", ")}`;
     throw new CounterpartyError("notFound", message);
+  }
+
+  /** Waits for a node that is starting or failing over, and throws if it is offline. */
+  async requireServing(node: CounterpartyNode, signal: AbortSignal): Promise<CounterpartyNode> {
+    await node.waitUntilStarted?.(signal);
+    const current = this.node("node", node.name);
+    if (current.isServing) return current;
+    throw new CounterpartyError("conflict", describeOffline(current));
   }
 
   /** Returns a node's public key, or undefined if it has not been seen serving. */

@@ -104,7 +104,6 @@ async function sendFromNode(
   signal: AbortSignal,
 ): Promise<Settlement | Failure> {
   const isInjected = lab.deps.lightning.failures?.next !== undefined;
-  let wasAttempted = false;
   const send = (maxParts: number) =>
     lab.call(payer, signal, async (client, settings): Promise<Settlement | Failure> => {
       const request = { ...toRequest(order), max_parts: maxParts, no_inflight_updates: true };
@@ -112,7 +111,6 @@ async function sendFromNode(
       // A peer must not avoid a route because it failed earlier. The app's node is left as it is.
       if (payer.isPeer) await client.unary(ResetMissionControl, {}, settings);
       for await (const payment of client.serverStream(SendPaymentV2, request, settings)) {
-        wasAttempted = payment.htlcs.length > 0;
         if (payment.status === "FAILED") return { code: String(payment.failure_reason) };
         if (payment.status !== "SUCCEEDED") continue;
         return { preimage: payment.payment_preimage, feeMsat: Number(payment.fee_msat) };
@@ -120,20 +118,10 @@ async function sendFromNode(
       throw new RpcError("UNAVAILABLE", "the stream ended early");
     });
   try {
-    const lacksRoute = (result: Settlement | Failure) =>
-      "code" in result && result.code === routingCodes[0] && !isInjected;
-    let result = await send(1);
-    // A peer should pay whenever it can, so it does not avoid a route that failed earlier.
-    if (
-      lacksRoute(result) &&
-      !wasAttempted &&
-      payer.isPeer &&
-      (await forgetFailures(payer, lab, signal))
-    )
-      result = await send(1);
+    const result = await send(1);
     // A split payment that finds routes for only some parts hangs for two minutes, so it is tried
     // only if one part fails and several channels together have the liquidity.
-    const isUnrouted = lacksRoute(result);
+    const isUnrouted = "code" in result && result.code === routingCodes[0] && !isInjected;
     return isUnrouted && (await canSplit(order, payer, lab, signal)) ? await send(16) : result;
   } catch (error) {
     if (!(error instanceof RpcError)) throw error;
@@ -175,15 +163,4 @@ function toRequest({ invoice: { request, decoded }, amountMsat }: PaymentOrder) 
     payment_addr: decoded.paymentAddr ?? Buffer.alloc(0),
     final_cltv_delta: decoded.minFinalCltvDelta,
   };
-}
-
-/** Resets a payer's mission control if it has recorded a failure, and returns whether it had. */
-function forgetFailures(payer: CounterpartyNode, lab: Lab, signal: AbortSignal): Promise<boolean> {
-  return lab.call(payer, signal, async (client, settings) => {
-    const { QueryMissionControl, ResetMissionControl } = lnd.router.methods;
-    const { pairs } = await client.unary(QueryMissionControl, {}, settings);
-    if (pairs.every(({ history }) => history?.fail_time === "0")) return false;
-    await client.unary(ResetMissionControl, {}, settings);
-    return true;
-  });
 }
