@@ -73,6 +73,12 @@ type Block struct {
 	Hash   string
 }
 
+// PeerStatus says whether a peer is running.
+type PeerStatus struct {
+	Name      string
+	IsRunning bool
+}
+
 // Call is an RPC call that your app made. Status is "OK", a gRPC error code, or "OPEN".
 type Call struct {
 	ID, Responses                          int
@@ -154,8 +160,9 @@ func (lab *LightningLab) ExpireInvoice(invoice string) Invoice {
 }
 
 // FailNextPayment makes the next payment fail, whichever node sends it. The reason is "no_route", "timeout" and so on.
-func (lab *LightningLab) FailNextPayment(reason string) {
-	request[any](lab, "payments/fail-next", map[string]any{"reason": reason})
+// It returns lnd's code for that reason.
+func (lab *LightningLab) FailNextPayment(reason string) string {
+	return request[struct{ Code string }](lab, "payments/fail-next", map[string]any{"reason": reason}).Code
 }
 
 // Mine mines blocks, and returns the last.
@@ -174,19 +181,19 @@ func (lab *LightningLab) Fund(to string, satoshis int64, confirmed bool) string 
 	return request[struct{ Txid string }](lab, "chain/fund", body).Txid
 }
 
-// SetFeeRate sets the fee rate that the chain estimates.
-func (lab *LightningLab) SetFeeRate(satPerVbyte int) {
-	request[any](lab, "chain/fee-rate", map[string]any{"satPerVbyte": satPerVbyte})
+// SetFeeRate sets the fee rate that the chain estimates, and returns it.
+func (lab *LightningLab) SetFeeRate(satPerVbyte int) int {
+	return request[struct{ SatPerVbyte int }](lab, "chain/fee-rate", map[string]any{"satPerVbyte": satPerVbyte}).SatPerVbyte
 }
 
 // StopPeer takes a peer offline.
-func (lab *LightningLab) StopPeer(name string) {
-	request[any](lab, "peers/"+url.PathEscape(name)+"/stop", struct{}{})
+func (lab *LightningLab) StopPeer(name string) PeerStatus {
+	return request[PeerStatus](lab, "peers/"+url.PathEscape(name)+"/stop", struct{}{})
 }
 
 // StartPeer starts a stopped peer.
-func (lab *LightningLab) StartPeer(name string) {
-	request[any](lab, "peers/"+url.PathEscape(name)+"/start", struct{}{})
+func (lab *LightningLab) StartPeer(name string) PeerStatus {
+	return request[PeerStatus](lab, "peers/"+url.PathEscape(name)+"/start", struct{}{})
 }
 
 // Calls returns your app's latest calls to a method such as "AddInvoice", oldest first. An empty method selects all.

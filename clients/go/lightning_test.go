@@ -34,17 +34,17 @@ func TestLightningLab(t *testing.T) {
 	expect("the app's calls", len(lab.Calls("AddInvoice")), 3)
 
 	held := lab.CreateInvoice(InvoiceOptions{Satoshis: 500, Outcome: "hold"}).Invoice
-	lab.FailNextPayment("timeout")
+	expect("the injected code", lab.FailNextPayment("timeout"), "FAILURE_REASON_TIMEOUT")
 	expect("the next payment", reasonOf(lab.Pay(held, PayOptions{From: "lnd"})), "injected")
-	lab.StopPeer("alice")
+	expect("a stopped peer", lab.StopPeer("alice"), PeerStatus{"alice", false})
 	expect("a stopped payee", reasonOf(lab.Pay(held)), "payee_offline")
-	lab.StartPeer("alice")
+	expect("a started peer", lab.StartPeer("alice"), PeerStatus{"alice", true})
 	payment, _ = lab.Pay(held)
 	expect("a hold invoice", payment.Status+" "+lab.LookupInvoice(held).State, "held held")
 	expect("a settled invoice", lab.SettleInvoice(held).State, "settled")
 
 	height := lab.Mine(1).Height
-	lab.SetFeeRate(10)
+	expect("the fee rate", lab.SetFeeRate(10), 10)
 	expect("the length of a txid", len(lab.Fund("lnd", 50_000, false)), 64)
 	expect("the unconfirmed balance", lab.REST("/v1/balance/blockchain", nil)["unconfirmed_balance"], "50000")
 	address := lab.REST("/v1/newaddress", nil)["address"].(string)
