@@ -203,6 +203,17 @@ describe("the Develop view", options, () => {
       [],
     );
   });
+
+  test("Break things does not speak of etcd, because this lab has none", async () => {
+    const readPage = () => page.locator("body").innerText();
+    await page.setViewportSize(laptop.viewport);
+    await page.getByRole("link", { name: "Break things" }).click();
+    await see("lnd-1 is serving.");
+    assert.doesNotMatch(await readPage(), /etcd|its key|resigns/);
+    await button(/^Kill lnd-1/).click();
+    await see("lnd-1 isn't serving.");
+    assert.doesNotMatch(await readPage(), /etcd|queue|standby/);
+  });
 });
 
 test("Let bob pay works on a channel in which bob has nothing yet", options, async () => {

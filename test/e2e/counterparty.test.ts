@@ -35,6 +35,9 @@ test(
     );
     const held = (await run("create-invoice", "500", "--outcome=hold")).slice("0 ".length);
     assert.match(await run("pay", held), /^0 lnd paid alice 500 sat; the payee is holding/);
+    const invariants = await run("invariants");
+    assert.match(invariants, /^2 [\s\S]*this lab has no etcd/);
+    assert.doesNotMatch(invariants, /external/);
     await first[Symbol.asyncDispose]();
 
     await using second = await RunningLab.start(folder.path);
@@ -57,3 +60,9 @@ test(
     );
   },
 );
+
+test("lncli's help lists the flags that name a lab", options, async () => {
+  await using help = leaderlab(["lncli", "--help"]);
+  assert.equal((await help.ended).code, 0);
+  assert.match(help.output, /GLOBAL OPTIONS:[\s\S]*--dir value[\s\S]*--node value/);
+});

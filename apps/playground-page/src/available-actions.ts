@@ -20,20 +20,22 @@ export function listAvailableActions(
   name: string,
 ): readonly AvailableAction[] {
   const node = viewNodes(state).find((view) => view.name === name);
-  if (node !== undefined)
-    return nodeActions(node).filter(({ key }) => key !== "C" || !state.isStandalone);
+  if (node !== undefined) return nodeActions(node, state);
   if (state.programs?.includes(name)) return [linkAction(name, isPartitioned(state, name))];
   const member = viewMembers(state).find((view) => view.name === name);
   return member === undefined ? [] : memberActions(member, state);
 }
 
-function nodeActions({ name, appearance, isPartitioned }: NodeView): readonly AvailableAction[] {
+function nodeActions(
+  { name, appearance, isPartitioned }: NodeView,
+  { isStandalone }: DisplayedState,
+): readonly AvailableAction[] {
   if (appearance === "dead")
     return [
       {
         action: { verb: "start", on: name },
         caption: `Start ${name}`,
-        effect: "joins the queue",
+        effect: isStandalone ? "" : "joins the queue",
         key: "K",
       },
     ];
@@ -51,11 +53,11 @@ function nodeActions({ name, appearance, isPartitioned }: NodeView): readonly Av
           {
             action: { verb: "stop", on: name },
             caption: `Stop ${name}`,
-            effect: "resigns first",
+            effect: isStandalone ? "like SIGTERM" : "resigns first",
             key: "S",
           } as const,
         ]),
-    linkAction(name, isPartitioned),
+    ...(isStandalone ? [] : [linkAction(name, isPartitioned)]),
     isFrozen
       ? {
           action: { verb: "resume", on: name },

@@ -3,11 +3,22 @@ import { thisMachine } from "@leaderlab/lncli/this-machine";
 import { LabFolderError } from "../lab-folder/lab-paths.ts";
 import { type ExitStatus, exitBySignal, firstSignal, type Terminal } from "../terminal/terminal.ts";
 
+/** Follows lncli's own help, which does not know these flags. */
+const labHelp = `LAB OPTIONS (before all others):
+   --dir value   The folder of a lab that \`leaderlab up --dir\` is running. It sets the address and credentials.
+   --node value  The node or peer of that lab to call (default: your node)
+`;
+
 /** Runs `leaderlab lncli` for a user, who may name a stored lab with `--dir` and `--node`. */
 export async function runLncliCommand(
   argv: readonly string[],
   terminal: Terminal,
 ): Promise<ExitStatus> {
+  if (/^(-h|--?help|h|help)?$/.test(argv.join(" "))) {
+    const status = await runLncli(argv, terminal);
+    terminal.out(`\n${labHelp}`);
+    return status;
+  }
   if (!/^--(dir|node)(=|$)/.test(argv[0] ?? "")) return runLncli(argv, terminal);
   const { expandLabFlags } = await import("./lab-flags.ts");
   try {

@@ -36,6 +36,12 @@ export function buildHeadline(
       : { ...splitBrain, detail: `Downtime: ${outageDuration}.` };
   }
   const [leader] = actingLeaders;
+  if (state.isStandalone && nodes[0] !== undefined && (leader === undefined || outageDuration)) {
+    const detail = outageDuration === undefined ? "" : `Downtime: ${outageDuration}.`;
+    const { name } = nodes[0];
+    const title = leader ? `Invoices are failing on ${name}.` : `${name} isn't serving.`;
+    return { title, detail, isProblem: true };
+  }
   if (leader === undefined) return describeNoLeader(nodes, state, atMs);
   if (outageDuration !== undefined) {
     const title = `${leader.name} is the leader, but invoices are failing.`;

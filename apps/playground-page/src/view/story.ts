@@ -153,12 +153,14 @@ export function outageLine({ first, failedMs }: Outage, state: ClusterState): St
   return { event: { ...first, atMs: failedMs }, caption, isAction: false, isProblem: true };
 }
 
-function describeCause(node: NodeView | undefined, { isEtcdRunning }: ClusterState): string {
+function describeCause(node: NodeView | undefined, state: ClusterState): string {
   if (node === undefined) return ": no node is available";
   if (node.appearance === "dead") return `: ${node.name} is down`;
   if (node.appearance === "frozen") return `: ${node.name} is frozen`;
   if (!actsAsLeader(node)) return `: ${node.name} isn't the leader`;
-  return node.isPartitioned || !isEtcdRunning
+  // A node that serves without a lease has no election, and no etcd.
+  const usesEtcd = state.nodes.some(({ lease }) => lease !== null);
+  return node.isPartitioned || (usesEtcd && !state.isEtcdRunning)
     ? `: ${node.name} can't write to etcd`
     : `: invoices are failing on ${node.name}`;
 }

@@ -142,7 +142,10 @@ function drawHeadings(
   return [
     heading(7 + appsWidth / 2, "Clients"),
     state.proxyTarget !== undefined && heading(proxyX + proxyWidth / 2 - 1, "Proxy"),
-    heading(nodeX + nodeWidth / 2, labels?.nodes ?? "lnd nodes sharing one wallet"),
+    heading(
+      nodeX + nodeWidth / 2,
+      labels?.nodes ?? (state.isStandalone ? "Your node" : "lnd nodes sharing one wallet"),
+    ),
     ...(members === undefined
       ? [
           hasElection(state) &&

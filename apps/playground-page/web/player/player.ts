@@ -94,7 +94,8 @@ export class Player {
 
   /** The lanes to draw, in order. */
   get visibleLanes(): readonly TimelineLane[] {
-    return this.#cast?.lanes(this.#lanes.all) ?? this.#lanes.all;
+    const lanes = this.#lanes.all.filter(({ kind }) => kind !== "etcd" || !this.isStandalone);
+    return this.#cast?.lanes(lanes) ?? lanes;
   }
 
   /** The messages to draw at the cursor. */

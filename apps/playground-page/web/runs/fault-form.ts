@@ -23,6 +23,7 @@ export class FaultForm {
     onAction: (action: Action) => void,
     onChange: () => void,
   ): PageChild {
+    const types = faultTypes.filter((type) => listFaultTargets(type, state).length > 0);
     const targets = listFaultTargets(this.#type, state);
     const selectedLink = `${selected}:etcd`;
     const preferredTarget = [this.#target, selectedLink].find(
@@ -45,7 +46,7 @@ export class FaultForm {
       { class: "break", "data-part": "break-form", onsubmit: submit },
       select(
         "What",
-        faultTypes.map((type) => [type, getFaultDefinition(type).caption]),
+        types.map((type) => [type, getFaultDefinition(type).caption]),
         this.#type,
         choose((value) => {
           this.#type = value as FaultType;

@@ -81,13 +81,14 @@ export function shellCommands(
 ): readonly (readonly [name: string, command: string])[] {
   const folder = tlsCertPath.replace(/[/\\][^/\\]*$/, "");
   const lndDir = shellQuote(`--lnddir=${folder}`);
+  const etcdctl = `etcdctl --endpoints=${etcdEndpoints.join(",")} get --prefix ""`;
   return [
     ["REST", `curl -sk https://${restAddress}/v1/state`],
     [
       "gRPC",
       `npx --no leaderlab lncli --network=regtest ${lndDir} --rpcserver=${rpcAddress} state`,
     ],
-    ["etcd", `etcdctl --endpoints=${etcdEndpoints.join(",")} get --prefix ""`],
+    ...(etcdEndpoints.length > 0 ? [["etcd", etcdctl] as const] : []),
   ];
 }
 

@@ -153,6 +153,11 @@ export class LiveRun implements RunSource {
     this.#lastSeq = events.at(-1)?.seq ?? 0;
     const lastMs = events.at(-1)?.atMs ?? 0;
     this.#player.load(events, lastMs, lastMs, before);
+    // The first snapshot says whether the lab has an etcd. Until then, go by the timeline.
+    this.#player.isStandalone =
+      events.length > 0 &&
+      !before?.isEtcdRunning &&
+      !events.some(({ kind }) => kind === "etcdStarted");
     this.#player.speed = 1;
     this.#player.setPlaying(true);
   }

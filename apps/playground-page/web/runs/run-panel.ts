@@ -1,8 +1,9 @@
-import { type ClusterState, placeOf } from "@leaderlab/cluster/state";
+import { placeOf } from "@leaderlab/cluster/state";
 import { type AvailableAction, listAvailableActions } from "../../src/available-actions.ts";
 import type { Action } from "../../src/run-link.ts";
 import { formatTime } from "../../src/view/format-time.ts";
 import { viewMembers } from "../../src/view/member-view.ts";
+import type { DisplayedState } from "../../src/view/node-view.ts";
 import { copyButton } from "../dom/copy-link.ts";
 import { keyCap, make, type PageChild, render } from "../dom/elements.ts";
 import type { Player } from "../player/player.ts";
@@ -218,18 +219,19 @@ type Detail = readonly [name: string, value: string];
  * Returns the details of a node or member, split into those shown before and after its commands.
  */
 function listDetails(
-  state: ClusterState,
+  state: DisplayedState,
   selected: string,
 ): readonly [first: readonly Detail[], last: readonly Detail[]] {
   const node = state.nodes.find(({ name }) => name === selected);
   if (node !== undefined) {
     const queuePosition = placeOf(node, state);
     const { exit } = node;
+    const key = queuePosition === 0 ? "none" : `${queuePosition} of ${state.queue.length}`;
     const answer = node.state === null ? "no response" : `{"state":"${node.state}"}`;
     return [
       [
         ["/v1/state", node.isPaused ? "no response (times out)" : answer],
-        ["its key", queuePosition === 0 ? "none" : `${queuePosition} of ${state.queue.length}`],
+        ...(state.isStandalone ? [] : [["its key", key] as const]),
       ],
       exit === null ? [] : [["last exit", `${exit.code} ${exit.message ?? ""}`]],
     ];

@@ -90,7 +90,7 @@ export class RunScreen implements Screen {
       (availableAction) => availableAction.key === key,
     );
     if (shortcut !== undefined) void this.#act(shortcut.action);
-    else if (key === "E") {
+    else if (key === "E" && !state.isStandalone) {
       void this.#act({ verb: state.isEtcdRunning ? "cut" : "heal", on: "etcd" });
     }
   }

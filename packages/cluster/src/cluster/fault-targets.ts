@@ -54,7 +54,11 @@ export function createFaultTargets(deps: FaultTargetsDeps): FaultTargets {
     },
     isEtcdRunning: (name) => (name === undefined ? process : process.member(name)).isRunning,
     strikeRpc(fault) {
-      if (etcd === undefined) throw new FaultError("this cluster uses an external etcd");
+      if (etcd === undefined) {
+        throw new FaultError(
+          "this fault needs the built-in etcd, and this lab has an external etcd or none",
+        );
+      }
       return etcd.injectFault(fault);
     },
   };

@@ -207,6 +207,7 @@ export class RunningCluster implements Cluster {
     const windows = observeWindows(timeline, runtime.clock);
     this.invariants = trackInvariants(timeline, windows, () => ({
       isEtcdObserved: deps.etcd !== undefined,
+      isStandalone: endpoints.length === 0,
       hasProxy: this.#proxy !== undefined,
       counts: this.#checks,
     }));

@@ -65,11 +65,14 @@ const maxRetainedEntries = 100;
 export interface EnabledChecks {
   /** Whether etcd is observed, which is impossible with an external one. */
   readonly isEtcdObserved: boolean;
+  /** Whether the lab is a single node without etcd. Default: false. */
+  readonly isStandalone?: boolean;
   readonly hasProxy: boolean;
   readonly counts: Readonly<InvariantChecks>;
 }
 
 const externalEtcdHint = "it cannot be checked with an external etcd; use the built-in one";
+const standaloneHint = "this lab has no etcd or election; start one with two or more nodes";
 const simulationOnlyHint = "it is only checked at the end of a simulation; run `leaderlab sim`";
 const noElectionHint = "no node has been elected yet; start one";
 
@@ -88,19 +91,22 @@ const unexercisedHints: Readonly<Record<InvariantName, string>> = {
   watchComplete: "no watcher has received a change yet; stop the leader",
 };
 
-function explainMissing(name: InvariantName, { isEtcdObserved, hasProxy }: EnabledChecks): string {
+function explainMissing(name: InvariantName, checks: EnabledChecks): string {
+  const { isEtcdObserved, isStandalone, hasProxy } = checks;
   if (unexercisedHints[name] === simulationOnlyHint) return simulationOnlyHint;
   if (name === "proxyReachesLeader") {
     return hasProxy ? unexercisedHints[name] : "this cluster has no proxy; start it with one";
   }
+  if (isStandalone) return standaloneHint;
   return isEtcdObserved ? unexercisedHints[name] : externalEtcdHint;
 }
 
 /** Returns the verdict on a cluster's invariants. */
-function computeVerdict(invariants: readonly InvariantStatus[], { isEtcdObserved }: EnabledChecks) {
-  const advice = isEtcdObserved
+function computeVerdict(invariants: readonly InvariantStatus[], checks: EnabledChecks) {
+  const etcdAdvice = checks.isEtcdObserved
     ? "start a node and let it be elected"
     : "most of them cannot be checked with an external etcd, so use the built-in one";
+  const advice = checks.isStandalone ? standaloneHint : etcdAdvice;
   const isExercised = invariants.some(({ holds }) => holds !== null);
   const missing = isExercised ? [] : [`no invariant has been exercised; ${advice}`];
   const hasFailed = invariants.some(({ holds }) => holds === false);
