@@ -206,19 +206,20 @@ function createPipeline({ interceptors: factories = [], guards = [], onFault }: 
     prepare: PrepareHandler<AsyncIterable<T>>,
   ): AsyncIterable<T> {
     const interceptors = CallInterceptors.open(factories, call);
-    let finalError: RpcError | undefined = canceled();
+    let isComplete = false;
+    let failure: RpcError | undefined;
     try {
       const run = await prepare(interceptors);
       await guard(call);
       yield* interceptors === undefined ? run() : interceptors.responses(run());
       // A handler may return normally after its client disconnects. Report that to interceptors as
       // a cancellation.
-      if (interceptors === undefined || !call.signal.aborted) finalError = undefined;
+      isComplete = interceptors !== undefined && !call.signal.aborted;
     } catch (thrown) {
-      finalError = refusalOf(thrown, call);
-      throw finalError;
+      failure = refusalOf(thrown, call);
+      throw failure;
     } finally {
-      interceptors?.end(finalError);
+      interceptors?.end(isComplete ? undefined : (failure ?? canceled()));
     }
   }
   return { single, stream, refusalOf, admit, guard };
