@@ -1,7 +1,6 @@
 import { type HarmKind, harmKinds, worstHarm } from "@leaderlab/cluster/state";
 import {
   type AnalysisProgress,
-  type HarmSummary,
   type Regression,
   summarizeHarm,
   type Trial,
@@ -112,10 +111,15 @@ class IncidentAnalysis {
           await this.#addTrial(setup, phase);
         }
       }
-      const regression = this.#compare(change, check, "twoLeadersMs");
+      const regression = this.#findHazardIn(change, check);
       if (regression !== undefined) return regression;
     }
-    return this.#compare(change, {}, "twoLeadersMs");
+    return this.#findHazardIn(change, {});
+  }
+
+  #findHazardIn(change: LineChange, check: Partial<IncidentSetup>): Regression | undefined {
+    const comparison = this.#compare(change, check, "twoLeadersMs");
+    return isSplitBrainWorse(comparison) ? comparison : undefined;
   }
 
   #buildSuggestion(change: LineChange): AnalysisProgress {
@@ -123,7 +127,7 @@ class IncidentAnalysis {
     const ownIncident = describeIncident(this.#setup);
     const tradeoffs = [{}, ...checks.filter((check) => describeIncident(check) !== ownIncident)]
       .flatMap((check) => harmKinds.map((kind) => this.#compare(change, check, kind)))
-      .filter((regression) => regression !== undefined);
+      .filter(isTradeoff);
     const suggestion = {
       oldLine: change.oldLine,
       newLine: change.newLine,
@@ -135,20 +139,12 @@ class IncidentAnalysis {
     return { kind: "suggestion", suggestion };
   }
 
-  /** Compares the finished trials of an incident. Returns undefined unless the change does worse. */
-  #compare(
-    change: LineChange,
-    check: Partial<IncidentSetup>,
-    kind: HarmKind,
-  ): Regression | undefined {
+  /** Summarizes the finished trials of an incident without and with a change. */
+  #compare(change: LineChange, check: Partial<IncidentSetup>, kind: HarmKind): Regression {
     const before = summarizeHarm(this.#getTrials({ ...this.#setup, ...check }), kind);
     const after = summarizeHarm(this.#getTrials({ ...change.setup, ...check }), kind);
-    const isWorse =
-      kind === "twoLeadersMs"
-        ? isSplitBrainWorse(before, after)
-        : after.worstMs > before.worstMs + noiseMs;
     const incident = describeIncident({ ...this.#setup, ...check });
-    return isWorse ? { incident, kind, before, after } : undefined;
+    return { incident, kind, before, after };
   }
 
   async #addTrial(setup: IncidentSetup, phase: number): Promise<Trial> {
@@ -166,11 +162,21 @@ class IncidentAnalysis {
 }
 
 /** Whether split brain is new, longer in the worst run, or longer over all runs. */
-function isSplitBrainWorse(before: HarmSummary, after: HarmSummary): boolean {
+function isSplitBrainWorse({ before, after }: Regression): boolean {
   const toleranceMs = before.affectedRuns === 0 ? 0 : noiseMs;
   return (
     after.worstMs > before.worstMs + toleranceMs || after.totalMs > before.totalMs + toleranceMs
   );
+}
+
+/**
+ * Whether a change that passed the safety checks has a cost. Split brain can't have become longer,
+ * but it can have become more frequent.
+ */
+export function isTradeoff({ kind, before, after }: Regression): boolean {
+  return kind === "twoLeadersMs"
+    ? after.affectedRuns > before.affectedRuns
+    : after.worstMs > before.worstMs + noiseMs;
 }
 
 /** Orders the phases so that the first few already cover the whole cycle. */

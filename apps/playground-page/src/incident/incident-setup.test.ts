@@ -101,7 +101,6 @@ test("a note says when lnd.conf does not turn the election on", () => {
   assert.deepEqual(
     ["", `${election}=0`, `${election}=False`, `${election}=1\ndb.backend=etcd`].map(
       listDeviations,
-      listSafetyChecks,
     ),
     [[note], [note], [note], []],
   );
@@ -171,6 +170,8 @@ test("a probe in Kubernetes YAML is read, with its timings", async () => {
   for (const probe of [
     "httpGet: { path: /v1/state, port: rest, scheme: HTTPS }",
     '{"readinessProbe": {"tcpSocket": {"port": 10009}}}',
+    // kubectl prints JSON with sorted keys.
+    '{"failureThreshold":3,"tcpSocket":{"port":10009}}',
   ]) {
     assert.equal((await read({ probe })).readyIn.length, 6, probe);
   }
@@ -183,6 +184,7 @@ test("YAML that the page cannot simulate is rejected, never run as a command", a
   for (const [probe, message] of [
     ["livenessProbe:\n  tcpSocket: { port: 8080 }", /“livenessProbe”/],
     ["apiVersion: v1\nkind: Pod", /only the readinessProbe block/],
+    ["command: [lncli, state]", /“command”/],
     ["grpc: { port: 10009 }", /“grpc”/],
     ["httpGet: { port: 8080, httpHeaders: [] }", /“httpHeaders”/],
     ["tcpSocket: { port: 1234 }", /port 1234/],

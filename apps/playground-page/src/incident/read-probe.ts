@@ -12,8 +12,9 @@ export interface Probe {
   readonly notes: readonly string[];
 }
 
+/** Matches a line that starts with a probe's key. Matching across lines would take quadratic time. */
 const yamlPattern =
-  /^[\s{-]*"?(\w+Probe|exec|httpGet|tcpSocket|grpc|apiVersion|containers|healthcheck)"?\s*:/m;
+  /^[\uFEFF \t{-]*"?(\w+(Probe|Seconds|Threshold)|exec|command|httpGet|tcpSocket|grpc|apiVersion|containers|healthcheck)"?[ \t]*:/m;
 
 /** lnd's default ports, by the names that charts commonly give them. */
 const namedPorts = new Map<string, number>([

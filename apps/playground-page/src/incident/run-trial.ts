@@ -20,7 +20,7 @@ import {
 export interface TrialRecording {
   /** The contents of a timeline file. */
   readonly text: string;
-  /** The middle of the split brain or, without one, of the longest downtime. */
+  /** The middle of the longest split brain or, without one, of the longest downtime. */
   readonly worstMomentMs: number;
 }
 
@@ -104,14 +104,15 @@ function findIncidentStartMs(events: readonly TimelineEvent[]): number {
   return events.find(({ kind }) => incidentKinds.includes(kind))?.atMs ?? 0;
 }
 
-function findWorstMomentMs(events: readonly TimelineEvent[]): number {
+/** Returns the middle of the longest split brain or, without one, of the longest downtime. */
+export function findWorstMomentMs(events: readonly TimelineEvent[]): number {
   const endMs = events.at(-1)?.atMs ?? 0;
-  const [opened, closed] = events.filter(
-    (event) => "window" in event && event.window === "overlap",
+  const changes = events.filter((event) => "window" in event && event.window === "overlap");
+  const overlaps = changes.flatMap(({ kind, atMs }, index) =>
+    kind === "windowOpened" ? { fromMs: atMs, toMs: changes[index + 1]?.atMs } : [],
   );
-  if (opened !== undefined) return (opened.atMs + (closed?.atMs ?? endMs)) / 2;
-  const [longest] = measureService(events)
-    .outages.map(({ fromMs, toMs = endMs }) => ({ fromMs, lengthMs: toMs - fromMs }))
+  const [longest] = (overlaps.length > 0 ? overlaps : measureService(events).outages)
+    .map(({ fromMs, toMs = endMs }) => ({ fromMs, lengthMs: toMs - fromMs }))
     .sort((a, b) => b.lengthMs - a.lengthMs);
   return longest === undefined
     ? findIncidentStartMs(events)

@@ -88,6 +88,8 @@ export function drawSuggestion(suggestion: Suggestion): readonly PageChild[] {
 }
 
 function describeTradeoff({ kind, before, after }: Regression): string {
+  if (kind === "twoLeadersMs")
+    return `split brain occurs ${formatFrequency(after)} instead of ${before.affectedRuns}`;
   const change = `from ${formatHarm(before.worstMs)} to ${formatHarm(after.worstMs)}`;
   return `${harmWords[kind].toLowerCase()} grows ${change}`;
 }
