@@ -1,7 +1,7 @@
 import { formatSeconds } from "@leaderlab/clock";
 import { type PlayedPhase, playPhase } from "@leaderlab/cluster/memory";
 import { ScenarioError } from "@leaderlab/cluster/scenarios";
-import { type Harm, worstHarm } from "@leaderlab/cluster/state";
+import { type Harm, harmKinds, harmWords, worstHarm } from "@leaderlab/cluster/state";
 import { escapeStrings } from "../terminal/escaping-terminal.ts";
 import { createStyle } from "../terminal/style.ts";
 import type { ExitStatus, Terminal } from "../terminal/terminal.ts";
@@ -32,7 +32,7 @@ export async function runPhases(
   ];
   const heading = [
     style.bold(escapeStrings(scenario.title)),
-    formatRow("begins", "no invoice", "two leaders", "wrong traffic", "seed"),
+    formatRow("phase", ...harmKinds.map((kind) => harmWords[kind].toLowerCase()), "seed"),
   ];
   const results: PhaseResult[] = [];
   try {
@@ -93,15 +93,18 @@ function describeFailures(results: readonly PhaseResult[]): readonly string[] {
   return failures.flatMap((candidate) => {
     const occurrences = failures.filter(({ expectation }) => expectation === candidate.expectation);
     if (occurrences[0] !== candidate) return [];
-    return `  broken in ${occurrences.length} of ${results.length}: ${candidate.expectation}; at +${seconds(candidate.shiftMs)} ${candidate.problem}`;
+    return `  failed in ${occurrences.length} of ${results.length}: ${candidate.expectation}; at +${seconds(candidate.shiftMs)} ${candidate.problem}`;
   });
 }
 
+/** The widths of the columns after the first. */
+const columnWidths = [16, 16, 20, 8];
 const formatRow = (first: string, ...cells: string[]) =>
-  first.padStart(9) + cells.map((cell) => cell.padStart(16)).join("");
+  first.padStart(9) +
+  cells.map((cell, index) => `  ${cell}`.padStart(columnWidths[index] ?? 0)).join("");
 const seconds = (ms: number) => formatSeconds(ms, 1);
 
 function duration(ms: number): string {
   if (ms === 0) return "never";
-  return Number.isFinite(ms) ? seconds(ms) : "does not end";
+  return Number.isFinite(ms) ? seconds(ms) : "forever";
 }

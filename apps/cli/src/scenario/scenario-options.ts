@@ -59,7 +59,7 @@ const flags = {
   "lnd-version": versionFlag("The lnd version of all nodes, instead of the scenario's"),
   phases: flag({
     placeholder: "N",
-    help: "Run it N times, each time with the next seed and the first fault a little later, and print the worst time without invoices, with two leaders and with traffic to a wrong node. Simulation only.",
+    help: "Run it N times, each time with the next seed and the first fault a little later, and print the worst downtime, split brain and misrouted traffic. Simulation only.",
     read: integerBetween(1, 200),
   }),
   json: toggle("Print every event and the verdicts as one JSON object per line."),

@@ -92,7 +92,7 @@ test("--phases finds the moment at which an incident costs most, and names what 
     "two thirds of a lease to a whole one",
   );
   assert.match(out, new RegExp(`worst +${Math.max(...outages).toFixed(1)} s`));
-  assert.match(out, /broken in [12] of 4: noLeader lasts from 0s to 27s; at \+/);
+  assert.match(out, /failed in [12] of 4: noLeader lasts from 0s to 27s; at \+/);
   assert.deepEqual(ending, { code: 1 });
 });
 
@@ -139,14 +139,11 @@ test("phases are a table with one heading, and end with 0 when every expectation
   const { ending, out } = await run("run", file(mine), "--phases=2");
   const [title, heading, first, second, worst, ...rest] = out.split("\n");
   assert.equal(title, "A leader that is killed");
-  assert.equal(
-    heading,
-    "   begins      no invoice     two leaders   wrong traffic            seed",
-  );
+  assert.equal(heading, "    phase        downtime     split brain   misrouted traffic    seed");
   for (const row of [first, second, worst]) {
     assert.match(
       row ?? "",
-      /^(?=.{9} {11}\d) +(\+\d+\.\d s|worst) {11}\d\.\d s {11}never {7}no probes( {15}[12])?$/,
+      /^(?=.{9} {11}\d) +(\+\d+\.\d s|worst) {11}\d\.\d s {11}never {11}no probes( {7}[12])?$/,
     );
   }
   assert.deepEqual(
