@@ -87,7 +87,7 @@ test("the headline says what a member's trouble means for the node that uses it"
   );
   assert.equal(
     withMembers(cut("*:etcd-2"), expires("a"), leads("b")),
-    "! Split brain: a and b are both acting as leader. a hasn't noticed that its etcd member is partitioned.",
+    "! Split brain: a and b are both acting as leader. a is still running, although its etcd member is partitioned.",
   );
 });
 
@@ -95,7 +95,7 @@ test("several leaders are always bad news", () => {
   const two = [leads("b"), leads("a"), expires("a")];
   assert.equal(
     said(stateAfter(...two), 55_000),
-    "! Split brain: b and a are both acting as leader. a lost its key 5.0 s ago and hasn't noticed.",
+    "! Split brain: b and a are both acting as leader. a lost its key 5.0 s ago and is still running.",
   );
   assert.equal(
     said(stateAfter(...two)),

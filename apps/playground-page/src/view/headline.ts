@@ -127,14 +127,14 @@ function describeSplitBrain(
   const keylessLeader = actingLeaders.find(({ appearance }) => appearance === "keyless");
   const problem = keylessLeader && describeMemberProblem(keylessLeader, state);
   if (problem !== undefined) {
-    const detail = `${keylessLeader?.name} hasn't noticed that ${problem}.`;
+    const detail = `${keylessLeader?.name} is still running, although ${problem}.`;
     return { title, detail, isProblem: true };
   }
   const lostMs = keylessLeader && getKeyLostMs(keylessLeader.name);
   const detail =
     keylessLeader === undefined || lostMs === undefined
       ? "Nothing stops them from writing to the same wallet."
-      : `${keylessLeader.name} lost its key ${formatDuration(atMs - lostMs)} ago and hasn't noticed.`;
+      : `${keylessLeader.name} lost its key ${formatDuration(atMs - lostMs)} ago and is still running.`;
   return { title, detail, isProblem: true };
 }
 

@@ -249,7 +249,7 @@ test("a payment that is tried again has an entry for each try", () => {
       paymentStatus(failed, 2),
       paymentStatus({ ...failed, isSettled: true }, 2),
     ],
-    ["on its way", "failed", "settled"],
+    ["in flight", "failed", "settled"],
   );
   assert.equal(describePayment({ ...failed, from: "carol" }), "5 from carol to bob");
   assert.equal(describePayment({ ...failed, from: "lnd-12" }), "−5 to bob");

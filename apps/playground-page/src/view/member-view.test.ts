@@ -47,6 +47,7 @@ describe("an etcd of three members, of which etcd-3 leads", () => {
     assert.deepEqual(looks(21), ["follows", "cut", "leads"]);
     assert.equal(sentence(21), "2 of 3 members are connected: etcd has quorum.");
     assert.deepEqual(looks(50.1), ["votes", "votes", "dead"]);
+    assert.equal(viewMembers(stateAt(50.1))[0]?.caption, "No heartbeat");
     assert.equal(sentence(50.1), "Election in progress. Writes are blocked.");
     assert.deepEqual(looks(61), ["frozen", "cut", "dead"]);
     assert.equal(sentence(61), "Only 1 of 3 members is up: no quorum, so no writes.");

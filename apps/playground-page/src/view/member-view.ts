@@ -84,7 +84,7 @@ function getMemberAppearance(
 }
 
 function getCaption(
-  { term }: MemberState,
+  { term, leader }: MemberState,
   appearance: MemberAppearance,
   isPartitioned: boolean,
 ): string {
@@ -94,7 +94,8 @@ function getCaption(
     case "follows":
       return "Follower";
     case "votes":
-      return "Candidate";
+      // It keeps following a dead leader until its election timeout fires.
+      return leader === null ? "Candidate" : "No heartbeat";
     case "cut":
       return isPartitioned ? "Partitioned" : "No quorum";
     case "frozen":

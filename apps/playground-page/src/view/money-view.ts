@@ -59,7 +59,7 @@ export function describePayment({ from, to, satoshis }: PaymentView): string {
 
 /** Returns a payment's status at a point in time. */
 export function paymentStatus({ toMs, isSettled }: PaymentView, atMs: number) {
-  if (toMs === undefined || toMs > atMs) return "on its way";
+  if (toMs === undefined || toMs > atMs) return "in flight";
   return isSettled ? "settled" : "failed";
 }
 

@@ -12,7 +12,12 @@ export function requestSpan(event: TimelineEvent): RequestSpan | undefined {
   switch (event.kind) {
     case "etcdAsked": {
       const { client, request, key, value } = event;
-      const caption = request === "put" ? `writes ${key} = ${value}` : `${verbs[request]} ${key}`;
+      const caption = {
+        put: `writes ${key} = ${value}`,
+        get: `reads ${key}`,
+        watch: `watches ${key}`,
+        lock: `wants lock “${key}”`,
+      }[request];
       return { client, appearance: "starting", caption };
     }
     case "etcdAnswered": {
@@ -35,7 +40,7 @@ export function requestSpan(event: TimelineEvent): RequestSpan | undefined {
         caption: describeValue(event.key, event.value),
       };
     case "lockLost":
-      return { client: event.client, appearance: "several", caption: `lost ${event.key}` };
+      return { client: event.client, appearance: "several", caption: `lost lock “${event.key}”` };
     case "clientPaused":
       return { client: event.client, appearance: "none", caption: "frozen" };
     case "clientResumed":
@@ -47,14 +52,12 @@ export function requestSpan(event: TimelineEvent): RequestSpan | undefined {
   }
 }
 
-const verbs = { get: "reads", watch: "watches", lock: "wants the lock" } as const;
-
 function describeResult(event: Extract<TimelineEvent, { kind: "etcdAnswered" }>): string {
   const { request, key, value, found } = event;
   if (event.isFencedOff) return "rejected: stale fencing token";
   if (found === null) return `not written: no ${key}`;
   if (found !== undefined) return `not written: ${key} is ${found}`;
-  if (request === "lock") return `has the lock ${key}`;
+  if (request === "lock") return `holds lock “${key}”`;
   if (request === "put") return `wrote ${key} = ${value}`;
   return describeValue(key, value);
 }

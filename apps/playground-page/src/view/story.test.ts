@@ -50,7 +50,7 @@ test("the story separates what the user did from what followed, and marks what i
     [{ kind: "memberFollows", member, leader: member, term: 2 }, "etcd-2 was elected etcd leader"],
     [{ kind: "memberFollows", member, leader: "etcd-1", term: 2 }, undefined],
     [{ ...asked, kind: "etcdAsked", request: "get" }, "> app reads k"],
-    [{ ...answered, request: "lock" }, "app has the lock k"],
+    [{ ...answered, request: "lock" }, "app holds lock “k”"],
     [
       { ...answered, request: "get", code: "UNAVAILABLE", message: "no leader" },
       "! app got an error: no leader",
@@ -173,7 +173,7 @@ test("a client's lane shows what it asks of etcd, and what comes of it", () => {
   const cases: readonly (readonly [EventInput, string])[] = [
     [{ ...asked, kind: "etcdAsked", request: "put", value: "1" }, "starting: writes k = 1"],
     [{ ...asked, kind: "etcdAsked", request: "watch" }, "starting: watches k"],
-    [{ ...asked, kind: "etcdAsked", request: "lock" }, "starting: wants the lock k"],
+    [{ ...asked, kind: "etcdAsked", request: "lock" }, "starting: wants lock “k”"],
     [{ ...answered, request: "put", value: "1" }, "ready: wrote k = 1"],
     [{ ...answered, request: "put", code: "UNAVAILABLE" }, "several: error"],
     [{ ...answered, request: "put", isFencedOff: true }, "ready: rejected: stale fencing token"],
@@ -183,7 +183,7 @@ test("a client's lane shows what it asks of etcd, and what comes of it", () => {
     [{ ...answered, request: "put", found: null }, "ready: not written: no k"],
     [{ ...seen, value: "1" }, "ready: k = 1"],
     [{ ...seen, value: null }, "ready: no k"],
-    [{ kind: "lockLost", client, key: "k" }, "several: lost k"],
+    [{ kind: "lockLost", client, key: "k" }, "several: lost lock “k”"],
     [{ kind: "clientPaused", client }, "none: frozen"],
     [{ kind: "clientResumed", client }, "ready: awake"],
     [{ kind: "clientKilled", client }, "none: crashed"],

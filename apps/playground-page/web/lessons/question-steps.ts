@@ -82,7 +82,7 @@ function drawVerdict(session: QuestionSession): readonly PageChild[] {
     guess !== undefined && `${describeGuess(session)} `,
     make(
       "strong",
-      { class: isCorrect ? "right" : "wrong", "data-part": "result" },
+      { class: isCorrect ? "right" : guess !== undefined && "wrong", "data-part": "result" },
       isCorrect ? correctText : answerText,
     ),
   ];

@@ -1,6 +1,7 @@
+import type { DiagramLabels } from "../../src/lessons/lesson.ts";
 import type { ProcessView, StoreView } from "../../src/scene/scene.ts";
 import { viewMembers } from "../../src/view/member-view.ts";
-import { type NodeAppearance, viewNodes } from "../../src/view/node-view.ts";
+import { type DisplayedState, type NodeAppearance, viewNodes } from "../../src/view/node-view.ts";
 import { make } from "../dom/elements.ts";
 import type { Player } from "../player/player.ts";
 
@@ -24,14 +25,21 @@ const styles: Readonly<
 };
 
 /** Draws the cluster for phones: a row of processes, and a row of etcd members with their values. */
-export function drawSmallCluster({ state, cast, cursorMs }: Player, isGuessing: boolean): Element {
+export function drawSmallCluster(
+  { state, cast, cursorMs }: Player,
+  isGuessing: boolean,
+  labels?: DiagramLabels,
+): Element {
   const scene = cast?.scene(state, cursorMs, isGuessing);
   const processes =
     scene?.processes.map((process, index) => ({
       ...process,
       note: scene.keys?.rows[index]?.caption,
-    })) ?? viewNodes(state).map((node) => ({ ...node, caption: styles[node.appearance].caption }));
-  const stores = scene?.stores ?? viewMembers(state).map((member) => ({ ...member, values: [] }));
+    })) ?? viewSmallNodes(state, isGuessing, labels);
+  // A scene orders its members to keep links from crossing, but a phone draws no links.
+  const stores =
+    scene?.stores.toSorted((a, b) => a.name.localeCompare(b.name)) ??
+    viewMembers(state).map((member) => ({ ...member, values: [] }));
   const hiddenCount = processes.length - maxProcesses;
   return make(
     "div",
@@ -46,6 +54,21 @@ export function drawSmallCluster({ state, cast, cursorMs }: Player, isGuessing: 
     hiddenCount > 0 && make("p", { class: "quiet" }, `and ${hiddenCount} more`),
     !state.isEtcdRunning && processes.length > 0 && make("p", { class: "wrong" }, "etcd is down"),
   );
+}
+
+/** Returns the lnd nodes, each with the lesson's note or, while it starts up, its wallet state. */
+function viewSmallNodes(
+  state: DisplayedState,
+  isGuessing: boolean,
+  labels: DiagramLabels | undefined,
+): readonly ProcessView[] {
+  return viewNodes(state).map((node, index) => {
+    // A question may ask for the wallet state.
+    const walletState =
+      node.appearance === "starting" && !isGuessing ? state.nodes[index]?.state : undefined;
+    const note = labels?.notes?.[node.name] ?? walletState ?? undefined;
+    return { ...node, caption: styles[node.appearance].caption, note };
+  });
 }
 
 function drawProcess({ name, appearance, caption, note, isPartitioned }: ProcessView): Element {

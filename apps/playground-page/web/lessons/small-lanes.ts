@@ -75,7 +75,11 @@ export function drawSmallLanes(session: QuestionSession, names?: readonly string
       make(
         "g",
         { transform: `translate(0 ${top + 3 + row * rowHeight})` },
-        make("text", { y: 17, class: "quiet" }, lane.kind === "lease" ? "lease left" : lane.name),
+        make(
+          "text",
+          { y: 17, class: lane.kind === "node" ? "quiet node-name" : "quiet" },
+          lane.kind === "lease" ? "lease left" : lane.name,
+        ),
         ...drawLane(lane, player, scale),
       ),
     ),
@@ -181,8 +185,12 @@ function labelCandidates({ appearance, caption }: LaneSpan): readonly string[] {
   if (appearance === "keyless") return [caption, "no key"];
   if (appearance === "starting" && caption === "") return ["taking over"];
   if (caption.startsWith("ready: ")) return [caption, caption.replace("ready: ", "")];
-  const withoutKey = caption.replace(/ \w+ =|(?<=lock) \w+$/, "");
-  return [caption, withoutKey, caption.replace(/[:,].*/, ""), caption.replace(/.*= /, "")];
+  const withoutKey = caption.replace(/ \w+ =| “.*”$/, "");
+  return [
+    caption,
+    withoutKey,
+    ...[/,.*/, /[:,].*/, /.*= /].map((part) => caption.replace(part, "")),
+  ];
 }
 
 /** Draws a bar with the first label that fits. */

@@ -56,7 +56,8 @@ export abstract class StepScreen<Session extends QuestionSession> implements Scr
     render(
       container,
       this.header(session),
-      isPhone && drawSmallCluster(session.player, session.phase === "guess"),
+      isPhone &&
+        drawSmallCluster(session.player, session.phase === "guess", session.displayedRun?.labels),
       drawStep(this.step(session), session.phase),
     );
     if (session.phase !== this.#drawnPhase) part("step-heading").focus();

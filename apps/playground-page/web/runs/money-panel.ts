@@ -47,9 +47,9 @@ function drawBalances(channel: ChannelBalances): PageChild {
   const rows = [
     [`${displayName(near)} has`, nearBalance],
     [`${far} has`, farBalance],
-    ["on its way", inFlight],
-    ["kept for closing it", capacity - nearBalance - farBalance - inFlight],
-    ["together", capacity],
+    ["in flight", inFlight],
+    ["commitment fee", capacity - nearBalance - farBalance - inFlight],
+    ["capacity", capacity],
   ] as const;
   return make(
     "dl",
