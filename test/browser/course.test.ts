@@ -1,7 +1,7 @@
 import assert from "node:assert/strict";
 import { afterEach, test } from "node:test";
 import { drawn, inEveryLook } from "../harness/every-look.ts";
-import { announced, button, isOnScreen, useLessonPage } from "../harness/lesson-page.ts";
+import { announced, button, copyWith, isOnScreen, useLessonPage } from "../harness/lesson-page.ts";
 import { describeInLooks } from "../harness/looks.ts";
 
 /** Each question of the core path with a guess, of which the second and the fourth are wrong. */
@@ -54,10 +54,7 @@ describeInLooks("the course", (look) => {
     await page.getByRole("link", { name: /A network partition.*surprised you/ }).waitFor();
     await checkAccessibility();
 
-    await page.context().grantPermissions(["clipboard-read", "clipboard-write"]);
-    await button(page, "Copy link to share").click();
-    await button(page, "Copied").waitFor();
-    const link = String(await page.evaluate("navigator.clipboard.readText()"));
+    const link = await copyWith(page, "Copy link to share");
     assert.match(link, /\/score-101011\.html$/);
     const html = await (await fetch(link)).text();
     assert.match(html, /og:title" content="How clusters fail: I got 4 of 6/);
@@ -96,6 +93,18 @@ describeInLooks("the course", (look) => {
     await drawn(page);
     assert.equal(await keyless.count(), 0);
   });
+
+  if (look.isPhone) {
+    test("the phone's diagram lists members in order, and shows notes and wallet states", async () => {
+      const boxes = site.page.locator(".small-cluster li");
+      await announced(await site.visit("#lesson=wrong-second"), "The app writes right now");
+      assert.match((await boxes.allInnerTexts()).join(), /etcd-1.*etcd-2.*etcd-3/s);
+      await announced(await site.visit("#lesson=one-id"), "When does it notice");
+      assert.match(await boxes.first().innerText(), /cluster\.id=twin/);
+      await announced(await site.visit("#result=locked-unlocked"), "The answer");
+      assert.match(await boxes.first().innerText(), /UNLOCKED/);
+    });
+  }
 
   test("the link of a merged lesson opens the lesson that replaced it", async () => {
     await announced(await site.visit("#lesson=200-is-not-ready"), "How many requests fail?");

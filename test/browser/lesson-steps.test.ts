@@ -3,7 +3,15 @@ import { join } from "node:path";
 import { afterEach, test } from "node:test";
 import { pathToFileURL } from "node:url";
 import { drawn, inEveryLook } from "../harness/every-look.ts";
-import { announced, button, holdBack, isOnScreen, useLessonPage } from "../harness/lesson-page.ts";
+import {
+  announced,
+  button,
+  copyWith,
+  holdBack,
+  isOnScreen,
+  useLessonPage,
+  withFrozenClock,
+} from "../harness/lesson-page.ts";
 import { describeInLooks } from "../harness/looks.ts";
 import { temporaryFolder } from "../harness/temporary-folder.ts";
 
@@ -141,10 +149,12 @@ describeInLooks("learning on the page", (look) => {
     const lanes = page.locator(".small-lanes svg");
     await lanes.getByText("30 s").click();
     await button(page, "5 s more").click();
-    await button(page, "See what happens").click();
-    await announced(page, "You guessed 35 s.");
-    await lanes.click();
-    await button(page, /^Play$/).waitFor();
+    await withFrozenClock(page, async () => {
+      await button(page, "See what happens").click();
+      await announced(page, "You guessed 35 s.");
+      await lanes.click();
+      await button(page, /^Play$/).waitFor();
+    });
     assert.doesNotMatch(await page.locator("body").innerText(), /Space/);
     await button(page, "Skip to the answer").click();
     const [took] = /\d+\.\d s/.exec(await announced(page, "It took")) ?? [];
@@ -237,7 +247,6 @@ describeInLooks("learning on the page", (look) => {
   test("a moment becomes a question, as a link and, on a local address, as one file", async () => {
     using folder = temporaryFolder();
     const page = await site.visit("#seed=1&do=66s.cut.lnd-1:etcd&at=70s");
-    await page.context().grantPermissions(["clipboard-read", "clipboard-write"]);
     await page.locator("[data-look=failing]").waitFor();
     await button(page, "Copy link").click();
     await page.locator("dialog .main", { hasText: "Save one HTML file" }).waitFor();
@@ -248,9 +257,7 @@ describeInLooks("learning on the page", (look) => {
     await button(page, look.isPhone ? "A quiz about this moment" : "Turn this into a quiz").click();
     await page.getByLabel("What has happened").fill(sentence);
     await inEveryLook(page);
-    await button(page, "Copy the link anyway").click();
-    await button(page, "Copied").waitFor();
-    const link = String(await page.evaluate("navigator.clipboard.readText()"));
+    const link = await copyWith(page, "Copy the link anyway");
     await page.getByLabel("Your question").selectOption("Which node becomes leader next?");
     const download = page.waitForEvent("download");
     await button(page, "Save one HTML file").click();

@@ -3,6 +3,7 @@ import { after, afterEach, before, test } from "node:test";
 import type { Page } from "playwright-core";
 import { type BrowserPage, openPage } from "../harness/browser.ts";
 import { inEveryLook } from "../harness/every-look.ts";
+import { copyWith } from "../harness/lesson-page.ts";
 import { describeInLooks } from "../harness/looks.ts";
 import { type StaticServer, serveFolder } from "../harness/static-server.ts";
 import { root } from "../tidy/source-files.ts";
@@ -53,10 +54,7 @@ describeInLooks("Your cluster", (look) => {
     await page.getByRole("button", { name: /^2nd run/ }).click();
     await page.getByRole("button", { name: /^2nd run/, pressed: true }).waitFor();
 
-    await page.context().grantPermissions(["clipboard-read", "clipboard-write"]);
-    await page.getByRole("button", { name: "Copy the line" }).click();
-    await page.getByRole("button", { name: "Copied" }).waitFor();
-    assert.equal(await page.evaluate("navigator.clipboard.readText()"), line);
+    assert.equal(await copyWith(page, "Copy the line"), line);
 
     const link = await page.getByRole("link", { name: "Open in the player" }).getAttribute("href");
     assert.match(link ?? "", /&run=2$/);

@@ -34,6 +34,8 @@ export async function openPage(url: string, look: Look = laptop): Promise<Browse
     colorScheme: look.colorScheme,
     hasTouch: look.isPhone,
   });
+  // Simulations run in the page, and a busy machine can stretch them past the default of 30 s.
+  page.setDefaultTimeout(90_000);
   const errors: string[] = [];
   page.on("pageerror", (error) => errors.push(String(error)));
   page.on("console", (message) => {

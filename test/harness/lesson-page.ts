@@ -59,6 +59,33 @@ export async function isOnScreen(element: Locator): Promise<boolean> {
   return box !== null && box.y >= 0 && box.y + box.height <= height;
 }
 
+/**
+ * Runs `action` while the page's animation clock stands still. Playback and brief confirmations
+ * then wait for the test, however slow the machine is.
+ */
+export async function withFrozenClock(page: Page, action: () => Promise<void>): Promise<void> {
+  await page.evaluate(`{
+    const nowMs = performance.now();
+    const request = (globalThis.requestRealFrame = requestAnimationFrame);
+    globalThis.requestAnimationFrame = (callback) => request(() => callback(nowMs));
+  }`);
+  try {
+    await action();
+  } finally {
+    await page.evaluate("void (globalThis.requestAnimationFrame = requestRealFrame)");
+  }
+}
+
+/** Clicks a button that copies something, waits for its confirmation, and returns the clipboard. */
+export async function copyWith(page: Page, name: string): Promise<string> {
+  await page.context().grantPermissions(["clipboard-read", "clipboard-write"]);
+  await withFrozenClock(page, async () => {
+    await button(page, name).click();
+    await button(page, "Copied").waitFor();
+  });
+  return String(await page.evaluate("navigator.clipboard.readText()"));
+}
+
 /** Delays requests for a file until the returned function is called. */
 export async function holdBack(page: Page, file: string): Promise<() => void> {
   let release = () => {};
