@@ -35,6 +35,13 @@ export const knownDifferences: Readonly<Record<string, readonly KnownDifference[
       steps: ["blinded/canceled"],
     },
   ],
+  apps: [
+    {
+      reason:
+        "The estimate is the same for every target. The recording's fee source quotes 2 sat/vbyte for three blocks, to give commitments leaderlab's rate.",
+      steps: ["deposits/quote"],
+    },
+  ],
   "channel-types": [
     {
       reason:

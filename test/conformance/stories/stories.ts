@@ -1,3 +1,4 @@
+import { appsStory } from "./apps/index.ts";
 import { channelTypesStory } from "./chain/channel-types.ts";
 import { forceClosesStory } from "./chain/force-closes.ts";
 import { lifecycleStory } from "./chain/lifecycle.ts";
@@ -9,6 +10,7 @@ import type { StoryDefinition } from "./play-story.ts";
 /** All stories, by the name of their recording in test/data/lnd-stories. */
 export const stories: Readonly<Record<string, StoryDefinition>> = {
   main: mainStory,
+  apps: appsStory,
   "channel-types": channelTypesStory,
   lifecycle: lifecycleStory,
   "force-closes": forceClosesStory,

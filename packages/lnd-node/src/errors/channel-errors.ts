@@ -149,7 +149,10 @@ export const channelErrors = {
   ),
   invalidDeliveryAddress: wrappingError("invalid delivery address"),
   deliveryAddressNotFor: goError((network: string) => `delivery address is not for ${network}`),
-  closeAddressMismatch: goError("shutdown script does not match upfront shutdown script"),
+  closeAddressMismatch: goError(
+    (point: string) =>
+      `cannot close channel ${point}: shutdown script does not match upfront shutdown script`,
+  ),
   maxCloseFee: goError(
     (max: bigint, rate: bigint) =>
       `max_fee_per_vbyte (${max} sat/kw) is less than the required fee rate (${rate} sat/kw)`,

@@ -10,6 +10,7 @@ import {
 } from "../../chain/channel-point.ts";
 import type { NetworkParams } from "../../chain/network-params.ts";
 import { addressToScript } from "../../chain/script.ts";
+import { getChannelPoint } from "../../channels/describe-channel.ts";
 import { type OnChainServices, requireLedger } from "../../node/on-chain.ts";
 import { oneSatPerVbyte, readFeeRate } from "../../onchain/read-spending.ts";
 import { bothSupport } from "../../opening/channel-type.ts";
@@ -108,7 +109,7 @@ function cooperativeClose(
   if (max !== 0n && max < rate) throw new LndError("maxCloseFee", max, rate);
   const upfrontScript = channel.terms.sides?.get(identity)?.closeScript;
   if (upfrontScript && deliveryScript && upfrontScript !== deliveryScript)
-    throw new LndError("closeAddressMismatch");
+    throw new LndError("closeAddressMismatch", getChannelPoint(channel));
   const order = {
     channel,
     by: identity,
