@@ -15,7 +15,10 @@ const templates = [
 ] as const;
 
 /** lnd's name for a script type. */
-export type ScriptType = (typeof templates)[number]["type"] | "SCRIPT_TYPE_NON_STANDARD";
+export type ScriptType =
+  | (typeof templates)[number]["type"]
+  | "SCRIPT_TYPE_NULLDATA"
+  | "SCRIPT_TYPE_NON_STANDARD";
 
 /** Returns an address's output script in hex. */
 export function toScript({ version, program }: FallbackAddress): string {
@@ -35,7 +38,7 @@ export function addressToScript(text: string, network: NetworkParams): string | 
   return decoded.kind === "script" && decoded.isForNetwork ? toScript(decoded.address) : undefined;
 }
 
-/** Returns a script's type and address. The address is empty for a non-standard script. */
+/** Returns a script's type and address. The address is empty if the script has none. */
 export function describeScript(
   script: string,
   network: NetworkParams,
@@ -46,11 +49,24 @@ export function describeScript(
       script.startsWith(before) &&
       script.endsWith(after),
   );
-  if (template === undefined) return { type: "SCRIPT_TYPE_NON_STANDARD", address: "" };
+  if (template === undefined) {
+    return {
+      type: isNullData(script) ? "SCRIPT_TYPE_NULLDATA" : "SCRIPT_TYPE_NON_STANDARD",
+      address: "",
+    };
+  }
   const hex = script.slice(template.before.length, script.length - template.after.length);
   const program = Buffer.from(hex, "hex");
   return {
     type: template.type,
     address: encodeAddress({ version: template.version, program }, network),
   };
+}
+
+/** Whether a script is OP_RETURN with at most one push, of up to 80 bytes. */
+function isNullData(script: string): boolean {
+  if (/^6a(5[1-9a-f]|60)?$/.test(script)) return true;
+  // Lengths above 75 follow OP_PUSHDATA1.
+  const [, length, data = ""] = /^6a(?:4c|(?=[0-3].|4[0-9ab]))(..)(.{0,160})$/.exec(script) ?? [];
+  return length !== undefined && 2 * Number.parseInt(length, 16) === data.length;
 }

@@ -368,3 +368,12 @@ test("a backup's channels are read at the places of lnd's format", () => {
   );
   assert.throws(() => readChannelPoints(multi.subarray(0, -1), "multi"), /unexpected EOF/);
 });
+
+test("OP_RETURN is null data only with at most one push, of up to 80 bytes", () => {
+  const typeOf = (script: string) => describeScript(script, mainnet).type;
+  const data = (length: number) => "11".repeat(length);
+  for (const script of ["6a", "6a00", "6a51", `6a4b${data(75)}`, `6a4c50${data(80)}`])
+    assert.equal(typeOf(script), "SCRIPT_TYPE_NULLDATA", script);
+  for (const script of ["", "6a02ff", "6a01ff01ff", "6aac", `6a4c51${data(81)}`])
+    assert.equal(typeOf(script), "SCRIPT_TYPE_NON_STANDARD", script);
+});

@@ -182,7 +182,7 @@ test("outputs may carry data, and a transaction gets a label once unless it is o
   const { output_details, dest_addresses } = await shown(node, txid);
   assertHas(
     output_details.find(({ amount }) => amount === "0"),
-    { output_type: "SCRIPT_TYPE_NON_STANDARD", address: "", is_our_address: false },
+    { output_type: "SCRIPT_TYPE_NULLDATA", address: "", is_our_address: false },
   );
   assert.equal(dest_addresses.length, 1);
   await node.assertRejects(kit.LabelTransaction, { txid: reversed(txid), label: "new" }, [
