@@ -60,7 +60,8 @@ test("a race with a backend and a UTF-16 template is recorded, and nothing in it
     import fs from "node:fs";
     import net from "node:net";
     const { port } = JSON.parse(fs.readFileSync(process.env.CONFIG, "utf8"));
-    net.connect(port, "127.0.0.1").on("error", () => {}).write("hi", () => console.log("working=true"));
+    const report = () => console.log("working=true with " + process.env.PASSWORD);
+    net.connect(port, "127.0.0.1").on("error", () => {}).write("hi", report);
     net.createServer().listen(0, "127.0.0.1");
   `;
   const flags = ["--copies=2", "--for=8s", "--shrink=0s", "--backend", backend, "--timeline", path];
@@ -73,7 +74,7 @@ test("a race with a backend and a UTF-16 template is recorded, and nothing in it
   const { race: recorded } = JSON.parse(recording.split("\n")[0] ?? "");
   assert.deepEqual(
     [recorded.backend.name, recorded.verdict, recorded.findings[0].title, recorded.output[0].text],
-    [backend, "fail", "Split brain", "working=true"],
+    [backend, "fail", "Split brain", "working=true with ***"],
   );
 });
 

@@ -109,7 +109,7 @@ async function runAndRecord(
       signal,
       onStage(harness) {
         if (timelinePath !== undefined)
-          recorder = new RaceRecorder(harness, race.sign.lines, clock);
+          recorder = new RaceRecorder(harness, race.program, race.sign.lines, clock);
       },
       onLine(copy, line) {
         recorder?.addLine(copy, line);

@@ -2,6 +2,7 @@ import type { Clock } from "@leaderlab/clock";
 import { type RaceRecording, writeTimeline } from "@leaderlab/cluster";
 import { followOnTimeline } from "../live/follow-on-timeline.ts";
 import type { LiveHarness } from "../live/live-harness.ts";
+import type { RacedProgram } from "../live/raced-program.ts";
 import { getFaultTitle } from "../model/race-fault.ts";
 import { classifyLine, type LineSign } from "../model/work-lines.ts";
 import type { RaceResult } from "../schedule/race-options.ts";
@@ -12,7 +13,7 @@ import { findTermStarts, listWorkSignals } from "../verdict/periodic-jobs.ts";
 import { findWorkSpans, type Span } from "../verdict/spans.ts";
 import { describeOutcome, findingTitles } from "./describe-outcome.ts";
 import { KeyLog } from "./key-log.ts";
-import { maskCommand, maskText } from "./mask-secrets.ts";
+import { findSecrets, maskCommand, maskText } from "./mask-secrets.ts";
 
 const sampleIntervalMs = 100;
 /** Apart from its markers, a copy's output is recorded at most this often. */
@@ -37,6 +38,7 @@ export interface RaceSummary {
 export class RaceRecorder {
   readonly #harness: LiveHarness;
   readonly #markers: LineSign | undefined;
+  readonly #secrets: readonly string[];
   readonly #keys = new KeyLog();
   readonly #output: RaceRecording["output"][number][] = [];
   readonly #lastLineMs = new Map<string, number>();
@@ -45,10 +47,16 @@ export class RaceRecorder {
   /** Stops sampling etcd's keys. */
   readonly stop: () => void;
 
-  constructor(harness: LiveHarness, markers: LineSign | undefined, clock: Clock) {
+  constructor(
+    harness: LiveHarness,
+    program: RacedProgram,
+    markers: LineSign | undefined,
+    clock: Clock,
+  ) {
     const { record, timeline, etcd } = harness;
     this.#harness = harness;
     this.#markers = markers;
+    this.#secrets = findSecrets(program, process.env);
     const unsubscribe = timeline.onEvent(({ atMs }) => {
       this.#offsetMs = atMs - record.nowMs;
       unsubscribe();
@@ -70,7 +78,7 @@ export class RaceRecorder {
     if (this.#output.length >= maxLines || !(isMarker || isDue)) return;
     this.#lastLineMs.set(copy, nowMs);
     // Masking comes before the final cut, which could otherwise leave half a password unrecognized.
-    const text = maskText(line.slice(0, 10 * maxLineLength)).slice(0, maxLineLength);
+    const text = maskText(line.slice(0, 40 * maxLineLength), this.#secrets).slice(0, maxLineLength);
     this.#output.push({ copy, atMs: this.#toTimeline(nowMs), text });
   }
 

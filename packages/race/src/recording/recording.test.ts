@@ -4,7 +4,7 @@ import type { PlayedFault } from "../model/race-fault.ts";
 import { findAdvice } from "../verdict/advice.ts";
 import { type Aftermath, describeOutcome } from "./describe-outcome.ts";
 import { KeyLog } from "./key-log.ts";
-import { maskCommand } from "./mask-secrets.ts";
+import { findSecrets, maskCommand, maskText } from "./mask-secrets.ts";
 
 const cut: PlayedFault = {
   kind: "cut",
@@ -80,5 +80,40 @@ test("passwords in a command are masked", () => {
   assert.equal(
     maskCommand(words).join(" "),
     "redis://:***@h/0 postgres://app:***@h --password *** --env=DB_TOKEN=*** host=h password=*** --key=k",
+  );
+});
+
+test("a secret is masked in the usual notations, and a fencing token is not", () => {
+  for (const word of [
+    "--env=AWS_SECRET_ACCESS_KEY=hunter2",
+    "--env=PASSWORD=a b&hunter2",
+    "--env=REDISCLI_AUTH=hunter2",
+    "MYSQL_PWD=hunter2",
+    "app:hunter2@tcp({backend})/app",
+    "host=h password='a hunter2'",
+    '{"user":"app","password":"a hunter2"}',
+    "config: { secret_key: hunter2 }",
+    "Authorization: Bearer hunter2",
+    "Authorization: Basic hunter2",
+  ])
+    assert.doesNotMatch(maskCommand([word]).join(), /hunter2/);
+  for (const line of ["working=true token=17", '{"token": 17}', "PWD=/app http://h:80/a@b"])
+    assert.equal(maskText(line), line);
+});
+
+test("a secret that the program was given is masked wherever it prints it", () => {
+  const secrets = findSecrets(
+    {
+      command: ["w", "--password", "from flag", "redis://:from-url@h"],
+      env: { DB_SECRET: "from-env", USE_AUTH: "true" },
+      templates: [
+        { path: "k", text: 'users: [{ user: { token: from-yaml}}]\npassword = "from-toml"' },
+      ],
+    },
+    { PGPASSWORD: "inherited", PWD: "/home/app" },
+  );
+  assert.equal(
+    maskText("from flag from-url from-env from-yaml from-toml inherited true /home/app", secrets),
+    "*** *** *** *** *** *** true /home/app",
   );
 });
