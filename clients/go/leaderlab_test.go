@@ -96,8 +96,8 @@ func TestCheckWithSingleCopyIsRepeatedAtCleanup(t *testing.T) {
 // The test reruns itself as a child that starts sleep and then dies. Both hold a pipe, which closes once both are gone.
 func TestWatchdogKillsGroupWhenTestProcessDies(t *testing.T) {
 	if os.Getenv("WATCHDOG_TEST_CHILD") != "" {
-		// Where there is setsid, a second sleep leaves the group.
-		sleep := exec.Command("sh", "-c", "(setsid sh -c 'echo up; exec sleep 120' || echo up) & exec sleep 120")
+		// Where there is setsid, a shell leaves the group. It stops itself, because it could not be found during an exec.
+		sleep := exec.Command("sh", "-c", "(setsid sh -c 'echo up; kill -STOP $$' || echo up) & exec sleep 120")
 		sleep.ExtraFiles = []*os.File{os.Stdout}
 		printed := make(chan event, 10)
 		startProcess(t, sleep, func(e event) { printed <- e })

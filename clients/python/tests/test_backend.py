@@ -58,7 +58,8 @@ def test_each_client_gets_its_own_link_to_the_backend():
 def test_a_daemon_ends_with_its_copy(tmp_path):
     fifo = tmp_path / "fifo"
     subprocess.run(["mkfifo", fifo], check=True)
-    script = f"(setsid sh -c 'exec sleep 1000 >{fifo} 2>&1' &); exec sleep 1000"
+    # The daemon stops itself rather than run sleep, because it could not be found in the middle of an exec.
+    script = f"(setsid sh -c 'exec >{fifo} 2>&1; kill -STOP $$' &); exec sleep 1000"
     group = ProcessGroup(["sh", "-c", script], {}, lambda event: None)
     with open(fifo) as held_by_daemon:
         group.stop(signal.SIGKILL)
