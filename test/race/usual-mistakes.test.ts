@@ -8,6 +8,17 @@ import { tryRace, untilCaughtMs } from "./try-seeds.ts";
 const folder = new URL("workers/wrong/", import.meta.url);
 const wrong = readdirSync(folder).filter((name) => /\.(py|mjs)$/.test(name));
 const right = ["repaired.mjs", "repaired.py"];
+/** These faults find the bugs in `wrong`. A round of them is short, so a busy machine leaves several chances. */
+const basicFaults = [
+  "cut",
+  "freeze",
+  "outage",
+  "terminate",
+  "reset",
+  "etcdAway",
+  "slow",
+  "kill",
+] as const;
 const { seeds } = seedsOf("test/race/usual-mistakes.test.ts", {}, 1);
 
 // Races mostly wait, so several can run at once.
@@ -21,7 +32,7 @@ describe("races", { concurrency: 6 }, () => {
         const { found, error } = await tryRace(
           program,
           seed,
-          isWrong ? { durationMs: untilCaughtMs } : { isCorrect: true },
+          isWrong ? { kinds: basicFaults, durationMs: untilCaughtMs } : { isCorrect: true },
         );
         assert.equal(error, undefined);
         assert.equal(found !== undefined, isWrong, JSON.stringify(found));
@@ -34,6 +45,7 @@ describe("races", { concurrency: 6 }, () => {
     ["wrong_ignores_zero_ttl", "revoke", "two"],
     ["wrong_wins_without_key", "cutStandby", "two"],
     ["wrong_watches_compacted_revision", "compact", "none"],
+    ["wrong_trusts_errors", "errors", "two"],
     ["right_queue", "deleteKey", "two"],
   ] as const) {
     test(`${kind} alone catches ${name}`, {

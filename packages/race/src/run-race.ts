@@ -1,4 +1,5 @@
 import { createRealClock } from "@leaderlab/clock/real";
+import { checkStillReachable } from "./live/connect-backend.ts";
 import { type LiveHarness, startLiveHarness } from "./live/live-harness.ts";
 import { pollWork, probeHttp } from "./live/poll-work.ts";
 import type { RacedProgram } from "./live/raced-program.ts";
@@ -86,7 +87,11 @@ export async function runRace(
         void pollWork(name, async () => harness.etcd.hasKey(key.replaceAll("{name}", name)), deps);
       }
     }
-    return await conductRace(harness, options, { ...hooks, clock });
+    const result = await conductRace(harness, options, { ...hooks, clock });
+    const hasOnlyIdled =
+      result.verdict === "fail" && result.moments.every(({ kind }) => kind === "none");
+    if (backend !== undefined && hasOnlyIdled) await checkStillReachable(backend);
+    return result;
   } finally {
     polling.abort();
     await harness.close();

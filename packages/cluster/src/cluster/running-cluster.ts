@@ -262,6 +262,11 @@ export class RunningCluster implements Cluster {
     this.#programLinkNames.push(`${name}:etcd`);
     return {
       ...programLink,
+      addRpcFault: async (fault) => {
+        if (this.#etcd === undefined) throw new FaultError("this cluster uses an external etcd");
+        const matchesPeer = (peer: string) => programLink.hasPeer?.(peer) ?? false;
+        return this.#etcd.injectFault({ ...fault, matchesPeer });
+      },
       close: async () => {
         this.#programLinkNames = this.#programLinkNames.filter((link) => link !== `${name}:etcd`);
         await programLink.close();

@@ -16,6 +16,8 @@ export interface RpcFault {
   readonly delayMs?: number;
   readonly rate?: number;
   readonly count?: number;
+  /** Selects the clients to affect by their `host:port`. Only the sockets runtime supports it. */
+  readonly matchesPeer?: (peer: string) => boolean;
   /**
    * Registers a function that returns the number of affected requests. Called once per etcd
    * process.

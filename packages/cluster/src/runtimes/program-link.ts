@@ -1,4 +1,4 @@
-import type { Direction, Toxic, Undo } from "../faults/index.ts";
+import type { Direction, RpcFault, Toxic, Undo } from "../faults/index.ts";
 
 /** Dedicated etcd endpoints for one external program, so that faults can target it alone. */
 export interface ProgramLink {
@@ -15,6 +15,10 @@ export interface ProgramLink {
   };
   /** Applies a custom toxic. Unlike a fault, it does not appear on the timeline. */
   addToxic?(toxic: Toxic, direction: Direction | "both"): Undo;
+  /** Returns true if a client that the server sees at this `host:port` is connected through the link. */
+  hasPeer?(peer: string): boolean;
+  /** Makes the built-in etcd reject or delay this program's requests. It does not appear on the timeline. */
+  addRpcFault?(fault: RpcFault): Promise<Undo>;
   /** Closes the endpoints and resets their connections. */
   close(): Promise<void>;
 }

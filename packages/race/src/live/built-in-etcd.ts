@@ -2,7 +2,7 @@ import type { Clock } from "@leaderlab/clock";
 import { type Cluster, startCluster } from "@leaderlab/cluster";
 import { EtcdObserver } from "./etcd-observer.ts";
 import { LeaseOwners } from "./lease-owners.ts";
-import type { LockServer, OwnedLease } from "./lock-server.ts";
+import { type LockServer, type OwnedLease, unavailable } from "./lock-server.ts";
 import { retryWhilePortInUse } from "./retry-port.ts";
 
 const requestTimeoutMs = 10_000;
@@ -79,12 +79,8 @@ function controlEtcd(
       return call(cluster, "kv/compaction", { revision: observer.readVersion().revision });
     },
     async failRequests() {
-      const fault = await cluster.inject({
-        kind: "rpcError",
-        method: "*",
-        code: "UNAVAILABLE",
-        message: "etcdserver: request timed out",
-      });
+      const { method, code, text } = unavailable;
+      const fault = await cluster.inject({ kind: "rpcError", method, code, message: text });
       return () => fault.undo();
     },
   };

@@ -34,6 +34,15 @@ export async function connectBackend(address: string, clock: Clock): Promise<Loc
   };
 }
 
+/** Rejects with a RaceError if the server has gone away, which would explain why no copy works. */
+export async function checkStillReachable(address: string): Promise<void> {
+  await checkReachable(address).catch(() => {
+    throw new RaceError(
+      `no copy worked, but the backend at ${address} no longer accepts connections. Restart it, and run the race again.`,
+    );
+  });
+}
+
 async function checkReachable(address: string): Promise<void> {
   const [, host, digits] = /^(\[[0-9a-fA-F:]+\]|[A-Za-z0-9._-]+):(\d{1,5})$/.exec(address) ?? [];
   const port = Number(digits);

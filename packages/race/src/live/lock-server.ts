@@ -2,6 +2,13 @@ import type { BackendLinks, Cluster } from "@leaderlab/cluster";
 import type { EtcdVersion } from "../model/copy-event.ts";
 import type { EtcdControl } from "../schedule/harness.ts";
 
+/** How an etcd member answers when it has lost contact with the others. */
+export const unavailable = {
+  method: "*",
+  code: "UNAVAILABLE",
+  text: "etcdserver: request timed out",
+} as const;
+
 /** A lease in the built-in etcd. */
 export interface OwnedLease {
   readonly id: bigint;

@@ -5,7 +5,7 @@ import { classifyLine, type LineSign, matches } from "../model/work-lines.ts";
 import type { Copy, ExitStatus, LinkTraffic, Undo } from "../schedule/harness.ts";
 import type { RaceRecord } from "../schedule/race-record.ts";
 import { allocatePort } from "./free-port.ts";
-import type { LockServer } from "./lock-server.ts";
+import { type LockServer, unavailable } from "./lock-server.ts";
 import { findExtraPorts, type PlaceholderValues } from "./placeholders.ts";
 import { ProcessGroup } from "./process-group.ts";
 import { type ProcessInfo, stillExists } from "./process-tree.ts";
@@ -188,6 +188,11 @@ export class ProgramCopy implements Copy {
   async halfOpen(): Promise<Undo> {
     const fault = await this.#options.server.inject({ kind: "halfOpen", link: this.link.name });
     return () => fault.undo();
+  }
+
+  async failRequests(): Promise<Undo> {
+    const undo = await this.#options.link.addRpcFault?.(unavailable);
+    return async () => undo?.();
   }
 
   async delay(direction: "toServer" | "toClient", latencyMs: number): Promise<Undo> {

@@ -1,11 +1,13 @@
 import assert from "node:assert/strict";
 import { once } from "node:events";
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
-import { type AddressInfo, connect, createServer } from "node:net";
+import { type AddressInfo, connect, createServer, type Socket } from "node:net";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { test } from "node:test";
 import { createRealClock } from "@leaderlab/clock/real";
+import { usualLines } from "../model/work-lines.ts";
+import { runRace } from "../run-race.ts";
 import { startRace } from "../start-race.ts";
 import { LeaseOwners } from "./lease-owners.ts";
 import { startLiveHarness } from "./live-harness.ts";
@@ -65,6 +67,8 @@ test("a daemon whose parent has exited is frozen and killed with its copy", {
       return "Z";
     }
   };
+  // A process has no environment while it executes another program, so it could not be found.
+  while (!readFileSync(`/proc/${pid}/stat`, "utf8").includes("(sleep) S")) await clock.sleep(5);
   copy.freeze();
   while (readState() !== "T") await clock.sleep(5);
   await copy.kill();
@@ -93,6 +97,54 @@ test("a reset in flight lets the server execute the request, and spares a connec
   client.write("renew");
   await assert.rejects(once(client, "data"), { code: "ECONNRESET" });
   assert.deepEqual([requests, resets], [["renew"], 1]);
+});
+
+test("etcd can fail the requests of a single copy", async (t) => {
+  const harness = await startLiveHarness({ etcdMembers: 1, clock: createRealClock() });
+  t.after(() => harness.close());
+  const addCopy = async () => {
+    const copy = await harness.addCopy({ command: ["echo", "http://{etcd}/v3/kv/range"] });
+    await Promise.all([new Promise<void>((resolve) => copy.onChange(resolve)), copy.start()]);
+    return copy;
+  };
+  const [first, second] = [await addCopy(), await addCopy()];
+  const request = { method: "POST", body: '{"key":"YQ=="}', headers: { connection: "close" } };
+  const getStatuses = () =>
+    Promise.all(
+      [first, second].map(async ({ lines }) => (await fetch(lines[0]?.text ?? "", request)).status),
+    );
+  const undo = await first.failRequests();
+  assert.deepEqual(await getStatuses(), [503, 200]);
+  await undo();
+  assert.deepEqual(await getStatuses(), [200, 200]);
+});
+
+test("a program is not blamed for idling once its backend has gone away", async (t) => {
+  const sockets: Socket[] = [];
+  const server = createServer((socket) => sockets.push(socket.on("error", () => {}).resume()));
+  await once(server.listen(0, "127.0.0.1"), "listening");
+  const stopServer = () => {
+    server.close();
+    for (const socket of sockets) socket.destroy();
+  };
+  t.after(stopServer);
+  const code = `
+    const socket = net.connect({backend-port}, "127.0.0.1").on("error", () => {});
+    socket.on("close", () => console.log("working=false"));
+    socket.write("hi", () => "{name}" === "copy-1" && console.log("working=true"));
+    net.createServer().listen(0, "127.0.0.1");
+  `;
+  const options = {
+    backend: `127.0.0.1:${(server.address() as AddressInfo).port}`,
+    program: { command: [process.execPath, "-e", code] },
+    copies: 2,
+    etcdMembers: 1,
+    seed: 1,
+    sign: { lines: usualLines },
+    longestGapMs: 200,
+    plan: [{ kind: "slow", afterMs: 60_000, lastsMs: 0 }],
+  } as const;
+  await assert.rejects(runRace(options, { onWork: stopServer }), /no longer accepts connections/);
 });
 
 test("a lease belongs to the only copy that sends its ID, in JSON or in protobuf", () => {

@@ -208,7 +208,7 @@ test("a crash loop ends the race as inconclusive, and idle copies end it as fail
     [0, 3000],
   );
   const idle = await race({ onlyCandidate: "a" }, { plan: [planned("cut", 60_000)] });
-  assert.deepEqual([idle.verdict, idle.moments[0]?.kind, idle.ranMs], ["fail", "none", 11_150]);
+  assert.deepEqual([idle.verdict, idle.moments[0]?.kind, idle.ranMs], ["fail", "none", 11_250]);
 });
 
 test("an overlap is reported once, and the next fault does not cut it short", async () => {
@@ -216,7 +216,7 @@ test("an overlap is reported once, and the next fault does not cut it short", as
   const noticed: number[] = [];
   const onMoment = () => void noticed.push(harness.record.nowMs);
   const { faults } = await harness.race({ plan: [planned("reset", 0)] }, { onMoment });
-  assert.deepEqual([noticed, faults[0]?.fromMs], [[1150], 6100]);
+  assert.deepEqual([noticed, faults[0]?.fromMs], [[1250], 6100]);
   const stopped = await createSimulatedHarness({ ignoresLock: true }).race(
     {},
     { onMoment: () => false },
@@ -329,8 +329,8 @@ test("violations are looked for twice a second, and less often in a very long re
     await harness.race({ plan: [planned("reset", 0, 9000)] }, { onMoment });
     return times;
   };
-  assert.deepEqual(await detectionTimes(0), [1650, 2650]);
-  assert.deepEqual(await detectionTimes(19_990), [2150, 3150]);
+  assert.deepEqual(await detectionTimes(0), [1750, 2850]);
+  assert.deepEqual(await detectionTimes(19_990), [2250, 3350]);
 });
 
 test("the leader after the last fault is observed for long enough, however late it takes over", async () => {

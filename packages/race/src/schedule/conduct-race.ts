@@ -56,6 +56,7 @@ export async function conductRace(
       periodMs,
       kinds,
       requiresAllKinds,
+      isGapAssumed: backend !== undefined && (knownTtlMs ?? options.longestGapMs) === undefined,
     });
     await scheduler.run({
       rounds: generateRounds(options, roundOptions),
@@ -94,9 +95,11 @@ export async function conductRace(
 function snapshot({ record, copies, backend }: Harness, scheduler: FaultScheduler) {
   const { events, lags, isTruncated, rejectedReport, nowMs } = record;
   const unused = copies.filter(({ traffic }) => backend !== undefined && traffic.bytes === 0);
+  const { failedAtMs = nowMs } = scheduler;
   return {
     events: [...events],
-    lags,
+    // A stall during the clean-up must not excuse the violation that ended the race.
+    lags: lags.filter(({ atMs }) => atMs <= failedAtMs),
     isTruncated,
     rejectedReport,
     ranMs: nowMs,

@@ -34,6 +34,8 @@ const settleMs = 1000;
 const joinTimeoutMs = 4000;
 /** How often the faults that a stall has spoiled are repeated. */
 const maxRepeats = 3;
+/** A stall is measured only after it has ended, so a violation is reported only if it still stands this much later. */
+const confirmationMs = 100;
 
 /** These faults start only when no other is active, and the next one waits for their end. */
 const exclusiveFaultKinds: readonly RaceFaultKind[] = [
@@ -83,6 +85,8 @@ export class FaultScheduler {
   stopReason: RaceLog["stopReason"] | undefined;
   /** The first error from injecting or undoing a fault, which aborts the race. */
   error: Error | undefined;
+  /** When a violation ended the race, if one did. */
+  failedAtMs: number | undefined;
   readonly #deps: FaultSchedulerDeps;
   readonly #activeFaults = new Set<ActiveFault>();
   readonly #reportedViolations = new Set<string>();
@@ -97,6 +101,8 @@ export class FaultScheduler {
   /** The faults of the current round that have not been injected yet. */
   #queue: PlannedFault[] = [];
   #lastCheckMs = Number.NEGATIVE_INFINITY;
+  /** The violations that the last check found, and that have yet to be confirmed. */
+  #suspected: ReadonlySet<string> = new Set();
   /** The time of the latest fault that should depose the leader. */
   #lastDeposedMs = Number.NEGATIVE_INFINITY;
 
@@ -335,17 +341,27 @@ export class FaultScheduler {
   #checkForViolations(): void {
     const { harness, hooks } = this.#deps;
     const { record } = harness;
-    const intervalMs = Math.max(minCheckIntervalMs, record.events.length / eventsPerCheckMs);
+    const suspected = this.#suspected;
+    const intervalMs =
+      suspected.size > 0
+        ? confirmationMs
+        : Math.max(minCheckIntervalMs, record.events.length / eventsPerCheckMs);
     if (this.#nowMs < this.#timing.firstWorkMs || this.#nowMs - this.#lastCheckMs < intervalMs)
       return;
+    const found = record
+      .moments({ ...this.#timing, isLive: true })
+      .map((violation) => ({ violation, key: `${violation.kind} ${violation.fromMs}` }))
+      .filter(({ key }) => !this.#reportedViolations.has(key));
     this.#lastCheckMs = this.#nowMs;
-    for (const violation of record.moments({ ...this.#timing, isLive: true })) {
-      const key = `${violation.kind} ${violation.fromMs}`;
-      if (this.#reportedViolations.has(key)) continue;
+    this.#suspected = new Set(suspected.size > 0 ? [] : found.map(({ key }) => key));
+    for (const { violation, key } of found) {
+      if (!suspected.has(key) || this.#reportedViolations.has(key)) continue;
       this.#reportedViolations.add(key);
       // If every copy has stopped working, further faults cannot find anything.
-      if (hooks.onMoment?.(violation) === false || violation.kind === "none")
+      if (hooks.onMoment?.(violation) === false || violation.kind === "none") {
+        this.failedAtMs ??= this.#nowMs;
         this.#finish("aborted");
+      }
     }
   }
 }

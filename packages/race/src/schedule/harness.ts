@@ -65,6 +65,8 @@ export interface Copy {
   resetRequests(onReset: () => void): Undo;
   /** Closes the server's side of its open connections. Undoing it resets the copy's side. */
   halfOpen(): Promise<Undo>;
+  /** Makes etcd answer this copy's requests with UNAVAILABLE. */
+  failRequests(): Promise<Undo>;
   /** Delays one direction of its link. */
   delay(direction: "toServer" | "toClient", latencyMs: number): Promise<Undo>;
   /** Calls the listener after each line and each exit. Returns a function that unsubscribes. */

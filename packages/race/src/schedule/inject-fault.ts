@@ -8,7 +8,13 @@ import {
 } from "./fault-context.ts";
 import type { Undo } from "./harness.ts";
 import { closeServerSide, delayTraffic, partition, resetConnections } from "./link-faults.ts";
-import { compactHistory, restartEtcd, restartMember, takeLockAway } from "./server-faults.ts";
+import {
+  compactHistory,
+  failRequests,
+  restartEtcd,
+  restartMember,
+  takeLockAway,
+} from "./server-faults.ts";
 
 /** The time between SIGTERM and SIGKILL. Kubernetes allows 30 s, which would make a race slow. */
 const terminationGraceMs = 5000;
@@ -64,9 +70,7 @@ export async function injectFault(
       return takeLockAway("deleteKeys", context);
     case "compact":
       return compactHistory(context);
-    case "errors": {
-      const undo = excuseIdling(harness, await harness.etcd.failRequests());
-      return { target: undefined, sawTraffic: watchTraffic(copies), undo };
-    }
+    case "errors":
+      return failRequests(fault, context);
   }
 }

@@ -161,3 +161,40 @@ test("a reset waits until etcd is back, and a standby fault until a restarted co
   assert.ok((await gapMs("etcdAway", "reset")) >= 1000);
   assert.ok((await gapMs("kill", "compact")) >= 2500);
 });
+
+test("a leader that works on through errors keeps getting them while a standby takes over", async () => {
+  const { moments } = await race({ trustsErrors: true }, { kinds: ["errors"] });
+  assert.deepEqual(kindsOf(moments), ["two"]);
+  assert.ok(moments.every(({ fromMs, toMs }) => toMs - fromMs > 3000));
+});
+
+test("waiting for a backend's lock is no violation while its TTL is only assumed", async () => {
+  const behaviour = { backend: "ttl", ttlMs: 30_000 } as const;
+  const assumed = await race(behaviour, { kinds: ["kill"] });
+  assert.match(outcome(assumed), /^inconclusive: No copy worked for more than 8 s, .* --ttl/);
+  assert.deepEqual(assumed.moments, []);
+  assert.equal((await race(behaviour, { kinds: ["kill"], ttlMs: 3000 })).verdict, "fail");
+  assert.equal((await race(behaviour, { kinds: ["kill"], ttlMs: 30_000 })).verdict, "pass");
+});
+
+test("a stall during the clean-up does not excuse the violation that ended the race", async () => {
+  const harness = createSimulatedHarness({ ignoresLock: true });
+  const onMoment = () => {
+    harness.clock.setTimer(1, () => harness.record.noteLag(2000));
+    return false;
+  };
+  assert.equal((await harness.race({}, { onMoment })).verdict, "fail");
+});
+
+test("an overlap is not announced if the stall that explains it is measured just after the check", async () => {
+  const harness = createSimulatedHarness();
+  const { record, clock } = harness;
+  clock.setTimer(1300, () => record.add("c", { kind: "begins" }));
+  clock.setTimer(1660, () => {
+    record.add("c", { kind: "rests" });
+    record.noteLag(400);
+  });
+  const announced: string[] = [];
+  await harness.race({ kinds: ["cut"] }, { onMoment: ({ kind }) => void announced.push(kind) });
+  assert.deepEqual(announced, []);
+});

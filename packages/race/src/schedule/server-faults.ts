@@ -1,4 +1,11 @@
-import { type FaultContext, type InjectedFault, undoAll } from "./fault-context.ts";
+import type { PlannedFault } from "../model/race-fault.ts";
+import {
+  excuseIdling,
+  type FaultContext,
+  type InjectedFault,
+  undoAll,
+  watchTraffic,
+} from "./fault-context.ts";
 import type { Harness, Undo } from "./harness.ts";
 
 /** Restarts etcd. */
@@ -27,20 +34,50 @@ export async function restartMember(
 /** Revokes the leader's leases or deletes their keys, as an operator might, and waits for the leader to notice. */
 export async function takeLockAway(
   action: "revokeLeases" | "deleteKeys",
-  { harness, leader, workers, timing, wait }: FaultContext,
+  context: FaultContext,
 ): Promise<InjectedFault> {
+  const { harness, leader, timing, wait } = context;
   const { record, etcd } = harness;
-  const fromMs = record.nowMs;
+  const hasStopped = watchTerm(context);
   record.add(leader.name, { kind: "deposed" });
   const heldLock = await etcd[action](leader.name);
-  const hasStopped = () =>
-    !workers.active.some(({ name, sinceMs }) => name === leader.name && sinceMs <= fromMs);
   return {
     target: leader.name,
     hold: () => wait(heldLock ? timing.takeoverMs : 0, hasStopped),
     sawTraffic: () => heldLock,
     undo: undoAll([]),
   };
+}
+
+/**
+ * Answers every request with an error until the leader's lease has expired. No standby can take over meanwhile, so a
+ * leader that is still working then keeps getting errors, as from a member that recovers later than the others.
+ */
+export async function failRequests(
+  { lastsMs }: PlannedFault,
+  context: FaultContext,
+): Promise<InjectedFault> {
+  const { harness, leader, timing, wait } = context;
+  const hasStopped = watchTerm(context);
+  const restoreStandbys = await harness.etcd.failRequests();
+  const restoreLeader = await leader.failRequests();
+  return {
+    target: undefined,
+    async hold() {
+      await wait(lastsMs);
+      await restoreStandbys();
+      await wait(timing.takeoverMs, hasStopped);
+    },
+    sawTraffic: watchTraffic(harness.copies),
+    undo: excuseIdling(harness, restoreLeader),
+  };
+}
+
+/** Returns a function that reports whether the leader's current term has ended. */
+function watchTerm({ harness, leader, workers }: FaultContext): () => boolean {
+  const fromMs = harness.record.nowMs;
+  return () =>
+    !workers.active.some(({ name, sinceMs }) => name === leader.name && sinceMs <= fromMs);
 }
 
 /** Compacts the history while the standbys are disconnected, so that their watches cannot resume. */

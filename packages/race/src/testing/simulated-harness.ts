@@ -29,6 +29,8 @@ export interface Behaviour {
   readonly worksAfterFreezeMs?: number;
   /** Races against a backend instead of etcd. A session lock never expires, and is released when its connection closes. */
   readonly backend?: "ttl" | "session";
+  /** Keeps working for as long as its renewals are answered with errors. */
+  readonly trustsErrors?: boolean;
   /** Stops campaigning for good if it is a standby during a compaction. */
   readonly breaksOnCompaction?: boolean;
 }
@@ -80,6 +82,7 @@ class SimulatedCopy implements Copy {
     | undefined;
   /** The number of faults that keep its requests from succeeding. */
   #obstacles = 0;
+  #getsErrors = false;
   #onRequest: (() => void) | undefined;
 
   constructor(name: string, context: SimulationContext) {
@@ -163,6 +166,13 @@ class SimulatedCopy implements Copy {
     return this.#obstruct();
   }
 
+  async failRequests() {
+    this.#getsErrors = true;
+    return async () => {
+      this.#getsErrors = false;
+    };
+  }
+
   async delay(direction: string) {
     return direction === "toServer" ? this.#obstruct() : async () => {};
   }
@@ -220,12 +230,11 @@ class SimulatedCopy implements Copy {
         this.#onRequest?.();
       }
       const isConnected = (!this.isCut && this.#obstacles === 0) || bypasses !== undefined;
+      const getsErrors = etcd.isFailing || this.#getsErrors;
+      if (behaviour.trustsErrors && process.isWorking)
+        process.validUntilMs = getsErrors ? nowMs + tickMs : 0;
       const canLock =
-        etcd.isUp &&
-        !etcd.isFailing &&
-        isConnected &&
-        onlyCandidate === this.name &&
-        !process.isStuck;
+        etcd.isUp && !getsErrors && isConnected && onlyCandidate === this.name && !process.isStuck;
       const holdMs = behaviour.backend === "session" ? Number.POSITIVE_INFINITY : ttlMs;
       if (canLock && etcd.lock(process, nowMs, holdMs)) process.validUntilMs = nowMs + ttlMs - 1000;
     }

@@ -2,7 +2,12 @@ import { sortEvents } from "../model/copy-event.ts";
 import type { PlayedFault, RaceFaultKind, SkippedFault } from "../model/race-fault.ts";
 import { findBlindSpots } from "./blind-spots.ts";
 import { countHandovers, createFaultAssessor } from "./fault-effect.ts";
-import { type AssessedFault, findMissingEvidence, holdsSessionLock } from "./missing-evidence.ts";
+import {
+  type AssessedFault,
+  explainAssumedGap,
+  findMissingEvidence,
+  holdsSessionLock,
+} from "./missing-evidence.ts";
 import { countNamedRuns } from "./periodic-jobs.ts";
 import type { RaceLog } from "./race-log.ts";
 import { analyzeStalls } from "./stalls.ts";
@@ -47,7 +52,9 @@ export interface Judgement {
 export function judgeRace(log: RaceLog): Judgement {
   const { ranMs, kinds } = log;
   const events = sortEvents(log.events);
-  const { violations, accepted } = classifyFindings(events, ranMs, log);
+  const { violations: found, accepted } = classifyFindings(events, ranMs, log);
+  // Standbys that wait for a lock with a longer TTL than the assumed one do nothing wrong.
+  const violations = found.filter(({ kind }) => kind !== "none" || !log.isGapAssumed);
   const faults = assessFaults(log);
   const confirmed = faults.filter(({ effect }) => effect === "confirmed");
   const testedKinds = confirmed.filter(({ isAtStart }) => !isAtStart).map(({ kind }) => kind);
@@ -59,7 +66,9 @@ export function judgeRace(log: RaceLog): Judgement {
   const missing = failed
     ? []
     : [
-        ...findMissingEvidence(log, counted, testedKinds, handovers),
+        ...(found.length > 0
+          ? [explainAssumedGap(log)]
+          : findMissingEvidence(log, counted, testedKinds, handovers)),
         ...findBlindSpots(log, ranMs, faults),
       ];
   const verdict = missing.length > 0 ? "inconclusive" : "pass";

@@ -60,6 +60,11 @@ export function findMissingEvidence(
   return [];
 }
 
+/** Explains why a long pause is not held against a program whose TTL is unknown. */
+export function explainAssumedGap({ longestGapMs }: RaceLog): string {
+  return `No copy worked for more than ${formatSeconds(longestGapMs)}, but the lock's timeout is unknown and may be longer than that. Pass it as --ttl, or pass the longest acceptable pause as --gap.`;
+}
+
 /**
  * Returns true if the lock behaves like a Postgres advisory lock: it outlasts a partition or a freeze, but another copy
  * gets it once the holder's connection is closed.

@@ -17,4 +17,6 @@ export interface RaceLog extends Recording, Tolerances {
   readonly stopReason: "finished" | "aborted" | "stalled";
   /** The copies whose links carried no traffic. */
   readonly unusedLinks?: readonly string[];
+  /** Whether `longestGapMs` rests on a guess at the TTL of a backend's lock. */
+  readonly isGapAssumed?: boolean;
 }

@@ -67,6 +67,7 @@ export class ProgramLinks {
         openConnections: sum(relays, (relay) => relay.connections),
       }),
       addToxic: (toxic, direction) => programLink.addToxic({ toxic, direction }),
+      hasPeer: (peer) => [...relays.values()].some((relay) => relay.isUpstreamPeer?.(peer)),
       close: async () => {
         if (this.#relays.get(name) !== relays) return;
         this.#relays.delete(name);

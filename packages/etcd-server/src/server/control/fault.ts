@@ -35,6 +35,8 @@ export interface Fault {
   readonly rate?: number;
   /** The maximum number of messages to affect. Default: unlimited. */
   readonly count?: number;
+  /** Selects the clients to affect by their `host:port`. Default: all clients. */
+  readonly matchesPeer?: (peer: string) => boolean;
 }
 
 /** Returns what is wrong with a fault, or undefined if it is valid. */
@@ -51,6 +53,8 @@ export function validateFault(fault: Fault): string | undefined {
   if (text !== undefined && code === undefined) return "text needs a code";
   if (!(rate > 0 && rate <= 1)) return `rate ${rate} is not in (0, 1]`;
   if (!Number.isInteger(count) || count < 1) return `count ${count} must be a positive integer`;
+  if (fault.matchesPeer !== undefined && typeof fault.matchesPeer !== "function")
+    return "matchesPeer must be a function";
   return undefined;
 }
 

@@ -109,10 +109,11 @@ class ActiveFault implements InjectedFault {
   }
 
   /** Decides whether to affect this message, and counts it if so. */
-  shouldAffect({ method }: Call, at: "request" | "response"): boolean {
+  shouldAffect(call: Call, at: "request" | "response"): boolean {
     const { rate = 1, count = Number.POSITIVE_INFINITY } = this.fault;
     if (!this.#active || (this.fault.at ?? "request") !== at) return false;
-    if (!this.#methods.has(method.path)) return false;
+    if (!this.#methods.has(call.method.path)) return false;
+    if (this.fault.matchesPeer?.(call.peer) === false) return false;
     if (rate < 1 && this.#random.nextFloat() >= rate) return false;
     this.#affectedCount += 1;
     if (this.#affectedCount >= count) this.#end();
