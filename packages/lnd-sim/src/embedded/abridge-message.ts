@@ -50,16 +50,13 @@ export function abridgeMessage(message: object, methodPath: string): AbridgedMes
   const fields = methodPath.endsWith("/GetDebugInfo") ? hiddenDebugFields : hiddenFields;
   let remaining = maxBytes;
   let isTruncated = false;
-  /** Yields items until there have been `max` of them or the size limit is reached. */
-  function* take<T>(items: readonly T[], max: number): Iterable<T> {
-    for (const [index, item] of items.entries()) {
-      if (index >= max || remaining <= 0) {
-        isTruncated = true;
-        return;
-      }
-      yield item;
-    }
-  }
+  /** Returns whether another item fits, and records a truncation if not. */
+  const fits = (isWithinCount = true): boolean => {
+    const hasRoom = isWithinCount && remaining > 0;
+    isTruncated ||= !hasRoom;
+    return hasRoom;
+  };
+  // This runs for every message of every call, so it uses plain loops.
   const copy = (value: unknown): unknown => {
     remaining -= fieldBytes;
     if (typeof value === "string" || value instanceof Uint8Array) {
@@ -70,14 +67,20 @@ export function abridgeMessage(message: object, methodPath: string): AbridgedMes
       if (value.length <= maxStringLength) return hideSecrets(value);
       return `${hideSecrets(Buffer.from(value.slice(0, maxStringLength)).toString())}…`;
     }
-    if (Array.isArray(value)) return Array.from(take(value, maxListLength), copy);
     if (typeof value !== "object" || value === null) return value;
-    return Object.fromEntries(
-      Array.from(take(Object.entries(value), Infinity), ([name, field]) => [
-        name,
-        fields.has(name) ? hide(field) : copy(field),
-      ]),
-    );
+    if (Array.isArray(value)) {
+      const items: unknown[] = [];
+      while (items.length < value.length && fits(items.length < maxListLength))
+        items.push(copy(value[items.length]));
+      return items;
+    }
+    const result: Record<string, unknown> = {};
+    for (const name of Object.keys(value)) {
+      if (!fits()) break;
+      const field = (value as Record<string, unknown>)[name];
+      result[name] = fields.has(name) ? hide(field) : copy(field);
+    }
+    return result;
   };
   return { message: copy(message) as object, isTruncated };
 }
