@@ -179,11 +179,9 @@ test("waiting for a backend's lock is no violation while its TTL is only assumed
 
 test("a stall during the clean-up does not excuse the violation that ended the race", async () => {
   const harness = createSimulatedHarness({ ignoresLock: true });
-  const onMoment = () => {
-    harness.clock.setTimer(1, () => harness.record.noteLag(2000));
-    return false;
-  };
-  assert.equal((await harness.race({}, { onMoment })).verdict, "fail");
+  const stall = () => harness.clock.sleep(2000).then(() => harness.record.noteLag(2000));
+  for (const copy of harness.copies) copy.slowDown = async () => stall;
+  assert.equal((await harness.race({}, { onMoment: () => false })).verdict, "fail");
 });
 
 test("an overlap is not announced if the stall that explains it is measured just after the check", async () => {
