@@ -240,7 +240,7 @@ describe("leaderlab up", { concurrency: 2 }, () => {
         ["--etcd", "ftp://x"],
         /--etcd takes a URL such as http:\/\/127\.0\.0\.1:2379, not "ftp:\/\/x"/,
       ],
-      [["--mine-every", "0s"], /--mine-every takes 10ms or longer, such as 10s/],
+      [["--mine-every", "5ms"], /--mine-every takes 10ms or longer, such as 10s/],
       [["--nosuch"], /Unknown option '--nosuch'/],
       [["--etcd"], /argument missing/],
     ] as const;
