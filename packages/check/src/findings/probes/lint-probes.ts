@@ -1,4 +1,6 @@
 import { findProbedNode } from "../../harness/launch/resolve-deployment.ts";
+import { internalPrograms } from "../../harness/scripts/adapt-script.ts";
+import { findWaitSlices } from "../../harness/scripts/wait-slices.ts";
 import type { Deployment } from "../../model/deployment/deployment.ts";
 import { expectationsOf } from "../../model/deployment/expectations.ts";
 import { enablesElection } from "../../model/deployment/lnd-settings.ts";
@@ -18,6 +20,7 @@ import { buildTruthTable } from "./build-truth-table.ts";
 import { ProbeResults } from "./probe-results.ts";
 import { probeRules } from "./probe-rules/all-probe-rules.ts";
 import { applyStartupGate } from "./startup-gate.ts";
+import { hasProbeName } from "./target-host.ts";
 
 /** Runs a file's probes and applies the rules to them. Stores each probe's results in `results`. */
 export async function lintProbes(
@@ -149,10 +152,23 @@ export function lintProbe(
  */
 function isInformational(results: ProbeResults): boolean {
   const { parsed, role, script } = results;
-  if (results.isOrdinaryScript) return true;
+  if (results.isOrdinaryScript || waitsForSomethingElse(results)) return true;
   if (parsed.hasNoLimit !== true || role === "waiter" || results.modifiesLnd) return false;
   const dependsOnData = !results.callsUnknownProgram && (script?.unknown.size ?? 0) > 0;
   return dependsOnData || (results.isTask && script?.unknown.size === 0);
+}
+
+/** Returns whether a standalone script has no result, and none of its loops waits for lnd. */
+function waitsForSomethingElse(results: ProbeResults): boolean {
+  const { parsed, role, script } = results;
+  if (parsed.hasNoLimit !== true || role !== "waiter" || hasProbeName(parsed.probe.name))
+    return false;
+  if (script === undefined || script.unknown.size === 0) return false;
+  return (
+    results.verdict("WAITING_TO_START") === "unknown" &&
+    results.stateCommand() === undefined &&
+    findWaitSlices(script.originalBlock, script.text).length === 0
+  );
 }
 
 /** Returns whether a script's result is unknown in a state that matters for the contract. */
@@ -174,7 +190,10 @@ function isUnknown(results: ProbeResults): boolean {
 /** Explains why a result is unknown, and points to the call of the program that it depends on. */
 function explainUnknown({ parsed, script, callsUnknownProgram }: ProbeResults): Unjudged {
   const { name } = parsed.probe;
-  const [program, command] = [...(script?.unknown ?? [])][0] ?? [];
+  const unknown = [...(script?.unknown ?? [])];
+  // grep's result is only unknown because its input is.
+  const [program, command] =
+    unknown.find(([item]) => !/^[ef]?grep$/.test(item)) ?? unknown[0] ?? [];
   let reason = "its result in lnd's states is unknown";
   if (script?.abortReason !== undefined) {
     reason = `the script was stopped because ${script.abortReason}; check the part that queries lnd with --command`;
@@ -189,6 +208,7 @@ function explainUnknown({ parsed, script, callsUnknownProgram }: ProbeResults): 
 
 /** Returns a program's path as the script writes it. */
 function findProgramPath(program: string, command: SimpleCommand | undefined): string {
+  if (program === internalPrograms.connect) return "a connection through /dev/tcp";
   const words = (command?.words ?? []).map((word) => literalText(word) ?? "");
   return words.find((word) => word.endsWith(`/${program}`)) ?? program;
 }

@@ -4,6 +4,7 @@ import {
   type NetworkOutcome,
   runNetworkProbeInAllStates,
 } from "../../harness/run/network-probe.ts";
+import { type IsolatedWait, isolateWait } from "../../harness/scripts/isolate-wait.ts";
 import { scriptMentionsLnd } from "../../harness/scripts/lnd-addresses.ts";
 import { parseLncli } from "../../harness/scripts/programs/lncli.ts";
 import { isReadOnlyCommand } from "../../harness/scripts/recording-node.ts";
@@ -34,6 +35,8 @@ export class ProbeResults {
   readonly script: ScriptEvaluation | undefined;
   /** The syntax error in the probe's script, if any. */
   readonly syntaxError: { readonly message: string; readonly position: Position } | undefined;
+  /** Whether the script only waits for lnd's certificate or a macaroon to exist. */
+  readonly waitsForFiles: boolean;
   readonly #outcomes: ReadonlyMap<HeldState, NetworkOutcome>;
 
   private constructor(
@@ -41,7 +44,9 @@ export class ProbeResults {
     settings: LintSettings,
     results: ScriptEvaluation | ReadonlyMap<HeldState, NetworkOutcome>,
     isSingleNode: boolean,
+    wait?: IsolatedWait,
   ) {
+    this.waitsForFiles = wait?.kind === "files";
     this.parsed = parsed;
     this.isSingleNode = isSingleNode;
     this.settings = settings;
@@ -81,14 +86,19 @@ export class ProbeResults {
         : await runNetworkProbeInAllStates(action, nodes);
       return new ProbeResults(parsed, settings, outcomes, isSingleNode);
     }
-    const script = await ScriptEvaluation.read(action.command, {
+    const options = {
       nodes,
       text: parsed.script?.text.text,
       isWaiter: role === "waiter",
       env: parsed.env,
-    });
+    };
+    const script = await ScriptEvaluation.read(action.command, options);
     await script.runInStates(heldStates);
-    return new ProbeResults(parsed, settings, script, isSingleNode);
+    const wait =
+      role === "waiter" && parsed.isHook !== true
+        ? await isolateWait(script, action.command, options)
+        : undefined;
+    return new ProbeResults(parsed, settings, wait?.script ?? script, isSingleNode, wait);
   }
 
   /** Returns the result in a state, given the number of spaces after a colon in lncli's output. */
@@ -117,7 +127,7 @@ export class ProbeResults {
   /** Whether the probe is about lnd, because it queries lnd or runs in lnd's container. */
   get isAboutLnd(): boolean {
     const { script } = this;
-    if (script === undefined || script.queriedLnd) return true;
+    if (script === undefined || script.queriedLnd || this.waitsForFiles) return true;
     if (this.role !== "waiter" && this.parsed.image !== undefined) return true;
     const hasNotRun = script.syntaxError !== undefined || script.abortReason !== undefined;
     return hasNotRun && scriptMentionsLnd(script.text);

@@ -4,8 +4,9 @@ import type { ShellProgram } from "../../model/deployment/read-probe.ts";
 import type { LintSettings } from "../../model/file-kind.ts";
 import { SourcePositions } from "../../model/files/source-positions.ts";
 import type { SourceText } from "../../model/files/source-text.ts";
-import { scriptFromFile, unixLines } from "../../model/scripts/script-text.ts";
+import { scriptFromFile } from "../../model/scripts/script-text.ts";
 import { shebangFlags } from "../../model/scripts/shell-arguments.ts";
+import { inlineLibraries, readLibraries } from "./sourced-files.ts";
 
 /**
  * Reads a script or command as one probe. Unless a role is given, a script with a polling loop is a
@@ -13,19 +14,19 @@ import { shebangFlags } from "../../model/scripts/shell-arguments.ts";
  */
 export function readScriptFile(
   source: SourceText,
-  { role, timeoutMs }: Pick<LintSettings, "role" | "timeoutMs">,
+  {
+    role,
+    timeoutMs,
+    readFile = () => undefined,
+  }: Pick<LintSettings, "role" | "timeoutMs" | "readFile">,
 ): Deployment {
   const positions = new SourcePositions(source);
-  const text = scriptFromFile(source, positions, unixLines());
+  const libraries = readLibraries(source.text, readFile);
+  const text = scriptFromFile(source, positions, inlineLibraries(libraries));
   const program = /^#!\s*\S*?(?:env\s+)?\b(bash|dash|ash|sh)\b/.exec(text.text)?.[1] ?? "sh";
   const shell = program as ShellProgram;
-  const isLoop =
-    hasCommand("until|\\S*(?:wait-for|wait-on|dockerize|lndinit)\\S*", text.text) ||
-    // A loop over lines of input waits for nothing.
-    hasCommand('while(?! +(?:IFS=\\S* +)?(?:read|getopts)\\b| +\\[+ +"?\\$#)', text.text) ||
-    (hasCommand("for", text.text) &&
-      hasCommand("sleep", text.text) &&
-      /\b(?:break|exit|return)\b/.test(text.text));
+  const usedFunctions = [...libraries.values()].flatMap((library) => library.usedFunctions);
+  const isLoop = [source.text, ...usedFunctions].some(hasWait);
   const probe = {
     name: source.file,
     role: role ?? (isLoop ? ("waiter" as const) : ("readiness" as const)),
@@ -45,6 +46,18 @@ export function readScriptFile(
   const message = "its Windows line endings, which Linux shells do not accept";
   const notices = source.text.includes("\r\n") ? [{ message }] : [];
   return { containers: [{ name: source.file, probes: [parsedProbe] }], notices };
+}
+
+/** Returns whether a script polls, or calls a tool that does. */
+function hasWait(script: string): boolean {
+  return (
+    hasCommand("until|\\S*(?:wait-for|wait-on|dockerize|lndinit)\\S*", script) ||
+    // A loop over lines of input waits for nothing.
+    hasCommand('while(?! +(?:IFS=\\S* +)?(?:read|getopts)\\b| +\\[+ +"?\\$#)', script) ||
+    (hasCommand("for", script) &&
+      hasCommand("sleep", script) &&
+      /\b(?:break|exit|return)\b/.test(script))
+  );
 }
 
 /**

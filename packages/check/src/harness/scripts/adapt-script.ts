@@ -40,10 +40,20 @@ function replaceNodes(value: unknown, replace: Replace): unknown {
  * retry lists are shortened. The script's background jobs are appended to `jobs`.
  */
 export function adaptScript(script: ScriptNode, jobs: StatementNode[]): void {
+  const loopConditions = new Set<unknown>();
+  replaceNodes(script, (node) => {
+    if (node.type === "While") {
+      const { condition } = node as Extract<CommandNode, { type: "While" }>;
+      loopConditions.add(condition[0]?.pipelines[0]?.commands[0]);
+    }
+    return node;
+  });
   replaceNodes(script, (node) => {
     switch (node.type) {
       case "SimpleCommand":
-        return adaptCommand(node as SimpleCommandNode);
+        return isPrompt(node as SimpleCommandNode) && !loopConditions.has(node)
+          ? command("true")
+          : adaptCommand(node as SimpleCommandNode);
       case "For":
         return withShortList(node as Extract<CommandNode, { type: "For" }>);
       case "Statement": {
@@ -62,6 +72,15 @@ export function adaptScript(script: ScriptNode, jobs: StatementNode[]): void {
 export function setOptions(script: ScriptNode, options: readonly string[]): void {
   const settings = options.map((name) => command("set", literal("-o"), literal(name)));
   script.statements.unshift(...settings.map((item) => createStatement(item)));
+}
+
+/** Returns whether a command waits for the user to press Enter: `read` without a variable or an input. */
+function isPrompt({ name, args, redirections }: SimpleCommandNode): boolean {
+  if (wordText(name) !== "read" || redirections.length > 0) return false;
+  const words = args.map((arg) => wordText(arg) ?? "");
+  return words.every(
+    (word, index) => /^-[^t]+$/.test(word) || /^-\w*[pn]$/.test(words[index - 1] ?? ""),
+  );
 }
 
 function adaptCommand(node: SimpleCommandNode): CommandNode {

@@ -3,6 +3,9 @@ import type { ScriptNode, SimpleCommandNode, WordNode } from "./just-bash.ts";
 
 /** Plausible values for variables that a script expects from its environment, by name. */
 const likelyValues: readonly (readonly [name: RegExp, value: string])[] = [
+  [/^(?:LNCLI|LND?_CLI)(?:_(?:BIN|CMD|PATH))?$/, "lncli"],
+  [/CERT(?:_?(?:PATH|FILE))?$/, "/root/.lnd/tls.cert"],
+  [/MACAROON(?:_?(?:PATH|FILE))?$/, "/root/.lnd/data/chain/bitcoin/mainnet/admin.macaroon"],
   [/REST.*PORT/, "8080"],
   [/PORT/, "10009"],
   [/HOST|ADDR|SERVER|(^|_)IP$/, "localhost"],
@@ -45,6 +48,13 @@ export function findExternalVariables(
       for (const assignedName of namesSetBy(node as SimpleCommandNode))
         definedNames.add(assignedName);
     }
+    // An unset counter starts at 0, but a limit comes from the environment.
+    if (
+      type === "ArithVariable" &&
+      /^[A-Z_]+$/.test(String(name)) &&
+      likelyValue(String(name)) === "30"
+    )
+      readNames.add(String(name));
     if (type !== "ParameterExpansion") return;
     const { type: kind = "ErrorIfUnset" } = (operation ?? {}) as { readonly type?: string };
     (kind === "ErrorIfUnset" ? readNames : definedNames).add(String(parameter));

@@ -58,6 +58,7 @@ export class LoopDetector {
   readonly #forLoops: readonly (readonly [name: string, isNumericRange: boolean])[];
   /** Whether the script has read the clock since it last slept. */
   #hasReadClock = false;
+  #sleepCount = 0;
 
   constructor(text: string) {
     this.#limits = [0, ...(text.match(/\b\d{1,6}\b/g) ?? []).map(Number)];
@@ -83,9 +84,13 @@ export class LoopDetector {
     const site = { variables, steps, count, skips, visits: visits + 1, seen };
     this.#sites.set(key, site);
     const readsClock = this.#hasReadClock;
-    if (isSleep) this.#hasReadClock = false;
+    if (isSleep) {
+      this.#hasReadClock = false;
+      this.#sleepCount++;
+    }
     // Variables may also cycle, for example through the frames of a spinner or a list of nodes.
-    const state = JSON.stringify([...variables]);
+    // Only the sleep decides about a loop that sleeps: a program under `docker exec` never sees its counter.
+    const state = JSON.stringify([isSleep ? 0 : this.#sleepCount, ...variables]);
     const repeatCount = (seen.get(state) ?? 0) + 1;
     seen.set(state, repeatCount);
     if (!readsClock && repeatCount >= (isSleep ? maxSleepingRounds : maxBusyRounds))

@@ -56,6 +56,8 @@ export class ScriptEvaluation {
   readonly syntaxError: ShellSyntaxError | undefined;
   /** The syntax trees of its nested `sh -c` scripts, by their text. */
   readonly inner: ReadonlyMap<string, Block>;
+  /** The syntax tree of the script as written. `block` lacks the obstacles that have been skipped. */
+  readonly originalBlock: Block;
   #script: IsolatedScript | undefined;
   readonly #options: ParseOptions;
   readonly #pendingOutcomes = new Map<string, Promise<RunOutcome>>();
@@ -85,6 +87,7 @@ export class ScriptEvaluation {
     this.#options = options;
     if (script instanceof ShellSyntaxError) this.syntaxError = script;
     else this.#script = script;
+    this.originalBlock = this.block;
   }
 
   /**

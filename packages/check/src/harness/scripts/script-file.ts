@@ -21,8 +21,9 @@ export function withScriptFile<Command extends ParsedCommand>(
   const words = (command.script?.text.text ?? command.argv.join(" ")).trim().split(/\s+/);
   const invocation = /^(?:.*\/)?(?:ba|da|a)?sh$/.test(words[0] ?? "") ? words.slice(1) : words;
   const [path = "", ...extraArgs] = invocation;
-  const text = extraArgs.length === 0 && /^[\w./-]+$/.test(path) ? find(path) : undefined;
+  const text = /^[\w./-]+$/.test(path) ? find(path) : undefined;
   if (text === undefined) return command;
+  if (extraArgs.length > 0) return isEntrypoint(text) ? withoutWrapper(command, path) : command;
   const isBash = /^#!.*\bbash\b/.test(text.text) || /\bbash$/.test(words[0] ?? "");
   const shell = isBash ? "bash" : "sh";
   // A shell that is given the file as an argument ignores its shebang.
@@ -34,14 +35,38 @@ export function withScriptFile<Command extends ParsedCommand>(
   };
 }
 
+/** Returns whether a script ends by running its arguments, as in `exec gosu lnd "$@"`. */
+const isEntrypoint = ({ text }: ScriptText) =>
+  /^exec +(?:(?:gosu|su-exec|s6-setuidgid) +\S+ +)?"\$@"$/.test(
+    text.trimEnd().split("\n").at(-1) ?? "",
+  );
+
+/** Removes the program at the start of a command, which leaves the command that it runs. */
+function withoutWrapper<Command extends ParsedCommand>(command: Command, path: string): Command {
+  const { argv, script } = command;
+  if (script === undefined) return { ...command, argv: argv.slice(argv.indexOf(path) + 1) };
+  const whole = script.text.text;
+  const start = whole.indexOf(path) + path.length + 1;
+  const text = script.text.within(whole.slice(start), start, (inner) => inner);
+  return {
+    ...command,
+    argv: argv.map((word) => (word === whole ? text.text : word)),
+    script: { ...script, text },
+  };
+}
+
 /**
  * Returns a lookup that finds scripts by their base name next to `source`, wherever they are
- * installed.
+ * installed. For a unit in a copy of a root file system, it also looks at the script's own path.
  */
 export const createSiblingLookup =
   (source: SourceText, readFile: (path: string) => string | undefined): FindScript =>
-  (path) =>
-    readSiblingScript(source, path.slice(path.lastIndexOf("/") + 1), readFile);
+  (path) => {
+    const sibling = readSiblingScript(source, path.slice(path.lastIndexOf("/") + 1), readFile);
+    const isInRoot = /(?:^|\/)etc\/systemd\/system\/[^/]+$/.test(source.file);
+    if (sibling !== undefined || !isInRoot || !/^\/.*\.sh$/.test(path)) return sibling;
+    return readSiblingScript(source, `../../..${path}`, readFile);
+  };
 
 /** Reads a script of the project. `path` is relative to the file that refers to it. */
 export function readSiblingScript(

@@ -23,11 +23,12 @@ function hasContinued(block: Block, { commands }: ScriptRun): boolean {
     for (const inner of commandsIn(...parts)) loopCommands.add(inner);
   }
   const executedCommands = [...commands];
-  const afterLoop = executedCommands.slice(
-    executedCommands.findLastIndex((command) => loopCommands.has(command)) + 1,
+  const lastInLoop = executedCommands.findLastIndex((command) => loopCommands.has(command));
+  const afterLoop = executedCommands.slice(lastInLoop + 1);
+  const isGivingUp = /^(?:exit|return|false|die|fail|fatal|abort)$/.test(
+    literalText(afterLoop.at(-1)?.words[0]) ?? "",
   );
-  const isGivingUp = /^(?:exit|return|false)$/.test(literalText(afterLoop.at(-1)?.words[0]) ?? "");
-  return loopCommands.size > 0 && afterLoop.length > 0 && !isGivingUp;
+  return lastInLoop >= 0 && afterLoop.length > 0 && !isGivingUp;
 }
 
 /**

@@ -7,7 +7,7 @@ const anyTrace =
 
 /** Matches the ways in which a script can query lnd. */
 const queryTrace =
-  /lncli|\/v1\/|\b1\d0[01]\d\b|\b(?:8080|9735|lndinit|pgrep|pidof|is-active|grpc\w*)\b|\bn(?:c|cat|etcat) |\/dev\/tcp|wait-for/;
+  /lncli|\.macaroon\b|tls\.cert\b|\/v1\/|\b1\d0[01]\d\b|\b(?:8080|9735|lndinit|pgrep|pidof|is-active|grpc\w*)\b|\bn(?:c|cat|etcat) |\/dev\/tcp|wait-for/;
 
 /** Returns whether a file found in a folder is worth parsing. */
 export function mayConcernLnd({ file, text, renderedFrom }: SourceText): boolean {

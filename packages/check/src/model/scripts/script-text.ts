@@ -42,6 +42,9 @@ export class ScriptText {
    */
   edit(range: Range, text: string): Edit | undefined {
     if (this.#offsets === undefined) return undefined;
+    // Substituted text, such as that of a sourced file, is not in the file.
+    const [start, end] = this.#fileRange(range);
+    if (start === end && this.#offsets[range[0] + 1] === start) return undefined;
     const encoded = this.#encode(text);
     return encoded === undefined ? undefined : { position: this.position(range), text: encoded };
   }

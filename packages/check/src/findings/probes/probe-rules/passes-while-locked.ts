@@ -18,6 +18,17 @@ export const passesWhileLocked: ProbeRule<"PROBE022"> = {
     right: "lncli state | grep -q SERVER_ACTIVE",
   },
   *check(probe) {
+    if (probe.waitsForFiles) {
+      if (probe.verdict("LOCKED") !== "yes") return;
+      const message = "it only waits for lnd's files, which also exist while the wallet is locked";
+      const loop = probe.block?.items.findLast(({ kind }) => kind === "loop");
+      const position =
+        loop?.kind === "loop"
+          ? probe.parsed.script?.text.position(loop.condition.range)
+          : undefined;
+      yield { message, position: position ?? probe.position };
+      return;
+    }
     // A script that starts lnd may give up waiting for it, but should not take an open port for a usable node.
     const waitsForOwnNode =
       probe.startsLnd && probe.role === "waiter" && !probe.continuesAfterRetries;

@@ -3,7 +3,13 @@ import { type FindScript, withScriptFile } from "../../../harness/scripts/script
 import type { ProbeTimings } from "../../../model/deployment/probe.ts";
 import type { ParsedProbe } from "../../../model/deployment/read-probe.ts";
 import { SourceError } from "../../../model/files/source-error.ts";
-import { nodeAt, textAt, type YamlMap, type YamlNode } from "../../../model/files/yaml-node.ts";
+import {
+  itemsAt,
+  nodeAt,
+  textAt,
+  type YamlMap,
+  type YamlNode,
+} from "../../../model/files/yaml-node.ts";
 import type { Notice, Position } from "../../../model/finding.ts";
 import { dockerTimings, toStartPeriod } from "../dockerfile/docker-timings.ts";
 import { unknownField } from "../kubernetes/check-fields.ts";
@@ -61,6 +67,15 @@ export function unknownFields(healthcheck: YamlMap, name: string): readonly Noti
     }));
 }
 
+/** Returns a notice if `CMD-SHELL` is followed by several words, of which only the first one runs. */
+export function ignoredWords(healthcheck: YamlMap): readonly Notice[] {
+  const [kind, , extra] = itemsAt(healthcheck, "test");
+  if (textAt(kind) !== "CMD-SHELL" || extra === undefined) return [];
+  const message =
+    "the words after CMD-SHELL's first string, which Docker does not run: join them into one string, or use CMD";
+  return [{ message, position: extra.position }];
+}
+
 /** Whether a healthcheck is turned off. */
 export function isDisabled(healthcheck: YamlNode): boolean {
   const test = nodeAt(healthcheck, "test");
@@ -82,7 +97,8 @@ function readTest(
   if (test.kind !== "list") return toShellCommand(test);
   const [kind, ...words] = test.items;
   if (textAt(kind) === "CMD-SHELL") {
-    if (words.length !== 1) throw new SourceError("CMD-SHELL takes one string", test.position);
+    if (words.length === 0) throw new SourceError("CMD-SHELL takes one string", test.position);
+    // Docker passes any further words to `sh -c` as $0, $1 and so on, so they are not part of the command.
     return toShellCommand(words[0]);
   }
   if (textAt(kind) !== "CMD" || words.length === 0) {

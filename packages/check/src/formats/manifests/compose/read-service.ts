@@ -14,7 +14,7 @@ import {
 import { itemsAt, nodeAt, textAt, type YamlNode } from "../../../model/files/yaml-node.ts";
 import type { Notice } from "../../../model/finding.ts";
 import { type ContainerCommand, readContainerCommand } from "./read-command-field.ts";
-import { isDisabled, readHealthcheck, unknownFields } from "./read-healthcheck.ts";
+import { ignoredWords, isDisabled, readHealthcheck, unknownFields } from "./read-healthcheck.ts";
 import { readServiceNode } from "./read-service-node.ts";
 import type { MountContext } from "./service-facts.ts";
 import {
@@ -79,6 +79,7 @@ export function readService(name: string, node: YamlNode, context: ServiceContex
     const message = `${subject} does not look like lnd; its healthcheck is not checked`;
     notices.push({ message, position: parsedProbe.probe.position ?? node.position });
   }
+  if (probesLnd && healthcheck?.kind === "map") notices.push(...ignoredWords(healthcheck));
   const role = context.hasAutoheal ? "liveness" : "readiness";
   const probes = [
     ...(probesLnd
@@ -120,7 +121,8 @@ export function readService(name: string, node: YamlNode, context: ServiceContex
 const imageHealthcheck = (image = "") => (isOfficialImage(image) ? "none" : "image");
 
 /** Matches loops, and tools that wait for a port. */
-const waitPattern = /\b(?:while|until|for)\b|\b(?:wait-for|wait-on|dockerize)\b/;
+const waitPattern =
+  /\b(?:while|until)\b|\bfor +(?:\w+ +in\b|\(\()|\b(?:wait-for|wait-on|dockerize)\b/;
 
 /** Returns a service's command as a probe if it waits for lnd, like an init container. */
 function findWaitScripts(
@@ -130,7 +132,7 @@ function findWaitScripts(
 ): readonly ParsedProbe[] {
   const { argv, script, lost, position } = command;
   const text = script?.text.text ?? argv.join(" ");
-  if (!waitPattern.test(text) || !isAboutLnd(text)) return [];
+  if (!waitPattern.test(text.replace(/^[ \t]*#.*/gm, "")) || !isAboutLnd(text)) return [];
   const field = nodeAt(node, "entrypoint") === undefined ? "command" : "entrypoint";
   return [createWaiter(`${subject}, ${field}`, command, position, { lostVariables: lost })];
 }

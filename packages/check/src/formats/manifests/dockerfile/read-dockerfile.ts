@@ -62,7 +62,9 @@ function findCopySource(path: string, copies: Stage["copies"]): string {
   for (const copy of copies) {
     const sources = copy.slice(0, -1);
     const destination = copy.at(-1) ?? "";
-    if (destination === path) return sources[0] ?? "";
+    // A bare name is looked up in PATH.
+    const isInPath = path === name && destination.endsWith(`bin/${name}`);
+    if (destination === path || isInPath) return sources[0] ?? "";
     const file = sources.find((source) => source.endsWith(name));
     if (file !== undefined) return file;
     const folder = destination.replace(/\/*$/, "/");

@@ -51,7 +51,7 @@ export function readUnit(
   const isLnd = execStart !== undefined && lndCommand.test(execStart.value);
   const waitCommands = settings.filter(
     ({ name, value }) =>
-      isAboutLnd(value) &&
+      (isAboutLnd(value) || /wait\S*lnd|lnd\S*wait/.test(value)) &&
       (/^Exec(Start(Pre|Post)|Condition)$/.test(name) ||
         (name === "ExecStart" && !isLnd && /\b(?:while|until)\b/.test(value))),
   );

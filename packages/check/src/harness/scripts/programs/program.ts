@@ -38,5 +38,8 @@ export const unknownProgram: ShellProgram = async (call) => {
   const { name, args, machine } = call;
   const path = literalText(machine.command?.words[0]) ?? "";
   const isWritten = path.endsWith(`/${name}`) && (await call.readFile(path)) !== undefined;
-  return isWritten ? call.run(["sh", path, ...args]) : machine.guess(call);
+  if (isWritten) return call.run(["sh", path, ...args]);
+  // Projects wrap `docker compose` under many names, as in `dc exec lnd lncli state`.
+  const lncliIndex = args[0] === "exec" ? args.indexOf("lncli") : -1;
+  return lncliIndex > 1 ? call.run(args.slice(lncliIndex)) : machine.guess(call);
 };
