@@ -31,6 +31,16 @@ test("each wait of a function library is checked, although nothing calls it", as
   );
 });
 
+test("a test with nested quotes does not misplace the commands after it", async () => {
+  const guard = `[[ "$(who 2>/dev/null | awk '{print $1}')" != "0" ]] || exit 1\n`;
+  const library = `${guard}${waitFunction("await_port", weak)}idle() {\n  [[ "$n" == "0" ]]\n}\n`;
+  const { findings } = await check("lib.sh", library);
+  assert.deepEqual(
+    findings.map(({ position }) => position?.line),
+    [3],
+  );
+});
+
 test("a wait is checked by itself when it needs an argument", async () => {
   const script = (filter: string) =>
     `#!/bin/sh\nuntil curl -sk "https://$1:8080/v1/state" | grep -q ${filter}; do sleep 2; done\n`;

@@ -1,6 +1,5 @@
 import { findProbedNode } from "../../harness/launch/resolve-deployment.ts";
 import { internalPrograms } from "../../harness/scripts/adapt-script.ts";
-import { findWaitSlices } from "../../harness/scripts/wait-slices.ts";
 import type { Deployment } from "../../model/deployment/deployment.ts";
 import { expectationsOf } from "../../model/deployment/expectations.ts";
 import { enablesElection } from "../../model/deployment/lnd-settings.ts";
@@ -20,7 +19,6 @@ import { buildTruthTable } from "./build-truth-table.ts";
 import { ProbeResults } from "./probe-results.ts";
 import { probeRules } from "./probe-rules/all-probe-rules.ts";
 import { applyStartupGate } from "./startup-gate.ts";
-import { hasProbeName } from "./target-host.ts";
 
 /** Runs a file's probes and applies the rules to them. Stores each probe's results in `results`. */
 export async function lintProbes(
@@ -152,23 +150,10 @@ export function lintProbe(
  */
 function isInformational(results: ProbeResults): boolean {
   const { parsed, role, script } = results;
-  if (results.isOrdinaryScript || waitsForSomethingElse(results)) return true;
+  if (results.isOrdinaryScript) return true;
   if (parsed.hasNoLimit !== true || role === "waiter" || results.modifiesLnd) return false;
   const dependsOnData = !results.callsUnknownProgram && (script?.unknown.size ?? 0) > 0;
   return dependsOnData || (results.isTask && script?.unknown.size === 0);
-}
-
-/** Returns whether a standalone script has no result, and none of its loops waits for lnd. */
-function waitsForSomethingElse(results: ProbeResults): boolean {
-  const { parsed, role, script } = results;
-  if (parsed.hasNoLimit !== true || role !== "waiter" || hasProbeName(parsed.probe.name))
-    return false;
-  if (script === undefined || script.unknown.size === 0) return false;
-  return (
-    results.verdict("WAITING_TO_START") === "unknown" &&
-    results.stateCommand() === undefined &&
-    findWaitSlices(script.originalBlock, script.text).length === 0
-  );
 }
 
 /** Returns whether a script's result is unknown in a state that matters for the contract. */

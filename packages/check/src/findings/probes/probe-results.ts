@@ -11,6 +11,7 @@ import { isReadOnlyCommand } from "../../harness/scripts/recording-node.ts";
 import { ScriptEvaluation } from "../../harness/scripts/script-evaluation.ts";
 import type { Judgement } from "../../harness/scripts/script-verdict.ts";
 import { startsDaemon } from "../../harness/scripts/startup-run.ts";
+import { findWaitSlices } from "../../harness/scripts/wait-slices.ts";
 import { type HeldState, heldStates, lndStates } from "../../model/check-report.ts";
 import type { LndSettings } from "../../model/deployment/lnd-settings.ts";
 import { explainUnreachable, type ParsedProbe } from "../../model/deployment/read-probe.ts";
@@ -155,6 +156,7 @@ export class ProbeResults {
    * or succeeds whatever lnd returns.
    */
   get isTask(): boolean {
+    if (this.#waitsForSomethingElse) return true;
     if (this.parsed.hasNoLimit !== true || this.role === "waiter") return false;
     return (
       this.modifiesLnd ||
@@ -169,6 +171,7 @@ export class ProbeResults {
    * never asks for the state, and it calls something other than getinfo or only prints the reply.
    */
   get isOrdinaryScript(): boolean {
+    if (this.#waitsForSomethingElse) return true;
     const { hasNoLimit, probe } = this.parsed;
     if (
       hasNoLimit !== true ||
@@ -184,6 +187,17 @@ export class ProbeResults {
     return (
       !onlyGetsInfo || (!testsReply && this.script?.getRun("SERVER_ACTIVE")?.stdout.trim() !== "")
     );
+  }
+
+  /** Whether a standalone script has loops, but none that waits for lnd. */
+  get #waitsForSomethingElse(): boolean {
+    const { parsed, script } = this;
+    if (parsed.hasNoLimit !== true || this.role !== "waiter" || script === undefined) return false;
+    if (hasProbeName(parsed.probe.name) || this.waitsForFiles || this.stateCommand()) return false;
+    const [down, serving] = [script.getRun("nothing-listening"), script.getRun("SERVER_ACTIVE")];
+    if (down?.outcome !== "ended" || serving === undefined || down.durationMs > serving.durationMs)
+      return false;
+    return findWaitSlices(script.originalBlock, script.text).length === 0;
   }
 
   /** Whether the script starts lnd itself, and so has to go on while nothing listens. */

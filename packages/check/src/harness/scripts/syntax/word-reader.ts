@@ -30,8 +30,14 @@ export class WordReader {
    */
   wordsUntil(close: string, nodes: readonly WordNode[]): readonly Word[] {
     const open = this.#literal(close === "]]" ? "[[" : "((");
+    const scanner = this.#scanner;
+    const closeOffset = scanner.text.indexOf(` ${close}`, scanner.at) + 1;
     const words = nodes.map((node) => this.word(node));
-    this.#scanner.seekWord(close);
+    scanner.seekWord(close);
+    // A word that the parser has rewritten may match further down, which would misplace all later commands.
+    const hasOvershot =
+      closeOffset > 0 && scanner.text.slice(closeOffset, scanner.at).includes("\n");
+    if (close === "]]" && hasOvershot) scanner.at = closeOffset + close.length;
     return [open, ...words, this.#literal(close)];
   }
 
