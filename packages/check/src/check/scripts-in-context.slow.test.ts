@@ -90,6 +90,11 @@ test("a script whose loops wait for something else is not a wait for lnd", async
   assert.equal((await check("deploy.sh", script)).isEmpty, true);
 });
 
+test("a sound wait is not broken by a later one for coins, which a lab node lacks", async () => {
+  const script = `#!/bin/sh\ncli() { lncli "$@"; }\nuntil ${sound}; do sleep 1; done\nn=0\nuntil cli walletbalance | grep -q 12345; do\n  n=$((n + 1)); [ $n -gt 2 ] && exit 1\n  sleep 1\ndone\n`;
+  assert.equal(await judge("fund.sh", script), "holds");
+});
+
 test("a script that fails before its loop has not got past it", async () => {
   const script = `#!/bin/sh\nset -e\nlncli getinfo >/dev/null\nuntil ${sound}; do sleep 1; done\n`;
   assert.equal(await judge("start.sh", script), "holds");

@@ -1,5 +1,6 @@
 import { heldStates } from "../../model/check-report.ts";
 import { scriptMentionsLnd } from "./lnd-addresses.ts";
+import { parseLncli } from "./programs/lncli.ts";
 import { ScriptEvaluation, type ScriptEvaluationOptions } from "./script-evaluation.ts";
 import { findWaitSlices, type WaitSlice } from "./wait-slices.ts";
 
@@ -20,7 +21,7 @@ export async function isolateWait(
   options: ScriptEvaluationOptions,
 ): Promise<IsolatedWait | undefined> {
   const hasResult = whole.queriedLnd && whole.judgement("WAITING_TO_START") !== "unknown";
-  if (hasResult || !scriptMentionsLnd(whole.text)) return undefined;
+  if ((hasResult && !failsOnData(whole)) || !scriptMentionsLnd(whole.text)) return undefined;
   let last: IsolatedWait | undefined;
   for (const { text, env, kind } of findWaitSlices(whole.originalBlock, whole.text)) {
     // The last wait decides when a script continues, but the functions of a library are independent.
@@ -32,21 +33,36 @@ export async function isolateWait(
     });
     await script.runInStates(heldStates);
     if (!isConclusive(script, kind)) continue;
-    if (script.judgement("WAITING_TO_START") === "yes") return { script, kind };
+    const isFaulty =
+      script.judgement("WAITING_TO_START") === "yes" || script.judgement("SERVER_ACTIVE") !== "yes";
+    if (isFaulty) return { script, kind };
     last ??= { script, kind };
   }
   return last;
 }
 
+/** Returns whether a script fails on a serving node after asking for coins or channels, which a lab node lacks. */
+function failsOnData(script: ScriptEvaluation): boolean {
+  const calls = script.getRun("SERVER_ACTIVE")?.programs.filter(({ name }) => name === "lncli");
+  return (
+    script.judgement("SERVER_ACTIVE") === "no" &&
+    /balance|channels|^list/.test(parseLncli(calls?.at(-1)?.args ?? []).verb ?? "")
+  );
+}
+
 /** Returns whether a slice's results say something about the wait, rather than about the code that was cut. */
 function isConclusive(script: ScriptEvaluation, kind: WaitSlice["kind"]): boolean {
   if (script.isDaemon || !(script.queriedLnd || kind === "files")) return false;
-  if (script.judgement("SERVER_ACTIVE") !== "yes" && script.judgement("SERVER_ACTIVE", 1) !== "yes")
-    return false;
+  const passes = [
+    script.judgement("SERVER_ACTIVE", 1),
+    script.judgement("SERVER_ACTIVE"),
+    script.judgement("RPC_ACTIVE"),
+  ];
+  if (!passes.includes("yes")) return false;
   const onStandby = script.judgement("WAITING_TO_START");
   if (onStandby !== "yes") return onStandby === "no";
-  // If a function returns after giving up, its caller may be the one that stops the script.
+  // After giving up, the code that was cut may be what stops the script.
   const hasGivenUp =
     script.getRun("WAITING_TO_START")?.durationMs !== script.getRun("SERVER_ACTIVE")?.durationMs;
-  return kind !== "function" || !hasGivenUp;
+  return (kind !== "function" && kind !== "loop") || !hasGivenUp;
 }

@@ -8,13 +8,15 @@ export interface WaitSlice {
   /** Variables that the slice needs in addition to the script's own. */
   readonly env: readonly (readonly [name: string, value: string])[];
   /**
-   * `code` is top-level code, `function` a function that the script calls, `library` one that it only
+   * `code` is top-level code up to the end, `loop` only its loop,
+   * `function` a function that the script calls, `library` one that it only
    * defines, and `files` a loop that waits for lnd's certificate or a macaroon.
    */
-  readonly kind: "code" | "function" | "library" | "files";
+  readonly kind: "code" | "loop" | "function" | "library" | "files";
 }
 
-const readinessQuery = /\bgetinfo\b|\/v1\/state\b|lncli[^\n|;]* state\b|\b10009\b/i;
+const readinessQuery =
+  /\bgetinfo\b|\/v1\/state\b|lncli[^\n|;]* state\b|(?:\bn(?:c|cat|etcat) |\/dev\/tcp|grpcurl )[^\n|;]*\b10009\b/i;
 const lndClient = /lncli|\/v1\/|\b10009\b/i;
 const fileTest = /(-[efrs] +)("[^"\n]*"|[^\s;\]]+)/g;
 /** Stands in for every argument, since it is valid as a host, a container, an index and a timeout. */
@@ -28,7 +30,7 @@ const lndFiles = [
   ["M", "/root/.lnd/data/chain/bitcoin/mainnet/admin.macaroon"],
   ["C", "/root/.lnd/tls.cert"],
 ] as const;
-const maxSlices = 4;
+const maxSlices = 6;
 const maxCandidates = 200;
 
 /** Returns a script's waits for lnd, the last one first. Waits for files count only if there is no other. */
@@ -66,9 +68,11 @@ class Slicer {
       } else {
         // The statements after a loop decide whether giving up ends the script.
         const text = this.#keep(item.kind === "simple" ? [item] : code.slice(code.indexOf(item)));
-        slices.push({ text, env: /\$\{\d:?-/.test(text) ? [] : positionalArguments, kind: "code" });
+        const env = /\$\{\d:?-/.test(text) ? [] : positionalArguments;
+        slices.push({ text, env, kind: "code" });
+        if (item.kind !== "simple") slices.push({ text: this.#keep([item]), env, kind: "loop" });
       }
-      if (slices.length === maxSlices) break;
+      if (slices.length >= maxSlices) break;
     }
     return slices;
   }

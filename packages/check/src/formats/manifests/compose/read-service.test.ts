@@ -152,7 +152,7 @@ test("a healthcheck and a command that waits become probes", async () => {
   assert.deepEqual(checked("").notices, []);
   for (const fields of ["retries: -1", "retries: 1.5", "interval: -1s"])
     assert.throws(() => checked(fields), / takes a /);
-  for (const list of ["[CMD]", "[CMD-SHELL, a, b]", "[CMD-SHELL, []]"]) {
+  for (const list of ["[CMD]", "[CMD-SHELL]", "[CMD-SHELL, []]"]) {
     assert.throws(() => read(`a: {healthcheck: {test: ${list}}}`), { name: "SourceError" });
   }
 });
