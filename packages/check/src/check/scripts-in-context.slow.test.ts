@@ -95,6 +95,11 @@ test("a sound wait is not broken by a later one for coins, which a lab node lack
   assert.equal(await judge("fund.sh", script), "holds");
 });
 
+test("skipping a guard leaves the function that the wait gives up with", async () => {
+  const script = `#!/bin/sh\nquit() { exit 1; }\n[ -f site.env ] || quit\nfor n in 1 2; do ${sound} && up=1 && break; sleep 1; done\n[ -n "\${up:-}" ] || quit\necho started\n`;
+  assert.equal(await judge("start.sh", script), "holds");
+});
+
 test("a script that fails before its loop has not got past it", async () => {
   const script = `#!/bin/sh\nset -e\nlncli getinfo >/dev/null\nuntil ${sound}; do sleep 1; done\n`;
   assert.equal(await judge("start.sh", script), "holds");

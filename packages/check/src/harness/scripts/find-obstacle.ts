@@ -33,7 +33,33 @@ export function findObstacle(
   );
   const failed = runs[0]?.exitCode === 0 ? undefined : executed.at(-1);
   const exits = literalText(executed.at(-1)?.words[0]) === "exit";
-  const range = (exits ? (guard ?? executed.at(-1)) : failed)?.range;
+  const range = (exits ? (guard ?? findExitCaller(commands, executed)) : failed)?.range;
   const source = range === undefined ? ":" : text.slice(...range).trim();
   return source === ":" || lndQuery.test(source) ? undefined : range;
+}
+
+/**
+ * Returns what to skip for an unconditional `exit`. If it is in a function such as `die`, the wait for
+ * lnd may need it too, so this is the guard around the call, or else the top-level command that led to it.
+ */
+function findExitCaller(
+  commands: readonly ShellCommand[],
+  executed: readonly ShellCommand[],
+): ShellCommand | undefined {
+  const findAround = (kinds: RegExp, inner: ShellCommand | undefined) =>
+    commands.findLast(
+      ({ kind, range }) =>
+        inner !== undefined &&
+        kinds.test(kind) &&
+        range[0] <= inner.range[0] &&
+        inner.range[0] < range[1],
+    );
+  const findFunction = (inner: ShellCommand | undefined) => findAround(/^function$/, inner);
+  const exitFunction = findFunction(executed.at(-1));
+  if (exitFunction === undefined) return executed.at(-1);
+  const call = executed.findLast((command) => findFunction(command) !== exitFunction);
+  return (
+    findAround(/^(?:if|and-or|case)$/, call) ??
+    executed.findLast((command) => findFunction(command) === undefined)
+  );
 }

@@ -57,18 +57,19 @@ export function readHealthcheck(
   };
 }
 
-/** Returns a notice for each healthcheck field that compose does not know. */
+/** Returns a notice for each healthcheck field that compose does not know, and for words that Docker ignores. */
 export function unknownFields(healthcheck: YamlMap, name: string): readonly Notice[] {
-  return healthcheck.entries
+  const unknown = healthcheck.entries
     .filter(({ key }) => !fields.includes(key) && !key.startsWith("x-"))
     .map(({ key, keyPosition }) => ({
       message: unknownField(key, `${name}.healthcheck`, fields),
       position: keyPosition,
     }));
+  return [...unknown, ...ignoredWords(healthcheck)];
 }
 
 /** Returns a notice if `CMD-SHELL` is followed by several words, of which only the first one runs. */
-export function ignoredWords(healthcheck: YamlMap): readonly Notice[] {
+function ignoredWords(healthcheck: YamlMap): readonly Notice[] {
   const [kind, , extra] = itemsAt(healthcheck, "test");
   if (textAt(kind) !== "CMD-SHELL" || extra === undefined) return [];
   const message =

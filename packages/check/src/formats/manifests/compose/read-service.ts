@@ -14,7 +14,7 @@ import {
 import { itemsAt, nodeAt, textAt, type YamlNode } from "../../../model/files/yaml-node.ts";
 import type { Notice } from "../../../model/finding.ts";
 import { type ContainerCommand, readContainerCommand } from "./read-command-field.ts";
-import { ignoredWords, isDisabled, readHealthcheck, unknownFields } from "./read-healthcheck.ts";
+import { isDisabled, readHealthcheck, unknownFields } from "./read-healthcheck.ts";
 import { readServiceNode } from "./read-service-node.ts";
 import type { MountContext } from "./service-facts.ts";
 import {
@@ -79,7 +79,6 @@ export function readService(name: string, node: YamlNode, context: ServiceContex
     const message = `${subject} does not look like lnd; its healthcheck is not checked`;
     notices.push({ message, position: parsedProbe.probe.position ?? node.position });
   }
-  if (probesLnd && healthcheck?.kind === "map") notices.push(...ignoredWords(healthcheck));
   const role = context.hasAutoheal ? "liveness" : "readiness";
   const probes = [
     ...(probesLnd
