@@ -193,7 +193,8 @@ export class ProbeResults {
   get #waitsForSomethingElse(): boolean {
     const { parsed, script } = this;
     if (parsed.hasNoLimit !== true || this.role !== "waiter" || script === undefined) return false;
-    if (hasProbeName(parsed.probe.name) || this.waitsForFiles || this.stateCommand()) return false;
+    if (/wait[^/]*$/i.test(parsed.probe.name) || this.waitsForFiles || this.stateCommand())
+      return false;
     const [down, serving] = [script.getRun("nothing-listening"), script.getRun("SERVER_ACTIVE")];
     if (down?.outcome !== "ended" || serving === undefined || down.durationMs > serving.durationMs)
       return false;
