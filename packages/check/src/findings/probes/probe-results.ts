@@ -195,6 +195,7 @@ export class ProbeResults {
     if (parsed.hasNoLimit !== true || this.role !== "waiter" || script === undefined) return false;
     if (/wait[^/]*$/i.test(parsed.probe.name) || this.waitsForFiles || this.stateCommand())
       return false;
+    if (this.stopsLnd) return false;
     const [down, serving] = [script.getRun("nothing-listening"), script.getRun("SERVER_ACTIVE")];
     if (down?.outcome !== "ended" || serving === undefined || down.durationMs > serving.durationMs)
       return false;

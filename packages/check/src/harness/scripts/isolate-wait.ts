@@ -21,7 +21,7 @@ export async function isolateWait(
   options: ScriptEvaluationOptions,
 ): Promise<IsolatedWait | undefined> {
   const hasResult = whole.queriedLnd && whole.judgement("WAITING_TO_START") !== "unknown";
-  if ((hasResult && !failsOnData(whole)) || !scriptMentionsLnd(whole.text)) return undefined;
+  if ((hasResult && !failsAfterWait(whole)) || !scriptMentionsLnd(whole.text)) return undefined;
   let last: IsolatedWait | undefined;
   for (const { text, env, kind } of findWaitSlices(whole.originalBlock, whole.text)) {
     // The last wait decides when a script continues, but the functions of a library are independent.
@@ -41,12 +41,17 @@ export async function isolateWait(
   return last;
 }
 
-/** Returns whether a script fails on a serving node after asking for coins or channels, which a lab node lacks. */
-function failsOnData(script: ScriptEvaluation): boolean {
-  const calls = script.getRun("SERVER_ACTIVE")?.programs.filter(({ name }) => name === "lncli");
-  return (
-    script.judgement("SERVER_ACTIVE") === "no" &&
-    /balance|channels|^list/.test(parseLncli(calls?.at(-1)?.args ?? []).verb ?? "")
+/**
+ * Returns whether a script stops on a standby, and on a serving node gets stuck on something that the lab
+ * lacks: an unknown program, coins or channels.
+ */
+function failsAfterWait(script: ScriptEvaluation): boolean {
+  if (script.judgement("WAITING_TO_START") !== "no") return false;
+  const onServing = script.judgement("SERVER_ACTIVE");
+  if (onServing !== "no") return onServing === "unknown";
+  return (script.getRun("SERVER_ACTIVE")?.programs ?? []).some(
+    ({ name, args }) =>
+      name === "lncli" && /balance|channels|^list/.test(parseLncli(args).verb ?? ""),
   );
 }
 
