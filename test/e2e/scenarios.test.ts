@@ -16,11 +16,11 @@ import { temporaryFolder } from "../harness/temporary-folder.ts";
 /** The extra delay to tolerate, because all scenarios run concurrently. */
 const slackMs = 10_000;
 
-/** An external etcd cannot be stopped from here, and has one member. */
+/** The scenarios that run on sockets. An external etcd cannot be stopped from here, and has one member. */
 const names = scenarioNames().filter((name) => {
-  const { steps = [], etcdMembers = 1 } = namedScenario(name) ?? {};
+  const { steps = [], etcdMembers = 1, fabrics = [] } = namedScenario(name) ?? {};
   const isOurs = etcdMembers > 1 || steps.some(({ inject }) => inject?.kind === "etcdDown");
-  return realEtcd === undefined || !isOurs;
+  return fabrics.includes("sockets") && (realEtcd === undefined || !isOurs);
 });
 
 describe(`the named scenarios on real sockets, on ${targetName}`, {

@@ -20,7 +20,7 @@ test("fish completes commands, flags and values", needs(parts.fish), async () =>
     });
     return output.split("\n").map((row) => row.split("\t")[0]);
   };
-  assert.deepEqual(await completed("leaderlab se"), ["serve-lab"]);
+  assert.deepEqual(await completed("leaderlab ser"), ["serve-lab"]);
   assert.deepEqual(await completed("leaderlab check --no"), ["--node", "--no-scenarios"]);
   assert.deepEqual(await completed("leaderlab check --format j"), ["json", "junit"]);
 });
