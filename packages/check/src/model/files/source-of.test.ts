@@ -153,10 +153,10 @@ test("a text in YAML may be a file if it has a file's name or several lines, and
 });
 
 test("a rule is found by its id in any case, and is explained within the terminal's width", () => {
-  assert.deepEqual([ruleIdOf("time001"), ruleIdOf("TIME003")], ["TIME001", undefined]);
+  assert.deepEqual([ruleIdOf("time001"), ruleIdOf("TIME099")], ["TIME001", undefined]);
   assert.deepEqual(
     [nearRules("time9"), nearRules("TIMF001"), nearRules("7")],
-    [["TIME001", "TIME002"], ["TIME001"], []],
+    [["TIME001", "TIME002", "TIME003"], ["TIME001"], []],
   );
   const { title, reason } = ruleTable.PROXY005;
   assert.deepEqual(ruleLines("PROXY005", 999), [
