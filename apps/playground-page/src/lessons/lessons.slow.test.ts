@@ -30,7 +30,7 @@ async function run(scenario: LessonScenario, seed: number) {
   return played;
 }
 
-/** What `check` finds in an lnd.conf with a scenario's times. */
+/** Returns `check`'s errors and warnings for an lnd.conf with a scenario's timings. */
 async function rulesAgainst({ ttl, healthCheck = {} }: LessonScenario) {
   const checks = Object.entries(healthCheck).map(
     ([field, value]) => `healthcheck.leader.${field}=${value}`,
@@ -39,7 +39,9 @@ async function rulesAgainst({ ttl, healthCheck = {} }: LessonScenario) {
   const election = ["cluster.enable-leader-election=1", "cluster.id=lnd-1"];
   const text = [...election, `cluster.leader-session-ttl=${seconds}`, ...checks, ""].join("\n");
   const { findings } = await judgeFile({ file: "lnd.conf", text }, { contract: "serving" });
-  return findings.map(({ rule, message }) => `${rule}: ${message}`);
+  return findings
+    .filter(({ severity }) => severity !== "note")
+    .map(({ rule, message }) => `${rule}: ${message}`);
 }
 
 for (const [file, text] of files.filter(([name]) => name.endsWith(".md"))) {
