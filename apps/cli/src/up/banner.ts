@@ -72,8 +72,7 @@ export function renderBanner(info: BannerInfo, style: Style): string {
 
 function folderLines({ stored }: BannerInfo, style: Style): string[] {
   if (stored === undefined) return [];
-  const line = (title: string, path: string, text: string) =>
-    `  ${style.good("➜")}  ${style.bold(title.padEnd(7))} ${style.accent(path)}  ${style.dim(text)}`;
+  const line = createLineFormatter(style);
   return [
     line(
       "Lab",
@@ -154,8 +153,7 @@ function postgresLine(
 
 function proxyLines({ proxy }: ClusterSnapshot, style: Style): string[] {
   if (proxy === null) return [];
-  const line = (title: string, address: string, text: string) =>
-    `  ${style.good("➜")}  ${style.bold(title.padEnd(7))} ${style.accent(address)}  ${style.dim(text)}`;
+  const line = createLineFormatter(style);
   return [
     line(
       "Proxy",
@@ -240,4 +238,10 @@ function storedLabCommands(info: BannerInfo, dir: string): string[] {
     ...(payer ? [`npx --no ${labCommand("pay PAYMENT_REQUEST", info)}`] : []),
     `npx --no ${labCommand("mine 6", info)}`,
   ];
+}
+
+/** Returns a function that formats a banner line: a title, an address or path, and a description. */
+function createLineFormatter(style: Style) {
+  return (title: string, location: string, text: string) =>
+    `  ${style.good("➜")}  ${style.bold(title.padEnd(7))} ${style.accent(location)}  ${style.dim(text)}`;
 }
