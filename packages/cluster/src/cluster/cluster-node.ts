@@ -29,6 +29,8 @@ export interface ClusterNodeDeps {
   readonly clock: Clock;
   readonly lightning: LightningNetwork;
   readonly password: string;
+  /** Returns whether to create a wallet when the node finds none. Default: always. */
+  readonly createsWallet?: () => boolean;
   readonly history: HistoryLimits | false;
   /** The etcd member that the node connects to. Undefined with a single-member etcd. */
   readonly member?: string;
@@ -51,6 +53,8 @@ export class ClusterNode extends ConnectableNode {
   #isElected = false;
   #overrides: OverrideSettings;
   #isResigning = false;
+  /** Whether the shutdown began with `terminate`, after which a supervisor restarts the node. */
+  #isTerminated = false;
   /**
    * Set when this node's lease expires. The node's next write is then recorded as a `deposedWrite`
    * event, which clears this field.
@@ -189,6 +193,7 @@ export class ClusterNode extends ConnectableNode {
     this.#status = "running";
     this.#isElected = false;
     this.#isResigning = false;
+    this.#isTerminated = false;
     this.#lostLease = undefined;
     const endTransition = this.#beginTransition();
     try {
@@ -250,7 +255,28 @@ export class ClusterNode extends ConnectableNode {
     }
   }
 
-  /** Stops the process gracefully, like SIGTERM. A leader resigns. */
+  /**
+   * Begins a graceful shutdown, like SIGTERM, without waiting for the exit. A node that is already
+   * shutting down ignores the signal.
+   */
+  async terminate(): Promise<void> {
+    while (this.#transition !== undefined) await this.#transition;
+    this.#requireProcess("terminate", "running", "stopping");
+    if (this.#status === "stopping") return;
+    this.#isTerminated = true;
+    void this.stop();
+  }
+
+  /** Kills the process if it is running, and erases its files. A remote database keeps its data. */
+  async wipe(): Promise<void> {
+    const { host, timeline } = this.#deps;
+    if (host.wipe === undefined) throw new NodeStateError(`${this.name} cannot be wiped here`);
+    if (this.isUp) await this.kill();
+    await host.wipe();
+    timeline.append({ kind: "wiped", process: this.name });
+  }
+
+  /** Stops the process gracefully, like SIGTERM, and waits for it to exit. A leader resigns. */
   async stop(): Promise<NodeExit> {
     while (this.#transition !== undefined) await this.#transition;
     const lnd = this.#requireProcess("stop", "running");
@@ -278,7 +304,7 @@ export class ClusterNode extends ConnectableNode {
    */
   async pause(): Promise<void> {
     while (this.#transition !== undefined) await this.#transition;
-    this.#requireProcess("pause", "running");
+    this.#requireProcess("pause", "running", "stopping");
     if (this.isPaused) throw new NodeStateError(`${this.name} is already paused`);
     await this.#deps.host.pause();
     this.#deps.timeline.append({ kind: "paused", node: this.name });
@@ -363,7 +389,7 @@ export class ClusterNode extends ConnectableNode {
         return;
       case "exited":
         if (this.#status !== "killed") {
-          this.#status = this.#status === "stopping" ? "stopped" : "exited";
+          this.#status = this.#status === "stopping" && !this.#isTerminated ? "stopped" : "exited";
           // Cancel any timers that the process left behind.
           this.#deps.host.clock.end();
           timeline.append({ kind: "exited", node, ...event.exit });
@@ -376,7 +402,8 @@ export class ClusterNode extends ConnectableNode {
 
   /** Creates the wallet automatically, so that a cluster comes up unattended. */
   async #createWallet(): Promise<void> {
-    const { host, password, timeline } = this.#deps;
+    const { host, password, timeline, createsWallet } = this.#deps;
+    if (createsWallet?.() === false) return;
     const { rpcAddress, tlsCertPath } = this;
     try {
       await host.createWallet({ rpcAddress, tlsCertPath, password });

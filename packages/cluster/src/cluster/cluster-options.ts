@@ -77,6 +77,8 @@ export const clusterOptionTable: OptionTable<AllClusterOptions> = {
   network: { latencyMs: true, jitterMs: true },
   nodes: true,
   etcdMembers: true,
+  etcdFlags: true,
+  database: true,
   sessionTtlSeconds: true,
   electionPrefix: true,
   namespace: true,

@@ -1,11 +1,14 @@
-import type { ManagedMember } from "../runtimes/cluster-runtime.ts";
+import { FaultError } from "../faults/fault-kind.ts";
+import type { Timeline } from "../timeline/timeline.ts";
 
-/** A process that can be killed, stopped, paused and restarted: an lnd node or an etcd member. */
+/** A process that can be signalled and restarted: an lnd node, etcd, an etcd member or Postgres. */
 export interface ClusterProcess {
   readonly name: string;
   /** Kills the process, like SIGKILL. */
   kill(): Promise<unknown>;
-  /** Stops the process gracefully, like SIGTERM. */
+  /** Begins a graceful shutdown, like SIGTERM, without waiting for the exit. */
+  terminate(): Promise<unknown>;
+  /** Stops the process gracefully, like SIGTERM, and waits for it to exit. */
   stop(): Promise<unknown>;
   start(): Promise<unknown>;
   restart(): Promise<unknown>;
@@ -13,20 +16,61 @@ export interface ClusterProcess {
   pause(): Promise<unknown>;
   /** Resumes the process, like SIGCONT. */
   resume(): Promise<unknown>;
+  /** Kills the process if it is running, and erases its data. */
+  wipe(): Promise<unknown>;
 }
 
-/** Adapts an etcd member to the `ClusterProcess` interface. */
-export function toClusterProcess(member: ManagedMember): ClusterProcess {
+/** etcd, one of its members, or Postgres. Unlike a node, it ignores actions that have no effect. */
+export interface Server {
+  readonly name: string;
+  readonly isRunning: boolean;
+  readonly isPaused: boolean;
+  kill(): Promise<void>;
+  stop(): Promise<void>;
+  start(): Promise<void>;
+  pause(): void | Promise<void>;
+  resume(): void | Promise<void>;
+  wipe?(): Promise<void>;
+}
+
+/** A server's `ClusterProcess`. */
+export interface ServerProcess extends ClusterProcess, Pick<Server, "isRunning" | "isPaused"> {}
+
+/** Adapts a server to the `ClusterProcess` interface. */
+export function toServerProcess(server: Server, timeline: Timeline): ServerProcess {
+  const { name } = server;
+  /** The shutdown that `terminate` began. The next start waits for it, and reports its failure. */
+  let shutdown: Promise<void> | undefined;
+  const start = async () => {
+    if (shutdown !== undefined) await shutdown;
+    shutdown = undefined;
+    await server.start();
+  };
   return {
-    name: member.name,
-    kill: () => member.kill(),
-    stop: () => member.stop(),
-    start: () => member.start(),
-    async restart() {
-      await member.stop();
-      await member.start();
+    name,
+    get isRunning() {
+      return server.isRunning;
     },
-    pause: async () => member.pause(),
-    resume: async () => member.resume(),
+    get isPaused() {
+      return server.isPaused;
+    },
+    kill: () => server.kill(),
+    async terminate() {
+      shutdown = server.stop();
+      shutdown.catch(() => {});
+    },
+    stop: () => server.stop(),
+    start,
+    async restart() {
+      await server.stop();
+      await start();
+    },
+    pause: async () => server.pause(),
+    resume: async () => server.resume(),
+    async wipe() {
+      if (server.wipe === undefined) throw new FaultError(`${name} cannot be wiped here`);
+      await server.wipe();
+      timeline.append({ kind: "wiped", process: name });
+    },
   };
 }

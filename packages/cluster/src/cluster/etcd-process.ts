@@ -3,6 +3,7 @@ import type { ManagedEtcd, ManagedMember } from "../runtimes/cluster-runtime.ts"
 import type { EtcdReplica } from "../runtimes/etcd-replica.ts";
 import type { EtcdStore } from "../runtimes/etcd-store.ts";
 import type { Timeline } from "../timeline/timeline.ts";
+import { createSerializer } from "./create-serializer.ts";
 
 /**
  * Controls the cluster's built-in etcd. Concurrent calls run one at a time, in order. With an
@@ -102,18 +103,4 @@ function findMember(members: readonly ManagedMember[], name: string): ManagedMem
       ? `there is no ${name}: this etcd has one member; start the lab with several`
       : `there is no ${name}; the members of etcd are ${names}`,
   );
-}
-
-/** Returns a function that runs tasks one at a time. A task starts synchronously if none is pending. */
-function createSerializer(): (task: () => Promise<void>) => Promise<void> {
-  let lastTask: Promise<void> | undefined;
-  return (task) => {
-    const result = lastTask === undefined ? task() : lastTask.then(task, task);
-    lastTask = result;
-    const release = () => {
-      if (lastTask === result) lastTask = undefined;
-    };
-    result.then(release, release);
-    return result;
-  };
 }

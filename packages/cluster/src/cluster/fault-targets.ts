@@ -2,6 +2,7 @@ import { FaultError, type FaultTargets } from "../faults/fault-kind.ts";
 import type { ClusterRuntime, ManagedEtcd } from "../runtimes/cluster-runtime.ts";
 import type { ClusterNode } from "./cluster-node.ts";
 import type { EtcdProcess } from "./etcd-process.ts";
+import type { PostgresProcess } from "./postgres-process.ts";
 
 export interface FaultTargetsDeps {
   readonly runtime: ClusterRuntime;
@@ -10,14 +11,16 @@ export interface FaultTargetsDeps {
   readonly process: EtcdProcess;
   /** Undefined when etcd is external. */
   readonly etcd: ManagedEtcd | undefined;
+  readonly postgres: PostgresProcess | undefined;
   /** Aborts when the cluster begins to stop. */
   readonly stopSignal: AbortSignal;
 }
 
 /** Connects the fault kinds to a cluster's nodes, links and etcd. */
 export function createFaultTargets(deps: FaultTargetsDeps): FaultTargets {
-  const { runtime, etcd, process } = deps;
+  const { runtime, etcd, process, postgres } = deps;
   return {
+    ...(postgres && { lockTable: postgres.lockTable }),
     fabric: runtime.kind,
     addToxic: (applied) => runtime.addToxic(applied),
     async pauseNode(name) {

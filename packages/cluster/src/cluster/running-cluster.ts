@@ -9,6 +9,7 @@ import { type ClusterLink, createLinkShorthand } from "../faults/link-shorthand.
 import { type InvariantReport, trackInvariants } from "../invariants/invariant-report.ts";
 import { observeWindows } from "../invariants/windows.ts";
 import type { ClusterRuntime, ConnectEtcd, ManagedEtcd } from "../runtimes/cluster-runtime.ts";
+import type { ManagedPostgres } from "../runtimes/managed-postgres.ts";
 import { type DatabaseChoice, type EtcdEndpoint, withoutPassword } from "../runtimes/node-flags.ts";
 import type { ProgramLink } from "../runtimes/program-link.ts";
 import type { ProxySettings } from "../runtimes/runtime-proxy.ts";
@@ -18,11 +19,12 @@ import type { InvariantChecks } from "../timeline/invariant-table.ts";
 import type { Timeline } from "../timeline/timeline.ts";
 import { type ClusterNode, NodeStateError } from "./cluster-node.ts";
 import type { ClusterPeers } from "./cluster-peers.ts";
-import { type ClusterProcess, toClusterProcess } from "./cluster-process.ts";
+import { type ClusterProcess, type ServerProcess, toServerProcess } from "./cluster-process.ts";
 import { ClusterProxy } from "./cluster-proxy.ts";
 import { type ElectionKey, ElectionQueue } from "./election-queue.ts";
 import { createEtcdProcess, type EtcdProcess } from "./etcd-process.ts";
 import { createFaultTargets } from "./fault-targets.ts";
+import { createPostgresProcess } from "./postgres-process.ts";
 import { createRecordingTimeControl } from "./recorded-time-control.ts";
 import { type ClusterSnapshot, describeCluster } from "./snapshot.ts";
 import { stopCluster } from "./stop-cluster.ts";
@@ -42,7 +44,10 @@ export interface Cluster extends AsyncDisposable {
   readonly sessionTtlSeconds: number;
   /** Returns the node with this name. Throws a NodeStateError if there is none. */
   node(name: string): ClusterNode;
-  /** Returns the node or etcd member with this name. Throws a NodeStateError if there is none. */
+  /**
+   * Returns the node or etcd member with this name, or `etcd` or `postgres`. Throws a NodeStateError
+   * if there is none.
+   */
   process(name: string): ClusterProcess;
   /** Returns the cluster's current state. */
   snapshot(): ClusterSnapshot;
@@ -105,6 +110,7 @@ export interface RunningClusterDeps {
   /** The built-in etcd. Undefined when the cluster uses an external one. */
   readonly etcd: ManagedEtcd | undefined;
   readonly postgres: EmbeddedPostgres | undefined;
+  readonly managedPostgres?: ManagedPostgres | undefined;
   readonly database: DatabaseChoice;
   readonly endpoints: readonly EtcdEndpoint[];
   readonly nodes: readonly ClusterNode[];
@@ -140,6 +146,8 @@ export class RunningCluster implements Cluster {
   readonly #postgresDsn: string | null;
   readonly #electionPrefix: string;
   readonly #endpoints: readonly EtcdEndpoint[];
+  /** etcd, its members and Postgres, by name. */
+  readonly #servers = new Map<string, ServerProcess>();
   #proxy: ClusterProxy | undefined;
   /** The link names of external programs. */
   #programLinkNames: string[] = [];
@@ -185,7 +193,10 @@ export class RunningCluster implements Cluster {
       () => this.#queue.resync(),
       endpoints.length > 0,
     );
+    const postgres = deps.managedPostgres && createPostgresProcess(deps.managedPostgres, timeline);
+    if (postgres !== undefined) this.#servers.set(postgres.name, postgres);
     const targets = createFaultTargets({
+      postgres,
       runtime,
       etcd: deps.etcd,
       process: this.etcd,
@@ -287,7 +298,10 @@ export class RunningCluster implements Cluster {
 
   process(name: string): ClusterProcess {
     const member = this.etcd.members.find((candidate) => candidate.name === name);
-    return member === undefined ? this.node(name) : toClusterProcess(member);
+    if (member !== undefined && !this.#servers.has(name)) {
+      this.#servers.set(name, toServerProcess(member, this.timeline));
+    }
+    return this.#servers.get(name) ?? this.node(name);
   }
 
   snapshot(): ClusterSnapshot {

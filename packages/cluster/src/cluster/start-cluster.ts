@@ -7,6 +7,7 @@ import {
 } from "@leaderlab/lnd-sim";
 import type { HistoryLimits } from "@leaderlab/rpc";
 import type { StartedDatabase } from "../database/start-database.ts";
+import { FaultError } from "../faults/fault-kind.ts";
 import { checkInvariants } from "../invariants/check-invariants.ts";
 import type { PlantedBug } from "../invariants/planted-bug.ts";
 import type {
@@ -15,7 +16,8 @@ import type {
   HostOptions,
   ManagedMember,
 } from "../runtimes/cluster-runtime.ts";
-import type { DatabaseChoice, EtcdEndpoint } from "../runtimes/node-flags.ts";
+import type { ManagedPostgres } from "../runtimes/managed-postgres.ts";
+import { type DatabaseChoice, type EtcdEndpoint, withoutPassword } from "../runtimes/node-flags.ts";
 import type { ProxySettings } from "../runtimes/runtime-proxy.ts";
 import type { InvariantChecks } from "../timeline/invariant-table.ts";
 import { createTimeline, type Timeline } from "../timeline/timeline.ts";
@@ -34,6 +36,13 @@ export interface CommonClusterOptions {
    * Default: 1.
    */
   readonly etcdMembers?: number;
+  /** Extra flags for the built-in etcd, such as `--auth-token-ttl=3`. Unsupported ones are refused. */
+  readonly etcdFlags?: readonly string[];
+  /**
+   * Where the nodes keep their data. With "postgres", the cluster starts a server that
+   * `cluster.process("postgres")` controls. Default: "etcd".
+   */
+  readonly database?: "etcd" | "postgres";
   /**
    * The election's lease TTL in seconds. Default: 3, so that failovers are quick (lnd's default is
    * 90).
@@ -97,6 +106,9 @@ export async function startClusterOn(
     openDatabase = useEtcdAsDatabase,
     watchesElection = true,
   } = settings;
+  if (options.database === "postgres" && runtime.startPostgres === undefined) {
+    throw new FaultError(`the ${runtime.kind} runtime does not support \`database: postgres\``);
+  }
   const timeline = createTimeline(runtime.clock);
   const { sessionTtlSeconds = defaultSessionTtlSeconds } = options;
   const prefix = `${options.namespace ?? ""}${options.electionPrefix ?? defaultElectionPrefix}`;
@@ -113,13 +125,19 @@ export async function startClusterOn(
   const endpoints = externalEndpoints ?? listEndpoints(etcd);
   recordEndpoints(timeline, externalEndpoints ?? endpoints.slice(0, 1));
   let startedDatabase: StartedDatabase | undefined;
+  let managedPostgres: ManagedPostgres | undefined;
   let cluster: RunningCluster | undefined;
   try {
-    startedDatabase = await openDatabase(timeline);
+    if (options.database === "postgres") managedPostgres = await runtime.startPostgres?.();
+    startedDatabase = await (managedPostgres === undefined
+      ? openDatabase(timeline)
+      : usePostgres(managedPostgres, timeline));
     const { database } = startedDatabase;
     const { createLightning = options.chain ? createChainNetwork : createPrivateNetwork } = options;
     const lightning = options.lightning ?? (await createLightning(runtime.clock));
-    const sharedContext = { endpoints, members: etcd?.members ?? [], timeline, lightning };
+    const createsWallet = createWalletPolicy(timeline, options.database ?? "etcd");
+    const members = etcd?.members ?? [];
+    const sharedContext = { endpoints, members, timeline, lightning, createsWallet };
     nodes = Array.from({ length: options.nodes ?? 3 }, (_value, index) =>
       createNode(runtime, options, { ...sharedContext, name: `lnd-${index + 1}`, index, database }),
     );
@@ -127,6 +145,7 @@ export async function startClusterOn(
     const peers = createPeers(runtime, options, { ...sharedContext, index: nodes.length });
     cluster = new RunningCluster({
       ...startedDatabase,
+      managedPostgres,
       runtime,
       timeline,
       etcd,
@@ -202,6 +221,30 @@ function forwardLeaseExpiries(timeline: Timeline, nodes: readonly ClusterNode[])
   });
 }
 
+/**
+ * Returns whether a node that finds no wallet gets a new one. That ends when the database is wiped,
+ * because nobody would replace a lost wallet unasked.
+ */
+function createWalletPolicy(timeline: Timeline, database: string): () => boolean {
+  let isWiped = false;
+  timeline.onEvent((event) => {
+    if (event.kind === "wiped" && event.process === database) isWiped = true;
+  });
+  return () => !isWiped;
+}
+
+async function usePostgres(
+  postgres: ManagedPostgres,
+  timeline: Timeline,
+): Promise<StartedDatabase> {
+  const { dsn } = postgres;
+  timeline.append({ kind: "postgresStarted", dsn: withoutPassword(dsn) });
+  return {
+    database: { backend: "postgres", dsn, hasElection: true },
+    postgres: { dsn, stop: () => postgres.close() },
+  };
+}
+
 const createPrivateNetwork = async () => createLightningNetwork();
 
 const useEtcdAsDatabase = async (): Promise<StartedDatabase> => ({
@@ -228,12 +271,13 @@ interface NodeContext {
   readonly database: DatabaseChoice;
   readonly timeline: Timeline;
   readonly lightning: LightningNetwork;
+  readonly createsWallet: () => boolean;
 }
 
 function createNode(
   runtime: ClusterRuntime,
   options: CommonClusterOptions,
-  { name, index, endpoints, members, database, timeline, lightning }: NodeContext,
+  { name, index, endpoints, members, database, timeline, lightning, createsWallet }: NodeContext,
 ): ClusterNode {
   const etcd = endpoints[index % endpoints.length];
   const { unlockPassword = walletPassword, ...hostOptions } = options.hosts?.(index) ?? {};
@@ -241,7 +285,7 @@ function createNode(
   const flags = {
     name,
     lndDir: host.folder,
-    passwordFile: host.passwordFile,
+    passwordFile: hostOptions.hasPasswordFile === false ? undefined : host.passwordFile,
     etcd,
     database,
     namespace: options.namespace ?? "",
@@ -258,6 +302,7 @@ function createNode(
     lightning,
     clock: runtime.clock,
     password: walletPassword,
+    createsWallet,
     history: options.history ?? false,
     ...(member !== undefined && { member }),
   });

@@ -51,6 +51,8 @@ export interface FaultTargets {
   isEtcdRunning?(member?: string): boolean;
   /** Injects an RPC fault, which makes etcd reject or delay requests. */
   strikeRpc(fault: RpcFault): Undo | Promise<Undo>;
+  /** Locks a Postgres table. Undefined unless the cluster manages a Postgres. */
+  lockTable?(table: string): Undo | Promise<Undo>;
 }
 
 /** Thrown for a fault that is invalid or not supported by the cluster. */
@@ -66,7 +68,7 @@ export interface FaultKind<Schema extends z.ZodType = z.ZodType> {
    */
   readonly schema: Schema;
   /** The type of target. */
-  readonly on: "link" | "node" | "etcd";
+  readonly on: "link" | "node" | "etcd" | "postgres";
   /** The runtimes that support this kind of fault. ("Fabric" is the former name for a runtime.) */
   readonly fabrics: readonly RuntimeKind[];
   /** A one-sentence summary without a trailing period, for help texts and menus. */

@@ -26,7 +26,11 @@ export class FaultMeter {
 
   /** Wraps `targets` so that whatever the fault does through them is counted. */
   wrap(targets: FaultTargets): FaultTargets {
+    const lockTable = targets.lockTable?.bind(targets);
     return {
+      ...(lockTable && {
+        lockTable: (table) => this.#countHitAfterTimeAdvances(lockTable(table)),
+      }),
       fabric: targets.fabric,
       addToxic: (applied) =>
         targets.addToxic({ ...applied, toxic: this.#wrapToxic(applied.toxic) }),

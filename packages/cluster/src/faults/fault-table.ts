@@ -17,6 +17,7 @@ import { reset } from "./kinds/reset.ts";
 import { rpcDelay } from "./kinds/rpc-delay.ts";
 import { rpcError } from "./kinds/rpc-error.ts";
 import { slowClose } from "./kinds/slow-close.ts";
+import { tableLock } from "./kinds/table-lock.ts";
 
 /**
  * Every kind of fault. A kind added here becomes available in the API, on the command line and in
@@ -40,6 +41,7 @@ export const faultKinds = {
   rpcError,
   rpcDelay,
   halfOpen,
+  tableLock,
 };
 
 /**

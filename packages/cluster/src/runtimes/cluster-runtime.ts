@@ -5,8 +5,10 @@ import type { HostedNodeParts, LndConfig } from "@leaderlab/lnd-sim";
 import type { RpcClient } from "@leaderlab/rpc/client";
 import type { AppliedToxic, RpcFault, Undo } from "../faults/fault-kind.ts";
 import type { TimeControl } from "../time/time-control.ts";
+import type { EtcdAdminClient } from "./etcd-admin-client.ts";
 import type { EtcdReplica } from "./etcd-replica.ts";
 import type { EtcdStore } from "./etcd-store.ts";
+import type { ManagedPostgres } from "./managed-postgres.ts";
 import type { EtcdEndpoint } from "./node-flags.ts";
 import type { ProgramLink } from "./program-link.ts";
 import type { RuntimeProxy, RuntimeProxyOptions } from "./runtime-proxy.ts";
@@ -29,6 +31,10 @@ export interface ClusterRuntime {
     retention: HistoryRetention,
     members?: MembersOptions,
   ): Promise<ManagedEtcd>;
+  /** Starts an empty Postgres for `database: "postgres"`. Called before any host is created. */
+  startPostgres?(): Promise<ManagedPostgres>;
+  /** Creates a client that administers etcd, which link faults do not affect. */
+  connectAdmin?(endpoint: EtcdEndpoint): EtcdAdminClient;
   /** Creates the host for the node at `index`. Called once per node. */
   createHost(name: string, index: number, options: ResolvedHostOptions): Host;
   /** Creates an etcd client for the lab's own use, which link faults do not affect. */
@@ -80,6 +86,8 @@ export type ResolvedHostOptions = HostOptions & { readonly unlockPassword: strin
 export interface HostOptions {
   /** The contents of the host's password file. Default: the wallet's password. */
   readonly unlockPassword?: string;
+  /** Whether the node has a password file. Without one it stays LOCKED. Default: true. */
+  readonly hasPasswordFile?: boolean;
   /** The node's lnd directory on real sockets. Default: a subfolder of the cluster's folder. */
   readonly folder?: string;
   /** The node's listen addresses on real sockets. Default: free ports on 127.0.0.1. */
@@ -103,6 +111,8 @@ export interface Host {
   pause(): void | Promise<void>;
   /** Resumes the process, like SIGCONT. */
   resume(): void | Promise<void>;
+  /** Erases the files that the stopped node has written, and keeps its password file. */
+  wipe?(): void | Promise<void>;
   /** Parses the node's flags as lnd would on this host. Throws if a flag is invalid. */
   readConfig(flags: readonly string[]): LndConfig;
   /** Reads one of the node's files. Throws the same errors as node:fs. */
@@ -146,7 +156,7 @@ export interface ManagedMember {
   stop(): Promise<void>;
   /** Restarts the member. Does nothing if it is already running. */
   start(options?: { readonly initialClusterState?: "new" | "existing" }): Promise<void>;
-  /** Kills the member and erases its data, like `ClusterMember.wipe`. Available only on sockets. */
+  /** Kills the member and erases its data, like `ClusterMember.wipe`. */
   wipe?(): Promise<void>;
   /** Pauses the member, like SIGSTOP. */
   pause(): void;
@@ -178,6 +188,16 @@ export interface ManagedEtcd {
   stop(): Promise<void>;
   /** Restarts etcd with its data. Does nothing if it is already running. */
   start(): Promise<void>;
+  /**
+   * Stops a single-member etcd gracefully, like SIGTERM. Resolves when it has exited, which `stop`
+   * brings forward. Default: `stop`.
+   */
+  terminate?(): Promise<void>;
+  /** Pauses a running single-member etcd, like SIGSTOP. */
+  pause?(): void | Promise<void>;
+  resume?(): void | Promise<void>;
+  /** Erases the data of the stopped etcd, with all its members. It then starts as a new cluster. */
+  wipe?(): Promise<void>;
   /** Makes the next start load this dump. Throws a FaultError if the dump is invalid. */
   loadOnNextStart?(dump: string): void;
   /** Makes etcd reject or delay requests. */

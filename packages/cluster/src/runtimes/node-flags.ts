@@ -30,7 +30,8 @@ export type DatabaseChoice =
 export interface NodeFlagsOptions {
   readonly name: string;
   readonly lndDir: string;
-  readonly passwordFile: string;
+  /** Undefined if the wallet has to be unlocked by hand. */
+  readonly passwordFile: string | undefined;
   /** Undefined if the node uses etcd neither as its database nor for an election. */
   readonly etcd: EtcdEndpoint | undefined;
   readonly database: DatabaseChoice;
@@ -56,8 +57,9 @@ export function nodeFlags(options: NodeFlagsOptions): readonly string[] {
       ? etcdFlags(options)
       : []),
     ...(hasElection(options.database) ? electionFlags(options) : []),
-    `--wallet-unlock-password-file=${options.passwordFile}`,
-    "--wallet-unlock-allow-create",
+    ...(options.passwordFile === undefined
+      ? []
+      : [`--wallet-unlock-password-file=${options.passwordFile}`, "--wallet-unlock-allow-create"]),
     ...(options.furtherFlags ?? []),
   ];
 }

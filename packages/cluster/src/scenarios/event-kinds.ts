@@ -1,6 +1,8 @@
 import type { WalletState } from "@leaderlab/lnd-sim";
 import { nearest } from "@leaderlab/options";
 import { statusCodes } from "@leaderlab/rpc";
+import { adminActionSchema } from "../clients/admin-action.ts";
+import { nodeCallSchema } from "../clients/node-call.ts";
 import { invariantNames } from "../timeline/invariant-table.ts";
 import type { EventBody } from "../timeline/timeline-event.ts";
 import { windowNames } from "../timeline/window-table.ts";
@@ -45,8 +47,13 @@ const channel = {
   inFlight: number,
 };
 
+const nodeCall = { ...node, method: string, call: number };
+
 const eventFields: EventFields = {
+  adminAction: { action: string, owner: string, user: string },
   blocksMined: { blocks: number, height: number, transactions: number },
+  callEnded: { ...nodeCall, code: string, message: string, tookMs: number },
+  callSent: nodeCall,
   campaigning: nodeLease,
   changeSeen: { ...client, ...member, key: string, value: string },
   channelChanged: channel,
@@ -66,6 +73,8 @@ const eventFields: EventFields = {
     tookMs: number,
   },
   etcdAsked: request,
+  etcdPaused: {},
+  etcdResumed: {},
   etcdStarted: { endpoint: string },
   etcdStopped: { endpoint: string },
   exited: { ...node, code: number, message: string },
@@ -78,7 +87,7 @@ const eventFields: EventFields = {
   killed: node,
   knobsTurned: { ...node, changes: object },
   leadershipLost: node,
-  leaseExpired: nodeLease,
+  leaseExpired: { ...nodeLease, removedBy: string },
   lockLost: { ...client, key: string },
   memberFollows: { ...member, leader: string, term: number },
   memberPaused: member,
@@ -90,7 +99,10 @@ const eventFields: EventFields = {
   paymentEnded: { payment: string, isSettled: boolean },
   paymentRouted: { payment: string, route: object, satoshis: number, feeMsat: number },
   paymentSent: { payment: string, from: string, to: string, satoshis: number },
+  postgresPaused: {},
+  postgresResumed: {},
   postgresStarted: { dsn: string },
+  postgresStopped: {},
   proxyStarted: { endpoint: string },
   proxyTurned: { from: string, to: string, why: string },
   queued: nodeLease,
@@ -106,6 +118,7 @@ const eventFields: EventFields = {
   walletCreated: node,
   windowClosed: { window: string, nodes: object, durationMs: number },
   windowOpened: { window: string, nodes: object },
+  wiped: { process: string },
 };
 
 const positionFields = { seq: number, atMs: number, unixMs: number, cause: number };
@@ -125,6 +138,9 @@ const fieldValues: Readonly<Record<string, readonly string[]>> = {
   window: windowNames,
   invariant: invariantNames,
   code: Object.keys(statusCodes),
+  action: adminActionSchema.options.map(({ shape }) => shape.action.value),
+  method: [...nodeCallSchema.shape.method.options, "UnlockWallet"],
+  removedBy: ["revokeLease", "deleteKey", "wipe"],
   request: ["put", "get", "watch", "lock"],
   status: ["pending", "open", "closing", "closed"],
 };

@@ -20,18 +20,22 @@ const defaultAwaitTimeoutMs = 120_000;
 
 /** Returns the cluster options that a scenario needs, for either runtime. */
 export function scenarioCluster(scenario: Scenario): CommonClusterOptions {
-  const { wrongPassword = [], peers = [] } = scenario;
+  const { wrongPassword = [], noPasswordFile = [], peers = [] } = scenario;
   const nodeName = (index: number) => `lnd-${index + 1}`;
   return {
     nodes: scenario.nodes,
     sessionTtlSeconds: Math.round((parseSpan(scenario.ttl) ?? 0) / 1000),
     startsNodes: scenario.startsNodes,
     ...(scenario.etcdMembers !== undefined && { etcdMembers: scenario.etcdMembers }),
+    ...(scenario.etcdFlags !== undefined && { etcdFlags: scenario.etcdFlags }),
+    ...(scenario.database !== undefined && { database: scenario.database }),
     ...(scenario.proxy && { proxy: { timings: { checkIntervalMs: 2000 } } }),
     lndFlags: (index) => scenarioFlags(scenario, nodeName(index)),
     ...(peers.length > 0 && { createLightning: createChainNetwork }),
-    hosts: (index) =>
-      wrongPassword.includes(nodeName(index)) ? { unlockPassword: "mistyped" } : {},
+    hosts: (index) => ({
+      ...(wrongPassword.includes(nodeName(index)) && { unlockPassword: "mistyped" }),
+      ...(noPasswordFile.includes(nodeName(index)) && { hasPasswordFile: false }),
+    }),
   };
 }
 
@@ -157,8 +161,11 @@ export async function runSteps(
 
 /** Returns true if the step injects a fault or disturbs a process. */
 export function isDisruptive(step: ScenarioStep): boolean {
-  const { kill, stop, restart, pause, inject, moveLeader } = step;
-  return (kill ?? stop ?? restart ?? pause ?? inject ?? moveLeader) !== undefined;
+  const { kill, terminate, stop, restart, pause, wipe, inject, moveLeader, admin } = step;
+  if (admin !== undefined) return !["addUser", "disarmAlarm"].includes(admin.action);
+  return (
+    (kill ?? terminate ?? stop ?? restart ?? pause ?? wipe ?? inject ?? moveLeader) !== undefined
+  );
 }
 
 /**
@@ -213,6 +220,7 @@ async function performActions(
   { faults, programs }: Required<Pick<StepsOptions, "faults" | "programs">>,
 ): Promise<ActiveFault | undefined> {
   if (step.start !== undefined) await cluster.process(step.start).start();
+  if (step.terminate !== undefined) await cluster.process(step.terminate).terminate();
   if (step.stop !== undefined) await cluster.process(step.stop).stop();
   if (step.restart !== undefined) await cluster.process(step.restart).restart();
   if (step.kill !== undefined && !programs.kill(step.kill)) {
@@ -224,6 +232,7 @@ async function performActions(
   if (step.resume !== undefined && !programs.setPaused(step.resume, false)) {
     await cluster.process(step.resume).resume();
   }
+  if (step.wipe !== undefined) await cluster.process(step.wipe).wipe();
   if (step.moveLeader !== undefined) await cluster.etcd.member(step.moveLeader).moveLeader();
   if (step.etcd !== undefined) programs.send(step.etcd);
   const injectedFault = step.inject && (await cluster.inject(step.inject as FaultSpec));

@@ -1,11 +1,15 @@
 import { parseLndRelease, versionChoices } from "@leaderlab/lnd-sim/release";
 import * as z from "zod";
+import { adminActionSchema } from "../clients/admin-action.ts";
 import { etcdRequestSchema } from "../clients/etcd-request.ts";
+import { nodeCallSchema } from "../clients/node-call.ts";
 import { type FaultSpec, faultSchema } from "../faults/fault-table.ts";
 import { durationRangeSchema, periodSchema, spanSchema } from "../time/span-schema.ts";
 import { windowNames } from "../timeline/window-table.ts";
 
 const node = z.string().min(1).describe("a node's name: lnd-1, lnd-2 …");
+
+const target = z.string().min(1).describe("a node, an etcd member, etcd or postgres");
 
 /** Matches events that have all of the given fields, with equal values. */
 export const eventPatternSchema = z
@@ -44,12 +48,23 @@ const step = z
       .exactOptional()
       .describe("waits for an event, including past ones since the last await"),
     within: spanSchema.exactOptional().describe("how long to wait for it; default 2m"),
-    start: node.exactOptional(),
-    stop: node.exactOptional().describe("like SIGTERM"),
-    restart: node.exactOptional().describe("a stop and a start"),
-    kill: node.exactOptional().describe("like kill -9; also works on an etcd client"),
-    pause: node.exactOptional().describe("like SIGSTOP; also works on an etcd client"),
-    resume: node.exactOptional().describe("like SIGCONT"),
+    start: target.exactOptional(),
+    terminate: target.exactOptional().describe("like SIGTERM; does not wait for the exit"),
+    stop: target.exactOptional().describe("like SIGTERM, and waits for the exit"),
+    restart: target.exactOptional().describe("a stop and a start"),
+    kill: target.exactOptional().describe("like kill -9; also works on an etcd client"),
+    pause: target.exactOptional().describe("like SIGSTOP; also works on an etcd client"),
+    resume: target.exactOptional().describe("like SIGCONT"),
+    wipe: target.exactOptional().describe("kills it if it is running, and erases its data"),
+    unlock: node
+      .exactOptional()
+      .describe("sends the wallet's password, like lncli unlock; does not wait for the response"),
+    call: nodeCallSchema
+      .exactOptional()
+      .describe("calls a node without waiting; the result is recorded on the timeline"),
+    admin: adminActionSchema
+      .exactOptional()
+      .describe("changes etcd as an operator would with etcdctl, and waits for the response"),
     inject: injectedFault.exactOptional().describe("injects a fault until it is undone"),
     as: z.string().min(1).exactOptional().describe("a name for the injected fault, for undo"),
     undo: z.string().min(1).exactOptional().describe("the name of an injected fault"),
@@ -142,6 +157,15 @@ export const scenarioSchema = z.strictObject({
     .max(7)
     .exactOptional()
     .describe("the number of etcd members; steps refer to them as etcd-1, etcd-2 …"),
+  etcdFlags: z
+    .array(z.string().regex(/^--[a-z][a-z0-9-]*(=.*)?$/, { error: "takes the form --name=value" }))
+    .max(100)
+    .exactOptional()
+    .describe("extra etcd flags, such as --auth-token-ttl=3"),
+  database: z
+    .enum(["etcd", "postgres"])
+    .exactOptional()
+    .describe("where the nodes keep their data; default etcd. The election always uses etcd"),
   lndVersion: lndVersions
     .exactOptional()
     .describe(
@@ -165,8 +189,18 @@ export const scenarioSchema = z.strictObject({
     .array(node)
     .exactOptional()
     .describe("nodes with a wrong password in their password file"),
+  noPasswordFile: z
+    .array(node)
+    .exactOptional()
+    .describe("nodes without a password file, which stay LOCKED until an unlock step"),
   startsNodes: z.boolean().default(true).describe("false: the nodes wait for a start action"),
-  supervised: z.boolean().default(false).describe("nodes that exit on their own are restarted"),
+  supervised: z
+    .boolean()
+    .default(false)
+    .describe("nodes that exit on their own or after terminate are restarted"),
+  restartDelay: periodSchema
+    .exactOptional()
+    .describe("how long the supervisor waits before a restart; default 5s"),
   proxy: z.boolean().default(false).describe("a leader-aware proxy in front of the nodes"),
   probes: z
     .boolean()

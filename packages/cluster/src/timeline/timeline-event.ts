@@ -13,6 +13,18 @@ export type EventBody =
   | { readonly kind: "etcdStarted"; readonly endpoint: string }
   /** etcd stopped. Its data is kept. */
   | { readonly kind: "etcdStopped"; readonly endpoint: string }
+  /** A single-member etcd was paused, as by SIGSTOP. */
+  | { readonly kind: "etcdPaused" }
+  | { readonly kind: "etcdResumed" }
+  /** An operator changed etcd. `owner` is the node whose key or lease was removed. */
+  | {
+      readonly kind: "adminAction";
+      readonly action: AdminActionName;
+      readonly owner?: string;
+      readonly user?: string;
+    }
+  /** The data of a node, etcd, an etcd member or Postgres was erased. */
+  | { readonly kind: "wiped"; readonly process: string }
   | MemberChange
   | ClientEvent
   /** A fault became active. It stays active until it is undone. */
@@ -41,6 +53,19 @@ export type EventBody =
       readonly why: string;
     }
   | { readonly kind: "postgresStarted"; readonly dsn: string }
+  | { readonly kind: "postgresStopped" }
+  | { readonly kind: "postgresPaused" }
+  | { readonly kind: "postgresResumed" }
+  /** A client called a node. */
+  | ({ readonly kind: "callSent" } & NodeCallFields)
+  | ({
+      readonly kind: "callEnded";
+      /** The gRPC status code. */
+      readonly code: StatusCode;
+      /** The error message from the node or the transport. */
+      readonly message?: string;
+      readonly tookMs: number;
+    } & NodeCallFields)
   /** `member` is the etcd member that the node connects to, if there are several. */
   | { readonly kind: "nodeStarted"; readonly node: string; readonly member?: string }
   | { readonly kind: "campaigning"; readonly node: string; readonly lease: string }
@@ -73,8 +98,13 @@ export type EventBody =
    * etcd nor Postgres fences former leaders. Recorded once per lost key.
    */
   | { readonly kind: "deposedWrite"; readonly node: string; readonly lease: string }
-  /** etcd deleted an election key because its lease expired. */
-  | { readonly kind: "leaseExpired"; readonly node: string; readonly lease: string }
+  /** A node lost its election key: its lease expired, unless `removedBy` names another cause. */
+  | {
+      readonly kind: "leaseExpired";
+      readonly node: string;
+      readonly lease: string;
+      readonly removedBy?: KeyRemoval;
+    }
   | {
       readonly kind: "exited";
       readonly node: string;
@@ -122,6 +152,29 @@ export type EventBody =
       readonly invariant: InvariantName;
       readonly message: string;
     };
+
+/** The actions of a scenario's `admin` step. */
+export type AdminActionName =
+  | "revokeLease"
+  | "deleteKey"
+  | "compact"
+  | "raiseAlarm"
+  | "disarmAlarm"
+  | "addUser"
+  | "changePassword"
+  | "enableAuth"
+  | "disableAuth";
+
+/** The steps that remove an election key. */
+export type KeyRemoval = "revokeLease" | "deleteKey" | "wipe";
+
+/** A call that a scenario's `call` or `unlock` step made. */
+interface NodeCallFields {
+  readonly node: string;
+  readonly method: "GetInfo" | "AddInvoice" | "UnlockWallet";
+  /** The call's ID, which is the same in both of its events. */
+  readonly call: number;
+}
 
 /** Details of an invoice attempt. */
 interface InvoiceAttempt {

@@ -2,6 +2,7 @@ import { formatSeconds } from "@leaderlab/clock";
 import type { FaultSpec } from "../../faults/fault-table.ts";
 import type { TimelineEvent } from "../timeline-event.ts";
 import type { WindowName } from "../window-table.ts";
+import { describeAdminAction } from "./describe-admin-action.ts";
 import { describeClientEvent } from "./describe-client-event.ts";
 import type { EventTone, EventWords } from "./event-description.ts";
 import { describeLedgerEvent } from "./ledger-events.ts";
@@ -17,6 +18,14 @@ export function eventWords(
       return line(`etcd at ${event.endpoint}`);
     case "etcdStopped":
       return line(`etcd at ${event.endpoint} is down`, "bad");
+    case "etcdPaused":
+      return line("etcd is frozen", "bad");
+    case "etcdResumed":
+      return line("etcd continues");
+    case "adminAction":
+      return describeAdminAction(event);
+    case "wiped":
+      return line(`the data of ${event.process} is erased`, "bad");
     case "memberStarted":
       return line(`${event.member} runs at ${event.endpoint}`);
     case "memberStopped":
@@ -29,6 +38,12 @@ export function eventWords(
       return describeLeader(event);
     case "postgresStarted":
       return line(`Postgres at ${event.dsn}`);
+    case "postgresStopped":
+      return line("Postgres is down", "bad");
+    case "postgresPaused":
+      return line("Postgres is frozen", "bad");
+    case "postgresResumed":
+      return line("Postgres continues");
     case "faultInjected":
       return line(`${event.fault}: ${describeFault(event.spec)}`, "bad");
     case "faultUndone":
@@ -124,7 +139,15 @@ function describeNode(event: NodeEvent): EventWords | undefined {
     case "leadershipLost":
       return line("could not confirm leadership; stopping", "bad");
     case "leaseExpired":
-      return line("lease expired", "bad");
+      return line(event.removedBy === undefined ? "lease expired" : "lost its election key", "bad");
+    case "callSent":
+      return line(`a client calls ${event.method}`, "dim");
+    case "callEnded": {
+      const after = event.tookMs < 100 ? "" : ` after ${formatSeconds(event.tookMs, 1)}`;
+      return event.code === "OK"
+        ? line(`${event.method} succeeded${after}`, "good")
+        : line(`${event.method} failed${after}: ${event.message ?? event.code}`, "bad");
+    }
     case "deposedWrite":
       return line("wrote to the database after losing its election key (no fencing)", "bad");
     case "exited":
