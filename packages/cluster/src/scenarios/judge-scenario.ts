@@ -39,6 +39,8 @@ export interface ScenarioEvidence {
 /** What the steps did, recorded while they run. */
 export class StepLog {
   completed = 0;
+  /** When each step finished waiting and began its action, on the cluster's clock. */
+  readonly actionTimesMs: number[] = [];
   /** The disruptive steps, by step number. */
   readonly disruptions: { readonly step: number; readonly fault?: ActiveFault }[] = [];
   /** The steps that had nothing to do, such as killing a member that was already down. */

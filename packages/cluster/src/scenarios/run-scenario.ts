@@ -145,6 +145,7 @@ export async function runSteps(
       const reason = explainNoOp(step, cluster);
       if (reason !== undefined) log.skipped.push({ step: index + 1, reason });
       const actionStartMs = cluster.clock.now();
+      log.actionTimesMs.push(actionStartMs);
       const fault = await performActions(step, cluster, { faults, programs });
       if (isDisruptive(step) && reason === undefined) {
         log.disruptions.push({ step: index + 1, ...(fault && { fault }) });

@@ -104,6 +104,11 @@ export class ScenarioRun {
     return this.#isDone;
   }
 
+  /** When each of the scenario's steps so far finished waiting and began its action. */
+  get actionTimesMs(): readonly number[] {
+    return this.#log.actionTimesMs;
+  }
+
   /** An error message for each step that failed. */
   get problems(): readonly string[] {
     return this.#problems;
@@ -119,11 +124,11 @@ export class ScenarioRun {
     while (!this.#isDone && this.nowMs < limitMs) await this.runTo(this.nowMs + 1000);
   }
 
-  /** Evaluates expectations against what has happened so far. */
-  judge(expectations: readonly Expectation[]): readonly ExpectationResult[] {
+  /** Evaluates expectations against what has happened so far, or against a selection of it. */
+  judge(expectations: readonly Expectation[], events = this.events): readonly ExpectationResult[] {
     const states = walletStates(this.#cluster.nodes);
     const record = {
-      events: this.#events,
+      events,
       states,
       slackMs: 0,
       endMs: this.nowMs,

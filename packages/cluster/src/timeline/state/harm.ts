@@ -58,15 +58,16 @@ export class HarmMeter {
 
   /**
    * Returns the impact up to `endMs`. A period that is still open after `neverEndsAfterMs` is reported as
-   * Infinity.
+   * Infinity. Periods that ended before `sinceMs` are ignored.
    */
-  harm(endMs: number, neverEndsAfterMs: number): Harm {
+  harm(endMs: number, neverEndsAfterMs: number, sinceMs = 0): Harm {
     const periods = {
       noInvoiceMs: this.#service.outages,
       twoLeadersMs: this.#twoLeaders,
       wrongTrafficMs: this.#misrouting,
     };
     const durationMs = ({ fromMs, toMs }: Period) => {
+      if (toMs !== undefined && toMs < sinceMs) return 0;
       const neverEnds = toMs === undefined && endMs - fromMs >= neverEndsAfterMs;
       return neverEnds ? Number.POSITIVE_INFINITY : Math.round((toMs ?? endMs) - fromMs);
     };
