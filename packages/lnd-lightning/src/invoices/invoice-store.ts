@@ -87,6 +87,8 @@ export function createInvoiceStore(store: KeyValueStore): InvoiceStore {
 }
 
 async function addInvoice(tx: BucketTx, invoice: NewInvoice): Promise<InvoiceRecord> {
+  // As in lnd, this comes first. Unlike a read, it can fail without shutting the node down.
+  await tx.createBucket(invoices);
   if ((await tx.get(byHash, hexKey(invoice.hash))) !== undefined) {
     throw new LndError("duplicateInvoice");
   }

@@ -3,6 +3,7 @@ import {
   type ChannelBackups,
   describeFlags,
   formatRelease,
+  type KeyValueStore,
   LndError,
   type Log,
   masterRelease,
@@ -27,6 +28,7 @@ import { createLndEndpoints } from "../services/lnd-services.ts";
 import type { UsageCounter } from "../versions/api-usage.ts";
 import { adaptToVersion, hasMethod } from "../versions/as-version.ts";
 import { VersionSchema } from "../versions/version-schema.ts";
+import { sampleChannels, withPostgresReads } from "./postgres-reads.ts";
 
 /** Options of a node's Lightning server. */
 export interface LightningServerOptions {
@@ -52,6 +54,12 @@ export function createLightningServer(
   const { config, clock, random, log } = node;
   const { release = masterRelease } = config;
   let services: NodeServices | undefined;
+  let store: KeyValueStore | undefined;
+  const getStore = () => {
+    if (store === undefined) throw new LndError("serviceNotReady");
+    return store;
+  };
+  const usesPostgres = config.db.backend === "postgres";
   const getNodeInfo = () => collectNodeInfo(node, lightning, services);
   return {
     createEndpoints: (builtIn) =>
@@ -67,6 +75,7 @@ export function createLightningServer(
         describeFlags: () => describeFlags(config),
       })
         .filter(({ method }) => hasMethod(release, method.path))
+        .map((endpoint) => (usesPostgres ? withPostgresReads(endpoint, getStore) : endpoint))
         .map((endpoint) => adaptToVersion(release, endpoint)),
     routerOptions: () => ({
       interceptors: [
@@ -81,6 +90,7 @@ export function createLightningServer(
       },
     }),
     async open(wallet) {
+      store = wallet.store;
       services = await createNodeServices({
         ...wallet,
         config,
@@ -104,7 +114,7 @@ function saveBeforeReplies(lightning: LightningNetwork | undefined): readonly Cr
 
 /** Keeps channel.backup up to date, and resumes the payments that the last leader left in flight. */
 function createHooks(
-  { config, files, log }: NodeContext,
+  { config, files, clock, log }: NodeContext,
   { store, signal, channelBackups }: UnlockedWallet,
   services: NodeServices,
   restored: Promise<void> | undefined,
@@ -119,6 +129,10 @@ function createHooks(
       void keepBackupFileUpdated(streams.backups.subscribe(signal), refresh, log);
     },
     onServing() {
+      if (config.db.backend === "postgres") {
+        const { channelSampleIntervalMs = 60_000 } = config.db.postgres;
+        void sampleChannels(channelSampleIntervalMs, { store, clock, log, signal });
+      }
       // An unreachable database must not stop the node here.
       const resume = () => payments.resume();
       (restored?.then(resume) ?? resume()).catch((error) => {

@@ -12,6 +12,8 @@ export interface BucketTx {
   get(path: BucketPath, name: string): Promise<Buffer | undefined>;
   /** Prefetches several values of a bucket and adds them to the transaction's read set. */
   readAll(path: BucketPath, names: readonly string[]): Promise<void>;
+  /** Creates the missing buckets in a path. */
+  createBucket(path: BucketPath): Promise<void>;
   /** Puts a value and creates missing buckets in its path. */
   put(path: BucketPath, name: string, value: Buffer): Promise<void>;
   delete(path: BucketPath, name: string): void;
@@ -86,6 +88,11 @@ const valueSuffix = Buffer.from([0x00]);
 const bucketSuffix = Buffer.from([0xff]);
 const rootId = sha256(Buffer.from("@"));
 
+/** Returns whether a key of the store belongs to a bucket rather than to a value. */
+export function isBucketKey(key: Buffer): boolean {
+  return key.at(-1) === bucketSuffix[0];
+}
+
 /** A bucket path, as keys of the store. */
 interface ResolvedPath {
   /** The key and the id of each bucket in the path, outermost first. */
@@ -144,6 +151,7 @@ function createBucketTx(raw: KeyValueTx): BucketTx {
       await raw.prepare?.(keys);
       for (const key of keys) await raw.get(key);
     },
+    createBucket: ensureBuckets,
     async put(path, name, value) {
       await ensureBuckets(path);
       raw.put(valueKey(path, name), value);

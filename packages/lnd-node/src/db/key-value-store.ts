@@ -53,5 +53,10 @@ export interface KeyValueTx {
 /** An error from the database backend. As in lnd, its message is passed on to RPC clients. */
 export class DatabaseError extends Error {
   override readonly name = "DatabaseError";
-  readonly code = "UNKNOWN";
+  readonly code: "UNKNOWN" | "DEADLINE_EXCEEDED";
+
+  constructor(message?: string, options?: ErrorOptions & { code?: DatabaseError["code"] }) {
+    super(message, options);
+    this.code = options?.code ?? "UNKNOWN";
+  }
 }

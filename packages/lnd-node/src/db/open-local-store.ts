@@ -5,7 +5,8 @@ import { startupTexts } from "../errors/index.ts";
 import type { Log } from "../log/log.ts";
 import { openFileStore } from "./file-store.ts";
 import { DatabaseError, type KeyValueStore } from "./key-value-store.ts";
-import { openPostgresStore } from "./postgres-store.ts";
+import { openPostgresBackend } from "./postgres-backend.ts";
+import { connectPostgres } from "./postgres-client.ts";
 import { realDisk, type StoreDisk } from "./store-disk.ts";
 
 /** The default of `--db.bolt.dbtimeout`. */
@@ -28,9 +29,9 @@ export async function openLocalStore(
   deps: LocalStoreDeps,
   disk: StoreDisk = realDisk,
 ): Promise<KeyValueStore> {
-  const { backend, bolt, postgres } = config.db;
+  const { backend, bolt } = config.db;
+  if (backend === "postgres") return openPostgresBackend(config, deps, connectPostgres);
   try {
-    if (backend === "postgres") return await openPostgresStore({ ...postgres, ...deps });
     const { clock, signal, log } = deps;
     const timeoutMs = bolt?.lockTimeoutMs ?? defaultLockTimeoutMs;
     const onNotice = (text: string) => log?.("WRN", "LTND", text);
@@ -38,7 +39,6 @@ export async function openLocalStore(
     return await openFileStore(join(config.networkDir, "wallet.db"), options);
   } catch (error) {
     deps.signal.throwIfAborted();
-    const text = backend === "postgres" ? startupTexts.postgresBackend : startupTexts.boltBackend;
-    throw new DatabaseError(text((error as Error).message), { cause: error });
+    throw new DatabaseError(startupTexts.boltBackend((error as Error).message), { cause: error });
   }
 }

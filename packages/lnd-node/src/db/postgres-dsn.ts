@@ -9,6 +9,8 @@ export interface PostgresDsn {
   readonly user: string;
   readonly password: string;
   readonly database: string;
+  /** How long a login may take. Undefined means no limit. */
+  readonly connectTimeoutMs?: number;
   /** The TLS settings, or undefined to connect without TLS. An unset path is empty. */
   readonly tls:
     | Readonly<Record<"mode" | "rootCertPath" | "certPath" | "keyPath", string>>
@@ -29,6 +31,7 @@ const pairPattern = /\s*([a-z_]+)\s*=\s*(?:'((?:\\.|[^'\\])*)'|([^\s']*))\s*/y;
 export function parsePostgresDsn(dsn: string): PostgresDsn {
   const settings = schemePattern.test(dsn) ? fromUrl(dsn) : fromPairs(dsn);
   const { host, port, user } = { ...defaults, ...settings };
+  const connectTimeoutMs = 1000 * Number(settings["connect_timeout"]);
   return {
     host,
     port: readPort(dsn, port),
@@ -36,6 +39,7 @@ export function parsePostgresDsn(dsn: string): PostgresDsn {
     password: settings["password"] ?? "",
     database: settings["dbname"] || user,
     tls: readTls(settings),
+    ...(connectTimeoutMs > 0 && { connectTimeoutMs }),
   };
 }
 

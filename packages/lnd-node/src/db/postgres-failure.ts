@@ -1,50 +1,69 @@
 import { goDialError, goTexts } from "@leaderlab/golang";
 import { postgresTexts } from "../errors/postgres-texts.ts";
+import { DatabaseError } from "./key-value-store.ts";
+import type { PostgresError } from "./postgres-connection.ts";
 import type { PostgresDsn } from "./postgres-dsn.ts";
 
-/** The SQLSTATEs for serialization failure and deadlock. The transaction can safely be retried. */
-const retryableCodes = new Set(["40001", "40P01"]);
+/**
+ * The SQLSTATEs for serialization failure, deadlock, and a statement after either. The transaction
+ * can safely be retried.
+ */
+const retryableCodes = new Set(["40001", "40P01", "25P02"]);
 /** The SQLSTATEs for invalid authorization and invalid password. */
 const authenticationCodes = new Set(["28000", "28P01"]);
 
-interface PostgresError extends Error {
-  /** SQLSTATE, or Node's code for a socket error. */
-  readonly code?: string;
-  readonly severity?: string;
-  readonly address?: string;
-  readonly port?: number;
-}
-
 /** Returns whether a transaction failed only because of a concurrent one. */
 export function isConflict(error: unknown): boolean {
-  return retryableCodes.has((error as PostgresError).code ?? "");
+  return retryableCodes.has(getServerError(error)?.code ?? "");
 }
 
-/** Returns whether the driver gave up waiting for a response. Its error has no code. */
-export function isQueryTimeout(error: unknown): boolean {
-  return error instanceof Error && error.message === "Query read timeout";
+/** Converts a statement's error to that of lnd's driver. Mirrors: pgx v5 pgconn.PgError. */
+export function toStatementError(cause: unknown): DatabaseError {
+  return new DatabaseError(formatStatementError(cause as PostgresError), { cause });
 }
 
-/** Formats a statement's error as lnd's driver does. Mirrors: pgx v5 pgconn.PgError. */
-export function formatStatementError(error: unknown): string {
-  const { severity, message, code } = error as PostgresError;
-  if (severity === undefined || code === undefined) return message ?? String(error);
+/** Converts the driver's error to that of a transaction. Mirrors: lnd sqldb.MapSQLError. */
+export function toTransactionError(error: DatabaseError): DatabaseError {
+  const cause = getServerError(error);
+  if (cause === undefined || isConflict(error)) return error;
+  return new DatabaseError(postgresTexts.unknown(formatStatementError(cause)), { cause });
+}
+
+/** Converts a failed login to the error of lnd's driver. Mirrors: pgx v5 pgconn.ConnectError. */
+export function toConnectError(
+  cause: unknown,
+  dsn: PostgresDsn,
+  { isTimeout }: { readonly isTimeout: boolean },
+): DatabaseError {
+  if (cause instanceof DatabaseError) return cause;
+  const { user, database, host, port } = dsn;
+  const reason = isTimeout
+    ? postgresTexts.atAddress(host, port, host, postgresTexts.loginTimeout)
+    : describeConnectError(cause, dsn);
+  return new DatabaseError(postgresTexts.cannotConnect(user, database, reason), { cause });
+}
+
+/** Returns the server's response that caused a `DatabaseError`, if there was one. */
+function getServerError(error: unknown): PostgresError | undefined {
+  const cause = error instanceof DatabaseError ? (error.cause as PostgresError) : undefined;
+  return cause?.severity === undefined ? undefined : cause;
+}
+
+function formatStatementError({ severity, message, code }: PostgresError): string {
+  if (severity === undefined || code === undefined) return postgresTexts.connectionLost;
   return postgresTexts.statement(severity, message, code);
 }
 
-/** Formats a connection error as lnd's driver does. Mirrors: pgx v5 pgconn.ConnectError. */
-export function formatConnectError(error: unknown, dsn: PostgresDsn): string {
-  const { user, database, host, port } = dsn;
+function describeConnectError(error: unknown, dsn: PostgresDsn): string {
+  const { host, port } = dsn;
   // Node reports an error for each address of a host name. pgx tries IPv4 first, so it reports the
   // IPv4 error.
   const addressErrors = error instanceof AggregateError ? (error.errors as PostgresError[]) : [];
   const ipv4 = addressErrors.find(({ address }) => address?.includes(".")) ?? addressErrors[0];
   const failure = ipv4 ?? (error as PostgresError);
-  const reason =
-    failure.code === "ENOTFOUND"
-      ? postgresTexts.resolving(goTexts.lookup(host, goTexts.noSuchHost))
-      : postgresTexts.atAddress(failure.address ?? host, port, host, describeFailure(failure, dsn));
-  return postgresTexts.cannotConnect(user, database, reason);
+  return failure.code === "ENOTFOUND"
+    ? postgresTexts.resolving(goTexts.lookup(host, goTexts.noSuchHost))
+    : postgresTexts.atAddress(failure.address ?? host, port, host, describeFailure(failure, dsn));
 }
 
 function describeFailure(failure: PostgresError, { host, port }: PostgresDsn): string {

@@ -1,69 +1,112 @@
-import { createRequire } from "node:module";
-import type { Duplex } from "node:stream";
-import type pg from "pg";
+import type { Clock } from "@leaderlab/clock";
+import { Deferred } from "../async/deferred.ts";
+import { postgresTexts } from "../errors/postgres-texts.ts";
+import { DatabaseError } from "./key-value-store.ts";
+import type { ConnectPostgres, PostgresConnection } from "./postgres-connection.ts";
+import type { PostgresDsn } from "./postgres-dsn.ts";
+import { toConnectError } from "./postgres-failure.ts";
 
-/** A connection pool that neither crashes nor hangs, whatever the server does. */
-export interface PostgresPool {
-  /** Checks out a client, which the caller must release. */
-  connect(): Promise<pg.PoolClient>;
-  /** Cancels pending logins, waits for checked-out clients, and closes every socket. */
-  close(): Promise<void>;
+/** How many connections stay open while unused. This is the default of Go's database/sql. */
+export const maxIdleConnections = 2;
+
+/** Options of a `PostgresPool`. */
+export interface PostgresPoolOptions {
+  readonly dsn: PostgresDsn;
+  readonly connect: ConnectPostgres;
+  /** The most connections that may be open at once. */
+  readonly maxOpen: number;
+  readonly clock: Pick<Clock, "now" | "setTimer">;
 }
 
-/** Creates a pool. No connection is opened until the first `connect`. */
-export function createPostgresPool(config: pg.PoolConfig): PostgresPool {
-  // Loaded lazily, because most nodes use another backend.
-  const { Client, Pool } = createRequire(import.meta.url)("pg") as typeof pg;
-  const openClients = new Set<pg.Client>();
-  const connectingClients = new Set<pg.Client>();
-
-  class TrackedClient extends Client {
-    constructor(options?: pg.ClientConfig) {
-      super(options);
-      const { connection } = this;
-      openClients.add(this);
-      connectingClients.add(this);
-      this.once("connect", () => connectingClients.delete(this));
-      connection.once("end", () => {
-        openClients.delete(this);
-        connectingClients.delete(this);
-      });
-      // Without a listener, a lost connection would crash the process. The pool listens only while
-      // a client is idle; in a transaction, the pending or next query rejects.
-      this.on("error", () => {});
-      catchParserErrors(connection.stream);
-      connection.once("sslconnect", () => catchParserErrors(connection.stream));
-    }
-  }
-
-  const pool = new Pool({ ...config, Client: TrackedClient });
-  // The pool replaces an idle client whose connection is lost.
-  pool.on("error", () => {});
-  return {
-    connect: () => pool.connect(),
-    async close() {
-      const ended = pool.end();
-      for (const client of connectingClients) client.connection.stream.destroy();
-      await ended;
-      // The driver waits for the server to hang up, which a frozen server never does.
-      for (const client of openClients) client.connection.stream.destroy();
-    },
-  };
+/** A connection that a caller has taken from the pool. */
+export interface PooledConnection {
+  readonly connection: PostgresConnection;
+  /** How long the connection was unused, in milliseconds. 0 for a new one. */
+  readonly idleMs: number;
 }
 
 /**
- * Turns an exception in a `data` listener into a socket error. The driver's parser throws from that
- * listener when it gets an unsupported message, such as a request for GSSAPI authentication.
+ * A connection pool. As in lnd, a caller waits without a timeout for a free connection, and for a
+ * login unless the DSN has a `connect_timeout`. Mirrors: Go database/sql.DB.
  */
-function catchParserErrors(socket: Duplex): void {
-  const emit = socket.emit.bind(socket);
-  socket.emit = (event: string | symbol, ...args: unknown[]) => {
-    try {
-      return emit(event, ...args);
-    } catch (error) {
-      if (event !== "data") throw error;
-      socket.destroy(error as Error);
-      return true;
+export class PostgresPool {
+  readonly #options: PostgresPoolOptions;
+  readonly #connections = new Set<PostgresConnection>();
+  readonly #idle: { readonly connection: PostgresConnection; readonly sinceMs: number }[] = [];
+  readonly #logins = new Set<AbortController>();
+  readonly #waiters: Deferred<void>[] = [];
+  #closeReason: DatabaseError | undefined;
+
+  constructor(options: PostgresPoolOptions) {
+    this.#options = options;
+  }
+
+  /** The error of every call after `close`. Undefined while the pool is open. */
+  get closeReason(): DatabaseError | undefined {
+    return this.#closeReason;
+  }
+
+  /** Whether `acquire` would have to wait for another caller's connection. */
+  get isExhausted(): boolean {
+    const openCount = this.#connections.size + this.#logins.size;
+    return this.#idle.length === 0 && openCount >= this.#options.maxOpen;
+  }
+
+  /** Takes a connection, which the caller must release or discard. Rejects with a `DatabaseError`. */
+  async acquire(): Promise<PooledConnection> {
+    while (this.#closeReason === undefined && this.isExhausted) {
+      const waiter = new Deferred<void>();
+      this.#waiters.push(waiter);
+      await waiter.promise;
     }
-  };
+    if (this.#closeReason !== undefined) throw this.#closeReason;
+    const idle = this.#idle.pop();
+    if (idle === undefined) return { connection: await this.#logIn(), idleMs: 0 };
+    return { connection: idle.connection, idleMs: this.#options.clock.now() - idle.sinceMs };
+  }
+
+  /** Returns a working connection to the pool. */
+  release(connection: PostgresConnection): void {
+    if (this.#closeReason !== undefined || this.#idle.length >= maxIdleConnections) {
+      this.discard(connection);
+      return;
+    }
+    this.#idle.push({ connection, sinceMs: this.#options.clock.now() });
+    this.#waiters.shift()?.resolve();
+  }
+
+  /** Closes a connection, which makes room for a new one. */
+  discard(connection: PostgresConnection): void {
+    connection.close();
+    if (this.#connections.delete(connection)) this.#waiters.shift()?.resolve();
+  }
+
+  /** Drops every connection and login, and fails all waiting callers with `reason`. */
+  close(reason: string = postgresTexts.closed): void {
+    this.#closeReason ??= new DatabaseError(reason);
+    for (const login of this.#logins) login.abort();
+    for (const connection of this.#connections) this.discard(connection);
+    for (const waiter of this.#waiters.splice(0)) waiter.resolve();
+  }
+
+  async #logIn(): Promise<PostgresConnection> {
+    const { dsn, connect, clock } = this.#options;
+    const login = new AbortController();
+    const { connectTimeoutMs } = dsn;
+    const timer = connectTimeoutMs ? clock.setTimer(connectTimeoutMs, () => login.abort()) : null;
+    this.#logins.add(login);
+    try {
+      const connection = await connect(dsn, login.signal);
+      if (login.signal.aborted) connection.close();
+      login.signal.throwIfAborted();
+      this.#connections.add(connection);
+      return connection;
+    } catch (error) {
+      this.#waiters.shift()?.resolve();
+      throw this.#closeReason ?? toConnectError(error, dsn, { isTimeout: login.signal.aborted });
+    } finally {
+      timer?.cancel();
+      this.#logins.delete(login);
+    }
+  }
 }

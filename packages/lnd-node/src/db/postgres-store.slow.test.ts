@@ -3,12 +3,11 @@ import { randomBytes } from "node:crypto";
 import { once } from "node:events";
 import { type AddressInfo, connect, createServer, type Socket } from "node:net";
 import { after, before, type TestContext, test } from "node:test";
-import { createSystemRandom } from "@leaderlab/clock";
 import { createRealClock } from "@leaderlab/clock/real";
 import { LndError } from "../errors/index.ts";
+import { openPostgres } from "../testing/open-postgres.ts";
 import { startTestPostgres, type TestPostgres } from "../testing/test-postgres.ts";
 import { DatabaseError, type KeyValueStore } from "./key-value-store.ts";
-import { openPostgresStore } from "./postgres-store.ts";
 
 let postgres: TestPostgres;
 const stores: KeyValueStore[] = [];
@@ -25,9 +24,7 @@ async function open(
   dsn = postgres.dsn,
   signal = new AbortController().signal,
 ): Promise<KeyValueStore> {
-  const limits = { timeoutMs: 0, maxConnections: 4 };
-  const [clock, random] = [createRealClock(), createSystemRandom()];
-  const store = await openPostgresStore({ dsn, ...limits, clock, random, signal });
+  const store = await openPostgres(dsn, { clock: createRealClock(), signal });
   stores.push(store);
   return store;
 }
@@ -113,7 +110,8 @@ test("an unreachable Postgres is reported in the driver's words", async () => {
   await assert.rejects(
     open("postgres://bob:secret@127.0.0.1:1/lnd"),
     new DatabaseError(
-      "failed to connect to `user=bob database=lnd`: 127.0.0.1:1 (127.0.0.1): dial error: " +
+      "unable to open databases: unable to obtain database backends: error opening postgres graph DB: " +
+        "failed to connect to `user=bob database=lnd`: 127.0.0.1:1 (127.0.0.1): dial error: " +
         "dial tcp 127.0.0.1:1: connect: connection refused",
     ),
   );

@@ -6,9 +6,9 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { after, test } from "node:test";
 import { TLSSocket } from "node:tls";
-import { createSeededRandom, createVirtualClock } from "@leaderlab/clock";
+import { createVirtualClock } from "@leaderlab/clock";
 import { createCertificate } from "@leaderlab/rpc/certificate";
-import { openPostgresStore } from "./postgres-store.ts";
+import { openPostgres } from "../testing/open-postgres.ts";
 
 const files = await createCertificate({
   curve: "P-256",
@@ -44,7 +44,6 @@ test("sslmode decides whether the server's authority and name are verified", asy
   const { port } = server.address() as AddressInfo;
   const parts = {
     clock: createVirtualClock(),
-    random: createSeededRandom(1),
     signal: new AbortController().signal,
   };
   for (const [settings, outcome] of [
@@ -58,9 +57,6 @@ test("sslmode decides whether the server's authority and name are verified", asy
     ["sslmode=verify_full", /sslmode is invalid/],
   ] as const) {
     const dsn = `host=127.0.0.1 port=${port} ${settings}`;
-    await assert.rejects(
-      openPostgresStore({ ...parts, dsn, timeoutMs: 0, maxConnections: 1 }),
-      outcome,
-    );
+    await assert.rejects(openPostgres(dsn, parts), outcome);
   }
 });

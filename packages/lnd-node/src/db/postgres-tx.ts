@@ -1,16 +1,11 @@
-import type { ClientBase } from "pg";
 import type { DatabaseName } from "./buckets.ts";
 import type { KeyValue, KeyValueTx, KeyValueView, ScanOptions } from "./key-value-store.ts";
+import type { RunStatement } from "./postgres-connection.ts";
 
 const databases: readonly DatabaseName[] = ["channeldb", "macaroondb", "walletdb"];
 
 /** One table for each of lnd's databases, with lnd's names. */
 export const postgresTables: readonly string[] = databases.map(tableName);
-
-interface Row {
-  readonly key: Buffer;
-  readonly value: Buffer;
-}
 
 interface Write {
   readonly key: Buffer;
@@ -30,13 +25,13 @@ interface PendingRead {
  * only a few round trips.
  */
 export class PostgresTx implements KeyValueTx, KeyValueView {
-  readonly #client: ClientBase;
+  readonly #run: RunStatement;
   /** Pending writes by latin1 key, with undefined for a deletion. */
   readonly #writes = new Map<string, Buffer | undefined>();
   #pendingReads: PendingRead[] = [];
 
-  constructor(client: ClientBase) {
-    this.#client = client;
+  constructor(run: RunStatement) {
+    this.#run = run;
   }
 
   async get(key: Buffer): Promise<Buffer | undefined> {
@@ -52,21 +47,9 @@ export class PostgresTx implements KeyValueTx, KeyValueView {
    * Scans a key range, ignoring this transaction's own writes. That is safe, because only read-only
    * views scan.
    */
-  async scan(
-    start: Buffer,
-    end: Buffer,
-    { limit, isReversed = false }: ScanOptions,
-  ): Promise<readonly KeyValue[]> {
-    const found: Row[] = [];
-    for (const [table] of groupByTable([{ key: start }])) {
-      const { rows } = await this.#client.query<Row>(
-        `SELECT key, value FROM ${table} WHERE key >= $1 AND key < $2 ` +
-          `ORDER BY key ${isReversed ? "DESC" : "ASC"} LIMIT $3`,
-        [start, end, limit],
-      );
-      found.push(...rows);
-    }
-    return found;
+  async scan(start: Buffer, end: Buffer, options: ScanOptions): Promise<readonly KeyValue[]> {
+    const [table] = groupByTable([{ key: start }]).keys();
+    return table === undefined ? [] : this.#run({ ...options, kind: "scan", table, start, end });
   }
 
   put(key: Buffer, value: Buffer): void {
@@ -83,16 +66,10 @@ export class PostgresTx implements KeyValueTx, KeyValueView {
       ([name, value]): Write => ({ key: Buffer.from(name, "latin1"), value }),
     );
     for (const [table, items] of groupByTable(writes)) {
-      const deletes = items.filter(({ value }) => value === undefined);
-      const put = items.filter((write): write is Row => write.value !== undefined);
-      const text = `DELETE FROM ${table} WHERE key = ANY($1)`;
-      if (deletes.length > 0) await this.#client.query(text, [deletes.map(({ key }) => key)]);
-      if (put.length === 0) continue;
-      await this.#client.query(
-        `INSERT INTO ${table} (key, value) SELECT * FROM unnest($1::bytea[], $2::bytea[]) ` +
-          "ON CONFLICT (key) DO UPDATE SET value = excluded.value",
-        [put.map(({ key }) => key), put.map(({ value }) => value)],
-      );
+      const keys = items.filter(({ value }) => value === undefined).map(({ key }) => key);
+      const rows = items.filter((write): write is KeyValue => write.value !== undefined);
+      if (keys.length > 0) await this.#run({ kind: "delete", table, keys });
+      if (rows.length > 0) await this.#run({ kind: "upsert", table, rows });
     }
   }
 
@@ -103,10 +80,7 @@ export class PostgresTx implements KeyValueTx, KeyValueView {
     try {
       const found = new Map<string, Buffer>();
       for (const [table, items] of groupByTable(pendingReads)) {
-        const { rows } = await this.#client.query<Row>(
-          `SELECT key, value FROM ${table} WHERE key = ANY($1)`,
-          [items.map(({ key }) => key)],
-        );
+        const rows = await this.#run({ kind: "select", table, keys: items.map(({ key }) => key) });
         for (const { key, value } of rows) found.set(key.toString("latin1"), value);
       }
       for (const { key, resolve } of pendingReads) resolve(found.get(key.toString("latin1")));

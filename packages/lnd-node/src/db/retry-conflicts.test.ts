@@ -1,9 +1,11 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { createVirtualClock } from "@leaderlab/clock";
+import { toStatementError } from "./postgres-failure.ts";
 import { retryConflicts } from "./retry-conflicts.ts";
 
-const conflict = () => Object.assign(new Error("could not serialize access"), { code: "40001" });
+const conflict = () =>
+  toStatementError({ severity: "ERROR", code: "40001", message: "could not serialize access" });
 
 /** Makes every attempt fail. Returns the time of each attempt, and the result after an hour. */
 async function attempts(fail: () => Error, chance: number) {

@@ -19,6 +19,17 @@ export const postgresTexts = {
   closed: "sql: database is closed",
   /** Go's message for an expired context. */
   deadlineExceeded: "context deadline exceeded",
+  timeout: "timeout: context deadline exceeded",
+  loginTimeout: "failed to receive message: timeout: context deadline exceeded",
+  connectionLost: "unexpected EOF",
+  /** How lnd wraps an error of the server in a transaction. */
+  unknown: (reason: string) => `unknown postgres error: ${reason}`,
+  /** lnd's critical log line after a failed read. */
+  panic: (reason: string) => `Caught unhandled error: ${reason}`,
+  /** Not in lnd, which hangs silently. */
+  migrationsStuck: (needed: number) =>
+    "leaderlab: the SQL migrations have used up every connection, so the start hangs, as in lnd. " +
+    `Pass --db.postgres.maxconnections=${needed} or more.`,
   /** lnd's message when a serializable transaction keeps conflicting. */
   retriesExceeded: "db tx retries exceeded",
 } as const;

@@ -27,7 +27,9 @@ export const startupTexts = {
   /** From lnd's source, not observed. */
   boltBackend: (reason: string) =>
     `unable to open databases: unable to obtain database backends: error opening bolt DB: ${reason}`,
-  /** From lnd's source, not observed. */
+  /** From lnd's source, not observed. The spelling is lnd's. */
+  nativeSqlMigrations: (reason: string) =>
+    `unable to open databases: faild to run migrations for the native SQL store: ${reason}`,
   postgresBackend: (reason: string) =>
     `unable to open databases: unable to obtain database backends: error opening postgres graph DB: ${reason}`,
   /** Not in lnd, which supports all backends. */

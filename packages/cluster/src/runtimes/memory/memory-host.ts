@@ -10,6 +10,7 @@ import {
   loadLndConfig,
   quickKey,
 } from "@leaderlab/lnd-sim";
+import { openPostgresBackend } from "@leaderlab/lnd-sim/postgres";
 import type { RpcClient } from "@leaderlab/rpc/client";
 import type { CreateWalletOptions, Host } from "../cluster-runtime.ts";
 import { initWallet } from "../create-wallet.ts";
@@ -17,6 +18,7 @@ import { forkRandom } from "./fork-random.ts";
 import type { ConnectionEnd, NetworkHost } from "./memory-connection.ts";
 import { MemoryEtcdClient } from "./memory-etcd-client.ts";
 import type { MemoryNetwork } from "./memory-network.ts";
+import { createMemoryPostgresClient } from "./memory-postgres-client.ts";
 import { createMemoryRpcClient } from "./memory-rpc-client.ts";
 import type { RpcRequest } from "./rpc-messages.ts";
 import { ServedConnection } from "./serve-router.ts";
@@ -132,6 +134,14 @@ export class MemoryHost implements Host, NetworkHost {
             dial: (callbacks) => network.dial(process, endpoints[0] ?? "", callbacks),
           }),
         ),
+      openLocalStore: async (config, deps) => {
+        if (config.db.backend !== "postgres") {
+          throw new Error(
+            `--db.backend=${config.db.backend} is not available in memory. Use etcd or postgres.`,
+          );
+        }
+        return openPostgresBackend(config, deps, createMemoryPostgresClient(network, process));
+      },
       openPorts: async (router) => {
         const connections = new Set<ServedConnection>();
         const stop = network.listen(this.rpcAddress, process, (endpoint) => {

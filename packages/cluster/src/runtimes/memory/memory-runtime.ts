@@ -24,6 +24,7 @@ import { MemoryEtcdClient } from "./memory-etcd-client.ts";
 import { MemoryHost } from "./memory-host.ts";
 import { MemoryMembers } from "./memory-members.ts";
 import { type DialCallbacks, MemoryNetwork, type NetworkLatency } from "./memory-network.ts";
+import { MemoryPostgres } from "./memory-postgres.ts";
 import { startMemoryProxy } from "./start-memory-proxy.ts";
 import { VirtualTime } from "./virtual-time.ts";
 
@@ -115,6 +116,10 @@ export class MemoryRuntime implements ClusterRuntime {
     this.#members = members.members;
     while (!members.isReady) await this.#time.advance(electionStepMs);
     return members;
+  }
+
+  async startPostgres(): Promise<MemoryPostgres> {
+    return new MemoryPostgres(this.#network, this.clock);
   }
 
   createHost(name: string, index: number, { unlockPassword }: ResolvedHostOptions): MemoryHost {

@@ -32,6 +32,7 @@ import { ProgramLinks } from "./program-links.ts";
 import { SocketsEtcd } from "./sockets-etcd.ts";
 import { SocketsHost } from "./sockets-host.ts";
 import { SocketsMembers } from "./sockets-members.ts";
+import { SocketsPostgres } from "./sockets-postgres.ts";
 import { SocketsTime } from "./sockets-time.ts";
 import { type SocketsProxy, startSocketsProxy } from "./start-sockets-proxy.ts";
 
@@ -160,6 +161,10 @@ export class SocketsRuntime implements ClusterRuntime {
     });
     this.#members = etcd;
     return etcd;
+  }
+
+  startPostgres(): Promise<SocketsPostgres> {
+    return SocketsPostgres.start();
   }
 
   openProgramLink(name: string, etcd: readonly EtcdEndpoint[]): Promise<ProgramLink> {

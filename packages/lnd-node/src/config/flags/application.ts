@@ -133,7 +133,12 @@ export const applicationRows = {
     }),
     accepted("chan-enable-timeout", "time.Duration", "19m0s"),
     accepted("chan-disable-timeout", "time.Duration", "20m0s"),
-    accepted("chan-status-sample-interval", "time.Duration", "1m0s"),
+    used(
+      "chan-status-sample-interval",
+      "time.Duration",
+      "On Postgres, how often an idle node reads its channels",
+      { default: "1m0s" },
+    ),
     accepted("height-hint-cache-query-disable", "bool"),
     used(
       "alias",

@@ -5,7 +5,7 @@ export const databaseRows = {
   db: [
     used("db.backend", "string", "bolt, etcd, postgres or sqlite", { default: "bolt" }),
     accepted("db.batch-commit-interval", "time.Duration", "500ms"),
-    accepted("db.use-native-sql", "bool"),
+    used("db.use-native-sql", "bool", "On Postgres, run the migrations of native SQL"),
     accepted("db.skip-native-sql-migration", "bool"),
     accepted("db.no-graph-cache", "bool"),
     accepted("db.sync-graph-cache-load", "bool"),
@@ -47,7 +47,7 @@ export const databaseRows = {
     used("db.postgres.maxconnections", "int", "Maximum number of connections; 0 for no limit", {
       default: "50",
     }),
-    accepted("db.postgres.skipmigrations", "bool"),
+    used("db.postgres.skipmigrations", "bool", "Skip the migrations of native SQL"),
     accepted("db.postgres.channeldb-with-global-lock", "bool"),
     accepted("db.postgres.walletdb-with-global-lock", "bool", "true"),
   ],

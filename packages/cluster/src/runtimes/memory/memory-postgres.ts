@@ -1,0 +1,127 @@
+import { type Clock, createHostClock } from "@leaderlab/clock";
+import type { KeyValue, PostgresStatement } from "@leaderlab/lnd-sim/postgres";
+import { FaultError, type Undo } from "../../faults/fault-kind.ts";
+import { fastShutdownError, type ManagedPostgres } from "../managed-postgres.ts";
+import type { ConnectionEnd, NetworkHost } from "./memory-connection.ts";
+import type { MemoryNetwork } from "./memory-network.ts";
+import { PostgresTables, SqlError } from "./postgres-tables.ts";
+
+const address = "10.0.1.1:5432";
+
+/** The response to the oldest unanswered statement. A FATAL error can also come unasked. */
+export type PostgresResponse =
+  | { readonly rows: readonly KeyValue[] }
+  | { readonly error: SqlError };
+
+/** A Postgres on the in-memory network. It keeps its data across restarts. */
+export class MemoryPostgres implements ManagedPostgres {
+  readonly dsn = `postgres://lnd@${address}/postgres?sslmode=disable`;
+  readonly #network: MemoryNetwork;
+  readonly #host: NetworkHost;
+  /** The statements that each session has yet to run. The first one waits for a lock. */
+  readonly #sessions = new Map<ConnectionEnd, PostgresStatement[]>();
+  readonly #locks = new Set<{ readonly table: string }>();
+  #tables = new PostgresTables();
+  #stopListening: () => void;
+
+  /** Starts the server. */
+  constructor(network: MemoryNetwork, clock: Clock) {
+    this.#network = network;
+    this.#host = { name: "postgres", clock: createHostClock(clock) };
+    this.#stopListening = this.#listen();
+  }
+
+  async start(): Promise<void> {
+    this.#stopListening = this.#listen();
+  }
+
+  async stop(): Promise<void> {
+    const { code, message } = fastShutdownError;
+    const response: PostgresResponse = { error: new SqlError("FATAL", code, message) };
+    for (const session of this.#sessions.keys()) session.send(response);
+    await this.kill();
+  }
+
+  async kill(): Promise<void> {
+    this.#stopListening();
+    for (const session of this.#sessions.keys()) this.#endSession(session);
+    this.#locks.clear();
+    // The host answers whatever arrived during a pause with a reset.
+    this.resume();
+  }
+
+  pause(): void {
+    this.#host.clock.pause();
+  }
+
+  resume(): void {
+    this.#host.clock.resume();
+  }
+
+  async wipe(): Promise<void> {
+    this.#tables = new PostgresTables();
+  }
+
+  lockTable(table: string): Undo {
+    const { names } = this.#tables;
+    if (!names.includes(table)) {
+      const hint =
+        names.length === 0
+          ? "Wait until a node has opened its database."
+          : `The tables are ${names.join(", ")}.`;
+      throw new FaultError(`Postgres has no table ${table}. ${hint}`);
+    }
+    const lock = { table };
+    this.#locks.add(lock);
+    return () => {
+      // A paused server releases the lock only when it resumes.
+      this.#host.clock.setTimer(0, () => {
+        this.#locks.delete(lock);
+        for (const session of this.#sessions.keys()) this.#runPending(session);
+      });
+    };
+  }
+
+  close(): Promise<void> {
+    return this.kill();
+  }
+
+  #listen(): () => void {
+    return this.#network.listen(address, this.#host, (session) => {
+      const pending: PostgresStatement[] = [];
+      this.#sessions.set(session, pending);
+      session.onClose = () => this.#endSession(session);
+      session.onMessage = (statement) => {
+        pending.push(statement as PostgresStatement);
+        this.#runPending(session);
+      };
+    });
+  }
+
+  #runPending(session: ConnectionEnd): void {
+    const pending = this.#sessions.get(session) ?? [];
+    for (let next = pending[0]; next !== undefined && !this.#isBlocked(next); next = pending[0]) {
+      pending.shift();
+      session.send(this.#respond(session, next));
+    }
+  }
+
+  #isBlocked(statement: PostgresStatement): boolean {
+    return "table" in statement && [...this.#locks].some(({ table }) => table === statement.table);
+  }
+
+  #respond(session: ConnectionEnd, statement: PostgresStatement): PostgresResponse {
+    try {
+      return { rows: this.#tables.run(session, statement) };
+    } catch (error) {
+      if (error instanceof SqlError) return { error };
+      throw error;
+    }
+  }
+
+  #endSession(session: ConnectionEnd): void {
+    this.#tables.run(session, { kind: "rollback" });
+    this.#sessions.delete(session);
+    session.close();
+  }
+}

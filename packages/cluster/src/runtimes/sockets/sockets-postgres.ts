@@ -1,0 +1,113 @@
+import { once } from "node:events";
+import { type AddressInfo, connect, createServer, type Socket } from "node:net";
+import { type EmbeddedPostgres, startEmbeddedPostgres } from "../../database/embedded-postgres.ts";
+import { FaultError } from "../../faults/fault-kind.ts";
+import { fastShutdownError, type ManagedPostgres } from "../managed-postgres.ts";
+
+const host = "127.0.0.1";
+
+/** A client's connection, and the one that carries it on to the embedded Postgres. */
+interface Session {
+  readonly client: Socket;
+  readonly upstream: Socket;
+}
+
+/**
+ * The embedded Postgres with a life cycle. It has no process to signal, so a relay in front of it
+ * does to the connections what a stopped or paused server would.
+ */
+export class SocketsPostgres implements ManagedPostgres {
+  readonly #server = createServer({ noDelay: true }, (client) => this.#accept(client));
+  readonly #sessions = new Set<Session>();
+  #embedded: EmbeddedPostgres;
+  #port = 0;
+  #isPaused = false;
+
+  private constructor(embedded: EmbeddedPostgres) {
+    this.#embedded = embedded;
+  }
+
+  /** Starts the server on a free port. Rejects with a `MissingPackageError` without PGlite. */
+  static async start(): Promise<SocketsPostgres> {
+    const postgres = new SocketsPostgres(await startEmbeddedPostgres());
+    await postgres.start();
+    return postgres;
+  }
+
+  get dsn(): string {
+    return `postgres://postgres@${host}:${this.#port}/postgres?sslmode=disable`;
+  }
+
+  async start(): Promise<void> {
+    await once(this.#server.listen(this.#port, host), "listening");
+    this.#port = (this.#server.address() as AddressInfo).port;
+  }
+
+  async stop(): Promise<void> {
+    for (const { client, upstream } of this.#sessions) {
+      upstream.unpipe(client);
+      client.write(encodeFatalError(fastShutdownError));
+    }
+    await this.kill();
+  }
+
+  async kill(): Promise<void> {
+    this.#isPaused = false;
+    for (const { client } of this.#sessions) client.destroy();
+    if (this.#server.listening) await once(this.#server.close(), "close");
+  }
+
+  pause(): void {
+    this.#isPaused = true;
+    for (const { client, upstream } of this.#sessions) {
+      client.unpipe(upstream);
+      upstream.unpipe(client);
+    }
+  }
+
+  resume(): void {
+    this.#isPaused = false;
+    for (const { client, upstream } of this.#sessions) client.pipe(upstream).pipe(client);
+  }
+
+  async wipe(): Promise<void> {
+    await this.#embedded.stop();
+    this.#embedded = await startEmbeddedPostgres();
+  }
+
+  lockTable(): never {
+    throw new FaultError(
+      "tableLock is not available on sockets, where Postgres has only one session. Run it in memory.",
+    );
+  }
+
+  async close(): Promise<void> {
+    await this.kill();
+    await this.#embedded.stop();
+  }
+
+  #accept(client: Socket): void {
+    const port = Number(new URL(this.#embedded.dsn).port);
+    const upstream = connect({ host, port, noDelay: true });
+    const session = { client, upstream };
+    this.#sessions.add(session);
+    for (const socket of [client, upstream]) {
+      // A "close" follows every error.
+      socket.on("error", () => {});
+      socket.on("close", () => {
+        this.#sessions.delete(session);
+        client.destroy();
+        upstream.destroy();
+      });
+    }
+    if (!this.#isPaused) client.pipe(upstream).pipe(client);
+  }
+}
+
+/** Encodes an ErrorResponse of Postgres's wire protocol. */
+function encodeFatalError({ code, message }: typeof fastShutdownError): Buffer {
+  const fields = Buffer.from(`SFATAL\0C${code}\0M${message}\0\0`);
+  const header = Buffer.from("E\0\0\0\0");
+  header.writeUInt32BE(fields.length + 4, 1);
+  return Buffer.concat([header, fields]);
+}

@@ -1,0 +1,88 @@
+import type { LndConfig } from "../config/lnd-config.ts";
+import { startupTexts } from "../errors/index.ts";
+import { DatabaseError, type KeyValueStore } from "./key-value-store.ts";
+import type { LocalStoreDeps } from "./open-local-store.ts";
+import type { ConnectPostgres } from "./postgres-connection.ts";
+import { parsePostgresDsn } from "./postgres-dsn.ts";
+import { toStatementError } from "./postgres-failure.ts";
+import { migrateNativeSql } from "./postgres-migrations.ts";
+import { maxIdleConnections, PostgresPool } from "./postgres-pool.ts";
+import { PostgresStore } from "./postgres-store.ts";
+import { postgresTables } from "./postgres-tx.ts";
+
+/** The pool size with `--db.postgres.maxconnections=0`, which means unlimited in lnd. */
+const unlimitedConnections = 100;
+/** The size of native SQL's own pool with `--db.postgres.maxconnections=0`. */
+const defaultNativeConnections = 25;
+
+/** The settings that `openPostgresBackend` reads. */
+export interface PostgresBackendConfig extends Pick<LndConfig, "release"> {
+  readonly db: Pick<LndConfig["db"], "postgres">;
+}
+
+/**
+ * Opens `--db.backend=postgres` over the given connections. As in lnd, no timeout applies, so this
+ * waits for as long as Postgres is frozen or a table is locked. Aborting the signal closes the
+ * store. Rejects with a `DatabaseError` that has lnd's message, or with the signal's reason.
+ *
+ * Mirrors: lnd lncfg.DB.GetBackends.
+ */
+export async function openPostgresBackend(
+  { db: { postgres }, release }: PostgresBackendConfig,
+  deps: LocalStoreDeps,
+  connect: ConnectPostgres,
+): Promise<KeyValueStore> {
+  const { clock, signal } = deps;
+  const pools: PostgresPool[] = [];
+  const closePools = (reason?: string) => {
+    for (const pool of pools) pool.close(reason);
+  };
+  const createPool = (defaultSize: number) => {
+    const maxOpen = postgres.maxConnections > 0 ? postgres.maxConnections : defaultSize;
+    const pool = new PostgresPool({ dsn: parsePostgresDsn(postgres.dsn), connect, maxOpen, clock });
+    pools.push(pool);
+    return pool;
+  };
+  signal.throwIfAborted();
+  signal.addEventListener("abort", () => closePools((signal.reason as Error).message));
+  let describe = startupTexts.postgresBackend;
+  try {
+    const pool = createPool(unlimitedConnections);
+    await createTables(pool);
+    await fillPool(pool);
+    if (postgres.migratesNativeSql) {
+      describe = startupTexts.nativeSqlMigrations;
+      await migrateNativeSql(createPool(defaultNativeConnections), release, deps);
+    }
+    const { update, view } = new PostgresStore(pool, { ...deps, timeoutMs: postgres.timeoutMs });
+    return { update, view, close: async () => closePools() };
+  } catch (error) {
+    closePools();
+    signal.throwIfAborted();
+    throw new DatabaseError(describe((error as Error).message), { cause: error });
+  }
+}
+
+async function createTables(pool: PostgresPool): Promise<void> {
+  const { connection } = await pool.acquire();
+  for (const table of postgresTables) {
+    await connection.run({ kind: "create", table }).catch((error) => {
+      throw toStatementError(error);
+    });
+  }
+  pool.release(connection);
+}
+
+/**
+ * Opens the idle connections that lnd is left with after its subsystems have started concurrently.
+ * They keep a node working while Postgres accepts no new logins.
+ */
+async function fillPool(pool: PostgresPool): Promise<void> {
+  const taken = [];
+  while (taken.length < maxIdleConnections && !pool.isExhausted) {
+    const pooled = await pool.acquire().catch(() => undefined);
+    if (pooled === undefined) break;
+    taken.push(pooled.connection);
+  }
+  for (const connection of taken) pool.release(connection);
+}

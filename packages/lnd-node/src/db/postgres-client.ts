@@ -1,0 +1,100 @@
+import { createRequire } from "node:module";
+import type { Duplex } from "node:stream";
+import type pg from "pg";
+import type { KeyValue } from "./key-value-store.ts";
+import type { ConnectPostgres, PostgresStatement } from "./postgres-connection.ts";
+import { getTlsOptions } from "./postgres-tls.ts";
+
+/** The advisory lock that guards table creation. The value is arbitrary. */
+const tablesLock = 0x6c6e_646b;
+
+/** Connects to a real Postgres. Throws a `DatabaseError` if a TLS file cannot be read. */
+export const connectPostgres: ConnectPostgres = async (dsn, signal) => {
+  // Loaded lazily, because most nodes use another backend.
+  const { Client } = createRequire(import.meta.url)("pg") as typeof pg;
+  const client = new Client({ ...dsn, ssl: getTlsOptions(dsn) });
+  const { connection } = client;
+  let lostBy: Error | undefined;
+  client.on("error", (error) => {
+    lostBy ??= error;
+  });
+  catchParserErrors(connection.stream);
+  connection.once("sslconnect", () => catchParserErrors(connection.stream));
+  // The driver's own `end` waits for the server to hang up, which a frozen server never does.
+  const close = () => void connection.stream.destroy();
+  signal.addEventListener("abort", close);
+  try {
+    await client.connect();
+  } catch (error) {
+    close();
+    throw error;
+  } finally {
+    signal.removeEventListener("abort", close);
+  }
+  return {
+    async run(statement) {
+      if (lostBy !== undefined) throw lostBy;
+      const { rows = [] } = await client.query<KeyValue>(toSql(statement));
+      return rows;
+    },
+    close,
+  };
+};
+
+function toSql(statement: PostgresStatement): pg.QueryConfig {
+  switch (statement.kind) {
+    case "begin":
+      return { text: "BEGIN ISOLATION LEVEL SERIALIZABLE" };
+    case "commit":
+      return { text: "COMMIT" };
+    case "rollback":
+      return { text: "ROLLBACK" };
+    case "create":
+      // Without the advisory lock, two nodes that start together would both create the table. The
+      // table lock is the one that lnd's CREATE INDEX IF NOT EXISTS takes.
+      return {
+        text: `SELECT pg_advisory_xact_lock(${tablesLock});
+          CREATE TABLE IF NOT EXISTS ${statement.table} (key bytea PRIMARY KEY, value bytea NOT NULL);
+          LOCK TABLE ${statement.table} IN SHARE MODE`,
+      };
+    case "select":
+      return {
+        text: `SELECT key, value FROM ${statement.table} WHERE key = ANY($1)`,
+        values: [statement.keys],
+      };
+    case "delete":
+      return {
+        text: `DELETE FROM ${statement.table} WHERE key = ANY($1)`,
+        values: [statement.keys],
+      };
+    case "scan":
+      return {
+        text: `SELECT key, value FROM ${statement.table} WHERE key >= $1 AND key < $2
+          ORDER BY key ${statement.isReversed ? "DESC" : "ASC"} LIMIT $3`,
+        values: [statement.start, statement.end, statement.limit],
+      };
+    case "upsert":
+      return {
+        text: `INSERT INTO ${statement.table} (key, value) SELECT * FROM unnest($1::bytea[], $2::bytea[])
+          ON CONFLICT (key) DO UPDATE SET value = excluded.value`,
+        values: [statement.rows.map(({ key }) => key), statement.rows.map(({ value }) => value)],
+      };
+  }
+}
+
+/**
+ * Turns an exception in a `data` listener into a socket error. The driver's parser throws from that
+ * listener when it gets an unsupported message, such as a request for GSSAPI authentication.
+ */
+function catchParserErrors(socket: Duplex): void {
+  const emit = socket.emit.bind(socket);
+  socket.emit = (event: string | symbol, ...args: unknown[]) => {
+    try {
+      return emit(event, ...args);
+    } catch (error) {
+      if (event !== "data") throw error;
+      socket.destroy(error as Error);
+      return true;
+    }
+  };
+}

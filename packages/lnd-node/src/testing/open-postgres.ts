@@ -1,0 +1,15 @@
+import { createSeededRandom } from "@leaderlab/clock";
+import type { KeyValueStore } from "../db/key-value-store.ts";
+import type { LocalStoreDeps } from "../db/open-local-store.ts";
+import { openPostgresBackend } from "../db/postgres-backend.ts";
+import { connectPostgres } from "../db/postgres-client.ts";
+
+/** Opens a store on a real socket, with four connections and no timeout. */
+export function openPostgres(
+  dsn: string,
+  deps: Pick<LocalStoreDeps, "clock" | "signal" | "log">,
+): Promise<KeyValueStore> {
+  const postgres = { dsn, timeoutMs: 0, maxConnections: 4 };
+  const random = createSeededRandom(1);
+  return openPostgresBackend({ db: { postgres } }, { ...deps, random }, connectPostgres);
+}
