@@ -131,7 +131,8 @@ export const npmHomes: { readonly [name: string]: RegExp } = {
   bcryptjs: /^packages\/etcd-server\/src\/api\/auth\/bcrypt-passwords\.ts$/,
   etcd3: /^packages\/election\/src\/etcd3-client\.ts$|^test\//,
   pg: /^packages\/lnd-node\/src\/db\/|^test\//,
-  "@electric-sql/pglite": /^packages\/cluster\/src\/database\/embedded-postgres\.ts$|\/testing\//,
+  "@electric-sql/pglite":
+    /^packages\/cluster\/src\/runtimes\/sockets\/embedded-postgres\.ts$|\/testing\//,
   "just-bash": /^packages\/check\/src\/harness\/scripts\/just-bash\.ts$/,
   "toml-eslint-parser": /^packages\/check\/src\/model\/files\/read-toml\.ts$/,
   diff: /^packages\/check\/src\/check\/fix\/(fix-file|create-patch)\.ts$|\.test\.ts$/,

@@ -57,7 +57,6 @@ export {
 } from "./cluster/snapshot.ts";
 export { walletPassword } from "./cluster/start-cluster.ts";
 export { startMemoryCluster } from "./cluster/start-memory-cluster.ts";
-export { MissingPackageError, pglitePackages } from "./database/embedded-postgres.ts";
 export type { PostgresOptions } from "./database/start-database.ts";
 export * from "./deprecated.ts";
 export {
@@ -90,6 +89,7 @@ export type { EtcdStore } from "./runtimes/etcd-store.ts";
 export type { EtcdEndpoint } from "./runtimes/node-flags.ts";
 export type { ProgramLink } from "./runtimes/program-link.ts";
 export type { ProxySettings } from "./runtimes/runtime-proxy.ts";
+export { MissingPackageError, pglitePackages } from "./runtimes/sockets/embedded-postgres.ts";
 export * from "./scenarios/index.ts";
 export type { ScenarioEvidence, ScenarioOutcome } from "./scenarios/judge-scenario.ts";
 export { type NetworkPlan, networkOf, readNetworkPlan } from "./scenarios/lab-network.ts";

@@ -1,6 +1,5 @@
 import type { Clock } from "@leaderlab/clock";
 import type { LightningNetwork } from "@leaderlab/lnd-sim";
-import type { EmbeddedPostgres } from "../database/embedded-postgres.ts";
 import type { ActiveFault, InjectOptions } from "../faults/active-fault.ts";
 import { createFaultBoard, type FaultBoard } from "../faults/fault-board.ts";
 import { FaultError } from "../faults/fault-kind.ts";
@@ -13,6 +12,7 @@ import type { ManagedPostgres } from "../runtimes/managed-postgres.ts";
 import { type DatabaseChoice, type EtcdEndpoint, withoutPassword } from "../runtimes/node-flags.ts";
 import type { ProgramLink } from "../runtimes/program-link.ts";
 import type { ProxySettings } from "../runtimes/runtime-proxy.ts";
+import type { EmbeddedPostgres } from "../runtimes/sockets/embedded-postgres.ts";
 import type { TimeControl } from "../time/time-control.ts";
 import { measureFailovers } from "../timeline/failovers.ts";
 import type { InvariantChecks } from "../timeline/invariant-table.ts";

@@ -1,5 +1,5 @@
-import type { EmbeddedPostgres } from "../database/embedded-postgres.ts";
 import type { ClusterRuntime, ManagedEtcd } from "../runtimes/cluster-runtime.ts";
+import type { EmbeddedPostgres } from "../runtimes/sockets/embedded-postgres.ts";
 import type { ClusterNode } from "./cluster-node.ts";
 import type { EtcdProcess } from "./etcd-process.ts";
 

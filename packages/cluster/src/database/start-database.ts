@@ -1,6 +1,9 @@
 import { type DatabaseChoice, withoutPassword } from "../runtimes/node-flags.ts";
+import {
+  type EmbeddedPostgres,
+  startEmbeddedPostgres,
+} from "../runtimes/sockets/embedded-postgres.ts";
 import type { Timeline } from "../timeline/timeline.ts";
-import { type EmbeddedPostgres, startEmbeddedPostgres } from "./embedded-postgres.ts";
 
 /** Selects the Postgres that stores the nodes' state. */
 export interface PostgresOptions {

@@ -1,13 +1,12 @@
 import type { LndConfig } from "../config/lnd-config.ts";
 import { startupTexts } from "../errors/index.ts";
 import { DatabaseError, type KeyValueStore } from "./key-value-store.ts";
-import type { LocalStoreDeps } from "./open-local-store.ts";
 import type { ConnectPostgres } from "./postgres-connection.ts";
 import { parsePostgresDsn } from "./postgres-dsn.ts";
 import { toStatementError } from "./postgres-failure.ts";
 import { migrateNativeSql } from "./postgres-migrations.ts";
 import { maxIdleConnections, PostgresPool } from "./postgres-pool.ts";
-import { PostgresStore } from "./postgres-store.ts";
+import { type PostgresDeps, PostgresStore } from "./postgres-store.ts";
 import { postgresTables } from "./postgres-tx.ts";
 
 /** The pool size with `--db.postgres.maxconnections=0`, which means unlimited in lnd. */
@@ -29,7 +28,7 @@ export interface PostgresBackendConfig extends Pick<LndConfig, "release"> {
  */
 export async function openPostgresBackend(
   { db: { postgres }, release }: PostgresBackendConfig,
-  deps: LocalStoreDeps,
+  deps: PostgresDeps,
   connect: ConnectPostgres,
 ): Promise<KeyValueStore> {
   const { clock, signal } = deps;

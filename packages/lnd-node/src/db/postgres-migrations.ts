@@ -2,9 +2,8 @@ import type { LndConfig } from "../config/lnd-config.ts";
 import { postgresTexts } from "../errors/postgres-texts.ts";
 import { hasChange } from "../versions/version-changes.ts";
 import { type BucketPath, updateBuckets, viewBuckets } from "./buckets.ts";
-import type { LocalStoreDeps } from "./open-local-store.ts";
 import type { PostgresPool } from "./postgres-pool.ts";
-import { PostgresStore } from "./postgres-store.ts";
+import { type PostgresDeps, PostgresStore } from "./postgres-store.ts";
 
 const tracker: BucketPath = ["channeldb", "migration-tracker"];
 
@@ -27,7 +26,7 @@ const migrationCounts = [
 export async function migrateNativeSql(
   pool: PostgresPool,
   release: LndConfig["release"],
-  deps: LocalStoreDeps,
+  deps: PostgresDeps,
 ): Promise<void> {
   const latest = migrationCounts.find(([change]) => hasChange(release, change))?.[1] ?? 0;
   const store = new PostgresStore(pool, { ...deps, timeoutMs: 0 });

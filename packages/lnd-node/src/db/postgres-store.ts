@@ -12,15 +12,19 @@ import { retryConflicts } from "./retry-conflicts.ts";
 /** pgx checks a connection that has been unused for longer than this, and replaces a dead one. */
 const pingAfterIdleMs = 1000;
 
-/** Options of a `PostgresStore`. */
-export interface PostgresStoreOptions {
-  /** The timeout of each read and write. It does not cover BEGIN and COMMIT. 0 disables it. */
-  readonly timeoutMs: number;
+/** The dependencies of the Postgres backend. */
+export interface PostgresDeps {
   readonly clock: Clock;
   readonly random: Pick<Random, "nextFloat">;
-  /** Cancels the backoff between retries. */
+  /** Cancels pending work. */
   readonly signal: AbortSignal;
   readonly log?: Log | undefined;
+}
+
+/** Options of a `PostgresStore`. */
+export interface PostgresStoreOptions extends PostgresDeps {
+  /** The timeout of each read and write. It does not cover BEGIN and COMMIT. 0 disables it. */
+  readonly timeoutMs: number;
 }
 
 /**

@@ -1,8 +1,8 @@
 import { once } from "node:events";
 import { type AddressInfo, connect, createServer, type Socket } from "node:net";
-import { type EmbeddedPostgres, startEmbeddedPostgres } from "../../database/embedded-postgres.ts";
 import { FaultError } from "../../faults/fault-kind.ts";
 import { fastShutdownError, type ManagedPostgres } from "../managed-postgres.ts";
+import { type EmbeddedPostgres, startEmbeddedPostgres } from "./embedded-postgres.ts";
 
 const host = "127.0.0.1";
 
