@@ -81,6 +81,7 @@ export const allowedImports: { readonly [name: string]: readonly string[] } = {
     "lnd-timing",
     "ledger",
     "options",
+    "files",
   ],
   check: [
     "options",

@@ -1,6 +1,6 @@
+export { killAllGroups, ProcessGroup } from "@leaderlab/cluster/processes";
 export { followOnTimeline } from "./live/follow-on-timeline.ts";
 export { placeholders } from "./live/placeholders.ts";
-export { killAllGroups, ProcessGroup } from "./live/process-group.ts";
 export type { RacedProgram, Template } from "./live/raced-program.ts";
 export { RaceError } from "./model/race-error.ts";
 export {

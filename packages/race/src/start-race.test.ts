@@ -1,6 +1,6 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { killAllGroups } from "./live/process-group.ts";
+import { killAllGroups } from "@leaderlab/cluster/processes";
 import { usualLines } from "./model/work-lines.ts";
 import { runRace } from "./run-race.ts";
 import { shrinkRace } from "./shrink-race.ts";

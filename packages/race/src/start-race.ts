@@ -1,9 +1,9 @@
 import { type Clock, formatSeconds } from "@leaderlab/clock";
 import { createRealClock } from "@leaderlab/clock/real";
 import type { Cluster, ClusterLink } from "@leaderlab/cluster";
+import { killAllGroups } from "@leaderlab/cluster/processes";
 import { checkOptions, type OptionTable } from "@leaderlab/options";
 import { type LiveHarness, startLiveHarness } from "./live/live-harness.ts";
-import { killAllGroups } from "./live/process-group.ts";
 import { type ProgramCopy, toWorkEvent } from "./live/program-copy.ts";
 import type { Template } from "./live/raced-program.ts";
 import { isWorkSignal } from "./model/copy-event.ts";

@@ -1,8 +1,8 @@
 import { rm } from "node:fs/promises";
+import { killAllGroups, ProcessGroup, SpawnError } from "@leaderlab/cluster/processes";
 import { startNetwork } from "@leaderlab/lnd-sim";
 import { createRunFolder, removeRunFolders } from "@leaderlab/lnd-sim/run-folder";
 import { readUsage, usageVariable, versionVariable } from "@leaderlab/lnd-sim/versions";
-import { killAllGroups, ProcessGroup, RaceError } from "@leaderlab/race/run";
 import { InputError } from "../command-line/usage-error.ts";
 import type { ChosenVersion } from "../lnd/version-flag.ts";
 import {
@@ -101,7 +101,7 @@ async function runOnVersion(
       };
     }
   } catch (error) {
-    throw error instanceof RaceError ? new InputError(error.message) : error;
+    throw error instanceof SpawnError ? new InputError(error.message) : error;
   } finally {
     await network.stop();
     // A daemon that the program left behind may still be writing here. A failed cleanup must not

@@ -4,9 +4,6 @@ import { awaitEvent } from "../timeline/await-event.ts";
 import type { Timeline } from "../timeline/timeline.ts";
 import type { TimelineEvent } from "../timeline/timeline-event.ts";
 
-/** How long to wait for a node's election key before starting the next node anyway. */
-const campaignTimeoutMs = 1000;
-
 /** Options for `awaitCampaign`. */
 export interface AwaitCampaignOptions {
   readonly name: string;
@@ -15,6 +12,8 @@ export interface AwaitCampaignOptions {
   /** The sequence number of the last event before the node was started. */
   readonly afterSeq: number;
   readonly clock: Clock;
+  /** How long to wait for the key before starting the next node anyway. Default: 1000 ms. */
+  readonly campaignTimeoutMs?: number | undefined;
 }
 
 /**
@@ -24,7 +23,7 @@ export interface AwaitCampaignOptions {
  * that cannot reach etcd blocks forever.
  */
 export function awaitCampaign(options: AwaitCampaignOptions): Promise<void> {
-  const { name, database, timeline, afterSeq, clock } = options;
+  const { name, database, timeline, afterSeq, clock, campaignTimeoutMs = 1000 } = options;
   const predicate = (event: TimelineEvent) => {
     if (!("node" in event) || event.node !== name) return false;
     if (event.kind === "exited") return true;

@@ -4,12 +4,9 @@ import {
   createCallRecorder,
   type LightningNetwork,
   type LndConfig,
-  type LndNode,
   type NodeEvent,
   type NodeExit,
   type OverrideSettings,
-  silentLog,
-  startHostedNode,
   type WalletState,
 } from "@leaderlab/lnd-sim";
 import type { HistoryLimits } from "@leaderlab/rpc";
@@ -17,6 +14,7 @@ import type { RpcClient } from "@leaderlab/rpc/client";
 import type { Host } from "../runtimes/cluster-runtime.ts";
 import { toConnectAddress } from "../runtimes/listen-address.ts";
 import { type NodeFlagsOptions, nodeFlags } from "../runtimes/node-flags.ts";
+import type { NodeProcess } from "../runtimes/node-process.ts";
 import type { NodeStatus } from "../timeline/node-status.ts";
 import type { Timeline } from "../timeline/timeline.ts";
 import { ConnectableNode } from "./connectable-node.ts";
@@ -48,7 +46,7 @@ export class ClusterNode extends ConnectableNode {
   #flags: NodeFlagsOptions;
   protected config: LndConfig;
   protected readonly recorder: CallRecorder;
-  #lnd: LndNode | undefined;
+  #lnd: NodeProcess | undefined;
   #status: NodeStatus = "stopped";
   #isElected = false;
   #overrides: OverrideSettings;
@@ -134,7 +132,7 @@ export class ClusterNode extends ConnectableNode {
 
   /** Changes some overrides. A running node applies them immediately. */
   update(changes: Partial<OverrideSettings>): void {
-    if (this.isUp) this.#lnd?.overrides.update(changes);
+    if (this.isUp) this.#lnd?.overrides?.update(changes);
     this.#overrides = { ...this.#overrides, ...changes };
     this.#deps.timeline.append({ kind: "knobsTurned", node: this.name, changes });
   }
@@ -197,16 +195,15 @@ export class ClusterNode extends ConnectableNode {
     this.#lostLease = undefined;
     const endTransition = this.#beginTransition();
     try {
-      this.#lnd = await startHostedNode(
-        { ...this.config, knobs: this.#overrides },
-        {
-          ...host.boot(),
+      this.#lnd = await host.start({
+        flags: this.flags,
+        config: { ...this.config, knobs: this.#overrides },
+        simulation: {
           ...(this.#deps.history !== false && this.recorder.nodeOptions),
           lightning: this.#deps.lightning,
-          log: silentLog,
-          onEvent: (event) => this.#report(event),
         },
-      );
+        onEvent: (event) => this.#report(event),
+      });
     } catch (error) {
       this.#status = "stopped";
       throw error;
@@ -231,7 +228,7 @@ export class ClusterNode extends ConnectableNode {
   }
 
   /** Pins the ports that the OS assigned, so that the node restarts on the same ones. */
-  #pinPorts(lnd: LndNode): void {
+  #pinPorts(lnd: NodeProcess): void {
     const flags = this.#flags;
     const [rpcAddress = flags.rpcAddress] = lnd.rpcAddresses;
     const [restAddress = flags.restAddress] = lnd.restAddresses;
@@ -361,7 +358,7 @@ export class ClusterNode extends ConnectableNode {
   }
 
   /** Returns the process if its status is one of `statuses`. Otherwise throws a NodeStateError. */
-  #requireProcess(verb: string, ...statuses: readonly NodeStatus[]): LndNode {
+  #requireProcess(verb: string, ...statuses: readonly NodeStatus[]): NodeProcess {
     if (statuses.includes(this.#status) && this.#lnd !== undefined) return this.#lnd;
     throw new NodeStateError(`cannot ${verb} ${this.name}: it is ${this.#status}`);
   }

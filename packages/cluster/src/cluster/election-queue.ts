@@ -7,6 +7,7 @@ import {
   prefixEnd,
   resumeWatch,
   untilAvailable,
+  type WatchEvent,
 } from "@leaderlab/election";
 
 /**
@@ -91,11 +92,14 @@ export class ElectionQueue {
     for (const kv of kvs) this.#put(kv);
     const startRevision = revision + 1;
     for await (const { events } of resumeWatch({ client, clock, range, startRevision, signal })) {
-      for (const { type, kv } of events) {
-        if (type === "put") this.#put(kv);
-        else this.#remove(toMapKey(kv));
-      }
+      for (const event of events) this.apply(event);
     }
+  }
+
+  /** Applies a change of a key under the prefix. */
+  apply({ type, kv }: WatchEvent): void {
+    if (type === "put") this.#put(kv);
+    else this.#remove(toMapKey(kv));
   }
 
   #put(kv: KeyValue): void {

@@ -362,6 +362,8 @@ export class RunningCluster implements Cluster {
 
   async #observeQueue(etcd: EtcdEndpoint | undefined): Promise<void> {
     if (etcd === undefined) return;
+    if (this.#etcd?.followElection !== undefined)
+      return this.#etcd.followElection((event) => this.#queue.apply(event));
     const client = this.#etcd?.observe?.() ?? this.#runtime.connectObserver(etcd);
     await this.#queue.run(client);
     client.close();

@@ -8,7 +8,7 @@ import {
 import type { HistoryLimits } from "@leaderlab/rpc";
 import type { StartedDatabase } from "../database/start-database.ts";
 import { FaultError } from "../faults/fault-kind.ts";
-import { checkInvariants } from "../invariants/check-invariants.ts";
+import { type CheckInvariantsOptions, checkInvariants } from "../invariants/check-invariants.ts";
 import type { PlantedBug } from "../invariants/planted-bug.ts";
 import type {
   ClusterRuntime,
@@ -91,6 +91,8 @@ export interface RuntimeSettings {
   readonly watchesElection?: boolean;
   /** Wraps etcd's state machine. Tests use this to inject a deliberate bug. */
   readonly wrapEtcd?: PlantedBug["spoilEtcd"];
+  /** Starts the checks of an etcd whose state machine cannot be wrapped. */
+  readonly checkFromOutside?: (options: Required<CheckInvariantsOptions>) => void;
 }
 
 /**
@@ -114,7 +116,9 @@ export async function startClusterOn(
   const prefix = `${options.namespace ?? ""}${options.electionPrefix ?? defaultElectionPrefix}`;
   let nodes: readonly ClusterNode[] = [];
   const checks: InvariantChecks = {};
-  const checker = checkInvariants({ timeline, prefix, nodes: () => nodes, checks });
+  const checkOptions = { timeline, prefix, nodes: () => nodes, checks };
+  const checker = checkInvariants(checkOptions);
+  settings.checkFromOutside?.(checkOptions);
   const wrapCore = (core: Etcd) => {
     options.onEtcdCore?.(core);
     return checker(settings.wrapEtcd?.(core) ?? core);
@@ -159,7 +163,7 @@ export async function startClusterOn(
       checks,
     });
     if (options.proxy !== undefined) await cluster.openProxy(options.proxy);
-    if (options.startsNodes !== false) await startInOrder(cluster, database);
+    if (options.startsNodes !== false) await startInOrder(cluster, database, runtime);
     return cluster;
   } catch (error) {
     // Ignore cleanup errors, so that they do not hide the startup error.
@@ -191,12 +195,18 @@ function createPeers(
 }
 
 /** Starts each node only after the previous one has joined the election. */
-async function startInOrder(cluster: Cluster, database: DatabaseChoice): Promise<void> {
+async function startInOrder(
+  cluster: Cluster,
+  database: DatabaseChoice,
+  { campaignTimeoutMs }: ClusterRuntime,
+): Promise<void> {
   const { nodes, timeline, clock } = cluster;
   for (const node of nodes) {
     const afterSeq = timeline.events.at(-1)?.seq ?? 0;
     await node.start();
-    await cluster.finish(awaitCampaign({ name: node.name, database, timeline, afterSeq, clock }));
+    await cluster.finish(
+      awaitCampaign({ name: node.name, database, timeline, afterSeq, clock, campaignTimeoutMs }),
+    );
   }
 }
 

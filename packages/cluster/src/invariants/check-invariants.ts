@@ -21,15 +21,8 @@ const maxViolations = 100;
  * must wrap the state machine of each etcd process.
  */
 export function checkInvariants(options: CheckInvariantsOptions): (core: Etcd) => Etcd {
-  const { timeline, prefix, nodes, checks = {} } = options;
-  let violationCount = 0;
-  const report = ({ invariant, message }: DetectedViolation) => {
-    violationCount += 1;
-    if (violationCount <= maxViolations) timeline.append({ kind: "violation", invariant, message });
-  };
-  const onExercised = (name: InvariantName) => {
-    checks[name] = (checks[name] ?? 0) + 1;
-  };
+  const { timeline, prefix, nodes } = options;
+  const { report, onExercised } = createReporter(options);
   const etcd = new EtcdChecker({
     prefix,
     report,
@@ -49,4 +42,17 @@ export function checkInvariants(options: CheckInvariantsOptions): (core: Etcd) =
     onExercised,
   });
   return (core) => etcd.wrapCore(core);
+}
+
+/** Returns the callbacks through which a checker records violations and counts its checks. */
+export function createReporter({ timeline, checks = {} }: CheckInvariantsOptions) {
+  let violationCount = 0;
+  const report = ({ invariant, message }: DetectedViolation) => {
+    violationCount += 1;
+    if (violationCount <= maxViolations) timeline.append({ kind: "violation", invariant, message });
+  };
+  const onExercised = (name: InvariantName) => {
+    checks[name] = (checks[name] ?? 0) + 1;
+  };
+  return { report, onExercised };
 }

@@ -1,7 +1,7 @@
 import type { Clock, HostClock } from "@leaderlab/clock";
-import type { EtcdClient } from "@leaderlab/election";
+import type { EtcdClient, WatchEvent } from "@leaderlab/election";
 import type { Etcd } from "@leaderlab/etcd-core";
-import type { HostedNodeParts, LndConfig } from "@leaderlab/lnd-sim";
+import type { LndConfig } from "@leaderlab/lnd-sim";
 import type { RpcClient } from "@leaderlab/rpc/client";
 import type { AppliedToxic, RpcFault, Undo } from "../faults/fault-kind.ts";
 import type { TimeControl } from "../time/time-control.ts";
@@ -10,6 +10,7 @@ import type { EtcdReplica } from "./etcd-replica.ts";
 import type { EtcdStore } from "./etcd-store.ts";
 import type { ManagedPostgres } from "./managed-postgres.ts";
 import type { EtcdEndpoint } from "./node-flags.ts";
+import type { NodeProcess, StartNodeOptions } from "./node-process.ts";
 import type { ProgramLink } from "./program-link.ts";
 import type { RuntimeProxy, RuntimeProxyOptions } from "./runtime-proxy.ts";
 
@@ -22,6 +23,8 @@ export interface ClusterRuntime {
   /** The cluster's clock, from which each host's clock is derived. */
   readonly clock: Clock;
   readonly time: TimeControl;
+  /** How long to wait for a node's election key before starting the next. Default: 1000 ms. */
+  readonly campaignTimeoutMs?: number;
   /**
    * Starts the built-in etcd. Rejects with Node's error if its port is in use. `wrapCore` wraps the
    * state machine on every start. With several members, it wraps the `CommittedStore` instead.
@@ -105,8 +108,11 @@ export interface Host {
   readonly restAddress: string;
   /** The current process's clock, which can be paused and can drift. */
   readonly clock: HostClock;
-  /** Returns the environment for a new process. Its clock inherits the previous one's drift. */
-  boot(): Pick<HostedNodeParts, "clock" | "random" | "machine">;
+  /**
+   * Starts a new process, and resolves once its ports are open. Its clock inherits the previous
+   * one's drift.
+   */
+  start(options: StartNodeOptions): Promise<NodeProcess>;
   /** Pauses the process, like SIGSTOP. Its timers stop, and incoming data is left unread. */
   pause(): void | Promise<void>;
   /** Resumes the process, like SIGCONT. */
@@ -174,6 +180,11 @@ export interface ManagedEtcd {
    * partitioned. Only available with several members.
    */
   observe?(): ClosableEtcdClient;
+  /**
+   * Reports each change of the election keys, in order, until etcd is closed. Real etcd processes
+   * provide this instead of `observe`.
+   */
+  followElection?(listener: (event: WatchEvent) => void): void;
   /** Returns each member's copy of the data. Only a simulated etcd supports this. */
   replicas?(): readonly EtcdReplica[];
   readonly endpoint: EtcdEndpoint;

@@ -3,9 +3,9 @@ import { existsSync, readFileSync } from "node:fs";
 import { type TestContext, test } from "node:test";
 import { createVirtualClock } from "@leaderlab/clock";
 import { createRealClock } from "@leaderlab/clock/real";
+import { findDetachedDescendants, stillExists, waitUntilGone } from "@leaderlab/cluster/processes";
 import { usualLines } from "../model/work-lines.ts";
 import { startLiveHarness } from "./live-harness.ts";
-import { findDetachedDescendants, stillExists, waitUntilGone } from "./process-tree.ts";
 import type { ProgramCopy } from "./program-copy.ts";
 
 const clock = createRealClock();

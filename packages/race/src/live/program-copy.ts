@@ -1,14 +1,19 @@
 import type { Clock } from "@leaderlab/clock";
 import type { ActiveFault, ClusterLink, ProgramLink } from "@leaderlab/cluster";
+import {
+  allocatePort,
+  ProcessGroup,
+  type ProcessInfo,
+  SpawnError,
+  stillExists,
+} from "@leaderlab/cluster/processes";
 import type { CopyEvent, EtcdVersion } from "../model/copy-event.ts";
+import { RaceError } from "../model/race-error.ts";
 import { classifyLine, type LineSign, matches } from "../model/work-lines.ts";
 import type { Copy, ExitStatus, LinkTraffic, Undo } from "../schedule/harness.ts";
 import type { RaceRecord } from "../schedule/race-record.ts";
-import { allocatePort } from "./free-port.ts";
 import { type LockServer, unavailable } from "./lock-server.ts";
 import { findExtraPorts, type PlaceholderValues } from "./placeholders.ts";
-import { ProcessGroup } from "./process-group.ts";
-import { type ProcessInfo, stillExists } from "./process-tree.ts";
 import { listTexts, type RacedProgram, renderProgram } from "./raced-program.ts";
 
 export interface ProgramCopyOptions {
@@ -253,6 +258,8 @@ export class ProgramCopy implements Copy {
         record.add(this.name, { kind: "ended" }, exitMs);
         this.#notify();
       },
+    }).catch((error) => {
+      throw error instanceof SpawnError ? new RaceError(error.message) : error;
     });
     record.add(this.name, { kind: "started" });
   }

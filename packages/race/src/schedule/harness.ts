@@ -1,4 +1,7 @@
+import type { ExitStatus } from "@leaderlab/cluster/processes";
 import type { RaceRecord } from "./race-record.ts";
+
+export type { ExitStatus };
 
 /** The environment of a race. `LiveHarness` uses real processes and sockets, and the tests use a simulation. */
 export interface Harness {
@@ -12,12 +15,6 @@ export interface Harness {
 
 /** Removes a fault. */
 export type Undo = () => Promise<void>;
-
-/** The exit code of a process, or the signal that killed it. */
-export interface ExitStatus {
-  readonly code: number | null;
-  readonly signal: NodeJS.Signals | null;
-}
 
 /** Counters of a copy's link to the server. */
 export interface LinkTraffic {

@@ -14,6 +14,7 @@ import { openPostgresBackend } from "@leaderlab/lnd-sim/postgres";
 import type { RpcClient } from "@leaderlab/rpc/client";
 import type { CreateWalletOptions, Host } from "../cluster-runtime.ts";
 import { initWallet } from "../create-wallet.ts";
+import { type NodeProcess, type StartNodeOptions, startSimulatedNode } from "../node-process.ts";
 import { forkRandom } from "./fork-random.ts";
 import type { ConnectionEnd, NetworkHost } from "./memory-connection.ts";
 import { MemoryEtcdClient } from "./memory-etcd-client.ts";
@@ -66,7 +67,11 @@ export class MemoryHost implements Host, NetworkHost {
     return this.#clock;
   }
 
-  boot() {
+  start(options: StartNodeOptions): Promise<NodeProcess> {
+    return startSimulatedNode(this.#boot(), options);
+  }
+
+  #boot() {
     const { clock, seed } = this.#options;
     const { driftPartsPerMillion, skewMs = 0 } = this.#clock;
     this.#clock = createHostClock(clock, { driftPartsPerMillion, skewMs });

@@ -1,71 +1,31 @@
-import type { Clock, Random } from "@leaderlab/clock";
-import type { Backend } from "@leaderlab/leader-proxy";
 import {
   type HostEnvironment,
   type KeyValueStore,
-  ListenError,
   type LndConfig,
   type OpenPorts,
   type OpenPortsOptions,
   thisMachine,
 } from "@leaderlab/lnd-sim";
-import { faultKinds, type Undo } from "../../faults/index.ts";
-import { Link } from "../../links/link.ts";
-import type { LinkRegistry } from "../../links/link-registry.ts";
-import type { Relay } from "../../links/relay.ts";
-import type { Address } from "../../links/relayed-connection.ts";
-import { joinHostPort } from "../listen-address.ts";
+import { HostLinks, type HostLinksOptions } from "./host-links.ts";
 import type { LabCertificate } from "./lab-certificate.ts";
 import type { PendingWork } from "./pending-work.ts";
 
-export interface LinkedMachineOptions {
-  /** The node's name. */
-  readonly name: string;
-  readonly clock: Clock;
-  readonly random: Random;
-  readonly registry: LinkRegistry;
+export interface LinkedMachineOptions extends HostLinksOptions {
   readonly work: PendingWork;
   readonly certificate: LabCertificate;
   /** Opens the node's database instead of its own file. */
   readonly openDatabase?: (() => KeyValueStore) | undefined;
 }
 
-interface ProxyPort {
-  readonly link: Link;
-  readonly to: { grpc: Address; rest: Address };
-  readonly relays: readonly Relay[];
-}
-
-/** An address on which nothing listens. */
-const closedAddress: Address = { host: "127.0.0.1", port: 1 };
-
-type Flag = ListenError["place"]["flag"];
-
-/**
- * A node's network environment, with a relay in front of etcd and in front of each of the node's
- * ports. Without faults the relays are transparent: a relay listens only while the node does, and
- * closes connections the way the node closes them.
- */
-export class LinkedMachine {
+/** The environment of a node in this process, whose connections all go through its host's links. */
+export class LinkedMachine extends HostLinks {
   readonly environment: HostEnvironment;
   readonly #options: LinkedMachineOptions;
-  readonly #clientLink: Link;
-  #etcdLink: Link | undefined;
-  #etcdRelay: Relay | undefined;
-  /** The etcd address given in the node's flags. */
-  #etcdHost = "";
-  /** The relays in front of the node's ports. They keep their addresses across restarts. */
-  readonly #ports = new Map<string, { relay: Relay; to: Address }>();
-  /** The relays through which the proxy reaches the node. */
-  #proxyPort: ProxyPort | undefined;
-  #freezeUndos: readonly Undo[] = [];
 
   constructor(options: LinkedMachineOptions) {
+    super(options);
     this.#options = options;
-    const { clock, random, registry, name, work, openDatabase } = options;
-    const link = { from: "client", to: name };
-    this.#clientLink = new Link({ name: link, clock, random, readsGrpc: false });
-    registry.add(this.#clientLink);
+    const { work, openDatabase } = options;
     this.environment = {
       ...thisMachine,
       ...(openDatabase && { openLocalStore: async () => openDatabase() }),
@@ -74,85 +34,23 @@ export class LinkedMachine {
       connectEtcd: (config, endpoints, nodeClock) =>
         thisMachine.connectEtcd(
           config,
-          endpoints.map((endpoint) => this.#toRelayAddress(endpoint)),
+          endpoints.map((endpoint) => this.toRelayAddress(endpoint)),
           nodeClock,
         ),
     };
   }
 
   /** Reads the etcd address and the TLS host names from the node's configuration. */
-  configure({ db, cluster, tls }: Pick<LndConfig, "db" | "cluster" | "tls">): void {
-    this.#options.certificate.setNode(this.#options.name, tls);
-    const { etcd } = db;
-    const needsEtcd = db.backend === "etcd" || cluster.enableLeaderElection;
-    if (this.#etcdLink !== undefined || !needsEtcd || !canRelay(etcd)) return;
-    const { name: from, clock, random, registry } = this.#options;
-    const name = { from, to: "etcd" };
-    this.#etcdLink = new Link({ name, clock, random, readsGrpc: etcd.disableTls });
-    this.#etcdHost = etcd.host;
-    registry.add(this.#etcdLink);
-  }
-
-  /**
-   * Simulates a paused process: connections are still accepted, but incoming data is left unread.
-   */
-  freeze(): void {
-    if (this.#freezeUndos.length > 0) return;
-    const toxic = faultKinds.blackhole.toxic({});
-    const links = [this.#clientLink, this.#etcdLink, this.#proxyPort?.link].filter(
-      (link) => link !== undefined,
-    );
-    this.#freezeUndos = links.map((link) => link.addToxic({ toxic, direction: "both" }));
-  }
-
-  /** Reverts `freeze`. */
-  async unfreeze(): Promise<void> {
-    const undos = this.#freezeUndos;
-    this.#freezeUndos = [];
-    for (const undo of undos) await undo();
-  }
-
-  /** Opens the relays of the link `proxy:NAME`. Must be called before the node first starts. */
-  async openProxyRelays(): Promise<Backend> {
-    const { name, clock, random, registry } = this.#options;
-    const link = new Link({ name: { from: "proxy", to: name }, clock, random, readsGrpc: false });
-    registry.add(link);
-    const to = { grpc: closedAddress, rest: closedAddress };
-    const grpc = await link.startRelay({ to: () => to.grpc });
-    const rest = await link.startRelay({ to: () => to.rest });
-    this.#proxyPort = { link, to, relays: [grpc, rest] };
-    for (const relay of this.#proxyPort.relays) relay.shut();
-    const formatAddress = ({ address: { host, port } }: Relay) => `${host}:${port}`;
-    return { name, grpcAddress: formatAddress(grpc), restAddress: formatAddress(rest) };
-  }
-
-  /** Returns true if the node connects to the etcd at `address`. */
-  usesEtcd(address: string): boolean {
-    return this.#etcdHost === address;
-  }
-
-  /** Makes the etcd relay refuse connections while etcd is down. */
-  closeEtcdRelay(): void {
-    this.#etcdRelay?.shut();
-  }
-
-  async openEtcdRelay(): Promise<void> {
-    await this.#etcdRelay?.open();
-  }
-
-  #toRelayAddress(endpoint: string): string {
-    const relay = endpoint === this.#etcdHost ? this.#etcdRelay : undefined;
-    if (relay === undefined) return endpoint;
-    // Keep the name `localhost`, which etcd's certificate may have instead of the address.
-    const host = parseAddress(endpoint).host === "localhost" ? "localhost" : relay.address.host;
-    return `${host}:${relay.address.port}`;
+  override configure(config: Pick<LndConfig, "db" | "cluster" | "tls">): void {
+    this.#options.certificate.setNode(this.#options.name, config.tls);
+    super.configure(config);
   }
 
   async #openPorts(
     router: Parameters<HostEnvironment["openPorts"]>[0],
     options: OpenPortsOptions,
   ): Promise<OpenPorts> {
-    await this.#startEtcdRelay();
+    await this.startEtcdRelay();
     const { rpc, rest } = options.config;
     const internalListener = { host: "127.0.0.1", port: 0, family: 4 } as const;
     const config = {
@@ -166,103 +64,6 @@ export class LinkedMachine {
       config,
       createCertificate: (request) => certificate.create(request, clock.unixNow()),
     });
-    const openedRelays: Relay[] = [...(this.#proxyPort?.relays ?? [])];
-    const open = async (
-      flag: Flag,
-      listeners: typeof rpc.listeners,
-      addresses: readonly string[],
-    ) => {
-      const relays: Relay[] = [];
-      for (const [index, address] of addresses.entries()) {
-        relays.push(
-          await this.#openPort(flag, `${flag} ${index}`, listeners[index], parseAddress(address)),
-        );
-        openedRelays.push(...relays.slice(-1));
-      }
-      return relays.map(({ address: { host, port } }) => joinHostPort(host, port));
-    };
-    const closeRelays = () => {
-      for (const relay of openedRelays) relay.shut();
-    };
-    try {
-      const rpcAddresses = await open("rpclisten", rpc.listeners, internalPorts.rpcAddresses);
-      const restAddresses = await open("restlisten", rest.listeners, internalPorts.restAddresses);
-      await this.#openProxyPort(internalPorts);
-      const stop = async () => {
-        closeRelays();
-        await internalPorts.stop();
-        // Unfreeze the links, so that clients see a paused process exit like any other.
-        await this.unfreeze();
-      };
-      return { rpcAddresses, restAddresses, stop };
-    } catch (error) {
-      closeRelays();
-      await internalPorts.stop();
-      throw error;
-    }
+    return this.expose(options.config, internalPorts);
   }
-
-  async #openProxyPort({ rpcAddresses: [grpc], restAddresses: [rest] }: OpenPorts): Promise<void> {
-    const port = this.#proxyPort;
-    if (port === undefined) return;
-    port.to.grpc = grpc === undefined ? closedAddress : parseAddress(grpc);
-    port.to.rest = rest === undefined ? closedAddress : parseAddress(rest);
-    for (const relay of port.relays) await relay.open();
-  }
-
-  async #startEtcdRelay(): Promise<void> {
-    if (this.#etcdLink === undefined || this.#etcdRelay !== undefined) return;
-    const to = parseAddress(this.#etcdHost);
-    this.#etcdRelay = await this.#etcdLink.startRelay({ to: () => to });
-  }
-
-  async #openPort(
-    flag: Flag,
-    key: string,
-    listener: LndConfig["rpc"]["listeners"][number] | undefined,
-    to: Address,
-  ): Promise<Relay> {
-    const existing = this.#ports.get(key);
-    const listen =
-      listener === undefined || "socketPath" in listener
-        ? { host: "127.0.0.1", port: 0 }
-        : listener;
-    try {
-      if (existing !== undefined) {
-        existing.to = to;
-        await existing.relay.open();
-        return existing.relay;
-      }
-      const port: { relay: Relay; to: Address } = {
-        to,
-        relay: await this.#clientLink.startRelay({
-          listen: { host: listen.host, port: listen.port },
-          to: () => port.to,
-        }),
-      };
-      this.#ports.set(key, port);
-      return port.relay;
-    } catch (error) {
-      const address = `${listen.host}:${listen.port}`;
-      const reason = error instanceof Error ? error.message : String(error);
-      throw new ListenError(reason, { address, flag });
-    }
-  }
-}
-
-/**
- * Returns true if etcd can be reached through a loopback relay. That would fail TLS verification
- * for a remote host name.
- */
-function canRelay(etcd: LndConfig["db"]["etcd"]): boolean {
-  if (!/^[^,]+:\d+$/.test(etcd.host)) return false;
-  return etcd.disableTls || etcd.insecureSkipVerify || /^(localhost|127\.0\.0\.1):/.test(etcd.host);
-}
-
-function parseAddress(text: string): Address {
-  const colon = text.lastIndexOf(":");
-  return {
-    host: text.slice(0, colon).replace(/^\[|\]$/g, ""),
-    port: Number(text.slice(colon + 1)),
-  };
 }

@@ -6,6 +6,7 @@ import { systemEnvironment } from "@leaderlab/lnd-sim/environment";
 import { createRpcClient, type RpcClient } from "@leaderlab/rpc/client";
 import type { CreateWalletOptions, Host } from "../cluster-runtime.ts";
 import { initWallet } from "../create-wallet.ts";
+import { type NodeProcess, type StartNodeOptions, startSimulatedNode } from "../node-process.ts";
 import { LinkedMachine, type LinkedMachineOptions } from "./linked-machine.ts";
 
 /** The paths and addresses of a host. */
@@ -36,7 +37,11 @@ export class SocketsHost implements Host {
     return this.#clock;
   }
 
-  boot() {
+  start(options: StartNodeOptions): Promise<NodeProcess> {
+    return startSimulatedNode(this.#boot(), options);
+  }
+
+  #boot() {
     const { clock, random } = this.#options;
     const { driftPartsPerMillion, skewMs = 0 } = this.#clock;
     this.#clock = createHostClock(clock, { driftPartsPerMillion, skewMs });

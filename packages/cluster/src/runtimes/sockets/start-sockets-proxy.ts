@@ -8,13 +8,13 @@ import type { Relay } from "../../links/relay.ts";
 import { joinHostPort, toConnectAddress } from "../listen-address.ts";
 import type { EtcdEndpoint } from "../node-flags.ts";
 import type { RuntimeProxy, RuntimeProxyOptions } from "../runtime-proxy.ts";
-import type { SocketsHost } from "./sockets-host.ts";
+import type { HostLinks } from "./host-links.ts";
 
 export interface SocketsProxyDeps {
   readonly clock: Clock;
   readonly random: Random;
   readonly registry: LinkRegistry;
-  readonly hosts: readonly SocketsHost[];
+  readonly hosts: readonly { readonly machine: HostLinks }[];
   readonly options: RuntimeProxyOptions;
 }
 

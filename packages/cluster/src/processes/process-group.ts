@@ -3,7 +3,6 @@ import type { Readable } from "node:stream";
 import { createSystemRandom } from "@leaderlab/clock";
 import { createRealClock } from "@leaderlab/clock/real";
 import { LineSplitter } from "@leaderlab/files/streams";
-import type { ExitStatus } from "../schedule/harness.ts";
 import { explainSpawnError } from "./explain-spawn-error.ts";
 import {
   findDetachedDescendants,
@@ -13,10 +12,20 @@ import {
   stillExists,
 } from "./process-tree.ts";
 
+/** How a process ended: with an exit code, or by a signal. */
+export interface ExitStatus {
+  readonly code: number | null;
+  readonly signal: NodeJS.Signals | null;
+}
+
 /** Options of `ProcessGroup.start`. */
 export interface ProcessGroupOptions {
   readonly command: readonly string[];
   readonly env: Readonly<Record<string, string | undefined>>;
+  /** The working directory. Default: that of this process. */
+  readonly cwd?: string | undefined;
+  /** The account to run as, which only root can choose. Default: the current one. */
+  readonly user?: { readonly uid: number; readonly gid: number } | undefined;
   /** Called for each line of output. A line over 64 KiB loses its middle. */
   onLine(line: string, from: "stdout" | "stderr"): void;
   /** Called as soon as the process exits. Its last lines may still follow. */
@@ -35,8 +44,11 @@ export function killAllGroups(): void {
   for (const group of runningGroups) group.signal("SIGKILL");
 }
 
-/** Waits for its input to close. Then it kills the group `$0`, and each process that has the variable `$1`. */
-const watchdogScript = `read -r _; kill -KILL "-$0"
+/**
+ * Waits for its input to close. Then it kills the group `$0`, the processes on the last line of its input, and each
+ * process that has the variable `$1`.
+ */
+const watchdogScript = `while read -r line; do paused=$line; done; kill -KILL "-$0" $paused
 for file in $(grep -lz "^$1=" /proc/[0-9]*/environ); do pid=\${file#/proc/}; kill -KILL "\${pid%/*}"; done`;
 
 /** Starts a watchdog that kills the group when this process dies without cleaning up, such as from SIGKILL. */
@@ -45,7 +57,7 @@ function startWatchdog(groupId: number, variable: string): ChildProcess {
     detached: true,
     stdio: ["pipe", "ignore", "ignore"],
   });
-  // The watchdog is only a fallback, so a race can run without it.
+  // The watchdog is only a fallback, so the program can run without it.
   watchdog.on("error", () => {});
   watchdog.stdin?.on("error", () => {});
   watchdog.unref();
@@ -61,18 +73,22 @@ export class ProcessGroup {
   /** Descendants outside the group. They are tracked here because they cannot be found once their parent has exited. */
   readonly #detached = new Map<number, ProcessInfo>();
   readonly #marker: { readonly variable: string; readonly startTime: string };
+  readonly #watchdog: ChildProcess;
   #hasExited = false;
   #cpuWaitMs = 0;
 
   private constructor(child: ChildProcess, variable: string) {
     this.#child = child;
+    this.#watchdog = startWatchdog(child.pid ?? 0, variable);
     this.#marker = { variable, startTime: readProcess(child.pid ?? 0)?.startTime ?? "0" };
   }
 
-  /** Starts a process. Rejects with a RaceError if the program does not exist or is not executable. */
+  /** Starts a process. Rejects with a SpawnError if the program does not exist or is not executable. */
   static start({
     command,
     env,
+    cwd,
+    user,
     onLine,
     onExit,
     onEnd,
@@ -82,6 +98,8 @@ export class ProcessGroup {
     const variable = `LEADERLAB_GROUP_${Buffer.from(createSystemRandom().nextBytes(8)).toString("hex")}`;
     return new Promise((resolve, reject) => {
       const child = spawn(program, args, {
+        ...user,
+        cwd,
         detached: true,
         env: { ...env, [variable]: "1" },
         stdio: ["ignore", "pipe", "pipe"],
@@ -89,7 +107,6 @@ export class ProcessGroup {
       child.on("error", (error) => reject(explainSpawnError(program, error, env["PATH"])));
       if (child.pid === undefined) return;
       const group = new ProcessGroup(child, variable);
-      const watchdog = startWatchdog(child.pid, variable);
       const pipes = [child.stdout, child.stderr];
       readLines(child.stdout, (line) => onLine(line, "stdout"));
       readLines(child.stderr, (line) => onLine(line, "stderr"));
@@ -98,7 +115,7 @@ export class ProcessGroup {
       );
       child.once("exit", (code, signal) => {
         onExit?.();
-        watchdog.kill("SIGKILL");
+        group.#watchdog.kill("SIGKILL");
         group.signal("SIGKILL");
         group.#hasExited = true;
         runningGroups.delete(group);
@@ -115,6 +132,10 @@ export class ProcessGroup {
       runningGroups.add(group);
       resolve(group);
     });
+  }
+
+  get pid(): number {
+    return this.#child.pid ?? 0;
   }
 
   /** The descendants outside the group that have been signalled. */
@@ -142,7 +163,10 @@ export class ProcessGroup {
     if (!isPause) sendSignal(-pid, name);
     // Detached children do not get SIGTERM, because their graceful shutdown is up to the program.
     if (!["SIGKILL", "SIGSTOP", "SIGCONT"].includes(name)) return;
-    for (const info of this.#detached.values()) if (stillExists(info)) sendSignal(info.pid, name);
+    const pids = this.detached.filter(stillExists).map((info) => info.pid);
+    // A paused child cannot notice that its parent has died, and Postgres's children overwrite the marker.
+    if (isPause) this.#watchdog.stdin?.write(`${name === "SIGSTOP" ? pids.join(" ") : ""}\n`);
+    for (const detachedPid of pids) sendSignal(detachedPid, name);
   }
 }
 

@@ -21,7 +21,7 @@ export function findDetachedDescendants(
   groupId: number,
   marker?: { readonly variable: string; readonly startTime: string },
 ): readonly ProcessInfo[] {
-  const processes = listPids().flatMap((pid) => readProcess(pid) ?? []);
+  const processes = listIds("/proc").flatMap((pid) => readProcess(pid) ?? []);
   const isMarked = ({ pid, startTime }: ProcessInfo) =>
     marker !== undefined &&
     Number(startTime) >= Number(marker.startTime) &&
@@ -50,7 +50,19 @@ export async function waitUntilGone(
 
 /** Returns how long a process's main thread has waited for a processor in total, in milliseconds. It is 0 without /proc. */
 export function readCpuWaitMs(pid: number): number {
-  return Number(readProcFile(pid, "schedstat").split(" ")[1] ?? 0) / 1e6;
+  return parseCpuWaitMs(readProcFile(pid, "schedstat"));
+}
+
+/** Returns the same total for each of a process's threads, by thread ID. It is empty without /proc. */
+export function readThreadCpuWaitsMs(pid: number): ReadonlyMap<number, number> {
+  const threads = listIds(`/proc/${pid}/task`);
+  return new Map(
+    threads.map((id) => [id, parseCpuWaitMs(readProcFile(pid, `task/${id}/schedstat`))]),
+  );
+}
+
+function parseCpuWaitMs(schedstat: string): number {
+  return Number(schedstat.split(" ")[1] ?? 0) / 1e6;
 }
 
 function readProcFile(pid: number, name: string): string {
@@ -61,9 +73,9 @@ function readProcFile(pid: number, name: string): string {
   }
 }
 
-function listPids(): readonly number[] {
+function listIds(folder: string): readonly number[] {
   try {
-    return readdirSync("/proc").map(Number).filter(Number.isInteger);
+    return readdirSync(folder).map(Number).filter(Number.isInteger);
   } catch {
     return [];
   }

@@ -1,0 +1,9 @@
+export { SpawnError } from "./explain-spawn-error.ts";
+export { allocatePort, findFreePort } from "./free-port.ts";
+export { type ExitStatus, killAllGroups, ProcessGroup } from "./process-group.ts";
+export {
+  findDetachedDescendants,
+  type ProcessInfo,
+  stillExists,
+  waitUntilGone,
+} from "./process-tree.ts";

@@ -1,0 +1,38 @@
+import {
+  type HostedNodeParts,
+  type LndConfig,
+  type LndNode,
+  type NodeEvent,
+  silentLog,
+  startHostedNode,
+} from "@leaderlab/lnd-sim";
+
+/** One run of lnd: a simulated node, or a real process that is observed from outside. */
+export type NodeProcess = Pick<
+  LndNode,
+  "state" | "candidacy" | "rpcAddresses" | "restAddresses" | "exited" | "stop" | "kill"
+> &
+  /** Only a simulated node has overrides. */
+  Partial<Pick<LndNode, "overrides">>;
+
+/** What a host gives each simulated process. */
+export type SimulatedEnvironment = Pick<HostedNodeParts, "clock" | "random" | "machine">;
+
+/** Options for `Host.start`. */
+export interface StartNodeOptions {
+  /** The node's command line. */
+  readonly flags: readonly string[];
+  /** The parsed flags, with the current overrides. */
+  readonly config: LndConfig;
+  /** The payment network and the call recorder, which only a simulated node uses. */
+  readonly simulation: Omit<HostedNodeParts, keyof SimulatedEnvironment | "log" | "onEvent">;
+  readonly onEvent: (event: NodeEvent) => void;
+}
+
+/** Starts a simulated node in this process. */
+export function startSimulatedNode(
+  environment: SimulatedEnvironment,
+  { config, simulation, onEvent }: StartNodeOptions,
+): Promise<NodeProcess> {
+  return startHostedNode(config, { ...environment, ...simulation, log: silentLog, onEvent });
+}
