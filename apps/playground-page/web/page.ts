@@ -161,7 +161,12 @@ class Page {
     showKeysOnInput();
     listenToKeys(actions);
     listenToButtons(actions);
-    bindSaveDialog(() => ({ events: player.events, ttlMs: view.ttlMs, race: this.#screen?.race }));
+    bindSaveDialog(() => ({
+      events: player.events,
+      ttlMs: view.ttlMs,
+      race: this.#screen?.race,
+      comparison: this.#screen?.comparison,
+    }));
     part("break").addEventListener("click", () => {
       part<HTMLDialogElement>("sheet").showModal();
       player.invalidate();

@@ -1,6 +1,6 @@
 import { type CommandLine, defineCommand } from "../command-line/command-line.ts";
 import { duration, flag, port, toggle } from "../command-line/flag.ts";
-import { UsageError } from "../command-line/usage-error.ts";
+import { InputError, UsageError } from "../command-line/usage-error.ts";
 
 const flags = {
   page: toggle(
@@ -30,9 +30,9 @@ const replayCommandLine: CommandLine<typeof flags, ReplayOptions> = {
   name: "replay",
   forms: ["FILE", "--page FILE", "--at D FILE"],
   about:
-    'Repeats a simulation that "leaderlab sim" recorded, with the seed, options and schedule in the file\'s header, and compares the two timelines event by event.',
+    'Repeats a simulation that "leaderlab sim" recorded, with the seed, options and schedule in the file\'s header, and compares the two timelines event by event. A report of "leaderlab scenario run --real --compare" is shown on a web page.',
   flags,
-  examples: ["failure.jsonl", "--page run.jsonl", "--at 66s run.jsonl"],
+  examples: ["failure.jsonl", "--page run.jsonl", "--at 66s run.jsonl", "partition.report.json"],
   notes:
     "Exit code 0: the timelines are identical, or the recording is valid but comes from a release that simulates differently; 1: they differ, or the page's port is in use; 2: the recording has no events, or bad input. The first difference is always shown.",
   allowPositionals: true,
@@ -48,7 +48,11 @@ const replayCommandLine: CommandLine<typeof flags, ReplayOptions> = {
 export const runReplay = defineCommand(
   replayCommandLine,
   async ({ path, isPage, atMs, port }, terminal) => {
-    if (isPage) {
+    const { isReportFile } = await import("../replay/is-report-file.ts");
+    const isReport = isReportFile(path);
+    if (isReport && atMs !== undefined)
+      throw new InputError(`${path} is a report with two runs; open it without --at`);
+    if (isPage || isReport) {
       const { showRecording } = await import("../replay/show-recording.ts");
       return showRecording(path, port, terminal);
     }

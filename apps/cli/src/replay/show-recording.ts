@@ -1,4 +1,5 @@
 import { parseTimeline } from "@leaderlab/cluster";
+import { isReport, parseReport, summarizeComparison } from "@leaderlab/cluster/comparison";
 import { startRecordingPage } from "@leaderlab/playground";
 import { decodeText, readFile } from "../files/read-file.ts";
 import { type ExitStatus, firstSignal, type Terminal } from "../terminal/terminal.ts";
@@ -7,7 +8,7 @@ import { isFileError } from "./is-file-error.ts";
 /** Size limit for the recording, which the browser has to hold in memory. */
 const maxBytes = 64 * 1024 * 1024;
 
-/** Serves a recording on a web page until the process receives a signal. */
+/** Serves a recording or a comparison report on a web page until the process receives a signal. */
 export async function showRecording(
   path: string,
   port: number,
@@ -16,9 +17,11 @@ export async function showRecording(
   const stopped = firstSignal(terminal);
   try {
     const text = decodeText(readFile(path, maxBytes));
-    const { events } = parseTimeline(text, path);
+    const summary = isReport(text, path)
+      ? `${summarizeComparison(parseReport(text, path))} The report is`
+      : `${parseTimeline(text, path).events.length} events`;
     await using page = await startRecordingPage(text, port);
-    terminal.out(`${events.length} events at ${page.url}\nPress Ctrl-C to stop.\n`);
+    terminal.out(`${summary} at ${page.url}\nPress Ctrl-C to stop.\n`);
     await stopped;
     return { code: 0 };
   } catch (error) {

@@ -26,7 +26,8 @@ export interface LaneSpan {
     | "ready"
     | "several"
     | "majority"
-    | "minority";
+    | "minority"
+    | "unpredicted";
   readonly caption: string;
   /** Set on a lease's lane, whose spans slope down to the time at which the lease expires. */
   readonly lease?: { readonly ttlMs: number; readonly expiresMs: number };

@@ -1,3 +1,4 @@
+import { type ComparisonReport, isReport, parseReport } from "@leaderlab/cluster/comparison";
 import { parseTimeline, type TimelineEvent } from "@leaderlab/cluster/state";
 import { type RaceReport, readRaceReport } from "../scene/race-report.ts";
 
@@ -10,6 +11,8 @@ export interface TimelineSummary {
   readonly ttlMs: number | undefined;
   /** Set if the file is the recording of a race. */
   readonly race?: RaceReport;
+  /** Set if the file is the report of `scenario run --compare`, which holds its own events. */
+  readonly comparison?: ComparisonReport;
 }
 
 /** The page can process this many events at once without a visible pause. */
@@ -21,6 +24,8 @@ export class TimelineBatches {
 
   /** Parses a file and keeps its events for `batchFrom`. Throws TimelineFileError. */
   read(text: string, name: string): TimelineSummary {
+    if (isReport(text, name))
+      return { count: 0, endMs: 0, ttlMs: undefined, comparison: parseReport(text, name) };
     const { events, header } = parseTimeline(text, name);
     this.#events = events;
     const { sessionTtlSeconds, ttlSeconds } = header.options ?? {};

@@ -1,3 +1,4 @@
+import type { ComparisonReport } from "@leaderlab/cluster/comparison";
 import type { RaceReport } from "../../src/scene/race-report.ts";
 import type { SimulationClient } from "../../src/worker/simulation-client.ts";
 import { TimelineBatches } from "../../src/worker/timeline-batches.ts";
@@ -13,6 +14,8 @@ export class FileRun implements RunSource {
   ttlMs = 60_000;
   /** Set if the file is the recording of a race. */
   race: RaceReport | undefined;
+  /** Set if the file is the report of `scenario run --compare`. */
+  comparison: ComparisonReport | undefined;
   readonly #player: Player;
 
   constructor(player: Player, name: string) {
@@ -30,6 +33,7 @@ export class FileRun implements RunSource {
     const timeline = await (simulation?.request("timeline", { file, name }) ??
       batches.read(await file.text(), name));
     this.race = timeline.race;
+    this.comparison = timeline.comparison;
     this.ttlMs = timeline.ttlMs ?? this.ttlMs;
     this.#player.load([], timeline.endMs, 0);
     this.#player.setPlaying(false);

@@ -1,7 +1,9 @@
+import type { ComparisonReport } from "@leaderlab/cluster/comparison";
 import type { RaceReport } from "../../src/scene/race-report.ts";
 import type { SimulationClient } from "../../src/worker/simulation-client.ts";
 import type { PlayerView } from "../screens/player-view.ts";
 import type { Screen } from "../screens/screen.ts";
+import { ComparisonReplay } from "./comparison-replay.ts";
 import { FileRun } from "./file-run.ts";
 import { RaceReplay } from "./race-replay.ts";
 import { RunScreen } from "./run-screen.ts";
@@ -10,7 +12,7 @@ import { RunScreen } from "./run-screen.ts";
 export class FileScreen implements Screen {
   readonly open: Screen["open"];
   readonly #run: FileRun;
-  /** A race gets its own presentation, once the file has been read. */
+  /** A race and a comparison get their own presentations, once the file has been read. */
   #content: Pick<Screen, "name" | "layout" | "draw">;
 
   constructor(view: PlayerView, file: File | string, simulation: SimulationClient | undefined) {
@@ -20,7 +22,9 @@ export class FileScreen implements Screen {
     this.open = async (signal) => {
       try {
         await run.open(isName ? await (await fetch(file, { signal })).blob() : file, simulation);
-        if (run.race === undefined) view.zoom.showAll();
+        if (run.comparison !== undefined)
+          this.#content = new ComparisonReplay(view, run.comparison);
+        else if (run.race === undefined) view.zoom.showAll();
         else this.#content = new RaceReplay(view, run.race);
       } catch (error) {
         run.problem = (error as Error).message;
@@ -39,6 +43,10 @@ export class FileScreen implements Screen {
 
   get race(): RaceReport | undefined {
     return this.#run.race;
+  }
+
+  get comparison(): ComparisonReport | undefined {
+    return this.#run.comparison;
   }
 
   draw(): void {

@@ -2,15 +2,17 @@ import type { DiagramLabels } from "../../src/lessons/lesson.ts";
 import type { Action } from "../../src/run-link.ts";
 import type { Scene } from "../../src/scene/scene.ts";
 import { formatDuration, formatTime } from "../../src/view/format-time.ts";
+import type { Headline } from "../../src/view/headline.ts";
 import { selectVisibleNodes, viewNodes } from "../../src/view/node-view.ts";
 import { type PageChild, part, render, setText } from "../dom/elements.ts";
 import { drawCluster } from "../drawing/drawing.ts";
 import type { MemberDrawingOptions } from "../drawing/member-drawing.ts";
 import { drawScene } from "../drawing/scene-drawing.ts";
-import { drawHeadline } from "../player/headline-view.ts";
+import { drawHeadline, showHeadline } from "../player/headline-view.ts";
 import { Player } from "../player/player.ts";
 import type { Marker } from "../timeline/markers.ts";
 import { bindPointer } from "../timeline/pointer.ts";
+import type { TimelineBands } from "../timeline/timeline-bands.ts";
 import { laneHeight, type VisibleTime } from "../timeline/timeline-scale.ts";
 import { TimelineView } from "../timeline/timeline-view.ts";
 import { Zoom } from "../timeline/zoom.ts";
@@ -36,6 +38,12 @@ export interface PlayerViewOptions {
   /** What the displayed time is measured from. Default: the last action. */
   readonly since?: string | undefined;
   readonly labels?: DiagramLabels | undefined;
+  /** Replaces the headline that describes the cluster at the cursor. */
+  readonly headline?: Headline;
+  /** Several runs on one time axis, drawn instead of the diagram and the player's own lanes. */
+  readonly bands?: TimelineBands;
+  /** The times that the previous and next buttons visit, in order. Default: the run's events. */
+  readonly stops?: readonly number[];
   /** Shown between the diagram and the timeline. */
   readonly diagramNote?: PageChild;
   /** Shown above the lanes. */
@@ -90,8 +98,8 @@ export class PlayerView {
   readonly actions: Omit<PageActions, "present" | "reset" | "press"> = {
     toggle: () => this.player.setPlaying(!this.player.isPlaying),
     step: (direction) => {
-      const line = this.player.neighbour(direction);
-      if (line !== undefined) this.jump(line.event.atMs);
+      const atMs = this.#findStop(direction);
+      if (atMs !== undefined) this.jump(atMs);
       else if (direction === 1) this.actions.toEnd();
     },
     seek: (byMs) => this.jump(this.player.cursorMs + byMs),
@@ -121,7 +129,8 @@ export class PlayerView {
     const { state, cursorMs, anchor, isPlaying } = this.player;
     if (!this.#names.includes(this.#selected)) this.#selected = this.#names[0] ?? this.#selected;
     const scene = this.player.cast?.scene(state, cursorMs, options.isGuessing ?? false);
-    drawHeadline(this.player, scene);
+    if (options.headline === undefined) drawHeadline(this.player, scene);
+    else showHeadline(options.headline);
     part("speed").parentElement?.toggleAttribute("hidden", isLive || options.hidesSpeed === true);
     setText("to-end-words", isLive ? "Go live" : "Jump to end");
     part("break").hidden = onAction === undefined;
@@ -130,8 +139,18 @@ export class PlayerView {
     setText("since", options.since ?? (anchor?.isAction ? `after “${anchor.caption}”` : ""));
     render(part("diagram-note"), options.diagramNote);
     render(part("overview"), options.overview);
-    this.#drawDiagram(scene);
+    if (options.bands === undefined) this.#drawDiagram(scene);
+    else render(part("cluster"));
     this.#drawTimeline();
+  }
+
+  #findStop(direction: 1 | -1): number | undefined {
+    const { stops } = this.#options;
+    const { cursorMs } = this.player;
+    if (stops === undefined) return this.player.neighbour(direction)?.event.atMs;
+    return direction === 1
+      ? stops.find((atMs) => atMs > cursorMs)
+      : stops.findLast((atMs) => atMs < cursorMs);
   }
 
   #drawDiagram(scene: Scene | undefined): void {
@@ -171,7 +190,7 @@ export class PlayerView {
 
   #drawTimeline(): void {
     const { player, jump: onJump } = this;
-    const { guessMs, markers, isGuessing } = this.#options;
+    const { guessMs, markers, isGuessing, bands } = this.#options;
     const nodes = new Set(
       selectVisibleNodes(viewNodes(player.presentState), this.#selected).map(({ name }) => name),
     );
@@ -187,8 +206,9 @@ export class PlayerView {
       guessMs,
       nodes,
       markers,
+      bands,
       isShort: isShort && player.cast === undefined,
-      causes: isGuessing || markers !== undefined ? [] : player.causes,
+      causes: isGuessing || (markers ?? bands) !== undefined ? [] : player.causes,
     });
     this.#timeline.placeCursor(part("cursor"), player, time);
     const slider = part("lanes");

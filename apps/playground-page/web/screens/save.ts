@@ -1,3 +1,4 @@
+import { type ComparisonReport, writeReport } from "@leaderlab/cluster/comparison";
 import {
   type TimelineEvent,
   timelineEventLine,
@@ -12,6 +13,7 @@ interface SavedRun {
   readonly events: readonly TimelineEvent[];
   readonly ttlMs: number;
   readonly race?: RaceReport | undefined;
+  readonly comparison?: ComparisonReport | undefined;
 }
 
 /** Downloads text as a file. */
@@ -26,10 +28,12 @@ function download(name: string, type: string, text: string): void {
 
 /** Saves the events as a timeline file, which this page and `leaderlab replay --page` can open. */
 function saveEvents(run: SavedRun): void {
-  download("run.jsonl", "application/jsonl", timelineText(run));
+  if (run.comparison === undefined) download("run.jsonl", "application/jsonl", timelineText(run));
+  else download("run.report.json", "application/json", timelineText(run));
 }
 
-function timelineText({ events, ttlMs, race }: SavedRun): string {
+function timelineText({ events, ttlMs, race, comparison }: SavedRun): string {
+  if (comparison !== undefined) return writeReport(comparison);
   const header = timelineHeaderLine({
     options: { sessionTtlSeconds: ttlMs / 1000 },
     ...(race?.verdict && { race: { ...race, verdict: race.verdict } }),

@@ -1,3 +1,4 @@
+import type { ComparisonReport } from "@leaderlab/cluster/comparison";
 import type { QuestionWithRun } from "../../src/lessons/prompt.ts";
 import type { RaceReport } from "../../src/scene/race-report.ts";
 
@@ -13,6 +14,8 @@ export interface Screen {
   readonly question?: QuestionWithRun | undefined;
   /** The report of a replayed race, which is saved along with its events. */
   readonly race?: RaceReport | undefined;
+  /** A comparison of a real run with its prediction, which is saved instead of the events. */
+  readonly comparison?: ComparisonReport | undefined;
   /**
    * Loads the screen's content, while key presses are buffered. `abortSignal` aborts when another
    * screen opens. The screen must not touch the player after that, and its pending worker requests

@@ -67,7 +67,7 @@ export function drawLanes(
 }
 
 /** Returns the periods that overlap the visible range and are far enough apart to distinguish. */
-function visiblePeriods<Period extends Pick<Outage, "fromMs" | "toMs">>(
+export function visiblePeriods<Period extends Pick<Outage, "fromMs" | "toMs">>(
   periods: readonly Period[],
   scale: TimelineScale,
 ): readonly Period[] {
@@ -84,7 +84,7 @@ function visiblePeriods<Period extends Pick<Outage, "fromMs" | "toMs">>(
  * Returns a function that places labels in a row from left to right, omitting any that would
  * overlap.
  */
-function createLabelRow(y: number, appearance: string, { x, toMs }: TimelineScale) {
+export function createLabelRow(y: number, appearance: string, { x, toMs }: TimelineScale) {
   let freeX = 0;
   return (middle: number, caption: string): PageChild => {
     const halfWidth = (caption.length * characterWidth) / 2;
@@ -127,7 +127,8 @@ function drawIncidents(
   );
 }
 
-function drawActions(
+/** Draws a marker and a label for each action, above the ruler. */
+export function drawActions(
   actions: Player["actions"],
   scale: TimelineScale,
   onJump: (atMs: number) => void,

@@ -5,6 +5,7 @@ import { make, type PageChild, render } from "../dom/elements.ts";
 import type { Player } from "../player/player.ts";
 import { drawMarkers, type Marker, markersHeight } from "./markers.ts";
 import { listOutages } from "./outage-bars.ts";
+import { bandsHeight, drawBands, type TimelineBands } from "./timeline-bands.ts";
 import { drawLanes } from "./timeline-lanes.ts";
 import { clearRulerAt, drawRuler } from "./timeline-ruler.ts";
 import {
@@ -21,6 +22,7 @@ export interface TimelineOptions {
   readonly onJump: (atMs: number) => void;
   readonly guessMs: number | undefined;
   readonly markers: readonly Marker[] | undefined;
+  readonly bands: TimelineBands | undefined;
   /** The event at the cursor and its causes, latest first. */
   readonly causes: readonly TimelineEvent[];
   /** The nodes that have a lane. */
@@ -78,7 +80,7 @@ export class TimelineView {
   draw(
     player: Player,
     time: VisibleTime,
-    { onJump, guessMs, nodes, causes, isShort, markers }: TimelineOptions,
+    { onJump, guessMs, nodes, causes, isShort, markers, bands }: TimelineOptions,
   ): void {
     const { presentMs, anchor, version } = player;
     const lanesKey = JSON.stringify([
@@ -89,6 +91,7 @@ export class TimelineView {
       [...nodes],
       isShort,
       markers?.length,
+      bands?.runs.map(({ lanes }) => lanes.length),
     ]);
     const marksKey = JSON.stringify([
       lanesKey,
@@ -103,12 +106,17 @@ export class TimelineView {
         ? nodes.has(name)
         : !isShort || ["invoices", "client", "payments"].includes(kind),
     );
-    const height = laneTop(lanes, lanes.length) + 6;
+    const height = (bands === undefined ? laneTop(lanes, lanes.length) : bandsHeight(bands)) + 6;
     const scale = createScale(this.#width, time, { presentMs, bottom: height - 4 });
     if (lanesKey !== this.#lastLanesKey) {
       this.#svg.setAttribute("viewBox", `0 0 ${this.#width} ${height}`);
       this.#svg.style.height = `${height}px`;
-      render(this.#lanes, ...drawLanes(player, lanes, scale, onJump, markers));
+      render(
+        this.#lanes,
+        ...(bands === undefined
+          ? drawLanes(player, lanes, scale, onJump, markers)
+          : drawBands(bands, scale, onJump)),
+      );
       render(this.#outages, ...listOutages(player.outages, onJump));
     }
     this.#markers.toggleAttribute("hidden", markers === undefined);
