@@ -34,7 +34,10 @@ export interface Server {
 }
 
 /** A server's `ClusterProcess`. */
-export interface ServerProcess extends ClusterProcess, Pick<Server, "isRunning" | "isPaused"> {}
+export interface ServerProcess extends ClusterProcess, Pick<Server, "isRunning" | "isPaused"> {
+  /** Whether `terminate` has been called since the last start. */
+  readonly isTerminated: boolean;
+}
 
 /** Adapts a server to the `ClusterProcess` interface. */
 export function toServerProcess(server: Server, timeline: Timeline): ServerProcess {
@@ -53,6 +56,9 @@ export function toServerProcess(server: Server, timeline: Timeline): ServerProce
     },
     get isPaused() {
       return server.isPaused;
+    },
+    get isTerminated() {
+      return shutdown !== undefined;
     },
     kill: () => server.kill(),
     async terminate() {

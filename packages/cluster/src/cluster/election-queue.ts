@@ -9,6 +9,7 @@ import {
   untilAvailable,
   type WatchEvent,
 } from "@leaderlab/election";
+import type { ClosableEtcdClient } from "../runtimes/cluster-runtime.ts";
 
 /**
  * A key under the election prefix. Any client can write such a key, so its contents are untrusted.
@@ -54,9 +55,13 @@ export class ElectionQueue {
     return keys;
   }
 
-  /** Mirrors the keys until `stop` is called, across etcd outages and compactions. Never rejects. */
-  async run(client: EtcdClient): Promise<void> {
+  /**
+   * Mirrors the keys until `stop` is called, across etcd outages and compactions. Each listing uses
+   * a new client from `connect`. Never rejects.
+   */
+  async run(connect: () => ClosableEtcdClient): Promise<void> {
     while (!this.#isStopped) {
+      const client = connect();
       this.#watchController = new AbortController();
       const { signal } = this.#watchController;
       try {
@@ -65,11 +70,13 @@ export class ElectionQueue {
         const isCompacted = error instanceof EtcdClientError && error.code === "OUT_OF_RANGE";
         // Any other error means that etcd denied access. The nodes report that error themselves.
         if (!isCompacted && !signal.aborted) return;
+      } finally {
+        client.close();
       }
     }
   }
 
-  /** Lists the keys again. This is needed after a dump has replaced etcd's revisions. */
+  /** Lists the keys again. This is needed when etcd's revisions or the lab's credentials change. */
   resync(): void {
     this.#watchController.abort();
   }

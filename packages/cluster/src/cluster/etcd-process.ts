@@ -3,6 +3,7 @@ import type { ManagedEtcd, ManagedMember } from "../runtimes/cluster-runtime.ts"
 import type { EtcdReplica } from "../runtimes/etcd-replica.ts";
 import type { EtcdStore } from "../runtimes/etcd-store.ts";
 import type { Timeline } from "../timeline/timeline.ts";
+import type { Server } from "./cluster-process.ts";
 import { createSerializer } from "./create-serializer.ts";
 
 /**
@@ -31,14 +32,19 @@ export interface EtcdProcess {
   replicas?(): readonly EtcdReplica[];
 }
 
-/** Controls `etcd` and records its starts and stops. `onLoaded` is called after a dump is loaded. */
+/**
+ * Controls `etcd` and records its starts and stops. `onLoaded` is called after a dump is loaded.
+ * `server` takes the signals of a single-member etcd.
+ */
 export function createEtcdProcess(
   etcd: ManagedEtcd | undefined,
   timeline: Timeline,
   onLoaded: () => void,
   hasExternalEtcd = true,
-): EtcdProcess {
+): EtcdProcess & { readonly server: Server } {
   let isRunning = true;
+  let isPaused = false;
+  let isDraining = false;
   const serialize = createSerializer();
 
   const requireManaged = (): ManagedEtcd => {
@@ -46,12 +52,29 @@ export function createEtcdProcess(
     if (!hasExternalEtcd) throw new FaultError("this lab has no etcd: it needs two or more nodes");
     throw new FaultError("this cluster uses an external etcd: stop and start it there");
   };
-  const stop = async () => {
+  const stop = async (isGraceful = false) => {
     const process = requireManaged();
     if (!isRunning) return;
+    if (isGraceful) await setPaused(false);
     isRunning = false;
+    isPaused = false;
+    isDraining = isGraceful;
     timeline.append({ kind: "etcdStopped", endpoint: process.endpoint.address });
-    await process.stop();
+    await (isGraceful && process.terminate ? process.terminate() : process.stop());
+    isDraining = false;
+  };
+  const kill = async () => {
+    // A graceful shutdown occupies the queue until the process exits.
+    if (isDraining) await requireManaged().stop();
+    await serialize(stop);
+  };
+  const setPaused = async (shouldPause: boolean) => {
+    const process = requireManaged();
+    if (!isRunning || isPaused === shouldPause) return;
+    if (process.pause === undefined) throw new FaultError("this etcd cannot be paused");
+    await (shouldPause ? process.pause() : process.resume?.());
+    isPaused = shouldPause;
+    timeline.append({ kind: isPaused ? "etcdPaused" : "etcdResumed" });
   };
   const start = async () => {
     const process = requireManaged();
@@ -60,7 +83,23 @@ export function createEtcdProcess(
     isRunning = true;
     timeline.append({ kind: "etcdStarted", endpoint: process.endpoint.address });
   };
+  const server: Server = {
+    name: "etcd",
+    get isRunning() {
+      return isRunning || isDraining;
+    },
+    get isPaused() {
+      return isPaused;
+    },
+    kill,
+    stop: () => serialize(() => stop(true)),
+    start: () => serialize(start),
+    pause: () => serialize(() => setPaused(true)),
+    resume: () => serialize(() => setPaused(false)),
+    ...(etcd?.wipe && { wipe: () => kill().then(() => etcd.wipe?.()) }),
+  };
   return {
+    server,
     get store() {
       const { store } = requireManaged();
       if (store !== undefined) return store;

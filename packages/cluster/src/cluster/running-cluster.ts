@@ -1,5 +1,10 @@
 import type { Clock } from "@leaderlab/clock";
 import type { LightningNetwork } from "@leaderlab/lnd-sim";
+import type { AdminAction } from "../clients/admin-action.ts";
+import { type EtcdAdminClient, labEtcdUser } from "../runtimes/etcd-admin-client.ts";
+import type { KeyRemoval } from "../timeline/timeline-event.ts";
+import { administerEtcd } from "./etcd-admin.ts";
+import { createMembersServer } from "./members-server.ts";
 import type { ActiveFault, InjectOptions } from "../faults/active-fault.ts";
 import { createFaultBoard, type FaultBoard } from "../faults/fault-board.ts";
 import { FaultError } from "../faults/fault-kind.ts";
@@ -67,6 +72,11 @@ export interface Cluster extends AsyncDisposable {
   readonly time: TimeControl;
   /** Controls the cluster's built-in etcd. */
   readonly etcd: EtcdProcess;
+  /**
+   * Changes the built-in etcd as an operator would with etcdctl. Rejects with a FaultError if etcd
+   * is external or unavailable, or refuses the change.
+   */
+  administer(action: AdminAction): Promise<void>;
   /** The proxy in front of the nodes, or undefined if the cluster has no proxy. */
   readonly proxy: ClusterProxy | undefined;
   /**
@@ -158,6 +168,10 @@ export class RunningCluster implements Cluster {
    * a `cluster.id`.
    */
   readonly #leaseHolders = new Map<string, string>();
+  /** The election keys that a step is removing, by lease. */
+  readonly #keyRemovals = new Map<string, KeyRemoval>();
+  /** The lab's own credentials, once it has enabled authentication. */
+  #login: Pick<EtcdEndpoint, "user"> = {};
   readonly #listeners = new Set<() => void>();
   /** Aborts when `stop` begins. */
   readonly #stopController = new AbortController();
@@ -187,12 +201,15 @@ export class RunningCluster implements Cluster {
       prefix: deps.electionPrefix,
       onChange: (change, key) => this.#recordKeyChange(change, key),
     });
-    this.etcd = createEtcdProcess(
+    const etcdProcess = createEtcdProcess(
       deps.etcd,
       timeline,
       () => this.#queue.resync(),
       endpoints.length > 0,
     );
+    this.etcd = etcdProcess;
+    const server = deps.etcd?.members ? createMembersServer(deps.etcd) : etcdProcess.server;
+    this.#servers.set(server.name, toServerProcess(server, timeline));
     const postgres = deps.managedPostgres && createPostgresProcess(deps.managedPostgres, timeline);
     if (postgres !== undefined) this.#servers.set(postgres.name, postgres);
     const targets = createFaultTargets({
@@ -224,6 +241,7 @@ export class RunningCluster implements Cluster {
     }));
     timeline.onEvent((event) => {
       if (event.kind === "campaigning") this.#leaseHolders.set(event.lease, event.node);
+      if (event.kind === "wiped" && event.process === "etcd") this.#forgetKeys();
       this.#notifyListeners();
     });
   }
@@ -259,6 +277,40 @@ export class RunningCluster implements Cluster {
 
   inject(spec: FaultSpec, options?: InjectOptions): Promise<ActiveFault> {
     return this.#faultRegistry.inject(spec, options);
+  }
+
+  async administer(action: AdminAction): Promise<void> {
+    await administerEtcd(action, {
+      timeline: this.timeline,
+      prefix: this.#electionPrefix,
+      connect: () => this.#connectAdmin(),
+      findKey: (node) =>
+        this.#queue.list(Infinity).findLast(({ lease }) => this.#leaseHolders.get(lease) === node),
+      onRemoving: ({ lease }, cause) => this.#keyRemovals.set(lease, cause),
+      onAuthEnabled: () => {
+        this.#login = { user: labEtcdUser };
+        this.#queue.resync();
+      },
+    });
+  }
+
+  #connectAdmin(): EtcdAdminClient {
+    const etcd = this.#etcd;
+    if (etcd === undefined || this.#runtime.connectAdmin === undefined) {
+      throw new FaultError("admin steps never change an external etcd; use the built-in one");
+    }
+    const { isPaused = false } = this.#servers.get("etcd") ?? {};
+    const single = { endpoint: etcd.endpoint, isRunning: this.etcd.isRunning, isPaused };
+    const available = (etcd.members ?? [single]).filter((one) => one.isRunning && !one.isPaused);
+    const member = available.find((one) => "leader" in one && one.leader !== null) ?? available[0];
+    if (member === undefined) throw new FaultError("etcd is stopped or paused; start it first");
+    return this.#runtime.connectAdmin({ ...member.endpoint, ...this.#login });
+  }
+
+  /** Lists the election keys anew after a wipe, which starts etcd's revisions over. */
+  #forgetKeys(): void {
+    for (const { lease } of this.#queue.list(Infinity)) this.#keyRemovals.set(lease, "wipe");
+    this.#queue.resync();
   }
 
   link(from: string, to: string): ClusterLink {
@@ -344,6 +396,7 @@ export class RunningCluster implements Cluster {
       runtime: this.#runtime,
       nodes: [...this.nodes, ...this.peers.nodes],
       process: this.etcd,
+      servers: [...this.#servers.values()],
       etcd: this.#etcd,
       postgres: this.#postgres,
       proxy: this.#proxy,
@@ -364,9 +417,9 @@ export class RunningCluster implements Cluster {
     if (etcd === undefined) return;
     if (this.#etcd?.followElection !== undefined)
       return this.#etcd.followElection((event) => this.#queue.apply(event));
-    const client = this.#etcd?.observe?.() ?? this.#runtime.connectObserver(etcd);
-    await this.#queue.run(client);
-    client.close();
+    await this.#queue.run(
+      () => this.#etcd?.observe?.() ?? this.#runtime.connectObserver({ ...etcd, ...this.#login }),
+    );
   }
 
   /**
@@ -377,8 +430,10 @@ export class RunningCluster implements Cluster {
     const node = this.#leaseHolders.get(lease) ?? id;
     if (change === "added") this.timeline.append({ kind: "queued", node, lease });
     if (change === "removed") {
-      if (!this.#hasResigned(node, lease))
-        this.timeline.append({ kind: "leaseExpired", node, lease });
+      const removedBy = this.#keyRemovals.get(lease);
+      if (removedBy !== undefined || !this.#hasResigned(node, lease))
+        this.timeline.append({ kind: "leaseExpired", node, lease, ...(removedBy && { removedBy }) });
+      this.#keyRemovals.delete(lease);
       this.#leaseHolders.delete(lease);
     }
     this.#notifyListeners();

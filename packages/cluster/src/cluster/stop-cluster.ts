@@ -1,6 +1,7 @@
 import type { ClusterRuntime, ManagedEtcd } from "../runtimes/cluster-runtime.ts";
 import type { EmbeddedPostgres } from "../runtimes/sockets/embedded-postgres.ts";
 import type { ClusterNode } from "./cluster-node.ts";
+import type { ServerProcess } from "./cluster-process.ts";
 import type { EtcdProcess } from "./etcd-process.ts";
 
 /** The parts of a cluster that have to be stopped. */
@@ -9,6 +10,7 @@ export interface StopClusterDeps {
   /** The nodes and the peers. */
   readonly nodes: readonly ClusterNode[];
   readonly process: EtcdProcess;
+  readonly servers: readonly ServerProcess[];
   readonly etcd: Pick<ManagedEtcd, "close"> | undefined;
   readonly postgres: EmbeddedPostgres | undefined;
   readonly proxy: { stop(): Promise<void> } | undefined;
@@ -50,7 +52,12 @@ export async function stopCluster(deps: StopClusterDeps): Promise<void> {
  * Restarts and resumes whatever is down, because a node that cannot reach etcd hangs in its
  * shutdown. This is best effort: a removed member cannot be restarted, for example.
  */
-async function restartAndResumeAll({ process, nodes }: StopClusterDeps): Promise<void> {
+async function restartAndResumeAll({ process, nodes, servers }: StopClusterDeps): Promise<void> {
+  for (const server of servers) {
+    // A graceful shutdown would delay the restart.
+    if (server.isTerminated && server.isRunning) await server.kill().catch(ignore);
+    if (server.isPaused) await server.resume().catch(ignore);
+  }
   await process.start().catch(ignore);
   for (const member of process.members) {
     if (member.isPaused) member.resume();

@@ -23,11 +23,18 @@ const maxViolations = 100;
 export function checkInvariants(options: CheckInvariantsOptions): (core: Etcd) => Etcd {
   const { timeline, prefix, nodes } = options;
   const { report, onExercised } = createReporter(options);
+  /** The leases whose keys a scenario has deleted on purpose. */
+  const excusedLeases = new Set<bigint | undefined>();
+  timeline.onEvent((event) => {
+    if (event.kind !== "adminAction" || event.action !== "deleteKey") return;
+    excusedLeases.add(nodes().find(({ name }) => name === event.owner)?.leaseId);
+  });
   const etcd = new EtcdChecker({
     prefix,
     report,
     onExercised,
     isHeldByLiveNode: (lease) =>
+      !excusedLeases.has(lease) &&
       nodes().some(
         (node) => node.status === "running" && node.leaseId === lease && !node.isResigning,
       ),

@@ -1,6 +1,7 @@
 import { formatSeconds } from "@leaderlab/clock";
 import { createChainNetwork } from "@leaderlab/lnd-sim";
 import { EtcdPrograms } from "../clients/etcd-programs.ts";
+import { NodeCalls } from "../clients/node-calls.ts";
 import type { Cluster } from "../cluster/running-cluster.ts";
 import type { CommonClusterOptions } from "../cluster/start-cluster.ts";
 import type { ActiveFault } from "../faults/active-fault.ts";
@@ -9,6 +10,7 @@ import { supervise } from "../simulation/run-schedule.ts";
 import { parseSpan } from "../time/parse-span.ts";
 import { awaitEvent } from "../timeline/await-event.ts";
 import type { TimelineEvent } from "../timeline/timeline-event.ts";
+import { explainNoOp } from "./explain-no-op.ts";
 import { describePattern, judgeExpectations, matches, walletStates } from "./judge-expectation.ts";
 import { judgeScenario, type ScenarioOutcome, StepLog } from "./judge-scenario.ts";
 import { type EventPattern, type Scenario, type ScenarioStep, withDefaults } from "./scenario.ts";
@@ -54,19 +56,21 @@ export async function runScenario(
   const scenario = withDefaults(input);
   const events: TimelineEvent[] = [...cluster.timeline.events];
   const unsubscribe = cluster.timeline.onEvent((event) => events.push(event));
-  const stopSupervising = scenario.supervised ? supervise(cluster) : () => {};
+  const stopSupervising = scenario.supervised ? supervise(cluster, parseSpan(scenario.restartDelay ?? "")) : () => {};
   const stopClients = startClients(scenario, cluster);
   const programs = new EtcdPrograms(cluster);
+  const calls = new NodeCalls(cluster);
   const log = new StepLog();
   const problems: string[] = [];
   try {
     const network = await cluster.finish(ScenarioNetwork.open(scenario, cluster));
-    await finishSteps(runSteps(scenario.steps, cluster, { network, programs, log }), cluster);
+    await finishSteps(runSteps(scenario.steps, cluster, { network, programs, calls, log }), cluster);
   } catch (error) {
     problems.push((error as Error).message);
   }
   stopClients();
   programs.close();
+  calls.close();
   stopSupervising();
   unsubscribe();
   const lastEvent = events.at(-1);
@@ -118,6 +122,8 @@ export interface StepsOptions {
   readonly faults?: Map<string, ActiveFault>;
   /** The scenario's etcd clients. */
   readonly programs?: EtcdPrograms;
+  /** The scenario's calls to nodes. */
+  readonly calls?: NodeCalls;
   /** The Lightning network. Undefined if the scenario has no peers. */
   readonly network?: ScenarioNetwork | undefined;
   /** Records what the steps did. */
@@ -130,7 +136,7 @@ export async function runSteps(
   cluster: Cluster,
   options: StepsOptions = {},
 ): Promise<void> {
-  const { faults = new Map<string, ActiveFault>(), network } = options;
+  const { faults = new Map<string, ActiveFault>(), network, calls = new NodeCalls(cluster) } = options;
   const { programs = new EtcdPrograms(cluster), log = new StepLog() } = options;
   let afterSeq = 0;
   let lastDisruptionMs = cluster.clock.now();
@@ -146,7 +152,7 @@ export async function runSteps(
       if (reason !== undefined) log.skipped.push({ step: index + 1, reason });
       const actionStartMs = cluster.clock.now();
       log.actionTimesMs.push(actionStartMs);
-      const fault = await performActions(step, cluster, { faults, programs });
+      const fault = await performActions(step, cluster, { faults, programs, calls });
       if (isDisruptive(step) && reason === undefined) {
         log.disruptions.push({ step: index + 1, ...(fault && { fault }) });
         lastDisruptionMs = actionStartMs;
@@ -167,22 +173,6 @@ export function isDisruptive(step: ScenarioStep): boolean {
   return (
     (kill ?? terminate ?? stop ?? restart ?? pause ?? wipe ?? inject ?? moveLeader) !== undefined
   );
-}
-
-/**
- * Returns why a step has no effect on an etcd member, or undefined if it has an effect. This check
- * is needed because members ignore impossible actions, whereas nodes reject them.
- */
-function explainNoOp(step: ScenarioStep, { etcd }: Cluster): string | undefined {
-  for (const { name, isRunning, isPaused } of etcd.members) {
-    if (step.start === name && isRunning) return `${name} was already running`;
-    if (step.start === name || step.restart === name) continue;
-    if ([step.kill, step.stop, step.pause].includes(name) && !isRunning)
-      return `${name} was already down`;
-    if (step.pause === name && isPaused) return `${name} was already paused`;
-    if (step.resume === name && step.pause !== name && !isPaused) return `${name} was not paused`;
-  }
-  return undefined;
 }
 
 async function performLightningActions(
@@ -218,7 +208,7 @@ async function waitFor(
 async function performActions(
   step: ScenarioStep,
   cluster: Cluster,
-  { faults, programs }: Required<Pick<StepsOptions, "faults" | "programs">>,
+  { faults, programs, calls }: Required<Pick<StepsOptions, "faults" | "programs" | "calls">>,
 ): Promise<ActiveFault | undefined> {
   if (step.start !== undefined) await cluster.process(step.start).start();
   if (step.terminate !== undefined) await cluster.process(step.terminate).terminate();
@@ -235,6 +225,9 @@ async function performActions(
   }
   if (step.wipe !== undefined) await cluster.process(step.wipe).wipe();
   if (step.moveLeader !== undefined) await cluster.etcd.member(step.moveLeader).moveLeader();
+  if (step.admin !== undefined) await cluster.administer(step.admin);
+  if (step.unlock !== undefined) calls.send({ node: step.unlock, method: "UnlockWallet" });
+  if (step.call !== undefined) calls.send(step.call);
   if (step.etcd !== undefined) programs.send(step.etcd);
   const injectedFault = step.inject && (await cluster.inject(step.inject as FaultSpec));
   if (injectedFault !== undefined) faults.set(step.as ?? injectedFault.id, injectedFault);

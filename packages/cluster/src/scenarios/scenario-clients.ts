@@ -73,14 +73,17 @@ function addInvoices(
     const ready = nodes.filter(({ name }) => readiness.isReady(name));
     return ready[nextIndex++ % Math.max(1, ready.length)];
   };
-  const unsubscribe = timeline.onEvent((event) => {
-    if (workload !== undefined || event.kind !== "state" || event.state !== "SERVER_ACTIVE") return;
-    workload = startInvoiceWorkload({
+  const start = () => {
+    workload ??= startInvoiceWorkload({
       clock,
       ...options,
       target,
       onResult: (result, hungMs) => timeline.append(toInvoiceEvent(result, hungMs)),
     });
+  };
+  if (nodes.some(({ state }) => state === "SERVER_ACTIVE")) start();
+  const unsubscribe = timeline.onEvent((event) => {
+    if (event.kind === "state" && event.state === "SERVER_ACTIVE") start();
   });
   return () => {
     unsubscribe();

@@ -1,5 +1,7 @@
 import { EtcdPrograms } from "../clients/etcd-programs.ts";
 import { type EtcdSample, traceEtcd } from "../clients/trace-etcd.ts";
+import { NodeCalls } from "../clients/node-calls.ts";
+import { parseSpan } from "../time/parse-span.ts";
 import type { Cluster } from "../cluster/running-cluster.ts";
 import { startMemoryCluster } from "../cluster/start-memory-cluster.ts";
 import type { ActiveFault } from "../faults/active-fault.ts";
@@ -55,6 +57,7 @@ export class ScenarioRun {
   /** The injected faults, by the name given in `as`. */
   readonly #faults = new Map<string, ActiveFault>();
   readonly #programs: EtcdPrograms;
+  readonly #calls: NodeCalls;
   /** Resolves when the channels are open; steps wait for it. Undefined if there are no peers. */
   readonly #network: Promise<ScenarioNetwork | undefined> | undefined;
   #isDone = false;
@@ -65,10 +68,11 @@ export class ScenarioRun {
     this.#cluster = cluster;
     this.#scenario = scenario;
     this.#programs = new EtcdPrograms(cluster);
+    this.#calls = new NodeCalls(cluster);
     this.#events = [...cluster.timeline.events];
     cluster.timeline.onEvent((event) => this.#events.push(event));
     this.etcdTrace = options.tracesEtcd ? traceEtcd(cluster, this.#programs.leaseOwners) : [];
-    if (scenario.supervised) supervise(cluster);
+    if (scenario.supervised) supervise(cluster, parseSpan(scenario.restartDelay ?? ""));
     startClients({ ...scenario, isDryRun }, cluster, probes);
     if (scenario.peers.length > 0) this.#network = ScenarioNetwork.open(scenario, cluster);
     void this.#runSteps(scenario.steps, this.#log).then(() => {
@@ -161,6 +165,7 @@ export class ScenarioRun {
       await runSteps(steps, this.#cluster, {
         faults: this.#faults,
         programs: this.#programs,
+        calls: this.#calls,
         network,
         log,
       });

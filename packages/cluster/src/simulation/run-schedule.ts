@@ -8,7 +8,7 @@ import type { FaultSpec } from "../faults/fault-table.ts";
 import { leaderPlaceholder, type ScheduledFault } from "./scheduled-fault.ts";
 
 /** The delay before the supervisor restarts a node that has exited. */
-const restartDelayMs = 5000;
+const defaultRestartDelayMs = 5000;
 
 /**
  * A schedule entry that was applied to the cluster. It had an effect only if `hits` is above zero.
@@ -35,7 +35,7 @@ export function runSchedule(cluster: Cluster, schedule: readonly ScheduledFault[
  * Restarts nodes that exit on their own, like a process supervisor. Returns a function that stops
  * supervising.
  */
-export function supervise(cluster: Cluster): () => void {
+export function supervise(cluster: Cluster, restartDelayMs = defaultRestartDelayMs): () => void {
   const timers = new Map<string, Timer>();
   const stop = cluster.timeline.onEvent((event) => {
     if (event.kind !== "exited") return;

@@ -2,6 +2,7 @@ import { createSeededRandom, createSystemRandom, type Random } from "@leaderlab/
 import type { Etcd } from "@leaderlab/etcd-core";
 import { checkOptions } from "@leaderlab/options";
 import type { RequestHistory } from "@leaderlab/rpc";
+import type { Freezer } from "../api/listeners/freezer.ts";
 import { silentLog } from "../common/log.ts";
 import { memberIdentity } from "../common/member-identity.ts";
 import { adaptState } from "../storage/backend/adapt-state.ts";
@@ -59,7 +60,8 @@ export function startEtcd(options: EtcdOptions = {}): Promise<EtcdServer | EtcdC
     : startEtcdCluster({ ...options, members });
 }
 
-async function startStandalone(options: EtcdOptions): Promise<EtcdServer> {
+/** Starts a server without raft. `freezer` lets the caller stall its clients. */
+export async function startStandalone(options: EtcdOptions, freezer?: Freezer): Promise<EtcdServer> {
   checkOptions("startEtcd", options, etcdOptionTable);
   const { log = silentLog } = options;
   const time = serverTime(options.clock);
@@ -76,6 +78,7 @@ async function startStandalone(options: EtcdOptions): Promise<EtcdServer> {
     random,
     identity,
     self,
+    ...(freezer && { freezer }),
     connect: ({ observed }) => standaloneConsensus(observed, self.id),
     load: async (store) => {
       durableState = await openState(options, toStateHolder(store, options));

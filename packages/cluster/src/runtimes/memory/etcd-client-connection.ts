@@ -15,9 +15,11 @@ import type {
   EtcdRequest,
   EtcdUnaryRequest,
   EtcdUnaryResponse,
+  StoreRequest,
 } from "./etcd-messages.ts";
 import type { LeaderMonitor } from "./leader-monitor.ts";
 import type { ConnectionEnd } from "./memory-connection.ts";
+import type { MemoryLogins } from "./memory-logins.ts";
 import type { RequestEffect } from "./rpc-faults.ts";
 
 /**
@@ -28,6 +30,7 @@ export interface EtcdBackend {
   /** The clock of the server's current process. */
   readonly clock: HostClock;
   readonly core: Etcd;
+  readonly logins: MemoryLogins;
   /**
    * Whether leases can be renewed synchronously, which requires a single member and no active
    * faults.
@@ -44,7 +47,7 @@ export interface EtcdBackend {
   /** Advances the state machine to the current time and runs `work` on it. */
   apply<T>(work: (core: Etcd) => T): T;
   execute(
-    request: EtcdUnaryRequest,
+    request: EtcdUnaryRequest & { readonly token?: string },
     context?: RequestContext,
   ): EtcdUnaryResponse | Promise<EtcdUnaryResponse>;
   /** Renews a lease and returns its TTL in seconds, or 0 if it has expired. */
@@ -71,12 +74,26 @@ export class EtcdClientConnection {
    */
   readonly #abortControllers = new Map<number, AbortController>();
 
+  #hasKeepAlives = false;
+  #isDraining = false;
+
   constructor(etcd: EtcdBackend, endpoint: ConnectionEnd) {
     this.#etcd = etcd;
     this.#endpoint = endpoint;
     endpoint.onMessage = (message) => this.#onRequest(message as EtcdRequest);
     endpoint.onSyncRequest = (request) => this.#tryRenewSync(request as EtcdRequest);
     endpoint.onClose = () => this.close();
+  }
+
+  /**
+   * Begins a graceful shutdown: open streams continue, and new calls need another connection.
+   * Returns true if the connection stays open, because it has streams.
+   */
+  drain(): boolean {
+    this.#isDraining = true;
+    if (this.#hasKeepAlives || this.#watches.size > 0) return this.#endpoint.peer !== "observer";
+    this.close();
+    return false;
   }
 
   close(): void {
@@ -95,6 +112,9 @@ export class EtcdClientConnection {
     const { untilServing } = this.#etcd;
     if (untilServing !== undefined) return untilServing.then(() => void this.#onRequest(request));
     if (request.method === "cancel") return this.#cancel(request.call);
+    if (this.#isDraining && request.method !== "LeaseKeepAlive") {
+      return this.#reply({ call: request.call, refused: drainingError });
+    }
     const { delayMs, rejection } = this.#etcd.getFaultEffect(request.method);
     if (delayMs === 0) return this.#handleOrReject(request, rejection);
     return this.#etcd.clock.setTimer(delayMs, () => this.#handleOrReject(request, rejection));
@@ -133,7 +153,10 @@ export class EtcdClientConnection {
     return isUnchanged ? nothingSettled : undefined;
   }
 
-  #keepAlive({ call, request: { lease } }: RequestOf<"LeaseKeepAlive">): void {
+  #keepAlive({ call, token, request: { lease } }: RequestOf<"LeaseKeepAlive">): void {
+    const { core, logins } = this.#etcd;
+    logins.authorize(core, token, ({ access }) => access.requireLogin())(core);
+    this.#hasKeepAlives = true;
     const content = { kind: "keepAlive", lease } as const;
     if (this.#etcd.monitor !== undefined) {
       this.#requireLeader(call);
@@ -187,6 +210,8 @@ export class EtcdClientConnection {
   /** The fast path for keep-alives, which make up most of etcd's traffic. */
   #tryRenewSync(request: EtcdRequest): EtcdReply | undefined {
     if (request.method !== "LeaseKeepAlive" || !this.#etcd.canRenewSync) return undefined;
+    if (this.#etcd.core.auth.isEnabled) return undefined;
+    this.#hasKeepAlives = true;
     const { call } = request;
     try {
       const ttlSeconds = this.#etcd.renew(request.request.lease);
@@ -196,7 +221,7 @@ export class EtcdClientConnection {
     }
   }
 
-  #watch({ call, request }: RequestOf<"Watch">): void {
+  #watch({ call, token, request }: RequestOf<"Watch">): void {
     const { range, startRevision, requireLeader } = request;
     if (requireLeader === true) this.#requireLeader(call);
     const stream = this.#etcd.apply((core) =>
@@ -215,7 +240,8 @@ export class EtcdClientConnection {
       }),
     );
     this.#watches.set(call, stream);
-    this.#etcd.apply(() => stream.create({ ...toCoreRange(range), startRevision }));
+    const create = () => stream.create({ ...toCoreRange(range), startRevision });
+    this.#etcd.apply(this.#etcd.logins.authorize(this.#etcd.core, token, create));
   }
 
   #cancel(call: number): unknown {
@@ -250,13 +276,19 @@ function toWireError(error: unknown) {
 
 type RequestOf<M extends EtcdRequest["method"]> = Extract<EtcdRequest, { method: M }>;
 
+const drainingError = {
+  code: "UNAVAILABLE",
+  text: "the connection is draining",
+  notSent: true,
+} as const;
+
 const compactedError = {
   code: "OUT_OF_RANGE",
   text: "etcdserver: mvcc: required revision has been compacted",
 } as const;
 
-/** Executes a unary request on the state machine. */
-export function executeRequest(core: Etcd, unary: EtcdUnaryRequest): EtcdUnaryResponse {
+/** Executes a unary request on the state machine. With the default `leaseId`, etcd picks one. */
+export function executeRequest(core: Etcd, unary: StoreRequest, leaseId = 0n): EtcdUnaryResponse {
   switch (unary.method) {
     case "Range":
       return toPortRange(core.range(toCoreRead(unary.request)));
@@ -267,8 +299,10 @@ export function executeRequest(core: Etcd, unary: EtcdUnaryRequest): EtcdUnaryRe
       return { revision, deleted };
     }
     case "LeaseGrant":
-      return core.leaseGrant(0n, unary.request.ttlSeconds);
+      core.access.requireLogin();
+      return core.leaseGrant(leaseId, unary.request.ttlSeconds);
     case "LeaseRevoke":
+      core.access.requireLogin();
       core.leaseRevoke(unary.request.lease);
       return {};
   }

@@ -16,8 +16,24 @@ import type {
  * identifies a call within its connection, like an HTTP/2 stream ID.
  */
 
+/** An etcd user and its password. */
+export interface Credentials {
+  readonly name: string;
+  readonly password: string;
+}
+
+/** The response to `Authenticate`. */
+export interface LoginResult {
+  readonly token: string;
+}
+
 /** A unary request. */
 export type EtcdUnaryRequest =
+  | StoreRequest
+  | { readonly method: "Authenticate"; readonly request: Credentials };
+
+/** A unary request on keys or leases. */
+export type StoreRequest =
   | { readonly method: "Range"; readonly request: RangeRequest }
   | { readonly method: "Txn"; readonly request: TxnRequest }
   | { readonly method: "DeleteRange"; readonly request: KeyRange }
@@ -25,7 +41,7 @@ export type EtcdUnaryRequest =
   | { readonly method: "LeaseRevoke"; readonly request: { readonly lease: LeaseId } };
 
 /** A request to etcd. */
-export type EtcdRequest = { readonly call: number } & (
+export type EtcdRequest = { readonly call: number; readonly token?: string } & (
   | EtcdUnaryRequest
   | {
       readonly method: "Watch";
@@ -48,6 +64,7 @@ export type EtcdUnaryResponse =
   | TxnResult
   | DeleteRangeResult
   | Lease
+  | LoginResult
   | Record<string, never>;
 
 /**
@@ -58,5 +75,5 @@ export type EtcdReply = { readonly call: number } & (
   | { readonly answer: EtcdUnaryResponse }
   | { readonly watched: WatchResult }
   | { readonly ttlSeconds: number }
-  | { readonly refused: { readonly code: StatusCode; readonly text: string } }
+  | { readonly refused: { readonly code: StatusCode; readonly text: string; readonly notSent?: true } }
 );

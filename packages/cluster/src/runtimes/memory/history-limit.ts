@@ -15,6 +15,8 @@ export function createHistoryLimit(
   let checkpoints: { readonly atMs: number; readonly revision: number }[] = [];
   return (core) => {
     const nowMs = clock.now();
+    // A wipe starts the revisions over.
+    checkpoints = checkpoints.filter(({ revision }) => revision <= core.revision);
     const expiredCheckpoint = checkpoints.findLast(({ atMs }) => atMs <= nowMs - retentionMs);
     checkpoints = checkpoints.filter(
       ({ atMs }) => expiredCheckpoint === undefined || atMs > expiredCheckpoint.atMs,

@@ -11,7 +11,7 @@ import type {
 } from "@leaderlab/election";
 import type { EtcdConnection } from "@leaderlab/lnd-sim";
 import { callFailures, type EtcdCalls, type RunningCall } from "./etcd-calls.ts";
-import type { EtcdReply, EtcdUnaryRequest } from "./etcd-messages.ts";
+import type { Credentials, EtcdReply, EtcdUnaryRequest, LoginResult } from "./etcd-messages.ts";
 import { EtcdStream } from "./etcd-stream.ts";
 import { EtcdUnaryCall } from "./etcd-unary-call.ts";
 import { forEachCall, MemoryChannel } from "./memory-channel.ts";
@@ -46,6 +46,8 @@ export interface MemoryEtcdClientOptions {
  * the error is marked `notSent`.
  */
 export class MemoryEtcdClient implements EtcdConnection {
+  /** The auth token that new calls carry, or "" for none. */
+  token = "";
   readonly #host: NetworkHost;
   readonly #requestTimeoutMs: number;
   readonly #requireLeader: boolean;
@@ -74,6 +76,12 @@ export class MemoryEtcdClient implements EtcdConnection {
 
   authenticate(): Promise<void> {
     return Promise.resolve();
+  }
+
+  /** Returns a new auth token. */
+  async logIn(request: Credentials): Promise<string> {
+    const response: unknown = await this.#unary({ method: "Authenticate", request }, undefined);
+    return (response as LoginResult).token;
   }
 
   get(request: Parameters<EtcdConnection["get"]>[0], signal?: AbortSignal) {
@@ -109,7 +117,7 @@ export class MemoryEtcdClient implements EtcdConnection {
   ): CallbackStream {
     const request = { range, startRevision, ...(this.#requireLeader && { requireLeader: true }) };
     const stream = new EtcdStream(this.#calls, {
-      request: { call: this.#nextCallId++, method: "Watch", request },
+      request: { call: this.#nextCallId++, token: this.token, method: "Watch", request },
       read: (reply) => ("watched" in reply ? reply.watched : undefined),
       listener,
     });
@@ -126,7 +134,7 @@ export class MemoryEtcdClient implements EtcdConnection {
 
   openKeepAlive(lease: LeaseId, listener: StreamListener<KeepAlive>): CallbackKeepAlive {
     return new EtcdStream(this.#calls, {
-      request: { call: this.#nextCallId++, method: "LeaseKeepAlive", request: { lease } },
+      request: { call: this.#nextCallId++, token: this.token, method: "LeaseKeepAlive", request: { lease } },
       content: { kind: "keepAlive", lease },
       read: (reply) => ("ttlSeconds" in reply ? reply : undefined),
       listener,
@@ -144,7 +152,7 @@ export class MemoryEtcdClient implements EtcdConnection {
   ): ReturnType<EtcdConnection[M]> {
     const send = () => {
       if (signal?.aborted) return Promise.reject(signal.reason as Error);
-      const request = { call: this.#nextCallId++, ...body };
+      const request = { call: this.#nextCallId++, token: this.token, ...body };
       const options = { request, host: this.#host, timeoutMs: this.#requestTimeoutMs, signal };
       return new EtcdUnaryCall(this.#calls, options).response;
     };

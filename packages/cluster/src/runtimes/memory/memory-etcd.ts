@@ -7,6 +7,7 @@ import {
 } from "@leaderlab/clock";
 import { createEtcd, type Etcd, promoteLeases } from "@leaderlab/etcd-core";
 import type { RpcFault, Undo } from "../../faults/fault-kind.ts";
+import type { EtcdSettings } from "../etcd-flags.ts";
 import {
   type EtcdBackend,
   EtcdClientConnection,
@@ -14,22 +15,24 @@ import {
 } from "./etcd-client-connection.ts";
 import type { EtcdUnaryRequest, EtcdUnaryResponse } from "./etcd-messages.ts";
 import type { NetworkHost } from "./memory-connection.ts";
+import { MemoryLogins } from "./memory-logins.ts";
 import type { MemoryNetwork } from "./memory-network.ts";
 import { RpcFaults } from "./rpc-faults.ts";
 
-export interface MemoryEtcdOptions {
+export interface MemoryEtcdOptions extends EtcdSettings {
   readonly clock: Clock;
   readonly random: Random;
   readonly network: MemoryNetwork;
   /** The address to listen on, such as `10.0.0.1:2379`. */
   readonly address: string;
-  /** The maximum number of operations in one transaction. */
-  readonly maxTxnOps: number;
   /** Wraps the state machine each time etcd starts. */
   readonly wrapCore: (core: Etcd) => Etcd;
   /** Called before the state is passed from one process to the next. */
   readonly limitHistory?: (core: Etcd) => void;
 }
+
+/** How long etcd waits after SIGTERM for its clients' streams to end, which they never do. */
+export const drainMs = 7000;
 
 /**
  * A single-member etcd on the in-memory network. Stopping it breaks its connections and refuses new
@@ -38,12 +41,16 @@ export interface MemoryEtcdOptions {
  */
 export class MemoryEtcd implements NetworkHost, EtcdBackend {
   readonly name = "etcd";
+  readonly memberId = 1n;
   readonly address: string;
+  logins: MemoryLogins;
   readonly #options: MemoryEtcdOptions;
   readonly #faults: RpcFaults;
   #clock: HostClock;
   #core: Etcd;
   #isRunning = false;
+  #isWiped = false;
+  #onExit: () => void = () => {};
   #stopListening: () => void = () => {};
   #timer: Timer | undefined;
   #dueMs: number | undefined;
@@ -53,6 +60,7 @@ export class MemoryEtcd implements NetworkHost, EtcdBackend {
     this.address = options.address;
     this.#options = options;
     this.#clock = createHostClock(options.clock);
+    this.logins = new MemoryLogins(options.clock, options.random);
     this.#core = this.#createCore();
     this.#faults = new RpcFaults(options.random);
     this.start();
@@ -82,17 +90,40 @@ export class MemoryEtcd implements NetworkHost, EtcdBackend {
     this.#timer = undefined;
     this.#dueMs = undefined;
     this.#clock.end();
+    this.#onExit();
+  }
+
+  /** Stops the process gracefully, like SIGTERM. Resolves when it has exited. */
+  terminate(): Promise<void> {
+    return new Promise((resolve) => {
+      this.#onExit = resolve;
+      this.#stopListening();
+      const withStreams = [...this.#clients].filter((client) => client.drain());
+      if (withStreams.length === 0) this.stop();
+      else this.#clock.setTimer(drainMs, () => this.stop());
+    });
+  }
+
+  /** Makes the stopped process start without data next time. */
+  wipe(): void {
+    this.#isWiped = true;
+  }
+
+  async commit(work: (core: Etcd) => unknown): Promise<unknown> {
+    return this.apply(work);
   }
 
   /** Starts the process with its previous data. Does nothing if it is already running. */
   start(): void {
     if (this.#isRunning) return;
-    const { clock, network, limitHistory } = this.#options;
-    limitHistory?.(this.#core);
-    const state = this.#core.exportState();
+    const { clock, random, network, limitHistory, authTokenTtlSeconds } = this.#options;
+    if (!this.#isWiped) limitHistory?.(this.#core);
+    const state = this.#isWiped ? undefined : this.#core.exportState();
+    this.#isWiped = false;
     this.#clock = createHostClock(clock);
+    this.logins = new MemoryLogins(clock, random, authTokenTtlSeconds);
     this.#core = this.#createCore();
-    this.#core.importState({ ...state, leases: promoteLeases(state.leases) });
+    if (state) this.#core.importState({ ...state, leases: promoteLeases(state.leases) });
     this.#isRunning = true;
     this.#stopListening = network.listen(this.address, this, (endpoint) => {
       this.#clients.add(new EtcdClientConnection(this, endpoint));
@@ -115,8 +146,12 @@ export class MemoryEtcd implements NetworkHost, EtcdBackend {
     }
   }
 
-  execute(request: EtcdUnaryRequest): EtcdUnaryResponse {
-    return this.apply((core) => executeRequest(core, request));
+  execute(request: EtcdUnaryRequest & { readonly token?: string }): EtcdUnaryResponse {
+    return this.apply(
+      request.method === "Authenticate"
+        ? this.logins.prepareLogin(this.#core, request.request)
+        : this.logins.authorize(this.#core, request.token, (core) => executeRequest(core, request)),
+    );
   }
 
   /** Renews a lease and returns its TTL in seconds, or 0 if it has expired. */
@@ -152,10 +187,12 @@ export class MemoryEtcd implements NetworkHost, EtcdBackend {
   }
 
   #createCore(): Etcd {
-    const { clock, random, maxTxnOps, wrapCore } = this.#options;
+    const { clock, random, maxTxnOps, quotaBytes = 0, wrapCore } = this.#options;
     const core = createEtcd({
       nowMs: clock.now(),
       maxTxnOps,
+      quotaBytes,
+      ...this.logins.storeOptions,
       nextLeaseId: () => (BigInt(random.nextUint32()) << 32n) | BigInt(random.nextUint32()),
     });
     return wrapCore(core);

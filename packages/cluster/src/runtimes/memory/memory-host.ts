@@ -17,7 +17,7 @@ import { initWallet } from "../create-wallet.ts";
 import { type NodeProcess, type StartNodeOptions, startSimulatedNode } from "../node-process.ts";
 import { forkRandom } from "./fork-random.ts";
 import type { ConnectionEnd, NetworkHost } from "./memory-connection.ts";
-import { MemoryEtcdClient } from "./memory-etcd-client.ts";
+import { connectMemoryEtcd } from "./authenticated-client.ts";
 import type { MemoryNetwork } from "./memory-network.ts";
 import { createMemoryPostgresClient } from "./memory-postgres-client.ts";
 import { createMemoryRpcClient } from "./memory-rpc-client.ts";
@@ -49,7 +49,7 @@ export class MemoryHost implements Host, NetworkHost {
   readonly rpcAddress: string;
   readonly restAddress: string;
   readonly #options: MemoryHostOptions;
-  readonly #files: Files = createMemoryFiles();
+  #files: Files = createMemoryFiles();
   #clock: HostClock;
   #bootCount = 0;
 
@@ -60,7 +60,12 @@ export class MemoryHost implements Host, NetworkHost {
     this.restAddress = `${ip}:8080`;
     this.#options = options;
     this.#clock = createHostClock(options.clock);
-    this.#files.write(this.passwordFile, Buffer.from(`${options.password}\n`), 0o600);
+    this.wipe();
+  }
+
+  wipe(): void {
+    this.#files = createMemoryFiles();
+    this.#files.write(this.passwordFile, Buffer.from(`${this.#options.password}\n`), 0o600);
   }
 
   get clock(): HostClock {
@@ -131,13 +136,13 @@ export class MemoryHost implements Host, NetworkHost {
     return {
       files: this.#files,
       deriveKey: quickKey,
-      connectEtcd: (_config, endpoints) =>
+      connectEtcd: ({ user: name, password }, endpoints) =>
         wrapConnection(
-          new MemoryEtcdClient({
+          connectMemoryEtcd({
             host: process,
             backoff: new DialBackoff(clock, jitter),
             dial: (callbacks) => network.dial(process, endpoints[0] ?? "", callbacks),
-          }),
+          }, name === "" ? undefined : { name, password }),
         ),
       openLocalStore: async (config, deps) => {
         if (config.db.backend !== "postgres") {

@@ -22,19 +22,21 @@ import {
   type RequestContext,
 } from "@leaderlab/etcd-member";
 import type { RpcFault, Undo } from "../../faults/fault-kind.ts";
+import type { EtcdSettings } from "../etcd-flags.ts";
 import {
   type EtcdBackend,
   EtcdClientConnection,
   executeRequest,
 } from "./etcd-client-connection.ts";
 import { toCoreRange, toCoreRead, toCoreTxn } from "./etcd-conversions.ts";
-import type { EtcdUnaryRequest, EtcdUnaryResponse } from "./etcd-messages.ts";
+import type { EtcdUnaryRequest, EtcdUnaryResponse, StoreRequest } from "./etcd-messages.ts";
 import { LeaderMonitor } from "./leader-monitor.ts";
 import type { NetworkHost } from "./memory-connection.ts";
+import { MemoryLogins } from "./memory-logins.ts";
 import type { MemoryNetwork } from "./memory-network.ts";
 import { RpcFaults } from "./rpc-faults.ts";
 
-export interface MemoryMemberOptions {
+export interface MemoryMemberOptions extends EtcdSettings {
   readonly info: MemberInfo;
   /** The members that bootstrapped the cluster. */
   readonly initialMembers: readonly MemberInfo[];
@@ -47,7 +49,6 @@ export interface MemoryMemberOptions {
   readonly peers: MemberNetwork;
   /** The client address, such as `10.0.0.2:2379`. */
   readonly address: string;
-  readonly maxTxnOps: number;
   readonly onOperation: (index: number, operation: Operation) => void;
   /** Called when the member starts, stops, pauses or resumes, and when it sees the leader change. */
   readonly onChange: () => void;
@@ -59,6 +60,9 @@ export class MemoryMember implements NetworkHost, EtcdBackend {
   readonly name = "etcd";
   /** Always false, because a renewal may have to be forwarded to the leader. */
   readonly canRenewSync = false;
+  logins: MemoryLogins;
+  /** The state that survives a restart. It can be replaced while the member is stopped. */
+  disk: MemberDisk;
   readonly #options: MemoryMemberOptions;
   readonly #lifecycle: MemberLifecycle;
   readonly #faults: RpcFaults;
@@ -75,6 +79,8 @@ export class MemoryMember implements NetworkHost, EtcdBackend {
     this.#options = options;
     this.#faults = new RpcFaults(random);
     this.#clock = createHostClock(clock);
+    this.disk = options.disk;
+    this.logins = new MemoryLogins(clock, random);
     this.#core = this.#createCore();
     this.#lifecycle = new MemberLifecycle({
       id: info.id,
@@ -89,6 +95,10 @@ export class MemoryMember implements NetworkHost, EtcdBackend {
 
   get info(): MemberInfo {
     return this.#options.info;
+  }
+
+  get memberId(): bigint {
+    return this.info.id;
   }
 
   /** The running raft process, or undefined while the member is stopped. */
@@ -114,7 +124,9 @@ export class MemoryMember implements NetworkHost, EtcdBackend {
 
   start(): void {
     if (this.member !== undefined) return;
-    const { clock, disk, network, address, onChange } = this.#options;
+    const { clock, random, network, address, onChange, authTokenTtlSeconds } = this.#options;
+    const { disk } = this;
+    this.logins = new MemoryLogins(clock, random, authTokenTtlSeconds);
     this.#clock = createHostClock(clock);
     this.#core = this.#createCore();
     const member = this.#lifecycle.start({
@@ -184,21 +196,32 @@ export class MemoryMember implements NetworkHost, EtcdBackend {
     }
   }
 
-  async execute(request: EtcdUnaryRequest, context?: RequestContext): Promise<EtcdUnaryResponse> {
+  async commit(work: (core: Etcd) => unknown): Promise<unknown> {
+    await this.#untilServing;
+    return this.#requireRunning().propose(work);
+  }
+
+  async execute(
+    request: EtcdUnaryRequest & { readonly token?: string },
+    context?: RequestContext,
+  ): Promise<EtcdUnaryResponse> {
     const member = this.#requireRunning();
+    if (request.method === "Authenticate") {
+      await member.confirmRead();
+      return member.propose(this.logins.prepareLogin(this.#core, request.request), 0, context);
+    }
+    const authorize = (leaseId?: bigint) =>
+      this.logins.authorize(this.#core, request.token, (core) => executeRequest(core, request, leaseId));
     const { admission } = this.#core;
     if (request.method === "Range") {
       admission.validate(toAdmittedRequest(request));
       if (request.request.serializable !== true) await member.confirmRead();
-      return this.apply((core) => executeRequest(core, request));
+      return this.apply(authorize());
     }
     const noSpaceRejection = admitWrite(member, admission, toAdmittedRequest(request));
     if (noSpaceRejection !== undefined) return noSpaceRejection;
-    if (request.method !== "LeaseGrant") {
-      return member.propose((core) => executeRequest(core, request), 0, context);
-    }
-    const id = this.#nextLeaseId();
-    return member.propose((core) => core.leaseGrant(id, request.request.ttlSeconds), 0, context);
+    const leaseId = request.method === "LeaseGrant" ? this.#nextLeaseId() : undefined;
+    return member.propose(authorize(leaseId), 0, context);
   }
 
   renew(lease: bigint, context?: RequestContext): Promise<number> {
@@ -215,10 +238,10 @@ export class MemoryMember implements NetworkHost, EtcdBackend {
   }
 
   #createCore(): MemberStore {
-    const { info, initialMembers, maxTxnOps } = this.#options;
+    const { info, initialMembers, maxTxnOps, quotaBytes = 0 } = this.#options;
     const peers = initialMembers.filter(({ id }) => id !== info.id);
     const onFull = () => void this.member?.raiseNoSpaceAlarm();
-    return createEtcd({ nowMs: this.#clock.now(), member: info, peers, maxTxnOps, onFull });
+    return createEtcd({ nowMs: this.#clock.now(), member: info, peers, maxTxnOps, quotaBytes, onFull, ...this.logins.storeOptions });
   }
 
   #nextLeaseId(): bigint {
@@ -235,7 +258,7 @@ export class MemoryMember implements NetworkHost, EtcdBackend {
   }
 }
 
-function toAdmittedRequest({ method, request }: EtcdUnaryRequest): AdmittedRequest {
+function toAdmittedRequest({ method, request }: StoreRequest): AdmittedRequest {
   switch (method) {
     case "Range":
       return { kind: "range", request: toCoreRead(request) };

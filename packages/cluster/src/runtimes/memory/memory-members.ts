@@ -1,5 +1,5 @@
 import type { Clock, Random } from "@leaderlab/clock";
-import type { Etcd } from "@leaderlab/etcd-core";
+import { createEtcd, type Etcd } from "@leaderlab/etcd-core";
 import { foundingDisk, transferLeadership } from "@leaderlab/etcd-member";
 import type { RpcFault, Undo } from "../../faults/fault-kind.ts";
 import { leadingMember } from "../../timeline/state/member-state.ts";
@@ -9,6 +9,7 @@ import type {
   ManagedMember,
   MembersOptions,
 } from "../cluster-runtime.ts";
+import type { EtcdSettings } from "../etcd-flags.ts";
 import type { EtcdReplica } from "../etcd-replica.ts";
 import { CommittedStore } from "../members/committed-store.ts";
 import { PeerConnections } from "../members/peer-connections.ts";
@@ -21,7 +22,7 @@ export interface MemoryMembersOptions {
   /** Returns the source of randomness for the member with this name. */
   readonly createRandom: (name: string) => Random;
   readonly network: MemoryNetwork;
-  readonly maxTxnOps: number;
+  readonly settings: EtcdSettings;
   readonly wrapCore: (core: Etcd) => Etcd;
   readonly membership: MembersOptions;
 }
@@ -32,16 +33,18 @@ export class MemoryMembers implements ManagedEtcd {
   readonly endpoint: EtcdEndpoint;
   readonly #hosts: readonly MemoryMember[];
   readonly #committedStore: CommittedStore;
+  /** The members that have not started since their disks were erased. */
+  readonly #wipedHosts = new Set<MemoryMember>();
 
   constructor({
     clock,
     createRandom,
     network,
-    maxTxnOps,
+    settings,
     wrapCore,
     membership,
   }: MemoryMembersOptions) {
-    const committedStore = new CommittedStore(clock, maxTxnOps, wrapCore);
+    const committedStore = new CommittedStore(clock, settings.maxTxnOps, wrapCore);
     const peers = new PeerConnections(network);
     const initialMembers = Array.from({ length: membership.count }, (_, index) => {
       const name = `etcd-${index + 1}`;
@@ -59,7 +62,7 @@ export class MemoryMembers implements ManagedEtcd {
         network,
         peers,
         address,
-        maxTxnOps,
+        ...settings,
         disk: foundingDisk(voters),
         random: createRandom(info.name),
         onOperation: committedStore.apply,
@@ -68,7 +71,7 @@ export class MemoryMembers implements ManagedEtcd {
           if (member !== undefined) membership.onChange(member);
         },
       });
-      members.push(new SimulatedMember(host, address, clock, () => this.#leader));
+      members.push(new SimulatedMember(host, address, clock, this));
       return host;
     });
     this.#committedStore = committedStore;
@@ -87,7 +90,7 @@ export class MemoryMembers implements ManagedEtcd {
   }
 
   replicas(): readonly EtcdReplica[] {
-    const leader = this.#leader;
+    const leader = this.leader;
     return this.#hosts.map((host) => ({
       name: host.info.name,
       // `apply` brings the leader's lease timers up to date.
@@ -97,7 +100,7 @@ export class MemoryMembers implements ManagedEtcd {
   }
 
   leaseRemainingMs(lease: bigint): number | undefined {
-    return this.#leader?.core.leaseRemainingMs(lease);
+    return this.leader?.core.leaseRemainingMs(lease);
   }
 
   async stop(): Promise<void> {
@@ -105,7 +108,36 @@ export class MemoryMembers implements ManagedEtcd {
   }
 
   async start(): Promise<void> {
-    for (const host of this.#hosts) host.start();
+    for (const host of this.#hosts) this.startHost(host);
+  }
+
+  async wipe(): Promise<void> {
+    for (const host of this.#hosts) this.wipeHost(host);
+  }
+
+  /** Returns the member that listens on `address`. */
+  findHost(address: string): MemoryMember | undefined {
+    return this.#hosts[this.members.findIndex(({ endpoint }) => endpoint.address === address)];
+  }
+
+  /** Starts a member. As in etcd, one that has lost its disk refuses if a peer has seen it run. */
+  startHost(host: MemoryMember): void {
+    const { id } = host.info;
+    const isKnownTo = ({ member, clock, core }: MemoryMember) =>
+      member !== undefined && !clock.isPaused && Boolean(core.members.get(id)?.clientUrls.length);
+    if (this.#wipedHosts.has(host) && this.#hosts.some(isKnownTo)) {
+      throw new Error(`member ${id.toString(16)} has already been bootstrapped`);
+    }
+    this.#wipedHosts.delete(host);
+    host.start();
+  }
+
+  wipeHost(host: MemoryMember): void {
+    host.kill();
+    host.disk = foundingDisk(this.#hosts.map(({ info }) => info.id));
+    this.#wipedHosts.add(host);
+    if (this.#wipedHosts.size < this.#hosts.length) return;
+    this.#committedStore.restore(createEtcd({ peers: [] }).exportState());
   }
 
   injectFault(fault: RpcFault): Undo {
@@ -119,7 +151,7 @@ export class MemoryMembers implements ManagedEtcd {
     return this.stop();
   }
 
-  get #leader(): MemoryMember | undefined {
+  get leader(): MemoryMember | undefined {
     const leader = leadingMember(this.members);
     return leader && this.#hosts.find(({ info }) => info.name === leader.name);
   }
@@ -130,17 +162,17 @@ class SimulatedMember implements ManagedMember {
   readonly endpoint: EtcdEndpoint;
   readonly #host: MemoryMember;
   readonly #clock: Clock;
-  readonly #leader: () => MemoryMember | undefined;
+  readonly #cluster: MemoryMembers;
 
   constructor(
     host: MemoryMember,
     address: string,
     clock: Clock,
-    leader: () => MemoryMember | undefined,
+    cluster: MemoryMembers,
   ) {
     this.#host = host;
     this.#clock = clock;
-    this.#leader = leader;
+    this.#cluster = cluster;
     this.name = host.info.name;
     this.endpoint = { address, isTls: false, insecureSkipVerify: false };
   }
@@ -171,7 +203,11 @@ class SimulatedMember implements ManagedMember {
   }
 
   async start(): Promise<void> {
-    this.#host.start();
+    this.#cluster.startHost(this.#host);
+  }
+
+  async wipe(): Promise<void> {
+    this.#cluster.wipeHost(this.#host);
   }
 
   pause(): void {
@@ -184,6 +220,6 @@ class SimulatedMember implements ManagedMember {
 
   async moveLeader(): Promise<void> {
     if (!this.isRunning) throw new Error(`${this.name} is not running`);
-    await transferLeadership(this.#leader()?.member, this.#host.info.id, this.#clock);
+    await transferLeadership(this.#cluster.leader?.member, this.#host.info.id, this.#clock);
   }
 }

@@ -13,6 +13,10 @@ import type {
   MembersOptions,
   ResolvedHostOptions,
 } from "../cluster-runtime.ts";
+import type { EtcdAdminClient } from "../etcd-admin-client.ts";
+import { parseEtcdFlags } from "../etcd-flags.ts";
+import { connectMemoryEtcd } from "./authenticated-client.ts";
+import { type AdministeredEtcd, createMemoryAdminClient } from "./memory-admin-client.ts";
 import { requirePeerLink } from "../members/require-peer-link.ts";
 import type { EtcdEndpoint } from "../node-flags.ts";
 import type { RuntimeProxy, RuntimeProxyOptions } from "../runtime-proxy.ts";
@@ -32,6 +36,7 @@ export interface MemoryRuntimeOptions {
   /** The random seed. The same seed, options and calls produce a byte-identical timeline. */
   readonly seed: number;
   readonly network?: NetworkLatency;
+  readonly etcdFlags?: readonly string[];
   /** Wraps each node's etcd connection. For tests only. */
   readonly wrapConnection?: (connection: EtcdConnection) => EtcdConnection;
 }
@@ -39,8 +44,6 @@ export interface MemoryRuntimeOptions {
 const etcdAddress = "10.0.0.1:2379";
 /** The step by which the clock is advanced while etcd's members hold their first election. */
 const electionStepMs = 100;
-/** Large enough for lnd's biggest transaction, as lnd's etcd guide recommends. */
-const maxTxnOps = 16_384;
 
 /**
  * Runs a cluster without sockets, files, threads or real time. It uses one virtual clock, an
@@ -58,6 +61,8 @@ export class MemoryRuntime implements ClusterRuntime {
   readonly #hosts = new Map<string, MemoryHost>();
   /** Called for each request that reaches a node through the proxy. */
   #onProxied: (node: string) => void = () => {};
+  /** Returns the etcd process that listens on an address. */
+  #findEtcd: (address: string) => AdministeredEtcd | undefined = () => undefined;
   #hasProxy = false;
   #members: readonly ManagedMember[] = [];
   /** The host that the lab's own observer runs on. */
@@ -85,16 +90,23 @@ export class MemoryRuntime implements ClusterRuntime {
     const random = forkRandom(this.#options.seed, "etcd");
     const network = this.#network;
     const location = { network, address: etcdAddress };
-    const etcd = new MemoryEtcd({ clock, random, ...location, maxTxnOps, wrapCore, limitHistory });
+    const settings = parseEtcdFlags(this.#options.etcdFlags);
+    const etcd = new MemoryEtcd({ clock, random, ...location, ...settings, wrapCore, limitHistory });
+    this.#findEtcd = () => etcd;
     return {
       endpoint: { address: etcdAddress, isTls: false, insecureSkipVerify: false },
       leaseRemainingMs: (lease) => etcd.core.leaseRemainingMs(lease),
       replicas: () => {
-        const store = etcd.isRunning ? etcd.apply((core) => core) : etcd.core;
+        const isActive = etcd.isRunning && !etcd.clock.isPaused;
+        const store = isActive ? etcd.apply((core) => core) : etcd.core;
         return [{ name: "etcd", store, isLeader: etcd.isRunning }];
       },
       stop: async () => etcd.stop(),
+      terminate: () => etcd.terminate(),
       start: async () => etcd.start(),
+      pause: () => etcd.clock.pause(),
+      resume: () => etcd.clock.resume(),
+      wipe: async () => etcd.wipe(),
       injectFault: (fault) => etcd.injectFault(fault),
       close: async () => etcd.stop(),
     };
@@ -108,12 +120,13 @@ export class MemoryRuntime implements ClusterRuntime {
     const members = new MemoryMembers({
       clock: this.clock,
       network: this.#network,
-      maxTxnOps,
+      settings: parseEtcdFlags(this.#options.etcdFlags),
       wrapCore,
       membership,
       createRandom: (name) => forkRandom(this.#options.seed, name),
     });
     this.#members = members.members;
+    this.#findEtcd = (address) => members.findHost(address);
     while (!members.isReady) await this.#time.advance(electionStepMs);
     return members;
   }
@@ -133,12 +146,16 @@ export class MemoryRuntime implements ClusterRuntime {
     return host;
   }
 
-  connectObserver(): MemoryEtcdClient {
-    const observer = this.#observerHost;
-    return new MemoryEtcdClient({
-      host: observer,
-      dial: (callbacks) => this.#network.dialDirect(observer, etcdAddress, callbacks),
-    });
+  connectObserver({ user }: Pick<EtcdEndpoint, "user"> = {}): EtcdConnection {
+    const host = this.#observerHost;
+    const dial = (callbacks: DialCallbacks) => this.#network.dialDirect(host, etcdAddress, callbacks);
+    return connectMemoryEtcd({ host, dial }, user);
+  }
+
+  connectAdmin({ address }: EtcdEndpoint): EtcdAdminClient {
+    const etcd = this.#findEtcd(address);
+    if (etcd === undefined) throw new FaultError(`no etcd listens on ${address}`);
+    return createMemoryAdminClient(etcd);
   }
 
   connectClient(name: string, { address }: EtcdEndpoint, options: ClientOptions = {}) {

@@ -1,3 +1,4 @@
+import { rmSync } from "node:fs";
 import { join } from "node:path";
 import type { Clock, Random } from "@leaderlab/clock";
 import type { Etcd } from "@leaderlab/etcd-core";
@@ -7,11 +8,13 @@ import {
   checkDump,
   type EtcdServer,
   type Fault,
-  startEtcd,
 } from "@leaderlab/etcd-server";
+import { type PausableEtcd, startPausableEtcd } from "@leaderlab/etcd-server/pausable";
 import { FaultError, type RpcFault, type Undo } from "../../faults/index.ts";
 import { isFromForeignSite } from "../../links/foreign-site.ts";
 import type { ManagedEtcd } from "../cluster-runtime.ts";
+import type { EtcdSettings } from "../etcd-flags.ts";
+import { drainMs } from "../memory/memory-etcd.ts";
 import type { EtcdStore } from "../etcd-store.ts";
 import { toConnectAddress } from "../listen-address.ts";
 import type { EtcdEndpoint } from "../node-flags.ts";
@@ -31,6 +34,7 @@ export interface SocketsEtcdOptions {
   /** Wraps the state machine each time etcd starts. */
   readonly wrapCore: (core: Etcd) => Etcd;
   readonly mapClientUrls?: ClientUrlMapper;
+  readonly settings?: EtcdSettings;
   /** A custom way to start etcd. Default: start it with the lab's settings. */
   readonly custom?: Pick<ControllableEtcd, "startServer" | "graceMs"> | undefined;
 }
@@ -48,6 +52,11 @@ export function etcdListenOptions(host = "127.0.0.1") {
   return { host, access: { ...etcdAccess, isRefused } };
 }
 
+/** One run of the server. A custom one cannot be paused. */
+type EtcdProcess = Pick<PausableEtcd, "server"> & Partial<PausableEtcd>;
+
+const stateFileName = "etcd.db";
+
 /** How long clients get to disconnect when the lab stops. */
 export const graceMs = 100;
 
@@ -60,11 +69,16 @@ export class SocketsEtcd implements ManagedEtcd {
   readonly #options: SocketsEtcdOptions;
   readonly #endpoints: readonly string[];
   #server: EtcdServer | undefined;
+  #process: EtcdProcess;
+  /** The server that is shutting down after `terminate`. */
+  #draining: EtcdServer | undefined;
   #nextDump: string | undefined;
   /** Faults that must be injected again after a restart. */
   readonly #faults = new Set<{ readonly fault: RpcFault; undo: () => void }>();
 
-  private constructor(options: SocketsEtcdOptions, server: EtcdServer) {
+  private constructor(options: SocketsEtcdOptions, process: EtcdProcess) {
+    const { server } = process;
+    this.#process = process;
     this.#options = options;
     this.#server = server;
     this.#endpoints = server.endpoints;
@@ -87,16 +101,44 @@ export class SocketsEtcd implements ManagedEtcd {
   }
 
   async stop(): Promise<void> {
-    const server = this.#server;
+    const server = this.#server ?? this.#draining;
     if (server === undefined) return;
     this.#server = undefined;
     this.#options.onStop();
-    await server.stop();
+    const stopped = server.stop();
+    this.resume();
+    await stopped;
+  }
+
+  async terminate(): Promise<void> {
+    const server = this.#server;
+    if (server === undefined) return;
+    this.#server = undefined;
+    this.#draining = server;
+    this.#options.onStop();
+    await server.stop({ graceMs: drainMs }).finally(() => {
+      this.#draining = undefined;
+    });
+  }
+
+  pause(): void {
+    if (this.#process.pause === undefined) throw new FaultError("this etcd cannot be paused");
+    this.#process.pause();
+  }
+
+  resume(): void {
+    this.#process.resume?.();
+  }
+
+  async wipe(): Promise<void> {
+    if (this.#options.custom !== undefined) throw new FaultError("this etcd cannot be wiped");
+    rmSync(join(this.#options.folder, stateFileName), { force: true });
   }
 
   async start(): Promise<void> {
     if (this.#server !== undefined) return;
-    const server = await startServer(this.#options, this.#endpoints);
+    this.#process = await startServer(this.#options, this.#endpoints);
+    const { server } = this.#process;
     // Load the dump before any client can connect, because a load fails while there are watchers.
     if (this.#nextDump !== undefined) server.load(this.#nextDump);
     this.#nextDump = undefined;
@@ -126,6 +168,8 @@ export class SocketsEtcd implements ManagedEtcd {
   }
 
   async close(): Promise<void> {
+    this.resume();
+    await this.#draining?.stop();
     await this.#server?.stop({ graceMs: this.#options.custom?.graceMs ?? graceMs });
     this.#server = undefined;
   }
@@ -153,16 +197,16 @@ export function injectServerFault(
  * Starts a server. After a restart, `endpoints` holds the previous addresses, whose ports are
  * reused.
  */
-function startServer(
+async function startServer(
   options: SocketsEtcdOptions,
   endpoints: readonly string[],
-): Promise<EtcdServer> {
+): Promise<EtcdProcess> {
   const { clock, random, folder, wrapCore, mapClientUrls, custom } = options;
-  const stateFile = join(folder, "etcd.db");
+  const stateFile = join(folder, stateFileName);
   if (custom !== undefined)
-    return custom.startServer({ clock, wrapCore, mapClientUrls, stateFile, endpoints });
+    return { server: await custom.startServer({ clock, wrapCore, mapClientUrls, stateFile, endpoints }) };
   const port = endpoints[0] === undefined ? options.port : Number(new URL(endpoints[0]).port);
-  return startEtcd({
+  return startPausableEtcd({
     clock,
     random,
     history: false,
@@ -172,5 +216,6 @@ function startServer(
     mapClientUrls,
     ...etcdListenOptions(options.host),
     ...etcdLimits,
+    ...options.settings,
   });
 }

@@ -1,4 +1,4 @@
-import { readFileSync } from "node:fs";
+import { readFileSync, rmSync } from "node:fs";
 import { type Clock, createHostClock, type HostClock, type Random } from "@leaderlab/clock";
 import { type LndConfig, parseLndConfig } from "@leaderlab/lnd-sim";
 import { cleanAndExpandPath } from "@leaderlab/lnd-sim/clean-path";
@@ -73,6 +73,10 @@ export class SocketsHost implements Host {
   async resume(): Promise<void> {
     this.#clock.resume();
     await this.machine.unfreeze();
+  }
+
+  wipe(): void {
+    rmSync(this.folder, { recursive: true, force: true });
   }
 
   readFile(path: string): Buffer {

@@ -18,6 +18,7 @@ import type {
   ManagedMember,
   MembersOptions,
 } from "../cluster-runtime.ts";
+import type { EtcdSettings } from "../etcd-flags.ts";
 import type { EtcdStore } from "../etcd-store.ts";
 import { toConnectAddress } from "../listen-address.ts";
 import { CommittedStore } from "../members/committed-store.ts";
@@ -44,6 +45,7 @@ export interface SocketsMembersOptions {
    */
   readonly onStop: (address: string) => void;
   readonly onStart: (address: string) => Promise<void>;
+  readonly settings?: EtcdSettings;
   /** Starts the members with the caller's settings. Default: the lab's own settings. */
   readonly custom?: CustomMembers | undefined;
 }
@@ -86,7 +88,7 @@ export class SocketsMembers implements ManagedEtcd {
   /** Starts the members. Rejects with Node's error (such as EADDRINUSE) if a port is in use. */
   static async start(options: SocketsMembersOptions): Promise<SocketsMembers> {
     const { clock, network, wrapCore, membership, custom } = options;
-    const { maxTxnOps } = custom ?? etcdLimits;
+    const { maxTxnOps } = custom ?? options.settings ?? etcdLimits;
     const committedStore = new CommittedStore(clock, maxTxnOps, wrapCore);
     let instance: SocketsMembers | undefined;
     const hooks: ClusterHooks = {
@@ -136,6 +138,10 @@ export class SocketsMembers implements ManagedEtcd {
     await Promise.all(this.members.map(({ endpoint }) => this.#options.onStart(endpoint.address)));
   }
 
+  async wipe(): Promise<void> {
+    for (const member of this.members) await member.wipe();
+  }
+
   loadOnNextStart(dump: string): void {
     try {
       checkDump(dump);
@@ -161,11 +167,11 @@ export class SocketsMembers implements ManagedEtcd {
 }
 
 function startMembers(
-  { clock, random, host, port, membership }: SocketsMembersOptions,
+  { clock, random, host, port, membership, settings: flags }: SocketsMembersOptions,
   hooks: ClusterHooks,
 ): Promise<EtcdClusterHandle> {
   const settings = { clock, random, port, history: false, ...etcdListenOptions(host) } as const;
-  return startEtcdCluster({ members: membership.count, ...settings, ...etcdLimits }, hooks);
+  return startEtcdCluster({ members: membership.count, ...settings, ...etcdLimits, ...flags }, hooks);
 }
 
 /** Returns a read-only view of the leader's store. Writing to it directly would bypass raft. */

@@ -20,6 +20,9 @@ import type {
   MembersOptions,
   ResolvedHostOptions,
 } from "../cluster-runtime.ts";
+import type { EtcdAdminClient } from "../etcd-admin-client.ts";
+import { parseEtcdFlags } from "../etcd-flags.ts";
+import { createGrpcAdminClient } from "../grpc-admin-client.ts";
 import { joinHostPort } from "../listen-address.ts";
 import { requirePeerLink } from "../members/require-peer-link.ts";
 import { MemoryNetwork } from "../memory/memory-network.ts";
@@ -46,6 +49,7 @@ export interface SocketsRuntimeOptions {
   readonly etcd?: readonly EtcdEndpoint[];
   /** An etcd configured on the command line, which replaces the default etcd. */
   readonly customEtcd?: ControllableEtcd;
+  readonly etcdFlags?: readonly string[];
   /** The built-in etcd's port, or 0 for a free one. */
   readonly etcdPort?: number;
   /** The first node's gRPC port. The other nodes use consecutive ports. 0 picks free ports. */
@@ -107,6 +111,7 @@ export class SocketsRuntime implements ClusterRuntime {
     const { clock, random, folder, etcdPort: port = 0, customEtcd: custom } = this.#options;
     if (members !== undefined) return this.#startMembers(wrapCore, members);
     return SocketsEtcd.start({
+      settings: parseEtcdFlags(this.#options.etcdFlags),
       custom,
       clock,
       random,
@@ -141,6 +146,7 @@ export class SocketsRuntime implements ClusterRuntime {
     const machinesUsing = (address: string) =>
       this.#hosts.map(({ machine }) => machine).filter((machine) => machine.usesEtcd(address));
     const etcd = await SocketsMembers.start({
+      settings: parseEtcdFlags(this.#options.etcdFlags),
       custom,
       clock,
       random,
@@ -202,6 +208,10 @@ export class SocketsRuntime implements ClusterRuntime {
 
   connectObserver(endpoint: EtcdEndpoint): ClosableEtcdClient {
     return this.connectClient("observer", endpoint);
+  }
+
+  connectAdmin(endpoint: EtcdEndpoint): EtcdAdminClient {
+    return createGrpcAdminClient(endpoint, this.clock);
   }
 
   connectClient(

@@ -1,0 +1,29 @@
+import type { ServerProcess } from "../cluster/cluster-process.ts";
+import type { Cluster } from "../cluster/running-cluster.ts";
+import type { ScenarioStep } from "./scenario.ts";
+
+/**
+ * Returns why a step has no effect on etcd, a member or Postgres, or undefined if it has an effect.
+ * This check is needed because servers ignore impossible actions, whereas nodes reject them.
+ */
+export function explainNoOp(step: ScenarioStep, cluster: Cluster): string | undefined {
+  const { start, restart, kill, terminate, stop, pause, resume } = step;
+  const members = cluster.etcd.members.map(({ name }) => name);
+  for (const name of ["etcd", "postgres", ...members]) {
+    if (![start, kill, terminate, stop, pause, resume].includes(name)) continue;
+    const processes = (name === "etcd" && members.length > 0 ? members : [name]).map(
+      (one) => cluster.process(one) as ServerProcess,
+    );
+    const running = processes.filter(({ isRunning }) => isRunning);
+    const isUp = processes.every(({ isRunning, isTerminated }) => isRunning && !isTerminated);
+    if (start === name && isUp) return `${name} was already running`;
+    if (start === name || restart === name) continue;
+    if ([kill, terminate, stop, pause].includes(name) && running.length === 0)
+      return `${name} was already down`;
+    if (pause === name && running.every(({ isPaused }) => isPaused))
+      return `${name} was already paused`;
+    if (resume === name && pause !== name && !running.some(({ isPaused }) => isPaused))
+      return `${name} was not paused`;
+  }
+  return undefined;
+}
