@@ -67,7 +67,12 @@ export class NodeCalls {
     let previous: CallResult | undefined;
     do {
       const sentMs = clock.now();
-      const result = await this.#call(node, method, parseSpan(deadline) ?? defaultDeadlineMs, signal);
+      const result = await this.#call(
+        node,
+        method,
+        parseSpan(deadline) ?? defaultDeadlineMs,
+        signal,
+      );
       if (signal.aborted) return;
       if (result.code !== previous?.code || result.message !== previous.message) {
         const tookMs = Math.round(clock.now() - sentMs);

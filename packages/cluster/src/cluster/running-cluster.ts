@@ -1,10 +1,6 @@
 import type { Clock } from "@leaderlab/clock";
 import type { LightningNetwork } from "@leaderlab/lnd-sim";
 import type { AdminAction } from "../clients/admin-action.ts";
-import { type EtcdAdminClient, labEtcdUser } from "../runtimes/etcd-admin-client.ts";
-import type { KeyRemoval } from "../timeline/timeline-event.ts";
-import { administerEtcd } from "./etcd-admin.ts";
-import { createMembersServer } from "./members-server.ts";
 import type { ActiveFault, InjectOptions } from "../faults/active-fault.ts";
 import { createFaultBoard, type FaultBoard } from "../faults/fault-board.ts";
 import { FaultError } from "../faults/fault-kind.ts";
@@ -13,6 +9,7 @@ import { type ClusterLink, createLinkShorthand } from "../faults/link-shorthand.
 import { type InvariantReport, trackInvariants } from "../invariants/invariant-report.ts";
 import { observeWindows } from "../invariants/windows.ts";
 import type { ClusterRuntime, ConnectEtcd, ManagedEtcd } from "../runtimes/cluster-runtime.ts";
+import { type EtcdAdminClient, labEtcdUser } from "../runtimes/etcd-admin-client.ts";
 import type { ManagedPostgres } from "../runtimes/managed-postgres.ts";
 import { type DatabaseChoice, type EtcdEndpoint, withoutPassword } from "../runtimes/node-flags.ts";
 import type { ProgramLink } from "../runtimes/program-link.ts";
@@ -22,13 +19,16 @@ import type { TimeControl } from "../time/time-control.ts";
 import { measureFailovers } from "../timeline/failovers.ts";
 import type { InvariantChecks } from "../timeline/invariant-table.ts";
 import type { Timeline } from "../timeline/timeline.ts";
+import type { KeyRemoval } from "../timeline/timeline-event.ts";
 import { type ClusterNode, NodeStateError } from "./cluster-node.ts";
 import type { ClusterPeers } from "./cluster-peers.ts";
 import { type ClusterProcess, type ServerProcess, toServerProcess } from "./cluster-process.ts";
 import { ClusterProxy } from "./cluster-proxy.ts";
 import { type ElectionKey, ElectionQueue } from "./election-queue.ts";
+import { administerEtcd } from "./etcd-admin.ts";
 import { createEtcdProcess, type EtcdProcess } from "./etcd-process.ts";
 import { createFaultTargets } from "./fault-targets.ts";
+import { createMembersServer } from "./members-server.ts";
 import { createPostgresProcess } from "./postgres-process.ts";
 import { createRecordingTimeControl } from "./recorded-time-control.ts";
 import { type ClusterSnapshot, describeCluster } from "./snapshot.ts";
@@ -432,7 +432,12 @@ export class RunningCluster implements Cluster {
     if (change === "removed") {
       const removedBy = this.#keyRemovals.get(lease);
       if (removedBy !== undefined || !this.#hasResigned(node, lease))
-        this.timeline.append({ kind: "leaseExpired", node, lease, ...(removedBy && { removedBy }) });
+        this.timeline.append({
+          kind: "leaseExpired",
+          node,
+          lease,
+          ...(removedBy && { removedBy }),
+        });
       this.#keyRemovals.delete(lease);
       this.#leaseHolders.delete(lease);
     }

@@ -56,7 +56,9 @@ export async function runScenario(
   const scenario = withDefaults(input);
   const events: TimelineEvent[] = [...cluster.timeline.events];
   const unsubscribe = cluster.timeline.onEvent((event) => events.push(event));
-  const stopSupervising = scenario.supervised ? supervise(cluster, parseSpan(scenario.restartDelay ?? "")) : () => {};
+  const stopSupervising = scenario.supervised
+    ? supervise(cluster, parseSpan(scenario.restartDelay ?? ""))
+    : () => {};
   const stopClients = startClients(scenario, cluster);
   const programs = new EtcdPrograms(cluster);
   const calls = new NodeCalls(cluster);
@@ -64,7 +66,10 @@ export async function runScenario(
   const problems: string[] = [];
   try {
     const network = await cluster.finish(ScenarioNetwork.open(scenario, cluster));
-    await finishSteps(runSteps(scenario.steps, cluster, { network, programs, calls, log }), cluster);
+    await finishSteps(
+      runSteps(scenario.steps, cluster, { network, programs, calls, log }),
+      cluster,
+    );
   } catch (error) {
     problems.push((error as Error).message);
   }
@@ -136,7 +141,11 @@ export async function runSteps(
   cluster: Cluster,
   options: StepsOptions = {},
 ): Promise<void> {
-  const { faults = new Map<string, ActiveFault>(), network, calls = new NodeCalls(cluster) } = options;
+  const {
+    faults = new Map<string, ActiveFault>(),
+    network,
+    calls = new NodeCalls(cluster),
+  } = options;
   const { programs = new EtcdPrograms(cluster), log = new StepLog() } = options;
   let afterSeq = 0;
   let lastDisruptionMs = cluster.clock.now();

@@ -1,11 +1,11 @@
 import { EtcdPrograms } from "../clients/etcd-programs.ts";
-import { type EtcdSample, traceEtcd } from "../clients/trace-etcd.ts";
 import { NodeCalls } from "../clients/node-calls.ts";
-import { parseSpan } from "../time/parse-span.ts";
+import { type EtcdSample, traceEtcd } from "../clients/trace-etcd.ts";
 import type { Cluster } from "../cluster/running-cluster.ts";
 import { startMemoryCluster } from "../cluster/start-memory-cluster.ts";
 import type { ActiveFault } from "../faults/active-fault.ts";
 import { supervise } from "../simulation/run-schedule.ts";
+import { parseSpan } from "../time/parse-span.ts";
 import type { TimelineEvent } from "../timeline/timeline-event.ts";
 import { type ExpectationResult, judgeExpectations, walletStates } from "./judge-expectation.ts";
 import { judgeScenario, type ScenarioOutcome, StepLog } from "./judge-scenario.ts";

@@ -30,8 +30,8 @@ test("every kind of fault that a simulation draws, including those of the leader
     );
     for (const kind of kindsIn(schedule)) drawn.add(kind);
   }
-  const simulated = Object.entries(faultKinds).flatMap(([name, { fabrics }]) =>
-    fabrics.some((fabric) => fabric === "memory") ? [name] : [],
+  const simulated = Object.entries(faultKinds).flatMap(([name, { on, fabrics }]) =>
+    on !== "postgres" && fabrics.some((fabric) => fabric === "memory") ? [name] : [],
   );
   assert.deepEqual([...drawn].sort(), simulated.sort());
 });

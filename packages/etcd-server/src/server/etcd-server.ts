@@ -61,7 +61,10 @@ export function startEtcd(options: EtcdOptions = {}): Promise<EtcdServer | EtcdC
 }
 
 /** Starts a server without raft. `freezer` lets the caller stall its clients. */
-export async function startStandalone(options: EtcdOptions, freezer?: Freezer): Promise<EtcdServer> {
+export async function startStandalone(
+  options: EtcdOptions,
+  freezer?: Freezer,
+): Promise<EtcdServer> {
   checkOptions("startEtcd", options, etcdOptionTable);
   const { log = silentLog } = options;
   const time = serverTime(options.clock);

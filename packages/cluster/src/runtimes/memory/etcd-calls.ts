@@ -35,6 +35,10 @@ export const callFailures: Readonly<
 };
 
 /** Converts an error response from etcd to an EtcdClientError. */
-export function toClientError({ code, text, notSent }: Extract<EtcdReply, { refused: object }>["refused"]) {
+export function toClientError({
+  code,
+  text,
+  notSent,
+}: Extract<EtcdReply, { refused: object }>["refused"]) {
   return new EtcdClientError(code, text, notSent && { notSent });
 }

@@ -15,11 +15,12 @@ import {
   EtcdClientConnection,
   executeRequest,
 } from "./etcd-client-connection.ts";
-import type { EtcdReply, EtcdRequest } from "./etcd-messages.ts";
+import type { EtcdReply, EtcdRequest, StoreRequest } from "./etcd-messages.ts";
 import { LeaderMonitor } from "./leader-monitor.ts";
 import type { ConnectionEnd } from "./memory-connection.ts";
 import { MemoryEtcd } from "./memory-etcd.ts";
 import { MemoryEtcdClient } from "./memory-etcd-client.ts";
+import { MemoryLogins } from "./memory-logins.ts";
 import { MemoryNetwork } from "./memory-network.ts";
 import { VirtualTime } from "./virtual-time.ts";
 
@@ -58,11 +59,12 @@ function served(isMember: boolean, overrides: Partial<EtcdBackend> = {}) {
   const etcd: EtcdBackend = {
     clock: createHostClock(clock),
     core,
+    logins: new MemoryLogins(clock, createSeededRandom(1)),
     canRenewSync: !isMember,
     monitor: isMember ? new LeaderMonitor(clock, () => state.hasLeader) : undefined,
     getFaultEffect: () => ({ delayMs: 0, rejection: undefined }),
     apply: (work) => work(core),
-    execute: (request) => executeRequest(core, request),
+    execute: (request) => executeRequest(core, request as StoreRequest),
     renew: () => 5,
     removeClient: () => Object.assign(state, { isForgotten: true }),
     ...overrides,

@@ -75,5 +75,11 @@ export type EtcdReply = { readonly call: number } & (
   | { readonly answer: EtcdUnaryResponse }
   | { readonly watched: WatchResult }
   | { readonly ttlSeconds: number }
-  | { readonly refused: { readonly code: StatusCode; readonly text: string; readonly notSent?: true } }
+  | {
+      readonly refused: {
+        readonly code: StatusCode;
+        readonly text: string;
+        readonly notSent?: true;
+      };
+    }
 );

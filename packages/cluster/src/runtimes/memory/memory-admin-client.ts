@@ -15,12 +15,16 @@ export function createMemoryAdminClient(etcd: AdministeredEtcd): EtcdAdminClient
   return {
     revokeLease: (lease) => commit((core) => core.leaseRevoke(lease)),
     deleteKey: (key) =>
-      commit((core) => core.deleteRange({ key: Buffer.from(key).toString("latin1"), rangeEnd: "" })),
+      commit((core) =>
+        core.deleteRange({ key: Buffer.from(key).toString("latin1"), rangeEnd: "" }),
+      ),
     compact: () => commit((core) => core.compact(core.revision)),
     setNoSpaceAlarm: (isActive) =>
       commit((core) => {
         if (isActive) core.alarm({ action: "activate", memberId: etcd.memberId, type });
-        else for (const { memberId } of core.alarms) core.alarm({ action: "deactivate", memberId, type });
+        else
+          for (const { memberId } of core.alarms)
+            core.alarm({ action: "deactivate", memberId, type });
       }),
     addRootUser: (name, password) =>
       commit(({ auth }) => {
@@ -28,7 +32,8 @@ export function createMemoryAdminClient(etcd: AdministeredEtcd): EtcdAdminClient
         auth.grantRole(name, "root");
       }),
     changePassword: (name, password) => commit(({ auth }) => auth.changePassword(name, password)),
-    setAuthEnabled: (isEnabled) => commit(({ auth }) => (isEnabled ? auth.enable() : auth.disable())),
+    setAuthEnabled: (isEnabled) =>
+      commit(({ auth }) => (isEnabled ? auth.enable() : auth.disable())),
     close: () => {},
   };
 }

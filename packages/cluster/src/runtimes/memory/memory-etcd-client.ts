@@ -134,7 +134,12 @@ export class MemoryEtcdClient implements EtcdConnection {
 
   openKeepAlive(lease: LeaseId, listener: StreamListener<KeepAlive>): CallbackKeepAlive {
     return new EtcdStream(this.#calls, {
-      request: { call: this.#nextCallId++, token: this.token, method: "LeaseKeepAlive", request: { lease } },
+      request: {
+        call: this.#nextCallId++,
+        token: this.token,
+        method: "LeaseKeepAlive",
+        request: { lease },
+      },
       content: { kind: "keepAlive", lease },
       read: (reply) => ("ttlSeconds" in reply ? reply : undefined),
       listener,

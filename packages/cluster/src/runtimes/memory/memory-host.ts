@@ -15,9 +15,9 @@ import type { RpcClient } from "@leaderlab/rpc/client";
 import type { CreateWalletOptions, Host } from "../cluster-runtime.ts";
 import { initWallet } from "../create-wallet.ts";
 import { type NodeProcess, type StartNodeOptions, startSimulatedNode } from "../node-process.ts";
+import { connectMemoryEtcd } from "./authenticated-client.ts";
 import { forkRandom } from "./fork-random.ts";
 import type { ConnectionEnd, NetworkHost } from "./memory-connection.ts";
-import { connectMemoryEtcd } from "./authenticated-client.ts";
 import type { MemoryNetwork } from "./memory-network.ts";
 import { createMemoryPostgresClient } from "./memory-postgres-client.ts";
 import { createMemoryRpcClient } from "./memory-rpc-client.ts";
@@ -138,11 +138,14 @@ export class MemoryHost implements Host, NetworkHost {
       deriveKey: quickKey,
       connectEtcd: ({ user: name, password }, endpoints) =>
         wrapConnection(
-          connectMemoryEtcd({
-            host: process,
-            backoff: new DialBackoff(clock, jitter),
-            dial: (callbacks) => network.dial(process, endpoints[0] ?? "", callbacks),
-          }, name === "" ? undefined : { name, password }),
+          connectMemoryEtcd(
+            {
+              host: process,
+              backoff: new DialBackoff(clock, jitter),
+              dial: (callbacks) => network.dial(process, endpoints[0] ?? "", callbacks),
+            },
+            name === "" ? undefined : { name, password },
+          ),
         ),
       openLocalStore: async (config, deps) => {
         if (config.db.backend !== "postgres") {

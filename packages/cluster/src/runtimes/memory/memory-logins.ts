@@ -37,7 +37,9 @@ export class MemoryLogins {
   /** Identifies the caller now, and returns `work` limited to that caller's permissions. */
   authorize<T>({ auth }: Etcd, token: string | undefined, work: Work<T>): Work<T> {
     if (!auth.isEnabled) return work;
-    const caller = token ? (this.#tokens.read(token)(auth.revision) ?? "invalidToken") : "anonymous";
+    const caller = token
+      ? (this.#tokens.read(token)(auth.revision) ?? "invalidToken")
+      : "anonymous";
     return (core) => core.access.as(caller, () => work(core));
   }
 }

@@ -211,7 +211,9 @@ export class MemoryMember implements NetworkHost, EtcdBackend {
       return member.propose(this.logins.prepareLogin(this.#core, request.request), 0, context);
     }
     const authorize = (leaseId?: bigint) =>
-      this.logins.authorize(this.#core, request.token, (core) => executeRequest(core, request, leaseId));
+      this.logins.authorize(this.#core, request.token, (core) =>
+        executeRequest(core, request, leaseId),
+      );
     const { admission } = this.#core;
     if (request.method === "Range") {
       admission.validate(toAdmittedRequest(request));
@@ -241,7 +243,15 @@ export class MemoryMember implements NetworkHost, EtcdBackend {
     const { info, initialMembers, maxTxnOps, quotaBytes = 0 } = this.#options;
     const peers = initialMembers.filter(({ id }) => id !== info.id);
     const onFull = () => void this.member?.raiseNoSpaceAlarm();
-    return createEtcd({ nowMs: this.#clock.now(), member: info, peers, maxTxnOps, quotaBytes, onFull, ...this.logins.storeOptions });
+    return createEtcd({
+      nowMs: this.#clock.now(),
+      member: info,
+      peers,
+      maxTxnOps,
+      quotaBytes,
+      onFull,
+      ...this.logins.storeOptions,
+    });
   }
 
   #nextLeaseId(): bigint {

@@ -164,12 +164,7 @@ class SimulatedMember implements ManagedMember {
   readonly #clock: Clock;
   readonly #cluster: MemoryMembers;
 
-  constructor(
-    host: MemoryMember,
-    address: string,
-    clock: Clock,
-    cluster: MemoryMembers,
-  ) {
+  constructor(host: MemoryMember, address: string, clock: Clock, cluster: MemoryMembers) {
     this.#host = host;
     this.#clock = clock;
     this.#cluster = cluster;

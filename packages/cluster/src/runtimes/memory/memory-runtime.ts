@@ -15,13 +15,13 @@ import type {
 } from "../cluster-runtime.ts";
 import type { EtcdAdminClient } from "../etcd-admin-client.ts";
 import { parseEtcdFlags } from "../etcd-flags.ts";
-import { connectMemoryEtcd } from "./authenticated-client.ts";
-import { type AdministeredEtcd, createMemoryAdminClient } from "./memory-admin-client.ts";
 import { requirePeerLink } from "../members/require-peer-link.ts";
 import type { EtcdEndpoint } from "../node-flags.ts";
 import type { RuntimeProxy, RuntimeProxyOptions } from "../runtime-proxy.ts";
+import { connectMemoryEtcd } from "./authenticated-client.ts";
 import { forkRandom } from "./fork-random.ts";
 import { createHistoryLimit } from "./history-limit.ts";
+import { type AdministeredEtcd, createMemoryAdminClient } from "./memory-admin-client.ts";
 import type { NetworkHost } from "./memory-connection.ts";
 import { MemoryEtcd } from "./memory-etcd.ts";
 import { MemoryEtcdClient } from "./memory-etcd-client.ts";
@@ -91,7 +91,14 @@ export class MemoryRuntime implements ClusterRuntime {
     const network = this.#network;
     const location = { network, address: etcdAddress };
     const settings = parseEtcdFlags(this.#options.etcdFlags);
-    const etcd = new MemoryEtcd({ clock, random, ...location, ...settings, wrapCore, limitHistory });
+    const etcd = new MemoryEtcd({
+      clock,
+      random,
+      ...location,
+      ...settings,
+      wrapCore,
+      limitHistory,
+    });
     this.#findEtcd = () => etcd;
     return {
       endpoint: { address: etcdAddress, isTls: false, insecureSkipVerify: false },
@@ -148,7 +155,8 @@ export class MemoryRuntime implements ClusterRuntime {
 
   connectObserver({ user }: Pick<EtcdEndpoint, "user"> = {}): EtcdConnection {
     const host = this.#observerHost;
-    const dial = (callbacks: DialCallbacks) => this.#network.dialDirect(host, etcdAddress, callbacks);
+    const dial = (callbacks: DialCallbacks) =>
+      this.#network.dialDirect(host, etcdAddress, callbacks);
     return connectMemoryEtcd({ host, dial }, user);
   }
 

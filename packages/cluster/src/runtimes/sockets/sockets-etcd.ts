@@ -14,9 +14,9 @@ import { FaultError, type RpcFault, type Undo } from "../../faults/index.ts";
 import { isFromForeignSite } from "../../links/foreign-site.ts";
 import type { ManagedEtcd } from "../cluster-runtime.ts";
 import type { EtcdSettings } from "../etcd-flags.ts";
-import { drainMs } from "../memory/memory-etcd.ts";
 import type { EtcdStore } from "../etcd-store.ts";
 import { toConnectAddress } from "../listen-address.ts";
+import { drainMs } from "../memory/memory-etcd.ts";
 import type { EtcdEndpoint } from "../node-flags.ts";
 
 export interface SocketsEtcdOptions {
@@ -204,7 +204,9 @@ async function startServer(
   const { clock, random, folder, wrapCore, mapClientUrls, custom } = options;
   const stateFile = join(folder, stateFileName);
   if (custom !== undefined)
-    return { server: await custom.startServer({ clock, wrapCore, mapClientUrls, stateFile, endpoints }) };
+    return {
+      server: await custom.startServer({ clock, wrapCore, mapClientUrls, stateFile, endpoints }),
+    };
   const port = endpoints[0] === undefined ? options.port : Number(new URL(endpoints[0]).port);
   return startPausableEtcd({
     clock,

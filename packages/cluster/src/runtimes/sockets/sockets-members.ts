@@ -171,7 +171,10 @@ function startMembers(
   hooks: ClusterHooks,
 ): Promise<EtcdClusterHandle> {
   const settings = { clock, random, port, history: false, ...etcdListenOptions(host) } as const;
-  return startEtcdCluster({ members: membership.count, ...settings, ...etcdLimits, ...flags }, hooks);
+  return startEtcdCluster(
+    { members: membership.count, ...settings, ...etcdLimits, ...flags },
+    hooks,
+  );
 }
 
 /** Returns a read-only view of the leader's store. Writing to it directly would bypass raft. */
