@@ -1,12 +1,12 @@
 import { rmSync } from "node:fs";
-import type { Cluster, ScenarioOutcome } from "@leaderlab/cluster";
+import type { Cluster } from "@leaderlab/cluster";
 import { createRunFolder } from "@leaderlab/cluster/run-folder";
 import { namedScenario, scenarioJsonSchema, scenarioNames } from "@leaderlab/cluster/scenarios";
 import { escapeStrings } from "../terminal/escaping-terminal.ts";
 import { createStyle } from "../terminal/style.ts";
 import type { ExitStatus, Terminal } from "../terminal/terminal.ts";
-import { formatMissing, verdictCodes } from "../terminal/verdict-text.ts";
-import { formatEvidence } from "./format-evidence.ts";
+import { verdictCodes } from "../terminal/verdict-text.ts";
+import { formatOutcome } from "./format-outcome.ts";
 import type { ScenarioOptions } from "./scenario-options.ts";
 
 type RunOptions = Extract<ScenarioOptions, { verb: "run" }>;
@@ -24,6 +24,8 @@ export async function runOrList(options: ScenarioOptions, terminal: Terminal): P
       terminal.out(`${JSON.stringify(scenarioJsonSchema(), null, 2)}\n`);
       return { code: 0 };
     case "run":
+      if (options.real !== undefined)
+        return (await import("./run-real.ts")).runReal(options, terminal);
       if (options.phases === undefined) return run(options, terminal);
       return (await import("./run-phases.ts")).runPhases(options, options.phases, terminal);
   }
@@ -54,7 +56,7 @@ async function run(options: RunOptions, terminal: Terminal): Promise<ExitStatus>
     const slackMs = runtime === "sockets" ? socketsSlackMs : 0;
     const outcome = await runScenario(scenario, cluster, { slackMs });
     unsubscribe();
-    terminal.out(isJson ? `${JSON.stringify(outcome)}\n` : render(outcome, style));
+    terminal.out(isJson ? `${JSON.stringify(outcome)}\n` : formatOutcome(outcome, style));
     return { code: verdictCodes[outcome.verdict] };
   } catch (error) {
     // lnd reports invalid flags and timings with this prefix.
@@ -66,22 +68,6 @@ async function run(options: RunOptions, terminal: Terminal): Promise<ExitStatus>
     await cluster?.stop();
     if (folder !== undefined) removeFolder(folder);
   }
-}
-
-function render(outcome: Required<ScenarioOutcome>, style: ReturnType<typeof createStyle>): string {
-  const { verdicts, verdict, evidence, missing } = escapeStrings(outcome);
-  const lines = verdicts.map(({ expectation, problem, missing }) => {
-    if (problem !== undefined) return `  ${style.bad("broken")}  ${expectation}: ${problem}`;
-    return missing === undefined
-      ? `  ${style.good("holds ")}  ${expectation}`
-      : `  unknown ${expectation}`;
-  });
-  const conclusion = {
-    pass: [formatEvidence([evidence]), style.good("Every expectation held.")],
-    fail: [style.bad("Not every expectation held.")],
-    inconclusive: formatMissing(missing),
-  }[verdict];
-  return `\n${[...lines, ...conclusion].join("\n")}\n`;
 }
 
 /**

@@ -21,6 +21,7 @@ import { didYouMean } from "../command-line/suggestion.ts";
 import { InputError, UsageError } from "../command-line/usage-error.ts";
 import { decodeText, readFile } from "../files/read-file.ts";
 import { versionFlag } from "../lnd/version-flag.ts";
+import { type RealOptions, readRealOptions, realFlags } from "./real-options.ts";
 
 /** The options of `leaderlab scenario`. */
 export type ScenarioOptions =
@@ -30,6 +31,8 @@ export type ScenarioOptions =
       readonly scenario: Scenario;
       readonly runtime: "memory" | "sockets";
       readonly etcd: readonly EtcdEndpoint[];
+      /** Set by `--real`, which takes the place of `runtime`. */
+      readonly real: RealOptions | undefined;
       readonly seed: number;
       /** The number of phases to run. When undefined, the scenario runs once, as written. */
       readonly phases: number | undefined;
@@ -45,9 +48,10 @@ const flags = {
     names: runtimes,
   }),
   fabric: choice({ placeholder: "NAME", help: "The former name of --runtime.", names: runtimes }),
+  ...realFlags,
   etcd: repeatedFlag({
-    placeholder: "URL",
-    help: "Use an external etcd. This implies --runtime sockets and rules out faults on etcd's process.",
+    placeholder: "URL|COMMAND",
+    help: "Use an external etcd. This implies --runtime sockets and rules out faults on etcd's process. With --real: the etcd to run, by default the one on PATH.",
     read: anyString,
   }),
   seed: flag({
@@ -76,6 +80,7 @@ export const scenarioCommandLine: CommandLine<typeof flags, ScenarioOptions> = {
     "run leader-cut-off",
     "run killed-leader --phases 20",
     "run paused-leader --runtime sockets",
+    "run killed-leader --real --lnd ./lnd",
   ],
   notes:
     "Exit code 0: every expectation held; 1: one did not; 2: inconclusive (the run could not have shown a failure), or bad input.",
@@ -85,7 +90,10 @@ export const scenarioCommandLine: CommandLine<typeof flags, ScenarioOptions> = {
     if (verb !== "run" || name === undefined || extraArgs.length > 0) {
       throw new UsageError("expected list, schema, or run with one name or file");
     }
-    const etcd = values.etcd
+    const real = readRealOptions(values);
+    if (real !== undefined && (values.runtime ?? values.fabric ?? values.phases) !== undefined)
+      throw new UsageError("--real cannot be combined with --runtime or --phases");
+    const etcd = (real === undefined ? values.etcd : [])
       .flatMap((text) => text.split(","))
       .map((url) => ({ ...parseEtcdEndpoint(url), insecureSkipVerify: false }));
     const runtime = values.runtime ?? values.fabric ?? (etcd.length > 0 ? "sockets" : "memory");
@@ -98,7 +106,7 @@ export const scenarioCommandLine: CommandLine<typeof flags, ScenarioOptions> = {
     }
     const scenario = loadScenario(name);
     const version = values["lnd-version"];
-    if (!scenario.fabrics.includes(runtime)) {
+    if (real === undefined && !scenario.fabrics.includes(runtime)) {
       throw new UsageError(`${scenario.scenario} is for ${scenario.fabrics.join(" and ")} only`);
     }
     return {
@@ -106,6 +114,7 @@ export const scenarioCommandLine: CommandLine<typeof flags, ScenarioOptions> = {
       scenario: version ? { ...scenario, lndVersion: version.text } : scenario,
       runtime,
       etcd,
+      real,
       seed: values.seed,
       phases: values.phases,
       isJson: values.json,

@@ -176,7 +176,7 @@ export class ClusterNode extends ConnectableNode {
    */
   get leaseRemainingMs(): number | undefined {
     const candidacy = this.#lnd?.candidacy;
-    if (candidacy === undefined) return undefined;
+    if (candidacy?.deadlineMs === undefined) return undefined;
     return Math.max(0, candidacy.deadlineMs - this.#deps.host.clock.now());
   }
 

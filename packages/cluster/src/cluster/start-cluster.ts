@@ -78,7 +78,8 @@ export interface CommonClusterOptions {
 /** The password of the lab's wallet. It is not a secret. */
 export const walletPassword = "leaderlab";
 
-const defaultElectionPrefix = "cluster-leader";
+/** The election's key prefix in lnd's guide. */
+export const defaultElectionPrefix = "cluster-leader";
 const defaultSessionTtlSeconds = 3;
 
 /** Runtime-specific settings. */

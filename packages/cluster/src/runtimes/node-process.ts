@@ -8,12 +8,15 @@ import {
 } from "@leaderlab/lnd-sim";
 
 /** One run of lnd: a simulated node, or a real process that is observed from outside. */
-export type NodeProcess = Pick<
-  LndNode,
-  "state" | "candidacy" | "rpcAddresses" | "restAddresses" | "exited" | "stop" | "kill"
-> &
+export interface NodeProcess
+  extends Pick<LndNode, "state" | "rpcAddresses" | "restAddresses" | "exited" | "stop" | "kill"> {
+  /** The node's lease and key. Only a simulated node reveals when it expects the lease to end. */
+  readonly candidacy:
+    | { readonly leaseId: bigint; readonly revision: number; readonly deadlineMs?: number }
+    | undefined;
   /** Only a simulated node has overrides. */
-  Partial<Pick<LndNode, "overrides">>;
+  readonly overrides?: LndNode["overrides"];
+}
 
 /** What a host gives each simulated process. */
 export type SimulatedEnvironment = Pick<HostedNodeParts, "clock" | "random" | "machine">;

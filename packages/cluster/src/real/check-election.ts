@@ -1,0 +1,36 @@
+import type { Clock } from "@leaderlab/clock";
+import { type CheckInvariantsOptions, createReporter } from "../invariants/check-invariants.ts";
+import { ElectionChecker } from "../invariants/election-checker.ts";
+import type { InvariantName } from "../timeline/invariant-table.ts";
+import type { ElectionMonitor } from "./election-monitor.ts";
+
+/** The invariants that can be checked from outside. The others need etcd's state machine. */
+export const observedInvariants: readonly InvariantName[] = [
+  "electedInOrder",
+  "firstInLineLeads",
+  "proxyReachesLeader",
+];
+
+const checkIntervalMs = 1000;
+
+/** Checks the election's invariants against the keys that `monitor` sees, until `clock` ends. */
+export function checkElection(
+  options: CheckInvariantsOptions,
+  monitor: ElectionMonitor,
+  clock: Clock,
+): void {
+  const checker = new ElectionChecker({
+    ...options,
+    ...createReporter(options),
+    oldest() {
+      const kv = monitor.isCurrent ? monitor.oldest : undefined;
+      return kv && { ...kv, key: toText(kv.key), value: toText(kv.value) };
+    },
+  });
+  const timer = clock.setTimer(checkIntervalMs, () => {
+    checker.check(clock.now());
+    timer.reset(checkIntervalMs);
+  });
+}
+
+const toText = (bytes: Uint8Array) => Buffer.from(bytes).toString();

@@ -1,0 +1,30 @@
+import { startMemoryCluster } from "../cluster/start-memory-cluster.ts";
+import { runScenario, scenarioCluster } from "../scenarios/run-scenario.ts";
+import type { Scenario } from "../scenarios/scenario.ts";
+import { parseSpan } from "../time/parse-span.ts";
+
+/** What the simulation skips: starting the programs, and creating a database and a wallet. */
+const setupMs = { etcd: 2000, postgres: 2000, wallet: 4000 } as const;
+
+/** Returns about how long a scenario takes on real programs, by simulating it first. */
+export async function estimateDurationMs(scenario: Scenario): Promise<number> {
+  const { database, startsNodes, steps } = scenario;
+  const startsLnd = startsNodes || steps.some(({ start }) => start?.startsWith("lnd-"));
+  const totalSetupMs =
+    setupMs.etcd +
+    (database === "postgres" ? setupMs.postgres : 0) +
+    (startsLnd ? setupMs.wallet : 0);
+  // The simulation may reject a flag that the real lnd has. The waits are then all that is known.
+  const waitsMs = steps.reduce((sum, { after = "0s" }) => sum + (parseSpan(after) ?? 0), 0);
+  return totalSetupMs + Math.max(waitsMs, await simulate(scenario).catch(() => 0));
+}
+
+async function simulate(scenario: Scenario): Promise<number> {
+  const cluster = await startMemoryCluster({ seed: 1, ...scenarioCluster(scenario) });
+  try {
+    await runScenario(scenario, cluster);
+    return cluster.clock.now();
+  } finally {
+    await cluster.stop();
+  }
+}

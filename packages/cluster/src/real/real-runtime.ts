@@ -1,0 +1,145 @@
+import type { Clock } from "@leaderlab/clock";
+import { createEtcd3Client } from "@leaderlab/election/etcd3";
+import type { AppliedToxic, Undo } from "../faults/fault-kind.ts";
+import { isPeerLink } from "../faults/link-name.ts";
+import { LinkRegistry } from "../links/link-registry.ts";
+import type {
+  ClientOptions,
+  ClosableEtcdClient,
+  ClusterRuntime,
+  Host,
+  ManagedEtcd,
+  MembersOptions,
+  ResolvedHostOptions,
+} from "../runtimes/cluster-runtime.ts";
+import type { EtcdAdminClient } from "../runtimes/etcd-admin-client.ts";
+import { createGrpcAdminClient } from "../runtimes/grpc-admin-client.ts";
+import type { ManagedPostgres } from "../runtimes/managed-postgres.ts";
+import { requirePeerLink } from "../runtimes/members/require-peer-link.ts";
+import type { EtcdEndpoint } from "../runtimes/node-flags.ts";
+import type { RuntimeProxy, RuntimeProxyOptions } from "../runtimes/runtime-proxy.ts";
+import { PendingWork } from "../runtimes/sockets/pending-work.ts";
+import { SocketsTime } from "../runtimes/sockets/sockets-time.ts";
+import { type SocketsProxy, startSocketsProxy } from "../runtimes/sockets/start-sockets-proxy.ts";
+import type { TimeControl } from "../time/time-control.ts";
+import { PeerLinks } from "./peer-links.ts";
+import type { RealDeps } from "./real-deps.ts";
+import { RealEtcd } from "./real-etcd.ts";
+import { RealHost } from "./real-host.ts";
+import { RealPostgres } from "./real-postgres.ts";
+import { RealRunError } from "./real-run-error.ts";
+
+/** Runs a cluster as real processes on 127.0.0.1, with a link between every pair of them. */
+export class RealRuntime implements ClusterRuntime {
+  /** To faults and to the shutdown, these are real sockets in real time like any other. */
+  readonly kind = "sockets";
+  readonly clock: Clock;
+  readonly time: TimeControl;
+  /** On a busy machine a campaign takes seconds, and the nodes must still queue in order. */
+  readonly campaignTimeoutMs = 15_000;
+  readonly #deps: RealDeps;
+  readonly #etcdFlags: readonly string[];
+  readonly #registry = new LinkRegistry();
+  readonly #peerLinks: PeerLinks;
+  readonly #hosts: RealHost[] = [];
+  /** The clients that were handed out. An interrupted scenario does not close its own. */
+  readonly #clients: ClosableEtcdClient[] = [];
+  #etcd: RealEtcd | undefined;
+  #postgres: RealPostgres | undefined;
+  #proxy: SocketsProxy | undefined;
+
+  constructor(deps: RealDeps, etcdFlags: readonly string[]) {
+    const { clock } = deps;
+    this.#deps = deps;
+    this.#etcdFlags = etcdFlags;
+    this.#peerLinks = new PeerLinks(deps);
+    this.clock = clock;
+    const traffic = () => this.#registry.traffic;
+    this.time = new SocketsTime({ clock, traffic, work: new PendingWork(), hasExternalEtcd: true });
+  }
+
+  async startEtcd(
+    _wrapCore: unknown,
+    _retention: unknown,
+    membership?: MembersOptions,
+  ): Promise<ManagedEtcd> {
+    const machinesUsing = (address: string) =>
+      this.#hosts.map(({ machine }) => machine).filter((machine) => machine.usesEtcd(address));
+    const proxyRelayTo = (address: string) =>
+      address === this.#etcd?.endpoint.address ? this.#proxy?.etcdRelay : undefined;
+    this.#etcd = await RealEtcd.start(this.#deps, {
+      flags: this.#etcdFlags,
+      membership,
+      peerLinks: this.#peerLinks,
+      onStop(address) {
+        for (const machine of machinesUsing(address)) machine.closeEtcdRelay();
+        proxyRelayTo(address)?.shut();
+      },
+      async onStart(address) {
+        for (const machine of machinesUsing(address)) await machine.openEtcdRelay();
+        await proxyRelayTo(address)?.open();
+      },
+    });
+    return this.#etcd;
+  }
+
+  async startPostgres(): Promise<ManagedPostgres> {
+    const { postgres } = this.#deps.programs;
+    if (postgres === undefined) throw new RealRunError("this run has no Postgres");
+    this.#postgres = await RealPostgres.start(this.#deps, postgres);
+    return this.#postgres;
+  }
+
+  createHost(name: string, _index: number, { unlockPassword }: ResolvedHostOptions): Host {
+    const options = { name, unlockPassword, registry: this.#registry, postgres: this.#postgres };
+    const host = new RealHost(this.#deps, options);
+    this.#hosts.push(host);
+    return host;
+  }
+
+  connectAdmin(endpoint: EtcdEndpoint): EtcdAdminClient {
+    return createGrpcAdminClient(endpoint, this.clock);
+  }
+
+  connectObserver(endpoint: EtcdEndpoint): ClosableEtcdClient {
+    return this.connectClient("observer", endpoint);
+  }
+
+  connectClient(
+    _name: string,
+    { address, user }: EtcdEndpoint,
+    options: ClientOptions = {},
+  ): ClosableEtcdClient {
+    const { clock } = this;
+    const client = createEtcd3Client({
+      ...options,
+      endpoints: [address],
+      clock,
+      ...(user && { user }),
+    });
+    this.#clients.push(client);
+    return client;
+  }
+
+  async startProxy(options: RuntimeProxyOptions): Promise<RuntimeProxy> {
+    const { clock, random } = this.#deps;
+    const deps = { clock, random, registry: this.#registry, hosts: this.#hosts, options };
+    this.#proxy = await startSocketsProxy(deps);
+    return this.#proxy;
+  }
+
+  addToxic(applied: AppliedToxic): Undo {
+    if (!isPeerLink(applied.link)) return this.#registry.addToxic(applied);
+    requirePeerLink(applied, this.#etcd?.members ?? []);
+    return this.#peerLinks.addToxic(applied);
+  }
+
+  finish<T>(work: Promise<T>): Promise<T> {
+    return work;
+  }
+
+  async close(): Promise<void> {
+    for (const client of this.#clients.splice(0)) client.close();
+    await Promise.all([this.#registry.stop(), this.#peerLinks.close()]);
+  }
+}
