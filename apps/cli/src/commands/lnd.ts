@@ -1,13 +1,16 @@
 import {
   createTextLog,
   ListenError,
+  type LndConfig,
   type LndNode,
   type Log,
   parseLndConfig,
   startLndNode,
 } from "@leaderlab/lnd-sim";
+import { ForeignFilesError } from "@leaderlab/lnd-sim/real-files";
 import { addFolderToError } from "../files/folder-error.ts";
 import { ReadyFile } from "../files/ready-file.ts";
+import { describeDefaultFolder, explainForeignBackup } from "../lnd/folder-hints.ts";
 import { describeNode, isReady, splitReadyFile } from "../lnd/ready-node.ts";
 import {
   type ExitStatus,
@@ -49,13 +52,21 @@ export async function runLnd(argv: readonly string[], terminal: Terminal): Promi
         void nodePromise.then((node) => readyFile?.write(describeNode(node, config)));
       },
     });
-    return await waitForExit(await nodePromise, log, terminal);
+    const node = await nodePromise;
+    const folderNotice = describeDefaultFolder(config);
+    if (folderNotice !== undefined) terminal.err(`leaderlab: notice: ${folderNotice}\n`);
+    return await waitForExit(node, config, log, terminal);
   } catch (error) {
     return reportStartError(addFolderToError(error, config.lndDir), log, terminal);
   }
 }
 
-async function waitForExit(node: LndNode, log: Log, terminal: Terminal): Promise<ExitStatus> {
+async function waitForExit(
+  node: LndNode,
+  config: LndConfig,
+  log: Log,
+  terminal: Terminal,
+): Promise<ExitStatus> {
   for (const address of node.rpcAddresses) log("INF", "RPCS", `RPC server listening on ${address}`);
   for (const address of node.restAddresses) {
     log("INF", "RPCS", `gRPC proxy started at ${address}`);
@@ -65,6 +76,8 @@ async function waitForExit(node: LndNode, log: Log, terminal: Terminal): Promise
   void shutdownSignal.then((signal) => node.stop(signalNames[signal]));
   const exit = await node.exited;
   if (exit.message !== undefined) terminal.err(`${exit.message}\n`);
+  const hint = explainForeignBackup(config, exit);
+  if (hint !== undefined && !config.strict) terminal.err(`leaderlab: ${hint}\n`);
   log("INF", "LTND", "Shutdown complete");
   return { code: exit.code };
 }
@@ -76,6 +89,10 @@ const signalNames: { readonly [S in ShutdownSignal]: "interrupt" | "terminated" 
 };
 
 function reportStartError(error: unknown, log: Log, terminal: Terminal): ExitStatus {
+  if (error instanceof ForeignFilesError) {
+    terminal.err(`leaderlab lnd: ${error.message}\n`);
+    return { code: 1 };
+  }
   if (!(error instanceof ListenError)) throw error;
   log("ERR", "RPCS", error.message);
   const { address, flag } = error.place;

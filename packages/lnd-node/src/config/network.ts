@@ -3,7 +3,7 @@ import { ConfigError } from "./config-error.ts";
 import type { FlagValues } from "./flag-values.ts";
 
 /** The networks, in the order in which lnd checks them. */
-const networks = ["mainnet", "testnet", "testnet4", "regtest", "simnet", "signet"] as const;
+export const networks = ["mainnet", "testnet", "testnet4", "regtest", "simnet", "signet"] as const;
 
 /** The name of a network in paths and in GetInfo. */
 export type Network = (typeof networks)[number];

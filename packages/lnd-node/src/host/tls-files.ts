@@ -45,8 +45,7 @@ export async function loadTlsFiles(
 ): Promise<CertificateFiles> {
   const { certPath, keyPath } = config;
   const { log } = deps;
-  const missingFiles = [certPath, keyPath].filter((path) => !existsSync(path)).length;
-  if (missingFiles >= (hasChange(deps.release, "halfTlsPair") ? 1 : 2)) {
+  if (needsNewPair(config, deps.release)) {
     log("INF", "RPCS", "Generating TLS certificates...");
     const files = await createFiles(config, deps);
     log("INF", "RPCS", "Done generating TLS certificates");
@@ -60,6 +59,27 @@ export async function loadTlsFiles(
   const renewed = await createFiles(config, deps);
   log("INF", "RPCS", "Done renewing TLS certificates");
   return renewed;
+}
+
+/** Returns the existing files that `loadTlsFiles` would replace at the given Unix time. */
+export function listFilesToRenew(
+  config: LndConfig["tls"],
+  release: LndConfig["release"],
+  nowMs: number,
+): readonly string[] {
+  const existing = [config.certPath, config.keyPath].filter((path) => existsSync(path));
+  if (needsNewPair(config, release)) return existing;
+  try {
+    return needsRenewal(readPem(config.certPath), config, nowMs) ? existing : [];
+  } catch {
+    // `loadTlsFiles` reports the unreadable file.
+    return [];
+  }
+}
+
+function needsNewPair(config: LndConfig["tls"], release: LndConfig["release"]): boolean {
+  const missingFiles = [config.certPath, config.keyPath].filter((path) => !existsSync(path)).length;
+  return missingFiles >= (hasChange(release, "halfTlsPair") ? 1 : 2);
 }
 
 function readPem(path: string): string {

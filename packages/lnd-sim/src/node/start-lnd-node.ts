@@ -11,6 +11,7 @@ import {
   type Surroundings,
   thisMachine,
 } from "@leaderlab/lnd-node";
+import { protectRealFiles } from "@leaderlab/lnd-node/real-files";
 import { fromSurroundings } from "./from-surroundings.ts";
 import { type HostedNodeParts, startHostedNode } from "./start-hosted-node.ts";
 
@@ -28,7 +29,8 @@ export interface LndNodeParts extends Omit<HostedNodeParts, "machine" | "lightni
 
 /**
  * Starts a node. Resolves once its ports are open; the election and the rest of the startup
- * continue in the background. Rejects with a `ListenError` if a port is unavailable.
+ * continue in the background. Rejects with a `ListenError` if a port is unavailable, and
+ * with an error that says what to do if the node would write to the files of a real lnd.
  *
  * @example
  * const parsed = parseLndConfig(["--bitcoin.regtest", "--noseedbackup"]);
@@ -39,7 +41,9 @@ export interface LndNodeParts extends Omit<HostedNodeParts, "machine" | "lightni
  */
 export async function startLndNode(config: LndConfig, options: LndNodeParts): Promise<LndNode> {
   const { surroundings, lightning, ...rest } = options;
-  const machine = options.machine ?? fromSurroundings(surroundings) ?? thisMachine;
+  const host = options.machine ?? fromSurroundings(surroundings) ?? thisMachine;
+  const usesDisk = host.files === thisMachine.files;
+  const machine = usesDisk ? protectRealFiles(config, host, rest.clock.unixNow()) : host;
   const folder = config.lightningNetworkDir;
   const network =
     lightning ?? (folder === "" ? undefined : createFolderNetwork(folder, rest.clock));

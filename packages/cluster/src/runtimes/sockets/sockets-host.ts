@@ -3,6 +3,7 @@ import { type Clock, createHostClock, type HostClock, type Random } from "@leade
 import { type LndConfig, parseLndConfig } from "@leaderlab/lnd-sim";
 import { cleanAndExpandPath } from "@leaderlab/lnd-sim/clean-path";
 import { systemEnvironment } from "@leaderlab/lnd-sim/environment";
+import { protectRealFiles } from "@leaderlab/lnd-sim/real-files";
 import { createRpcClient, type RpcClient } from "@leaderlab/rpc/client";
 import type { CreateWalletOptions, Host } from "../cluster-runtime.ts";
 import { initWallet } from "../create-wallet.ts";
@@ -37,8 +38,10 @@ export class SocketsHost implements Host {
     return this.#clock;
   }
 
-  start(options: StartNodeOptions): Promise<NodeProcess> {
-    return startSimulatedNode(this.#boot(), options);
+  async start(options: StartNodeOptions): Promise<NodeProcess> {
+    const { clock, random, machine } = this.#boot();
+    const protectedMachine = protectRealFiles(options.config, machine, clock.unixNow());
+    return startSimulatedNode({ clock, random, machine: protectedMachine }, options);
   }
 
   #boot() {

@@ -1,0 +1,60 @@
+import { existsSync } from "node:fs";
+import { join } from "node:path";
+import { sha256 } from "#crypto";
+import { diskFiles } from "./disk-files.ts";
+
+/** How many files are remembered. A node writes ten. */
+const maxEntries = 256;
+
+/**
+ * Remembers which certificates, keys and macaroons simulated nodes have written, because these look
+ * exactly like a real node's. Their SHA-256 hashes are listed in `.leaderlab-files` in the lnddir.
+ */
+export class OwnFiles {
+  readonly #lndDir: string;
+  readonly #listPath: string;
+
+  constructor(lndDir: string) {
+    this.#lndDir = lndDir;
+    this.#listPath = join(lndDir, ".leaderlab-files");
+  }
+
+  /** False for a new folder, and for one that an earlier leaderlab release wrote. */
+  get hasList(): boolean {
+    return existsSync(this.#listPath);
+  }
+
+  has(path: string): boolean {
+    const hash = hashFile(path);
+    return hash !== undefined && this.#readList().includes(hash);
+  }
+
+  /** Adds files to the list, and creates it if necessary. Skips those that cannot be read. */
+  add(paths: readonly string[]): void {
+    const hashes = [...this.#readList(), ...paths.flatMap((path) => hashFile(path) ?? [])];
+    const lines = [...new Set(hashes)].slice(-maxEntries).map((hash) => `${hash}\n`);
+    try {
+      diskFiles.makeFolder(this.#lndDir);
+      diskFiles.replace(this.#listPath, Buffer.from(lines.join("")), 0o600);
+    } catch {
+      // The lnddir may be read-only. Files that are not listed are merely never replaced.
+    }
+  }
+
+  #readList(): readonly string[] {
+    return String(tryRead(this.#listPath) ?? "").match(/^[0-9a-f]{64}$/gm) ?? [];
+  }
+}
+
+function hashFile(path: string): string | undefined {
+  const content = tryRead(path);
+  return content && sha256(content).toString("hex");
+}
+
+function tryRead(path: string): Buffer | undefined {
+  try {
+    return diskFiles.read(path);
+  } catch {
+    return undefined;
+  }
+}

@@ -1,0 +1,1 @@
+export { ForeignFilesError, protectRealFiles } from "./host/protect-real-files.ts";
