@@ -34,9 +34,15 @@ export class DialBackoff {
     return this.#nextAttemptMs !== undefined && this.#clock.now() < this.#nextAttemptMs;
   }
 
+  /** How long it is until the next attempt, in milliseconds. */
+  get remainingMs(): number {
+    const nowMs = this.#clock.now();
+    return Math.max(0, (this.#nextAttemptMs ?? nowMs) - nowMs);
+  }
+
   /**
-   * Records a refused connection and schedules the next attempt. Go also redials while no call is
-   * pending, so attempts that fell due in the meantime count as refused.
+   * Records a refused connection and schedules the next attempt. Attempts that fell due in the
+   * meantime count as refused.
    */
   refused(): void {
     const nowMs = this.#clock.now();

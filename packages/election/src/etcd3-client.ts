@@ -10,6 +10,7 @@ import type { EtcdClient } from "./etcd-client.ts";
 import type { GrpcChannel, GrpcMetadata, GrpcService } from "./grpc-calls.ts";
 import { type Connection, GrpcEtcdClient, type ServiceName } from "./grpc-etcd-client.ts";
 import { createIpChannelFactory } from "./ip-channel.ts";
+import { keepConnected } from "./keep-connected.ts";
 
 const defaultDialTimeoutMs = 5000;
 
@@ -35,7 +36,10 @@ export interface Etcd3ClientOptions {
   readonly requestTimeoutMs?: number;
   /** Ends watches whose member has had no leader for 2 to 3 s, like WithRequireLeader. Default: false. */
   readonly requireLeader?: boolean;
-  /** Creates each endpoint's backoff, to reconnect as slowly as Go. Default: retry within a second. */
+  /**
+   * Creates each endpoint's backoff, to reconnect as slowly as Go, and like Go also while no call is
+   * pending. Default: a call retries within a second.
+   */
   readonly createDialBackoff?: () => DialBackoff;
   /**
    * grpc-js channel options, such as "grpc.keepalive_time_ms". A `channelFactoryOverride` creates
@@ -101,6 +105,7 @@ class Etcd3Connection implements Connection {
   readonly #options: Etcd3ClientOptions;
   #client: PooledClient | undefined;
   #channel: GrpcChannel | undefined;
+  #stopRedialing: (() => void) | undefined;
 
   constructor(endpoint: string, options: Etcd3ClientOptions) {
     this.backoff = options.createDialBackoff?.();
@@ -115,6 +120,9 @@ class Etcd3Connection implements Connection {
     return await this.#client.withConnection(name, ({ client, metadata }) => {
       const channel = client.getChannel();
       this.#channel = channel;
+      if (this.backoff !== undefined) {
+        this.#stopRedialing ??= keepConnected(channel, this.backoff, this.#options.clock);
+      }
       // The methods need the client as `this`.
       const methods = client as unknown;
       const service = {
@@ -127,6 +135,9 @@ class Etcd3Connection implements Connection {
   }
 
   close(): void {
+    this.#stopRedialing?.();
+    // A call that is still getting its channel must not start the redialing.
+    this.#stopRedialing = () => {};
     // Close the channel first, because etcd3 waits a second for one that is still connecting.
     this.#channel?.close();
     this.#client?.close();

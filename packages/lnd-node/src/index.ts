@@ -33,7 +33,12 @@ export {
   parseListenAddress,
 } from "./config/listen-address.ts";
 export { ConfError } from "./config/lnd-conf.ts";
-export { describeFlags, type LndConfig, type ResolvedLndConfig } from "./config/lnd-config.ts";
+export {
+  describeFlags,
+  isRemoteBackend,
+  type LndConfig,
+  type ResolvedLndConfig,
+} from "./config/lnd-config.ts";
 export {
   formatRelease,
   isOlder,
@@ -73,6 +78,7 @@ export { observeCommits } from "./db/observe-commits.ts";
 export { openLocalStore } from "./db/open-local-store.ts";
 export { prefixStore } from "./db/prefix-store.ts";
 export { hexKey, numberKey, readRecord, readRecordsAsync, writeRecord } from "./db/records.ts";
+export { type PlannedTransaction, planReads, runTransactions } from "./db/transaction-plan.ts";
 export { readHex } from "./encoding/read-hex.ts";
 export { bitcoins } from "./errors/channel-errors.ts";
 export { LndError, lndErrors, startupTexts } from "./errors/index.ts";

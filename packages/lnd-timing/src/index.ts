@@ -32,6 +32,7 @@ export {
   noticesInTime,
 } from "./election-settings.ts";
 export { leaderDefaults, sessionTtlSeconds } from "./leader-defaults.ts";
+export { lndCosts, predictionFlags } from "./lnd-costs.ts";
 export {
   type LndState,
   lndStates,

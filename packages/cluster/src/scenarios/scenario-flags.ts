@@ -1,4 +1,5 @@
 import { hasChange, type LndRelease, parseLndRelease } from "@leaderlab/lnd-sim/release";
+import { predictionFlags } from "@leaderlab/lnd-timing";
 import { formatLndVersion, type Scenario } from "./scenario.ts";
 
 const versionFlag = "--sim.version=";
@@ -15,6 +16,7 @@ export function scenarioFlags(scenario: Scenario, node: string): readonly string
   const version =
     typeof lndVersion === "object" ? (lndVersion[node] ?? lndVersion["*"]) : lndVersion;
   const flags = [
+    ...(scenario.version === 2 ? predictionFlags : []),
     ...(version === undefined ? [] : [versionFlag + formatLndVersion(version)]),
     ...(lnd["*"] ?? []),
     ...(lnd[node] ?? []),

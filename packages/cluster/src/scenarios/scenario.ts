@@ -144,9 +144,11 @@ const lndVersions = z
 /** The schema of a scenario file. */
 export const scenarioSchema = z.strictObject({
   version: z
-    .literal(1, { error: "must be 1; upgrade leaderlab to read a later version" })
+    .literal([1, 2], { error: "must be 1 or 2; upgrade leaderlab to read a later version" })
     .exactOptional()
-    .describe("the version of this format; default 1"),
+    .describe(
+      "use 2, in which nodes take as long as real lnd to derive their keys; in 1, the default, that is instant",
+    ),
   scenario: z.string().regex(/^[a-z0-9-]+$/, { error: "may only contain a-z, 0-9 and -" }),
   title: z.string().min(1),
   about: z.string().exactOptional(),

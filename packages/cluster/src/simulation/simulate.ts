@@ -1,4 +1,5 @@
 import { createSha256 } from "@leaderlab/lnd-sim/crypto";
+import { predictionFlags } from "@leaderlab/lnd-timing";
 import type { OptionTable } from "@leaderlab/options";
 import { checkOptions } from "@leaderlab/options";
 import { startInvoiceWorkload } from "../clients/invoice-workload.ts";
@@ -85,7 +86,7 @@ const stepMs = 60_000;
 export function recoveryMs({ ttlSeconds }: Pick<SimulationOptions, "ttlSeconds">): number {
   // Allows for one health check interval, its timeout, a hung shutdown, two lease TTLs, and
   // startup.
-  return 60_000 + 5000 + 35_000 + 2 * ttlSeconds * 1000 + 60_000;
+  return 60_000 + 5000 + 65_000 + 2 * ttlSeconds * 1000 + 60_000;
 }
 
 /**
@@ -110,6 +111,7 @@ export async function simulate(
       seed,
       nodes,
       sessionTtlSeconds: ttlSeconds,
+      lndFlags: () => predictionFlags,
       ...(options.etcdMembers !== undefined && { etcdMembers: options.etcdMembers }),
       ...(options.hasProxy === true && { proxy: { timings: { checkIntervalMs: 2000 } } }),
     },

@@ -4,7 +4,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { test } from "node:test";
 import { createSeededRandom } from "@leaderlab/clock";
-import { createMemoryStore, createNodeKeys, diskFiles } from "@leaderlab/lnd-node";
+import { createNodeKeys, diskFiles } from "@leaderlab/lnd-node";
 import {
   backUpChannelsAtStop,
   createChannelBackup,
@@ -49,8 +49,8 @@ test("a backup that fails while the node runs or stops is logged, and ends nothi
   const lines: string[] = [];
   const log = (...line: string[]) => lines.push(line.join(" "));
   const refresh = () => assert.fail("the disk is full");
-  const store = createMemoryStore();
-  const away = { ...store, view: () => Promise.reject(new Error("etcd is away")) };
+  const reads = { fetchChannels: async () => {}, fetchBackupKeys: async () => {} };
+  const away = { ...reads, fetchChannels: () => Promise.reject(new Error("etcd is away")) };
   await keepBackupFileUpdated(
     (async function* () {
       yield;
@@ -59,8 +59,8 @@ test("a backup that fails while the node runs or stops is logged, and ends nothi
     refresh,
     log,
   );
-  await backUpChannelsAtStop({ store, log, refresh });
-  await backUpChannelsAtStop({ store: away, log, refresh });
+  await backUpChannelsAtStop({ reads, log, refresh });
+  await backUpChannelsAtStop({ reads: away, log, refresh });
   for (const line of lines.splice(0, 2)) {
     assert.match(line, /^ERR CHBU unable to update backup file: .*disk is full/);
   }

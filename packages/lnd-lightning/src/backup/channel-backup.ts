@@ -1,15 +1,7 @@
 import type { Random } from "@leaderlab/clock";
 import { goReadError } from "@leaderlab/golang";
 import type { Channel, Ledger } from "@leaderlab/ledger";
-import {
-  type Files,
-  type KeyValueStore,
-  LndError,
-  type Log,
-  type NodeKeys,
-  startupTexts,
-  viewBuckets,
-} from "@leaderlab/lnd-node";
+import { type Files, LndError, type Log, type NodeKeys, startupTexts } from "@leaderlab/lnd-node";
 import { sha256 } from "@leaderlab/lnd-node/crypto";
 import { xchacha20poly1305 } from "@noble/ciphers/chacha.js";
 import { readChannelPoints, writeMulti, writeSingle } from "./backup-format.ts";
@@ -115,7 +107,10 @@ export function refreshBackupFile(
 
 /** The dependencies of `backUpChannelsAtStop`. */
 export interface BackupAtStopDeps {
-  readonly store: KeyValueStore;
+  readonly reads: {
+    fetchChannels(): Promise<void>;
+    fetchBackupKeys(): Promise<void>;
+  };
   readonly log: Log;
   /** Writes the backup file. */
   refresh(): void;
@@ -128,21 +123,21 @@ export interface BackupAtStopDeps {
  * Mirrors: lnd server.Stop.
  */
 export async function backUpChannelsAtStop({
-  store,
+  reads,
   log,
   refresh,
 }: BackupAtStopDeps): Promise<void> {
-  const range = { from: "", to: "\xff", limit: 1 };
   try {
-    await viewBuckets(store, (view) => view.scan(["channeldb", "open-chan-bucket"], range));
+    await reads.fetchChannels();
   } catch (error) {
     log("WRN", "SRVR", `failed to fetch channel states: ${(error as Error).message}`);
     return;
   }
   try {
+    await reads.fetchBackupKeys();
     refresh();
   } catch {
-    // The disk is full, or the file belongs to another wallet. The next start checks it again.
+    // The database or the disk failed, or the file belongs to another wallet.
     log("WRN", "SRVR", "Manual update of channel backup failed");
   }
 }

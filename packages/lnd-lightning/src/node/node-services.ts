@@ -10,6 +10,7 @@ import {
   type ResolvedLndConfig,
 } from "@leaderlab/lnd-node";
 import { type NetworkParams, networkParams } from "../chain/network-params.ts";
+import { type ChannelReads, createChannelReads } from "../channels/channel-reads.ts";
 import type { LightningNetwork } from "../htlc/lightning-network.ts";
 import type { InvoiceDependencies } from "../invoices/draft-invoice.ts";
 import { deleteCanceledInvoices } from "../invoices/invoice-gc.ts";
@@ -30,6 +31,7 @@ export interface NodeServices extends PaymentServices, ChannelServices {
   readonly invoiceDeps: InvoiceDependencies;
   readonly clock: Clock;
   readonly addresses: AddressBook;
+  readonly reads: ChannelReads;
   /** The lab's chain and channels, if the node has any. */
   readonly ledger: Ledger | undefined;
   /** Looks up `Hop.chan_capacity` in the node's graph, which lnd did until 0.21. */
@@ -126,6 +128,7 @@ export async function createNodeServices(deps: NodeServicesDeps): Promise<NodeSe
     identity,
     network,
     addresses,
+    reads: createChannelReads(store, config.db),
     ledger,
     getHopCapacity: hasChange(release, "hopCapacity")
       ? () => undefined

@@ -119,7 +119,7 @@ function createHooks(
   services: NodeServices,
   restored: Promise<void> | undefined,
 ): ServerHooks {
-  const { backup, streams, payments } = services;
+  const { backup, streams, payments, reads } = services;
   const path = goJoinPath(config.networkDir, "channel.backup");
   const refresh = () => refreshBackupFile(files, path, backup);
   return {
@@ -139,7 +139,7 @@ function createHooks(
         if (!signal.aborted) log("ERR", "CRTR", String(error));
       });
     },
-    onStopping: () => backUpChannelsAtStop({ store, log, refresh }),
+    onStopping: () => backUpChannelsAtStop({ reads, log, refresh }),
   };
 }
 

@@ -114,6 +114,8 @@ export interface LndConfig {
   readonly externalAddresses?: readonly string[];
   /** `--sim.lag`. Default: nothing lags. */
   readonly lag?: LagConfig | undefined;
+  /** `--sim.kdf-time`, in milliseconds. Default: 0. */
+  readonly kdfMs?: number;
   /** The ports of `--listen`. Default: none. */
   readonly peerPorts?: readonly number[];
   /** `--invoices.holdexpirydelta` */
@@ -233,6 +235,7 @@ export function buildLndConfig(
     channelSettings: readChannelSettings(values),
     externalAddresses: readExternalAddresses(values),
     lag: readLagConfig(values),
+    kdfMs: toMs(values.get("sim.kdf-time")),
     peerPorts: readPeerPorts(values),
     holdExpiryDelta: values.get("invoices.holdexpirydelta"),
     alias: values.get("alias"),
@@ -376,4 +379,9 @@ function buildRpc(values: FlagValues, validated: ValidatedSettings): LndConfig["
       permitWithoutStream: values.get("grpc.client-allow-ping-without-stream"),
     },
   };
+}
+
+/** Returns whether a database runs on a server, which the nodes of a cluster can share. */
+export function isRemoteBackend(backend: DatabaseBackend): boolean {
+  return backend === "etcd" || backend === "postgres";
 }

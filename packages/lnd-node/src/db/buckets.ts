@@ -47,6 +47,7 @@ export interface NamedValue {
 
 /** A read-only snapshot of the buckets; see `KeyValueStore.view`. */
 export interface BucketView {
+  hasBucket(path: BucketPath): Promise<boolean>;
   get(path: BucketPath, name: string): Promise<Buffer | undefined>;
   /**
    * Returns a bucket's values with names from `from` (inclusive) to `to` (exclusive), sorted by
@@ -65,6 +66,10 @@ export function viewBuckets<T>(
 ): Promise<T> {
   return store.view((raw) =>
     work({
+      async hasBucket(path) {
+        const bucket = resolvePath(path).buckets.at(-1);
+        return bucket !== undefined && (await raw.get(bucket.key)) !== undefined;
+      },
       get: (path, name) => raw.get(valueKey(path, name)),
       async scan(path, { from, to, ...options }) {
         const start = resolvePath(path).prefix;

@@ -1,13 +1,13 @@
 import type { Clock } from "@leaderlab/clock";
 import {
   type Compare,
-  type EtcdClient,
   type KeyValue as EtcdKeyValue,
   type RangeRequest,
   type RequestOp,
   untilAvailable,
 } from "@leaderlab/election";
 import { CallTimeout } from "./call-timeout.ts";
+import type { StoreClient } from "./etcd-clients.ts";
 import {
   DatabaseError,
   type KeyValue,
@@ -26,7 +26,7 @@ const maxAttempts = 100;
 export class EtcdReadError extends DatabaseError {}
 
 export interface EtcdStoreOptions {
-  readonly client: EtcdClient;
+  readonly client: StoreClient;
   readonly clock: Clock;
   /** The prefix of every key: lnd's namespace, including the trailing slash. */
   readonly prefix: string;

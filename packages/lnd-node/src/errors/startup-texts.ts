@@ -21,6 +21,9 @@ export const startupTexts = {
     `KeyFile and CertFile must both be present[key: ${keyFile}, cert: ${certFile}]`,
 
   // Database.
+  /** From lnd's source, not observed. */
+  etcdBackend: (reason: string) =>
+    `unable to open databases: unable to obtain database backends: error opening etcd DB: ${reason}`,
   databases: (reason: string) => `unable to open databases: ${reason}`,
   graphDatabase: (reason: string) =>
     `unable to open graph DB: unable to create new channeldb: ${reason}`,
@@ -41,6 +44,10 @@ export const startupTexts = {
   walletListeners: (reason: string) =>
     walletConfig(`unable to set up wallet password listeners: ${reason}`),
   shuttingDown: "shutting down",
+  /** The first line of the crash after a failed read of the wallet's accounts, with exit code 2. */
+  nilPointerPanic: "panic: runtime error: invalid memory address or nil pointer dereference",
+  stoppedBeforeWalletReady:
+    "Shutting down: shutdown signal received while waiting for wallet to be ready",
   noWalletForPasswordFile: walletConfig(
     "wallet unlock password file was specified but wallet does not exist; initialize the wallet " +
       "before using auto unlocking",
@@ -62,7 +69,7 @@ export const startupTexts = {
 
 /** Matches the prefix that says which step of lnd's main function failed. */
 const mainSteps =
-  /^(leadership campaign failed|unable to open databases|error creating wallet config|unable to (create|start) server): /;
+  /^(leadership campaign failed|unable to open databases|error creating wallet config|error loading chain control|Shutting down|unable to (create|start) server): /;
 
 /** Formats a fatal error for lnd's log, which omits the step's prefix. Observed on master. */
 export function mainErrorText(lastLine: string): string {

@@ -25,8 +25,11 @@ export async function watchLeadership(
   const { clock, log, signal } = deps;
   if (config.attempts === 0) return "stopped";
   try {
-    for (;;) {
-      await clock.sleep(config.intervalMs, signal);
+    for (let dueMs = clock.now() + config.intervalMs; ; ) {
+      await clock.sleep(dueMs - clock.now(), signal);
+      // Like Go's ticker, keep to a fixed grid, and make up for at most one missed tick.
+      const missedTicks = Math.max(0, Math.floor((clock.now() - dueMs) / config.intervalMs));
+      dueMs += (missedTicks + 1) * config.intervalMs;
       if (await confirmLeadership(config, deps)) continue;
       log("CRT", "SRVR", `Health check: leader status failed after ${config.attempts} calls`);
       return "lost";

@@ -28,6 +28,8 @@ export interface LeaderElector {
    * true.
    */
   isLeader(signal: AbortSignal): Promise<boolean>;
+  /** Stops the keep-alives, so that the lease expires unless the node resigns first. */
+  stopRenewing(): void;
   /** Stops the keep-alives and closes the connection. The lease is left to expire. */
   close(): Promise<void>;
   /** The node's lease and key, or undefined before the campaign. */
@@ -98,6 +100,7 @@ export function createEtcdElector(options: EtcdElectorOptions): LeaderElector {
       const { kv } = await election.leader(signal);
       return equalBytes(kv.value, toBytes(id));
     },
+    stopRenewing: () => void session?.orphan(),
     async close() {
       await session?.orphan();
       await closeClient();

@@ -1,4 +1,5 @@
 import type { Random } from "@leaderlab/clock";
+import { waitForAbort } from "../async/wait-for-abort.ts";
 import type { LndConfig } from "../config/lnd-config.ts";
 import { LndError, startupTexts } from "../errors/index.ts";
 import type { Files } from "../host/files.ts";
@@ -15,6 +16,8 @@ export interface AwaitWalletDeps {
   readonly hub: StateHub;
   /** Waits while an override holds the node in a state. */
   beforeLeaving(state: WalletState): Promise<void>;
+  /** Aborts when the node begins to shut down. */
+  readonly stopping: AbortSignal;
   readonly log: Log;
   readonly random: Pick<Random, "nextBytes">;
   readonly files: Pick<Files, "read">;
@@ -25,7 +28,9 @@ export interface AwaitWalletDeps {
 /**
  * Moves the node to NON_EXISTING or LOCKED. Then unlocks the wallet automatically if the flags
  * enable that, or else waits for a client to unlock it. Rejects with lnd's message if automatic
- * unlocking fails. Mirrors: lnd config_builder.go waitForWalletPassword.
+ * unlocking fails, or if the node shuts down while it waits for a client.
+ *
+ * Mirrors: lnd config_builder.go waitForWalletPassword.
  */
 export async function awaitWallet(deps: AwaitWalletDeps): Promise<UnlockResult> {
   const { config, loader, hub, beforeLeaving, log } = deps;
@@ -35,15 +40,23 @@ export async function awaitWallet(deps: AwaitWalletDeps): Promise<UnlockResult> 
     throw new Error(startupTexts.noWalletForPasswordFile);
   }
   hub.move(exists ? "LOCKED" : "NON_EXISTING");
-  await beforeLeaving(hub.state);
+  await beforeLeaving(hub.state).catch((error) => {
+    throw deps.stopping.aborted ? createShutdownError() : error;
+  });
   if (noSeedBackup) autoUnlock(deps, exists, defaultPassword);
   else if (exists && unlockPasswordFile !== "") {
     log("INF", "LTND", "Attempting automatic wallet unlock with password provided in file");
     autoUnlock(deps, exists, readPassword(deps.files, unlockPasswordFile));
   } else {
     log("INF", "LTND", waitingForPassword);
+    const stopped = waitForAbort(deps.stopping).then(() => Promise.reject(createShutdownError()));
+    return Promise.race([loader.unlocked, stopped]);
   }
   return loader.unlocked;
+}
+
+function createShutdownError(): Error {
+  return new Error(startupTexts.walletListeners(startupTexts.shuttingDown));
 }
 
 const waitingForPassword =

@@ -22,9 +22,10 @@ export interface MacaroonService {
   check(call: Call): Promise<void>;
   readonly rootKeys: RootKeys;
   /**
-   * Locks the root key store, so that every later check fails. Called before the database closes.
+   * Waits for the checks that are reading a root key, even those of cancelled calls, and then locks
+   * the store. Later checks wait for that, and fail. Called before the database closes.
    */
-  lock(): void;
+  lock(): Promise<unknown>;
   /** Bakes a macaroon with the given root key, which is created if necessary. */
   bake(permissions: readonly Permission[], rootKeyId: string): Promise<Buffer>;
   /**
@@ -64,22 +65,31 @@ export async function openMacaroonService(
     bakeMacaroon({ rootKey, permissions: macaroonFiles[name].permissions, random });
   if (config.isEnabled && !unlockResult.statelessInit) writeFiles(deps, bake);
   const hasMiddleware = (caveat: string) => deps.middleware.findHandler(caveat) !== undefined;
-  let isLocked = false;
+  const pendingReads = new Set<Promise<unknown>>();
+  let locked: Promise<unknown> | undefined;
   const findRootKey = async (id: string) => {
-    if (isLocked) throw new LndError("noRootKey", macaroonReasons.storeLocked);
+    if (locked !== undefined) {
+      await locked;
+      throw new LndError("noRootKey", macaroonReasons.storeLocked);
+    }
+    const read = rootKeys.find(id);
+    pendingReads.add(read);
     try {
-      return await rootKeys.find(id);
+      return await read;
     } catch (error) {
       throw error instanceof DatabaseError
         ? new LndError("noRootKey", describeDatabaseError(error))
         : error;
+    } finally {
+      pendingReads.delete(read);
     }
   };
   return {
     adminMacaroon: bake("admin"),
     rootKeys,
     lock: () => {
-      isLocked = true;
+      locked ??= Promise.allSettled(pendingReads);
+      return locked;
     },
     check: (call) =>
       authorizeCall(

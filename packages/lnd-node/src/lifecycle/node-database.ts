@@ -1,13 +1,14 @@
 import { Deferred } from "../async/deferred.ts";
-import type { DatabaseBackend, LndConfig } from "../config/lnd-config.ts";
-import type { KeyValueStore } from "../db/key-value-store.ts";
+import { type DatabaseBackend, isRemoteBackend, type LndConfig } from "../config/lnd-config.ts";
+import { EtcdReadError } from "../db/etcd-store.ts";
+import { DatabaseError, type KeyValueStore } from "../db/key-value-store.ts";
 import { observeCommits } from "../db/observe-commits.ts";
+import { runTransactions } from "../db/transaction-plan.ts";
+import { GoPanic } from "../errors/go-panic.ts";
 import { startupTexts } from "../errors/index.ts";
 import type { Log } from "../log/log.ts";
 import { type OpenStoreDeps, openStore } from "./open-store.ts";
-
-/** How long it takes to open the database, modelled on a real lnd on a small machine. */
-const openDurationMs = 25;
+import { type StartupStep, startupSteps } from "./startup-plan.ts";
 
 /** These errors are shared by all nodes, because capturing stack traces slows simulations down. */
 const canceledError = new Error(startupTexts.contextCanceled);
@@ -21,12 +22,24 @@ export interface NodeDatabaseDeps extends OpenStoreDeps {
 }
 
 /**
- * Owns a node's database connection. A shutdown request cancels opening it. Once it is open, only
- * `close` or `abort` cancels its work, because the server still reads it while shutting down.
+ * Owns a node's database connection. lnd passes no cancellation to a remote database, so a shutdown
+ * request interrupts none of its work: only `close` and `abort` do.
  */
 export class NodeDatabase {
+  readonly #config: LndConfig;
+  readonly #deps: NodeDatabaseDeps;
   readonly #opened = new Deferred<KeyValueStore>();
   readonly #closing = new AbortController();
+
+  constructor(config: LndConfig, deps: NodeDatabaseDeps) {
+    this.#config = config;
+    this.#deps = deps;
+  }
+
+  /** Whether the database is etcd or Postgres. */
+  get isRemote(): boolean {
+    return isRemoteBackend(this.#config.db.backend);
+  }
 
   /** Resolves with the open store. Rejects if the database is closed first. */
   get store(): Promise<KeyValueStore> {
@@ -34,30 +47,50 @@ export class NodeDatabase {
   }
 
   /**
-   * Runs `migrate`, then opens the database. Rejects with a `DatabaseError` that has lnd's message,
-   * or with the signal's reason.
+   * Runs `migrate`, then opens the database. Rejects with a `DatabaseError` that has lnd's message.
+   * `stopping` interrupts only the opening of a local database, which may wait for a file lock.
    */
-  async open(
-    config: LndConfig,
-    deps: NodeDatabaseDeps,
-    { signal, migrate }: { readonly signal: AbortSignal; migrate(): Promise<void> },
-  ): Promise<void> {
-    const { clock, log, onCommit } = deps;
+  async open(stopping: AbortSignal, migrate: () => Promise<void>): Promise<void> {
+    const { clock, log, onCommit } = this.#deps;
     const startMs = clock.now();
     log("INF", "LTND", "Opening the main database, this might take a few minutes...");
-    log("INF", "LTND", openingText(config.db.backend));
-    await clock.sleep(openDurationMs, signal);
+    log("INF", "LTND", openingText(this.#config.db.backend));
+    const step = startupSteps.openDatabases;
+    if (!this.isRemote) await clock.sleep(step.localMs, stopping);
     await migrate();
-    const cancelOpening = () => this.#closing.abort(signal.reason);
-    signal.addEventListener("abort", cancelOpening, { once: true });
+    const cancelOpening = () => this.#closing.abort(stopping.reason);
+    if (!this.isRemote) stopping.addEventListener("abort", cancelOpening, { once: true });
     try {
-      const store = await openStore(config, deps, this.#closing.signal);
+      const store = await openStore(this.#config, this.#deps, this.#closing.signal);
       this.#opened.resolve(observeCommits(store, onCommit));
     } finally {
-      signal.removeEventListener("abort", cancelOpening);
+      stopping.removeEventListener("abort", cancelOpening);
     }
+    if (this.isRemote) await this.run(step, stopping);
     const elapsedMs = (clock.now() - startMs).toFixed(2);
     log("INF", "LTND", `Database(s) now open (time_to_open=${elapsedMs}ms)!`);
+  }
+
+  /**
+   * Does the database work of a startup step. Rejects with a `DatabaseError` that has lnd's message.
+   * A local database has no latency and no outages, so there the step is a delay, which `signal`
+   * interrupts.
+   */
+  async run(step: StartupStep, signal: AbortSignal): Promise<void> {
+    if (!this.isRemote) {
+      if (step.localMs > 0) await this.#deps.clock.sleep(step.localMs, signal);
+      return;
+    }
+    const store = await this.store;
+    try {
+      await runTransactions(store, step.transactions);
+    } catch (error) {
+      if (step.panicsOnFailedRead && (error as Error).cause instanceof EtcdReadError) {
+        await runTransactions(store, step.transactions.slice(0, 1)).catch(() => {});
+        throw new GoPanic(startupTexts.nilPointerPanic);
+      }
+      throw new DatabaseError(`${step.errorPrefix}: ${(error as Error).message}`, { cause: error });
+    }
   }
 
   /** Cancels all pending work immediately. */
@@ -76,8 +109,7 @@ export class NodeDatabase {
 
 /** Returns the line that lnd logs while it opens a backend. Mirrors: lnd BuildDatabase. */
 function openingText(backend: DatabaseBackend): string {
-  const isRemote = backend === "etcd" || backend === "postgres";
   const instances = "graph and channel state DB instances";
-  if (!isRemote) return `Creating local ${instances}`;
+  if (!isRemoteBackend(backend)) return `Creating local ${instances}`;
   return `Using remote ${backend} database! Creating ${instances}`;
 }

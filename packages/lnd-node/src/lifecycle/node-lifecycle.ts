@@ -2,9 +2,11 @@ import type { Clock, Random } from "@leaderlab/clock";
 import { withDeadline } from "@leaderlab/election";
 import type { Call } from "@leaderlab/rpc";
 import { Deferred } from "../async/deferred.ts";
+import { waitForAbort } from "../async/wait-for-abort.ts";
 import type { LndConfig } from "../config/lnd-config.ts";
+import type { DeriveKey } from "../crypto/derive-key.ts";
+import { GoPanic } from "../errors/go-panic.ts";
 import { LndError, mainErrorText, startupTexts } from "../errors/index.ts";
-import { postgresTexts } from "../errors/postgres-texts.ts";
 import type { HostEnvironment } from "../host/host-environment.ts";
 import { electionLogTexts } from "../leader/election-log.ts";
 import { watchLeadership } from "../leader/health-check.ts";
@@ -22,18 +24,15 @@ import { NodeDatabase } from "./node-database.ts";
 import type { NodeEvent, NodeExit } from "./node-events.ts";
 import type { Server, ServerHooks } from "./server.ts";
 import { startElector } from "./start-elector.ts";
+import { startupSteps } from "./startup-plan.ts";
 
-/** How long the startup steps take, modelled on a real lnd on a small machine. */
-const stepMs = { startRpc: 150, startServer: 50 } as const;
 const resignTimeoutMs = 5000;
-/**
- * How long a shutdown waits for Postgres. The etcd backend has its own timeout of the same length.
- */
-const postgresStopTimeoutMs = 30_000;
 /**
  * The delay between a shutdown request and the shutdown, so that StopDaemon's response gets sent.
  */
 const stopDelayMs = 10;
+/** How many keys lnd derives with scrypt. The first of them is the one that checks the password. */
+const derivations = { unlock: 2, create: 6 } as const;
 const killedExitCode = 137;
 /** The abort reason during shutdown. Shared, because its stack trace is of no use. */
 const canceledError = new Error(startupTexts.contextCanceled);
@@ -53,7 +52,8 @@ export interface NodeLifecycleDeps {
  *
  *     campaign ──► open the database ──► wait for the wallet ──► serve ──► shut down
  *
- * A shutdown request or a kill can interrupt any step. Mirrors: lnd.Main.
+ * A kill interrupts any step. A shutdown request ends the keep-alives at once, but the node notices
+ * it only between steps, and finishes the database work that it has begun. Mirrors: lnd.Main.
  */
 export class NodeLifecycle {
   readonly hub: StateHub = createStateHub();
@@ -67,7 +67,9 @@ export class NodeLifecycle {
   readonly #stopping = new AbortController();
   /** Aborts when the node is killed. */
   readonly #killed = new AbortController();
-  readonly #database = new NodeDatabase();
+  /** Aborts when the server has stopped, and its health check with it. */
+  readonly #serverStopped = new AbortController();
+  readonly #database: NodeDatabase;
   #databaseClosed: Promise<void> | undefined;
   #elector: LeaderElector | undefined;
   #wasElected = false;
@@ -82,7 +84,13 @@ export class NodeLifecycle {
     this.#deps = deps;
     this.startedAt = Math.floor(deps.clock.unixNow() / 1000);
     this.overrides = new SimulationOverrides(config.knobs, deps.clock);
-    this.loader = new WalletLoader({ ...deps, ...deps.machine }, this.#database.store);
+    const onCommit = () => this.#report({ kind: "committed" });
+    this.#database = new NodeDatabase(config, { ...deps, onCommit });
+    const deriveKey: DeriveKey = async (...args) => {
+      await this.#deriveKeys(1);
+      return deps.machine.deriveKey(...args);
+    };
+    this.loader = new WalletLoader({ ...deps, deriveKey }, this.#database.store);
     this.hub.onChange((state) => this.#report({ kind: "state", state }));
   }
 
@@ -107,7 +115,10 @@ export class NodeLifecycle {
       return;
     }
     log("INF", "LTND", "Shutting down...");
-    clock.setTimer(stopDelayMs, () => this.#stopping.abort(canceledError));
+    clock.setTimer(stopDelayMs, () => {
+      this.#stopping.abort(canceledError);
+      this.#elector?.stopRenewing();
+    });
   }
 
   /** Stops everything immediately, without logging or resigning. */
@@ -115,6 +126,7 @@ export class NodeLifecycle {
     const killedError = new Error("killed");
     this.#killed.abort(killedError);
     this.#stopping.abort(killedError);
+    this.#serverStopped.abort(killedError);
     this.#database.abort(killedError);
   }
 
@@ -145,6 +157,7 @@ export class NodeLifecycle {
       return { code: 0 };
     } catch (error) {
       const message = error instanceof Error ? error.message : String(error);
+      if (error instanceof GoPanic) return { code: 2, message };
       // The elector has already logged its own errors, and lnd does not log them again.
       const isAlreadyLogged =
         this.#config.cluster.enableLeaderElection && this.candidacy === undefined;
@@ -184,60 +197,79 @@ export class NodeLifecycle {
 
   async #openDatabase(): Promise<void> {
     await this.#beforeLeaving("WAITING_TO_START");
-    const onCommit = () => this.#report({ kind: "committed" });
-    await this.#database.open(
-      this.#config,
-      { ...this.#deps, onCommit },
-      { signal: this.#stopping.signal, migrate: () => this.#migrate() },
-    );
+    await this.#database.open(this.#stopping.signal, () => this.#migrate());
   }
 
-  /** Waits until the wallet is unlocked. Rejects if the node shuts down first. */
-  async #awaitWallet(): Promise<UnlockResult> {
-    const { loader, hub } = this;
-    const stopped = waitForAbort(this.#stopping.signal).then(() => {
-      throw new Error(startupTexts.walletListeners(startupTexts.shuttingDown));
-    });
-    const unlockResult = awaitWallet({
+  /** Waits until the wallet is unlocked. A shutdown ends only the wait for a client's password. */
+  #awaitWallet(): Promise<UnlockResult> {
+    return awaitWallet({
       config: this.#config,
-      loader,
-      hub,
+      loader: this.loader,
+      hub: this.hub,
       beforeLeaving: (state) => this.#beforeLeaving(state),
+      stopping: this.#stopping.signal,
       log: this.#deps.log,
       random: this.#deps.random,
       files: this.#deps.machine.files,
       nowUnixSeconds: this.startedAt,
     });
-    return Promise.race([unlockResult, stopped]);
   }
 
-  /** Takes the node from UNLOCKED to SERVER_ACTIVE, and serves until shutdown. */
+  /** Takes the node from LOCKED to SERVER_ACTIVE, and serves until shutdown. */
   async #serve(server: Server, unlockResult: UnlockResult): Promise<void> {
-    const { clock } = this.#deps;
     const { signal } = this.#stopping;
+    await this.#database.run(startupSteps.loadWallet, signal);
     this.hub.move("UNLOCKED");
     this.#services = await this.#openServer(server, unlockResult);
     const { macaroons, hooks } = this.#services;
     unlockResult.reply(macaroons.adminMacaroon);
     try {
       await this.#beforeLeaving("UNLOCKED");
-      await clock.sleep(stepMs.startRpc, signal);
+      await this.#startWallet(unlockResult);
+      await this.#database.run(startupSteps.createServer, signal);
       this.hub.move("RPC_ACTIVE");
       await this.#beforeLeaving("RPC_ACTIVE");
       // neutrino has no peers here, so lnd waits forever for its first block headers.
       if (this.#config.chainBackend === "neutrino") await waitForAbort(signal);
       signal.throwIfAborted();
-      this.#hasServerStarted = true;
-      const isInterruptible = hasChange(this.#config.release, "interruptibleStart");
-      await clock.sleep(stepMs.startServer, isInterruptible ? signal : this.#killed.signal);
-      this.#serverStarted.resolve();
+      await this.#startServer();
       hooks.onStarting?.();
       this.hub.move("SERVER_ACTIVE");
       hooks.onServing?.();
-      await Promise.race([this.#watchLeadership(), waitForAbort(signal)]);
+      await waitForAbort(signal);
     } catch (error) {
-      if (!signal.aborted) throw error;
+      if (!signal.aborted || error !== signal.reason) throw error;
     }
+  }
+
+  async #startWallet({ isNew }: UnlockResult): Promise<void> {
+    const { signal } = this.#stopping;
+    await this.#deriveKeys((isNew ? derivations.create : derivations.unlock) - 1);
+    if (isNew) await this.#database.run(startupSteps.createAccounts, signal);
+    await this.#database.run(startupSteps.startWallet, signal);
+    if (!signal.aborted || !hasChange(this.#config.release, "stopBeforeWalletReady")) return;
+    // The wallet is ready and so is the shutdown, and Go's select picks one of the two at random.
+    if (this.#deps.random.nextFloat() < 0.5) throw new Error(startupTexts.stoppedBeforeWalletReady);
+  }
+
+  /** Spends the time that `--sim.kdf-time` gives to this many key derivations. */
+  async #deriveKeys(count: number): Promise<void> {
+    const delayMs = (count * (this.#config.kdfMs ?? 0)) / derivations.unlock;
+    if (delayMs > 0) await this.#deps.clock.sleep(delayMs, this.#killed.signal);
+  }
+
+  /** Starts the health check, then the rest of the server. */
+  async #startServer(): Promise<void> {
+    this.#hasServerStarted = true;
+    void this.#watchLeadership();
+    const isInterruptible = hasChange(this.#config.release, "interruptibleStart");
+    const { signal } = isInterruptible ? this.#stopping : this.#killed;
+    await Promise.race([
+      this.#database.run(startupSteps.startServer, signal),
+      waitForAbort(signal),
+    ]);
+    signal.throwIfAborted();
+    this.#serverStarted.resolve();
   }
 
   async #openServer(server: Server, unlockResult: UnlockResult) {
@@ -259,31 +291,29 @@ export class NodeLifecycle {
     return { macaroons, hooks };
   }
 
+  /** Requests a shutdown if the leader check fails before the server has stopped. */
   async #watchLeadership(): Promise<void> {
     const { clock, log } = this.#deps;
-    const { signal } = this.#stopping;
-    if (this.#elector === undefined) return waitForAbort(signal);
-    const deps = { elector: this.#elector, clock, log, signal };
-    if ((await watchLeadership(this.#config.leaderCheck, deps)) === "lost") {
-      this.#report({ kind: "leadershipLost" });
-      log("INF", "SRVR", "Sending request for shutdown");
-      this.requestShutdown("Received shutdown request.");
-    }
-    await waitForAbort(signal);
+    if (this.#elector === undefined) return;
+    const deps = { elector: this.#elector, clock, log, signal: this.#serverStopped.signal };
+    if ((await watchLeadership(this.#config.leaderCheck, deps)) === "stopped") return;
+    this.#report({ kind: "leadershipLost" });
+    log("INF", "SRVR", "Sending request for shutdown");
+    this.requestShutdown("Received shutdown request.");
   }
 
-  /** Shuts down in lnd's order: stops the server, closes the database, then resigns. */
+  /**
+   * Shuts down in lnd's order: stops the server, waits for the calls that are checking a macaroon,
+   * closes the database, then resigns.
+   */
   async #shutDown(): Promise<void> {
     const { clock, log } = this.#deps;
     if (this.#hasServerStarted) {
       this.#serverStarted.resolve();
-      const abortDatabase = () => this.#database.abort(new Error(postgresTexts.deadlineExceeded));
-      const usesPostgres = this.#config.db.backend === "postgres";
-      const timer = usesPostgres ? clock.setTimer(postgresStopTimeoutMs, abortDatabase) : undefined;
       await this.#cleanUp("stop the server", async () => this.#services?.hooks.onStopping?.());
-      timer?.cancel();
     }
-    this.#services?.macaroons.lock();
+    this.#serverStopped.abort(canceledError);
+    await this.#services?.macaroons.lock();
     await this.#closeDatabase();
     const elector = this.#elector;
     if (!this.#wasElected || elector === undefined || this.#isKilled) return;
@@ -340,11 +370,4 @@ export class NodeLifecycle {
   #report(event: NodeEvent): void {
     this.#deps.onEvent?.(event);
   }
-}
-
-function waitForAbort(signal: AbortSignal): Promise<void> {
-  return new Promise((resolve) => {
-    if (signal.aborted) resolve();
-    else signal.addEventListener("abort", () => resolve(), { once: true });
-  });
 }

@@ -1,18 +1,20 @@
 import type { Clock, Random } from "@leaderlab/clock";
 import type { LndConfig } from "../config/lnd-config.ts";
 import { updateBuckets } from "../db/buckets.ts";
+import { routeByDatabase } from "../db/etcd-clients.ts";
 import { createEtcdStore } from "../db/etcd-store.ts";
 import { DatabaseError, type KeyValueStore } from "../db/key-value-store.ts";
 import { startupTexts } from "../errors/index.ts";
 import type { HostEnvironment } from "../host/host-environment.ts";
+import { logIn } from "../host/log-in.ts";
 import type { Log } from "../log/log.ts";
 import { hasChange } from "../versions/version-changes.ts";
 
 /**
- * How many times lnd attempts its first transaction before it gives up. Each attempt has a
- * 30-second timeout.
+ * How many reads of lnd's first transaction on etcd must fail before it gives up, because it takes
+ * the first two failures for missing data. Each read has a 30-second timeout.
  */
-const openAttempts = 3;
+const etcdOpenAttempts = 3;
 const databaseVersion = Buffer.from([0, 0, 0, 35]);
 
 /** Options for opening a database. */
@@ -33,6 +35,7 @@ export async function openStore(
   signal: AbortSignal,
 ): Promise<KeyValueStore> {
   const store = await createStore(config, deps, signal);
+  const attempts = config.db.backend === "etcd" ? etcdOpenAttempts : 1;
   for (let attempt = 1; ; attempt++) {
     try {
       await updateBuckets(store, async (tx) => {
@@ -41,7 +44,7 @@ export async function openStore(
       });
       return store;
     } catch (error) {
-      if (!signal.aborted && attempt < openAttempts) continue;
+      if (!signal.aborted && attempt < attempts) continue;
       await store.close();
       signal.throwIfAborted();
       const reason = startupTexts.graphDatabase((error as Error).message);
@@ -57,13 +60,8 @@ async function createStore(
 ): Promise<KeyValueStore> {
   const { clock, random, machine, log } = deps;
   switch (config.db.backend) {
-    case "etcd": {
-      const { host, namespace } = config.db.etcd;
-      const hosts = hasChange(config.release, "etcdHostList") ? host.split(",") : [host];
-      const client = machine.connectEtcd(config.db.etcd, hosts, clock);
-      const prefix = namespace === "" ? "" : `${namespace}/`;
-      return createEtcdStore({ client, clock, prefix, signal, close: async () => client.close() });
-    }
+    case "etcd":
+      return openEtcdStore(config, deps, signal);
     case "bolt":
     case "postgres":
       if (machine.openLocalStore !== undefined) {
@@ -73,4 +71,34 @@ async function createStore(
     case "sqlite":
       throw new DatabaseError(startupTexts.backendNotSimulated(config.db.backend));
   }
+}
+
+async function openEtcdStore(
+  { db: { etcd }, release }: LndConfig,
+  { clock, machine }: OpenStoreDeps,
+  signal: AbortSignal,
+): Promise<KeyValueStore> {
+  const hosts = hasChange(release, "etcdHostList") ? etcd.host.split(",") : [etcd.host];
+  const connect = () => machine.connectEtcd(etcd, hosts, clock);
+  const clients = { channeldb: connect(), macaroondb: connect(), walletdb: connect() };
+  const close = async () => {
+    for (const client of Object.values(clients)) client.close();
+  };
+  try {
+    if (etcd.user !== "") {
+      for (const client of Object.values(clients)) await logIn(client, clock, signal);
+    }
+  } catch (error) {
+    await close();
+    signal.throwIfAborted();
+    throw new DatabaseError(startupTexts.etcdBackend((error as Error).message), { cause: error });
+  }
+  const prefix = etcd.namespace === "" ? "" : `${etcd.namespace}/`;
+  return createEtcdStore({
+    client: routeByDatabase(clients, prefix),
+    clock,
+    prefix,
+    signal,
+    close,
+  });
 }

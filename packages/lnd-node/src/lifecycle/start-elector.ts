@@ -1,7 +1,8 @@
 import type { Clock } from "@leaderlab/clock";
-import { EtcdClientError, untilAvailable } from "@leaderlab/election";
+import { EtcdClientError } from "@leaderlab/election";
 import type { LndConfig } from "../config/lnd-config.ts";
 import type { HostEnvironment } from "../host/host-environment.ts";
+import { logIn } from "../host/log-in.ts";
 import { electionLogTexts } from "../leader/election-log.ts";
 import { createEtcdElector, type LeaderElector } from "../leader/leader-elector.ts";
 import type { Log } from "../log/log.ts";
@@ -18,8 +19,8 @@ export interface ElectorDeps {
 }
 
 /**
- * Connects to etcd and returns the node's elector. Waits indefinitely while etcd is unavailable.
- * Rejects with an `EtcdSettingsError`, or with an `EtcdClientError` that retrying cannot fix.
+ * Connects to etcd and returns the node's elector. Rejects with an `EtcdSettingsError`, or with an
+ * `EtcdClientError` if the node has an etcd user and cannot log in.
  * Mirrors: lnd cluster/etcd_elector.go.
  */
 export async function startElector(
@@ -32,9 +33,7 @@ export async function startElector(
   log("INF", "LTND", electionLogTexts(config).usingElector);
   const client = machine.connectEtcd(etcd, [etcd.host], clock);
   try {
-    if (etcd.user !== "") {
-      await untilAvailable({ clock, signal, repeatable: true }, () => client.authenticate(signal));
-    }
+    if (etcd.user !== "") await logIn(client, clock, signal);
   } catch (error) {
     client.close();
     if (error instanceof EtcdClientError) {

@@ -1,6 +1,7 @@
 import type { Random } from "@leaderlab/clock";
 import { type BucketPath, updateBuckets, viewBuckets } from "../db/buckets.ts";
-import type { KeyValueStore } from "../db/key-value-store.ts";
+import { DatabaseError, type KeyValueStore } from "../db/key-value-store.ts";
+import { macaroonReasons } from "../errors/index.ts";
 import { decrypt, encrypt } from "../wallet/wallet.ts";
 import type { UnlockResult } from "../wallet/wallet-loader.ts";
 import { defaultRootKeyId, rootKeyBytes } from "./bake.ts";
@@ -13,7 +14,7 @@ const maxIds = 10_000;
  * The keys that sign macaroons, by decimal id. They are stored encrypted in the shared database.
  */
 export interface RootKeys {
-  /** Returns a root key, or undefined if it does not exist. */
+  /** Returns a root key, or undefined if it does not exist. Rejects if the database was wiped. */
   find(id: string): Promise<Buffer | undefined>;
   /** Returns a root key, and creates it if necessary. */
   findOrCreate(id: string): Promise<Buffer>;
@@ -51,7 +52,13 @@ export async function openRootKeys(
   });
   return {
     async find(id) {
-      const stored = await viewBuckets(store, (view) => view.get(rootKeysBucket, id));
+      const stored = await viewBuckets(store, async (view) => {
+        const hasBucket = await view.hasBucket(rootKeysBucket);
+        const key = await view.get(rootKeysBucket, id);
+        if (key === undefined && !hasBucket)
+          throw new DatabaseError(macaroonReasons.bucketNotFound);
+        return key;
+      });
       return stored && decrypt(dataKey, stored);
     },
     findOrCreate: (id) => findOrCreate(id),

@@ -32,6 +32,10 @@ export const electionChanges = {
     "0.19",
     "The etcd client is 3.5.12 instead of 3.5.7, with no known effect.",
   ),
+  stopBeforeWalletReady: simulated(
+    "master",
+    "A node that gets SIGTERM while it loads its wallet may exit with code 1 once the wallet is loaded. Releases go on to `RPC_ACTIVE`, and exit with code 0.",
+  ),
   stopWhileUnlocked: simulated(
     "master",
     "`StopDaemon` is allowed in `UNLOCKED`. Releases answer that the RPC server is still starting.",

@@ -11,7 +11,10 @@ export interface MemoryChannelOptions {
   /** Opens a connection. See `MemoryNetwork.dial`. */
   dial(callbacks: DialCallbacks): () => void;
   readonly dialTimeoutMs: number;
-  /** Delays redialing after a refused connection. By default, the next call redials immediately. */
+  /**
+   * Makes the channel redial like Go's: as soon as the connection breaks, and then with this backoff,
+   * whether or not a call is pending. By default, only the next call redials.
+   */
   readonly backoff?: DialBackoff | undefined;
   /** Called for each incoming message. */
   onMessage(message: object): unknown;
@@ -35,6 +38,7 @@ export class MemoryChannel {
   #dialing:
     | { readonly waitingCalls: Set<WaitingCall>; readonly cancelDial: () => void }
     | undefined;
+  #redialTimer: Timer | undefined;
   #isClosed = false;
 
   constructor(options: MemoryChannelOptions) {
@@ -59,6 +63,7 @@ export class MemoryChannel {
   close(): void {
     if (this.#isClosed) return;
     this.#isClosed = true;
+    this.#redialTimer?.cancel();
     const { waitingCalls, cancelDial } = this.#dialing ?? {
       waitingCalls: [],
       cancelDial: () => {},
@@ -75,6 +80,7 @@ export class MemoryChannel {
     const { host, backoff } = this.#options;
     const refuse = () => {
       this.#dialing = undefined;
+      this.#scheduleRedial();
       return forEachCall(waitingCalls, (waitingCall) => waitingCall.onFailure("refused"));
     };
     if (backoff?.isWaiting) {
@@ -94,12 +100,24 @@ export class MemoryChannel {
     return { waitingCalls, cancelDial };
   }
 
+  #scheduleRedial(): void {
+    const { host, backoff } = this.#options;
+    if (backoff === undefined) return;
+    this.#redialTimer?.cancel();
+    this.#redialTimer = host.clock.setTimer(Math.ceil(backoff.remainingMs), () => {
+      if (this.#endpoint !== undefined) return nothingSettled;
+      this.#dialing ??= this.#dial();
+      return nothingSettled;
+    });
+  }
+
   #onOpen(endpoint: ConnectionEnd, waitingCalls: Iterable<WaitingCall>): unknown {
     this.#dialing = undefined;
     this.#endpoint = endpoint;
     endpoint.onMessage = this.#options.onMessage;
     endpoint.onClose = () => {
       this.#endpoint = undefined;
+      this.#scheduleRedial();
       return this.#options.onBroken();
     };
     return forEachCall(waitingCalls, (waitingCall) => waitingCall.onOpen(endpoint));

@@ -8,11 +8,17 @@ import type { HandlerDeps, LightningHandlers } from "../handler-deps.ts";
 /** Returns the handlers for node info, logging, middleware and shutdown. */
 export function nodeHandlers(deps: HandlerDeps): LightningHandlers {
   return {
-    GetInfo: () => ({
-      version: versionText(deps.release),
-      ...describeNode(deps.getNodeInfo()),
-      ...countChannels(deps),
-    }),
+    async GetInfo() {
+      // lnd reads its open channels, and then its pending ones.
+      const { reads } = deps.getServices();
+      await reads.fetchChannels();
+      await reads.fetchChannels();
+      return {
+        version: versionText(deps.release),
+        ...describeNode(deps.getNodeInfo()),
+        ...countChannels(deps),
+      };
+    },
     GetDebugInfo: ({ include_log }) => ({
       config: deps.describeFlags(),
       // lnd splits its log file at newlines, which leaves an empty last line.

@@ -16,6 +16,11 @@ export const simulationRows = {
       "uint32",
       "A seed above 0 makes balances, chain sync and gossip lag as on a real network",
     ),
+    used(
+      "sim.kdf-time",
+      "time.Duration",
+      "How long an unlock spends deriving keys; a real lnd takes about 2.4s",
+    ),
     ...Object.values(overrideTable).map(({ flag }) => flag),
     used(
       "sim.lightning-network",

@@ -1,0 +1,17 @@
+/**
+ * What it costs lnd to start and stop, measured on a release build of 0.21.99 without channels. A
+ * round trip is one call to etcd that the next call waits for. A node with channels loads more.
+ */
+export const lndCosts = {
+  /** The CPU time for deriving the wallet's keys from its password, in milliseconds. */
+  kdfMs: 2400,
+  /** From winning the election to SERVER_ACTIVE. */
+  takeoverRoundTrips: 537,
+  /** The last part of a takeover, from RPC_ACTIVE to SERVER_ACTIVE. */
+  serverStartRoundTrips: 100,
+  /** From SIGTERM until the leader has resigned. */
+  stopRoundTrips: 17,
+} as const;
+
+/** The flags that give a simulated node the costs of a real one. Every prediction passes them. */
+export const predictionFlags: readonly string[] = [`--sim.kdf-time=${lndCosts.kdfMs}ms`];
