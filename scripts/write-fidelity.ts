@@ -14,6 +14,7 @@ import { type CallSettings, createRpcClient, type RpcClient } from "@leaderlab/r
 import { flagTable } from "../packages/etcd-server/src/command/config/flag-table.ts";
 import { lndFlagRows } from "../packages/lnd-node/src/config/release-flags.ts";
 import { type Difference, etcdDifferences, lndDifferences } from "./fidelity/differences.ts";
+import { renderLndIncidents } from "./fidelity/lnd-incidents.ts";
 import { renderLndMethods } from "./fidelity/lnd-methods.ts";
 import { renderLndStories } from "./fidelity/lnd-stories.ts";
 import { codeList, table } from "./fidelity/markdown.ts";
@@ -49,7 +50,7 @@ against the real one. Our lnd follows recorded responses and lnd's source, and o
 the chain: test against a real lnd before you move real funds.
 
 - etcd: [differences](#etcd), [methods](#etcd-methods), [flags](#etcd-flags)
-- lnd: [differences](#lnd), [recorded stories](#recorded-stories), [methods](#lnd-methods), [flags](#lnd-flags)
+- lnd: [differences](#lnd), [recorded incidents](#recorded-incidents), [recorded stories](#recorded-stories), [methods](#lnd-methods), [flags](#lnd-flags)
 
 ## etcd
 
@@ -62,6 +63,10 @@ ${table(["method", "status"], await etcdMethods())}
 ## lnd
 
 ${differenceTable(lndDifferences)}
+
+### Recorded incidents
+
+${renderLndIncidents()}
 
 ### Recorded stories
 

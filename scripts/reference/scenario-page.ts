@@ -22,6 +22,10 @@ Two lists are required as well: **\`steps\`** (below) and **\`expect\`** ([expec
 
 ${fieldTable(steps?.items ?? {})}
 
+## Admin actions
+
+${table(["action", "effect", "fields"], adminRows(steps?.items?.properties?.["admin"]))}
+
 ## Faults
 
 The same objects work in \`inject\`, \`cluster.inject()\` and \`POST /api/faults\`. A \`link\` is \`FROM:TO\`, such as \`lnd-1:etcd\`,
@@ -29,6 +33,16 @@ The same objects work in \`inject\`, \`cluster.inject()\` and \`POST /api/faults
 
 ${table(["kind", "effect", "fields"], faultRows())}
 `;
+}
+
+function adminRows({ oneOf = [] }: Schema = {}): readonly (readonly string[])[] {
+  return oneOf.map(({ description = "", properties: { action, ...fields } = {} }) => [
+    `\`${action?.const}\``,
+    toMarkdown(description),
+    Object.keys(fields)
+      .map((field) => `**\`${field}\`**`)
+      .join(", "),
+  ]);
 }
 
 function faultRows(): readonly (readonly string[])[] {

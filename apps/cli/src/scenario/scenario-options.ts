@@ -1,5 +1,6 @@
 import type { EtcdEndpoint } from "@leaderlab/cluster";
 import {
+  explainUnsupported,
   maxScenarioBytes,
   namedScenario,
   readScenario,
@@ -109,6 +110,8 @@ export const scenarioCommandLine: CommandLine<typeof flags, ScenarioOptions> = {
     if (real === undefined && !scenario.fabrics.includes(runtime)) {
       throw new UsageError(`${scenario.scenario} is for ${scenario.fabrics.join(" and ")} only`);
     }
+    const unsupported = explainUnsupported(scenario, { runtime, hasExternalEtcd: etcd.length > 0 });
+    if (unsupported !== undefined) throw new InputError(`${scenario.scenario}: ${unsupported}`);
     return {
       verb,
       scenario: version ? { ...scenario, lndVersion: version.text } : scenario,

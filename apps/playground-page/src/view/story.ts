@@ -1,5 +1,6 @@
 import {
   type ClusterState,
+  eventWords,
   type FaultSpec,
   formatSatoshis,
   type Outage,
@@ -59,6 +60,23 @@ function describe(
       return [describeFault(event.spec), "action"];
     case "faultUndone":
       return [describeHealing(before.faults.find(({ id }) => id === event.fault)?.spec), "action"];
+    case "etcdStopped":
+      // The line of an injected fault already says so.
+      return state.faults.some(({ spec }) => spec.kind === "etcdDown")
+        ? undefined
+        : describeServer(event);
+    case "etcdPaused":
+    case "etcdResumed":
+    case "postgresStopped":
+    case "postgresPaused":
+    case "postgresResumed":
+    case "adminAction":
+    case "wiped":
+      return describeServer(event);
+    case "callEnded":
+      return event.code === "OK"
+        ? [`${event.node} answered ${event.method}`]
+        : [`${event.method} failed on ${event.node}: ${event.message ?? event.code}`, "problem"];
     case "memberStopped":
       return [`${event.member} went down`, "action"];
     case "memberPaused":
@@ -72,7 +90,9 @@ function describe(
         ? [`${event.member} was elected etcd leader`]
         : undefined;
     case "leaseExpired":
-      return [`${event.node}'s lease expired; etcd deleted its key`, "problem"];
+      return event.removedBy === undefined
+        ? [`${event.node}'s lease expired; etcd deleted its key`, "problem"]
+        : [`${event.node} lost its election key`, "problem"];
     case "elected":
       return [`${event.node} won the election`];
     case "state":
@@ -90,6 +110,13 @@ function describe(
     default:
       return describeMoney(event);
   }
+}
+
+/** Describes a step that acts on etcd or Postgres, in the terminal's words. */
+function describeServer(event: TimelineEvent): Description {
+  if (event.kind === "etcdStopped") return ["etcd went down", "action"];
+  const { words } = eventWords(event, describeFault);
+  return [words.replace(/^(?!etcd)./, (letter) => letter.toUpperCase()), "action"];
 }
 
 function describeClient(event: TimelineEvent): Description | undefined {
@@ -179,6 +206,7 @@ export function describeFault(spec: FaultSpec): string {
   if (spec.kind === "clockDrift" && spec.skewMs) {
     return `${spec.node}'s clock jumped ${spec.skewMs > 0 ? "ahead" : "back"}`;
   }
+  if (spec.kind === "tableLock") return "A Postgres table was locked";
   if ("node" in spec) return `${spec.node}: ${spec.kind}`;
   const [from = "", to = ""] = spec.link.split(":");
   const link = from === "*" ? `on all links to ${to}` : `between ${from} and ${to}`;
@@ -210,6 +238,7 @@ function formatDelay(ms: number): string {
 const healingCaptions: Partial<Record<FaultSpec["kind"], string>> = {
   blackhole: "Partition healed",
   etcdDown: "etcd is back up",
+  tableLock: "Table lock released",
   latency: "Latency removed",
   rpcDelay: "Latency removed",
   bandwidth: "Bandwidth limit removed",

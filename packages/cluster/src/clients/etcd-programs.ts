@@ -21,6 +21,10 @@ export class EtcdPrograms {
     void this.#getOrCreate(request.by ?? defaultName).send(request);
   }
 
+  has(name: string): boolean {
+    return this.#programs.has(name);
+  }
+
   /** Kills a client. Returns false if no client has this name. */
   kill(name: string): boolean {
     this.#programs.get(name)?.kill();

@@ -208,7 +208,9 @@ export class RunningCluster implements Cluster {
       endpoints.length > 0,
     );
     this.etcd = etcdProcess;
-    const server = deps.etcd?.members ? createMembersServer(deps.etcd) : etcdProcess.server;
+    const server = deps.etcd?.members
+      ? createMembersServer(deps.etcd, timeline)
+      : etcdProcess.server;
     this.#servers.set(server.name, toServerProcess(server, timeline));
     const postgres = deps.managedPostgres && createPostgresProcess(deps.managedPostgres, timeline);
     if (postgres !== undefined) this.#servers.set(postgres.name, postgres);

@@ -6,11 +6,15 @@ import type { ScenarioStep } from "./scenario.ts";
  * Returns why a step has no effect on etcd, a member or Postgres, or undefined if it has an effect.
  * This check is needed because servers ignore impossible actions, whereas nodes reject them.
  */
-export function explainNoOp(step: ScenarioStep, cluster: Cluster): string | undefined {
+export function explainNoOp(
+  step: ScenarioStep,
+  cluster: Cluster,
+  isClient: (name: string) => boolean,
+): string | undefined {
   const { start, restart, kill, terminate, stop, pause, resume } = step;
   const members = cluster.etcd.members.map(({ name }) => name);
   for (const name of ["etcd", "postgres", ...members]) {
-    if (![start, kill, terminate, stop, pause, resume].includes(name)) continue;
+    if (![start, kill, terminate, stop, pause, resume].includes(name) || isClient(name)) continue;
     const processes = (name === "etcd" && members.length > 0 ? members : [name]).map(
       (one) => cluster.process(one) as ServerProcess,
     );

@@ -8,6 +8,7 @@
 
 export { parseSpan } from "../time/parse-span.ts";
 export { shortestPeriodMs, spanSchema } from "../time/span-schema.ts";
+export { explainUnsupported, type ScenarioEnvironment } from "./explain-unsupported.ts";
 export {
   type ExpectationResult,
   judgeExpectations,

@@ -1,6 +1,7 @@
 import { nearest } from "@leaderlab/options";
 import { type CST, type Document, isNode, LineCounter, Parser, parseDocument } from "yaml";
 import * as z from "zod";
+import { findMistakes } from "./find-mistakes.ts";
 import { type ParsedScenario, scenarioSchema } from "./scenario.ts";
 
 /**
@@ -23,12 +24,16 @@ const maxDepth = 50;
  */
 const maxNodes = 50_000;
 
+const consistentScenario = scenarioSchema.superRefine((scenario, context) => {
+  for (const mistake of findMistakes(scenario)) context.addIssue({ code: "custom", ...mistake });
+});
+
 /**
  * Parses a scenario from YAML. `name` is the file name to use in error messages. Throws a
  * ScenarioError with the position of every error.
  */
 export function readScenario(text: string, name: string): ParsedScenario {
-  return readYaml(scenarioSchema, text, name);
+  return readYaml(consistentScenario, text, name);
 }
 
 /** Parses YAML and validates it against `schema`. Reports errors as `readScenario` does. */

@@ -157,7 +157,7 @@ export async function runSteps(
           step.within === undefined ? defaultAwaitTimeoutMs : (parseSpan(step.within) ?? 0);
         afterSeq = (await waitFor(step.await, cluster, { afterSeq, timeoutMs })).seq;
       }
-      const reason = explainNoOp(step, cluster);
+      const reason = explainNoOp(step, cluster, (name) => programs.has(name));
       if (reason !== undefined) log.skipped.push({ step: index + 1, reason });
       const actionStartMs = cluster.clock.now();
       log.actionTimesMs.push(actionStartMs);

@@ -49,6 +49,11 @@ const preconditions: readonly Precondition[] = [
     advice: "etcd had a single member; set `etcdMembers`",
   },
   {
+    kinds: /^postgres/,
+    isMet: ({ kind }) => kind === "postgresStarted",
+    advice: "there was no Postgres; set `database: postgres`",
+  },
+  {
     kinds: /^channel/,
     isMet: ({ kind }) => kind === "channelOpened",
     advice: "no channel was opened; set `peers` and `channels`",
@@ -89,6 +94,7 @@ export function explainUnmatchable(
     explainImpossibleWindow(pattern, events) ??
     explainUncheckedInvariant(pattern, events) ??
     explainMissingLock(pattern, events) ??
+    explainMissingCall(pattern, events) ??
     explainMissingRequest(pattern, events)
   );
 }
@@ -106,7 +112,18 @@ function explainUnknownName(
     if (event.kind === "channelOpened" || event.kind === "paymentSent")
       knownNames.add(event.from).add(event.to);
   }
-  const unknownName = ["node", "nodes", "member", "leader", "client", "from", "to", "by", "target"]
+  const unknownName = [
+    "node",
+    "nodes",
+    "member",
+    "leader",
+    "client",
+    "from",
+    "to",
+    "by",
+    "target",
+    "owner",
+  ]
     .flatMap((field) => pattern[field])
     .find((name) => typeof name === "string" && !knownNames.has(name));
   return unknownName === undefined
@@ -183,6 +200,28 @@ function explainImpossibleWindow(
   if (window === "leaderWithoutKey" && nodes.length !== 1)
     return "`nodes` must list exactly one node";
   return undefined;
+}
+
+/** Checks that a call was made and, if the pattern is about its result, that it had one. */
+function explainMissingCall(
+  pattern: EventPattern,
+  events: readonly TimelineEvent[],
+): string | undefined {
+  if (pattern.kind !== "callEnded") return undefined;
+  const hasEvent = (kind: "callSent" | "callEnded") =>
+    events.some(
+      (event) =>
+        event.kind === kind &&
+        (["node", "method", "call"] as const).every(
+          (field) => (pattern[field] ?? event[field]) === event[field],
+        ),
+    );
+  if (!hasEvent("callSent"))
+    return "no matching call was made; check the names, or add a `call` step";
+  const isAboutResult = "code" in pattern || "message" in pattern;
+  return isAboutResult && !hasEvent("callEnded")
+    ? "the run ended before the call did; await its callEnded event"
+    : undefined;
 }
 
 /** Checks that a client sent a request that could have led to the event. */

@@ -10,6 +10,9 @@ interface EventFields {
   readonly fault?: string;
   readonly spec?: FaultTarget;
   readonly call?: number;
+  readonly owner?: string;
+  readonly process?: string;
+  readonly removedBy?: string;
 }
 
 /** The target of a fault: a node or a link. */
@@ -62,6 +65,10 @@ interface History {
   memberProblem?: EventFields | undefined;
   /** Client requests to etcd that are still awaiting a response. */
   readonly calls: Map<number, EventFields>;
+  /** The latest step that removed election keys. */
+  keyRemoval?: EventFields | undefined;
+  /** Calls to nodes that are still awaiting their first result. */
+  readonly nodeCalls: Map<number, EventFields>;
   /** The latest fault injected or undone on one of the proxy's links. */
   proxyProblem?: EventFields | undefined;
   /**
@@ -96,7 +103,10 @@ const rules: { readonly [kind: string]: Rule } = {
   etcdStarted: (_event, { etcdStopped }) => etcdStopped,
   faultUndone: ({ fault = "" }, { faults }) => faults.get(fault),
   leaseExpired: (event, history) =>
-    latest(getLeaseOwner(event, history).problem, history.etcdStopped, history.memberProblem),
+    event.removedBy === undefined
+      ? latest(getLeaseOwner(event, history).problem, history.etcdStopped, history.memberProblem)
+      : history.keyRemoval,
+  callEnded: ({ call = 0 }, { nodeCalls }) => nodeCalls.get(call),
   memberStopped: (_event, { injected }) => injected,
   memberPaused: (_event, { injected }) => injected,
   memberFollows: (_event, { memberProblem }) => memberProblem,
@@ -135,6 +145,7 @@ export class CauseTracker {
     leases: new Map(),
     faults: new Map(),
     calls: new Map(),
+    nodeCalls: new Map(),
   };
 
   /**
@@ -182,7 +193,10 @@ function updateHistory(event: EventFields, history: History): void {
   else if (event.kind === "etcdStopped") history.etcdStopped = event;
   else if (event.kind === "etcdAsked") history.calls.set(event.call ?? 0, event);
   else if (event.kind === "etcdAnswered") history.calls.delete(event.call ?? 0);
-  else if (event.kind === "memberStopped" || event.kind === "memberPaused") {
+  else if (event.kind === "callSent") history.nodeCalls.set(event.call ?? 0, event);
+  else if (event.kind === "callEnded") history.nodeCalls.delete(event.call ?? 0);
+  else if (event.owner !== undefined || event.process === "etcd") history.keyRemoval = event;
+  else if (["memberStopped", "memberPaused", "etcdPaused"].includes(event.kind)) {
     history.memberProblem = event;
   } else if (event.node !== undefined) recordNodeEvent(event, event.node, history);
   if (event.kind !== "faultInjected") history.injected = undefined;

@@ -1,12 +1,6 @@
 import type { Clock } from "@leaderlab/clock";
-import type { WatchResult } from "@leaderlab/election";
-import {
-  createEtcd,
-  type Etcd,
-  EtcdError,
-  type EtcdState,
-  type MemberStore,
-} from "@leaderlab/etcd-core";
+import { EtcdClientError, type WatchResult } from "@leaderlab/election";
+import { createEtcd, type Etcd, EtcdError, type EtcdState } from "@leaderlab/etcd-core";
 import type { Operation } from "@leaderlab/etcd-member";
 import type { ClosableEtcdClient } from "../cluster-runtime.ts";
 import { toCoreRange, toCoreRead, toPortRange, toPortWatch } from "../memory/etcd-conversions.ts";
@@ -18,29 +12,36 @@ import { StreamInbox } from "../memory/stream-inbox.ts";
  * never a client.
  */
 export class CommittedStore {
-  readonly core: Etcd;
-  readonly #store: MemberStore;
+  core: Etcd;
+  readonly #createCore: (state?: EtcdState) => Etcd;
+  /** The open watches, each with the state machine that it watches. */
+  readonly #watches = new Map<StreamInbox<WatchResult>, Etcd>();
   readonly #clock: Clock;
   #index = 0;
 
   constructor(clock: Clock, maxTxnOps: number, wrapCore: (core: Etcd) => Etcd) {
     this.#clock = clock;
-    this.#store = createEtcd({ nowMs: clock.now(), maxTxnOps, peers: [] });
-    this.core = wrapCore(this.#store);
+    this.#createCore = (state) => {
+      const store = createEtcd({ nowMs: clock.now(), maxTxnOps, peers: [] });
+      if (state !== undefined) store.catchUpWith(state);
+      return wrapCore(store);
+    };
+    this.core = this.#createCore();
   }
 
   /**
-   * Resets the store to `state`. Called when the cluster is restored from a dump, which starts a
-   * new log.
+   * Replaces the store with one that holds `state`. Called when the cluster is wiped or restored from
+   * a dump, which starts a new log.
    */
   readonly restore = (state: EtcdState): void => {
     this.#index = 0;
-    this.#store.catchUpWith(state);
+    this.core = this.#createCore(state);
   };
 
   /** Called by every member. Only the first call for each index has an effect. */
   readonly apply = (index: number, { work }: Operation): void => {
     if (index <= this.#index) return;
+    if (this.#index === 0) this.#endStaleWatches();
     this.#index = index;
     this.core.advance(this.#clock.now());
     try {
@@ -52,6 +53,13 @@ export class CommittedStore {
     }
   };
 
+  /** Makes the watchers of a replaced store list the keys again, as after a compaction. */
+  #endStaleWatches(): void {
+    for (const [inbox, core] of this.#watches) {
+      if (core !== this.core) inbox.fail(new EtcdClientError("OUT_OF_RANGE", "etcd was restored"));
+    }
+  }
+
   /** Returns a client that can only read and watch. */
   observe(): ClosableEtcdClient {
     const { core } = this;
@@ -59,7 +67,11 @@ export class CommittedStore {
     return {
       get: async (request) => toPortRange(core.range(toCoreRead(request))),
       watch: (range, startRevision, signal) => {
-        const inbox = new StreamInbox<WatchResult>(() => stream.close());
+        const inbox = new StreamInbox<WatchResult>(() => {
+          this.#watches.delete(inbox);
+          stream.close();
+        });
+        this.#watches.set(inbox, core);
         const stream = core.openWatchStream({
           push(response) {
             inbox.push(toPortWatch(response));

@@ -1,0 +1,14 @@
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import { startCluster } from "../cluster/cluster.ts";
+import { runScenario, scenarioCluster } from "./run-scenario.ts";
+import { stepCases } from "./testing/step-cases.ts";
+
+for (const scenario of stepCases) {
+  test(`on sockets, ${scenario.title}`, async () => {
+    await using cluster = await startCluster(scenarioCluster(scenario));
+    const { verdict, verdicts, missing } = await runScenario(scenario, cluster);
+    assert.equal(verdict, "pass", JSON.stringify([verdicts, missing], null, 1));
+    assert.doesNotMatch(JSON.stringify(cluster.timeline.events), /secret/);
+  });
+}
