@@ -56,7 +56,9 @@ export class CommittedStore {
   /** Makes the watchers of a replaced store list the keys again, as after a compaction. */
   #endStaleWatches(): void {
     for (const [inbox, core] of this.#watches) {
-      if (core !== this.core) inbox.fail(new EtcdClientError("OUT_OF_RANGE", "etcd was restored"));
+      if (core === this.core) continue;
+      this.#watches.delete(inbox);
+      inbox.fail(new EtcdClientError("OUT_OF_RANGE", "etcd was restored"));
     }
   }
 
@@ -67,10 +69,12 @@ export class CommittedStore {
     return {
       get: async (request) => toPortRange(core.range(toCoreRead(request))),
       watch: (range, startRevision, signal) => {
-        const inbox = new StreamInbox<WatchResult>(() => {
+        const close = () => {
           this.#watches.delete(inbox);
           stream.close();
-        });
+        };
+        const inbox: StreamInbox<WatchResult> = new StreamInbox(close);
+        signal.addEventListener("abort", close, { once: true });
         this.#watches.set(inbox, core);
         const stream = core.openWatchStream({
           push(response) {

@@ -10,6 +10,13 @@ const ended = (node: string, method: string, code: string) => ({
 });
 const credentials = ["--db.etcd.user=lnd", "--db.etcd.pass=first-secret"];
 
+/** The number of etcd members, and the processes to wipe. */
+const wipes = [
+  [1, "etcd"],
+  [3, "etcd"],
+  [2, "etcd-1", "etcd-2"],
+] as const;
+
 function define(title: string, fields: object): ParsedScenario {
   return buildScenario({ title, ttl: "30s", ...fields });
 }
@@ -106,15 +113,15 @@ export const stepCases: readonly ParsedScenario[] = [
       ],
     },
   ),
-  ...[1, 3].map((etcdMembers) =>
+  ...wipes.map(([etcdMembers, ...names]) =>
     define(
-      `after a wipe of ${etcdMembers} member(s), the next leader finds no wallet, and gets none`,
+      `after a wipe of ${names.join(" and ")} (${etcdMembers} in all), the next leader finds no wallet, and gets none`,
       {
         nodes: 1,
         etcdMembers,
         steps: [
           { await: serves("lnd-1"), kill: "lnd-1" },
-          { wipe: "etcd" },
+          ...names.map((wipe) => ({ wipe })),
           { start: "etcd" },
           { wipe: "lnd-1" },
           { start: "lnd-1" },
