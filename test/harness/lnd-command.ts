@@ -39,6 +39,9 @@ export function contending(address: string): readonly string[] {
 /** Returns the flags to store a node's state in etcd. */
 export const onEtcd = (address: string) => ["--db.backend=etcd", `--db.etcd.host=${address}`];
 
+/** Skips the seconds that a node in a cluster spends deriving its keys. */
+const instantKeys = "--sim.kdf-time=0s";
+
 /** The flags that enable leader election. */
 export const election = ["--cluster.enable-leader-election", "--cluster.etcd-election-prefix=e"];
 
@@ -65,6 +68,7 @@ export async function startLndCommand(
       `--lnddir=${lndDir}`,
       `--restlisten=127.0.0.1:${restPort}`,
       `--rpclisten=127.0.0.1:${rpcPort}`,
+      ...(flags.some((flag) => /^--sim\.(kdf-time|strict)/.test(flag)) ? [] : [instantKeys]),
       ...flags,
     ],
     {

@@ -106,6 +106,7 @@ export const allowedImports: { readonly [name: string]: readonly string[] } = {
     "election",
     "etcd-server",
     "lnd-sim",
+    "lnd-timing",
     "lncli",
     "bitcoind",
     "ledger",

@@ -8,6 +8,7 @@ import {
   startLndNode,
 } from "@leaderlab/lnd-sim";
 import { ForeignFilesError } from "@leaderlab/lnd-sim/real-files";
+import { lndCosts } from "@leaderlab/lnd-timing";
 import { addFolderToError } from "../files/folder-error.ts";
 import { ReadyFile } from "../files/ready-file.ts";
 import { describeDefaultFolder, explainForeignBackup } from "../lnd/folder-hints.ts";
@@ -39,7 +40,7 @@ export async function runLnd(argv: readonly string[], terminal: Terminal): Promi
   }
   for (const warning of outcome.warnings) terminal.err(`leaderlab: warning: ${warning}\n`);
   for (const notice of outcome.notices) terminal.err(`leaderlab: notice: ${notice}\n`);
-  const { config } = outcome;
+  const config = withRealCosts(outcome.config);
   const readyFile = readyPath === undefined ? undefined : new ReadyFile(readyPath);
   terminal.onExit(() => readyFile?.remove());
   try {
@@ -59,6 +60,15 @@ export async function runLnd(argv: readonly string[], terminal: Terminal): Promi
   } catch (error) {
     return reportStartError(addFolderToError(error, config.lndDir), log, terminal);
   }
+}
+
+/**
+ * Makes a process in a cluster derive its keys as slowly as lnd, because that is most of a takeover,
+ * and decides races such as which of two restarting nodes leads.
+ */
+function withRealCosts(config: LndConfig): LndConfig {
+  if (!config.cluster.enableLeaderElection) return config;
+  return { ...config, kdfMs: config.kdfMs ?? lndCosts.kdfMs };
 }
 
 async function waitForExit(

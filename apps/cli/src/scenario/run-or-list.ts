@@ -14,6 +14,10 @@ type RunOptions = Extract<ScenarioOptions, { verb: "run" }>;
 /** Tolerance added to time limits on real sockets, where a busy machine can delay events. */
 const socketsSlackMs = 5000;
 
+const versionNote =
+  "Note: in this file's format, version 1, nodes derive their keys instantly, so each takeover is " +
+  '2.4 s shorter than on real lnd. Add "version: 2" to the file to include that time.\n';
+
 /** Runs a scenario, lists the built-in ones, or prints the JSON schema of scenario files. */
 export async function runOrList(options: ScenarioOptions, terminal: Terminal): Promise<ExitStatus> {
   switch (options.verb) {
@@ -57,6 +61,7 @@ async function run(options: RunOptions, terminal: Terminal): Promise<ExitStatus>
     const outcome = await runScenario(scenario, cluster, { slackMs });
     unsubscribe();
     terminal.out(isJson ? `${JSON.stringify(outcome)}\n` : formatOutcome(outcome, style));
+    if (!isJson && scenario.version !== 2) terminal.err(versionNote);
     return { code: verdictCodes[outcome.verdict] };
   } catch (error) {
     // lnd reports invalid flags and timings with this prefix.

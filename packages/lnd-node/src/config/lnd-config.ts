@@ -114,8 +114,8 @@ export interface LndConfig {
   readonly externalAddresses?: readonly string[];
   /** `--sim.lag`. Default: nothing lags. */
   readonly lag?: LagConfig | undefined;
-  /** `--sim.kdf-time`, in milliseconds. Default: 0. */
-  readonly kdfMs?: number;
+  /** `--sim.kdf-time`, in milliseconds. Without it, keys are derived instantly. */
+  readonly kdfMs?: number | undefined;
   /** The ports of `--listen`. Default: none. */
   readonly peerPorts?: readonly number[];
   /** `--invoices.holdexpirydelta` */
@@ -235,7 +235,7 @@ export function buildLndConfig(
     channelSettings: readChannelSettings(values),
     externalAddresses: readExternalAddresses(values),
     lag: readLagConfig(values),
-    kdfMs: toMs(values.get("sim.kdf-time")),
+    kdfMs: values.isSet("sim.kdf-time") ? toMs(values.get("sim.kdf-time")) : undefined,
     peerPorts: readPeerPorts(values),
     holdExpiryDelta: values.get("invoices.holdexpirydelta"),
     alias: values.get("alias"),

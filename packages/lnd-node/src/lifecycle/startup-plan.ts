@@ -40,7 +40,7 @@ export const startupSteps = {
   /** The last step before UNLOCKED. */
   loadWallet: {
     transactions: [
-      ...wallet(25),
+      ...wallet(28),
       ...planReads("macaroondb", "macrootkeys", 1, 2),
       ...channels("spend-hints", 2),
     ],

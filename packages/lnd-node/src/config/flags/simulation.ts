@@ -19,7 +19,7 @@ export const simulationRows = {
     used(
       "sim.kdf-time",
       "time.Duration",
-      "How long an unlock spends deriving keys; a real lnd takes about 2.4s",
+      "How long an unlock spends deriving keys; for a process in a cluster 2.4s, as in lnd, and otherwise 0s",
     ),
     ...Object.values(overrideTable).map(({ flag }) => flag),
     used(

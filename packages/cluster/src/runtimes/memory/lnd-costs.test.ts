@@ -1,0 +1,156 @@
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import { lndCosts, predictionFlags } from "@leaderlab/lnd-timing";
+import * as lnd from "@leaderlab/proto/lnd";
+import type { MemoryClusterOptions } from "../../cluster/cluster-options.ts";
+import type { Cluster } from "../../cluster/running-cluster.ts";
+import { startMemoryCluster } from "../../cluster/start-memory-cluster.ts";
+
+/** Starts two nodes without jitter, and lets the first one serve. */
+async function start(options: Partial<MemoryClusterOptions> = {}, flags: readonly string[] = []) {
+  const cluster = await startMemoryCluster({
+    seed: 1,
+    nodes: 2,
+    sessionTtlSeconds: 12,
+    network: { jitterMs: 0 },
+    lndFlags: () => flags,
+    ...options,
+  });
+  await cluster.time.advance(10_000);
+  return cluster;
+}
+
+/** Returns the time of a node's last event of a kind, or of its last change to a state. */
+function timeOf({ timeline }: Cluster, node: string, what: string): number {
+  const event = timeline.events.findLast(
+    (event) =>
+      "node" in event &&
+      event.node === node &&
+      (event.kind === "state" ? event.state : event.kind) === what,
+  );
+  return event?.atMs ?? assert.fail(`${node} has no ${what}`);
+}
+
+function between(cluster: Cluster, node: string, from: string, to: string): number {
+  return timeOf(cluster, node, to) - timeOf(cluster, node, from);
+}
+
+function assertNear(actual: number, expected: number, tolerance: number): void {
+  assert.ok(Math.abs(actual - expected) <= tolerance, `${actual} is not near ${expected}`);
+}
+
+function getInfo(cluster: Cluster, name: string): Promise<string> {
+  const node = cluster.node(name);
+  const metadata = { macaroon: node.adminMacaroon };
+  return node
+    .connect()
+    .unary(lnd.lightning.methods.GetInfo, {}, { metadata })
+    .then(
+      () => "ok",
+      (error: Error) => error.message,
+    );
+}
+
+/** Slows lnd-2's link to a round trip of 100 ms, and makes lnd-2 take over. */
+async function takeOverSlowly(cluster: Cluster): Promise<void> {
+  await cluster.inject({ kind: "latency", link: "lnd-2:etcd", latencyMs: 49.5 });
+  await cluster.finish(cluster.node("lnd-1").stop());
+}
+
+test("a takeover and a shutdown make as many round trips as those of real lnd", async () => {
+  await using cluster = await start();
+  await takeOverSlowly(cluster);
+  await cluster.time.advance(60_000);
+  await cluster.finish(cluster.node("lnd-2").stop());
+  const roundTrips = (from: string, to: string) => between(cluster, "lnd-2", from, to) / 100;
+  assertNear(roundTrips("elected", "LOCKED"), 46, 2);
+  assertNear(roundTrips("elected", "SERVER_ACTIVE"), lndCosts.takeoverRoundTrips, 0.5);
+  assertNear(roundTrips("RPC_ACTIVE", "SERVER_ACTIVE"), lndCosts.serverStartRoundTrips, 0.5);
+  assertNear(roundTrips("stopping", "resigned"), lndCosts.stopRoundTrips, 0.5);
+});
+
+test("a takeover is under a second, unless the node has the costs of a prediction", async () => {
+  const takeoverMs = async (flags: readonly string[]) => {
+    await using cluster = await start({}, flags);
+    await cluster.finish(cluster.node("lnd-1").stop());
+    await cluster.time.advance(5000);
+    return between(cluster, "lnd-2", "elected", "SERVER_ACTIVE");
+  };
+  const instantMs = await takeoverMs([]);
+  assert.ok(instantMs < 1000);
+  assert.equal(await takeoverMs(predictionFlags), instantMs + lndCosts.kdfMs);
+});
+
+test("a node that gets SIGTERM while it loads its wallet loses its lease before it exits", async () => {
+  const codes = new Set<number>();
+  for (const seed of [1, 2, 3, 4, 5, 6]) {
+    await using cluster = await start({ seed });
+    await takeOverSlowly(cluster);
+    await cluster.time.advance(10_000);
+    codes.add((await cluster.finish(cluster.node("lnd-2").stop())).code);
+    assert.ok(between(cluster, "lnd-2", "stopping", "leaseExpired") <= 12_500);
+    assert.ok(between(cluster, "lnd-2", "stopping", "exited") > 20_000);
+  }
+  assert.deepEqual([...codes].sort(), [0, 1]);
+});
+
+test("a node that is cut off while it loads its wallet panics after two timeouts", async () => {
+  await using cluster = await start();
+  await takeOverSlowly(cluster);
+  await cluster.time.advance(15_000);
+  await cluster.inject({ kind: "blackhole", link: "lnd-2:etcd" });
+  await cluster.time.advance(64_000);
+  assert.equal(cluster.node("lnd-2").isUp, true);
+  await cluster.time.advance(2000);
+  const exit = cluster.timeline.events.findLast((event) => event.kind === "exited");
+  assert.match(`${exit?.node} ${exit?.code} ${exit?.message}`, /^lnd-2 2 panic: /);
+});
+
+test("a shutdown waits for the calls that are reading their macaroon, and later calls fail", async () => {
+  await using cluster = await start();
+  await cluster.inject({ kind: "blackhole", link: "lnd-1:etcd" });
+  void cluster.node("lnd-1").stop();
+  await cluster.time.advance(29_000);
+  const early = getInfo(cluster, "lnd-1");
+  await cluster.time.advance(2000);
+  const late = getInfo(cluster, "lnd-1");
+  await cluster.time.advance(40_000);
+  assert.match(await early, /root key bucket not found$/);
+  assert.match(await late, /macaroon store is locked$/);
+  assertNear(between(cluster, "lnd-1", "stopping", "exited"), 29_000 + 30_000 + 5000, 100);
+});
+
+test("the leader check keeps to its grid, and still runs while the server stops", async () => {
+  await using cluster = await start({}, ["--healthcheck.leader.interval=20s"]);
+  await cluster.inject({ kind: "latency", link: "lnd-1:etcd", latencyMs: 500 });
+  await cluster.time.advance(100_000);
+  await cluster.inject({ kind: "blackhole", link: "lnd-1:etcd" });
+  await cluster.finish(cluster.node("lnd-1").stop());
+  assertNear(between(cluster, "lnd-1", "RPC_ACTIVE", "leadershipLost"), 6 * 20_000 + 5000, 1);
+});
+
+test("an idle node backs off during an outage, so a call soon after it waits", async () => {
+  const flags = ["--healthcheck.leader.interval=10m"];
+  await using cluster = await start({ nodes: 1, sessionTtlSeconds: 300 }, flags);
+  const outage = await cluster.inject({ kind: "etcdDown" });
+  await cluster.time.advance(32_000);
+  await outage.undo();
+  const sentMs = cluster.clock.now();
+  assert.equal(await cluster.finish(getInfo(cluster, "lnd-1")), "ok");
+  assertNear(cluster.clock.now() - sentMs, 11_000, 8000);
+});
+
+test("a node with an etcd user gives up after 10 s without etcd, and one without keeps waiting", async () => {
+  const user = ["--db.etcd.user=lnd", "--db.etcd.pass=secret"];
+  const lndFlags = (index: number) => (index === 0 ? user : []);
+  await using cluster = await start({ startsNodes: false, lndFlags });
+  await cluster.inject({ kind: "etcdDown" });
+  for (const node of cluster.nodes) await node.start();
+  await cluster.time.advance(60_000);
+  const exits = cluster.timeline.events.filter((event) => event.kind === "exited");
+  assert.deepEqual(
+    exits.map(({ node, code, message }) => [node, code, message]),
+    [["lnd-1", 1, "context deadline exceeded"]],
+  );
+  assertNear(between(cluster, "lnd-1", "nodeStarted", "exited"), 10_000, 1);
+});
