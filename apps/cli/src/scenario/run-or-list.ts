@@ -28,6 +28,10 @@ export async function runOrList(options: ScenarioOptions, terminal: Terminal): P
       terminal.out(`${JSON.stringify(scenarioJsonSchema(), null, 2)}\n`);
       return { code: 0 };
     case "run":
+      if (options.compare !== undefined) {
+        const { compareReal } = await import("./compare-real.ts");
+        return compareReal(options, options.compare, terminal);
+      }
       if (options.real !== undefined)
         return (await import("./run-real.ts")).runReal(options, terminal);
       if (options.phases === undefined) return run(options, terminal);

@@ -22,6 +22,7 @@ import { didYouMean } from "../command-line/suggestion.ts";
 import { InputError, UsageError } from "../command-line/usage-error.ts";
 import { decodeText, readFile } from "../files/read-file.ts";
 import { versionFlag } from "../lnd/version-flag.ts";
+import { type CompareOptions, compareFlags, readCompareOptions } from "./compare-options.ts";
 import { type RealOptions, readRealOptions, realFlags } from "./real-options.ts";
 
 /** The options of `leaderlab scenario`. */
@@ -34,6 +35,7 @@ export type ScenarioOptions =
       readonly etcd: readonly EtcdEndpoint[];
       /** Set by `--real`, which takes the place of `runtime`. */
       readonly real: RealOptions | undefined;
+      readonly compare: CompareOptions | undefined;
       readonly seed: number;
       /** The number of phases to run. When undefined, the scenario runs once, as written. */
       readonly phases: number | undefined;
@@ -50,6 +52,7 @@ const flags = {
   }),
   fabric: choice({ placeholder: "NAME", help: "The former name of --runtime.", names: runtimes }),
   ...realFlags,
+  ...compareFlags,
   etcd: repeatedFlag({
     placeholder: "URL|COMMAND",
     help: "Use an external etcd. This implies --runtime sockets and rules out faults on etcd's process. With --real: the etcd to run, by default the one on PATH.",
@@ -82,6 +85,7 @@ export const scenarioCommandLine: CommandLine<typeof flags, ScenarioOptions> = {
     "run killed-leader --phases 20",
     "run paused-leader --runtime sockets",
     "run killed-leader --real --lnd ./lnd",
+    "run partition.yaml --real --compare",
   ],
   notes:
     "Exit code 0: every expectation held; 1: one did not; 2: inconclusive (the run could not have shown a failure), or bad input.",
@@ -118,6 +122,7 @@ export const scenarioCommandLine: CommandLine<typeof flags, ScenarioOptions> = {
       runtime,
       etcd,
       real,
+      compare: readCompareOptions(values, name),
       seed: values.seed,
       phases: values.phases,
       isJson: values.json,

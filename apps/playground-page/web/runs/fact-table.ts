@@ -10,7 +10,9 @@ import { make } from "../dom/elements.ts";
 
 /** Capitalizes a sentence, unless it starts with a name such as `lnd-1`. */
 export function capitalize(text: string): string {
-  return /^(the|invoices|final|most|exit|downtime|no|split|failed) /.test(`${text} `)
+  return /^(the|invoices|final|most|exit|downtime|no|split|failed|all|other|nothing) /.test(
+    `${text} `,
+  )
     ? text.charAt(0).toUpperCase() + text.slice(1)
     : text;
 }

@@ -88,6 +88,18 @@ test("scheduled calls are compared in the order sent, by status code and latency
   ]);
 });
 
+test("many calls that agree share one row", () => {
+  const run = (last: "OK" | "UNKNOWN") =>
+    partitionRun({
+      extra: [1, 2, 3, 4, 5, 6, 7, 8].flatMap((id) => call(id, id, id < 8 ? "OK" : last)),
+    });
+  const rows = listFactRows(buildReport(run("UNKNOWN"), [run("OK")]), "-").slice(-2);
+  assert.deepEqual(
+    rows.map(({ fact, predicted }) => `${fact.name}: ${predicted}`),
+    ["lnd-1's GetInfo (8): OK", "other calls: 7 results"],
+  );
+});
+
 test("repeated calls are compared by how their results changed, not by their number", () => {
   const run = (...codes: readonly ("OK" | "UNKNOWN")[]) => ({
     ...partitionRun({ extra: codes.flatMap((code, index) => call(index, index, code)) }),

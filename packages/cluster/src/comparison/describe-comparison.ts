@@ -1,6 +1,7 @@
 import { formatSeconds } from "@leaderlab/clock";
 import { type ComparedFact, type TimeRange, tolerance } from "./compare-fact.ts";
 import type { Comparison } from "./compare-runs.ts";
+import { isCallFact } from "./list-calls.ts";
 import { absent, type FactValue } from "./observe-run.ts";
 
 /** One row of the table of facts, as text. */
@@ -10,6 +11,7 @@ export interface FactRow {
   readonly real: string;
 }
 
+const maxCallRows = 6;
 const notMeasured = "not measured";
 
 /** States the measuring tolerance. */
@@ -43,7 +45,7 @@ export function listFactRows(
   { facts, moments }: Comparison,
   separator: string,
 ): readonly FactRow[] {
-  const rows = facts.map((fact) => ({
+  const rows = mergeAgreeingCalls(facts).map((fact) => ({
     fact,
     predicted:
       fact.predicted
@@ -55,6 +57,19 @@ export function listFactRows(
   if (moment === undefined) return rows;
   const predicted = formatMomentRange(moment, separator);
   return [...rows, { fact: moment, predicted, real: formatMoment(moment.real) }];
+}
+
+/** Replaces the calls that agree with one fact, if there are many. */
+function mergeAgreeingCalls(facts: readonly ComparedFact[]): readonly ComparedFact[] {
+  const isMerged = ({ name, verdict }: ComparedFact) => verdict === "agrees" && isCallFact(name);
+  if (facts.filter(isMerged).length <= maxCallRows) return facts;
+  const others = facts.filter((fact) => !isMerged(fact));
+  const name = others.some((fact) => isCallFact(fact.name)) ? "other calls" : "all calls";
+  const value = `${facts.length - others.length} results`;
+  return [
+    ...others,
+    { name, predicted: [value], typical: value, real: "as predicted", verdict: "agrees" },
+  ];
 }
 
 /** Returns true if the real value is outside the prediction. */

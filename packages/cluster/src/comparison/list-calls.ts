@@ -3,6 +3,11 @@ import type { TimelineEvent } from "../timeline/timeline-event.ts";
 /** Ends the name of a fact that is the duration of a call. */
 export const latencySuffix = " latency";
 
+/** Returns true if a fact is the status code or the latency of one call. */
+export function isCallFact(name: string): boolean {
+  return /'s ([A-Z]\w+|put|get|watch|lock)( latency)?( \(\d+\))?$/.test(name);
+}
+
 interface Call {
   readonly name: string;
   /** Undefined if the run ended before the response. */

@@ -1,9 +1,7 @@
 import { nextTurn, type Random } from "@leaderlab/clock";
-import { startClusterOn } from "../cluster/start-cluster.ts";
-import type { ResolvedHostOptions } from "../runtimes/cluster-runtime.ts";
+import { lndCosts } from "@leaderlab/lnd-timing";
+import { startMemoryCluster } from "../cluster/start-memory-cluster.ts";
 import { forkRandom } from "../runtimes/memory/fork-random.ts";
-import type { MemoryHost } from "../runtimes/memory/memory-host.ts";
-import { MemoryRuntime } from "../runtimes/memory/memory-runtime.ts";
 import type { ScenarioOutcome } from "../scenarios/judge-scenario.ts";
 import { runScenario, scenarioCluster } from "../scenarios/run-scenario.ts";
 import type { Scenario, ScenarioStep } from "../scenarios/scenario.ts";
@@ -18,15 +16,13 @@ export const predictionRuns = 60;
 
 /**
  * What differs between real runs, in milliseconds. The seed adds gRPC's jitter and etcd's own. The
- * first three shift the phases of keep-alives and health checks against the scenario's steps.
+ * first two shift the phases of keep-alives and health checks against the scenario's steps.
  */
 const variations = {
   /** From one node's campaign to the next one's, or to the first step. */
   processStart: [100, 2000],
-  /** Until the first leader's empty state is noticed, and it has generated a seed. */
-  walletCreation: [100, 4000],
-  /** The key derivation of one takeover, from a fast CPU to a shared one. */
-  keyDerivation: [1000, 4500],
+  /** The key derivation of one takeover, from a fast CPU to a slow one. A new wallet takes three. */
+  keyDerivation: [0.4 * lndCosts.kdfMs, 1.75 * lndCosts.kdfMs],
   /** Until polling shows an awaited event, and a step's action has been carried out. */
   stepDelay: [0, 300],
   /** One way over loopback, including the link's relay and etcd's disk. */
@@ -85,33 +81,18 @@ function findTypical(observations: readonly Observation[]): number {
   return distances.indexOf(Math.min(...distances));
 }
 
-/** A simulation in which the first leader has to wait for its wallet, as a real one does. */
-class VariedRuntime extends MemoryRuntime {
-  readonly #draw: Draw;
-
-  constructor(seed: number, draw: Draw) {
-    const latencyMs = draw("latency");
-    super({ seed, network: { latencyMs, jitterMs: latencyMs / 2 } });
-    this.#draw = draw;
-  }
-
-  override createHost(name: string, index: number, options: ResolvedHostOptions): MemoryHost {
-    const host = super.createHost(name, index, options);
-    const createWallet = host.createWallet.bind(host);
-    host.createWallet = async (request) => {
-      await this.clock.sleep(Math.round(this.#draw("walletCreation")));
-      await createWallet(request);
-    };
-    return host;
-  }
-}
-
 /** Simulates one run of a prediction. The same scenario and seed give the same run. */
 export async function simulateRun(scenario: Scenario, seed: number): Promise<FinishedRun> {
   const draw = createDraw(seed, forkRandom(seed, "machine"));
   const options = scenarioCluster(scenario);
-  const cluster = await startClusterOn(new VariedRuntime(seed, draw), {
+  const latencyMs = draw("latency");
+  // This applies to every version of the scenario format, because the real lnd always derives keys.
+  const kdfFlag = `--sim.kdf-time=${Math.round(draw("keyDerivation"))}ms`;
+  const cluster = await startMemoryCluster({
     ...options,
+    seed,
+    network: { latencyMs, jitterMs: latencyMs / 2 },
+    lndFlags: (index) => [...(options.lndFlags?.(index) ?? []), kdfFlag],
     startsNodes: false,
   });
   try {

@@ -1,0 +1,173 @@
+import { formatSeconds } from "@leaderlab/clock";
+import {
+  type ComparisonReport,
+  compareRuns,
+  describeFirstDifference,
+  type FinishedRun,
+  formatComparison,
+  type LogLine,
+  maxLogLines,
+  observeRun,
+  type ReportedRun,
+  writeReport,
+} from "@leaderlab/cluster/comparison";
+import { predict, predictionRuns, simulateRun, toFinishedRun } from "@leaderlab/cluster/predict";
+import { checkRealScenario, type RealRun, RealRunError } from "@leaderlab/cluster/real";
+import { parseSpan, type Scenario } from "@leaderlab/cluster/scenarios";
+import { writeOutput } from "@leaderlab/files";
+import { parseLndRelease } from "@leaderlab/lnd-sim/release";
+import { createProgress } from "../check/progress.ts";
+import { InputError } from "../command-line/usage-error.ts";
+import { quote } from "../lab-folder/env-file.ts";
+import { escapeStrings } from "../terminal/escaping-terminal.ts";
+import { createStyle } from "../terminal/style.ts";
+import type { ExitStatus, Terminal } from "../terminal/terminal.ts";
+import { verdictCodes } from "../terminal/verdict-text.ts";
+import type { CompareOptions } from "./compare-options.ts";
+import { type PlayRealOptions, playReal } from "./play-real.ts";
+import { checkReportPath, defaultReportPath } from "./report-path.ts";
+
+/** Implements `scenario run --real --compare`. */
+export async function compareReal(
+  options: PlayRealOptions & { readonly isJson: boolean },
+  { source, reportPath = defaultReportPath(source) }: CompareOptions,
+  terminal: Terminal,
+): Promise<ExitStatus> {
+  const { scenario, isJson } = options;
+  checkReportPath(reportPath, scenario.scenario);
+  await checkPredictable(options);
+  const { run, log } = await playWithLog(options, terminal);
+  const report = { ...(await compare(scenario, source, run, terminal)), log };
+  const writeError = await saveReport(reportPath, report, terminal);
+  const savedPath = writeError === undefined ? reportPath : null;
+  terminal.out(
+    isJson ? formatJson(report, run, savedPath) : formatText(report, run, savedPath, terminal),
+  );
+  if (writeError !== undefined) throw new InputError(`the report was not saved: ${writeError}`);
+  return { code: verdictCodes[report.verdict] };
+}
+
+/** Fails before the real run, which takes long, if there would be nothing to compare it with. */
+async function checkPredictable({ scenario, real }: PlayRealOptions): Promise<void> {
+  try {
+    checkRealScenario(scenario, real?.programs);
+    await simulateRun(scenario, 1);
+  } catch (error) {
+    const { message } = error as Error;
+    if (error instanceof RealRunError) throw new InputError(message);
+    throw new InputError(
+      `${scenario.scenario} cannot be simulated: ${message}. Correct that, or run it without --compare.`,
+    );
+  }
+}
+
+/** Runs the scenario on the real programs, and keeps the most recent lines of lnd's logs. */
+async function playWithLog(options: PlayRealOptions, terminal: Terminal) {
+  const lines: LogLine[] = [];
+  const run = await playReal(options, terminal, {
+    onLog(node, text) {
+      if (!node.startsWith("lnd-")) return;
+      lines.push({ node, atMs: terminal.clock.unixNow(), text });
+      if (lines.length >= 2 * maxLogLines) lines.splice(0, maxLogLines);
+    },
+  });
+  const [first] = run.events;
+  const startUnixMs = first === undefined ? 0 : first.unixMs - first.atMs;
+  const log = lines.map((line) => ({
+    ...line,
+    atMs: Math.max(0, Math.round(line.atMs - startUnixMs)),
+  }));
+  return { run, log };
+}
+
+/**
+ * Predicts the scenario and compares. This follows the real run, so that it takes no CPU time from
+ * it. The prediction uses nothing from that run but lnd's version.
+ */
+async function compare(
+  scenario: Scenario,
+  source: string,
+  run: RealRun,
+  terminal: Terminal,
+): Promise<Omit<ComparisonReport, "log">> {
+  const { lnd, etcd, postgres } = run.versions;
+  const progress = createProgress(terminal);
+  if (terminal.isStderrTty !== true) terminal.err(`Simulating ${predictionRuns} runs.\n`);
+  const prediction = await predict(withLndVersion(scenario, lnd), {
+    onRun: (seed) => progress.show(`Simulating run ${seed} of ${predictionRuns}`),
+  }).finally(progress.clear);
+  const real = toFinishedRun(scenario, run);
+  return {
+    ...compareRuns(prediction, real, listDoubts(run)),
+    scenario: {
+      name: scenario.scenario,
+      source,
+      nodes: scenario.nodes,
+      ttlMs: parseSpan(scenario.ttl) ?? 0,
+    },
+    programs: `lnd ${lnd}, etcd ${etcd}${postgres === undefined ? "" : `, Postgres ${postgres}`}`,
+    predicted: toReportedRun(prediction.typical),
+    real: toReportedRun(real),
+  };
+}
+
+/** Simulates the release that really ran. A development build (x.y.99) is simulated as master. */
+function withLndVersion(scenario: Scenario, version: string): Scenario {
+  const [release = ""] = /^\d+\.\d+\.(?!99)\d+/.exec(version) ?? [];
+  return parseLndRelease(release) === undefined ? scenario : { ...scenario, lndVersion: release };
+}
+
+/** Returns the reasons why the real run can neither confirm nor contradict a prediction. */
+function listDoubts({ cpu }: Pick<RealRun, "cpu">): readonly string[] {
+  if (!cpu.isStarved) return [];
+  return [
+    `the machine was too busy to judge times: a program waited ${formatSeconds(cpu.waitMs, 1)} for a CPU within 10 s; run it again on a quieter machine`,
+  ];
+}
+
+function toReportedRun(run: FinishedRun): ReportedRun {
+  return { originMs: observeRun(run).originMs, endMs: run.endMs, events: run.events };
+}
+
+/** Returns an error message if the report could not be saved. */
+async function saveReport(
+  path: string,
+  report: ComparisonReport,
+  { clock }: Terminal,
+): Promise<string | undefined> {
+  try {
+    // The file may have appeared during the run.
+    checkReportPath(path, report.scenario.name);
+    await writeOutput(path, writeReport(report), clock);
+    return undefined;
+  } catch (error) {
+    return (error as Error).message;
+  }
+}
+
+function formatJson(report: ComparisonReport, run: RealRun, path: string | null): string {
+  const { verdict, missing, runs, alignedAt, facts, moments } = report;
+  const firstDifference = describeFirstDifference(report) ?? null;
+  const { versions, cpu, outcome } = run;
+  const result = { verdict, missing, firstDifference, runs, alignedAt, facts, moments };
+  return `${JSON.stringify({ ...result, versions, cpu, expectations: outcome.verdicts, report: path })}\n`;
+}
+
+function formatText(
+  report: ComparisonReport,
+  { outcome }: RealRun,
+  path: string | null,
+  { hasColor }: Terminal,
+): string {
+  const style = createStyle(hasColor);
+  const broken = outcome.verdicts.flatMap(({ expectation, problem }) =>
+    problem === undefined ? [] : `Broken on the real programs: ${expectation}: ${problem}`,
+  );
+  const lines = [
+    ...formatComparison(report),
+    ...broken,
+    ...(path === null ? [] : [`Player: leaderlab replay ${quote(path)}`]),
+  ];
+  const highlight = (line: string) => (line.endsWith("  DIFFERS") ? style.bad(line) : line);
+  return `${escapeStrings(lines).map(highlight).join("\n")}\n`;
+}
