@@ -92,8 +92,9 @@ function formatVersions({ lnd, etcd, postgres }: ProgramVersions): string {
 function showProgress(expectedMs: number, { clock, err }: Terminal): () => void {
   const startMs = clock.now();
   const timer = clock.setTimer(progressIntervalMs, () => {
-    const elapsed = formatSeconds(clock.now() - startMs, 0);
-    err(`  … ${elapsed} of about ${formatSeconds(expectedMs, 0)}\n`);
+    const elapsedMs = clock.now() - startMs;
+    const relation = elapsedMs <= expectedMs ? " of about" : ", longer than the expected";
+    err(`  … ${formatSeconds(elapsedMs, 0)}${relation} ${formatSeconds(expectedMs, 0)}\n`);
     timer.reset(progressIntervalMs);
   });
   return () => timer.cancel();

@@ -6,6 +6,9 @@ import { parseSpan } from "../time/parse-span.ts";
 /** What the simulation skips: starting the programs, and creating a database and a wallet. */
 const setupMs = { etcd: 2000, postgres: 2000, wallet: 4000 } as const;
 
+/** The time that is granted for the setup, and for each shutdown that a step waits for. */
+const allowanceMs = 300_000;
+
 /** Returns about how long a scenario takes on real programs, by simulating it first. */
 export async function estimateDurationMs(scenario: Scenario): Promise<number> {
   const { database, startsNodes, steps } = scenario;
@@ -17,6 +20,15 @@ export async function estimateDurationMs(scenario: Scenario): Promise<number> {
   // The simulation may reject a flag that the real lnd has. The waits are then all that is known.
   const waitsMs = steps.reduce((sum, { after = "0s" }) => sum + (parseSpan(after) ?? 0), 0);
   return totalSetupMs + Math.max(waitsMs, await simulate(scenario).catch(() => 0));
+}
+
+/** Returns the time after which a run is given up, because a step is waiting forever. */
+export function computeTimeLimitMs({ steps }: Scenario): number {
+  const stepsMs = steps.map(({ after = "0s", within = "2m", await: pattern, stop, restart }) => {
+    const awaitMs = pattern === undefined ? 0 : (parseSpan(within) ?? 0);
+    return (parseSpan(after) ?? 0) + awaitMs + ((stop ?? restart) === undefined ? 0 : allowanceMs);
+  });
+  return stepsMs.reduce((sum, ms) => sum + ms, allowanceMs);
 }
 
 async function simulate(scenario: Scenario): Promise<number> {

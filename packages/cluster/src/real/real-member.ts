@@ -6,7 +6,7 @@ import { FaultError } from "../faults/fault-kind.ts";
 import type { ManagedMember } from "../runtimes/cluster-runtime.ts";
 import type { EtcdEndpoint } from "../runtimes/node-flags.ts";
 import { etcdLimits } from "../runtimes/sockets/sockets-etcd.ts";
-import type { Program } from "./launcher.ts";
+import { type Program, toFailure } from "./launcher.ts";
 import { type MemberCall, MemberClient } from "./member-client.ts";
 import { type Peer, toPeerUrl } from "./peer-links.ts";
 import { loopback, type RealDeps, type ServerHooks } from "./real-deps.ts";
@@ -42,6 +42,7 @@ export class RealMember implements ManagedMember {
   /** Resolves when the exit has been recorded. */
   #ended: Promise<void> | undefined;
   #unfollow = () => {};
+  #isExitExpected = false;
   /** Raft's IDs, in hexadecimal. */
   #id: string | undefined;
   #leaderId: string | undefined;
@@ -71,10 +72,16 @@ export class RealMember implements ManagedMember {
       onLine: (line) => this.#readLine(line),
     });
     this.#program = program;
-    this.#ended = program.exited.then(() => this.#markStopped());
+    this.#ended = program.exited.then((code) => {
+      // The timeline has an event for a member that exits on its own, but none for a whole etcd.
+      if (this.isRunning && !this.#isExitExpected && members.length === 1)
+        this.#deps.abort(toFailure(`etcd exited on its own with code ${code}`, program));
+      this.#markStopped();
+    });
     this.isBlank = false;
     await launcher.awaitReady(this.name, program, () => acceptsConnections(clientPort));
     this.isRunning = true;
+    this.#isExitExpected = false;
     this.#unfollow = monitor.follow(this.endpoint.address);
     onChange(this);
     await onStart(this.endpoint.address);
@@ -103,6 +110,7 @@ export class RealMember implements ManagedMember {
     // etcd waits for open streams, so the lab's own watch would prolong the shutdown.
     this.#unfollow();
     this.#options.onStop(this.endpoint.address);
+    this.#isExitExpected = true;
     this.#program?.signal("SIGTERM");
     this.resume();
     await waitAtMost(this.#deps.clock, actionTimeoutMs, this.#ended);

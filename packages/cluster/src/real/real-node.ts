@@ -157,7 +157,9 @@ export class RealNode implements NodeProcess {
   async #reportElection(): Promise<void> {
     if (this.#isElected) return;
     this.#isElected = true;
-    await this.#deps.monitor.catchUp(this.#options.etcdAddress);
+    const { monitor } = this.#deps;
+    const isFirst = this.candidacy !== undefined && monitor.oldest?.lease === this.candidacy.leaseId;
+    if (!isFirst) await monitor.catchUp(this.#options.etcdAddress);
     this.#options.onEvent({ kind: "elected", leaseId: this.candidacy?.leaseId ?? 0n });
   }
 

@@ -7,7 +7,7 @@ import type { Relay } from "../links/relay.ts";
 import { allocatePort } from "../processes/free-port.ts";
 import type { ManagedPostgres } from "../runtimes/managed-postgres.ts";
 import type { PostgresPrograms } from "./find-programs.ts";
-import type { Environment, LaunchOptions, Program } from "./launcher.ts";
+import { type Environment, type LaunchOptions, type Program, toFailure } from "./launcher.ts";
 import { loopback, type RealDeps } from "./real-deps.ts";
 import { startTimeoutMs, waitAtMost } from "./wait.ts";
 
@@ -28,6 +28,7 @@ export class RealPostgres implements ManagedPostgres {
   readonly #account: Pick<LaunchOptions, "user" | "cwd">;
   readonly #links = new Map<string, { readonly link: Link; relay?: Relay }>();
   #server: Program | undefined;
+  #isExitExpected = false;
 
   private constructor(deps: RealDeps, programs: PostgresPrograms, port: number) {
     this.#deps = deps;
@@ -105,6 +106,11 @@ export class RealPostgres implements ManagedPostgres {
     });
     await launcher.awaitReady("Postgres", server, () => isReady);
     this.#server = server;
+    this.#isExitExpected = false;
+    void server.exited.then((code) => {
+      if (!this.#isExitExpected)
+        this.#deps.abort(toFailure(`Postgres exited on its own with code ${code}`, server));
+    });
     for (const { relay } of this.#links.values()) await relay?.open();
   }
 
@@ -156,6 +162,7 @@ export class RealPostgres implements ManagedPostgres {
   async #end(signal: NodeJS.Signals): Promise<void> {
     const server = this.#server;
     if (server === undefined) return;
+    this.#isExitExpected = true;
     server.signal(signal);
     const code = await waitAtMost(this.#deps.clock, startTimeoutMs, server.exited);
     if (code === undefined) throw new FaultError(`Postgres did not exit after ${signal}`);

@@ -80,6 +80,8 @@ export class RealRuntime implements ClusterRuntime {
         await proxyRelayTo(address)?.open();
       },
     });
+    // The first client loads its library, which would otherwise delay a step.
+    this.connectObserver(this.#etcd.endpoint).close();
     return this.#etcd;
   }
 

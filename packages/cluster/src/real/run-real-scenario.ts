@@ -1,6 +1,6 @@
 import { mkdirSync, rmSync } from "node:fs";
 import { join } from "node:path";
-import { createHostClock, createSystemRandom } from "@leaderlab/clock";
+import { createHostClock, createSystemRandom, formatSeconds } from "@leaderlab/clock";
 import { createRealClock } from "@leaderlab/clock/real";
 import { createRunFolder } from "@leaderlab/lnd-sim/run-folder";
 import type { Cluster } from "../cluster/running-cluster.ts";
@@ -14,6 +14,7 @@ import { checkElection } from "./check-election.ts";
 import { checkLndVersion, checkRealScenario } from "./check-real-scenario.ts";
 import type { CpuStarvation } from "./cpu-meter.ts";
 import { ElectionMonitor } from "./election-monitor.ts";
+import { computeTimeLimitMs } from "./estimate-duration.ts";
 import {
   findPrograms,
   type ProgramCommands,
@@ -23,6 +24,7 @@ import {
 import { judgeStarvedRun } from "./judge-starved-run.ts";
 import { type Environment, Launcher } from "./launcher.ts";
 import type { RealDeps } from "./real-deps.ts";
+import { RealRunError } from "./real-run-error.ts";
 import { RealRuntime } from "./real-runtime.ts";
 
 /** Options for `runRealScenario`. */
@@ -113,10 +115,15 @@ class RealSession {
   }
 
   async run(): Promise<RealRun> {
-    const { programs, launcher, clock } = this.#deps;
+    const { programs, launcher, clock, abort } = this.#deps;
     const versions = await readVersions(programs, launcher);
     checkLndVersion(this.#scenario, versions.lnd);
     this.#options.onStart?.(versions);
+    const limitMs = computeTimeLimitMs(this.#scenario);
+    const advice = "A stop step waits for an exit; use terminate for a shutdown that may hang.";
+    clock.setTimer(limitMs, () =>
+      abort(new RealRunError(`the run did not end within ${formatSeconds(limitMs, 0)}. ${advice}`)),
+    );
     const startMs = clock.now();
     this.#cluster = this.#startCluster();
     const cluster = await this.#cluster;
