@@ -40,6 +40,8 @@ steps:
   - unlock: lnd-3
   - await: { kind: windowOpened, window: overlap }
   - kill: lnd-2
+  - await: { kind: invoiceAdded }
+  - after: 200ms
 expect:
   - order:
       - { kind: nodeStarted, node: lnd-1 }

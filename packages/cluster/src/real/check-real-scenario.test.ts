@@ -28,7 +28,7 @@ test("every step, setting and expectation that real programs cannot do is named"
     steps: [
       { mine: 1 },
       { inject: { kind: "clockDrift", node: "lnd-1", partsPerMillion: 100 } },
-      { inject: { kind: "rpcError", method: "Put" } },
+      { inject: { kind: "rpcError", method: "Put", code: "UNAVAILABLE" } },
       { inject: { kind: "blackhole", link: "app:etcd" } },
       { inject: { kind: "blackhole", link: "lnd-1:etcd" } },
       { await: { kind: "deposedWrite" } },

@@ -3,7 +3,7 @@ import { join } from "node:path";
 import type { WatchEvent } from "@leaderlab/election";
 import { FaultError } from "../faults/fault-kind.ts";
 import { allocatePort } from "../processes/free-port.ts";
-import type { ManagedEtcd, MembersOptions } from "../runtimes/cluster-runtime.ts";
+import type { ManagedEtcd } from "../runtimes/cluster-runtime.ts";
 import type { EtcdEndpoint } from "../runtimes/node-flags.ts";
 import type { Peer, PeerLinks } from "./peer-links.ts";
 import type { RealDeps, ServerHooks } from "./real-deps.ts";
@@ -11,8 +11,8 @@ import { RealMember } from "./real-member.ts";
 
 export interface RealEtcdOptions extends ServerHooks {
   readonly flags: readonly string[];
-  /** Undefined for a single member. */
-  readonly membership: MembersOptions | undefined;
+  readonly count: number;
+  readonly onChange: (member: RealMember) => void;
   readonly peerLinks: PeerLinks;
 }
 
@@ -32,26 +32,21 @@ export class RealEtcd implements ManagedEtcd {
 
   /** Starts the members, and waits for a quorum. Rejects with a RealRunError if one fails to start. */
   static async start(deps: RealDeps, options: RealEtcdOptions): Promise<RealEtcd> {
-    const { membership, peerLinks, ...shared } = options;
+    const { count, peerLinks, ...shared } = options;
     const members: RealMember[] = [];
     const peers: Peer[] = [];
-    let isReady = false;
-    const onChange = (member: RealMember) => {
-      if (isReady) membership?.onChange(member);
-    };
-    for (let number = 1; number <= (membership?.count ?? 1); number++) {
-      const name = membership === undefined ? "etcd" : `etcd-${number}`;
+    for (let number = 1; number <= count; number++) {
+      const name = count === 1 ? "etcd" : `etcd-${number}`;
       const peer = { name, folder: join(deps.folder, name), peerPort: await allocatePort() };
       mkdirSync(peer.folder, { mode: 0o700 });
       peers.push(peer);
       const clientPort = await allocatePort();
-      members.push(new RealMember(deps, { ...shared, ...peer, clientPort, members, onChange }));
+      members.push(new RealMember(deps, { ...shared, ...peer, clientPort, members }));
     }
     await peerLinks.open(peers);
     const etcd = new RealEtcd(deps, members);
     await etcd.start();
     await etcd.#forEach((member) => member.awaitQuorum());
-    isReady = true;
     return etcd;
   }
 

@@ -27,7 +27,6 @@ import type { RealDeps } from "./real-deps.ts";
 import { RealEtcd } from "./real-etcd.ts";
 import { RealHost } from "./real-host.ts";
 import { RealPostgres } from "./real-postgres.ts";
-import { RealRunError } from "./real-run-error.ts";
 
 /** Runs a cluster as real processes on 127.0.0.1, with a link between every pair of them. */
 export class RealRuntime implements ClusterRuntime {
@@ -38,38 +37,38 @@ export class RealRuntime implements ClusterRuntime {
   /** On a busy machine a campaign takes seconds, and the nodes must still queue in order. */
   readonly campaignTimeoutMs = 15_000;
   readonly #deps: RealDeps;
-  readonly #etcdFlags: readonly string[];
   readonly #registry = new LinkRegistry();
   readonly #peerLinks: PeerLinks;
   readonly #hosts: RealHost[] = [];
   /** The clients that were handed out. An interrupted scenario does not close its own. */
   readonly #clients: ClosableEtcdClient[] = [];
   #etcd: RealEtcd | undefined;
+  #membership: MembersOptions | undefined;
   #postgres: RealPostgres | undefined;
   #proxy: SocketsProxy | undefined;
 
-  constructor(deps: RealDeps, etcdFlags: readonly string[]) {
+  constructor(deps: RealDeps) {
     const { clock } = deps;
     this.#deps = deps;
-    this.#etcdFlags = etcdFlags;
     this.#peerLinks = new PeerLinks(deps);
     this.clock = clock;
     const traffic = () => this.#registry.traffic;
     this.time = new SocketsTime({ clock, traffic, work: new PendingWork(), hasExternalEtcd: true });
   }
 
-  async startEtcd(
-    _wrapCore: unknown,
-    _retention: unknown,
-    membership?: MembersOptions,
-  ): Promise<ManagedEtcd> {
+  /**
+   * Starts etcd and Postgres ahead of the cluster, so that its timeline begins with both ready, as a
+   * simulation's does. Rejects with a RealRunError if one fails to start.
+   */
+  async startServers(etcdMembers: number, etcdFlags: readonly string[]): Promise<void> {
     const machinesUsing = (address: string) =>
       this.#hosts.map(({ machine }) => machine).filter((machine) => machine.usesEtcd(address));
     const proxyRelayTo = (address: string) =>
       address === this.#etcd?.endpoint.address ? this.#proxy?.etcdRelay : undefined;
     this.#etcd = await RealEtcd.start(this.#deps, {
-      flags: this.#etcdFlags,
-      membership,
+      flags: etcdFlags,
+      count: etcdMembers,
+      onChange: (member) => this.#membership?.onChange(member),
       peerLinks: this.#peerLinks,
       onStop(address) {
         for (const machine of machinesUsing(address)) machine.closeEtcdRelay();
@@ -82,13 +81,22 @@ export class RealRuntime implements ClusterRuntime {
     });
     // The first client loads its library, which would otherwise delay a step.
     this.connectObserver(this.#etcd.endpoint).close();
+    const { postgres } = this.#deps.programs;
+    this.#postgres = postgres && (await RealPostgres.start(this.#deps, postgres));
+  }
+
+  async startEtcd(
+    _wrapCore: unknown,
+    _retention: unknown,
+    membership?: MembersOptions,
+  ): Promise<ManagedEtcd> {
+    if (this.#etcd === undefined) throw new Error("call startServers first");
+    this.#membership = membership;
     return this.#etcd;
   }
 
   async startPostgres(): Promise<ManagedPostgres> {
-    const { postgres } = this.#deps.programs;
-    if (postgres === undefined) throw new RealRunError("this run has no Postgres");
-    this.#postgres = await RealPostgres.start(this.#deps, postgres);
+    if (this.#postgres === undefined) throw new Error("call startServers first");
     return this.#postgres;
   }
 

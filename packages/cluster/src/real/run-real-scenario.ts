@@ -105,13 +105,15 @@ class RealSession {
   readonly #runtime: RealRuntime;
   readonly #events: TimelineEvent[] = [];
   #cluster: Promise<Cluster> | undefined;
+  /** When the timeline began. */
+  #startMs = 0;
   #isClosed = false;
 
   constructor(scenario: Scenario, deps: RealDeps, options: RealRunOptions) {
     this.#scenario = scenario;
     this.#deps = deps;
     this.#options = options;
-    this.#runtime = new RealRuntime(deps, scenario.etcdFlags ?? []);
+    this.#runtime = new RealRuntime(deps);
   }
 
   async run(): Promise<RealRun> {
@@ -124,14 +126,14 @@ class RealSession {
     clock.setTimer(limitMs, () =>
       abort(new RealRunError(`the run did not end within ${formatSeconds(limitMs, 0)}. ${advice}`)),
     );
-    const startMs = clock.now();
-    this.#cluster = this.#startCluster();
+    const { etcdMembers = 1, etcdFlags = [] } = this.#scenario;
+    this.#cluster = this.#runtime.startServers(etcdMembers, etcdFlags).then(() => this.#startCluster());
     const cluster = await this.#cluster;
     const outcome = await runScenario(this.#scenario, cluster, { slackMs });
     const cpu = launcher.cpu.stop();
     return {
       events: [...this.#events],
-      endMs: clock.now() - startMs,
+      endMs: clock.now() - this.#startMs,
       states: walletStates(cluster.nodes),
       outcome: judgeStarvedRun(outcome, cpu),
       versions,
@@ -151,6 +153,7 @@ class RealSession {
 
   #startCluster(): Promise<Cluster> {
     const { monitor, clock } = this.#deps;
+    this.#startMs = clock.now();
     return startClusterOn(this.#runtime, scenarioCluster(this.#scenario), {
       checkFromOutside: (options) => {
         checkElection(options, monitor, clock);
