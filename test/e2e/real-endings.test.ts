@@ -82,15 +82,20 @@ for (const [name, [script, message]] of Object.entries(unsuitableLnds)) {
   });
 }
 
+// lnd takes its default folder from the account and not from HOME, so --lnddir is what protects it.
 test(
-  "lnd gets a HOME in the run's folder, and no peer-to-peer networking",
+  "lnd's folder and HOME are in the run's folder, and it has no peer-to-peer networking",
   needs(parts.etcd),
   async () => {
     await using fixture = new RealRunFixture();
-    const lnd = fixture.script("lnd", fakeLnd('echo "$HOME $1 $2 $4" >&2; exit 1'));
-    const run = fixture.start(oneNode, "--lnd", lnd);
-    const line = await run.line(/--nolisten/);
-    assert.ok(line.trim().startsWith(fixture.tmp), line);
-    assert.match(line, /\/home --nolisten --nobootstrap --bitcoin\.regtest$/);
+    const lnd = fixture.script("lnd", fakeLnd('echo "$HOME $1 $2 $3 $4" >&2; exit 1'));
+    const line = await fixture.start(oneNode, "--lnd", lnd).line(/--nolisten/);
+    assert.equal(
+      line
+        .trim()
+        .replaceAll(fixture.tmp, "TMP")
+        .replaceAll(/leaderlab-real-\w+/g, "RUN"),
+      "TMP/RUN/home --nolisten --nobootstrap --lnddir=TMP/RUN/lnd-1 --bitcoin.regtest",
+    );
   },
 );

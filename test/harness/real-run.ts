@@ -24,7 +24,7 @@ export class RealRunFixture implements AsyncDisposable {
   start(body: string, ...flags: readonly string[]): TestProcess {
     const file = join(this.path, "scenario.yaml");
     writeFileSync(file, `scenario: test\ntitle: A test\n${body}`);
-    const lnd = `"${process.execPath}" "${leaderlabBin}" lnd`;
+    const lnd = `"${process.execPath}" "${leaderlabBin}" lnd --sim.kdf-time=0s`;
     const programs = ["--lnd", lnd, "--etcd", parts.etcd.program];
     const env = { HOME: this.home, TMPDIR: this.tmp };
     const args = ["scenario", "run", file, "--real", ...programs, ...flags];

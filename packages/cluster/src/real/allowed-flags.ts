@@ -1,7 +1,7 @@
 /**
  * The flags that a scenario may pass to real programs. Any other flag could name a file, an address
  * or a network outside the run, or hide what the lab observes, so new flags are refused by default.
- * A trailing `*` matches the rest of a name.
+ * A trailing `*` matches the rest of a name. `sim.kdf-time` only tunes a prediction, and is dropped.
  */
 const allowedFlags = {
   lnd: `accept-* acceptortimeout alias allow-circular-route blockcachesize caches.* chan-* channel-*
@@ -19,7 +19,7 @@ const allowedFlags = {
     payments-expiration-grace-period pending-commit-interval protocol.* rejecthtlc rejectpush
     requireinterceptor reset-wallet-transactions routerrpc.apriori.* routerrpc.attemptcost*
     routerrpc.bimodal.* routerrpc.estimator routerrpc.maxmchistory routerrpc.mcflushinterval
-    routerrpc.minrtprob routing.* rpcmiddleware.* stagger-initial-reconnect
+    routerrpc.minrtprob routing.* rpcmiddleware.* sim.kdf-time stagger-initial-reconnect
     store-final-htlc-resolutions sweeper.* sync-freelist tlsautorefresh tlscertduration
     tlsdisableautofill trickledelay workers.* ws-*`,
   etcd: `auth-token-ttl auto-compaction-* backend-batch-* bcrypt-cost compaction-* election-timeout

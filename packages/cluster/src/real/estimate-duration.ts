@@ -3,23 +3,20 @@ import { runScenario, scenarioCluster } from "../scenarios/run-scenario.ts";
 import type { Scenario } from "../scenarios/scenario.ts";
 import { parseSpan } from "../time/parse-span.ts";
 
-/** What the simulation skips: starting the programs, and creating a database and a wallet. */
-const setupMs = { etcd: 2000, postgres: 2000, wallet: 4000 } as const;
+/** How long the servers take to start, which the simulation skips. */
+const setupMs = { etcd: 2000, postgres: 4000 } as const;
 
 /** The time that is granted for the setup, and for each shutdown that a step waits for. */
 const allowanceMs = 300_000;
 
 /** Returns about how long a scenario takes on real programs, by simulating it first. */
 export async function estimateDurationMs(scenario: Scenario): Promise<number> {
-  const { database, startsNodes, steps } = scenario;
-  const startsLnd = startsNodes || steps.some(({ start }) => start?.startsWith("lnd-"));
-  const totalSetupMs =
-    setupMs.etcd +
-    (database === "postgres" ? setupMs.postgres : 0) +
-    (startsLnd ? setupMs.wallet : 0);
+  const { database = "etcd", steps } = scenario;
   // The simulation may reject a flag that the real lnd has. The waits are then all that is known.
   const waitsMs = steps.reduce((sum, { after = "0s" }) => sum + (parseSpan(after) ?? 0), 0);
-  return totalSetupMs + Math.max(waitsMs, await simulate(scenario).catch(() => 0));
+  // From format version 2 on, key derivation takes its real time.
+  const simulatedMs = await simulate({ ...scenario, version: 2 }).catch(() => 0);
+  return setupMs[database] + Math.max(waitsMs, simulatedMs);
 }
 
 /** Returns the time after which a run is given up, because a step is waiting forever. */

@@ -89,7 +89,7 @@ export class RealHost implements Host {
       ["--db.etcd.host", machine.toRelayAddress(etcdAddress)],
       ["--db.postgres.dsn", await postgres?.connect(name)],
     ]);
-    // A scenario's own --sim flags have been refused. These only configure its prediction.
+    // The --sim flags that have not been refused only configure the prediction.
     const realFlags = flags.filter((flag) => !flag.startsWith("--sim."));
     const args = realFlags.map((flag) => {
       const [flagName = ""] = flag.split("=");

@@ -158,7 +158,8 @@ export class RealNode implements NodeProcess {
     if (this.#isElected) return;
     this.#isElected = true;
     const { monitor } = this.#deps;
-    const isFirst = this.candidacy !== undefined && monitor.oldest?.lease === this.candidacy.leaseId;
+    const isFirst =
+      this.candidacy !== undefined && monitor.oldest?.lease === this.candidacy.leaseId;
     if (!isFirst) await monitor.catchUp(this.#options.etcdAddress);
     this.#options.onEvent({ kind: "elected", leaseId: this.candidacy?.leaseId ?? 0n });
   }

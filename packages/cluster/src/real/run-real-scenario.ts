@@ -127,7 +127,9 @@ class RealSession {
       abort(new RealRunError(`the run did not end within ${formatSeconds(limitMs, 0)}. ${advice}`)),
     );
     const { etcdMembers = 1, etcdFlags = [] } = this.#scenario;
-    this.#cluster = this.#runtime.startServers(etcdMembers, etcdFlags).then(() => this.#startCluster());
+    this.#cluster = this.#runtime
+      .startServers(etcdMembers, etcdFlags)
+      .then(() => this.#startCluster());
     const cluster = await this.#cluster;
     const outcome = await runScenario(this.#scenario, cluster, { slackMs });
     const cpu = launcher.cpu.stop();
