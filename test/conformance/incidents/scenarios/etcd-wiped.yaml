@@ -1,4 +1,5 @@
 # yaml-language-server: $schema=../../../../packages/cluster/scenarios/scenario.schema.json
+version: 2
 scenario: etcd-wiped
 title: etcd is killed and comes back empty; nodes that exit are restarted
 nodes: 2

@@ -1,4 +1,5 @@
 # yaml-language-server: $schema=../../../../packages/cluster/scenarios/scenario.schema.json
+version: 2
 scenario: leader-paused-briefly
 title: The leader is paused for 6 s (TTL 12), across its leader check
 nodes: 2

@@ -1,4 +1,5 @@
 # yaml-language-server: $schema=../../../../packages/cluster/scenarios/scenario.schema.json
+version: 2
 scenario: lease-revoked
 title: An operator revokes the leader's lease
 nodes: 3

@@ -1,4 +1,5 @@
 # yaml-language-server: $schema=../../../../packages/cluster/scenarios/scenario.schema.json
+version: 2
 scenario: locked-successor
 title: The successor has no unlock file, loses its lease while LOCKED, and is then unlocked by hand
 nodes: 3

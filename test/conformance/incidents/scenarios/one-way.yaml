@@ -1,4 +1,5 @@
 # yaml-language-server: $schema=../../../../packages/cluster/scenarios/scenario.schema.json
+version: 2
 scenario: one-way
 title: etcd's responses to the leader are lost; its requests arrive
 nodes: 2

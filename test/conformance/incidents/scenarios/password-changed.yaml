@@ -1,4 +1,5 @@
 # yaml-language-server: $schema=../../../../packages/cluster/scenarios/scenario.schema.json
+version: 2
 scenario: password-changed
 title: The password of lnd's etcd user is changed
 nodes: 2

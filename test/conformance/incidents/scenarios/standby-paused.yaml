@@ -1,4 +1,5 @@
 # yaml-language-server: $schema=../../../../packages/cluster/scenarios/scenario.schema.json
+version: 2
 scenario: standby-paused
 title: The first standby is paused for 16 s (TTL 12); later the leader gets SIGTERM
 nodes: 3

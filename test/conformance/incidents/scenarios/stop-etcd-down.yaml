@@ -1,4 +1,5 @@
 # yaml-language-server: $schema=../../../../packages/cluster/scenarios/scenario.schema.json
+version: 2
 scenario: stop-etcd-down
 title: etcd is killed, the leader gets SIGTERM, etcd is back after 12 s
 nodes: 2

@@ -1,4 +1,5 @@
 # yaml-language-server: $schema=../../../../packages/cluster/scenarios/scenario.schema.json
+version: 2
 scenario: stop-partitioned
 title: The leader is cut off from etcd, then gets SIGTERM
 nodes: 2

@@ -1,4 +1,5 @@
 # yaml-language-server: $schema=../../../../packages/cluster/scenarios/scenario.schema.json
+version: 2
 scenario: x-few-connections
 title: A first start with native SQL and db.postgres.maxconnections=3
 nodes: 1

@@ -1,4 +1,5 @@
 # yaml-language-server: $schema=../../../../packages/cluster/scenarios/scenario.schema.json
+version: 2
 scenario: x-key-deleted
 title: An operator deletes the first standby's key; later the leader gets SIGTERM
 nodes: 3

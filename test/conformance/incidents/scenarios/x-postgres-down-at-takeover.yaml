@@ -1,4 +1,5 @@
 # yaml-language-server: $schema=../../../../packages/cluster/scenarios/scenario.schema.json
+version: 2
 scenario: x-postgres-down-at-takeover
 title: Postgres is down when the standby is elected; nodes are restarted
 nodes: 2

@@ -1,4 +1,5 @@
 # yaml-language-server: $schema=../../../../packages/cluster/scenarios/scenario.schema.json
+version: 2
 scenario: x-postgres-restarted-busy
 title: Postgres is restarted while two clients add invoices
 nodes: 2

@@ -1,4 +1,5 @@
 # yaml-language-server: $schema=../../../../packages/cluster/scenarios/scenario.schema.json
+version: 2
 scenario: x-postgres-restarted-mid-read
 title: Postgres is restarted while a call is reading
 nodes: 2

@@ -1,4 +1,5 @@
 # yaml-language-server: $schema=../../../../packages/cluster/scenarios/scenario.schema.json
+version: 2
 scenario: x-token-expired
 title: A standby's etcd token has expired when its connection is reset; later the leader gets SIGTERM
 nodes: 2
