@@ -60,19 +60,6 @@ function describe(
       return [describeFault(event.spec), "action"];
     case "faultUndone":
       return [describeHealing(before.faults.find(({ id }) => id === event.fault)?.spec), "action"];
-    case "etcdStopped":
-      // The line of an injected fault already says so.
-      return state.faults.some(({ spec }) => spec.kind === "etcdDown")
-        ? undefined
-        : describeServer(event);
-    case "etcdPaused":
-    case "etcdResumed":
-    case "postgresStopped":
-    case "postgresPaused":
-    case "postgresResumed":
-    case "adminAction":
-    case "wiped":
-      return describeServer(event);
     case "callEnded":
       return event.code === "OK"
         ? [`${event.node} answered ${event.method}`]
@@ -108,13 +95,19 @@ function describe(
     case "exited":
       return [`${event.node} exited`];
     default:
-      return describeMoney(event);
+      return describeServer(event, state) ?? describeMoney(event);
   }
 }
 
 /** Describes a step that acts on etcd or Postgres, in the terminal's words. */
-function describeServer(event: TimelineEvent): Description {
-  if (event.kind === "etcdStopped") return ["etcd went down", "action"];
+function describeServer(event: TimelineEvent, state: ClusterState): Description | undefined {
+  if (event.kind === "etcdStopped") {
+    // An injected fault has a line of its own.
+    const isFault = state.faults.some(({ spec }) => spec.kind === "etcdDown");
+    return isFault ? undefined : ["etcd went down", "action"];
+  }
+  if (!/^(adminAction|wiped|(etcd|postgres)(Stopped|Paused|Resumed))$/.test(event.kind))
+    return undefined;
   const { words } = eventWords(event, describeFault);
   return [words.replace(/^(?!etcd)./, (letter) => letter.toUpperCase()), "action"];
 }

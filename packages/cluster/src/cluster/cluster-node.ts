@@ -1,38 +1,19 @@
-import type { Clock } from "@leaderlab/clock";
 import {
   type CallRecorder,
   createCallRecorder,
-  type LightningNetwork,
   type LndConfig,
   type NodeEvent,
   type NodeExit,
   type OverrideSettings,
   type WalletState,
 } from "@leaderlab/lnd-sim";
-import type { HistoryLimits } from "@leaderlab/rpc";
 import type { RpcClient } from "@leaderlab/rpc/client";
-import type { Host } from "../runtimes/cluster-runtime.ts";
 import { toConnectAddress } from "../runtimes/listen-address.ts";
 import { type NodeFlagsOptions, nodeFlags } from "../runtimes/node-flags.ts";
 import type { NodeProcess } from "../runtimes/node-process.ts";
 import type { NodeStatus } from "../timeline/node-status.ts";
-import type { Timeline } from "../timeline/timeline.ts";
+import type { ClusterNodeDeps } from "./cluster-node-deps.ts";
 import { ConnectableNode } from "./connectable-node.ts";
-
-export interface ClusterNodeDeps {
-  /** The (simulated) machine that the node runs on. */
-  readonly host: Host;
-  readonly timeline: Timeline;
-  /** The cluster's clock, which does not drift or pause with the node. */
-  readonly clock: Clock;
-  readonly lightning: LightningNetwork;
-  readonly password: string;
-  /** Returns whether to create a wallet when the node finds none. Default: always. */
-  readonly createsWallet?: () => boolean;
-  readonly history: HistoryLimits | false;
-  /** The etcd member that the node connects to. Undefined with a single-member etcd. */
-  readonly member?: string;
-}
 
 /** Thrown when an action is not possible in the node's current status, such as killing it twice. */
 export class NodeStateError extends Error {

@@ -49,6 +49,9 @@ async function startSocketsCluster(options: SocketsClusterOptions): Promise<Clus
   if (options.postgres !== undefined && options.openDatabase !== undefined) {
     throw new TypeError("startCluster: pass either postgres or openDatabase, not both");
   }
+  if (options.database !== undefined && (options.postgres ?? options.openDatabase) !== undefined) {
+    throw new TypeError("startCluster: database cannot be combined with postgres or openDatabase");
+  }
   const {
     clock = createScaledClock(createRealClock()),
     random = createSystemRandom(),

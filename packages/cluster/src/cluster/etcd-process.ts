@@ -4,7 +4,7 @@ import type { EtcdReplica } from "../runtimes/etcd-replica.ts";
 import type { EtcdStore } from "../runtimes/etcd-store.ts";
 import type { Timeline } from "../timeline/timeline.ts";
 import type { Server } from "./cluster-process.ts";
-import { createSerializer } from "./create-serializer.ts";
+import { EtcdServer } from "./etcd-server.ts";
 
 /**
  * Controls the cluster's built-in etcd. Concurrent calls run one at a time, in order. With an
@@ -42,94 +42,34 @@ export function createEtcdProcess(
   onLoaded: () => void,
   hasExternalEtcd = true,
 ): EtcdProcess & { readonly server: Server } {
-  let isRunning = true;
-  let isPaused = false;
-  let isDraining = false;
-  const serialize = createSerializer();
-
   const requireManaged = (): ManagedEtcd => {
     if (etcd !== undefined) return etcd;
     if (!hasExternalEtcd) throw new FaultError("this lab has no etcd: it needs two or more nodes");
     throw new FaultError("this cluster uses an external etcd: stop and start it there");
   };
-  const stop = async (isGraceful = false) => {
-    const process = requireManaged();
-    if (!isRunning) return;
-    if (isGraceful) await setPaused(false);
-    isRunning = false;
-    isPaused = false;
-    isDraining = isGraceful;
-    timeline.append({ kind: "etcdStopped", endpoint: process.endpoint.address });
-    await (isGraceful && process.terminate ? process.terminate() : process.stop());
-    isDraining = false;
-  };
-  const kill = async () => {
-    // A graceful shutdown occupies the queue until the process exits.
-    if (isDraining) await requireManaged().stop();
-    await serialize(stop);
-  };
-  const setPaused = async (shouldPause: boolean) => {
-    const process = requireManaged();
-    if (!isRunning || isPaused === shouldPause) return;
-    if (process.pause === undefined) throw new FaultError("this etcd cannot be paused");
-    await (shouldPause ? process.pause() : process.resume?.());
-    isPaused = shouldPause;
-    timeline.append({ kind: isPaused ? "etcdPaused" : "etcdResumed" });
-  };
-  const start = async () => {
-    const process = requireManaged();
-    if (isRunning) return;
-    await process.start();
-    isRunning = true;
-    timeline.append({ kind: "etcdStarted", endpoint: process.endpoint.address });
-  };
-  const server: Server = {
-    name: "etcd",
-    get isRunning() {
-      return isRunning || isDraining;
-    },
-    get isPaused() {
-      return isPaused;
-    },
-    kill,
-    stop: () => serialize(() => stop(true)),
-    start: () => serialize(start),
-    pause: () => serialize(() => setPaused(true)),
-    resume: () => serialize(() => setPaused(false)),
-    ...(etcd?.wipe && { wipe: () => kill().then(() => etcd.wipe?.()) }),
-  };
+  const server = new EtcdServer(requireManaged, timeline);
   return {
     server,
     get store() {
       const { store } = requireManaged();
       if (store !== undefined) return store;
       throw new FaultError(
-        isRunning
+        server.isListening
           ? "etcd's keys are not available, because it is simulated or all its members are down"
           : "etcd is down: start it first",
       );
     },
-    load: (dump) =>
-      serialize(async () => {
-        const process = requireManaged();
-        if (process.loadOnNextStart === undefined) {
-          throw new FaultError("loading a dump requires an etcd on real sockets");
-        }
-        process.loadOnNextStart(dump);
-        await stop();
-        await start();
-        onLoaded();
-      }),
+    load: (dump) => server.load(dump, onLoaded),
     get members() {
       return etcd?.members ?? [];
     },
     member: (name) => findMember(etcd?.members ?? [], name),
     replicas: () => etcd?.replicas?.() ?? [],
     get isRunning() {
-      return isRunning;
+      return server.isListening;
     },
-    stop: () => serialize(stop),
-    start: () => serialize(start),
+    stop: () => server.kill(),
+    start: () => server.start(),
   };
 }
 

@@ -1,6 +1,5 @@
 import type { Clock } from "@leaderlab/clock";
 import type { LightningNetwork } from "@leaderlab/lnd-sim";
-import type { AdminAction } from "../clients/admin-action.ts";
 import type { ActiveFault, InjectOptions } from "../faults/active-fault.ts";
 import { createFaultBoard, type FaultBoard } from "../faults/fault-board.ts";
 import { FaultError } from "../faults/fault-kind.ts";
@@ -9,7 +8,6 @@ import { type ClusterLink, createLinkShorthand } from "../faults/link-shorthand.
 import { type InvariantReport, trackInvariants } from "../invariants/invariant-report.ts";
 import { observeWindows } from "../invariants/windows.ts";
 import type { ClusterRuntime, ConnectEtcd, ManagedEtcd } from "../runtimes/cluster-runtime.ts";
-import { type EtcdAdminClient, labEtcdUser } from "../runtimes/etcd-admin-client.ts";
 import type { ManagedPostgres } from "../runtimes/managed-postgres.ts";
 import { type DatabaseChoice, type EtcdEndpoint, withoutPassword } from "../runtimes/node-flags.ts";
 import type { ProgramLink } from "../runtimes/program-link.ts";
@@ -19,13 +17,14 @@ import type { TimeControl } from "../time/time-control.ts";
 import { measureFailovers } from "../timeline/failovers.ts";
 import type { InvariantChecks } from "../timeline/invariant-table.ts";
 import type { Timeline } from "../timeline/timeline.ts";
-import type { KeyRemoval } from "../timeline/timeline-event.ts";
+import type { AdminAction } from "./admin-action.ts";
 import { type ClusterNode, NodeStateError } from "./cluster-node.ts";
 import type { ClusterPeers } from "./cluster-peers.ts";
 import { type ClusterProcess, type ServerProcess, toServerProcess } from "./cluster-process.ts";
 import { ClusterProxy } from "./cluster-proxy.ts";
-import { type ElectionKey, ElectionQueue } from "./election-queue.ts";
-import { administerEtcd } from "./etcd-admin.ts";
+import { ElectionObserver } from "./election-observer.ts";
+import type { ElectionQueue } from "./election-queue.ts";
+import { EtcdAdmin } from "./etcd-admin.ts";
 import { createEtcdProcess, type EtcdProcess } from "./etcd-process.ts";
 import { createFaultTargets } from "./fault-targets.ts";
 import { createMembersServer } from "./members-server.ts";
@@ -163,15 +162,7 @@ export class RunningCluster implements Cluster {
   #programLinkNames: string[] = [];
   readonly #queue: ElectionQueue;
   readonly #checks: InvariantChecks;
-  /**
-   * The node that campaigned with each lease. Keys alone are ambiguous, because two nodes can share
-   * a `cluster.id`.
-   */
-  readonly #leaseHolders = new Map<string, string>();
-  /** The election keys that a step is removing, by lease. */
-  readonly #keyRemovals = new Map<string, KeyRemoval>();
-  /** The lab's own credentials, once it has enabled authentication. */
-  #login: Pick<EtcdEndpoint, "user"> = {};
+  readonly #admin: EtcdAdmin;
   readonly #listeners = new Set<() => void>();
   /** Aborts when `stop` begins. */
   readonly #stopController = new AbortController();
@@ -196,11 +187,8 @@ export class RunningCluster implements Cluster {
     this.#endpoints = endpoints;
     this.time = createRecordingTimeControl(runtime.time, runtime.clock, timeline);
     this.#checks = deps.checks;
-    this.#queue = new ElectionQueue({
-      clock: runtime.clock,
-      prefix: deps.electionPrefix,
-      onChange: (change, key) => this.#recordKeyChange(change, key),
-    });
+    const observer = new ElectionObserver(deps, () => this.#notifyListeners());
+    this.#queue = observer.queue;
     const etcdProcess = createEtcdProcess(
       deps.etcd,
       timeline,
@@ -208,10 +196,12 @@ export class RunningCluster implements Cluster {
       endpoints.length > 0,
     );
     this.etcd = etcdProcess;
-    const server = deps.etcd?.members
-      ? createMembersServer(deps.etcd, timeline)
-      : etcdProcess.server;
-    this.#servers.set(server.name, toServerProcess(server, timeline));
+    const server = toServerProcess(
+      deps.etcd?.members ? createMembersServer(deps.etcd, timeline) : etcdProcess.server,
+      timeline,
+    );
+    this.#servers.set(server.name, server);
+    this.#admin = new EtcdAdmin({ ...deps, observer, server });
     const postgres = deps.managedPostgres && createPostgresProcess(deps.managedPostgres, timeline);
     if (postgres !== undefined) this.#servers.set(postgres.name, postgres);
     const targets = createFaultTargets({
@@ -229,7 +219,8 @@ export class RunningCluster implements Cluster {
       onChange: ({ kind, fault: { id: fault, spec } }) =>
         timeline.append(kind === "faultInjected" ? { kind, fault, spec } : { kind, fault }),
     });
-    this.#queueWatch = this.#observeQueue(deps.watchesElection ? endpoints[0] : undefined);
+    const watchedEtcd = deps.watchesElection ? endpoints[0] : undefined;
+    this.#queueWatch = watchedEtcd === undefined ? Promise.resolve() : observer.run(watchedEtcd);
     runtime.onSuspension?.((durationMs) =>
       timeline.append({ kind: "stoodStill", durationMs: Math.round(durationMs) }),
     );
@@ -241,11 +232,7 @@ export class RunningCluster implements Cluster {
       hasProxy: this.#proxy !== undefined,
       counts: this.#checks,
     }));
-    timeline.onEvent((event) => {
-      if (event.kind === "campaigning") this.#leaseHolders.set(event.lease, event.node);
-      if (event.kind === "wiped" && event.process === "etcd") this.#forgetKeys();
-      this.#notifyListeners();
-    });
+    timeline.onEvent(() => this.#notifyListeners());
   }
 
   get clock(): Clock {
@@ -281,38 +268,8 @@ export class RunningCluster implements Cluster {
     return this.#faultRegistry.inject(spec, options);
   }
 
-  async administer(action: AdminAction): Promise<void> {
-    await administerEtcd(action, {
-      timeline: this.timeline,
-      prefix: this.#electionPrefix,
-      connect: () => this.#connectAdmin(),
-      findKey: (node) =>
-        this.#queue.list(Infinity).findLast(({ lease }) => this.#leaseHolders.get(lease) === node),
-      onRemoving: ({ lease }, cause) => this.#keyRemovals.set(lease, cause),
-      onAuthEnabled: () => {
-        this.#login = { user: labEtcdUser };
-        this.#queue.resync();
-      },
-    });
-  }
-
-  #connectAdmin(): EtcdAdminClient {
-    const etcd = this.#etcd;
-    if (etcd === undefined || this.#runtime.connectAdmin === undefined) {
-      throw new FaultError("admin steps never change an external etcd; use the built-in one");
-    }
-    const { isPaused = false } = this.#servers.get("etcd") ?? {};
-    const single = { endpoint: etcd.endpoint, isRunning: this.etcd.isRunning, isPaused };
-    const available = (etcd.members ?? [single]).filter((one) => one.isRunning && !one.isPaused);
-    const member = available.find((one) => "leader" in one && one.leader !== null) ?? available[0];
-    if (member === undefined) throw new FaultError("etcd is stopped or paused; start it first");
-    return this.#runtime.connectAdmin({ ...member.endpoint, ...this.#login });
-  }
-
-  /** Lists the election keys anew after a wipe, which starts etcd's revisions over. */
-  #forgetKeys(): void {
-    for (const { lease } of this.#queue.list(Infinity)) this.#keyRemovals.set(lease, "wipe");
-    this.#queue.resync();
+  administer(action: AdminAction): Promise<void> {
+    return this.#admin.perform(action);
   }
 
   link(from: string, to: string): ClusterLink {
@@ -413,48 +370,5 @@ export class RunningCluster implements Cluster {
 
   async [Symbol.asyncDispose](): Promise<void> {
     await this.stop();
-  }
-
-  async #observeQueue(etcd: EtcdEndpoint | undefined): Promise<void> {
-    if (etcd === undefined) return;
-    if (this.#etcd?.followElection !== undefined)
-      return this.#etcd.followElection((event) => this.#queue.apply(event));
-    await this.#queue.run(
-      () => this.#etcd?.observe?.() ?? this.#runtime.connectObserver({ ...etcd, ...this.#login }),
-    );
-  }
-
-  /**
-   * Records a key change on the timeline. A deletion counts as a lease expiry unless the holder
-   * resigned.
-   */
-  #recordKeyChange(change: "added" | "updated" | "removed", { lease, id }: ElectionKey): void {
-    const node = this.#leaseHolders.get(lease) ?? id;
-    if (change === "added") this.timeline.append({ kind: "queued", node, lease });
-    if (change === "removed") {
-      const removedBy = this.#keyRemovals.get(lease);
-      if (removedBy !== undefined || !this.#hasResigned(node, lease))
-        this.timeline.append({
-          kind: "leaseExpired",
-          node,
-          lease,
-          ...(removedBy && { removedBy }),
-        });
-      this.#keyRemovals.delete(lease);
-      this.#leaseHolders.delete(lease);
-    }
-    this.#notifyListeners();
-  }
-
-  /**
-   * Returns true if the key was deleted by a resignation, which leaves the lease alive. A leader
-   * whose shutdown hangs may lose its lease before it can resign.
-   */
-  #hasResigned(name: string, lease: string): boolean {
-    const node = this.nodes.find((candidate) => candidate.name === name);
-    if (node?.isResigning !== true || node.leaseId?.toString(16) !== lease) return false;
-    return (
-      this.#etcd === undefined || this.#etcd.leaseRemainingMs(BigInt(`0x${lease}`)) !== undefined
-    );
   }
 }

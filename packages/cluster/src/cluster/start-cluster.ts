@@ -7,7 +7,6 @@ import {
 } from "@leaderlab/lnd-sim";
 import type { HistoryLimits } from "@leaderlab/rpc";
 import type { StartedDatabase } from "../database/start-database.ts";
-import { FaultError } from "../faults/fault-kind.ts";
 import { type CheckInvariantsOptions, checkInvariants } from "../invariants/check-invariants.ts";
 import type { PlantedBug } from "../invariants/planted-bug.ts";
 import type {
@@ -16,14 +15,14 @@ import type {
   HostOptions,
   ManagedMember,
 } from "../runtimes/cluster-runtime.ts";
-import type { ManagedPostgres } from "../runtimes/managed-postgres.ts";
-import { type DatabaseChoice, type EtcdEndpoint, withoutPassword } from "../runtimes/node-flags.ts";
+import type { DatabaseChoice, EtcdEndpoint } from "../runtimes/node-flags.ts";
 import type { ProxySettings } from "../runtimes/runtime-proxy.ts";
 import type { InvariantChecks } from "../timeline/invariant-table.ts";
 import { createTimeline, type Timeline } from "../timeline/timeline.ts";
 import { awaitCampaign } from "./await-campaign.ts";
 import { ClusterNode } from "./cluster-node.ts";
 import { ClusterPeers } from "./cluster-peers.ts";
+import { type ClusterDatabase, openClusterDatabase } from "./open-cluster-database.ts";
 import { type Cluster, RunningCluster } from "./running-cluster.ts";
 import { listEndpoints, recordEndpoints, startManagedEtcd } from "./start-managed-etcd.ts";
 
@@ -104,14 +103,8 @@ export async function startClusterOn(
   options: CommonClusterOptions,
   settings: RuntimeSettings = {},
 ): Promise<Cluster> {
-  const {
-    etcd: externalEndpoints,
-    openDatabase = useEtcdAsDatabase,
-    watchesElection = true,
-  } = settings;
-  if (options.database === "postgres" && runtime.startPostgres === undefined) {
-    throw new FaultError(`the ${runtime.kind} runtime does not support \`database: postgres\``);
-  }
+  const { etcd: externalEndpoints, openDatabase, watchesElection = true } = settings;
+  const { database: backend = "etcd" } = options;
   const timeline = createTimeline(runtime.clock);
   const { sessionTtlSeconds = defaultSessionTtlSeconds } = options;
   const prefix = `${options.namespace ?? ""}${options.electionPrefix ?? defaultElectionPrefix}`;
@@ -129,18 +122,15 @@ export async function startClusterOn(
   const etcd = externalEndpoints === undefined ? await startManagedEtcd(etcdOptions) : undefined;
   const endpoints = externalEndpoints ?? listEndpoints(etcd);
   recordEndpoints(timeline, externalEndpoints ?? endpoints.slice(0, 1));
-  let startedDatabase: StartedDatabase | undefined;
-  let managedPostgres: ManagedPostgres | undefined;
+  let startedDatabase: ClusterDatabase | undefined;
   let cluster: RunningCluster | undefined;
   try {
-    if (options.database === "postgres") managedPostgres = await runtime.startPostgres?.();
-    startedDatabase = await (managedPostgres === undefined
-      ? openDatabase(timeline)
-      : usePostgres(managedPostgres, timeline));
+    startedDatabase = await (openDatabase?.(timeline) ??
+      openClusterDatabase(runtime, backend, timeline));
     const { database } = startedDatabase;
     const { createLightning = options.chain ? createChainNetwork : createPrivateNetwork } = options;
     const lightning = options.lightning ?? (await createLightning(runtime.clock));
-    const createsWallet = createWalletPolicy(timeline, options.database ?? "etcd");
+    const createsWallet = createWalletPolicy(timeline, backend);
     const members = etcd?.members ?? [];
     const sharedContext = { endpoints, members, timeline, lightning, createsWallet };
     nodes = Array.from({ length: options.nodes ?? 3 }, (_value, index) =>
@@ -150,7 +140,6 @@ export async function startClusterOn(
     const peers = createPeers(runtime, options, { ...sharedContext, index: nodes.length });
     cluster = new RunningCluster({
       ...startedDatabase,
-      managedPostgres,
       runtime,
       timeline,
       etcd,
@@ -244,24 +233,7 @@ function createWalletPolicy(timeline: Timeline, database: string): () => boolean
   return () => !isWiped;
 }
 
-async function usePostgres(
-  postgres: ManagedPostgres,
-  timeline: Timeline,
-): Promise<StartedDatabase> {
-  const { dsn } = postgres;
-  timeline.append({ kind: "postgresStarted", dsn: withoutPassword(dsn) });
-  return {
-    database: { backend: "postgres", dsn, hasElection: true },
-    postgres: { dsn, stop: () => postgres.close() },
-  };
-}
-
 const createPrivateNetwork = async () => createLightningNetwork();
-
-const useEtcdAsDatabase = async (): Promise<StartedDatabase> => ({
-  database: { backend: "etcd" },
-  postgres: undefined,
-});
 
 /**
  * Returns the options for a peer, which gets a separate etcd namespace and none of the cluster's

@@ -21,6 +21,8 @@ export interface StopClusterDeps {
 
 /** The grace period for nodes on real sockets to stop before they are killed, in real time. */
 const gracePeriodMs = 1000;
+/** The grace period in a simulation. A shutdown that waits for Postgres may never end. */
+const virtualGracePeriodMs = 600_000;
 
 /** Stops every part of a cluster. If some fail to stop, it stops the rest and then rejects. */
 export async function stopCluster(deps: StopClusterDeps): Promise<void> {
@@ -69,7 +71,10 @@ async function restartAndResumeAll({ process, nodes, servers }: StopClusterDeps)
 async function stopNodes(runtime: ClusterRuntime, nodes: readonly ClusterNode[]): Promise<void> {
   if (runtime.kind === "memory") {
     const runningNodes = nodes.filter(({ status }) => status === "running");
-    await runtime.finish(Promise.all(runningNodes.map((node) => node.stop())));
+    const stopped = Promise.all(runningNodes.map((node) => node.stop()));
+    const deadline = new AbortController();
+    const timedOut = runtime.clock.sleep(virtualGracePeriodMs, deadline.signal).catch(ignore);
+    await runtime.finish(Promise.race([stopped, timedOut])).finally(() => deadline.abort());
     return;
   }
   const { clock, time } = runtime;

@@ -1,8 +1,8 @@
 import type { WalletState } from "@leaderlab/lnd-sim";
 import { nearest } from "@leaderlab/options";
 import { statusCodes } from "@leaderlab/rpc";
-import { adminActionSchema } from "../clients/admin-action.ts";
 import { nodeCallSchema } from "../clients/node-call.ts";
+import { adminActionSchema } from "../cluster/admin-action.ts";
 import { invariantNames } from "../timeline/invariant-table.ts";
 import type { EventBody } from "../timeline/timeline-event.ts";
 import { windowNames } from "../timeline/window-table.ts";

@@ -1,8 +1,8 @@
 import { parseLndRelease, versionChoices } from "@leaderlab/lnd-sim/release";
 import * as z from "zod";
-import { adminActionSchema } from "../clients/admin-action.ts";
 import { etcdRequestSchema } from "../clients/etcd-request.ts";
 import { nodeCallSchema } from "../clients/node-call.ts";
+import { adminActionSchema } from "../cluster/admin-action.ts";
 import { type FaultSpec, faultSchema } from "../faults/fault-table.ts";
 import { durationRangeSchema, periodSchema, spanSchema } from "../time/span-schema.ts";
 import { windowNames } from "../timeline/window-table.ts";

@@ -14,36 +14,6 @@ export function eventWords(
 ): EventWords {
   if ("client" in event) return describeClientEvent(event);
   switch (event.kind) {
-    case "etcdStarted":
-      return line(`etcd at ${event.endpoint}`);
-    case "etcdStopped":
-      return line(`etcd at ${event.endpoint} is down`, "bad");
-    case "etcdPaused":
-      return line("etcd is frozen", "bad");
-    case "etcdResumed":
-      return line("etcd continues");
-    case "adminAction":
-      return describeAdminAction(event);
-    case "wiped":
-      return line(`the data of ${event.process} is erased`, "bad");
-    case "memberStarted":
-      return line(`${event.member} runs at ${event.endpoint}`);
-    case "memberStopped":
-      return line(`${event.member} is down`, "bad");
-    case "memberPaused":
-      return line(`${event.member} is frozen`, "bad");
-    case "memberResumed":
-      return line(`${event.member} continues`);
-    case "memberFollows":
-      return describeLeader(event);
-    case "postgresStarted":
-      return line(`Postgres at ${event.dsn}`);
-    case "postgresStopped":
-      return line("Postgres is down", "bad");
-    case "postgresPaused":
-      return line("Postgres is frozen", "bad");
-    case "postgresResumed":
-      return line("Postgres continues");
     case "faultInjected":
       return line(`${event.fault}: ${describeFault(event.spec)}`, "bad");
     case "faultUndone":
@@ -87,7 +57,49 @@ export function eventWords(
       );
     default:
       // A recording from a later release may contain unknown kinds.
-      return describeNode(event) ?? line((event as TimelineEvent).kind);
+      return (
+        describeServer(event) ??
+        describeNode(event as NodeEvent) ??
+        line((event as TimelineEvent).kind)
+      );
+  }
+}
+
+/** Describes an event of etcd, one of its members, or Postgres. */
+function describeServer(event: TimelineEvent): EventWords | undefined {
+  switch (event.kind) {
+    case "etcdStarted":
+      return line(`etcd at ${event.endpoint}`);
+    case "etcdStopped":
+      return line(`etcd at ${event.endpoint} is down`, "bad");
+    case "etcdPaused":
+      return line("etcd is frozen", "bad");
+    case "etcdResumed":
+      return line("etcd continues");
+    case "adminAction":
+      return describeAdminAction(event);
+    case "wiped":
+      return line(`the data of ${event.process} is erased`, "bad");
+    case "memberStarted":
+      return line(`${event.member} runs at ${event.endpoint}`);
+    case "memberStopped":
+      return line(`${event.member} is down`, "bad");
+    case "memberPaused":
+      return line(`${event.member} is frozen`, "bad");
+    case "memberResumed":
+      return line(`${event.member} continues`);
+    case "memberFollows":
+      return describeLeader(event);
+    case "postgresStarted":
+      return line(`Postgres at ${event.dsn}`);
+    case "postgresStopped":
+      return line("Postgres is down", "bad");
+    case "postgresPaused":
+      return line("Postgres is frozen", "bad");
+    case "postgresResumed":
+      return line("Postgres continues");
+    default:
+      return undefined;
   }
 }
 

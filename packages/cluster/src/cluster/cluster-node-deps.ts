@@ -1,0 +1,20 @@
+import type { Clock } from "@leaderlab/clock";
+import type { LightningNetwork } from "@leaderlab/lnd-sim";
+import type { HistoryLimits } from "@leaderlab/rpc";
+import type { Host } from "../runtimes/cluster-runtime.ts";
+import type { Timeline } from "../timeline/timeline.ts";
+
+export interface ClusterNodeDeps {
+  /** The (simulated) machine that the node runs on. */
+  readonly host: Host;
+  readonly timeline: Timeline;
+  /** The cluster's clock, which does not drift or pause with the node. */
+  readonly clock: Clock;
+  readonly lightning: LightningNetwork;
+  readonly password: string;
+  /** Returns whether to create a wallet when the node finds none. Default: always. */
+  readonly createsWallet?: () => boolean;
+  readonly history: HistoryLimits | false;
+  /** The etcd member that the node connects to. Undefined with a single-member etcd. */
+  readonly member?: string;
+}
