@@ -1,5 +1,5 @@
 import assert from "node:assert/strict";
-import { writeFileSync } from "node:fs";
+import { mkdirSync, readdirSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { describe, test } from "node:test";
 import {
@@ -35,6 +35,24 @@ describe(`how a node exits, on ${targetName}`, { timeout }, () => {
       /Unable to start new leader election session: context canceled/,
     );
     assert.match(node.process.output, /\ncontext canceled(\n|$)/);
+  });
+
+  test("it refuses a real lnd's folder, and explains another wallet's channel backup", async () => {
+    using folder = temporaryFolder();
+    const [real, stale] = [join(folder.path, "real"), join(folder.path, "stale")];
+    mkdirSync(join(real, "data/graph/regtest"), { recursive: true });
+    const networkDir = join(stale, "data/chain/bitcoin/regtest");
+    mkdirSync(networkDir, { recursive: true });
+    writeFileSync(join(networkDir, "channel.backup"), Buffer.alloc(45));
+    for (const [lndDir, message] of [
+      [real, /leaderlab lnd: .*folder of a real lnd/],
+      [stale, /chacha20poly1305[\s\S]*channel\.backup belongs to another wallet.*--lnddir/],
+    ] as const) {
+      await using node = await start(folder.path, ["--noseedbackup"], { lndDir });
+      assert.deepEqual(await node.process.exited, { code: 1, signal: null });
+      assert.match(node.process.output, message);
+    }
+    assert.deepEqual(readdirSync(real), ["data"]);
   });
 
   test("a mismatched certificate, or TLS on only one side, also keeps it waiting", async () => {

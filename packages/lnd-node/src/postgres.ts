@@ -1,6 +1,7 @@
-// What a simulated Postgres needs in order to serve nodes. It also runs in a browser.
+// The parts of the Postgres backend that other packages need. They also run in a browser.
 
 export type { KeyValue } from "./db/key-value-store.ts";
+export { selectPaymentsStore } from "./db/native-sql.ts";
 export { openPostgresBackend } from "./db/postgres-backend.ts";
 export type {
   ConnectPostgres,

@@ -62,3 +62,26 @@ test("without an election every node serves at once on one database", { timeout 
   );
   assert.deepEqual(queue, []);
 });
+
+test("a managed Postgres on sockets keeps the wallet across a restart, and refuses a node while down", {
+  timeout,
+}, async () => {
+  const [clock, random] = [createRealClock(), createSystemRandom()];
+  cluster = await startCluster({ clock, random, folder, nodes: 3, database: "postgres" });
+  const { timeline } = cluster;
+  const postgres = cluster.process("postgres");
+  await awaitEvent(timeline, serves("lnd-1"));
+  await postgres.pause();
+  await postgres.kill();
+  await postgres.start();
+  await cluster.node("lnd-1").stop();
+  await awaitEvent(timeline, serves("lnd-2"));
+  assert.equal(timeline.events.filter(({ kind }) => kind === "walletCreated").length, 1);
+  await postgres.stop();
+  await cluster.node("lnd-2").stop();
+  const exit = await awaitEvent(
+    timeline,
+    (event) => event.kind === "exited" && event.node === "lnd-3",
+  );
+  assert.match(JSON.stringify(exit), /error opening postgres graph DB.*connection refused/);
+});

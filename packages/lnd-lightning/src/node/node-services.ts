@@ -9,6 +9,7 @@ import {
   type NodeKeys,
   type ResolvedLndConfig,
 } from "@leaderlab/lnd-node";
+import { selectPaymentsStore } from "@leaderlab/lnd-node/postgres";
 import { type NetworkParams, networkParams } from "../chain/network-params.ts";
 import { type ChannelReads, createChannelReads } from "../channels/channel-reads.ts";
 import type { LightningNetwork } from "../htlc/lightning-network.ts";
@@ -86,8 +87,10 @@ export async function createNodeServices(deps: NodeServicesDeps): Promise<NodeSe
   const keys = createNodeKeys(deps.entropy, config.coinType);
   const network = networkParams(config.network);
   const identity = keys.identity.toString("hex");
-  if (config.payments.invoiceGc?.runsOnStartup)
-    await deleteCanceledInvoices(createInvoiceStore(store), clock.unixNow());
+  if (config.payments.invoiceGc?.runsOnStartup) {
+    const invoices = createInvoiceStore(selectPaymentsStore(store, config.db));
+    await deleteCanceledInvoices(invoices, clock.unixNow());
+  }
   const streams = createNodeStreams();
   const paymentServices = createPaymentServices({
     ...deps,

@@ -5,6 +5,7 @@ import {
   type Log,
   type ResolvedLndConfig,
 } from "@leaderlab/lnd-node";
+import { selectPaymentsStore } from "@leaderlab/lnd-node/postgres";
 import { networkParams } from "../chain/network-params.ts";
 import { FinalHtlcs } from "../htlc/final-htlcs.ts";
 import type { ReceivePayment } from "../htlc/lightning-network.ts";
@@ -41,7 +42,7 @@ export interface PaymentServices {
 export interface PaymentServicesDeps extends HtlcSenderDeps {
   readonly config: Pick<
     ResolvedLndConfig,
-    "network" | "acceptsKeysend" | "holdExpiryDelta" | "payments" | "release"
+    "network" | "acceptsKeysend" | "holdExpiryDelta" | "payments" | "release" | "db"
   >;
   readonly store: KeyValueStore;
   readonly clock: Clock;
@@ -51,7 +52,7 @@ export interface PaymentServicesDeps extends HtlcSenderDeps {
 }
 
 function openInvoiceStore({ store, config, clock }: PaymentServicesDeps): InvoiceStore {
-  const invoices = createInvoiceStore(store);
+  const invoices = createInvoiceStore(selectPaymentsStore(store, config.db));
   return config.payments.invoiceGc?.runsOnTheFly
     ? deletingCanceledInvoices(invoices, clock)
     : invoices;
@@ -90,7 +91,7 @@ export function createPaymentServices(deps: PaymentServicesDeps): PaymentService
     usesInitiatedStatus: config.payments.usesInitiatedStatus ?? false,
     payments: new PaymentRegistry({
       ...deps,
-      store: createPaymentStore(store, deps.blockHeight),
+      store: createPaymentStore(selectPaymentsStore(store, config.db), deps.blockHeight),
       paths,
       missionControl,
       keepsFailedAttempts: config.payments.keepsFailedAttempts,

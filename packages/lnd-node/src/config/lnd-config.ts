@@ -179,8 +179,10 @@ export interface LndConfig {
       /** The statement timeout. 0 disables it. */
       readonly timeoutMs: number;
       readonly maxConnections: number;
-      /** Whether a start runs the migrations of `--db.use-native-sql`. Default: false. */
-      readonly migratesNativeSql?: boolean;
+      /** `--db.use-native-sql`. Default: false. */
+      readonly usesNativeSql?: boolean;
+      /** `--db.postgres.skipmigrations`. Default: false. */
+      readonly skipsMigrations?: boolean;
       /** How often the node reads its channels in the background. Default: one minute. */
       readonly channelSampleIntervalMs?: number;
     };
@@ -314,8 +316,8 @@ function buildDatabase(values: FlagValues): LndConfig["db"] {
       dsn: values.get("db.postgres.dsn"),
       timeoutMs: toMs(values.get("db.postgres.timeout")),
       maxConnections: values.get("db.postgres.maxconnections"),
-      migratesNativeSql:
-        values.get("db.use-native-sql") && !values.get("db.postgres.skipmigrations"),
+      usesNativeSql: values.get("db.use-native-sql"),
+      skipsMigrations: values.get("db.postgres.skipmigrations"),
       channelSampleIntervalMs: toMs(values.get("chan-status-sample-interval")),
     },
   };

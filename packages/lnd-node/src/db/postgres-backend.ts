@@ -1,13 +1,14 @@
 import type { LndConfig } from "../config/lnd-config.ts";
 import { startupTexts } from "../errors/index.ts";
 import { DatabaseError, type KeyValueStore } from "./key-value-store.ts";
+import { moveToNativeSql } from "./native-sql.ts";
 import type { ConnectPostgres } from "./postgres-connection.ts";
 import { parsePostgresDsn } from "./postgres-dsn.ts";
 import { toStatementError } from "./postgres-failure.ts";
 import { migrateNativeSql } from "./postgres-migrations.ts";
 import { maxIdleConnections, PostgresPool } from "./postgres-pool.ts";
 import { type PostgresDeps, PostgresStore } from "./postgres-store.ts";
-import { postgresTables } from "./postgres-tx.ts";
+import { nativeSqlTable, postgresTables } from "./postgres-tx.ts";
 
 /** The pool size with `--db.postgres.maxconnections=0`, which means unlimited in lnd. */
 const unlimitedConnections = 100;
@@ -32,6 +33,7 @@ export async function openPostgresBackend(
   connect: ConnectPostgres,
 ): Promise<KeyValueStore> {
   const { clock, signal } = deps;
+  const { usesNativeSql = false, skipsMigrations = false } = postgres;
   const pools: PostgresPool[] = [];
   const closePools = (reason?: string) => {
     for (const pool of pools) pool.close(reason);
@@ -47,14 +49,16 @@ export async function openPostgresBackend(
   let describe = startupTexts.postgresBackend;
   try {
     const pool = createPool(unlimitedConnections);
-    await createTables(pool);
+    await createTables(pool, usesNativeSql);
     await fillPool(pool);
-    if (postgres.migratesNativeSql) {
+    if (usesNativeSql && !skipsMigrations) {
       describe = startupTexts.nativeSqlMigrations;
       await migrateNativeSql(createPool(defaultNativeConnections), release, deps);
     }
-    const { update, view } = new PostgresStore(pool, { ...deps, timeoutMs: postgres.timeoutMs });
-    return { update, view, close: async () => closePools() };
+    const store = new PostgresStore(pool, { ...deps, timeoutMs: postgres.timeoutMs });
+    describe = startupTexts.databases;
+    await moveToNativeSql(store, usesNativeSql);
+    return { update: store.update, view: store.view, close: async () => closePools() };
   } catch (error) {
     closePools();
     signal.throwIfAborted();
@@ -62,9 +66,10 @@ export async function openPostgresBackend(
   }
 }
 
-async function createTables(pool: PostgresPool): Promise<void> {
+async function createTables(pool: PostgresPool, usesNativeSql: boolean): Promise<void> {
   const { connection } = await pool.acquire();
   for (const table of postgresTables) {
+    if (table === nativeSqlTable && !usesNativeSql) continue;
     await connection.run({ kind: "create", table }).catch((error) => {
       throw toStatementError(error);
     });

@@ -21,7 +21,7 @@ const migrationCounts = [
  * connection. If the pool is too small for all pending steps, the start hangs forever, with the
  * election key held. The next start continues from the last recorded step.
  *
- * Mirrors: lnd sqldb.ApplyMigrations. Deviates: no tables are created, and no data moves.
+ * Mirrors: lnd sqldb.ApplyMigrations. Deviates: the steps change no schema.
  */
 export async function migrateNativeSql(
   pool: PostgresPool,

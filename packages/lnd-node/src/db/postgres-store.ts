@@ -6,7 +6,7 @@ import { DatabaseError, type KeyValue, type KeyValueStore } from "./key-value-st
 import type { PostgresConnection, PostgresStatement } from "./postgres-connection.ts";
 import { isConflict, toStatementError, toTransactionError } from "./postgres-failure.ts";
 import type { PostgresPool } from "./postgres-pool.ts";
-import { PostgresTx } from "./postgres-tx.ts";
+import { nativeSqlTable, PostgresTx } from "./postgres-tx.ts";
 import { retryConflicts } from "./retry-conflicts.ts";
 
 /** pgx checks a connection that has been unused for longer than this, and replaces a dead one. */
@@ -109,13 +109,15 @@ export class PostgresStore implements KeyValueStore {
       timeout = new DatabaseError(postgresTexts.timeout, { code: "DEADLINE_EXCEEDED" });
       connection.close();
     };
-    const timer = timeoutMs > 0 ? clock.setTimer(timeoutMs, onTimeout) : undefined;
+    // Native SQL does not use the bucket interface, so it has neither the timeout nor the panics.
+    const isNative = "table" in statement && statement.table === nativeSqlTable;
+    const timer = timeoutMs > 0 && !isNative ? clock.setTimer(timeoutMs, onTimeout) : undefined;
     try {
       return await connection.run(statement);
     } catch (cause) {
       if (this.#pool.closeReason !== undefined) throw this.#pool.closeReason;
       const error = timeout ?? toStatementError(cause);
-      if (panicsOnFailure(statement) && !isConflict(error)) {
+      if (!isNative && panicsOnFailure(statement) && !isConflict(error)) {
         log?.("CRT", "SQLB", postgresTexts.panic(error.message));
       }
       throw toTransactionError(error);

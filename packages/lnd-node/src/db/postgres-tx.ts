@@ -2,9 +2,18 @@ import type { DatabaseName } from "./buckets.ts";
 import type { KeyValue, KeyValueTx, KeyValueView, ScanOptions } from "./key-value-store.ts";
 import type { RunStatement } from "./postgres-connection.ts";
 
-const databases: readonly DatabaseName[] = ["channeldb", "macaroondb", "walletdb"];
+/** The key prefix of the data that lnd keeps in tables of its own with `--db.use-native-sql`. */
+export const nativeSqlPrefix = "nativesql";
+export const nativeSqlTable = tableName(nativeSqlPrefix);
 
-/** One table for each of lnd's databases, with lnd's names. */
+const databases: readonly (DatabaseName | typeof nativeSqlPrefix)[] = [
+  "channeldb",
+  "macaroondb",
+  nativeSqlPrefix,
+  "walletdb",
+];
+
+/** One table for each of lnd's databases, with lnd's names, and one for all of native SQL. */
 export const postgresTables: readonly string[] = databases.map(tableName);
 
 interface Write {

@@ -26,6 +26,7 @@ export const postgresTexts = {
   unknown: (reason: string) => `unknown postgres error: ${reason}`,
   /** lnd's critical log line after a failed read. */
   panic: (reason: string) => `Caught unhandled error: ${reason}`,
+  tombstoned: "invoices bucket tombstoned, please switch back to native SQL",
   /** Not in lnd, which hangs silently. */
   migrationsStuck: (needed: number) =>
     "leaderlab: the SQL migrations have used up every connection, so the start hangs, as in lnd. " +

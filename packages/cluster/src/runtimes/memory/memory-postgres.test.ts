@@ -2,7 +2,7 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { createHostClock, createSeededRandom, createVirtualClock } from "@leaderlab/clock";
 import type { KeyValueStore, LndConfig } from "@leaderlab/lnd-sim";
-import { openPostgresBackend } from "@leaderlab/lnd-sim/postgres";
+import { openPostgresBackend, selectPaymentsStore } from "@leaderlab/lnd-sim/postgres";
 import { MemoryNetwork } from "./memory-network.ts";
 import { MemoryPostgres } from "./memory-postgres.ts";
 import { createMemoryPostgresClient } from "./memory-postgres-client.ts";
@@ -175,7 +175,7 @@ for (const [maxConnections, expected] of [
   test(`native SQL with ${maxConnections} connections opens at start ${expected.length}`, async () => {
     const { time, open, log } = await setUp();
     for (const result of expected) {
-      const opening = track(open({ maxConnections, migratesNativeSql: true }));
+      const opening = track(open({ maxConnections, usesNativeSql: true }));
       await time.advance(hourMs);
       assert.equal(opening.result, result);
     }
@@ -183,3 +183,13 @@ for (const [maxConnections, expected] of [
     if (log[0] !== undefined) assert.match(log[0], /^WRN .*maxconnections=20 or more/);
   });
 }
+
+test("native SQL takes the data along, ignores channeldb's lock, and cannot be turned off", async () => {
+  const { time, server, store, open } = await setUp();
+  await time.finish(write(store, "older"));
+  const db = { backend: "postgres", postgres: { usesNativeSql: true } } as LndConfig["db"];
+  const native = selectPaymentsStore(await time.finish(open(db.postgres)), db);
+  await assert.rejects(time.finish(open()), /tombstoned, please switch back to native SQL/);
+  server.lockTable("channeldb_kv");
+  assert.equal(String(await time.finish(read(native))), "older");
+});

@@ -5,7 +5,7 @@ export const databaseRows = {
   db: [
     used("db.backend", "string", "bolt, etcd, postgres or sqlite", { default: "bolt" }),
     accepted("db.batch-commit-interval", "time.Duration", "500ms"),
-    used("db.use-native-sql", "bool", "On Postgres, run the migrations of native SQL"),
+    used("db.use-native-sql", "bool", "On Postgres, keep invoices and payments in native SQL"),
     accepted("db.skip-native-sql-migration", "bool"),
     accepted("db.no-graph-cache", "bool"),
     accepted("db.sync-graph-cache-load", "bool"),
