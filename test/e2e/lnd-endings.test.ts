@@ -49,7 +49,7 @@ describe(`how a node exits, on ${targetName}`, { timeout }, () => {
       [stale, /chacha20poly1305[\s\S]*channel\.backup belongs to another wallet.*--lnddir/],
     ] as const) {
       await using node = await start(folder.path, ["--noseedbackup"], { lndDir });
-      assert.deepEqual(await node.process.exited, { code: 1, signal: null });
+      assert.deepEqual(await node.process.ended, { code: 1, signal: null });
       assert.match(node.process.output, message);
     }
     assert.deepEqual(readdirSync(real), ["data"]);

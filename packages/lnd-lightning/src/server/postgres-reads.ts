@@ -8,10 +8,9 @@ const coins: BucketPath = ["walletdb", "wtxmgr"];
 
 /**
  * The databases that lnd reads for calls that a simulated node answers from memory, in order. Taken
- * from the statement log of a real lnd's Postgres.
+ * from the statement log of a real lnd's Postgres. GetInfo's own handler reads on every backend.
  */
 const readsByMethod: Readonly<Record<string, readonly BucketPath[]>> = {
-  "/lnrpc.Lightning/GetInfo": [channels],
   "/lnrpc.Lightning/ListChannels": [channels],
   "/lnrpc.Lightning/PendingChannels": [channels],
   "/lnrpc.Lightning/ClosedChannels": [channels],

@@ -18,6 +18,8 @@ export interface LocalStoreDeps {
   readonly random: Pick<Random, "nextFloat">;
   readonly signal: AbortSignal;
   readonly log?: Log | undefined;
+  /** Called after a failure that lnd logs as critical, and therefore shuts down for. */
+  readonly requestShutdown?: (() => void) | undefined;
 }
 
 /**

@@ -19,6 +19,8 @@ export interface PostgresDeps {
   /** Cancels pending work. */
   readonly signal: AbortSignal;
   readonly log?: Log | undefined;
+  /** Called after a failure that lnd logs as critical, and therefore shuts down for. */
+  readonly requestShutdown?: (() => void) | undefined;
 }
 
 /** Options of a `PostgresStore`. */
@@ -103,7 +105,7 @@ export class PostgresStore implements KeyValueStore {
     connection: PostgresConnection,
     statement: PostgresStatement,
   ): Promise<readonly KeyValue[]> {
-    const { clock, timeoutMs, log } = this.#options;
+    const { clock, timeoutMs, log, requestShutdown } = this.#options;
     let timeout: DatabaseError | undefined;
     const onTimeout = () => {
       timeout = new DatabaseError(postgresTexts.timeout, { code: "DEADLINE_EXCEEDED" });
@@ -119,6 +121,8 @@ export class PostgresStore implements KeyValueStore {
       const error = timeout ?? toStatementError(cause);
       if (!isNative && panicsOnFailure(statement) && !isConflict(error)) {
         log?.("CRT", "SQLB", postgresTexts.panic(error.message));
+        log?.("INF", "SQLB", "Sending request for shutdown");
+        requestShutdown?.();
       }
       throw toTransactionError(error);
     } finally {

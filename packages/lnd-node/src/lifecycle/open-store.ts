@@ -23,6 +23,8 @@ export interface OpenStoreDeps {
   readonly random: Pick<Random, "nextFloat">;
   readonly machine: Pick<HostEnvironment, "connectEtcd" | "openLocalStore">;
   readonly log?: Log;
+  /** Called when a failed read from Postgres must shut the node down. */
+  readonly requestShutdown?: () => void;
 }
 
 /**
@@ -58,14 +60,14 @@ async function createStore(
   deps: OpenStoreDeps,
   signal: AbortSignal,
 ): Promise<KeyValueStore> {
-  const { clock, random, machine, log } = deps;
+  const { clock, random, machine, log, requestShutdown } = deps;
   switch (config.db.backend) {
     case "etcd":
       return openEtcdStore(config, deps, signal);
     case "bolt":
     case "postgres":
       if (machine.openLocalStore !== undefined) {
-        return machine.openLocalStore(config, { clock, random, signal, log });
+        return machine.openLocalStore(config, { clock, random, signal, log, requestShutdown });
       }
       throw new DatabaseError(startupTexts.backendNotSimulated(config.db.backend));
     case "sqlite":

@@ -55,7 +55,7 @@ async function setUp(settings: Partial<LndConfig["db"]["postgres"]> = {}) {
         clock,
         random: createSeededRandom(1),
         signal: new AbortController().signal,
-        log: (level, _subsystem, text) => log.push(`${level} ${text}`),
+        log: (level, _subsystem, text) => level !== "INF" && log.push(`${level} ${text}`),
       },
       connect,
     );
