@@ -1,4 +1,5 @@
 # yaml-language-server: $schema=./scenario.schema.json
+version: 2
 scenario: etcd-frozen-leader
 title: A frozen etcd leader blocks a lease renewal for 7 s, which outlasts a 5 s lease
 about: >

@@ -1,4 +1,5 @@
 # yaml-language-server: $schema=./scenario.schema.json
+version: 2
 scenario: etcd-long-outage
 title: After an etcd outage longer than the TTL, a follower leads without a key, and then both nodes exit
 about: >
@@ -25,6 +26,6 @@ expect:
     within: [2s, 6s]
   - event: { kind: exited, node: lnd-2, code: 0 }
   - event: { kind: exited, node: lnd-1, code: 0 }
-  - { window: leaderWithoutKey, nodes: [lnd-2], lasts: [7s, 10s] }
-  - { window: overlap, nodes: [lnd-1, lnd-2], lasts: [1s, 20s] }
+  - { window: leaderWithoutKey, nodes: [lnd-2], lasts: [10s, 12s] }
+  - { window: overlap, nodes: [lnd-1, lnd-2], lasts: [6s, 9s] }
   - state: { lnd-1: down, lnd-2: down }

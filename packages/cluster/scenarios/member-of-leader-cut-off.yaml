@@ -1,4 +1,5 @@
 # yaml-language-server: $schema=./scenario.schema.json
+version: 2
 scenario: member-of-leader-cut-off
 title: The lnd leader's etcd member is partitioned from the others, causing 40 s of split brain
 about: >
@@ -8,8 +9,6 @@ nodes: 2
 ttl: 5s
 healthCheck: { interval: 10s }
 etcdMembers: 3
-# A release build of lnd takes about this long to hash its password; a simulated node takes almost no time.
-lnd: { "*": ["--sim.delay=LOCKED:1200ms", "--sim.delay=UNLOCKED:1100ms"] }
 startsNodes: false
 steps:
   - moveLeader: etcd-3

@@ -1,4 +1,5 @@
 # yaml-language-server: $schema=./scenario.schema.json
+version: 2
 scenario: standby-without-member
 title: A standby's etcd member dies unnoticed, so no node takes over when the leader dies
 about: >
@@ -9,8 +10,6 @@ nodes: 2
 ttl: 5s
 healthCheck: { interval: 10s }
 etcdMembers: 3
-# A release build of lnd takes about this long to hash its password; a simulated node takes almost no time.
-lnd: { "*": ["--sim.delay=LOCKED:1200ms", "--sim.delay=UNLOCKED:1100ms"] }
 startsNodes: false
 steps:
   - moveLeader: etcd-3
@@ -19,7 +18,8 @@ steps:
   - start: lnd-2
   - await: { kind: queued, node: lnd-2 }
   - await: { kind: state, node: lnd-1, state: SERVER_ACTIVE }
-  - after: 1s
+  # The member dies just after a keep-alive, as it did in the run with real lnd.
+  - after: 400ms
     kill: etcd-2
   - after: 12s
     kill: lnd-1

@@ -1,4 +1,5 @@
 # yaml-language-server: $schema=./scenario.schema.json
+version: 2
 scenario: stopped-follower
 title: A stopped follower leaves its key, which blocks the nodes behind it until its lease expires
 nodes: 3
@@ -18,5 +19,5 @@ expect:
       - { kind: exited, node: lnd-2 }
       - { kind: resigned, node: lnd-1 }
       - { kind: state, node: lnd-3, state: SERVER_ACTIVE }
-  - { window: noLeader, lasts: [1s, 6s] }
+  - { window: noLeader, lasts: [5s, 8s] }
   - state: { lnd-3: SERVER_ACTIVE }

@@ -1,16 +1,22 @@
 # yaml-language-server: $schema=./scenario.schema.json
+version: 2
 scenario: three-leaders
 title: A 45-second etcd outage, timed just before a keep-alive, leaves three nodes active on one wallet
 about: >
   All settings are lnd's defaults. The standbys' reconnect backoff outlasts their sessions, so they stop sending
-  keep-alives but keep campaigning. When their keys expire, the node that has taken over keeps serving without a key,
-  the other standby is elected without one, and the restarted old leader is elected with its new key. The backoff is
-  random: seeds 1 to 3 end this way, and seed 4 does not. docs/three-leaders.md has the same incident on real lnd.
+  keep-alives but keep campaigning. When their keys expire, both act as leader without a key, and the restarted old
+  leader is elected with its new key. The backoff is random: seeds 1 and 3 end this way, seed 2 has two leaders, and
+  seed 7 has one. docs/three-leaders.md has the same incident on real lnd.
 nodes: 3
 ttl: 90s
 supervised: true
 fabrics: [memory]
+startsNodes: false
 steps:
+  - start: lnd-1
+  - await: { kind: state, node: lnd-1, state: SERVER_ACTIVE }
+  - start: lnd-2
+  - start: lnd-3
   - after: 27s
     inject: { kind: etcdDown }
     as: outage

@@ -1,4 +1,5 @@
 # yaml-language-server: $schema=./scenario.schema.json
+version: 2
 scenario: woken-leader-pays
 title: A paused leader that resumes and pays after its successor has paid loses the channel
 about: >
