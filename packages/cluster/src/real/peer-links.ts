@@ -34,7 +34,7 @@ const toSocketName = (name: string) => `${name}:2380`;
 export class PeerLinks {
   readonly #deps: Pick<RealDeps, "clock" | "random">;
   readonly #links: Link[] = [];
-  readonly #servers: Server[] = [];
+  readonly #sockets: { readonly to: string; readonly path: string; readonly server: Server }[] = [];
 
   constructor(deps: Pick<RealDeps, "clock" | "random">) {
     this.#deps = deps;
@@ -42,6 +42,17 @@ export class PeerLinks {
 
   async open(peers: readonly Peer[]): Promise<void> {
     for (const from of peers) for (const to of peers) if (from !== to) await this.#open(from, to);
+  }
+
+  /** Accepts connections to a member that is about to start. */
+  async listen(member: string): Promise<void> {
+    for (const { to, path, server } of this.#sockets)
+      if (to === member && !server.listening) await once(server.listen(path), "listening");
+  }
+
+  /** Refuses connections to a member that is down, so that none reaches its next process. */
+  shut(member: string): void {
+    for (const { to, server } of this.#sockets) if (to === member) server.close();
   }
 
   /** Adds a toxic to the connections between two members, whichever of them has dialed. */
@@ -58,7 +69,7 @@ export class PeerLinks {
   }
 
   async close(): Promise<void> {
-    for (const server of this.#servers) server.close();
+    for (const { server } of this.#sockets) server.close();
     await Promise.all(this.#links.map((link) => link.stop()));
   }
 
@@ -71,9 +82,7 @@ export class PeerLinks {
     const link = new Link({ name, clock, random, readsGrpc: false });
     this.#links.push(link);
     const relay = await link.startRelay({ to: () => ({ host: loopback, port: to.peerPort }) });
-    const server = createForwarder(relay.address);
-    this.#servers.push(server);
-    await once(server.listen(path), "listening");
+    this.#sockets.push({ to: to.name, path, server: createForwarder(relay.address) });
   }
 }
 

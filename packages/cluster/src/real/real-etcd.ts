@@ -32,7 +32,7 @@ export class RealEtcd implements ManagedEtcd {
 
   /** Starts the members, and waits for a quorum. Rejects with a RealRunError if one fails to start. */
   static async start(deps: RealDeps, options: RealEtcdOptions): Promise<RealEtcd> {
-    const { count, peerLinks, ...shared } = options;
+    const { count, ...shared } = options;
     const members: RealMember[] = [];
     const peers: Peer[] = [];
     for (let number = 1; number <= count; number++) {
@@ -43,7 +43,7 @@ export class RealEtcd implements ManagedEtcd {
       const clientPort = await allocatePort();
       members.push(new RealMember(deps, { ...shared, ...peer, clientPort, members }));
     }
-    await peerLinks.open(peers);
+    await options.peerLinks.open(peers);
     const etcd = new RealEtcd(deps, members);
     await etcd.start();
     await etcd.#forEach((member) => member.awaitQuorum());

@@ -8,12 +8,13 @@ import type { EtcdEndpoint } from "../runtimes/node-flags.ts";
 import { etcdLimits } from "../runtimes/sockets/sockets-etcd.ts";
 import { type Program, toFailure } from "./launcher.ts";
 import { type MemberCall, MemberClient } from "./member-client.ts";
-import { type Peer, toPeerUrl } from "./peer-links.ts";
+import { type Peer, type PeerLinks, toPeerUrl } from "./peer-links.ts";
 import { loopback, type RealDeps, type ServerHooks } from "./real-deps.ts";
 import { poll, waitAtMost } from "./wait.ts";
 
 export interface RealMemberOptions extends Peer, ServerHooks {
   readonly clientPort: number;
+  readonly peerLinks: PeerLinks;
   /** The scenario's etcd flags. */
   readonly flags: readonly string[];
   /** All members, including this one. */
@@ -79,6 +80,7 @@ export class RealMember implements ManagedMember {
       this.#markStopped();
     });
     this.isBlank = false;
+    await this.#options.peerLinks.listen(this.name);
     await launcher.awaitReady(this.name, program, () => acceptsConnections(clientPort));
     this.isRunning = true;
     this.#isExitExpected = false;
@@ -190,6 +192,7 @@ export class RealMember implements ManagedMember {
 
   #markStopped(): void {
     this.#leaderId = undefined;
+    this.#options.peerLinks.shut(this.name);
     if (!this.isRunning) return;
     this.isRunning = false;
     this.isPaused = false;
