@@ -62,7 +62,10 @@ expect:
     );
     await assertPasses(run);
     assert.match(run.output, /^Running on lnd \S+ and etcd 3\.\S+\. This takes about \d+ s\.$/m);
-    assert.match(run.output, /; 3 invariants\.$/m);
+    assert.match(
+      run.output,
+      /holds +the invariants that were observed \(electedInOrder, firstInLineLeads, proxyReachesLeader\)/,
+    );
     assert.deepEqual(readdirSync(fixture.home, { recursive: true }), [".lnd", ".lnd/lnd.conf"]);
     assert.equal(readFileSync(join(lndDir, "lnd.conf"), "utf8"), conf);
     assert.deepEqual(fixture.leftovers, []);

@@ -1,6 +1,8 @@
 import type { Clock } from "@leaderlab/clock";
 import { type CheckInvariantsOptions, createReporter } from "../invariants/check-invariants.ts";
 import { ElectionChecker } from "../invariants/election-checker.ts";
+import { judgeInvariants } from "../scenarios/judge-expectation.ts";
+import type { ScenarioOutcome } from "../scenarios/judge-scenario.ts";
 import type { InvariantName } from "../timeline/invariant-table.ts";
 import type { ElectionMonitor } from "./election-monitor.ts";
 
@@ -10,6 +12,19 @@ export const observedInvariants: readonly InvariantName[] = [
   "firstInLineLeads",
   "proxyReachesLeader",
 ];
+
+/** Rewords the result for the invariants, so that it claims nothing about those that were not checked. */
+export function nameCheckedInvariants(
+  outcome: Required<ScenarioOutcome>,
+): Required<ScenarioOutcome> {
+  const { expectation: allInvariants } = judgeInvariants([]);
+  const names = Object.keys(outcome.evidence.invariantChecks).join(", ");
+  const expectation = `the invariants that were observed (${names})`;
+  const verdicts = outcome.verdicts.map((result) =>
+    result.expectation === allInvariants ? { ...result, expectation } : result,
+  );
+  return { ...outcome, verdicts };
+}
 
 const checkIntervalMs = 1000;
 

@@ -10,7 +10,7 @@ import type { ScenarioOutcome } from "../scenarios/judge-scenario.ts";
 import { runScenario, scenarioCluster } from "../scenarios/run-scenario.ts";
 import type { Scenario } from "../scenarios/scenario.ts";
 import type { TimelineEvent } from "../timeline/timeline-event.ts";
-import { checkElection } from "./check-election.ts";
+import { checkElection, nameCheckedInvariants } from "./check-election.ts";
 import { checkLndVersion, checkRealScenario } from "./check-real-scenario.ts";
 import type { CpuStarvation } from "./cpu-meter.ts";
 import { ElectionMonitor } from "./election-monitor.ts";
@@ -137,7 +137,7 @@ class RealSession {
       events: [...this.#events],
       endMs: clock.now() - this.#startMs,
       states: walletStates(cluster.nodes),
-      outcome: judgeStarvedRun(outcome, cpu),
+      outcome: judgeStarvedRun(nameCheckedInvariants(outcome), cpu),
       versions,
       logs: structuredClone(launcher.logs),
       cpu,
