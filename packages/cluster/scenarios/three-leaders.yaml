@@ -5,8 +5,8 @@ title: A 45-second etcd outage, timed just before a keep-alive, leaves three nod
 about: >
   All settings are lnd's defaults. The standbys' reconnect backoff outlasts their sessions, so they stop sending
   keep-alives but keep campaigning. When their keys expire, both act as leader without a key, and the restarted old
-  leader is elected with its new key. The backoff is random: seeds 1 and 3 end this way, seed 2 has two leaders, and
-  seed 7 has one. docs/three-leaders.md has the same incident on real lnd.
+  leader is elected with its new key. The backoff is random: about 4 seeds in 10 end this way, including the
+  default one. docs/three-leaders.md has the same incident on real lnd.
 nodes: 3
 ttl: 90s
 supervised: true

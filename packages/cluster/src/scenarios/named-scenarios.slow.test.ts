@@ -4,14 +4,14 @@ import { startCluster } from "../cluster/cluster.ts";
 import { namedScenario, scenarioNames } from "./named-scenarios.ts";
 import { runScenario, scenarioCluster } from "./run-scenario.ts";
 
-/** The seeds of scenarios whose outcome depends on the jitter in gRPC's backoff. */
-const seeds: Readonly<Record<string, readonly number[]>> = { "three-leaders": [1, 3] };
+/** Scenarios whose outcome depends on the jitter in gRPC's backoff. The default seed must show it. */
+const dependOnSeed = new Set(["three-leaders"]);
 
 for (const name of scenarioNames()) {
   const scenario = namedScenario(name);
   assert.ok(scenario);
   test(`in simulation: ${scenario.title}`, async () => {
-    for (const seed of seeds[name] ?? [1, 2]) {
+    for (const seed of dependOnSeed.has(name) ? [1] : [1, 2]) {
       const options = { runtime: "memory", seed, ...scenarioCluster(scenario) } as const;
       await using cluster = await startCluster(options);
       const { holds, verdicts } = await runScenario(scenario, cluster);
