@@ -115,7 +115,10 @@ export const scenarioCommandLine: CommandLine<typeof flags, ScenarioOptions> = {
       throw new UsageError(`${scenario.scenario} is for ${scenario.fabrics.join(" and ")} only`);
     }
     const unsupported = explainUnsupported(scenario, { runtime, hasExternalEtcd: etcd.length > 0 });
-    if (unsupported !== undefined) throw new InputError(`${scenario.scenario}: ${unsupported}`);
+    // A run on real programs has its own limits, but a comparison is also simulated.
+    const isSimulated = real === undefined || values.compare;
+    if (isSimulated && unsupported !== undefined)
+      throw new InputError(`${scenario.scenario}: ${unsupported}`);
     return {
       verb,
       scenario: version ? { ...scenario, lndVersion: version.text } : scenario,
