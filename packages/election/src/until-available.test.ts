@@ -21,6 +21,19 @@ test("a read is repeated while etcd is away, after 25 ms and then with doubled d
   assert.deepEqual(attemptsMs, [0, 25, 75, 175, 375, 775, 1275, 1775]);
 });
 
+test("a read that etcd held for a while is repeated after 25 ms, however often it has failed", async () => {
+  const clock = createVirtualClock();
+  const attemptsMs: number[] = [];
+  const reading = untilAvailable({ clock, repeatable: true }, async () => {
+    if (attemptsMs.push(clock.now()) === 4) return;
+    await clock.sleep(7000);
+    throw away(false);
+  });
+  await clock.advance(30_000);
+  await reading;
+  assert.deepEqual(attemptsMs, [0, 7025, 14_050, 21_075]);
+});
+
 test("a write is repeated when it was never sent, and not when it may have arrived", async () => {
   const clock = createVirtualClock();
   let attempts = 0;

@@ -2,6 +2,8 @@ import type { Clock } from "@leaderlab/clock";
 import { EtcdClientError } from "./errors.ts";
 import { ExponentialBackoff } from "./exponential-backoff.ts";
 
+const longestWaitMs = 500;
+
 /** Waits between attempts, twice as long each time up to a limit. */
 export interface Backoff {
   /** Rejects with the signal's reason when it aborts. */
@@ -19,7 +21,7 @@ export interface Backoff {
 export function createBackoff(
   clock: Clock,
   signal?: AbortSignal,
-  { firstMs = 25, longestMs = 500 } = {},
+  { firstMs = 25, longestMs = longestWaitMs } = {},
 ): Required<Backoff> {
   const delays = new ExponentialBackoff({ initialMs: firstMs, multiplier: 2, maxMs: longestMs });
   return {
@@ -53,12 +55,15 @@ export async function untilAvailable<Result>(
   const { clock, signal, repeatable } = options;
   let backoff: Backoff | undefined;
   for (;;) {
+    const sentMs = clock.now();
     try {
       return await call();
     } catch (error) {
       signal?.throwIfAborted();
       if (!isUnavailable(error)) throw error;
       if (!repeatable && !error.notSent) throw error;
+      // An attempt that was held up, as by an election, has waited already. Go retries it promptly.
+      if (clock.now() - sentMs > longestWaitMs) backoff?.reset();
     }
     backoff ??= createBackoff(clock, signal);
     await backoff.wait();

@@ -3,6 +3,8 @@
  * round trip is one call to etcd that the next call waits for. A node with channels loads more.
  */
 export const lndCosts = {
+  /** From the start of the process to its first call to etcd, in milliseconds. */
+  processStartMs: 100,
   /** The CPU time for deriving the wallet's keys from its password, in milliseconds. */
   kdfMs: 2400,
   /** From winning the election to SERVER_ACTIVE. */

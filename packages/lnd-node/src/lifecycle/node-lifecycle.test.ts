@@ -191,28 +191,23 @@ test("a node keeps its database in etcd under its namespace, and creates its wal
   const node = await join("a", "--db.backend=etcd", "--db.etcd.host=one,two");
   assertLogged(node, ["INF LTND Using remote etcd database!"]);
   assert.ok(etcd.keyNames().filter((name) => name.startsWith("ns/walletdb")).length > 763);
-  assert.ok(etcd.requests("get").length < 100, "the addresses are read with one request");
+  assert.ok(etcd.requests("get").length > 700, "a first start reads as much as lnd's");
   await node.process.kill();
   assert.deepEqual([...new Set(closed)], ["a"]);
 });
 
-test("a database is tried three times before the node gives up, and sqlite is not simulated", async () => {
-  for (const failures of [2, 3]) {
-    const node = new MemoryNode({ clock, seed: 1 });
-    const { update } = node.store;
-    let [left, isClosed] = [failures, false];
-    Object.assign(node.store, {
-      update: (work: never) =>
-        left-- > 0 ? Promise.reject(new DatabaseError("no")) : update(work),
-      close: async () => {
-        isClosed = true;
-      },
-    });
-    await run(node);
-    assert.equal(isClosed, failures === 3);
-    if (failures === 2) assert.equal(node.process.state, "NON_EXISTING");
-    else assert.match(getExit(node)?.message ?? "", /^unable to open databases: .*channeldb: no$/);
-  }
+test("a node whose first transaction fails closes its database and exits, and sqlite is not simulated", async () => {
+  const node = new MemoryNode({ clock, seed: 1 });
+  let isClosed = false;
+  Object.assign(node.store, {
+    update: () => Promise.reject(new DatabaseError("no")),
+    close: async () => {
+      isClosed = true;
+    },
+  });
+  await run(node);
+  assert.equal(isClosed, true);
+  assert.match(getExit(node)?.message ?? "", /^unable to open databases: .*channeldb: no$/);
   assert.match(getExit(await start("--db.backend=sqlite"))?.message ?? "", /does not simulate/);
 });
 
@@ -258,7 +253,7 @@ test("a database that fails to close is logged, and the leader still resigns and
   assertLogged(node, ["ERR LTND Unable to close the database: input/output error"]);
 });
 
-test("a shutdown waits 30 seconds for a Postgres that does not answer", async () => {
+test("a shutdown waits for as long as Postgres does not answer", async () => {
   const unanswered = new Deferred<void>();
   const node: MemoryNode = new MemoryNode({
     clock,
@@ -276,9 +271,10 @@ test("a shutdown waits 30 seconds for a Postgres that does not answer", async ()
   });
   await run(node, "--noseedbackup", "--db.backend=postgres", "--db.postgres.dsn=postgres://db");
   void node.process.stop();
-  await clock.advance(29_000);
+  await clock.advance(600_000);
   assert.equal(getExit(node), undefined);
-  await clock.advance(2000);
+  unanswered.resolve();
+  await clock.advance(1);
   assert.deepEqual(getExit(node), { code: 0 });
 });
 

@@ -40,7 +40,7 @@ export const startupSteps = {
   /** The last step before UNLOCKED. */
   loadWallet: {
     transactions: [
-      ...wallet(28),
+      ...wallet(26),
       ...planReads("macaroondb", "macrootkeys", 1, 2),
       ...channels("spend-hints", 2),
     ],
@@ -87,7 +87,7 @@ export const startupSteps = {
   startServer: {
     transactions: [
       ...channels("open-chan-bucket", 3, 2, 1, 1, 1, 2, 3, 3, 1, 3, 2),
-      ...channels("graph-node", 6, 11),
+      ...channels("graph-node", 8, 11),
       ...channels("payments-root-bucket", 2, 2, 2),
       ...channels("invoices", 4),
       ...channels("open-chan-bucket", 3, 3),

@@ -16,11 +16,7 @@ export const simulationRows = {
       "uint32",
       "A seed above 0 makes balances, chain sync and gossip lag as on a real network",
     ),
-    used(
-      "sim.kdf-time",
-      "time.Duration",
-      "How long an unlock spends deriving keys; for a process in a cluster 2.4s, as in lnd, and otherwise 0s",
-    ),
+    used("sim.kdf-time", "time.Duration", "Time to derive the wallet's keys; 2.4s in a cluster"),
     ...Object.values(overrideTable).map(({ flag }) => flag),
     used(
       "sim.lightning-network",

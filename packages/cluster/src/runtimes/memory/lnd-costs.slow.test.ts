@@ -106,6 +106,15 @@ test("a node that is cut off while it loads its wallet panics after two timeouts
   assert.match(`${exit?.node} ${exit?.code} ${exit?.message}`, /^lnd-2 2 panic: /);
 });
 
+test("a node that is cut off as it is elected gives up on its database after three timeouts", async () => {
+  await using cluster = await start();
+  await takeOverSlowly(cluster);
+  await cluster.time.advance(200);
+  await cluster.inject({ kind: "blackhole", link: "lnd-2:etcd" });
+  await cluster.time.advance(100_000);
+  assertNear(between(cluster, "lnd-2", "elected", "exited"), 3 * 30_000 + 5000, 500);
+});
+
 test("a shutdown waits for the calls that are reading their macaroon, and later calls fail", async () => {
   await using cluster = await start();
   await cluster.inject({ kind: "blackhole", link: "lnd-1:etcd" });
