@@ -4,11 +4,15 @@ import { startCluster } from "../cluster/cluster.ts";
 import { runScenario, scenarioCluster } from "./run-scenario.ts";
 import { stepCases } from "./testing/step-cases.ts";
 
+const runtimes = [{ runtime: "memory", seed: 1 }, { runtime: "sockets" }] as const;
+
 for (const scenario of stepCases) {
-  test(`on sockets, ${scenario.title}`, async () => {
-    await using cluster = await startCluster(scenarioCluster(scenario));
-    const { verdict, verdicts, missing } = await runScenario(scenario, cluster);
-    assert.equal(verdict, "pass", JSON.stringify([verdicts, missing], null, 1));
-    assert.doesNotMatch(JSON.stringify(cluster.timeline.events), /secret/);
-  });
+  for (const options of runtimes) {
+    test(`${options.runtime}: ${scenario.title}`, async () => {
+      await using cluster = await startCluster({ ...options, ...scenarioCluster(scenario) });
+      const { verdict, verdicts, missing } = await runScenario(scenario, cluster);
+      assert.equal(verdict, "pass", JSON.stringify([verdicts, missing], null, 1));
+      assert.doesNotMatch(JSON.stringify(cluster.timeline.events), /secret/);
+    });
+  }
 }

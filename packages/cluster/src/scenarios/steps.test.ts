@@ -4,19 +4,8 @@ import { causesOf } from "../timeline/timeline-causes.ts";
 import { explainUnsupported } from "./explain-unsupported.ts";
 import { readScenario } from "./read-scenario.ts";
 import { buildScenario, filterEvents, runUntil, withoutLnd } from "./testing/run-until.ts";
-import { stepCases } from "./testing/step-cases.ts";
 
 const serving = { await: { kind: "state", node: "lnd-1", state: "SERVER_ACTIVE" } };
-
-for (const scenario of stepCases) {
-  test(`in memory, ${scenario.title}`, async () => {
-    const run = await runUntil(0, scenario);
-    await run.runToEnd(60_000);
-    const { verdict, verdicts, missing } = run.outcome();
-    assert.equal(verdict, "pass", JSON.stringify([verdicts, missing], null, 1));
-    assert.doesNotMatch(JSON.stringify(run.events), /secret/);
-  });
-}
 
 test("after SIGTERM, etcd renews leases for 7 s while new calls wait, and a start waits for its exit", async () => {
   const call = { node: "lnd-1", method: "GetInfo" };
@@ -27,6 +16,20 @@ test("after SIGTERM, etcd renews leases for 7 s while new calls wait, and a star
   assert.deepEqual(filterEvents(run, "leaseExpired"), []);
   const [ended] = filterEvents(run, "callEnded");
   assert.ok(ended?.code === "OK" && ended.tookMs >= 7000, JSON.stringify(ended));
+});
+
+test("a member with open streams also exits 7 s after SIGTERM, unless it is killed first", async () => {
+  const exitMs = async (...more: readonly object[]) => {
+    const steps = [serving, { terminate: "etcd-1" }, ...more, { start: "etcd-1" }];
+    const run = await runUntil(15_000, { nodes: 1, etcdMembers: 3, ttl: "5s", steps });
+    assert.ok(run.isDone);
+    const signalMs = filterEvents(run, "state").find(
+      ({ state }) => state === "SERVER_ACTIVE",
+    )?.atMs;
+    return (filterEvents(run, "memberStopped")[0]?.atMs ?? 0) - (signalMs ?? 0);
+  };
+  assert.equal(Math.floor((await exitMs()) / 1000), 7);
+  assert.equal(Math.round(await exitMs({ after: "2s", kill: "etcd-1" })), 2000);
 });
 
 test("a keep-alive stream whose token has expired logs in again", async () => {

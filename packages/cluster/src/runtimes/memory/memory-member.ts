@@ -32,6 +32,7 @@ import { toCoreRange, toCoreRead, toCoreTxn } from "./etcd-conversions.ts";
 import type { EtcdUnaryRequest, EtcdUnaryResponse, StoreRequest } from "./etcd-messages.ts";
 import { LeaderMonitor } from "./leader-monitor.ts";
 import type { NetworkHost } from "./memory-connection.ts";
+import { drainMs } from "./memory-etcd.ts";
 import { MemoryLogins } from "./memory-logins.ts";
 import type { MemoryNetwork } from "./memory-network.ts";
 import { RpcFaults } from "./rpc-faults.ts";
@@ -67,6 +68,8 @@ export class MemoryMember implements NetworkHost, EtcdBackend {
   readonly #lifecycle: MemberLifecycle;
   readonly #faults: RpcFaults;
   readonly #clients = new Set<EtcdClientConnection>();
+  /** Ends the graceful shutdowns that are waiting, if the member is killed first. */
+  readonly #exitListeners = new Set<() => void>();
   #clock: HostClock;
   #core: MemberStore;
   #timer: Timer | undefined;
@@ -147,14 +150,21 @@ export class MemoryMember implements NetworkHost, EtcdBackend {
   }
 
   /**
-   * Shuts down gracefully, like SIGTERM. A paused member is resumed first, and a leader transfers
-   * leadership.
+   * Shuts down gracefully, like SIGTERM. A paused member is resumed first. It stays in the cluster
+   * while its clients' streams drain, and a leader then transfers leadership.
    */
   async stop(): Promise<void> {
     const { member } = this;
     if (member === undefined) return;
     if (this.#clock.isPaused) this.resume();
-    if (member.isLeader) await this.#lifecycle.handOver();
+    this.#stopListening();
+    if ([...this.#clients].filter((client) => client.drain()).length > 0) {
+      await new Promise<void>((resolve) => {
+        this.#exitListeners.add(resolve);
+        this.#clock.setTimer(drainMs, resolve);
+      });
+    }
+    if (this.member === member && member.isLeader) await this.#lifecycle.handOver();
     // The member may have been killed and restarted during the transfer.
     if (this.member === member) this.kill();
   }
@@ -166,6 +176,8 @@ export class MemoryMember implements NetworkHost, EtcdBackend {
     this.#clients.clear();
     this.#lifecycle.kill();
     this.#timer = undefined;
+    for (const listener of this.#exitListeners) listener();
+    this.#exitListeners.clear();
     this.#options.onChange();
   }
 
