@@ -1,5 +1,6 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
+import type { MethodDefinition, MethodTypes } from "@leaderlab/proto";
 import * as lnd from "@leaderlab/proto/lnd";
 import { startCluster } from "../cluster/cluster.ts";
 import { awaitEvent } from "../timeline/await-event.ts";
@@ -42,7 +43,11 @@ for (const [method, flags, result, isUp] of [
     const client = node.connect();
     const options = { metadata: { macaroon: node.adminMacaroon } };
     const code = client
-      .unary(lnd.lightning.methods[method] as typeof lnd.lightning.methods.GetInfo, {}, options)
+      .unary(
+        lnd.lightning.methods[method] as MethodDefinition<MethodTypes & { kind: "unary" }>,
+        {},
+        options,
+      )
       .then(
         () => "OK",
         (error) => error.code,
@@ -53,3 +58,17 @@ for (const [method, flags, result, isUp] of [
     assert.equal(node.isUp, isUp);
   });
 }
+
+test("invoices are added one at a time, so each waits out its own timeout", async () => {
+  await using cluster = await startLocked();
+  const node = cluster.node("lnd-1");
+  const client = node.connect();
+  const options = { metadata: { macaroon: node.adminMacaroon } };
+  const startMs = cluster.clock.now();
+  const add = () =>
+    client
+      .unary(lnd.lightning.methods.AddInvoice, {}, options)
+      .catch(() => Math.round((cluster.clock.now() - startMs) / 1000));
+  assert.deepEqual((await cluster.finish(Promise.all([add(), add()]))).toSorted(), [3, 6]);
+  client.close();
+});

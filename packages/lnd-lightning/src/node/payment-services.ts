@@ -1,6 +1,7 @@
 import type { Clock, Random } from "@leaderlab/clock";
 import {
   finalCltvRejectDelta,
+  KeyedQueue,
   type KeyValueStore,
   type Log,
   type ResolvedLndConfig,
@@ -52,10 +53,20 @@ export interface PaymentServicesDeps extends HtlcSenderDeps {
 }
 
 function openInvoiceStore({ store, config, clock }: PaymentServicesDeps): InvoiceStore {
-  const invoices = createInvoiceStore(selectPaymentsStore(store, config.db));
+  const stored = createInvoiceStore(selectPaymentsStore(store, config.db));
+  const invoices = config.db.backend === "postgres" ? addingInTurn(stored) : stored;
   return config.payments.invoiceGc?.runsOnTheFly
     ? deletingCanceledInvoices(invoices, clock)
     : invoices;
+}
+
+/**
+ * Adds one invoice at a time, as lnd's invoice registry does. On Postgres, concurrent additions would
+ * conflict over the add index and back off.
+ */
+function addingInTurn(invoices: InvoiceStore): InvoiceStore {
+  const queue = new KeyedQueue();
+  return { ...invoices, add: (invoice) => queue.run("", () => invoices.add(invoice)) };
 }
 
 /** Creates the payment services, which run until the signal aborts. */

@@ -17,8 +17,7 @@ export const postgresTexts = {
   handshake: (reason: string) => `failed to write startup message: ${reason}`,
   /** The message of Go's database/sql for a call after `Close`. */
   closed: "sql: database is closed",
-  /** Go's message for an expired context. */
-  deadlineExceeded: "context deadline exceeded",
+  /** A query that exceeded `--db.postgres.timeout`. */
   timeout: "timeout: context deadline exceeded",
   loginTimeout: "failed to receive message: timeout: context deadline exceeded",
   connectionLost: "unexpected EOF",
