@@ -70,7 +70,7 @@ function viewRun(
   for (const event of events) builder.add(event);
   const lanes = builder.all
     .filter(({ kind }) => ["invoices", "node", "client"].includes(kind))
-    .map((lane) => (lane.kind === "node" ? markShutdowns(lane, events) : lane));
+    .map((lane) => (lane.kind === "node" ? markPhases(lane, events) : lane));
   const exits = lanes.flatMap(({ name: node }) => {
     const last = events.findLast(
       (event) => (event.kind === "exited" || event.kind === "nodeStarted") && event.node === node,
@@ -88,16 +88,22 @@ function viewRun(
   };
 }
 
-/** Replaces the spans during each of a node's shutdowns with one that states its duration. */
-function markShutdowns(lane: TimelineLane, events: readonly TimelineEvent[]): TimelineLane {
+const phaseStyles = {
+  takeover: ["takeover", "starting"],
+  shutdown: ["shutting down", "minority"],
+} as const;
+
+/** Replaces the spans during each of a node's takeovers and shutdowns with one that states its duration. */
+function markPhases(lane: TimelineLane, events: readonly TimelineEvent[]): TimelineLane {
   let { spans } = lane;
   for (const { kind, node, start, end } of findPhases(events)) {
-    if (kind !== "shutdown" || node !== lane.name || end === undefined) continue;
-    const caption = `shutting down: ${formatDuration(end.atMs - start.atMs)}`;
+    if (node !== lane.name || end === undefined) continue;
+    const [label, appearance] = phaseStyles[kind];
+    const caption = `${label}: ${formatDuration(end.atMs - start.atMs)}`;
     spans = replaceSpans(spans, {
       fromMs: start.atMs,
       toMs: end.atMs,
-      appearance: "minority",
+      appearance,
       caption,
     });
   }
@@ -123,7 +129,7 @@ function markLateExit(
   return { ...lane, spans: replaceSpans(lane.spans, { ...span, appearance: "unpredicted" }) };
 }
 
-/** Inserts a span in place of whatever a lane shows during it. The span must end at an exit. */
+/** Inserts a span in place of whatever a lane shows during it. Another span must start at its end. */
 function replaceSpans(
   spans: readonly LaneSpan[],
   span: LaneSpan & { readonly toMs: number },

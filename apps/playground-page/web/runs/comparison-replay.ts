@@ -28,6 +28,7 @@ import { capitalize, drawFactTable } from "./fact-table.ts";
 const maxListedMoments = 100;
 /** How many log lines are shown on each side of the cursor. */
 const logContext = 8;
+const timestamp = /^\d{4}-\S+ \S+ /;
 
 /** A real run next to its prediction. It opens at the first difference. */
 export class ComparisonReplay {
@@ -62,7 +63,7 @@ export class ComparisonReplay {
     view.player.load(real.events, endMs, endMs);
     view.player.anchorAt(originMs);
     view.applySelectedSpeed();
-    view.jump(this.#difference === undefined ? originMs : this.#timeOf(this.#difference));
+    this.#show(this.#difference);
   }
 
   draw(): void {
@@ -75,7 +76,8 @@ export class ComparisonReplay {
     const keyLanes = innerWidth <= 640 ? this.#keyLanes.differing : this.#keyLanes.changed;
     const hiddenLanes = real.lanes.filter(({ name }) => !keyLanes.has(name)).length;
     const showsAllLanes = !isCompact || this.#expanded.has("lanes");
-    const detail = report.missing[0] ?? describeFirstDifference(report) ?? "";
+    const [doubt] = report.missing;
+    const detail = doubt === undefined ? (describeFirstDifference(report) ?? "") : `${doubt}.`;
     this.#view.draw({
       ttlMs: report.scenario.ttlMs,
       time: this.#time,
@@ -123,6 +125,13 @@ export class ComparisonReplay {
     return this.#runs.originMs + (Number.isFinite(offsetMs) ? offsetMs : 0);
   }
 
+  /** Jumps to a moment, or to the point of alignment, and selects the node that it is about. */
+  #show(moment: ComparedFact | undefined): void {
+    const [node] = /^lnd-\d+/.exec(moment?.name ?? "") ?? [];
+    if (node !== undefined) this.#view.select(node);
+    this.#view.jump(moment === undefined ? this.#runs.originMs : this.#timeOf(moment));
+  }
+
   #toggle(name: "facts" | "lanes" | "log"): void {
     if (!this.#expanded.delete(name)) this.#expanded.add(name);
     this.#view.player.invalidate();
@@ -138,7 +147,7 @@ export class ComparisonReplay {
   }
 
   #drawMoments(): readonly PageChild[] {
-    const { player, jump } = this.#view;
+    const { player } = this.#view;
     const { originMs } = this.#runs;
     const { moments, alignedAt } = this.#report;
     const fault = player.actions.find(({ event }) => Math.abs(event.atMs - originMs) < 1);
@@ -156,14 +165,14 @@ export class ComparisonReplay {
     const cell = (label: string, text: string) =>
       make("span", {}, make("span", { class: "unseen" }, ` ${label} `), text);
     const items = rows.map((row) => {
-      const { caption, atMs, moment } = row;
+      const { caption, moment } = row;
       const differs = moment !== undefined && isDifferent(moment);
       const attributes = {
         type: "button",
         class: differs && "differs",
         title: moment && `Predicted: ${formatMomentRange(moment)}`,
         "aria-current": row === current && "step",
-        onclick: () => jump(atMs),
+        onclick: () => this.#show(moment),
       };
       return make(
         "li",
@@ -212,7 +221,9 @@ export class ComparisonReplay {
     const format = (from: number, to: number) =>
       lines
         .slice(Math.max(0, from), to)
-        .map(({ atMs, text }) => `${formatTime(atMs, real.originMs)} ${text}\n`)
+        .map(
+          ({ atMs, text }) => `${formatTime(atMs, real.originMs)} ${text.replace(timestamp, "")}\n`,
+        )
         .join("");
     return [
       this.#drawToggle("log", caption),

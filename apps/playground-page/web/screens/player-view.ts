@@ -114,7 +114,7 @@ export class PlayerView {
     selectNext: (direction) => {
       const names = this.#names;
       const index = names.indexOf(this.#selected) + direction;
-      this.#select(names[(index + names.length) % names.length] ?? this.#selected);
+      this.select(names[(index + names.length) % names.length] ?? this.#selected);
     },
   };
 
@@ -162,7 +162,7 @@ export class PlayerView {
       isNarrow: innerWidth <= 640,
       canAct: onAction !== undefined,
       onSelect: (name) => {
-        this.#select(name);
+        this.select(name);
         onSelect?.(name);
       },
       onLink: (link, isPartitioned) =>
@@ -230,7 +230,8 @@ export class PlayerView {
     ];
   }
 
-  #select(name: string): void {
+  /** Selects a node or member. */
+  select(name: string): void {
     this.#selected = name;
     this.player.invalidate();
   }
