@@ -38,20 +38,20 @@ describeInLooks("learning on the page", (look) => {
       .getByRole("heading", { name: "Both think they're the leader. For how long?" })
       .waitFor();
     await inEveryLook(page, async (name) =>
-      assert.ok(await isOnScreen(button(page, "About 40 seconds")), name),
+      assert.ok(await isOnScreen(button(page, "About 45 seconds")), name),
     );
     await button(page, "About 10 seconds").click();
     await page.getByRole("progressbar", { name: "Loading" }).waitFor();
     release();
-    await announced(page, "For 40 seconds. You guessed 10.");
+    await announced(page, "For 45 seconds. You guessed 10.");
     await inEveryLook(page);
     await button(page, "Why?").click();
-    await announced(page, /You guessed 10\ss\. It took 40\.\d s/);
+    await announced(page, /You guessed 10\ss\. It took 45\.\d s/);
     assert.match(page.url(), /#lesson=two-leaders$/);
 
     await page.goBack();
     await page.emulateMedia({ reducedMotion: "no-preference" });
-    await button(page, "About 40 seconds").click();
+    await button(page, "About 45 seconds").click();
     await announced(page, "You were right.");
     await page.keyboard.press("n");
     await announced(page, "Right: it took");
@@ -97,7 +97,7 @@ describeInLooks("learning on the page", (look) => {
     await button(page, "SIGSTOP").click();
     await button(page, "Run again").click();
     await announced(page, "Not yet.");
-    await page.getByText(/No invoice fails \(down for \d+\.\d s\)/).waitFor();
+    await page.getByText(/at most 5\ss \(down for \d+\.\d s\)/).waitFor();
     await checkStep("Run again");
     await button(page, "SIGTERM").click();
     await button(page, "Run again").click();
@@ -119,7 +119,9 @@ describeInLooks("learning on the page", (look) => {
     await page.getByText("Your lnd.conf has no election timings").waitFor();
     await page
       .getByLabel("Lines of your lnd.conf")
-      .fill("[healthcheck]\r\nhealthcheck.leader.interval=10s\r\n");
+      .fill(
+        "cluster.leader-session-ttl=120\r\n[healthcheck]\r\nhealthcheck.leader.interval=10s\r\n",
+      );
     await button(page, "Run again").click();
     await announced(page, "Solved.");
     assert.equal(await page.locator(".moments").count(), 0);
@@ -131,7 +133,7 @@ describeInLooks("learning on the page", (look) => {
     await inEveryLook(page, async (name) =>
       assert.match(
         (await page.locator(".step-text").textContent()) ?? "",
-        /took 40\.0\ss.*\+5\.0\ss: lnd-1.s leader check times out/s,
+        /took 45\.1\ss.*\+10\.0\ss: lnd-1.s leader check times out/s,
         name,
       ),
     );
@@ -276,7 +278,7 @@ describeInLooks("learning on the page", (look) => {
     await announced(page, `${sentence} How long until the service recovers?`);
     await page.getByLabel("Your guess in seconds").fill("50");
     await button(page, "See what happens").click();
-    await announced(page, /Right: it took 52\.\d s/);
+    await announced(page, /Right: it took 5[3-5]\.\d s/);
     await checkStep("Open in the simulator");
   });
 });

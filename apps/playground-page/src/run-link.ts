@@ -34,6 +34,7 @@ export function playgroundScenario(
 ): LessonScenario {
   const channels = defaultChannels.slice(0, peers);
   return {
+    version: 2,
     nodes,
     ttl,
     ...(etcdMembers > 1 && { etcdMembers }),
