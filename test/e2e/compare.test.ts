@@ -42,7 +42,7 @@ test(
 
     await using command = leaderlab([...args, `--report=${path}`]);
     const { code } = await command.ended;
-    const result = JSON.parse(await command.line(/^\{"verdict"/));
+    const result = JSON.parse(await command.line(/^\{"version":1,/));
     const report = parseReport(readFileSync(path, "utf8"), path);
     const facts = new Map(report.facts.map((fact) => [fact.name, fact]));
     const expected = {

@@ -37,6 +37,8 @@ export async function compareReal(
   checkReportPath(reportPath, scenario.scenario);
   await checkPredictable(options);
   const { run, log } = await playWithLog(options, terminal);
+  // The programs have stopped, so nothing is left to clean up.
+  terminal.onSignal((signal) => terminal.end({ signal }));
   const report = { ...(await compare(scenario, source, run, terminal)), log };
   const writeError = await saveReport(reportPath, report, terminal);
   const savedPath = writeError === undefined ? reportPath : null;
@@ -149,7 +151,7 @@ function formatJson(report: ComparisonReport, run: RealRun, path: string | null)
   const { verdict, missing, runs, alignedAt, facts, moments } = report;
   const firstDifference = describeFirstDifference(report) ?? null;
   const { versions, cpu, outcome } = run;
-  const result = { verdict, missing, firstDifference, runs, alignedAt, facts, moments };
+  const result = { version: 1, verdict, missing, firstDifference, runs, alignedAt, facts, moments };
   return `${JSON.stringify({ ...result, versions, cpu, expectations: outcome.verdicts, report: path })}\n`;
 }
 
