@@ -1,7 +1,7 @@
 # An etcd, three simulated lnd nodes that compete for leadership, and a proxy to the one that serves:
 #   docker compose up
 #   curl -sk https://localhost:8080/v1/state
-#   docker compose kill lnd-1      another node takes over within 10 s
+#   docker compose kill lnd-1      another node takes over within 11 s
 #   docker compose start lnd-1
 name: leaderlab
 
@@ -11,6 +11,8 @@ x-lnd: &lnd
   restart: unless-stopped
   depends_on:
     etcd: { condition: service_healthy }
+  # Short timings, for quick failovers in a demo. A leader that loses etcd serves next to its successor for up to a
+  # minute, and an etcd outage of 2 s can restart it. `leaderlab timing compose.yaml` shows more.
   command: >-
     lnd --bitcoin.regtest --noseedbackup --rpclisten=0.0.0.0:10009 --restlisten=0.0.0.0:8080
     --db.backend=etcd --db.etcd.host=etcd:2379 --db.etcd.disabletls

@@ -81,8 +81,9 @@ spec:
         - --cluster.enable-leader-election
         - --cluster.leader-elector=etcd
         - --cluster.etcd-election-prefix=/lnd/leader/
+        # Short timings, for quick failovers in a demo. A leader that loses etcd serves next to its successor for up
+        # to a minute, and an etcd outage of 2 s can restart it. `leaderlab timing deploy/kubernetes.yaml` shows more.
         - --cluster.leader-session-ttl=10
-        # A leader must notice sooner than its lease ends.
         - --healthcheck.leader.interval=4s
         - --healthcheck.leader.timeout=2s
         # Each node needs an id of its own; a pod's name is one.

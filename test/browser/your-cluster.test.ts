@@ -1,4 +1,5 @@
 import assert from "node:assert/strict";
+import { readFileSync } from "node:fs";
 import { after, afterEach, before, test } from "node:test";
 import type { Page } from "playwright-core";
 import { type BrowserPage, openPage } from "../harness/browser.ts";
@@ -55,6 +56,13 @@ describeInLooks("Your cluster", (look) => {
     await page.getByRole("button", { name: /^2nd run/, pressed: true }).waitFor();
 
     assert.equal(await copyWith(page, "Copy the line"), line);
+
+    const downloading = page.waitForEvent("download");
+    await page.getByRole("button", { name: "Save as a scenario" }).click();
+    assert.match(
+      readFileSync(await (await downloading).path(), "utf8"),
+      /--seed 2, it predicts split brain/,
+    );
 
     const link = await page.getByRole("link", { name: "Open in the player" }).getAttribute("href");
     assert.match(link ?? "", /&run=2$/);

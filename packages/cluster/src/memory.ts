@@ -14,7 +14,6 @@ export type { EtcdSample, LeaseSample, ReplicaSample } from "./clients/trace-etc
 export type { MemoryClusterOptions } from "./cluster/cluster-options.ts";
 export type { Cluster } from "./cluster/running-cluster.ts";
 export { startMemoryCluster } from "./cluster/start-memory-cluster.ts";
-export { type PlayedPhase, playPhase } from "./scenarios/play-phase.ts";
 export {
   ScenarioRun,
   type ScenarioRunOptions,
@@ -22,3 +21,4 @@ export {
 } from "./scenarios/scenario-run.ts";
 export { drawSchedule } from "./simulation/chaos.ts";
 export { type SimulationOptions, type SimulationResult, simulate } from "./simulation/simulate.ts";
+export { type PlayedPhase, playPhase } from "./timing/worst-case-search.ts";

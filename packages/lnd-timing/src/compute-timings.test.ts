@@ -26,18 +26,30 @@ test("keep-alives are sent at a third of the TTL, rounded up to half a second", 
   }
 });
 
-test("with lnd's defaults a crash costs 60 to 92.5 s and a cut-off leader notices within 65 s", () => {
+test("with lnd's defaults a crash costs 63 to 94 s, and a partition up to 67 s of split brain", () => {
   assert.deepEqual(timing(lndDefaults, "leaseEnd"), [60_000, 90_500]);
-  assert.deepEqual(timing(lndDefaults, "outageAfterCrash"), [60_200, 92_500]);
+  assert.deepEqual(timing(lndDefaults, "outageAfterCrash"), [62_900, 93_500]);
   assert.deepEqual(timing(lndDefaults, "detectCut"), [5000, 65_000]);
   assert.deepEqual(timing(lndDefaults, "detectDeposed"), [0, 60_000]);
-  assert.deepEqual(timing(lndDefaults, "overlapCut"), [0, 39_800]);
+  assert.deepEqual(timing(lndDefaults, "overlapCut"), [0, 67_200]);
+});
+
+test("a distant etcd lengthens a takeover as it does on a real lnd: 32 s at 50 ms, 118 s at 200 ms", () => {
+  for (const [etcdLatencyMs, realMs] of [
+    [50, 32_000],
+    [200, 118_000],
+  ] as const) {
+    const [takeoverMs = 0] = timing({ ...lndDefaults, etcdLatencyMs }, "outageAfterStop");
+    assert.ok(Math.abs(takeoverMs - realMs) < 0.1 * realMs, `${takeoverMs} ms`);
+  }
 });
 
 test("measurements on a real lnd are within the formula", () => {
   const measured: TimingSettings = {
     ...lndDefaults,
     ttlSeconds: 5,
+    // These were measured on a build for integration tests, which derives keys at once.
+    takeover: { minMs: 200, maxMs: 2000 },
     leaderCheck: { ...lndDefaults.leaderCheck, intervalMs: 10_000 },
   };
   for (const [name, ms] of [
@@ -62,7 +74,7 @@ test("a suggestion meets its target, and changes nothing unnecessarily", () => {
   const outage = suggestSettings(lndDefaults, { maxOutageMs: 40_000 });
   assert.equal(outage.isMet, true);
   assert.ok(worstCaseOf(outage.settings).outageMs <= 40_000);
-  const changes = ["--cluster.leader-session-ttl=26", "--healthcheck.leader.interval=15s"];
+  const changes = ["--cluster.leader-session-ttl=25", "--healthcheck.leader.interval=15s"];
   assert.deepEqual(outage.changes, changes);
   const both = suggestSettings(lndDefaults, { maxOutageMs: 120_000, maxOverlapMs: 10_000 });
   assert.equal(both.isMet, true);

@@ -1,5 +1,11 @@
 import { formatRoundedSeconds } from "@leaderlab/clock";
-import { fixedTimes, type TimingSettings } from "./timing-settings.ts";
+import { lndCosts } from "./lnd-costs.ts";
+import {
+  fixedTimes,
+  longestShutdownMs,
+  type TimingSettings,
+  takeoverRange,
+} from "./timing-settings.ts";
 
 /** The durations that `computeTimings` returns. */
 export type TimingName =
@@ -30,7 +36,7 @@ export interface Timing {
  * Computes how long failovers and split brains last in a cluster of real lnd and etcd. Only the
  * leader's own settings matter.
  *
- * The formulas assume that etcd is up unless stated otherwise, that it responds within 50 ms, and
+ * The formulas assume that etcd is up unless stated otherwise, that it holds lnd's database, and
  * that clocks do not drift. They do not cover two cases:
  * - Nodes that share a `--cluster.id` can lead at the same time indefinitely.
  * - After an etcd outage longer than `splitBrainOutageMs`, a standby can lead without a key and every
@@ -52,22 +58,34 @@ export function grantedTtlMs({ ttlSeconds }: Pick<TimingSettings, "ttlSeconds">)
   return Math.max(ttlSeconds, fixedTimes.minTtlSeconds) * 1000;
 }
 
+/** How late a response may be without moving the next keep-alive to a later tick. */
+const tickToleranceMs = 50;
+
 /**
- * Returns the keep-alive interval: a third of the TTL, rounded up to the client's tick. Mirrors:
- * etcd clientv3.
+ * Returns the keep-alive interval: a third of the TTL after each response, rounded up to the client's
+ * tick. Mirrors: etcd clientv3.
  */
-export function keepAliveMs(settings: Pick<TimingSettings, "ttlSeconds">): number {
+export function keepAliveMs(
+  settings: Pick<TimingSettings, "ttlSeconds" | "etcdLatencyMs">,
+): number {
   const { keepAliveTickMs } = fixedTimes;
-  return Math.ceil(grantedTtlMs(settings) / 3 / keepAliveTickMs) * keepAliveTickMs;
+  const dueMs = grantedTtlMs(settings) / 3 + roundTripMs(settings) - tickToleranceMs;
+  return Math.ceil(dueMs / keepAliveTickMs) * keepAliveTickMs;
+}
+
+/** Returns the round trip to etcd. Even a nearby etcd takes a moment. */
+function roundTripMs({ etcdLatencyMs = 0 }: Pick<TimingSettings, "etcdLatencyMs">): number {
+  return etcdLatencyMs + 2;
 }
 
 function leaseTimings(settings: TimingSettings): readonly Timing[] {
-  const { takeover, probe } = settings;
+  const { probe, etcdLatencyMs = 0 } = settings;
+  const takeover = takeoverRange(settings);
   const ttlMs = grantedTtlMs(settings);
   const earliestMs = ttlMs - keepAliveMs(settings);
-  const latestMs = ttlMs + fixedTimes.expiryTickMs;
+  const latestMs = ttlMs + fixedTimes.expiryTickMs + etcdLatencyMs / 2;
   const readyMs = probe.periodMs * probe.successThreshold + probe.timeoutMs;
-  const lease = `TTL ${seconds(ttlMs)} + etcd's expiry tick ${seconds(fixedTimes.expiryTickMs)}`;
+  const lease = `TTL ${seconds(ttlMs)} + etcd's expiry tick ${seconds(fixedTimes.expiryTickMs)}${etcdLatencyMs > 0 ? ` + a keep-alive in transit ${seconds(etcdLatencyMs / 2)}` : ""}`;
   const takeoverText = `takeover ${seconds(takeover.maxMs)}`;
   return [
     {
@@ -83,7 +101,7 @@ function leaseTimings(settings: TimingSettings): readonly Timing[] {
       minMs: takeover.minMs,
       maxMs: latestMs + takeover.maxMs,
       formula:
-        `stop ${seconds(fixedTimes.stopMs)} + ${takeoverText} if the next candidate is alive; a stopped follower's key ` +
+        `stop ${seconds(fixedTimes.stopMs + lndCosts.stopRoundTrips * etcdLatencyMs)} + ${takeoverText} if the next candidate is alive; a stopped follower's key ` +
         `blocks the candidates behind it for ${lease}`,
     },
     {
@@ -118,11 +136,13 @@ export function failedCheckDurations({ leaderCheck }: Pick<TimingSettings, "lead
 }
 
 function detectionTimings(settings: TimingSettings): readonly Timing[] {
-  const { leaderCheck, probe } = settings;
+  const { leaderCheck, probe, etcdLatencyMs = 0 } = settings;
   const { intervalMs, attempts, timeoutMs, backoffMs } = leaderCheck;
   const checkDurations = failedCheckDurations(settings);
   const interval = `check interval ${seconds(intervalMs)}`;
   const backoffs = attempts > 1 ? ` + ${attempts - 1} × backoff ${seconds(backoffMs)}` : "";
+  const responses =
+    etcdLatencyMs > 0 ? ` + ${attempts} × round trip ${seconds(etcdLatencyMs)}` : "";
   const disabledNote = attempts <= 0 ? "0 attempts: the leader never checks" : undefined;
   const failedProbesText = `${probe.failureThreshold} × period ${seconds(probe.periodMs)}`;
   return [
@@ -130,8 +150,8 @@ function detectionTimings(settings: TimingSettings): readonly Timing[] {
       name: "detectDeposed",
       title: "a deposed leader notices, if it can reach etcd",
       minMs: checkDurations.deposedMs,
-      maxMs: intervalMs + checkDurations.deposedMs,
-      formula: disabledNote ?? `${interval}${backoffs}`,
+      maxMs: intervalMs + checkDurations.deposedMs + attempts * etcdLatencyMs,
+      formula: disabledNote ?? `${interval}${backoffs}${responses}`,
     },
     {
       name: "detectCut",
@@ -152,15 +172,23 @@ function detectionTimings(settings: TimingSettings): readonly Timing[] {
 }
 
 function overlapTimings(settings: TimingSettings): readonly Timing[] {
-  const { takeover, probe, leaderCheck } = settings;
+  const { probe, leaderCheck, etcdLatencyMs = 0 } = settings;
   const checkDurations = failedCheckDurations(settings);
-  const { intervalMs } = leaderCheck;
-  const successorReadyMs = grantedTtlMs(settings) - keepAliveMs(settings) + takeover.minMs;
-  const hangMs = fixedTimes.databaseTimeoutMs + fixedTimes.resignTimeoutMs;
-  const pausedMs = Math.max(0, intervalMs + checkDurations.deposedMs + fixedTimes.stopMs);
+  const { intervalMs, attempts } = leaderCheck;
+  const successorReadyMs =
+    grantedTtlMs(settings) - keepAliveMs(settings) + takeoverRange(settings).minMs;
+  const stopMs = fixedTimes.stopMs + lndCosts.stopRoundTrips * etcdLatencyMs;
+  // The interval of the first check begins before the node serves.
+  const untilCheckMs = intervalMs - (lndCosts.serverStartRoundTrips - 2) * etcdLatencyMs;
+  const pausedMs =
+    Math.max(0, untilCheckMs) + checkDurations.deposedMs + attempts * etcdLatencyMs + stopMs;
   const partitionedMs = Math.max(
     0,
-    intervalMs + checkDurations.unreachableMs + hangMs - successorReadyMs,
+    intervalMs +
+      checkDurations.unreachableMs +
+      longestShutdownMs +
+      fixedTimes.stopMs -
+      successorReadyMs,
   );
   const probeDelayMs = probe.failureThreshold * probe.periodMs + probe.timeoutMs;
   const successorText = `minus at least ${seconds(successorReadyMs)} until its successor serves`;
@@ -178,8 +206,8 @@ function overlapTimings(settings: TimingSettings): readonly Timing[] {
       minMs: 0,
       maxMs: partitionedMs,
       formula:
-        `until the old leader notices (see above) + its shutdown, which hangs on database reads ` +
-        `${seconds(fixedTimes.databaseTimeoutMs)} and on resigning ${seconds(fixedTimes.resignTimeoutMs)}, ${successorText}`,
+        `until the old leader notices (see above) + its shutdown, which hangs on a database read ` +
+        `${seconds(fixedTimes.databaseTimeoutMs)}, on clients' calls ${seconds(fixedTimes.databaseTimeoutMs)} and on resigning ${seconds(fixedTimes.resignTimeoutMs)}, ${successorText}`,
     },
     {
       name: "overlapSeen",

@@ -6,7 +6,8 @@ export type ElectionSettings = Pick<TimingSettings, "ttlSeconds" | "leaderCheck"
 
 /**
  * Whether a leader that is partitioned from etcd detects the partition within one TTL. If it does
- * not, its successor is elected while it is still serving, which causes a split brain.
+ * not, its successor is elected before it has even begun to shut down. Noticing in time does not rule
+ * out split brain, because the shutdown hangs; see the `overlapCut` timing.
  */
 export function noticesInTime(settings: ElectionSettings): boolean {
   return noticeMs(settings) < grantedTtlMs(settings);
@@ -24,11 +25,14 @@ const minTimeoutMs = 10;
  * Explains why no leader could stay up with these health check settings. Returns undefined if they
  * are usable.
  */
-export function explainBadCheck({ leaderCheck }: Pick<ElectionSettings, "leaderCheck">) {
+export function explainBadCheck({
+  leaderCheck,
+  etcdLatencyMs = 0,
+}: Pick<TimingSettings, "leaderCheck" | "etcdLatencyMs">) {
   const { intervalMs, attempts, timeoutMs } = leaderCheck;
   if (intervalMs <= 0) return "healthcheck.leader.interval must be more than 0";
-  if (attempts <= 0 || timeoutMs >= minTimeoutMs) return undefined;
-  return `healthcheck.leader.timeout must be at least ${minTimeoutMs}ms: otherwise every check fails, and the leader stops`;
+  if (attempts <= 0 || timeoutMs >= minTimeoutMs + etcdLatencyMs) return undefined;
+  return `healthcheck.leader.timeout must be at least ${minTimeoutMs + etcdLatencyMs}ms: otherwise every check fails, and the leader stops`;
 }
 
 /** Explains, with numbers, why a leader would not notice a partition in time. */

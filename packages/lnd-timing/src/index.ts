@@ -6,8 +6,10 @@
  * const { maxMs } = timingOf(computeTimings(settings), "outageAfterCrash");
  * @module
  */
+export { explainNeedlessFailovers, failedCheckChance, listCosts } from "./change-costs.ts";
 export {
   computeTimings,
+  failedCheckDurations,
   grantedTtlMs,
   keepAliveMs,
   seconds,
@@ -52,8 +54,12 @@ export {
   defaultProbe,
   defaultTakeover,
   fixedTimes,
+  kdfTimeFor,
   type LeaderCheck,
+  longestShutdownMs,
+  maxEtcdLatencyMs,
   type ProbeSettings,
   type TimingSettings,
+  takeoverRange,
 } from "./timing-settings.ts";
 export { getsTraffic, statesWithTraffic } from "./traffic-contract.ts";

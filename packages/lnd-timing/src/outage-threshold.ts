@@ -12,7 +12,9 @@ const backoff = { initialMs: 1000, multiplier: 1.6, maxMs: 120_000, jitter: 0.2 
  * of a TTL old when etcd stops. If the last refused dial is followed by a backoff that ends after
  * that deadline, the node stops renewing its lease. lnd doesn't notice, and can lead without a key.
  */
-export function splitBrainOutageMs(settings: Pick<TimingSettings, "ttlSeconds">): number {
+export function splitBrainOutageMs(
+  settings: Pick<TimingSettings, "ttlSeconds" | "etcdLatencyMs">,
+): number {
   const deadlineMs = grantedTtlMs(settings) - keepAliveMs(settings);
   if (backoff.initialMs >= deadlineMs) return 0;
   // The earliest and latest time of each dial, measured from the start of the outage.
@@ -31,7 +33,9 @@ export function splitBrainOutageMs(settings: Pick<TimingSettings, "ttlSeconds">)
 }
 
 /** Explains, with numbers, how short an etcd outage is enough for split brain. */
-export function explainSplitBrainOutage(settings: Pick<TimingSettings, "ttlSeconds">): string {
+export function explainSplitBrainOutage(
+  settings: Pick<TimingSettings, "ttlSeconds" | "etcdLatencyMs">,
+): string {
   return (
     `an etcd outage of ${seconds(Math.max(1000, splitBrainOutageMs(settings)))} or more can cause split brain, although the TTL is ` +
     `${seconds(grantedTtlMs(settings))}: gRPC's reconnect backoff can outlast a standby's session, and lnd then leads without a key`

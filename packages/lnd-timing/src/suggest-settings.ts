@@ -1,6 +1,12 @@
+import { listCosts } from "./change-costs.ts";
 import { computeTimings, grantedTtlMs, keepAliveMs, seconds, timingOf } from "./compute-timings.ts";
 import { electionOptions, noticeMs, noticesInTime } from "./election-settings.ts";
-import { fixedTimes, type LeaderCheck, type TimingSettings } from "./timing-settings.ts";
+import {
+  fixedTimes,
+  type LeaderCheck,
+  longestShutdownMs,
+  type TimingSettings,
+} from "./timing-settings.ts";
 
 /** Upper limits that the settings should guarantee. */
 export interface TimingTarget {
@@ -136,7 +142,6 @@ function explainUnmetTarget(
     );
   }
   if (remarks.length > 0) return remarks;
-  const hangMs = fixedTimes.databaseTimeoutMs + fixedTimes.resignTimeoutMs;
   const outageMs = minimum(
     "outageMs",
     cases.filter((candidate) => candidate.overlapMs <= maxOverlapMs),
@@ -148,7 +153,7 @@ function explainUnmetTarget(
   return [
     `an outage of at most ${seconds(maxOutageMs)} contradicts two leaders for at most ${seconds(maxOverlapMs)}. ` +
       `Allow an outage of ${seconds(outageMs)}, or two leaders for ${seconds(overlapMs)}`,
-    `a leader that is cut off keeps serving while lnd's shutdown waits up to ${seconds(hangMs)} for etcd. Only a ` +
+    `a leader that is cut off keeps serving while lnd's shutdown waits up to ${seconds(longestShutdownMs)} for etcd. Only a ` +
       "long TTL keeps its successor from serving meanwhile, but it also lengthens the outage after a crash. To get both, kill " +
       "the process from outside (a liveness probe, fencing)",
   ];
@@ -167,5 +172,5 @@ function toSuggestion(current: TimingSettings, settings: TimingSettings): Sugges
     settings.ttlSeconds < safeTtlSeconds
       ? [`with this TTL a node loses leadership if etcd does not respond for ${seconds(marginMs)}`]
       : [];
-  return { settings, isMet: true, changes, remarks };
+  return { settings, isMet: true, changes, remarks: [...listCosts(current, settings), ...remarks] };
 }

@@ -1,3 +1,5 @@
+import { lndCosts } from "./lnd-costs.ts";
+
 /** The settings that determine how long a failover or a split brain can last. */
 export interface TimingSettings {
   /** The value of `--cluster.leader-session-ttl`. */
@@ -6,8 +8,10 @@ export interface TimingSettings {
   readonly leaderCheck: LeaderCheck;
   /** The readiness probe or proxy health check that decides where traffic goes. */
   readonly probe: ProbeSettings;
-  /** The time from winning the election to SERVER_ACTIVE, with automatic unlocking. */
+  /** The time from winning the election to SERVER_ACTIVE, with automatic unlocking and a nearby etcd. */
   readonly takeover: { readonly minMs: number; readonly maxMs: number };
+  /** The round trip between the nodes and etcd, in milliseconds. Default: 0, for a nearby etcd. */
+  readonly etcdLatencyMs?: number;
 }
 
 /** The health check with which a leader verifies in etcd that it still leads. */
@@ -34,11 +38,38 @@ export const defaultProbe: ProbeSettings = {
   successThreshold: 1,
 };
 
-/**
- * The time from winning the election to SERVER_ACTIVE: 0.2 s with the fast password hashing of
- * lnd's integration tests, and 2 s with production hashing on a small machine.
- */
-export const defaultTakeover = { minMs: 200, maxMs: 2000 } as const;
+/** The longest round trip to etcd that the formulas and the search cover, in milliseconds. */
+export const maxEtcdLatencyMs = 500;
+
+/** The shortest and longest takeover without key derivation, with a nearby etcd. */
+const takeoverWork = { minMs: 500, maxMs: 600 } as const;
+
+/** The time from winning the election to SERVER_ACTIVE with a nearby etcd, as measured on lnd. */
+export const defaultTakeover = {
+  minMs: takeoverWork.minMs + lndCosts.kdfMs,
+  maxMs: takeoverWork.maxMs + lndCosts.kdfMs,
+} as const;
+
+/** Returns the shortest and longest takeover, including its sequential calls to etcd. */
+export function takeoverRange({
+  takeover,
+  etcdLatencyMs = 0,
+}: Pick<TimingSettings, "takeover" | "etcdLatencyMs">) {
+  const roundTrips = lndCosts.takeoverRoundTrips;
+  return {
+    // The count varies a little with how the standby learns of its election.
+    minMs: Math.max(takeoverWork.minMs, takeover.minMs) + (roundTrips - 2) * etcdLatencyMs,
+    maxMs: Math.max(takeoverWork.maxMs, takeover.maxMs) + (roundTrips + 4) * etcdLatencyMs,
+  };
+}
+
+/** Returns how long a simulated node must derive keys to match one end of a takeover's range. */
+export function kdfTimeFor(
+  { takeover }: Pick<TimingSettings, "takeover">,
+  end: "minMs" | "maxMs",
+): number {
+  return Math.max(0, takeover[end] - takeoverWork[end]);
+}
 
 /** The parts of a failover that cannot be configured. */
 export const fixedTimes = {
@@ -55,3 +86,9 @@ export const fixedTimes = {
   /** The duration of a graceful shutdown while etcd is healthy. */
   stopMs: 100,
 } as const;
+
+/**
+ * The longest shutdown without etcd. Stopping the server waits for a database read, then the
+ * shutdown waits for client calls that have just begun to read their macaroon, and then it resigns.
+ */
+export const longestShutdownMs = 2 * fixedTimes.databaseTimeoutMs + fixedTimes.resignTimeoutMs;

@@ -25,6 +25,7 @@ import {
 import { parseInteger } from "../command-line/integer.ts";
 import { UsageError } from "../command-line/usage-error.ts";
 import { checkOutput } from "../files/check-output.ts";
+import { etcdLatencyFlag } from "../timing/search-flags.ts";
 import { checkContractFlag, checkFiles, kindFlag, roles } from "./file-flags.ts";
 
 /** The options of `leaderlab check`. */
@@ -41,6 +42,7 @@ export interface CheckOptions {
   readonly kubernetes: string | undefined;
   /** The number of nodes with which single nodes are checked as a cluster. */
   readonly asCluster: number | undefined;
+  readonly etcdLatencyMs: number | undefined;
   readonly helm: HelmOptions;
   readonly timeoutMs: number | undefined;
   /** The ports that the probes use for lnd. */
@@ -85,6 +87,7 @@ const flags = {
     help: "Shows what would break with leader election: checks each single node as if it were one of N.",
     read: integerBetween(2, 12),
   }),
+  "etcd-latency": etcdLatencyFlag(),
   values: repeatedFlag({
     placeholder: "FILE",
     help: "A values file for Helm charts. May be given more than once.",
@@ -191,6 +194,7 @@ export const checkCommandLine: CommandLine<typeof flags, CheckOptions> = {
       role: values.role,
       kubernetes: values.kubernetes,
       asCluster: values["as-cluster"],
+      etcdLatencyMs: values["etcd-latency"],
       helm: { values: values.values, set: values.set },
       timeoutMs: values.timeout,
       ports: { rest: values["rest-port"], rpc: values["rpc-port"] },

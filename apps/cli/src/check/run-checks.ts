@@ -137,6 +137,7 @@ function createSettings(
     runningProxy: options.runningProxy,
     ports: options.ports,
     ...(options.asCluster !== undefined && { asCluster: options.asCluster }),
+    ...(options.etcdLatencyMs !== undefined && { etcdLatencyMs: options.etcdLatencyMs }),
     ...(role !== undefined && { role }),
     ...(kind !== undefined && { kind }),
     ...(kubernetes !== undefined && { kubernetes }),

@@ -1,10 +1,10 @@
-import type { SimulatedTimings } from "@leaderlab/cluster";
 import {
   computeTimings,
   noticesInTime,
   type Suggestion,
   splitBrainOutageMs,
 } from "@leaderlab/cluster/timing";
+import type { SearchedTimings } from "@leaderlab/cluster/worst-case";
 import { defineCommand } from "../command-line/command-line.ts";
 import { InputError } from "../command-line/usage-error.ts";
 import { createStyle } from "../terminal/style.ts";
@@ -30,12 +30,21 @@ export const runTiming = defineCommand(timingCommandLine, async (options, termin
       if (suggestion !== undefined) terminal.out(renderSuggestion(node, suggestion, style));
     }
   }
+  if (options.worstRunPath !== undefined) {
+    const { saveWorstRun } = await import("../timing/save-worst-run.ts");
+    const runs = results.flatMap(({ simulated: { worst } }) =>
+      [worst.overlapCut, worst.overlapPaused, worst.outageAfterCrash].flatMap(
+        (item) => item?.run ?? [],
+      ),
+    );
+    await saveWorstRun(runs, options.worstRunPath, terminal);
+  }
   return { code: results.every(({ suggestion }) => suggestion?.isMet ?? true) ? 0 : 1 };
 });
 
 interface NodeResult {
   readonly node: TimingOptions["nodes"][number];
-  readonly simulated: SimulatedTimings;
+  readonly simulated: SearchedTimings;
   readonly suggestion: Suggestion | undefined;
 }
 
@@ -43,7 +52,7 @@ async function analyzeNodes(
   { nodes, target, seeds }: TimingOptions,
   { clock }: Pick<Terminal, "clock">,
 ): Promise<readonly NodeResult[]> {
-  const { simulateSuggestion, simulateTimings } = await import("@leaderlab/cluster");
+  const { searchTimings, simulateSuggestion } = await import("@leaderlab/cluster/worst-case");
   const hasTarget = Object.keys(target).length > 0;
   const startMs = clock.now();
   const results: NodeResult[] = [];
@@ -53,7 +62,7 @@ async function analyzeNodes(
     const limits = { seeds: seeds ?? defaultSeeds.max, isOver };
     results.push({
       node,
-      simulated: await simulateTimings(node.settings, limits),
+      simulated: await searchTimings(node.settings, limits),
       suggestion:
         hasTarget || !noticesInTime(node.settings)
           ? await simulateSuggestion(node.settings, target)
@@ -71,7 +80,7 @@ function toJson({ node, simulated, suggestion }: NodeResult) {
     settings,
     timings: computeTimings(settings),
     splitBrainOutageMs: splitBrainOutageMs(settings),
-    simulated,
+    simulated: { seeds: simulated.seeds, distributions: simulated.distributions },
     ...(suggestion !== undefined && { suggestion }),
   };
 }

@@ -100,7 +100,7 @@ test("explain lists all rules, describes one in full, and suggests similar ids",
   assert.match(one.out, /\nWrong\n {4}.*\n\nRight\n {4}lncli state \| grep -qw LOCKED/);
   const none = await run(runExplain, "time9");
   assert.equal(none.code, 2);
-  assert.match(none.err, /did you mean TIME001, TIME002, TIME003\?/);
+  assert.match(none.err, /did you mean TIME001, TIME002, TIME003, TIME004\?/);
   assert.equal((await run(runExplain, "?")).code, 2);
 });
 

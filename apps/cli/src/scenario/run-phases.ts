@@ -1,27 +1,28 @@
 import { formatSeconds } from "@leaderlab/clock";
-import { type PlayedPhase, playPhase } from "@leaderlab/cluster/memory";
 import { ScenarioError } from "@leaderlab/cluster/scenarios";
 import { type Harm, harmKinds, harmWords, worstHarm } from "@leaderlab/cluster/state";
+import { type SearchRun, WorstCaseSearch } from "@leaderlab/cluster/worst-case";
 import { escapeStrings } from "../terminal/escaping-terminal.ts";
 import { createStyle } from "../terminal/style.ts";
 import type { ExitStatus, Terminal } from "../terminal/terminal.ts";
 import { formatMissing, verdictCodes } from "../terminal/verdict-text.ts";
+import { saveWorstRun } from "../timing/save-worst-run.ts";
 import { formatEvidence } from "./format-evidence.ts";
 import type { ScenarioOptions } from "./scenario-options.ts";
 
 type RunOptions = Extract<ScenarioOptions, { verb: "run" }>;
-type PhaseResult = Omit<Required<PlayedPhase>, "events"> & { readonly seed: number };
+type PhaseResult = Omit<SearchRun, "events">;
 
 /**
- * Runs a scenario `count` times. Each run (a phase) starts the first fault slightly later and uses
- * the next seed. Prints a row per run and a final row with the worst figures.
+ * Searches for a scenario's worst case in `count` runs. Each run (a phase) meets the first fault
+ * under other conditions, and uses the next seed. Prints a row per run and a final row with the worst figures.
  */
 export async function runPhases(
   options: RunOptions,
   count: number,
   terminal: Terminal,
 ): Promise<ExitStatus> {
-  const { scenario, isJson } = options;
+  const { scenario, isJson, etcdLatencyMs = 0, worstRunPath } = options;
   const style = createStyle(terminal.hasColor);
   const print = (json: object, ...lines: string[]) =>
     terminal.out(`${isJson ? JSON.stringify(json) : lines.join("\n")}\n`);
@@ -32,20 +33,27 @@ export async function runPhases(
   ];
   const heading = [
     style.bold(escapeStrings(scenario.title)),
-    formatRow("phase", ...harmKinds.map((kind) => harmWords[kind].toLowerCase()), "seed"),
+    formatRow(
+      "phase",
+      ...harmKinds.map((kind) => harmWords[kind].toLowerCase()),
+      "seed",
+      "leader",
+      "clients",
+    ),
   ];
   const results: PhaseResult[] = [];
   try {
+    const search = new WorstCaseSearch({ scenario, etcdLatencyMs });
     for (let index = 0; index < count; index++) {
-      const seed = options.seed + index;
-      const { events: _, ...played } = await playPhase({ scenario, seed }, index, count);
-      const result = { ...played, seed };
-      const { shiftMs, harm } = result;
+      const { events: _, ...result } = await search.play(index, options.seed + index);
+      const { scenario: __, ...json } = result;
+      const { shiftMs, harm, seed, leader, hasClients } = result;
+      const conditions = [String(seed), leader, hasClients ? "calling" : "none"];
       results.push(result);
       print(
-        result,
+        json,
         ...(index === 0 ? heading : []),
-        formatRow(`+${seconds(shiftMs)}`, ...formatCells(harm), String(seed)),
+        formatRow(`+${seconds(shiftMs)}`, ...formatCells(harm), ...conditions),
       );
     }
   } catch (error) {
@@ -78,27 +86,32 @@ export async function runPhases(
     style.bold(formatRow("worst", ...formatCells(worst))),
     "",
     `Split brain in ${splitBrainRuns} of ${count} ${count === 1 ? "run" : "runs"}.`,
+    ...(results.every(({ leader }) => leader === "first") ? [firstLeaderNote] : []),
     ...conclusion,
   );
+  if (worstRunPath !== undefined) await saveWorstRun(results, worstRunPath, terminal);
   return { code: verdictCodes[verdict] };
 }
 
+const firstLeaderNote =
+  "Only the first leader was tried, and a later one may do worse. A handover needs two nodes that start and unlock by themselves, no peers, no action before the fault, and a fault that hits lnd-1 or etcd.";
+
 /** Lists each failed expectation once, with the first phase in which it failed. */
 function describeFailures(results: readonly PhaseResult[]): readonly string[] {
-  const failures = results.flatMap(({ shiftMs, verdicts }) =>
+  const failures = results.flatMap(({ shiftMs, seed, verdicts }) =>
     verdicts
       .filter(({ problem }) => problem !== undefined)
-      .map((verdict) => ({ shiftMs, ...verdict })),
+      .map((verdict) => ({ shiftMs, seed, ...verdict })),
   );
   return failures.flatMap((candidate) => {
     const occurrences = failures.filter(({ expectation }) => expectation === candidate.expectation);
     if (occurrences[0] !== candidate) return [];
-    return `  failed in ${occurrences.length} of ${results.length}: ${candidate.expectation}; at +${seconds(candidate.shiftMs)} ${candidate.problem}`;
+    return `  failed in ${occurrences.length} of ${results.length}: ${candidate.expectation}; at +${seconds(candidate.shiftMs)} (seed ${candidate.seed}) ${candidate.problem}`;
   });
 }
 
 /** The widths of the columns after the first. */
-const columnWidths = [16, 16, 20, 8];
+const columnWidths = [16, 16, 20, 8, 12, 10];
 const formatRow = (first: string, ...cells: string[]) =>
   first.padStart(9) +
   cells.map((cell, index) => `  ${cell}`.padStart(columnWidths[index] ?? 0)).join("");

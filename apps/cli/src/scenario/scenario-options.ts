@@ -20,8 +20,10 @@ import {
 } from "../command-line/flag.ts";
 import { didYouMean } from "../command-line/suggestion.ts";
 import { InputError, UsageError } from "../command-line/usage-error.ts";
+import { checkOutput } from "../files/check-output.ts";
 import { decodeText, readFile } from "../files/read-file.ts";
 import { versionFlag } from "../lnd/version-flag.ts";
+import { etcdLatencyFlag, saveWorstFlag } from "../timing/search-flags.ts";
 import { type CompareOptions, compareFlags, readCompareOptions } from "./compare-options.ts";
 import { type RealOptions, readRealOptions, realFlags } from "./real-options.ts";
 
@@ -39,6 +41,10 @@ export type ScenarioOptions =
       readonly seed: number;
       /** The number of phases to run. When undefined, the scenario runs once, as written. */
       readonly phases: number | undefined;
+      /** The round trip to etcd in the phases, in milliseconds. */
+      readonly etcdLatencyMs: number | undefined;
+      /** The file to save the worst phase in. */
+      readonly worstRunPath: string | undefined;
       readonly isJson: boolean;
     };
 
@@ -67,9 +73,11 @@ const flags = {
   "lnd-version": versionFlag("The lnd version of all nodes, instead of the scenario's"),
   phases: flag({
     placeholder: "N",
-    help: "Run it N times, each time with the next seed and the first fault a little later, and print the worst downtime, split brain and misrouted traffic. Simulation only.",
+    help: "Search for the worst downtime, split brain and misrouted traffic in N runs. They vary since when the leader leads, the moment of the first fault, whether clients are calling, and the seed. Simulation only.",
     read: integerBetween(1, 200),
   }),
+  "etcd-latency": etcdLatencyFlag("Needs --phases. "),
+  "save-worst": saveWorstFlag("Needs --phases. "),
   json: toggle("Print every event and the verdicts as one JSON object per line."),
 };
 
@@ -109,6 +117,12 @@ export const scenarioCommandLine: CommandLine<typeof flags, ScenarioOptions> = {
         "--phases runs in virtual time: it cannot be used on sockets or with --etcd",
       );
     }
+    for (const flagName of ["etcd-latency", "save-worst"] as const) {
+      if (values[flagName] !== undefined && values.phases === undefined)
+        throw new UsageError(`--${flagName} needs --phases; add --phases 20`);
+    }
+    if (values["save-worst"] !== undefined)
+      checkOutput("--save-worst", values["save-worst"], [name]);
     const scenario = loadScenario(name);
     const version = values["lnd-version"];
     if (real === undefined && !scenario.fabrics.includes(runtime)) {
@@ -128,6 +142,8 @@ export const scenarioCommandLine: CommandLine<typeof flags, ScenarioOptions> = {
       compare: readCompareOptions(values, name),
       seed: values.seed,
       phases: values.phases,
+      etcdLatencyMs: values["etcd-latency"],
+      worstRunPath: values["save-worst"],
       isJson: values.json,
     };
   },

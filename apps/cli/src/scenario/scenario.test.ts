@@ -81,18 +81,18 @@ test("the schema is JSON schema", async () => {
 
 test("--phases finds the moment at which an incident costs most, and names what it breaks", async () => {
   const timed = mine.replace("ttl: 3s", "ttl: 30s\nhealthCheck: { interval: 10s }");
-  const path = file(`${timed}  - { window: noLeader, lasts: [0s, 27s] }\n`);
+  const path = file(`${timed}  - { window: noLeader, lasts: [0s, 30s] }\n`);
   const { ending, out } = await run("run", path, "--phases", "4");
   const outages = [...out.matchAll(/^ +\+[\d.]+ s +([\d.]+) s +never/gm)].map(([, seconds]) =>
     Number(seconds),
   );
-  assert.equal(new Set(outages).size, 4, out);
+  assert.equal(outages[0], Math.max(...outages), "the first run aims at the worst moment");
   assert.ok(
-    outages.every((seconds) => seconds > 20 && seconds < 33),
-    "two thirds of a lease to a whole one",
+    outages.every((seconds) => seconds > 22 && seconds < 38),
+    `two thirds of a lease to a whole one, and a takeover: ${out}`,
   );
   assert.match(out, new RegExp(`worst +${Math.max(...outages).toFixed(1)} s`));
-  assert.match(out, /failed in [12] of 4: noLeader lasts from 0s to 27s; at \+/);
+  assert.match(out, /failed in [23] of 4: noLeader lasts from 0s to 30s; at \+/);
   assert.deepEqual(ending, { code: 1 });
 });
 
@@ -139,11 +139,14 @@ test("phases are a table with one heading, and end with 0 when every expectation
   const { ending, out } = await run("run", file(mine), "--phases=2");
   const [title, heading, first, second, worst, ...rest] = out.split("\n");
   assert.equal(title, "A leader that is killed");
-  assert.equal(heading, "    phase        downtime     split brain   misrouted traffic    seed");
+  assert.equal(
+    heading,
+    "    phase        downtime     split brain   misrouted traffic    seed      leader   clients",
+  );
   for (const row of [first, second, worst]) {
     assert.match(
       row ?? "",
-      /^(?=.{9} {11}\d) +(\+\d+\.\d s|worst) {11}\d\.\d s {11}never {11}no probes( {7}[12])?$/,
+      /^(?=.{9} {11}\d) +(\+\d+\.\d s|worst) {11}\d\.\d s {11}never {11}no probes( {7}[12] +(successor|first) +calling)?$/,
     );
   }
   assert.deepEqual(
@@ -155,7 +158,7 @@ test("phases are a table with one heading, and end with 0 when every expectation
   );
   assert.match(
     rest[2] ?? "",
-    /^Exercised: 8 steps; 2 faults, each seen to take effect; 4 elections/,
+    /^Exercised: \d+ steps; 3 faults, each seen to take effect; 5 elections/,
   );
   const refused = await run("run", file(`${mine}lnd: { lnd-1: [--nonsense] }\n`), "--phases=2");
   assert.match(refused.err, /^leaderlab scenario: mine: failed to load config/);

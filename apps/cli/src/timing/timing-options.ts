@@ -27,7 +27,9 @@ import {
   type ValueParser,
 } from "../command-line/flag.ts";
 import { InputError, UsageError } from "../command-line/usage-error.ts";
+import { checkOutput } from "../files/check-output.ts";
 import { readFile } from "../files/read-file.ts";
+import { etcdLatencyFlag, saveWorstFlag } from "./search-flags.ts";
 
 /** A node whose timings are to be computed. */
 export interface TimedNode {
@@ -46,6 +48,8 @@ export interface TimingOptions {
   readonly target: TimingTarget;
   /** The number of seeds to simulate. Undefined means as many as `defaultSeeds` allows. */
   readonly seeds: number | undefined;
+  /** The file to save the worst run in, as a scenario. */
+  readonly worstRunPath: string | undefined;
   readonly isJson: boolean;
 }
 
@@ -116,10 +120,11 @@ const flags = {
   }),
   takeover: flag({
     placeholder: "D",
-    help: "The longest time from a won election to SERVER_ACTIVE.",
+    help: "The longest time from a won election to SERVER_ACTIVE, with a nearby etcd.",
     initial: toDurationFlag(defaultTakeover.maxMs),
     read: duration,
   }),
+  "etcd-latency": etcdLatencyFlag(),
   "max-outage": flag({
     placeholder: "D",
     help: "Suggest settings that keep the outage below this.",
@@ -132,9 +137,10 @@ const flags = {
   }),
   simulate: flag({
     placeholder: "N",
-    help: `Simulate clusters with N seeds; 0 simulates only the suggestion. Default: ${defaultSeeds.max} seeds, or as many as run in ${formatSeconds(defaultSeeds.ms)}.`,
+    help: `Search with N runs of each incident, the likely worst first; 0 simulates only the suggestion. Default: ${defaultSeeds.max}, or as many as run in ${formatSeconds(defaultSeeds.ms)}.`,
     read: integerBetween(0, maxSeeds),
   }),
+  "save-worst": saveWorstFlag(),
   json: toggle("Print JSON; an unbounded time is null."),
 };
 
@@ -145,13 +151,17 @@ export const timingCommandLine: CommandLine<typeof flags, TimingOptions> = {
   name: "timing",
   forms: ["[flags] [lnd.conf|MANIFEST ...]"],
   about:
-    "Calculates how long a failover can take and how long two nodes can both be leader, and measures both in simulations. Reads settings from flags, lnd.conf files, or the lnd and readiness probe of a manifest, chart, compose file or systemd unit. Suggests better settings if they conflict, or to meet --max-outage and --max-overlap. Every suggestion is verified in a simulation and passes `leaderlab check`. Flags take precedence over a file; missing settings have lnd's defaults.",
+    "Calculates how long a failover can take and how long two nodes can both be leader, and searches for the worst case of both in simulations. Reads settings from flags, lnd.conf files, or the lnd and readiness probe of a manifest, chart, compose file or systemd unit. Suggests better settings if they conflict, or to meet --max-outage and --max-overlap. Every suggestion names its costs, is verified by the search, and passes `leaderlab check`. Flags take precedence over a file; missing settings have lnd's defaults.",
   flags,
-  examples: ["--ttl 30 --max-outage 40s", "--ttl 90 --simulate 200 --json"],
+  examples: [
+    "--ttl 30 --max-outage 40s",
+    "--etcd-latency 20ms --save-worst worst.yaml",
+    "--ttl 90 --simulate 200 --json",
+  ],
   notes: "Durations are written as in Go: 500ms, 5s, 1m30s.",
   allowPositionals: true,
   read(values, paths) {
-    const maxMs = values.takeover;
+    const { takeover: maxMs, "etcd-latency": etcdLatencyMs, "save-worst": worstRunPath } = values;
     const rest = {
       probe: {
         periodMs: values["probe.period"],
@@ -160,7 +170,11 @@ export const timingCommandLine: CommandLine<typeof flags, TimingOptions> = {
         successThreshold: values["probe.success-threshold"],
       },
       takeover: { minMs: Math.min(defaultTakeover.minMs, maxMs), maxMs },
+      ...(etcdLatencyMs !== undefined && { etcdLatencyMs }),
     };
+    if (worstRunPath !== undefined) checkOutput("--save-worst", worstRunPath, paths);
+    if (worstRunPath !== undefined && values.simulate === 0)
+      throw new UsageError("--save-worst needs a simulation; remove --simulate 0");
     const deployments = paths.filter(isDeployment);
     const files =
       paths.length === 0 ? [undefined] : paths.filter((path) => !deployments.includes(path));
@@ -181,6 +195,7 @@ export const timingCommandLine: CommandLine<typeof flags, TimingOptions> = {
         ...(maxOverlapMs !== undefined && { maxOverlapMs }),
       },
       seeds: values.simulate,
+      worstRunPath,
       isJson: values.json,
     };
   },
@@ -194,7 +209,7 @@ function isDeployment(path: string): boolean {
 function toTimedNode(
   { name, options, version = "master", probe }: ConfiguredNode,
   values: Values,
-  rest: Pick<TimingSettings, "probe" | "takeover">,
+  rest: Pick<TimingSettings, "probe" | "takeover" | "etcdLatencyMs">,
 ): TimedNode {
   const pick = (key: keyof typeof defaultProbe) =>
     (rest.probe[key] === defaultProbe[key] ? (probe ?? rest.probe) : rest.probe)[key];

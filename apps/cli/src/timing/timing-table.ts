@@ -22,10 +22,11 @@ export function renderTimings(
   simulated: SimulatedTimings,
   style: Style,
 ): string {
-  const { ttlSeconds, leaderCheck: check, probe } = settings;
+  const { ttlSeconds, leaderCheck: check, probe, etcdLatencyMs = 0 } = settings;
   const heading =
     `${name}: TTL ${ttlSeconds} s · check every ${seconds(check.intervalMs)}, ${check.attempts} attempt(s), ` +
-    `timeout ${seconds(check.timeoutMs)}, backoff ${seconds(check.backoffMs)} · probe every ${seconds(probe.periodMs)}`;
+    `timeout ${seconds(check.timeoutMs)}, backoff ${seconds(check.backoffMs)} · probe every ${seconds(probe.periodMs)}` +
+    (etcdLatencyMs > 0 ? ` · etcd ${etcdLatencyMs} ms away` : "");
   const rows = computeTimings(settings).map((timing) => {
     const range = `${seconds(timing.minMs)} to ${seconds(timing.maxMs)}`;
     return [
@@ -47,7 +48,7 @@ function renderDistribution(timing: TimingName, { distributions }: SimulatedTimi
   const { count, minMs, p50Ms, p99Ms, maxMs } = distribution;
   const percentiles = Object.entries({ min: minMs, p50: p50Ms, p99: p99Ms, max: maxMs });
   const percentileText = percentiles.map(([name, ms]) => `${name} ${seconds(ms)}`).join(" · ");
-  return [`simulated, ${count} seed${count === 1 ? "" : "s"}: ${percentileText}`];
+  return [`simulated, ${count} run${count === 1 ? "" : "s"}: ${percentileText}`];
 }
 
 /**

@@ -20,8 +20,9 @@ async function run(...argv: string[]) {
 test("lnd's defaults are explained with their formulas", async () => {
   const { ending, out } = await run("--simulate=0");
   assert.deepEqual(ending, { code: 0 });
-  assert.match(out, /60\.2 s to 92\.5 s +outage after a crash/);
-  assert.match(out, /= TTL 90 s \+ etcd's expiry tick 0\.5 s \+ takeover 2 s/);
+  assert.match(out, /62\.9 s to 93\.5 s +outage after a crash/);
+  assert.match(out, /= TTL 90 s \+ etcd's expiry tick 0\.5 s \+ takeover 3 s/);
+  assert.match(out, /0 s to 67\.2 s +two leaders while/);
   assert.match(out, /^Warning: an etcd outage of 34 s or more can cause split brain/m);
   assert.doesNotMatch(out, /simulated/);
 });
@@ -29,7 +30,7 @@ test("lnd's defaults are explained with their formulas", async () => {
 test("each formula comes with the results of a few simulations, also in JSON", async () => {
   const { out } = await run("--ttl=5", "--simulate=1");
   const figures = "min [\\d.]+ s · p50 [\\d.]+ s · p99 [\\d.]+ s · max [\\d.]+ s";
-  assert.match(out, new RegExp(`after a crash.*\n.*= TTL.*\n +simulated, 1 seed: ${figures}`));
+  assert.match(out, new RegExp(`after a crash.*\n.*= TTL.*\n +simulated, 1 run: ${figures}`));
   const [{ version, simulated, timings, suggestion }] = JSON.parse(
     (await run("--ttl=5", "--simulate=2", "--json")).out,
   );
@@ -57,7 +58,8 @@ test("an lnd.conf is read, flags override it, and a target gets a suggestion", a
       [30, { intervalMs: 20_000, attempts: 2, timeoutMs: 5000, backoffMs: 5000 }],
     );
     const asked = await run(path, "--max-outage", "30s", "--probe.period=2s", "--simulate=0");
-    assert.match(asked.out, /--cluster\.leader-session-ttl=24/);
+    assert.match(asked.out, /--cluster\.leader-session-ttl=23/);
+    assert.match(asked.out, /Note: short outages cause more needless failovers/);
     assert.deepEqual((await run(path, "--max-outage", "1s", "--simulate=0")).ending, { code: 1 });
     writeFileSync(path, "[cluster]\ncluster.leader-session-ttl=soon\n");
     const refused = await run(path);

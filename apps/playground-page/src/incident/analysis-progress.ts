@@ -1,13 +1,12 @@
 import type { Harm, HarmKind, Outage } from "@leaderlab/cluster/state";
+import type { SearchRun } from "@leaderlab/cluster/worst-case";
 import type { TimelineLane } from "../view/lanes.ts";
 import type { IncidentInput } from "./incident-input.ts";
 
 /** One simulated run of an incident, with the data needed to draw it. */
-export interface Trial {
-  /** The zero-based position of the incident's start time among those of all trials. */
+export interface Trial extends Pick<SearchRun, "leader" | "hasClients"> {
+  /** The zero-based number of the run in the search for the worst case. */
   readonly phase: number;
-  /** How much later the incident starts than in phase 0. */
-  readonly shiftMs: number;
   readonly harm: Harm;
   /**
    * When the incident starts. `settledMs` is the time of the last significant event, and `endMs` is
@@ -50,6 +49,8 @@ export interface Suggestion {
   readonly checkedIncidents: readonly string[];
   readonly runsPerCheck: number;
   readonly tradeoffs: readonly Regression[];
+  /** Set if short outages make the leader exit more often. It is a clause without a full stop. */
+  readonly needlessFailovers: string | undefined;
 }
 
 /** A change that helps in the user's incident, but makes split brain worse. */

@@ -1,5 +1,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
+import { ScenarioRun } from "@leaderlab/cluster/memory";
+import { readScenario } from "@leaderlab/cluster/scenarios";
 import { parseTimeline, stateAt, worstHarm } from "@leaderlab/cluster/state";
 import {
   type AnalysisProgress,
@@ -17,7 +19,7 @@ import {
   writeTrialLink,
 } from "./incident-input.ts";
 import { listDeviations } from "./incident-setup.ts";
-import { recordTrial } from "./run-trial.ts";
+import { formatTrialFile, recordTrial } from "./run-trial.ts";
 
 /** Analyzes an incident up to its best suggestion, or to the end if it has none. */
 async function study(changes: Partial<IncidentInput>) {
@@ -68,6 +70,37 @@ test("the example finds the split brain that only some seeds show, and its advic
   await assert.rejects(overlapAtWorstMoment("alias=x"), /does not exist/);
 });
 
+test("the first run of a partition finds the split brain that needs a later leader, and can be saved", async () => {
+  const conf = "cluster.leader-session-ttl=90\nhealthcheck.leader.interval=30s";
+  const formValues = { ...exampleIncident, conf, broke: "cut", seconds: "150", tries: "1" };
+  const steps = analyzeIncident(formValues);
+  await steps.next();
+  const { value } = await steps.next();
+  assert.ok(value?.kind === "trial");
+  const { twoLeadersMs } = value.trial.harm;
+  assert.ok(twoLeadersMs > 34_000 && twoLeadersMs < 38_000, `${twoLeadersMs} ms`);
+
+  const text = await formatTrialFile({ formValues, phase: 0, line: undefined });
+  const run = await ScenarioRun.start({ scenario: readScenario(text, "run.yaml"), seed: 1 });
+  await run.runToEnd(3_600_000);
+  assert.equal(run.outcome().verdict, "pass");
+  assert.match(text, new RegExp(`split brain for ${(twoLeadersMs / 1000).toFixed(1)} s`));
+});
+
+test("advice to check more often names the needless failovers that it causes", async () => {
+  const conf = "cluster.leader-session-ttl=60\nhealthcheck.leader.interval=60s";
+  const { suggestion } = await study({ conf, broke: "cut", seconds: "180" });
+  assert.equal(suggestion?.newLine, "healthcheck.leader.interval=10s");
+  assert.match(suggestion.needlessFailovers ?? "", /for 15 s .* in 100 % of cases instead of 17 %/);
+});
+
+test("a distant etcd lengthens the downtime after a shutdown", async () => {
+  const steps = analyzeIncident({ ...exampleIncident, broke: "stop", latency: "50" });
+  await steps.next();
+  const { value } = await steps.next();
+  assert.ok(value?.kind === "trial" && value.trial.harm.noInvoiceMs > 29_000);
+});
+
 test("a probe that standbys pass is the suggested change", async () => {
   const conf = "cluster.leader-session-ttl=15\nhealthcheck.leader.interval=5s";
   const { trials, suggestion } = await study({ conf, probe: "lncli state", broke: "stop" });
@@ -82,6 +115,7 @@ test("input that cannot be simulated is rejected with its field", async () => {
     ["conf", "cluster.leader-session-ttl=9999", /from 2 to 600/],
     ["probe", "/opt/check", /no other program/],
     ["seconds", "1e9", /1 to 900/],
+    ["latency", "501", /0 to 500/],
     ["broke", "constructor", /Choose/],
     ["broke", "member", /With one member/],
   ] as const) {
@@ -133,8 +167,8 @@ test("an analysis reports each trial, then each candidate change and each incide
   assert.deepEqual(all[0], { kind: "begun", incident, count: 2, notes: listDeviations(conf) });
   const tries = all.flatMap((progress) => (progress.kind === "trial" ? [progress.trial] : []));
   assert.deepEqual(
-    tries.map(({ shiftMs }) => shiftMs),
-    [0, 1000],
+    tries.map(({ leader }) => leader),
+    ["successor", "first"],
   );
   for (const { beginMs, settledMs, endMs, lanes, outages } of tries) {
     assert.deepEqual(

@@ -1,4 +1,5 @@
 import { type HarmKind, harmKinds, worstHarm } from "@leaderlab/cluster/state";
+import { explainNeedlessFailovers } from "@leaderlab/lnd-timing";
 import {
   type AnalysisProgress,
   type Regression,
@@ -13,9 +14,10 @@ import {
   type LineChange,
   listDeviations,
   listSafetyChecks,
+  toElectionSettings,
   validateIncident,
 } from "./incident-setup.ts";
-import { describeIncident, runTrial } from "./run-trial.ts";
+import { describeIncident, IncidentTrials } from "./run-trial.ts";
 
 /** Smaller differences are noise from the timing of trials and invoices. */
 const noiseMs = 4000;
@@ -53,8 +55,8 @@ export async function* analyzeIncident(formValues: IncidentInput): Analysis {
 
 class IncidentAnalysis {
   readonly #setup: IncidentSetup;
-  /** Finished trials, keyed by setup. */
-  readonly #trials = new Map<string, Trial[]>();
+  /** The trials of each setup so far. */
+  readonly #trials = new Map<string, IncidentTrials>();
 
   constructor(setup: IncidentSetup) {
     this.#setup = setup;
@@ -67,7 +69,7 @@ class IncidentAnalysis {
    */
   async *run(): Analysis {
     const baseline = this.#getTrials(this.#setup);
-    for (const phase of spreadPhases(this.#setup.tries)) {
+    for (let phase = 0; phase < this.#setup.tries; phase++) {
       yield { kind: "trial", trial: await this.#addTrial(this.#setup, phase) };
     }
     const worstFirst = baseline.toSorted((a, b) => totalCost([b]) - totalCost([a]));
@@ -105,7 +107,7 @@ class IncidentAnalysis {
         ["with", change.setup],
       ] as const) {
         const setup = { ...base, ...check };
-        for (const phase of spreadPhases(setup.tries).slice(this.#getTrials(setup).length)) {
+        for (let phase = this.#getTrials(setup).length; phase < setup.tries; phase++) {
           const caption = `Checking what happens ${variant} ${change.newLine} if ${describeIncident(setup)}`;
           yield { kind: "working", caption };
           await this.#addTrial(setup, phase);
@@ -135,6 +137,10 @@ class IncidentAnalysis {
       checkedIncidents: checks.map(describeIncident),
       runsPerCheck: checks[0]?.tries ?? 0,
       tradeoffs,
+      needlessFailovers: explainNeedlessFailovers(
+        toElectionSettings(this.#setup),
+        toElectionSettings(change.setup),
+      ),
     };
     return { kind: "suggestion", suggestion };
   }
@@ -147,15 +153,17 @@ class IncidentAnalysis {
     return { incident, kind, before, after };
   }
 
-  async #addTrial(setup: IncidentSetup, phase: number): Promise<Trial> {
-    const trial = await runTrial(setup, phase);
-    this.#getTrials(setup).push(trial);
-    return trial;
+  #addTrial(setup: IncidentSetup, phase: number): Promise<Trial> {
+    return this.#findTrials(setup).run(phase);
   }
 
-  #getTrials(setup: IncidentSetup): Trial[] {
+  #getTrials(setup: IncidentSetup): readonly Trial[] {
+    return this.#findTrials(setup).finished;
+  }
+
+  #findTrials(setup: IncidentSetup): IncidentTrials {
     const key = JSON.stringify(setup);
-    const trials = this.#trials.get(key) ?? [];
+    const trials = this.#trials.get(key) ?? new IncidentTrials(setup);
     this.#trials.set(key, trials);
     return trials;
   }
@@ -177,14 +185,6 @@ export function isTradeoff({ kind, before, after }: Regression): boolean {
   return kind === "twoLeadersMs"
     ? after.affectedRuns > before.affectedRuns
     : after.worstMs > before.worstMs + noiseMs;
-}
-
-/** Orders the phases so that the first few already cover the whole cycle. */
-function spreadPhases(count: number): number[] {
-  const passes = 6;
-  return Array.from({ length: count }, (_, phase) => phase).sort(
-    (a, b) => (a % passes) - (b % passes) || a - b,
-  );
 }
 
 /** Returns the sum of the worst value of each kind of harm, plus the cost of split brain. */

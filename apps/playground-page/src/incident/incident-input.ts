@@ -57,7 +57,7 @@ export const failureModes = {
  * names.
  */
 export type IncidentInput = Readonly<
-  Record<"conf" | "probe" | "nodes" | "members" | "broke" | "seconds" | "tries", string>
+  Record<"conf" | "probe" | "nodes" | "members" | "latency" | "broke" | "seconds" | "tries", string>
 >;
 
 /** The form's initial values, which are lnd's defaults. */
@@ -76,6 +76,7 @@ export const exampleIncident: IncidentInput = {
   probe: "lncli state | grep -q SERVER_ACTIVE",
   nodes: "3",
   members: "1",
+  latency: "0",
   broke: "etcd",
   seconds: "45",
   tries: "60",

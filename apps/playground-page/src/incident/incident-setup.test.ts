@@ -20,6 +20,7 @@ const setup: IncidentSetup = {
   readyIn: ["SERVER_ACTIVE"],
   nodes: 3,
   members: 1,
+  etcdLatencyMs: 0,
   broke: "etcd",
   seconds: 45,
   tries: 60,
@@ -154,10 +155,10 @@ test("safety checks cover other kinds of incident and the user's own, on seeds t
   const checks = listSafetyChecks({ ...setup, broke: "stop", seconds: 7 });
   assert.deepEqual(
     checks.map(({ broke, seconds, tries }) => `${broke} ${seconds} ×${tries}`),
-    ["cut 180 ×10", "etcd 45 ×10", "freeze 180 ×10", "kill 5 ×10", "stop 7 ×10"],
+    ["cut 180 ×10", "etcd 45 ×10", "freeze 180 ×10", "kill 5 ×10", "etcd 10 ×10", "stop 7 ×10"],
   );
   assert.ok(checks.every(({ firstSeed }) => firstSeed > setup.firstSeed + setup.tries));
-  assert.equal(listSafetyChecks(setup).length, 4, "the user's incident is not listed twice");
+  assert.equal(listSafetyChecks(setup).length, 5, "the user's incident is not listed twice");
 });
 
 test("a probe in Kubernetes YAML is read, with its timings", async () => {

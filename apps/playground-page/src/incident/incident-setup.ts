@@ -1,7 +1,9 @@
 import { readLeaderSettings } from "@leaderlab/cluster/memory";
 import {
+  type ElectionSettings,
   explainBadCheck,
   type LndState,
+  maxEtcdLatencyMs,
   type ProbeSettings,
   readConfLines,
 } from "@leaderlab/lnd-timing";
@@ -35,9 +37,11 @@ export interface IncidentSetup {
   readonly probeNotes: readonly string[];
   readonly nodes: number;
   readonly members: number;
+  /** The round trip to etcd, in milliseconds. */
+  readonly etcdLatencyMs: number;
   readonly broke: keyof typeof failureModes;
   readonly seconds: number;
-  /** The number of trials, each with its own start time and seed. */
+  /** The number of trials, each with its own conditions and seed. */
   readonly tries: number;
   /** The seed of the first trial. The others use the following seeds. */
   readonly firstSeed: number;
@@ -59,19 +63,21 @@ export class FieldError extends Error {
 
 /** Validates the form. Rejects with a FieldError. */
 export async function validateIncident(formValues: IncidentInput): Promise<IncidentSetup> {
-  const count = (field: keyof IncidentInput, max: number) => {
+  const count = (field: keyof IncidentInput, max: number, min = 1) => {
     const value = Number(formValues[field]);
-    if (Number.isInteger(value) && value >= 1 && value <= max) return value;
-    throw new FieldError(field, `Enter a whole number from 1 to ${max}.`);
+    if (Number.isInteger(value) && value >= min && value <= max) return value;
+    throw new FieldError(field, `Enter a whole number from ${min} to ${max}.`);
   };
   for (const field of ["conf", "probe"] as const) {
     if (formValues[field].length > maxTextLength)
       throw new FieldError(field, "This is longer than 200 kB.");
   }
-  const settings = readSettings(formValues.conf);
+  const etcdLatencyMs = count("latency", maxEtcdLatencyMs, 0);
+  const settings = readSettings(formValues.conf, etcdLatencyMs);
   const sizes = {
     nodes: count("nodes", 5),
     members: count("members", 5),
+    etcdLatencyMs,
     seconds: count("seconds", 900),
     tries: count("tries", 60),
   };
@@ -106,7 +112,7 @@ async function evaluateProbe(text: string) {
   return { probe: command, readyIn, probeTiming: timing, probeNotes };
 }
 
-function readSettings(text: string): IncidentSetup["settings"] {
+function readSettings(text: string, etcdLatencyMs: number): IncidentSetup["settings"] {
   let parsed: ReturnType<typeof readLeaderSettings>;
   try {
     parsed = readLeaderSettings({ path: "lnd.conf", text }, {});
@@ -116,7 +122,7 @@ function readSettings(text: string): IncidentSetup["settings"] {
     if (line === undefined) throw new FieldError("conf", message);
     throw new FieldError("conf", `lnd rejects line ${line}: ${reason}`, Number(line));
   }
-  const problem = explainBadCheck(parsed);
+  const problem = explainBadCheck({ ...parsed, etcdLatencyMs });
   if (problem !== undefined) throw new FieldError("conf", `${problem}.`);
   const { intervalMs, timeoutMs, backoffMs, attempts } = parsed.leaderCheck;
   const settings = {
@@ -162,6 +168,13 @@ function formatLine(setting: Setting, value: number): string {
 /** Returns the settings as lnd flags. */
 export function toFlags({ settings }: IncidentSetup): string[] {
   return settingNames.map((setting) => `--${formatLine(setting, settings[setting])}`);
+}
+
+/** Returns the settings in the form that the timing formulas take. */
+export function toElectionSettings({ settings }: IncidentSetup): ElectionSettings {
+  const { ttl, interval, timeout, backoff, attempts } = settings;
+  const [intervalMs, timeoutMs, backoffMs] = [interval * 1000, timeout * 1000, backoff * 1000];
+  return { ttlSeconds: ttl, leaderCheck: { intervalMs, attempts, timeoutMs, backoffMs } };
 }
 
 /** The setup that results from changing one line. */
@@ -212,8 +225,8 @@ export type SafetyCheck = Pick<IncidentSetup, "broke" | "seconds" | "tries" | "f
 
 /**
  * Lists the incidents that a change must be tested against, because what helps in one incident can
- * hurt in another. The list has the user's own incident on new seeds, and each kind of incident
- * that can outlast a lease or a health check. Those most likely to cause split brain come first.
+ * hurt in another. The list has the user's own incident on new seeds, each kind of incident
+ * that can outlast a lease or a health check, and a short outage. Those most likely to cause split brain come first.
  */
 export function listSafetyChecks(setup: IncidentSetup): readonly SafetyCheck[] {
   const { ttl } = setup.settings;
@@ -222,11 +235,14 @@ export function listSafetyChecks(setup: IncidentSetup): readonly SafetyCheck[] {
     { broke: "etcd", seconds: Math.ceil(ttl / 2) },
     { broke: "freeze", seconds: 2 * ttl },
     { broke: "kill", seconds: 5 },
+    { broke: "etcd", seconds: 10 },
   ] as const;
   const own = { broke: setup.broke, seconds: setup.seconds };
-  const isOwn = ({ broke, seconds }: typeof own) => broke === own.broke && seconds === own.seconds;
+  const distinct = new Map(
+    [...incidents, own].map((item) => [`${item.broke} ${item.seconds}`, item]),
+  );
   const tries = Math.max(3, Math.ceil(setup.tries / 6));
-  return [...incidents, ...(incidents.some(isOwn) ? [] : [own])].map((incident) => ({
+  return [...distinct.values()].map((incident) => ({
     ...incident,
     tries,
     firstSeed: 1001,

@@ -1,4 +1,3 @@
-import { playPhase } from "@leaderlab/cluster/memory";
 import { scenarioSchema } from "@leaderlab/cluster/scenarios";
 import {
   measureService,
@@ -6,6 +5,7 @@ import {
   timelineEventLine,
   timelineHeaderLine,
 } from "@leaderlab/cluster/state";
+import { formatRunFile, type SearchRun, WorstCaseSearch } from "@leaderlab/cluster/worst-case";
 import { Lanes } from "../view/lanes.ts";
 import type { Trial } from "./analysis-progress.ts";
 import { failureModes, type TrialLink } from "./incident-input.ts";
@@ -29,25 +29,59 @@ export function describeIncident(incident: Pick<IncidentSetup, "broke" | "second
   return `${failureModes[incident.broke].caption} for ${incident.seconds} s`;
 }
 
-/** Simulates one phase of an incident. Each phase has its own start time and its own seed. */
-export async function runTrial(setup: IncidentSetup, phase: number): Promise<Trial> {
-  const { shiftMs, harm, events } = await simulate(setup, phase);
-  const lanes = new Lanes();
-  for (const event of events) lanes.add(event);
+/** The runs of the search for one incident's worst case. */
+export class IncidentTrials {
+  /** The trials so far, in the order in which they ran. */
+  readonly finished: Trial[] = [];
+  readonly #setup: IncidentSetup;
+  readonly #search: WorstCaseSearch;
+
+  constructor(setup: IncidentSetup) {
+    this.#setup = setup;
+    this.#search = createSearch(setup);
+  }
+
+  /** Simulates one phase. Each has its own conditions and its own seed. */
+  async run(phase: number): Promise<Trial> {
+    const { leader, hasClients, faultMs, harm, events } = await simulate(
+      this.#search,
+      this.#setup,
+      phase,
+    );
+    const lanes = new Lanes();
+    for (const event of events) lanes.add(event);
+    const trial = {
+      phase,
+      leader,
+      hasClients,
+      harm,
+      beginMs: faultMs,
+      settledMs: events.findLast(({ kind }) => kind !== "invoiceAdded")?.atMs ?? 0,
+      endMs: events.at(-1)?.atMs ?? 0,
+      lanes: lanes.all.filter(({ kind }) => kind === "invoices" || kind === "node"),
+      outages: measureService(events).outages,
+    };
+    this.finished.push(trial);
+    return trial;
+  }
+}
+
+/** Returns the timeline of the trial that a link names. Rejects if the link is invalid. */
+export async function recordTrial(link: TrialLink): Promise<TrialRecording> {
+  const { setup, run } = await repeatTrial(link);
+  const header = timelineHeaderLine({ options: { sessionTtlSeconds: setup.settings.ttl } });
   return {
-    phase,
-    shiftMs,
-    harm,
-    beginMs: findIncidentStartMs(events),
-    settledMs: events.findLast(({ kind }) => kind !== "invoiceAdded")?.atMs ?? 0,
-    endMs: events.at(-1)?.atMs ?? 0,
-    lanes: lanes.all.filter(({ kind }) => kind === "invoices" || kind === "node"),
-    outages: measureService(events).outages,
+    text: [header, ...run.events.map(timelineEventLine)].join(""),
+    worstMomentMs: findWorstMomentMs(run.events, run.faultMs),
   };
 }
 
-/** Repeats the trial that a link names. Rejects if the link is invalid. */
-export async function recordTrial({ formValues, phase, line }: TrialLink): Promise<TrialRecording> {
+/** Returns the trial that a link names as the text of a scenario file. */
+export async function formatTrialFile(link: TrialLink): Promise<string> {
+  return formatRunFile((await repeatTrial(link)).run);
+}
+
+async function repeatTrial({ formValues, phase, line }: TrialLink) {
   const original = await validateIncident(formValues);
   const setup =
     line === undefined
@@ -57,64 +91,56 @@ export async function recordTrial({ formValues, phase, line }: TrialLink): Promi
     throw new Error(
       "This link names a run that does not exist. Open “Your cluster” to start over.",
     );
-  const { events } = await simulate(setup, phase);
-  const header = timelineHeaderLine({ options: { sessionTtlSeconds: setup.settings.ttl } });
-  return {
-    text: [header, ...events.map(timelineEventLine)].join(""),
-    worstMomentMs: findWorstMomentMs(events),
-  };
+  return { setup, run: await simulate(createSearch(setup), setup, phase) };
 }
 
-/** Runs a Kubernetes-like cluster: nodes restart when they exit, and clients use the ready nodes. */
-async function simulate(setup: IncidentSetup, phase: number) {
+/** Sets up a Kubernetes-like cluster: nodes restart when they exit, and clients use the ready nodes. */
+function createSearch(setup: IncidentSetup): WorstCaseSearch {
   const { begin, end } = failureModes[setup.broke];
   const scenario = scenarioSchema.parse({
     scenario: "incident",
     title: describeIncident(setup),
     nodes: setup.nodes,
-    etcdMembers: setup.members,
+    ...(setup.members > 1 && { etcdMembers: setup.members }),
     ttl: `${setup.settings.ttl}s`,
     lnd: { "*": toFlags(setup) },
     supervised: true,
     probes: true,
     steps: [
       { await: { kind: "state", state: "SERVER_ACTIVE" } },
-      { after: "5s", ...begin },
+      begin,
       { after: `${setup.seconds}s`, ...end },
     ],
     expect: [],
   });
-  const result = await playPhase(
-    {
-      scenario,
-      seed: setup.firstSeed + phase,
-      probes: { readiness: (state) => setup.readyIn.includes(state), settings: setup.probeTiming },
-    },
-    phase,
-    setup.tries,
-  );
+  return new WorstCaseSearch({
+    scenario,
+    etcdLatencyMs: setup.etcdLatencyMs,
+    probes: { readiness: (state) => setup.readyIn.includes(state), settings: setup.probeTiming },
+  });
+}
+
+async function simulate(
+  search: WorstCaseSearch,
+  setup: IncidentSetup,
+  phase: number,
+): Promise<SearchRun> {
+  const result = await search.play(phase, setup.firstSeed + phase);
   const problem = result.verdicts.find((verdict) => verdict.problem !== undefined)?.problem;
   if (problem !== undefined) throw new Error(`Couldn't simulate this incident: ${problem}`);
   return result;
 }
 
-const incidentKinds = ["faultInjected", "killed", "paused", "stopping", "memberStopped"];
-
-function findIncidentStartMs(events: readonly TimelineEvent[]): number {
-  return events.find(({ kind }) => incidentKinds.includes(kind))?.atMs ?? 0;
-}
-
-/** Returns the middle of the longest split brain or, without one, of the longest downtime. */
-export function findWorstMomentMs(events: readonly TimelineEvent[]): number {
+/** Returns the middle of the longest split brain or, without one, of the longest downtime after `faultMs`. */
+export function findWorstMomentMs(events: readonly TimelineEvent[], faultMs = 0): number {
   const endMs = events.at(-1)?.atMs ?? 0;
   const changes = events.filter((event) => "window" in event && event.window === "overlap");
   const overlaps = changes.flatMap(({ kind, atMs }, index) =>
     kind === "windowOpened" ? { fromMs: atMs, toMs: changes[index + 1]?.atMs } : [],
   );
   const [longest] = (overlaps.length > 0 ? overlaps : measureService(events).outages)
+    .filter(({ toMs = endMs }) => toMs >= faultMs)
     .map(({ fromMs, toMs = endMs }) => ({ fromMs, lengthMs: toMs - fromMs }))
     .sort((a, b) => b.lengthMs - a.lengthMs);
-  return longest === undefined
-    ? findIncidentStartMs(events)
-    : longest.fromMs + longest.lengthMs / 2;
+  return longest === undefined ? faultMs : longest.fromMs + longest.lengthMs / 2;
 }

@@ -115,7 +115,7 @@ export class SimulationClient {
   #restartTimeout(): void {
     this.#cancelTimeout?.();
     const kind = this.#pending[0]?.message.ask;
-    if (kind !== "analyze" && kind !== "trial" && kind !== "lessonRun") return;
+    if (!["analyze", "trial", "trialFile", "lessonRun"].includes(kind ?? "")) return;
     this.#cancelTimeout = this.#deps.setTimer(probeTimeoutMs, () => {
       const [timedOutRequest, ...queuedRequests] = this.#stopWorker();
       const advice = "Check the probe for an endless loop, and try again.";

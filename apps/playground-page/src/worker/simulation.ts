@@ -1,6 +1,6 @@
 import type { ScenarioRun } from "@leaderlab/cluster/memory";
 import { analyzeIncident } from "../incident/analyze-incident.ts";
-import { recordTrial } from "../incident/run-trial.ts";
+import { formatTrialFile, recordTrial } from "../incident/run-trial.ts";
 import { applyCustomSettings } from "../lessons/custom-settings.ts";
 import { changeScenario } from "../lessons/lesson.ts";
 import { findAnswer, isQuestionEvent } from "../simulation/find-answer.ts";
@@ -43,6 +43,8 @@ export class Simulation {
         return (await this.#analysis?.next())?.value ?? { kind: "done" };
       case "trial":
         return recordTrial(request.link);
+      case "trialFile":
+        return formatTrialFile(request.link);
       case "timelinePart":
         return this.#timeline.batchFrom(request.from);
       case "recording":

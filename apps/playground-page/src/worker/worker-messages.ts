@@ -24,6 +24,8 @@ export type SimulationRequest =
   | { readonly ask: "analyze"; readonly formValues?: IncidentInput }
   /** Repeats one trial of an incident and returns its timeline. */
   | { readonly ask: "trial"; readonly link: TrialLink }
+  /** Repeats one trial of an incident and returns it as a scenario file. */
+  | { readonly ask: "trialFile"; readonly link: TrialLink }
   /** Parses a timeline file, whose events are then requested in batches. */
   | { readonly ask: "timeline"; readonly file: Blob; readonly name: string }
   | { readonly ask: "timelinePart"; readonly from: number }
@@ -65,6 +67,7 @@ export interface SimulationResponses {
   readonly run: RunUpdate;
   readonly analyze: AnalysisProgress;
   readonly trial: TrialRecording;
+  readonly trialFile: string;
   readonly extend: RunUpdate;
   readonly timeline: TimelineSummary;
   readonly timelinePart: readonly TimelineEvent[];

@@ -62,15 +62,20 @@ function drawFigure(comparison: Comparison, kind: HarmKind): readonly PageChild[
 
 /** Draws a suggested change, its trade-offs, and how it was tested. */
 export function drawSuggestion(suggestion: Suggestion): readonly PageChild[] {
-  const { oldLine, newLine, tradeoffs, checkedIncidents, runsPerCheck } = suggestion;
+  const { oldLine, newLine, tradeoffs, needlessFailovers, checkedIncidents, runsPerCheck } =
+    suggestion;
   const items = [...new Set(tradeoffs.map(({ incident }) => incident))].map((incident) => {
     const effects = tradeoffs.filter((tradeoff) => tradeoff.incident === incident);
     return make("li", {}, `If ${incident}, ${effects.map(describeTradeoff).join("; ")}.`);
   });
+  if (needlessFailovers !== undefined) {
+    const sentence = `${needlessFailovers.charAt(0).toUpperCase()}${needlessFailovers.slice(1)}.`;
+    items.unshift(make("li", {}, sentence));
+  }
   const verdict =
-    tradeoffs.length > 0
+    items.length > 0
       ? [make("strong", { class: "bad" }, "Trade-off: "), make("ul", {}, ...items)]
-      : [make("strong", {}, "No downside found.")];
+      : [make("strong", {}, "No downside in the incidents below. Others were not tried.")];
   return [
     make(
       "p",
@@ -82,7 +87,7 @@ export function drawSuggestion(suggestion: Suggestion): readonly PageChild[] {
     make(
       "p",
       { class: "quiet" },
-      `Split brain lasted no longer, in the worst run or in total, on ${runsPerCheck} new seeds for each of these incidents: ${checkedIncidents.join("; ")}.`,
+      `Split brain lasted no longer, in the worst run or in total, in ${runsPerCheck} new runs of each of these incidents: ${checkedIncidents.join("; ")}.`,
     ),
   ];
 }

@@ -41,6 +41,7 @@ export class IncidentForm {
       text("probe", "Readiness probe (a command, or Kubernetes YAML)", 3),
       count("nodes", "Nodes"),
       count("members", "etcd members"),
+      field("Round trip to etcd (ms)", "input", { name: "latency", inputmode: "numeric" }),
       field("Incident", "select", { name: "broke" }, ...choices),
       field("Duration (seconds)", "input", { name: "seconds", inputmode: "numeric" }),
       // The number of trials can only be changed through a link, so hide it while it has its
@@ -60,7 +61,7 @@ export class IncidentForm {
       make(
         "p",
         { class: "quiet" },
-        `The result depends on timing and chance, so each run has its own start time and seed.`,
+        "The runs search for the worst case. They vary since when the leader leads, the moment of the fault, whether clients are calling, and the seed.",
       ),
     );
     for (const [name, value] of Object.entries(formValues)) this.#input(name).value = value;
@@ -72,6 +73,7 @@ export class IncidentForm {
       "probe",
       "nodes",
       "members",
+      "latency",
       "broke",
       "seconds",
       "tries",

@@ -1,3 +1,4 @@
+import { findWorstRun } from "@leaderlab/cluster/state";
 import {
   type AnalysisProgress,
   type Rejection,
@@ -18,6 +19,7 @@ import type { SimulationClient } from "../../src/worker/simulation-client.ts";
 import { flashConfirmation } from "../dom/copy-link.ts";
 import { make, type PageChild, part, render } from "../dom/elements.ts";
 import { showHeadline } from "../player/headline-view.ts";
+import { download } from "../screens/save.ts";
 import type { Screen } from "../screens/screen.ts";
 import {
   drawFigures,
@@ -90,7 +92,7 @@ export class IncidentScreen implements Screen {
     const results = this.#results;
     const { notes, trials, trialCount, suggestions, suggestionIndex, selectedPhase } = results;
     const comparison = { trialCount, before: trials, after: suggestions[suggestionIndex]?.trials };
-    const selected = trials.find(({ phase }) => phase === selectedPhase) ?? worstTrial(trials);
+    const selected = trials.find(({ phase }) => phase === selectedPhase) ?? findWorstRun(trials);
     const choose = (phase: number) => {
       results.selectedPhase = phase === selectedPhase ? undefined : phase;
       this.draw();
@@ -142,10 +144,29 @@ export class IncidentScreen implements Screen {
           { class: "incident-links" },
           link("Open in the player"),
           suggestion && link("Open it with the change", suggestion.newLine),
+          make(
+            "button",
+            { type: "button", onclick: () => void this.#save(phase) },
+            "Save as a scenario",
+          ),
         ),
       ),
+      make("p", { class: "quiet" }, describeConditions(trial)),
       drawTrialLanes(incident, trial, suggestion?.trials[phase], width),
     );
+  }
+
+  /** Downloads a trial as a file that `leaderlab scenario run FILE --real` can confirm. */
+  async #save(phase: number): Promise<void> {
+    const results = this.#results;
+    const link = { formValues: results.formValues, phase, line: undefined };
+    try {
+      const text = await this.#simulation.request("trialFile", { link });
+      download(`run-${phase + 1}.yaml`, "application/yaml", text);
+    } catch (error) {
+      results.notes = [...results.notes, (error as Error).message];
+      this.draw();
+    }
   }
 
   #drawAdvice(): readonly PageChild[] {
@@ -254,11 +275,17 @@ export class IncidentScreen implements Screen {
   }
 }
 
-/** Returns the trial with the longest split brain or, among equals, the longest downtime. */
-function worstTrial(trials: readonly Trial[]): Trial | undefined {
-  return trials.toSorted(
-    ({ harm: a }, { harm: b }) => b.twoLeadersMs - a.twoLeadersMs || b.noInvoiceMs - a.noInvoiceMs,
-  )[0];
+const leaderTexts = {
+  first: "lnd-1 has led since the cluster started",
+  successor: "lnd-1 took over from another node earlier",
+  starting: "lnd-1 is still taking over from another node",
+} as const;
+
+function describeConditions({ leader, hasClients }: Trial): string {
+  const clients = hasClients
+    ? "clients are calling"
+    : "no client is calling, so downtime is the time without a serving node";
+  return `${leaderTexts[leader]}, and ${clients}.`;
 }
 
 function buildHeadline({ trials, trialCount, activity, incident }: AnalysisResults): Headline {

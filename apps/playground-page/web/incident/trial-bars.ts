@@ -1,5 +1,4 @@
 import type { Trial } from "../../src/incident/analysis-progress.ts";
-import { formatDuration } from "../../src/view/format-time.ts";
 import { ordinal } from "../../src/view/node-view.ts";
 import { buttonAttributes } from "../dom/button-attributes.ts";
 import { make, type PageChild } from "../dom/elements.ts";
@@ -17,7 +16,6 @@ export function drawTrialBars(
 ): PageChild {
   const { before, after, trialCount } = comparison;
   const sortedMs = before.map(({ harm }) => harm.noInvoiceMs).sort((a, b) => a - b);
-  const last = before.find(({ phase }) => phase === trialCount - 1);
   const row = (...cells: PageChild[]) => make("div", { class: "incident-row quiet" }, ...cells);
   const legend = [
     after && "bar: before, line: after",
@@ -39,11 +37,7 @@ export function drawTrialBars(
       { viewBox: `0 0 ${width} ${height}`, role: "group", "aria-label": "Runs" },
       ...drawBars(comparison, selected, onChoose),
     ),
-    row(
-      "1st run",
-      last &&
-        make("span", {}, `${ordinal(trialCount)}, starting ${formatDuration(last.shiftMs)} later`),
-    ),
+    row("The first runs aim at the worst moments, so these counts are not probabilities."),
   );
 }
 

@@ -17,7 +17,7 @@ interface SavedRun {
 }
 
 /** Downloads text as a file. */
-function download(name: string, type: string, text: string): void {
+export function download(name: string, type: string, text: string): void {
   const url = URL.createObjectURL(new Blob([text], { type }));
   const link = document.createElement("a");
   link.href = url;

@@ -85,7 +85,7 @@ async function createReport(
   const { contract = "serving", kind, role, timeoutMs, readFile, kubernetes, signal } = settings;
   const emptyReport: CheckReport = { target: source.file, contract, ...emptyResult };
   const shell = settings.shells?.[0];
-  const { listFiles, manifests, asCluster, isSingleNode } = settings;
+  const { listFiles, manifests, asCluster, isSingleNode, etcdLatencyMs } = settings;
   const lintSettings = {
     contract,
     kind,
@@ -98,6 +98,7 @@ async function createReport(
     manifests,
     asCluster,
     isSingleNode,
+    etcdLatencyMs,
   };
   const isAboutLnd = target !== "other-file";
   if (isBlank(source.text)) {

@@ -87,8 +87,14 @@ async function simulateTogether(
     .filter(isCandidate)
     .flatMap((source) => readManifest(source, { ...settings, manifests }) ?? []);
   if (deployments.length < 2) return { manifests };
-  const { kubernetes, asCluster, isSingleNode, signal } = settings;
-  const lintSettings = { contract: getContract(settings), kubernetes, asCluster, isSingleNode };
+  const { kubernetes, asCluster, isSingleNode, etcdLatencyMs, signal } = settings;
+  const lintSettings = {
+    contract: getContract(settings),
+    kubernetes,
+    asCluster,
+    isSingleNode,
+    etcdLatencyMs,
+  };
   const together = await unlessAborted(signal, simulateJointDeployment(deployments, lintSettings));
   return { manifests, ...(together && { together }) };
 }

@@ -1,3 +1,4 @@
+import { maxEtcdLatencyMs } from "@leaderlab/lnd-timing";
 import type { OptionTable } from "@leaderlab/options";
 import type { NodeAddresses } from "../harness/proxies/proxy-lab.ts";
 import type { RunSettings } from "../harness/run/run-settings.ts";
@@ -45,6 +46,8 @@ export interface CheckSettings extends RunSettings {
   listFiles?(folder: string): readonly string[];
   /** Checks each node without an election as if it were one of this many nodes with one, from 2 to 12. Default: as configured. */
   readonly asCluster?: number;
+  /** The round trip between the nodes and etcd, in milliseconds, up to 500. Default: 0, for a nearby etcd. */
+  readonly etcdLatencyMs?: number;
   /** Whether the project has no election, so that its scripts need not handle standbys. `checkFiles` detects this for folders. */
   readonly isSingleNode?: boolean;
   /** The manifests whose ConfigMaps and Secrets the file's pods can use. `checkFiles` sets this. */
@@ -93,7 +96,8 @@ export function validateSettings({
   role = "readiness",
   timeoutMs = 1,
   asCluster = 2,
-}: Pick<CheckSettings, "asCluster" | "contract" | "role" | "timeoutMs">): void {
+  etcdLatencyMs = 0,
+}: Pick<CheckSettings, "asCluster" | "etcdLatencyMs" | "contract" | "role" | "timeoutMs">): void {
   const requireOneOf = (name: string, value: string, allowed: readonly string[]) => {
     if (allowed.includes(value)) return;
     throw new TypeError(`${name} must be one of ${allowed.join(", ")}, not "${value}"`);
@@ -102,6 +106,10 @@ export function validateSettings({
   requireOneOf("role", role, ["readiness", "liveness", "startup", "waiter"]);
   if (!Number.isInteger(asCluster) || asCluster < 2 || asCluster > 12)
     throw new TypeError(`asCluster must be from 2 to 12, not ${asCluster}`);
+  if (!(etcdLatencyMs >= 0 && etcdLatencyMs <= maxEtcdLatencyMs))
+    throw new TypeError(
+      `etcdLatencyMs must be from 0 to ${maxEtcdLatencyMs}, not ${etcdLatencyMs}`,
+    );
   if (!(timeoutMs > 0)) throw new TypeError(`timeoutMs must be above 0, not ${timeoutMs}`);
 }
 
@@ -125,6 +133,7 @@ export const checkSettingTable: OptionTable<CheckSettings> = {
   readFile: true,
   listFiles: true,
   asCluster: true,
+  etcdLatencyMs: true,
   isSingleNode: true,
   manifests: true,
   together: true,

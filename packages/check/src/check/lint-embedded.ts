@@ -45,8 +45,9 @@ export async function lintEmbeddedFiles(
       inner,
       file.isSecret ? hideSecretContent(linted, file.name) : linted,
     );
-    // A node's flags can override the TTL in its lnd.conf, so only the node gets that note.
-    findings.push(...found.findings.filter(({ rule }) => rule !== "TIME003" || nodes.length === 0));
+    // A node's flags can override the TTL in its lnd.conf, so only the node gets those notes.
+    const isTimingNote = ({ rule }: Finding) => rule === "TIME003" || rule === "TIME004";
+    findings.push(...found.findings.filter((item) => !isTimingNote(item) || nodes.length === 0));
     notices.push(...found.notices);
     judged += found.judged;
   }

@@ -140,7 +140,7 @@ async function runScenarios(
   tables: readonly TruthTable[],
   settings: CheckSettings,
 ): Promise<readonly ScenarioVerdict[]> {
-  const { signal, seed } = settings;
+  const { signal, seed, etcdLatencyMs } = settings;
   const verdicts: ScenarioVerdict[] = [];
   for (const { standbys, ...item } of containers) {
     if (standbys === "none") continue;
@@ -150,7 +150,7 @@ async function runScenarios(
     const hasTable = ({ name }: Probe) => tables.some(({ probe }) => probe === name);
     if (!container.probes.every(hasTable)) continue;
     settings.onProgress?.(`${container.name}, over time`);
-    const options = { contract: getContract(settings), tables, seed, signal };
+    const options = { contract: getContract(settings), tables, seed, etcdLatencyMs, signal };
     verdicts.push(...(await probeOverTime(container, options)));
   }
   return verdicts;

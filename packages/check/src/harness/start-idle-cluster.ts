@@ -1,6 +1,6 @@
 import type { Cluster } from "@leaderlab/cluster";
 import { startMemoryCluster } from "@leaderlab/cluster/memory";
-import { leaderDefaults } from "@leaderlab/lnd-timing";
+import { leaderDefaults, predictionFlags } from "@leaderlab/lnd-timing";
 
 /** Returns the session TTL in seconds that a node has with these flags. A stopped standby stays in the election queue for this long. */
 export function getSessionTtl(flags: readonly string[] = []): number {
@@ -25,6 +25,6 @@ export function startIdleCluster(
     nodes,
     startsNodes: false,
     sessionTtlSeconds,
-    lndFlags,
+    lndFlags: (index) => [...predictionFlags, ...lndFlags(index)],
   });
 }

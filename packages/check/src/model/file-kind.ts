@@ -36,6 +36,8 @@ export interface LintSettings {
   readonly manifests?: readonly SourceText[] | undefined;
   /** Checks each node without an election as if it were one of this many nodes with one. Default: as configured. */
   readonly asCluster?: number | undefined;
+  /** The round trip between the nodes and etcd, in milliseconds, up to 500. Default: 0, for a nearby etcd. */
+  readonly etcdLatencyMs?: number | undefined;
   /** Whether the project is known to have no election, which then also applies to its scripts. Default: false. */
   readonly isSingleNode?: boolean | undefined;
   /** The clusters of all files that are checked together. Default: the file is checked alone. */

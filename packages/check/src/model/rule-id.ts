@@ -33,6 +33,7 @@ const ids = [
   "TIME001",
   "TIME002",
   "TIME003",
+  "TIME004",
   "ROLLOUT001",
   "ROLLOUT002",
   "ROLLOUT003",

@@ -1,7 +1,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { startMemoryCluster } from "../cluster/start-memory-cluster.ts";
-import { playPhase } from "./play-phase.ts";
+import { playPhase } from "../timing/worst-case-search.ts";
 import { runScenario, scenarioCluster } from "./run-scenario.ts";
 import type { Scenario } from "./scenario.ts";
 import { ScenarioRun } from "./scenario-run.ts";

@@ -8,7 +8,7 @@ import { startLivenessProbes } from "../clients/liveness-probes.ts";
 import type { ClusterNode } from "../cluster/cluster-node.ts";
 import type { Cluster } from "../cluster/running-cluster.ts";
 import { startMemoryCluster } from "../cluster/start-memory-cluster.ts";
-import { playPhase } from "./play-phase.ts";
+import { playPhase } from "../timing/worst-case-search.ts";
 import { runScenario, scenarioCluster } from "./run-scenario.ts";
 import { scenarioSchema } from "./scenario.ts";
 import { buildScenario, filterEvents, runUntil, withoutLnd } from "./testing/run-until.ts";
@@ -110,33 +110,6 @@ test("a scenario fails with its failed step or expectation, and its clients and 
   assert.equal(cluster.node("lnd-2").status, "exited");
   const later = cluster.timeline.events.slice(count).map(({ kind }) => kind);
   assert.doesNotMatch(later.join(), /invoice|readiness|etcdAnswered|nodeStarted/);
-});
-
-test("phases delay the incident by 15 s, and by their share of the longer cycle", async () => {
-  const cases = [
-    [{ ttl: "3s", lnd: { "lnd-1": ["--healthcheck.leader.interval=8s"] } }, 6000],
-    [{ ttl: "36s", healthCheck: { interval: "8s" } }, 9000],
-  ] as const;
-  for (const [fields, expectedMs] of cases) {
-    const steps = [{ after: "1s", await: serves("lnd-1"), stop: "lnd-1" }, { undo: "x" }];
-    const scenario = buildScenario({ ...fields, steps });
-    const { shiftMs, verdicts, ...phase } = await playPhase({ scenario, seed: 1 }, 3, 4);
-    const waitedMs =
-      Number(filterEvents(phase, "stopping")[0]?.atMs) -
-      Number(filterEvents(phase, "campaigning")[1]?.atMs);
-    assert.deepEqual([shiftMs, waitedMs], [expectedMs, 16_000 + expectedMs]);
-    assert.equal(verdicts[0]?.problem, "step 3: undo: there is no fault named x");
-    const quietMs =
-      Number(phase.events.at(-1)?.atMs) - Number(filterEvents(phase, "failover")[0]?.atMs);
-    assert.ok(
-      quietMs > 43_000 && quietMs < 52_000,
-      `it ends 45 s after the recovery, not ${quietMs}`,
-    );
-  }
-  await assert.rejects(
-    playPhase({ scenario: buildScenario({}), seed: 1 }, 0, 1),
-    /a step that breaks something/,
-  );
 });
 
 async function harmOf(step: object, more: object = {}) {

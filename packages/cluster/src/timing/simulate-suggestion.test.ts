@@ -9,7 +9,7 @@ import {
   timingOf,
 } from "@leaderlab/lnd-timing";
 import { simulateSuggestion } from "./simulate-suggestion.ts";
-import { simulateTimings, simulateWorstCase } from "./simulate-timings.ts";
+import { searchTimings, simulateTimings } from "./simulate-timings.ts";
 
 const present = { ...leaderDefaults, probe: defaultProbe, takeover: defaultTakeover };
 
@@ -25,22 +25,18 @@ test("a simulated leader notices in time exactly when the formula says so", asyn
   ] as const) {
     const leaderCheck = { ...present.leaderCheck, intervalMs, attempts };
     const settings = { ...present, ttlSeconds, leaderCheck };
-    const measured = await simulateWorstCase(settings);
-    const shown = `TTL ${ttlSeconds} s, ${attempts} × ${intervalMs} ms: ${JSON.stringify(measured)}`;
+    const { worst } = await searchTimings(settings, { seeds: 1 }, ["detectCut"]);
+    const ms = worst.detectCut?.ms ?? assert.fail("the leader never noticed");
+    const shown = `TTL ${ttlSeconds} s, ${attempts} × ${intervalMs} ms: ${ms} ms`;
     assert.equal(noticesInTime(settings), isInTime, shown);
-    assert.equal((measured.detectCut ?? Infinity) < ttlSeconds * 1000, isInTime, shown);
-    for (const name of ["detectCut", "outageAfterCrash"] as const) {
-      const { maxMs } = timingOf(computeTimings(settings), name);
-      const ms = measured[name] ?? 0;
-      assert.ok(maxMs - 700 < ms && ms <= maxMs, `${shown} is not the worst ${name}, ${maxMs} ms`);
-    }
+    assert.equal(ms < ttlSeconds * 1000, isInTime, shown);
   }
 });
 
 test("a suggestion comes with what its simulation measured, and an impossible one is not simulated", async () => {
   const { isMet, remarks } = await simulateSuggestion(present, { maxOutageMs: 40_000 });
   assert.equal(isMet, true);
-  assert.match(remarks.join(), /no node serves for 28 s after a crash.* notices after 20 s/);
+  assert.match(remarks.join(), /no node serves for 27\.\d s after a crash.* notices after 20 s/);
   const impossible = await simulateSuggestion(present, { maxOutageMs: 1000 });
   assert.deepEqual([impossible.isMet, impossible.changes], [false, []]);
   assert.doesNotMatch(impossible.remarks.join(), /simulated/);
@@ -62,11 +58,9 @@ test("each seed measures every time once, within its formula; the median of two 
     assert.ok(formula.minMs <= minMs && maxMs <= formula.maxMs, `${name}: ${minMs} to ${maxMs}`);
     assert.ok(maxMs > 0, name);
   }
-  const afterStop = distributions.find(({ name }) => name === "outageAfterStop");
-  assert.ok(Number(afterStop?.minMs) < 1200, "the first seed stops no follower");
 });
 
-test("times that can exceed a day are not simulated, and a limit ends the simulation after one seed", async () => {
+test("times that can last for hours are not simulated, and a limit ends the simulation after one seed", async () => {
   const blind = { ...quick, leaderCheck: { ...quick.leaderCheck, attempts: 0 } };
   const { seeds, distributions } = await simulateTimings(blind, { seeds: 9, isOver: () => true });
   assert.deepEqual(

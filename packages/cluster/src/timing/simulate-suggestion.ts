@@ -6,10 +6,10 @@ import {
   type TimingSettings,
   type TimingTarget,
 } from "@leaderlab/lnd-timing";
-import { canSimulate, simulateWorstCase } from "./simulate-timings.ts";
+import { searchTimings } from "./simulate-timings.ts";
 
 /**
- * Suggests settings that meet a target, but only if they also meet it in a worst-case simulation.
+ * Suggests settings that meet a target, but only if they also meet it in the search's worst runs.
  */
 export async function simulateSuggestion(
   current: TimingSettings,
@@ -17,17 +17,22 @@ export async function simulateSuggestion(
 ): Promise<Suggestion> {
   const suggestion = suggestSettings(current, target);
   const { settings, changes, remarks } = suggestion;
-  if (changes.length === 0 || !canSimulate(settings, "outageAfterCrash")) return suggestion;
-  const worstCase = await simulateWorstCase(settings);
-  const { outageAfterCrash = Infinity, detectCut = Infinity, overlapCut = Infinity } = worstCase;
+  if (changes.length === 0) return suggestion;
+  const names = ["outageAfterCrash", "detectCut", "overlapCut", "overlapPaused"] as const;
+  const { worst } = await searchTimings(settings, { seeds: 1 }, names);
+  if (!names.every((name) => name in worst)) return suggestion;
+  const [outageAfterCrash = 0, detectCut = 0, overlapCut = 0, overlapPaused = 0] = names.map(
+    (name) => worst[name]?.ms,
+  );
   const formatRounded = (ms: number) => seconds(Math.round(ms / 100) * 100);
   const simulationRemark =
     `simulated at the worst moments, no node serves for ${formatRounded(outageAfterCrash)} after a crash. A leader that is ` +
-    `cut off from etcd notices after ${formatRounded(detectCut)}, and two nodes serve for ${formatRounded(overlapCut)}`;
+    `cut off from etcd notices after ${formatRounded(detectCut)}, and two nodes serve for ${formatRounded(overlapCut)}; ` +
+    `after a pause, for ${formatRounded(overlapPaused)}`;
   const meetsTarget =
     detectCut < grantedTtlMs(settings) &&
     outageAfterCrash <= (target.maxOutageMs ?? Infinity) &&
-    overlapCut <= (target.maxOverlapMs ?? Infinity);
+    Math.max(overlapCut, overlapPaused) <= (target.maxOverlapMs ?? Infinity);
   if (meetsTarget) return { ...suggestion, remarks: [...remarks, simulationRemark] };
   return { settings: current, isMet: false, changes: [], remarks: [simulationRemark] };
 }

@@ -1,19 +1,19 @@
-import type { Random } from "@leaderlab/clock";
 import {
   computeTimings,
   electionOptions,
-  fixedTimes,
   grantedTtlMs,
-  keepAliveMs,
+  kdfTimeFor,
+  lndCosts,
+  longestShutdownMs,
   type TimingName,
   type TimingSettings,
+  takeoverRange,
   timingOf,
 } from "@leaderlab/lnd-timing";
-import type { ClusterNode } from "../cluster/cluster-node.ts";
-import type { Cluster } from "../cluster/running-cluster.ts";
-import { startMemoryCluster } from "../cluster/start-memory-cluster.ts";
-import { forkRandom } from "../runtimes/memory/fork-random.ts";
+import { type ScenarioStep, scenarioSchema } from "../scenarios/scenario.ts";
 import type { TimelineEvent } from "../timeline/timeline-event.ts";
+import { toSpan } from "./incident-steps.ts";
+import { type SearchRun, WorstCaseSearch } from "./worst-case-search.ts";
 
 /** The names of the timings that are simulated, in display order. */
 export const simulatedTimings = [
@@ -28,7 +28,7 @@ export const simulatedTimings = [
 
 type SimulatedName = (typeof simulatedTimings)[number];
 
-/** The distribution of one timing over all seeds, in milliseconds. */
+/** The distribution of one timing over the runs of the search, in milliseconds. */
 export interface TimingDistribution {
   readonly name: SimulatedName;
   /** The number of measurements. Each seed contributes one. */
@@ -43,7 +43,7 @@ export interface TimingDistribution {
 export interface SimulatedTimings {
   /** The number of seeds, starting at 1. */
   readonly seeds: number;
-  /** Empty if no seed ran. Timings that can exceed a day with these settings are omitted. */
+  /** Empty if no seed ran. Timings that can exceed six hours with these settings are omitted. */
   readonly distributions: readonly TimingDistribution[];
 }
 
@@ -56,55 +56,164 @@ export interface SimulateTimingsOptions {
 }
 
 /** Timings longer than this are not simulated. */
-const maxSimulatedMs = 86_400_000;
+const maxSimulatedMs = 6 * 3_600_000;
 /** Settings that need more leader health checks than this per failover are not simulated. */
 const maxChecks = 10_000;
-/**
- * The time allowed for a started node to join the election, or for a cluster to settle after a
- * fault.
- */
-const settleMs = 10_000;
-const slackMs = 2000;
-/** How often to poll for the next leader. */
-const stepMs = 500;
-/** The time allowed for etcd to respond to all pending health checks and keep-alives. */
-const responseMs = 50;
-/** How long a simulated lnd takes from a won election to SERVER_ACTIVE. */
-const minTakeoverMs = 230;
+/** The time allowed for the steps around a fault. */
+const slackMs = 10_000;
+
+/** A fault of the leader, and the timings that a run with it measures. */
+interface TimedIncident {
+  readonly title: string;
+  readonly nodes: number;
+  /** The takeover that makes this incident worst. */
+  readonly takeover: "minMs" | "maxMs";
+  steps(settings: TimingSettings): readonly ScenarioStep[];
+  readonly timings: Partial<Record<SimulatedName, (run: SearchRun) => number | undefined>>;
+}
+
+/** Returns a function that measures the time from the fault to the first such event. */
+const timeUntil =
+  (kind: TimelineEvent["kind"]) =>
+  ({ events, faultMs }: SearchRun) => {
+    const found = events.find((event) => event.kind === kind && event.atMs >= faultMs);
+    return found && found.atMs - faultMs;
+  };
+const splitBrain = ({ harm }: SearchRun) => harm.twoLeadersMs;
+
+/** Returns a step that waits until a timing has certainly ended. */
+const outlast = (settings: TimingSettings, name: TimingName, extraMs = 0) => ({
+  after: toSpan(upperBoundMs(settings, name) + extraMs + 1000),
+});
+
+const incidents: Readonly<Record<string, TimedIncident>> = {
+  crash: {
+    title: "The leader crashes",
+    nodes: 2,
+    takeover: "maxMs",
+    steps: (settings) => [{ kill: "lnd-1" }, outlast(settings, "outageAfterCrash")],
+    timings: { leaseEnd: timeUntil("leaseExpired"), outageAfterCrash: timeUntil("failover") },
+  },
+  stop: {
+    title: "The next standby is stopped, and then the leader",
+    nodes: 3,
+    takeover: "maxMs",
+    steps: (settings) => [
+      { stop: "lnd-2" },
+      { stop: "lnd-1" },
+      outlast(settings, "outageAfterStop"),
+    ],
+    timings: { outageAfterStop: timeUntil("failover") },
+  },
+  deposed: {
+    title: "The leader's lease is revoked",
+    nodes: 2,
+    takeover: "maxMs",
+    steps: (settings) => [
+      { admin: { action: "revokeLease", node: "lnd-1" } },
+      outlast(settings, "detectDeposed"),
+    ],
+    timings: { detectDeposed: timeUntil("leadershipLost") },
+  },
+  pause: {
+    title: "The leader is paused until its successor serves",
+    nodes: 2,
+    takeover: "minMs",
+    steps: (settings) => [
+      { pause: "lnd-1" },
+      { ...outlast(settings, "outageAfterCrash", slackMs), resume: "lnd-1" },
+      outlast(settings, "overlapPaused", takeoverRange(settings).maxMs),
+    ],
+    timings: { overlapPaused: splitBrain },
+  },
+  partition: {
+    title: "The leader is partitioned from etcd",
+    nodes: 2,
+    takeover: "minMs",
+    steps: (settings) => [
+      { inject: { kind: "blackhole", link: "lnd-1:etcd" } },
+      outlast(settings, "detectCut", longestShutdownMs),
+    ],
+    timings: { detectCut: timeUntil("leadershipLost"), overlapCut: splitBrain },
+  },
+};
+
+/** What `searchTimings` found. */
+export interface SearchedTimings extends SimulatedTimings {
+  /** The run in which each timing was longest. */
+  readonly worst: Partial<Record<SimulatedName, { readonly ms: number; readonly run: SearchRun }>>;
+}
 
 /**
- * Measures failover timings in simulated three-node clusters. The leader crashes, stops, loses its
- * lease, is paused and is partitioned, each at a random time. In every second graceful stop, the
- * next key in the queue belongs to a stopped standby. The takeover time is drawn from
- * `settings.takeover`, with a minimum of 0.23 s. The results are deterministic for the same
+ * Measures failover timings with the search for the worst case. The leader crashes, stops behind a
+ * stopped standby, loses its lease, is paused and is partitioned. Each seed adds one run of each
+ * incident, and the first is aimed at the worst moment. The results are deterministic for the same
  * settings and seeds.
  */
 export async function simulateTimings(
   settings: TimingSettings,
-  { seeds, isOver = () => false }: SimulateTimingsOptions,
+  options: SimulateTimingsOptions,
 ): Promise<SimulatedTimings> {
-  const measured = new Map<SimulatedName, number[]>();
-  const record: RecordTiming = (name, ms) => {
-    if (ms === undefined) return;
-    const times = measured.get(name) ?? [];
-    measured.set(name, times);
-    times.push(Math.max(0, ms));
-  };
-  let seed = 0;
-  if (canSimulate(settings, "leaseEnd")) {
-    while (seed < seeds && (seed === 0 || !isOver())) {
-      seed += 1;
-      await measure(settings, seed, record);
-    }
-  }
-  const distributions = simulatedTimings.flatMap((name) => {
-    const times = measured.get(name);
-    return times === undefined ? [] : [distribution(name, times)];
-  });
-  return { seeds: seed, distributions };
+  const { seeds, distributions } = await searchTimings(settings, options);
+  return { seeds, distributions };
 }
 
-type RecordTiming = (name: SimulatedName, ms: number | undefined) => void;
+/** Like `simulateTimings`, but also returns the worst runs, and can be limited to some timings. */
+export async function searchTimings(
+  settings: TimingSettings,
+  { seeds, isOver = () => false }: SimulateTimingsOptions,
+  names: readonly SimulatedName[] = simulatedTimings,
+): Promise<SearchedTimings> {
+  const searches = Object.entries(incidents).flatMap(([id, incident]) => {
+    const timings = names.filter((name) => name in incident.timings);
+    const isFeasible = ["outageAfterCrash" as const, ...timings].every((name) =>
+      canSimulate(settings, name),
+    );
+    return timings.length > 0 && isFeasible
+      ? { incident, timings, search: createSearch(id, incident, settings) }
+      : [];
+  });
+  const measured = new Map<SimulatedName, number[]>(names.map((name) => [name, []]));
+  const worst: SearchedTimings["worst"] = {};
+  let seed = 0;
+  while (searches.length > 0 && seed < seeds && (seed === 0 || !isOver())) {
+    seed += 1;
+    for (const { incident, timings, search } of searches) {
+      const run = await search.play(seed - 1, seed);
+      for (const name of timings) {
+        const ms = incident.timings[name]?.(run);
+        if (ms === undefined) continue;
+        measured.get(name)?.push(ms);
+        if (ms > (worst[name]?.ms ?? -1)) worst[name] = { ms: Math.round(ms), run };
+      }
+    }
+  }
+  const distributions = [...measured].flatMap(([name, times]) =>
+    times.length === 0 ? [] : distribution(name, times),
+  );
+  return { seeds: seed, distributions, worst };
+}
+
+function createSearch(id: string, incident: TimedIncident, settings: TimingSettings) {
+  const { takeover, etcdLatencyMs = 0 } = settings;
+  const kdfMs = kdfTimeFor(settings, incident.takeover);
+  const flags = [
+    ...Object.entries(electionOptions(settings)).filter(([name]) =>
+      name.startsWith("healthcheck."),
+    ),
+    ...(kdfMs === lndCosts.kdfMs ? [] : [["sim.kdf-time", toSpan(kdfMs)]]),
+  ];
+  const scenario = scenarioSchema.parse({
+    scenario: id,
+    title: incident.title,
+    nodes: incident.nodes,
+    ttl: toSpan(grantedTtlMs(settings)),
+    lnd: { "*": flags.map(([name, value]) => `--${name}=${value}`) },
+    steps: [{ await: { kind: "state", state: "SERVER_ACTIVE" } }, ...incident.steps(settings)],
+    expect: [],
+  });
+  return new WorstCaseSearch({ scenario, etcdLatencyMs, takeover, triesInvoices: false });
+}
 
 /**
  * Returns true if this timing is short enough, and involves few enough health checks, to simulate
@@ -113,7 +222,7 @@ type RecordTiming = (name: SimulatedName, ms: number | undefined) => void;
 export function canSimulate(settings: TimingSettings, name: TimingName): boolean {
   const ms = upperBoundMs(settings, name);
   const { attempts, intervalMs } = settings.leaderCheck;
-  return ms <= maxSimulatedMs && (attempts === 0 || (ms + settleMs) / intervalMs <= maxChecks);
+  return ms <= maxSimulatedMs && (attempts === 0 || (ms + slackMs) / intervalMs <= maxChecks);
 }
 
 function upperBoundMs(settings: TimingSettings, name: TimingName): number {
@@ -132,240 +241,3 @@ function distribution(name: SimulatedName, times: readonly number[]): TimingDist
   ];
   return { name, count: sorted.length, minMs, p50Ms, p99Ms, maxMs };
 }
-
-/**
- * Simulates the worst cases for `outageAfterCrash` and `detectCut`: a kill right after a
- * keep-alive, and a partition right after a health check. The takeover is as slow as
- * `settings.takeover` allows.
- */
-export async function simulateWorstCase(
-  settings: TimingSettings,
-): Promise<Partial<Record<SimulatedName, number>>> {
-  const measured: Partial<Record<SimulatedName, number>> = {};
-  const record: RecordTiming = (name, ms) => {
-    if (ms !== undefined) measured[name] = ms;
-  };
-  await using cluster = await startTrialCluster(settings, 1, settings.takeover.maxMs);
-  const trial = new Trial(cluster, settings);
-  await trial.crash(record);
-  await trial.partition(record);
-  return measured;
-}
-
-function startTrialCluster(settings: TimingSettings, seed: number, takeoverMs: number) {
-  const delayMs = Math.floor(takeoverMs - minTakeoverMs);
-  const lndFlags = () => [
-    ...Object.entries(electionOptions(settings)).map(([name, value]) => `--${name}=${value}`),
-    ...(delayMs >= 1 ? [`--sim.delay=RPC_ACTIVE:${delayMs}ms`] : []),
-  ];
-  const { ttlSeconds: sessionTtlSeconds } = settings;
-  return startMemoryCluster({ runtime: "memory", seed, nodes: 3, sessionTtlSeconds, lndFlags });
-}
-
-async function measure(
-  settings: TimingSettings,
-  seed: number,
-  record: RecordTiming,
-): Promise<void> {
-  const random = forkRandom(seed, "timings");
-  const { minMs, maxMs } = settings.takeover;
-  const takeoverMs = minMs + random.nextFloat() * (maxMs - minMs);
-  await using cluster = await startTrialCluster(settings, seed, takeoverMs);
-  const trial = new Trial(cluster, settings, random);
-  await trial.crash(record);
-  await trial.stop(record, seed % 2 === 0);
-  if (upperBoundMs(settings, "overlapPaused") <= maxSimulatedMs) {
-    await trial.depose(record);
-    await trial.pause(record);
-  }
-  if (upperBoundMs(settings, "overlapCut") <= maxSimulatedMs) await trial.partition(record);
-}
-
-/** Runs a series of failure experiments on one cluster. */
-class Trial {
-  readonly #cluster: Cluster;
-  readonly #settings: TimingSettings;
-  /** Randomizes when faults begin. If undefined, they begin at the worst moment. */
-  readonly #random: Random | undefined;
-  readonly #leaseMs: number;
-  readonly #takeoverMs: number;
-
-  constructor(cluster: Cluster, settings: TimingSettings, random?: Random) {
-    this.#cluster = cluster;
-    this.#settings = settings;
-    this.#random = random;
-    this.#leaseMs = grantedTtlMs(settings) + fixedTimes.expiryTickMs;
-    this.#takeoverMs = Math.max(minTakeoverMs, settings.takeover.maxMs) + slackMs;
-  }
-
-  async crash(record: RecordTiming): Promise<void> {
-    const leader = await this.#awaitRandomPhase();
-    await this.#awaitCycleEnd(leader, keepAliveMs(this.#settings), isCampaign);
-    const sinceSeq = this.#seq;
-    await leader.kill();
-    await this.#advance(this.#leaseMs + this.#takeoverMs);
-    const killed = this.#findSince(sinceSeq, ({ kind }) => kind === "killed");
-    record(
-      "leaseEnd",
-      this.#timeUntil(killed, ({ kind }) => kind === "leaseExpired"),
-    );
-    record("outageAfterCrash", this.#outageSince(sinceSeq));
-    await leader.start();
-  }
-
-  /**
-   * Stops the leader. If `stopSuccessorFirst` is true, the next node in the queue is stopped less
-   * than one TTL before the leader.
-   */
-  async stop(record: RecordTiming, stopSuccessorFirst: boolean): Promise<void> {
-    const leader = await this.#awaitRandomPhase();
-    const next = this.#cluster.snapshot().queue[1]?.node;
-    const stoppedFollowers =
-      stopSuccessorFirst && next !== undefined ? [this.#cluster.node(next)] : [];
-    for (const follower of stoppedFollowers) {
-      await this.#cluster.finish(follower.stop());
-      await this.#advance(this.#randomFraction() * grantedTtlMs(this.#settings));
-    }
-    const sinceSeq = this.#seq;
-    await this.#cluster.finish(leader.stop());
-    await this.#advance(this.#leaseMs + this.#takeoverMs);
-    record("outageAfterStop", this.#outageSince(sinceSeq));
-    for (const node of [leader, ...stoppedFollowers]) await node.start();
-  }
-
-  /** Drops the leader's keep-alives, so that it loses its lease while etcd is still reachable. */
-  async depose(record: RecordTiming): Promise<void> {
-    const leader = await this.#awaitRandomPhase();
-    const sinceSeq = this.#seq;
-    const fault = await this.#cluster.inject({
-      kind: "dropKeepAlives",
-      link: `${leader.name}:etcd`,
-    });
-    await this.#advance(this.#leaseMs + upperBoundMs(this.#settings, "detectDeposed") + slackMs);
-    const expired = this.#findSince(sinceSeq, ({ kind }) => kind === "leaseExpired");
-    record("detectDeposed", this.#timeUntil(expired, isLeadershipLost));
-    await fault.undo();
-    await this.#restart(leader);
-  }
-
-  /** Pauses the leader until the next one is serving, and for up to one more TTL. */
-  async pause(record: RecordTiming): Promise<void> {
-    const leader = await this.#awaitRandomPhase();
-    const sinceSeq = this.#seq;
-    await leader.pause();
-    for (let ms = 0; ms < this.#leaseMs + this.#takeoverMs; ms += stepMs) {
-      if (this.#outageSince(sinceSeq) !== undefined) break;
-      await this.#advance(stepMs);
-    }
-    await this.#advance(this.#randomFraction() * grantedTtlMs(this.#settings));
-    await leader.resume();
-    await this.#advance(upperBoundMs(this.#settings, "overlapPaused") + slackMs);
-    record("overlapPaused", this.#overlapSince(sinceSeq));
-    await this.#restart(leader);
-  }
-
-  /** Partitions the leader from etcd until it notices and exits. */
-  async partition(record: RecordTiming): Promise<void> {
-    const leader = await this.#awaitRandomPhase();
-    await this.#awaitCycleEnd(leader, this.#settings.leaderCheck.intervalMs, isServing);
-    const sinceSeq = this.#seq;
-    const fault = await this.#cluster.inject({ kind: "blackhole", link: `${leader.name}:etcd` });
-    const { databaseTimeoutMs, resignTimeoutMs } = fixedTimes;
-    const endMs = upperBoundMs(this.#settings, "detectCut") + databaseTimeoutMs + resignTimeoutMs;
-    await this.#advance(Math.max(endMs, this.#leaseMs + this.#takeoverMs) + slackMs);
-    const injected = this.#findSince(sinceSeq, ({ kind }) => kind === "faultInjected");
-    record("detectCut", this.#timeUntil(injected, isLeadershipLost));
-    record("overlapCut", this.#overlapSince(sinceSeq));
-    await fault.undo();
-    await this.#restart(leader);
-  }
-
-  /**
-   * Waits for a random point in the keep-alive and health check cycles, then returns the leader.
-   */
-  async #awaitRandomPhase(): Promise<ClusterNode> {
-    const { leaderCheck } = this.#settings;
-    const cycleMs = Math.max(
-      grantedTtlMs(this.#settings),
-      Math.min(leaderCheck.intervalMs, maxSimulatedMs),
-    );
-    await this.#advance(settleMs + this.#takeoverMs + this.#randomFraction() * cycleMs);
-    const { leader } = this.#cluster.snapshot();
-    if (leader === null) throw new Error("a simulated cluster at rest has no leader");
-    return this.#cluster.node(leader);
-  }
-
-  /**
-   * In a worst-case run, waits until just after the next tick of a cycle that began with the node's
-   * latest `isStart` event.
-   */
-  async #awaitCycleEnd(
-    { name }: ClusterNode,
-    cycleMs: number,
-    isStart: (event: TimelineEvent) => boolean,
-  ): Promise<void> {
-    if (this.#random !== undefined) return;
-    const { clock, timeline } = this.#cluster;
-    const start = timeline.events.findLast(
-      (event) => "node" in event && event.node === name && isStart(event),
-    );
-    const elapsedMs = clock.unixNow() - (start?.unixMs ?? 0);
-    await this.#advance(cycleMs - (elapsedMs % cycleMs) + responseMs);
-  }
-
-  #randomFraction(): number {
-    return this.#random?.nextFloat() ?? 0;
-  }
-
-  async #restart(node: ClusterNode): Promise<void> {
-    await this.#advance(this.#leaseMs + this.#takeoverMs);
-    if (node.status === "running") await this.#cluster.finish(node.stop());
-    await node.start();
-  }
-
-  get #seq(): number {
-    return this.#cluster.timeline.events.at(-1)?.seq ?? 0;
-  }
-
-  #advance(ms: number): Promise<void> {
-    return this.#cluster.time.advance(ms);
-  }
-
-  #eventsSince(seq: number): readonly TimelineEvent[] {
-    return this.#cluster.timeline.events.filter((event) => event.seq > seq);
-  }
-
-  #findSince(seq: number, predicate: (event: TimelineEvent) => boolean): TimelineEvent | undefined {
-    return this.#eventsSince(seq).find(predicate);
-  }
-
-  /** Returns the time from `begin` to the first matching event after it. */
-  #timeUntil(
-    startEvent: TimelineEvent | undefined,
-    predicate: (event: TimelineEvent) => boolean,
-  ): number | undefined {
-    if (startEvent === undefined) return undefined;
-    const endEvent = this.#findSince(startEvent.seq, predicate);
-    return endEvent === undefined ? undefined : endEvent.atMs - startEvent.atMs;
-  }
-
-  #outageSince(seq: number): number | undefined {
-    return this.#eventsSince(seq).flatMap((event) =>
-      event.kind === "failover" ? [event.durationMs] : [],
-    )[0];
-  }
-
-  /** Returns the total time in which two nodes served, or undefined if they still do. */
-  #overlapSince(seq: number): number | undefined {
-    const overlaps = this.#eventsSince(seq).filter(
-      (event) => "window" in event && event.window === "overlap",
-    );
-    if (overlaps.at(-1)?.kind === "windowOpened") return undefined;
-    return overlaps.reduce((sum, event) => sum + ("durationMs" in event ? event.durationMs : 0), 0);
-  }
-}
-
-const isLeadershipLost = ({ kind }: TimelineEvent) => kind === "leadershipLost";
-const isCampaign = ({ kind }: TimelineEvent) => kind === "campaigning";
-const isServing = (event: TimelineEvent) =>
-  event.kind === "state" && event.state === "SERVER_ACTIVE";

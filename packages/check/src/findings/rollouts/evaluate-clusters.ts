@@ -19,7 +19,7 @@ export async function evaluateClusters(
 ): Promise<EvaluatedObjects> {
   const clusters: EvaluatedCluster[] = [];
   for (const cluster of planClusters(objects, probeResults, settings)) {
-    const run = await simulateCluster(cluster.plan);
+    const run = await simulateCluster({ ...cluster.plan, etcdLatencyMs: settings.etcdLatencyMs });
     clusters.push({ cluster, run, faults: explainRun(cluster, run, objects) });
   }
   return { objects, clusters };

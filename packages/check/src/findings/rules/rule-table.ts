@@ -123,9 +123,9 @@ const otherRules = {
     severity: "error",
     title: "the session TTL can expire before the leader health check fails",
     reason:
-      "A leader regularly checks whether it still leads, and stops when all attempts have failed. If its lease expires before that, the next node becomes leader while the old one is still serving (split brain).",
+      "A leader regularly checks whether it still leads, and stops when all attempts have failed. If its lease expires before that, the next node becomes leader while the old one is still serving (split brain), and has not even begun to shut down. Settings that pass this rule shorten split brain; TIME004 reports what remains.",
     advice:
-      "Set cluster.leader-session-ttl above healthcheck.leader.interval + timeout × attempts + backoff × (attempts − 1); `leaderlab timing` suggests compatible values.",
+      "Set cluster.leader-session-ttl above healthcheck.leader.interval + timeout × attempts + backoff × (attempts − 1); a longer TTL slows down failover after a crash, and more frequent checks cause needless failovers after short outages. `leaderlab timing` suggests compatible values.",
     example: {
       wrong: "cluster.leader-session-ttl=30",
       right: "cluster.leader-session-ttl=90",
@@ -154,6 +154,19 @@ const otherRules = {
     example: {
       wrong: "cluster.leader-session-ttl=90",
       right: "cluster.leader-session-ttl=180",
+    },
+  },
+  TIME004: {
+    family: "time",
+    severity: "note",
+    title: "a partitioned leader keeps serving next to its successor",
+    reason:
+      "A leader that loses etcd notices at its next health check, and its shutdown then waits up to 65 s for etcd. Its lease can expire after two thirds of the TTL. The figure is the worst run of the search that `leaderlab timing` uses, with lnd's data in etcd.",
+    advice:
+      "A longer cluster.leader-session-ttl shortens it, but slows down failover after a crash. A shorter healthcheck.leader.interval also shortens it, but causes more needless failovers after short outages. `leaderlab timing --max-overlap` suggests values.",
+    example: {
+      wrong: "cluster.leader-session-ttl=180",
+      right: "cluster.leader-session-ttl=180\nhealthcheck.leader.interval=45s",
     },
   },
   ...rolloutRules,

@@ -3,14 +3,15 @@ import { leaderSettingFlags, readLeaderSettings } from "@leaderlab/lnd-sim/leade
 import {
   defaultProbe,
   defaultTakeover,
-  type ElectionSettings,
   electionOptions,
   explainBadCheck,
   explainLateNotice,
   explainSplitBrainOutage,
+  listCosts,
   noticesInTime,
   splitBrainOutageMs,
   suggestSettings,
+  type TimingSettings,
   worstCaseOf,
 } from "@leaderlab/lnd-timing";
 import {
@@ -19,31 +20,38 @@ import {
   findLastEntry,
   type LndSettings,
 } from "../../model/deployment/lnd-settings.ts";
-import type { Edit, Finding } from "../../model/finding.ts";
+import type { Finding } from "../../model/finding.ts";
 import { createFinding } from "../rules/create-finding.ts";
 import { ruleTable } from "../rules/rule-table.ts";
 
 /** Checks that the election timings are consistent, and that each node has its own ID. */
-export function lintElectionSettings(settings: LndSettings): readonly Finding[] {
+export function lintElectionSettings(
+  settings: LndSettings,
+  etcdLatencyMs?: number,
+): readonly Finding[] {
   if (!enablesElection(settings.entries)) return [];
   const neverStepsDown = versionFindings(settings);
   return [
-    ...(neverStepsDown.length > 0 ? neverStepsDown : timeFindings(settings)),
+    ...(neverStepsDown.length > 0 ? neverStepsDown : timeFindings(settings, etcdLatencyMs)),
     ...idFindings(settings),
     ...shutdownFindings(settings),
   ];
 }
 
+interface FindingOptions extends Partial<Pick<Finding, "edits" | "severity">> {
+  readonly advice?: string | undefined;
+}
+
 /** Creates a finding about one option. For an option in a Secret, the rule's title replaces the message. */
 export function settingFinding(
   subject: string,
-  rule: "TIME001" | "TIME002" | "TIME003" | "START006",
+  rule: "TIME001" | "TIME002" | "TIME003" | "TIME004" | "START006",
   message: string,
   { position, isSecret }: Pick<ConfEntry, "position" | "isSecret">,
-  { edits, severity }: Partial<Pick<Finding, "edits" | "severity">> = {},
+  { edits, severity, advice }: FindingOptions = {},
 ): Finding {
   if (isSecret !== true)
-    return createFinding(rule, { subject, message, position, edits, severity });
+    return createFinding(rule, { subject, message, position, edits, severity, advice });
   return createFinding(rule, {
     subject,
     message: `${ruleTable[rule].title} (in lnd.conf, whose content is secret)`,
@@ -77,7 +85,7 @@ function shutdownFindings({ subject, effective }: LndSettings): readonly Finding
   return position === undefined ? [] : [createFinding("START008", { subject, message, position })];
 }
 
-function timeFindings(settings: LndSettings): readonly Finding[] {
+function timeFindings(settings: LndSettings, etcdLatencyMs?: number): readonly Finding[] {
   const { subject, entries } = settings;
   const configured = leaderSettingFlags.flatMap((name) => findLastEntry(entries, name) ?? []);
   const invalidEntry = configured.find((entry) => parseElection([entry]) === undefined);
@@ -87,7 +95,7 @@ function timeFindings(settings: LndSettings): readonly Finding[] {
     // A value with a variable is only known when the node starts.
     return /\$|\{\{/.test(value) ? [] : [settingFinding(subject, "TIME001", message, invalidEntry)];
   }
-  const election = parseElection(configured);
+  const election = parseElection(configured, etcdLatencyMs);
   if (election === undefined) return [];
   const badCheck = explainBadCheck(election);
   if (badCheck === undefined && noticesInTime(election)) return [];
@@ -103,53 +111,80 @@ function timeFindings(settings: LndSettings): readonly Finding[] {
     const culprit = checks.find(({ name }) => badCheck.startsWith(name)) ?? anchor;
     return [settingFinding(subject, "TIME001", badCheck, culprit)];
   }
-  const edits = editsFor(election, settings, anchor);
-  return [settingFinding(subject, "TIME001", explainLateNotice(election), anchor, { edits })];
+  return [
+    settingFinding(
+      subject,
+      "TIME001",
+      explainLateNotice(election),
+      anchor,
+      suggestFix(election, settings, anchor),
+    ),
+  ];
 }
 
 /** A restart or upgrade of etcd can cause an outage of up to this length. */
 const shortOutageMs = 60_000;
 
-/** Returns a note if a short etcd outage can cause split brain. Settings that break TIME001 get no note. */
-export function lintOutageTolerance(settings: LndSettings): readonly Finding[] {
-  const { subject, entries, effective } = settings;
+/** Returns a note if a short etcd outage can cause split brain. */
+export function lintOutageTolerance(
+  settings: LndSettings,
+  etcdLatencyMs?: number,
+): readonly Finding[] {
+  const sound = readSoundTimings(settings, etcdLatencyMs);
+  if (sound === undefined || splitBrainOutageMs(sound.timings) >= shortOutageMs) return [];
+  const message = explainSplitBrainOutage(sound.timings);
+  return [settingFinding(settings.subject, "TIME003", message, sound.anchor)];
+}
+
+/**
+ * Returns the timings of a node with an election, and the entry at which to report a note about
+ * them. Returns undefined if they are not known, or if they break TIME001, which says more.
+ */
+export function readSoundTimings(settings: LndSettings, etcdLatencyMs: number | undefined) {
+  const { entries, effective } = settings;
   const enabled = findLastEntry(entries, "cluster.enable-leader-election");
   const ttl = findLastEntry(entries, "cluster.leader-session-ttl");
-  if (enabled === undefined || !enablesElection(entries)) return [];
+  if (enabled === undefined || !enablesElection(entries)) return undefined;
   // The TTL may be set in a part of the configuration that could not be read.
-  if (ttl === undefined && (effective === undefined || effective.gaps.length > 0)) return [];
-  const election = parseElection(
+  if (ttl === undefined && (effective === undefined || effective.gaps.length > 0)) return undefined;
+  const timings = parseElection(
     leaderSettingFlags.flatMap((name) => findLastEntry(entries, name) ?? []),
+    etcdLatencyMs,
   );
-  if (election === undefined || splitBrainOutageMs(election) >= shortOutageMs) return [];
-  if (versionFindings(settings).length > 0 || timeFindings(settings).length > 0) return [];
-  return [settingFinding(subject, "TIME003", explainSplitBrainOutage(election), ttl ?? enabled)];
+  const errors = [...versionFindings(settings), ...timeFindings(settings, etcdLatencyMs)];
+  return timings === undefined || errors.length > 0
+    ? undefined
+    : { timings, anchor: ttl ?? enabled };
 }
 
 /** Parses the election settings. Returns undefined if lnd would reject one of the values. */
-function parseElection(entries: readonly ConfEntry[]): ElectionSettings | undefined {
+function parseElection(
+  entries: readonly ConfEntry[],
+  etcdLatencyMs = 0,
+): TimingSettings | undefined {
   try {
     const configured = Object.fromEntries(entries.map(({ name, value }) => [name, value]));
     const { sessionTtlSeconds, leaderCheck } = readLeaderSettings(undefined, configured);
-    return { ttlSeconds: sessionTtlSeconds, leaderCheck };
+    const rest = { probe: defaultProbe, takeover: defaultTakeover, etcdLatencyMs };
+    return { ttlSeconds: sessionTtlSeconds, leaderCheck, ...rest };
   } catch {
     return undefined;
   }
 }
 
 /**
- * Returns edits that apply what `leaderlab timing` suggests. If the TTL cannot be edited, only the
- * health check is changed.
+ * Returns edits that apply what `leaderlab timing` suggests, and advice that names their costs. If
+ * the TTL cannot be edited, only the health check is changed.
  */
-function editsFor(
-  election: ElectionSettings,
+function suggestFix(
+  current: TimingSettings,
   { entries, isFile }: LndSettings,
   anchor: ConfEntry,
-): readonly Edit[] {
-  const current = { ...election, probe: defaultProbe, takeover: defaultTakeover };
+): FindingOptions {
   const before = Object.values(electionOptions(current));
   for (const target of [{}, { maxOutageMs: worstCaseOf(current).outageMs }]) {
-    const after = Object.entries(electionOptions(suggestSettings(current, target).settings));
+    const { settings } = suggestSettings(current, target);
+    const after = Object.entries(electionOptions(settings));
     const changed = after.filter(([, value], index) => value !== before[index]);
     const edits = changed.flatMap(([name, text]) => {
       const entry = findLastEntry(entries, name);
@@ -162,9 +197,16 @@ function editsFor(
       }
       return isFile === true ? [insertLineAfter(anchor, `${name}=${text}`)] : [];
     });
-    if (edits.length === changed.length) return edits;
+    if (edits.length !== changed.length) continue;
+    const costs = listCosts(current, settings);
+    if (costs.length === 0) return { edits };
+    const lines = changed.map(([name, text]) => `${name}=${text}`).join(" and ");
+    return {
+      edits,
+      advice: `Set ${lines}. The cost: ${costs.join("; ")}. \`leaderlab timing\` suggests other values.`,
+    };
   }
-  return [];
+  return {};
 }
 
 function insertLineAfter({ position }: ConfEntry, line: string) {

@@ -18,12 +18,7 @@ test("what is generated breaks no rule, and is recognised as what it is", async 
         { contract },
       );
       assert.equal(kind, name);
-      // Generated deployments keep lnd's default TTL, which gets a note.
-      assert.deepEqual(
-        findings.filter(({ rule }) => rule !== "TIME003"),
-        [],
-        name,
-      );
+      assert.deepEqual(findings, [], name);
       assert.deepEqual(notices, [], name);
     }
   }

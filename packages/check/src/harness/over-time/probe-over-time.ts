@@ -13,6 +13,8 @@ export interface OverTimeOptions {
   readonly tables: readonly TruthTable[];
   /** The same seed gives the same verdicts. Default: 1. */
   readonly seed?: number | undefined;
+  /** The round trip between the nodes and etcd, in milliseconds. Default: 0. */
+  readonly etcdLatencyMs?: number | undefined;
   /** Names of the scenarios to run. Default: all. */
   readonly scenarios?: readonly string[];
   /** Checked between scenarios. When it aborts, the promise rejects with its reason. */
@@ -73,7 +75,7 @@ export async function probeOverTime(
 /** Returns a plan with three bare pods that run this container. */
 function createPlan(
   { probes, lndFlags: flags = [] }: ProbedContainer,
-  { contract, tables }: OverTimeOptions,
+  { contract, tables, etcdLatencyMs }: OverTimeOptions,
 ): ClusterPlan {
   const plannedProbes = probes.flatMap(({ name, role, timings }) => {
     if (role === "waiter") return [];
@@ -88,5 +90,6 @@ function createPlan(
     ],
     budgets: [],
     services: [],
+    etcdLatencyMs,
   };
 }

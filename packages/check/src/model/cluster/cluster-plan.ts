@@ -52,4 +52,6 @@ export interface ClusterPlan {
   readonly workloads: readonly PlannedWorkload[];
   readonly budgets: readonly PlannedBudget[];
   readonly services: readonly PlannedService[];
+  /** The round trip between the nodes and etcd, in milliseconds. Default: 0. */
+  readonly etcdLatencyMs?: number | undefined;
 }

@@ -31,6 +31,16 @@ export function worstHarm(runs: readonly { readonly harm: Harm }[]): Harm {
   return buildHarm((kind) => Math.max(0, ...runs.map(({ harm }) => harm[kind])));
 }
 
+/** Returns the first run with the longest split brain or, among equals, the longest downtime. */
+export function findWorstRun<Run extends { readonly harm: Harm }>(
+  runs: readonly Run[],
+): Run | undefined {
+  // Differences below a tenth of a second are noise.
+  const compare = (a: Run, b: Run, kind: HarmKind) =>
+    Math.round(b.harm[kind] / 100) - Math.round(a.harm[kind] / 100);
+  return runs.toSorted((a, b) => compare(a, b, "twoLeadersMs") || compare(a, b, "noInvoiceMs"))[0];
+}
+
 interface Period {
   readonly fromMs: number;
   toMs: number | undefined;

@@ -29,7 +29,7 @@ export {
 export { countFirst } from "./count-first.ts";
 export { eventWords } from "./describe-event.ts";
 export type { EventTone, EventWords } from "./event-description.ts";
-export { type Harm, type HarmKind, harmKinds, harmWords, worstHarm } from "./harm.ts";
+export { findWorstRun, type Harm, type HarmKind, harmKinds, harmWords, worstHarm } from "./harm.ts";
 export { type ChannelBalances, formatSatoshis } from "./ledger-events.ts";
 export { leadingMember, type MemberState } from "./member-state.ts";
 export { measureService, type Outage, ServiceMeter } from "./service-meter.ts";

@@ -24,7 +24,7 @@ ${extra}  selector: { app: lnd }
 #   kubectl create secret generic lnd-tls --from-file=tls.cert --from-file=tls.key
 # At the first start there is no wallet. Create it once, in the pod that says NON_EXISTING, with the same password:
 #   kubectl exec -it lnd-0 -- lncli --rpcserver=localhost:${grpcPort} create
-# After a change, delete the standbys' pods, and 90 s later the leader's: until then the old standbys' keys in
+# After a change, delete the standbys' pods, and 3 minutes later the leader's: until then the old standbys' keys in
 # the election queue would delay the next leader.
 #
 # The Service \`lnd\` points to the pod that is ready, which is the leader.
@@ -89,6 +89,11 @@ function buildContainer(grpcPort: number, restPort: number): string {
         - --cluster.enable-leader-election
         - --cluster.leader-elector=etcd
         - --cluster.etcd-election-prefix=/lnd/leader/
+        # With lnd's defaults, a leader that loses etcd can serve next to its successor for over a minute. With these
+        # values it has exited by then. The cost: failover after a crash takes up to 3 minutes instead of 1.5, and a
+        # short etcd outage is a third more likely to restart the leader. \`leaderlab timing\` compares other values.
+        - --cluster.leader-session-ttl=180
+        - --healthcheck.leader.interval=45s
         # Two nodes with the same id would both believe that they lead; a pod's name is unique.
         - --cluster.id=$(POD_NAME)
         - --wallet-unlock-password-file=/secrets/wallet-password

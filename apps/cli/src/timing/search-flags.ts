@@ -1,0 +1,27 @@
+import { maxEtcdLatencyMs } from "@leaderlab/lnd-timing";
+import { anyString, duration, flag } from "../command-line/flag.ts";
+import { UsageError } from "../command-line/usage-error.ts";
+
+/** Defines `--etcd-latency`. `condition` starts the help text, as in "Needs --phases. ". */
+export function etcdLatencyFlag(condition = "") {
+  return flag({
+    placeholder: "D",
+    help: `${condition}The round trip between the nodes and etcd, up to ${maxEtcdLatencyMs}ms. A takeover makes over 500 calls in a row. Default: a nearby etcd.`,
+    read(text, name) {
+      const ms = duration(text, name);
+      if (ms <= maxEtcdLatencyMs) return ms;
+      throw new UsageError(
+        `--etcd-latency takes a round trip of up to ${maxEtcdLatencyMs}ms, such as 20ms, not "${text}"`,
+      );
+    },
+  });
+}
+
+/** Defines `--save-worst`. `condition` starts the help text. */
+export function saveWorstFlag(condition = "") {
+  return flag({
+    placeholder: "FILE",
+    help: `${condition}Save the run with the longest split brain, or else the longest downtime, as a scenario that \`scenario run FILE --real\` can confirm.`,
+    read: anyString,
+  });
+}

@@ -1,0 +1,41 @@
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import { judgeFile } from "../../check/judge-file.ts";
+
+async function findRule(rule: string, lines: readonly string[], etcdLatencyMs = 0) {
+  const text = ["cluster.enable-leader-election=true", "cluster.id=a", ...lines, ""].join("\n");
+  const settings = { contract: "serving", etcdLatencyMs } as const;
+  const { findings } = await judgeFile({ file: "lnd.conf", text }, settings);
+  return findings.find((finding) => finding.rule === rule);
+}
+
+const readSeconds = (message = "") => Number(/for ([\d.]+) s$/.exec(message)?.[1]);
+
+test("lnd's defaults get a note with the worst split brain, and advice that removes it at a cost", async () => {
+  const { message, advice = "" } = (await findRule("TIME004", [])) ?? assert.fail();
+  assert.ok(readSeconds(message) > 63 && readSeconds(message) < 70, message);
+  assert.match(advice, /The cost: the outage after a crash can last/);
+  const [line = ""] = /cluster\.leader-session-ttl=\d+/.exec(advice) ?? [];
+  assert.equal(await findRule("TIME004", [line]), undefined);
+});
+
+test("a distant etcd delays the successor, and can fail every check", async () => {
+  const { message } = (await findRule("TIME004", [], 50)) ?? assert.fail();
+  assert.ok(readSeconds(message) > 36 && readSeconds(message) < 42, message);
+  const lines = ["healthcheck.leader.timeout=100ms"];
+  assert.equal(await findRule("TIME001", lines), undefined);
+  assert.match((await findRule("TIME001", lines, 200))?.message ?? "", /at least 210ms/);
+});
+
+test("the figure is not claimed for a node whose data is in Postgres", async () => {
+  assert.equal(await findRule("TIME004", ["db.backend=postgres"]), undefined);
+});
+
+test("the advice for conflicting timings names its cost", async () => {
+  const { advice } =
+    (await findRule("TIME001", ["cluster.leader-session-ttl=30"])) ?? assert.fail();
+  assert.match(
+    advice ?? "",
+    /^Set cluster\.leader-session-ttl=82\. The cost: the outage after a crash/,
+  );
+});

@@ -1,0 +1,48 @@
+import {
+  computeTimings,
+  listCosts,
+  seconds,
+  type TimingSettings,
+  timingOf,
+} from "@leaderlab/lnd-timing";
+import { findLastEntry, type LndSettings } from "../../model/deployment/lnd-settings.ts";
+import type { Finding } from "../../model/finding.ts";
+import { searchPartition } from "../cached-simulations.ts";
+import { readSoundTimings, settingFinding } from "./lint-settings.ts";
+
+/** The longest TTL to suggest. */
+const maxTtlSeconds = 3600;
+
+/**
+ * Returns a note if the search for the worst case finds split brain during a partition. The search
+ * keeps lnd's data in etcd, so a node with another database gets no note.
+ */
+export async function lintPartition(
+  settings: LndSettings,
+  etcdLatencyMs: number | undefined,
+): Promise<readonly Finding[]> {
+  const sound = readSoundTimings(settings, etcdLatencyMs);
+  const backend = findLastEntry(settings.entries, "db.backend")?.value ?? "etcd";
+  if (sound === undefined || backend !== "etcd" || !canOverlap(sound.timings)) return [];
+  const { timings, anchor } = sound;
+  const overlapMs = await searchPartition(timings);
+  if (overlapMs === 0) return [];
+  const message = `in the worst simulated partition from etcd, the leader keeps serving next to its successor for ${seconds(Math.round(overlapMs / 100) * 100)}`;
+  return [
+    settingFinding(settings.subject, "TIME004", message, anchor, { advice: adviseTtl(timings) }),
+  ];
+}
+
+function canOverlap(settings: TimingSettings): boolean {
+  return timingOf(computeTimings(settings), "overlapCut").maxMs > 0;
+}
+
+/** Names the shortest TTL that rules the split brain out, and its costs. */
+function adviseTtl(current: TimingSettings): string | undefined {
+  for (let ttlSeconds = current.ttlSeconds + 1; ttlSeconds <= maxTtlSeconds; ttlSeconds++) {
+    const changed = { ...current, ttlSeconds };
+    if (canOverlap(changed)) continue;
+    return `To rule it out, set cluster.leader-session-ttl=${ttlSeconds}. The cost: ${listCosts(current, changed).join("; ")}.`;
+  }
+  return undefined;
+}

@@ -1,0 +1,138 @@
+import { parseLinkName } from "../faults/link-name.ts";
+import { ScenarioError } from "../scenarios/read-scenario.ts";
+import { isDisruptive } from "../scenarios/run-scenario.ts";
+import type { Scenario, ScenarioStep } from "../scenarios/scenario.ts";
+import { parseSpan } from "../time/parse-span.ts";
+import type { TimelineEvent } from "../timeline/timeline-event.ts";
+import type { FaultEffect } from "./run-plans.ts";
+
+/** The node that leads when a scenario's steps begin. */
+export const firstLeader = "lnd-1";
+
+/** A scenario's steps, split at the first one that breaks something. */
+export interface Incident {
+  /** The zero-based position of that step. */
+  readonly index: number;
+  readonly before: readonly ScenarioStep[];
+  /** The disruptive action, without any wait. */
+  readonly fault: ScenarioStep;
+  readonly after: readonly ScenarioStep[];
+  /** The node that the fault hits, or the leader if it hits none in particular. */
+  readonly node: string;
+  readonly effect: FaultEffect;
+}
+
+/** Splits a scenario at its first fault. Throws a ScenarioError if no step causes one. */
+export function findIncident({ steps }: Scenario): Incident {
+  const index = steps.findIndex(isDisruptive);
+  const step = steps[index];
+  if (step === undefined) {
+    throw new ScenarioError(
+      "phases need a step that breaks something, such as kill, stop, restart, pause or inject",
+    );
+  }
+  const { after, await: awaited, within, ...fault } = step;
+  const wait = { ...(after && { after }), ...(awaited && { await: awaited }) };
+  const waits = Object.keys(wait).length > 0 ? [{ ...wait, ...(within && { within }) }] : [];
+  return {
+    index,
+    before: [...steps.slice(0, index), ...waits],
+    fault,
+    after: steps.slice(index + 1),
+    ...findTarget(fault),
+  };
+}
+
+function findTarget(fault: ScenarioStep): Pick<Incident, "node" | "effect"> {
+  const isNode = (name = "") => /^lnd-\d+$/.test(name);
+  const { kill, stop, terminate, restart, wipe, pause, inject, admin } = fault;
+  const spec: { kind?: string; action?: string; node?: string; link?: string } = {
+    ...admin,
+    ...inject,
+  };
+  const ended = [kill, stop, terminate, restart, wipe].find(isNode);
+  if (ended !== undefined) return { node: ended, effect: "ends" };
+  const paused = [pause, spec.kind === "pause" ? spec.node : undefined].find(isNode);
+  if (paused !== undefined) return { node: paused, effect: "pauses" };
+  const node = [spec.node, parseLinkName(spec.link ?? "")?.from].find(isNode);
+  return { node: node ?? firstLeader, effect: "keepsRunning" };
+}
+
+/** Returns true if a step does nothing but wait. */
+export function isWait(step: ScenarioStep): boolean {
+  return Object.keys(step).every((key) => ["after", "await", "within"].includes(key));
+}
+
+/** Formats milliseconds as a scenario's duration. */
+export function toSpan(ms: number): string {
+  return `${Math.max(0, Math.round(ms)) / 1000}s`;
+}
+
+/** Returns the step that puts etcd this round trip away from every node, if it is not zero. */
+export function latencySteps(roundTripMs: number): readonly ScenarioStep[] {
+  if (roundTripMs === 0) return [];
+  return [{ inject: { kind: "latency", link: "*:etcd", latencyMs: roundTripMs / 2 } }];
+}
+
+/** Keeps the nodes in the election queue in the order of their start. */
+const startGap = "100ms";
+
+/**
+ * Returns steps in which the last node leads first, and hands over once lnd-1, which starts
+ * `startMs` later, has been a standby for `standbyMs`. The queue then has the same order as after a normal start, so a scenario's node
+ * names keep their meaning. Each wait counts from an event, so that real programs keep the timing.
+ */
+export function handoverSteps(
+  nodes: number,
+  { startMs, standbyMs }: { readonly startMs: number; readonly standbyMs: number },
+  etcdLatencyMs: number,
+): readonly ScenarioStep[] {
+  const predecessor = `lnd-${nodes}`;
+  const others = Array.from({ length: nodes - 1 }, (_, index) => `lnd-${index + 2}`);
+  return [
+    { start: predecessor },
+    { await: { kind: "state", node: predecessor, state: "SERVER_ACTIVE" } },
+    ...latencySteps(etcdLatencyMs),
+    { after: toSpan(startMs), start: firstLeader },
+    { await: { kind: "campaigning", node: firstLeader } },
+    { after: toSpan(standbyMs), stop: predecessor },
+    ...others.map((start) => ({ after: startGap, start })),
+  ];
+}
+
+/** Invoices that are older than this at the fault belong to the handover. */
+const recentInvoicesMs = 4000;
+
+/** Removes the traces of a handover, which a scenario's expectations know nothing about. */
+export function withoutHandover(
+  events: readonly TimelineEvent[],
+  nodes: number,
+  faultMs: number,
+): readonly TimelineEvent[] {
+  const isPredecessor = (event: TimelineEvent) => "node" in event && event.node === `lnd-${nodes}`;
+  const exitSeq = events.find((event) => event.kind === "exited" && isPredecessor(event))?.seq ?? 0;
+  return events.filter((event) => {
+    if (event.atMs > faultMs) return true;
+    if (event.kind.startsWith("invoice")) return event.atMs > faultMs - recentInvoicesMs;
+    if (event.kind === "failover" || "window" in event) return event.atMs === faultMs;
+    if (event.kind === "proxyTurned") return event.to === firstLeader;
+    if (event.kind === "readinessChanged") return !isPredecessor(event);
+    return event.seq > exitSeq || !isPredecessor(event);
+  });
+}
+
+/**
+ * Adds a call to `node`, `delayMs` after the start of `steps`. Leaves the steps as they are if one
+ * of them may act before that, since the call must not delay it.
+ */
+export function withCall(
+  steps: readonly ScenarioStep[],
+  node: string,
+  delayMs: number,
+): readonly ScenarioStep[] {
+  const call: ScenarioStep = { after: toSpan(delayMs), call: { node, method: "GetInfo" } };
+  const [next, ...rest] = steps;
+  const remainingMs = (parseSpan(next?.after ?? "0s") ?? 0) - delayMs;
+  if (remainingMs >= 0) return [call, { ...next, after: toSpan(remainingMs) }, ...rest];
+  return steps.every(isWait) ? [call, ...steps] : steps;
+}

@@ -1,0 +1,336 @@
+import {
+  defaultProbe,
+  defaultTakeover,
+  grantedTtlMs,
+  kdfTimeFor,
+  keepAliveMs,
+  longestShutdownMs,
+  noticeMs,
+  type TimingSettings,
+  takeoverRange,
+} from "@leaderlab/lnd-timing";
+import type { ExpectationResult } from "../scenarios/judge-expectation.ts";
+import type { ScenarioOutcome } from "../scenarios/judge-scenario.ts";
+import { ScenarioError } from "../scenarios/read-scenario.ts";
+import { stepsLimitMs, stepsTooLongMessage } from "../scenarios/run-scenario.ts";
+import type { Scenario, ScenarioStep } from "../scenarios/scenario.ts";
+import { ScenarioRun, type ScenarioRunOptions } from "../scenarios/scenario-run.ts";
+import { type Harm, HarmMeter } from "../timeline/state/harm.ts";
+import type { TimelineEvent } from "../timeline/timeline-event.ts";
+import { type CycleOrigins, readElectionSettings, timeFault } from "./fault-timing.ts";
+import {
+  findIncident,
+  firstLeader,
+  handoverSteps,
+  type Incident,
+  isWait,
+  latencySteps,
+  toSpan,
+  withCall,
+  withoutHandover,
+} from "./incident-steps.ts";
+import { planRun, type RunPlan } from "./run-plans.ts";
+
+/** The result of one phase: a run of a scenario with its first fault shifted in time. */
+export interface PlayedPhase extends Pick<ScenarioOutcome, "verdict" | "evidence" | "missing"> {
+  /** How much later the first fault began than it could have, in milliseconds. */
+  readonly shiftMs: number;
+  readonly harm: Harm;
+  readonly verdicts: readonly ExpectationResult[];
+  readonly events: readonly TimelineEvent[];
+}
+
+/** One run of the search. */
+export interface SearchRun extends Required<PlayedPhase>, Pick<RunPlan, "leader" | "hasClients"> {
+  readonly seed: number;
+  /** When the fault began, in timeline milliseconds. */
+  readonly faultMs: number;
+  /** The scenario as it was played, with a last step that waits for the recovery. */
+  readonly scenario: Scenario;
+}
+
+/** Options for `WorstCaseSearch`. */
+export interface SearchOptions extends Pick<ScenarioRunOptions, "scenario" | "probes"> {
+  /** The round trip between the nodes and etcd, in milliseconds. Default: 0, for a nearby etcd. */
+  readonly etcdLatencyMs?: number;
+  /** How long a takeover lasts, if the scenario's flags change that. It limits the waits. */
+  readonly takeover?: TimingSettings["takeover"];
+  /**
+   * Whether a client tries an invoice every 2 s, which measures the downtime and is most of the cost
+   * of a run. Without it, the downtime is the time in which no node serves. Default: true.
+   */
+  readonly triesInvoices?: boolean;
+}
+
+/** How long a successor is a standby at least. */
+const minStandbyMs = 1000;
+/** How long a leader serves before the fault at least, so that clients have reached it. */
+const minWarmUpMs = 15_000;
+/** How long a scenario's step waits for an event by default. */
+const awaitMs = 120_000;
+const stepMs = 5000;
+
+/**
+ * Searches for the worst run of a scenario. What its first fault costs depends on which node leads
+ * and since when, on the moment within the keep-alive and health check cycles, and on whether
+ * clients are calling. Each run has its own combination; see `planRun` for their order.
+ *
+ * A successor needs a handover before the fault. If the scenario leaves no room for one, because it
+ * has one node, starts its nodes itself or acts before the fault, every run has the first leader.
+ */
+export class WorstCaseSearch {
+  readonly #options: SearchOptions;
+  readonly #settings: TimingSettings;
+  readonly #incident: Incident;
+  /** The results of the runs without the fault, by leader and seed. */
+  readonly #origins = new Map<string, CycleOrigins | undefined>();
+
+  /** Throws a ScenarioError if no step causes a fault, or if lnd would reject the settings. */
+  constructor(options: SearchOptions) {
+    const { scenario, takeover = defaultTakeover, etcdLatencyMs = 0 } = options;
+    this.#options = options;
+    this.#settings = {
+      ...readElectionSettings(scenario),
+      probe: defaultProbe,
+      takeover,
+      etcdLatencyMs,
+    };
+    this.#incident = findIncident(scenario);
+  }
+
+  /**
+   * Plays run number `index` (zero-based). After the last step, the run continues until the cluster
+   * has recovered. The same index and seed give the same run.
+   */
+  async play(index: number, seed: number): Promise<SearchRun> {
+    const { scenario: original, probes, triesInvoices = true } = this.#options;
+    const plan = await this.#fitPlan(planRun(this.#incident.effect, index), seed);
+    const { leader, hasClients } = plan;
+    const { before, rest, shiftMs } = await this.#buildSteps(plan, seed);
+    const scenario = {
+      ...(hasClients && triesInvoices && { invoices: "2s" }),
+      ...this.#withSteps(leader, [...before, ...rest]),
+    };
+    const isDryRun = original.invoices === undefined;
+    const run = await ScenarioRun.start({ scenario, seed, isDryRun, ...(probes && { probes }) });
+    await run.runToEnd(stepsLimitMs);
+    if (!run.isDone) throw new ScenarioError(stepsTooLongMessage);
+    const faultMs = run.actionTimesMs[before.length] ?? run.nowMs;
+    const judged =
+      leader === "first" ? run.events : withoutHandover(run.events, scenario.nodes, faultMs);
+    const results = run.judge(scenario.expect, judged);
+    const harm = await this.#runUntilRecovered(run, leader === "first" ? 0 : faultMs, scenario);
+    const { holds: _, ...outcome } = renumberSteps(run.outcome(results), (step) =>
+      step > before.length
+        ? Math.max(this.#incident.index + 1, step + original.steps.length - scenario.steps.length)
+        : Math.max(1, step - before.length + this.#incident.before.length),
+    );
+    const settledMs = run.events.findLast(isChange)?.atMs ?? 0;
+    const lastWait = {
+      after: toSpan(Math.max(0, settledMs - (run.actionTimesMs.at(-1) ?? 0)) + 2 * stepMs),
+    };
+    const played = { ...scenario, steps: [...scenario.steps, lastWait] };
+    const conditions = { shiftMs, seed, leader, hasClients, faultMs };
+    return { ...conditions, harm, ...outcome, events: run.events, scenario: played };
+  }
+
+  /** Replaces the conditions of a plan that this scenario cannot be played under. */
+  async #fitPlan(plan: RunPlan, seed: number): Promise<RunPlan> {
+    const { nodes, startsNodes, peers = [], invoices, steps, expect } = this.#options.scenario;
+    const { before, node } = this.#incident;
+    const { wrongPassword = [], noPasswordFile = [] } = this.#options.scenario;
+    const hasRoom =
+      wrongPassword.length + noPasswordFile.length === 0 &&
+      nodes > 1 &&
+      startsNodes &&
+      peers.length === 0 &&
+      before.every(isWait) &&
+      node === firstLeader;
+    const canHandOver =
+      plan.leader !== "first" &&
+      hasRoom &&
+      (await this.#findOrigins("successor", seed))?.leader === firstLeader;
+    const needsClients = invoices !== undefined || /invoice/i.test(JSON.stringify([steps, expect]));
+    return {
+      ...plan,
+      leader: canHandOver ? plan.leader : "first",
+      hasClients: plan.hasClients || needsClients,
+    };
+  }
+
+  /** Returns the steps before the fault, and those from the fault on. */
+  async #buildSteps(plan: RunPlan, seed: number) {
+    const { fault, after, effect } = this.#incident;
+    const warmUpMs = this.#warmUpMs(plan.leader);
+    const origins = await this.#findOrigins(plan.leader, seed);
+    if (origins === undefined || plan.leader === "starting") {
+      // Halfway through a key derivation, no call to etcd is under way whose timeout would end the start.
+      const waitMs =
+        plan.leader === "starting" ? kdfTimeFor(this.#settings, "minMs") / 4 : warmUpMs;
+      const rest = [{ after: toSpan(waitMs), ...fault }, ...after];
+      return { before: this.#stepsBefore(plan.leader, 0), rest, shiftMs: 0 };
+    }
+    const timing = timeFault(this.#settings, plan, origins, warmUpMs);
+    const { delayMs, shiftMs, extraStandbyMs, lastCallMs } = timing;
+    const isCalling = plan.hasClients && effect === "keepsRunning" && lastCallMs < stepsLimitMs / 2;
+    const rest = [
+      { after: toSpan(delayMs), ...fault },
+      ...(isCalling ? withCall(after, origins.leader, lastCallMs) : after),
+    ];
+    return { before: this.#stepsBefore(plan.leader, extraStandbyMs), rest, shiftMs };
+  }
+
+  #stepsBefore(leader: RunPlan["leader"], extraStandbyMs: number): readonly ScenarioStep[] {
+    const { scenario, etcdLatencyMs = 0 } = this.#options;
+    if (leader === "first") return [...latencySteps(etcdLatencyMs), ...this.#incident.before];
+    const lastEvent =
+      leader === "starting"
+        ? { kind: "state", node: firstLeader, state: "UNLOCKED" }
+        : { kind: "failover", to: firstLeader };
+    // The handover keeps its moment, because a slow one depends on the predecessor's own lease.
+    const startMs = keepAliveMs(this.#settings) - extraStandbyMs;
+    const waits = { startMs, standbyMs: minStandbyMs + extraStandbyMs };
+    return [...handoverSteps(scenario.nodes, waits, etcdLatencyMs), { await: lastEvent }];
+  }
+
+  /** Returns the scenario with other steps, whose waits allow for a takeover over a slow link. */
+  #withSteps(leader: RunPlan["leader"], steps: readonly ScenarioStep[]): Scenario {
+    const { scenario } = this.#options;
+    const extraMs = takeoverRange(this.#settings).maxMs - defaultTakeover.maxMs;
+    const within = toSpan(awaitMs + 2 * extraMs);
+    return {
+      ...scenario,
+      version: 2,
+      startsNodes: leader === "first" && scenario.startsNodes,
+      steps: steps.map((step) =>
+        extraMs > 0 && step.await !== undefined ? { ...step, within: step.within ?? within } : step,
+      ),
+    };
+  }
+
+  /** Returns how long probes need to find the leader, and to drop its predecessor. */
+  #warmUpMs(leader: RunPlan["leader"]): number {
+    const { scenario, probes } = this.#options;
+    if (!scenario.probes) return minWarmUpMs;
+    const probe = { ...defaultProbe, ...probes?.settings };
+    const count = Math.max(probe.successThreshold, leader === "first" ? 0 : probe.failureThreshold);
+    return Math.max(minWarmUpMs, count * probe.periodMs + probe.timeoutMs + stepMs);
+  }
+
+  /** Plays the steps before the fault. Returns undefined if they fail, or if no node then serves. */
+  async #findOrigins(leader: RunPlan["leader"], runSeed: number) {
+    const layout = leader === "first" ? leader : "successor";
+    // Only the election among etcd's members makes the start depend on the seed.
+    const seed = (this.#options.scenario.etcdMembers ?? 1) > 1 ? runSeed : 1;
+    const key = `${layout} ${seed}`;
+    if (!this.#origins.has(key)) this.#origins.set(key, await this.#measureOrigins(layout, seed));
+    return this.#origins.get(key);
+  }
+
+  async #measureOrigins(
+    leader: RunPlan["leader"],
+    seed: number,
+  ): Promise<CycleOrigins | undefined> {
+    const scenario = this.#withSteps(leader, [...this.#stepsBefore(leader, 0), {}]);
+    const run = await ScenarioRun.start({ scenario, seed, isDryRun: true });
+    await run.runToEnd(stepsLimitMs);
+    const readyMs = run.actionTimesMs.at(-1);
+    if (!run.isDone || run.problems.length > 0 || readyMs === undefined) return undefined;
+    const findState = (state: string) =>
+      run.events.findLast((event) => event.kind === "state" && event.state === state);
+    const limitMs = readyMs + minWarmUpMs + 4 * takeoverRange(this.#settings).maxMs;
+    while (findState("SERVER_ACTIVE") === undefined && run.nowMs < limitMs)
+      await run.runTo(run.nowMs + 1000);
+    const [serving, checking] = [findState("SERVER_ACTIVE"), findState("RPC_ACTIVE")];
+    const session = run.events.findLast(
+      (event) => event.kind === "campaigning" && event.node === this.#incident.node,
+    );
+    if (serving?.kind !== "state" || checking === undefined || session === undefined)
+      return undefined;
+    // Nodes that start by themselves schedule their second keep-alive before any latency begins.
+    const { ttlSeconds } = this.#settings;
+    const keepAliveAtMs = session.atMs + (scenario.startsNodes ? keepAliveMs({ ttlSeconds }) : 0);
+    return {
+      readyMs,
+      keepAliveAtMs,
+      leader: serving.node,
+      servingMs: serving.atMs,
+      checksFromMs: checking.atMs,
+    };
+  }
+
+  /**
+   * Runs until the cluster has been healthy and quiet for a while, because one that looks healthy
+   * may still be about to lose a lease. Returns the harm that lasted beyond `sinceMs`.
+   */
+  async #runUntilRecovered(
+    run: ScenarioRun,
+    sinceMs: number,
+    { invoices }: Scenario,
+  ): Promise<Harm> {
+    const settings = this.#settings;
+    const ttlMs = grantedTtlMs(settings);
+    const checkMs = settings.leaderCheck.attempts > 0 ? noticeMs(settings) : 0;
+    const failoverMs = ttlMs + checkMs + longestShutdownMs + takeoverRange(settings).maxMs;
+    const recoveryMs = Math.min(stepsLimitMs, 2 * failoverMs);
+    const quietMs = Math.max(ttlMs, longestShutdownMs) + stepMs;
+    const meter = new HarmMeter();
+    const limitMs = run.nowMs + 2 * recoveryMs;
+    let lastChangeMs = 0;
+    let processedEvents = 0;
+    do {
+      await run.runTo(run.nowMs + stepMs);
+      for (const event of run.events.slice(processedEvents)) {
+        meter.add(event);
+        if (event.kind !== "invoiceAdded") lastChangeMs = event.atMs;
+      }
+      processedEvents = run.events.length;
+    } while (run.nowMs < limitMs && !(meter.isHealthy && run.nowMs - lastChangeMs >= quietMs));
+    const harm = meter.harm(run.nowMs, recoveryMs, sinceMs);
+    if (invoices !== undefined) return harm;
+    return { ...harm, noInvoiceMs: longestWindowMs(run.events, "noLeader", sinceMs) };
+  }
+}
+
+/** Rewrites the step numbers in an outcome's messages to those in the user's file. */
+function renumberSteps(outcome: Required<ScenarioOutcome>, toOriginal: (step: number) => number) {
+  const renumber = (text: string) =>
+    text.replace(/\bstep (\d+)/, (_, step) => `step ${toOriginal(Number(step))}`);
+  return {
+    ...outcome,
+    verdicts: outcome.verdicts.map((verdict) => ({
+      ...verdict,
+      ...(verdict.problem !== undefined && { problem: renumber(verdict.problem) }),
+    })),
+    missing: outcome.missing.map(renumber),
+  };
+}
+
+const isChange = ({ kind }: TimelineEvent) => !kind.startsWith("invoice");
+
+/** Returns the length of the longest window that ended after `sinceMs`, or Infinity if one is open. */
+export function longestWindowMs(
+  events: readonly TimelineEvent[],
+  window: "noLeader" | "overlap",
+  sinceMs: number,
+): number {
+  const changes = events.filter((event) => "window" in event && event.window === window);
+  if (changes.at(-1)?.kind === "windowOpened") return Number.POSITIVE_INFINITY;
+  const lengths = changes.map((event) =>
+    event.kind === "windowClosed" && event.atMs > sinceMs ? event.durationMs : 0,
+  );
+  return Math.max(0, ...lengths);
+}
+
+/**
+ * Plays run number `index` (zero-based) of the search for a scenario's worst case. The runs do not
+ * depend on how many there are, so `_count` has no effect. Rejects with a ScenarioError if no step
+ * causes a fault.
+ */
+export async function playPhase(
+  { seed, ...options }: Pick<ScenarioRunOptions, "scenario" | "seed" | "probes">,
+  index: number,
+  _count?: number,
+): Promise<Required<PlayedPhase>> {
+  return new WorstCaseSearch(options).play(index, seed);
+}

@@ -1,0 +1,63 @@
+import { computeTimings, failedCheckDurations, seconds, timingOf } from "./compute-timings.ts";
+import type { ElectionSettings } from "./election-settings.ts";
+import { splitBrainOutageMs } from "./outage-threshold.ts";
+import type { TimingSettings } from "./timing-settings.ts";
+
+/**
+ * Returns the probability that a partition of this length fails the leader's health check, so that
+ * the leader exits although etcd returns. All attempts of one check must fall within the partition.
+ */
+export function failedCheckChance(settings: ElectionSettings, partitionMs: number): number {
+  const exposedMs = partitionMs - failedCheckDurations(settings).unreachableMs;
+  return Math.min(1, Math.max(0, exposedMs / settings.leaderCheck.intervalMs));
+}
+
+/**
+ * Explains how a change makes needless failovers more likely. Returns undefined if it does not, for
+ * any length of outage.
+ */
+export function explainNeedlessFailovers(
+  before: ElectionSettings,
+  after: ElectionSettings,
+): string | undefined {
+  // Both probabilities are linear in between, so they differ most at one of these lengths.
+  const lengthsMs = [
+    failedCheckDurations(after).unreachableMs + after.leaderCheck.intervalMs,
+    failedCheckDurations(before).unreachableMs,
+  ].filter(Number.isFinite);
+  const percent = (settings: ElectionSettings, ms: number) =>
+    Math.round(100 * failedCheckChance(settings, ms));
+  const increase = (ms: number) => percent(after, ms) - percent(before, ms);
+  const [ms] = lengthsMs.toSorted((a, b) => increase(b) - increase(a));
+  if (ms === undefined || increase(ms) <= 0) return undefined;
+  return (
+    `short outages cause more needless failovers: losing etcd for ${seconds(ms)} makes the leader exit in ` +
+    `${percent(after, ms)} % of cases instead of ${percent(before, ms)} %`
+  );
+}
+
+/** Lists what gets worse with a change of settings. Each item is a clause without a full stop. */
+export function listCosts(before: TimingSettings, after: TimingSettings): readonly string[] {
+  const [oldTimings, newTimings] = [computeTimings(before), computeTimings(after)];
+  const longerTimings = (
+    [
+      ["outageAfterCrash", "the outage after a crash"],
+      ["overlapCut", "split brain during a partition"],
+      ["overlapPaused", "split brain after a pause"],
+    ] as const
+  ).flatMap(([name, subject]) => {
+    const oldMs = timingOf(oldTimings, name).maxMs;
+    const newMs = timingOf(newTimings, name).maxMs;
+    return newMs > oldMs
+      ? `${subject} can last ${seconds(newMs)} instead of ${seconds(oldMs)}`
+      : [];
+  });
+  const [oldOutageMs, newOutageMs] = [splitBrainOutageMs(before), splitBrainOutageMs(after)];
+  const shorterOutage =
+    newOutageMs < oldOutageMs
+      ? `an etcd outage of ${seconds(Math.max(1000, newOutageMs))} can cause split brain, instead of one of ${seconds(oldOutageMs)}`
+      : undefined;
+  return [explainNeedlessFailovers(before, after), ...longerTimings, shorterOutage].filter(
+    (cost) => cost !== undefined,
+  );
+}
