@@ -47,7 +47,8 @@ test("a cluster.id that an earlier file has is reported, even next to a file tha
   const rules = withDuplicateIds(reports, sources).map(({ findings }) =>
     findings.map(({ rule }) => rule),
   );
-  assert.deepEqual(rules, [["TIME003"], ["TIME003"], ["TIME003", "TIME002"], []]);
+  const notes = ["TIME003", "TIME004"];
+  assert.deepEqual(rules, [notes, notes, [...notes, "TIME002"], []]);
 });
 
 test("Helm values are recognised by a probe alone", async () => {

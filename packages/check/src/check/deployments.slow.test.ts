@@ -30,7 +30,7 @@ const summarize = (report: CheckReport) =>
   [
     outcomeOf(report),
     ...report.findings
-      .filter(({ rule }) => rule !== "PROBE017" && rule !== "TIME003")
+      .filter(({ rule }) => !["PROBE017", "TIME003", "TIME004"].includes(rule))
       .map(({ rule, severity }) => `${rule} ${severity}`),
   ].join(", ");
 const judge = async (options: ClusterManifestOptions) =>

@@ -113,6 +113,7 @@ test("objects of several files belong to one deployment", async () => {
     found.findings.map(({ rule, position }) => [rule, position?.file]),
     [
       ["TIME003", "0.yaml"],
+      ["TIME004", "0.yaml"],
       ["ROLLOUT005", "1.yaml"],
       ["ROLLOUT006", "2.yaml"],
     ],

@@ -156,7 +156,7 @@ test("a rule is found by its id in any case, and is explained within the termina
   assert.deepEqual([ruleIdOf("time001"), ruleIdOf("TIME099")], ["TIME001", undefined]);
   assert.deepEqual(
     [nearRules("time9"), nearRules("TIMF001"), nearRules("7")],
-    [["TIME001", "TIME002", "TIME003"], ["TIME001"], []],
+    [["TIME001", "TIME002", "TIME003", "TIME004"], ["TIME001"], []],
   );
   const { title, reason } = ruleTable.PROXY005;
   assert.deepEqual(ruleLines("PROXY005", 999), [

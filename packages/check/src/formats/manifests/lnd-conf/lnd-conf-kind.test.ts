@@ -10,8 +10,8 @@ import { readConf } from "./read-conf.ts";
 
 const elected = "[cluster]\ncluster.enable-leader-election=true\ncluster.id=lnd-1\n";
 
-test("lnd's default timings are consistent, but do not tolerate a short etcd outage", async () => {
-  assert.deepEqual(await rulesFoundIn(lndConfKind, elected), ["TIME003 line 2"]);
+test("lnd's default timings are consistent, but allow split brain after a short etcd outage or a partition", async () => {
+  assert.deepEqual(await rulesFoundIn(lndConfKind, elected), ["TIME003 line 2", "TIME004 line 2"]);
 });
 
 test("a lease that expires before a leader notices is reported with the numbers, and fixed", async () => {
@@ -42,7 +42,11 @@ test("invalid timings are reported with their position, but variables are not", 
 
 test("a missing cluster.id is a warning only with leader election", async () => {
   const text = "cluster.enable-leader-election=1\n";
-  assert.deepEqual(await rulesFoundIn(lndConfKind, text), ["TIME002 line 1", "TIME003 line 1"]);
+  assert.deepEqual(await rulesFoundIn(lndConfKind, text), [
+    "TIME002 line 1",
+    "TIME003 line 1",
+    "TIME004 line 1",
+  ]);
   assert.deepEqual(await rulesFoundIn(lndConfKind, "bitcoin.mainnet=true\n"), []);
 });
 
