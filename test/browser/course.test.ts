@@ -83,7 +83,7 @@ describeInLooks("the course", (look) => {
     assert.equal(await keyless.count(), 2);
     assert.match(
       (await page.locator(".moments [aria-current]").textContent()) ?? "",
-      /^4\+136\.\d s/,
+      /^4\+138\.\d s/,
     );
     await page.getByText("timed the outage just before a keep-alive").waitFor();
     await checkAccessibility();
