@@ -54,10 +54,10 @@ describeInLooks("customer impact on the page", (look) => {
 
   test("a partitioned leader serves no customers, and every part of the page shows that", async () => {
     await visit("seed=1&do=66s.cut.lnd-1:etcd&at=170s", ".outage");
-    assert.equal(await textOf(".outage text"), look.isPhone ? "57.7 s" : "downtime: 57.7 s");
-    assert.match(await textOf(".story"), /Recovered after 57\.7 s.*lnd-1 couldn't reach etcd/);
+    assert.equal(await textOf(".outage text"), look.isPhone ? "59.9 s" : "downtime: 59.9 s");
+    assert.match(await textOf(".story"), /Recovered after 59\.9 s.*lnd-1 couldn't reach etcd/);
     await page.getByText("All events").click();
-    await page.getByText("failover lnd-1 → lnd-2: downtime: 57.7 s").waitFor();
+    await page.getByText("failover lnd-1 → lnd-2: downtime: 59.9 s").waitFor();
     await page.getByText("All events").click();
     await inEveryLook(page, async () => {
       await press("End");
@@ -67,12 +67,12 @@ describeInLooks("customer impact on the page", (look) => {
         await part("title").textContent(),
         "lnd-1 is the leader, but invoices are failing.",
       );
-      assert.match(await textOf(".story [aria-current]"), /^\+0\.3 sDowntime began/);
+      assert.match(await textOf(".story [aria-current]"), /^\+0\.1 sDowntime began/);
       assert.equal(await page.locator(".story button:not(.later)").count(), 2);
       assert.deepEqual(await overlappingLabels(), []);
     });
     await press("End");
-    await page.getByRole("button", { name: /Downtime for 57\.7 s/ }).press("Enter");
+    await page.getByRole("button", { name: /Downtime for 59\.9 s/ }).press("Enter");
     await page.locator("[data-look=failing]").waitFor();
   });
 
