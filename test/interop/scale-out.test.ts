@@ -67,6 +67,13 @@ test("docs/scale-out.md: three real etcd members with TLS and users, and a real 
   assert.deepEqual(await memos(), ["kept"]);
 
   await postgres.restart();
+  // As in lnd, each of the two idle connections fails one call if it was used in the last second.
+  for (let call = 0; call < 2; call++) {
+    const reply = await ask(second, macaroonPath, "/v1/invoices");
+    if ("message" in reply) {
+      assert.match(String(reply["message"]), /cannot get macaroon: (.*57P01\)|unexpected EOF)$/);
+    }
+  }
   assert.deepEqual(await memos(), ["kept"]);
   const later = await ask(second, macaroonPath, "/v1/invoices", { value: "42" });
   assert.notEqual(later["payment_request"], added["payment_request"]);
