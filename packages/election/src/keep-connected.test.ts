@@ -6,7 +6,7 @@ import { connectivity } from "./grpc-calls.ts";
 import { keepConnected } from "./keep-connected.ts";
 
 /** Watches a channel that is connected at first, with a backoff that has no jitter. */
-function watchChannel() {
+function watchChannel({ earlyMs = 0 } = {}) {
   const clock = createVirtualClock();
   const backoff = new DialBackoff(clock, { nextFloat: () => 0.5 });
   const watchers: (() => void)[] = [];
@@ -22,7 +22,10 @@ function watchChannel() {
     for (const watcher of watchers.splice(0)) watcher();
     await settle();
   };
-  return { clock, backoff, setState, stop: keepConnected(channel, backoff, clock) };
+  const stop = keepConnected(channel, backoff, {
+    setTimer: (delayMs, callback) => clock.setTimer(Math.max(1, delayMs - earlyMs), callback),
+  });
+  return { clock, backoff, setState, stop };
 }
 
 test("the backoff grows during an outage without any call, and starts over after it", async () => {
@@ -33,6 +36,15 @@ test("the backoff grows during an outage without any call, and starts over after
   assert.equal(Math.round(backoff.remainingMs / 1000), 11);
   await clock.advance(12_000);
   assert.equal(backoff.isWaiting, false);
+  await setState(connectivity.transientFailure);
+  assert.equal(backoff.remainingMs, 1000);
+});
+
+test("the backoff also starts over if a timer fires slightly early, as Node's do", async () => {
+  const { clock, backoff, setState } = watchChannel({ earlyMs: 0.5 });
+  await setState(connectivity.transientFailure);
+  await setState(connectivity.ready);
+  await clock.advance(600_000);
   await setState(connectivity.transientFailure);
   assert.equal(backoff.remainingMs, 1000);
 });

@@ -19,14 +19,14 @@ export function keepConnected(
     if (isStopped) return;
     const state = channel.getConnectivityState(true);
     if (state === connectivity.shutdown) return;
-    if (state === connectivity.transientFailure) {
+    if (state === connectivity.transientFailure) backoff.refused();
+    if (backoff.isWaiting) {
       // grpc-js keeps redialing in the background, so its state is current when the wait ends.
-      backoff.refused();
       const timer = clock.setTimer(backoff.remainingMs, check);
       cancelWait = () => timer.cancel();
       return;
     }
-    if (state === connectivity.ready && !backoff.isWaiting) backoff.connected();
+    if (state === connectivity.ready) backoff.connected();
     // grpc-js is still iterating its watchers in the callback, so do not add one synchronously.
     const current = channel.getConnectivityState(false);
     channel.watchConnectivityState(current, Infinity, () => queueMicrotask(check));

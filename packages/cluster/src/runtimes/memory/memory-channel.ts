@@ -18,7 +18,7 @@ export interface MemoryChannelOptions {
   readonly backoff?: DialBackoff | undefined;
   /** Called for each incoming message. */
   onMessage(message: object): unknown;
-  /** Called when the connection breaks. The next call opens a new one. */
+  /** Called when the connection breaks. */
   onBroken(): unknown;
 }
 
