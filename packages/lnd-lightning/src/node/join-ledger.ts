@@ -55,8 +55,11 @@ export interface LedgerConnection {
   reconnect(): void;
 }
 
-/** Registers a node with the ledger, and publishes the ledger's events to the node's streams. */
-export async function joinLedger(deps: JoinLedgerDeps): Promise<LedgerConnection> {
+/**
+ * Registers a node with the ledger, and publishes the ledger's events to the node's streams. Resolves
+ * with undefined if the node is already shutting down.
+ */
+export async function joinLedger(deps: JoinLedgerDeps): Promise<LedgerConnection | undefined> {
   const { ledger, identity, announcement, coins } = deps;
   await coins.refresh();
   const store = createChannelStore(deps.store, identity);
@@ -106,6 +109,7 @@ export async function joinLedger(deps: JoinLedgerDeps): Promise<LedgerConnection
       if (event.kind === "peer" && !event.isOnline) deps.psbtFundings?.dropPeer(event.identity);
     },
   };
+  if (deps.signal.aborted) return undefined;
   deps.lag?.track(ledger.channelsOf(identity));
   const leave = ledger.join(node);
   return {

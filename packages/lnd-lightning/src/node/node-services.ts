@@ -104,7 +104,10 @@ export async function createNodeServices(deps: NodeServicesDeps): Promise<NodeSe
   const { release, channelSettings } = config;
   const defaultCltvDelta = channelSettings.policy.timeLockDelta;
   const invoiceDeps = { keys, network, clock, random, ledger, release, defaultCltvDelta };
-  const leave = await lightning.join(identity, paymentServices.receive);
+  // A node that is already shutting down must not displace a successor with the same wallet.
+  const leave = signal.aborted
+    ? undefined
+    : await lightning.join(identity, paymentServices.receive);
   const ledgerDeps = {
     ...channels,
     identity,
@@ -121,7 +124,7 @@ export async function createNodeServices(deps: NodeServicesDeps): Promise<NodeSe
   const connection = ledger && (await joinLedger({ ...ledgerDeps, ledger, network, streams }));
   paymentServices.htlcInterceptor.release();
   const leaveAll = () => {
-    leave();
+    leave?.();
     connection?.leave();
   };
   if (signal.aborted) leaveAll();

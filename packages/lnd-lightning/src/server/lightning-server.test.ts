@@ -1,10 +1,11 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { createVirtualClock } from "@leaderlab/clock";
+import { Deferred } from "@leaderlab/lnd-node";
 import { addCaveat, parseMacaroon, serialiseMacaroon } from "@leaderlab/lnd-node/macaroon";
 import { assertHas } from "@leaderlab/lnd-node/testing";
 import * as lnd from "@leaderlab/proto/lnd";
-import { bytes, createMemoryLab, hex, ln } from "../testing/memory-lab.ts";
+import { bytes, createChainLab, createMemoryLab, hex, ln } from "../testing/memory-lab.ts";
 import { MemoryNode } from "../testing/memory-node.ts";
 
 const { GenSeed, InitWallet, UnlockWallet, ChangePassword } = lnd.walletUnlocker.methods;
@@ -223,4 +224,21 @@ test("a middleware must register in time, with a name and exactly one mode", asy
   await failing;
   guard.close();
   assert.equal(await guard.finalStatus(), "EOF");
+});
+
+test("a node that finishes its start after SIGTERM leaves its successor online", async () => {
+  const { clock, lightning, ledger, serve } = await createChainLab();
+  const successor = await serve(new MemoryNode({ clock, lightning, seed: 1 }), []);
+  const opened = new Deferred<void>();
+  const openLocalStore = () => opened.promise.then(() => successor.store);
+  const node = new MemoryNode({ clock, lightning, seed: 2, machine: { openLocalStore } });
+  await node.launch(["--noseedbackup", "--db.backend=postgres", "--db.postgres.dsn=postgres://db"]);
+  void node.process.stop();
+  await clock.advance(1000);
+  opened.resolve();
+  await clock.advance(1000);
+  assert.ok(node.events.some((event) => event.kind === "state" && event.state === "UNLOCKED"));
+  assert.notEqual(getExit(node), undefined);
+  assert.notEqual(await lightning.find(successor.key), undefined);
+  assert.equal(ledger.isOnline(successor.key), true);
 });

@@ -5,6 +5,7 @@ import { EtcdClientError } from "@leaderlab/election";
 import { NaiveEtcd } from "@leaderlab/election/testing";
 import * as lnd from "@leaderlab/proto/lnd";
 import { Deferred } from "../async/deferred.ts";
+import { quickKey } from "../crypto/quick-key.ts";
 import { DatabaseError } from "../db/key-value-store.ts";
 import { assertHas } from "../testing/assert-has.ts";
 import { MemoryNode } from "../testing/memory-node.ts";
@@ -99,6 +100,36 @@ test("the life cycle opens its server when unlocked, and calls each hook in its 
     "serving SERVER_ACTIVE",
     "stopping SERVER_ACTIVE",
   ]);
+});
+
+test("a node whose start fails stops the services that it has opened", async () => {
+  let stopping: AbortSignal | undefined;
+  const createServer: CreateServer = () => ({
+    createEndpoints: (builtIn) => builtIn,
+    async open({ signal }) {
+      stopping = signal;
+      return {};
+    },
+  });
+  const node = new MemoryNode({ clock, seed: 1, createServer });
+  await run(node, "--noseedbackup", "--sim.fail-in=UNLOCKED");
+  assertHas(getExit(node), { code: 1 });
+  assert.equal(stopping?.aborted, true);
+});
+
+test("a node that is killed while it derives a key exits at once, and is never unlocked", async () => {
+  const derived = new Deferred<void>();
+  const deriveKey: typeof quickKey = (...args) => derived.promise.then(() => quickKey(...args));
+  const node = await run(
+    new MemoryNode({ clock, seed: 1, machine: { deriveKey } }),
+    "--noseedbackup",
+  );
+  void node.process.kill();
+  await clock.advance(1);
+  assert.deepEqual(getExit(node), { code: 137 });
+  derived.resolve();
+  await clock.advance(1000);
+  assert.equal(node.process.state, "NON_EXISTING");
 });
 
 test("a leader that is stopped resigns, and the waiting node takes over", async () => {

@@ -63,7 +63,7 @@ export class NodeLifecycle {
   readonly #deps: NodeLifecycleDeps;
   /** When the process started, in Unix seconds. */
   readonly startedAt: number;
-  /** Aborts when the node begins to shut down. */
+  /** Aborts when the node begins to shut down, also after a failed start. */
   readonly #stopping = new AbortController();
   /** Aborts when the node is killed. */
   readonly #killed = new AbortController();
@@ -134,6 +134,8 @@ export class NodeLifecycle {
   /** Runs the node and resolves when it has exited. Never rejects. */
   async run(server: Server, closePorts: () => Promise<void>): Promise<NodeExit> {
     let exit = await this.#startAndServe(server);
+    // After a failed start, nothing has told the server's services to stop yet.
+    this.#stopping.abort(canceledError);
     if (!this.#isKilled) await Promise.race([this.#shutDown(), waitForAbort(this.#killed.signal)]);
     if (this.#isKilled) exit = { code: killedExitCode };
     await this.#cleanUp("close the ports", closePorts);
@@ -203,7 +205,8 @@ export class NodeLifecycle {
 
   /** Waits until the wallet is unlocked. A shutdown ends only the wait for a client's password. */
   #awaitWallet(): Promise<UnlockResult> {
-    return awaitWallet({
+    const { signal } = this.#killed;
+    const unlocked = awaitWallet({
       config: this.#config,
       loader: this.loader,
       hub: this.hub,
@@ -214,6 +217,7 @@ export class NodeLifecycle {
       files: this.#deps.machine.files,
       nowUnixSeconds: this.startedAt,
     });
+    return Promise.race([unlocked, waitForAbort(signal).then(() => Promise.reject(signal.reason))]);
   }
 
   /** Takes the node from LOCKED to SERVER_ACTIVE, and serves until shutdown. */
