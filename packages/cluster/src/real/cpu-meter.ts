@@ -11,7 +11,7 @@ export interface CpuStarvation {
 
 const sampleIntervalMs = 250;
 const samplesPerWindow = 10_000 / sampleIntervalMs;
-/** On two idle cores, a start of lnd waits for about half of this, mostly for its own threads. */
+/** About as long as a takeover on loopback. Shorter waits also occur with little other load. */
 const maxWaitMs = 2000;
 /** Timers fire this much late even on an idle machine. */
 const ignoredLagMs = 10;
