@@ -70,7 +70,8 @@ export class ComparisonReplay {
     const report = this.#report;
     const { player } = this.#view;
     const { originMs, predicted, real } = this.#runs;
-    const isCompact = innerWidth <= 640 || innerHeight < 800;
+    const isCompact =
+      innerWidth <= 640 || innerHeight < 800 || document.body.classList.contains("presenting");
     const isAtDifference =
       this.#difference !== undefined && player.cursorMs === this.#timeOf(this.#difference);
     const keyLanes = innerWidth <= 640 ? this.#keyLanes.differing : this.#keyLanes.changed;

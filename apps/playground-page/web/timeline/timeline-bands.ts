@@ -66,8 +66,10 @@ function drawBand(
     ...exits.map(({ node, atMs, caption }) => {
       const fits = (text: string) => x(atMs) + text.length * characterWidth < x(toMs);
       const text = [caption, caption.replace(/,.*/, "")].find(fits);
-      const y = laneY(lanes.findIndex(({ name }) => name === node)) + 15;
+      const index = lanes.findIndex(({ name }) => name === node);
+      const y = laneY(index) + 15;
       return (
+        index >= 0 &&
         atMs >= fromMs &&
         text !== undefined &&
         make("text", { x: x(atMs) + 12, y, class: "quiet small" }, text)
