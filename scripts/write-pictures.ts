@@ -12,7 +12,7 @@ const site = fileURLToPath(new URL("../dist/site", import.meta.url));
 
 mkdirSync(folder, { recursive: true });
 await using server = await serveFolder(site);
-await using opened = await openPage(`${server.url}#seed=1&do=66s.cut.lnd-1:etcd&at=140s`);
+await using opened = await openPage(`${server.url}#seed=1&do=66s.cut.lnd-1:etcd&at=130s`);
 const { page } = opened;
 await page.locator("[data-look=keyless]").waitFor();
 await page.screenshot({ path: `${folder}player.png` });

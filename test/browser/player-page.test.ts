@@ -44,7 +44,7 @@ describe("the player, from a plain web server in a subfolder", options, () => {
   after(() => site[Symbol.asyncDispose]());
 
   test("a partitioned leader causes split brain, and the run can be rewound and changed", async () => {
-    await using opened = await openPage(`${site.url}#seed=1&do=66s.cut.lnd-1:etcd&at=140s`);
+    await using opened = await openPage(`${site.url}#seed=1&do=66s.cut.lnd-1:etcd&at=130s`);
     const { page, errors } = opened;
     const title = page.locator("[data-part=title]");
     await page.locator('[data-node="lnd-1"][data-look="keyless"]').waitFor();
@@ -93,7 +93,7 @@ describe("the player, from a plain web server in a subfolder", options, () => {
 
   test("the player is accessible by keyboard and screen reader, in light and dark mode", async () => {
     for (const place of [
-      "#seed=1&do=66s.cut.lnd-1:etcd&at=140s",
+      "#seed=1&do=66s.cut.lnd-1:etcd&at=130s",
       "#members=3&seed=1&ttl=6s&do=20s.cut.*:etcd-1&at=40s",
     ]) {
       await using opened = await openPage(`${site.url}${place}`);
@@ -135,7 +135,7 @@ describe("the player, from a plain web server in a subfolder", options, () => {
   });
 
   test("the timeline can be zoomed, panned and reset", async () => {
-    await using opened = await openPage(`${site.url}#seed=1&do=66s.cut.lnd-1:etcd&at=140s`);
+    await using opened = await openPage(`${site.url}#seed=1&do=66s.cut.lnd-1:etcd&at=130s`);
     const { page, errors } = opened;
     await page.locator("[data-look=keyless]").waitFor();
     const ruler = page.locator("[data-part=timeline]");
@@ -155,13 +155,13 @@ describe("the player, from a plain web server in a subfolder", options, () => {
     };
     assert.ok(span(near) < span(wide) / 8, `${near} is nearer than ${wide}`);
     await press("0");
-    assert.ok(span(await times()) >= 100, "all of the 140 s");
+    assert.ok(span(await times()) >= 100, "all of the 130 s");
     assert.deepEqual(errors, []);
   });
 
   test("a run is saved as one page, which plays it without a server", async () => {
     using folder = temporaryFolder();
-    await using opened = await openPage(`${site.url}#seed=1&do=66s.cut.lnd-1:etcd&at=140s`);
+    await using opened = await openPage(`${site.url}#seed=1&do=66s.cut.lnd-1:etcd&at=130s`);
     const { page, errors } = opened;
     await page.locator("[data-look=keyless]").waitFor();
     await page.locator("[data-part=save]").click();

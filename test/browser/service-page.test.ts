@@ -55,7 +55,7 @@ describeInLooks("customer impact on the page", (look) => {
   test("a partitioned leader serves no customers, and every part of the page shows that", async () => {
     await visit("seed=1&do=66s.cut.lnd-1:etcd&at=170s", ".outage");
     assert.equal(await textOf(".outage text"), look.isPhone ? "59.9 s" : "downtime: 59.9 s");
-    assert.match(await textOf(".story"), /Recovered after 59\.9 s.*lnd-1 couldn't reach etcd/);
+    assert.match(await textOf(".story"), /lnd-1 couldn't reach etcd.*Recovered after 59\.9 s/);
     await page.getByText("All events").click();
     await page.getByText("failover lnd-1 → lnd-2: downtime: 59.9 s").waitFor();
     await page.getByText("All events").click();
