@@ -46,7 +46,7 @@ export async function runPhases(
     const search = new WorstCaseSearch({ scenario, etcdLatencyMs });
     for (let index = 0; index < count; index++) {
       const { events: _, ...result } = await search.play(index, options.seed + index);
-      const { scenario: __, ...json } = result;
+      const { scenario: __, settledMs: ___, ...json } = result;
       const { shiftMs, harm, seed, leader, hasClients } = result;
       const conditions = [String(seed), leader, hasClients ? "calling" : "none"];
       results.push(result);

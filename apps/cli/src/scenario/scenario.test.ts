@@ -158,7 +158,7 @@ test("phases are a table with one heading, and end with 0 when every expectation
   );
   assert.match(
     rest[2] ?? "",
-    /^Exercised: \d+ steps; 3 faults, each seen to take effect; 5 elections/,
+    /^Exercised: 6 steps; 2 faults, each seen to take effect; 4 elections/,
   );
   const refused = await run("run", file(`${mine}lnd: { lnd-1: [--nonsense] }\n`), "--phases=2");
   assert.match(refused.err, /^leaderlab scenario: mine: failed to load config/);

@@ -9,7 +9,7 @@ import type { Terminal } from "../terminal/terminal.ts";
  * Throws an InputError if there is no run or the file cannot be written.
  */
 export async function saveWorstRun(
-  runs: readonly Pick<SearchRun, "harm" | "scenario" | "seed">[],
+  runs: readonly Pick<SearchRun, "harm" | "scenario" | "seed" | "faultMs">[],
   path: string,
   terminal: Terminal,
 ): Promise<void> {

@@ -12,6 +12,8 @@ import type { Style } from "../terminal/style.ts";
 import type { TimedNode } from "./timing-options.ts";
 
 const lineWidth = 110;
+const databaseNote =
+  "These times assume that lnd's data is in etcd. With Postgres, a partitioned leader exits up to 60 s sooner, and a distant etcd does not delay its successor.";
 const indent = " ".repeat(6);
 
 /**
@@ -38,7 +40,7 @@ export function renderTimings(
   const warning = wrapText(
     `Warning: ${explainSplitBrainOutage(settings)}. \`leaderlab scenario run three-leaders\` shows how.`,
   );
-  return `${[style.bold(heading), ...rows, ...warning].join("\n")}\n`;
+  return `${[style.bold(heading), ...rows, ...wrapText(databaseNote), ...warning].join("\n")}\n`;
 }
 
 /** Renders the simulated distribution of one timing. Returns no lines if it was not simulated. */

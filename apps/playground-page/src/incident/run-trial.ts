@@ -43,7 +43,7 @@ export class IncidentTrials {
 
   /** Simulates one phase. Each has its own conditions and its own seed. */
   async run(phase: number): Promise<Trial> {
-    const { leader, hasClients, faultMs, harm, events } = await simulate(
+    const { leader, hasClients, faultMs, settledMs, harm, events } = await simulate(
       this.#search,
       this.#setup,
       phase,
@@ -56,7 +56,10 @@ export class IncidentTrials {
       hasClients,
       harm,
       beginMs: faultMs,
-      settledMs: events.findLast(({ kind }) => kind !== "invoiceAdded")?.atMs ?? 0,
+      settledMs: Math.max(
+        settledMs,
+        events.findLast(({ kind }) => kind === "invoiceFailed")?.atMs ?? 0,
+      ),
       endMs: events.at(-1)?.atMs ?? 0,
       lanes: lanes.all.filter(({ kind }) => kind === "invoices" || kind === "node"),
       outages: measureService(events).outages,

@@ -111,6 +111,6 @@ export function timeFault(
     delayMs: faultMs - origins.readyMs,
     shiftMs,
     extraStandbyMs: isSuccessor ? remainderMs : 0,
-    lastCallMs: untilCheckMs + serverStopMs - marginMs(overlapMs / 2),
+    lastCallMs: untilCheckMs + serverStopMs - Math.max(100, marginMs(overlapMs / 2)),
   };
 }

@@ -2,6 +2,7 @@ import { parseLinkName } from "../faults/link-name.ts";
 import { ScenarioError } from "../scenarios/read-scenario.ts";
 import { isDisruptive } from "../scenarios/run-scenario.ts";
 import type { Scenario, ScenarioStep } from "../scenarios/scenario.ts";
+import type { TimedStep } from "../scenarios/scenario-run.ts";
 import { parseSpan } from "../time/parse-span.ts";
 import type { TimelineEvent } from "../timeline/timeline-event.ts";
 import type { FaultEffect } from "./run-plans.ts";
@@ -112,7 +113,7 @@ export function withoutHandover(
   const isPredecessor = (event: TimelineEvent) => "node" in event && event.node === `lnd-${nodes}`;
   const exitSeq = events.find((event) => event.kind === "exited" && isPredecessor(event))?.seq ?? 0;
   return events.filter((event) => {
-    if (event.atMs > faultMs) return true;
+    if (event.atMs > faultMs || event.kind === "walletCreated") return true;
     if (event.kind.startsWith("invoice")) return event.atMs > faultMs - recentInvoicesMs;
     if (event.kind === "failover" || "window" in event) return event.atMs === faultMs;
     if (event.kind === "proxyTurned") return event.to === firstLeader;
@@ -122,17 +123,25 @@ export function withoutHandover(
 }
 
 /**
- * Adds a call to `node`, `delayMs` after the start of `steps`. Leaves the steps as they are if one
- * of them may act before that, since the call must not delay it.
+ * Returns steps that also perform `extra`, without moving any of them. `timesMs` has the time at
+ * which each step acted. A step that is due after the last one is left out.
  */
-export function withCall(
+export function insertStep(
   steps: readonly ScenarioStep[],
-  node: string,
-  delayMs: number,
+  timesMs: readonly number[],
+  extra: TimedStep,
 ): readonly ScenarioStep[] {
-  const call: ScenarioStep = { after: toSpan(delayMs), call: { node, method: "GetInfo" } };
-  const [next, ...rest] = steps;
-  const remainingMs = (parseSpan(next?.after ?? "0s") ?? 0) - delayMs;
-  if (remainingMs >= 0) return [call, { ...next, after: toSpan(remainingMs) }, ...rest];
-  return steps.every(isWait) ? [call, ...steps] : steps;
+  const index = timesMs.findIndex((atMs) => atMs > extra.atMs);
+  const next = steps[index];
+  if (next === undefined) return steps;
+  const waitMs = extra.atMs - (timesMs[index - 1] ?? 0);
+  const after = toSpan((parseSpan(next.after ?? "0s") ?? 0) - waitMs);
+  return steps.toSpliced(index, 1, { after: toSpan(waitMs), ...extra.step }, { ...next, after });
+}
+
+/** Makes a step refer to the same fault after the latency has taken the first ID. */
+export function skipFirstFaultId(step: ScenarioStep, steps: readonly ScenarioStep[]): ScenarioStep {
+  const [, id] = /^fault-(\d+)$/.exec(step.undo ?? "") ?? [];
+  if (id === undefined || steps.some(({ as }) => as === step.undo)) return step;
+  return { ...step, undo: `fault-${Number(id) + 1}` };
 }

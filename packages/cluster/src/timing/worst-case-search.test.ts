@@ -93,3 +93,38 @@ test("errors name the steps of the user's file, and a scenario needs a fault", a
   assert.equal(verdicts[0]?.problem, "step 3: undo: there is no fault named x");
   await assert.rejects(playPhase({ scenario: build([]), seed: 1 }, 0, 1), /breaks something/);
 });
+
+test("the search's own steps neither move, answer nor count as the user's", async () => {
+  const play = (steps: readonly object[], expect: readonly object[]) =>
+    new WorstCaseSearch({
+      scenario: build(steps, { expect }),
+      etcdLatencyMs: 2,
+      triesInvoices: false,
+    }).play(0, 1);
+  const late = await play([cut, { await: { kind: "failover" }, within: "5s" }], []);
+  assert.match(late.verdicts[0]?.problem ?? "", /^step 3: failover did not happen/);
+
+  const { as: _, ...unnamed } = cut;
+  const { verdicts, evidence, harm } = await play(
+    [unnamed, { after: "1s", undo: "fault-1" }, { after: "2m" }],
+    [
+      { event: { kind: "faultInjected" }, times: 1 },
+      { event: { kind: "walletCreated" } },
+      { never: { kind: "callSent" } },
+    ],
+  );
+  assert.deepEqual(
+    verdicts.flatMap(({ problem }) => problem ?? []),
+    [],
+  );
+  assert.deepEqual(
+    [evidence.steps, evidence.faults, evidence.failovers, harm.twoLeadersMs],
+    [4, 1, 0, 0],
+  );
+});
+
+test("a harmless run is not saved with the handover's downtime", async () => {
+  const scenario = build([cut, { after: "1s", undo: "cut" }]);
+  const run = await new WorstCaseSearch({ scenario, triesInvoices: false }).play(0, 1);
+  assert.match(await formatRunFile(run), /it predicts no split brain/);
+});

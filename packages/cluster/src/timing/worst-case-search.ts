@@ -10,11 +10,11 @@ import {
   takeoverRange,
 } from "@leaderlab/lnd-timing";
 import type { ExpectationResult } from "../scenarios/judge-expectation.ts";
-import type { ScenarioOutcome } from "../scenarios/judge-scenario.ts";
+import type { ScenarioEvidence, ScenarioOutcome } from "../scenarios/judge-scenario.ts";
 import { ScenarioError } from "../scenarios/read-scenario.ts";
 import { stepsLimitMs, stepsTooLongMessage } from "../scenarios/run-scenario.ts";
 import type { Scenario, ScenarioStep } from "../scenarios/scenario.ts";
-import { ScenarioRun, type ScenarioRunOptions } from "../scenarios/scenario-run.ts";
+import { ScenarioRun, type ScenarioRunOptions, type TimedStep } from "../scenarios/scenario-run.ts";
 import { type Harm, HarmMeter } from "../timeline/state/harm.ts";
 import type { TimelineEvent } from "../timeline/timeline-event.ts";
 import { type CycleOrigins, readElectionSettings, timeFault } from "./fault-timing.ts";
@@ -23,10 +23,11 @@ import {
   firstLeader,
   handoverSteps,
   type Incident,
+  insertStep,
   isWait,
   latencySteps,
+  skipFirstFaultId,
   toSpan,
-  withCall,
   withoutHandover,
 } from "./incident-steps.ts";
 import { planRun, type RunPlan } from "./run-plans.ts";
@@ -45,6 +46,8 @@ export interface SearchRun extends Required<PlayedPhase>, Pick<RunPlan, "leader"
   readonly seed: number;
   /** When the fault began, in timeline milliseconds. */
   readonly faultMs: number;
+  /** When the cluster last changed. */
+  readonly settledMs: number;
   /** The scenario as it was played, with a last step that waits for the recovery. */
   readonly scenario: Scenario;
 }
@@ -106,19 +109,26 @@ export class WorstCaseSearch {
     const { scenario: original, probes, triesInvoices = true } = this.#options;
     const plan = await this.#fitPlan(planRun(this.#incident.effect, index), seed);
     const { leader, hasClients } = plan;
-    const { before, rest, shiftMs } = await this.#buildSteps(plan, seed);
+    const { before, rest, shiftMs, call } = await this.#buildSteps(plan, seed);
     const scenario = {
       ...(hasClients && triesInvoices && { invoices: "2s" }),
       ...this.#withSteps(leader, [...before, ...rest]),
     };
     const isDryRun = original.invoices === undefined;
-    const run = await ScenarioRun.start({ scenario, seed, isDryRun, ...(probes && { probes }) });
+    const run = await ScenarioRun.start({
+      scenario,
+      seed,
+      isDryRun,
+      extraSteps: call ? [call] : [],
+      ...(probes && { probes }),
+    });
     await run.runToEnd(stepsLimitMs);
     if (!run.isDone) throw new ScenarioError(stepsTooLongMessage);
     const faultMs = run.actionTimesMs[before.length] ?? run.nowMs;
-    const judged =
-      leader === "first" ? run.events : withoutHandover(run.events, scenario.nodes, faultMs);
-    const results = run.judge(scenario.expect, judged);
+    const results = run.judge(
+      scenario.expect,
+      this.#hideOwnEvents(run.events, leader, faultMs, call),
+    );
     const harm = await this.#runUntilRecovered(run, leader === "first" ? 0 : faultMs, scenario);
     const { holds: _, ...outcome } = renumberSteps(run.outcome(results), (step) =>
       step > before.length
@@ -126,12 +136,60 @@ export class WorstCaseSearch {
         : Math.max(1, step - before.length + this.#incident.before.length),
     );
     const settledMs = run.events.findLast(isChange)?.atMs ?? 0;
-    const lastWait = {
-      after: toSpan(Math.max(0, settledMs - (run.actionTimesMs.at(-1) ?? 0)) + 2 * stepMs),
+    const lastStepMs = run.actionTimesMs.at(-1) ?? 0;
+    const endMs = Math.max(settledMs, lastStepMs) + 2 * stepMs;
+    const steps = [...scenario.steps, { after: toSpan(endMs - lastStepMs) }];
+    const timesMs = [...run.actionTimesMs, endMs];
+    return {
+      shiftMs,
+      seed,
+      leader,
+      hasClients,
+      faultMs,
+      settledMs,
+      harm,
+      ...outcome,
+      evidence: this.#withoutOwnEvidence(outcome.evidence, leader, scenario),
+      events: run.events,
+      scenario: { ...scenario, steps: call ? [...insertStep(steps, timesMs, call)] : steps },
     };
-    const played = { ...scenario, steps: [...scenario.steps, lastWait] };
-    const conditions = { shiftMs, seed, leader, hasClients, faultMs };
-    return { ...conditions, harm, ...outcome, events: run.events, scenario: played };
+  }
+
+  /** Removes the handover, the latency and the call, which the expectations know nothing about. */
+  #hideOwnEvents(
+    events: readonly TimelineEvent[],
+    leader: RunPlan["leader"],
+    faultMs: number,
+    call: TimedStep | undefined,
+  ): readonly TimelineEvent[] {
+    const { scenario, etcdLatencyMs = 0 } = this.#options;
+    const latency = etcdLatencyMs > 0 && events.find(({ kind }) => kind === "faultInjected");
+    const sent = events.find(
+      ({ kind, atMs }) =>
+        kind === "callSent" && call !== undefined && Math.abs(atMs - call.atMs) < 1,
+    );
+    const isOwnCall = (event: TimelineEvent) =>
+      (event.kind === "callSent" || event.kind === "callEnded") &&
+      sent?.kind === "callSent" &&
+      event.call === sent.call;
+    const rest = events.filter((event) => event !== latency && !isOwnCall(event));
+    return leader === "first" ? rest : withoutHandover(rest, scenario.nodes, faultMs);
+  }
+
+  /** Counts only what the user's own steps exercised. */
+  #withoutOwnEvidence(evidence: ScenarioEvidence, leader: RunPlan["leader"], played: Scenario) {
+    const { scenario, etcdLatencyMs = 0 } = this.#options;
+    const handovers = leader === "first" ? 0 : 1;
+    const ownFaults = handovers + (etcdLatencyMs > 0 ? 1 : 0);
+    const subtract = (count: number, own: number) => Math.max(0, count - own);
+    return {
+      ...evidence,
+      steps: subtract(evidence.steps, played.steps.length - scenario.steps.length),
+      faults: subtract(evidence.faults, ownFaults),
+      effectiveFaults: subtract(evidence.effectiveFaults, ownFaults),
+      elections: subtract(evidence.elections, handovers),
+      failovers: subtract(evidence.failovers, handovers),
+    };
   }
 
   /** Replaces the conditions of a plan that this scenario cannot be played under. */
@@ -158,9 +216,13 @@ export class WorstCaseSearch {
     };
   }
 
-  /** Returns the steps before the fault, and those from the fault on. */
+  /** Returns the steps before the fault, those from the fault on, and a client's call beside them. */
   async #buildSteps(plan: RunPlan, seed: number) {
-    const { fault, after, effect } = this.#incident;
+    const { fault, effect } = this.#incident;
+    const { scenario, etcdLatencyMs = 0 } = this.#options;
+    const after = this.#incident.after.map((step) =>
+      etcdLatencyMs > 0 ? skipFirstFaultId(step, scenario.steps) : step,
+    );
     const warmUpMs = this.#warmUpMs(plan.leader);
     const origins = await this.#findOrigins(plan.leader, seed);
     if (origins === undefined || plan.leader === "starting") {
@@ -168,16 +230,21 @@ export class WorstCaseSearch {
       const waitMs =
         plan.leader === "starting" ? kdfTimeFor(this.#settings, "minMs") / 4 : warmUpMs;
       const rest = [{ after: toSpan(waitMs), ...fault }, ...after];
-      return { before: this.#stepsBefore(plan.leader, 0), rest, shiftMs: 0 };
+      return { before: this.#stepsBefore(plan.leader, 0), rest, shiftMs: 0, call: undefined };
     }
     const timing = timeFault(this.#settings, plan, origins, warmUpMs);
     const { delayMs, shiftMs, extraStandbyMs, lastCallMs } = timing;
     const isCalling = plan.hasClients && effect === "keepsRunning" && lastCallMs < stepsLimitMs / 2;
-    const rest = [
-      { after: toSpan(delayMs), ...fault },
-      ...(isCalling ? withCall(after, origins.leader, lastCallMs) : after),
-    ];
-    return { before: this.#stepsBefore(plan.leader, extraStandbyMs), rest, shiftMs };
+    const call: TimedStep = {
+      atMs: origins.readyMs + delayMs + lastCallMs,
+      step: { call: { node: origins.leader, method: "GetInfo" } },
+    };
+    return {
+      before: this.#stepsBefore(plan.leader, extraStandbyMs),
+      rest: [{ after: toSpan(delayMs), ...fault }, ...after],
+      shiftMs,
+      call: isCalling ? call : undefined,
+    };
   }
 
   #stepsBefore(leader: RunPlan["leader"], extraStandbyMs: number): readonly ScenarioStep[] {
@@ -282,7 +349,7 @@ export class WorstCaseSearch {
       await run.runTo(run.nowMs + stepMs);
       for (const event of run.events.slice(processedEvents)) {
         meter.add(event);
-        if (event.kind !== "invoiceAdded") lastChangeMs = event.atMs;
+        if (isChange(event) || event.kind === "invoiceFailed") lastChangeMs = event.atMs;
       }
       processedEvents = run.events.length;
     } while (run.nowMs < limitMs && !(meter.isHealthy && run.nowMs - lastChangeMs >= quietMs));
@@ -306,7 +373,8 @@ function renumberSteps(outcome: Required<ScenarioOutcome>, toOriginal: (step: nu
   };
 }
 
-const isChange = ({ kind }: TimelineEvent) => !kind.startsWith("invoice");
+/** Returns false for what clients do, which goes on regardless of the cluster's state. */
+const isChange = ({ kind }: TimelineEvent) => !/^(invoice|call)/.test(kind);
 
 /** Returns the length of the longest window that ended after `sinceMs`, or Infinity if one is open. */
 export function longestWindowMs(

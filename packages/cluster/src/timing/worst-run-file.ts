@@ -1,7 +1,8 @@
 import { formatSeconds } from "@leaderlab/clock";
 import { Document, isMap, isSeq } from "yaml";
+import { matches } from "../scenarios/judge-expectation.ts";
 import { stepsLimitMs } from "../scenarios/run-scenario.ts";
-import { type Expectation, type Scenario, scenarioSchema } from "../scenarios/scenario.ts";
+import { type Expectation, scenarioSchema } from "../scenarios/scenario.ts";
 import { ScenarioRun } from "../scenarios/scenario-run.ts";
 import { measureService } from "../timeline/state/service-meter.ts";
 import { toSpan } from "./incident-steps.ts";
@@ -12,10 +13,14 @@ import { longestWindowMs, type SearchRun } from "./worst-case-search.ts";
  * here, and expects its split brain or, without one, its downtime, with a tolerance for real
  * programs.
  */
-export async function formatRunFile({ scenario, seed }: Pick<SearchRun, "scenario" | "seed">) {
+export async function formatRunFile({
+  scenario,
+  seed,
+  faultMs,
+}: Pick<SearchRun, "scenario" | "seed" | "faultMs">) {
   const run = await ScenarioRun.start({ scenario, seed });
   await run.runToEnd(stepsLimitMs);
-  const { figure, expectation } = describeHarm(run, scenario);
+  const { figure, expect } = describeHarm(run, faultMs);
   const { version, scenario: name, title, about: _, steps, expect: __, ...settings } = scenario;
   const file = {
     version,
@@ -24,7 +29,7 @@ export async function formatRunFile({ scenario, seed }: Pick<SearchRun, "scenari
     about: `One run of the search for the worst case. With --seed ${seed}, it predicts ${figure}.`,
     ...withoutDefaults(settings),
     steps,
-    expect: [expectation],
+    expect,
   };
   const document = new Document(file, { aliasDuplicateObjects: false });
   for (const list of [document.get("steps"), document.get("expect")]) {
@@ -33,29 +38,41 @@ export async function formatRunFile({ scenario, seed }: Pick<SearchRun, "scenari
   return document.toString({ lineWidth: 0 });
 }
 
+/** Names the harm that the fault causes, and returns expectations that the handover cannot meet. */
 function describeHarm(
   { events, nowMs }: ScenarioRun,
-  { invoices }: Scenario,
-): { readonly figure: string; readonly expectation: Expectation } {
-  const overlapMs = longestWindowMs(events, "overlap", 0);
-  const noLeaderMs = longestWindowMs(events, "noLeader", 0);
-  const hasInvoices = invoices !== undefined && Number.isFinite(noLeaderMs);
-  const [window, ms, harm] =
-    overlapMs > 0
-      ? (["overlap", overlapMs, "split brain"] as const)
-      : hasInvoices
-        ? (["noInvoice", measureService(events).longestMs(nowMs), "downtime"] as const)
-        : (["noLeader", noLeaderMs, "no leader"] as const);
+  faultMs: number,
+): { readonly figure: string; readonly expect: readonly Expectation[] } {
+  const overlapMs = longestWindowMs(events, "overlap", faultMs);
+  if (overlapMs > 0) return describeWindow("overlap", overlapMs, "split brain");
+  const service = measureService(events);
+  const lengthsMs = service.outages.map(({ fromMs, toMs }) =>
+    toMs !== undefined && toMs > faultMs ? toMs - fromMs : 0,
+  );
+  const downtimeMs = Math.max(0, ...lengthsMs);
+  const noLeaderMs = longestWindowMs(events, "noLeader", faultMs);
+  // An expectation on noInvoice sees only the longest outage, which may be the handover's.
+  const isLongest = downtimeMs > 0 && downtimeMs === service.longestMs(nowMs);
+  const noOverlap = { never: { kind: "windowOpened", window: "overlap" } };
+  if (!isLongest && noLeaderMs === 0) return { figure: "no split brain", expect: [noOverlap] };
+  const { figure, expect } = isLongest
+    ? describeWindow("noInvoice", downtimeMs, "downtime")
+    : describeWindow("noLeader", noLeaderMs, "no leader");
+  const gap = { kind: "windowOpened", window: "noLeader" };
+  const times = events.filter((event) => matches(event, gap)).length;
+  return { figure, expect: noLeaderMs > 0 ? [...expect, { event: gap, times }] : expect };
+}
+
+function describeWindow(window: "overlap" | "noInvoice" | "noLeader", ms: number, harm: string) {
   if (!Number.isFinite(ms)) {
-    const expectation = { event: { kind: "windowOpened", window } };
-    return { figure: `${harm} until someone intervenes`, expectation };
+    const expectation: Expectation = { event: { kind: "windowOpened", window } };
+    return { figure: `${harm} until someone intervenes`, expect: [expectation] };
   }
   const toleranceMs = Math.max(2000, 0.1 * ms);
   // A lower limit of zero would also hold if nothing happened.
   const minMs = Math.max(ms / 2, ms - toleranceMs);
-  const toTenths = (limitMs: number) => toSpan(Math.floor(limitMs / 100) * 100);
-  const lasts: [string, string] = [toTenths(minMs), toTenths(ms + toleranceMs)];
-  return { figure: `${harm} for ${formatSeconds(ms, 1)}`, expectation: { window, lasts } };
+  const expectation: Expectation = { window, lasts: [toSpan(minMs), toSpan(ms + toleranceMs)] };
+  return { figure: `${harm} for ${formatSeconds(ms, 1)}`, expect: [expectation] };
 }
 
 function withoutDefaults(settings: object): object {
