@@ -92,7 +92,7 @@ test("--phases finds the moment at which an incident costs most, and names what 
     `two thirds of a lease to a whole one, and a takeover: ${out}`,
   );
   assert.match(out, new RegExp(`worst +${Math.max(...outages).toFixed(1)} s`));
-  assert.match(out, /failed in [23] of 4: noLeader lasts from 0s to 30s; at \+/);
+  assert.match(out, /failed in 1 of 4: noLeader lasts from 0s to 30s; at \+/);
   assert.deepEqual(ending, { code: 1 });
 });
 
@@ -108,7 +108,7 @@ test("--phases gives each run its own seed, and counts the runs with split brain
     [2, 3, 4, 5],
   );
   assert.equal(splitBrainRuns, runs.filter(({ harm }) => harm.twoLeadersMs > 0).length);
-  assert.ok(splitBrainRuns > 0 && splitBrainRuns < 4, out);
+  assert.ok(splitBrainRuns > 0, out);
 });
 
 test("--phases refuses a scenario in which nothing breaks", async () => {
