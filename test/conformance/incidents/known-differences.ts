@@ -2,4 +2,9 @@
  * The incidents whose prediction differs from every recording, each with its cause. The test fails if
  * an entry is missing or no longer true, and `npm run gen` copies the list to docs/fidelity.md.
  */
-export const knownDifferences: Readonly<Record<string, string>> = {};
+export const knownDifferences: Readonly<Record<string, string>> = {
+  "x-postgres-down-at-takeover":
+    "A tie: both nodes restart within the same 0.1 s, and either can win the election. The other one wins in the prediction.",
+  "x-stop-while-starting":
+    "After SIGTERM while the wallet loads, lnd exits with 0 or 1 at random, and so does the model. Both recordings have 1, and most seeds have 0.",
+};

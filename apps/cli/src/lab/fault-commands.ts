@@ -50,7 +50,7 @@ function fieldFlags(): FieldFlags {
 function formatKinds(): string {
   return faultNames
     .map((name) => {
-      const { summary, fabrics } = faultKind(name);
+      const { summary, fabrics, on } = faultKind(name);
       const flags = fieldsOfFault(name)
         .map(({ name: field, isRequired }) => {
           const flag = `--${toFlagName(field)} …`;
@@ -58,7 +58,8 @@ function formatKinds(): string {
         })
         .join(" ");
       const simulationNote = fabrics.includes("sockets") ? "" : " (in simulations only)";
-      return `  ${`${name} ${flags}`.trim()}\n      ${summary}${simulationNote}\n`;
+      const note = on === "postgres" ? " (in scenarios only)" : simulationNote;
+      return `  ${`${name} ${flags}`.trim()}\n      ${summary}${note}\n`;
     })
     .join("");
 }

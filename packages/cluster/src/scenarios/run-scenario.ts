@@ -6,7 +6,6 @@ import type { Cluster } from "../cluster/running-cluster.ts";
 import type { CommonClusterOptions } from "../cluster/start-cluster.ts";
 import type { ActiveFault } from "../faults/active-fault.ts";
 import type { FaultSpec } from "../faults/fault-table.ts";
-import { supervise } from "../simulation/run-schedule.ts";
 import { parseSpan } from "../time/parse-span.ts";
 import { awaitEvent } from "../timeline/await-event.ts";
 import type { TimelineEvent } from "../timeline/timeline-event.ts";
@@ -17,6 +16,7 @@ import { type EventPattern, type Scenario, type ScenarioStep, withDefaults } fro
 import { startClients } from "./scenario-clients.ts";
 import { scenarioFlags } from "./scenario-flags.ts";
 import { ScenarioNetwork } from "./scenario-network.ts";
+import { startSupervisor } from "./scenario-supervisor.ts";
 
 const defaultAwaitTimeoutMs = 120_000;
 
@@ -56,9 +56,7 @@ export async function runScenario(
   const scenario = withDefaults(input);
   const events: TimelineEvent[] = [...cluster.timeline.events];
   const unsubscribe = cluster.timeline.onEvent((event) => events.push(event));
-  const stopSupervising = scenario.supervised
-    ? supervise(cluster, parseSpan(scenario.restartDelay ?? ""))
-    : () => {};
+  const stopSupervising = startSupervisor(scenario, cluster);
   const stopClients = startClients(scenario, cluster);
   const programs = new EtcdPrograms(cluster);
   const calls = new NodeCalls(cluster);

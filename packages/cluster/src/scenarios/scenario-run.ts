@@ -4,8 +4,6 @@ import { type EtcdSample, traceEtcd } from "../clients/trace-etcd.ts";
 import type { Cluster } from "../cluster/running-cluster.ts";
 import { startMemoryCluster } from "../cluster/start-memory-cluster.ts";
 import type { ActiveFault } from "../faults/active-fault.ts";
-import { supervise } from "../simulation/run-schedule.ts";
-import { parseSpan } from "../time/parse-span.ts";
 import type { TimelineEvent } from "../timeline/timeline-event.ts";
 import { type ExpectationResult, judgeExpectations, walletStates } from "./judge-expectation.ts";
 import { judgeScenario, type ScenarioOutcome, StepLog } from "./judge-scenario.ts";
@@ -19,6 +17,7 @@ import {
 } from "./scenario.ts";
 import { type ScenarioProbes, startClients } from "./scenario-clients.ts";
 import { ScenarioNetwork } from "./scenario-network.ts";
+import { startSupervisor } from "./scenario-supervisor.ts";
 
 /** A step scheduled for a specific time on the timeline. */
 export interface TimedStep {
@@ -72,7 +71,7 @@ export class ScenarioRun {
     this.#events = [...cluster.timeline.events];
     cluster.timeline.onEvent((event) => this.#events.push(event));
     this.etcdTrace = options.tracesEtcd ? traceEtcd(cluster, this.#programs.leaseOwners) : [];
-    if (scenario.supervised) supervise(cluster, parseSpan(scenario.restartDelay ?? ""));
+    startSupervisor(scenario, cluster);
     startClients({ ...scenario, isDryRun }, cluster, probes);
     if (scenario.peers.length > 0) this.#network = ScenarioNetwork.open(scenario, cluster);
     void this.#runSteps(scenario.steps, this.#log).then(() => {
