@@ -9,7 +9,7 @@ export function renderLndIncidents(): string {
   const rows = Object.entries(knownDifferences).map(([name, cause]) => [codeList([name]), cause]);
   const summary = `An incident is a [scenario](../test/conformance/incidents/README.md) that was recorded twice on real lnd, etcd and Postgres. CI runs each in
 memory. The prediction agrees if it matches a recording in each node's milestones (elected, serving, lost leadership, exit code), their times
-(within ${tolerance.seconds} s or ${100 * tolerance.share} %), the final states, and which calls succeeded. **${total - rows.length} of ${total} agree.** The model was developed with these recordings,
+(within ${tolerance.seconds} s or ${100 * tolerance.share} %), the final states, and which calls succeeded, for two of three seeds. **${total - rows.length} of ${total} agree.** The model was developed with these recordings,
 so expect a lower share for new incidents.`;
   return rows.length === 0
     ? summary

@@ -219,3 +219,16 @@ test("a ruler counts in minutes from steps of a minute on, and in hours from ste
     ["−1 s", "0 min", "+1 min"],
   );
 });
+
+test("an operator's steps are actions, and a key that they remove did not expire", () => {
+  const revoked = { kind: "adminAction", action: "revokeLease", owner: "lnd-1" } as const;
+  assert.equal(lineOf(revoked), "> An operator revokes the lease of lnd-1");
+  assert.equal(
+    lineOf({ kind: "leaseExpired", node: "lnd-1", lease: "lnd-1", removedBy: "revokeLease" }),
+    "! lnd-1 lost its election key",
+  );
+  assert.equal(lineOf({ kind: "etcdPaused" }), "> etcd is frozen");
+  assert.equal(lineOf({ kind: "postgresStopped" }), "> Postgres is down");
+  assert.equal(lineOf(etcdStops), "> etcd went down");
+  assert.equal(lineOf(inject({ kind: "etcdDown" }), etcdStops), undefined);
+});

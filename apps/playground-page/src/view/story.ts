@@ -57,6 +57,8 @@ function describe(
     case "nodeStarted":
       return cause === undefined ? [`${event.node} started`, "action"] : [`${event.node} started`];
     case "faultInjected":
+      // etcd's stop comes first, and already has a line.
+      if (event.spec.kind === "etcdDown" && !before.isEtcdRunning) return undefined;
       return [describeFault(event.spec), "action"];
     case "faultUndone":
       return [describeHealing(before.faults.find(({ id }) => id === event.fault)?.spec), "action"];
@@ -95,17 +97,13 @@ function describe(
     case "exited":
       return [`${event.node} exited`];
     default:
-      return describeServer(event, state) ?? describeMoney(event);
+      return describeServer(event) ?? describeMoney(event);
   }
 }
 
 /** Describes a step that acts on etcd or Postgres, in the terminal's words. */
-function describeServer(event: TimelineEvent, state: ClusterState): Description | undefined {
-  if (event.kind === "etcdStopped") {
-    // An injected fault has a line of its own.
-    const isFault = state.faults.some(({ spec }) => spec.kind === "etcdDown");
-    return isFault ? undefined : ["etcd went down", "action"];
-  }
+function describeServer(event: TimelineEvent): Description | undefined {
+  if (event.kind === "etcdStopped") return ["etcd went down", "action"];
   if (!/^(adminAction|wiped|(etcd|postgres)(Stopped|Paused|Resumed))$/.test(event.kind))
     return undefined;
   const { words } = eventWords(event, describeFault);

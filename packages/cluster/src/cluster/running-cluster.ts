@@ -75,7 +75,7 @@ export interface Cluster extends AsyncDisposable {
    * Changes the built-in etcd as an operator would with etcdctl. Rejects with a FaultError if etcd
    * is external or unavailable, or refuses the change.
    */
-  administer(action: AdminAction): Promise<void>;
+  administer?(action: AdminAction): Promise<void>;
   /** The proxy in front of the nodes, or undefined if the cluster has no proxy. */
   readonly proxy: ClusterProxy | undefined;
   /**

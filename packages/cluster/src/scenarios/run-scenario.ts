@@ -211,6 +211,10 @@ async function waitFor(
   }
 }
 
+function refuse(step: string): never {
+  throw new Error(`this cluster does not support ${step} steps; start it with startCluster`);
+}
+
 /** Performs a step's actions. Returns the fault that it injected, if any. */
 async function performActions(
   step: ScenarioStep,
@@ -218,7 +222,8 @@ async function performActions(
   { faults, programs, calls }: Required<Pick<StepsOptions, "faults" | "programs" | "calls">>,
 ): Promise<ActiveFault | undefined> {
   if (step.start !== undefined) await cluster.process(step.start).start();
-  if (step.terminate !== undefined) await cluster.process(step.terminate).terminate();
+  if (step.terminate !== undefined)
+    await (cluster.process(step.terminate).terminate?.() ?? refuse("terminate"));
   if (step.stop !== undefined) await cluster.process(step.stop).stop();
   if (step.restart !== undefined) await cluster.process(step.restart).restart();
   if (step.kill !== undefined && !programs.kill(step.kill)) {
@@ -230,9 +235,9 @@ async function performActions(
   if (step.resume !== undefined && !programs.setPaused(step.resume, false)) {
     await cluster.process(step.resume).resume();
   }
-  if (step.wipe !== undefined) await cluster.process(step.wipe).wipe();
+  if (step.wipe !== undefined) await (cluster.process(step.wipe).wipe?.() ?? refuse("wipe"));
   if (step.moveLeader !== undefined) await cluster.etcd.member(step.moveLeader).moveLeader();
-  if (step.admin !== undefined) await cluster.administer(step.admin);
+  if (step.admin !== undefined) await (cluster.administer?.(step.admin) ?? refuse("admin"));
   if (step.unlock !== undefined) calls.send({ node: step.unlock, method: "UnlockWallet" });
   if (step.call !== undefined) calls.send(step.call);
   if (step.etcd !== undefined) programs.send(step.etcd);
