@@ -9,8 +9,8 @@ about: >
 nodes: 2
 ttl: 3s
 lnd:
-  lnd-1: [--healthcheck.leader.interval=25s]
-  lnd-2: [--healthcheck.leader.interval=8s]
+  lnd-1: [--healthcheck.leader.interval=35s]
+  lnd-2: [--healthcheck.leader.interval=4s]
 steps:
   - await: { kind: state, node: lnd-1, state: SERVER_ACTIVE }
   - inject: { kind: etcdDown }
@@ -26,6 +26,6 @@ expect:
     within: [2s, 6s]
   - event: { kind: exited, node: lnd-2, code: 0 }
   - event: { kind: exited, node: lnd-1, code: 0 }
-  - { window: leaderWithoutKey, nodes: [lnd-2], lasts: [10s, 12s] }
-  - { window: overlap, nodes: [lnd-1, lnd-2], lasts: [6s, 9s] }
+  - { window: leaderWithoutKey, nodes: [lnd-2], lasts: [6s, 8s] }
+  - { window: overlap, nodes: [lnd-1, lnd-2], lasts: [3s, 5s] }
   - state: { lnd-1: down, lnd-2: down }
