@@ -68,6 +68,17 @@ test("further attempts are made, a backoff apart, before leadership counts as lo
   assert.equal(ended(), "lost");
 });
 
+test("with an interval of 0, each check follows the last one at once", async () => {
+  const startsMs: number[] = [];
+  const isLeader = async (): Promise<boolean> => {
+    await clock.sleep(10);
+    return startsMs.push(clock.now() - 10) < 3;
+  };
+  const { clock } = watch(isLeader, { ...config, intervalMs: 0 });
+  await clock.advance(100);
+  assert.deepEqual(startsMs, [0, 10, 20]);
+});
+
 test("without attempts, and after the end, nothing is checked", async () => {
   const never = async () => assert.fail("asked");
   assert.equal(watch(never, { ...config, attempts: 0 }).ended(), undefined);

@@ -23,13 +23,14 @@ export async function watchLeadership(
   deps: HealthCheckDeps,
 ): Promise<"lost" | "stopped"> {
   const { clock, log, signal } = deps;
+  const { intervalMs } = config;
   if (config.attempts === 0) return "stopped";
   try {
-    for (let dueMs = clock.now() + config.intervalMs; ; ) {
+    for (let dueMs = clock.now() + intervalMs; ; ) {
       await clock.sleep(dueMs - clock.now(), signal);
       // Like Go's ticker, keep to a fixed grid, and make up for at most one missed tick.
-      const missedTicks = Math.max(0, Math.floor((clock.now() - dueMs) / config.intervalMs));
-      dueMs += (missedTicks + 1) * config.intervalMs;
+      const lateMs = Math.max(0, clock.now() - dueMs);
+      if (intervalMs > 0) dueMs += (Math.floor(lateMs / intervalMs) + 1) * intervalMs;
       if (await confirmLeadership(config, deps)) continue;
       log("CRT", "SRVR", `Health check: leader status failed after ${config.attempts} calls`);
       return "lost";
