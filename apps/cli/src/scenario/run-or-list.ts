@@ -15,8 +15,8 @@ type RunOptions = Extract<ScenarioOptions, { verb: "run" }>;
 const socketsSlackMs = 5000;
 
 const versionNote =
-  "Note: in this file's format, version 1, nodes derive their keys instantly, so each takeover is " +
-  '2.4 s shorter than on real lnd. Add "version: 2" to the file to include that time.\n';
+  "Note: in this file's format, version 1, nodes start quickly, so each takeover is about " +
+  '2.7 s shorter than on real lnd. Add "version: 2" to the file to include that time.\n';
 
 /** Runs a scenario, lists the built-in ones, or prints the JSON schema of scenario files. */
 export async function runOrList(options: ScenarioOptions, terminal: Terminal): Promise<ExitStatus> {

@@ -141,20 +141,20 @@ test("invoices begin when a node serves, and go to a ready node or through the p
   const targetsOf = async (fields: object) => {
     const settings = { periodMs: 1500 };
     const run = await runUntil(
-      3400,
+      2900,
       { invoices: "1s", ...fields },
       { isDryRun: true, probes: { settings } },
     );
     return run.events.flatMap((event) => ("target" in event ? [event.target] : []));
   };
   assert.deepEqual(await targetsOf({}), ["lnd-1", "lnd-1", "lnd-1"]);
-  assert.deepEqual(await targetsOf({ probes: true }), [null, "lnd-1", "lnd-1"]);
+  assert.deepEqual(await targetsOf({ probes: true }), [null, null, "lnd-1"]);
   assert.deepEqual(await targetsOf({ proxy: true }), ["proxy", "proxy", "proxy"]);
 });
 
 test("an invoice that hangs fails after 5 s, and the next one follows at once", async () => {
-  const steps = [{ after: "1500ms", inject: { kind: "blackhole", link: "client:lnd-1" } }];
-  const run = await runUntil(13_000, { nodes: 1, invoices: "1s", steps }, { isDryRun: true });
+  const steps = [{ after: "500ms", inject: { kind: "blackhole", link: "client:lnd-1" } }];
+  const run = await runUntil(12_000, { nodes: 1, invoices: "1s", steps }, { isDryRun: true });
   const [first, second] = filterEvents(run, "invoiceFailed");
   assert.deepEqual([first?.hungMs, Number(second?.atMs) - Number(first?.atMs)], [5000, 5000]);
   assert.deepEqual(
@@ -199,7 +199,7 @@ test("dry runs begin with a leader, measure in the lab's time, and pause while t
       return "target" in event ? [`${event.isDryRun} ${event.target} ${event.hungMs}`] : [];
     });
   await simulated.node("lnd-1").start();
-  await simulated.time.advance(1500);
+  await simulated.time.advance(500);
   await simulated.link("client", "lnd-1").blackhole();
   await simulated.time.advance(4000);
   for (const speed of [0, 0, 1]) {

@@ -147,7 +147,7 @@ export const scenarioSchema = z.strictObject({
     .literal([1, 2], { error: "must be 1 or 2; upgrade leaderlab to read a later version" })
     .exactOptional()
     .describe(
-      "use 2, in which nodes take as long as real lnd to derive their keys; in 1, the default, that is instant",
+      "use 2, in which nodes take as long to start as real lnd; in 1, the default, a takeover is about 2.7 s shorter",
     ),
   scenario: z.string().regex(/^[a-z0-9-]+$/, { error: "may only contain a-z, 0-9 and -" }),
   title: z.string().min(1),

@@ -114,7 +114,7 @@ export interface LndConfig {
   readonly externalAddresses?: readonly string[];
   /** `--sim.lag`. Default: nothing lags. */
   readonly lag?: LagConfig | undefined;
-  /** `--sim.kdf-time`, in milliseconds. Without it, keys are derived instantly. */
+  /** `--sim.kdf-time`, in milliseconds. Without it, the node starts as quickly as it can. */
   readonly kdfMs?: number | undefined;
   /** The ports of `--listen`. Default: none. */
   readonly peerPorts?: readonly number[];

@@ -1,3 +1,4 @@
+import type { Clock } from "@leaderlab/clock";
 import { type DatabaseName, updateBuckets } from "./buckets.ts";
 import { EtcdReadError } from "./etcd-store.ts";
 import { DatabaseError, type KeyValueStore } from "./key-value-store.ts";
@@ -28,23 +29,39 @@ export function planReads(
   return readCounts.map((reads) => ({ database, bucket, reads }));
 }
 
-/** Makes the transactions one after another. Rejects with a `DatabaseError` when one fails. */
+/** A database that answers a read within this many milliseconds counts as nearby. */
+const nearbyMs = 5;
+
+/**
+ * Makes the transactions one after another. Rejects with a `DatabaseError` when one fails.
+ *
+ * With `skipIfNearby`, the reads are timed on that clock, and a fast one skips all later reads.
+ * Resolves with whether that happened.
+ */
 export async function runTransactions(
   store: KeyValueStore,
   plan: readonly PlannedTransaction[],
-): Promise<void> {
+  skipIfNearby?: Pick<Clock, "now">,
+): Promise<boolean> {
+  let isNearby = false;
   for (const transaction of plan) {
     const { database, bucket, reads, writes } = transaction;
+    if (isNearby && writes === undefined) continue;
     const path = [database, bucket] as const;
     try {
       await updateBuckets(store, async (tx) => {
-        for (let index = 0; index < reads; index++) await tx.get(path, `${index}`);
+        for (let index = 0; index < reads && !isNearby; index++) {
+          const sentMs = skipIfNearby?.now() ?? 0;
+          await tx.get(path, `${index}`);
+          isNearby = skipIfNearby !== undefined && skipIfNearby.now() - sentMs < nearbyMs;
+        }
         if (writes !== undefined) await tx.put(path, writes, Buffer.alloc(1));
       });
     } catch (error) {
       throw error instanceof DatabaseError ? describeFailure(error, transaction) : error;
     }
   }
+  return isNearby;
 }
 
 function describeFailure(

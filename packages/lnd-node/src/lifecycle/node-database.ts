@@ -73,17 +73,24 @@ export class NodeDatabase {
 
   /**
    * Does the database work of a startup step. Rejects with a `DatabaseError` that has lnd's message.
+   *
    * A local database has no latency and no outages, so there the step is a delay, which `signal`
-   * interrupts.
+   * interrupts. A node without `--sim.kdf-time` is meant to start quickly, and replaces the reads
+   * from a nearby database with the same delay, because they would cost it a second of CPU time.
    */
   async run(step: StartupStep, signal: AbortSignal): Promise<void> {
-    if (!this.isRemote) {
-      if (step.localMs > 0) await this.#deps.clock.sleep(step.localMs, signal);
-      return;
-    }
+    const { clock } = this.#deps;
+    const isDelay = !this.isRemote || (await this.#transact(step));
+    if (!isDelay || step.localMs === 0) return;
+    await clock.sleep(step.localMs, this.isRemote ? this.#closing.signal : signal);
+  }
+
+  /** Resolves with whether the step's reads were skipped. */
+  async #transact(step: StartupStep): Promise<boolean> {
     const store = await this.store;
+    const skipIfNearby = this.#config.kdfMs ? undefined : this.#deps.clock;
     try {
-      await runTransactions(store, step.transactions);
+      return await runTransactions(store, step.transactions, skipIfNearby);
     } catch (error) {
       if (step.panicsOnFailedRead && (error as Error).cause instanceof EtcdReadError) {
         await runTransactions(store, step.transactions.slice(0, 1)).catch(() => {});

@@ -222,7 +222,7 @@ test("a node keeps its database in etcd under its namespace, and creates its wal
   const node = await join("a", "--db.backend=etcd", "--db.etcd.host=one,two");
   assertLogged(node, ["INF LTND Using remote etcd database!"]);
   assert.ok(etcd.keyNames().filter((name) => name.startsWith("ns/walletdb")).length > 763);
-  assert.ok(etcd.requests("get").length > 700, "a first start reads as much as lnd's");
+  assert.ok(etcd.requests("get").length < 100, "the addresses are read with one request");
   await node.process.kill();
   assert.deepEqual([...new Set(closed)], ["a"]);
 });

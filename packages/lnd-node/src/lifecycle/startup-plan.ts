@@ -4,7 +4,7 @@ import { type PlannedTransaction, planReads } from "../db/transaction-plan.ts";
 export interface StartupStep {
   /** The transactions on etcd or Postgres, apart from those that the simulated node needs itself. */
   readonly transactions: readonly PlannedTransaction[];
-  /** How long the step takes on a local database, in milliseconds. */
+  /** How long the step takes on a local or nearby database, in milliseconds. */
   readonly localMs: number;
   /** What lnd's main function puts before the error if the step fails. */
   readonly errorPrefix: string;

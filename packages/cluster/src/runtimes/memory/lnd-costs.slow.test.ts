@@ -69,16 +69,15 @@ test("a takeover and a shutdown make as many round trips as those of real lnd", 
   assertNear(roundTrips("stopping", "resigned"), lndCosts.stopRoundTrips, 0.5);
 });
 
-test("a takeover is under a second, unless the node has the costs of a prediction", async () => {
+test("a takeover on a nearby etcd is quick, unless the node has the costs of a prediction", async () => {
   const takeoverMs = async (flags: readonly string[]) => {
     await using cluster = await start({}, flags);
     await cluster.finish(cluster.node("lnd-1").stop());
     await cluster.time.advance(5000);
     return between(cluster, "lnd-2", "elected", "SERVER_ACTIVE");
   };
-  const instantMs = await takeoverMs([]);
-  assert.ok(instantMs < 1000);
-  assert.equal(await takeoverMs(predictionFlags), instantMs + lndCosts.kdfMs);
+  assertNear(await takeoverMs([]), 250, 25);
+  assertNear(await takeoverMs(predictionFlags), lndCosts.takeoverRoundTrips + lndCosts.kdfMs, 1);
 });
 
 test("a node that gets SIGTERM while it loads its wallet loses its lease before it exits", async () => {
