@@ -90,7 +90,29 @@ export type { EtcdEndpoint } from "./runtimes/node-flags.ts";
 export type { ProgramLink } from "./runtimes/program-link.ts";
 export type { ProxySettings } from "./runtimes/runtime-proxy.ts";
 export { MissingPackageError, pglitePackages } from "./runtimes/sockets/embedded-postgres.ts";
-export * from "./scenarios/index.ts";
+export {
+  type EventPattern,
+  type Expectation,
+  type ExpectationResult,
+  eventPatternSchema,
+  expectationSchema,
+  judgeExpectations,
+  matches,
+  maxScenarioBytes,
+  namedScenario,
+  type ParsedScenario,
+  parseSpan,
+  readScenario,
+  readYaml,
+  type Scenario,
+  ScenarioError,
+  scenarioJsonSchema,
+  scenarioNames,
+  scenarioSchema,
+  shortestPeriodMs,
+  spanSchema,
+  walletStates,
+} from "./scenarios/index.ts";
 export type { ScenarioEvidence, ScenarioOutcome } from "./scenarios/judge-scenario.ts";
 export { type NetworkPlan, networkOf, readNetworkPlan } from "./scenarios/lab-network.ts";
 export { runScenario, scenarioCluster } from "./scenarios/run-scenario.ts";
