@@ -103,8 +103,11 @@ export class NodeCalls {
       if (controller.signal.aborted)
         return { code: "DEADLINE_EXCEEDED", message: "context deadline exceeded" };
       if (error instanceof RpcError) return { code: error.code, message: error.message };
+      const { code, message } = error as Error & { readonly code?: string };
       // Without the node's certificate, no connection can be made.
-      return { code: "UNAVAILABLE", message: `${name} has not written its TLS certificate` };
+      if (code === "ENOENT")
+        return { code: "UNAVAILABLE", message: `${name} has not written its TLS certificate` };
+      return { code: "UNKNOWN", message };
     } finally {
       timer.cancel();
       stopSignal.removeEventListener("abort", abort);

@@ -31,3 +31,13 @@ export function explainNoOp(
   }
   return undefined;
 }
+
+/** Returns why the `admin` action of the step at `index` has no effect, although etcd accepts it. */
+export function explainAdminNoOp(
+  steps: readonly ScenarioStep[],
+  index: number,
+): string | undefined {
+  if (steps[index]?.admin?.action !== "disableAuth") return undefined;
+  const wasEnabled = steps.slice(0, index).some(({ admin }) => admin?.action === "enableAuth");
+  return wasEnabled ? undefined : "authentication was never enabled";
+}

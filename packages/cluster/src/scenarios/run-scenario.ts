@@ -9,7 +9,7 @@ import type { FaultSpec } from "../faults/fault-table.ts";
 import { parseSpan } from "../time/parse-span.ts";
 import { awaitEvent } from "../timeline/await-event.ts";
 import type { TimelineEvent } from "../timeline/timeline-event.ts";
-import { explainNoOp } from "./explain-no-op.ts";
+import { explainAdminNoOp, explainNoOp } from "./explain-no-op.ts";
 import { describePattern, judgeExpectations, matches, walletStates } from "./judge-expectation.ts";
 import { judgeScenario, type ScenarioOutcome, StepLog } from "./judge-scenario.ts";
 import { type EventPattern, type Scenario, type ScenarioStep, withDefaults } from "./scenario.ts";
@@ -155,7 +155,8 @@ export async function runSteps(
           step.within === undefined ? defaultAwaitTimeoutMs : (parseSpan(step.within) ?? 0);
         afterSeq = (await waitFor(step.await, cluster, { afterSeq, timeoutMs })).seq;
       }
-      const reason = explainNoOp(step, cluster, (name) => programs.has(name));
+      const reason =
+        explainNoOp(step, cluster, (name) => programs.has(name)) ?? explainAdminNoOp(steps, index);
       if (reason !== undefined) log.skipped.push({ step: index + 1, reason });
       const actionStartMs = cluster.clock.now();
       log.actionTimesMs.push(actionStartMs);
@@ -176,7 +177,7 @@ export async function runSteps(
 /** Returns true if the step injects a fault or disturbs a process. */
 export function isDisruptive(step: ScenarioStep): boolean {
   const { kill, terminate, stop, restart, pause, wipe, inject, moveLeader, admin } = step;
-  if (admin !== undefined) return !["addUser", "disarmAlarm"].includes(admin.action);
+  if (admin !== undefined && !["addUser", "disarmAlarm"].includes(admin.action)) return true;
   return (
     (kill ?? terminate ?? stop ?? restart ?? pause ?? wipe ?? inject ?? moveLeader) !== undefined
   );

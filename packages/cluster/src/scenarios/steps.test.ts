@@ -112,6 +112,11 @@ test("a signal without effect, or a result that never came, proves nothing", asy
     await missing([{ start: "postgres" }, wait], exited, { database: "postgres" }),
     /postgres was already running/,
   );
+  const disableAuth = { admin: { action: "disableAuth" } };
+  assert.match(await missing([disableAuth, wait], exited), /authentication was never enabled/);
+  assert.equal(await missing([{ admin: { action: "enableAuth" } }, disableAuth, wait], exited), "");
+  const killAndDisarm = { kill: "lnd-1", admin: { action: "disarmAlarm" } };
+  assert.match(await missing([wait, killAndDisarm], exited), /right after step 3/);
   assert.match(await missing([wait], { kind: "postgresStopped" }), /there was no Postgres/);
   const failed = { kind: "callEnded", code: "UNKNOWN" };
   assert.match(await missing([wait], failed), /no matching call was made/);
