@@ -158,12 +158,22 @@ export const lndDifferences: readonly Difference[] = [
   {
     topic: "wallet",
     description:
-      "The seed is a real aezeed, and the node's identity is the one that lnd derives from it. Passwords are stored as a scrypt hash with a lower cost than lnd's, so unlocking takes about 50 ms. InitWallet with an extended key or watch-only accounts is refused with an error that names the field. A wallet created from an existing seed does not rescan the chain.",
+      "The seed is a real aezeed, and the node's identity is the one that lnd derives from it. Passwords are stored as a scrypt hash with a lower cost than lnd's, so unlocking takes about 50 ms, plus `--sim.kdf-time`. InitWallet with an extended key or watch-only accounts is refused with an error that names the field. A wallet created from an existing seed does not rescan the chain.",
   },
   {
-    topic: "timing",
+    topic: "start",
     description:
-      "It takes 25 ms to open the database, 150 ms from UNLOCKED to RPC_ACTIVE, and another 50 ms to SERVER_ACTIVE, as in lnd's integration test builds. A regular lnd takes about 0.9 s.",
+      "The [costs of a start](simulation.md#what-a-start-and-a-stop-cost) are those of lnd 0.21.99 without channels, for every version and also on Postgres. A node with channels loads more, which was not measured. Work that lnd does in the background while it starts is left out. With `--noseedbackup`, the first key derivation comes before UNLOCKED instead of after it.",
+  },
+  {
+    topic: "etcd lost during a start",
+    description:
+      "While it opens the database or loads the wallet, a node gives up as lnd does. Later in the start it gives up at the first 30 s timeout, and its message is shorter than lnd's; lnd takes some failed reads for missing data, and was seen to keep going for more than three timeouts.",
+  },
+  {
+    topic: "calls on etcd",
+    description:
+      "Outside the start, the shutdown and GetInfo, calls make the reads that the simulated node needs, which are fewer than lnd's. A node has a connection for each of three databases; lnd has six.",
   },
   {
     topic: "files",
@@ -176,14 +186,29 @@ export const lndDifferences: readonly Difference[] = [
       "`require`, `verify-ca` and `verify-full` work, with `sslrootcert`, `sslcert` and `sslkey` from the DSN only. `prefer` and `allow` connect without TLS. Errors about certificates are shorter than lnd's.",
   },
   {
-    topic: "shutdown during an etcd outage",
+    topic: "Postgres statements",
     description:
-      "A shutdown waits for one database call, where lnd makes several. It therefore resigns earlier, and [its resignation times out more often](three-leaders.md#which-settings-prevent-it).",
+      "A transaction takes fewer statements than lnd's, so the chance that a restart under traffic hits a read, and shuts the node down, is not lnd's. `nativesql_kv` holds all of native SQL's invoices and payments, and the graph stays in `channeldb_kv`.",
   },
   {
-    topic: "unresponsive Postgres",
+    topic: "Postgres in scenarios",
     description:
-      "A shutdown waits at most 30 s for the database, even without `--db.postgres.timeout`.",
+      "Without `--real`, it starts and stops instantly, so clients never see `the database system is starting up`, and the links to it take no faults. On sockets, `tableLock` is refused, because the embedded Postgres has one session.",
+  },
+  {
+    topic: "etcd in scenarios",
+    description:
+      "On sockets, a member exits at once after SIGTERM; in memory, as in real etcd, it first keeps open streams for 7 s. In memory, an `admin` step runs with the server's own permissions, and checking a password takes no time.",
+  },
+  {
+    topic: "worst case",
+    description:
+      "The bounds of `timing`, TIME004 and \"Your cluster\" assume that lnd's data is in etcd. With `db.backend=postgres`, `check` gives no TIME004. The search aims only a scenario's first fault, and `check` ignores `--etcd-latency` for Compose and systemd.",
+  },
+  {
+    topic: "a real node's files",
+    description:
+      "A simulated node refuses a folder in which a real lnd has run, and does not renew a certificate or delete a macaroon that it did not write. lnd would.",
   },
   {
     topic: "REST request bodies",
