@@ -79,7 +79,7 @@ export const exampleIncident: IncidentInput = {
   latency: "0",
   broke: "etcd",
   seconds: "45",
-  tries: "60",
+  tries: "24",
 };
 
 /**

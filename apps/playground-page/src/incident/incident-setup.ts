@@ -241,7 +241,7 @@ export function listSafetyChecks(setup: IncidentSetup): readonly SafetyCheck[] {
   const distinct = new Map(
     [...incidents, own].map((item) => [`${item.broke} ${item.seconds}`, item]),
   );
-  const tries = Math.max(3, Math.ceil(setup.tries / 6));
+  const tries = Math.min(setup.tries, Math.max(3, Math.ceil(setup.tries / 6)));
   return [...distinct.values()].map((incident) => ({
     ...incident,
     tries,
