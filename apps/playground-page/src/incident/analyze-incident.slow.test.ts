@@ -89,7 +89,7 @@ test("the first run of a partition finds the split brain that needs a later lead
 
 test("advice to check more often names the needless failovers that it causes", async () => {
   const conf = "cluster.leader-session-ttl=60\nhealthcheck.leader.interval=60s";
-  const { suggestion } = await study({ conf, broke: "cut", seconds: "180" });
+  const { suggestion } = await study({ conf, broke: "cut", seconds: "300" });
   assert.equal(suggestion?.newLine, "healthcheck.leader.interval=10s");
   assert.match(suggestion.needlessFailovers ?? "", /for 15 s .* in 100 % of cases instead of 17 %/);
 });

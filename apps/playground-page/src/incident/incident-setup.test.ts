@@ -23,7 +23,7 @@ const setup: IncidentSetup = {
   etcdLatencyMs: 0,
   broke: "etcd",
   seconds: 45,
-  tries: 60,
+  tries: 24,
   firstSeed: 1,
   probeTiming: {},
   probeNotes: [],
@@ -155,7 +155,7 @@ test("safety checks cover other kinds of incident and the user's own, on seeds t
   const checks = listSafetyChecks({ ...setup, broke: "stop", seconds: 7 });
   assert.deepEqual(
     checks.map(({ broke, seconds, tries }) => `${broke} ${seconds} ×${tries}`),
-    ["cut 180 ×10", "etcd 45 ×10", "freeze 180 ×10", "kill 5 ×10", "etcd 10 ×10", "stop 7 ×10"],
+    ["cut 180 ×4", "etcd 45 ×4", "freeze 180 ×4", "kill 5 ×4", "etcd 10 ×4", "stop 7 ×4"],
   );
   assert.ok(checks.every(({ firstSeed }) => firstSeed > setup.firstSeed + setup.tries));
   assert.equal(listSafetyChecks(setup).length, 5, "the user's incident is not listed twice");

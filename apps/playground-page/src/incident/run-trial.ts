@@ -61,7 +61,10 @@ export class IncidentTrials {
         events.findLast(({ kind }) => kind === "invoiceFailed")?.atMs ?? 0,
       ),
       endMs: events.at(-1)?.atMs ?? 0,
-      lanes: lanes.all.filter(({ kind }) => kind === "invoices" || kind === "node"),
+      lanes: lanes.all
+        .filter(({ kind }) => kind === "invoices" || kind === "node")
+        // A handover starts the last node first.
+        .toSorted((a, b) => a.name.localeCompare(b.name, "en")),
       outages: measureService(events).outages,
     };
     this.finished.push(trial);
