@@ -5,8 +5,8 @@ import * as lnd from "@leaderlab/proto/lnd";
 import { startCluster } from "../cluster/cluster.ts";
 import { awaitEvent } from "../timeline/await-event.ts";
 
-/** Starts one node with a 3 s query timeout, and locks channeldb's table 1 s after it serves. */
-async function startLocked(...flags: readonly string[]) {
+/** Starts one node with a 3 s query timeout, and locks a table 1 s after it serves. */
+async function startLocked(flags: readonly string[] = [], table = "channeldb_kv") {
   const cluster = await startCluster({
     runtime: "memory",
     seed: 1,
@@ -19,7 +19,7 @@ async function startLocked(...flags: readonly string[]) {
     awaitEvent(timeline, (event) => event.kind === "state" && event.state === "SERVER_ACTIVE"),
   );
   await cluster.finish(cluster.clock.sleep(1000));
-  await cluster.inject({ kind: "tableLock" });
+  await cluster.inject({ kind: "tableLock", table });
   return cluster;
 }
 
@@ -38,7 +38,7 @@ for (const [method, flags, result, isUp] of [
   ["ListPeers", [], "OK", true],
 ] as const) {
   test(`${[method, ...flags].join(" with ")} returns ${result}, and the node ${isUp ? "keeps serving" : "exits"}`, async () => {
-    await using cluster = await startLocked(...flags);
+    await using cluster = await startLocked(flags);
     const node = cluster.node("lnd-1");
     const client = node.connect();
     const options = { metadata: { macaroon: node.adminMacaroon } };
@@ -58,6 +58,17 @@ for (const [method, flags, result, isUp] of [
     assert.equal(node.isUp, isUp);
   });
 }
+
+test("a macaroon check that times out shuts the node down, like any other read", async () => {
+  await using cluster = await startLocked([], "macaroondb_kv");
+  const node = cluster.node("lnd-1");
+  const client = node.connect();
+  const options = { metadata: { macaroon: node.adminMacaroon } };
+  await assert.rejects(cluster.finish(client.unary(lnd.lightning.methods.ListPeers, {}, options)));
+  client.close();
+  await cluster.finish(cluster.clock.sleep(1000));
+  assert.equal(node.isUp, false);
+});
 
 test("invoices are added one at a time, so each waits out its own timeout", async () => {
   await using cluster = await startLocked();

@@ -12,6 +12,8 @@ import { retryConflicts } from "./retry-conflicts.ts";
 /** pgx checks a connection that has been unused for longer than this, and replaces a dead one. */
 const pingAfterIdleMs = 1000;
 
+type TransactionMode = "view" | "update";
+
 /** The dependencies of the Postgres backend. */
 export interface PostgresDeps {
   readonly clock: Clock;
@@ -50,26 +52,27 @@ export class PostgresStore implements KeyValueStore {
   }
 
   update: KeyValueStore["update"] = (work) =>
-    this.#transact(async (tx) => {
+    this.#transact("update", async (tx) => {
       const result = await work(tx);
       await tx.flush();
       return result;
     });
 
-  view: KeyValueStore["view"] = (work) => this.#transact(work);
+  view: KeyValueStore["view"] = (work) => this.#transact("view", work);
 
   async close(): Promise<void> {
     this.#pool.close();
   }
 
-  #transact<T>(work: (tx: PostgresTx) => Promise<T>): Promise<T> {
-    return retryConflicts(() => this.#transactOnce(work), this.#options);
+  #transact<T>(mode: TransactionMode, work: (tx: PostgresTx) => Promise<T>): Promise<T> {
+    return retryConflicts(() => this.#transactOnce(mode, work), this.#options);
   }
 
-  async #transactOnce<T>(work: (tx: PostgresTx) => Promise<T>): Promise<T> {
+  async #transactOnce<T>(mode: TransactionMode, work: (tx: PostgresTx) => Promise<T>): Promise<T> {
     const connection = await this.#begin();
     try {
-      const result = await work(new PostgresTx((statement) => this.#run(connection, statement)));
+      const tx = new PostgresTx((statement) => this.#run(connection, statement, mode));
+      const result = await work(tx);
       await connection.run({ kind: "commit" }).catch((error) => {
         throw this.#toError(error);
       });
@@ -104,6 +107,7 @@ export class PostgresStore implements KeyValueStore {
   async #run(
     connection: PostgresConnection,
     statement: PostgresStatement,
+    mode: TransactionMode,
   ): Promise<readonly KeyValue[]> {
     const { clock, timeoutMs, log, requestShutdown } = this.#options;
     let timeout: DatabaseError | undefined;
@@ -119,7 +123,7 @@ export class PostgresStore implements KeyValueStore {
     } catch (cause) {
       if (this.#pool.closeReason !== undefined) throw this.#pool.closeReason;
       const error = timeout ?? toStatementError(cause);
-      if (!isNative && panicsOnFailure(statement) && !isConflict(error)) {
+      if (!isNative && panicsOnFailure(statement, mode) && !isConflict(error)) {
         log?.("CRT", "SQLB", postgresTexts.panic(error.message));
         log?.("INF", "SQLB", "Sending request for shutdown");
         requestShutdown?.();
@@ -135,8 +139,7 @@ export class PostgresStore implements KeyValueStore {
   }
 }
 
-/** Returns whether a statement is a read. A bucket's own key is only read in order to create it. */
-function panicsOnFailure(statement: PostgresStatement): boolean {
-  if (statement.kind === "select") return !statement.keys.every(isBucketKey);
-  return statement.kind === "scan";
+/** Returns whether a statement is a read. An update reads a bucket's own key only to create it. */
+function panicsOnFailure(statement: PostgresStatement, mode: TransactionMode): boolean {
+  return mode === "view" || (statement.kind === "select" && !statement.keys.every(isBucketKey));
 }
