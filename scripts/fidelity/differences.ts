@@ -228,7 +228,11 @@ export const lndDifferences: readonly Difference[] = [
     topic: "end of SubscribeState over REST",
     description: "The connection is closed; lnd often sends one more line with an error first.",
   },
-  { topic: "health checks", description: "Only the leader health check runs." },
+  {
+    topic: "health checks",
+    description:
+      "Only the leader health check runs. With an interval of 0 it runs continuously; by its source, lnd panics.",
+  },
   {
     topic: "configuration",
     description:

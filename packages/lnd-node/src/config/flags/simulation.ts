@@ -16,7 +16,11 @@ export const simulationRows = {
       "uint32",
       "A seed above 0 makes balances, chain sync and gossip lag as on a real network",
     ),
-    used("sim.kdf-time", "time.Duration", "Time to derive the wallet's keys; 2.4s in a cluster"),
+    used(
+      "sim.kdf-time",
+      "time.Duration",
+      "Time to derive keys (2.4s in a cluster); 0s starts quickly",
+    ),
     ...Object.values(overrideTable).map(({ flag }) => flag),
     used(
       "sim.lightning-network",
