@@ -67,7 +67,7 @@ describeInLooks("Your cluster", (look) => {
     const link = await page.getByRole("link", { name: "Open in the player" }).getAttribute("href");
     assert.match(link ?? "", /&run=2$/);
     await page.goto(`${site.url}${link}`);
-    await page.getByRole("heading", { name: /lnd-1 and lnd-2/ }).waitFor();
+    await page.getByRole("heading", { name: /lnd-[12] and lnd-[12]/ }).waitFor();
     assert.equal(await page.locator(".incident, .incident-form").count(), 0);
   });
 });

@@ -26,11 +26,6 @@ export async function runPhases(
   const style = createStyle(terminal.hasColor);
   const print = (json: object, ...lines: string[]) =>
     terminal.out(`${isJson ? JSON.stringify(json) : lines.join("\n")}\n`);
-  const formatCells = ({ noInvoiceMs, twoLeadersMs, wrongTrafficMs }: Harm) => [
-    duration(noInvoiceMs),
-    duration(twoLeadersMs),
-    scenario.probes || scenario.proxy ? duration(wrongTrafficMs) : "no probes",
-  ];
   const heading = [
     style.bold(escapeStrings(scenario.title)),
     formatRow(
@@ -53,7 +48,7 @@ export async function runPhases(
       print(
         json,
         ...(index === 0 ? heading : []),
-        formatRow(`+${seconds(shiftMs)}`, ...formatCells(harm), ...conditions),
+        formatRow(`+${seconds(shiftMs)}`, ...formatCells(harm, scenario), ...conditions),
       );
     }
   } catch (error) {
@@ -64,10 +59,7 @@ export async function runPhases(
     return { code: 2 };
   }
   const worst = worstHarm(results);
-  const verdict =
-    (["fail", "inconclusive"] as const).find((candidate) =>
-      results.some((result) => result.verdict === candidate),
-    ) ?? "pass";
+  const verdict = findWorstVerdict(results);
   const missing = [...new Set(results.flatMap((result) => result.missing))];
   const conclusion = {
     pass: [
@@ -83,7 +75,7 @@ export async function runPhases(
   const splitBrainRuns = results.filter(({ harm }) => harm.twoLeadersMs > 0).length;
   print(
     { worst, splitBrainRuns, holds: verdict === "pass", verdict, missing },
-    style.bold(formatRow("worst", ...formatCells(worst))),
+    style.bold(formatRow("worst", ...formatCells(worst, scenario))),
     "",
     `Split brain in ${splitBrainRuns} of ${count} ${count === 1 ? "run" : "runs"}.`,
     ...(results.every(({ leader }) => leader === "first") ? [firstLeaderNote] : []),
@@ -91,6 +83,16 @@ export async function runPhases(
   );
   if (worstRunPath !== undefined) await saveWorstRun(results, worstRunPath, terminal);
   return { code: verdictCodes[verdict] };
+}
+
+function findWorstVerdict(results: readonly PhaseResult[]): PhaseResult["verdict"] {
+  const occurs = (verdict: string) => results.some((result) => result.verdict === verdict);
+  return (["fail", "inconclusive"] as const).find(occurs) ?? "pass";
+}
+
+function formatCells(harm: Harm, { probes, proxy }: RunOptions["scenario"]): readonly string[] {
+  const misrouted = probes || proxy ? duration(harm.wrongTrafficMs) : "no probes";
+  return [duration(harm.noInvoiceMs), duration(harm.twoLeadersMs), misrouted];
 }
 
 const firstLeaderNote =

@@ -65,7 +65,7 @@ export class IncidentTrials {
         .filter(({ kind }) => kind === "invoices" || kind === "node")
         // A handover starts the last node first.
         .toSorted((a, b) => a.name.localeCompare(b.name, "en")),
-      outages: measureService(events).outages,
+      outages: measureService(events).outages.filter(({ toMs = faultMs }) => toMs >= faultMs),
     };
     this.finished.push(trial);
     return trial;

@@ -1,4 +1,5 @@
 import { parseLinkName } from "../faults/link-name.ts";
+import type { ScenarioOutcome } from "../scenarios/judge-scenario.ts";
 import { ScenarioError } from "../scenarios/read-scenario.ts";
 import { isDisruptive } from "../scenarios/run-scenario.ts";
 import type { Scenario, ScenarioStep } from "../scenarios/scenario.ts";
@@ -144,4 +145,21 @@ export function skipFirstFaultId(step: ScenarioStep, steps: readonly ScenarioSte
   const [, id] = /^fault-(\d+)$/.exec(step.undo ?? "") ?? [];
   if (id === undefined || steps.some(({ as }) => as === step.undo)) return step;
   return { ...step, undo: `fault-${Number(id) + 1}` };
+}
+
+/** Rewrites the step numbers in an outcome's messages to those in the user's file. */
+export function renumberSteps(
+  outcome: Required<ScenarioOutcome>,
+  toOriginal: (step: number) => number,
+) {
+  const renumber = (text: string) =>
+    text.replace(/\bstep (\d+)/, (_, step) => `step ${toOriginal(Number(step))}`);
+  return {
+    ...outcome,
+    verdicts: outcome.verdicts.map((verdict) => ({
+      ...verdict,
+      ...(verdict.problem !== undefined && { problem: renumber(verdict.problem) }),
+    })),
+    missing: outcome.missing.map(renumber),
+  };
 }

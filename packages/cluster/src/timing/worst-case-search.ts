@@ -26,6 +26,7 @@ import {
   insertStep,
   isWait,
   latencySteps,
+  renumberSteps,
   skipFirstFaultId,
   toSpan,
   withoutHandover,
@@ -357,20 +358,6 @@ export class WorstCaseSearch {
     if (invoices !== undefined) return harm;
     return { ...harm, noInvoiceMs: longestWindowMs(run.events, "noLeader", sinceMs) };
   }
-}
-
-/** Rewrites the step numbers in an outcome's messages to those in the user's file. */
-function renumberSteps(outcome: Required<ScenarioOutcome>, toOriginal: (step: number) => number) {
-  const renumber = (text: string) =>
-    text.replace(/\bstep (\d+)/, (_, step) => `step ${toOriginal(Number(step))}`);
-  return {
-    ...outcome,
-    verdicts: outcome.verdicts.map((verdict) => ({
-      ...verdict,
-      ...(verdict.problem !== undefined && { problem: renumber(verdict.problem) }),
-    })),
-    missing: outcome.missing.map(renumber),
-  };
 }
 
 /** Returns false for what clients do, which goes on regardless of the cluster's state. */

@@ -9,7 +9,7 @@ import type { Linted, LintSettings, Unjudged } from "../../model/file-kind.ts";
 import type { Finding, Notice } from "../../model/finding.ts";
 import { literalText, type SimpleCommand } from "../../model/scripts/syntax.ts";
 import { createFinding } from "../rules/create-finding.ts";
-import { lintPartition } from "../settings/lint-partition.ts";
+import { lintPartitions } from "../settings/lint-partition.ts";
 import { lintRefusals } from "../settings/lint-refusals.ts";
 import {
   lintElectionSettings,
@@ -67,12 +67,6 @@ export async function lintProbes(
     (entry) => entry.isAboutLnd && !isInformational(entry),
   );
   const { etcdLatencyMs } = settings;
-  const partitionNotes: Finding[] = [];
-  for (const node of nodes) {
-    // Only the first note is kept, so the other nodes need no simulation.
-    if (partitionNotes.length === 0)
-      partitionNotes.push(...(await lintPartition(node, etcdLatencyMs)));
-  }
   return {
     containers: select(({ isAboutLnd }) => isAboutLnd),
     unsimulated: select(({ callsUnknownProgram }) => callsUnknownProgram),
@@ -81,7 +75,7 @@ export async function lintProbes(
       ...nodes.flatMap((node) => lintElectionSettings(node, etcdLatencyMs)),
       ...nodes.flatMap(lintRefusals),
       ...dedupeNotes(nodes.flatMap((node) => lintOutageTolerance(node, etcdLatencyMs))),
-      ...partitionNotes,
+      ...(await lintPartitions(nodes, etcdLatencyMs)),
       ...sameIdFindings(nodes),
     ],
     judged: lintedProbes.length + lintedNodes.length,

@@ -13,11 +13,23 @@ import { readSoundTimings, settingFinding } from "./lint-settings.ts";
 /** The longest TTL to suggest. */
 const maxTtlSeconds = 3600;
 
+/** Returns the note of the first node that has one, so that the others need no simulation. */
+export async function lintPartitions(
+  nodes: readonly LndSettings[],
+  etcdLatencyMs: number | undefined,
+): Promise<readonly Finding[]> {
+  for (const node of nodes) {
+    const notes = await lintPartition(node, etcdLatencyMs);
+    if (notes.length > 0) return notes;
+  }
+  return [];
+}
+
 /**
  * Returns a note if the search for the worst case finds split brain during a partition. The search
  * keeps lnd's data in etcd, so a node with another database gets no note.
  */
-export async function lintPartition(
+async function lintPartition(
   settings: LndSettings,
   etcdLatencyMs: number | undefined,
 ): Promise<readonly Finding[]> {
