@@ -128,3 +128,11 @@ test("a harmless run is not saved with the handover's downtime", async () => {
   const run = await new WorstCaseSearch({ scenario, triesInvoices: false }).play(0, 1);
   assert.match(await formatRunFile(run), /it predicts no split brain/);
 });
+
+test("a fault that hits nothing without clients is played with them", async () => {
+  const slowReads = { inject: { kind: "rpcDelay", method: "Range", delayMs: 100 }, as: "slow" };
+  const expect = [{ never: { kind: "exited" } }];
+  const scenario = build([slowReads, { after: "5s", undo: "slow" }], { expect, ttl: "12s" });
+  const { verdict, hasClients } = await new WorstCaseSearch({ scenario }).play(4, 1);
+  assert.deepEqual([verdict, hasClients], ["pass", true]);
+});

@@ -107,8 +107,18 @@ export class WorstCaseSearch {
    * has recovered. The same index and seed give the same run.
    */
   async play(index: number, seed: number): Promise<SearchRun> {
-    const { scenario: original, probes, triesInvoices = true } = this.#options;
+    const { triesInvoices = true } = this.#options;
     const plan = await this.#fitPlan(planRun(this.#incident.effect, index), seed);
+    const run = await this.#playPlan(plan, seed);
+    // Some faults hit only what clients cause, so a run without clients would prove nothing.
+    const isMissed = run.evidence.effectiveFaults < run.evidence.faults;
+    return isMissed && triesInvoices && !plan.hasClients
+      ? this.#playPlan({ ...plan, hasClients: true }, seed)
+      : run;
+  }
+
+  async #playPlan(plan: RunPlan, seed: number): Promise<SearchRun> {
+    const { scenario: original, probes, triesInvoices = true } = this.#options;
     const { leader, hasClients } = plan;
     const { before, rest, shiftMs, call } = await this.#buildSteps(plan, seed);
     const scenario = {
