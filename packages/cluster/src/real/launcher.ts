@@ -40,7 +40,7 @@ const maxLineLength = 2000;
 /** How long a program may take to obey its `closeSignal`. */
 const closeTimeoutMs = 1000;
 /** These variables would configure etcd, Postgres or a simulated lnd behind the scenario's back. */
-const droppedVariables = /^(ETCD_|PG|XDG_|LEADERLAB_LND_)/;
+const droppedVariables = /^(ETCD_|PG|XDG_|LEADERLAB_LND_USAGE$|LEADERLAB_LND_VERSION$)/;
 
 /** Starts the programs of one run, keeps the ends of their logs, and ends them all. */
 export class Launcher {

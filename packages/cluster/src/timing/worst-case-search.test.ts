@@ -5,7 +5,8 @@ import { readScenario } from "../scenarios/read-scenario.ts";
 import { scenarioSchema } from "../scenarios/scenario.ts";
 import { ScenarioRun } from "../scenarios/scenario-run.ts";
 import { readElectionSettings } from "./fault-timing.ts";
-import { longestWindowMs, playPhase, WorstCaseSearch } from "./worst-case-search.ts";
+import { longestWindowMs } from "./longest-window.ts";
+import { playPhase, WorstCaseSearch } from "./worst-case-search.ts";
 import { formatRunFile } from "./worst-run-file.ts";
 
 const serves = (node: string) => ({ kind: "state", node, state: "SERVER_ACTIVE" });

@@ -31,6 +31,7 @@ import {
   toSpan,
   withoutHandover,
 } from "./incident-steps.ts";
+import { longestWindowMs } from "./longest-window.ts";
 import { planRun, type RunPlan } from "./run-plans.ts";
 
 /** The result of one phase: a run of a scenario with its first fault shifted in time. */
@@ -372,20 +373,6 @@ export class WorstCaseSearch {
 
 /** Returns false for what clients do, which goes on regardless of the cluster's state. */
 const isChange = ({ kind }: TimelineEvent) => !/^(invoice|call)/.test(kind);
-
-/** Returns the length of the longest window that ended after `sinceMs`, or Infinity if one is open. */
-export function longestWindowMs(
-  events: readonly TimelineEvent[],
-  window: "noLeader" | "overlap",
-  sinceMs: number,
-): number {
-  const changes = events.filter((event) => "window" in event && event.window === window);
-  if (changes.at(-1)?.kind === "windowOpened") return Number.POSITIVE_INFINITY;
-  const lengths = changes.map((event) =>
-    event.kind === "windowClosed" && event.atMs > sinceMs ? event.durationMs : 0,
-  );
-  return Math.max(0, ...lengths);
-}
 
 /**
  * Plays run number `index` (zero-based) of the search for a scenario's worst case. The runs do not

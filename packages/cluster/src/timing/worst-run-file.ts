@@ -6,7 +6,8 @@ import { type Expectation, scenarioSchema } from "../scenarios/scenario.ts";
 import { ScenarioRun } from "../scenarios/scenario-run.ts";
 import { measureService } from "../timeline/state/service-meter.ts";
 import { toSpan } from "./incident-steps.ts";
-import { longestWindowMs, type SearchRun } from "./worst-case-search.ts";
+import { longestWindowMs } from "./longest-window.ts";
+import type { SearchRun } from "./worst-case-search.ts";
 
 /**
  * Returns the text of a scenario file that repeats a run of the search. The file is played once
