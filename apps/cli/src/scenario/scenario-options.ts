@@ -93,7 +93,7 @@ export const scenarioCommandLine: CommandLine<typeof flags, ScenarioOptions> = {
     "run killed-leader --phases 20",
     "run paused-leader --runtime sockets",
     "run killed-leader --real --lnd ./lnd",
-    "run partition.yaml --real --compare",
+    "run leader-cut-off --real --compare",
   ],
   notes:
     "Exit code 0: every expectation held; 1: one did not; 2: inconclusive (the run could not have shown a failure), or bad input.",

@@ -69,7 +69,7 @@ test("a read that times out is critical, while a write or a bucket's creation on
   server.lockTable("channeldb_kv");
   const timeout = { code: "DEADLINE_EXCEEDED", message: "timeout: context deadline exceeded" };
   await assert.rejects(time.finish(write(store)), timeout);
-  await assert.rejects(time.finish(read(store, bucketKey)), timeout);
+  await assert.rejects(time.finish(store.update((tx) => tx.get(bucketKey))), timeout);
   assert.equal(await time.finish(read(store, Buffer.from("macaroondb"))), undefined);
   assert.deepEqual(log, []);
   await assert.rejects(time.finish(read(store)), timeout);
