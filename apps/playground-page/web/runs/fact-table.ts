@@ -35,7 +35,7 @@ export function drawFactTable(
   const others = all.filter(({ fact }) => !isDifferent(fact));
   const rows = isCompact ? [...differences, ...(isExpanded ? others : [])] : all;
   const headings = ["Fact", `Predicted, range of ${comparison.runs} runs`, "Real", "Verdict"];
-  const label = `${others.length} ${differences.length > 0 ? "other " : ""}facts`;
+  const label = differences.length > 0 ? `${others.length} other facts` : "facts";
   return make(
     "section",
     { class: "fact-table", "aria-label": "Facts" },
