@@ -37,6 +37,7 @@ const samples: Readonly<Record<string, readonly [value: string, ...otherFlags: s
   "bitcoin.node": ["neutrino"],
   "coin-selection-strategy": ["random"],
   "db.backend": ["sqlite"],
+  "db.use-native-sql": ["", "--db.backend=postgres", "--db.postgres.dsn=postgres://db"],
 };
 
 function sampleArguments({ name, type, default: text }: FlagRow): readonly [string, ...string[]] {

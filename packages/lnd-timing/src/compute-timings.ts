@@ -156,7 +156,8 @@ function detectionTimings(settings: TimingSettings): readonly Timing[] {
     {
       name: "detectCut",
       title: "a leader notices that it is cut off from etcd",
-      minMs: checkDurations.unreachableMs,
+      // A check may already be in flight when the link is cut.
+      minMs: Math.max(0, checkDurations.unreachableMs - etcdLatencyMs),
       maxMs: intervalMs + checkDurations.unreachableMs,
       formula:
         disabledNote ?? `${interval} + ${attempts} × timeout ${seconds(timeoutMs)}${backoffs}`,

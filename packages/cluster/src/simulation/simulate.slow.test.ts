@@ -56,8 +56,8 @@ test("a supervisor restarts a node 5 s after it exits on its own, until it is st
   assert.deepEqual([lives.length, Number(lives[4]?.atMs) - Number(lives[3]?.atMs)], [6, 5000]);
 });
 
-const short = { nodes: 1, ttlSeconds: 30, durationMs: 10_000 };
-const stops = [2000, 6000].map((atMs) => ({ atMs, lastsMs: 1000, stop: "@leader" }));
+const short = { nodes: 1, ttlSeconds: 30, durationMs: 20_000 };
+const stops = [10_000, 16_000].map((atMs) => ({ atMs, lastsMs: 1000, stop: "@leader" }));
 
 async function recorded(schedule: readonly ScheduledFault[]) {
   const events: TimelineEvent[] = [];
@@ -90,10 +90,10 @@ test("a simulation's result is the sum of its events, up to the end of the time 
       failoversMs: durations("failover"),
     },
     hash: createHash("sha256").update(events.map(timelineEventLine).join("")).digest("hex"),
-    ranMs: startedMs + 10_000 + recoveryMs(short),
+    ranMs: startedMs + short.durationMs + recoveryMs(short),
     windows: { overlap: none, leaderWithoutKey: none, noLeader },
   });
-  assert.equal(recoveryMs(short), 160_000 + 2 * 30_000);
+  assert.equal(recoveryMs(short), 190_000 + 2 * 30_000);
 });
 
 test("progress is reported every minute, and can end a run; a cluster that stays down is a violation", async () => {

@@ -30,6 +30,7 @@ export class NodeDatabase {
   readonly #deps: NodeDatabaseDeps;
   readonly #opened = new Deferred<KeyValueStore>();
   readonly #closing = new AbortController();
+  #skipsReads = false;
 
   constructor(config: LndConfig, deps: NodeDatabaseDeps) {
     this.#config = config;
@@ -85,12 +86,21 @@ export class NodeDatabase {
     await clock.sleep(step.localMs, this.isRemote ? this.#closing.signal : signal);
   }
 
+  /**
+   * Notes that this start has created the wallet. Without `--sim.kdf-time`, that is the setup of a
+   * test rather than a takeover, so the remaining steps skip their reads at any latency.
+   */
+  noteNewWallet(): void {
+    this.#skipsReads = !this.#config.kdfMs;
+  }
+
   /** Resolves with whether the step's reads were skipped. */
   async #transact(step: StartupStep): Promise<boolean> {
     const store = await this.store;
+    const plan = step.transactions.filter(({ writes }) => !this.#skipsReads || writes);
     const skipIfNearby = this.#config.kdfMs ? undefined : this.#deps.clock;
     try {
-      return await runTransactions(store, step.transactions, skipIfNearby);
+      return (await runTransactions(store, plan, skipIfNearby)) || this.#skipsReads;
     } catch (error) {
       if (step.panicsOnFailedRead && (error as Error).cause instanceof EtcdReadError) {
         await runTransactions(store, step.transactions.slice(0, 1)).catch(() => {});

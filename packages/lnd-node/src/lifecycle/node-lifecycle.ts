@@ -223,6 +223,7 @@ export class NodeLifecycle {
   /** Takes the node from LOCKED to SERVER_ACTIVE, and serves until shutdown. */
   async #serve(server: Server, unlockResult: UnlockResult): Promise<void> {
     const { signal } = this.#stopping;
+    if (unlockResult.isNew) this.#database.noteNewWallet();
     await this.#database.run(startupSteps.loadWallet, signal);
     this.hub.move("UNLOCKED");
     this.#services = await this.#openServer(server, unlockResult);

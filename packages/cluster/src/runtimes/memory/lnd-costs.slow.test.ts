@@ -80,6 +80,17 @@ test("a takeover on a nearby etcd is quick, unless the node has the costs of a p
   assertNear(await takeoverMs(predictionFlags), lndCosts.takeoverRoundTrips + lndCosts.kdfMs, 1);
 });
 
+test("the start that creates the wallet stays short at any latency, unless it is a prediction", async () => {
+  const firstStartMs = async (flags: readonly string[]) => {
+    const network = { latencyMs: 50, jitterMs: 0 };
+    await using cluster = await start({ nodes: 1, network }, flags);
+    await cluster.time.advance(120_000);
+    return between(cluster, "lnd-1", "elected", "SERVER_ACTIVE");
+  };
+  assert.ok((await firstStartMs([])) < 10_000);
+  assertNear(await firstStartMs(predictionFlags), 900 * 100 + 3 * lndCosts.kdfMs, 4000);
+});
+
 test("a node that gets SIGTERM while it loads its wallet loses its lease before it exits", async () => {
   const codes = new Set<number>();
   for (const seed of [1, 2, 3, 4, 5, 6]) {

@@ -64,6 +64,8 @@ test("an etcd outage longer than the TTL makes a leader without a key, and then 
     "lnd-1 leaseExpired",
     "lnd-2 leaseExpired",
     "lnd-2 elected",
+    // A start writes to the database.
+    "lnd-2 deposedWrite",
   ]);
   assert.deepEqual(cluster.snapshot().queue, []);
   assert.deepEqual(activeNodes(cluster), ["lnd-1", "lnd-2"]);
