@@ -133,7 +133,7 @@ describeInLooks("learning on the page", (look) => {
     await inEveryLook(page, async (name) =>
       assert.match(
         (await page.locator(".step-text").textContent()) ?? "",
-        /took 45\.1\ss.*\+10\.0\ss: lnd-1.s leader check times out/s,
+        /took 45\.0\ss.*\+10\.0\ss: lnd-1.s leader check times out/s,
         name,
       ),
     );
