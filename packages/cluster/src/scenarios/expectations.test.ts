@@ -54,6 +54,21 @@ test("a failed expectation says what happened instead", () => {
   for (const [one, problem] of failing) assert.equal(judgeExpectation(one, record), problem);
 });
 
+test("slack allows an overlap to be short, because it begins with a takeover, but no other window", () => {
+  const judge = (window: "overlap" | "noLeader", slackMs: number) => {
+    const base = { window, nodes: [], unixMs: 0 };
+    const events = [
+      { ...base, kind: "windowOpened", seq: 1, atMs: 0 },
+      { ...base, kind: "windowClosed", seq: 2, atMs: 4000, durationMs: 4000 },
+    ] as const;
+    return judgeExpectation({ window, lasts: ["5s", "6s"] }, { ...record, events, slackMs });
+  };
+  assert.deepEqual(
+    [judge("overlap", 1000), judge("overlap", 0), judge("noLeader", 1000)],
+    [undefined, "it took 4.00 s", "it took 4.00 s"],
+  );
+});
+
 test("slack allows an event to be late, but not early", () => {
   const slack = { ...record, slackMs: 1000 };
   assert.equal(judgeExpectation({ event: elected, within: ["0s", "3s"] }, slack), undefined);

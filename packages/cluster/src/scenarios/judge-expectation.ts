@@ -18,7 +18,10 @@ export interface ScenarioRecord {
    * the time of the last event.
    */
   readonly endMs?: number;
-  /** Tolerance added to upper time bounds, in milliseconds, for slow machines on real sockets. */
+  /**
+   * Tolerance for slow machines on real sockets, in milliseconds. It is added to upper time bounds,
+   * and subtracted from the minimum of an overlap, which a late takeover shortens.
+   */
   readonly slackMs: number;
   /** Whether the nodes had readiness probes. Default: true. */
   readonly hasProbes?: boolean;
@@ -133,7 +136,7 @@ function explainVacuous(expectation: Expectation, record: ScenarioRecord): strin
   if (matchingWindows.length === 0)
     return explainUnmatchable({ kind: "windowOpened", window, ...(nodes && { nodes }) }, events);
   const isClosedWithinRange = ({ isOngoing, durationMs }: (typeof matchingWindows)[number]) =>
-    !isOngoing && checkDuration(durationMs, lasts, record.slackMs) === undefined;
+    !isOngoing && checkWindow(durationMs, expectation, record) === undefined;
   const hasEnded = isUpperBound(lasts)
     ? matchingWindows.every(isClosedWithinRange)
     : matchingWindows.some(isClosedWithinRange);
@@ -213,7 +216,7 @@ function judgeWindow(
   }
   if (matchingWindows.length === 0) return "there was none";
   const problems = matchingWindows.map(({ durationMs }) =>
-    checkDuration(durationMs, lasts, slackMs),
+    checkWindow(durationMs, { window, lasts }, record),
   );
   return problems.includes(undefined) ? undefined : problems[0];
 }
@@ -252,12 +255,23 @@ function findWindows(
   );
 }
 
+function checkWindow(
+  ms: number,
+  { window, lasts }: Pick<Extract<Expectation, { window: unknown }>, "window" | "lasts">,
+  { slackMs }: ScenarioRecord,
+): string | undefined {
+  return checkDuration(ms, lasts, slackMs, window === "overlap" ? slackMs : 0);
+}
+
 function checkDuration(
   ms: number,
   within: readonly [string, string] | undefined,
   slackMs: number,
+  earlySlackMs = 0,
 ): string | undefined {
   if (within === undefined) return undefined;
   const [minMs = 0, maxMs = 0] = within.map((text) => parseSpan(text) ?? 0);
-  return ms >= minMs && ms <= maxMs + slackMs ? undefined : `it took ${formatSeconds(ms, 2)}`;
+  return ms >= minMs - earlySlackMs && ms <= maxMs + slackMs
+    ? undefined
+    : `it took ${formatSeconds(ms, 2)}`;
 }
