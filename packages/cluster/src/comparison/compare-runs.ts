@@ -63,7 +63,7 @@ export function compareRuns(
   const missing = [...doubts, ...explainEmptyRun(run, real)];
   const differs = [...facts, ...moments].some(({ verdict }) => verdict === "differs");
   return {
-    verdict: decideVerdict(differs && doubts.length === 0, missing),
+    verdict: decideVerdict(differs && missing.length === 0, missing),
     missing,
     runs: observations.length,
     alignedAt: real.faultMs === undefined ? "start" : "fault",
