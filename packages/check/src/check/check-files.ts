@@ -11,7 +11,7 @@ import type { Finding } from "../model/finding.ts";
 import { isSameFinding } from "../model/finding.ts";
 import { checkText } from "./check-file.ts";
 import { type CheckSettings, checkSettingTable, getContract } from "./check-settings.ts";
-import { findMountedSources, runMountedSource } from "./mounted-sources.ts";
+import { findMountedSources, noticeObstacles, runMountedSource } from "./mounted-sources.ts";
 import { Silencer } from "./silence/silencer.ts";
 
 /** Computing fixes is much slower than linting, so only this many files get fixes. */
@@ -69,13 +69,14 @@ export async function checkTogether(
   let filesWithFixes = 0;
   for (const source of sources) {
     settings.signal?.throwIfAborted();
+    if (mounted.get(source)?.obstacle !== undefined) continue;
     const hasNoFixes = filesWithFixes >= maxFilesWithFixes || settings.hasNoFixes === true;
     const check = mounted.has(source) ? runMountedSource : checkText;
     const report = await check(source, { ...getSettings(source), hasNoFixes });
     if (report === undefined) continue;
     checked.push(source);
     if (hasFixes(report)) filesWithFixes++;
-    reports.push(withoutRepeatedFindings(report, findings));
+    reports.push(noticeObstacles(withoutRepeatedFindings(report, findings), source, mounted));
     findings.push(...report.findings);
   }
   return skipEmptyFiles(reports, checked, settings.role !== undefined);

@@ -1,4 +1,4 @@
-import { locateMountedFiles } from "../findings/route/mounted-files.ts";
+import { locateMountedFiles, locatePeerChecks } from "../findings/route/mounted-files.ts";
 import { fileKindOf } from "../formats/file-kinds.ts";
 import { composeKind } from "../formats/manifests/compose/read-compose.ts";
 import { proxyFormats } from "../formats/proxies/proxy-formats.ts";
@@ -8,14 +8,23 @@ import type { CheckReport, ScenarioVerdict } from "../model/check-report.ts";
 import { mayConcernLnd } from "../model/files/relevance.ts";
 import { SourceError } from "../model/files/source-error.ts";
 import type { SourceText } from "../model/files/source-text.ts";
+import type { Notice } from "../model/finding.ts";
 import { checkText } from "./check-file.ts";
 import type { CheckSettings } from "./check-settings.ts";
+
+/** How a mounted file is used. */
+interface Mount {
+  /** The compose file that mounts it. */
+  readonly project: SourceText;
+  /** Why the proxy that it configures cannot be started in front of the lab's nodes. */
+  readonly obstacle?: Notice | undefined;
+}
 
 /** Returns the files that a compose project among `sources` mounts, and that are judged as part of it. */
 export async function findMountedSources(
   sources: readonly SourceText[],
   getSettings: (source: SourceText) => CheckSettings,
-): Promise<ReadonlySet<SourceText>> {
+): Promise<ReadonlyMap<SourceText, Mount>> {
   const projects = sources.filter(
     (source) =>
       sources.length > 1 &&
@@ -23,22 +32,44 @@ export async function findMountedSources(
       mayConcernLnd(source) &&
       detectKind(source) === composeKind.name,
   );
-  const files = new Set<string>();
+  const files = new Map<string, Mount>();
   for (const project of projects) {
     const settings = getSettings(project);
     // A file whose kind or role the user gave is judged as that.
     if (settings.kind !== undefined || settings.role !== undefined) break;
     try {
       const deployment = await resolveDeployment(composeKind.read(project, settings), settings);
-      for (const { file } of locateMountedFiles(deployment)) files.add(normalizePath(file));
+      for (const { file } of locateMountedFiles(deployment)) {
+        const path = normalizePath(file);
+        if (!files.has(path)) files.set(path, { project });
+      }
+      for (const position of locatePeerChecks(deployment)) {
+        const message = `the proxy of ${position.file} is not started: it checks lnd's peer port, which the lab's nodes do not open, so only its rules are checked`;
+        files.set(normalizePath(position.file), { project, obstacle: { message, position } });
+      }
     } catch (error) {
       // The project's own report shows the error.
       if (!(error instanceof SourceError)) throw error;
     }
   }
-  return new Set(
-    sources.filter((source) => files.has(normalizePath(source.file)) && !projects.includes(source)),
+  return new Map(
+    sources.flatMap((source) => {
+      const mount = files.get(normalizePath(source.file));
+      return mount === undefined || projects.includes(source) ? [] : [[source, mount] as const];
+    }),
   );
+}
+
+/** Adds to a project's report why some of its proxies are not started. */
+export function noticeObstacles(
+  report: CheckReport,
+  source: SourceText,
+  mounted: ReadonlyMap<SourceText, Mount>,
+): CheckReport {
+  const obstacles = [...mounted.values()].flatMap(({ project, obstacle }) =>
+    project === source && obstacle !== undefined ? [obstacle] : [],
+  );
+  return { ...report, notices: [...report.notices, ...obstacles] };
 }
 
 /** Starts the proxy that a mounted file configures. Returns undefined if nothing ran, since the deployment has the file's findings. */

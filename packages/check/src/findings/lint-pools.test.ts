@@ -117,6 +117,19 @@ test("a standby opens its ports for clients, but not the one for other nodes", a
   assert.deepEqual(await found("check port 9735"), []);
 });
 
+test("the server that HAProxy takes longest to mark down decides the detection time", async () => {
+  const text = haproxy(leads, `check ${tls} port 8080`);
+  for (const options of ["inter 30s", "fall 30"]) {
+    const slow = text.replace("10.0.0.2:10009", `10.0.0.2:10009 ${options}`);
+    const { findings } = await judgeFile(
+      { file: "haproxy.cfg", text: slow },
+      { contract: "serving" },
+    );
+    const found = findings.map(({ rule, position }) => `${rule} in line ${position?.line}`);
+    assert.deepEqual(found, ["PROXY002 in line 9"]);
+  }
+});
+
 test("a finding about a pool names what lnd answered, or the times that do not fit", async () => {
   const said = async ([check = "", server = ""]: string[]) => {
     const text = haproxy(check, server);

@@ -1,3 +1,4 @@
+import { type EmbeddedFile, embeddedFiles } from "../../formats/embedded-files.ts";
 import type { CheckReport } from "../../model/check-report.ts";
 import type { SourceText } from "../../model/files/source-text.ts";
 import type { Position } from "../../model/finding.ts";
@@ -9,19 +10,26 @@ import { formatPosition } from "../../model/format.ts";
  */
 export function tracePositions(report: CheckReport, rendered: SourceText): CheckReport {
   const lines = rendered.text.split("\n");
+  const inputs = rendered.renderedFrom ?? [];
+  const embedded = embeddedFiles(rendered).filter(({ isSecret }) => !isSecret);
   const trace = (position: Position) =>
     position.file === rendered.file
-      ? traceLine(lines, position.line - 1, rendered.renderedFrom ?? [])
+      ? (findInCopiedFile(position, embedded, inputs) ??
+        traceLine(lines, position.line - 1, inputs))
       : position;
   const relocate = <Part extends { readonly position?: Position }>({ position, ...part }: Part) => {
     const traced = position && trace(position);
     return { ...part, ...(traced && { position: traced }) };
   };
+  const origin = findOrigin(undefined, inputs);
   const prefix = `${rendered.file}:`;
   return {
     ...report,
     probes: report.probes.map(relocate),
-    findings: report.findings.map(({ edits: _edits, ...finding }) => relocate(finding)),
+    findings: report.findings.map(({ edits: _edits, ...finding }) => ({
+      ...(origin && { position: origin }),
+      ...relocate(finding),
+    })),
     ...(report.silenced && { silenced: report.silenced.map(relocate) }),
     notices: report.notices.map(relocate),
     ...(report.routes && {
@@ -32,7 +40,7 @@ export function tracePositions(report: CheckReport, rendered: SourceText): Check
         (problem.startsWith(prefix) && /^(\d+):\d+: (.*)$/s.exec(problem.slice(prefix.length))) ||
         [];
       if (message === undefined) return problem;
-      const position = traceLine(lines, Number(line) - 1, rendered.renderedFrom ?? []);
+      const position = traceLine(lines, Number(line) - 1, inputs);
       return position === undefined ? message : `${formatPosition(position)}: ${message}`;
     }),
   };
@@ -76,7 +84,47 @@ function traceLine(
   }));
   // An overlay comes before its base, and a compose override after its file, so exact matches decide.
   const [best] = matches.toSorted((a, b) => b.score - a.score);
-  return best && toPosition(best.file, best);
+  return best === undefined ? findOrigin(kind, inputs) : toPosition(best.file, best);
+}
+
+/** Returns the generator of an object that no input spells out, or else the start of the project. */
+function findOrigin(kind: string | undefined, inputs: readonly SourceText[]): Position | undefined {
+  const field = `${kind?.slice("kind: ".length)}Generator:`.toLowerCase();
+  const generators = inputs.flatMap(({ file, text }) =>
+    text
+      .split("\n")
+      .flatMap((line, at) =>
+        line.toLowerCase().startsWith(field) ? [toPosition(file, { at, line })] : [],
+      ),
+  );
+  const [first] = inputs;
+  return (
+    generators[0] ??
+    (first && toPosition(first.file, { at: 0, line: first.text.split("\n", 1)[0] ?? "" }))
+  );
+}
+
+const normalize = (text: string) => text.replace(/^\uFEFF|\r/g, "").trimEnd();
+
+/** Finds a position in the input that was copied whole into a string of the output, however that string is quoted. */
+function findInCopiedFile(
+  { line, column }: Position,
+  embedded: readonly EmbeddedFile[],
+  inputs: readonly SourceText[],
+): Position | undefined {
+  const isAtOrAfter = (otherLine: number, otherColumn: number) =>
+    line > otherLine || (line === otherLine && column >= otherColumn);
+  const copy = embedded.find(({ text }) => {
+    const whole = text.position([0, text.text.length]);
+    return isAtOrAfter(whole.line, whole.column) && !isAtOrAfter(whole.endLine, whole.endColumn);
+  })?.text;
+  const input = copy && inputs.find(({ text }) => normalize(text) === normalize(copy.text));
+  if (copy === undefined || input === undefined) return undefined;
+  const at = [...copy.text.matchAll(/\n/g)].filter(({ index }) => {
+    const next = copy.position([index + 1, index + 1]);
+    return isAtOrAfter(next.line, next.column);
+  }).length;
+  return toPosition(input.file, { at, line: input.text.split("\n")[at] ?? "" });
 }
 
 /** Returns whether a line of a file, whose template expressions may stand for anything, produces `wanted`. */

@@ -20,13 +20,14 @@ import {
 } from "../settings/lint-settings.ts";
 import { buildTruthTable } from "./build-truth-table.ts";
 import { type CalledCommand, queries } from "./called-command.ts";
+import { findListeningPorts } from "./find-listening-ports.ts";
 import { evaluatedStates, ProbeResults } from "./probe-results.ts";
 import { probeRules } from "./probe-rules/all-probe-rules.ts";
 import { applyStartupGate } from "./startup-gate.ts";
 
 /** Runs a file's probes and applies the rules to them. Stores each probe's results in `results`. */
 export async function lintProbes(
-  { containers, notices, unjudged = [], nodes = [] }: Deployment,
+  { containers, notices, unjudged = [], nodes = [], surroundings }: Deployment,
   settings: LintSettings,
   results = new Map<ParsedProbe, ProbeResults>(),
 ): Promise<Linted> {
@@ -37,8 +38,11 @@ export async function lintProbes(
   const parts = new Map<ParsedProbe, readonly ProbeResults[]>();
   for (const { name, standbys, probes } of containers) {
     const node = findProbedNode(name, launched);
+    const listening = findListeningPorts(name, node, surroundings);
     for (const parsed of probes) {
-      const found = await ProbeResults.collectParts(parsed, settings, node, standbys === "none");
+      const located =
+        parsed.probe.role === "waiter" || parsed.isHook ? parsed : { ...parsed, listening };
+      const found = await ProbeResults.collectParts(located, settings, node, standbys === "none");
       const last = found.at(-1);
       // The last wait decides when a script continues.
       if (last !== undefined) results.set(parsed, last);

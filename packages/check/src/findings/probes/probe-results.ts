@@ -9,6 +9,7 @@ import { ScriptEvaluation } from "../../harness/scripts/script-evaluation.ts";
 import type { Judgement } from "../../harness/scripts/script-verdict.ts";
 import { type EvaluatedWait, evaluateWaits } from "../../harness/scripts/waits/evaluate-waits.ts";
 import { type HeldState, heldStates, lndStates } from "../../model/check-report.ts";
+import { type MissedPort, missesLnd } from "../../model/deployment/listening-ports.ts";
 import type { LndSettings } from "../../model/deployment/lnd-settings.ts";
 import { explainUnreachable, type ParsedProbe } from "../../model/deployment/read-probe.ts";
 import type { LintSettings } from "../../model/file-kind.ts";
@@ -92,9 +93,10 @@ export class ProbeResults {
     const parsed = localPorts && declared.localPorts ? { ...declared, localPorts } : declared;
     const { action, role } = parsed.probe;
     if (action.kind !== "exec") {
-      const outcomes = explainUnreachable(parsed)
-        ? unreachableOutcomes
-        : await runNetworkProbeInAllStates(action, getNodes(lnd));
+      const outcomes =
+        explainUnreachable(parsed) || findPortMissedByKubelet(parsed)
+          ? unreachableOutcomes
+          : await runNetworkProbeInAllStates(action, getNodes(lnd));
       return new ProbeResults(parsed, settings, outcomes, isSingleNode);
     }
     const options = {
@@ -103,8 +105,17 @@ export class ProbeResults {
       isWaiter: role === "waiter",
       env: parsed.env,
     };
-    const script = await ScriptEvaluation.read(action.command, options);
+    let script = await ScriptEvaluation.read(action.command, {
+      ...options,
+      listening: parsed.listening,
+    });
     await script.runInStates(heldStates);
+    if (
+      script.runs.some(({ missedPort }) => missedPort && isGuessed(missedPort, script.text, parsed))
+    ) {
+      script = await ScriptEvaluation.read(action.command, options);
+      await script.runInStates(heldStates);
+    }
     const results = new ProbeResults(parsed, settings, script, isSingleNode);
     results.missingPrograms = await findMissingPrograms(parsed, script, options);
     return results;
@@ -150,6 +161,11 @@ export class ProbeResults {
   /** Returns what an httpGet, tcpSocket or grpc probe saw. Undefined for an exec probe. */
   getDetail(state: HeldState): string | undefined {
     return this.#outcomes.get(state)?.detail;
+  }
+
+  /** The connection that misses a serving lnd, because it listens on another port. */
+  get missedPort(): MissedPort | undefined {
+    return this.script?.getRun("SERVER_ACTIVE")?.missedPort ?? findPortMissedByKubelet(this.parsed);
   }
 
   /** Returns the states in which the probe passes. */
@@ -262,6 +278,29 @@ const lndDaemon =
   /(?:^|[;&|(]|\bthen )[ \t]*(?:(?:exec|nohup|sudo|gosu|su-exec)(?: +[-\w:$"]+){0,2} +)?(?:[\w./-]*\/)?lnd(?: +(?!--version|-V|--help|-h\b)[-&"$>\\]|[ \t]*$)/m;
 const walletCommand =
   /(?:cli\S*|\$\S+) +(?:[^\n|;&]{0,200} )?(?:unlock|create|createwatchonly|changepassword)(?![\w-])(?<!echo [^\n|;]*)|\binit-wallet\b|\b(?:unlock|init)wallet\b/i;
+
+function findPortMissedByKubelet({
+  probe: { action },
+  listening,
+}: ParsedProbe): MissedPort | undefined {
+  if (listening === undefined || action.kind === "exec") return undefined;
+  if (action.kind === "http" && action.host !== undefined) return undefined;
+  const connection: MissedPort = {
+    port: action.port,
+    listener: action.kind === "http" ? "REST" : undefined,
+  };
+  return missesLnd(listening, connection) ? connection : undefined;
+}
+
+/** Returns whether an address comes from a variable whose value is not in the checked files. */
+function isGuessed({ host, port }: MissedPort, script: string, { env }: ParsedProbe): boolean {
+  if (host === undefined || !script.includes("$")) return false;
+  // A variable's default applies only if nothing outside the files sets it.
+  const written = [script.replace(/\$\{\w+:?[-=][^}]*\}/g, ""), ...(env?.values() ?? [])].join(
+    "\n",
+  );
+  return !written.includes(host) || !new RegExp(`\\b${port}\\b`).test(written);
+}
 
 function getNodes(lnd: LndSettings | undefined) {
   const flags = lnd?.effective?.flags ?? [];

@@ -91,7 +91,12 @@ export function resolveCertificateLink(
     return soundLink("certificate", "certificates from a CA", position);
   const defect =
     oddPair && usualPair
-      ? explainSeparate(oddPair, usualPair, new Set(identities.values()).size === members.length)
+      ? explainSeparate(
+          oddPair,
+          usualPair,
+          new Set(identities.values()).size === members.length,
+          access,
+        )
       : pairs
           .map((pair) => checkClients(pair, access, surroundings) ?? checkNames(pair, access))
           .find(Boolean);
@@ -195,7 +200,12 @@ function checkRefresh({ member, cert }: KeyPair): Defect | undefined {
   };
 }
 
-function explainSeparate(odd: KeyPair, usual: KeyPair, isAllDifferent: boolean): Defect {
+function explainSeparate(
+  odd: KeyPair,
+  usual: KeyPair,
+  isAllDifferent: boolean,
+  access: ClientAccess | undefined,
+): Defect {
   const describe = ({ cert: { mount }, certPath }: KeyPair) =>
     mount === undefined || mount.kind === "absent"
       ? `generates its own certificate at ${certPath}`
@@ -205,10 +215,13 @@ function explainSeparate(odd: KeyPair, usual: KeyPair, isAllDifferent: boolean):
   const cause = isEverywhere
     ? `each node generates its own TLS certificate, since they share none at ${odd.certPath}`
     : `${odd.member.name} ${describe(odd)} and ${usual.member.name} ${describe(usual)}`;
+  const outcome = access?.terminatesTls
+    ? "the proxy rejects a new leader unless it trusts every node's certificate"
+    : "clients that trust one leader reject the next";
   return {
     text: isEverywhere ? "a certificate for each node" : "different certificates",
     member: odd.member,
-    message: `${cause}, so clients that trust one leader reject the next`,
+    message: `${cause}, so ${outcome}`,
     advice: `Mount the same certificate and key on every node, at ${odd.certPath} and ${odd.keyPath}.`,
     position: locateOption(odd.member, ...options),
     isRepairable: true,

@@ -3,7 +3,7 @@ import type { LndLaunch } from "../../model/deployment/launch.ts";
 import type { Position } from "../../model/finding.ts";
 import type { ScriptText } from "../../model/scripts/script-text.ts";
 import { createTopology } from "./entry/topology.ts";
-import { tracePools } from "./entry/trace-pools.ts";
+import { checksPeerPorts, tracePools } from "./entry/trace-pools.ts";
 import { groupNodes } from "./node-groups.ts";
 
 /**
@@ -12,9 +12,7 @@ import { groupNodes } from "./node-groups.ts";
  */
 export function locateMountedFiles(deployment: Deployment): readonly Position[] {
   const { nodes = [], containers } = deployment;
-  const proxies = groupNodes(deployment).flatMap((group) =>
-    tracePools(createTopology(group, deployment)).map(({ proxy }) => proxy),
-  );
+  const proxies = listRoutedPools(deployment).map(({ proxy }) => proxy);
   const scripts = [
     ...nodes.flatMap(({ launch }) => (launch === undefined ? [] : listEntrypoints(launch))),
     ...containers.flatMap(({ probes }) => probes.flatMap(({ script }) => script?.text ?? [])),
@@ -24,6 +22,17 @@ export function locateMountedFiles(deployment: Deployment): readonly Position[] 
     ...scripts.map((script) => script.position([0, script.text.length])),
     ...new Set(proxies.flatMap(({ files }) => files)),
   ];
+}
+
+/** Returns the positions of the health checks that find the leader by its peer port. */
+export function locatePeerChecks(deployment: Deployment): readonly Position[] {
+  return listRoutedPools(deployment)
+    .filter(checksPeerPorts)
+    .map(({ pool }) => pool.check.position);
+}
+
+function listRoutedPools(deployment: Deployment) {
+  return groupNodes(deployment).flatMap((group) => tracePools(createTopology(group, deployment)));
 }
 
 function listEntrypoints(launch: LndLaunch): readonly ScriptText[] {

@@ -1,4 +1,10 @@
+import { isLoopback } from "../../model/deployment/host.ts";
 import { unknownOutput } from "../../model/deployment/launch.ts";
+import {
+  type ListeningPorts,
+  type MissedPort,
+  missesLnd,
+} from "../../model/deployment/listening-ports.ts";
 import type { SimpleCommand } from "../../model/scripts/syntax.ts";
 import type { ProgramResult, SimulatedNode } from "../lab/simulated-node.ts";
 import { VirtualTime } from "./virtual-time.ts";
@@ -41,6 +47,8 @@ export interface MachineOptions {
   readonly isAboutLnd: boolean;
   /** Whether the script runs as an entrypoint. The output of unknown programs is then marked as unknown. */
   readonly isStartup?: boolean;
+  /** The ports that are open on localhost. Default: any port that a script uses for lnd is right. */
+  readonly listening?: ListeningPorts | undefined;
 }
 
 /**
@@ -50,6 +58,9 @@ export class Machine {
   readonly node: ScriptTarget;
   readonly spaces: 1 | 2;
   readonly isAboutLnd: boolean;
+  readonly listening: ListeningPorts | undefined;
+  /** The first connection that missed lnd's ports. */
+  missedPort: MissedPort | undefined;
   /** The clock. It is swapped while a background job runs. */
   time = new VirtualTime();
   /** When the last background job finishes, on the script's clock. Infinity if one never does. */
@@ -81,8 +92,23 @@ export class Machine {
     this.node = options.node;
     this.spaces = options.spaces;
     this.isAboutLnd = options.isAboutLnd;
+    this.listening = options.listening;
     this.#unknownSucceeds = options.unknownSucceeds;
     this.#isStartup = options.isStartup === true;
+  }
+
+  /** Returns the ports that are open at a host, if they are known. */
+  getPortsAt(host = "localhost"): ListeningPorts | undefined {
+    return isLoopback(host) || host === "0.0.0.0" ? this.listening : undefined;
+  }
+
+  /** Returns whether a connection certainly misses lnd, and records it if so. */
+  misses(connection: MissedPort): boolean {
+    const ports = this.getPortsAt(connection.host);
+    if (ports === undefined || !missesLnd(ports, connection)) return false;
+    this.queriedLnd = true;
+    this.missedPort ??= connection;
+    return true;
   }
 
   /** Records a call of an unknown program, and makes up its result. */

@@ -1,3 +1,4 @@
+import type { ListeningPorts } from "../../model/deployment/listening-ports.ts";
 import type { SimpleCommand } from "../../model/scripts/syntax.ts";
 import type { ScriptNode, StatementNode } from "./just-bash.ts";
 import type { CommandUse, ScriptTarget } from "./machine.ts";
@@ -10,6 +11,8 @@ export interface ScriptRunOptions {
   readonly spaces?: 1 | 2;
   /** Whether unknown programs succeed. Default: true. */
   readonly unknownSucceeds?: boolean;
+  /** The ports that are open on localhost, if they are known. */
+  readonly listening?: ListeningPorts | undefined;
   readonly startup?: StartupOptions;
 }
 

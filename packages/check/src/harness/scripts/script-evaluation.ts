@@ -1,4 +1,5 @@
 import type { HeldState } from "../../model/check-report.ts";
+import type { ListeningPorts } from "../../model/deployment/listening-ports.ts";
 import { shellOf } from "../../model/deployment/read-probe.ts";
 import { readShellArguments } from "../../model/scripts/shell-arguments.ts";
 import {
@@ -27,6 +28,8 @@ export interface ScriptEvaluationOptions {
   readonly isWaiter: boolean;
   /** The environment variables that are known. */
   readonly env?: ReadonlyMap<string, string> | undefined;
+  /** The ports that are open on localhost, if they are known. */
+  readonly listening?: ListeningPorts | undefined;
 }
 
 interface ParseOptions extends ScriptEvaluationOptions {
@@ -93,7 +96,7 @@ export class ScriptEvaluation {
     const { nodes, text = command.map(shellQuote).join(" "), isWaiter, env = new Map() } = options;
     const evaluations = cache.get(nodes) ?? new Map<string, Promise<ScriptEvaluation>>();
     const shellOptions = options.text === undefined ? [] : getShellOptions(command);
-    const key = JSON.stringify([text, isWaiter, [...env], shellOptions]);
+    const key = JSON.stringify([text, isWaiter, [...env], shellOptions, options.listening]);
     const found =
       evaluations.get(key) ?? ScriptEvaluation.#parse(text, { ...options, shellOptions });
     if (evaluations.size >= maxCachedScripts) evaluations.clear();
@@ -199,7 +202,7 @@ export class ScriptEvaluation {
   async #run(state: HeldState, spaces: 1 | 2): Promise<RunOutcome> {
     const script = this.#script;
     if (script === undefined) throw new Error("a script with a syntax error cannot be run");
-    const { nodes, isWaiter } = this.#options;
+    const { nodes, isWaiter, listening } = this.#options;
     const comparisonNode = await RecordingNode.in(state, nodes, spaces);
     const files = describeFiles(comparisonNode, this.text);
     for (const recording of this.#recordings) {
@@ -207,7 +210,7 @@ export class ScriptEvaluation {
       if (await comparisonNode.matchesExchanges(recording.exchanges)) return recording.outcome;
     }
     const node = await RecordingNode.in(state, nodes, spaces);
-    const run = await script.run({ node, spaces });
+    const run = await script.run({ node, spaces, listening });
     const passes = hasPassed(script.block, run, isWaiter);
     const outcome: RunOutcome = { run, judgement: passes ? "yes" : "no" };
     if (!node.isModified) this.#recordings.push({ exchanges: node.exchanges, outcome, files });
@@ -215,6 +218,7 @@ export class ScriptEvaluation {
     const failingRun = await script.run({
       node: await RecordingNode.in(state, nodes, spaces),
       spaces,
+      listening,
       unknownSucceeds: false,
     });
     if (hasPassed(script.block, failingRun, isWaiter) === passes) return outcome;

@@ -1,3 +1,4 @@
+import type { MissedPort } from "../../model/deployment/listening-ports.ts";
 import type { SimpleCommand } from "../../model/scripts/syntax.ts";
 import type { ProgramResult } from "../lab/simulated-node.ts";
 import type { ProgramRun } from "./machine.ts";
@@ -25,6 +26,8 @@ export interface ScriptRun extends ProgramResult {
   readonly usedLncliOutput: boolean;
   /** Whether it used any output or variable whose value was guessed. */
   readonly usesUnknownOutput: boolean;
+  /** Its first connection to a port on which lnd does not listen. */
+  readonly missedPort?: MissedPort | undefined;
   /** Only present for a run as an entrypoint. */
   readonly startup?: StartupResult;
 }

@@ -72,6 +72,7 @@ export class ShellSession {
       unknownSucceeds,
       isAboutLnd,
       isStartup: this.#isStartup,
+      listening: options.listening,
     });
   }
 
@@ -137,6 +138,7 @@ export class ShellSession {
       commands: new Set(this.#startedCommands.keys()),
       queriedLnd,
       usedLncliOutput,
+      missedPort: this.#machine.missedPort,
       unknown,
       unknownOutputs,
       usesUnknownOutput: unknownOutputs.size > 0 || this.#script.comparesExternalVariable,

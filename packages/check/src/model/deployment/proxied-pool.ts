@@ -126,7 +126,7 @@ export function isGrpcPort(port: number | undefined): boolean {
   return port !== undefined && port >= 10_000 && port < 10_100;
 }
 
-/** lnd's peer-to-peer port, which a standby does not open. */
+/** lnd's default peer-to-peer port, which a standby does not open. */
 export const peerPort = 9735;
 
 /**
@@ -155,6 +155,8 @@ export interface ProxiedPool {
    * How requests reach a server. Undefined if the proxy passes TLS through, or if it is unknown.
    */
   readonly transport?: Transport;
+  /** Whether the proxy verifies every server's certificate against the same trusted certificates. Default: false. */
+  readonly verifiesServers?: boolean;
   /** Where the transport is configured. Default: at the first server. */
   readonly transportPosition?: Position;
   /**

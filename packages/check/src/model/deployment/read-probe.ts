@@ -1,6 +1,7 @@
 import type { Edit, Position } from "../finding.ts";
 import type { ScriptText } from "../scripts/script-text.ts";
 import { readShellArguments } from "../scripts/shell-arguments.ts";
+import type { ListeningPorts } from "./listening-ports.ts";
 import { kubernetesTimings, type Probe } from "./probe.ts";
 
 /** The shell that runs a probe's script. */
@@ -33,6 +34,8 @@ export interface ParsedProbe {
   readonly isHook?: boolean;
   /** Ports on which lnd listens on loopback only. */
   readonly localPorts?: readonly number[];
+  /** The ports that are open next to its node, if they are known. */
+  readonly listening?: ListeningPorts | undefined;
   /** Whether its host is localhost, which for the kubelet is the Kubernetes node and not the pod. */
   readonly asksMachine?: boolean;
   /** The container's environment variables. */

@@ -194,6 +194,14 @@ export const probeCases: AdviceCases = {
     asLiveness(tcpSocket, "liveness", (container) =>
       kubernetesNode(container, { flags: ["--rpclisten=localhost:10009"] }),
     ),
+    {
+      ...kubernetesNode(probe(exec(readinessCheck)), { flags: ["--rpclisten=localhost:11009"] }),
+      variant: "another gRPC port",
+      follow: {
+        says: ["--rpcserver=localhost:11009"],
+        edit: [["lncli state", "lncli --rpcserver=localhost:11009 state"]],
+      },
+    },
   ],
   PROBE019: [kubernetesCluster(ready), composeNode(healthcheck(readinessCheck))].map((source) => ({
     ...source,

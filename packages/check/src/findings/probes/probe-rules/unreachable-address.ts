@@ -1,16 +1,39 @@
+import { lndPorts } from "../../../harness/scripts/lnd-addresses.ts";
+import {
+  describeListener,
+  type ListeningPorts,
+  type MissedPort,
+} from "../../../model/deployment/listening-ports.ts";
 import { explainUnreachable } from "../../../model/deployment/read-probe.ts";
 import { livenessCheck, type ProbeRule, readinessCheck } from "./probe-rule.ts";
 
-/**
- * PROBE018: the kubelet connects to the pod's IP address, but lnd listens on localhost by default.
- */
+/** Names the ports that a probe was probably meant for. */
+function explainMissedPort(
+  { port, listener }: MissedPort,
+  ports: ListeningPorts,
+  usesLncli: boolean,
+) {
+  const meant =
+    listener ?? (port === lndPorts.rest ? "REST" : port === lndPorts.peers ? "peers" : "gRPC");
+  const [right] = ports[meant] ?? [];
+  const remedy =
+    usesLncli && listener === "gRPC"
+      ? `Pass --rpcserver=localhost:${right} to lncli.`
+      : `Use port ${right}.`;
+  return {
+    message: `it connects to port ${port}, but ${describeListener(meant, ports[meant] ?? [])}: it always fails`,
+    advice: right === undefined ? `Let lnd listen on port ${port}.` : remedy,
+  };
+}
+
+/** PROBE018: a probe connects to a port or an interface on which lnd does not listen. */
 export const unreachableAddress: ProbeRule<"PROBE018"> = {
   id: "PROBE018",
   family: "probe",
   severity: "error",
-  title: "a probe of the pod's address while lnd listens on localhost",
+  title: "a probe of an address on which lnd does not listen",
   reason:
-    "httpGet, tcpSocket and grpc probes come from the kubelet, which connects to the pod's IP address. lnd listens on localhost by default, for gRPC and for REST, so such a probe always fails.",
+    "httpGet, tcpSocket and grpc probes come from the kubelet, which connects to the pod's IP address. lnd listens on localhost by default, for gRPC and for REST, so such a probe always fails. So does any probe of a port other than those in rpclisten, restlisten and listen, such as lncli without --rpcserver after the gRPC port has moved.",
   advice: `Use an exec probe, which runs inside the container: ${readinessCheck}.`,
   example: {
     wrong: "args: [--rpclisten=localhost:10009]; readinessProbe: {tcpSocket: {port: 10009}}",
@@ -26,6 +49,15 @@ export const unreachableAddress: ProbeRule<"PROBE018"> = {
       const message =
         "it connects to 127.0.0.1, which is the host and not the pod: it always fails";
       yield { message, position: probe.position, advice };
+      return;
+    }
+    const { missedPort, parsed, commands } = probe;
+    if (missedPort && parsed.listening && probe.verdict("SERVER_ACTIVE") === "no") {
+      const usesLncli = commands.some(({ name }) => name === "lncli");
+      yield {
+        ...explainMissedPort(missedPort, parsed.listening, usesLncli),
+        position: probe.position,
+      };
       return;
     }
     if (cause === undefined || action.kind === "exec") return;

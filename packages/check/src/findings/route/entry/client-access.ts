@@ -14,6 +14,7 @@ export function describeAccess({ fronts, pools }: Entry, { nodes }: Topology): C
     return [withoutKind(service), qualified, `${qualified}.svc`, `${qualified}.svc.cluster.local`];
   });
   const outermost = traced.filter(({ proxy }) => proxy === traced[0]?.proxy);
+  const innermost = traced.findLast(({ pool }) => pool.transport !== undefined);
   const [stated, ...others] = new Set(fronts.map(({ service }) => service.namespace));
   return {
     // Helm renders `default` for a release whose namespace is not given.
@@ -21,5 +22,9 @@ export function describeAccess({ fronts, pools }: Entry, { nodes }: Topology): C
     names: isExternal ? [] : [...serviceNames, ...[...(compose?.networks.values() ?? [])].flat()],
     terminatesTls:
       outermost.length > 0 && outermost.every(({ pool }) => pool.transport !== undefined),
+    // Of the proxies that terminate TLS, only the one nearest to the nodes sees their certificates.
+    verifiesNodes: traced.some(
+      ({ proxy, pool }) => proxy === innermost?.proxy && pool.verifiesServers,
+    ),
   };
 }

@@ -3,6 +3,7 @@ import type { Service } from "../../../model/deployment/workload.ts";
 import type { Finding } from "../../../model/finding.ts";
 import { createFinding } from "../../rules/create-finding.ts";
 import type { Arrival } from "./arrivals.ts";
+import { explainClosedPeerPort } from "./peer-checks.ts";
 import { selectPods } from "./select-pods.ts";
 import type { Endpoint, Lookup, Mistake, Replica, Topology } from "./topology.ts";
 import { formatList, formatReplica, isSameReplica, listReplicas } from "./topology.ts";
@@ -122,9 +123,10 @@ function findMistake(
   traced: TracedServer,
   { host }: TracedPool,
   chooser: Chooser,
-  { nodes }: Topology,
+  topology: Topology,
 ): Mistake | undefined {
-  const { server, endpoints, service, isBalanced, check } = traced;
+  const { nodes } = topology;
+  const { server, endpoints, service, isBalanced, check, peerCheck } = traced;
   const mistake = server.refusal ?? traced.mistake;
   if (mistake !== undefined) return mistake;
   const stranger = endpoints.find((item) => !nodes.has(item.host));
@@ -152,7 +154,8 @@ function findMistake(
         "Add a resolvers section with `parse-resolv-conf`, and `resolvers NAME init-addr none` to the servers, with fully qualified names.",
     };
   }
-  return explainCheckMistake(check);
+  const closed = peerCheck?.endpoints.map((item) => explainClosedPeerPort(item, topology));
+  return closed?.find(Boolean) ?? explainCheckMistake(check);
 }
 
 const isStale = ({ server, service, isBalanced, endpoints }: TracedServer) =>

@@ -1,11 +1,11 @@
 import { toNodeFlags } from "../../../harness/lab/node-flags.ts";
-import type { ProxiedPool } from "../../../model/deployment/proxied-pool.ts";
+import { type ProxiedPool, peerPort } from "../../../model/deployment/proxied-pool.ts";
 import type { Linted, LintSettings } from "../../../model/file-kind.ts";
 import { lintLndPools } from "../../lint-pools.ts";
 import { type Chooser, listReached } from "./lint-backends.ts";
 import { apis } from "./sockets.ts";
 import type { Topology } from "./topology.ts";
-import { findApi, listEndpoints, type TracedPool } from "./trace-pools.ts";
+import { checksPeerPorts, findApi, listEndpoints, type TracedPool } from "./trace-pools.ts";
 
 /** Applies the proxy rules to the pools of a route, with the servers that their names resolve to. */
 export function lintRoutedPools(
@@ -17,8 +17,9 @@ export function lintRoutedPools(
   const pools = [...choosers]
     .filter(([{ proxy }]) => proxy.kind !== "leaderlab proxy")
     .map(([traced, chooser]) => toResolvedPool(traced, chooser, topology));
-  // The listen link reports a node without REST.
-  const entries = node?.entries.filter(({ name }) => name !== "norest") ?? [];
+  // The route reports a node without REST, and a peer port that the checks miss.
+  const entries =
+    node?.entries.filter(({ name }) => !/^(?:norest|nolisten|listen)$/.test(name)) ?? [];
   return lintLndPools(pools, settings, toNodeFlags(entries));
 }
 
@@ -50,5 +51,8 @@ function toResolvedPool(traced: TracedPool, chooser: Chooser, topology: Topology
     }),
     ...(pool.check.kind === "http" &&
       checkedApi && { check: { ...pool.check, port: apis[checkedApi].port } }),
+    ...(pool.check.kind === "tcp" && {
+      check: { ...pool.check, port: checksPeerPorts(traced) ? peerPort : apis.gRPC.port },
+    }),
   };
 }

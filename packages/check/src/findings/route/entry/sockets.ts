@@ -2,6 +2,7 @@ import type { DeclaredNode } from "../../../model/deployment/declared-node.ts";
 import { isLoopback } from "../../../model/deployment/host.ts";
 import { hasPlaceholder } from "../../../model/deployment/launch.ts";
 import { type ConfEntry, findLastEntry } from "../../../model/deployment/lnd-settings.ts";
+import { peerPort } from "../../../model/deployment/proxied-pool.ts";
 
 /** lnd's two APIs, with the options and default ports of their listeners. */
 export const apis = {
@@ -11,9 +12,8 @@ export const apis = {
 
 export type Api = keyof typeof apis;
 
-/** A TCP address on which a node serves one of its APIs. */
-export interface Socket {
-  readonly api: Api;
+/** A TCP address on which a node listens. */
+export interface Address {
   /** Undefined if it comes from a variable whose value is not in the files. */
   readonly port: number | undefined;
   /** `address` is one particular interface other than loopback. */
@@ -22,32 +22,68 @@ export interface Socket {
   readonly entry?: ConfEntry;
 }
 
+/** An address on which a node serves one of its APIs. */
+export interface Socket extends Address {
+  readonly api: Api;
+}
+
 /** Returns the option that turns REST off, if it is set. */
-export function findNoRest({ entries }: DeclaredNode): ConfEntry | undefined {
-  const entry = findLastEntry(entries, "norest");
+export const findNoRest = (node: DeclaredNode) => findEnabled(node, "norest");
+
+function findEnabled({ entries }: DeclaredNode, name: string): ConfEntry | undefined {
+  const entry = findLastEntry(entries, name);
   return /^(?:|1|t|true)$/i.test(entry?.value ?? "false") ? entry : undefined;
 }
 
 /** Returns the addresses on which a node listens for gRPC and REST. */
 export function listSockets(node: DeclaredNode): readonly Socket[] {
   const served: readonly Api[] = findNoRest(node) === undefined ? ["gRPC", "REST"] : ["gRPC"];
-  return served.flatMap((api): readonly Socket[] => {
-    const all = node.entries.filter(({ name }) => name === apis[api].option);
-    // Flags replace the addresses of lnd.conf instead of adding to them.
-    const entries = all.some(({ isFlag }) => isFlag) ? all.filter(({ isFlag }) => isFlag) : all;
-    if (entries.length === 0) return [{ api, port: apis[api].port, scope: "loopback" }];
-    return entries.filter(({ value }) => !/^unix/.test(value)).map((entry) => parse(api, entry));
-  });
+  return served.flatMap((api) =>
+    listAddresses(node, apis[api].option, { port: apis[api].port, scope: "loopback" }).map(
+      (address) => ({ ...address, api }),
+    ),
+  );
+}
+
+/** Returns the addresses on which a node accepts peers once it leads and is unlocked. */
+export function listPeerAddresses(node: DeclaredNode): readonly Address[] {
+  if (findEnabled(node, "nolisten") !== undefined) return [];
+  return listAddresses(node, "listen", { port: peerPort, scope: "all" });
+}
+
+/** Returns whether the checked files determine an option's ports, given the addresses that were found for it. */
+export function isListenerKnown(
+  { effective, entries }: DeclaredNode,
+  option: string,
+  addresses: readonly Address[],
+): boolean {
+  const { otherOptions = "possible" } = effective?.replicas[0] ?? {};
+  if (otherOptions === "possible" || addresses.some(({ port }) => port === undefined)) return false;
+  const listPorts = (items: readonly ConfEntry[]) =>
+    items.flatMap((item) => (item.name === option ? [parse(item, 0).port] : [])).join();
+  // Replicas may derive their ports from their ordinals.
+  if (effective?.replicas.some((replica) => listPorts(replica.entries) !== listPorts(entries)))
+    return false;
+  return otherOptions === "none" || addresses.every(({ entry }) => entry !== undefined);
+}
+
+function listAddresses(node: DeclaredNode, option: string, fallback: Address): readonly Address[] {
+  const all = node.entries.filter(({ name }) => name === option);
+  // Flags replace the addresses of lnd.conf instead of adding to them.
+  const entries = all.some(({ isFlag }) => isFlag) ? all.filter(({ isFlag }) => isFlag) : all;
+  if (entries.length === 0) return [fallback];
+  return entries
+    .filter(({ value }) => !/^unix/.test(value))
+    .map((entry) => parse(entry, fallback.port));
 }
 
 /** As in lnd, a lone port is on localhost, and a lone host has the default port. */
-function parse(api: Api, entry: ConfEntry): Socket {
+function parse(entry: ConfEntry, lndDefault: number | undefined): Address {
   const address = entry.value.replace(/^tcp[46]?:(?:\/\/)?/, "").replace(/^(?=\d+$)/, "localhost:");
   const [, host = address, port] = /^(\[.*\]|[^:]*):(\d+)$/.exec(address) ?? [];
   const isAll = /^(?:|0\.0\.0\.0|\[?::\]?)$/.test(host) || hasPlaceholder(host);
-  const defaultPort = hasPlaceholder(address) ? undefined : apis[api].port;
+  const defaultPort = hasPlaceholder(address) ? undefined : lndDefault;
   return {
-    api,
     port: port === undefined ? defaultPort : Number(port),
     scope: isLoopback(host) ? "loopback" : isAll ? "all" : "address",
     entry,

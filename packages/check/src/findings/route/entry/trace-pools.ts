@@ -2,9 +2,10 @@ import type { DeployedProxy, Host } from "../../../model/deployment/host.ts";
 import { hasPlaceholder } from "../../../model/deployment/launch.ts";
 import { lndPools } from "../../../model/deployment/lnd-pools.ts";
 import type { PooledServer, ProxiedPool } from "../../../model/deployment/proxied-pool.ts";
-import { isGrpcPort, peerPort } from "../../../model/deployment/proxied-pool.ts";
+import { isGrpcPort } from "../../../model/deployment/proxied-pool.ts";
 import { lookUpInCompose } from "./compose-dns.ts";
 import { lookUpInKubernetes } from "./kubernetes-dns.ts";
+import { isPeerPort } from "./peer-checks.ts";
 import { type Api, guessApi, listSockets } from "./sockets.ts";
 import type { Endpoint, Lookup, Topology } from "./topology.ts";
 
@@ -13,6 +14,8 @@ export interface TracedServer extends Lookup {
   readonly server: PooledServer;
   /** Where its health checks arrive, if they ask lnd's REST API. */
   readonly check?: Lookup;
+  /** Where its health checks arrive, if they only connect to a peer port, which a standby does not open. */
+  readonly peerCheck?: Lookup;
 }
 
 /** A pool that leads to the nodes, or that is meant to. */
@@ -53,6 +56,12 @@ export function tracePools(topology: Topology): readonly TracedPool[] {
 export const listEndpoints = ({ servers }: TracedPool) =>
   servers.flatMap(({ endpoints }) => endpoints);
 
+/** Returns whether a pool finds the leader by connecting to the nodes' peer ports. */
+export function checksPeerPorts({ servers }: TracedPool): boolean {
+  const resolved = servers.filter(({ endpoints }) => endpoints.length > 0);
+  return resolved.length > 0 && resolved.every(({ peerCheck }) => peerCheck !== undefined);
+}
+
 /** Returns the pools that get the connections which arrive at an endpoint. */
 export function findPoolsAt(
   { host, port }: Pick<Endpoint, "host" | "port">,
@@ -82,11 +91,13 @@ function tracePool(
   const { check } = pool;
   const servers = pool.servers.map((server): TracedServer => {
     const traffic = { server, ...lookUp(server.host, server.port) };
-    if (check.kind !== "http" || !check.path.startsWith("/v1/")) return traffic;
-    return {
-      ...traffic,
-      check: lookUp(server.host, server.checkPort ?? check.port ?? server.port),
-    };
+    if (check.kind !== "http" && check.kind !== "tcp") return traffic;
+    const checked = lookUp(server.host, server.checkPort ?? check.port ?? server.port);
+    if (check.kind === "http")
+      return check.path.startsWith("/v1/") ? { ...traffic, check: checked } : traffic;
+    const isForPeers = (endpoint: Endpoint) =>
+      isPeerPort(endpoint.port, topology) && !findApi(endpoint, topology);
+    return checked.endpoints.some(isForPeers) ? { ...traffic, peerCheck: checked } : traffic;
   });
   const reached = servers
     .flatMap(({ endpoints }) => endpoints)
@@ -114,7 +125,9 @@ function leadsToNodes(traced: TracedPool, topology: Topology): boolean {
   const atNodes = endpoints.filter((endpoint) => topology.nodes.has(endpoint.host));
   if (atNodes.length > 0) {
     const isForOthers = /p2p|peer|metric|prometheus|tower/i.test(pool.subject);
-    return api !== undefined || (looksLikeLnd && !isForOthers && atNodes[0]?.port !== peerPort);
+    return (
+      api !== undefined || (looksLikeLnd && !isForOthers && !isPeerPort(atNodes[0]?.port, topology))
+    );
   }
   return looksLikeLnd && endpoints.every((item) => item.host === host && host.proxies.length === 1);
 }

@@ -58,6 +58,9 @@ function readPool(site: CaddySite, segment: CaddySegment, file: Caddyfile): Cadd
       ...(dynamic !== undefined && { takes: "all" as const }),
     })),
     transport,
+    verifiesServers:
+      transport === "tls" &&
+      !segmentOf(segmentOf(block, "transport")?.block, "tls_insecure_skip_verify"),
     check: readCheck(segment, transport, file),
     ...(healthUri(segment) !== undefined && computeDetection(readSchedule(segment, file))),
     cutsSessions: false,

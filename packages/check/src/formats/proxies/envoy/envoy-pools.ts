@@ -47,6 +47,7 @@ function readPool(cluster: YamlNode, root: YamlNode): ProxiedPool {
     servers,
     check: readCheck(cluster, check),
     ...(transport !== undefined && { transport }),
+    verifiesServers: verifiesServers(cluster),
     ...(schedule !== undefined && computeDetection(schedule)),
     cutsSessions,
     idleLimits: readIdleLimits(name, isGrpc, root),
@@ -106,6 +107,15 @@ function replaceRequestField(check: YamlNode | undefined, field: string, text: s
 
 const isTls = (cluster: YamlNode) =>
   (findEntry(cluster, "transport_socket") ?? findEntry(cluster, "tls_context")) !== undefined;
+
+function verifiesServers(cluster: YamlNode): boolean {
+  const tls = nodeAt(cluster, "transport_socket", "typed_config") ?? nodeAt(cluster, "tls_context");
+  const validation = nodeAt(tls, "common_tls_context", "validation_context");
+  return (
+    nodeAt(validation, "trusted_ca") !== undefined &&
+    textAt(validation, "trust_chain_verification") !== "ACCEPT_UNTRUSTED"
+  );
+}
 
 /**
  * Determines the upstream transport, or undefined for TLS passthrough. Envoy verifies certificates

@@ -58,7 +58,11 @@ function readPool(section: HaproxySection, file: HaproxyFile): HaproxyPool {
   const port = checkedSection === section ? undefined : checkedServers[0]?.port;
   const check =
     port === undefined || sectionCheck.kind === "none" ? sectionCheck : { port, ...sectionCheck };
-  const schedule = readSchedule(checkedServers, checkedSection, file);
+  // The server that takes longest to be marked down stands for the pool.
+  const [detection] = checkedServers
+    .filter(({ options }) => options.has("check"))
+    .map((server) => computeDetection(readSchedule(server, checkedSection, file)))
+    .toSorted((a, b) => (b.detectMs ?? 0) - (a.detectMs ?? 0));
   const route = { mode, frontends, skipsVerification } as const;
   const transport = pickTransport(servers.map((server) => detectTransport(server, route)));
   const pooled = servers.flatMap((server) => {
@@ -81,7 +85,8 @@ function readPool(section: HaproxySection, file: HaproxyFile): HaproxyPool {
     servers: pooled,
     check,
     ...(transport !== undefined && { transport }),
-    ...(schedule !== undefined && computeDetection(schedule)),
+    verifiesServers: verifiesAlike(servers, skipsVerification),
+    ...detection,
     cutsSessions: pooled.every(({ cutsSessions }) => cutsSessions),
     idleLimits: readIdleLimits({ section, servers, mode, frontends }, file),
     ownText: [section, ...frontends]
@@ -147,20 +152,31 @@ function detectTransport(
   return mode === "http" || terminatesTls ? "plain" : undefined;
 }
 
+/** Returns whether all servers are verified against one `ca-file`. A server's own `verify` overrides `ssl-server-verify`. */
+function verifiesAlike(servers: readonly HaproxyServer[], skipsVerification: boolean): boolean {
+  const files = servers.map(({ options }) => {
+    const verify = options.get("verify")?.value ?? (skipsVerification ? "none" : "required");
+    return options.has("ssl") && verify !== "none" ? options.get("ca-file")?.value : undefined;
+  });
+  return files.every((file) => file !== undefined && file === files[0]);
+}
+
 function readSchedule(
-  servers: readonly HaproxyServer[],
+  { options, ownOptions }: HaproxyServer,
   section: HaproxySection,
   file: HaproxyFile,
-): CheckSchedule | undefined {
-  const options = servers.find((item) => item.options.has("check"))?.options;
-  if (options === undefined) return undefined;
+): CheckSchedule {
   const readDuration = (name: string) => parseProxyDuration(options.get(name)?.value ?? "", "ms");
   const intervalMs = readDuration("inter") ?? 2000;
   const limit = parseProxyDuration(
     lastLine(section, "timeout", "check")?.words[2]?.text ?? "",
     "ms",
   );
-  const scheduleOption = options.get("inter") ?? options.get("fall");
+  const scheduleOption =
+    ownOptions.get("inter") ??
+    ownOptions.get("fall") ??
+    options.get("inter") ??
+    options.get("fall");
   return {
     intervalMs,
     fastIntervalMs: readDuration("fastinter") ?? intervalMs,

@@ -155,6 +155,11 @@ function readPool(first: NginxPass, passes: readonly NginxPass[], file: NginxFil
     servers,
     check,
     ...(transport !== undefined && { transport }),
+    verifiesServers: passes.some(
+      (pass) =>
+        pass.isTls &&
+        isOn(pass.directive, pass.kind === "grpc" ? "grpc_ssl_verify" : "proxy_ssl_verify"),
+    ),
     transportPosition: file.at(anchor.from, anchor.to),
     ...check.detection,
     choosesElsewhere: check.kind === "unknown",

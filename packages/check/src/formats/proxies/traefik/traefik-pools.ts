@@ -40,7 +40,12 @@ export function traefikPools(root: YamlNode): readonly ProxiedPool[] {
       const servers = balancers.flatMap(readServers);
       const transport = detectTransport(protocol, balancer, serversTransport);
       const service = { subject, protocol, position: keyPosition, balancer, servers, transport };
-      return [servicePool({ ...service, ownText: ownText.join(" ") })];
+      const tls = nodeAt(serversTransport, "tls") ?? serversTransport;
+      const verifiesServers =
+        transport === "tls" &&
+        nodeAt(tls, "rootCAs") !== undefined &&
+        !booleanAt(tls, "insecureSkipVerify");
+      return [{ ...servicePool({ ...service, ownText: ownText.join(" ") }), verifiesServers }];
     });
   });
 }

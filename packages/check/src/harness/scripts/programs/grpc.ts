@@ -7,9 +7,14 @@ import { notModelled, type ProgramCall, programResult, type ShellProgram } from 
  * mentions lnd.
  */
 function targetsLnd({ args, machine }: ProgramCall): boolean {
-  const address = args.map((arg) => /^(?:--?addr=)?([^/]*):(\d+)$/.exec(arg)).find(Boolean);
+  const address = findAddress(args);
   if (!address) return machine.isAboutLnd;
-  return identifyLndPort(address[1] ?? "", Number(address[2]), machine.isAboutLnd) !== undefined;
+  return identifyLndPort(address.host, address.port, machine.isAboutLnd) !== undefined;
+}
+
+function findAddress(args: readonly string[]) {
+  const match = args.map((arg) => /^(?:--?addr=)?([^/]*):(\d+)$/.exec(arg)).find(Boolean);
+  return match && { host: match[1] ?? "", port: Number(match[2]) };
 }
 
 /** Simulates grpc_health_probe, which always fails because lnd has no health service. */
@@ -35,6 +40,8 @@ export const grpcurl: ShellProgram = async (call) => {
   machine.queriedLnd = true;
   const unknown = findUnknownGoFlag(args, grpcurlFlags);
   if (unknown !== undefined) return notModelled(call, unknown);
+  const address = findAddress(args);
+  if (address && machine.misses({ ...address, listener: "gRPC" })) return dialFailure;
   const method = args.at(-1) ?? "";
   if (!/^lnrpc\.State[/.]GetState$/.test(method)) {
     return /health/i.test(method)

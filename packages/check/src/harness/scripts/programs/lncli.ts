@@ -1,3 +1,4 @@
+import type { MissedPort } from "../../../model/deployment/listening-ports.ts";
 import { lndPorts } from "../lnd-addresses.ts";
 import type { ScriptTarget } from "../machine.ts";
 import { ProgramFlags } from "./parse-flags.ts";
@@ -44,6 +45,20 @@ const withNodePort =
       ? arg.replace(/^((?:--?rpcserver=)?[\w.-]+):\d+$/, `$1:${ports.rpc}`)
       : arg;
 
+/** Returns the address that lncli dials. Returns undefined if it dials none, or takes it from a profile or a proxy. */
+function findServer(
+  args: readonly string[],
+  env: ReadonlyMap<string, string>,
+): MissedPort | undefined {
+  const { globals, verb = "help" } = parseLncli(args);
+  const flags = globals.join(" ");
+  if (/^(?:h|help|profile)$/.test(verb) || /-(?:profile|p|socksproxy)\b/.test(flags))
+    return undefined;
+  const address = /.*-rpcserver[= ](\S+)/.exec(flags)?.[1] ?? env.get("LNCLI_RPCSERVER");
+  const [, host = address, port = lndPorts.rpc] = /^(\[.*\]|[^:]*):(.*)$/.exec(address ?? "") ?? [];
+  return { host, port: Number(port), listener: "gRPC" };
+}
+
 /** Simulates lndinit. `wait-ready` waits until lnd serves, and its other commands just succeed. */
 export const lndinit: ShellProgram = async (call) => {
   const { args, env, stdin, machine } = call;
@@ -61,6 +76,15 @@ export const lndinit: ShellProgram = async (call) => {
 export const lncli: ShellProgram = async ({ args, env, stdin, machine }) => {
   const { node, spaces, time, use } = machine;
   machine.queriedLnd = true;
+  const server = findServer(args, env);
+  if (server !== undefined && machine.misses(server)) {
+    const cause = `transport: Error while dialing: dial tcp 127.0.0.1:${server.port}: connect: connection refused`;
+    return programResult(
+      1,
+      "",
+      `[lncli] rpc error: code = Unavailable desc = connection error: desc = "${cause}"\n`,
+    );
+  }
   const result = await node.lncli(args.map(withNodePort(node)), { env, stdin, spaces });
   time.pass(result.tookMs ?? 0);
   const { verb = "help" } = parseLncli(args);

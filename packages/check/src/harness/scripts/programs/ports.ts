@@ -1,3 +1,4 @@
+import { findListener } from "../../../model/deployment/listening-ports.ts";
 import { identifyLndPort } from "../lnd-addresses.ts";
 import { findUnknownGoFlag, ProgramFlags, parseDurationMs } from "./parse-flags.ts";
 import {
@@ -8,16 +9,25 @@ import {
   type ShellProgram,
 } from "./program.ts";
 
+const refused = programResult(1, "", "Connection refused\n");
+const portNames = { gRPC: "rpc", REST: "rest", peers: "peers" } as const;
+
 /** Simulates a TCP connect. Exits with 1 if nothing listens. `unknown` is a part of the call that is not modelled. */
 async function connect(call: ProgramCall, host: string, port: string, unknown?: string) {
   const { machine } = call;
-  const portName = identifyLndPort(host, Number(port), machine.isAboutLnd);
+  if (unknown === undefined && machine.misses({ host, port: Number(port), listener: undefined }))
+    return refused;
+  const open = machine.getPortsAt(host);
+  const listener = open && findListener(open, Number(port));
+  const portName = listener
+    ? portNames[listener]
+    : identifyLndPort(host, Number(port), machine.isAboutLnd);
   if (portName === undefined) return machine.stubUnknown(call);
   machine.queriedLnd = true;
   if (unknown !== undefined) return notModelled(call, unknown);
   const { node } = machine;
   const isOpen = await node.connects(portName === "peers" ? Number(port) : node.ports[portName]);
-  return programResult(isOpen ? 0 : 1, "", isOpen ? "" : "Connection refused\n");
+  return isOpen ? programResult(0) : refused;
 }
 
 /** Simulates nc, ncat, netcat and telnet as port checks. */

@@ -1,4 +1,5 @@
 import type { HttpReply, ProgramResult } from "../../lab/simulated-node.ts";
+import { getUrlPort } from "../../url-port.ts";
 import { isLndUrl } from "../lnd-addresses.ts";
 import { notModelled, type ProgramCall } from "./program.ts";
 
@@ -76,6 +77,8 @@ export async function sendWebRequest(call: ProgramCall, request: WebRequest): Pr
   const { machine } = call;
   const { url, method, headers, body, trust, limitMs } = request;
   if (!isLndUrl(url, machine.isAboutLnd)) return "not-lnd";
+  if (machine.misses({ host: url.hostname, port: getUrlPort(url), listener: "REST" }))
+    return "refused";
   const { node, time } = machine;
   const isTls = url.protocol === "https:";
   machine.queriedLnd = true;

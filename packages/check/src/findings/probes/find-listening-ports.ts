@@ -1,0 +1,66 @@
+import type { DeclaredNode } from "../../model/deployment/declared-node.ts";
+import type { ListeningPorts } from "../../model/deployment/listening-ports.ts";
+import type { Program, Surroundings } from "../../model/route/surroundings.ts";
+import {
+  type Address,
+  isListenerKnown,
+  listPeerAddresses,
+  listSockets,
+} from "../route/entry/sockets.ts";
+
+/** Matches the images that run nothing but their command. */
+const toolImages =
+  /(?:^|\/)(?:lnd|lndinit|busybox|alpine|debian|ubuntu|bash|curl|kubectl)(?:[:@]|$)/;
+/** Matches the commands that may accept connections. */
+const servers =
+  /\b(?:socat|httpd|nginx|haproxy|envoy|caddy|stunnel|ssh|iptables|nft|python3?|node|litd|supervisord|leaderlab|port-forward)\b(?<![.=-]\w+)(?![.=-])|\b(?:nc|ncat|netcat)\b[^\n|;&]* --?\w*l/;
+const runsLnd = /(?:^|[\s/])lnd(?: +-|\s*$)/m;
+/** The default ports of lnd's Prometheus exporter and watchtower, and of a Tor in its container. */
+const otherDefaults = [8989, 9911, 9050, 9051];
+
+/**
+ * Returns the ports that a container's probes find open on localhost. Returns undefined if the container
+ * is not next to the node, or if another program there may listen on any port.
+ */
+export function findListeningPorts(
+  container: string,
+  node: DeclaredNode | undefined,
+  surroundings: Surroundings | undefined,
+): ListeningPorts | undefined {
+  const programs = surroundings?.programs ?? [];
+  const own = programs.find(({ subject }) => subject === node?.subject);
+  if (own === undefined || node?.launch?.isPartial !== false || own.sharesNetworkOf)
+    return undefined;
+  const neighbors = programs.filter(
+    ({ owner, sharesNetworkOf, runs }) =>
+      runs !== "init" && [owner, sharesNetworkOf].includes(own.owner),
+  );
+  const mayListen = ({ subject, image, text, isPartial, runs }: Program) =>
+    servers.test(text) ||
+    (subject !== own.subject &&
+      runs !== "hook" &&
+      (isPartial || !toolImages.test(image) || runsLnd.test(text) || /^(?:-|$)/.test(text)));
+  if (!neighbors.some(({ subject }) => subject === container) || neighbors.some(mayListen))
+    return undefined;
+  const toPorts = (option: string, addresses: readonly Address[]) =>
+    isListenerKnown(node, option, addresses)
+      ? addresses.flatMap(({ port }) => port ?? [])
+      : undefined;
+  const sockets = listSockets(node);
+  const otherOptions = node.entries.filter(({ name }) => /\.listen$|profile$/.test(name));
+  return {
+    gRPC: toPorts(
+      "rpclisten",
+      sockets.filter(({ api }) => api === "gRPC"),
+    ),
+    REST: toPorts(
+      "restlisten",
+      sockets.filter(({ api }) => api === "REST"),
+    ),
+    peers: toPorts("listen", listPeerAddresses(node)),
+    others: [
+      ...otherDefaults,
+      ...otherOptions.flatMap(({ value }) => value.match(/\d+$/g) ?? []).map(Number),
+    ],
+  };
+}
