@@ -1,4 +1,5 @@
 import assert from "node:assert/strict";
+import { createHash } from "node:crypto";
 import { test } from "node:test";
 import { toEvents } from "../testing/events.ts";
 import { type Behaviour, createSimulatedHarness } from "../testing/simulated-harness.ts";
@@ -11,8 +12,13 @@ const race = (behaviour: Behaviour, options: Partial<ScheduleOptions> = {}) =>
 const outcome = ({ verdict, evidence }: RaceResult) => `${verdict}: ${evidence.missing.join("\n")}`;
 const seeds = [1, 2, 3];
 
+interface TurnOptions {
+  readonly nameRun?: (turn: number, copy: number) => string;
+  readonly stalls?: boolean;
+}
+
 /** Races copies that take turns: every 600 ms the next one runs a job, if it can reach the backend. */
-function raceTurns(jobMs: number, { isNamed = false, stalls = false } = {}) {
+function raceTurns(jobMs: number, { nameRun, stalls = false }: TurnOptions = {}) {
   const harness = createSimulatedHarness({ backend: "ttl", onlyCandidate: "nobody" });
   const { clock, record, copies } = harness;
   let turn = 0;
@@ -23,7 +29,8 @@ function raceTurns(jobMs: number, { isNamed = false, stalls = false } = {}) {
     // A stall stretches this job into the next one.
     const lateMs = stalls && turn % 10 === 0 ? 700 : 0;
     if (name === undefined) return;
-    if (isNamed) record.add(name, { kind: "seen", job: `run-${turn}`, etcd: readVersion(turn) });
+    const job = nameRun?.(turn, "abc".indexOf(name));
+    if (job !== undefined) record.add(name, { kind: "seen", job, etcd: readVersion(turn) });
     else record.add(name, { kind: "begins" });
     clock.setTimer(jobMs + lateMs, () => {
       record.add(name, { kind: "rests" });
@@ -40,7 +47,26 @@ test("copies that take turns pass only if an overlap of their jobs could have be
     assert.match(outcome(await raceTurns(jobMs)), new RegExp(expected));
   }
   assert.equal(outcome(await raceTurns(400)), "pass: ");
-  assert.equal(outcome(await raceTurns(1, { isNamed: true })), "pass: ");
+});
+
+test("named runs show exclusion only if every copy would give a run the same name", async () => {
+  const time = (ms: number) => new Date(ms).toISOString();
+  for (const nameRun of [
+    (turn: number) => `run-${turn}`,
+    (turn: number) => `backup-${time(20_000 * turn)}`,
+    (turn: number) => `${turn % 2 ? "backup" : "report"}-${turn}`,
+  ])
+    assert.equal(outcome(await raceTurns(1, { nameRun })), "pass: ", nameRun(1));
+  for (const nameRun of [
+    (turn: number, copy: number) => `${"xyz"[copy]}-${turn}`,
+    (turn: number, copy: number) => `copy-${copy}-run-${turn}`,
+    (turn: number, copy: number) => `${Math.floor((turn - 1) / 3)}-${4000 + copy}`,
+    (turn: number, copy: number) => time(600 * turn + 70 * copy),
+    (turn: number) => createHash("md5").update(`${turn}`).digest("hex"),
+  ]) {
+    const result = outcome(await raceTurns(1, { nameRun }));
+    assert.match(result, /^inconclusive: .* the same name in every copy/, nameRun(1, 1));
+  }
 });
 
 test("a race that could not have seen an overlap ends after the partition, and does not blame the machine", async () => {

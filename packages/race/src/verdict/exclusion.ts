@@ -6,8 +6,9 @@ import { countHandovers } from "./fault-effect.ts";
 import { separateFencedWrites } from "./fencing.ts";
 import { findGracePeriods } from "./grace-periods.ts";
 import { idleAllowanceMs } from "./lag.ts";
-import { countNamedRuns, findTermStarts, listWorkSignals } from "./periodic-jobs.ts";
+import { countNamedRuns, findTermStarts, listNamedRuns, listWorkSignals } from "./periodic-jobs.ts";
 import type { RaceLog } from "./race-log.ts";
+import { shareRunNames } from "./run-names.ts";
 import { findWorkSpans } from "./spans.ts";
 import { minOverlapMs } from "./violations.ts";
 
@@ -25,6 +26,8 @@ const minVisibleShare = 0.2;
 export function explainUnprovenExclusion(log: RaceLog): string | undefined {
   const medianMs = measureInvisibleJobs(log);
   if (medianMs === undefined) return explainFaultlessRejection(log);
+  if (countNamedRuns(log.events) > 0)
+    return `The copies took turns without a fault, and the names of their runs do not form one sequence, so a duplicate run might have had another name. Give a run the same name in every copy, from its scheduled time or its number: {"job": "backup-12:00"}.`;
   const length =
     medianMs < 1000 ? `${Math.max(1, Math.round(medianMs))} ms` : formatSeconds(medianMs, 1);
   return `The copies took turns without a fault, in jobs of about ${length}. Jobs that short or rare seldom overlap by ${minOverlapMs} ms even without a lock, so nothing shows that the copies exclude each other. Make the jobs last 200 ms or more and fill most of the time, or name each run in a report to LAB_WORK: {"job": "backup-12:00"}.`;
@@ -51,8 +54,8 @@ function explainFaultlessRejection(log: RaceLog): string | undefined {
 /** Returns the median length of the jobs if the copies take turns and an overlap would probably go unnoticed. */
 function measureInvisibleJobs(log: RaceLog): number | undefined {
   const events = sortEvents(log.events);
-  // A duplicate of a named run is found however short the run is.
-  if (countNamedRuns(events) > 0 || !takesTurns(events, log)) return undefined;
+  // A duplicate is found however short the run is, provided that both copies give it the same name.
+  if (shareRunNames(listNamedRuns(events)) || !takesTurns(events, log)) return undefined;
   const spans = findWorkSpans(events, log.ranMs, findTermStarts(listWorkSignals(events)));
   const lengths = spans.map(({ fromMs, toMs }) => toMs - fromMs).toSorted((a, b) => a - b);
   const visibleMs = lengths.reduce((sum, ms) => sum + Math.max(0, ms - minOverlapMs), 0);

@@ -22,6 +22,12 @@ export interface Interleaving extends Span {
   readonly marginMs: number;
 }
 
+/** A run of a job, and the copy that reported it. */
+export interface NamedRun {
+  readonly job: string;
+  readonly copy: string;
+}
+
 /** A run of a job that several copies reported. The span starts at the first duplicate. */
 export interface DuplicateRun extends Span {
   readonly job: string;
@@ -142,6 +148,13 @@ export function findDuplicateRuns(events: readonly CopyEvent[]): readonly Duplic
 /** Counts the distinct job runs that were reported by name. */
 export function countNamedRuns(events: readonly CopyEvent[]): number {
   return groupByRun(events).size;
+}
+
+/** Returns the first report of each named run, in time order. */
+export function listNamedRuns(events: readonly CopyEvent[]): readonly NamedRun[] {
+  return [...groupByRun(events)].flatMap(([job = "", [first]]) =>
+    first === undefined ? [] : { job, copy: first.copy },
+  );
 }
 
 function getJob(event: CopyEvent): string | undefined {
