@@ -24,8 +24,10 @@ export function withEvidence(
     return { ...report, problems, isUnjudged: true, isEmpty: true };
   }
   // Running a probe in a real shell, or starting the proxy, can decide what linting could not.
+  // A table from linting settles nothing: it shows only one of a script's waits.
   const isSettled = ({ subject }: Unjudged) =>
-    report.tables.some(({ probe }) => probe === subject) ||
+    (report.tables.some(({ probe }) => probe === subject) &&
+      !linted.tables?.some(({ probe }) => probe === subject)) ||
     (kind in proxyFormats && report.scenarios.length > 0);
   const undecided = unjudged.filter((part) => !isSettled(part));
   if (undecided.length === 0) return report;

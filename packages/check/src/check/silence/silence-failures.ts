@@ -1,7 +1,14 @@
 import { ruleTable } from "../../findings/rules/rule-table.ts";
 import { proxyFormats } from "../../formats/proxies/proxy-formats.ts";
-import { breaks, type CheckReport, type ScenarioVerdict } from "../../model/check-report.ts";
+import {
+  breaks,
+  type CheckReport,
+  type ScenarioVerdict,
+  type TruthTable,
+} from "../../model/check-report.ts";
 import type { Finding } from "../../model/finding.ts";
+import type { RuleId } from "../../model/rule-id.ts";
+import { explainsState } from "./explains-state.ts";
 
 type Results = Pick<CheckReport, "findings" | "silenced" | "tables" | "scenarios">;
 
@@ -15,16 +22,31 @@ export function silenceFailures(
 ): Pick<CheckReport, "tables" | "scenarios"> {
   const isSilenced = (explains: (finding: Finding) => boolean) =>
     weigh(silenced.filter(explains)) > weigh(findings.filter(explains));
+  const isExcused = (scenario: ScenarioVerdict) => {
+    const unmet = scenario.demands.filter(({ holds }) => !holds);
+    // A scenario can also fail by exceeding a limit.
+    return (unmet.length > 0 ? unmet : [{ name: "", detail: "" }]).every(({ name, detail }) =>
+      isSilenced(
+        (finding) =>
+          detail.includes(finding.message) ||
+          (kind in proxyFormats
+            ? explainsProxyDemand(finding, name)
+            : explainsProbeScenario(finding, scenario, tables)),
+      ),
+    );
+  };
   return {
-    tables: tables.map((table) => {
-      if (!isSilenced((finding) => explainsStates(finding, table.probe))) return table;
-      const rows = table.rows.map((row) => (breaks(row) ? { ...row, isSilenced: true } : row));
-      return { ...table, rows };
-    }),
+    tables: tables.map((table) => ({
+      ...table,
+      rows: table.rows.map((row) =>
+        breaks(row) &&
+        isSilenced((finding) => isAbout(finding, table) && explainsState(finding, row, table))
+          ? { ...row, isSilenced: true }
+          : row,
+      ),
+    })),
     scenarios: scenarios.map((scenario) =>
-      !scenario.holds && isSilenced((finding) => explainsScenario(finding, scenario, kind))
-        ? { ...scenario, isSilenced: true }
-        : scenario,
+      !scenario.holds && isExcused(scenario) ? { ...scenario, isSilenced: true } : scenario,
     ),
   };
 }
@@ -36,33 +58,48 @@ function weigh(findings: readonly Finding[]): number {
 
 const weights = { error: 2, warning: 1, note: 0 } as const;
 
-function explainsStates({ rule, subject }: Finding, probe: string): boolean {
+function isAbout({ rule, subject }: Finding, { probe }: TruthTable): boolean {
   return subject === probe || (rule === "ROUTE002" && isPartOf(probe, subject));
 }
 
-function explainsScenario(finding: Finding, scenario: ScenarioVerdict, kind: string): boolean {
-  const { rule, message, subject, severity } = finding;
-  if (scenario.demands.some(({ holds, detail }) => !holds && detail.includes(message))) return true;
-  switch (ruleTable[rule].family) {
-    case "probe":
-      // A cluster's subject lists its workloads, and a probe's starts with one of them.
-      return (
-        isPartOf(subject, scenario.subject) ||
-        (!scenario.subject.includes(", container ") &&
-          scenario.subject.split(", ").some((workload) => isPartOf(subject, workload)))
-      );
-    case "proxy":
-      return kind in proxyFormats;
-    case "route":
-      // A link that is proved to be broken can fail any scenario. One that is only in doubt must be quoted.
-      return severity === "error";
-    default:
-      return (
-        severity === "error" &&
-        rule !== "START006" &&
-        (kind === "systemd" || isPartOf(subject, scenario.subject))
-      );
-  }
+/** The requirements that a proxy with a working health check can still miss, by rule. */
+const proxyDemands: { readonly [Rule in RuleId]?: RegExp } = {
+  PROXY002: /new leader|instead of hanging|old leader/,
+  PROXY003: /instead of hanging|old leader/,
+  PROXY004: /idle streams/,
+};
+
+function explainsProxyDemand({ rule }: Finding, demand: string): boolean {
+  return (
+    proxyDemands[rule]?.test(demand) ?? (ruleTable[rule].family === "proxy" || rule === "PROBE011")
+  );
+}
+
+/** Returns whether a finding is about a probe of the scenario, and can make it fail. */
+function explainsProbeScenario(
+  finding: Finding,
+  { subject }: ScenarioVerdict,
+  tables: readonly TruthTable[],
+): boolean {
+  const isOfProbe = tables.some(({ probe }) => probe === subject);
+  // A cluster's subject lists its workloads, and a probe's starts with one of them.
+  const isInScenario = (name: string) =>
+    isOfProbe ? name === subject : subject.split(", ").some((workload) => isPartOf(name, workload));
+  // These are about timing, so they show in no state.
+  if (["PROBE007", "PROBE009", "PROBE016"].includes(finding.rule))
+    return isInScenario(finding.subject);
+  return tables.some(
+    (table) =>
+      isAbout(finding, table) &&
+      isInScenario(table.probe) &&
+      // A probe that passes too often cannot keep a cluster's pods from becoming ready.
+      table.rows.some(
+        (row) =>
+          breaks(row) &&
+          (isOfProbe || row.expected === "yes") &&
+          explainsState(finding, row, table),
+      ),
+  );
 }
 
 const isPartOf = (part: string, whole: string) => part === whole || part.startsWith(`${whole}, `);

@@ -128,6 +128,27 @@ test("silencing a finding about a probe's shell or image excuses nothing else in
   assert.equal(outcomeOf(await check("a.sh", text, { ignore })), "could-not-run");
 });
 
+test("a silenced finding excuses only the states that it is about", async () => {
+  for (const [command, rule, excused] of [
+    ["lncli state | grep -q LOCKED", "PROBE005", ["UNLOCKED"]],
+    ["! lncli state | grep -qE 'LOCKED|NON_EX|RPC'", "PROBE013", ["WAITING_TO_START", "migrating"]],
+  ] as const) {
+    const report = await checkCommand(command, { ...defaults, ignore: [rule] });
+    const rows = report.tables[0]?.rows.filter(({ isSilenced }) => isSilenced) ?? [];
+    const states = rows.map(({ state }) => state).filter((state) => /^[A-Z]|^mig|^not/.test(state));
+    assert.deepEqual([outcomeOf(report), states], ["broken", excused], command);
+  }
+});
+
+test("silencing one wait's finding does not hide that another wait is unknown", async () => {
+  const text = `#!/bin/sh
+until nc -z lnd 10009; do sleep 1; done
+lncli newaddress p2wkh
+until lncli state | frobnicate; do sleep 1; done
+`;
+  assert.equal(outcomeOf(await check("a.sh", text, { ignore: ["PROBE013"] })), "could-not-run");
+});
+
 const finding = { severity: "error", message: "m", advice: "", subject: "a" } as const;
 const failing: CheckReport = {
   ...emptyResult,
@@ -143,6 +164,21 @@ test("silencing a finding excuses no failure that it does not account for", () =
   const findings = [{ ...finding, rule: "ROUTE005", severity: "warning" }] as const;
   const withWarning = new Silencer([], ["ROUTE005"]).applyToOne({ ...report, findings });
   assert.equal(outcomeOf(withWarning), "broken");
+});
+
+test("a silenced error excuses the scenario that quotes it, and no other", () => {
+  for (const rule of ["ROUTE001", "ROUTE004", "TIME002", "ROLLOUT003", "PROBE004"] as const) {
+    const scenarios = ["two leaders, because it is miswired", "no pod ever became ready"].map(
+      (detail) => {
+        const demands = [{ name: "d", holds: false, detail }];
+        return { scenario: "s", subject: "a", holds: false, demands, measures: [], lanes: [] };
+      },
+    );
+    const findings = [{ ...finding, rule, message: "it is miswired" }];
+    const report = new Silencer([], [rule]).applyToOne({ ...failing, findings, scenarios });
+    const marks = report.scenarios.map(({ isSilenced }) => isSilenced);
+    assert.deepEqual(marks, [true, undefined], rule);
+  }
 });
 
 test("a part that could not be evaluated makes a silenced failure inconclusive", () => {
