@@ -11,11 +11,12 @@ const maxOutput = 1000;
  */
 export function buildTruthTable(probe: ProbeResults): TruthTable | undefined {
   const { name, role } = probe.parsed.probe;
-  if (probe.script?.isDaemon || probe.startsLnd || probe.wait?.isForFiles) return undefined;
+  const { script, wait } = probe;
+  if (script?.isDaemon || probe.startsLnd || wait?.isForFiles || wait?.isDetached) return undefined;
   const expectations = expectationsOf(role, probe.settings.contract);
   // getinfo answers shortly before lnd serves, which PROBE010 reports as a warning.
   const mayPassEarly =
-    probe.script !== undefined &&
+    script !== undefined &&
     probe.stateCommand() === undefined &&
     probe.gatesOnLeader &&
     probe.settings.contract !== "leader";

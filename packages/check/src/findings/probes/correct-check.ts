@@ -2,10 +2,10 @@ import { statesWithTraffic } from "@leaderlab/lnd-timing";
 import { parseLncli } from "../../harness/scripts/programs/lncli.ts";
 import { lndClients } from "../../harness/scripts/programs/lnd-clients.ts";
 import { findUrl } from "../../harness/scripts/programs/web-request.ts";
+import { isLocalHost } from "../../harness/scripts/target-host.ts";
 import { literalText } from "../../model/scripts/syntax.ts";
 import { type CalledCommand, queries } from "./called-command.ts";
 import type { ProbeResults } from "./probe-results.ts";
-import { isLocalHost } from "./target-host.ts";
 
 const leaderStates = statesWithTraffic("leader")
   .map((state) => `-e ${state}`)

@@ -1,6 +1,7 @@
 import { findProbedNode } from "../../harness/launch/resolve-deployment.ts";
 import { internalPrograms } from "../../harness/scripts/adapt-script.ts";
 import { goesOn } from "../../harness/scripts/waits/evaluate-waits.ts";
+import { maxWaits } from "../../harness/scripts/waits/find-waits.ts";
 import { lndStates } from "../../model/check-report.ts";
 import type { Deployment } from "../../model/deployment/deployment.ts";
 import { expectationsOf } from "../../model/deployment/expectations.ts";
@@ -218,7 +219,9 @@ function explainUnknown({ parsed, script, wait, callsUnknownProgram }: ProbeResu
   const [program, command] =
     unknown.find(([item]) => !/^[ef]?grep$/.test(item)) ?? unknown[0] ?? [];
   let cause = "its result in lnd's states is unknown";
-  if (script?.abortReason !== undefined)
+  if (wait?.isOverLimit)
+    cause = `this wait was not run, because only the last ${maxWaits} loops of a script are`;
+  else if (script?.abortReason !== undefined)
     cause = `the script was stopped because ${script.abortReason}`;
   else if (program !== undefined)
     cause = `its result depends on ${findProgramPath(program, command)}, which is not known here`;

@@ -7,6 +7,7 @@ import {
 import { scriptMentionsLnd } from "../../harness/scripts/lnd-addresses.ts";
 import { ScriptEvaluation } from "../../harness/scripts/script-evaluation.ts";
 import type { Judgement } from "../../harness/scripts/script-verdict.ts";
+import { findTargetHost, isLocalHost } from "../../harness/scripts/target-host.ts";
 import { type EvaluatedWait, evaluateWaits } from "../../harness/scripts/waits/evaluate-waits.ts";
 import { type HeldState, heldStates, lndStates } from "../../model/check-report.ts";
 import { type MissedPort, missesLnd } from "../../model/deployment/listening-ports.ts";
@@ -17,7 +18,6 @@ import type { Position } from "../../model/finding.ts";
 import type { Block } from "../../model/scripts/syntax.ts";
 import { type CalledCommand, listCalledCommands, queries } from "./called-command.ts";
 import { findMissingPrograms, type MissingProgram } from "./missing-programs.ts";
-import { findTargetHost, isLocalHost } from "./target-host.ts";
 
 /** The states that the rules consider: lnd's six states, and the case that nothing is listening. */
 export const evaluatedStates = [...lndStates, "nothing-listening"] as const;

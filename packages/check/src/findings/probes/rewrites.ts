@@ -1,4 +1,5 @@
 import { lndClients } from "../../harness/scripts/programs/lnd-clients.ts";
+import { isLocalHost } from "../../harness/scripts/target-host.ts";
 import type { Deployment } from "../../model/deployment/deployment.ts";
 import type { LintSettings, Rewrite } from "../../model/file-kind.ts";
 import type { Edit } from "../../model/finding.ts";
@@ -6,7 +7,6 @@ import type { Block, Range, ShellCommand } from "../../model/scripts/syntax.ts";
 import type { CalledCommand } from "./called-command.ts";
 import { buildCorrectCheck } from "./correct-check.ts";
 import { ProbeResults } from "./probe-results.ts";
-import { isLocalHost } from "./target-host.ts";
 
 /** Proposes full rewrites of a file's probes, for problems that a small edit cannot fix. */
 export async function proposeProbeRewrites(

@@ -1,3 +1,4 @@
+import { isLocalHost } from "../../harness/scripts/target-host.ts";
 import type { DeclaredNode } from "../../model/deployment/declared-node.ts";
 import type { Deployment } from "../../model/deployment/deployment.ts";
 import { selects } from "../../model/deployment/election.ts";
@@ -5,7 +6,6 @@ import type { ParsedProbe } from "../../model/deployment/read-probe.ts";
 import type { Service } from "../../model/deployment/workload.ts";
 import type { Finding } from "../../model/finding.ts";
 import type { ProbeResults } from "../probes/probe-results.ts";
-import { isLocalHost } from "../probes/target-host.ts";
 import { createFinding } from "../rules/create-finding.ts";
 
 /** Reports the init containers and native sidecars that wait for the lnd which they keep from starting. */

@@ -14,6 +14,14 @@ export const passesWithoutLnd: ProbeRule<"PROBE021"> = {
     right: "until lncli state | grep -q SERVER_ACTIVE; do sleep 1; done",
   },
   *check(probe) {
+    if (probe.wait?.isDetached) {
+      yield {
+        message: "it runs in the background, so the script uses lnd without waiting for it",
+        advice: "Remove the &, or call wait before the first use of lnd.",
+        position: probe.position,
+      };
+      return;
+    }
     if (!probe.gatesOnLeader || probe.verdict("nothing-listening") !== "yes") return;
     // A probe that passes on a standby is reported by a more important rule.
     if (probe.verdict("WAITING_TO_START") === "yes" || probe.stateCommand() === undefined) return;

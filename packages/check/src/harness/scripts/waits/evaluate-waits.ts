@@ -4,8 +4,16 @@ import type { Range } from "../../../model/scripts/syntax.ts";
 import { scriptMentionsLnd } from "../lnd-addresses.ts";
 import type { ScriptEvaluation } from "../script-evaluation.ts";
 import { extractWait, readinessQuery } from "./extract-wait.ts";
-import { findWaits, type Wait } from "./find-waits.ts";
+import { findWaits, maxWaits, type Wait } from "./find-waits.ts";
 import { ScriptOutline } from "./script-outline.ts";
+import {
+  isDetached,
+  leadsTo,
+  listTargets,
+  mayShareNode,
+  type Target,
+  usesLnd,
+} from "./wait-order.ts";
 
 /** One wait for lnd, run without the code around it. */
 export interface EvaluatedWait {
@@ -18,6 +26,10 @@ export interface EvaluatedWait {
   readonly isForFiles?: boolean;
   /** Whether it uses an argument, a variable or a macaroon whose real value is not known. */
   readonly hasGuesses?: boolean;
+  /** Whether it runs in the background while the script goes on to use lnd. */
+  readonly isDetached?: boolean;
+  /** Whether it was not run, because `maxWaits` loops come after it. */
+  readonly isOverLimit?: boolean;
 }
 
 /** Parses a script for the probe's shell and node. */
@@ -25,11 +37,8 @@ type ReadScript = (text: string) => Promise<ScriptEvaluation>;
 
 /** Matches a wait for something that a lab's node does not get, such as coins. */
 const waitsForData = /balance|channel|peers|height|invoice|pending/i;
-const usesLnd =
-  /lncli(?![^\n]* (?:state|getinfo|unlock|create))|\/v[12]\/(?!state|getinfo|\w+wallet)/;
 const namesLndClient = /lncli|\/v1\/|\b10009\b|\$\{?\w*LND/;
 const fileTest = /-[efrs] +("[^"\n]*"|[^\s;\]]+)/;
-const maxWaits = 24;
 
 /** Runs each of a script's waits for lnd by itself. `whole` is the parsed script. */
 export async function evaluateWaits(
@@ -41,10 +50,12 @@ export async function evaluateWaits(
   // In a script that is not about lnd, a port could belong to any program.
   const topic = scriptMentionsLnd(text.text) ? ["# lnd\n"] : [];
   const evaluated: EvaluatedWait[] = [];
-  let next: Wait | undefined;
-  for (const wait of findWaits(outline).slice(-maxWaits).toReversed()) {
+  const waits = findWaits(outline);
+  const later: { readonly wait: Wait; readonly targets: readonly Target[] }[] = [];
+  for (const wait of waits.slice(-maxWaits).toReversed()) {
     if (wait.isEndless) {
-      if (readinessQuery.test(wait.source) || usesLnd.test(wait.source)) next = wait;
+      if (readinessQuery.test(wait.source) || usesLnd.test(wait.source))
+        later.unshift({ wait, targets: [] });
       continue;
     }
     const extract = async (withEpilogue: boolean): Promise<EvaluatedWait> => {
@@ -60,12 +71,23 @@ export async function evaluateWaits(
     if (!bare.script.queriedLnd && !namesLndClient.test(wait.source)) continue;
     await result.script.runInStates(heldStates);
     if (!waitsForReadiness(wait, bare.script)) continue;
-    const isStage = next !== undefined && leadsTo(wait, next, outline);
-    // A wait that leads straight to another may end early, as long as it ends.
-    if (!(isStage && endsWhenServing(result.script))) evaluated.unshift(result);
-    next = wait;
+    const targets = listTargets(wait, bare.script, outline);
+    const next = later.find((item) => mayShareNode(targets, item.targets));
+    const isStage = next !== undefined && leadsTo(wait, next.wait, outline);
+    // A wait that leads straight to another for the same node may end early, as long as it ends.
+    if (!(isStage && endsWhenServing(result.script)))
+      evaluated.unshift({ ...result, isDetached: isDetached(wait, outline) });
+    later.unshift({ wait, targets });
   }
-  return next === undefined ? evaluateFileWait(text, outline, read) : evaluated;
+  const skipped = waits
+    .slice(0, -maxWaits)
+    .findLast(({ source }) => namesLndClient.test(source) || scriptMentionsLnd(source));
+  if (skipped !== undefined) {
+    const { range } = skipped.path[0];
+    const own = text.compose([":"]);
+    return [{ text: own, script: await read(own.text), range, isOverLimit: true }, ...evaluated];
+  }
+  return later.length === 0 ? evaluateFileWait(text, outline, read) : evaluated;
 }
 
 /** Returns whether a run ended with 0, assuming that unknown programs succeed. */
@@ -102,23 +124,6 @@ function waitsForReadiness({ source }: Wait, script: ScriptEvaluation): boolean 
     programs.some(({ args }) => args.some((arg) => /(?:^|\/v1\/)state$/.test(arg))),
   );
   return asksForState || (readinessQuery.test(source) && !readsData);
-}
-
-/** Returns whether a script gets from one wait to the next without using lnd in between. */
-function leadsTo(wait: Wait, next: Wait, outline: ScriptOutline): boolean {
-  for (const from of wait.path) {
-    const scope = outline.enclosingFunction(from);
-    const to = next.path.find((item) => outline.enclosingFunction(item) === scope);
-    if (to === undefined || to === from) continue;
-    const between = outline.simpleCommands.filter(
-      (item) =>
-        item.range[0] >= from.range[1] &&
-        item.range[1] <= to.range[0] &&
-        outline.enclosingFunction(item) === scope,
-    );
-    return !usesLnd.test(outline.sourceWithCallees(between));
-  }
-  return false;
 }
 
 /** Returns whether a script reads a macaroon, or a variable that it never sets. */

@@ -18,14 +18,17 @@ const mayQueryLnd =
 const pollingCommand =
   /^(?:\S+ +){0,4}?\S*(?:wait-for|wait-on|dockerize|wait-ready)|sh +-\w*c\s+["'].*\b(?:until|while|for)\b.*\bsleep\b/s;
 const maxCallDepth = 4;
-const maxCallsPerFunction = 4;
+/** Beyond this many calls of a function, those that repeat an earlier statement are left out. */
+const maxRepeatedCalls = 4;
+/** The number of loops that are run for one script. */
+export const maxWaits = 24;
 
 /** Finds the innermost loops that may wait for lnd, in the order in which the script reaches them. */
 export function findWaits(outline: ScriptOutline): readonly Wait[] {
   const waits = outline.commands
     .filter((command) => isPolling(command, outline))
     .flatMap((loop) =>
-      findCallPaths([loop], outline).map((path) => {
+      findCallPaths(loop, outline).map((path) => {
         const passed = path.slice(1).flatMap((call) => (call.kind === "simple" ? call.words : []));
         const helpers = passed.flatMap((word) => {
           const helper = outline.functions.get(outline.source(word));
@@ -78,10 +81,18 @@ function isEndless(loop: ShellCommand, outline: ScriptOutline): boolean {
   );
 }
 
+/** Lists the chains of calls that lead to a loop. It keeps one more than can be run, so that the excess shows. */
+function findCallPaths(loop: ShellCommand, outline: ScriptOutline): readonly Wait["path"][] {
+  let paths: readonly Wait["path"][] = [[loop]];
+  for (let depth = 0; depth < maxCallDepth; depth += 1)
+    paths = paths.flatMap((path) => extendPath(path, outline)).slice(0, maxWaits + 1);
+  return paths;
+}
+
 /** Extends a path by each call of the function that its last command is in. */
-function findCallPaths(path: Wait["path"], outline: ScriptOutline): readonly Wait["path"][] {
+function extendPath(path: Wait["path"], outline: ScriptOutline): readonly Wait["path"][] {
   const callee = outline.enclosingFunction(path.at(-1) ?? path[0]);
-  if (callee === undefined || path.length > maxCallDepth) return [path];
+  if (callee === undefined) return [path];
   const calls = outline.simpleCommands.filter(
     (call) =>
       commandName(call) === callee.name &&
@@ -89,8 +100,18 @@ function findCallPaths(path: Wait["path"], outline: ScriptOutline): readonly Wai
   );
   // A general helper, such as `retry`, has calls that have nothing to do with lnd.
   const aboutLnd = calls.filter((call) => mayQueryLnd.test(outline.source(call)));
-  const paths = [...new Set([...aboutLnd, ...calls])]
-    .slice(0, maxCallsPerFunction)
-    .flatMap((call) => findCallPaths([...path, call], outline));
+  const ordered = [...new Set([...aboutLnd, ...calls])];
+  const statements = ordered.map((call) => {
+    const [parent] = outline.ancestors(call);
+    const affectsCall =
+      parent !== undefined && /^(?:and-or|if|pipeline|background)$/.test(parent.kind);
+    return affectsCall ? `${parent.kind} ${outline.source(parent)}` : outline.source(call);
+  });
+  const paths = ordered
+    .filter(
+      (_, index) =>
+        index < maxRepeatedCalls || statements.indexOf(statements[index] ?? "") === index,
+    )
+    .map((call): Wait["path"] => [...path, call]);
   return paths.length > 0 ? paths : [path];
 }

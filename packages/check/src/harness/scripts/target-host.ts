@@ -1,7 +1,7 @@
-import { internalPrograms } from "../../harness/scripts/adapt-script.ts";
-import type { ProgramRun } from "../../harness/scripts/machine.ts";
-import { lndClients } from "../../harness/scripts/programs/lnd-clients.ts";
-import { innerCommand } from "../../harness/scripts/programs/wrappers.ts";
+import { internalPrograms } from "./adapt-script.ts";
+import type { ProgramRun } from "./machine.ts";
+import { lndClients } from "./programs/lnd-clients.ts";
+import { innerCommand } from "./programs/wrappers.ts";
 
 /** Returns whether a host name refers to the machine or pod that uses it. */
 export const isLocalHost = (host: string) =>

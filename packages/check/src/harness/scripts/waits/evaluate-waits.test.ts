@@ -1,0 +1,50 @@
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import { judgeFile } from "../../../check/judge-file.ts";
+
+const judge = (...lines: readonly string[]) =>
+  judgeFile({ file: "a.sh", text: `#!/bin/sh\n${lines.join("\n")}\n` }, { contract: "serving" });
+const listRules = async (...lines: readonly string[]) =>
+  (await judge(...lines)).findings.map(({ rule }) => rule);
+
+const waitFor = (lncli: string) => `until ${lncli} state | grep -q SERVER_ACTIVE; do sleep 1; done`;
+const waitForPort = (address: string) => `until nc -z ${address}; do sleep 1; done`;
+const waitForHost = (host: string) => waitFor(`lncli --rpcserver=${host}:10009`);
+const wait = waitFor("lncli");
+const use = "lncli newaddress p2wkh";
+
+test("a wait in the background protects only its own job, until the script waits for that", async () => {
+  for (const [lines, rules] of [
+    [[`${wait} &`, use], ["PROBE021"]],
+    [[`ready() { ${wait}; }`, "ready &", use, "wait"], ["PROBE021"]],
+    [[`ready() { ${wait} & }`, "ready", use], ["PROBE021"]],
+    [[`${wait} &`, "wait $!", use], []],
+    [[`${wait} &`, wait, use], []],
+    [[`setup() { ${wait}; ${use}; }`, "setup &", "setup &", "wait"], []],
+  ] as const)
+    assert.deepEqual(await listRules(...lines), rules, lines.join("\n"));
+});
+
+test("only a later wait for the same node excuses a wait that ends early", async () => {
+  const [alice, bob] = [waitForPort("alice 10009"), waitForPort("bob 10009")];
+  for (const [lines, rules] of [
+    [[alice, waitForHost("bob")], ["PROBE013"]],
+    [[alice, waitFor("docker exec bob lncli")], ["PROBE013"]],
+    [[waitForPort("localhost 10010"), waitForHost("localhost")], ["PROBE013"]],
+    [[alice, bob, waitForHost("alice"), waitFor("docker exec bob lncli")], []],
+    [[bob, `for node in alice bob; do ${waitForHost("$node")}; done`], []],
+    [[alice, wait], []],
+  ] as const)
+    assert.deepEqual(await listRules(...lines, use), rules, lines.join("\n"));
+});
+
+test("no wait for lnd is left out in silence", async () => {
+  const others = Array.from({ length: 24 }, (_, index) => waitForPort(`db${index} 5432`));
+  const { unjudged = [] } = await judge(waitForPort("lnd 10009"), use, ...others);
+  assert.match(unjudged[0]?.message ?? "", /only the last 24 loops/);
+  assert.equal(unjudged[0]?.position?.line, 2);
+  assert.deepEqual((await judge(...others, wait, use)).unjudged, []);
+  const helper = `ready() { for i in 1 2; do lncli state | grep -q SERVER_ACTIVE && return; sleep 1; done; false; }`;
+  const calls = Array.from({ length: 4 }, () => "ready || exit 1");
+  assert.deepEqual(await listRules(helper, ...calls, "ready || true", use), ["PROBE013"]);
+});
