@@ -78,13 +78,14 @@ function explainsProxyDemand({ rule }: Finding, demand: string): boolean {
 /** Returns whether a finding is about a probe of the scenario, and can make it fail. */
 function explainsProbeScenario(
   finding: Finding,
-  { subject }: ScenarioVerdict,
+  { subject, demands }: ScenarioVerdict,
   tables: readonly TruthTable[],
 ): boolean {
-  const isOfProbe = tables.some(({ probe }) => probe === subject);
   // A cluster's subject lists its workloads, and a probe's starts with one of them.
+  const owners = subject.includes(", container ") ? [subject] : subject.split(", ");
   const isInScenario = (name: string) =>
-    isOfProbe ? name === subject : subject.split(", ").some((workload) => isPartOf(name, workload));
+    name === subject || owners.some((owner) => isPartOf(name, owner));
+  const isNeverReady = demands.some(({ detail }) => detail.endsWith("became ready"));
   // These are about timing, so they show in no state.
   if (["PROBE007", "PROBE009", "PROBE016"].includes(finding.rule))
     return isInScenario(finding.subject);
@@ -96,7 +97,7 @@ function explainsProbeScenario(
       table.rows.some(
         (row) =>
           breaks(row) &&
-          (isOfProbe || row.expected === "yes") &&
+          (!isNeverReady || row.expected === "yes") &&
           explainsState(finding, row, table),
       ),
   );

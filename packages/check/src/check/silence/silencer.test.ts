@@ -1,4 +1,5 @@
 import assert from "node:assert/strict";
+import { readFileSync } from "node:fs";
 import { test } from "node:test";
 import { createRealClock, createSystemRandom } from "@leaderlab/clock";
 import { type CheckReport, outcomeOf } from "../../model/check-report.ts";
@@ -147,6 +148,13 @@ lncli newaddress p2wkh
 until lncli state | frobnicate; do sleep 1; done
 `;
   assert.equal(outcomeOf(await check("a.sh", text, { ignore: ["PROBE013"] })), "could-not-run");
+});
+
+test("a silenced probe finding excuses that probe's scenarios", async () => {
+  const file = new URL("../../../../../test/data/files/k8s-tcp-socket.yaml", import.meta.url);
+  const report = await check("a.yaml", readFileSync(file, "utf8"), { ignore: ["PROBE013"] });
+  assert.notEqual(outcomeOf(report), "broken");
+  assert.ok(report.scenarios.some(({ isSilenced }) => isSilenced));
 });
 
 const finding = { severity: "error", message: "m", advice: "", subject: "a" } as const;
