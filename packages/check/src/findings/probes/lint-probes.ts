@@ -1,6 +1,7 @@
 import { findProbedNode } from "../../harness/launch/resolve-deployment.ts";
 import { internalPrograms } from "../../harness/scripts/adapt-script.ts";
 import { goesOn } from "../../harness/scripts/waits/evaluate-waits.ts";
+import { maxWaits } from "../../harness/scripts/waits/find-waits.ts";
 import { lndStates } from "../../model/check-report.ts";
 import type { Deployment } from "../../model/deployment/deployment.ts";
 import { expectationsOf } from "../../model/deployment/expectations.ts";
@@ -20,13 +21,14 @@ import {
 } from "../settings/lint-settings.ts";
 import { buildTruthTable } from "./build-truth-table.ts";
 import { type CalledCommand, queries } from "./called-command.ts";
+import { findListeningPorts } from "./find-listening-ports.ts";
 import { evaluatedStates, ProbeResults } from "./probe-results.ts";
 import { probeRules } from "./probe-rules/all-probe-rules.ts";
 import { applyStartupGate } from "./startup-gate.ts";
 
 /** Runs a file's probes and applies the rules to them. Stores each probe's results in `results`. */
 export async function lintProbes(
-  { containers, notices, unjudged = [], nodes = [] }: Deployment,
+  { containers, notices, unjudged = [], nodes = [], surroundings }: Deployment,
   settings: LintSettings,
   results = new Map<ParsedProbe, ProbeResults>(),
 ): Promise<Linted> {
@@ -37,8 +39,11 @@ export async function lintProbes(
   const parts = new Map<ParsedProbe, readonly ProbeResults[]>();
   for (const { name, standbys, probes } of containers) {
     const node = findProbedNode(name, launched);
+    const listening = findListeningPorts(name, node, surroundings);
     for (const parsed of probes) {
-      const found = await ProbeResults.collectParts(parsed, settings, node, standbys === "none");
+      const located =
+        parsed.probe.role === "waiter" || parsed.isHook ? parsed : { ...parsed, listening };
+      const found = await ProbeResults.collectParts(located, settings, node, standbys === "none");
       const last = found.at(-1);
       // The last wait decides when a script continues.
       if (last !== undefined) results.set(parsed, last);
@@ -214,7 +219,9 @@ function explainUnknown({ parsed, script, wait, callsUnknownProgram }: ProbeResu
   const [program, command] =
     unknown.find(([item]) => !/^[ef]?grep$/.test(item)) ?? unknown[0] ?? [];
   let cause = "its result in lnd's states is unknown";
-  if (script?.abortReason !== undefined)
+  if (wait?.isOverLimit)
+    cause = `this wait was not run, because only the last ${maxWaits} loops of a script are`;
+  else if (script?.abortReason !== undefined)
     cause = `the script was stopped because ${script.abortReason}`;
   else if (program !== undefined)
     cause = `its result depends on ${findProgramPath(program, command)}, which is not known here`;
