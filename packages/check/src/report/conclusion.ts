@@ -89,8 +89,10 @@ function nextStep({ target, findings, tables, scenarios }: CheckReport): string 
   if (table !== undefined && state !== undefined) {
     return `Next: see what it does in ${state.state}, in the table of ${shortText(table.probe, 80)}`;
   }
-  const scenario = scenarios.find(failsCheck)?.scenario ?? "";
-  return `Next: see the scenario ${shortText(scenario, 80)}; --format html draws it`;
+  const { scenario = "", demands = [] } = scenarios.find(failsCheck) ?? {};
+  const unmet = demands.find(({ holds }) => !holds);
+  const cause = unmet?.detail ? ` (${shortText(unmet.detail, 120)})` : "";
+  return `Next: see the scenario ${shortText(scenario, 80)}${cause}; --format html draws it`;
 }
 
 function describeEvidence({ probes, tables, scenarios, evidence, silenced }: CheckReport): string {

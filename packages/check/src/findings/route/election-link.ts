@@ -4,9 +4,10 @@ import type { ResolvedLink } from "../../model/route/resolved-route.ts";
 import type { Program, Surroundings } from "../../model/route/surroundings.ts";
 import { findSharedIds } from "../settings/lint-settings.ts";
 import { isLocalHost, parseEtcdHost } from "./addresses.ts";
+import { matchesHost } from "./certificate-names.ts";
 import { brokenLink, type Defect, soundLink, supplyOption, unknownLink } from "./create-link.ts";
 import { type Dialed, dialServer } from "./dial-server.ts";
-import { explainMissingFile } from "./file-origin.ts";
+import { explainMissingFile, listMountedDnsNames } from "./file-origin.ts";
 import type { Member } from "./members.ts";
 import {
   explainUndefinedVariable,
@@ -233,9 +234,32 @@ function checkConnection(
     const { message, advice, option, lacks } = mismatch;
     return fail(message, advice, option, !!lacks && mayBeSetElsewhere(member, members, lacks));
   }
+  const wrongName = dialed.server && checkServerName(member, dialed.server, surroundings);
+  if (wrongName !== undefined)
+    return fail(wrongName.message, wrongName.advice, hostOption, wrongName.isRepairable);
   const missing = usesTls(member) ? checkClientCertificate(member, surroundings) : undefined;
   const mountFiles = "Mount etcd's client certificate and key at these paths.";
   return missing && fail(missing.message, mountFiles, missing.option, missing.isRepairable);
+}
+
+/** Compares the name that a member dials with the names in etcd's certificate. */
+function checkServerName(member: Member, etcd: Program, surroundings: Surroundings | undefined) {
+  const skipOption = "db.etcd.insecure_skip_verify";
+  const { host } = parseEtcdHost(getValue(member, hostOption) ?? "");
+  const isVerified =
+    usesTls(member) && !isEnabled(member, skipOption) && member.otherOptions !== "possible";
+  const names = listMountedDnsNames(etcd, getEtcdOption(etcd, "cert-file") ?? "", surroundings);
+  const isAddress = /^[\d.]+$|:/.test(host);
+  if (!isVerified || isAddress || !names?.length || [host, ...names].some(hasPlaceholder))
+    return undefined;
+  if (names.some((name) => matchesHost(name, host.replace(/\.$/, "")))) return undefined;
+  const dialed = getEntry(member, hostOption)?.isSecret ? `the name in ${hostOption}` : host;
+  return {
+    message: `${member.name} dials ${dialed}, but the certificate of ${etcd.owner} is only valid for ${names.slice(0, 6).join(", ")}, so the node never joins the election`,
+    advice: `Dial one of those names, or issue etcd's certificate for ${dialed} too.`,
+    // Only one side may have Helm's stand-in for a namespace that is chosen at installation.
+    isRepairable: /\.default\b/.test(host) !== /\.default\b/.test(names.join()),
+  };
 }
 
 function checkClientCertificate(member: Member, surroundings: Surroundings | undefined) {

@@ -3,6 +3,7 @@ import { hasPlaceholder } from "../../model/deployment/launch.ts";
 import type { FileMount, ProvidedFile, VolumeFile } from "../../model/route/file-mount.ts";
 import { baseName } from "../../model/route/file-mount.ts";
 import type { Program, Surroundings } from "../../model/route/surroundings.ts";
+import { readDnsNames } from "./certificate-names.ts";
 import { expandPath, locateFile, type Member } from "./members.ts";
 
 /** How a file that lnd needs gets to its path. */
@@ -129,6 +130,19 @@ export function explainMissingFile(
   if (path === undefined) return undefined;
   const origin = findFileOrigin(member, expandPath(member, path), surroundings);
   return origin.kind === "missing" ? origin : undefined;
+}
+
+/** Returns the DNS names in a certificate that is mounted into a container, or undefined if the files do not say. */
+export function listMountedDnsNames(
+  program: Program,
+  path: string,
+  surroundings: Surroundings | undefined,
+): readonly string[] | undefined {
+  const mount = program.locate(path);
+  const origin = mount?.kind === "provided" ? checkSecret(mount, surroundings) : undefined;
+  return origin?.kind === "provided"
+    ? (origin.dnsNames ?? readDnsNames(origin.mount.text))
+    : undefined;
 }
 
 /** Compares a reference to a Secret that is not in the files with the Secrets that they declare. */

@@ -47,6 +47,19 @@ function testRows(topic: string, text: string, rows: readonly Row[]): void {
 const without = (flag: string): Slip => [`            - --${flag}\n`, ""];
 const withFlag = (flag: string): Slip => ["args:\n", `args:\n            - --${flag}\n`];
 const withPod = (field: string): Slip => ["      volumes:\n", `      ${field}\n      volumes:\n`];
+const withEtcdCertificate = (names: string): Slip[] => [
+  without("db.etcd.disabletls"),
+  ["urls=http://0.0.0.0:2379", "urls=https://0.0.0.0:2379, --cert-file=/pki/tls.crt"],
+  [
+    "containerPort: 2379}]\n",
+    `containerPort: 2379}]
+          volumeMounts: [{name: pki, mountPath: /pki}]
+      volumes: [{name: pki, secret: {secretName: etcd-tls}}]
+---
+{apiVersion: cert-manager.io/v1, kind: Certificate, metadata: {name: etcd}, spec: {secretName: etcd-tls, dnsNames: [${names}]}}
+`,
+  ],
+];
 const shell = (script: string) => `command: [sh, -c, ${JSON.stringify(script)}]`;
 const withSidecar = (script: string): Slip => [
   "      volumes:\n",
@@ -73,6 +86,9 @@ testRows("election on Kubernetes", wiredManifest, [
   [/error ROUTE003: .*port named peer/, ["targetPort: client", "targetPort: peer"]],
   [/error ROUTE003: .*localhost only/, ["http://0.0.0.0", "http://127.0.0.1"]],
   [/error ROUTE003: .*speaks TLS/, without("db.etcd.disabletls")],
+  [/sound/, ...withEtcdCertificate("localhost, etcd")],
+  [/error ROUTE003: .* only valid for etcd.pay.svc,/, ...withEtcdCertificate("etcd.pay.svc")],
+  [/sound/, ...withEtcdCertificate("etcd.pay.svc"), withFlag("db.etcd.insecure_skip_verify")],
   [/error ROUTE003: .*without TLS/, ["http://0.0.0.0", "https://0.0.0.0"]],
   [/error ROUTE003: .*separate servers/, ["replicas: 1", "replicas: 3"]],
   [

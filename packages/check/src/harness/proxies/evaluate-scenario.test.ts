@@ -119,6 +119,13 @@ test("streams to the old leader end within 15 s of the new one's first answer, a
   }
 });
 
+test("a stream without a message is not taken for the old leader's, since a proxy may have retried it", () => {
+  const streams = [{ endedMs: 4000 }, { name: "invoices", messageCount: 0 }];
+  assert.equal(offences({}, { responses: "0-3000 b", streams }), "");
+  const cut = judged({}, { responses: "0-3000 b", streams }).demands.at(-1);
+  assert.equal(cut?.detail, "1 streams");
+});
+
 test("the measures and lanes show who answered, and for how long a replaced leader did", () => {
   const events =
     "0 a SERVER_ACTIVE, 1000 a paused, 2000 b SERVER_ACTIVE, 2200 a resumed, 2600 a exited, 2700 a nodeStarted, 2800 a LOCKED";

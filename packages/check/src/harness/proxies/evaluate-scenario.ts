@@ -253,6 +253,8 @@ function longestDuration(responses: readonly RequestResult[]): number {
 
 /**
  * Requires streams to the first leader to close promptly, and before it resumes if it was paused.
+ * A stream that has had no message does not count: HAProxy retries such a call on the next leader,
+ * where it rightly stays open.
  */
 function requireStreamsClosed(
   context: EvaluationContext,
@@ -263,7 +265,8 @@ function requireStreamsClosed(
   const resumed = lab.cluster.timeline.events.find(
     (event) => event.kind === "resumed" && event.node === first.node,
   );
-  const lingeringStreams = observation.streams.filter(({ protocol, endedMs }) => {
+  const streams = observation.streams.filter(({ messageCount }) => messageCount > 0);
+  const lingeringStreams = streams.filter(({ protocol, endedMs }) => {
     const reached = findFailoverTimes(context).find((item) => item.protocol === protocol)?.atMs;
     const limitMs = (reached ?? next.fromMs) + proxyLimits.closeStreamsMs;
     const deadlineMs = resumed === undefined ? limitMs : Math.min(limitMs, getEventTime(resumed));
@@ -272,7 +275,7 @@ function requireStreamsClosed(
   return requirement(
     "streams to the old leader are cut",
     lingeringStreams.map(({ name }) => `${name} stays open`),
-    `${observation.streams.length} streams`,
+    `${streams.length} streams`,
   );
 }
 

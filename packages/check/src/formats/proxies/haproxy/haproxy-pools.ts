@@ -72,6 +72,7 @@ function readPool(section: HaproxySection, file: HaproxyFile): HaproxyPool {
     const checkTransport = detectCheckTransport(checkLines.connects, checked, skipsVerification);
     return Array.from({ length: server.count }, () => ({
       ...toPooledServer(server, checkLines, file),
+      ...explainWrongTrack(server, checked, checkedServers),
       ...(own !== undefined && own !== transport && { transport: own }),
       ...(check.kind === "http" && checkTransport !== check.transport && { checkTransport }),
     }));
@@ -123,6 +124,18 @@ function toPooledServer(
     // HAProxy defines the section `default` itself.
     ...(resolvers !== undefined && resolvers !== "default" && !isDefined && { refusal }),
   };
+}
+
+/** Reports a server that tracks another node's health check, although its own node has one. */
+function explainWrongTrack(
+  { name, host }: HaproxyServer,
+  tracked: HaproxyServer,
+  checkedServers: readonly HaproxyServer[],
+): Pick<PooledServer, "refusal"> {
+  const own = checkedServers.find((server) => server.host === host);
+  if (own === undefined || tracked.host === host) return {};
+  const message = `server ${name} tracks the health of ${tracked.host}, so it gets traffic while that node leads, and none while ${host} does`;
+  return { refusal: { message, advice: `Track ${own.name} instead of ${tracked.name}.` } };
 }
 
 /** Returns the section whose health checks these servers follow through `track section/server`. */

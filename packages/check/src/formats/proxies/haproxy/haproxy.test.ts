@@ -3,6 +3,8 @@ import { test } from "node:test";
 import { judgeFile } from "../../../check/judge-file.ts";
 import { rulesFoundIn } from "../../../testing/rules-found.ts";
 import { haproxy } from "./haproxy.ts";
+import { haproxyPools } from "./haproxy-pools.ts";
+import { readHaproxy } from "./read-haproxy.ts";
 
 const servers = (options: string) => `
     server lnd-1 10.0.0.1:8080 ${options}
@@ -26,6 +28,22 @@ test("a check of the body, sessions that are cut and long timeouts give no findi
 backend lnd_grpc${servers("")}
 `;
   assert.deepEqual(await rulesFoundIn(haproxy, text), []);
+});
+
+test("a server that tracks the health of another node cannot be used", () => {
+  const refusals = (tracked: string) => {
+    const text = `backend rest${servers(good)}
+backend grpc
+    server a 10.0.0.1:10009 track rest/lnd-1
+    server b 10.0.0.2:10009 track rest/${tracked}
+`;
+    const [, grpc] = haproxyPools(readHaproxy({ file: "haproxy.cfg", text }), []);
+    return grpc?.servers.flatMap(({ refusal }) => refusal?.message ?? []);
+  };
+  assert.deepEqual(refusals("lnd-2"), []);
+  assert.deepEqual(refusals("lnd-1"), [
+    "server b tracks the health of 10.0.0.1, so it gets traffic while that node leads, and none while 10.0.0.2 does",
+  ]);
 });
 
 test("defaults apply to a backend, and `from` names others than the last", async () => {
