@@ -5,15 +5,9 @@ import { scriptMentionsLnd } from "../lnd-addresses.ts";
 import type { ScriptEvaluation } from "../script-evaluation.ts";
 import { extractWait, readinessQuery } from "./extract-wait.ts";
 import { findWaits, maxWaits, type Wait } from "./find-waits.ts";
+import { usesLnd } from "./lnd-uses.ts";
 import { ScriptOutline } from "./script-outline.ts";
-import {
-  isDetached,
-  leadsTo,
-  listTargets,
-  mayShareNode,
-  type Target,
-  usesLnd,
-} from "./wait-order.ts";
+import { isDetached, isFollowedUp, listTargets, type TargetedWait } from "./wait-order.ts";
 
 /** One wait for lnd, run without the code around it. */
 export interface EvaluatedWait {
@@ -28,14 +22,14 @@ export interface EvaluatedWait {
   readonly hasGuesses?: boolean;
   /** Whether it runs in the background while the script goes on to use lnd. */
   readonly isDetached?: boolean;
-  /** Whether it was not run, because `maxWaits` loops come after it. */
+  /** Whether it was skipped, because only a script's last `maxWaits` loops are run. */
   readonly isOverLimit?: boolean;
 }
 
 /** Parses a script for the probe's shell and node. */
 type ReadScript = (text: string) => Promise<ScriptEvaluation>;
 
-/** Matches a wait for something that a lab's node does not get, such as coins. */
+/** Matches a wait for something that the simulated node never has, such as coins or channels. */
 const waitsForData = /balance|channel|peers|height|invoice|pending/i;
 const namesLndClient = /lncli|\/v1\/|\b10009\b|\$\{?\w*LND/;
 const fileTest = /-[efrs] +("[^"\n]*"|[^\s;\]]+)/;
@@ -47,14 +41,16 @@ export async function evaluateWaits(
   read: ReadScript,
 ): Promise<readonly EvaluatedWait[]> {
   const outline = new ScriptOutline(whole.block, text.text);
-  // In a script that is not about lnd, a port could belong to any program.
+  // A port such as 8080 only counts as lnd's in a script that mentions lnd, so each extracted wait
+  // keeps that mention.
   const topic = scriptMentionsLnd(text.text) ? ["# lnd\n"] : [];
   const evaluated: EvaluatedWait[] = [];
   const waits = findWaits(outline);
-  const later: { readonly wait: Wait; readonly targets: readonly Target[] }[] = [];
+  // The waits are run from last to first, because what follows a wait decides how strict it must be.
+  const later: TargetedWait[] = [];
   for (const wait of waits.slice(-maxWaits).toReversed()) {
     if (wait.isEndless) {
-      if (readinessQuery.test(wait.source) || usesLnd.test(wait.source))
+      if (readinessQuery.test(wait.source) || usesLnd(wait.source))
         later.unshift({ wait, targets: [] });
       continue;
     }
@@ -71,13 +67,11 @@ export async function evaluateWaits(
     if (!bare.script.queriedLnd && !namesLndClient.test(wait.source)) continue;
     await result.script.runInStates(heldStates);
     if (!waitsForReadiness(wait, bare.script)) continue;
-    const targets = listTargets(wait, bare.script, outline);
-    const next = later.find((item) => mayShareNode(targets, item.targets));
-    const isStage = next !== undefined && leadsTo(wait, next.wait, outline);
-    // A wait that leads straight to another for the same node may end early, as long as it ends.
-    if (!(isStage && endsWhenServing(result.script)))
-      evaluated.unshift({ ...result, isDetached: isDetached(wait, outline) });
-    later.unshift({ wait, targets });
+    const current = { wait, targets: listTargets(wait, bare.script, outline) };
+    // A wait may end too early if another one follows it up, but it must end once lnd serves.
+    if (!(isFollowedUp(current, later, outline) && endsWhenServing(result.script)))
+      evaluated.unshift({ ...result, isDetached: isDetached(current, waits.length > 1, outline) });
+    later.unshift(current);
   }
   const skipped = waits
     .slice(0, -maxWaits)
@@ -90,7 +84,10 @@ export async function evaluateWaits(
   return later.length === 0 ? evaluateFileWait(text, outline, read) : evaluated;
 }
 
-/** Returns whether a run ended with 0, assuming that unknown programs succeed. */
+/**
+ * Returns whether the script gets past the wait in a state, assuming that unknown programs succeed.
+ * `spaces` is the number of spaces after a colon in lncli's JSON, which differs between builds.
+ */
 export function goesOn(script: ScriptEvaluation, state: HeldState, spaces: 1 | 2 = 2): boolean {
   const run = script.getRun(state, spaces) ?? script.getRun(state);
   return run?.outcome === "ended" && run.exitCode === 0;
@@ -133,7 +130,10 @@ function usesGuesses(text: string): boolean {
   return /macaroon/i.test(text) || !names.every(isSet);
 }
 
-/** Evaluates the last loop that waits for lnd's certificate or a macaroon, wherever it expects it. */
+/**
+ * Evaluates the last loop that waits for lnd's certificate or a macaroon. The script's path does not
+ * exist on the simulated node, so an equivalent loop over the default path is run instead.
+ */
 async function evaluateFileWait(
   text: ScriptText,
   outline: ScriptOutline,

@@ -6,7 +6,7 @@ import { commandName, type ScriptOutline } from "./script-outline.ts";
 /** A range of the original script, or new text. */
 type Piece = Range | string;
 
-/** A wait as a script of its own, which exits with 0 if the original would go on. */
+/** A wait as a script of its own, which exits with 0 if the original script would get past the wait. */
 export interface ExtractedWait {
   readonly pieces: readonly Piece[];
   /** Whether it reads arguments that the script does not show. */
@@ -32,7 +32,7 @@ export const readinessQuery =
   /\bgetinfo\b|\/v1\/state\b|cli[^\n|;]* state\b|(?:\bn(?:c|cat|etcat) |\/dev\/tcp|grpcurl |wait-|dockerize)[^\n|;]*\b10009\b|\bwait-ready\b/i;
 /** Functions that end the script by convention. They often come from a file that is not available. */
 const abortFunctions = ["die", "fail", "fatal", "abort"];
-/** Stands in for every argument, since it is valid as a host, a container, an index and a timeout. */
+/** Placeholders for unknown arguments. `30` is valid as a host, a container, an index and a timeout. */
 const anyArguments = " 30 30 30";
 
 /**
@@ -52,7 +52,7 @@ export function extractWait(
     command,
     ...[...after, ...conditions].filter(isKept),
   ]);
-  // A loop may start with the result of the statement before it, as in `while [ $? != 0 ]`.
+  // A loop's first test may depend on the statement before it, as in `while [ $? != 0 ]`.
   const previous = frames[0]?.before.at(-1);
   const isPrimed =
     previous !== undefined &&
@@ -71,7 +71,7 @@ export function extractWait(
       ...(index === 0 ? primer.flatMap(({ range }) => [range, "\n"]) : []),
       command.range,
       isIgnored ? " || :\n" : "\n",
-      // A statement that is left out succeeds, so reaching it counts as going on.
+      // Other statements become `:`, so that a run that reaches one exits with 0.
       ...after.flatMap((item) => [isKept(item) ? item.range : ":", "\n"]),
       ...(isTested ? ["} || exit 1\n"] : []),
       ...conditions.filter(isKept).flatMap(({ range }) => [range, " || exit 1\n"]),
@@ -174,7 +174,7 @@ function findDependencies(
 ): ReadonlySet<ShellCommand> {
   const replaced = frames.map(({ command }) => outline.enclosingFunction(command));
   const earlier = frames.flatMap(({ before }) => before);
-  // Nothing calls the function of a library, so all of the script's top level comes first.
+  // If nothing calls the function, the script is a library, whose whole top level runs before it.
   if (replaced.at(-1) !== undefined)
     earlier.push(...outline.simpleCommands.filter((item) => outline.ancestors(item).length === 1));
   const definitions = new Map<string, ShellCommand[]>();

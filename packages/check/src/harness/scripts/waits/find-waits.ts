@@ -5,22 +5,22 @@ import { commandName, type ScriptOutline } from "./script-outline.ts";
 export interface Wait {
   /** The loop, followed by the calls that lead to it, from the innermost to the outermost. */
   readonly path: readonly [ShellCommand, ...ShellCommand[]];
-  /** The text of the path and of the functions that the loop uses. */
+  /** The source text of the loop, of the functions that it uses, and of the calls that lead to it. */
   readonly source: string;
   /** Whether the loop has no way to end, so that it watches lnd instead of waiting for it. */
   readonly isEndless: boolean;
 }
 
-/** Matches every text that could query lnd. Running it shows whether it does. */
+/** A loose filter for loops that could query lnd. Only running a loop shows whether it does. */
 const mayQueryLnd =
   /lnd|lncli|getinfo|\/v1\/|cli\b|\b(?:1\d0[01]\d|8080|9735|nc|tcp|curl|wget|state)\b|macaroon/i;
 /** Matches a command that polls by itself: a tool, or a shell with an inline loop. */
 const pollingCommand =
   /^(?:\S+ +){0,4}?\S*(?:wait-for|wait-on|dockerize|wait-ready)|sh +-\w*c\s+["'].*\b(?:until|while|for)\b.*\bsleep\b/s;
 const maxCallDepth = 4;
-/** Beyond this many calls of a function, those that repeat an earlier statement are left out. */
+/** A function's first calls are all evaluated. After this many, duplicates of an earlier call are skipped. */
 const maxRepeatedCalls = 4;
-/** The number of loops that are run for one script. */
+/** The maximum number of loops that are run for one script. */
 export const maxWaits = 24;
 
 /** Finds the innermost loops that may wait for lnd, in the order in which the script reaches them. */
@@ -44,7 +44,7 @@ export function findWaits(outline: ScriptOutline): readonly Wait[] {
     .filter(({ source }) => mayQueryLnd.test(source));
   const isInside = (inner: Wait, outer: Wait) =>
     inner.path.some((command) => outline.ancestors(command).includes(outer.path[0]));
-  // An endless loop tries again, so it does not matter when a wait inside it ends.
+  // A wait inside an endless loop is not judged: if it ends too early, the outer loop retries.
   return waits
     .filter((wait) => !waits.some((other) => other.isEndless && isInside(wait, other)))
     .filter((wait) => wait.isEndless || !waits.some((other) => isInside(other, wait)))
@@ -81,7 +81,10 @@ function isEndless(loop: ShellCommand, outline: ScriptOutline): boolean {
   );
 }
 
-/** Lists the chains of calls that lead to a loop. It keeps one more than can be run, so that the excess shows. */
+/**
+ * Lists the chains of calls that lead to a loop. Keeps up to `maxWaits + 1`, so that the caller can
+ * tell that the limit was exceeded.
+ */
 function findCallPaths(loop: ShellCommand, outline: ScriptOutline): readonly Wait["path"][] {
   let paths: readonly Wait["path"][] = [[loop]];
   for (let depth = 0; depth < maxCallDepth; depth += 1)

@@ -52,11 +52,24 @@ export class ScriptOutline {
 
   /** Returns the text of these commands, and of every function that they name, directly or not. */
   sourceWithCallees(commands: readonly ShellCommand[]): string {
+    return this.#addCallees(commands)
+      .map((command) => this.source(command))
+      .join("\n");
+  }
+
+  /** Returns the simple commands in these commands, and in every function that they name. */
+  simpleCommandsWithCallees(commands: readonly ShellCommand[]): readonly SimpleCommand[] {
+    const flatten = (command: ShellCommand): readonly SimpleCommand[] =>
+      command.kind === "simple" ? [command] : childCommands(command).flatMap(flatten);
+    return this.#addCallees(commands).flatMap(flatten);
+  }
+
+  #addCallees(commands: readonly ShellCommand[]): readonly ShellCommand[] {
     const included = new Set(commands);
     for (const command of included) {
       for (const word of this.source(command).match(/[\w-]+/g) ?? [])
         included.add(this.functions.get(word) ?? command);
     }
-    return [...included].map((command) => this.source(command)).join("\n");
+    return [...included];
   }
 }
