@@ -27,7 +27,8 @@ export function explainsState(
     case "PROBE002":
     case "PROBE013":
     case "PROBE022":
-      // A wait that gives up continues in any state, but a probe needs at least an open port.
+      // These probes pass whenever the port is open. Only a wait can also pass while it is closed, by
+      // running out of retries.
       return !shouldPass && (role === "waiter" || state !== "nothing-listening");
     case "PROBE005":
       return state === "UNLOCKED";
@@ -50,7 +51,7 @@ export function explainsState(
     case "PROBE021":
       return !shouldPass && !responsiveStates.includes(state);
     case "START001":
-      // The command that ran is not the one that was written.
+      // The command did not run as its author intended, so any state may be wrong.
       return true;
     default:
       return false;

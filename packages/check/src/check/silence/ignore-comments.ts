@@ -22,7 +22,10 @@ export interface IgnoreComments {
   readonly errors: readonly CommentNotice[];
 }
 
-/** Also matches the spellings of other linters, such as `leaderlab disable=`, so that they get an error. */
+/**
+ * Matches a `leaderlab-ignore` comment. It also matches other linters' spellings, such as
+ * `leaderlab disable=`, so that they get an error instead of having no effect.
+ */
 const directivePattern =
   /(?:^|[\s{])(?:[#;]|\/[/*])[ \t]*(leaderlab(?:[-_]|:? {0,3})(?:ignore|disable))(?=[-=:]|\s+[a-z]+\d|\s*$|(?<=-\w+)\s)/di;
 const commentStart = /^\s*(?:[#;]|\/[/*]|\{\{-?\s*\/\*)/;

@@ -24,7 +24,8 @@ export function silenceFailures(
     weigh(silenced.filter(explains)) > weigh(findings.filter(explains));
   const isExcused = (scenario: ScenarioVerdict) => {
     const unmet = scenario.demands.filter(({ holds }) => !holds);
-    // A scenario can also fail by exceeding a limit.
+    // A scenario that only exceeded a limit has no unmet demand. A blank one stands in for it, since
+    // `every` would accept an empty list.
     return (unmet.length > 0 ? unmet : [{ name: "", detail: "" }]).every(({ name, detail }) =>
       isSilenced(
         (finding) =>
@@ -51,7 +52,10 @@ export function silenceFailures(
   };
 }
 
-/** An error accounts for a failure before a warning does, and a note never does. */
+/**
+ * Ranks findings by their highest severity. A failure is excused only if the silenced findings that
+ * explain it outrank the remaining ones, so a silenced note excuses nothing.
+ */
 function weigh(findings: readonly Finding[]): number {
   return Math.max(0, ...findings.map(({ severity }) => weights[severity]));
 }
@@ -62,7 +66,7 @@ function isAbout({ rule, subject }: Finding, { probe }: TruthTable): boolean {
   return subject === probe || (rule === "ROUTE002" && isPartOf(probe, subject));
 }
 
-/** The requirements that a proxy with a working health check can still miss, by rule. */
+/** The demands that each rule explains, by name. A proxy rule that is not listed explains all of them. */
 const proxyDemands: { readonly [Rule in RuleId]?: RegExp } = {
   PROXY002: /new leader|instead of hanging|old leader/,
   PROXY003: /instead of hanging|old leader/,
@@ -81,19 +85,20 @@ function explainsProbeScenario(
   { subject, demands }: ScenarioVerdict,
   tables: readonly TruthTable[],
 ): boolean {
-  // A cluster's subject lists its workloads, and a probe's starts with one of them.
+  // A scenario's subject is one container ("StatefulSet a, container lnd") or a list of workloads
+  // ("StatefulSet a, StatefulSet b"). The name of a probe starts with its container or workload.
   const owners = subject.includes(", container ") ? [subject] : subject.split(", ");
   const isInScenario = (name: string) =>
     name === subject || owners.some((owner) => isPartOf(name, owner));
   const isNeverReady = demands.some(({ detail }) => detail.endsWith("became ready"));
-  // These are about timing, so they show in no state.
+  // These rules are about timing, so they can fail a scenario although the truth table is right.
   if (["PROBE007", "PROBE009", "PROBE016"].includes(finding.rule))
     return isInScenario(finding.subject);
   return tables.some(
     (table) =>
       isAbout(finding, table) &&
       isInScenario(table.probe) &&
-      // A probe that passes too often cannot keep a cluster's pods from becoming ready.
+      // If no pod became ready, only a state in which the probe wrongly fails can be the cause.
       table.rows.some(
         (row) =>
           breaks(row) &&

@@ -152,9 +152,15 @@ until lncli state | frobnicate; do sleep 1; done
 
 test("a silenced probe finding excuses that probe's scenarios", async () => {
   const file = new URL("../../../../../test/data/files/k8s-tcp-socket.yaml", import.meta.url);
-  const report = await check("a.yaml", readFileSync(file, "utf8"), { ignore: ["PROBE013"] });
-  assert.notEqual(outcomeOf(report), "broken");
+  const text = readFileSync(file, "utf8");
+  const ignore = ["PROBE013"] as const;
+  const report = await check("a.yaml", text.replace(/ *command: .*\n/, ""), { ignore });
+  assert.equal(outcomeOf(report), "holds");
   assert.ok(report.scenarios.some(({ isSilenced }) => isSilenced));
+  // The command names a configuration file that nothing mounts, which silencing must not hide.
+  const withoutConf = await check("a.yaml", text, { ignore });
+  assert.equal(outcomeOf(withoutConf), "could-not-run");
+  assert.match(withoutConf.problems.join(), /lnd.conf is not among the checked files/);
 });
 
 const finding = { severity: "error", message: "m", advice: "", subject: "a" } as const;

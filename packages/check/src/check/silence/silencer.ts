@@ -85,7 +85,8 @@ export class Silencer {
   }
 
   #isUsed(comment: IgnoreComment, { target, silenced = [] }: CheckReport): boolean {
-    // helm copies a comment into its output, where it silences a finding that may be traced to another line.
+    // helm copies a template's comment into its output. The finding that it silences there may map
+    // back to another line, such as one in values.yaml, so it is matched by rule and reason.
     const isCopied = this.#renderedTargets.has(target);
     return silenced.some(
       (finding) =>
@@ -95,7 +96,10 @@ export class Silencer {
   }
 }
 
-/** A report that no longer fails is inconclusive if parts of it could not be evaluated. */
+/**
+ * Excuses the failures that silenced findings explain. If that leaves no failure, the parts that
+ * could not be evaluated make the report inconclusive instead of a pass.
+ */
 function settleOutcome(report: CheckReport): CheckReport {
   if (report.silenced === undefined) return report;
   const settled = { ...report, ...silenceFailures(report, report.evidence?.kind) };
