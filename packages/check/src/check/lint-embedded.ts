@@ -40,7 +40,13 @@ export async function lintEmbeddedFiles(
     }
     // Next to a deployment, a script that no probe runs is like any other script in a folder.
     const isInFolder = source.isInFolder === true || mounted.length > 0 || nodes.length > 0;
-    const inner = { file: file.name, text: file.text.text, isInLndsFile, isInFolder };
+    const inner = {
+      file: file.name,
+      text: file.text.text,
+      isEmbedded: true,
+      isInLndsFile,
+      isInFolder,
+    };
     const linted = await lintEmbedded(inner, embeddedSettings);
     if (linted === undefined) continue;
     const found = toOuterFile(

@@ -52,10 +52,10 @@ export function readScriptFile(
 /**
  * Returns whether the user has named a script, or whether a file in a folder tests that lnd is
  * active. One that also knows a standby's state may be a liveness probe, and needs a role.
+ * An embedded script is a probe only if a deployment runs it as one.
  */
-function mayBeProbe({ text, isInFolder, isInLndsFile }: SourceText): boolean {
+function mayBeProbe({ text, isInFolder, isEmbedded = false }: SourceText): boolean {
   if (isInFolder !== true) return true;
-  const isEmbedded = isInLndsFile !== undefined;
   const queriesState = /\blncli\b.*\bstate\b|\/v1\/state\b/.test(text);
   return !isEmbedded && queriesState && text.includes("ACTIVE") && !text.includes("WAITING");
 }

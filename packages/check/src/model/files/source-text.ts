@@ -5,6 +5,8 @@ export interface SourceText {
   readonly text: string;
   /** Whether the file was UTF-16, which only YAML parsers accept. Default: false. */
   readonly isUtf16?: boolean;
+  /** Whether this text is part of another file, such as an entry of a ConfigMap. Default: false. */
+  readonly isEmbedded?: boolean;
   /** Whether this text is embedded in another file that mentions lnd. */
   readonly isInLndsFile?: boolean;
   /** Whether the file was found in a folder rather than named. It is then skipped unless it deploys or probes lnd. */
