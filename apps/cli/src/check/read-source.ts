@@ -20,6 +20,6 @@ function read(file: string): Buffer {
   try {
     return readFile(file, maxSourceBytes);
   } catch (error) {
-    throw new Error(goReadError(file, error));
+    throw new Error(goReadError(file, error), { cause: error });
   }
 }

@@ -82,7 +82,9 @@ async function fixPath(file: string, options: FixOptions, terminal: Terminal): P
   try {
     source = await readSource(file, terminal);
   } catch (error) {
-    return reportError((error as Error).message);
+    const { message, cause } = error as Error;
+    const isFolder = (cause as NodeJS.ErrnoException | undefined)?.code === "EISDIR";
+    return reportError(isFolder ? describeFolder(file) : message);
   }
   if (isBlank(source.text)) return reportError(describeEmptyInput(file));
   if (source.isUtf16 === true) return reportError(`${file} is UTF-16: save it as UTF-8 first`);
@@ -115,6 +117,10 @@ async function fixPath(file: string, options: FixOptions, terminal: Terminal): P
     terminal.err("leaderlab fix: the patch has secrets masked and will not apply; use --write\n");
   }
   return { file, status: printSummary(file, fixed, terminal), fixed, isWritten };
+}
+
+function describeFolder(path: string): string {
+  return `${path} is a folder, and fix only takes files. Run leaderlab check on it to see which files have findings, then pass those files to leaderlab fix.`;
 }
 
 function printSummary(file: string, fixed: FixedFile, terminal: Terminal): FixStatus {

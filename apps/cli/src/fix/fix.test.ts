@@ -36,6 +36,14 @@ async function inFolder(use: (path: string, folder: string) => Promise<void>) {
   }
 }
 
+test("fix says what to do with a folder", async () => {
+  await inFolder(async (_path, folder) => {
+    const { code, out, err } = await run("fix", folder);
+    assert.deepEqual([code, out], [2, ""]);
+    assert.match(err, /is a folder.*Run leaderlab check .* pass those files to leaderlab fix/);
+  });
+});
+
 test("fix prints a patch that git and patch apply, and --write writes the same", async () => {
   await inFolder(async (path, folder) => {
     const { code, out, err } = await run("fix", path);
