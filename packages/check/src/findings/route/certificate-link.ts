@@ -14,7 +14,7 @@ interface KeyPair {
   readonly keyPath: string;
   readonly cert: FileOrigin;
   readonly key: FileOrigin;
-  /** Whether it has tlscertpath or tlskeypath, and lnd ignores them. */
+  /** Whether tlscertpath or tlskeypath is set but ignored, because lnddir is not the default. */
   readonly ignoresPaths: boolean;
 }
 
@@ -242,7 +242,7 @@ function listNames({ member, cert }: KeyPair): readonly string[] | undefined {
   ];
 }
 
-/** A client in the files that verifies the name that it dials proves which name the certificate needs. */
+/** Checks that the certificate is valid for the host names that the lncli calls in the checked files dial. */
 function checkClients(
   pair: KeyPair,
   access: ClientAccess | undefined,

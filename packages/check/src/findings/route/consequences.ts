@@ -7,11 +7,11 @@ import { listMembers } from "./members.ts";
 export interface Consequence {
   /** What the lab observed, or else the finding's message. */
   readonly detail: string;
-  /** Only an error has one, since a failed scenario fails the check. */
+  /** The failed scenario. Omitted for a warning, because a failed scenario would fail the whole check. */
   readonly scenario?: ScenarioVerdict;
 }
 
-/** Plays a cluster with its worst broken link. Returns undefined if no link is broken. */
+/** Simulates a cluster with its most severe broken link. Returns undefined if no link is broken. */
 export async function findConsequence({
   group,
   links,

@@ -26,11 +26,11 @@ const networks = ["mainnet", "testnet", "testnet4", "signet", "regtest", "simnet
 
 /** The remote database of a member. */
 interface Database {
-  /** The option that tells it from others of its backend. */
+  /** The lnd option that selects this database, where a finding about it points. */
   readonly option: string;
-  /** The database within its server. */
+  /** The name of the Postgres database, or the etcd namespace. */
   readonly name: string;
-  /** How a message names it. It never has a password. */
+  /** The name to use in messages. It never contains a password. */
   readonly label: string;
   readonly dialed: Dialed | undefined;
 }
@@ -104,7 +104,7 @@ export function resolveDatabaseLink(
     : soundLink("database", `shared ${name}`, position);
 }
 
-/** Prefers a certain defect to one that could be repaired elsewhere. */
+/** Picks the defect to report, preferring an error to one that something outside the files could repair. */
 function pickDefect(first: Defect | undefined, second: Defect | undefined): Defect | undefined {
   return first === undefined || (first.isRepairable && second && !second.isRepairable)
     ? second

@@ -12,7 +12,7 @@ import {
 
 /** Where a member ends up when it dials etcd or Postgres. */
 export interface Dialed {
-  /** Equal for addresses that lead to the same data. */
+  /** Identifies the server: two addresses that lead to the same data have the same key. */
   readonly key: string;
   /** The server, if it is in the checked files. */
   readonly server?: Program | undefined;

@@ -176,7 +176,7 @@ function explainSeparateEtcds(
 
 type Failure = Defect & { readonly isCutOff: boolean };
 
-/** Explains why a member does not get to campaign at a shared etcd. */
+/** Explains why a member cannot campaign at the shared etcd. */
 function checkConnection(
   member: Member,
   members: readonly Member[],
@@ -275,7 +275,7 @@ function checkClientCertificate(member: Member, surroundings: Surroundings | und
   return undefined;
 }
 
-/** etcd's client goes by the scheme of an address if it has one. */
+/** If the address has a scheme, etcd's client uses it to decide whether to use TLS. */
 function usesTls(member: Member): boolean {
   const { scheme } = parseEtcdHost(getValue(member, hostOption) ?? "");
   return scheme === "https" || (scheme !== "http" && !isEnabled(member, "db.etcd.disabletls"));
@@ -286,7 +286,7 @@ interface Mismatch {
   readonly advice: string;
   /** The option to point at. Default: `db.etcd.host`. */
   readonly option?: string;
-  /** The option whose absence is the only cause. */
+  /** The missing option, if adding it is all that it takes to fix the mismatch. */
   readonly lacks?: string;
 }
 

@@ -16,7 +16,7 @@ import { createTopology, formatList } from "./entry/topology.ts";
 import { type Entry, traceEntry } from "./entry/trace-entry.ts";
 import { applyEntryPolicies } from "./policies/entry-policies.ts";
 
-/** What the entry depends on besides the files. */
+/** The settings and probe results that are needed to resolve the entry link. */
 export interface EntryOptions {
   readonly settings: LintSettings;
   readonly probeResults: ReadonlyMap<ParsedProbe, ProbeResults>;
@@ -83,7 +83,7 @@ function isReadyAsStandby(
   );
 }
 
-/** Docker routes no traffic by health. Only Traefik's labels and a service that waits for one node rely on it. */
+/** Returns whether nothing acts on the nodes' Compose healthchecks. Only Traefik and a `depends_on` for one node do. */
 function isHealthUnused({ nodes }: NodeGroup, { project, pools = [] }: Deployment): boolean {
   if (project === undefined || nodes.length < 2 || lndPools(pools).length > 0) return false;
   const isNode = (name: string) => nodes.some(({ subject }) => subject === `service ${name}`);
@@ -94,7 +94,7 @@ function isHealthUnused({ nodes }: NodeGroup, { project, pools = [] }: Deploymen
   );
 }
 
-/** Creates an entry link that is broken by any finding about the route, and by other findings that are errors. */
+/** Creates an entry link. It is broken if it has a ROUTE finding of any severity, or an error of another rule. */
 function createLink(
   link: Omit<ResolvedLink, "kind" | "findings">,
   all: readonly Finding[],

@@ -64,7 +64,7 @@ function mayBeInjected(path: string, surroundings: Surroundings | undefined): bo
   return folder !== undefined && !mountPaths.some((other) => other.startsWith(folder));
 }
 
-/** Returns whether what a container does is not in the checked files. */
+/** Returns whether a container runs code that we cannot read: its image's entrypoint, or a script outside the checked files. */
 function isOpaque({ text, image, isPartial }: Program): boolean {
   return text.trim() === ""
     ? !/\blnd\b|haproxy|envoy|nginx/.test(image)

@@ -7,7 +7,7 @@ import type { FileMount } from "../../model/route/file-mount.ts";
 import { cleanPath } from "../../model/route/file-mount.ts";
 import type { Program, Surroundings } from "../../model/route/surroundings.ts";
 
-/** One replica of a cluster. Two replicas of a workload stand for all of them. */
+/** One lnd instance of a cluster. Only two replicas of a workload are listed, which is enough to compare them. */
 export interface Member extends StartedReplica {
   readonly node: DeclaredNode;
   /** Its container. Undefined for an lnd.conf or a systemd unit. */
@@ -80,7 +80,7 @@ export function locateOption(member: Member, ...names: readonly string[]): Posit
   return entries.find(Boolean)?.position ?? member.node.launch?.position;
 }
 
-/** Returns a text for a report, with placeholders shown as variables. Nothing of a Secret is quoted. */
+/** Formats a value for a report. Placeholders are shown as variables, and values from Secrets are hidden. */
 export function quoteValue(entry: ConfEntry | undefined, text = entry?.value ?? ""): string {
   return entry?.isSecret === true ? "***" : text.replace(/\$\{[?!]([^}]*)\}/g, "$$$1");
 }
@@ -121,7 +121,7 @@ export function locateFile({ program }: Member, path: string): FileMount | undef
   return program?.locate(path);
 }
 
-/** Returns a member that differs from most of the others, together with one of those. */
+/** Finds a member whose key differs from the most common one (`odd`), and a member with the common key (`usual`). */
 export function findOutlier(
   members: readonly Member[],
   getKey: (member: Member) => string | undefined,

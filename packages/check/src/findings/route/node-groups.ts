@@ -6,25 +6,25 @@ import { findDatabase, identifyDatabase } from "./database-link.ts";
 import { dialEtcd, getElectionPrefix } from "./election-link.ts";
 import { getOwner, listMembers } from "./members.ts";
 
-/** What tells whether two nodes are meant to be in one cluster. */
+/** A node, with the properties that are compared to decide which cluster it belongs to. */
 interface Candidate {
   readonly node: DeclaredNode;
   readonly replicas: number;
   readonly folder: string;
-  /** Its name without the part that tells the nodes of a cluster apart. */
+  /** Its name without the per-node suffix, such as `lnd` for `lnd-2`. */
   readonly stem: string;
   /** Whether it has any `cluster.*` option. */
   readonly isClustered: boolean;
   readonly etcd: string | undefined;
   readonly prefix: string;
-  /** Undefined if it is local, or not the same for its replicas. */
+  /** Identifies its database. Undefined if the database is local, or differs between its replicas. */
   readonly database: string | undefined;
 }
 
 /**
  * Groups a deployment's nodes into the clusters that they are meant to form. Nodes belong together if
  * they share an election or a database. A node that would be alone joins those with similar names
- * and options, since that is what a slip in its options looks like.
+ * and options, since it most likely has a typo in its options.
  */
 export function groupNodes(deployment: Deployment): readonly NodeGroup[] {
   const candidates = (deployment.nodes ?? []).flatMap(

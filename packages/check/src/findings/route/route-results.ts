@@ -64,7 +64,7 @@ async function addConsequence(
     isAboutRoute(item) ? limitSurvival(item, route, consequence) : item,
   );
   if (consequence === undefined) return { ...linted, survivals: limited };
-  // The simulation on Kubernetes takes separate elections for separate clusters, and compose has none.
+  // The scenarios cannot show this failure: on Kubernetes they treat each election as its own cluster, and Compose has no scenarios.
   const [only, ...others] = limited.filter(isAboutRoute);
   const failover = { question: "failover", holds: false, detail: consequence.detail } as const;
   const answers = others.length === 0 ? (only?.answers.slice(1) ?? []) : [];

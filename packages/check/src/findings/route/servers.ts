@@ -4,7 +4,7 @@ import type { Program } from "../../model/route/surroundings.ts";
 /** The servers that lnd shares its state through. */
 export type ServerKind = "etcd" | "Postgres";
 
-/** Returns which server a container runs. Proxies, clients and exporters are none. */
+/** Returns which server a container runs, or undefined for proxies, clients and exporters. */
 export function detectServer({ image, text, runs, subject }: Program): ServerKind | undefined {
   if (runs === "init" || runs === "hook" || /^(?:Cron)?Job /.test(subject)) return undefined;
   const name =

@@ -102,7 +102,7 @@ function resolvePasswordFile(
       isRepairable: origin.isRepairable,
     });
   }
-  // A file on the host is as good as a Secret that is not in the files.
+  // A file on the host is assumed to exist, like a Secret that is not in the checked files.
   const isOnHost =
     member.program === undefined ||
     (origin.mount?.kind === "volume" && origin.mount.lifetime === "host");

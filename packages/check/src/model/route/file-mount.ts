@@ -1,7 +1,7 @@
 /** A file that a Secret, a ConfigMap or the host supplies. */
 export interface ProvidedFile {
   readonly kind: "provided";
-  /** Equal for containers that get the same file. */
+  /** Identifies the file: containers that get the same file have the same id. */
   readonly id: string;
   /** For example `Secret lnd-tls`. */
   readonly source: string;
@@ -12,26 +12,26 @@ export interface ProvidedFile {
   readonly key?: string | undefined;
 }
 
-/** A file that its mount does not have. */
+/** A path inside a mount whose source does not contain that file. */
 export interface AbsentFile {
   readonly kind: "absent";
   /** For example `Secret lnd has no key password`. */
   readonly reason: string;
   readonly isReadOnly: boolean;
-  /** Whether nothing outside the checked files can add it. */
+  /** Whether it is certainly missing, because nothing outside the checked files can add it. */
   readonly isCertain: boolean;
 }
 
 /** A path in a volume that containers can write to. */
 export interface VolumeFile {
   readonly kind: "volume";
-  /** Equal for containers that see the same file. */
+  /** Identifies the file: containers that see the same file have the same id. */
   readonly id: string;
   /** For example `volume data`. */
   readonly source: string;
   /** Whether all replicas mount the same volume, rather than one each. */
   readonly isShared: boolean;
-  /** Who else can fill it: nobody, somebody who copies files into it, or the host that it belongs to. */
+  /** Whether files can come from outside the deployment: an operator may copy them into a `persistent` volume, and a `host` volume may already have them. */
   readonly lifetime: "temporary" | "persistent" | "host";
 }
 

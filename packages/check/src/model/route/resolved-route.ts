@@ -7,7 +7,7 @@ import type { RouteLink } from "./route.ts";
 export interface NodeGroup {
   /** Its workloads or services, such as `StatefulSet lnd`. */
   readonly subject: string;
-  /** Each has its effective configuration, and stands for `nodes` replicas. */
+  /** One entry per workload or service, with its effective configuration and its replica count in `nodes`. */
   readonly nodes: readonly DeclaredNode[];
   /** The workloads that run the nodes. Empty outside Kubernetes. */
   readonly workloads: readonly Workload[];
@@ -25,7 +25,7 @@ export interface ClientAccess {
   readonly verifiesNodes?: boolean;
 }
 
-/** How a node differs from a sound one, in terms that the lab can play. */
+/** A node's misconfiguration, in a form that the lab can simulate. */
 export interface NodeWiring {
   readonly flags?: readonly string[];
   /** Whether it cannot reach etcd. */
@@ -41,7 +41,7 @@ export interface ResolvedLink extends RouteLink {
   readonly findings?: readonly Finding[];
   /** Whether it is unknown because a part of the files is not understood, which makes a pass inconclusive. */
   readonly isUnreadable?: boolean;
-  /** The wiring of each member, if the link is broken in a way that the lab can play. */
+  /** The wiring of each member, if the link is broken in a way that the lab can simulate. */
   readonly wiring?: readonly NodeWiring[] | undefined;
   /** Set on `entry` links. */
   readonly access?: ClientAccess;

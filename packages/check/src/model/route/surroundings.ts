@@ -58,7 +58,7 @@ export interface DeclaredSecret {
   readonly dnsNames?: readonly string[];
 }
 
-/** What a deployment has besides lnd's own options. */
+/** The containers, Services, Secrets and NetworkPolicies of a deployment, which lnd's options may refer to. */
 export interface Surroundings {
   readonly programs: readonly Program[];
   readonly services: readonly NamedService[];

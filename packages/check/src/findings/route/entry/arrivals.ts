@@ -13,11 +13,11 @@ export interface Arrival extends Endpoint {
   readonly subject: string;
   readonly position: Position;
   readonly purpose: "traffic" | "health checks";
-  /** The API that they are meant for. Undefined if nothing tells. */
+  /** The API that they are meant for. Undefined if neither names nor ports indicate it. */
   readonly api: Api | undefined;
 }
 
-/** What happens to an arrival. */
+/** The result of checking whether something listens at an arrival's endpoint. */
 export interface Reception {
   readonly arrival: Arrival;
   readonly finding?: Finding;
@@ -72,7 +72,7 @@ function receiveAtNode(arrival: Arrival, node: DeclaredNode): Omit<Reception, "a
   const certainty = entry === undefined ? judgeDefault(node, api) : "certain";
   if (certainty === "unknown" || own.some((item) => item.port === undefined))
     return { unknownOption: option };
-  // A container that declares the port on which lnd listens, and not this one, has moved on purpose.
+  // If the container declares lnd's actual port and not the dialed one, the port was changed on purpose and the caller is wrong.
   const declared = arrival.host.pod?.ports.map((item) => item.port) ?? [];
   const hasMoved = declared.includes(socket?.port ?? 0) && !declared.includes(port);
   const isNodeAtFault =
@@ -108,12 +108,15 @@ function describeListener(api: Api, socket: Socket | undefined, isOff: boolean, 
     : `${option} makes lnd serve ${api} on another address than localhost`;
 }
 
-/** Returns the option next to which a missing listener belongs. */
+/** Returns an existing listen option, whose line is used to report a missing one. */
 function findSibling({ entries }: DeclaredNode) {
   return entries.find(({ name }) => /^(?:rpc|rest|)listen$/.test(name));
 }
 
-/** Returns how sure it is that a node keeps lnd's default address, since not all of its options may be visible. */
+/**
+ * Rates whether a node without a listen option really uses lnd's default address: `certain`, `likely` or
+ * `unknown`. The option could be set outside the checked files, for example by a custom image.
+ */
 function judgeDefault({ effective, launch }: DeclaredNode, api: Api) {
   if (effective?.localPorts?.includes(apis[api].port) === true) return "certain";
   if (effective?.replicas[0]?.otherOptions === "none") return "certain";

@@ -2,7 +2,7 @@ import type { ClientAccess } from "../../../model/route/resolved-route.ts";
 import { type Topology, withoutKind } from "./topology.ts";
 import type { Entry } from "./trace-entry.ts";
 
-/** Describes the names that clients dial, and whether they see lnd's certificate. No names means that they are not in the files. */
+/** Describes the names that clients dial, and whether they see lnd's certificate. `names` is empty if the files do not give them. */
 export function describeAccess({ fronts, pools }: Entry, { nodes }: Topology): ClientAccess {
   const traced = [...pools.keys()];
   const compose = traced[0]?.host.compose;

@@ -4,7 +4,7 @@ import { mapServicePort, mayShareNamespace, selectPods } from "./select-pods.ts"
 import type { Lookup, Mistake, Topology } from "./topology.ts";
 import { formatList, withoutKind } from "./topology.ts";
 
-/** A way to read `[POD.]SERVICE[.NAMESPACE[.svc[.DOMAIN]]]`. */
+/** One interpretation of a DNS name of the form `[POD.]SERVICE[.NAMESPACE[.svc[.DOMAIN]]]`. */
 interface ServiceName {
   readonly pod?: string;
   readonly service: string;
@@ -38,7 +38,7 @@ export function lookUpInKubernetes(
   return reading === undefined ? { endpoints: [] } : explainUnknownName(address, reading, topology);
 }
 
-/** Returns the possible readings of a name, the likeliest first. A name of another domain has none. */
+/** Returns the possible interpretations of a name, the likeliest first. A name outside the cluster domain has none. */
 function parseName(
   name: string,
   from: Host,
@@ -63,7 +63,7 @@ function parseName(
   return isPod || isService(second) ? [asPod] : [];
 }
 
-/** `port` is a name for an SRV record. */
+/** Resolves a Service's port to endpoints. For an SRV record, `port` is the port's name. */
 function lookUpService(
   service: Service,
   port: number | string | undefined,

@@ -21,7 +21,7 @@ export interface EntryContext extends Topology {
  */
 export type Chooser = "pool" | "service" | "proxy" | "none";
 
-/** Determines what chooses among the nodes behind a pool. */
+/** Determines which mechanism picks the node that gets a pool's traffic. */
 export function findChooser(
   traced: TracedPool,
   all: readonly TracedPool[],
@@ -107,7 +107,7 @@ export function lintBackends(
   ];
 }
 
-/** Returns the replicas that a pool can tell apart. */
+/** Returns the distinct replicas that a pool's servers resolve to. */
 export function listReached({ servers }: TracedPool): readonly Endpoint[] {
   const reached: Endpoint[] = [];
   for (const { server, endpoints } of servers) {

@@ -23,7 +23,7 @@ export function lintRoutedPools(
   return lintLndPools(pools, settings, toNodeFlags(entries));
 }
 
-/** The proxy rules know lnd by its default ports, so those stand in for the nodes' own. */
+/** Converts a pool for the proxy rules. They recognize lnd by its default ports, so custom ports are mapped to those. */
 function toResolvedPool(traced: TracedPool, chooser: Chooser, topology: Topology): ProxiedPool {
   const { pool, servers, api } = traced;
   const [first] = servers;

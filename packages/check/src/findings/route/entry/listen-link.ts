@@ -18,7 +18,7 @@ export function resolveListenLink(
     `${count} ${first.arrival.host.pod ? "pod" : "node"}${count === 1 ? "" : "s"}`,
     ...(ports.size === 0 ? [] : [`port${ports.size === 1 ? "" : "s"} ${formatList([...ports])}`]),
   ].join(", ");
-  // One finding for each option that has to change, however many nodes share it and callers need it.
+  // Report each option that has to change once, even if several nodes or callers are affected.
   const findings = atNodes
     .flatMap(({ finding }) => (finding?.rule === "ROUTE002" ? [finding] : []))
     .filter(

@@ -77,7 +77,7 @@ function listAddresses(node: DeclaredNode, option: string, fallback: Address): r
     .map((entry) => parse(entry, fallback.port));
 }
 
-/** As in lnd, a lone port is on localhost, and a lone host has the default port. */
+/** Parses a listen address as lnd does: the host defaults to localhost, and the port to `lndDefault`. */
 function parse(entry: ConfEntry, lndDefault: number | undefined): Address {
   const address = entry.value.replace(/^tcp[46]?:(?:\/\/)?/, "").replace(/^(?=\d+$)/, "localhost:");
   const [, host = address, port] = /^(\[.*\]|[^:]*):(\d+)$/.exec(address) ?? [];
@@ -90,7 +90,7 @@ function parse(entry: ConfEntry, lndDefault: number | undefined): Address {
   };
 }
 
-/** Returns the API that a port's or a pool's name promises, or else that of lnd's default gRPC port. */
+/** Guesses the API from the name of a port or pool. If the name gives no hint, port 10009 means gRPC. */
 export function guessApi(name: string | undefined, port?: number): Api | undefined {
   if (/web|gateway|metric|stats|admin/i.test(name ?? "")) return undefined;
   if (/(?<![a-z])(?:lnd)?rest/i.test(name ?? "")) return "REST";

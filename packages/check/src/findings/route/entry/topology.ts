@@ -9,7 +9,7 @@ import type { NodeGroup } from "../../../model/route/resolved-route.ts";
 export interface Topology {
   readonly hosts: readonly Host[];
   readonly services: readonly Service[];
-  /** The group's nodes, by the host whose addresses they have. */
+  /** The group's nodes, keyed by the host that they run on. */
   readonly nodes: ReadonlyMap<Host, DeclaredNode>;
   /** Whether another container runs next to a node, and may listen on ports that it does not declare. */
   readonly hasSidecars: boolean;
@@ -108,7 +108,7 @@ function keepNearest<Item extends { readonly name: string; readonly position: Po
   return [...nearest.values()];
 }
 
-/** More replicas than this reveal nothing new. */
+/** The number of replicas that are examined per host. More would only repeat the findings. */
 const maxReplicas = 100;
 
 /** Returns each replica of a host. */

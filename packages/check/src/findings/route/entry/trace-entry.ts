@@ -10,7 +10,7 @@ import { findPoolsAt, type TracedPool, tracePools } from "./trace-pools.ts";
 
 /** How requests get from clients to the nodes of one group. */
 export interface Entry {
-  /** The pools on the way, with what chooses among the nodes behind each. */
+  /** The proxy pools on the route, each with the mechanism that picks its node. */
   readonly pools: ReadonlyMap<TracedPool, Chooser>;
   /** The Services that clients dial. */
   readonly fronts: readonly TracedService[];
@@ -100,7 +100,7 @@ function isForOnePod({ pods }: TracedService, { nodes }: EntryContext): boolean 
   return pods.length === 1 && pods.every(({ host }) => nodes.has(host) && host.replicas > 1);
 }
 
-/** Reports the Services that send clients to standbys past a proxy which no other Service leads to. */
+/** Reports the Services that bypass the proxy and so send clients to standbys, unless another Service leads to the proxy. */
 function findBypasses(
   direct: readonly TracedService[],
   fronts: readonly TracedService[],

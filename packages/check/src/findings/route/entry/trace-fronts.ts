@@ -51,7 +51,7 @@ export function traceServices(
             ...explainEmptySelection(service, targets),
             message: `${service.name} selects the pods of ${stranger.host.name}, which run neither lnd nor its proxy`,
           };
-    // With another way in, this Service may be for pods that are not among the files, or unused.
+    // If clients have another way in, this Service may be unused, or select pods outside the checked files.
     const isNeeded = isNamed || (!hasFront && !service.isHeadless);
     const severity = isNeeded ? "error" : "warning";
     const finding = createFinding("ROUTE001", { subject: service.name, ...mistake, severity });
@@ -121,7 +121,7 @@ function traceSelected(
   };
 }
 
-/** Returns whether a port looks like one for HTTP, and leads to a node's pod in which only lnd could answer it. */
+/** Returns whether a Service's port seems meant for REST, and targets a pod in which only lnd could answer it. */
 function isLostRest(
   { name = "", port }: ServicePort,
   { host, port: target }: Endpoint,

@@ -24,7 +24,7 @@ export interface TracedPool {
   readonly proxy: DeployedProxy;
   readonly pool: ProxiedPool;
   readonly servers: readonly TracedServer[];
-  /** The API that it is meant to forward. Undefined if nothing tells. */
+  /** The API that it is meant to forward. Undefined if neither names nor ports indicate it. */
   readonly api: Api | undefined;
 }
 
@@ -105,7 +105,7 @@ function tracePool(
   const count = (api: Api) => reached.filter((item) => item === api).length;
   const [commonest] = reached.toSorted((a, b) => count(b) - count(a));
   const isGrpc = pool.servers.some(({ port }) => isGrpcPort(port));
-  // A site's or a target's address is no statement about the API.
+  // Caddy sites and nginx `*_pass` pools are named after an address, which says nothing about the API.
   const name = /^(?:site|\w+_pass) /.test(pool.subject) ? "" : pool.subject;
   const api = guessApi(name) ?? commonest ?? (isGrpc ? "gRPC" : undefined);
   return { host, proxy, pool, servers, api };

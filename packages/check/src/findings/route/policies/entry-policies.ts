@@ -42,7 +42,7 @@ function lintClients(arrivals: readonly Arrival[], network: Network): readonly F
   return arrivals.flatMap(({ subject, api, host, port }, index) => {
     const block = blocks[index];
     if (block === undefined) return [];
-    // A port may be closed on purpose if clients have another way in, and gRPC is the usual one.
+    // A blocked port may be intended if another one is open, unless gRPC is blocked and only REST is left.
     const isSpare =
       !open.some((item) => item.port === port && item.host !== host && item.subject === subject) &&
       open.some((item) => api !== "gRPC" || item.api !== "REST");

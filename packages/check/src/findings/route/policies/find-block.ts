@@ -19,7 +19,7 @@ export interface Network extends NetworkRules {
   readonly pods: readonly Pod[];
 }
 
-/** Returns undefined if no policy can be shown to block anything. */
+/** Collects the policies and pods. Returns undefined if there are no policies, or some that we cannot evaluate. */
 export function createNetwork(surroundings: Surroundings | undefined): Network | undefined {
   const { network, programs = [] } = surroundings ?? {};
   if (network === undefined || network.policies.length === 0 || network.hasOtherPolicies)
@@ -42,7 +42,7 @@ export function toPod(program: Program, programs: readonly Program[]): Pod {
   };
 }
 
-/** Returns why a connection is dropped, or undefined unless the files prove that it is. */
+/** Explains why the policies drop a connection. Returns undefined if it may be allowed. */
 export function findBlock(connection: Connection, network: Network): Block | undefined {
   const { from, to, port } = connection;
   if (from?.isOnHostNetwork || to.isOnHostNetwork) return undefined;
@@ -68,7 +68,7 @@ const dnsServers = [
   { namespace: "openshift-dns", port: 5353 },
 ];
 
-/** Returns why a pod cannot resolve names, or undefined unless the files prove that it cannot. */
+/** Explains why the policies drop a pod's DNS queries. Returns undefined if they may be allowed. */
 export function findDnsBlock(from: Pod, network: Network): Block | undefined {
   if (from.isOnHostNetwork) return undefined;
   const denials = dnsServers.map(({ namespace, port }) =>

@@ -12,7 +12,7 @@ export interface Pod {
   /** For example `StatefulSet lnd`. */
   readonly name: string;
   readonly namespace: string | undefined;
-  /** Undefined if the pods are not in the checked files, and so are their named ports. */
+  /** Undefined, like `namedPorts`, if the pods are not in the checked files. */
   readonly labels?: ReadonlyMap<string, string> | undefined;
   readonly namedPorts?: ReadonlyMap<string, number>;
   /** Whether they use their node's network, for which the effect of a policy is undefined. */
@@ -32,7 +32,7 @@ export interface Connection {
 /** Returns a label's value, undefined if there is no such label, or null if the files do not say. */
 type GetLabel = (key: string) => string | undefined | null;
 
-/** Returns undefined if the result depends on something that the files do not say. */
+/** Evaluates a label selector. Returns undefined if the result depends on a label that the files do not determine. */
 function matchSelector(selector: LabelSelector, getLabel: GetLabel): boolean | undefined {
   const results = selector.map(({ key, operator, values }) => {
     const value = getLabel(key);
@@ -62,11 +62,11 @@ function matchPod(selector: LabelSelector, { labels }: Pod): boolean | undefined
   );
 }
 
-/** Returns whether a policy applies to a pod, or undefined if it may. */
+/** Returns whether a policy applies to a pod, or undefined if the files do not decide it. */
 export function selectsPod(policy: NetworkPolicy, pod: Pod): boolean | undefined {
   if (!mayShareNamespace(policy.namespace, pod.namespace)) return false;
   const result = matchPod(policy.pods, pod);
-  // If only one of the two has a namespace, it takes the pod's labels to show that they belong together.
+  // If only one of the two has a namespace, assume that they share it only if the policy names the pod's labels.
   const isRelated =
     policy.namespace === pod.namespace || policy.pods.some(({ operator }) => operator === "In");
   return result === true && !isRelated ? undefined : result;
