@@ -4,6 +4,7 @@ import type { Surroundings } from "../../../model/route/surroundings.ts";
 import { createFinding } from "../../rules/create-finding.ts";
 import type { Arrival } from "../entry/arrivals.ts";
 import { listPoolArrivals } from "../entry/lint-backends.ts";
+import type { Endpoint } from "../entry/topology.ts";
 import type { Entry } from "../entry/trace-entry.ts";
 import type { TracedPool } from "../entry/trace-pools.ts";
 import { createNetwork, findBlock, findDnsBlock, type Network } from "./find-block.ts";
@@ -31,7 +32,7 @@ function findPod({ name, pod }: Host, { pods }: Network): Pod | undefined {
   return found && pod && { ...found, labels: pod.labels };
 }
 
-function findArrivalBlock(from: Pod | undefined, { host, port }: Arrival, network: Network) {
+function findArrivalBlock(from: Pod | undefined, { host, port }: Endpoint, network: Network) {
   const to = findPod(host, network);
   return to && findBlock({ from, to, port, protocol: "TCP" }, network);
 }
@@ -57,7 +58,8 @@ function lintClients(arrivals: readonly Arrival[], network: Network): readonly F
 function lintPool(pool: TracedPool, network: Network): readonly Finding[] {
   const from = findPod(pool.host, network);
   if (from === undefined) return [];
-  const arrivals = listPoolArrivals(pool).filter(
+  const peerChecks = pool.servers.flatMap(({ peerCheck }) => peerCheck?.endpoints ?? []);
+  const arrivals = [...listPoolArrivals(pool), ...peerChecks].filter(
     // A pod can always reach itself.
     ({ isLoopback, host }) => !isLoopback && (host !== pool.host || host.replicas > 1),
   );

@@ -46,20 +46,21 @@ function matchSelector(selector: LabelSelector, getLabel: GetLabel): boolean | u
   return results.includes(undefined) ? undefined : true;
 }
 
-/** The labels that controllers, service meshes and leader labelers add to a running pod. */
+/** The labels that controllers and service meshes add to a running pod. */
 const runtimeLabel =
-  /^(?:statefulset|apps|topology)\.kubernetes\.io\/|-hash$|istio\.io\/|linkerd\.io\/|leader|active/i;
+  /^(?:statefulset|apps|topology)\.kubernetes\.io\/|-hash$|istio\.io\/|linkerd\.io\//i;
 
 function matchPod(selector: LabelSelector, { labels }: Pod): boolean | undefined {
-  const mayBeAdded = (key: string) =>
-    runtimeLabel.test(key) ||
+  // A leader labeler may also overwrite a label of the pod template, such as `role: standby`.
+  const marksLeader = (key: string) =>
+    /leader|active/i.test(key) ||
     selector.some(
       (item) => item.key === key && item.values.some((value) => /^(?:leader|active)$/i.test(value)),
     );
-  return matchSelector(
-    selector,
-    (key) => labels?.get(key) ?? (labels === undefined || mayBeAdded(key) ? null : undefined),
-  );
+  return matchSelector(selector, (key) => {
+    if (labels === undefined || marksLeader(key)) return null;
+    return labels.get(key) ?? (runtimeLabel.test(key) ? null : undefined);
+  });
 }
 
 /** Returns whether a policy applies to a pod, or undefined if the files do not decide it. */
@@ -88,7 +89,9 @@ export function mayMatchPeer(
       : mayShareNamespace(namespace, pod.namespace);
   const labels = pod.namespace === undefined ? undefined : rules.namespaces.get(pod.namespace);
   const getLabel: GetLabel = (key) => {
-    if (key === "kubernetes.io/metadata.name") return pod.namespace ?? null;
+    // Helm renders `default` for a release whose namespace is not given.
+    if (key === "kubernetes.io/metadata.name")
+      return pod.namespace === "default" ? null : (pod.namespace ?? null);
     return labels === undefined ? null : labels.get(key);
   };
   return matchSelector(peer.namespaces, getLabel) !== false;
@@ -101,6 +104,8 @@ const meshPorts = [15008, 4143];
 export function mayMatchPort(item: PolicyPort, { to, port, protocol }: Connection): boolean {
   if (item.protocol !== protocol) return false;
   if (item.port === undefined || port === undefined) return true;
+  // Neither a number nor a valid name, so it is a variable that is substituted before it is applied.
+  if (/[^\w-]/.test(item.port)) return true;
   if (!/^\d+$/.test(item.port))
     return to.namedPorts === undefined || to.namedPorts.get(item.port) === port;
   const first = Number(item.port);

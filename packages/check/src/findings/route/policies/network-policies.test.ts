@@ -89,6 +89,7 @@ testRows(wiredManifest, [
   ["a range without the port", etcd, toEtcd("ports: [{port: 2000, endPort: 2378}]")],
   ["the port's name", "", toEtcd("ports: [{port: client}]")],
   ["another name", etcd, toEtcd("ports: [{port: peer}]")],
+  ["a port that is filled in later", "", toEtcd("ports: [{port: $ETCD_PORT}]")],
   ["an ipBlock", "", toEtcd("from: [{ipBlock: {cidr: 10.0.0.0/8}}]")],
   ["the namespace's name", "", fromNamespace("kubernetes.io/metadata.name: pay")],
   ["another namespace's name", etcd, fromNamespace("kubernetes.io/metadata.name: web")],
@@ -114,6 +115,26 @@ testRows(
   [["a pod on its node's network", "", closedEtcd]],
 );
 
+testRows(wiredManifest.replaceAll("namespace: pay", "namespace: default"), [
+  [
+    "the name of the namespace that a chart is installed in",
+    "",
+    fromNamespace("kubernetes.io/metadata.name: pay").replace(
+      "namespace: pay",
+      "namespace: default",
+    ),
+  ],
+]);
+
+testRows(withSlips(wiredManifest, [["labels: {app: lnd}", "labels: {app: lnd, role: standby}"]]), [
+  [
+    "a label whose value changes on the leader",
+    "",
+    policy(pods("lnd")),
+    policy("podSelector: {matchLabels: {role: leader}}, ingress: [{}]"),
+  ],
+]);
+
 const named = (name: string) => `podSelector: {matchLabels: {app.kubernetes.io/name: ${name}}}`;
 const toNodes = (peer: string, ports: string) =>
   policy(`${named("lnd")}, ingress: [{from: [{${named(peer)}}], ports: [${ports}]}]`);
@@ -135,6 +156,14 @@ testRows(proxiedManifest, [
     "error ROUTE001 egress from Deployment haproxy to cluster DNS on UDP port 53",
     policy(`${named("haproxy")}, policyTypes: [Egress], egress: [{${servers}}]`),
   ],
+]);
+
+const peerChecked = proxiedManifest
+  .replace(/ {8}option httpchk\n(?: {8}http-check .*\n)+/, "")
+  .replaceAll(":10009 check verify none", ":10009 check port 9735");
+testRows(peerChecked, [
+  ["an open peer port", "", toNodes("haproxy", "{port: grpc}, {port: rest}, {port: p2p}")],
+  ["a closed peer port", proxyTo(9735), toNodes("haproxy", "{port: grpc}, {port: rest}")],
 ]);
 
 test("a policy in a file of its own is reported at the peer that matches no pod", async () => {
