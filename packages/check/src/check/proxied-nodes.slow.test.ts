@@ -111,6 +111,9 @@ const verifying = [
   ["envoy.yaml", envoy("validation_context: {trusted_ca: {filename: /lnd.cert}}"), envoy("")],
   ["Caddyfile", caddy("tls_trust_pool file /lnd.cert"), caddy("tls_insecure_skip_verify")],
   ["traefik.yaml", traefik("rootCAs: [/lnd.cert]"), traefik("insecureSkipVerify: true")],
+  ["traefik.yaml", traefik("rootCAs: [/1.cert]"), traefik("rootCAs: [/1.cert, /2.cert, /3.cert]")],
+  ["Caddyfile", caddy("tls_trusted_ca_certs /1"), caddy("tls_trusted_ca_certs /1 /2 /3")],
+  ["Caddyfile", caddy("tls_trust_pool file /1"), caddy("tls_trust_pool file /1 /2 /3")],
 ] as const;
 for (const [index, [file, strict, lax]] of verifying.entries()) {
   test(`a certificate for each node fails only if the proxy verifies them all alike: ${file} (${index})`, async () => {
@@ -121,3 +124,14 @@ for (const [index, [file, strict, lax]] of verifying.entries()) {
     assert.deepEqual(await find(lax), []);
   });
 }
+
+test("a proxy may verify certificates that were issued for each node, but not one stray certificate", async () => {
+  const find = async (...folders: readonly string[]) => {
+    const slips = folders.map((folder): Slip => ["./tls:/tls", `./${folder}:/tls`]);
+    const config = haproxy("ssl verify required ca-file /ca.pem");
+    const { findings } = await check("haproxy.cfg", config, withSlips(wiredCompose, slips));
+    return findings.filter((item) => item.startsWith("ROUTE006"));
+  };
+  assert.deepEqual(await find("tls1", "tls2", "tls3"), []);
+  assert.match((await find("old")).join(), /lnd1 .*old/);
+});

@@ -89,14 +89,13 @@ export function resolveCertificateLink(
   );
   if (oddPair && usualPair && [oddPair, usualPair].every(isSignedByCa))
     return soundLink("certificate", "certificates from a CA", position);
+  const isAllDifferent = new Set(identities.values()).size === members.length;
+  // Certificates that were issued for each node are normally covered by the proxy's CA file.
+  if (oddPair && isAllDifferent && access?.terminatesTls && pairs.every(mayBeIssued))
+    return soundLink("certificate", "the proxy's certificate", position);
   const defect =
     oddPair && usualPair
-      ? explainSeparate(
-          oddPair,
-          usualPair,
-          new Set(identities.values()).size === members.length,
-          access,
-        )
+      ? explainSeparate(oddPair, usualPair, isAllDifferent, access)
       : pairs
           .map((pair) => checkClients(pair, access, surroundings) ?? checkNames(pair, access))
           .find(Boolean);
@@ -109,6 +108,12 @@ const isSupplied = ({ kind }: FileOrigin) => kind === "provided" || kind === "wr
 const getWriterText = (origin: FileOrigin) => (origin.kind === "written" ? origin.writer.text : "");
 const generatesCertificate = (origin: FileOrigin) =>
   /\bopenssl +(?:req|x509)\b/.test(getWriterText(origin));
+
+/** Returns whether a node is given its certificate, or may be: `tlscertpath` names a file that we cannot see. */
+function mayBeIssued({ member, cert }: KeyPair): boolean {
+  if (cert.kind === "unknown") return getValue(member, "tlscertpath") !== undefined;
+  return isSupplied(cert) && !generatesCertificate(cert);
+}
 
 function isSignedByCa({ cert }: KeyPair): boolean {
   return (

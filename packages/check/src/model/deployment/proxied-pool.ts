@@ -155,7 +155,7 @@ export interface ProxiedPool {
    * How requests reach a server. Undefined if the proxy passes TLS through, or if it is unknown.
    */
   readonly transport?: Transport;
-  /** Whether the proxy verifies every server's certificate against the same trusted certificates. Default: false. */
+  /** Whether the proxy verifies every server's certificate against one trusted file. Default: false. */
   readonly verifiesServers?: boolean;
   /** Where the transport is configured. Default: at the first server. */
   readonly transportPosition?: Position;

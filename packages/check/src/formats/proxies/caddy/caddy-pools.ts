@@ -58,9 +58,7 @@ function readPool(site: CaddySite, segment: CaddySegment, file: Caddyfile): Cadd
       ...(dynamic !== undefined && { takes: "all" as const }),
     })),
     transport,
-    verifiesServers:
-      transport === "tls" &&
-      !segmentOf(segmentOf(block, "transport")?.block, "tls_insecure_skip_verify"),
+    verifiesServers: transport === "tls" && verifiesAgainstOneFile(segment),
     check: readCheck(segment, transport, file),
     ...(healthUri(segment) !== undefined && computeDetection(readSchedule(segment, file))),
     cutsSessions: false,
@@ -238,4 +236,14 @@ function tlsEdits(
         ? insertAt(blockFrom, transportBlock)
         : insertAt(to, ` {${transportBlock}\n${indent}}`)),
   ];
+}
+
+/** Returns whether upstreams are verified against one file. With several, each may have its own. */
+function verifiesAgainstOneFile({ block }: CaddySegment): boolean {
+  const options = segmentOf(block, "transport")?.block;
+  const trust = segmentOf(options, "tls_trust_pool") ?? segmentOf(options, "tls_trusted_ca_certs");
+  const files = allDirectives(trust === undefined ? [] : [trust])
+    .flatMap(({ args }) => args)
+    .filter(({ text }) => text !== "file" && text !== "inline");
+  return files.length <= 1 && segmentOf(options, "tls_insecure_skip_verify") === undefined;
 }

@@ -43,7 +43,7 @@ export function traefikPools(root: YamlNode): readonly ProxiedPool[] {
       const tls = nodeAt(serversTransport, "tls") ?? serversTransport;
       const verifiesServers =
         transport === "tls" &&
-        nodeAt(tls, "rootCAs") !== undefined &&
+        itemsAt(tls, "rootCAs").length === 1 &&
         !booleanAt(tls, "insecureSkipVerify");
       return [{ ...servicePool({ ...service, ownText: ownText.join(" ") }), verifiesServers }];
     });
