@@ -65,6 +65,11 @@ const rows: readonly (readonly [RegExp, string, ...Slip[]])[] = [
     exec(serves(curl(8080))),
     ["      containers:", "      hostNetwork: true\n      containers:"],
   ],
+  [
+    sound,
+    exec(serves(curl(8080))),
+    sidecar("image: alpine, command: [/opt/gateway], ports: [{containerPort: 8080}]"),
+  ],
   [sound, exec(serves(curl(8080))), ["0.0.0.0:8443", "$(REST_ADDRESS)"]],
   [sound, exec(serves(curl(8080))), ["lightninglabs/lnd", "example/lnd"]],
 ];
@@ -82,4 +87,14 @@ test("a compose healthcheck misses lnd's port, unless another service shares its
   assert.match(await describe("compose.yaml", text), wrongRest);
   const gateway = '  gateway: {image: example/gateway, network_mode: "service:lnd1"}\n';
   assert.match(await describe("compose.yaml", text + gateway), sound);
+});
+
+test("a sidecar's probe is checked if a later line of its script calls lncli", async () => {
+  const probe = `readinessProbe: {${exec(`pg_isready -U lnd\n${serves(`${lncli} state`)}`)}}`;
+  const text = withSlips(wiredManifest, [sidecar(`image: example/app, ${probe}`)]);
+  const { notices } = await judgeFile({ file: "lnd.yaml", text }, { contract: "serving" });
+  assert.doesNotMatch(
+    notices.map(({ message }) => message).join(),
+    /container other does not look/,
+  );
 });

@@ -1,6 +1,7 @@
 import type { DeclaredNode } from "../../model/deployment/declared-node.ts";
+import type { Deployment } from "../../model/deployment/deployment.ts";
 import type { ListeningPorts } from "../../model/deployment/listening-ports.ts";
-import type { Program, Surroundings } from "../../model/route/surroundings.ts";
+import type { Program } from "../../model/route/surroundings.ts";
 import {
   type Address,
   isListenerKnown,
@@ -25,7 +26,7 @@ const otherDefaults = [8989, 9911, 9050, 9051];
 export function findListeningPorts(
   container: string,
   node: DeclaredNode | undefined,
-  surroundings: Surroundings | undefined,
+  { surroundings, hosts = [] }: Pick<Deployment, "surroundings" | "hosts">,
 ): ListeningPorts | undefined {
   const programs = surroundings?.programs ?? [];
   const own = programs.find(({ subject }) => subject === node?.subject);
@@ -48,6 +49,9 @@ export function findListeningPorts(
       : undefined;
   const sockets = listSockets(node);
   const otherOptions = node.entries.filter(({ name }) => /\.listen$|profile$/.test(name));
+  const sidecarPorts = hosts
+    .flatMap(({ name, pod }) => (name === own.owner ? (pod?.ports ?? []) : []))
+    .filter(({ isLnd }) => !isLnd);
   return {
     gRPC: toPorts(
       "rpclisten",
@@ -60,6 +64,7 @@ export function findListeningPorts(
     peers: toPorts("listen", listPeerAddresses(node)),
     others: [
       ...otherDefaults,
+      ...sidecarPorts.map(({ port }) => port),
       ...otherOptions.flatMap(({ value }) => value.match(/\d+$/g) ?? []).map(Number),
     ],
   };

@@ -28,7 +28,7 @@ import { applyStartupGate } from "./startup-gate.ts";
 
 /** Runs a file's probes and applies the rules to them. Stores each probe's results in `results`. */
 export async function lintProbes(
-  { containers, notices, unjudged = [], nodes = [], surroundings }: Deployment,
+  { containers, notices, unjudged = [], nodes = [], ...deployment }: Deployment,
   settings: LintSettings,
   results = new Map<ParsedProbe, ProbeResults>(),
 ): Promise<Linted> {
@@ -39,7 +39,7 @@ export async function lintProbes(
   const parts = new Map<ParsedProbe, readonly ProbeResults[]>();
   for (const { name, standbys, probes } of containers) {
     const node = findProbedNode(name, launched);
-    const listening = findListeningPorts(name, node, surroundings);
+    const listening = findListeningPorts(name, node, deployment);
     for (const parsed of probes) {
       const located =
         parsed.probe.role === "waiter" || parsed.isHook ? parsed : { ...parsed, listening };

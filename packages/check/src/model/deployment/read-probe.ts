@@ -129,12 +129,16 @@ export function shellOf(
   return { shell: isBusybox ? "busybox" : shellName, index };
 }
 
-/** Returns whether a command, path or script refers to lnd. */
-export function isAboutLnd(text: string): boolean {
-  return /\blncli\b|\/v1\/(?:state|getinfo)\b|\blnd\b|\b10009\b/.test(withoutDatabaseCalls(text));
-}
+/** Matches a call of a database or Bitcoin client, whose user or database is often named after lnd. */
+const otherClientCall = /\b(?:pg_isready|psql|etcdctl|bitcoin-cli)\b[^;&|\n$`]*/g;
+const lndNames = /\b(?:lncli|lnd)\b/;
+const lndAddresses = /\/v1\/(?:state|getinfo)\b|\b10009\b/;
 
-/** Removes the calls of database clients, whose user or database is often named after lnd. */
-export function withoutDatabaseCalls(text: string): string {
-  return text.replace(/\b(?:pg_isready|psql|etcdctl|bitcoin-cli)\b[^;&|\n$`]*/g, "");
+/**
+ * Returns whether a command, path or script refers to lnd. With `byNameOnly`, lnd's port and REST paths
+ * do not count, since another program may use the same ones.
+ */
+export function isAboutLnd(text: string, { byNameOnly = false } = {}): boolean {
+  const rest = text.replace(otherClientCall, "");
+  return lndNames.test(rest) || (!byNameOnly && lndAddresses.test(rest));
 }

@@ -17,8 +17,8 @@ export type ConfigData = ReadonlyMap<string, MountedFile>;
 export type FindConfig = (kind: "ConfigMap" | "Secret", name: string) => ConfigData | undefined;
 
 /**
- * Returns the lookup for a pod in `source`. If several files define an object, as they do for
- * different environments, the one nearest to `source` wins.
+ * Creates a function that finds the ConfigMaps and Secrets of a pod in `source`. If several files define
+ * an object, as they do for different environments, the one nearest to `source` wins.
  */
 export function createConfigLookup(
   source: SourceText,

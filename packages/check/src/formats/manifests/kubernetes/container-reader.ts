@@ -7,7 +7,6 @@ import {
   type ParsedContainer,
   type ParsedProbe,
   shellOf,
-  withoutDatabaseCalls,
 } from "../../../model/deployment/read-probe.ts";
 import type { PodContainer, ProxiedProbe } from "../../../model/deployment/workload.ts";
 import { SourcePositions } from "../../../model/files/source-positions.ts";
@@ -17,7 +16,6 @@ import {
   itemsAt,
   nodeAt,
   textAt,
-  toPlainValue,
   type YamlNode,
 } from "../../../model/files/yaml-node.ts";
 import type { Notice } from "../../../model/finding.ts";
@@ -154,13 +152,10 @@ export class ContainerReader {
     if (probeNodes.length === 0 && nodeAt(node, "lifecycle", "postStart") === undefined) {
       return undefined;
     }
-    const lndPattern =
-      pod.isInLndsFile === true ? /\b(lncli|lnd|10009)\b|\/v1\/state\b/ : /\b(lncli|lnd)\b/;
+    const byNameOnly = pod.isInLndsFile !== true;
     if (
       !isLnd(node) &&
-      !probeNodes.some(({ fieldNode }) =>
-        lndPattern.test(withoutDatabaseCalls(JSON.stringify(toPlainValue(fieldNode)))),
-      )
+      !probeNodes.some(({ fieldNode }) => isAboutLnd(joinScalars(fieldNode), { byNameOnly }))
     ) {
       this.notices.push({
         message: `${name} does not look like lnd; its probes are not checked`,
@@ -346,4 +341,11 @@ function locateHandler(
 function targetsHost(field: YamlNode): boolean {
   const host = textAt(field, "tcpSocket", "host") ?? textAt(field, "httpGet", "host") ?? "";
   return /^(localhost|127\.|::1)/.test(host);
+}
+
+/** Joins the values in a node with spaces, so that an exec probe reads like a command line. */
+function joinScalars(node: YamlNode): string {
+  if (node.kind === "scalar") return String(node.value);
+  const children = node.kind === "list" ? node.items : node.entries.map(({ value }) => value);
+  return children.map(joinScalars).join(" ");
 }

@@ -6,7 +6,7 @@ import { cleanPath } from "../../../model/route/file-mount.ts";
 import type { FindConfig } from "./config-objects.ts";
 import { type PodSource, textsAt } from "./read-pods.ts";
 
-/** Returns the lookup for the paths of a container. */
+/** Creates a function that finds the mount which supplies a path in a container. */
 export function createFileLocator(
   pod: PodSource,
   container: YamlNode,
