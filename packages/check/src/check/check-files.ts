@@ -104,7 +104,7 @@ async function simulateTogether(
   const isCandidate = (source: SourceText) =>
     source.isInFolder !== true ||
     mayConcernLnd(source) ||
-    /\b(?:Service|PodDisruptionBudget|\w*Secret|Certificate|Namespace)["\s,]|NetworkPolicy|etcd|postgres/.test(
+    /\b(?:Service|PodDisruptionBudget|\w*Secret|Certificate|Namespace)["\s,]|NetworkPolicy|rbac\.authorization|etcd|postgres/.test(
       source.text,
     ) ||
     // The pods of a proxy need not mention lnd.

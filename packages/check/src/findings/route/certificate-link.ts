@@ -247,7 +247,7 @@ function listNames({ member, cert }: KeyPair): readonly string[] | undefined {
   ];
 }
 
-/** Checks that the certificate is valid for the host names that the lncli calls in the checked files dial. */
+/** Checks that the certificate is valid for the host names that the clients in the checked files dial. */
 function checkClients(
   pair: KeyPair,
   access: ClientAccess | undefined,
@@ -256,24 +256,29 @@ function checkClients(
   const { member, cert } = pair;
   const names = cert.kind === "provided" ? listNames(pair) : undefined;
   if (!names?.length || names.some(hasPlaceholder) || access?.terminatesTls) return undefined;
-  for (const { subject, text, namespace } of surroundings?.programs ?? []) {
+  const lncliCalls = (surroundings?.programs ?? []).flatMap(({ subject, text, namespace }) => {
     const host = /--rpcserver[= ]["']?([\w.-]+)(?=[:"'\s]|$)/.exec(text)?.[1] ?? "";
     const isForEntry =
       access?.names.includes(host) &&
       (host.includes(".") || namespace === member.program?.namespace);
-    if (!isForEntry || /--insecure\b/.test(text) || names.some((name) => matchesHost(name, host)))
-      continue;
-    return {
-      text: `a certificate that is not for ${host}`,
-      member,
-      message: `${subject} dials ${host}, but the TLS certificate is only valid for ${names.slice(0, 6).join(", ")}`,
-      advice: `Issue the certificate for ${host} too.`,
-      position: locateOption(member, ...options),
-      // The name may have Helm's stand-in for a namespace that is chosen at installation.
-      isRepairable: /\.default\b/.test([host, ...names].join()) && access?.namespace === undefined,
-    };
-  }
-  return undefined;
+    return isForEntry && !/--insecure\b/.test(text) ? [{ subject, host, isProven: true }] : [];
+  });
+  const client = [...lncliCalls, ...(access?.clients ?? [])].find(
+    ({ host }) => !names.some((name) => matchesHost(name, host)),
+  );
+  if (client === undefined) return undefined;
+  const { subject, host, isProven } = client;
+  // The name may have Helm's stand-in for a namespace that is chosen at installation.
+  const mayBeRenamed =
+    /\.default\b/.test([host, ...names].join()) && access?.namespace === undefined;
+  return {
+    text: `a certificate that is not for ${host}`,
+    member,
+    message: `${subject} dials ${host}, but the TLS certificate is only valid for ${names.slice(0, 6).join(", ")}`,
+    advice: `Issue the certificate for ${host} too.`,
+    position: locateOption(member, ...options),
+    isRepairable: !isProven || mayBeRenamed,
+  };
 }
 
 function checkNames(pair: KeyPair, access: ClientAccess | undefined): Defect | undefined {

@@ -9,6 +9,8 @@ import type { Finding } from "../../model/finding.ts";
 import type { NodeGroup, ResolvedLink } from "../../model/route/resolved-route.ts";
 import type { ProbeResults } from "../probes/probe-results.ts";
 import { describeAccess } from "./entry/client-access.ts";
+import { applyClients } from "./entry/clients.ts";
+import { applyLabelers } from "./entry/labelers.ts";
 import type { EntryContext } from "./entry/lint-backends.ts";
 import { lintRoutedPools } from "./entry/lint-proxies.ts";
 import { resolveListenLink } from "./entry/listen-link.ts";
@@ -37,7 +39,9 @@ export async function resolveEntryLinks(
         (workload) => selects(service, workload) && isReadyAsStandby(workload, probeResults),
       ),
   };
-  const entry = applyEntryPolicies(traceEntry(context), deployment.surroundings);
+  const { surroundings } = deployment;
+  const traced = applyLabelers(traceEntry(context), context, surroundings);
+  const entry = applyEntryPolicies(applyClients(traced, context, surroundings), surroundings);
   const front = resolveFrontLink(entry, context);
   const proxy =
     (await resolveProxyLink(entry, context, settings)) ??
@@ -47,7 +51,9 @@ export async function resolveEntryLinks(
   const resolved = [front, proxy].filter((link) => link !== undefined);
   const [first = resolveOtherEntry(deployment, entry), ...others] = resolved;
   const listen = resolveListenLink(entry.receptions, context);
-  const isLabeled = entry.fronts.some(({ leaderLabel }) => leaderLabel !== undefined);
+  const isLabeled =
+    entry.lacksLeaderLabel === true ||
+    entry.fronts.some(({ leaderLabel }) => leaderLabel !== undefined);
   const keptServices = [
     ...entry.readinessServices,
     ...entry.discoveryServices.filter(({ isHeadless }) => isHeadless),

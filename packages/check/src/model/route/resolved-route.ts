@@ -13,6 +13,15 @@ export interface NodeGroup {
   readonly workloads: readonly Workload[];
 }
 
+/** A container in the files that reaches lnd's TLS endpoint and seems to verify its certificate. */
+export interface VerifyingClient {
+  readonly subject: string;
+  /** The host name that it dials. */
+  readonly host: string;
+  /** Whether the program is known to verify that name. */
+  readonly isProven: boolean;
+}
+
 /** How clients get to the nodes, as far as it matters for lnd's certificate. */
 export interface ClientAccess {
   /** The host names that clients may dial. A certificate for any one of them is accepted. */
@@ -23,6 +32,7 @@ export interface ClientAccess {
   readonly terminatesTls: boolean;
   /** Whether that proxy verifies the nodes' certificates. */
   readonly verifiesNodes?: boolean;
+  readonly clients?: readonly VerifyingClient[] | undefined;
 }
 
 /** A node's misconfiguration, in a form that the lab can simulate. */

@@ -2,6 +2,7 @@ import type { ProcessSpec } from "../deployment/launch.ts";
 import type { Position } from "../finding.ts";
 import type { LocateFile } from "./file-mount.ts";
 import { joinNetworkRules, type NetworkRules } from "./network-policy.ts";
+import type { RbacBinding, RbacRole } from "./rbac.ts";
 
 /** A container or hook of a deployment: lnd itself, or something that it may depend on. */
 export interface Program {
@@ -19,6 +20,9 @@ export interface Program {
   /** Its command line and the mounted scripts that it runs, with known variables expanded. */
   readonly text: string;
   readonly env: ReadonlyMap<string, string>;
+  /** Where the variables of a Kubernetes container's `env` are set. */
+  readonly envPositions?: ReadonlyMap<string, Position>;
+  readonly serviceAccount?: string;
   /** Whether it has variables or scripts that are not in the checked files. */
   readonly isPartial: boolean;
   readonly replicas: number;
@@ -67,6 +71,8 @@ export interface Surroundings {
   readonly usedSecrets: readonly string[];
   /** Undefined outside Kubernetes. */
   readonly network?: NetworkRules;
+  readonly roles?: readonly RbacRole[];
+  readonly bindings?: readonly RbacBinding[];
 }
 
 /** Merges the surroundings of several files. */
@@ -77,6 +83,8 @@ export function joinSurroundings(all: readonly Surroundings[]): Surroundings {
     secrets: all.flatMap(({ secrets }) => secrets),
     usedSecrets: all.flatMap(({ usedSecrets }) => usedSecrets),
     network: joinNetworkRules(all.flatMap(({ network }) => network ?? [])),
+    roles: all.flatMap(({ roles }) => roles ?? []),
+    bindings: all.flatMap(({ bindings }) => bindings ?? []),
   };
 }
 

@@ -3,7 +3,10 @@ import { type Topology, withoutKind } from "./topology.ts";
 import type { Entry } from "./trace-entry.ts";
 
 /** Describes the names that clients dial, and whether they see lnd's certificate. `names` is empty if the files do not give them. */
-export function describeAccess({ fronts, pools }: Entry, { nodes }: Topology): ClientAccess {
+export function describeAccess(
+  { fronts, pools, clients }: Entry,
+  { nodes }: Topology,
+): ClientAccess {
   const traced = [...pools.keys()];
   const compose = traced[0]?.host.compose;
   const namespace = [...nodes.keys()][0]?.pod?.namespace ?? "default";
@@ -17,6 +20,7 @@ export function describeAccess({ fronts, pools }: Entry, { nodes }: Topology): C
   const innermost = traced.findLast(({ pool }) => pool.transport !== undefined);
   const [stated, ...others] = new Set(fronts.map(({ service }) => service.namespace));
   return {
+    clients,
     // Helm renders `default` for a release whose namespace is not given.
     namespace: stated === "default" || others.length > 0 ? undefined : stated,
     names: isExternal ? [] : [...serviceNames, ...[...(compose?.networks.values() ?? [])].flat()],

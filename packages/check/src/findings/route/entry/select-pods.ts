@@ -38,7 +38,8 @@ export function selectPods(service: Service, { hosts, nodes }: Topology): Select
 
 type Label = readonly [key: string, value: string];
 
-const hasWord = (text: string, word: string) => text.split(/[^\w./-]+/).includes(word);
+/** Returns whether a text has a label's key or value as a whole word. */
+export const hasWord = (text: string, word: string) => text.split(/[^\w./-]+/).includes(word);
 
 /** Returns the labels of a selector that a pod lacks. A StatefulSet adds each pod's name and index. */
 function findMismatches({ selector }: Service, { host, ordinal }: Replica): readonly Label[] {

@@ -1,5 +1,6 @@
 import type { Service } from "../../../model/deployment/workload.ts";
 import type { Finding } from "../../../model/finding.ts";
+import type { VerifyingClient } from "../../../model/route/resolved-route.ts";
 import { createFinding } from "../../rules/create-finding.ts";
 import { type Reception, receive } from "./arrivals.ts";
 import type { Chooser, EntryContext } from "./lint-backends.ts";
@@ -18,6 +19,9 @@ export interface Entry {
   readonly readinessServices: readonly Service[];
   /** The Services from which a proxy learns the pods' addresses. */
   readonly discoveryServices: readonly Service[];
+  /** Whether a Service is meant to select the leader by a label, but lacks it. */
+  readonly lacksLeaderLabel?: boolean;
+  readonly clients?: readonly VerifyingClient[];
   readonly receptions: readonly Reception[];
   /** The mistakes in the Services and published ports that clients use. */
   readonly frontFindings: readonly Finding[];

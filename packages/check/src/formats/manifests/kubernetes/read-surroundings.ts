@@ -14,8 +14,9 @@ import { createFileLocator } from "./locate-file.ts";
 import { readNetworkRules } from "./read-network-rules.ts";
 import { type PodSource, textsAt } from "./read-pods.ts";
 import { namedPorts } from "./read-probe-field.ts";
+import { readRbac } from "./read-rbac.ts";
 
-/** Reads the containers, Services, Secrets and NetworkPolicies of a manifest. */
+/** Reads the containers, Services, Secrets, NetworkPolicies and RBAC rules of a manifest. */
 export function readSurroundings(
   objects: readonly YamlNode[],
   pods: readonly { readonly pod: PodSource; readonly findConfig: FindConfig }[],
@@ -29,6 +30,7 @@ export function readSurroundings(
     secrets: objects.flatMap((root) => readSecret(root) ?? []),
     usedSecrets: pods.flatMap(({ pod }) => listSecretNames(pod.podSpec)),
     network: readNetworkRules(objects),
+    ...readRbac(objects),
   };
 }
 
@@ -49,6 +51,14 @@ function readPrograms(pod: PodSource, findConfig: FindConfig): readonly Program[
       image: readImage(node).image ?? "",
       text,
       env,
+      envPositions: new Map(
+        itemsAt(node, "env").map((item) => [
+          textAt(item, "name") ?? "",
+          (nodeAt(item, "value") ?? item).position,
+        ]),
+      ),
+      serviceAccount:
+        textAt(podSpec, "serviceAccountName") || textAt(podSpec, "serviceAccount") || "default",
       isPartial: isPartial || hasUnknownEnv === true,
       replicas,
       position: node.position,
