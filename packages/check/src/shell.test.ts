@@ -65,7 +65,7 @@ test("curl has its real exit codes", async () => {
     [`curl -sk ${url} | grep -q SERVER_ACTIVE`, 0],
     [`curl -s ${url}`, 60],
     [`curl -s --cacert /etc/lnd/tls.cert ${url}`, 0],
-    [`curl -s --cacert /no/such/file ${url}`, 60],
+    [`curl -s --cacert /etc/lnd/tls.key ${url}`, 60],
     [`curl -sf ${url.replace("https", "http")}`, 22],
     [`[ "$(curl -s -o /dev/null -w '%{http_code}' ${url.replace("https", "http")})" = 400 ]`, 0],
     [`curl -skf -X POST ${url}`, 22],

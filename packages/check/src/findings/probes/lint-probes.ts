@@ -203,6 +203,10 @@ function isUnknown(results: ProbeResults): boolean {
   if (results.startsLnd) return false;
   // A daemon that keeps unlocking the wallet never exits, so it has no result.
   if (results.unlocksWallet && script.isDaemon && script.unknown.size === 0) return false;
+  // Neither has a container that only records the state, such as a metrics exporter.
+  const mayDecide = /\b(?:if|case|grep|test|until|kubectl)\b|\[ |&&/.test(script.text);
+  if (role === "waiter" && parsed.env !== undefined && !mayDecide && results.isWatcher)
+    return false;
   // For a waiter or a hook, only the result on a standby matters.
   if (role === "waiter" || parsed.isHook === true)
     return results.verdict("WAITING_TO_START") === "unknown";

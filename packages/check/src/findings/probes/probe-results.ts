@@ -9,7 +9,10 @@ import { ScriptEvaluation } from "../../harness/scripts/script-evaluation.ts";
 import type { Judgement } from "../../harness/scripts/script-verdict.ts";
 import { findTargetHost, isLocalHost } from "../../harness/scripts/target-host.ts";
 import { type EvaluatedWait, evaluateWaits } from "../../harness/scripts/waits/evaluate-waits.ts";
+import { findWaits } from "../../harness/scripts/waits/find-waits.ts";
+import { ScriptOutline } from "../../harness/scripts/waits/script-outline.ts";
 import { type HeldState, heldStates, lndStates } from "../../model/check-report.ts";
+import { mayConfigureTrust } from "../../model/deployment/client-trust.ts";
 import { type MissedPort, missesLnd } from "../../model/deployment/listening-ports.ts";
 import type { LndSettings } from "../../model/deployment/lnd-settings.ts";
 import { explainUnreachable, type ParsedProbe } from "../../model/deployment/read-probe.ts";
@@ -18,6 +21,13 @@ import type { Position } from "../../model/finding.ts";
 import type { Block } from "../../model/scripts/syntax.ts";
 import { type CalledCommand, listCalledCommands, queries } from "./called-command.ts";
 import { findMissingPrograms, type MissingProgram } from "./missing-programs.ts";
+
+/** Returns a probe's variables. If anything may configure its clients' trust, they get a CA directory. */
+function getScriptEnv({ env, mayHaveTrust, script, installs = "" }: ParsedProbe) {
+  return mayHaveTrust === true || mayConfigureTrust(`${script?.text.text ?? ""}\n${installs}`)
+    ? new Map([["SSL_CERT_DIR", "/etc/ssl/certs"], ...(env ?? [])])
+    : env;
+}
 
 /** The states that the rules consider: lnd's six states, and the case that nothing is listening. */
 export const evaluatedStates = [...lndStates, "nothing-listening"] as const;
@@ -100,10 +110,10 @@ export class ProbeResults {
       return new ProbeResults(parsed, settings, outcomes, isSingleNode);
     }
     const options = {
-      nodes: getNodes(lnd),
+      nodes: getNodes(lnd, parsed),
       text: parsed.script?.text.text,
       isWaiter: role === "waiter",
-      env: parsed.env,
+      env: getScriptEnv(parsed),
     };
     let script = await ScriptEvaluation.read(action.command, {
       ...options,
@@ -128,10 +138,10 @@ export class ProbeResults {
     lnd?: LndSettings,
     isSingleNode = false,
   ): Promise<readonly ProbeResults[]> {
-    const { probe, script, scope, env, isHook } = parsed;
+    const { probe, script, scope, isHook } = parsed;
     const { action, role } = probe;
     if (role === "waiter" && scope !== "whole" && !isHook && script && action.kind === "exec") {
-      const options = { nodes: getNodes(lnd), isWaiter: false, env };
+      const options = { nodes: getNodes(lnd, parsed), isWaiter: false, env: getScriptEnv(parsed) };
       const read = (text: string) => ScriptEvaluation.read(action.command, { ...options, text });
       const whole = await read(script.text.text);
       const waits = await evaluateWaits(script.text, whole, read);
@@ -231,6 +241,13 @@ export class ProbeResults {
     return walletCommand.test(this.#source);
   }
 
+  /** Whether the script watches lnd in a loop that is not meant to end. */
+  get isWatcher(): boolean {
+    const { script, wait } = this;
+    if (script === undefined || wait !== undefined) return false;
+    return findWaits(new ScriptOutline(script.block, script.text)).some((loop) => loop.isEndless);
+  }
+
   get #programRuns() {
     return (this.script?.runs ?? []).flatMap(({ programs }) => programs);
   }
@@ -302,10 +319,17 @@ function isGuessed({ host, port }: MissedPort, script: string, { env }: ParsedPr
   return !written.includes(host) || !new RegExp(`\\b${port}\\b`).test(written);
 }
 
-function getNodes(lnd: LndSettings | undefined) {
+function getNodes(lnd: LndSettings | undefined, parsed?: ParsedProbe) {
   const flags = lnd?.effective?.flags ?? [];
   const versionFlags = flags.filter((flag) => flag.startsWith("--sim.version="));
-  return getSharedNodePool([...toNodeFlags(lnd?.entries ?? []), ...versionFlags]);
+  // A script in another container may have lnd's files mounted at paths of its own.
+  const settings = [parsed?.script?.text.text, ...(parsed?.env?.keys() ?? [])].join(" ");
+  const hasOwnPaths =
+    parsed?.probe.role === "waiter" && !parsed.isHook && /tlscertpath/i.test(settings);
+  const entries = (lnd?.entries ?? []).filter(
+    ({ name }) => !(hasOwnPaths && /(?:dir|path)$/.test(name)),
+  );
+  return getSharedNodePool([...toNodeFlags(entries), ...versionFlags]);
 }
 
 /** The results of a probe that targets an address on which lnd does not listen. */

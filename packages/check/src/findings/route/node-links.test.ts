@@ -177,6 +177,31 @@ testRows("unlocking on Kubernetes", wiredManifest, [
   [/sound/, noPasswordFile, withHook(`(until ${unlock}; do sleep 5; done) &`)],
 ]);
 
+const poll = (body: string) =>
+  withSidecar(`while :; do s=$(lncli state | jq -r .state); ${body}; sleep 2; done`);
+
+testRows("the state that an unlocker waits for", wiredManifest, [
+  ...[
+    `if [ "$s" = WALLET_LOCKED ]; then ${unlock}; fi`,
+    `[[ $s == "locked" ]] && ${unlock}`,
+    `case "$s" in UNLOCKED) ;; WALLET_LOCKED) ${unlock};; esac`,
+    `if lncli state | grep -q WALLET_LOCKED; then ${unlock}; fi`,
+  ].map(
+    (body) => [/warning ROUTE005: .*lnd has no such state/, noPasswordFile, poll(body)] as const,
+  ),
+  ...[
+    `if [ "$s" = LOCKED ]; then ${unlock}; fi`,
+    `if [ "$s" = LOCKED ] || [ "$s" = WALLET_LOCKED ]; then ${unlock}; fi`,
+    `if [ "$s" = READY ]; then :; else ${unlock}; fi`,
+    `if ! [ "$s" = READY ]; then ${unlock}; fi`,
+    `if [ "$MODE" = AUTO ]; then ${unlock}; fi`,
+    `s=$(echo $s | tr A-Z a-z); [ "$s" = locked ] && ${unlock}`,
+    `case "$s" in LOCKED | WALLET_LOCKED) ${unlock};; esac`,
+    `lncli state | grep -qi locked && ${unlock}`,
+    `lncli state | grep -q LOCK && ${unlock}`,
+  ].map((body) => [/sound/, noPasswordFile, poll(body)] as const),
+]);
+
 const noPaths = [without("tlscertpath=/tls/tls.crt"), without("tlskeypath=/tls/tls.key")];
 const ownTls: Slip = ["secret: {secretName: lnd-tls}", "emptyDir: {}"];
 const sharedTls: Slip = [

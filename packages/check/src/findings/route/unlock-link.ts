@@ -16,6 +16,7 @@ import {
 import {
   callsUnlock,
   explainEarlyEnd,
+  explainWrongState,
   listMissedReplicas,
   listPasswordFiles,
   looksLikeUnlocker,
@@ -134,7 +135,9 @@ function resolveUnlocker(
       explainMissingFile({ ...member, program: unlocker, pod, files: {} }, path, surroundings) ??
       [],
   );
+  const wrongState = explainWrongState(unlocker);
   const problem =
+    wrongState ??
     explainEarlyEnd(unlocker, isInNode) ??
     (isMissed ? `never unlocks ${missed.join(" or ")}` : undefined) ??
     (missing && `cannot read the password (${missing.reason})`);
@@ -155,7 +158,10 @@ function resolveUnlocker(
     text: `unlocked by ${name}`,
     member,
     message: `the unlocker in ${subject} ${problem}, so a new leader can stay LOCKED`,
-    advice: `Set ${fileOption} on every node instead, and mount the password at that path.`,
+    advice:
+      wrongState === undefined
+        ? `Set ${fileOption} on every node instead, and mount the password at that path.`
+        : "Compare the state with LOCKED.",
     position,
     isRepairable: true,
   });

@@ -1,5 +1,6 @@
 import type { Program } from "../../model/route/surroundings.ts";
 import { getReplicaName, type Member } from "./members.ts";
+import { findImpossibleState } from "./unlock-guard.ts";
 
 const unlockCall =
   /\blncli\b(?:\\\n|[^\n;|&])*\sunlock\b|\$\{?\w*(?:cli|CLI)\w*\}?[^\n;|&]*\sunlock\b|\/v1\/unlockwallet\b|\bUnlockWallet\b|\bunlock --stdin\b/;
@@ -36,6 +37,15 @@ export function explainEarlyEnd({ text, runs }: Program, isInNode: boolean): str
   return runs === "restarted" && !idles
     ? undefined
     : "unlocks only once, and not after later failovers";
+}
+
+/** Explains why an unlocker never sends the password, if each of its calls waits for a state that lnd lacks. */
+export function explainWrongState({ text }: Program): string | undefined {
+  const calls = [...text.matchAll(new RegExp(unlockCall, "g"))].slice(0, 20);
+  const names = calls.map(({ index }) => findImpossibleState(text, index));
+  return names.length === 0 || names.includes(undefined)
+    ? undefined
+    : `waits for ${names[0]}, but lnd has no such state`;
 }
 
 /** Lists the replicas that an unlocker leaves out although it names others. Returns undefined if it names none. */

@@ -40,6 +40,8 @@ export interface ParsedProbe {
   readonly asksMachine?: boolean;
   /** The container's environment variables. */
   readonly env?: ReadonlyMap<string, string>;
+  /** Whether its container may give clients a CA or an rc file, through a variable or a mount. */
+  readonly mayHaveTrust?: boolean;
   /** Flags that lncli needs because lnd uses a non-default directory or certificate. */
   readonly lncliFlags?: readonly string[];
   /** Unescaped variables in its script, which compose replaces with empty strings. */

@@ -5,10 +5,10 @@ import type { ProbeResults } from "../probe-results.ts";
 import { livenessAdvice, type ProbeRule, readinessAdvice } from "./probe-rule.ts";
 
 /** Explains why a script's request fails even though lnd is serving. */
-function explainRequestFailure({ script }: ProbeResults): string | undefined {
+function explainRequestFailure({ script }: ProbeResults, path = /\/v[12]\//): string | undefined {
   const runs = script?.getRun("SERVER_ACTIVE")?.programs ?? [];
   const request = runs.findLast(
-    ({ name, args }) => lndClients.has(name) && args.some((arg) => /\/v[12]\//.test(arg)),
+    ({ name, args }) => lndClients.has(name) && args.some((arg) => path.test(arg)),
   );
   return request && lndClients.get(request.name)?.failures?.[request.exitCode];
 }
@@ -47,6 +47,14 @@ export const neverPasses: ProbeRule<"PROBE020"> = {
   },
   *check(probe) {
     if (probe.role === "waiter") {
+      if (probe.isWatcher) {
+        // Its other requests, such as one to unlock the wallet, may fail on a serving node by design.
+        const failure = explainRequestFailure(probe, /\/v1\/state\b/);
+        if (failure === undefined || probe.passingStates().length > 0) return;
+        const message = `its request fails, even when lnd serves: ${failure}`;
+        yield { message, position: probe.positionOf(probe.stateCommand()) };
+        return;
+      }
       // A script may wait for several states in sequence, so that no single state satisfies it.
       const problem =
         probe.passingStates().length === 0 && probe.wait?.hasGuesses !== true

@@ -1,4 +1,5 @@
 import { withScriptFile } from "../../../harness/scripts/script-file.ts";
+import { mentionsTrust } from "../../../model/deployment/client-trust.ts";
 import type {
   ComposeService,
   ServiceDependency,
@@ -93,12 +94,13 @@ export function readService(name: string, node: YamlNode, context: ServiceContex
       ? [
           {
             ...parsedProbe,
+            mayHaveTrust: mentionsTrust(node),
             ...(isLnd ? { ...containerFields, extraPaths } : { env: values }),
             probe: { ...parsedProbe.probe, role } as const,
           },
         ]
       : []),
-    ...(command !== undefined && !isLnd ? findWaitScripts(subject, node, command) : []),
+    ...(command !== undefined && !isLnd ? findWaitScripts(subject, node, command, values) : []),
   ];
   return {
     containers: probes.length === 0 ? [] : [{ name: subject, ...containerFields, probes }],
@@ -154,12 +156,16 @@ function findWaitScripts(
   subject: string,
   node: YamlNode,
   command: ContainerCommand,
+  variables: ReadonlyMap<string, string>,
 ): readonly ParsedProbe[] {
   const { argv, script, lost, position } = command;
   const text = script?.text.text ?? argv.join(" ");
   if (!waitPattern.test(text.replace(/^[ \t]*#.*/gm, "")) || !isAboutLnd(text)) return [];
   const field = nodeAt(node, "entrypoint") === undefined ? "command" : "entrypoint";
-  return [createWaiter(`${subject}, ${field}`, command, position, { lostVariables: lost })];
+  // A value that is empty here may come from the environment in which compose runs.
+  const env = new Map([...variables].filter(([, value]) => value !== "" && !value.includes("$")));
+  const settings = { lostVariables: lost, env, mayHaveTrust: mentionsTrust(node) };
+  return [createWaiter(`${subject}, ${field}`, command, position, settings)];
 }
 
 function readDependencies(node: YamlNode): readonly ServiceDependency[] {

@@ -1,5 +1,6 @@
 import type { ParsedCommand } from "../../../harness/scripts/read-command.ts";
 import { withScriptFile } from "../../../harness/scripts/script-file.ts";
+import { mentionsTrust } from "../../../model/deployment/client-trust.ts";
 import type { ProbeRole } from "../../../model/deployment/probe.ts";
 import {
   createWaiter,
@@ -202,7 +203,7 @@ export class ContainerReader {
       return [];
     const probeOptions = {
       ...readImage(container),
-      env: resolveEnv(container, pod).env,
+      ...readClientSettings(container, pod),
       isHook: true,
     };
     return [createWaiter(`${name}, postStart`, run, fieldNode.position, probeOptions)];
@@ -237,7 +238,7 @@ export class ContainerReader {
         lncliFlags: deriveLncliFlags(container),
         isContainer: true,
         extraPaths: readExtraPaths(container),
-        env: resolveEnv(container, pod).env,
+        ...readClientSettings(container, pod),
         ...(!(targetsHost(fieldNode) && pod.usesHostNetwork) && {
           localPorts: findLocalPorts(container),
         }),
@@ -267,8 +268,9 @@ export class ContainerReader {
       return [];
     const parts = { ...readImage(node), env: resolveEnv(node, pod).env };
     const position = command.script?.text.position([0, text.length]) ?? words[0]?.position;
+    const settings = { ...parts, ...readClientSettings(node, pod) };
     return [
-      { name, ...parts, probes: [createWaiter(`${name}, command`, command, position, parts)] },
+      { name, ...parts, probes: [createWaiter(`${name}, command`, command, position, settings)] },
     ];
   }
 
@@ -311,6 +313,12 @@ export class ContainerReader {
     this.#names.set(name, count);
     return count === 1 ? name : `${name} (${count})`;
   }
+}
+
+/** Reads what a container passes to the clients that its scripts run. */
+function readClientSettings(container: YamlNode, pod: PodContext) {
+  const { env, hasUnknownEnv } = resolveEnv(container, pod);
+  return { env, mayHaveTrust: hasUnknownEnv === true || mentionsTrust(container) };
 }
 
 /**

@@ -1,4 +1,5 @@
 import { identifyLndPort } from "../lnd-addresses.ts";
+import { mayTrustLnd } from "./certificate-trust.ts";
 import { findUnknownGoFlag } from "./parse-flags.ts";
 import { notModelled, type ProgramCall, programResult, type ShellProgram } from "./program.ts";
 
@@ -49,7 +50,9 @@ export const grpcurl: ShellProgram = async (call) => {
       : notModelled(call, method);
   }
   // lnd's gRPC port requires TLS, with a self-signed certificate.
-  const trustsCertificate = args.some((arg) => /^--?(?:insecure|cacert)\b/.test(arg));
+  const trustsCertificate =
+    args.some((arg) => /^--?(?:insecure|cacert)\b/.test(arg)) ||
+    mayTrustLnd(call, address?.host ?? "");
   if (!trustsCertificate || args.some((arg) => /^--?plaintext$/.test(arg))) return dialFailure;
   const request = { isTls: true, method: "GET", path: "/v1/state", headers: [], body: "" };
   const reply = await machine.node.rest(request);

@@ -61,7 +61,7 @@ test("curl and wget have the exit codes and output that their manuals describe",
   await assertRows(endAt(replying(200)), [
     [`curl -kf ${url}`, "0|B|"],
     [`curl --cacert tls.cert --url ${url}`, "0|B|"],
-    [`curl -s --cacert other ${url}`, "60||"],
+    [`curl -s --cacert tls.key ${url}`, "60||"],
     [`curl -ki ${url}`, "0|HTTP/1.1 200 OK\r\n\r\nB|"],
     [`curl -k -o out -w %{http_code}\\n ${url}`, "0|200\n|"],
     ["curl lnd:8080/v1/state", "0|B|"],

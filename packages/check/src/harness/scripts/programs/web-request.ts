@@ -1,6 +1,7 @@
 import type { HttpReply, ProgramResult } from "../../lab/simulated-node.ts";
 import { getUrlPort } from "../../url-port.ts";
 import { isLndUrl } from "../lnd-addresses.ts";
+import { mayTrustLnd } from "./certificate-trust.ts";
 import { notModelled, type ProgramCall } from "./program.ts";
 
 /** A request that curl or wget makes. */
@@ -99,19 +100,6 @@ export async function sendWebRequest(call: ProgramCall, request: WebRequest): Pr
   time.pass(Math.min(tookMs, limitMs ?? tookMs));
   if (reply === "silent" || tookMs > (limitMs ?? tookMs)) return "timeout";
   if (typeof reply === "string") return reply;
-  return isTls && !(await isTrusted(call, trust)) ? "distrusted" : reply;
-}
-
-/** lnd's certificate is self-signed, so a client only trusts it if it was given that file. */
-async function isTrusted(call: ProgramCall, trust: WebRequest["trust"]): Promise<boolean> {
-  if (trust === "any") return true;
-  const { node } = call.machine;
-  const file = trust.file ?? call.env.get("SSL_CERT_FILE") ?? call.env.get("CURL_CA_BUNDLE");
-  const trustedCertificate = file === undefined ? undefined : await call.readFile(file);
-  const [, certificate] = [...node.files].find(([path]) => path.endsWith("/tls.cert")) ?? [];
-  return (
-    node.state !== "tls-changed" &&
-    trustedCertificate !== undefined &&
-    trustedCertificate === new TextDecoder().decode(certificate)
-  );
+  const isAccepted = !isTls || trust === "any" || mayTrustLnd(call, url.hostname, trust.file);
+  return isAccepted ? reply : "distrusted";
 }

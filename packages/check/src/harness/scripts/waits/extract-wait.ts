@@ -196,7 +196,11 @@ function findDependencies(
   for (const [name, callee] of outline.functions)
     if (!replaced.includes(callee)) define(name, callee);
   const options = earlier.filter((item) => /^(?:set|shift|shopt|alias)$/.test(commandName(item)));
-  const needed = new Set([...kept, ...options]);
+  // lncli reads these variables, although the wait does not name them.
+  const exported = [...definitions].flatMap(([name, commands]) =>
+    name.startsWith("LNCLI_") ? commands : [],
+  );
+  const needed = new Set([...kept, ...options, ...exported]);
   for (const command of needed) {
     const isEnclosing = command.kind === "for" && !kept.includes(command);
     const source = (isEnclosing ? command.words : [command]).map((item) => outline.source(item));

@@ -1,4 +1,5 @@
 import type { ShellCommand } from "../../../model/scripts/syntax.ts";
+import { isEndless } from "./endless-loop.ts";
 import { commandName, type ScriptOutline } from "./script-outline.ts";
 
 /** A loop that may wait for lnd, as reached through one chain of function calls. */
@@ -71,14 +72,6 @@ function isPolling(command: ShellCommand, outline: ScriptOutline): boolean {
   if (command.kind !== "for") return false;
   const source = outline.source(command);
   return /\bsleep\b/.test(source) && /\b(?:break|return|exit)\b/.test(source);
-}
-
-function isEndless(loop: ShellCommand, outline: ScriptOutline): boolean {
-  return (
-    loop.kind === "loop" &&
-    /^(?:true|:|sleep \S+|\[+ (?:1|true) \]+)$/.test(outline.source(loop.condition).trim()) &&
-    !/\b(?:break|return|exit|exec)\b/.test(outline.sourceWithCallees([loop]))
-  );
 }
 
 /**

@@ -1,0 +1,47 @@
+import { literalText, type ShellCommand } from "../../../model/scripts/syntax.ts";
+import { commandName, type ScriptOutline } from "./script-outline.ts";
+
+type Loop = Extract<ShellCommand, { kind: "loop" }>;
+
+/** Returns whether a loop is meant to run until its process is stopped or fails. */
+export function isEndless(loop: ShellCommand, outline: ScriptOutline): boolean {
+  return loop.kind === "loop" && holdsUntilStopped(loop, outline) && !hasWayOut(loop, outline);
+}
+
+/** Returns whether a loop's condition is constant, or only changes when it is told to stop. */
+function holdsUntilStopped(loop: Loop, outline: ScriptOutline): boolean {
+  const condition = outline.source(loop.condition).trim();
+  if (loop.isUntil && condition === "false") return true;
+  if (/^(?:(?:\/bin\/)?true|:|sleep \S+|\[+ (?:1|true) \]+)$/.test(condition)) return true;
+  const body = outline.sourceWithCallees(loop.body.items);
+  const stopFile = /^[![ ]+-[ef] (\S*(?:stop|shutdown|terminat)\S*) \]+$/i.exec(condition)?.[1];
+  if (stopFile !== undefined) return !body.includes(stopFile);
+  const flag = /^(?:\[+ (?:-[nz] )?)?"?\$\{?(\w+)[^\s$]*(?: \S+ [\w"']+)?(?: \]+)?$/.exec(
+    condition,
+  )?.[1];
+  if (flag === undefined || new RegExp(`(?<![$\\{])\\b${flag}\\b`).test(body)) return false;
+  const traps = outline.simpleCommands.filter((command) => commandName(command) === "trap");
+  return outline.sourceWithCallees(traps).includes(`${flag}=`);
+}
+
+/** Returns whether a command in a loop can end it other than by failing. */
+function hasWayOut(loop: Loop, outline: ScriptOutline): boolean {
+  return outline.simpleCommandsWithCallees([loop]).some((command) => {
+    const ancestors = outline.ancestors(command);
+    const argument = literalText(command.words[1]);
+    switch (commandName(command)) {
+      case "break": {
+        const innermost = ancestors.find(({ kind }) => kind === "loop" || kind === "for");
+        return innermost === undefined || innermost === loop || command.words.length > 1;
+      }
+      case "return":
+        return ancestors.includes(loop);
+      case "exit":
+        return !/^[1-9]/.test(argument ?? "");
+      case "exec":
+        return true;
+      default:
+        return false;
+    }
+  });
+}
