@@ -9,6 +9,7 @@ import {
 import * as z from "zod";
 import { type Topic, topics } from "../course/curriculum.ts";
 import { readChoice } from "./lesson-choices.ts";
+import { partNames } from "./shown-parts.ts";
 
 /** One option that a task offers. */
 const choiceSchema = z.union([
@@ -114,14 +115,30 @@ const taskSchema = z.strictObject({
   cost: z.string().min(1).exactOptional().describe("the trade-off of the solution"),
 });
 
-/** A numbered step of the explanation. */
+const partPattern = new RegExp(`^[\\w-]+(\\.(${partNames.join("|")}))?$`);
+
+/** The parts of the drawing that a sentence names, each with its state. */
+const showsSchema = z
+  .record(
+    z.string(),
+    z.string().regex(/^[a-z][a-zA-Z]*$/, { error: "must be one word, such as dead or shuttingDown" }),
+  )
+  .superRefine((shows, context) => {
+    for (const part of Object.keys(shows).filter((name) => !partPattern.test(name))) {
+      const message = `must be OWNER or OWNER.PART, where PART is one of ${partNames.join(", ")}`;
+      context.addIssue({ code: "custom", path: [part], message });
+    }
+  });
+
+/** A numbered step of the explanation, at which playback waits. */
 const momentSchema = z.strictObject({
   at: eventPatternSchema
     .exactOptional()
     .describe("the next such event; default: the previous moment"),
   after: spanSchema.exactOptional().describe("a delay to add to that time"),
-  title: z.string().min(1),
-  text: z.string().default(""),
+  title: z.string().min(1).describe("a few words for the list of moments"),
+  text: z.string().default("").describe("one sentence, shown as the headline; default: the title"),
+  shows: showsSchema.exactOptional().describe("what the sentence names, which is emphasized"),
   took: z
     .string()
     .min(1)

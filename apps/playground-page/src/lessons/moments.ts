@@ -2,12 +2,15 @@ import { parseDuration } from "@leaderlab/clock";
 import { matches } from "@leaderlab/cluster/scenarios";
 import type { TimelineEvent } from "@leaderlab/cluster/state";
 import type { Lesson } from "./lesson.ts";
+import type { ShownParts } from "./shown-parts.ts";
 
 /** A numbered step of an explanation, at its time in the run. */
 export interface Moment {
   readonly atMs: number;
   readonly title: string;
+  /** The sentence, in which `**` marks what goes wrong. Empty if the title says it all. */
   readonly text: string;
+  readonly shows?: ShownParts;
 }
 
 /** A lesson's explanation, tied to a run. */
@@ -30,14 +33,14 @@ export function explainRun(
 ): Explanation {
   let seq = 0;
   let previousMs = 0;
-  const moments = specs.map(({ at, after, title, text }) => {
+  const moments = specs.map(({ at, after, title, text, shows }) => {
     if (at !== undefined) {
       const event = events.find((candidate) => candidate.seq > seq && matches(candidate, at));
       if (event === undefined) throw new Error(`The run has no event for “${title}”.`);
       ({ seq, atMs: previousMs } = event);
     }
     previousMs += parseDuration(after ?? "0s") ?? 0;
-    return { atMs: previousMs, title, text };
+    return { atMs: previousMs, title, text, ...(shows && { shows }) };
   });
   const timeOf = (index: number) => moments[index]?.atMs ?? stopMs;
   const marked = specs.findIndex(({ verdict }) => verdict !== undefined);

@@ -4,6 +4,7 @@ import {
   type QuestionPrompt,
   type QuestionRun,
 } from "../../src/lessons/prompt.ts";
+import type { ShownParts } from "../../src/lessons/shown-parts.ts";
 import { ClientCast } from "../../src/scene/client-cast.ts";
 import type { Player } from "../player/player.ts";
 import type { Marker } from "../timeline/markers.ts";
@@ -71,6 +72,12 @@ export class QuestionSession {
       title,
       isCurrent: index === current,
     }));
+  }
+
+  /** The parts that the current moment names. */
+  get shows(): ShownParts | undefined {
+    const index = this.markers?.findIndex(({ isCurrent }) => isCurrent) ?? -1;
+    return this.displayedRun?.explanation?.moments[index]?.shows;
   }
 
   /** Whether a click on the timeline sets the guess. */

@@ -73,6 +73,7 @@ export abstract class StepScreen<Session extends QuestionSession> implements Scr
       guessMs: guessMarkerMs,
       markers: session.phase === "guess" ? undefined : session.markers,
       labels: displayedRun?.labels,
+      shows: session.shows,
       since: session.markers && "from the question",
       onPoint: session.isPickingTime ? (atMs) => session.mark(atMs) : undefined,
       onSelect: (node) => {

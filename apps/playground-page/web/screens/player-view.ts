@@ -1,4 +1,5 @@
 import type { DiagramLabels } from "../../src/lessons/lesson.ts";
+import type { ShownParts } from "../../src/lessons/shown-parts.ts";
 import type { Action } from "../../src/run-link.ts";
 import type { Scene } from "../../src/scene/scene.ts";
 import { formatDuration, formatTime } from "../../src/view/format-time.ts";
@@ -38,6 +39,8 @@ export interface PlayerViewOptions {
   /** What the displayed time is measured from. Default: the last action. */
   readonly since?: string | undefined;
   readonly labels?: DiagramLabels | undefined;
+  /** The parts that the current moment names, which the diagram and the timeline must draw. */
+  readonly shows?: ShownParts | undefined;
   /** Replaces the headline that describes the cluster at the cursor. */
   readonly headline?: Headline;
   /** Several runs on one time axis, drawn instead of the diagram and the player's own lanes. */
