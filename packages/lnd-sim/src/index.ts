@@ -109,6 +109,13 @@ export {
   LabNetwork,
   type LabNode,
 } from "./embedded/lab-network.ts";
+export type {
+  NetworkChannel,
+  NetworkInvoice,
+  NetworkNode,
+  NetworkPayment,
+  NetworkStatus,
+} from "./embedded/network-status.ts";
 export type { LndHistory } from "./embedded/lnd-history.ts";
 export { getNetworkChain } from "./embedded/network-chain.ts";
 export { nodeOptionTable } from "./embedded/option-tables.ts";

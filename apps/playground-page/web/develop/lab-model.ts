@@ -1,4 +1,4 @@
-import type { LabCall } from "@leaderlab/cluster";
+import type { LabCall, NetworkStatus } from "@leaderlab/cluster";
 import type { ChannelBalances } from "@leaderlab/cluster/state";
 import type { Connections, NodeConnection } from "../../src/develop/connection.ts";
 import { apiAddress, toSentence } from "../runs/live-lab.ts";
@@ -14,10 +14,14 @@ export class ApiError extends Error {
   code: string | undefined;
 }
 
-/** Sends a GET request to the lab's API, or a POST request if there is a body. */
-export async function request<Reply>(path: string, body?: object): Promise<Reply> {
-  const post = { method: "POST", headers: { "Content-Type": "application/json" } };
-  const init = { ...(body && { ...post, body: JSON.stringify(body) }) };
+/** Sends a request to the lab's API. The method defaults to POST if there is a body, or else GET. */
+export async function request<Reply>(
+  path: string,
+  body?: object,
+  method = body ? "POST" : "GET",
+): Promise<Reply> {
+  const headers = { "Content-Type": "application/json" };
+  const init = { method, ...(body && { headers, body: JSON.stringify(body) }) };
   let response: Response;
   let reply: { readonly error?: string; readonly reason?: string; readonly code?: string | null };
   try {
@@ -38,6 +42,9 @@ export async function request<Reply>(path: string, body?: object): Promise<Reply
 export class LabModel {
   connections: (Connections & { readonly unixMs: number }) | undefined;
   channels: readonly ChannelBalances[] = [];
+  network: NetworkStatus | undefined;
+  /** Returns the node that the app uses, whose invoices and payments are listed. Default: the first. */
+  getAppNode: () => string | undefined = () => undefined;
   calls: readonly LabCall[] = [];
   /** Why the lab cannot be reached, or an empty string. */
   problem = "";
