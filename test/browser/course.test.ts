@@ -1,8 +1,17 @@
 import assert from "node:assert/strict";
 import { afterEach, test } from "node:test";
-import { drawn, inEveryLook } from "../harness/every-look.ts";
-import { announced, button, copyWith, isOnScreen, useLessonPage } from "../harness/lesson-page.ts";
-import { describeInLooks } from "../harness/looks.ts";
+import type { Page } from "playwright-core";
+import { assertAccessible, drawn, inEveryLook } from "../harness/every-look.ts";
+import {
+  announced,
+  atMoment,
+  button,
+  copyWith,
+  isOnScreen,
+  skipToAnswer,
+  useLessonPage,
+} from "../harness/lesson-page.ts";
+import { describeInLooks, type Look, shortLaptop } from "../harness/looks.ts";
 
 /** Each question of the core path with a guess, of which the second and the fourth are wrong. */
 const guesses = [
@@ -14,15 +23,36 @@ const guesses = [
   ["What stops it?", "Nothing stops it", "Right"],
 ] as const;
 
-describeInLooks("the course", (look) => {
+/** Continues through every moment to the verdict, and runs axe at the last moment. */
+async function playMoments(page: Page, look: Look): Promise<void> {
+  await atMoment(page, 1);
+  const count = await page.locator(".moments li").count();
+  for (let number = 1; number <= count; number++) {
+    const spoken = await atMoment(page, number);
+    assert.ok(await isOnScreen(page.locator("[data-part=step-heading]")), spoken);
+    assert.ok(await isOnScreen(button(page, "Continue")), spoken);
+    assert.equal(await page.getByText("Still to come").count(), count - number);
+    if (number === count) await assertAccessible(page, `${look.name}: ${spoken}`);
+    await button(page, "Continue").click();
+  }
+}
+
+describeInLooks("the core path", testCorePath, [shortLaptop]);
+
+function testCorePath(look: Look): void {
   const site = useLessonPage(look);
   afterEach(() => assert.deepEqual(site.errors, []));
-  /** `inEveryLook` covers both sizes and both themes, so one of the two suites is enough for it. */
-  const checkAccessibility = () => (look.isPhone ? undefined : inEveryLook(site.page));
+  /** `inEveryLook` covers two sizes and both themes, so only the small laptop needs its own check. */
+  const checkAccessibility = async () => {
+    if (look === shortLaptop) await assertAccessible(site.page, look.name);
+    else if (!look.isPhone) await inEveryLook(site.page);
+  };
 
   test("the core path leads from lesson 0 to a score, whose link opens the path for a friend", async () => {
     const page = await site.visit("#lessons");
-    await page.getByRole("link", { name: "Start: Leader election in one minute" }).click();
+    const start = page.getByRole("link", { name: "Start: Leader election in one minute" });
+    assert.ok(await isOnScreen(start));
+    await start.click();
     for (const action of ["Add a second server", "Add a referee", "Crash server-1"]) {
       assert.ok(await isOnScreen(button(page, action)), action);
       await button(page, action).click();
@@ -42,7 +72,9 @@ describeInLooks("the course", (look) => {
       if (typeof guess === "string") await button(page, guess).click();
       else await page.getByLabel("Your guess in seconds").fill(String(guess));
       if (look.isPhone || typeof guess === "number") await button(page, "See what happens").click();
+      await playMoments(page, look);
       await announced(page, verdict);
+      assert.ok(await isOnScreen(page.locator(".idea")), question);
       assert.equal(
         await page.evaluate("document.documentElement.scrollWidth"),
         look.viewport.width,
@@ -65,6 +97,7 @@ describeInLooks("the course", (look) => {
     await page.getByRole("link", { name: "Retry the ones you missed" }).click();
     await page.getByLabel("Your guess in seconds").fill("40");
     await button(page, "See what happens").click();
+    await skipToAnswer(page);
     await button(page, "See your score").click();
     await announced(page, "4 of 6");
 
@@ -73,6 +106,11 @@ describeInLooks("the course", (look) => {
     await page.getByText("A friend got 4 of 6").waitFor();
     await page.getByRole("link", { name: "Start: Leader election" }).waitFor();
   });
+}
+
+describeInLooks("the course", (look) => {
+  const site = useLessonPage(look);
+  afterEach(() => assert.deepEqual(site.errors, []));
 
   test("a verdict stops at its moment, and the numbered moments jump to theirs", async () => {
     const page = await site.visit("#result=three-leaders");
@@ -86,7 +124,8 @@ describeInLooks("the course", (look) => {
       /^4\+138\.\d s/,
     );
     await page.getByText("timed the outage just before a keep-alive").waitFor();
-    await checkAccessibility();
+    assert.ok(await isOnScreen(page.getByText("Confirmed on real lnd")));
+    if (!look.isPhone) await inEveryLook(page);
     if (look.isPhone) await page.locator(".moments button").last().click();
     else await page.locator('.markers [data-marker="5"]').click();
     await page.locator(".moments [aria-current]", { hasText: "one leader is left" }).waitFor();

@@ -5,10 +5,12 @@ import { pathToFileURL } from "node:url";
 import { drawn, inEveryLook } from "../harness/every-look.ts";
 import {
   announced,
+  atMoment,
   button,
   copyWith,
   holdBack,
   isOnScreen,
+  skipToAnswer,
   useLessonPage,
   withFrozenClock,
 } from "../harness/lesson-page.ts";
@@ -26,7 +28,10 @@ describeInLooks("learning on the page", (look) => {
   const checkStep = (next: string) =>
     inEveryLook(site.page, async (name) => {
       assert.ok(await isOnScreen(site.page.locator("[data-part=step-heading]")), name);
-      assert.ok(await isOnScreen(site.page.locator(".step .main", { hasText: next })), name);
+      assert.ok(
+        await isOnScreen(site.page.locator("[data-part=next-step]", { hasText: next })),
+        name,
+      );
       assert.equal(await button(site.page, "Break …").count(), 0, name);
     });
 
@@ -46,15 +51,16 @@ describeInLooks("learning on the page", (look) => {
     await announced(page, "For 45 seconds. You guessed 10.");
     await inEveryLook(page);
     await button(page, "Why?").click();
-    await announced(page, /You guessed 10\ss\. It took 45\.\d s/);
+    assert.match(await skipToAnswer(page), /You guessed 10 s\. It took 45\.\d s/);
     assert.match(page.url(), /#lesson=two-leaders$/);
+    assert.equal(await page.evaluate("localStorage.length"), 0, "the guess is not scored");
 
     await page.goBack();
     await page.emulateMedia({ reducedMotion: "no-preference" });
     await button(page, "About 45 seconds").click();
     await announced(page, "You were right.");
     await page.keyboard.press("n");
-    await announced(page, "Right: it took");
+    assert.match(await skipToAnswer(page), /Right: it took/);
     await page.unrouteAll({ behavior: "ignoreErrors" });
   });
 
@@ -69,7 +75,10 @@ describeInLooks("learning on the page", (look) => {
     // On a phone, a choice must be confirmed.
     await page.keyboard.type(look.isPhone ? "2n" : "2");
     release();
-    await announced(page, "You guessed “An error”. The answer: 10, the old price.");
+    assert.equal(
+      await skipToAnswer(page),
+      "You guessed “An error”. The answer: 10, the old price.",
+    );
     assert.equal(await page.locator(look.isPhone ? "[data-name]" : "[data-node]").count(), 2);
   });
 
@@ -91,7 +100,9 @@ describeInLooks("learning on the page", (look) => {
     await checkStep("See what happens");
     await page.getByLabel("Your guess in seconds").fill("90");
     await button(page, look.isPhone ? "See what happens" : "▶ Play").click();
-    await announced(page, /You guessed 90\ss\. Right/);
+    await atMoment(page, 1);
+    await checkStep("Continue");
+    assert.match(await skipToAnswer(page), /You guessed 90 s\. Right/);
     await checkStep("Next lesson");
     await button(page, "Now fix it").click();
     await button(page, "SIGSTOP").click();
@@ -107,10 +118,48 @@ describeInLooks("learning on the page", (look) => {
     await announced(page, "Two of four members are down.");
   });
 
+  test("playback travels to each moment and waits there, and the keys move between moments", async () => {
+    const page = await site.visit("#lesson=lock-of-six-seconds");
+    await announced(page, "worker-2");
+    await page.emulateMedia({ reducedMotion: "no-preference" });
+    await button(page, "Skip the guess").click();
+    await atMoment(page, 1);
+    const upcoming = page.getByText("Still to come");
+    await page.keyboard.press("Space");
+    await atMoment(page, 2);
+    await drawn(page);
+    await page.getByText("Paused at moment 2 of 4").waitFor();
+    assert.equal(await upcoming.count(), 2);
+
+    await withFrozenClock(page, async () => {
+      await button(page, "Continue").click();
+      await page.getByText("Playing to moment 3 of 4").waitFor();
+      assert.equal(await upcoming.count(), 2);
+      assert.equal(await page.locator("[data-emphasis], [data-quiet]").count(), 0);
+      // A second Continue cuts the travel short, and Space does not also click the focused button.
+      await page.keyboard.press("Space");
+      await atMoment(page, 3);
+    });
+    await button(page, /^leader$/).click();
+    await page.getByRole("status").getByText("etcd's members have elected").waitFor();
+    await page.keyboard.press("ArrowLeft");
+    await atMoment(page, 2);
+    assert.ok(await page.locator("[data-part=definition]").isHidden());
+    assert.equal(await upcoming.count(), 1);
+    await button(page, "Start again").click();
+    await atMoment(page, 1);
+    assert.equal(await upcoming.count(), 3);
+
+    for (const _ of [2, 3, 4, "verdict"]) await page.keyboard.press("ArrowRight");
+    await announced(page, "It took");
+    await page.locator(".moments button").last().click();
+    await atMoment(page, 4);
+  });
+
   test("the explanation keeps the first run's times, and custom settings are validated and used", async () => {
     const page = await site.visit("#lesson=two-leaders");
     await button(page, "Skip the guess").click();
-    await announced(page, "It took");
+    await skipToAnswer(page);
     const explanation = await page.locator(".step-text").textContent();
     await button(page, "Now fix it").click();
     await page.getByText("With your own settings").click();
@@ -129,11 +178,10 @@ describeInLooks("learning on the page", (look) => {
     await button(page, "Back to the explanation").click();
     await announced(page, "It took");
     assert.equal(await page.locator(".step-text").textContent(), explanation);
-    // A phone draws its small timeline between the heading and the text.
     await inEveryLook(page, async (name) =>
       assert.match(
         (await page.locator(".step-text").textContent()) ?? "",
-        /took 45\.0\ss.*\+10\.0\ss: lnd-1.s leader check times out/s,
+        /= 45\.0\ss.*\+10\ss: lnd-1.s leader check times out/s,
         name,
       ),
     );
@@ -151,11 +199,14 @@ describeInLooks("learning on the page", (look) => {
     const lanes = page.locator(".small-lanes svg");
     await lanes.getByText("30 s").click();
     await button(page, "5 s more").click();
+    await button(page, "See what happens").click();
+    await atMoment(page, 1);
+    await page.getByText("Your guess: 35 s").waitFor();
     await withFrozenClock(page, async () => {
-      await button(page, "See what happens").click();
-      await announced(page, "You guessed 35 s.");
+      await button(page, "Continue").click();
+      await page.getByText("Playing to moment 2").waitFor();
       await lanes.click();
-      await button(page, /^Play$/).waitFor();
+      await page.getByText(/^Paused (at moment 1|before moment 2)/).waitFor();
     });
     assert.doesNotMatch(await page.locator("body").innerText(), /Space/);
     await button(page, "Skip to the answer").click();
@@ -172,7 +223,7 @@ describeInLooks("learning on the page", (look) => {
     await page.locator(".small-cluster").waitFor();
     await button(page, "In none").click();
     await button(page, "See what happens").click();
-    await announced(page, "Right.");
+    assert.match(await skipToAnswer(page), /Right\./);
     await page.locator(".small-lanes").getByText("leader, invoices failing").waitFor();
   });
 
@@ -190,12 +241,13 @@ describeInLooks("learning on the page", (look) => {
     const drawingTop = async () => (await page.locator(".cluster").boundingBox())?.y;
     const top = await drawingTop();
     await page.keyboard.press("1");
+    await atMoment(page, 1);
+    assert.equal(await drawingTop(), top);
+    await page.keyboard.type("nnnn");
     await button(page, "half are left ✕ wrong").waitFor();
     await button(page, "times out ✓ right").waitFor();
     assert.equal(await drawingTop(), top);
     await inEveryLook(page);
-    await page.keyboard.press("n");
-    await announced(page, "Why?");
     await button(page, "Now fix it").click();
     await page.keyboard.type("3n");
     await announced(page, "Solved.");
@@ -214,7 +266,7 @@ describeInLooks("learning on the page", (look) => {
       await announced(page, "When does it get an answer?");
       await page.getByLabel("Your guess in seconds").fill(seconds);
       await page.keyboard.press("n");
-      await announced(page, /took/);
+      await skipToAnswer(page);
       await page.getByRole("link", { name: "← Lessons" }).click();
       await page.locator("[data-lesson=frozen] .tick").waitFor({ state: "attached" });
     };

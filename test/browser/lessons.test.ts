@@ -1,11 +1,19 @@
 import assert from "node:assert/strict";
 import { readdirSync, readFileSync } from "node:fs";
 import { describe, test } from "node:test";
-import { readLesson } from "../../apps/playground-page/src/lessons/lesson.ts";
+import { type Lesson, readLesson } from "../../apps/playground-page/src/lessons/lesson.ts";
 import { getPrompt } from "../../apps/playground-page/src/lessons/prompt.ts";
-import { announced, button, useLessonPage } from "../harness/lesson-page.ts";
-import { laptop } from "../harness/looks.ts";
+import { drawn } from "../harness/every-look.ts";
+import {
+  announced,
+  atMoment,
+  button,
+  skipToAnswer,
+  useLessonPage,
+} from "../harness/lesson-page.ts";
+import { laptop, shortLaptop } from "../harness/looks.ts";
 import { needs, parts } from "../harness/required-part.ts";
+import { compareShownParts } from "../harness/shown-parts.ts";
 import { root } from "../tidy/source-files.ts";
 
 const folder = `${root}/apps/playground-page/lessons`;
@@ -13,9 +21,68 @@ const lessons = readdirSync(folder)
   .filter((file) => file.endsWith(".md"))
   .map((file) => readLesson(readFileSync(`${folder}/${file}`, "utf8"), file));
 
-// The phone's layout is the same for every lesson, and course.test.ts plays the core path in it.
+/** Lessons whose moments do not say yet what they show. Remove each one that does. */
+const lessonsWithoutShows = new Set([
+  "crash-or-goodbye",
+  "two-leaders",
+  "frozen",
+  "etcd-away",
+  "half-are-left",
+  "timed-out",
+  "wrong-second",
+  "which-price",
+  "lock-of-six-seconds",
+  "one-cable",
+  "its-etcd-answers",
+  "the-standby",
+  "lease-after-restart",
+  "late-write",
+  "clock-skew",
+  "thundering-herd",
+  "pay-again",
+  "one-id",
+  "postgres-has-no-lock",
+  "documented-probe",
+  "locked-unlocked",
+  "liveness",
+  "waiting-may-be-work",
+  "proxy-lies",
+  "two-addresses",
+  "three-leaders",
+]);
+
+const smallViewports = [shortLaptop.viewport, { width: 390, height: 844 }];
+
+const plainSentence = ({ text, title }: Lesson["moments"][number]) =>
+  (text || title).replaceAll(/\*\*|`/g, "");
+
+// All tests share one page, which simulates each lesson's first run only once.
 describe("the lessons in a browser", { ...needs(parts.chromium), timeout: 1_200_000 }, () => {
   const site = useLessonPage(laptop);
+
+  for (const { lesson, question, moments } of lessons) {
+    test(`${lesson}: every moment draws what its sentence names, on a small laptop and a phone`, async () => {
+      const isComplete = moments.every(({ shows = {} }) => Object.keys(shows).length > 0);
+      assert.equal(isComplete, !lessonsWithoutShows.has(lesson), "every moment has `shows`");
+      const page = await site.visit(`#lesson=${lesson}`);
+      await announced(page, question.ask);
+      const problems: string[] = [];
+      for (const [pass, viewport] of smallViewports.entries()) {
+        await page.setViewportSize(viewport);
+        await drawn(page);
+        await button(page, pass === 0 ? "Skip the guess" : "Start again").click();
+        for (const [index, moment] of moments.entries()) {
+          if (index > 0) await page.keyboard.press("n");
+          const sentence = plainSentence(moment);
+          assert.ok((await atMoment(page, index + 1)).endsWith(`: ${sentence}`), sentence);
+          if (isComplete) assert.match(sentence, /^(?!.*[.!?] ).+\.”?$/, "one sentence");
+          for (const problem of await compareShownParts(page, moment.shows ?? {}))
+            problems.push(`moment ${index + 1} at ${viewport.width} px: ${problem}`);
+        }
+      }
+      assert.deepEqual([...problems, ...site.errors], []);
+    });
+  }
 
   for (const lesson of lessons) {
     test(`${lesson.lesson}: exactly one guess is correct, its actors are drawn, and it can be solved`, async () => {
@@ -29,12 +96,15 @@ describe("the lessons in a browser", { ...needs(parts.chromium), timeout: 1_200_
       for (const [index, choice] of choices.entries()) {
         if (index > 0) await page.keyboard.press("r");
         await announced(page, ask);
-        await assertHidden(lesson.idea, ...lesson.moments.flatMap(({ text }) => text || []));
+        await assertHidden(
+          lesson.idea,
+          ...lesson.moments.filter(({ text }) => text).map(plainSentence),
+        );
         const isTime = typeof choice === "number";
         if (isTime) await page.getByLabel("Your guess in seconds").fill(String(choice / 1000));
         else await page.keyboard.press(String(index + 1));
         if (isTime) await button(page, "See what happens").click();
-        const verdict = await announced(page, /Right|It took|The answer/);
+        const verdict = await skipToAnswer(page);
         assert.ok(
           verdict.startsWith(`You guessed ${isTime ? `${choice / 1000} s` : `“${choice}”`}.`),
           verdict,

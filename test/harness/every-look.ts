@@ -13,6 +13,22 @@ export async function drawn(page: Page): Promise<void> {
   );
 }
 
+/** Fails if axe finds a violation in the page as it is. */
+export async function assertAccessible(
+  page: Page,
+  message: string,
+  rules: { readonly runOnly?: string[] } = {},
+): Promise<void> {
+  if (await page.evaluate("typeof axe === 'undefined'"))
+    await page.evaluate(readFileSync(axePath, "utf8"));
+  const found = await page.evaluate(async (options) => {
+    const { axe } = globalThis as unknown as { readonly axe: typeof import("axe-core") };
+    const { violations } = await axe.run({ ...options, resultTypes: ["violations"] });
+    return violations.map(({ id, nodes }) => `${id}: ${nodes.map(({ html }) => html).join()}`);
+  }, rules);
+  assert.deepEqual(found, [], message);
+}
+
 /**
  * Checks a loaded page at phone and laptop sizes, in dark and light mode. In each combination,
  * `check` must pass, axe must report no violations, and the page must not overflow horizontally.
@@ -22,8 +38,6 @@ export async function inEveryLook(
   page: Page,
   check: (look: string) => Promise<unknown> = async () => {},
 ): Promise<void> {
-  if (await page.evaluate("typeof axe === 'undefined'"))
-    await page.evaluate(readFileSync(axePath, "utf8"));
   const size = page.viewportSize();
   const isDark = await page.evaluate('matchMedia("(prefers-color-scheme: dark)").matches');
   for (const { name, viewport, colorScheme } of looks) {
@@ -33,13 +47,7 @@ export async function inEveryLook(
     await check(name);
     assert.equal(await page.evaluate("document.documentElement.scrollWidth"), viewport.width, name);
     // Dark mode changes only colors, so it needs only the color rules.
-    const rules = colorScheme === "dark" ? { runOnly: ["cat.color"] } : {};
-    const found = await page.evaluate(async (options) => {
-      const { axe } = globalThis as unknown as { readonly axe: typeof import("axe-core") };
-      const { violations } = await axe.run({ ...options, resultTypes: ["violations"] });
-      return violations.map(({ id, nodes }) => `${id}: ${nodes.map(({ html }) => html).join()}`);
-    }, rules);
-    assert.deepEqual(found, [], name);
+    await assertAccessible(page, name, colorScheme === "dark" ? { runOnly: ["cat.color"] } : {});
   }
   if (size !== null) await page.setViewportSize(size);
   await page.emulateMedia({ colorScheme: isDark ? "dark" : "light" });

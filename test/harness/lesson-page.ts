@@ -52,6 +52,19 @@ export async function announced(page: Page, words: string | RegExp): Promise<str
   return ((await heading.textContent()) ?? "").replaceAll(/\s+/g, " ");
 }
 
+/** Waits until playback waits at a moment, and returns what a screen reader hears there. */
+export async function atMoment(page: Page, number: number): Promise<string> {
+  const spoken = page.locator("[data-part=spoken-moment]", { hasText: `Moment ${number} of` });
+  return (await spoken.textContent()) ?? "";
+}
+
+/** Skips the moments of a lesson whose playback is starting, and returns the verdict. */
+export async function skipToAnswer(page: Page): Promise<string> {
+  await atMoment(page, 1);
+  await button(page, "Skip to the answer").click();
+  return announced(page, /Right|It took|The answer/);
+}
+
 /** Whether all of an element is visible without scrolling. */
 export async function isOnScreen(element: Locator): Promise<boolean> {
   const box = await element.boundingBox();

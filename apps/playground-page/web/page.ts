@@ -73,7 +73,7 @@ class Page {
     if (name !== undefined) return new LessonScreen(view, course, { name });
     const result = /^#result=(.{0,100})/.exec(hash)?.[1];
     if (result !== undefined)
-      return new LessonScreen(view, course, { name: result, answered: { guess: undefined } });
+      return new LessonScreen(view, course, { name: result, showsAnswer: true });
     if (hash.startsWith("#score="))
       return listScreen(course, parseScore(hash.slice("#score=".length)));
     if (hash === "#lessons") return listScreen(course);
@@ -112,6 +112,7 @@ class Page {
     part("solo").replaceChildren();
     part("definition").hidePopover();
     render(part("diagram-note"));
+    render(part("narration"));
     scrollTo(0, 0);
     beginLoading();
     const { signal } = this.#screenAbort;
@@ -151,6 +152,7 @@ class Page {
     const actions: PageActions = {
       ...view.actions,
       toggle: () => (this.#screen?.toggle ? this.#screen.toggle() : view.actions.toggle()),
+      step: (direction) => this.#screen?.stepBy?.(direction) || view.actions.step(direction),
       present: () => {
         togglePresenting();
         player.invalidate();

@@ -1,7 +1,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { corePath, describeScore, formatScore, nextOnPath, parseScore } from "./curriculum.ts";
-import { markTerms, type Term } from "./glossary.ts";
+import { markTerms, type Term, type TermContext } from "./glossary.ts";
 import { listPreviews, previewPageName, renderPreviewPage } from "./share-pages.ts";
 
 test("the path starts at lesson 0, returns to skipped questions, and ends without lesson 0", () => {
@@ -37,6 +37,14 @@ test("each term is marked once, the longest first, and never inside a name", () 
     "lnd-1's [leader check] asks etcd-2 about lnd.conf. [Leases] expire in [etcd], as a lease does.",
   );
   assert.equal(mark("etcd picks the leader"), "etcd picks the [leader]");
+});
+
+test("a leader is etcd's in a text about etcd, and wherever the text says so", () => {
+  const define = (text: string, context: TermContext) =>
+    markTerms(text, new Set(), context).flatMap(({ term }) => term?.name ?? []);
+  assert.deepEqual(define("The leader appends it.", "etcd"), ["etcd leader"]);
+  assert.deepEqual(define("The leader exits.", "lnd"), ["leader"]);
+  assert.deepEqual(define("etcd's leader dies, so a new etcd leader", "lnd"), ["etcd leader"]);
 });
 
 test("a preview page has absolute URLs and escaped text, and only a result shows the answer", () => {

@@ -14,13 +14,33 @@ const term = (name: string, source: string, definition: string): Term => ({
   definition,
 });
 
+/** What a text is about, which decides what a bare "leader" means. */
+export type TermContext = "lnd" | "etcd";
+
+const leader = term(
+  "leader",
+  "leaders?",
+  "The one server that is currently allowed to do the work.",
+);
+const etcdLeader = term(
+  "etcd leader",
+  "(?:etcd(?:['’]s)?|raft) leaders?",
+  "The member that etcd's members have elected to order all writes and to time all leases.",
+);
+
 /** The terms, in alphabetical order. */
 export const glossary: readonly Term[] = [
+  term(
+    "backoff",
+    "backoff|back(?:s|ing) off",
+    "The wait before a client tries to connect again, which grows with each failed attempt.",
+  ),
   term(
     "etcd",
     "etcd",
     "A small, replicated key-value store that servers use to agree on things, such as who the leader is.",
   ),
+  etcdLeader,
   term("failover", "failover", "The handover from a failed leader to a standby."),
   term(
     "fencing token",
@@ -42,10 +62,10 @@ export const glossary: readonly Term[] = [
     "keys?",
     "A named entry in etcd; in an election each server stores one, and the oldest wins.",
   ),
-  term("leader", "leaders?", "The one server that is currently allowed to do the work."),
+  leader,
   term(
     "leader check",
-    "leader check",
+    "leader checks?",
     "lnd's periodic health check, which asks etcd whether this node is still the leader and shuts it down if not.",
   ),
   term(
@@ -119,18 +139,22 @@ export const glossary: readonly Term[] = [
 export function markTerms(
   text: string,
   seen: Set<Term>,
+  context: TermContext = "lnd",
 ): readonly { readonly text: string; readonly term?: Term }[] {
+  // Terms that were seen must match too, or a second "etcd leader" would define "leader".
   const [first] = glossary
     .flatMap((candidate) => {
-      const match = seen.has(candidate) ? null : candidate.pattern.exec(text);
+      const match = candidate.pattern.exec(text);
       return match === null ? [] : { term: candidate, start: match.index, text: match[0] };
     })
     .toSorted((a, b) => a.start - b.start || b.text.length - a.text.length);
   if (first === undefined) return [{ text }];
-  seen.add(first.term);
+  const meant = context === "etcd" && first.term === leader ? etcdLeader : first.term;
+  const isNew = !seen.has(meant);
+  seen.add(meant);
   return [
     { text: text.slice(0, first.start) },
-    { text: first.text, term: first.term },
-    ...markTerms(text.slice(first.start + first.text.length), seen),
+    { text: first.text, ...(isNew && { term: meant }) },
+    ...markTerms(text.slice(first.start + first.text.length), seen, context),
   ];
 }

@@ -43,7 +43,8 @@ function readBlocks(text: string): readonly TextBlock[] {
 
 const inlineMarkup = /`([^`]+)`|\*\*([^*]+)\*\*/g;
 
-function parseInlineSpans(text: string): readonly InlineSpan[] {
+/** Parses `code` and **strong** in a line of text. */
+export function parseInlineSpans(text: string): readonly InlineSpan[] {
   const spans: InlineSpan[] = [];
   let offset = 0;
   for (const match of text.matchAll(inlineMarkup)) {

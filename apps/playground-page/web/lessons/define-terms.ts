@@ -1,17 +1,26 @@
-import { markTerms, type Term } from "../../src/course/glossary.ts";
+import { markTerms, type Term, type TermContext } from "../../src/course/glossary.ts";
 import { buttonAttributes } from "../dom/button-attributes.ts";
 import { make, part, render } from "../dom/elements.ts";
 
 const marginPx = 12;
 
-/** Makes the first mention of each glossary term in an element's paragraphs show its definition. */
-export function defineTerms(root: Element): Element {
+/** The elements whose own text may define terms. */
+const runningText = [
+  "p:not(.quiet, .idea, .problem, .question, .sum, .unseen)",
+  ".narration:not(.stale) h1:not(:has([data-part=result]))",
+].join();
+
+/** Makes the first mention of each glossary term in an element's text show its definition. */
+export function defineTerms(root: Element, context?: TermContext): Element {
   const seen = new Set<Term>();
-  for (const paragraph of root.querySelectorAll("p:not(.quiet, .idea, .problem)")) {
-    for (const node of [...paragraph.childNodes].filter((child) => child instanceof Text)) {
-      node.replaceWith(
-        ...markTerms(node.data, seen).map(({ text, term }) => (term ? drawTerm(text, term) : text)),
-      );
+  const isStrong = (node: Node) => node.nodeName === "STRONG";
+  for (const paragraph of root.querySelectorAll(runningText)) {
+    const nodes = [...paragraph.childNodes].flatMap((node) =>
+      isStrong(node) ? [...node.childNodes] : node,
+    );
+    for (const node of nodes.filter((child) => child instanceof Text)) {
+      const parts = markTerms(node.data, seen, context);
+      node.replaceWith(...parts.map(({ text, term }) => (term ? drawTerm(text, term) : text)));
     }
   }
   return root;
@@ -21,7 +30,11 @@ export function defineTerms(root: Element): Element {
 function drawTerm(text: string, term: Term): Element {
   return make(
     "span",
-    { class: "defined", ...buttonAttributes((event) => showDefinition(term, event)) },
+    {
+      class: "defined",
+      "data-key": term.name,
+      ...buttonAttributes((event) => showDefinition(term, event)),
+    },
     text,
   );
 }

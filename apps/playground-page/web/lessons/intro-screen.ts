@@ -59,7 +59,6 @@ export class IntroScreen implements Screen {
     this.#guess = prompt.choices[Number(key) - 1];
     if (this.#guess === undefined && key !== "N") return;
     const isCorrect = isCorrectGuess(prompt, this.#guess, this.#answerMs);
-    if (this.#guess !== undefined) this.#course.progress.markGuessed(openingLesson, isCorrect);
     const futureLanes = part("intro-future");
     futureLanes.style.setProperty("--overlap", `${(100 * this.#answerMs) / visibleRangeMs}%`);
     part("intro").classList.add("playing");
@@ -94,7 +93,7 @@ export class IntroScreen implements Screen {
       return { left: `${x}px`, top: `${y}px`, width: `${width}px`, height: `${height}px` };
     };
     const startBounds = [...document.querySelectorAll(".claimant")].map(getBounds);
-    await this.#openLesson({ name: openingLesson, answered: { guess: this.#guess } });
+    await this.#openLesson({ name: openingLesson, teaser: { guess: this.#guess } });
     if (prefersReducedMotion()) return;
     for (const [index, bounds] of startBounds.entries()) {
       const name = `lnd-${index + 1}`;

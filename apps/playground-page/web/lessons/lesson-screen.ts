@@ -11,10 +11,13 @@ import { StepScreen } from "./step-screen.ts";
 /** Which lesson to open. */
 export interface LessonOptions {
   readonly name: string;
+  /** Opens the lesson at its verdict. */
+  readonly showsAnswer?: boolean;
   /**
-   * Set if the reader has already answered the question. The lesson then opens at the explanation.
+   * Set if the reader comes from the landing page, which has asked the question already. Playback
+   * then starts at once. The guess is not scored, because that page gives no facts to reason from.
    */
-  readonly answered?: { readonly guess: GuessValue | undefined };
+  readonly teaser?: { readonly guess: GuessValue | undefined };
 }
 
 /** The screen for a lesson, in which the reader guesses, watches and then fixes the problem. */
@@ -37,7 +40,7 @@ export class LessonScreen extends StepScreen<LessonSession> {
   }
 
   async open(abortSignal: AbortSignal): Promise<void> {
-    const { name, answered } = this.#options;
+    const { name, showsAnswer, teaser } = this.#options;
     await this.#course.load(abortSignal);
     abortSignal.throwIfAborted();
     const lesson = this.#course.lessonNamed(name);
@@ -48,9 +51,9 @@ export class LessonScreen extends StepScreen<LessonSession> {
     session.player.showPlaceholder(scenario.startsNodes ? scenario : { ...scenario, nodes: 0 });
     if (!scenario.startsNodes) session.player.setCast(new ClientCast([], []));
     session.begin(await this.#course.firstRun(lesson));
-    if (answered === undefined) return;
-    session.setGuess(answered.guess);
-    session.explain();
+    session.isScored = teaser === undefined;
+    if (teaser !== undefined) session.watch(teaser.guess);
+    if (showsAnswer) session.explain();
   }
 
   protected readonly step = lessonStep;
@@ -65,7 +68,7 @@ export class LessonScreen extends StepScreen<LessonSession> {
       { class: "step-header" },
       make("a", { href: "#lessons" }, "← Lessons"),
       make("span", { class: "quiet" }, breadcrumb, phase === "solved" && " ✓"),
-      make("strong", { class: "lesson-title" }, lesson.title),
+      make("h2", { class: "lesson-title" }, lesson.title),
     );
   }
 }

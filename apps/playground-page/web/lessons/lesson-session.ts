@@ -23,6 +23,8 @@ export class LessonSession extends QuestionSession {
   isComputing = false;
   /** The error from the last attempt, or an empty string. */
   problem = "";
+  /** Whether the verdict records the guess in the reader's progress. */
+  isScored = true;
 
   constructor(lesson: Lesson, player: Player, course: Course) {
     super(getPrompt(lesson), player);
@@ -44,10 +46,10 @@ export class LessonSession extends QuestionSession {
     this.player.invalidate();
   }
 
-  /** Returns to the explanation, and to the first run that it describes. */
+  /** Returns to the verdict, and to the first run that it describes. */
   explain(): void {
     this.watch(this.guess);
-    this.player.reveal();
+    this.showAnswer();
   }
 
   /** Reruns the lesson with the current choices. */
@@ -65,15 +67,19 @@ export class LessonSession extends QuestionSession {
     this.isComputing = false;
   }
 
-  protected override finish(): void {
+  override showAnswer(): void {
     const { progress } = this.course;
-    if (this.phase === "watch") {
+    if (this.phase === "watch" && this.run !== undefined && this.isScored) {
       if (this.guess === undefined) progress.markFinished(this.lesson.lesson);
       else progress.markGuessed(this.lesson.lesson, this.isCorrect);
     }
+    super.showAnswer();
+  }
+
+  protected override finish(): void {
     super.finish();
     if (this.phase !== "rerun" || this.isComputing) return;
-    if (this.isSolved) progress.markSolved(this.lesson.lesson);
+    if (this.isSolved) this.course.progress.markSolved(this.lesson.lesson);
     this.goTo(this.isSolved ? "solved" : "repair");
   }
 }

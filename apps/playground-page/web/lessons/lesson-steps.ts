@@ -9,7 +9,7 @@ import { questionStep } from "./question-steps.ts";
 import { drawSmallLanes } from "./small-lanes.ts";
 import { type LessonStep, type StepButton, stepLayout } from "./step.ts";
 import { drawChanges, drawCustomSettings, drawGoals } from "./task-form.ts";
-import { drawMoments, drawText } from "./text-view.ts";
+import { drawText } from "./text-view.ts";
 
 /** Returns the current step of a lesson. */
 export function lessonStep(session: LessonSession): LessonStep {
@@ -27,31 +27,30 @@ export function lessonStep(session: LessonSession): LessonStep {
     };
   }
   const { before, sections } = readText(lesson.text);
-  const why = [
-    make(
-      "div",
-      { class: "takeaway" },
-      make("p", { class: "idea" }, lesson.idea),
-      session.run?.explanation?.sum && make("p", { class: "sum" }, session.run.explanation.sum),
-    ),
-    ...drawText(sections.find(({ title }) => title === "Why")?.blocks ?? []),
-  ];
+  const sum = session.run?.explanation?.sum;
   const fixButton = { caption: "Now fix it", onClick: () => session.goTo("repair") };
   // On the core path the fix is optional, which keeps the path to ten minutes.
   const isOnPath = corePath.includes(lesson.lesson);
   const buttons = isOnPath
     ? { next: nextLessonButton(session), third: fixButton }
     : { next: fixButton, third: shareButton(session) };
-  if (phase === "why")
-    return { heading: ["Why?"], body: [drawMoments(session), why[0]], ...buttons };
-  const isStrip = stepLayout() === "strip";
   const step = questionStep(session, {
     before: drawText(before),
     lanes,
-    why: [...why, drawProbe(session), drawEvidence(session)],
-    nextButton: isStrip ? { caption: "Why?", onClick: () => session.goTo("why") } : buttons.next,
+    takeaway: make(
+      "p",
+      { class: "idea" },
+      lesson.idea,
+      stepLayout() === "strip" && sum && ` ${sum}.`,
+    ),
+    evidence: [sum && make("p", { class: "takeaway sum" }, sum), drawEvidence(session)],
+    why: [
+      ...drawText(sections.find(({ title }) => title === "Why")?.blocks ?? []),
+      drawProbe(session),
+    ],
+    nextButton: buttons.next,
   });
-  return phase === "reveal" && !isStrip ? { ...step, third: buttons.third } : step;
+  return phase === "reveal" ? { ...step, third: buttons.third } : step;
 }
 
 /** Leads along the core path and then to the score, or else through the lesson's topic. */

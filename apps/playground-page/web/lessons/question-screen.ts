@@ -86,7 +86,7 @@ export class QuestionScreen extends StepScreen<QuestionSession> {
       before: drawText(before),
       lanes: drawSmallLanes(session),
       why:
-        why === undefined ? [!session.markers && this.#drawStory(session)] : drawText(why.blocks),
+        why === undefined ? [!session.playback && this.#drawStory(session)] : drawText(why.blocks),
       nextButton:
         this.#runLink === undefined
           ? { caption: "Ask again", onClick: () => void this.open() }

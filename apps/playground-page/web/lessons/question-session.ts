@@ -1,3 +1,4 @@
+import type { Moment } from "../../src/lessons/moments.ts";
 import {
   type GuessValue,
   isCorrectGuess,
@@ -6,17 +7,18 @@ import {
 } from "../../src/lessons/prompt.ts";
 import type { ShownParts } from "../../src/lessons/shown-parts.ts";
 import { ClientCast } from "../../src/scene/client-cast.ts";
+import { MomentPlayback } from "../player/moment-playback.ts";
 import type { Player } from "../player/player.ts";
 import type { Marker } from "../timeline/markers.ts";
 import type { VisibleTime } from "../timeline/timeline-scale.ts";
 
 /**
  * The phases of a question (`guess`, `watch`, `reveal`), followed by the phases that only lessons
- * have. `why` is only a separate phase in presentation mode.
+ * have.
  */
-export type LessonPhase = "guess" | "watch" | "reveal" | "why" | "repair" | "rerun" | "solved";
+export type LessonPhase = "guess" | "watch" | "reveal" | "repair" | "rerun" | "solved";
 
-/** How long the part of the run after the question takes to play. */
+/** How long a run without moments takes to play, from the question to its end. */
 const watchMs = 6000;
 /** The longest time that can be guessed. */
 export const maxGuessMs = 3_600_000;
@@ -36,6 +38,8 @@ export class QuestionSession {
   run: QuestionRun | undefined;
   /** The run in the player, which is either `run` or a rerun with the reader's fix. */
   displayedRun: QuestionRun | undefined;
+  /** Undefined during the guess, and if the displayed run has no moments. */
+  playback: MomentPlayback | undefined;
 
   constructor(prompt: QuestionPrompt, player: Player) {
     this.prompt = prompt;
@@ -56,28 +60,35 @@ export class QuestionSession {
     return this.stopMs + this.guess;
   }
 
-  /**
-   * The numbered moments that playback has reached. Undefined if the displayed run has no
-   * explanation.
-   */
+  /** The moments that playback has reached, for the timeline. */
   get markers(): readonly Marker[] | undefined {
-    const moments = this.displayedRun?.explanation?.moments;
-    if (moments === undefined) return undefined;
-    const { presentMs, cursorMs } = this.player;
-    const reached = this.phase === "guess" ? [] : moments.filter(({ atMs }) => atMs <= presentMs);
-    const current = reached.findLastIndex(({ atMs }) => atMs <= cursorMs);
-    return reached.map(({ atMs, title }, index) => ({
+    const { playback } = this;
+    return playback?.reached.map(({ atMs, title }, index) => ({
       number: index + 1,
       atMs,
       title,
-      isCurrent: index === current,
+      isCurrent: index === playback.latest,
     }));
   }
 
-  /** The parts that the current moment names. */
+  /**
+   * The parts that the diagram must draw. They are those of the destination while playback travels,
+   * so that the layout does not change on arrival.
+   */
   get shows(): ShownParts | undefined {
-    const index = this.markers?.findIndex(({ isCurrent }) => isCurrent) ?? -1;
-    return this.displayedRun?.explanation?.moments[index]?.shows;
+    const { playback } = this;
+    return playback?.moments[playback.destination ?? playback.latest]?.shows;
+  }
+
+  /** The moment whose sentence is the headline. Undefined between moments and during the task. */
+  get moment(): Moment | undefined {
+    const index = this.isNarrating ? this.playback?.current : undefined;
+    return index === undefined ? undefined : this.playback?.moments[index];
+  }
+
+  /** Whether the moments or the verdict that follows them are on display. */
+  get isNarrating(): boolean {
+    return this.playback !== undefined && (this.phase === "watch" || this.phase === "reveal");
   }
 
   /** Whether a click on the timeline sets the guess. */
@@ -105,11 +116,16 @@ export class QuestionSession {
     return { fromMs: Math.max(0, incidentStartMs - 0.08 * (toMs - incidentStartMs)), toMs };
   }
 
-  /** Shows the run at the question, and plays the rest if the reader has already answered. */
+  /** Shows the run at the question, and starts playback if the reader has already answered. */
   begin(run: QuestionRun): void {
     this.run = run;
-    this.show(run);
-    if (this.phase === "watch") this.playRest();
+    const moments = this.phase === "watch" ? (run.explanation?.moments ?? []) : [];
+    // The story may begin before the question.
+    this.show(run, Math.min(run.stopMs, moments[0]?.atMs ?? run.stopMs));
+    if (moments.length > 0) {
+      this.playback = new MomentPlayback(moments, this.player);
+      this.continue();
+    } else if (this.phase === "watch") this.playRest();
   }
 
   setGuess(guess: GuessValue | undefined): void {
@@ -122,27 +138,58 @@ export class QuestionSession {
     this.setGuess(1000 * Math.round((atMs - this.stopMs) / 1000));
   }
 
-  /** Plays the rest of the run. An undefined guess means that the reader skipped it. */
+  /** Starts playback from the beginning. An undefined guess means that the reader skipped it. */
   watch(guess: GuessValue | undefined): void {
     this.guess = guess;
     this.goTo("watch");
     if (this.run !== undefined) this.begin(this.run);
   }
 
-  /** Handles the Play button: starts the run during the guess, and replays it at the end. */
-  toggle(): void {
-    const { player } = this;
-    if (this.phase === "guess") {
-      this.watch(this.guess);
-      return;
-    }
-    if (player.cursorMs >= player.knownMs) player.seek(this.stopMs);
-    player.setPlaying(!player.isPlaying);
+  /** Travels to the next moment, or cuts the travel short. The verdict follows the last moment. */
+  continue(): void {
+    const { playback } = this;
+    if (playback === undefined || playback.next >= playback.moments.length) this.showAnswer();
+    else if (playback.destination !== undefined || prefersReducedMotion())
+      playback.jumpTo(playback.next);
+    else playback.travelTo(playback.next);
   }
 
-  /** Called on every frame, to show the verdict once the run has ended. */
+  /** Jumps to the previous or the next moment. */
+  step(direction: 1 | -1): void {
+    const { playback } = this;
+    if (playback === undefined) return;
+    const index = direction === 1 ? playback.next : playback.previous;
+    if (index < playback.moments.length) playback.jumpTo(index);
+    else this.showAnswer();
+  }
+
+  /** Shows the verdict, with the run paused at the time that it is about. */
+  showAnswer(): void {
+    const { run, player } = this;
+    if (run === undefined) return;
+    this.goTo("reveal");
+    player.setPlaying(false);
+    player.reveal();
+    if (this.playback !== undefined) this.playback.finish(run.explanation?.verdictMs ?? run.nowMs);
+    else if (typeof run.answer === "number") player.seek(this.stopMs + run.answer);
+  }
+
+  /** Handles Space and the Play button: starts the run, continues it, or plays and pauses. */
+  toggle(): void {
+    const { player, phase } = this;
+    if (phase === "guess") this.watch(this.guess);
+    else if (phase === "watch" && this.playback !== undefined) this.continue();
+    else {
+      if (player.cursorMs >= player.knownMs) player.seek(this.stopMs);
+      player.speed = Math.max(1, (player.knownMs - this.stopMs) / watchMs);
+      player.setPlaying(!player.isPlaying);
+    }
+  }
+
+  /** Called on every frame. */
   tick(): void {
     const { player } = this;
+    this.playback?.tick();
     if (this.run === undefined || player.cursorMs < player.knownMs) return;
     if (player.isPlaying) player.setPlaying(false);
     this.finish();
@@ -153,22 +200,20 @@ export class QuestionSession {
     this.player.invalidate();
   }
 
+  /** Called while the cursor is at the end of the run. */
   protected finish(): void {
-    if (this.phase !== "watch") return;
-    this.goTo("reveal");
-    const { answer, explanation } = this.run ?? {};
-    const answerMs = typeof answer === "number" ? this.stopMs + answer : this.player.cursorMs;
-    this.player.seek(explanation?.verdictMs ?? answerMs);
+    if (this.phase === "watch" && this.playback === undefined) this.showAnswer();
   }
 
-  protected show(run: QuestionRun): void {
+  protected show(run: QuestionRun, atMs = run.stopMs): void {
+    this.playback = undefined;
     this.displayedRun = run;
     // Withhold later events, because the player looks ahead for hanging invoices and would reveal
     // the answer.
-    const pastEvents = run.events.filter(({ atMs, kind }) =>
-      kind === "invoiceFailed" ? atMs < run.stopMs : atMs <= run.stopMs,
+    const pastEvents = run.events.filter((event) =>
+      event.kind === "invoiceFailed" ? event.atMs < run.stopMs : event.atMs <= run.stopMs,
     );
-    this.player.load(this.phase === "guess" ? pastEvents : run.events, run.nowMs, run.stopMs);
+    this.player.load(this.phase === "guess" ? pastEvents : run.events, run.nowMs, atMs);
     if (run.etcdTrace !== undefined) this.player.setCast(new ClientCast(run.events, run.etcdTrace));
     this.player.anchorAt(run.stopMs);
   }

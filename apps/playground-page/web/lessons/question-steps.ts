@@ -2,9 +2,10 @@ import { formatSeconds } from "@leaderlab/clock";
 import { choiceLabel, isCorrectGuess } from "../../src/lessons/prompt.ts";
 import { formatDuration } from "../../src/view/format-time.ts";
 import { keyCap, make, type PageChild } from "../dom/elements.ts";
+import type { MomentPlayback } from "../player/moment-playback.ts";
+import { describePosition, drawMoments, drawSentence, narrate } from "./moment-view.ts";
 import { maxGuessMs, type QuestionSession } from "./question-session.ts";
 import { type LessonStep, type StepButton, stepLayout } from "./step.ts";
-import { drawMoments } from "./text-view.ts";
 
 /** The content around a question. */
 export interface QuestionContent {
@@ -12,56 +13,111 @@ export interface QuestionContent {
   readonly before: readonly PageChild[];
   /** The compact timeline for phones. */
   readonly lanes: PageChild;
-  /** Shown after the verdict. */
+  /** Shown right below the verdict. */
+  readonly takeaway?: PageChild;
+  /** Shown with the verdict, before the list of moments. */
+  readonly evidence?: readonly PageChild[];
+  /** Shown with the verdict, after everything else. */
   readonly why: readonly PageChild[];
   readonly nextButton: StepButton;
 }
 
-/** Returns the step for the guess, the run or the verdict. */
-export function questionStep(
-  session: QuestionSession,
-  { before, lanes, why, nextButton }: QuestionContent,
-): LessonStep {
-  const { phase, guess, prompt, player } = session;
-  const isStrip = stepLayout() === "strip";
-  const hasChoices = prompt.time === undefined || (isStrip && prompt.choices.length > 0);
-  const choices = hasChoices && drawChoices(session);
-  if (phase === "guess") {
-    return {
-      heading: [prompt.ask],
-      body: [...before, ...(hasChoices ? [choices] : [lanes, ...drawTimeField(session)])],
-      next: {
-        caption: "See what happens",
-        onClick: guess === undefined ? undefined : () => session.watch(guess),
-      },
-      other: { caption: "Skip the guess", onClick: () => session.watch(undefined) },
-    };
-  }
-  // In presentation mode, keep the content so that the layout below does not shift.
-  const reminder = isStrip
-    ? [...before, choices]
-    : [make("p", { class: "quiet" }, prompt.ask), lanes, drawMoments(session)];
-  if (phase === "watch") {
-    return {
-      heading: [guess === undefined ? "Watch what happens." : describeGuess(session)],
-      body: reminder,
-      next: {
-        caption: "Skip to the answer",
-        onClick: session.run && (() => player.reveal()),
-        progress: session.playbackProgress,
-      },
-      other: {
-        caption: player.isPlaying ? "Pause" : "Play",
-        onClick: session.run && (() => session.toggle()),
-      },
-    };
-  }
+/** Returns the step for the guess, the playback or the verdict. */
+export function questionStep(session: QuestionSession, content: QuestionContent): LessonStep {
+  const { phase, playback } = session;
+  if (phase === "guess") return guessStep(session, content);
+  if (phase !== "watch") return verdictStep(session, content);
+  return playback ? momentStep(session, playback, content) : runStep(session, content);
+}
+
+function guessStep(session: QuestionSession, { before, lanes }: QuestionContent): LessonStep {
+  const { guess, prompt } = session;
+  const input = hasChoices(session) ? [drawChoices(session)] : [lanes, ...drawTimeField(session)];
   return {
-    heading: drawVerdict(session),
-    body: isStrip ? reminder : [...reminder, ...why],
-    next: nextButton,
-    other: { caption: "Watch again", onClick: () => session.watch(guess) },
+    heading: [prompt.ask],
+    body: [...before, ...input],
+    next: {
+      caption: "See what happens",
+      onClick: guess === undefined ? undefined : () => session.watch(guess),
+    },
+    other: { caption: "Skip the guess", onClick: () => session.watch(undefined) },
   };
+}
+
+/** Returns the step that leads from moment to moment. */
+function momentStep(
+  session: QuestionSession,
+  playback: MomentPlayback,
+  content: QuestionContent,
+): LessonStep {
+  const latest = playback.moments[playback.latest];
+  const restart = { caption: "Start again", onClick: () => session.watch(session.guess) };
+  const skip = { caption: "Skip to the answer", onClick: () => session.showAnswer() };
+  const step = {
+    heading: latest === undefined ? ["Watch what happens."] : drawSentence(latest),
+    narration: { ...narrate(playback), isStale: playback.current === undefined },
+    body: drawReminder(session, content),
+    next: { caption: "Continue", key: "Space", onClick: () => session.continue() },
+  };
+  if (stepLayout() !== "phone") return { ...step, other: restart, third: skip };
+  // A phone pins only Continue and a way out, to leave room for the diagram.
+  const position = make("p", { class: "quiet" }, describePosition(playback).join(" "));
+  const again = make("button", { type: "button", onclick: restart.onClick }, restart.caption);
+  return { ...step, body: [position, ...step.body, again], other: skip };
+}
+
+/** Returns the step for a run that has no moments to wait at, or is still being simulated. */
+function runStep(session: QuestionSession, content: QuestionContent): LessonStep {
+  const { guess, run, player } = session;
+  return {
+    heading: [guess === undefined ? "Watch what happens." : describeGuess(session)],
+    body: drawReminder(session, content),
+    next: {
+      caption: "Skip to the answer",
+      onClick: run && (() => session.showAnswer()),
+      progress: session.playbackProgress,
+    },
+    other: {
+      caption: player.isPlaying ? "Pause" : "Play",
+      onClick: run && (() => session.toggle()),
+    },
+  };
+}
+
+/** Returns the verdict. While the reader revisits a moment, its sentence is the heading again. */
+function verdictStep(session: QuestionSession, content: QuestionContent): LessonStep {
+  const { playback, moment } = session;
+  const { takeaway, evidence = [], why, nextButton } = content;
+  const reminder = drawReminder(session, content);
+  const details = stepLayout() === "strip" ? reminder : [...evidence, ...reminder, ...why];
+  return {
+    heading: moment === undefined ? drawVerdict(session) : drawSentence(moment),
+    ...(playback && { narration: { ...narrate(playback), lead: !moment && takeaway } }),
+    body: [!playback && takeaway, ...details],
+    next: nextButton,
+    other: { caption: "Watch again", onClick: () => session.watch(session.guess) },
+  };
+}
+
+/** Draws what stays on display after the guess: the question, the guess and the moments. */
+function drawReminder(session: QuestionSession, content: QuestionContent): readonly PageChild[] {
+  const { prompt, guess, playback, stopMs } = session;
+  // In presentation mode, keep the content so that the layout below does not shift.
+  if (stepLayout() === "strip") {
+    const question = playback && make("p", { class: "question" }, prompt.ask);
+    return [question, ...content.before, hasChoices(session) && drawChoices(session)];
+  }
+  const label = typeof guess === "number" ? formatSeconds(guess) : guess;
+  return [
+    content.lanes,
+    make("p", { class: "quiet" }, prompt.ask),
+    playback && label && make("div", {}, "Your guess: ", make("strong", {}, label)),
+    playback && drawMoments(playback, stopMs),
+  ];
+}
+
+function hasChoices({ prompt }: QuestionSession): boolean {
+  return prompt.time === undefined || (stepLayout() === "strip" && prompt.choices.length > 0);
 }
 
 function describeGuess({ guess = "", prompt }: QuestionSession): string {

@@ -50,7 +50,9 @@ export function drawSmallLanes(session: QuestionSession, names?: readonly string
     document.querySelector<HTMLElement>("input:focus")?.blur();
     if (session.isPickingTime) session.mark(atMs);
     else if (session.playbackProgress >= 1) player.seek(atMs);
-    else if (type === "pointerdown") session.toggle();
+    else if (type !== "pointerdown") return;
+    else if (session.playback === undefined) session.toggle();
+    else player.setPlaying(false);
   };
   const presentX = x(player.presentMs);
   const svg = make(

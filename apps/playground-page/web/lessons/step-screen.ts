@@ -1,10 +1,13 @@
-import { keyCap, make, part, render } from "../dom/elements.ts";
+import type { Moment } from "../../src/lessons/moments.ts";
+import { part, render } from "../dom/elements.ts";
 import type { PlayerView } from "../screens/player-view.ts";
 import type { Screen } from "../screens/screen.ts";
-import { defineTerms } from "./define-terms.ts";
+import { emphasize } from "./emphasize.ts";
+import { describePosition } from "./moment-view.ts";
 import type { QuestionSession } from "./question-session.ts";
 import { drawSmallCluster } from "./small-cluster.ts";
 import { type LessonStep, stepLayout } from "./step.ts";
+import { drawStep } from "./step-view.ts";
 
 /** The base class for screens with steps: a lesson or a single question. */
 export abstract class StepScreen<Session extends QuestionSession> implements Screen {
@@ -13,6 +16,7 @@ export abstract class StepScreen<Session extends QuestionSession> implements Scr
   /** Undefined while the question loads. */
   protected session: Session | undefined;
   #drawnPhase = "";
+  #drawnMoment: Moment | undefined;
 
   constructor(view: PlayerView) {
     this.view = view;
@@ -36,6 +40,12 @@ export abstract class StepScreen<Session extends QuestionSession> implements Scr
     this.session?.toggle();
   }
 
+  stepBy(direction: 1 | -1): boolean {
+    if (!this.session?.isNarrating) return false;
+    this.session.step(direction);
+    return true;
+  }
+
   press(key: string): void {
     if (this.session === undefined) return;
     // Update first, because key presses can arrive faster than frames.
@@ -50,97 +60,52 @@ export abstract class StepScreen<Session extends QuestionSession> implements Scr
     const { session } = this;
     if (session === undefined) return;
     const isPhone = stepLayout() === "phone";
+    const { form, headline } = drawStep(this.step(session), {
+      phase: session.phase,
+      termContext: session.player.cast === undefined ? "lnd" : "etcd",
+      diagram: isPhone && this.#drawPhoneDiagram(session),
+    });
+    render(part("narration"), ...headline);
     if (!isPhone) this.#drawView(session);
-    const container = part(isPhone ? "solo" : "panel");
     render(part(isPhone ? "panel" : "solo"));
-    render(
-      container,
-      this.header(session),
-      isPhone &&
-        drawSmallCluster(session.player, session.phase === "guess", session.displayedRun?.labels),
-      drawStep(this.step(session), session.phase),
-    );
-    if (session.phase !== this.#drawnPhase) part("step-heading").focus();
-    this.#drawnPhase = session.phase;
+    render(part(isPhone ? "solo" : "panel"), this.header(session), form);
+    emphasize(session.moment?.shows);
+    this.#followStep(session);
+  }
+
+  /** Brings a new phase or moment to the reader's attention. */
+  #followStep({ phase, moment }: Session): void {
+    const isNewPhase = phase !== this.#drawnPhase;
+    if (!isNewPhase && moment === this.#drawnMoment) return;
+    this.#drawnPhase = phase;
+    this.#drawnMoment = moment;
+    part("definition").hidePopover();
+    const heading = part("step-heading");
+    // Between moments the focus stays where it is, unless its element went with the last sentence.
+    if (isNewPhase || document.activeElement === document.body) heading.focus();
+    if (moment !== undefined) heading.closest(".step-text")?.scrollTo(0, 0);
+  }
+
+  #drawPhoneDiagram({ player, phase, displayedRun }: Session): Element {
+    return drawSmallCluster(player, phase === "guess", displayedRun?.labels);
   }
 
   #drawView(session: Session): void {
-    const { guessMarkerMs, prompt, displayedRun, time } = session;
+    const { guessMarkerMs, prompt, displayedRun, time, playback, phase } = session;
     this.view.draw({
       ttlMs: displayedRun?.ttlMs ?? 60_000,
       time,
-      isGuessing: session.phase === "guess",
+      isGuessing: phase === "guess",
       guessMs: guessMarkerMs,
-      markers: session.phase === "guess" ? undefined : session.markers,
+      markers: session.markers,
       labels: displayedRun?.labels,
       shows: session.shows,
-      since: session.markers && "from the question",
+      since: displayedRun?.explanation && "from the question",
+      position: playback && phase === "watch" ? describePosition(playback) : undefined,
       onPoint: session.isPickingTime ? (atMs) => session.mark(atMs) : undefined,
       onSelect: (node) => {
         if (session.phase === "guess" && prompt.choices.includes(node)) session.watch(node);
       },
     });
   }
-}
-
-/** Prevents line breaks inside terms such as "lnd-2" and "90 s". */
-function preventBreaksInTerms(text: Element): Element {
-  for (const parent of text.querySelectorAll("h1, h2, p, [data-part=result]")) {
-    for (const node of [...parent.childNodes].filter((child) => child instanceof Text)) {
-      const segments = node.data.split(/(\b[a-z]+-\d+|[\d.]+ s\b)/);
-      node.replaceWith(
-        ...segments.map((segment, index) =>
-          index % 2 === 0 ? segment : make("span", { class: "term" }, segment),
-        ),
-      );
-    }
-  }
-  return text;
-}
-
-function drawStep({ heading, body, next, other, third }: LessonStep, phase: string): Element {
-  const onsubmit = (event: Event) => {
-    event.preventDefault();
-    next.onClick?.();
-  };
-  const isNextDisabled = next.onClick === undefined;
-  const title = make(
-    stepLayout() === "phone" ? "h1" : "h2",
-    { tabindex: -1, "data-part": "step-heading" },
-    ...heading,
-  );
-  return make(
-    "form",
-    { class: "step", "data-key": phase, onsubmit },
-    // Make it focusable, so that it can be scrolled with the keyboard.
-    preventBreaksInTerms(
-      defineTerms(make("div", { class: "step-text", tabindex: 0 }, title, ...body)),
-    ),
-    make(
-      "div",
-      { class: "step-buttons" },
-      make(
-        "button",
-        { class: "main", "data-part": "next-step", disabled: isNextDisabled },
-        next.caption,
-        !isNextDisabled && keyCap("N"),
-        next.progress !== undefined &&
-          make("progress", { value: next.progress, "aria-hidden": "true" }),
-      ),
-      other &&
-        make(
-          "button",
-          {
-            type: "button",
-            class: "plain",
-            disabled: other.onClick === undefined,
-            onclick: other.onClick,
-          },
-          other.caption,
-          isNextDisabled && other.onClick && keyCap("N"),
-        ),
-      third &&
-        make("button", { type: "button", class: "plain", onclick: third.onClick }, third.caption),
-    ),
-  );
 }

@@ -39,6 +39,8 @@ export class Player {
   #presentMs = 0;
   #cursorMs = 0;
   #knownMs = 0;
+  /** The time at which playback pauses by itself. */
+  #pauseMs = Number.POSITIVE_INFINITY;
   #origin: StoryLine | undefined;
   #isPlaceholder = false;
   #selectedChannel: string | undefined;
@@ -263,7 +265,9 @@ export class Player {
   /** Advances playback by some real time, moving the present along as far as events are known. */
   advance(realMs: number): void {
     if (!this.isPlaying) return;
-    const atMs = Math.min(this.#pacer.advance(this.#cursorMs, realMs, this.speed), this.#knownMs);
+    const pacedMs = this.#pacer.advance(this.#cursorMs, realMs, this.speed);
+    const atMs = Math.min(pacedMs, this.#knownMs, this.#pauseMs);
+    if (atMs === this.#pauseMs) this.setPlaying(false);
     if (atMs > this.#presentMs) this.#advancePresent(atMs);
     this.#cursorMs = atMs;
     this.#notifyListeners();
@@ -288,7 +292,14 @@ export class Player {
 
   setPlaying(isPlaying: boolean): void {
     this.isPlaying = isPlaying;
+    this.#pauseMs = Number.POSITIVE_INFINITY;
     this.#notifyListeners();
+  }
+
+  /** Plays up to a time, and pauses exactly there. */
+  playTo(atMs: number): void {
+    this.setPlaying(true);
+    this.#pauseMs = atMs;
   }
 
   /** The event at the cursor and its chain of causes. Empty if the cursor is between events. */

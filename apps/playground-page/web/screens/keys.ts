@@ -25,7 +25,7 @@ export function listenToKeys(actions: PageActions): void {
   const helpDialog = part<HTMLDialogElement>("help");
   const letterShortcutsCheckbox = part<HTMLInputElement>("letters");
   const keyHandlers: Readonly<Record<string, (event: KeyboardEvent) => void>> = {
-    " ": actions.toggle,
+    " ": ({ repeat }) => repeat || actions.toggle(),
     ArrowLeft: ({ shiftKey }) => (shiftKey ? actions.seek(-1000) : actions.step(-1)),
     ArrowRight: ({ shiftKey }) => (shiftKey ? actions.seek(1000) : actions.step(1)),
     ArrowUp: () => actions.selectNext(-1),
@@ -82,7 +82,7 @@ function reserveSpaceForPlayback(toggle: () => void): void {
     if (event.key !== " " || event.target !== clickedButton || areKeysOff()) return;
     event.preventDefault();
     event.stopPropagation();
-    toggle();
+    if (!event.repeat) toggle();
   };
   addEventListener("keydown", onKey, { capture: true });
 }

@@ -38,6 +38,8 @@ export interface PlayerViewOptions {
   readonly markers?: readonly Marker[] | undefined;
   /** What the displayed time is measured from. Default: the last action. */
   readonly since?: string | undefined;
+  /** Replaces the displayed time with a position among a lesson's moments, in two parts. */
+  readonly position?: readonly [string, string] | undefined;
   readonly labels?: DiagramLabels | undefined;
   /** The parts that the current moment names, which the diagram and the timeline must draw. */
   readonly shows?: ShownParts | undefined;
@@ -129,7 +131,7 @@ export class PlayerView {
   draw(options: PlayerViewOptions): void {
     this.#options = options;
     const { isLive = false, onAction } = options;
-    const { state, cursorMs, anchor, isPlaying } = this.player;
+    const { state, cursorMs } = this.player;
     if (!this.#names.includes(this.#selected)) this.#selected = this.#names[0] ?? this.#selected;
     const scene = this.player.cast?.scene(state, cursorMs, options.isGuessing ?? false);
     if (options.headline === undefined) drawHeadline(this.player, scene);
@@ -137,14 +139,24 @@ export class PlayerView {
     part("speed").parentElement?.toggleAttribute("hidden", isLive || options.hidesSpeed === true);
     setText("to-end-words", isLive ? "Go live" : "Jump to end");
     part("break").hidden = onAction === undefined;
-    setText("play", isPlaying ? "❚❚ Pause" : "▶ Play");
-    setText("moment", formatTime(cursorMs, anchor?.event.atMs));
-    setText("since", options.since ?? (anchor?.isAction ? `after “${anchor.caption}”` : ""));
+    this.#drawTransport();
     render(part("diagram-note"), options.diagramNote);
     render(part("overview"), options.overview);
     if (options.bands === undefined) this.#drawDiagram(scene);
     else render(part("cluster"));
     this.#drawTimeline();
+  }
+
+  #drawTransport(): void {
+    const { cursorMs, anchor, isPlaying } = this.player;
+    const { position, since = anchor?.isAction ? `after “${anchor.caption}”` : "" } = this.#options;
+    const [time, detail] = position ?? [formatTime(cursorMs, anchor?.event.atMs), since];
+    setText("play", isPlaying ? "❚❚ Pause" : "▶ Play");
+    setText("moment", time);
+    setText("since", detail);
+    const stop = part("narration").hasChildNodes() ? "moment" : "event";
+    part("previous").setAttribute("aria-label", `Previous ${stop}`);
+    part("next").setAttribute("aria-label", `Next ${stop}`);
   }
 
   #findStop(direction: 1 | -1): number | undefined {

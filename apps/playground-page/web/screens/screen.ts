@@ -30,4 +30,6 @@ export interface Screen {
   press?(key: string): void;
   /** Overrides the Play button and the Space key. */
   toggle?(): void;
+  /** Handles the previous and next buttons and their keys. Returns false to step between events. */
+  stepBy?(direction: 1 | -1): boolean;
 }
