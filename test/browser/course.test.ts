@@ -124,7 +124,7 @@ describeInLooks("the course", (look) => {
       /^4\+138\.\d s/,
     );
     await page.getByText("timed the outage just before a keep-alive").waitFor();
-    assert.ok(await isOnScreen(page.getByText("Confirmed on real lnd")));
+    assert.ok(await isOnScreen(page.getByText("Confirmed on real lnd").first()));
     if (!look.isPhone) await inEveryLook(page);
     if (look.isPhone) await page.locator(".moments button").last().click();
     else await page.locator('.markers [data-marker="5"]').click();

@@ -37,12 +37,7 @@ export function lessonStep(session: LessonSession): LessonStep {
   const step = questionStep(session, {
     before: drawText(before),
     lanes,
-    takeaway: make(
-      "p",
-      { class: "idea" },
-      lesson.idea,
-      stepLayout() === "strip" && sum && ` ${sum}.`,
-    ),
+    takeaway: drawTakeaway(session),
     evidence: [sum && make("p", { class: "takeaway sum" }, sum), drawEvidence(session)],
     why: [
       ...drawText(sections.find(({ title }) => title === "Why")?.blocks ?? []),
@@ -80,6 +75,19 @@ function shareButton({ lesson }: LessonSession): StepButton | undefined {
     caption: "Share this result",
     onClick: (event) => void shareLink(hash, lesson.idea, event?.target as Element),
   };
+}
+
+/** Draws the lesson's idea, with whatever the layout would otherwise leave out of sight. */
+function drawTakeaway({ lesson, run }: LessonSession): Element {
+  const layout = stepLayout();
+  const sum = layout === "strip" && run?.explanation?.sum;
+  const evidence = layout === "phone" && lesson.evidence;
+  return make(
+    "div",
+    {},
+    make("p", { class: "idea" }, lesson.idea, sum && ` ${sum}.`),
+    evidence && make("div", { class: "confirmed" }, `✓ ${evidence.title}`),
+  );
 }
 
 function drawEvidence({ lesson }: LessonSession): PageChild {
