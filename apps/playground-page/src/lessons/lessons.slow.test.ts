@@ -126,7 +126,7 @@ test("an invalid lesson reports where the error is", () => {
   const wrong = text.replace("ttl: 60s", "ttl: soon");
   assert.throws(
     () => readLesson(wrong, "mine.md"),
-    /^ScenarioError: mine\.md:10:8: scenario\.ttl: /,
+    /^ScenarioError: mine\.md:9:8: scenario\.ttl: /,
   );
   assert.throws(() => readLesson("# Only text", "mine.md"), /mine\.md:1:1/);
   assert.deepEqual(readLesson(text.replaceAll("\n", "\r\n"), "x"), readLesson(text, "x"));

@@ -27,6 +27,7 @@ export interface LaneSpan {
     | "several"
     | "majority"
     | "minority"
+    | "stopping"
     | "unpredicted";
   readonly caption: string;
   /** Set on a lease's lane, whose spans slope down to the time at which the lease expires. */
@@ -48,12 +49,15 @@ export interface TimelineLane {
     | "members"
     | "client"
     | "lease"
+    | "countdown"
     | "proxy"
     | "probes"
     | "payments"
     | "invoices";
   readonly spans: LaneSpan[];
   readonly marks: LaneMark[];
+  /** Set on a node's lane: when it failed an invoice request. */
+  failuresMs?: number[];
 }
 
 /** A period with two leaders or with none. */
@@ -74,6 +78,17 @@ const laneCaptions: { readonly [L in NodeAppearance]: string } = {
   dead: "",
   runs: "",
 };
+
+/** Shorter forms of the nodes' captions, for spans that are too narrow. */
+export const shortCaptions: Readonly<Record<string, readonly string[]>> = {
+  "leader, invoices failing": ["failing"],
+  "leader, no etcd": ["no etcd"],
+  "leader, no key": ["no key"],
+  "no key, shutting down": ["shutting down", "no key"],
+  "shutting down": ["exiting"],
+};
+
+const notMeasured = "not measured";
 
 /** Builds the lanes of a run from its events. */
 export class Lanes {
@@ -100,10 +115,9 @@ export class Lanes {
   /** Adds the next event. */
   add(event: TimelineEvent): void {
     this.#applyState(nextState(this.#state, event), event.atMs);
-    if (event.kind === "invoiceAdded" || event.kind === "invoiceFailed") {
-      const { marks } = this.#lane("invoices", "invoices");
-      if (event.kind === "invoiceAdded") marks.push({ atMs: event.atMs, isSuccess: true });
-    }
+    if (event.kind === "invoiceAdded" || event.kind === "invoiceFailed") this.#addInvoice(event);
+    if (event.kind === "invoicesPaused")
+      this.#setSpan("invoices", "invoices", event.atMs, "none", notMeasured);
     if (event.kind === "paymentSent" || event.kind === "channelOpened")
       this.#lane("payments", "payments");
     applyPaymentEvent(this.payments, event);
@@ -115,6 +129,22 @@ export class Lanes {
       this.#lane(event.node, "node").marks.push({ atMs: event.atMs, isSuccess: false });
     }
     this.#addIncident(event);
+  }
+
+  /** The spans of the invoices lane are the periods in which nobody sent invoice requests. */
+  #addInvoice(event: Extract<TimelineEvent, { kind: "invoiceAdded" | "invoiceFailed" }>): void {
+    const { kind, atMs, target, isDryRun, hungMs = 0 } = event;
+    // Dry runs only begin when a page is opened.
+    if (isDryRun && !this.#lanes.has("invoices"))
+      this.#setSpan("invoices", "invoices", 0, "none", notMeasured);
+    const { marks, spans } = this.#lane("invoices", "invoices");
+    const gap = spans.at(-1);
+    if (gap !== undefined) gap.toMs ??= Math.max(gap.fromMs, atMs - hungMs);
+    if (kind === "invoiceAdded") marks.push({ atMs, isSuccess: true });
+    const lane = this.#lanes.get(`node ${target}`);
+    if (kind === "invoiceAdded" || lane === undefined) return;
+    lane.failuresMs ??= [];
+    lane.failuresMs.push(atMs);
   }
 
   /** Updates the lanes for whatever differs from the previous state. */
@@ -185,8 +215,10 @@ export class Lanes {
   ): void {
     const { spans } = this.#lane(name, kind);
     const last = spans.at(-1);
-    if (last?.appearance === appearance && last.caption === caption) return;
-    if (last !== undefined) last.toMs = atMs;
+    if (last !== undefined && last.toMs === undefined) {
+      if (last.appearance === appearance && last.caption === caption) return;
+      last.toMs = atMs;
+    }
     spans.push({ fromMs: atMs, toMs: undefined, appearance, caption });
   }
 
@@ -206,6 +238,22 @@ function hasChanged(
   ...parts: readonly (keyof ClusterState)[]
 ): boolean {
   return parts.some((part) => state[part] !== before[part]);
+}
+
+/**
+ * Returns the outages from a node's point of view: each begins with the first request that this node
+ * failed. A leader is not to blame for requests that went to other nodes, or to none.
+ */
+export function listOwnOutages(
+  { name, failuresMs = [] }: TimelineLane,
+  outages: readonly Outage[],
+): readonly Outage[] {
+  return outages.flatMap((outage) => {
+    if (outage.first.target === name) return outage;
+    const failedMs = failuresMs[countFirst(failuresMs, (atMs) => atMs < outage.failedMs)];
+    const isDuring = failedMs !== undefined && failedMs < (outage.toMs ?? Number.POSITIVE_INFINITY);
+    return isDuring ? { ...outage, failedMs } : [];
+  });
 }
 
 /** Splits a node's leader spans, marking the parts during outages as failing. */

@@ -71,6 +71,12 @@ export class QuestionSession {
     }));
   }
 
+  /** The parts that any moment names. Undefined for a question that is not from a lesson. */
+  get parts(): readonly string[] | undefined {
+    if (this.run === undefined) return [];
+    return this.run.explanation?.moments.flatMap(({ shows = {} }) => Object.keys(shows));
+  }
+
   /**
    * The parts that the diagram must draw. They are those of the destination while playback travels,
    * so that the layout does not change on arrival.

@@ -1,7 +1,10 @@
 import { formatSeconds } from "@leaderlab/clock";
+import type { LessonLane } from "../../src/mechanism/drawing/lesson-lanes.ts";
 import { formatDuration } from "../../src/view/format-time.ts";
 import {
   type LaneSpan,
+  listOwnOutages,
+  shortCaptions,
   type TimelineLane,
   visibleItems,
   visibleSpans,
@@ -11,11 +14,14 @@ import { make, type PageChild } from "../dom/elements.ts";
 import type { Player } from "../player/player.ts";
 import { drawLeaseRamps } from "../timeline/lease-ramps.ts";
 import { drawMarkers, markersHeight } from "../timeline/markers.ts";
+import { drawCountdown, drawLeaderChecks, getLessonLanes } from "../timeline/mechanism-lanes.ts";
 import type { TimelineScale } from "../timeline/timeline-scale.ts";
 import type { QuestionSession } from "./question-session.ts";
 import { stepLayout } from "./step.ts";
 
-const width = 336;
+/** The widest column of text, and the paddings between it and the lanes. */
+const maxColumnWidth = 560;
+const padding = 54;
 const labelWidth = 64;
 const rowHeight = 32;
 const barHeight = 26;
@@ -24,14 +30,14 @@ const characterWidth = 6.1;
 const rulerSeconds = [2, 5, 10, 20, 30, 60, 120, 300, 600, 1800];
 
 /**
- * Draws the timeline for phones, and nothing in other layouts. It shows the lanes in `names`. The
- * default is the etcd clients' lanes if there are any, and otherwise the invoices and the oldest
- * key. A touch sets the guess, pauses the run or seeks.
+ * Draws the timeline for phones, and nothing in other layouts. It shows the lanes in `names`, or else
+ * those that the lesson's moments name. A touch sets the guess, pauses the run or seeks.
  */
 export function drawSmallLanes(session: QuestionSession, names?: readonly string[]): PageChild {
   if (stepLayout() !== "phone") return undefined;
   const { player, time, guessMarkerMs, stopMs } = session;
-  const lanes = chooseLanes(player.visibleLanes, names);
+  const width = Math.min(innerWidth, maxColumnWidth) - padding;
+  const lanes = chooseLanes(session, names);
   const { markers = [] } = session;
   const guessTop = session.isPickingTime || guessMarkerMs !== undefined ? markerHeight : 2;
   const top = guessTop + (markers.length > 0 ? markersHeight : 0);
@@ -85,16 +91,19 @@ export function drawSmallLanes(session: QuestionSession, names?: readonly string
         ...drawLane(lane, player, scale),
       ),
     ),
-    guessMarkerMs !== undefined && drawGuessMarker(session, x(guessMarkerMs), bottom),
+    guessMarkerMs !== undefined && drawGuessMarker(session, x(guessMarkerMs), scale),
   );
   return make("div", { class: "small-lanes" }, svg);
 }
 
 function chooseLanes(
-  allLanes: readonly TimelineLane[],
+  { player, parts = [], phase }: QuestionSession,
   names: readonly string[] | undefined,
-): readonly TimelineLane[] {
+): readonly LessonLane[] {
+  const allLanes = player.visibleLanes;
   if (names !== undefined) return allLanes.filter(({ name }) => names.includes(name));
+  if (player.cast === undefined && parts.length > 0)
+    return getLessonLanes(player, { parts, isGuessing: phase === "guess", maxCountdowns: 2 });
   const hasClients = allLanes.some(({ kind }) => kind === "client");
   const kinds = hasClients ? ["lease", "members", "client"] : ["invoices", "etcd"];
   return allLanes.filter(({ kind }) => kinds.includes(kind));
@@ -119,7 +128,7 @@ function drawRuler(
       make(
         "text",
         {
-          x: Math.min(markerX, width - 12),
+          x: Math.min(markerX, x(toMs) - 12),
           y: bottom + 15,
           "text-anchor": "middle",
           class: "quiet",
@@ -172,19 +181,23 @@ function drawPayments({ events }: Player, { x }: TimelineScale): readonly PageCh
     );
 }
 
-function drawLane(lane: TimelineLane, player: Player, scale: TimelineScale): readonly PageChild[] {
+function drawLane(lane: LessonLane, player: Player, scale: TimelineScale): readonly PageChild[] {
+  if (lane.countdown !== undefined)
+    return [drawCountdown(lane.name, lane.countdown, { y: 0, height: barHeight }, scale)];
   if (lane.kind === "invoices") return drawInvoices(lane, player, scale);
   if (lane.kind === "lease") return drawLeaseRamps(lane.spans, { y: 0, height: barHeight }, scale);
   if (lane.kind === "payments") return drawPayments(player, scale);
-  return visibleSpans(withOutages(lane.spans, player.outages), scale).map((span) =>
-    drawBar(span, span.appearance, labelCandidates(span), scale),
-  );
+  const spans = visibleSpans(withOutages(lane.spans, listOwnOutages(lane, player.outages)), scale);
+  return [
+    ...spans.map((span) => drawBar(span, span.appearance, labelCandidates(span), scale)),
+    ...drawLeaderChecks(lane, barHeight / 2, scale),
+  ];
 }
 
 /** Returns a span's caption, followed by shorter alternatives. */
 function labelCandidates({ appearance, caption }: LaneSpan): readonly string[] {
   if (appearance === "dead") return ["down"];
-  if (appearance === "keyless") return [caption, "no key"];
+  if (caption in shortCaptions) return [caption, ...(shortCaptions[caption] ?? [])];
   if (appearance === "starting" && caption === "") return ["taking over"];
   if (caption.startsWith("ready: ")) return [caption, caption.replace("ready: ", "")];
   const withoutKey = caption.replace(/ \w+ =| “.*”$/, "");
@@ -220,9 +233,9 @@ function drawBar(
 function drawGuessMarker(
   { isPickingTime, guess }: QuestionSession,
   markerX: number,
-  bottom: number,
+  { x, toMs, bottom }: TimelineScale,
 ): Element {
-  const middle = Math.min(markerX, width - 43);
+  const middle = Math.min(markerX, x(toMs) - 43);
   return make(
     "g",
     { class: "guess" },

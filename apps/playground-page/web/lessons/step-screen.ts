@@ -63,7 +63,7 @@ export abstract class StepScreen<Session extends QuestionSession> implements Scr
     const { form, headline } = drawStep(this.step(session), {
       phase: session.phase,
       termContext: session.player.cast === undefined ? "lnd" : "etcd",
-      diagram: isPhone && this.#drawPhoneDiagram(session),
+      diagram: isPhone && drawSmallCluster(session),
     });
     render(part("narration"), ...headline);
     if (!isPhone) this.#drawView(session);
@@ -86,10 +86,6 @@ export abstract class StepScreen<Session extends QuestionSession> implements Scr
     if (moment !== undefined) heading.closest(".step-text")?.scrollTo(0, 0);
   }
 
-  #drawPhoneDiagram({ player, phase, displayedRun }: Session): Element {
-    return drawSmallCluster(player, phase === "guess", displayedRun?.labels);
-  }
-
   #drawView(session: Session): void {
     const { guessMarkerMs, prompt, displayedRun, time, playback, phase } = session;
     this.view.draw({
@@ -100,6 +96,7 @@ export abstract class StepScreen<Session extends QuestionSession> implements Scr
       markers: session.markers,
       labels: displayedRun?.labels,
       shows: session.shows,
+      parts: session.parts,
       since: displayedRun?.explanation && "from the question",
       position: playback && phase === "watch" ? describePosition(playback) : undefined,
       onPoint: session.isPickingTime ? (atMs) => session.mark(atMs) : undefined,

@@ -7,11 +7,13 @@ import type { Headline } from "../../src/view/headline.ts";
 import { selectVisibleNodes, viewNodes } from "../../src/view/node-view.ts";
 import { type PageChild, part, render, setText } from "../dom/elements.ts";
 import { drawCluster } from "../drawing/drawing.ts";
+import { drawMechanism } from "../drawing/mechanism.ts";
 import type { MemberDrawingOptions } from "../drawing/member-drawing.ts";
 import { drawScene } from "../drawing/scene-drawing.ts";
 import { drawHeadline, showHeadline } from "../player/headline-view.ts";
 import { Player } from "../player/player.ts";
 import type { Marker } from "../timeline/markers.ts";
+import { countCountdownLanes } from "../timeline/mechanism-lanes.ts";
 import { bindPointer } from "../timeline/pointer.ts";
 import type { TimelineBands } from "../timeline/timeline-bands.ts";
 import { laneHeight, type VisibleTime } from "../timeline/timeline-scale.ts";
@@ -43,6 +45,8 @@ export interface PlayerViewOptions {
   readonly labels?: DiagramLabels | undefined;
   /** The parts that the current moment names, which the diagram and the timeline must draw. */
   readonly shows?: ShownParts | undefined;
+  /** Set for a lesson: the parts that any of its moments names. lnd nodes then show their mechanism. */
+  readonly parts?: readonly string[] | undefined;
   /** Replaces the headline that describes the cluster at the cursor. */
   readonly headline?: Headline;
   /** Several runs on one time axis, drawn instead of the diagram and the player's own lanes. */
@@ -142,7 +146,13 @@ export class PlayerView {
     this.#drawTransport();
     render(part("diagram-note"), options.diagramNote);
     render(part("overview"), options.overview);
-    if (options.bands === undefined) this.#drawDiagram(scene);
+    const { parts, shows, labels, isGuessing = false } = options;
+    const mechanism =
+      scene === undefined &&
+      parts !== undefined &&
+      drawMechanism(this.player, { parts, shows, labels, isGuessing });
+    render(part("mechanism"), mechanism);
+    if (options.bands === undefined && !mechanism) this.#drawDiagram(scene);
     else render(part("cluster"));
     this.#drawTimeline();
   }
@@ -205,7 +215,7 @@ export class PlayerView {
 
   #drawTimeline(): void {
     const { player, jump: onJump } = this;
-    const { guessMs, markers, isGuessing, bands } = this.#options;
+    const { guessMs, markers, isGuessing = false, bands, parts = [] } = this.#options;
     const nodes = new Set(
       selectVisibleNodes(viewNodes(player.presentState), this.#selected).map(({ name }) => name),
     );
@@ -222,6 +232,10 @@ export class PlayerView {
       nodes,
       markers,
       bands,
+      lesson:
+        player.cast === undefined && parts.length > 0
+          ? { parts, isGuessing, maxCountdowns: countCountdownLanes() }
+          : undefined,
       isShort: isShort && player.cast === undefined,
       causes: isGuessing || (markers ?? bands) !== undefined ? [] : player.causes,
     });

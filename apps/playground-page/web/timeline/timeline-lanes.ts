@@ -1,7 +1,10 @@
 import type { Outage } from "@leaderlab/cluster/state";
+import type { LessonLane } from "../../src/mechanism/drawing/lesson-lanes.ts";
 import { formatDuration } from "../../src/view/format-time.ts";
 import {
   type LaneSpan,
+  listOwnOutages,
+  shortCaptions,
   type TimelineLane,
   visibleItems,
   visibleSpans,
@@ -11,6 +14,7 @@ import { make, type PageChild } from "../dom/elements.ts";
 import type { Player } from "../player/player.ts";
 import { drawLeaseRamps } from "./lease-ramps.ts";
 import type { Marker } from "./markers.ts";
+import { drawCountdown, drawLeaderChecks } from "./mechanism-lanes.ts";
 import { drawOutages } from "./outage-bars.ts";
 import { drawPaymentMarks } from "./payment-marks.ts";
 import { lanesTop, laneTop, type TimelineScale } from "./timeline-scale.ts";
@@ -153,7 +157,7 @@ export function drawActions(
 
 /** Draws one lane and its name, with its top at `y`. */
 export function drawLane(
-  lane: TimelineLane,
+  lane: LessonLane,
   y: number,
   scale: TimelineScale,
   {
@@ -161,7 +165,7 @@ export function drawLane(
     onJump,
   }: { readonly outages: readonly Outage[]; readonly onJump?: (atMs: number) => void },
 ): readonly PageChild[] {
-  const { x, toMs, presentMs } = scale;
+  const { x, toMs } = scale;
   if (lane.kind === "invoices") {
     return [
       drawName(lane, y + 5, scale),
@@ -169,6 +173,7 @@ export function drawLane(
       make(
         "g",
         { "data-lane": lane.name },
+        ...drawSpans(lane.spans, y + 5, scale),
         ...drawMarks(lane, y + 5, scale),
         ...drawOutages(outages, y, scale, onJump),
       ),
@@ -181,7 +186,24 @@ export function drawLane(
       ...drawLeaseRamps(lane.spans, { y, height: 48 }, scale),
     ];
   }
-  const visible = visibleSpans(withOutages(visibleSpans(lane.spans, scale), outages), scale);
+  if (lane.countdown !== undefined) {
+    return [
+      make("text", { x: 14, y: y + 22, class: "quiet" }, lane.name),
+      drawCountdown(lane.name, lane.countdown, { y, height: 34 }, scale),
+    ];
+  }
+  const spans = withOutages(visibleSpans(lane.spans, scale), listOwnOutages(lane, outages));
+  return [
+    drawName(lane, y, scale),
+    make("g", { "data-lane": lane.name }, ...drawSpans(spans, y, scale)),
+    ...drawMarks(lane, y, scale),
+    ...drawLeaderChecks(lane, y + 10, scale),
+  ];
+}
+
+function drawSpans(all: readonly LaneSpan[], y: number, scale: TimelineScale): readonly PageChild[] {
+  const { x, toMs, presentMs } = scale;
+  const visible = visibleSpans(all, scale);
   const thinPaths = new Map<LaneSpan["appearance"], string>();
   const spans = visible.map((span) => {
     const endMs = Math.min(presentMs, span.toMs ?? presentMs, toMs);
@@ -199,11 +221,7 @@ export function drawLane(
   const bars = [...thinPaths].map(([appearance, d]) =>
     make("path", { d, class: `thin ${appearance}` }),
   );
-  return [
-    drawName(lane, y, scale),
-    make("g", { "data-lane": lane.name }, ...spans, ...bars),
-    ...drawMarks(lane, y, scale),
-  ];
+  return [...spans, ...bars];
 }
 
 function drawName({ name, kind }: TimelineLane, y: number, { x, fromMs }: TimelineScale): Element {
@@ -244,10 +262,10 @@ function isThinLine(appearance: LaneSpan["appearance"]): boolean {
 
 /** Draws a standby as a thin line, and anything else as a bar. */
 function drawSpan({ appearance, caption }: LaneSpan, x: number, y: number, width: number): Element {
-  const text =
-    width > caption.length * 7 + 14 && caption !== ""
-      ? make("text", { x: x + 8, y: y + 15, class: "small span-words" }, caption)
-      : undefined;
+  const fitting = [caption, ...(shortCaptions[caption] ?? [])].find(
+    ({ length }) => width > length * 6.6 + 14,
+  );
+  const text = fitting && make("text", { x: x + 8, y: y + 15, class: "small span-words" }, fitting);
   if (appearance === "dead") return make("g", {});
   if (isThinLine(appearance)) {
     return make(

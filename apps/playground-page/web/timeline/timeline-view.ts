@@ -4,6 +4,7 @@ import type { TimelineLane } from "../../src/view/lanes.ts";
 import { make, type PageChild, render } from "../dom/elements.ts";
 import type { Player } from "../player/player.ts";
 import { drawMarkers, type Marker, markersHeight } from "./markers.ts";
+import { getLessonLanes, type LessonLanesOptions } from "./mechanism-lanes.ts";
 import { listOutages } from "./outage-bars.ts";
 import { bandsHeight, drawBands, type TimelineBands } from "./timeline-bands.ts";
 import { drawLanes } from "./timeline-lanes.ts";
@@ -32,6 +33,8 @@ export interface TimelineOptions {
    * screen.
    */
   readonly isShort: boolean;
+  /** Limits the lanes to what a lesson with lnd nodes names. */
+  readonly lesson: LessonLanesOptions | undefined;
 }
 
 /** The width to assume before the first layout. */
@@ -80,7 +83,7 @@ export class TimelineView {
   draw(
     player: Player,
     time: VisibleTime,
-    { onJump, guessMs, nodes, causes, isShort, markers, bands }: TimelineOptions,
+    { onJump, guessMs, nodes, causes, isShort, markers, bands, lesson }: TimelineOptions,
   ): void {
     const { presentMs, anchor, version } = player;
     const lanesKey = JSON.stringify([
@@ -90,6 +93,7 @@ export class TimelineView {
       time,
       [...nodes],
       isShort,
+      lesson,
       markers?.length,
       bands?.runs.map(({ lanes }) => lanes.length),
     ]);
@@ -101,11 +105,11 @@ export class TimelineView {
       markers,
     ]);
     if (marksKey === this.#lastMarksKey) return;
-    const lanes = player.visibleLanes.filter(({ name, kind }) =>
+    const isVisible = ({ name, kind }: TimelineLane) =>
       kind === "node"
         ? nodes.has(name)
-        : !isShort || ["invoices", "client", "payments"].includes(kind),
-    );
+        : !isShort || ["invoices", "client", "payments"].includes(kind);
+    const lanes = lesson ? getLessonLanes(player, lesson) : player.visibleLanes.filter(isVisible);
     const height = (bands === undefined ? laneTop(lanes, lanes.length) : bandsHeight(bands)) + 6;
     const scale = createScale(this.#width, time, { presentMs, bottom: height - 4 });
     if (lanesKey !== this.#lastLanesKey) {

@@ -1,0 +1,144 @@
+import {
+  type ClusterState,
+  initialState,
+  nextState,
+  type TimelineEvent,
+} from "@leaderlab/cluster/state";
+import type { LaneSpan, TimelineLane } from "../../view/lanes.ts";
+import type { Mechanism, ParticipantSeries, Period, Ramp } from "../mechanism-view.ts";
+import { namesAny, reachesEtcd } from "./drawing-input.ts";
+
+/** A lane of a lesson's timeline. */
+export interface LessonLane extends TimelineLane {
+  /** The graph of a session or a lease, with the keep-alives that should renew it. */
+  readonly countdown?: Pick<ParticipantSeries, "maxLeftMs" | "keepAlives"> & {
+    readonly ramps: readonly Ramp[];
+  };
+  /** The results of a node's leader checks. */
+  readonly leaderChecks?: ParticipantSeries["leaderChecks"];
+}
+
+/** What a lesson's lanes are made from. */
+export interface LanesInput {
+  /** The lanes that the events produce. */
+  readonly lanes: readonly TimelineLane[];
+  /** The run's events up to `untilMs`. */
+  readonly events: readonly TimelineEvent[];
+  /** Undefined for a recording, and while the reader is guessing. */
+  readonly mechanism: Mechanism | undefined;
+  readonly untilMs: number;
+  /** The parts that any moment of the lesson names. */
+  readonly parts: readonly string[];
+  /** How many session and lease lanes there is room for. */
+  readonly maxCountdowns: number;
+}
+
+/** Returns the lanes of whatever a lesson names. A node's session and lease follow its own lane. */
+export function listLessonLanes(input: LanesInput): readonly LessonLane[] {
+  const { lanes, events, parts, untilMs } = input;
+  const owners = [...new Set(parts.map((part) => part.replace(/\..*/, "")))];
+  const countdowns = owners
+    .flatMap((owner) => [`${owner}.session`, `${owner}.lease`])
+    .filter((part) => parts.includes(part))
+    .slice(0, input.maxCountdowns);
+  const ofKind = (kind: TimelineLane["kind"], isNamed = true) =>
+    lanes.filter((lane) => isNamed && lane.kind === kind);
+  const namesEtcd = owners.some((owner) => /^etcd(-|$)/.test(owner));
+  const [members] = ofKind("members");
+  return [
+    ...ofKind("invoices", owners.includes("proxy") || namesAny(input, "request")),
+    ...ofKind("payments"),
+    ...(namesEtcd ? [members ?? buildEtcdLane(events, untilMs)] : []),
+    ...ofKind("node")
+      .filter(({ name }) => owners.includes(name))
+      .flatMap((lane) => listNodeLanes(lane, countdowns, input)),
+    ...ofKind("probes", namesAny(input, "probe")),
+  ];
+}
+
+function buildEtcdLane(events: readonly TimelineEvent[], untilMs: number): TimelineLane {
+  const fromMs = events.find(({ kind }) => kind === "etcdStarted")?.atMs ?? untilMs;
+  const up = { fromMs, toMs: undefined, appearance: "runs", caption: "up" } as const;
+  const outages = findPeriods(events, (state) => !state.isEtcdRunning);
+  const spans = overlay([up], outages, () => ({ appearance: "none", caption: "down" }));
+  return { name: "etcd", kind: "etcd", spans, marks: [] };
+}
+
+function listNodeLanes(
+  lane: TimelineLane,
+  countdowns: readonly string[],
+  input: LanesInput,
+): readonly LessonLane[] {
+  const { name } = lane;
+  const series = input.mechanism?.series(name, input.untilMs);
+  const cutOff = findPeriods(input.events, (state) => !reachesEtcd(state, name));
+  const withoutEtcd = overlay(lane.spans, cutOff, ({ appearance }) =>
+    appearance === "leads" ? { appearance: "failing", caption: "leader, no etcd" } : {},
+  );
+  const spans = overlay(withoutEtcd, series?.shutdowns ?? [], ({ appearance }) => {
+    if (appearance === "keyless") return { caption: "no key, shutting down" };
+    return appearance === "dead" ? {} : { appearance: "stopping", caption: "shutting down" };
+  });
+  if (series === undefined) return [{ ...lane, spans }];
+  const kinds = (["session", "lease"] as const).filter((kind) =>
+    countdowns.includes(`${name}.${kind}`),
+  );
+  const leaderChecks = input.parts.includes(`${name}.leaderCheck`) ? series.leaderChecks : [];
+  return [
+    { ...lane, spans, leaderChecks },
+    ...kinds.map((kind, index) => ({
+      name: kind,
+      kind: "countdown" as const,
+      spans: [],
+      marks: [],
+      countdown: {
+        maxLeftMs: series.maxLeftMs,
+        ramps: series[kind],
+        keepAlives: index === 0 ? series.keepAlives : [],
+      },
+    })),
+  ];
+}
+
+/** Returns the periods in which a condition about etcd, its members or the faults holds. */
+function findPeriods(
+  events: readonly TimelineEvent[],
+  holds: (state: ClusterState) => boolean,
+): readonly Period[] {
+  const periods: Period[] = [];
+  let state = initialState();
+  let startMs: number | undefined;
+  for (const event of events) {
+    if (!/^(etcdSt|member|fault|nodeStarted)/.test(event.kind)) continue;
+    state = nextState(state, event);
+    if (holds(state)) startMs ??= event.atMs;
+    else if (startMs !== undefined) {
+      periods.push({ startMs, endMs: event.atMs });
+      startMs = undefined;
+    }
+  }
+  return startMs === undefined ? periods : [...periods, { startMs, endMs: Infinity }];
+}
+
+/** Splits spans where they meet the periods, and changes the pieces inside. */
+function overlay(
+  spans: readonly LaneSpan[],
+  periods: readonly Period[],
+  getChanges: (span: LaneSpan) => Partial<LaneSpan>,
+): LaneSpan[] {
+  return spans.flatMap((span) => {
+    const changes = getChanges(span);
+    if (changes.caption === undefined) return span;
+    const spanEndMs = span.toMs ?? Infinity;
+    const pieces: LaneSpan[] = [];
+    let { fromMs } = span;
+    for (const { startMs, endMs } of periods) {
+      if (endMs <= fromMs || startMs >= spanEndMs) continue;
+      if (startMs > fromMs) pieces.push({ ...span, fromMs, toMs: startMs });
+      const toMs = endMs < spanEndMs ? endMs : span.toMs;
+      pieces.push({ ...span, ...changes, fromMs: Math.max(fromMs, startMs), toMs });
+      fromMs = endMs;
+    }
+    return fromMs < spanEndMs ? [...pieces, { ...span, fromMs }] : pieces;
+  });
+}

@@ -1,0 +1,86 @@
+import { formatDuration } from "../../view/format-time.ts";
+import type { KeepAliveView } from "../mechanism-view.ts";
+import {
+  type DrawingInput,
+  formatOffset,
+  fractionLeft,
+  namesAny,
+  type Part,
+} from "./drawing-input.ts";
+import type { NodeFacts } from "./node-parts.ts";
+
+/** A keep-alive on a link. */
+export interface KeepAliveMark extends KeepAliveView {
+  readonly time: string;
+}
+
+/** A node's link to etcd, with what travels on it. */
+export interface LinkView extends Part {
+  /** The last few keep-alives. Its state is that of the latest. */
+  readonly keepAlives: (Part & { readonly marks: readonly KeepAliveMark[] }) | undefined;
+  readonly backoff: Part | undefined;
+  readonly watch: Part | undefined;
+}
+
+const maxMarks = 3;
+
+/** Describes a node's link to etcd. */
+export function viewLink(facts: NodeFacts, input: DrawingInput): LinkView {
+  const state = getLinkState(facts, input);
+  const { isGuessing } = input;
+  return {
+    shows: `${facts.node.name}.link`,
+    states: [state],
+    text: state === "partitioned" ? "partitioned" : state === "disconnected" ? "no connection" : "",
+    isProblem: state === "partitioned",
+    keepAlives: isGuessing ? undefined : viewKeepAlives(facts, input),
+    backoff: isGuessing ? undefined : viewBackoff(facts, input),
+    watch: isGuessing ? undefined : viewWatch(facts, input),
+  };
+}
+
+function getLinkState({ view, participant }: NodeFacts, { state }: DrawingInput): string {
+  if (view.isPartitioned) return "partitioned";
+  if (view.appearance === "dead") return "none";
+  const member = state.members.find(({ name }) => name === view.member);
+  const isListening = member?.isRunning ?? state.isEtcdRunning;
+  const isConnected = (participant?.connection?.state ?? "connected") === "connected";
+  return isListening && isConnected ? "connected" : "disconnected";
+}
+
+function viewKeepAlives({ node, participant }: NodeFacts, input: DrawingInput) {
+  const marks = (participant?.keepAlives ?? [])
+    .slice(-maxMarks)
+    .map((keepAlive) => ({ ...keepAlive, time: formatOffset(keepAlive.sentMs, input) }));
+  const latest = marks.at(-1);
+  if (latest === undefined || !namesAny(input, "keepAlive", "session", "lease")) return undefined;
+  return {
+    shows: `${node.name}.keepAlive`,
+    states: [latest.state],
+    text: marks.map(({ time, state }) => `${time} ${state}`).join(", "),
+    marks,
+  };
+}
+
+function viewBackoff({ node, participant }: NodeFacts, input: DrawingInput): Part | undefined {
+  const backoff = participant?.connection?.backoff;
+  if (backoff === undefined || !namesAny(input, "backoff")) return undefined;
+  return {
+    shows: `${node.name}.backoff`,
+    states: ["waiting"],
+    text: `gRPC backoff: retries in ${formatDuration(backoff.leftMs)}`,
+    fraction: fractionLeft(backoff),
+  };
+}
+
+function viewWatch({ node, view, participant }: NodeFacts, input: DrawingInput): Part | undefined {
+  const watch = participant?.watches.findLast(({ target }) => target !== undefined);
+  if (watch === undefined || view.appearance === "dead" || !namesAny(input, "watch"))
+    return undefined;
+  const verb = watch.state === "fired" ? "woken by" : "watches";
+  return {
+    shows: `${node.name}.watch`,
+    states: [watch.state],
+    text: `${verb} ${watch.target}'s key`,
+  };
+}

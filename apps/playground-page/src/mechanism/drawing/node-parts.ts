@@ -1,0 +1,162 @@
+import type { NodeState } from "@leaderlab/cluster/state";
+import { formatDuration } from "../../view/format-time.ts";
+import { actsAsLeader, type NodeAppearance, type NodeView } from "../../view/node-view.ts";
+import type { LeaderCheckResult, ParticipantView } from "../mechanism-view.ts";
+import { findLastRequest } from "./client-parts.ts";
+import {
+  type DrawingInput,
+  formatLeft,
+  formatOffset,
+  fractionLeft,
+  listStates,
+  namesAny,
+  type Part,
+  reachesEtcd,
+} from "./drawing-input.ts";
+
+/** One node, as the events and the trace describe it. */
+export interface NodeFacts {
+  readonly node: NodeState;
+  readonly view: NodeView;
+  readonly participant: ParticipantView | undefined;
+}
+
+/** A node's box. */
+export interface NodeBox extends Part {
+  readonly look: NodeAppearance;
+  /** The lesson's note, or else the wallet state where it matters. */
+  readonly note: string | undefined;
+}
+
+const stateWords: Readonly<Record<NodeAppearance, readonly string[]>> = {
+  leads: ["leader"],
+  failing: ["leader", "failing"],
+  keyless: ["keyless"],
+  starting: ["takingOver"],
+  waits: ["standby"],
+  stranded: ["stranded"],
+  runs: ["starting"],
+  frozen: ["frozen"],
+  dead: ["down"],
+};
+
+/** Describes a node's box. Its states include the wallet state, such as `waitingToStart`. */
+export function viewBox(facts: NodeFacts, input: DrawingInput): NodeBox {
+  const { node, view, participant } = facts;
+  const { shutdown } = participant ?? {};
+  const isShuttingDown =
+    view.appearance !== "dead" &&
+    (node.status === "stopping" || (shutdown !== undefined && shutdown.endMs === undefined));
+  const look = chooseLook(facts, input);
+  const walletState = input.isGuessing ? undefined : (node.state ?? undefined);
+  const showsWallet = look === "starting" || input.labels?.showsProbe || namesAny(input, "probe");
+  const isRestarted =
+    input.events.filter((event) => event.kind === "nodeStarted" && event.node === node.name)
+      .length > 1;
+  const role = describeRole(facts, look, input);
+  const shutdownText = look === "keyless" ? "Shutting down, no key" : "Shutting down";
+  const runningText = isRestarted && look === "waits" ? `${role}, restarted` : role;
+  return {
+    shows: node.name,
+    states: [
+      ...stateWords[look],
+      ...listStates({ shuttingDown: isShuttingDown, restarted: isRestarted }),
+      ...(walletState === undefined ? [] : [toCamelCase(walletState)]),
+    ],
+    text: isShuttingDown ? shutdownText : runningText,
+    isProblem: look === "keyless" || look === "failing" || look === "stranded",
+    look,
+    note: input.labels?.notes?.[node.name] ?? (showsWallet ? walletState : undefined),
+  };
+}
+
+/** A leader is failing if it has no etcd or its own requests fail, whatever other nodes do. */
+function chooseLook({ node, view }: NodeFacts, input: DrawingInput): NodeAppearance {
+  const { appearance, name } = view;
+  if (appearance === "runs" && node.hasLostKey) return "stranded";
+  if (appearance !== "leads" && appearance !== "failing") return appearance;
+  const isCutOff = node.isElected && !reachesEtcd(input.state, name);
+  if (input.isGuessing) return isCutOff && input.state.members.length === 0 ? "failing" : "leads";
+  return isCutOff || findLastRequest(name, input) === "failed" ? "failing" : "leads";
+}
+
+function describeRole({ node, view }: NodeFacts, look: NodeAppearance, input: DrawingInput) {
+  if (look === "leads") return node.isElected ? "Leader" : "Serving";
+  if (look === "failing")
+    return reachesEtcd(input.state, node.name) ? "Leader, invoices failing" : "Leader, no etcd";
+  if (look === "keyless") return "Acts as leader, no key";
+  if (look === "starting") return "Taking over";
+  if (look === "waits") return "Standby";
+  if (look === "stranded") return "Standby, no key";
+  return look === "runs" ? "Starting" : view.caption;
+}
+
+function toCamelCase(constant: string): string {
+  return constant.toLowerCase().replace(/_(.)/g, (_match, letter: string) => letter.toUpperCase());
+}
+
+/** Describes the client's own deadline. Undefined unless the lesson is about sessions. */
+export function viewSession({ node, participant }: NodeFacts, input: DrawingInput): Part | undefined {
+  if (input.mechanism === undefined || !namesAny(input, "session")) return undefined;
+  const shows = `${node.name}.session`;
+  const session = participant?.session;
+  if (session === undefined || session.state === "closed")
+    return { shows, states: ["none"], text: "none", fraction: 0 };
+  if (input.isGuessing) return { shows, states: [], text: `${formatLeft(session.totalMs)} TTL` };
+  if (session.state === "dead")
+    return { shows, states: ["dead"], text: "0 s: dead", isProblem: true, fraction: 0 };
+  const text = `${formatLeft(session.leftMs)} left`;
+  return { shows, states: ["alive"], text, fraction: fractionLeft(session) };
+}
+
+/** Describes the leader check. Undefined unless the lesson is about it. */
+export function viewLeaderCheck(facts: NodeFacts, input: DrawingInput): Part | undefined {
+  const check = facts.participant?.leaderCheck;
+  if (check === undefined || !namesAny(input, "leaderCheck")) return undefined;
+  const shows = `${facts.node.name}.leaderCheck`;
+  const { state, timer, last } = check;
+  if (state === "off" || state === "failed") return { shows, ...viewIdleCheck(facts, input) };
+  if (input.isGuessing || timer === undefined)
+    return { shows, states: [], text: "Leader check: on" };
+  const fraction = fractionLeft(timer);
+  const left = formatLeft(timer.leftMs);
+  if (state === "checking")
+    return { shows, states: ["running"], text: `Leader check: times out in ${left}`, fraction };
+  if (timer.leftMs === 0 && facts.node.isPaused)
+    return { shows, states: ["overdue"], text: "Leader check: overdue", fraction };
+  const electedMs = input.events.findLast(
+    (event) => event.kind === "elected" && event.node === facts.node.name,
+  )?.atMs;
+  if (last === undefined || last.atMs < (electedMs ?? 0))
+    return { shows, states: ["waiting"], text: `Next leader check in ${left}`, fraction };
+  const hasPassed = last.outcome === "leader";
+  return {
+    shows,
+    states: listStates({ waiting: true, passed: hasPassed }),
+    text: `${describeResult(last, input)}; next in ${left}`,
+    isProblem: !hasPassed,
+    fraction,
+  };
+}
+
+function viewIdleCheck({ view, participant }: NodeFacts, input: DrawingInput): Omit<Part, "shows"> {
+  const { shutdown, leaderCheck } = participant ?? {};
+  const last = leaderCheck?.last;
+  if (shutdown?.cause !== "leaderCheck" || last === undefined || last.outcome === "leader") {
+    const canLead = view.appearance !== "dead" && !actsAsLeader(view);
+    return { states: ["off"], text: `Leader check: off${canLead ? " until it leads" : ""}` };
+  }
+  const { startMs, endMs } = shutdown;
+  const took = endMs === undefined ? 0 : endMs - startMs;
+  return {
+    states: ["failed"],
+    text: describeResult(last, input) + (took < 1000 ? "" : `; exit took ${formatDuration(took)}`),
+    isProblem: endMs === undefined || view.appearance === "dead",
+    fraction: 1,
+  };
+}
+
+function describeResult({ outcome, atMs }: LeaderCheckResult, input: DrawingInput): string {
+  const verb = outcome === "leader" ? "passed" : outcome === "timeout" ? "timed out" : "failed";
+  return `Leader check ${verb} at ${formatOffset(atMs, input)}`;
+}
