@@ -45,7 +45,11 @@ export function drawMechanism(player: Player, options: MechanismOptions): Elemen
   return make(
     "section",
     { class: "mechanism", "aria-label": "The cluster" },
-    make("ul", { class: "unseen" }, ...describeDrawing(drawing).map((text) => make("li", {}, text))),
+    make(
+      "ul",
+      { class: "unseen" },
+      ...describeDrawing(drawing).map((text) => make("li", {}, text)),
+    ),
     make(
       "div",
       { class: ["mechanism-grid", ...features].join(" "), "aria-hidden": "true" },

@@ -27,7 +27,12 @@ export function drawSmallCluster(session: QuestionSession): Element {
   const isGuessing = session.phase === "guess";
   const scene = cast?.scene(state, cursorMs, isGuessing);
   if (scene === undefined) {
-    const drawing = drawMechanism(player, { parts, shows, isGuessing, labels: displayedRun?.labels });
+    const drawing = drawMechanism(player, {
+      parts,
+      shows,
+      isGuessing,
+      labels: displayedRun?.labels,
+    });
     return make("div", { class: "small-mechanism" }, drawing);
   }
   const processes = scene.processes.map((process, index) => ({

@@ -7,6 +7,7 @@ import {
   StateHistory,
   type TimelineEvent,
 } from "@leaderlab/cluster/state";
+import type { Mechanism } from "../../src/mechanism/mechanism-view.ts";
 import { type MessageInTransit, MessagePacer } from "../../src/scene/message-pacer.ts";
 import type { Cast } from "../../src/scene/scene.ts";
 import { Lanes, type TimelineLane } from "../../src/view/lanes.ts";
@@ -50,6 +51,8 @@ export class Player {
   programs: readonly string[] = [];
   /** Whether a live lab has no etcd. */
   isStandalone = false;
+  /** What happened behind the events of a lesson's run. Loading another run resets it. */
+  mechanism: Mechanism | undefined;
   isPlaying = false;
   /** Whether a live lab has stopped responding. */
   isOffline = false;
@@ -204,6 +207,7 @@ export class Player {
     this.#story = [];
     this.#actions = [];
     this.setCast(undefined);
+    this.mechanism = undefined;
     this.programs = [];
     this.isStandalone = false;
     this.#knownMs = knownMs;

@@ -131,7 +131,9 @@ export function drawLeaderChecks(
 ): readonly PageChild[] {
   const isKeyless = (atMs: number) =>
     spans.findLast(({ fromMs }) => fromMs < atMs)?.appearance === "keyless";
-  const notable = leaderChecks.filter(({ outcome, atMs }) => outcome !== "leader" || isKeyless(atMs));
+  const notable = leaderChecks.filter(
+    ({ outcome, atMs }) => outcome !== "leader" || isKeyless(atMs),
+  );
   return visibleItems(notable, ({ atMs }) => atMs, scale).map(({ atMs, outcome }) =>
     make("circle", { cx: scale.x(atMs), cy: y, r: 5, class: `leader-check ${outcome}` }),
   );

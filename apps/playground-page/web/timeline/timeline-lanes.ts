@@ -201,7 +201,11 @@ export function drawLane(
   ];
 }
 
-function drawSpans(all: readonly LaneSpan[], y: number, scale: TimelineScale): readonly PageChild[] {
+function drawSpans(
+  all: readonly LaneSpan[],
+  y: number,
+  scale: TimelineScale,
+): readonly PageChild[] {
   const { x, toMs, presentMs } = scale;
   const visible = visibleSpans(all, scale);
   const thinPaths = new Map<LaneSpan["appearance"], string>();

@@ -23,7 +23,9 @@ export function viewKeys(facts: NodeFacts, input: DrawingInput): readonly KeyPar
   const keys = input.state.queue.filter((key) => key.node === name);
   const own = keys.find((key) => key.lease === lease);
   return [
-    own === undefined ? viewMissingKey(facts) : viewKey(own, facts.view.appearance === "dead", input),
+    own === undefined
+      ? viewMissingKey(facts)
+      : viewKey(own, facts.view.appearance === "dead", input),
     ...keys.filter((key) => key !== own).map((key) => viewKey(key, true, input)),
   ];
 }

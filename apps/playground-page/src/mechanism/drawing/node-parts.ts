@@ -96,7 +96,10 @@ function toCamelCase(constant: string): string {
 }
 
 /** Describes the client's own deadline. Undefined unless the lesson is about sessions. */
-export function viewSession({ node, participant }: NodeFacts, input: DrawingInput): Part | undefined {
+export function viewSession(
+  { node, participant }: NodeFacts,
+  input: DrawingInput,
+): Part | undefined {
   if (input.mechanism === undefined || !namesAny(input, "session")) return undefined;
   const shows = `${node.name}.session`;
   const session = participant?.session;

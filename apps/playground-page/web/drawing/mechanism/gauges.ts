@@ -1,5 +1,5 @@
-import type { Part } from "../../../src/mechanism/drawing/drawing-input.ts";
 import type { ShownParts } from "../../../src/lessons/shown-parts.ts";
+import type { Part } from "../../../src/mechanism/drawing/drawing-input.ts";
 import { type Attributes, make, type PageChild } from "../../dom/elements.ts";
 
 /**

@@ -69,7 +69,8 @@ function drawLink(link: LinkView, { focus, isPlaying }: RowOptions): Element {
           "data-result": latest.state,
         }),
     ),
-    keepAlives && make("div", markPart(keepAlives, "keep-alives"), ...keepAlives.marks.map(drawMark)),
+    keepAlives &&
+      make("div", markPart(keepAlives, "keep-alives"), ...keepAlives.marks.map(drawMark)),
     make(
       "div",
       { class: "link-status" },
@@ -123,6 +124,11 @@ function drawKey(key: KeyPart): Element {
     "div",
     markPart(key, "key-box"),
     drawBar(text, lease),
-    make("div", { class: "queue-place" }, make("b", {}, String(place)), make("span", {}, "in line")),
+    make(
+      "div",
+      { class: "queue-place" },
+      make("b", {}, String(place)),
+      make("span", {}, "in line"),
+    ),
   );
 }
