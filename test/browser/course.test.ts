@@ -115,19 +115,17 @@ describeInLooks("the course", (look) => {
   test("a verdict stops at its moment, and the numbered moments jump to theirs", async () => {
     const page = await site.visit("#result=three-leaders");
     await announced(page, "The answer: Three.");
-    const keyless = page
-      .locator("[data-look=keyless], li[data-small=keyless]")
-      .filter({ visible: true });
+    const keyless = page.locator("[data-look=keyless]").filter({ visible: true });
     assert.equal(await keyless.count(), 2);
     assert.match(
       (await page.locator(".moments [aria-current]").textContent()) ?? "",
-      /^4\+138\.\d s/,
+      /^5\+138\.\d s/,
     );
     await page.getByText("timed the outage just before a keep-alive").waitFor();
     assert.ok(await isOnScreen(page.getByText("Confirmed on real lnd").first()));
     if (!look.isPhone) await inEveryLook(page);
     if (look.isPhone) await page.locator(".moments button").last().click();
-    else await page.locator('.markers [data-marker="5"]').click();
+    else await page.locator('.markers [data-marker="6"]').click();
     await page.locator(".moments [aria-current]", { hasText: "one leader is left" }).waitFor();
     await drawn(page);
     assert.equal(await keyless.count(), 0);
@@ -138,10 +136,11 @@ describeInLooks("the course", (look) => {
       const boxes = site.page.locator(".small-cluster li");
       await announced(await site.visit("#lesson=wrong-second"), "The app writes right now");
       assert.match((await boxes.allInnerTexts()).join(), /etcd-1.*etcd-2.*etcd-3/s);
+      const node = site.page.locator("[data-node=lnd-1]");
       await announced(await site.visit("#lesson=one-id"), "When does it notice");
-      assert.match(await boxes.first().innerText(), /cluster\.id=twin/);
+      assert.match(await node.innerText(), /cluster\.id=twin/);
       await announced(await site.visit("#result=locked-unlocked"), "The answer");
-      assert.match(await boxes.first().innerText(), /UNLOCKED/);
+      assert.match(await node.innerText(), /UNLOCKED/);
     });
   }
 

@@ -186,8 +186,7 @@ describeInLooks("learning on the page", (look) => {
       ),
     );
     await page.locator(".moments button", { hasText: "leader check times out" }).click();
-    const keyless =
-      '[data-node="lnd-1"][data-look=keyless], [data-name="lnd-1"][data-small=keyless]';
+    const keyless = '[data-node="lnd-1"][data-look=keyless]';
     await page.locator(keyless).filter({ visible: true }).waitFor();
   });
 
@@ -212,7 +211,7 @@ describeInLooks("learning on the page", (look) => {
     await button(page, "Skip to the answer").click();
     const [took] = /\d+\.\d s/.exec(await announced(page, "It took")) ?? [];
     await lanes.getByText(`downtime: ${took}`).waitFor();
-    await page.locator('[data-name="lnd-2"][data-small=leads]').waitFor();
+    await page.locator('[data-node="lnd-2"][data-look=leads]').waitFor();
   });
 
   test("the picture does not answer the question, and a phone shows no service during an outage", async () => {
@@ -220,11 +219,13 @@ describeInLooks("learning on the page", (look) => {
     await announced(page, "does this probe pass?");
     assert.doesNotMatch(await page.locator("main:visible").innerText(), /downtime|invoices fail/);
     await page.setViewportSize({ width: 390, height: 844 });
-    await page.locator(".small-cluster").waitFor();
+    await page.locator(".small-mechanism").waitFor();
     await button(page, "In none").click();
     await button(page, "See what happens").click();
     assert.match(await skipToAnswer(page), /Right\./);
-    await page.locator(".small-lanes").getByText("leader, invoices failing").waitFor();
+    await page.locator(".small-lanes").getByText("downtime").waitFor();
+    // No request reaches the leader, so it is not the one that fails.
+    await page.locator('[data-node="lnd-1"][data-look=leads]').waitFor();
   });
 
   test("Present shows question, choices and verdict, and digits and N lead through a lesson", async () => {

@@ -23,32 +23,13 @@ const lessons = readdirSync(folder)
 
 /** Lessons whose moments do not say yet what they show. Remove each one that does. */
 const lessonsWithoutShows = new Set([
-  "crash-or-goodbye",
-  "two-leaders",
-  "frozen",
-  "etcd-away",
   "half-are-left",
   "timed-out",
   "wrong-second",
   "which-price",
   "lock-of-six-seconds",
   "one-cable",
-  "its-etcd-answers",
-  "the-standby",
-  "lease-after-restart",
   "late-write",
-  "clock-skew",
-  "thundering-herd",
-  "pay-again",
-  "one-id",
-  "postgres-has-no-lock",
-  "documented-probe",
-  "locked-unlocked",
-  "liveness",
-  "waiting-may-be-work",
-  "proxy-lies",
-  "two-addresses",
-  "three-leaders",
 ]);
 
 const smallViewports = [shortLaptop.viewport, { width: 390, height: 844 }];
@@ -116,7 +97,7 @@ describe("the lessons in a browser", { ...needs(parts.chromium), timeout: 1_200_
       assert.equal(await page.locator(".moments li").count(), lesson.moments.length);
       assert.equal(await page.locator(".marker").count(), lesson.moments.length);
 
-      const drawing = (await page.locator("[data-part=cluster]").textContent()) ?? "";
+      const drawing = await page.locator(".cluster, .mechanism").allTextContents().then(String);
       const story = [ask, lesson.text.split("\n## ")[0], JSON.stringify(lesson.moments)].join(" ");
       for (const [name] of story.matchAll(/\b(lnd|etcd|worker|shop)-\w\b/g)) {
         assert.ok(drawing.includes(name), `${name} is not in the drawing`);

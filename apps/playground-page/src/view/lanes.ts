@@ -141,7 +141,9 @@ export class Lanes {
     const gap = spans.at(-1);
     if (gap !== undefined) gap.toMs ??= Math.max(gap.fromMs, atMs - hungMs);
     if (kind === "invoiceAdded") marks.push({ atMs, isSuccess: true });
-    const lane = this.#lanes.get(`node ${target}`);
+    // A request that hung may have been sent before the proxy turned to its current target.
+    const node = target === "proxy" && hungMs === 0 ? this.#state.proxyTarget : target;
+    const lane = this.#lanes.get(`node ${node}`);
     if (kind === "invoiceAdded" || lane === undefined) return;
     lane.failuresMs ??= [];
     lane.failuresMs.push(atMs);
@@ -245,11 +247,13 @@ function hasChanged(
  * failed. A leader is not to blame for requests that went to other nodes, or to none.
  */
 export function listOwnOutages(
-  { name, failuresMs = [] }: TimelineLane,
+  { name, spans, failuresMs = [] }: TimelineLane,
   outages: readonly Outage[],
 ): readonly Outage[] {
   return outages.flatMap((outage) => {
-    if (outage.first.target === name) return outage;
+    const { target } = outage.first;
+    const span = spans[countFirst(spans, ({ fromMs }) => fromMs <= outage.failedMs) - 1];
+    if (target === name || (target === "proxy" && span?.appearance === "leads")) return outage;
     const failedMs = failuresMs[countFirst(failuresMs, (atMs) => atMs < outage.failedMs)];
     const isDuring = failedMs !== undefined && failedMs < (outage.toMs ?? Number.POSITIVE_INFINITY);
     return isDuring ? { ...outage, failedMs } : [];

@@ -15,6 +15,7 @@ import type { Player } from "../player/player.ts";
 import { drawLeaseRamps } from "../timeline/lease-ramps.ts";
 import { drawMarkers, markersHeight } from "../timeline/markers.ts";
 import { drawCountdown, drawLeaderChecks, getLessonLanes } from "../timeline/mechanism-lanes.ts";
+import { drawMarks } from "../timeline/timeline-lanes.ts";
 import type { TimelineScale } from "../timeline/timeline-scale.ts";
 import type { QuestionSession } from "./question-session.ts";
 import { stepLayout } from "./step.ts";
@@ -26,7 +27,7 @@ const labelWidth = 64;
 const rowHeight = 32;
 const barHeight = 26;
 const markerHeight = 32;
-const characterWidth = 6.1;
+const characterWidth = 6.4;
 const rulerSeconds = [2, 5, 10, 20, 30, 60, 120, 300, 600, 1800];
 
 /**
@@ -187,6 +188,7 @@ function drawLane(lane: LessonLane, player: Player, scale: TimelineScale): reado
   if (lane.kind === "invoices") return drawInvoices(lane, player, scale);
   if (lane.kind === "lease") return drawLeaseRamps(lane.spans, { y: 0, height: barHeight }, scale);
   if (lane.kind === "payments") return drawPayments(player, scale);
+  if (lane.spans.length === 0) return drawMarks(lane, 3, scale);
   const spans = visibleSpans(withOutages(lane.spans, listOwnOutages(lane, player.outages)), scale);
   return [
     ...spans.map((span) => drawBar(span, span.appearance, labelCandidates(span), scale)),

@@ -245,7 +245,7 @@ function bar(x: number, y: number, width: number): string {
 }
 
 /** Draws a lane's marks, with one path per kind. */
-function drawMarks(lane: TimelineLane, y: number, scale: TimelineScale): readonly Element[] {
+export function drawMarks(lane: TimelineLane, y: number, scale: TimelineScale): readonly Element[] {
   const marks = visibleItems(lane.marks, ({ atMs }) => atMs, scale);
   const shapes = new Map<string, string>();
   for (const { atMs, isSuccess } of marks) {

@@ -1,4 +1,4 @@
-import { formatSatoshis } from "@leaderlab/cluster/state";
+import { formatSatoshis, type Outage } from "@leaderlab/cluster/state";
 import { applyPaymentEvent, type PaymentView } from "../../view/money-view.ts";
 import { type DrawingInput, namesAny, type Part } from "./drawing-input.ts";
 
@@ -14,20 +14,28 @@ export interface RouteView {
   readonly probe: Part | undefined;
 }
 
-/** Returns how the latest invoice request to a node's current process and role ended. */
+/** Returns how a node's latest invoice request ended, unless its state has changed since. */
 export function findLastRequest(
   name: string,
   { events, state }: DrawingInput,
 ): "succeeded" | "failed" | undefined {
-  // An outage also knows of a request that still hangs, which has no event yet.
-  if (state.outage?.first.target === name && state.outage.first.seq > state.seq) return "failed";
-  const last = events.findLast((event) =>
-    event.kind === "invoiceAdded" || event.kind === "invoiceFailed"
-      ? event.target === name
-      : event.kind === "state" && event.node === name,
+  const isProxyTarget = state.proxyTarget === name;
+  const sinceMs =
+    events.findLast(
+      (event) =>
+        (event.kind === "state" && event.node === name) ||
+        (event.kind === "proxyTurned" && isProxyTarget),
+    )?.atMs ?? 0;
+  const isOwn = ({ target, atMs, hungMs = 0 }: Outage["first"]) =>
+    (target === name || (target === "proxy" && isProxyTarget)) && atMs - hungMs >= sinceMs;
+  // An outage also knows of a request that still hangs, whose event is yet to come.
+  const first = state.outage?.first;
+  if (first !== undefined && first.seq > state.seq && isOwn(first)) return "failed";
+  const last = events.findLast(
+    (event) => (event.kind === "invoiceAdded" || event.kind === "invoiceFailed") && isOwn(event),
   );
-  if (last?.kind === "invoiceAdded") return "succeeded";
-  return last?.kind === "invoiceFailed" ? "failed" : undefined;
+  if (last === undefined) return undefined;
+  return last.kind === "invoiceAdded" ? "succeeded" : "failed";
 }
 
 function showsProbes(input: DrawingInput): boolean {

@@ -44,9 +44,12 @@ export function listLessonLanes(input: LanesInput): readonly LessonLane[] {
   const ofKind = (kind: TimelineLane["kind"], isNamed = true) =>
     lanes.filter((lane) => isNamed && lane.kind === kind);
   const namesEtcd = owners.some((owner) => /^etcd(-|$)/.test(owner));
+  const requests = new Set(parts.filter((part) => part.endsWith(".request")));
   const [members] = ofKind("members");
   return [
-    ...ofKind("invoices", owners.includes("proxy") || namesAny(input, "request")),
+    ...ofKind("invoices", owners.includes("proxy") || requests.size > 0).map((lane) =>
+      requests.size > 1 ? buildRequestLane(events) : lane,
+    ),
     ...ofKind("payments"),
     ...(namesEtcd ? [members ?? buildEtcdLane(events, untilMs)] : []),
     ...ofKind("node")
@@ -54,6 +57,14 @@ export function listLessonLanes(input: LanesInput): readonly LessonLane[] {
       .flatMap((lane) => listNodeLanes(lane, countdowns, input)),
     ...ofKind("probes", namesAny(input, "probe")),
   ];
+}
+
+/** Marks each request, because downtime bars would hide those that succeed on one of the nodes. */
+function buildRequestLane(events: readonly TimelineEvent[]): TimelineLane {
+  const marks = events
+    .filter(({ kind }) => kind === "invoiceAdded" || kind === "invoiceFailed")
+    .map(({ kind, atMs }) => ({ atMs, isSuccess: kind === "invoiceAdded" }));
+  return { name: "requests", kind: "proxy", spans: [], marks };
 }
 
 function buildEtcdLane(events: readonly TimelineEvent[], untilMs: number): TimelineLane {

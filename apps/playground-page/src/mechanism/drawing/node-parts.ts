@@ -48,8 +48,13 @@ export function viewBox(facts: NodeFacts, input: DrawingInput): NodeBox {
     view.appearance !== "dead" &&
     (node.status === "stopping" || (shutdown !== undefined && shutdown.endMs === undefined));
   const look = chooseLook(facts, input);
+  // The standbys' wallet states are there for comparison with the node that takes over.
+  const isTakingOver =
+    input.parts.includes(node.name) &&
+    input.state.nodes.some((other) => other.isElected && other.state !== "SERVER_ACTIVE");
   const walletState = input.isGuessing ? undefined : (node.state ?? undefined);
-  const showsWallet = look === "starting" || input.labels?.showsProbe || namesAny(input, "probe");
+  const showsWallet =
+    look === "starting" || isTakingOver || input.labels?.showsProbe || namesAny(input, "probe");
   const isRestarted =
     input.events.filter((event) => event.kind === "nodeStarted" && event.node === node.name)
       .length > 1;

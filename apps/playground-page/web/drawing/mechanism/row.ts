@@ -43,7 +43,7 @@ function drawNode({ box, session, leaderCheck }: NodeRow, { focus }: RowOptions)
       "div",
       { class: "role" },
       make("strong", {}, box.shows),
-      make("span", {}, box.text),
+      make("span", { class: "role-name" }, box.text),
       box.note !== undefined && make("code", {}, box.note),
     ),
     session && drawBar("Session", session, focus),
