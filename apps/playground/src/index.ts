@@ -3,6 +3,7 @@ export { type RecordingPage, startRecordingPage } from "./player-page.ts";
 export { type Playground, type PlaygroundOptions, startPlayground } from "./playground.ts";
 export type {
   ClosedChannel,
+  CloseOptions,
   LabControl,
   LabStatus,
   NodeChanges,

@@ -8,6 +8,7 @@ export {
   createLightningNetwork,
   type LightningNetwork,
 } from "./htlc/lightning-network.ts";
+export type { InvoiceSummary, PaymentSummary } from "./htlc/node-activity.ts";
 export type { InjectedFailure } from "./htlc/payment-failures.ts";
 export type { FailureReason } from "./htlc/payment-record.ts";
 export { expireCallKey } from "./invoices/invoice-registry.ts";

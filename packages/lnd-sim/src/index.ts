@@ -109,13 +109,6 @@ export {
   LabNetwork,
   type LabNode,
 } from "./embedded/lab-network.ts";
-export type {
-  NetworkChannel,
-  NetworkInvoice,
-  NetworkNode,
-  NetworkPayment,
-  NetworkStatus,
-} from "./embedded/network-status.ts";
 export type { LndHistory } from "./embedded/lnd-history.ts";
 export { getNetworkChain } from "./embedded/network-chain.ts";
 export { nodeOptionTable } from "./embedded/option-tables.ts";
@@ -126,6 +119,14 @@ export {
   type NetworkOptions,
   startNetwork,
 } from "./embedded/start-network.ts";
+export { describeNetwork, type NamedNode } from "./embedded/status/describe-network.ts";
+export type {
+  NetworkChannel,
+  NetworkInvoice,
+  NetworkNode,
+  NetworkPayment,
+  NetworkStatus,
+} from "./embedded/status/network-status.ts";
 export { type HostedNodeParts, startHostedNode } from "./node/start-hosted-node.ts";
 export { type LndNodeParts, startLndNode } from "./node/start-lnd-node.ts";
 export { type StartUntilParts, startLndNodeUntil } from "./node/start-lnd-node-until.ts";

@@ -67,7 +67,11 @@ export interface StartedLab {
 export async function startLab(options: UpOptions, deps: StartLabDeps): Promise<StartedLab> {
   const { stored, folder, clock, warn } = deps;
   const base = stored?.store.lightning ?? (await createNetwork(options, clock));
-  const lightning = options.requiresChannels ? { ...base, requiresChannels: true } : base;
+  const lightning: LightningNetwork = {
+    ...base,
+    ...(options.requiresChannels && { requiresChannels: true }),
+    activity: new Map(),
+  };
   if (options.feeRate !== undefined) lightning.ledger?.fees.setRate(options.feeRate);
   // Set-up scripts dial the ports of their own compose file, which the lab cannot know.
   const ignoresPorts = stored ? stored.manifest.ignoresPeerPorts : options.isEmpty;

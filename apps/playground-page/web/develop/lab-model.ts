@@ -45,6 +45,7 @@ export class LabModel {
   network: NetworkStatus | undefined;
   /** Returns the node that the app uses, whose invoices and payments are listed. Default: the first. */
   getAppNode: () => string | undefined = () => undefined;
+  /** The latest calls and the latest failed ones, oldest first. */
   calls: readonly LabCall[] = [];
   /** Why the lab cannot be reached, or an empty string. */
   problem = "";
@@ -81,10 +82,17 @@ export class LabModel {
       const state = await Promise.all([
         request<LabModel["connections"]>("connections"),
         request<readonly ChannelBalances[]>("channels"),
+        this.#readNetwork(),
         request<readonly LabCall[]>("calls"),
+        request<readonly LabCall[]>("calls?failed=true"),
       ]);
       if (refresh !== this.#latestRefresh) return;
-      [this.connections, this.channels, this.calls] = state;
+      const [connections, channels, network, latest, failed] = state;
+      const calls = new Map([...failed, ...latest].map((call) => [call.id, call]));
+      this.connections = connections;
+      this.channels = channels;
+      this.network = network;
+      this.calls = [...calls.values()].sort((a, b) => a.id - b.id);
       this.problem = "";
       this.onRefresh();
     } catch (error) {
@@ -93,6 +101,21 @@ export class LabModel {
     }
     this.#nextRefreshMs = performance.now() + refreshMs;
     this.invalidate();
+  }
+
+  /** The name of the app's node in `network`. */
+  get appNode(): string {
+    const name = this.getAppNode();
+    const nodes = this.network?.nodes ?? [];
+    return (nodes.find((node) => node.name === name) ?? nodes[0])?.name ?? "lnd";
+  }
+
+  #readNetwork(): Promise<NetworkStatus> {
+    const readDefault = () => request<NetworkStatus>("network");
+    const peer = this.peers.find(({ name }) => name === this.getAppNode());
+    if (peer === undefined) return readDefault();
+    // The peer may have been removed since the last refresh.
+    return request<NetworkStatus>(`network?node=${peer.name}`).catch(readDefault);
   }
 }
 

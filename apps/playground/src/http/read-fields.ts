@@ -20,3 +20,11 @@ export function readFields<Name extends string>(request: Request, ...names: Name
   }
   return Object.fromEntries(fields.filter(([, value]) => value !== null)) as Fields<Name>;
 }
+
+/** Reads a boolean from a body or a query string. Throws if it is anything else. */
+export function readFlag(name: string, value: unknown, defaultValue: boolean): boolean {
+  if (value === undefined || value === null) return defaultValue;
+  if (value === true || value === "true") return true;
+  if (value === false || value === "false") return false;
+  throw new BadRequestError(`${name} must be true or false`);
+}

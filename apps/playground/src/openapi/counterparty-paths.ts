@@ -74,6 +74,10 @@ export const counterpartyPaths: Paths = {
       parameters: [
         query("method", "Only this method, such as AddInvoice."),
         query("node", "Only calls to this node."),
+        query(
+          "failed",
+          "With true, only failed calls and payments. The limit drops repeats first.",
+        ),
         query("limit", "The maximum number of calls, up to 1000. Default 100."),
       ],
     },

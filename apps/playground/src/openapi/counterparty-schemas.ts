@@ -1,7 +1,6 @@
 import { paymentFailureReasons } from "@leaderlab/cluster";
-import { boolean, listOf, number, object, oneOf, orNull, text } from "./json-schema.ts";
+import { boolean, described, listOf, number, object, oneOf, orNull, text } from "./json-schema.ts";
 
-const described = (schema: object, description: string) => ({ ...schema, description });
 const macaroon = object({ path: text, hex: orNull(text) });
 
 /** The schemas of the counterparty's routes and of the connection details, by name. */
@@ -42,21 +41,24 @@ export const counterpartySchemas = {
     state: oneOf("open", "held", "settled", "canceled", "expired", "unknown"),
   }),
   PeerStatus: object({ name: text, isRunning: boolean }),
-  Call: object({
-    id: number,
-    node: text,
-    unixMs: number,
-    durationMs: number,
-    method: text,
-    transport: oneOf("grpc", "rest"),
-    status: described(text, "OK, a gRPC error code, or OPEN until the call ends."),
-    error: orNull(text),
-    request: orNull({ type: "object" }),
-    response: described(orNull({ type: "object" }), "The latest response."),
-    responses: number,
-    isTruncated: boolean,
-    notice: orNull(object({ kind: oneOf("deprecated", "removed"), text })),
-  }),
+  Call: object(
+    {
+      id: number,
+      node: text,
+      unixMs: number,
+      durationMs: number,
+      method: text,
+      transport: oneOf("grpc", "rest"),
+      status: described(text, "OK, a gRPC error code, or OPEN until the call ends."),
+      error: orNull(text),
+      request: orNull({ type: "object" }),
+      response: described(orNull({ type: "object" }), "The latest response."),
+      responses: number,
+      isTruncated: boolean,
+      notice: orNull(object({ kind: oneOf("deprecated", "removed"), text })),
+    },
+    { failure: described(text, "The gRPC error code, or why the call's payment failed.") },
+  ),
   Connections: object({
     dir: described(orNull(text), "The lab's folder, if it persists."),
     listen: text,

@@ -60,8 +60,8 @@ describe("replies are as described", () => {
   for (const [path, { get }] of Object.entries(paths)) {
     const content = get?.responses["200"] as { readonly content: Record<string, object> };
     if (get === undefined || !("application/json" in content.content)) continue;
-    // Only `leaderlab up` serves this one, and its tests check the reply.
-    if (path === "/api/lab") continue;
+    // Only `leaderlab up` serves these, and its tests check the replies.
+    if (path === "/api/lab" || path === "/api/network") continue;
     test(`GET ${path}`, async () => {
       const { schema } = content.content["application/json"] as { readonly schema: object };
       const response = await fetch(new URL(path.replace("{name}", "app"), playground.url));

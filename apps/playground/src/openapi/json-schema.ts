@@ -9,6 +9,10 @@ export const orNull = (schema: JsonSchema): JsonSchema => ({ anyOf: [schema, { t
 /** Returns the schema of an array of `items`. */
 export const listOf = (items: JsonSchema): JsonSchema => ({ type: "array", items });
 export const oneOf = (...names: readonly string[]): JsonSchema => ({ enum: names });
+export const described = (schema: JsonSchema, description: string): JsonSchema => ({
+  ...schema,
+  description,
+});
 
 type Properties = Readonly<Record<string, JsonSchema>>;
 

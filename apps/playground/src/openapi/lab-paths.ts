@@ -3,14 +3,15 @@ import { jsonOperation, type Paths, query } from "./operation.ts";
 import { ref } from "./schemas.ts";
 
 const errorStatuses = [400, 404, 409] as const;
+const forceText =
+  "With true, force closes a channel that has payments in flight or a side that is offline.";
 
 /** Describes a DELETE that takes `?force=true`. */
-function forcible(operation: ReturnType<typeof jsonOperation>) {
-  const force = query(
-    "force",
-    "With true, force closes a channel that has payments in flight or a side that is offline.",
-  );
-  return { delete: { ...operation, parameters: [...(operation.parameters ?? []), force] } };
+function forcible(
+  operation: ReturnType<typeof jsonOperation>,
+  queries = [query("force", forceText)],
+) {
+  return { delete: { ...operation, parameters: [...(operation.parameters ?? []), ...queries] } };
 }
 
 /** The routes that describe, change and stop the lab. */
@@ -20,6 +21,15 @@ export const labPaths: Paths = {
       reply: ref("Lab"),
       errorStatuses: [409],
     }),
+  },
+  "/api/network": {
+    get: {
+      ...jsonOperation(
+        "The nodes with their balances in satoshis, the channels that are not fully closed, and a node's latest invoices and payments.",
+        { reply: ref("Network"), errorStatuses },
+      ),
+      parameters: [query("node", "The node of your app. Default: the cluster, or the first peer.")],
+    },
   },
   "/api/lab/stop": {
     post: jsonOperation("Shuts the lab down after it has replied.", {
@@ -56,5 +66,10 @@ export const labPaths: Paths = {
       pathParams: { point: "The channel point, TXID:INDEX." },
       errorStatuses,
     }),
+    [
+      query("force", `${forceText} With always, force closes any channel.`),
+      query("by", "The side that closes it. Default: the funder, if it is online."),
+      query("confirmed", "With false, the channel stays closing until someone mines."),
+    ],
   ),
 };

@@ -12,6 +12,7 @@ import {
   text,
 } from "./json-schema.ts";
 import { labSchemas } from "./lab-schemas.ts";
+import { networkSchemas } from "./network-schemas.ts";
 
 export type { JsonSchema };
 
@@ -172,10 +173,13 @@ export const schemas = {
       to: text,
       capacity: { ...number, description: "In satoshis, from 20000 to 16777215." },
       pushed: { ...number, description: "The other side's initial balance; default 0." },
+      private: { type: "boolean", description: "Whether it stays unannounced; default false." },
+      confirmed: { type: "boolean", description: "With false, it stays pending, and its id is 0." },
     },
     required: ["from", "to", "capacity"],
   },
   Health: object({ status: { const: "ok" } }),
   ...counterpartySchemas,
   ...labSchemas,
+  ...networkSchemas,
 } as const satisfies Readonly<Record<string, JsonSchema>>;

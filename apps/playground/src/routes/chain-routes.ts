@@ -4,6 +4,7 @@ import { nextState } from "@leaderlab/cluster/state";
 import express, { type Router } from "express";
 import { BadRequestError } from "../http/bad-request-error.ts";
 import { ConflictError } from "../http/conflict-error.ts";
+import { readFlag } from "../http/read-fields.ts";
 
 /** How long a request waits for a payment's result, in real time. */
 const paymentTimeoutMs = 20_000;
@@ -12,7 +13,7 @@ const paymentTimeoutMs = 20_000;
  * Routes for the lab's chain and channels. They return 409 if the lab has no chain.
  *
  *     GET  /chain            { height, hash }
- *     POST /channels         { from, to, capacity, pushed }: opens a channel and mines its confirmations
+ *     POST /channels         { from, to, capacity, pushed, private, confirmed }: opens a channel
  *     GET  /channels         the channels with their balances
  *     POST /payments         { from, to, satoshis }: one node pays a new invoice of another
  */
@@ -38,7 +39,13 @@ export function chainRoutes(
       capacity: requireInteger("capacity", body["capacity"]),
       pushed: requireInteger("pushed", body["pushed"] ?? 0),
     };
-    const channel = await mapRefusalToBadRequest(() => requireNetwork().openChannel(params));
+    const options = {
+      isPrivate: readFlag("private", body["private"], false),
+      confirmed: readFlag("confirmed", body["confirmed"], true),
+    };
+    const channel = await mapRefusalToBadRequest(() =>
+      requireNetwork().openChannel(params, options),
+    );
     const { txid, index } = channel.terms.point;
     response.status(201).json({ channelPoint: `${txid}:${index}`, id: channel.id });
   });

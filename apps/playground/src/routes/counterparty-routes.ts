@@ -1,7 +1,7 @@
 import type { Counterparty } from "@leaderlab/cluster";
 import express, { type Request, type Router } from "express";
 import { NotFoundError } from "../http/not-found-error.ts";
-import { type Fields, readFields } from "../http/read-fields.ts";
+import { type Fields, readFields, readFlag } from "../http/read-fields.ts";
 
 const invoiceActions = ["lookup", "settle", "cancel", "expire"] as const;
 
@@ -16,7 +16,7 @@ const invoiceActions = ["lookup", "settle", "cancel", "expire"] as const;
  *     POST /chain/fund           { to, satoshis, confirmed }
  *     POST /chain/fee-rate       { satPerVbyte }
  *     POST /peers/NAME/ACTION    stop or start
- *     GET  /calls                ?method=, ?node= and ?limit=
+ *     GET  /calls                ?method=, ?node=, ?failed= and ?limit=
  */
 export function counterpartyRoutes(counterparty: Counterparty): Router {
   const router = express.Router();
@@ -64,7 +64,8 @@ export function counterpartyRoutes(counterparty: Counterparty): Router {
   router.get("/calls", async (request, response) => {
     const { method, node, limit } = request.query as Fields<"method" | "node" | "limit">;
     const count = /^\d+$/.test(String(limit)) ? Number(limit) : limit;
-    response.json(await counterparty.calls({ method, node, limit: count }));
+    const failed = readFlag("failed", request.query["failed"], false);
+    response.json(await counterparty.calls({ method, node, failed, limit: count }));
   });
   return router;
 }

@@ -1,3 +1,4 @@
+import type { NetworkStatus } from "@leaderlab/cluster";
 import type { ChannelBalances } from "@leaderlab/cluster/state";
 
 /** Changes to a node's own settings. A missing field stays as it is, and an empty one is reset. */
@@ -52,6 +53,16 @@ export interface ClosedChannel {
   readonly isForced: boolean;
 }
 
+/** How to close a channel. */
+export interface CloseOptions {
+  /** Whether to force close it if it cannot close cooperatively, or `always`. */
+  readonly force: boolean | "always";
+  /** The side that closes it. Default: the funder, if it is online. */
+  readonly by?: string | undefined;
+  /** With false, nothing is mined to confirm the close. Default: true. */
+  readonly confirmed?: boolean | undefined;
+}
+
 /** What `DELETE /api/peers/NAME` returns. */
 export interface RemovedPeer {
   readonly name: string;
@@ -61,11 +72,13 @@ export interface RemovedPeer {
 /** Changes a running lab. Its methods reject with a `CounterpartyError` if they refuse. */
 export interface LabControl {
   describe(): LabStatus;
+  /** Describes the network, with the invoices and payments of one node. */
+  describeNetwork(node: string | undefined): NetworkStatus;
   addPeer(name: string, settings: NodeChanges): Promise<NodeDetails>;
   removePeer(name: string, force: boolean): Promise<RemovedPeer>;
   /** Restarts a node or peer with new settings. */
   setNode(name: string, changes: NodeChanges): Promise<NodeDetails>;
-  closeChannel(channelPoint: string, force: boolean): Promise<ClosedChannel>;
+  closeChannel(channelPoint: string, options: CloseOptions): Promise<ClosedChannel>;
   /** Makes the lab shut down, as a signal does. */
   requestStop(): void;
 }

@@ -1,18 +1,19 @@
 import express, { type Request, type Router } from "express";
 import { BadRequestError } from "../http/bad-request-error.ts";
 import { ConflictError } from "../http/conflict-error.ts";
-import { readFields } from "../http/read-fields.ts";
+import { readFields, readFlag } from "../http/read-fields.ts";
 import type { LabControl, NodeChanges } from "./lab-control.ts";
 
 /**
  * Routes that describe, change and stop the lab. They return 409 unless `leaderlab up` runs it.
  *
  *     GET    /lab              the nodes with their settings and logs, the channels, and hints
+ *     GET    /network          balances, channels, invoices and payments; ?node=
  *     POST   /lab/stop         shuts the lab down
  *     POST   /peers            { name, alias, version, flags }
  *     DELETE /peers/NAME       closes its channels first; ?force=true
  *     PATCH  /nodes/NAME       { alias, version, flags }: restarts a node or peer with them
- *     DELETE /channels/POINT   ?force=true
+ *     DELETE /channels/POINT   ?force=true or always, ?by= and ?confirmed=false
  */
 export function labRoutes(control: LabControl | undefined): Router {
   const router = express.Router();
@@ -24,6 +25,10 @@ export function labRoutes(control: LabControl | undefined): Router {
   router.get("/lab", (_request, response) => {
     response.setHeader("Cache-Control", "no-store");
     response.json(requireLab().describe());
+  });
+  router.get("/network", (request, response) => {
+    response.setHeader("Cache-Control", "no-store");
+    response.json(requireLab().describeNetwork(readName(request, "node")));
   });
   router.post("/lab/stop", (_request, response) => {
     const lab = requireLab();
@@ -45,7 +50,13 @@ export function labRoutes(control: LabControl | undefined): Router {
     response.json(await requireLab().setNode(request.params.name, changes));
   });
   router.delete("/channels/:point", async (request, response) => {
-    response.json(await requireLab().closeChannel(request.params.point, readForce(request)));
+    const { force, confirmed } = request.query;
+    const options = {
+      force: force === "always" ? force : readForce(request),
+      by: readName(request, "by"),
+      confirmed: readFlag("confirmed", confirmed, true),
+    } as const;
+    response.json(await requireLab().closeChannel(request.params.point, options));
   });
   return router;
 }
@@ -61,7 +72,12 @@ function checkChanges(fields: { readonly [Name in keyof NodeChanges]: unknown })
   return fields as NodeChanges;
 }
 
-function readForce({ query: { force = "false" } }: Request): boolean {
-  if (force === "true" || force === "false") return force === "true";
-  throw new BadRequestError("force must be true or false");
+function readForce({ query }: Request): boolean {
+  return readFlag("force", query["force"], false);
+}
+
+function readName({ query }: Request, parameter: string): string | undefined {
+  const name = query[parameter];
+  if (name === undefined || typeof name === "string") return name;
+  throw new BadRequestError(`${parameter} must be the name of one node`);
 }

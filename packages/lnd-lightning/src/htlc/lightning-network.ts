@@ -1,6 +1,7 @@
 import type { Clock } from "@leaderlab/clock";
 import type { Ledger } from "@leaderlab/ledger";
 import type { IncomingPayment, PaymentOutcome } from "./incoming-payment.ts";
+import type { NodeActivity } from "./node-activity.ts";
 import { PaymentFailures } from "./payment-failures.ts";
 import type { FailureReason } from "./payment-record.ts";
 
@@ -29,6 +30,8 @@ export interface LightningNetwork {
   readonly requiresChannels?: boolean | undefined;
   /** Lets a test fail the next payment that a node in this process sends. */
   readonly failures?: PaymentFailures | undefined;
+  /** If set, each node keeps its recent invoices and payments here, under its hex public key. */
+  readonly activity?: Map<string, NodeActivity> | undefined;
   /**
    * Writes the ledger's changes to disk, if the lab is persistent. Await it before acknowledging a
    * request. Returns undefined if nothing is unsaved, and rejects if the write fails.

@@ -23,6 +23,7 @@ import { type ChannelServices, createChannelServices } from "./channel-services.
 import { resumeDeferredCloses } from "./close-when-drained.ts";
 import { joinLedger } from "./join-ledger.ts";
 import { createPaymentServices, type PaymentServices } from "./payment-services.ts";
+import { openActivity } from "./track-activity.ts";
 
 /** The services that exist once a node's wallet is unlocked. */
 export interface NodeServices extends PaymentServices, ChannelServices {
@@ -88,13 +89,12 @@ export async function createNodeServices(deps: NodeServicesDeps): Promise<NodeSe
   const keys = createNodeKeys(deps.entropy, config.coinType);
   const network = networkParams(config.network);
   const identity = keys.identity.toString("hex");
-  if (config.payments.invoiceGc?.runsOnStartup) {
-    const invoices = createInvoiceStore(selectPaymentsStore(store, config.db));
-    await deleteCanceledInvoices(invoices, clock.unixNow());
-  }
+  if (config.payments.invoiceGc?.runsOnStartup) await collectInvoices(deps);
   const streams = createNodeStreams();
+  const activity = openActivity(lightning, identity);
   const paymentServices = createPaymentServices({
     ...deps,
+    activity,
     identity,
     network: lightning,
     connect: () => connection?.reconnect(),
@@ -102,6 +102,7 @@ export async function createNodeServices(deps: NodeServicesDeps): Promise<NodeSe
   });
   const addresses = createAddressBook(store, keys, network);
   const channels = createChannelServices({ ...deps, ledger, addresses, keys, network, identity });
+  if (activity) activity.getBalance = () => channels.coins.knownBalance;
   const { release, channelSettings } = config;
   const defaultCltvDelta = channelSettings.policy.timeLockDelta;
   const invoiceDeps = { keys, network, clock, random, ledger, release, defaultCltvDelta };
@@ -149,4 +150,9 @@ export async function createNodeServices(deps: NodeServicesDeps): Promise<NodeSe
     ...channels,
     macaroons: deps.macaroons,
   };
+}
+
+function collectInvoices({ store, config, clock }: NodeServicesDeps): Promise<void> {
+  const invoices = createInvoiceStore(selectPaymentsStore(store, config.db));
+  return deleteCanceledInvoices(invoices, clock.unixNow());
 }

@@ -10,6 +10,7 @@ import { selectPaymentsStore } from "@leaderlab/lnd-node/postgres";
 import { networkParams } from "../chain/network-params.ts";
 import { FinalHtlcs } from "../htlc/final-htlcs.ts";
 import type { ReceivePayment } from "../htlc/lightning-network.ts";
+import type { NodeActivity } from "../htlc/node-activity.ts";
 import { HtlcModifier } from "../invoices/htlc-modifier.ts";
 import { deletingCanceledInvoices } from "../invoices/invoice-gc.ts";
 import { InvoiceRegistry } from "../invoices/invoice-registry.ts";
@@ -21,6 +22,7 @@ import { createPaymentStore } from "../payments/payment-store.ts";
 import { createPaymentReceiver } from "../payments/receive-payments.ts";
 import { MissionControl } from "../routing/mission-control.ts";
 import { Pathfinder } from "../routing/pathfinder.ts";
+import { resumeAndLoad, trackInvoices, trackPayments } from "./track-activity.ts";
 
 /** A node's services for sending, forwarding and receiving payments. */
 export interface PaymentServices {
@@ -35,6 +37,8 @@ export interface PaymentServices {
   /** `--routerrpc.usestatusinitiated` */
   readonly usesInitiatedStatus: boolean;
   readonly receive: ReceivePayment;
+  /** Resumes the payments that the last process left in flight. */
+  readonly resumePayments: () => Promise<void>;
   /** Fails held HTLCs that are about to expire. Called for each new block. */
   readonly expireHtlcs: (height: number) => void;
 }
@@ -50,10 +54,12 @@ export interface PaymentServicesDeps extends HtlcSenderDeps {
   readonly random: Random;
   readonly log: Log;
   readonly serverStarted: Promise<void>;
+  readonly activity?: NodeActivity | undefined;
 }
 
-function openInvoiceStore({ store, config, clock }: PaymentServicesDeps): InvoiceStore {
-  const stored = createInvoiceStore(selectPaymentsStore(store, config.db));
+function openInvoiceStore({ store, config, clock, activity }: PaymentServicesDeps): InvoiceStore {
+  const untracked = createInvoiceStore(selectPaymentsStore(store, config.db));
+  const stored = activity ? trackInvoices(untracked, activity) : untracked;
   const invoices = config.db.backend === "postgres" ? addingInTurn(stored) : stored;
   return config.payments.invoiceGc?.runsOnTheFly
     ? deletingCanceledInvoices(invoices, clock)
@@ -71,15 +77,11 @@ function addingInTurn(invoices: InvoiceStore): InvoiceStore {
 
 /** Creates the payment services, which run until the signal aborts. */
 export function createPaymentServices(deps: PaymentServicesDeps): PaymentServices {
-  const { identity, config, store, clock, signal, log } = deps;
+  const { identity, config, store, clock, signal, log, activity } = deps;
   const { ledger } = deps.network;
   const holdCutoff = () => deps.blockHeight() + config.holdExpiryDelta;
-  const invoices = new InvoiceRegistry(
-    openInvoiceStore(deps),
-    clock,
-    deps.serverStarted,
-    holdCutoff,
-  );
+  const invoiceStore = openInvoiceStore(deps);
+  const invoices = new InvoiceRegistry(invoiceStore, clock, deps.serverStarted, holdCutoff);
   const paths = new Pathfinder(deps);
   const missionControl = new MissionControl(identity, clock);
   const rejectDelta = finalCltvRejectDelta(config.release);
@@ -92,6 +94,16 @@ export function createPaymentServices(deps: PaymentServicesDeps): PaymentService
   });
   const htlcModifier = new HtlcModifier(networkParams(config.network));
   const onFault = (error: unknown) => log("ERR", "INVC", String(error));
+  const paymentStore = createPaymentStore(selectPaymentsStore(store, config.db), deps.blockHeight);
+  const payments = new PaymentRegistry({
+    ...deps,
+    store: activity ? trackPayments(paymentStore, activity) : paymentStore,
+    paths,
+    missionControl,
+    keepsFailedAttempts: config.payments.keepsFailedAttempts,
+    sender: new HtlcSender(deps),
+    onFault: (error) => log("ERR", "CRTR", `Payment failed: ${error}`),
+  });
   return {
     invoices,
     paths,
@@ -100,15 +112,9 @@ export function createPaymentServices(deps: PaymentServicesDeps): PaymentService
     htlcModifier,
     finalHtlcs: config.payments.storesFinalHtlcs ? new FinalHtlcs(store, log) : undefined,
     usesInitiatedStatus: config.payments.usesInitiatedStatus ?? false,
-    payments: new PaymentRegistry({
-      ...deps,
-      store: createPaymentStore(selectPaymentsStore(store, config.db), deps.blockHeight),
-      paths,
-      missionControl,
-      keepsFailedAttempts: config.payments.keepsFailedAttempts,
-      sender: new HtlcSender(deps),
-      onFault: (error) => log("ERR", "CRTR", `Payment failed: ${error}`),
-    }),
+    payments,
+    resumePayments: () =>
+      activity ? resumeAndLoad(payments, invoiceStore, activity) : payments.resume(),
     receive: createPaymentReceiver(signal, {
       ...deps,
       invoices,

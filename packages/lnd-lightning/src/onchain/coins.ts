@@ -121,6 +121,16 @@ export class Coins {
     return this.#listKnown();
   }
 
+  /** The satoshis in the wallet's own coins that are not leased, without reading the database. */
+  get knownBalance(): { readonly confirmed: number; readonly unconfirmed: number } {
+    const balance = { confirmed: 0, unconfirmed: 0 };
+    for (const coin of this.#listKnown()) {
+      if (this.#deps.ledger?.leases.of(coin)) continue;
+      balance[coin.confirmations > 0 ? "confirmed" : "unconfirmed"] += Number(coin.amount);
+    }
+    return balance;
+  }
+
   #listKnown(): readonly WalletCoin[] {
     return [...this.scripts.all].flatMap(([script, issued]) =>
       this.listByScript(script).map((coin) => ({ ...coin, issued })),

@@ -120,12 +120,14 @@ export class PaymentRegistry {
 
   /**
    * Resumes the payments that the previous leader or process left in flight. Skips payments that
-   * this process has already started, which is possible before SERVER_ACTIVE.
+   * this process has already started, which is possible before SERVER_ACTIVE. `onRead` is called
+   * with every stored payment.
    */
-  async resume(): Promise<void> {
+  async resume(onRead?: (payment: PaymentRecord) => void): Promise<void> {
     const { store, missionControl } = this.#deps;
     const resetUnixMs = await store.readResetTime();
     for await (const payment of store.list({ offset: 0, isReversed: false })) {
+      onRead?.(payment);
       for (const attempt of payment.attempts)
         if (attempt.endUnixMs > resetUnixMs) missionControl.reportResult(attempt);
       const isActive = this.#activeIndexes.has(payment.index);

@@ -119,7 +119,7 @@ function createHooks(
   services: NodeServices,
   restored: Promise<void> | undefined,
 ): ServerHooks {
-  const { backup, streams, payments, reads } = services;
+  const { backup, streams, resumePayments, reads } = services;
   const path = goJoinPath(config.networkDir, "channel.backup");
   const refresh = () => refreshBackupFile(files, path, backup);
   return {
@@ -134,8 +134,7 @@ function createHooks(
         void sampleChannels(channelSampleIntervalMs, { store, clock, log, signal });
       }
       // An unreachable database must not stop the node here.
-      const resume = () => payments.resume();
-      (restored?.then(resume) ?? resume()).catch((error) => {
+      (restored?.then(resumePayments) ?? resumePayments()).catch((error) => {
         if (!signal.aborted) log("ERR", "CRTR", String(error));
       });
     },

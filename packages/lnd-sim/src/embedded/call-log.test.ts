@@ -4,6 +4,7 @@ import { createVirtualClock } from "@leaderlab/clock";
 import type { MethodDefinition } from "@leaderlab/proto";
 import * as lnd from "@leaderlab/proto/lnd";
 import { RpcError } from "@leaderlab/rpc";
+import { dropRepeats } from "./call-failures.ts";
 import { CallLog } from "./call-log.ts";
 
 type Method = Pick<MethodDefinition, "path">;
@@ -96,4 +97,43 @@ test("a memo that mentions a pass or a token is logged as it is", () => {
   for (const memo of [`password=${text}`, `{"token": "${text}"}`, `redis://a:${text}@db`]) {
     assert.doesNotMatch(logMemo(memo), secret);
   }
+});
+
+test("a call fails with its payment, although its status is OK", () => {
+  const { SendPaymentV2, SendToRouteV2, TrackPayments } = lnd.router.methods;
+  const failed = { status: "FAILED", failure_reason: "FAILURE_REASON_TIMEOUT" };
+  const cases: readonly (readonly [Method, object, string | undefined])[] = [
+    [SendPaymentV2, failed, "FAILURE_REASON_TIMEOUT"],
+    [SendPaymentV2, { status: "SUCCEEDED" }, undefined],
+    [
+      SendToRouteV2,
+      { status: "FAILED", failure: { code: "FEE_INSUFFICIENT" } },
+      "FEE_INSUFFICIENT",
+    ],
+    [lightning.methods.SendPaymentSync, { payment_error: "no_route" }, "no_route"],
+    [lightning.methods.SendPaymentSync, {}, undefined],
+    [TrackPayments, failed, undefined],
+    [lightning.methods.GetInfo, new RpcError("UNAVAILABLE", "down"), "UNAVAILABLE"],
+    [TrackPayments, new RpcError("CANCELLED", "closed"), undefined],
+  ];
+  for (const [method, result, failure] of cases) {
+    assert.equal(JSON.parse(logCall(method, {}, result))[0].failure, failure, method.path);
+  }
+});
+
+test("polling does not push an error out of the log, even if the polls fail too", () => {
+  const log = createLog();
+  const call = (method: Method, error?: RpcError) =>
+    log.interceptor({ method, transport: "grpc", metadata: () => [] } as never)?.end?.(error);
+  call(lightning.methods.AddInvoice, new RpcError("UNKNOWN", "memo too large"));
+  for (let count = 0; count < 2000; count++) {
+    call(lightning.methods.GetInfo);
+    call(lightning.methods.LookupInvoice, new RpcError("NOT_FOUND", "no such invoice"));
+  }
+  assert.ok(log.calls.length < 1200);
+  const failed = log.calls.filter(({ failure }) => failure !== undefined);
+  assert.deepEqual(
+    dropRepeats(failed, 3).map(({ error }) => error),
+    ["memo too large", "no such invoice", "no such invoice"],
+  );
 });

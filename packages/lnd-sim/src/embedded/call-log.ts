@@ -14,6 +14,7 @@ import {
   hideSecrets,
   labelHiddenBytes,
 } from "./abridge-message.ts";
+import { dropRepeats, readPaymentFailure } from "./call-failures.ts";
 
 /** An RPC call that a node received, as plain JSON. It never contains macaroons, seeds or passwords. */
 export interface LabCall {
@@ -30,6 +31,11 @@ export interface LabCall {
   /** `OK`, a gRPC error code such as `NOT_FOUND`, or `OPEN` until the call ends. */
   readonly status: string;
   readonly error: string | null;
+  /**
+   * Set if the call or its payment failed. It is the gRPC error code, or what lnd says about the
+   * payment, such as `FAILURE_REASON_NO_ROUTE`. A client that closes a stream is not a failure.
+   */
+  readonly failure?: string;
   /** The first request, with bytes in hex as lncli prints them. */
   readonly request: object | null;
   /** The latest response. */
@@ -51,6 +57,8 @@ export interface EndedCall
 
 /** How many calls a node remembers. */
 export const maxLoggedCalls = 1000;
+/** How many older calls it remembers at least, because they failed. */
+const minOlderFailures = 100;
 const maxNameLength = 200;
 const maxErrorLength = 2000;
 
@@ -58,6 +66,7 @@ interface Entry extends Pick<LabCall, "id" | "unixMs" | "method" | "transport" |
   readonly definition: MethodDefinition | undefined;
   status: string;
   error: string | null;
+  failure?: string;
   endUnixMs?: number;
   request?: AbridgedMessage;
   response?: AbridgedMessage;
@@ -83,6 +92,8 @@ export interface CallLogOptions {
 export class CallLog {
   readonly #options: CallLogOptions;
   readonly #entries = new Set<Entry>();
+  /** The failed calls that were evicted from `#entries`. */
+  #olderFailures: Entry[] = [];
 
   constructor(options: CallLogOptions) {
     this.#options = options;
@@ -91,7 +102,8 @@ export class CallLog {
   /** The calls, oldest first. Their messages are converted to JSON when they are first read. */
   get calls(): readonly LabCall[] {
     const { node, clock } = this.#options;
-    return Array.from(this.#entries, (entry) => {
+    const entries = [...this.#olderFailures, ...this.#entries].sort((a, b) => a.id - b.id);
+    return entries.map((entry) => {
       const { definition, endUnixMs = clock.unixNow(), request, response, ...fields } = entry;
       return {
         ...fields,
@@ -120,6 +132,8 @@ export class CallLog {
       response(message) {
         entry.response = abridgeMessage(message as object, call.method.path);
         entry.responses += 1;
+        const failure = readPaymentFailure(entry.method, message as object);
+        if (failure !== undefined) entry.failure = hideSecrets(failure).slice(0, maxErrorLength);
         return "pass";
       },
       end: (error) => this.#end(entry, error?.code ?? "OK", error?.message),
@@ -165,11 +179,17 @@ export class CallLog {
       oldest = entry;
       break;
     }
-    if (oldest !== undefined) this.#entries.delete(oldest);
+    if (oldest === undefined) return;
+    this.#entries.delete(oldest);
+    if (oldest.failure === undefined) return;
+    if (this.#olderFailures.push(oldest) === 2 * minOlderFailures) {
+      this.#olderFailures = dropRepeats(this.#olderFailures, minOlderFailures);
+    }
   }
 
   #end(entry: Entry, status: string, error: string | undefined): void {
     entry.status = status;
+    if (status !== "OK" && status !== "CANCELLED") entry.failure = status;
     entry.error = error === undefined ? null : hideSecrets(error).slice(0, maxErrorLength);
     const { clock, version, onCall } = this.#options;
     entry.endUnixMs = clock.unixNow();

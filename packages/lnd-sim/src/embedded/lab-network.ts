@@ -22,6 +22,14 @@ export interface ChannelOrder {
   readonly pushed?: number;
 }
 
+/** How to open a channel. */
+export interface OpenOptions {
+  /** Whether the channel stays unannounced. Default false. */
+  readonly isPrivate?: boolean | undefined;
+  /** With false, the channel stays pending until someone mines. Default true. */
+  readonly confirmed?: boolean | undefined;
+}
+
 /**
  * Returns whether an error means that a node or the ledger rejected a `LabNetwork` request, as
  * opposed to a bug.
@@ -115,17 +123,21 @@ export class LabNetwork {
   }
 
   /** Funds the `from` node, opens a channel, and mines the blocks that confirm it. */
-  openChannel(order: ChannelOrder): Promise<Channel> {
-    return this.#withClients((callNode) => this.#open(order, callNode));
+  openChannel(order: ChannelOrder, options?: OpenOptions): Promise<Channel> {
+    return this.#withClients((callNode) => this.#open(order, callNode, options));
   }
 
   /**
-   * Has the node `by` close a channel, and mines the blocks that confirm the close. Resolves with
-   * the closing txid.
+   * Has the node `by` close a channel, and mines the blocks that confirm the close unless
+   * `confirmed` is false. Resolves with the closing txid.
    */
-  async closeChannel(channel: Channel, by: string, { force = false } = {}): Promise<string> {
+  async closeChannel(
+    channel: Channel,
+    by: string,
+    { force = false, confirmed = true } = {},
+  ): Promise<string> {
     // lnd closes only a confirmed channel cooperatively.
-    if (channel.status === "pending") this.#confirm();
+    if (channel.status === "pending" && (confirmed || !force)) this.#confirm();
     const { txid, index } = channel.terms.point;
     const request = { channel_point: { funding_txid_str: txid, output_index: index }, force };
     await this.#withClients((callNode) =>
@@ -137,7 +149,7 @@ export class LabNetwork {
       }),
     );
     if (channel.closing === undefined) throw new Error("the channel is not closing");
-    this.#confirm();
+    if (confirmed) this.#confirm();
     return channel.closing.txid;
   }
 
@@ -150,6 +162,7 @@ export class LabNetwork {
   async #open(
     { from, to, capacity, pushed = 0 }: ChannelOrder,
     callNode: CallNode,
+    { isPrivate = false, confirmed = true }: OpenOptions = {},
   ): Promise<Channel> {
     if (!this.nodes.some(({ name }) => name === from)) throw this.#unknownNode(from);
     if (from === to) throw new TypeError(`${from} cannot open a channel to itself`);
@@ -163,7 +176,7 @@ export class LabNetwork {
           await client.unary(methods.ConnectPeer, { addr }, { metadata });
         }
         const order = { node_pubkey: Buffer.from(identity, "hex"), push_sat: pushed };
-        const request = { ...order, local_funding_amount: capacity };
+        const request = { ...order, local_funding_amount: capacity, private: isPrivate };
         return client.unary(methods.OpenChannelSync, request, { metadata });
       });
     // lnd refuses these amounts unless its flags allow them, and then the funder must not get coins.
@@ -176,7 +189,7 @@ export class LabNetwork {
     const txid = Buffer.from(point.funding_txid_bytes ?? [])
       .reverse()
       .toString("hex");
-    this.#confirm();
+    if (confirmed) this.#confirm();
     const channel = this.#ledger.channelAt(`${txid}:${point.output_index}`);
     if (channel === undefined) throw new Error("the new channel is not in the ledger");
     return channel;

@@ -1,16 +1,8 @@
-import { isLabRefusal } from "@leaderlab/cluster";
+import { CounterpartyError, isLabRefusal } from "@leaderlab/cluster";
 import { type Channel, pointText } from "@leaderlab/ledger";
-import type { ClosedChannel } from "@leaderlab/playground";
+import type { ClosedChannel, CloseOptions } from "@leaderlab/playground";
 import { conflict } from "./conflict.ts";
 import type { LabNodes } from "./lab-nodes.ts";
-
-/** How to close channels. */
-export interface CloseOptions {
-  /** Whether to force close a channel that cannot close cooperatively. */
-  readonly force: boolean;
-  /** The node that should close them, if it is online. Default: each channel's funder. */
-  readonly by?: string;
-}
 
 /** Whether a channel has not begun to close. */
 export const isLive = ({ status }: Channel) => status === "open" || status === "pending";
@@ -22,9 +14,9 @@ export const isLive = ({ status }: Channel) => status === "open" || status === "
 export async function closeChannels(
   channels: readonly Channel[],
   nodes: LabNodes,
-  { force, by }: CloseOptions,
+  options: CloseOptions,
 ): Promise<readonly ClosedChannel[]> {
-  const plan = (channel: Channel) => planClose(channel, nodes, { force, ...(by && { by }) });
+  const plan = (channel: Channel) => planClose(channel, nodes, options);
   for (const channel of channels) plan(channel);
   const closed: ClosedChannel[] = [];
   for (const channel of channels) {
@@ -33,7 +25,7 @@ export async function closeChannels(
     const { closer, isForced } = plan(channel);
     const channelPoint = pointText(channel.terms.point);
     const closingTxid = await nodes.network
-      .closeChannel(channel, closer, { force: isForced })
+      .closeChannel(channel, closer, { force: isForced, confirmed: options.confirmed ?? true })
       .catch((error) => {
         if (!isLabRefusal(error)) throw error;
         throw conflict(`${closer} cannot close the channel ${channelPoint}: ${error.message}`);
@@ -41,6 +33,19 @@ export async function closeChannels(
     closed.push({ channelPoint, closingTxid, isForced });
   }
   return closed;
+}
+
+/** Throws a CounterpartyError unless `name` is a side of the channel, and is online. */
+export function checkCloser({ terms }: Channel, name: string, nodes: LabNodes): void {
+  const sides = [terms.funder, terms.fundee];
+  const side = sides.find((pubkey) => nodes.getName(pubkey) === name);
+  if (side === undefined) {
+    const names = sides.map((pubkey) => nodes.getName(pubkey)).join(" or ");
+    throw new CounterpartyError("invalid", `only ${names} can close this channel`);
+  }
+  if (!nodes.deps.lightning.ledger?.isOnline(side)) {
+    throw conflict(`${name} is offline. Start it, or let the other side force close the channel.`);
+  }
 }
 
 function planClose(channel: Channel, nodes: LabNodes, { force, by }: CloseOptions) {
@@ -52,6 +57,7 @@ function planClose(channel: Channel, nodes: LabNodes, { force, by }: CloseOption
   const closer = closers.find((name) => name === by) ?? closers[0];
   const subject = `the channel between ${names.join(" and ")}`;
   if (closer === undefined) throw conflict(`both sides of ${subject} are offline. Start one.`);
+  if (force === "always") return { closer, isForced: true };
   const obstacle = findObstacle(
     channel,
     names.find((name) => !closers.includes(name)),

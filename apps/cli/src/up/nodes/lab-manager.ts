@@ -1,9 +1,10 @@
-import { CounterpartyError } from "@leaderlab/cluster";
+import { CounterpartyError, type NetworkStatus } from "@leaderlab/cluster";
 import { nextState } from "@leaderlab/cluster/state";
 import type { Ledger } from "@leaderlab/ledger";
 import { clusterName } from "@leaderlab/lnd-sim";
 import type {
   ClosedChannel,
+  CloseOptions,
   LabControl,
   LabStatus,
   NodeChanges,
@@ -13,8 +14,9 @@ import type {
 import { InputError } from "../../command-line/usage-error.ts";
 import type { NodeSettings } from "../../lab-folder/lab-manifest.ts";
 import { LabFolderError } from "../../lab-folder/lab-paths.ts";
-import { closeChannels, isLive } from "./close-channels.ts";
+import { checkCloser, closeChannels, isLive } from "./close-channels.ts";
 import { conflict } from "./conflict.ts";
+import { describeLabNetwork } from "./describe-lab-network.ts";
 import type { LabNodes } from "./lab-nodes.ts";
 import { applyChanges, checkPeerName } from "./node-settings.ts";
 import { restartNode } from "./restart-node.ts";
@@ -53,6 +55,10 @@ export class LabManager implements LabControl {
       channels: events.reduce(nextState, before).channels,
       hints: deps.logs.hints,
     };
+  }
+
+  describeNetwork(node: string | undefined): NetworkStatus {
+    return describeLabNetwork(this.#nodes, node);
   }
 
   addPeer(name: string, changes: NodeChanges): Promise<NodeDetails> {
@@ -133,7 +139,7 @@ export class LabManager implements LabControl {
     });
   }
 
-  closeChannel(point: string, force: boolean): Promise<ClosedChannel> {
+  closeChannel(point: string, options: CloseOptions): Promise<ClosedChannel> {
     return this.#change(async () => {
       const channel = this.#nodes.deps.lightning.ledger?.channelAt(point);
       if (channel === undefined) {
@@ -141,7 +147,8 @@ export class LabManager implements LabControl {
         throw new CounterpartyError("notFound", message);
       }
       if (!isLive(channel)) throw conflict(`the channel ${point} is already ${channel.status}`);
-      const [closed] = await closeChannels([channel], this.#nodes, { force });
+      if (options.by !== undefined) checkCloser(channel, options.by, this.#nodes);
+      const [closed] = await closeChannels([channel], this.#nodes, options);
       return closed as ClosedChannel;
     });
   }

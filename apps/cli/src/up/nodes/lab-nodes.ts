@@ -91,6 +91,11 @@ export class LabNodes {
     return this.#peers;
   }
 
+  /** The name of each peer's public key, including those of removed peers. */
+  get names(): ReadonlyMap<string, string> {
+    return this.#names;
+  }
+
   findPeer(name: string): Peer | undefined {
     return this.#peers.find((peer) => peer.name === name);
   }
@@ -128,6 +133,7 @@ export class LabNodes {
     const peer = this.findPeer(name);
     if (peer === undefined) return;
     this.#peers.splice(this.#peers.indexOf(peer), 1);
+    this.deps.lightning.activity?.delete(this.#pubkeys.get(name) ?? "");
     this.#pubkeys.delete(name);
     this.cluster.peers.release(peer);
     await peer.stop();

@@ -71,6 +71,11 @@ export interface CallFilter {
   readonly method?: string | undefined;
   /** Only calls to this node. */
   readonly node?: string | undefined;
+  /**
+   * Only calls that failed, or whose payment did. `limit` then drops the most repeated ones first.
+   * Default false.
+   */
+  readonly failed?: boolean | undefined;
   /** The maximum number of calls; the latest are returned. Default 100. */
   readonly limit?: number | undefined;
 }

@@ -1,8 +1,9 @@
 import { parseDuration } from "@leaderlab/clock";
 import { checkOptions, type WithDurations } from "@leaderlab/options";
+import { dropRepeats } from "../call-failures.ts";
 import { maxLoggedCalls } from "../call-log.ts";
 import { isLabRefusal } from "../lab-network.ts";
-import { parseFailure, requireInteger, requireString } from "./arguments.ts";
+import { invalidArgument, parseFailure, requireInteger, requireString } from "./arguments.ts";
 import type { CallFilter, Counterparty, InvoiceOptions, PeerStatus } from "./counterparty.ts";
 import { CounterpartyError } from "./errors.ts";
 import { type CounterpartyDeps, Lab, timeoutMs } from "./lab.ts";
@@ -16,7 +17,7 @@ const optionNames = {
   createInvoice: { satoshis: true, memo: true, outcome: true, payee: true, expirySeconds: true },
   mine: { address: true },
   fund: { confirmed: true },
-  calls: { method: true, node: true, limit: true },
+  calls: { method: true, node: true, failed: true, limit: true },
 } as const;
 
 /** What to check when an operation times out, if there is something more specific than `default`. */
@@ -128,13 +129,14 @@ async function controlPeer(
   return { name: node.name, isRunning: action === "start" };
 }
 
-function listCalls({ method, node, limit = 100 }: CallFilter, lab: Lab) {
+function listCalls({ method, node, failed = false, limit = 100 }: CallFilter, lab: Lab) {
   requireInteger("limit", limit, 1, maxLoggedCalls);
   if (method !== undefined) requireString("method", method);
+  if (typeof failed !== "boolean") throw invalidArgument("failed", failed, "true or false");
   const wallet = node === undefined ? undefined : lab.node("node", node);
   // A cluster's name selects all of its nodes.
   const names = wallet?.name === node ? [node, ...(wallet?.aliases ?? [])] : [node];
-  return lab.deps
+  const calls = lab.deps
     .calls()
     .filter(
       (call) =>
@@ -142,6 +144,6 @@ function listCalls({ method, node, limit = 100 }: CallFilter, lab: Lab) {
         `.${call.method.toLowerCase()}`.endsWith(`.${method.toLowerCase()}`),
     )
     .filter((call) => node === undefined || names.includes(call.node))
-    .sort((a, b) => a.id - b.id)
-    .slice(-limit);
+    .filter((call) => !failed || call.failure !== undefined);
+  return failed ? dropRepeats(calls, limit) : calls.sort((a, b) => a.id - b.id).slice(-limit);
 }

@@ -87,7 +87,8 @@ export class LabInvoices {
       signal,
     );
     const wasStuck = await this.#deliverStuck(invoice, payee, signal);
-    const preimage = findHoldPreimage(invoice);
+    const { payeeKey, addIndex, decoded } = invoice;
+    const preimage = findHoldPreimage(payeeKey, addIndex, decoded.paymentHash);
     if (invoice.state === "settled" || (wasStuck && preimage === undefined))
       return this.lookup(text, signal);
     if (preimage === undefined) {
@@ -209,10 +210,15 @@ async function addHoldInvoice(
   return (await client.unary(AddHoldInvoice, { ...terms, hash }, settings)).payment_request;
 }
 
-function findHoldPreimage({ payeeKey, addIndex, decoded }: FoundInvoice): Buffer | undefined {
+/** Returns the preimage of an invoice, if the lab created it with the outcome `hold`. */
+export function findHoldPreimage(
+  payeeKey: string,
+  addIndex: number,
+  hash: Uint8Array,
+): Buffer | undefined {
   for (let index = addIndex - 1; index >= Math.max(0, addIndex - maxInterleaved); index--) {
     const preimage = holdPreimage(payeeKey, index);
-    if (sha256(preimage).equals(decoded.paymentHash)) return preimage;
+    if (sha256(preimage).equals(hash)) return preimage;
   }
   return undefined;
 }

@@ -1,3 +1,4 @@
+import type { Ledger } from "@leaderlab/ledger";
 import { allowsDirectPayments } from "@leaderlab/lnd-lightning";
 import * as lnd from "@leaderlab/proto/lnd";
 import { maxSatoshis, requireInteger } from "./arguments.ts";
@@ -89,14 +90,15 @@ export async function payAndSettle(
 
 /**
  * Chooses among the nodes other than the payee: running nodes first, then peers, then those that
- * can pay the payee directly, then those with the most to spend.
+ * can pay the payee directly, then those with a route, then those with the most to spend.
  */
 async function choosePayer(
-  { payeeKey }: ParsedInvoice,
+  invoice: ParsedInvoice,
   amountMsat: bigint,
   lab: Lab,
   signal: AbortSignal,
 ): Promise<CounterpartyNode | undefined> {
+  const { payeeKey } = invoice;
   const { ledger } = lab.deps.lightning;
   const candidates: { readonly node: CounterpartyNode; readonly rank: readonly number[] }[] = [];
   for (const node of lab.deps.nodes()) {
@@ -104,12 +106,22 @@ async function choosePayer(
     if (key === payeeKey || (!node.isServing && allowsDirectPayments(lab.deps.lightning))) continue;
     const direct = ledger ? outboundMsat(ledger, key, payeeKey) : 0n;
     const total = ledger ? outboundMsat(ledger, key) : 0n;
-    const rank = [node.isServing, node.isPeer, direct >= amountMsat, direct > 0n, total];
+    const canRoute = ledger?.isOnline(key) === true && hasRoute(ledger, key, invoice, amountMsat);
+    const rank = [node.isServing, node.isPeer, direct >= amountMsat, canRoute, direct > 0n, total];
     candidates.push({ node, rank: rank.map(Number) });
   }
   const compare = (a: readonly number[], b: readonly number[]) =>
     b.map((value, index) => value - (a[index] ?? 0)).find((difference) => difference !== 0) ?? 0;
   return candidates.sort((a, b) => compare(a.rank, b.rank))[0]?.node;
+}
+
+/** Whether a node knows a route to the payee, or to where one of the invoice's route hints starts. */
+function hasRoute(ledger: Ledger, from: string, invoice: ParsedInvoice, amountMsat: bigint) {
+  const entries = invoice.decoded.routeHints.flatMap(([hop]) => hop?.nodeId.toString("hex") ?? []);
+  const order = { from, amountMsat, feeLimitMsat: amountMsat + 1_000_000n, finalExpiry: 0 };
+  return [invoice.payeeKey, ...entries].some(
+    (to) => to !== from && typeof ledger.findRoute({ ...order, to }) === "object",
+  );
 }
 
 /** Resolves when a stuck payment to an invoice has reached its payee, which ignores it. */

@@ -1,4 +1,4 @@
-import type { Invoice } from "./counterparty/counterparty.ts";
+import type { Invoice } from "../counterparty/counterparty.ts";
 
 /** A Lightning node. A cluster counts as one node, named `lnd`. */
 export interface NetworkNode {

@@ -1,0 +1,93 @@
+import { boolean, described, listOf, number, object, oneOf, orNull, text } from "./json-schema.ts";
+
+const node = object({
+  name: described(text, "A cluster counts as one node, named lnd."),
+  pubkey: orNull(text),
+  isPeer: boolean,
+  isOnline: boolean,
+  onChain: described(
+    orNull(object({ confirmed: number, unconfirmed: number })),
+    "Null while the node is offline, and without a chain.",
+  ),
+  canSend: described(number, "Over its active channels, after reserves and fees."),
+  canReceive: number,
+  peers: described(listOf(text), "The nodes that it is connected to."),
+});
+
+const channel = object({
+  channelPoint: text,
+  id: described(orNull(text), "The short channel ID, once the channel has opened."),
+  status: described(
+    oneOf("pending", "open", "closing"),
+    "A force-closed channel is closing until its funds have been swept.",
+  ),
+  from: described(text, "The side that opened it."),
+  to: text,
+  capacity: number,
+  fromBalance: number,
+  toBalance: number,
+  inFlight: number,
+  htlcs: described(
+    listOf(object({ from: text, count: number, satoshis: number })),
+    "The HTLCs that each side has offered.",
+  ),
+  isActive: boolean,
+  isPrivate: boolean,
+  isForceClosed: boolean,
+  confirmations: described(number, "Of the closing transaction, or else of the funding."),
+  blocksLeft: described(number, "Until it opens, or takes the next step of its close."),
+});
+
+const invoice = object({
+  invoice: text,
+  paymentHash: text,
+  satoshis: orNull(number),
+  memo: text,
+  payee: text,
+  state: described(
+    oneOf("open", "held", "settled", "canceled", "expired"),
+    "It is held while a payment to it is stuck, too.",
+  ),
+  unixMs: number,
+  expiresUnixMs: number,
+  paidSatoshis: number,
+  payer: orNull(text),
+  canSettle: described(boolean, "False if it is not held, or only your app has the preimage."),
+});
+
+const payment = object({
+  invoice: described(text, "Empty for a payment without an invoice."),
+  paymentHash: text,
+  unixMs: number,
+  status: oneOf("inFlight", "held", "settled", "failed"),
+  code: described(orNull(text), "lnd's failure reason."),
+  satoshis: number,
+  feeMsat: orNull(number),
+  from: text,
+  to: orNull(text),
+  via: described(listOf(text), "The nodes that forwarded its latest attempt."),
+});
+
+/** The schemas of `GET /api/network`, by name. */
+export const networkSchemas = {
+  Network: object({
+    nodes: listOf({ $ref: "#/components/schemas/NetworkNode" }),
+    channels: described(
+      listOf({ $ref: "#/components/schemas/NetworkChannel" }),
+      "Oldest first, at most the latest 500.",
+    ),
+    invoices: described(
+      listOf({ $ref: "#/components/schemas/NetworkInvoice" }),
+      "Newest first: the node's latest 100 and the other nodes' latest 20, each with up to 500 held ones.",
+    ),
+    payments: described(
+      listOf({ $ref: "#/components/schemas/NetworkPayment" }),
+      "Newest first: the node's latest 100, and up to 500 in flight.",
+    ),
+    nextFailure: described(orNull(text), "The code that /api/payments/fail-next has armed."),
+  }),
+  NetworkNode: node,
+  NetworkChannel: channel,
+  NetworkInvoice: invoice,
+  NetworkPayment: payment,
+};

@@ -1,0 +1,49 @@
+import type { FailureReason, PaymentStatus } from "./payment-record.ts";
+import { RecentRecords } from "./recent-records.ts";
+
+/** What people want to know about an invoice. Keys and hashes are in hex. */
+export interface InvoiceSummary {
+  readonly hash: string;
+  readonly index: number;
+  readonly request: string;
+  readonly memo: string;
+  readonly valueMsat: number;
+  /** The total of its accepted and settled HTLCs. */
+  readonly paidMsat: number;
+  readonly createdUnixMs: number;
+  readonly expiresUnixMs: number;
+  /** An invoice stays `OPEN` here after it has expired, until its node next reads it. */
+  readonly state: "OPEN" | "ACCEPTED" | "SETTLED" | "CANCELED";
+}
+
+/** What people want to know about a payment. */
+export interface PaymentSummary {
+  readonly hash: string;
+  readonly index: number;
+  readonly request: string;
+  readonly destination: string;
+  /** The nodes that forwarded its latest attempt. */
+  readonly via: readonly string[];
+  readonly valueMsat: number;
+  readonly feeMsat: number;
+  readonly createdUnixMs: number;
+  readonly status: PaymentStatus;
+  readonly failureReason: FailureReason;
+}
+
+/** A wallet's balance in satoshis. */
+export interface WalletBalance {
+  readonly confirmed: number;
+  readonly unconfirmed: number;
+}
+
+/**
+ * A node's recent invoices and payments, across its restarts. Reading them takes no RPC and no
+ * database access, so it neither shows in the node's traffic nor triggers an injected fault.
+ */
+export class NodeActivity {
+  readonly invoices = new RecentRecords<InvoiceSummary>(({ state }) => state === "ACCEPTED");
+  readonly payments = new RecentRecords<PaymentSummary>(({ status }) => status === "IN_FLIGHT");
+  /** Reads the balance from the node's latest process. */
+  getBalance: (() => WalletBalance) | undefined;
+}

@@ -1,0 +1,101 @@
+/** Keeps a `NodeActivity` up to date with a node's database. */
+import type { LightningNetwork } from "../htlc/lightning-network.ts";
+import { type InvoiceSummary, NodeActivity, type PaymentSummary } from "../htlc/node-activity.ts";
+import { type PaymentRecord, routeFeeMsat } from "../htlc/payment-record.ts";
+import { expiresAtUnixMs, type InvoiceRecord } from "../invoices/invoice-record.ts";
+import type { InvoiceStore } from "../invoices/invoice-store.ts";
+import type { PaymentRegistry } from "../payments/payment-registry.ts";
+import type { PaymentStore } from "../payments/payment-store.ts";
+
+/** Returns the activity for a process that is starting, or undefined if the network keeps none. */
+export function openActivity(
+  network: Pick<LightningNetwork, "activity">,
+  identity: string,
+): NodeActivity | undefined {
+  if (network.activity === undefined) return undefined;
+  const activity = network.activity.get(identity) ?? new NodeActivity();
+  network.activity.set(identity, activity);
+  activity.invoices.startReload();
+  activity.payments.startReload();
+  return activity;
+}
+
+/** Resumes a node's payments, and fills its activity from the database on the way. */
+export async function resumeAndLoad(
+  payments: PaymentRegistry,
+  invoices: InvoiceStore,
+  activity: NodeActivity,
+): Promise<void> {
+  await payments.resume((payment) => activity.payments.load(summarizePayment(payment)));
+  activity.payments.finishReload();
+  const newestFirst = invoices.list({ offset: 0, isReversed: true });
+  await activity.invoices.loadLatest(newestFirst, summarizeInvoice);
+  activity.invoices.finishReload();
+}
+
+/** Returns a store that reports each committed change to `activity`. */
+export function trackInvoices(store: InvoiceStore, { invoices }: NodeActivity): InvoiceStore {
+  const record = <T extends InvoiceRecord | undefined>(invoice: T) => {
+    if (invoice !== undefined) invoices.set(summarizeInvoice(invoice));
+    return invoice;
+  };
+  return {
+    ...store,
+    add: (invoice) => store.add(invoice).then(record),
+    update: (hash, change) => store.update(hash, change).then(record),
+    delete: (hash) => store.delete(hash).then(() => invoices.delete(hash)),
+  };
+}
+
+/** Returns a store that reports each committed change to `activity`. */
+export function trackPayments(store: PaymentStore, { payments }: NodeActivity): PaymentStore {
+  const record = (payment: PaymentRecord) => {
+    payments.set(summarizePayment(payment));
+    return payment;
+  };
+  return {
+    ...store,
+    begin: (...args) => store.begin(...args).then(record),
+    update: (...args) => store.update(...args).then(record),
+    attempt: (...args) => store.attempt(...args).then(record),
+    attemptManually: (...args) => store.attemptManually(...args).then(record),
+    async delete(hash, failedAttemptsOnly) {
+      const existed = await store.delete(hash, failedAttemptsOnly);
+      if (!failedAttemptsOnly) payments.delete(hash);
+      return existed;
+    },
+  };
+}
+
+function summarizeInvoice(invoice: InvoiceRecord): InvoiceSummary {
+  const paid = invoice.htlcs.filter(({ state }) => state !== "CANCELED");
+  return {
+    hash: invoice.hash,
+    index: invoice.addIndex,
+    request: invoice.paymentRequest,
+    memo: invoice.memo,
+    valueMsat: Number(invoice.valueMsat),
+    paidMsat: paid.reduce((total, { amountMsat }) => total + Number(amountMsat), 0),
+    createdUnixMs: invoice.createdUnixMs,
+    expiresUnixMs: expiresAtUnixMs(invoice),
+    state: invoice.state,
+  };
+}
+
+function summarizePayment(payment: PaymentRecord): PaymentSummary {
+  const { attempts } = payment;
+  const live = attempts.filter(({ status }) => status !== "FAILED");
+  const hops = (live.at(-1) ?? attempts.at(-1))?.route.hops ?? [];
+  return {
+    hash: payment.hash,
+    index: payment.index,
+    request: payment.paymentRequest,
+    destination: payment.destination,
+    via: hops.slice(0, -1).map(({ pubKey }) => pubKey),
+    valueMsat: Number(payment.valueMsat),
+    feeMsat: live.reduce((total, { route }) => total + Number(routeFeeMsat(route)), 0),
+    createdUnixMs: payment.createdUnixMs,
+    status: payment.status,
+    failureReason: payment.failureReason,
+  };
+}

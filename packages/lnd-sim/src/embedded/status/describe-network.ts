@@ -1,0 +1,111 @@
+import { type Channel, type Ledger, pointText } from "@leaderlab/ledger";
+import type { LightningNetwork } from "@leaderlab/lnd-lightning";
+import { inboundMsat, outboundMsat } from "../counterparty/explain-failure.ts";
+import { listActivity } from "./list-activity.ts";
+import type { NetworkChannel, NetworkNode, NetworkStatus } from "./network-status.ts";
+
+const maxChannels = 500;
+
+/** A node of the lab, as far as the network cannot describe it. */
+export type NamedNode = Pick<NetworkNode, "name" | "pubkey" | "isPeer" | "isOnline">;
+
+/** Options of `describeNetwork`. */
+export interface DescribeNetworkOptions {
+  /** It needs an `activity` for the invoices, the payments and the wallets' balances. */
+  readonly lightning: LightningNetwork;
+  readonly nodes: readonly NamedNode[];
+  /** The name of each public key, including those of removed peers. */
+  readonly names: ReadonlyMap<string, string>;
+  /** The public key of the node whose invoices and payments are listed. */
+  readonly chosen: string;
+  readonly nowUnixMs: number;
+}
+
+/** Describes a lab's network from memory, in a time that does not grow with its invoices. */
+export function describeNetwork(options: DescribeNetworkOptions): NetworkStatus {
+  const { ledger, failures } = options.lightning;
+  return {
+    nodes: options.nodes.map((node) => describeNode(node, options)),
+    channels: ledger ? listChannels(ledger, options) : [],
+    ...listActivity(options),
+    nextFailure: failures?.stuck.isArmed ? "IN_FLIGHT" : (failures?.next ?? null),
+  };
+}
+
+const toSatoshis = (msat: bigint) => Number(msat / 1000n);
+
+function describeNode(node: NamedNode, { lightning, names }: DescribeNetworkOptions): NetworkNode {
+  const { ledger, activity } = lightning;
+  const { pubkey, isOnline } = node;
+  if (ledger === undefined || pubkey === null || !isOnline) {
+    return { ...node, onChain: null, canSend: 0, canReceive: 0, peers: [] };
+  }
+  return {
+    ...node,
+    onChain: activity?.get(pubkey)?.getBalance?.() ?? null,
+    canSend: toSatoshis(outboundMsat(ledger, pubkey)),
+    canReceive: toSatoshis(inboundMsat(ledger, pubkey)),
+    peers: ledger.peers.of(pubkey).flatMap((peer) => names.get(peer) ?? []),
+  };
+}
+
+function listChannels(ledger: Ledger, { nodes, names }: DescribeNetworkOptions) {
+  // A removed peer never sweeps its funds, and neither does a node that has lost the channel.
+  const isListed = (channel: Channel) =>
+    nodes.some(
+      ({ pubkey }) =>
+        pubkey !== null &&
+        channel.has(pubkey) &&
+        !channel.abandonedAt.has(pubkey) &&
+        !channel.isResolvedFor(pubkey) &&
+        !(channel.status === "closed" && channel.lostBy.has(pubkey)),
+    );
+  const getName = (pubkey: string) => names.get(pubkey) ?? pubkey.slice(0, 8);
+  return ledger.channels
+    .filter(isListed)
+    .slice(-maxChannels)
+    .map((channel) => describeChannel(channel, ledger.chain.tip.height, getName));
+}
+
+function describeChannel(
+  channel: Channel,
+  height: number,
+  getName: (pubkey: string) => string,
+): NetworkChannel {
+  const { terms, closing, status } = channel;
+  const htlcs = [terms.funder, terms.fundee].flatMap((side) => {
+    const offered = channel.htlcs.filter(({ from }) => from === side);
+    const satoshis = toSatoshis(offered.reduce((sum, { amountMsat }) => sum + amountMsat, 0n));
+    return offered.length === 0 ? [] : { from: getName(side), count: offered.length, satoshis };
+  });
+  const minedAt = closing ? closing.height : channel.fundingHeight;
+  const confirmations = minedAt === undefined ? 0 : height - minedAt + 1;
+  return {
+    channelPoint: pointText(terms.point),
+    id: channel.id === "0" ? null : channel.id,
+    status: status === "closed" ? "closing" : status,
+    from: getName(terms.funder),
+    to: getName(terms.fundee),
+    capacity: Number(terms.capacity),
+    fromBalance: toSatoshis(channel.balanceOf(terms.funder)),
+    toBalance: toSatoshis(channel.balanceOf(terms.fundee)),
+    inFlight: htlcs.reduce((sum, { satoshis }) => sum + satoshis, 0),
+    htlcs,
+    isActive: status === "open" && channel.isActive,
+    isPrivate: terms.isPrivate,
+    isForceClosed: closing?.isForced === true,
+    confirmations,
+    blocksLeft: countBlocksLeft(channel, confirmations, height),
+  };
+}
+
+function countBlocksLeft(channel: Channel, confirmations: number, height: number): number {
+  if (channel.status === "open") return 0;
+  if (channel.status === "pending") return Math.max(1, channel.terms.confirmations - confirmations);
+  if (channel.status === "closing") return Math.max(1, channel.closeConfirmations - confirmations);
+  const timeLocks = (channel.closing?.contracts ?? [])
+    .filter(({ state, maturity }) => state !== "resolved" && maturity > height)
+    .map(({ maturity }) => maturity - height);
+  // Without a time lock to wait for, a sweep needs its confirmation.
+  return timeLocks.length === 0 ? 1 : Math.min(...timeLocks);
+}
