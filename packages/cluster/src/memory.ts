@@ -10,7 +10,6 @@
 export { readLeaderSettings } from "@leaderlab/lnd-sim";
 export { CrashLoop } from "./clients/crash-loop.ts";
 export { type ProbeAnswer, ProbeWorker } from "./clients/probe-worker.ts";
-export type { EtcdSample, LeaseSample, ReplicaSample } from "./clients/trace-etcd.ts";
 export type { Cluster } from "./cluster/cluster-api.ts";
 export type { MemoryClusterOptions } from "./cluster/cluster-options.ts";
 export { startMemoryCluster, startMemoryClusterWith } from "./cluster/start-memory-cluster.ts";
@@ -22,3 +21,5 @@ export {
 export { drawSchedule } from "./simulation/chaos.ts";
 export { type SimulationOptions, type SimulationResult, simulate } from "./simulation/simulate.ts";
 export { type PlayedPhase, playPhase } from "./timing/worst-case-search.ts";
+export type { EtcdSample, LeaseSample, ReplicaSample } from "./trace/etcd-samples.ts";
+export type { TraceRecord } from "./trace/trace-record.ts";

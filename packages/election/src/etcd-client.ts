@@ -37,6 +37,25 @@ export interface EtcdClient {
   ): CallbackStream;
   /** A callback-based variant of `keepAlive`. */
   openKeepAlive?(lease: LeaseId, listener: StreamListener<KeepAlive>): CallbackKeepAlive;
+  /** Returns a listener for the keep-alives of a new session, if this client traces them. */
+  traceSession?(lease: LeaseId): KeepAliveListener | undefined;
+}
+
+/**
+ * Why keep-alives ended: the caller stopped them, etcd reported the lease as expired, or no
+ * response arrived in time.
+ */
+export type KeepAliveEnd = "stopped" | "expired" | "unanswered";
+
+/** Observes a session's keep-alives, without any influence on them. */
+export interface KeepAliveListener {
+  /** The session gives up unless the first response arrives within `timeoutMs`. */
+  onStart(timeoutMs: number): void;
+  /** A keep-alive is about to be sent, or repeated. */
+  onRequest(): void;
+  /** etcd renewed the lease. The session gives up unless it does so again within `ttlMs`. */
+  onResponse(ttlMs: number): void;
+  onEnd(reason: KeepAliveEnd): void;
 }
 
 /**

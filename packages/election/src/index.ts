@@ -31,6 +31,8 @@ export type {
   DeleteRangeResult,
   EtcdClient,
   KeepAlive,
+  KeepAliveEnd,
+  KeepAliveListener,
   KeepAliveStream,
   KeyRange,
   KeyValue,
@@ -48,7 +50,6 @@ export type {
   WatchEvent,
   WatchResult,
 } from "./etcd-client.ts";
-export type { KeepAliveEnd } from "./lease-keeper.ts";
 export { Mutex } from "./mutex.ts";
 export { type ObservedLeader, type ObserveLeaderOptions, observeLeader } from "./observe-leader.ts";
 export { type ResumeWatchOptions, resumeWatch } from "./resume-watch.ts";

@@ -3,6 +3,8 @@ import type {
   CallbackKeepAlive,
   EtcdClient,
   KeepAlive,
+  KeepAliveEnd,
+  KeepAliveListener,
   LeaseId,
   StreamListener,
 } from "./etcd-client.ts";
@@ -24,12 +26,6 @@ const reconnectDelayMs = 500;
 
 /** How often the deadline is checked. Mirrors: etcd clientv3 deadlineLoop. */
 const deadlineTickMs = 1000;
-
-/**
- * Why keep-alives ended: the caller stopped them, etcd reported the lease as expired, or no
- * response arrived in time.
- */
-export type KeepAliveEnd = "stopped" | "expired" | "unanswered";
 
 export interface LeaseKeeperOptions {
   readonly client: EtcdClient;
@@ -62,6 +58,7 @@ export class LeaseKeeper implements StreamListener<KeepAlive> {
   readonly ended: Promise<KeepAliveEnd>;
   readonly #options: LeaseKeeperOptions;
   readonly #clock: Clock;
+  readonly #trace: KeepAliveListener | undefined;
   readonly #startedMs: number;
   #deadlineMs: number;
   readonly #deadlineTimer: Timer;
@@ -88,6 +85,8 @@ export class LeaseKeeper implements StreamListener<KeepAlive> {
     const { clock } = options;
     this.#options = options;
     this.#clock = clock;
+    this.#trace = options.client.traceSession?.(options.lease);
+    this.#trace?.onStart(options.firstAnswerTimeoutMs);
     this.#startedMs = clock.now();
     this.#nextDueMs = this.#startedMs;
     this.#deadlineMs = this.#startedMs + options.firstAnswerTimeoutMs;
@@ -126,6 +125,7 @@ export class LeaseKeeper implements StreamListener<KeepAlive> {
     }
     const ttlMs = ttlSeconds * 1000;
     leaseDeadline.onResponse(ttlMs);
+    this.#trace?.onResponse(ttlMs);
     const nowMs = this.#clock.now();
     this.#nextDueMs = nowMs + ttlMs / 3;
     const isDeadlineEarlier = nowMs + ttlMs < this.#deadlineMs;
@@ -162,6 +162,7 @@ export class LeaseKeeper implements StreamListener<KeepAlive> {
     const { leaseDeadline } = this.#options;
     if (stream.isOpen === false) leaseDeadline.clearRequests();
     leaseDeadline.onRequest();
+    this.#trace?.onRequest();
     return stream.send();
   }
 
@@ -197,6 +198,7 @@ export class LeaseKeeper implements StreamListener<KeepAlive> {
   #finish(end: KeepAliveEnd): void {
     if (this.#endReason !== undefined) return;
     this.#endReason = end;
+    this.#trace?.onEnd(end);
     this.#deadlineTimer.cancel();
     this.#timer?.cancel();
     this.#stream?.close();

@@ -2,9 +2,9 @@ import type { Clock } from "@leaderlab/clock";
 import { checkOptions, is, type OptionTable, type WithDurations } from "@leaderlab/options";
 import { clientRule } from "./check-arguments.ts";
 import { ElectionError, isLeaseNotFound } from "./errors.ts";
-import type { EtcdClient, LeaseId } from "./etcd-client.ts";
+import type { EtcdClient, KeepAliveEnd, LeaseId } from "./etcd-client.ts";
 import { LeaseDeadline } from "./lease-deadline.ts";
-import { type KeepAliveEnd, LeaseKeeper } from "./lease-keeper.ts";
+import { LeaseKeeper } from "./lease-keeper.ts";
 import { untilAvailable } from "./until-available.ts";
 import { withDeadline } from "./with-deadline.ts";
 

@@ -99,6 +99,7 @@ export { createMemoryFiles } from "./host/memory-files.ts";
 export { createRestHandler } from "./host/rest-handler.ts";
 export { scratchMachine, thisMachine } from "./host/this-machine.ts";
 export type { CreateCertificate } from "./host/tls-files.ts";
+export type { LeaderCheckEvent, LeaderCheckOutcome } from "./leader/health-check.ts";
 export { type BuiltInDeps, createBuiltInEndpoints } from "./lifecycle/built-in-endpoints.ts";
 export type { MacaroonService } from "./lifecycle/macaroon-service.ts";
 export type { NodeEvent, NodeExit } from "./lifecycle/node-events.ts";

@@ -32,6 +32,8 @@ export {
   type HostEnvironment,
   hasChange,
   type KeyValueStore,
+  type LeaderCheckEvent,
+  type LeaderCheckOutcome,
   type LeaderSettings,
   ListenError,
   type LndConfig,

@@ -1,5 +1,5 @@
 import { parseDuration } from "@leaderlab/clock";
-import type { EtcdSample } from "@leaderlab/cluster/memory";
+import type { EtcdSample, TraceRecord } from "@leaderlab/cluster/memory";
 import type { TimelineEvent } from "@leaderlab/cluster/state";
 import type { DiagramLabels, Lesson } from "./lesson.ts";
 import type { Explanation } from "./moments.ts";
@@ -34,6 +34,8 @@ export interface QuestionRun {
   readonly stopMs: number;
   readonly ttlMs: number;
   readonly answer: GuessValue | undefined;
+  /** The mechanism behind the events. Recordings, custom questions and older saved pages lack it. */
+  readonly trace?: readonly TraceRecord[];
   /** The contents of etcd over time. If it is set, etcd's clients are drawn instead of lnd nodes. */
   readonly etcdTrace?: readonly EtcdSample[];
   readonly explanation?: Explanation;

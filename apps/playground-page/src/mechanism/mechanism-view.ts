@@ -51,6 +51,7 @@ export interface KeepAliveView {
 
 /** The connection to etcd as the client sees it. A partition leaves it `connected`. */
 export interface ConnectionView {
+  /** `closed` also covers a broken connection that the client has not redialed yet. */
   readonly state: "connected" | "connecting" | "backoff" | "closed";
   /** When the connection entered this state. Failed attempts do not restart a `backoff`. */
   readonly sinceMs: number;
@@ -133,6 +134,8 @@ export interface QueueEntryView {
 export interface LogEntryView {
   readonly index: number;
   readonly term: number;
+  /** Who sent the request. */
+  readonly client: string;
   /** What the entry does, such as `put price = 12`. */
   readonly label: string;
   /** `discarded`: a new leader overwrote the entry before it was committed. */

@@ -2,6 +2,9 @@ import { formatSeconds } from "@leaderlab/clock";
 import type { EtcdSample } from "@leaderlab/cluster/memory";
 import type { LaneSpan, TimelineLane } from "../view/lanes.ts";
 
+/** A session renews its lease right after the grant. A span shorter than this is left out. */
+const minSpanMs = 50;
+
 /** Builds a lane that plots the time left on a client's lease. Each renewal starts a new span. */
 export function leaseLane(client: string, trace: readonly EtcdSample[]): TimelineLane {
   const spans: LaneSpan[] = [];
@@ -10,6 +13,10 @@ export function leaseLane(client: string, trace: readonly EtcdSample[]): Timelin
     const last = spans.at(-1);
     const isOpen = last !== undefined && last.toMs === undefined;
     if (isOpen && last.lease?.expiresMs === lease?.expiresMs) continue;
+    if (isOpen && lease !== undefined && atMs - last.fromMs < minSpanMs) {
+      spans[spans.length - 1] = { ...last, lease };
+      continue;
+    }
     if (isOpen) last.toMs = Math.min(atMs, last.lease?.expiresMs ?? atMs);
     if (lease === undefined) continue;
     const left = `${formatSeconds(Math.round((lease.expiresMs - atMs) / 1000) * 1000)} left`;

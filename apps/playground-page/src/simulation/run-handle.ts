@@ -1,4 +1,4 @@
-import type { EtcdSample } from "@leaderlab/cluster/memory";
+import type { EtcdSample, TraceRecord } from "@leaderlab/cluster/memory";
 import {
   type Expectation,
   type ExpectationResult,
@@ -11,6 +11,8 @@ import { parseTimeline, StateHistory, type TimelineEvent } from "@leaderlab/clus
 export interface RunHandle {
   readonly events: readonly TimelineEvent[];
   readonly nowMs: number;
+  /** Undefined for a recording. */
+  readonly trace?: readonly TraceRecord[];
   readonly etcdTrace?: readonly EtcdSample[];
   /** Errors from steps that could not be executed. */
   readonly problems: readonly string[];

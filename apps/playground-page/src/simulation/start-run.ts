@@ -12,19 +12,22 @@ export interface RunSpec {
   readonly seed: number;
   /** The user's actions, in addition to the scenario's steps. */
   readonly steps: readonly TimedStep[];
+  /** Whether to record the mechanism behind the events, which does not change the run. */
+  readonly traces?: boolean;
 }
 
 /** Starts a lesson's run, from its recording if it has one. */
 export async function startLessonRun(spec: RunSpec, recordings: Recordings): Promise<RunHandle> {
   const { recording } = spec.scenario;
-  if (recording === undefined) return startRun(spec);
+  if (recording === undefined) return startRun({ ...spec, traces: true });
   const text = recordings.get(recording);
   if (text === undefined) throw new Error(`there is no recording ${recording}`);
   return new TimelineRun(recording, text);
 }
 
 /** Starts a run. Each probe's result per wallet state is computed beforehand in a virtual shell. */
-export async function startRun({ scenario, seed, steps }: RunSpec): Promise<ScenarioRun> {
+export async function startRun(spec: RunSpec): Promise<ScenarioRun> {
+  const { scenario, seed, steps, traces = false } = spec;
   const { readiness, readinessEvery, liveness, recording: _recording, ...rest } = scenario;
   const periodMs = readinessEvery === undefined ? undefined : parseDuration(readinessEvery);
   return ScenarioRun.start({
@@ -37,6 +40,7 @@ export async function startRun({ scenario, seed, steps }: RunSpec): Promise<Scen
     },
     seed,
     extraSteps: steps,
+    traces,
     tracesEtcd: !scenario.startsNodes,
     probes: {
       readiness: readiness === undefined ? undefined : await compileProbe(readiness),

@@ -68,6 +68,7 @@ export class Simulation {
         await run.runToEnd(lessonLimitMs);
         return {
           ...this.#buildUpdate(run, 0),
+          ...(run.trace && { trace: run.trace }),
           ...(!scenario.startsNodes && { etcdTrace: run.etcdTrace ?? [] }),
           stop: run.events.find((event) => isQuestionEvent(lesson.question, event)),
           answer: await findAnswer(lesson.question, run, scenario),

@@ -1,4 +1,4 @@
-import type { EtcdSample } from "@leaderlab/cluster/memory";
+import type { EtcdSample, TraceRecord } from "@leaderlab/cluster/memory";
 import type { ExpectationResult } from "@leaderlab/cluster/scenarios";
 import type { TimelineEvent } from "@leaderlab/cluster/state";
 import type { AnalysisProgress } from "../incident/analysis-progress.ts";
@@ -54,6 +54,8 @@ export interface LessonResult extends RunUpdate {
   readonly stop: TimelineEvent | undefined;
   /** The answer: milliseconds after the question, the correct choice, or a node's name. */
   readonly answer: number | string | undefined;
+  /** The mechanism behind the events. Not set for a recording. */
+  readonly trace?: readonly TraceRecord[];
   /** The contents of etcd over time. Only set for lessons about etcd's own clients. */
   readonly etcdTrace?: readonly EtcdSample[];
   readonly pass: readonly ExpectationResult[];

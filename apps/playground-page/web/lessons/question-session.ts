@@ -220,6 +220,7 @@ export class QuestionSession {
       event.kind === "invoiceFailed" ? event.atMs < run.stopMs : event.atMs <= run.stopMs,
     );
     this.player.load(this.phase === "guess" ? pastEvents : run.events, run.nowMs, atMs);
+    this.player.setTrace(run.trace, run.events);
     if (run.etcdTrace !== undefined) this.player.setCast(new ClientCast(run.events, run.etcdTrace));
     this.player.anchorAt(run.stopMs);
   }

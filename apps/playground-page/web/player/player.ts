@@ -1,3 +1,4 @@
+import type { TraceRecord } from "@leaderlab/cluster/memory";
 import {
   type ClusterState,
   causesOf,
@@ -7,6 +8,7 @@ import {
   StateHistory,
   type TimelineEvent,
 } from "@leaderlab/cluster/state";
+import { createMechanism } from "../../src/mechanism/create-mechanism.ts";
 import type { Mechanism } from "../../src/mechanism/mechanism-view.ts";
 import { type MessageInTransit, MessagePacer } from "../../src/scene/message-pacer.ts";
 import type { Cast } from "../../src/scene/scene.ts";
@@ -46,13 +48,12 @@ export class Player {
   #isPlaceholder = false;
   #selectedChannel: string | undefined;
   #cast: Cast | undefined;
+  #mechanism: Mechanism | undefined;
   #pacer = new MessagePacer();
   /** The user's programs that have their own link to a live lab's etcd. */
   programs: readonly string[] = [];
   /** Whether a live lab has no etcd. */
   isStandalone = false;
-  /** What happened behind the events of a lesson's run. Loading another run resets it. */
-  mechanism: Mechanism | undefined;
   isPlaying = false;
   /** Whether a live lab has stopped responding. */
   isOffline = false;
@@ -94,6 +95,16 @@ export class Player {
   setCast(cast: Cast | undefined): void {
     this.#cast = cast;
     this.#pacer = new MessagePacer(cast?.messages);
+    this.#version += 1;
+  }
+
+  /** The mechanism of a traced run, up to the present. Loading another run resets it. */
+  get mechanism(): Mechanism | undefined {
+    return this.#mechanism;
+  }
+
+  setTrace(trace: readonly TraceRecord[] | undefined, events: readonly TimelineEvent[]): void {
+    this.#mechanism = createMechanism(trace, events, () => this.#presentMs);
     this.#version += 1;
   }
 
@@ -207,7 +218,7 @@ export class Player {
     this.#story = [];
     this.#actions = [];
     this.setCast(undefined);
-    this.mechanism = undefined;
+    this.#mechanism = undefined;
     this.programs = [];
     this.isStandalone = false;
     this.#knownMs = knownMs;

@@ -20,8 +20,19 @@ export async function startMemoryCluster(
   return startCheckedMemoryCluster(checkOptions("startMemoryCluster", options, clusterOptionTable));
 }
 
+/** Like `startMemoryCluster`, but reports the mechanism behind the run to `tracer`, if given. */
+export async function startTracedCluster(
+  options: StartMemoryClusterOptions,
+  tracer: MemoryRuntimeOptions["tracer"],
+): Promise<Cluster> {
+  const checked = checkOptions("startMemoryCluster", options, clusterOptionTable);
+  return startCheckedMemoryCluster({ ...checked, tracer });
+}
+
 /** Like `startMemoryCluster`, for options that `checkOptions` has returned. */
-export function startCheckedMemoryCluster(options: AllClusterOptions): Promise<Cluster> {
+export function startCheckedMemoryCluster(
+  options: AllClusterOptions & Pick<MemoryRuntimeOptions, "tracer">,
+): Promise<Cluster> {
   const { runtime, fabric, clock, seed = 1, ...rest } = options;
   if (clock === "real") {
     throw new RangeError(
@@ -36,7 +47,7 @@ export function startCheckedMemoryCluster(options: AllClusterOptions): Promise<C
  * deliberate bug.
  */
 export async function startMemoryClusterWith(
-  options: MemoryClusterOptions & Pick<MemoryRuntimeOptions, "abridgesStartup">,
+  options: MemoryClusterOptions & Pick<MemoryRuntimeOptions, "abridgesStartup" | "tracer">,
   plantedBug?: PlantedBug,
 ): Promise<Cluster> {
   const { seed } = options;

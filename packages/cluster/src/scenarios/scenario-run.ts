@@ -1,10 +1,12 @@
 import { EtcdPrograms } from "../clients/etcd-programs.ts";
 import { NodeCalls } from "../clients/node-calls.ts";
-import { type EtcdSample, traceEtcd } from "../clients/trace-etcd.ts";
 import type { Cluster } from "../cluster/cluster-api.ts";
-import { startMemoryCluster } from "../cluster/start-memory-cluster.ts";
+import { startTracedCluster } from "../cluster/start-memory-cluster.ts";
 import type { ActiveFault } from "../faults/active-fault.ts";
 import type { TimelineEvent } from "../timeline/timeline-event.ts";
+import { type EtcdSample, sampleEtcd } from "../trace/etcd-samples.ts";
+import type { TraceRecord } from "../trace/trace-record.ts";
+import { Tracer } from "../trace/tracer.ts";
 import { type ExpectationResult, judgeExpectations, walletStates } from "./judge-expectation.ts";
 import { judgeScenario, type ScenarioOutcome, StepLog } from "./judge-scenario.ts";
 import { runSteps, scenarioCluster } from "./run-scenario.ts";
@@ -37,7 +39,9 @@ export interface ScenarioRunOptions {
    * cost of a run.
    */
   readonly isDryRun?: boolean;
-  /** Whether to record each etcd member's keys and the leases in `etcdTrace`. Default: false. */
+  /** Whether to record the mechanism behind the events in `trace`. Default: false. */
+  readonly traces?: boolean;
+  /** Like `traces`, but also records each etcd member's keys in `etcdTrace`. Default: false. */
   readonly tracesEtcd?: boolean;
 }
 
@@ -46,6 +50,11 @@ export interface ScenarioRunOptions {
  * or rerun with different steps from some point on.
  */
 export class ScenarioRun {
+  /**
+   * Sessions, keep-alives, connections, watches, leader checks, leases and raft logs over time, in
+   * up to 50,000 records. Empty unless `traces` or `tracesEtcd` is set.
+   */
+  readonly trace: readonly TraceRecord[];
   /** The contents of etcd over time. Empty unless `tracesEtcd` is set. */
   readonly etcdTrace: readonly EtcdSample[];
   readonly #cluster: Cluster;
@@ -61,7 +70,7 @@ export class ScenarioRun {
   readonly #network: Promise<ScenarioNetwork | undefined> | undefined;
   #isDone = false;
 
-  private constructor(cluster: Cluster, options: ScenarioRunOptions) {
+  private constructor(cluster: Cluster, options: ScenarioRunOptions, tracer?: Tracer) {
     const { extraSteps = [], probes, isDryRun = false } = options;
     const scenario = withDefaults(options.scenario);
     this.#cluster = cluster;
@@ -70,7 +79,9 @@ export class ScenarioRun {
     this.#calls = new NodeCalls(cluster);
     this.#events = [...cluster.timeline.events];
     cluster.timeline.onEvent((event) => this.#events.push(event));
-    this.etcdTrace = options.tracesEtcd ? traceEtcd(cluster, this.#programs.leaseOwners) : [];
+    this.trace = tracer?.records ?? [];
+    this.etcdTrace =
+      tracer && options.tracesEtcd ? sampleEtcd(tracer, this.#programs.leaseOwners) : [];
     startSupervisor(scenario, cluster);
     startClients({ ...scenario, isDryRun }, cluster, probes);
     if (scenario.peers.length > 0) this.#network = ScenarioNetwork.open(scenario, cluster);
@@ -85,12 +96,9 @@ export class ScenarioRun {
   /** Starts the cluster and resolves when every node has started. */
   static async start(options: ScenarioRunOptions): Promise<ScenarioRun> {
     const { scenario, seed } = options;
-    const cluster = await startMemoryCluster({
-      runtime: "memory",
-      seed,
-      ...scenarioCluster(scenario),
-    });
-    return new ScenarioRun(cluster, options);
+    const tracer = options.traces || options.tracesEtcd ? new Tracer() : undefined;
+    const cluster = await startTracedCluster({ seed, ...scenarioCluster(scenario) }, tracer);
+    return new ScenarioRun(cluster, options, tracer);
   }
 
   /** The current time on the timeline, in milliseconds. */

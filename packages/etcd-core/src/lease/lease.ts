@@ -35,4 +35,6 @@ export interface LeaseCounter {
   stopCounting(): void;
   /** Returns up to `limit` expired leases that have not been revoked yet, oldest first. */
   expiredIds(limit: number): LeaseId[];
+  /** Returns when a lease expires, or undefined if it does not exist or is not being tracked. */
+  expiryMs(id: LeaseId): number | undefined;
 }

@@ -63,6 +63,10 @@ export class Lessor implements LeaseAttachments, LeaseKeys, LeaseCounter {
     return ids.filter((id) => this.remainingMs(id) === 0);
   }
 
+  expiryMs(id: LeaseId): number | undefined {
+    return this.#tracksDeadlines ? this.#leases.get(id)?.dueMs : undefined;
+  }
+
   get size(): number {
     return this.#leases.size;
   }

@@ -11,6 +11,7 @@ interface ClusterLeasesDeps {
   readonly timeouts: Timeouts;
   readonly counters: Counters;
   readonly forwarder: LeaderForwarder;
+  readonly onRenewed?: (() => void) | undefined;
 }
 
 /** The interval at which the leader looks for expired leases. */
@@ -53,7 +54,7 @@ export class ClusterLeases {
     if (this.#isPrimary && !this.#isStale(nowMs)) {
       core.advance(nowMs);
       const hasExpired = core.leaseRemainingMs(id) === 0;
-      if (!hasExpired) return Promise.resolve(this.#member.core.leaseKeepAlive(id));
+      if (!hasExpired) return Promise.resolve(this.#keepAlive(id));
     }
     return forwarder.forward((leader) => leader.renewHere(id), context);
   }
@@ -78,7 +79,7 @@ export class ClusterLeases {
       await this.#revokeExpired(id);
       if (core.leaseRemainingMs(id) !== undefined) throw new EtcdError("leaderChanged");
     }
-    return this.#member.core.leaseKeepAlive(id);
+    return this.#keepAlive(id);
   }
 
   async timeToLiveHere(id: bigint, withKeys: boolean): Promise<LeaseTimeToLiveResponse> {
@@ -114,6 +115,12 @@ export class ClusterLeases {
     const { core } = this.#deps;
     core.advance(nowMs);
     for (const id of core.leaseCounter.expiredIds(maxRevocations)) void this.#revokeExpired(id);
+  }
+
+  #keepAlive(id: bigint): number {
+    const ttlSeconds = this.#member.core.leaseKeepAlive(id);
+    this.#deps.onRenewed?.();
+    return ttlSeconds;
   }
 
   get #isPrimary(): boolean {

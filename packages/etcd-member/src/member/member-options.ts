@@ -37,6 +37,8 @@ export interface MemberOptions {
   readonly onOperation?: (index: number, operation: Operation) => void;
   /** Called when the store may have changed. */
   readonly onApplied?: () => void;
+  /** Called after this member has renewed a lease, which does not go through the log. */
+  readonly onRenewed?: () => void;
   /** Called with raft's current term when the leader changes or is lost. */
   readonly onLeader?: (term: number) => void;
   /** Called when this member has been removed from the cluster. The caller must then end it. */

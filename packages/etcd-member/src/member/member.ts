@@ -66,7 +66,7 @@ export class Member implements MemberProcess {
     this.#timeouts = timeouts;
     this.#raft = raft;
     this.changes = new MembershipChanges(this, { ...shared, isStrict });
-    this.leases = new ClusterLeases(this, shared);
+    this.leases = new ClusterLeases(this, { ...shared, onRenewed: options.onRenewed });
     this.leadership = new LeaderTracker(this, {
       ...shared,
       flush: () => this.#scheduleFlush(),

@@ -5,6 +5,7 @@ import type { EtcdBackendConfig, LndConfig } from "../config/lnd-config.ts";
 import type { DeriveKey } from "../crypto/derive-key.ts";
 import type { KeyValueStore } from "../db/key-value-store.ts";
 import type { LocalStoreDeps } from "../db/open-local-store.ts";
+import type { LeaderCheckEvent } from "../leader/health-check.ts";
 import type { Log } from "../log/log.ts";
 import type { Files } from "./files.ts";
 import type { CreateCertificate } from "./tls-files.ts";
@@ -23,6 +24,8 @@ export interface HostEnvironment {
    * become a delay of a millisecond each, and a new wallet stores no addresses. Default: false.
    */
   readonly abridgesStartup?: boolean | undefined;
+  /** Is told of each step of the node's leader check, for a simulation's trace. */
+  readonly onLeaderCheck?: ((event: LeaderCheckEvent) => void) | undefined;
   /**
    * Serves the router on the configured addresses. Rejects with a `ListenError` if one is
    * unavailable.
@@ -30,12 +33,13 @@ export interface HostEnvironment {
   openPorts(router: Router, options: OpenPortsOptions): Promise<OpenPorts>;
   /**
    * Creates an etcd client that connects on its first call. Throws an `EtcdSettingsError` for
-   * invalid settings.
+   * invalid settings. `purpose` tells the elector's client from those of the database.
    */
   connectEtcd(
     config: EtcdBackendConfig,
     endpoints: readonly string[],
     clock: Clock,
+    purpose?: "election",
   ): EtcdConnection;
   /**
    * Opens the database for `--db.backend=bolt` or `postgres`. Without it, the node supports only

@@ -300,9 +300,10 @@ export class NodeLifecycle {
 
   /** Requests a shutdown if the leader check fails before the server has stopped. */
   async #watchLeadership(): Promise<void> {
-    const { clock, log } = this.#deps;
+    const { clock, log, machine } = this.#deps;
     if (this.#elector === undefined) return;
-    const deps = { elector: this.#elector, clock, log, signal: this.#serverStopped.signal };
+    const { signal } = this.#serverStopped;
+    const deps = { elector: this.#elector, clock, log, signal, onEvent: machine.onLeaderCheck };
     if ((await watchLeadership(this.#config.leaderCheck, deps)) === "stopped") return;
     this.#report({ kind: "leadershipLost" });
     log("INF", "SRVR", "Sending request for shutdown");

@@ -31,7 +31,7 @@ export async function startElector(
   const { clock, log, machine } = deps;
   const { etcd } = config.db;
   log("INF", "LTND", electionLogTexts(config).usingElector);
-  const client = machine.connectEtcd(etcd, [etcd.host], clock);
+  const client = machine.connectEtcd(etcd, [etcd.host], clock, "election");
   try {
     if (etcd.user !== "") await logIn(client, clock, signal);
   } catch (error) {

@@ -79,6 +79,10 @@ class AuthenticatedClient implements EtcdConnection {
     };
   }
 
+  traceSession(lease: LeaseId) {
+    return this.#client.traceSession(lease);
+  }
+
   close(): void {
     this.#client.close();
   }

@@ -1,5 +1,6 @@
 import { nothingSettled, type Timer } from "@leaderlab/clock";
 import type { DialBackoff } from "@leaderlab/election";
+import type { ConnectionTracer } from "../../trace/connection-tracer.ts";
 import type { ConnectionEnd, NetworkHost } from "./memory-connection.ts";
 import type { DialCallbacks } from "./memory-network.ts";
 
@@ -16,6 +17,7 @@ export interface MemoryChannelOptions {
    * whether or not a call is pending. By default, only the next call redials.
    */
   readonly backoff?: DialBackoff | undefined;
+  readonly tracer?: ConnectionTracer | undefined;
   /** Called for each incoming message. */
   onMessage(message: object): unknown;
   /** Called when the connection breaks. */
@@ -63,6 +65,7 @@ export class MemoryChannel {
   close(): void {
     if (this.#isClosed) return;
     this.#isClosed = true;
+    this.#options.tracer?.onState("closed");
     this.#redialTimer?.cancel();
     const { waitingCalls, cancelDial } = this.#dialing ?? {
       waitingCalls: [],
@@ -77,7 +80,7 @@ export class MemoryChannel {
 
   #dial() {
     const waitingCalls = new Set<WaitingCall>();
-    const { host, backoff } = this.#options;
+    const { host, backoff, tracer } = this.#options;
     const refuse = () => {
       this.#dialing = undefined;
       this.#scheduleRedial();
@@ -87,6 +90,7 @@ export class MemoryChannel {
       const timer = host.clock.setTimer(0, refuse);
       return { waitingCalls, cancelDial: () => timer.cancel() };
     }
+    tracer?.onState("connecting");
     const cancelDial = this.#options.dial({
       onOpen: (endpoint) => {
         backoff?.connected();
@@ -94,6 +98,7 @@ export class MemoryChannel {
       },
       onRefused: () => {
         backoff?.refused();
+        tracer?.onState(backoff ? "backoff" : "disconnected", backoff?.remainingMs);
         return refuse();
       },
     });
@@ -114,9 +119,11 @@ export class MemoryChannel {
   #onOpen(endpoint: ConnectionEnd, waitingCalls: Iterable<WaitingCall>): unknown {
     this.#dialing = undefined;
     this.#endpoint = endpoint;
+    this.#options.tracer?.onState("connected");
     endpoint.onMessage = this.#options.onMessage;
     endpoint.onClose = () => {
       this.#endpoint = undefined;
+      this.#options.tracer?.onState("disconnected");
       this.#scheduleRedial();
       return this.#options.onBroken();
     };

@@ -10,6 +10,8 @@ import type {
   WatchResult,
 } from "@leaderlab/election";
 import type { EtcdConnection } from "@leaderlab/lnd-sim";
+import type { ConnectionTracer } from "../../trace/connection-tracer.ts";
+import { describeWrite } from "./describe-write.ts";
 import { callFailures, type EtcdCalls, type RunningCall } from "./etcd-calls.ts";
 import type { Credentials, EtcdReply, EtcdUnaryRequest, LoginResult } from "./etcd-messages.ts";
 import { EtcdStream } from "./etcd-stream.ts";
@@ -37,6 +39,7 @@ export interface MemoryEtcdClientOptions {
   readonly requireLeader?: boolean;
   /** Applies the reconnect backoff of Go's client. */
   readonly backoff?: DialBackoff;
+  readonly tracer?: ConnectionTracer | undefined;
 }
 
 /**
@@ -52,6 +55,7 @@ export class MemoryEtcdClient implements EtcdConnection {
   readonly #requestTimeoutMs: number;
   readonly #requireLeader: boolean;
   readonly #calls: EtcdCalls;
+  readonly #tracer: ConnectionTracer | undefined;
   #nextCallId = 0;
 
   constructor(options: MemoryEtcdClientOptions) {
@@ -59,12 +63,14 @@ export class MemoryEtcdClient implements EtcdConnection {
     this.#host = host;
     this.#requestTimeoutMs = requestTimeoutMs;
     this.#requireLeader = options.requireLeader ?? false;
+    this.#tracer = options.tracer;
     const running = new Map<number, RunningCall>();
     const channel = new MemoryChannel({
       host,
       dial: (callbacks) => options.dial(callbacks),
       dialTimeoutMs,
       backoff: options.backoff,
+      tracer: options.tracer,
       onMessage: (message) => {
         const reply = message as EtcdReply;
         return running.get(reply.call)?.reply(reply);
@@ -115,6 +121,17 @@ export class MemoryEtcdClient implements EtcdConnection {
     startRevision: number,
     listener: StreamListener<WatchResult>,
   ): CallbackStream {
+    if (this.#tracer === undefined) return this.#openWatch(range, startRevision, listener);
+    return this.#tracer.traceWatch(range.key, listener, (tracedListener) =>
+      this.#openWatch(range, startRevision, tracedListener),
+    );
+  }
+
+  #openWatch(
+    range: KeyRange,
+    startRevision: number,
+    listener: StreamListener<WatchResult>,
+  ): CallbackStream {
     const request = { range, startRevision, ...(this.#requireLeader && { requireLeader: true }) };
     const stream = new EtcdStream(this.#calls, {
       request: { call: this.#nextCallId++, token: this.token, method: "Watch", request },
@@ -152,6 +169,10 @@ export class MemoryEtcdClient implements EtcdConnection {
     });
   }
 
+  traceSession(lease: LeaseId) {
+    return this.#tracer?.traceSession(lease);
+  }
+
   close(): void {
     this.#calls.channel.close();
     this.#failAll(callFailures.closed);
@@ -163,6 +184,7 @@ export class MemoryEtcdClient implements EtcdConnection {
   ): ReturnType<EtcdConnection[M]> {
     const send = () => {
       if (signal?.aborted) return Promise.reject(signal.reason as Error);
+      this.#tracer?.onRequest(body.request, describeWrite(body));
       const request = { call: this.#nextCallId++, token: this.token, ...body };
       const options = { request, host: this.#host, timeoutMs: this.#requestTimeoutMs, signal };
       return new EtcdUnaryCall(this.#calls, options).response;

@@ -5,8 +5,10 @@ import {
   type Random,
   type Timer,
 } from "@leaderlab/clock";
-import { createEtcd, type Etcd, promoteLeases } from "@leaderlab/etcd-core";
+import { createEtcd, type Etcd, promoteLeases, type ReplicatedEtcd } from "@leaderlab/etcd-core";
 import type { RpcFault, Undo } from "../../faults/fault-kind.ts";
+import type { TracedEtcd } from "../../trace/traced-etcd.ts";
+import type { Tracer } from "../../trace/tracer.ts";
 import type { EtcdSettings } from "../etcd-flags.ts";
 import {
   type EtcdBackend,
@@ -29,6 +31,7 @@ export interface MemoryEtcdOptions extends EtcdSettings {
   readonly wrapCore: (core: Etcd) => Etcd;
   /** Called before the state is passed from one process to the next. */
   readonly limitHistory?: (core: Etcd) => void;
+  readonly tracer?: Tracer | undefined;
 }
 
 /** How long etcd waits after SIGTERM for its clients' streams to end, which they never do. */
@@ -48,6 +51,8 @@ export class MemoryEtcd implements NetworkHost, EtcdBackend {
   readonly #faults: RpcFaults;
   #clock: HostClock;
   #core: Etcd;
+  /** The state machine inside the wrappers of `#core`. */
+  #store: ReplicatedEtcd;
   #isRunning = false;
   #isWiped = false;
   #onExit: () => void = () => {};
@@ -61,9 +66,11 @@ export class MemoryEtcd implements NetworkHost, EtcdBackend {
     this.#options = options;
     this.#clock = createHostClock(options.clock);
     this.logins = new MemoryLogins(options.clock, options.random);
-    this.#core = this.#createCore();
+    this.#store = this.#createStore();
+    this.#core = options.wrapCore(this.#store);
     this.#faults = new RpcFaults(options.random);
     this.start();
+    options.tracer?.traceEtcd(() => this.#inspect());
   }
 
   /** The clock of etcd's current process. */
@@ -90,6 +97,7 @@ export class MemoryEtcd implements NetworkHost, EtcdBackend {
     this.#timer = undefined;
     this.#dueMs = undefined;
     this.#clock.end();
+    this.#options.tracer?.inspectEtcd();
     this.#onExit();
   }
 
@@ -122,13 +130,15 @@ export class MemoryEtcd implements NetworkHost, EtcdBackend {
     this.#isWiped = false;
     this.#clock = createHostClock(clock);
     this.logins = new MemoryLogins(clock, random, authTokenTtlSeconds);
-    this.#core = this.#createCore();
+    this.#store = this.#createStore();
+    this.#core = this.#options.wrapCore(this.#store);
     if (state) this.#core.importState({ ...state, leases: promoteLeases(state.leases) });
     this.#isRunning = true;
     this.#stopListening = network.listen(this.address, this, (endpoint) => {
       this.#clients.add(new EtcdClientConnection(this, endpoint));
     });
     this.#scheduleAdvance();
+    this.#options.tracer?.inspectEtcd();
   }
 
   /** Makes etcd reject or delay the requests of a method. */
@@ -143,6 +153,7 @@ export class MemoryEtcd implements NetworkHost, EtcdBackend {
       return work(this.#core);
     } finally {
       this.#scheduleAdvance();
+      this.#options.tracer?.inspectEtcd();
     }
   }
 
@@ -170,6 +181,7 @@ export class MemoryEtcd implements NetworkHost, EtcdBackend {
       // the expiry earlier.
       const expiresBeforeTimer = this.#dueMs === undefined || expiryMs < this.#dueMs;
       if (expiresBeforeTimer || core.revision !== revision) this.#scheduleAdvance();
+      this.#options.tracer?.inspectEtcd();
     }
   }
 
@@ -186,16 +198,20 @@ export class MemoryEtcd implements NetworkHost, EtcdBackend {
     this.#clients.delete(client);
   }
 
-  #createCore(): Etcd {
-    const { clock, random, maxTxnOps, quotaBytes = 0, wrapCore } = this.#options;
-    const core = createEtcd({
+  #inspect(): TracedEtcd {
+    const store = this.#store;
+    return { committed: store, members: [{ name: this.name, store, isLeader: this.#isRunning }] };
+  }
+
+  #createStore(): ReplicatedEtcd {
+    const { clock, random, maxTxnOps, quotaBytes = 0 } = this.#options;
+    return createEtcd({
       nowMs: clock.now(),
       maxTxnOps,
       quotaBytes,
       ...this.logins.storeOptions,
       nextLeaseId: () => (BigInt(random.nextUint32()) << 32n) | BigInt(random.nextUint32()),
     });
-    return wrapCore(core);
   }
 
   /**

@@ -12,6 +12,7 @@ import {
 } from "@leaderlab/lnd-sim";
 import { openPostgresBackend } from "@leaderlab/lnd-sim/postgres";
 import type { RpcClient } from "@leaderlab/rpc/client";
+import type { Tracer } from "../../trace/tracer.ts";
 import type { CreateWalletOptions, Host } from "../cluster-runtime.ts";
 import { initWallet } from "../create-wallet.ts";
 import { type NodeProcess, type StartNodeOptions, startSimulatedNode } from "../node-process.ts";
@@ -41,6 +42,7 @@ export interface MemoryHostOptions {
   readonly wrapConnection: (connection: EtcdConnection) => EtcdConnection;
   /** See `HostEnvironment.abridgesStartup`. */
   readonly abridgesStartup?: boolean | undefined;
+  readonly tracer?: Tracer | undefined;
 }
 
 /** Parsed flags by host and command line. Simulations start the same nodes over and over. */
@@ -145,18 +147,20 @@ export class MemoryHost implements Host, NetworkHost {
 
   /** Creates the environment for one process. Its connections are closed when it exits. */
   #createEnvironment(clock: HostClock, jitter: Random): HostEnvironment {
-    const { network, wrapConnection, onProxied } = this.#options;
+    const { network, wrapConnection, onProxied, tracer } = this.#options;
     const process: NetworkHost = { name: this.name, clock };
     return {
       files: this.#files,
       deriveKey: quickKey,
       abridgesStartup: this.#options.abridgesStartup,
-      connectEtcd: ({ user: name, password }, endpoints) =>
+      onLeaderCheck: tracer?.traceLeaderCheck(this.name, clock),
+      connectEtcd: ({ user: name, password }, endpoints, _clock, purpose) =>
         wrapConnection(
           connectMemoryEtcd(
             {
               host: process,
               backoff: new DialBackoff(clock, jitter),
+              tracer: purpose && tracer?.traceConnection(this.name, clock),
               dial: (callbacks) => network.dial(process, endpoints[0] ?? "", callbacks),
             },
             name === "" ? undefined : { name, password },

@@ -22,6 +22,7 @@ import {
   type RequestContext,
 } from "@leaderlab/etcd-member";
 import type { RpcFault, Undo } from "../../faults/fault-kind.ts";
+import type { Tracer } from "../../trace/tracer.ts";
 import type { EtcdSettings } from "../etcd-flags.ts";
 import {
   type EtcdBackend,
@@ -53,6 +54,7 @@ export interface MemoryMemberOptions extends EtcdSettings {
   readonly onOperation: (index: number, operation: Operation) => void;
   /** Called when the member starts, stops, pauses or resumes, and when it sees the leader change. */
   readonly onChange: () => void;
+  readonly tracer?: Tracer | undefined;
 }
 
 /** A simulated etcd member that serves clients on the in-memory network. */
@@ -78,7 +80,7 @@ export class MemoryMember implements NetworkHost, EtcdBackend {
   #stopListening: () => void = () => {};
 
   constructor(options: MemoryMemberOptions) {
-    const { info, clock, random, peers, onOperation } = options;
+    const { info, clock, random, peers, onOperation, tracer } = options;
     this.#options = options;
     this.#faults = new RpcFaults(random);
     this.#clock = createHostClock(clock);
@@ -93,6 +95,7 @@ export class MemoryMember implements NetworkHost, EtcdBackend {
       random,
       onOperation,
       exit: () => this.kill(),
+      ...(tracer && { onRenewed: () => tracer.inspectEtcd() }),
     });
   }
 
@@ -113,7 +116,7 @@ export class MemoryMember implements NetworkHost, EtcdBackend {
     return this.#clock;
   }
 
-  get core(): Etcd {
+  get core(): MemberStore {
     return this.#core;
   }
 
@@ -127,7 +130,8 @@ export class MemoryMember implements NetworkHost, EtcdBackend {
 
   start(): void {
     if (this.member !== undefined) return;
-    const { clock, random, network, address, onChange, authTokenTtlSeconds } = this.#options;
+    const { clock, random, network, address, onChange, authTokenTtlSeconds, tracer } =
+      this.#options;
     const { disk } = this;
     this.logins = new MemoryLogins(clock, random, authTokenTtlSeconds);
     this.#clock = createHostClock(clock);
@@ -136,7 +140,10 @@ export class MemoryMember implements NetworkHost, EtcdBackend {
       core: this.#core,
       disk,
       clock: this.#clock,
-      onApplied: () => this.#scheduleAdvance(),
+      onApplied: () => {
+        this.#scheduleAdvance();
+        tracer?.inspectEtcd();
+      },
       onLeader: onChange,
     });
     this.#monitor = new LeaderMonitor(this.#clock, () => member.leader !== undefined);
@@ -235,7 +242,9 @@ export class MemoryMember implements NetworkHost, EtcdBackend {
     const noSpaceRejection = admitWrite(member, admission, toAdmittedRequest(request));
     if (noSpaceRejection !== undefined) return noSpaceRejection;
     const leaseId = request.method === "LeaseGrant" ? this.#nextLeaseId() : undefined;
-    return member.propose(authorize(leaseId), 0, context);
+    const work = authorize(leaseId);
+    this.#options.tracer?.onProposal(request.request, work);
+    return member.propose(work, 0, context);
   }
 
   renew(lease: bigint, context?: RequestContext): Promise<number> {

@@ -3,6 +3,8 @@ import { createEtcd, type Etcd } from "@leaderlab/etcd-core";
 import { foundingDisk, transferLeadership } from "@leaderlab/etcd-member";
 import type { RpcFault, Undo } from "../../faults/fault-kind.ts";
 import { leadingMember } from "../../timeline/state/member-state.ts";
+import type { TracedEtcd } from "../../trace/traced-etcd.ts";
+import type { Tracer } from "../../trace/tracer.ts";
 import type {
   ClosableEtcdClient,
   ManagedEtcd,
@@ -25,6 +27,7 @@ export interface MemoryMembersOptions {
   readonly settings: EtcdSettings;
   readonly wrapCore: (core: Etcd) => Etcd;
   readonly membership: MembersOptions;
+  readonly tracer?: Tracer | undefined;
 }
 
 /** A simulated etcd cluster on the in-memory network. */
@@ -43,6 +46,7 @@ export class MemoryMembers implements ManagedEtcd {
     settings,
     wrapCore,
     membership,
+    tracer,
   }: MemoryMembersOptions) {
     const committedStore = new CommittedStore(clock, settings.maxTxnOps, wrapCore);
     const peers = new PeerConnections(network);
@@ -66,7 +70,9 @@ export class MemoryMembers implements ManagedEtcd {
         disk: foundingDisk(voters),
         random: createRandom(info.name),
         onOperation: committedStore.apply,
+        tracer,
         onChange: () => {
+          tracer?.inspectEtcd();
           const member = members[index];
           if (member !== undefined) membership.onChange(member);
         },
@@ -78,6 +84,7 @@ export class MemoryMembers implements ManagedEtcd {
     this.members = members;
     this.endpoint = (members[0] as SimulatedMember).endpoint;
     for (const host of this.#hosts) host.start();
+    tracer?.traceEtcd(() => this.#inspect());
   }
 
   /** Whether every member is running and has a leader. */
@@ -154,6 +161,17 @@ export class MemoryMembers implements ManagedEtcd {
   get leader(): MemoryMember | undefined {
     const leader = leadingMember(this.members);
     return leader && this.#hosts.find(({ info }) => info.name === leader.name);
+  }
+
+  #inspect(): TracedEtcd {
+    const { leader } = this;
+    const members = this.#hosts.map((host) => ({
+      name: host.info.name,
+      store: host.core,
+      isLeader: host === leader,
+      log: host.disk.log,
+    }));
+    return { committed: this.#committedStore.core, members };
   }
 }
 

@@ -4,6 +4,7 @@ import type { EtcdConnection } from "@leaderlab/lnd-sim";
 import { type AppliedToxic, FaultError } from "../../faults/fault-kind.ts";
 import { formatLinkName, isPeerLink, type LinkName } from "../../faults/link-name.ts";
 import type { TimeControl } from "../../time/time-control.ts";
+import type { Tracer } from "../../trace/tracer.ts";
 import type {
   ClientOptions,
   ClusterRuntime,
@@ -41,6 +42,8 @@ export interface MemoryRuntimeOptions {
   readonly wrapConnection?: (connection: EtcdConnection) => EtcdConnection;
   /** See `HostEnvironment.abridgesStartup`. */
   readonly abridgesStartup?: boolean;
+  /** Records the mechanism behind the run. Default: nothing is traced. */
+  readonly tracer?: Tracer | undefined;
 }
 
 const etcdAddress = "10.0.0.1:2379";
@@ -73,6 +76,7 @@ export class MemoryRuntime implements ClusterRuntime {
   constructor(options: MemoryRuntimeOptions) {
     const { seed, network: speed = {} } = options;
     this.clock = createVirtualClock(undefined, { settle: "microtasks" });
+    options.tracer?.useClock(this.clock);
     this.#time = new VirtualTime(this.clock);
     this.time = this.#time;
     this.#options = options;
@@ -100,6 +104,7 @@ export class MemoryRuntime implements ClusterRuntime {
       ...settings,
       wrapCore,
       limitHistory,
+      tracer: this.#options.tracer,
     });
     this.#findEtcd = () => etcd;
     return {
@@ -132,6 +137,7 @@ export class MemoryRuntime implements ClusterRuntime {
       settings: parseEtcdFlags(this.#options.etcdFlags),
       wrapCore,
       membership,
+      tracer: this.#options.tracer,
       createRandom: (name) => forkRandom(this.#options.seed, name),
     });
     this.#members = members.members;
@@ -147,10 +153,11 @@ export class MemoryRuntime implements ClusterRuntime {
   createHost(name: string, index: number, { unlockPassword }: ResolvedHostOptions): MemoryHost {
     const { seed, abridgesStartup, wrapConnection = (connection) => connection } = this.#options;
     const { clock } = this;
+    const { tracer } = this.#options;
     const networking = { network: this.#network, clientHost: this.#clientHost };
     const shared = { clock, seed, password: unlockPassword, wrapConnection, ...networking };
     const onProxied = () => this.#onProxied(name);
-    const host = new MemoryHost({ name, index, ...shared, onProxied, abridgesStartup });
+    const host = new MemoryHost({ name, index, ...shared, onProxied, abridgesStartup, tracer });
     this.#hosts.set(name, host);
     return host;
   }
@@ -171,7 +178,8 @@ export class MemoryRuntime implements ClusterRuntime {
   connectClient(name: string, { address }: EtcdEndpoint, options: ClientOptions = {}) {
     const host = { name, clock: createHostClock(this.clock) };
     const dial = (callbacks: DialCallbacks) => this.#network.dial(host, address, callbacks);
-    return new MemoryEtcdClient({ host, dial, ...options });
+    const tracer = this.#options.tracer?.traceConnection(name, host.clock);
+    return new MemoryEtcdClient({ host, dial, tracer, ...options });
   }
 
   async startProxy(options: RuntimeProxyOptions): Promise<RuntimeProxy> {

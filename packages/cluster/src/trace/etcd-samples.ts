@@ -1,5 +1,5 @@
-import type { Cluster } from "../cluster/cluster-api.ts";
-import type { EtcdReplica } from "../runtimes/etcd-replica.ts";
+import { decodeByteString as decode, type TracedMember } from "./traced-etcd.ts";
+import type { Tracer } from "./tracer.ts";
 
 /** What one etcd member has applied. */
 export interface ReplicaSample {
@@ -27,10 +27,6 @@ export interface EtcdSample {
   readonly leases: readonly LeaseSample[];
 }
 
-/** How often to sample while nothing happens on the timeline, in virtual milliseconds. */
-const periodMs = 50;
-/** The delays of the samples after an event, which catch a write on its way to the followers. */
-const followUpsMs = [1, 2, 3, 4, 6, 8, 12];
 const maxSamples = 5000;
 const maxKeys = 100;
 /** In etcd, the range from "\0" to "\0" covers all keys. */
@@ -40,41 +36,31 @@ const allKeys = { key: "\0", rangeEnd: "\0", limit: maxKeys };
  * Samples every member's store in a simulated cluster. Returns a list that grows by one sample
  * whenever the contents change, up to 5,000 samples.
  */
-export function traceEtcd(
-  { etcd, clock, timeline }: Cluster,
+export function sampleEtcd(
+  tracer: Tracer,
   leaseOwners: ReadonlyMap<bigint, string>,
 ): readonly EtcdSample[] {
   const samples: EtcdSample[] = [];
   let lastContents = "";
-  const sample = () => {
+  tracer.onEtcdChange(({ members }, atMs) => {
     if (samples.length >= maxSamples) return;
-    const atMs = clock.now();
-    const replicas = etcd.replicas();
-    const leader = replicas.find(({ isLeader }) => isLeader);
+    const leader = members.find(({ isLeader }) => isLeader);
     const contents = {
-      replicas: replicas.map((replica) => readReplica(replica, leaseOwners)),
+      replicas: members.map((member) => readReplica(member, leaseOwners)),
       leases: leader === undefined ? [] : readLeases(leader, leaseOwners, atMs),
     };
     const text = JSON.stringify(contents);
     if (text !== lastContents) samples.push({ atMs, ...contents });
     lastContents = text;
-  };
-  const timer = clock.setTimer(0, () => {
-    sample();
-    if (samples.length < maxSamples) timer.reset(periodMs);
-  });
-  timeline.onEvent(() => {
-    for (const delayMs of [0, ...followUpsMs]) clock.setTimer(delayMs, sample);
   });
   return samples;
 }
 
 function readReplica(
-  { name, store }: EtcdReplica,
+  { name, store }: TracedMember,
   leaseOwners: ReadonlyMap<bigint, string>,
 ): ReplicaSample {
   const { kvs } = store.range(allKeys);
-  const decode = (bytes: string) => Buffer.from(bytes, "latin1").toString("utf8");
   return {
     member: name,
     values: kvs
@@ -90,14 +76,14 @@ function readReplica(
 }
 
 function readLeases(
-  { store }: EtcdReplica,
+  { store }: TracedMember,
   leaseOwners: ReadonlyMap<bigint, string>,
   nowMs: number,
 ): readonly LeaseSample[] {
   return [...leaseOwners].flatMap(([lease, client]) => {
-    const remainingMs = store.leaseRemainingMs(lease);
-    if (remainingMs === undefined || !Number.isFinite(remainingMs) || remainingMs <= 0) return [];
+    const expiresMs = store.leaseCounter.expiryMs(lease);
+    if (expiresMs === undefined || expiresMs <= nowMs) return [];
     const ttlMs = store.leaseTimeToLive(lease, false).grantedTtlSeconds * 1000;
-    return { client, ttlMs, expiresMs: Math.round(nowMs + remainingMs) };
+    return { client, ttlMs, expiresMs: Math.round(expiresMs) };
   });
 }
