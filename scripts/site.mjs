@@ -39,7 +39,9 @@ export async function buildSite(siteUrl = "") {
     entryPoints: [
       { in: "web/page.ts", out: "page" },
       { in: "web/style.css", out: "style" },
+      { in: "src/develop/graph/graph-layout.ts", out: "graph-layout" },
     ],
+    plugins: [stubNodeModules, loadLayoutOnDemand],
   });
   const buildingBoot = build({ ...browserOptions, entryPoints: ["web/boot.ts"], format: "iife" });
   // The shell that runs probes and the ledger are separate chunks, which the simulation loads on
@@ -149,6 +151,19 @@ const stubNodeModules = {
       /^node:(buffer|zlib)$/.test(path)
         ? { path: join(page, "web", `${path.replace(":", "-")}.ts`) }
         : { path, external: true, sideEffects: false },
+    );
+  },
+};
+
+/**
+ * Keeps the graph layout and its library out of page.js. Only the Develop view loads them.
+ * @type {Plugin}
+ */
+const loadLayoutOnDemand = {
+  name: "load-layout-on-demand",
+  setup({ onResolve }) {
+    onResolve({ filter: /\/graph-layout\.ts$/ }, ({ kind }) =>
+      kind === "dynamic-import" ? { path: "./graph-layout.js", external: true } : undefined,
     );
   },
 };

@@ -169,6 +169,7 @@ export const npmHomes: { readonly [name: string]: RegExp } = {
     /^packages\/(lnd-lightning\/src\/backup\/channel-backup|lnd-node\/src\/crypto\/portable-crypto)\.ts$/,
   zod: /^packages\/(cluster|check)\/|^apps\/playground-page\/|\/describe-api\.test\.ts$/,
   uqr: /^apps\/playground-page\/web\/develop\/qr-code\.ts$/,
+  "@dagrejs/dagre": /^apps\/playground-page\/src\/develop\/graph\/place-nodes\.ts$/,
   express: /^apps\/playground\//,
 };
 

@@ -59,6 +59,41 @@ export function chooseHost({ dir, listen, hosts }: Connections, location: AppLoc
   };
 }
 
+/** Names a way to reach a node. The cluster is `lnd`, whichever of its processes is meant. */
+export function describeConnection(
+  { name, kind }: NodeConnection,
+  all: readonly NodeConnection[],
+): string {
+  if (kind === "peer") return name;
+  if (kind === "proxy") return "lnd (proxy)";
+  return all.filter((each) => each.kind !== "peer").length > 1 ? `lnd (${name})` : "lnd";
+}
+
+/** Describes one process of a cluster, such as `lnd-2: standby`. */
+export function describeInstance({ name, state }: NodeConnection): string {
+  const roles: Readonly<Record<string, string>> = {
+    SERVER_ACTIVE: "leader",
+    WAITING_TO_START: "standby",
+    LOCKED: "locked",
+  };
+  return `${name}: ${state === null ? "stopped" : (roles[state] ?? "starting")}`;
+}
+
+/** Spells out `master`, which would otherwise read as a role. */
+export function describeVersion(version: string): string {
+  return version === "master" ? "master branch" : version;
+}
+
+/** Says how to get a lab back. `dir` is undefined if the lab has never responded. */
+export function describeRestart(dir: string | null | undefined): {
+  readonly advice: string;
+  readonly command: string;
+} {
+  const command = `leaderlab up --dir ${shellQuote(dir ?? ".lab")}`;
+  if (dir !== null) return { advice: "Start it again with", command };
+  return { advice: "It had no folder to keep its state. Start one that does with", command };
+}
+
 /** Replaces the host in `HOST:PORT`. */
 export function withHost(address: string, host: string | undefined): string {
   if (host === undefined) return address;

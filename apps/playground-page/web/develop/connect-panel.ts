@@ -2,6 +2,7 @@ import {
   type AppLocation,
   type Connections,
   chooseHost,
+  describeConnection,
   formatEnv,
   hexToBase64,
   lndconnectUri,
@@ -40,19 +41,13 @@ const protocols: readonly Choice<Settings["protocol"]>[] = [
 ];
 const languages = (Object.keys(snippets) as SnippetLanguage[]).map((name) => [name, name] as const);
 
-/** Describes a node's state in a word. */
-export function describeState({ state }: NodeConnection): string {
-  if (state === null) return "stopped";
-  return state === "SERVER_ACTIVE" ? "ready" : state === "WAITING_TO_START" ? "standby" : state;
-}
-
 const heading = (title: string, ...children: readonly PageChild[]) =>
   make("div", { class: "heading" }, make("h3", {}, title), ...children);
 
 const codeBlock = (name: string, text: string) =>
   make("pre", { tabindex: 0, role: "region", "aria-label": name }, text);
 
-/** The "Connect your app" panel: addresses, credentials, an lndconnect code and snippets. */
+/** The connection details: addresses, credentials, an lndconnect code and snippets. */
 export class ConnectPanel {
   readonly #model: LabModel;
   #settings: Settings = {
@@ -80,19 +75,47 @@ export class ConnectPanel {
     };
   }
 
-  draw(connections: Connections, node: NodeConnection): Element {
+  /** Draws the lines that are always visible, with the button that shows and hides the details. */
+  drawSummary(
+    connections: Connections,
+    node: NodeConnection,
+    isExpanded: boolean,
+    onToggle: () => void,
+  ): Element {
+    const { location, scope } = this.#settings;
+    const { host } = chooseHost(connections, location);
+    const scopeName = scopes.find(([value]) => value === scope)?.[1];
+    return make(
+      "div",
+      { class: "connection" },
+      make(
+        "div",
+        { class: "row" },
+        make("b", {}, "Connection"),
+        copyButton("Copy .env", "Copy .env", formatEnv(node, scope, host), isExpanded ? "main" : ""),
+        button("Details", onToggle, { "aria-expanded": String(isExpanded) }),
+      ),
+      make(
+        "p",
+        { class: "quiet" },
+        make("code", {}, withHost(node.grpcHost, host)),
+        `, ${scopeName} macaroon`,
+      ),
+    );
+  }
+
+  drawDetails(connections: Connections, node: NodeConnection): Element {
     const { location, scope, language } = this.#settings;
     const { host, listenCommand } = chooseHost(connections, location);
-    const env = formatEnv(node, scope, host);
     const nodes = connections.nodes.map(
-      (each) => [each.name, `${each.name}: ${describeState(each)}, ${each.version}`] as const,
+      (each) => [each.name, describeConnection(each, connections.nodes)] as const,
     );
     const lifetime =
       connections.dir === null ? "changes when the lab restarts" : "stays valid across restarts";
     return make(
-      "section",
-      { class: "connect", "aria-label": "Connect your app" },
-      make("h2", {}, "Connect your app"),
+      "div",
+      { class: "connect" },
+      make("h2", { tabindex: -1 }, "Connect your app"),
       make(
         "div",
         { class: "row halves" },
@@ -100,12 +123,8 @@ export class ConnectPanel {
         selectField("Your app runs", locations, location, this.#setter("location")),
       ),
       make("div", { role: "status" }, ...drawLocationHelp(location, listenCommand)),
-      heading(
-        ".env",
-        make("span", { class: "quiet" }, lifetime),
-        copyButton("Copy .env", "Copy .env", env, "main"),
-      ),
-      codeBlock("Environment variables", env),
+      heading(".env", make("span", { class: "quiet" }, lifetime)),
+      codeBlock("Environment variables", formatEnv(node, scope, host)),
       heading("Credentials", segmented("Macaroon scope", scopes, scope, this.#setter("scope"))),
       drawCredential("Macaroon", node.macaroons[scope].hex),
       drawCredential("Certificate", node.cert && textToHex(node.cert)),
@@ -129,11 +148,11 @@ export class ConnectPanel {
     return make(
       "div",
       { class: "lndconnect" },
+      heading("lndconnect", segmented("Protocol", protocols, protocol, this.#setter("protocol"))),
       drawQrCode(uri, name),
       make(
         "div",
         {},
-        heading("lndconnect", segmented("Protocol", protocols, protocol, this.#setter("protocol"))),
         make("p", { class: "quiet" }, hint),
         make(
           "div",
@@ -187,7 +206,6 @@ function drawCredential(name: string, hex: string | null): Element {
     "div",
     { class: "credential" },
     label,
-    make("code", { class: "quiet" }, `${hex.slice(0, 10)}…`),
     make("span", { class: "quiet", "aria-hidden": "true" }, "Copy as"),
     copyButton("hex", `Copy ${what} as hex`, hex),
     copyButton("base64", `Copy ${what} as base64`, hexToBase64(hex)),
