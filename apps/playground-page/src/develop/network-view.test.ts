@@ -67,7 +67,8 @@ test("a cluster is one node, which is ready while one of its instances serves", 
 
 test("a node that does not serve says why", () => {
   const statuses = [null, "WAITING_TO_START", "LOCKED", "NON_EXISTING", "SERVER_ACTIVE"].map(
-    (state) => view([node("lnd", false, false)], [process("lnd-1", "node", state)]).nodes[0]?.status,
+    (state) =>
+      view([node("lnd", false, false)], [process("lnd-1", "node", state)]).nodes[0]?.status,
   );
   assert.deepEqual(statuses, ["stopped", "starting", "locked", "no wallet", "offline"]);
 });

@@ -92,7 +92,12 @@ export class ConnectPanel {
         "div",
         { class: "row" },
         make("b", {}, "Connection"),
-        copyButton("Copy .env", "Copy .env", formatEnv(node, scope, host), isExpanded ? "main" : ""),
+        copyButton(
+          "Copy .env",
+          "Copy .env",
+          formatEnv(node, scope, host),
+          isExpanded ? "main" : "",
+        ),
         button("Details", onToggle, { "aria-expanded": String(isExpanded) }),
       ),
       make(

@@ -104,7 +104,8 @@ test("parallel channels, a star and nodes without channels are readable too", ()
     network("lnd constructor a b", "lnd:constructor a:b"),
   ];
   for (const topology of topologies) {
-    for (const width of [300, 560, ...widths]) assertReadable(topology, layOutGraph(topology, width));
+    for (const width of [300, 560, ...widths])
+      assertReadable(topology, layOutGraph(topology, width));
   }
 });
 
@@ -123,7 +124,8 @@ test("nodes and bars stay where they are while channels open and close", () => {
       assertReadable(topology, layout);
       assert.deepEqual([layout.app, layout.nodes], [previous.app, previous.nodes]);
       const before = listBars(previous);
-      for (const [id, center] of listBars(layout)) assert.deepEqual(center, before.get(id) ?? center);
+      for (const [id, center] of listBars(layout))
+        assert.deepEqual(center, before.get(id) ?? center);
       previous = layout;
     }
   }
@@ -143,7 +145,9 @@ test("a new node takes a free cell, and the others keep theirs until they are re
 test("a line of nodes has straight wires: in a row on a laptop, and in a column on a phone", () => {
   for (const width of [368, 1055]) {
     const layout = layOutGraph(network("lnd carol bob", "bob:lnd bob:carol"), width);
-    const [lnd, bob, carol] = ["lnd", "bob", "carol"].map((name) => layout.nodes.get(name) as Point);
+    const [lnd, bob, carol] = ["lnd", "bob", "carol"].map(
+      (name) => layout.nodes.get(name) as Point,
+    );
     const axis = width < 400 ? "x" : "y";
     assert.equal(new Set([layout.app, lnd, bob, carol].map((point) => point?.[axis])).size, 1);
     assert.ok(lnd && bob && carol && distance(lnd, bob) < distance(lnd, carol));

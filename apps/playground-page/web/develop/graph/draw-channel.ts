@@ -146,7 +146,11 @@ function drawTextBeside(
 }
 
 function drawBalance({ balance, isOwn }: Side): Element {
-  return make("tspan", { class: isOwn ? "edge-amount own" : "edge-amount" }, formatSatoshis(balance));
+  return make(
+    "tspan",
+    { class: isOwn ? "edge-amount own" : "edge-amount" },
+    formatSatoshis(balance),
+  );
 }
 
 function drawLock({ x, y }: Point): Element {

@@ -83,7 +83,12 @@ function drawChannelCard(channel: ChannelView, node: NodeView, context: PanelCon
   return make(
     "div",
     { class: "channel-card", role: "group", "aria-label": title, "data-key": channelPoint },
-    make("div", {}, button(title, select, { class: "text-button" }), make("span", {}, sat(capacity))),
+    make(
+      "div",
+      {},
+      button(title, select, { class: "text-button" }),
+      make("span", {}, sat(capacity)),
+    ),
     make("p", { class: "quiet" }, summary),
     drawChannelActions(channel, context, node.status === "ready" ? node.name : undefined),
   );
@@ -118,7 +123,8 @@ function drawChannelActions(channel: ChannelView, { run }: PanelContext, by?: st
   return make(
     "div",
     { class: "row" },
-    blocksLeft > 0 && button(`Mine ${plural(blocksLeft, "block")}`, () => run(() => mine(blocksLeft))),
+    blocksLeft > 0 &&
+      button(`Mine ${plural(blocksLeft, "block")}`, () => run(() => mine(blocksLeft))),
     status === "open" && close("Close", false),
     status !== "closing" && close("Force close", true),
   );
