@@ -265,23 +265,35 @@ export function withOutages(
   spans: readonly LaneSpan[],
   outages: readonly Outage[],
 ): readonly LaneSpan[] {
+  const periods = outages.map(({ failedMs, toMs = Number.POSITIVE_INFINITY }) => ({
+    startMs: failedMs,
+    endMs: toMs,
+  }));
+  return splitSpans(spans, periods, ({ appearance }) =>
+    appearance === "leads" ? { appearance: "failing", caption: laneCaptions.failing } : {},
+  );
+}
+
+/** Splits spans where they meet the periods, and changes the pieces inside that get a new caption. */
+export function splitSpans(
+  spans: readonly LaneSpan[],
+  periods: readonly { readonly startMs: number; readonly endMs: number }[],
+  getChanges: (span: LaneSpan) => Partial<LaneSpan>,
+): LaneSpan[] {
   return spans.flatMap((span) => {
-    if (span.appearance !== "leads") return span;
-    const endMs = span.toMs ?? Number.POSITIVE_INFINITY;
-    const parts: LaneSpan[] = [];
+    const changes = getChanges(span);
+    if (changes.caption === undefined) return span;
+    const spanEndMs = span.toMs ?? Number.POSITIVE_INFINITY;
+    const pieces: LaneSpan[] = [];
     let { fromMs } = span;
-    for (const { failedMs, toMs = endMs } of outages) {
-      if (toMs <= fromMs || failedMs >= endMs) continue;
-      if (failedMs > fromMs) parts.push({ ...span, fromMs, toMs: failedMs });
-      const failing = { appearance: "failing", caption: laneCaptions.failing } as const;
-      parts.push({
-        ...failing,
-        fromMs: Math.max(fromMs, failedMs),
-        toMs: toMs < endMs ? toMs : span.toMs,
-      });
-      fromMs = toMs;
+    for (const { startMs, endMs } of periods) {
+      if (endMs <= fromMs || startMs >= spanEndMs) continue;
+      if (startMs > fromMs) pieces.push({ ...span, fromMs, toMs: startMs });
+      const toMs = endMs < spanEndMs ? endMs : span.toMs;
+      pieces.push({ ...span, ...changes, fromMs: Math.max(fromMs, startMs), toMs });
+      fromMs = endMs;
     }
-    return fromMs < endMs ? [...parts, { ...span, fromMs }] : parts;
+    return fromMs < spanEndMs ? [...pieces, { ...span, fromMs }] : pieces;
   });
 }
 

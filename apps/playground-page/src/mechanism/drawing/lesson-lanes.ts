@@ -4,7 +4,7 @@ import {
   nextState,
   type TimelineEvent,
 } from "@leaderlab/cluster/state";
-import type { LaneSpan, TimelineLane } from "../../view/lanes.ts";
+import { splitSpans, type TimelineLane } from "../../view/lanes.ts";
 import type { Mechanism, ParticipantSeries, Period, Ramp } from "../mechanism-view.ts";
 import { namesAny, reachesEtcd } from "./drawing-input.ts";
 
@@ -71,7 +71,7 @@ function buildEtcdLane(events: readonly TimelineEvent[], untilMs: number): Timel
   const fromMs = events.find(({ kind }) => kind === "etcdStarted")?.atMs ?? untilMs;
   const up = { fromMs, toMs: undefined, appearance: "runs", caption: "up" } as const;
   const outages = findPeriods(events, (state) => !state.isEtcdRunning);
-  const spans = overlay([up], outages, () => ({ appearance: "none", caption: "down" }));
+  const spans = splitSpans([up], outages, () => ({ appearance: "none", caption: "down" }));
   return { name: "etcd", kind: "etcd", spans, marks: [] };
 }
 
@@ -83,10 +83,10 @@ function listNodeLanes(
   const { name } = lane;
   const series = input.mechanism?.series(name, input.untilMs);
   const cutOff = findPeriods(input.events, (state) => !reachesEtcd(state, name));
-  const withoutEtcd = overlay(lane.spans, cutOff, ({ appearance }) =>
+  const withoutEtcd = splitSpans(lane.spans, cutOff, ({ appearance }) =>
     appearance === "leads" ? { appearance: "failing", caption: "leader, no etcd" } : {},
   );
-  const spans = overlay(withoutEtcd, series?.shutdowns ?? [], ({ appearance }) => {
+  const spans = splitSpans(withoutEtcd, series?.shutdowns ?? [], ({ appearance }) => {
     if (appearance === "keyless") return { caption: "no key, shutting down" };
     return appearance === "dead" ? {} : { appearance: "stopping", caption: "shutting down" };
   });
@@ -128,28 +128,7 @@ function findPeriods(
       startMs = undefined;
     }
   }
-  return startMs === undefined ? periods : [...periods, { startMs, endMs: Infinity }];
-}
-
-/** Splits spans where they meet the periods, and changes the pieces inside. */
-function overlay(
-  spans: readonly LaneSpan[],
-  periods: readonly Period[],
-  getChanges: (span: LaneSpan) => Partial<LaneSpan>,
-): LaneSpan[] {
-  return spans.flatMap((span) => {
-    const changes = getChanges(span);
-    if (changes.caption === undefined) return span;
-    const spanEndMs = span.toMs ?? Infinity;
-    const pieces: LaneSpan[] = [];
-    let { fromMs } = span;
-    for (const { startMs, endMs } of periods) {
-      if (endMs <= fromMs || startMs >= spanEndMs) continue;
-      if (startMs > fromMs) pieces.push({ ...span, fromMs, toMs: startMs });
-      const toMs = endMs < spanEndMs ? endMs : span.toMs;
-      pieces.push({ ...span, ...changes, fromMs: Math.max(fromMs, startMs), toMs });
-      fromMs = endMs;
-    }
-    return fromMs < spanEndMs ? [...pieces, { ...span, fromMs }] : pieces;
-  });
+  return startMs === undefined
+    ? periods
+    : [...periods, { startMs, endMs: Number.POSITIVE_INFINITY }];
 }

@@ -1,0 +1,178 @@
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import { measureService, StateHistory } from "@leaderlab/cluster/state";
+import {
+  buildTimeline,
+  cut,
+  type EventInput,
+  etcdStarts,
+  etcdStops,
+  expires,
+  leads,
+  members,
+  type Script,
+  waits,
+} from "../../testing/timelines.ts";
+import { Lanes, listOwnOutages, type TimelineLane, withOutages } from "../../view/lanes.ts";
+import type { DrawingInput } from "./drawing-input.ts";
+import { listLessonLanes } from "./lesson-lanes.ts";
+import { describeDrawing, viewDrawing } from "./view-drawing.ts";
+
+const added = (target: string): EventInput => ({ kind: "invoiceAdded", target });
+const failed = (target: string, hungMs = 0): EventInput => ({
+  kind: "invoiceFailed",
+  target,
+  reason: "",
+  hungMs,
+});
+const ready = (node: string): EventInput => ({ kind: "readinessChanged", node, isReady: true });
+const turned = (to: string): EventInput => ({ kind: "proxyTurned", from: null, to });
+
+const roundRobin: Script = [
+  leads("lnd-1"),
+  waits("lnd-2"),
+  waits("lnd-3"),
+  ["lnd-1", "lnd-2", "lnd-3"].map(ready),
+  1000,
+  added("lnd-1"),
+  2000,
+  failed("lnd-2"),
+  3000,
+  failed("lnd-3"),
+];
+
+/** The old leader's request hangs, and only fails after the proxy has turned to the new one. */
+const failover: Script = [
+  leads("lnd-1"),
+  turned("lnd-1"),
+  1000,
+  added("proxy"),
+  2000,
+  failed("proxy"),
+  3000,
+  expires("lnd-1"),
+  leads("lnd-2"),
+  turned("lnd-2"),
+  4000,
+  failed("proxy", 1500),
+];
+
+function draw(script: Script, changes: Partial<DrawingInput> = {}) {
+  const events = buildTimeline(etcdStarts, ...script);
+  const atMs = events.at(-1)?.atMs ?? 0;
+  const state = { ...new StateHistory(events).last, outage: measureService(events).at(atMs) };
+  const defaults = { mechanism: undefined, zeroMs: 0, parts: [], isGuessing: false };
+  return viewDrawing({ ...defaults, state, events, atMs, ...changes });
+}
+
+function listRoles(script: Script): readonly string[] {
+  return draw(script).rows.map(({ box }) => box.text);
+}
+
+function buildLanes(script: Script) {
+  const events = buildTimeline(etcdStarts, ...script);
+  const lanes = new Lanes();
+  for (const event of events) lanes.add(event);
+  return { events, lanes: lanes.all, outages: measureService(events).outages };
+}
+
+function describeLane({ name, spans }: TimelineLane): string {
+  const lasting = spans.filter(({ fromMs, toMs }) => fromMs !== toMs);
+  return `${name}: ${lasting.map(({ fromMs, caption }) => `${fromMs} ${caption}`).join("; ")}`;
+}
+
+function describeNodeLane(script: Script, node: string): string | undefined {
+  const { lanes, outages } = buildLanes(script);
+  const lane = lanes.find(({ name }) => name === node);
+  if (lane === undefined) return undefined;
+  return describeLane({
+    ...lane,
+    spans: [...withOutages(lane.spans, listOwnOutages(lane, outages))],
+  });
+}
+
+test("a leader is not failing because standbys reject their share of the requests", () => {
+  assert.deepEqual(listRoles(roundRobin), ["Leader", "Standby", "Standby"]);
+  assert.equal(draw(roundRobin).clients?.text, "2 of 3 fail");
+  assert.equal(describeNodeLane(roundRobin, "lnd-1"), "lnd-1: 0 leader");
+});
+
+test("a new leader is failing only once a request that was sent to it fails", () => {
+  assert.equal(listRoles(failover)[1], "Leader");
+  assert.equal(describeNodeLane(failover, "lnd-2"), "lnd-2: 3000 leader");
+  assert.match(describeNodeLane(failover, "lnd-1") ?? "", /2000 leader, invoices failing/);
+  const later = [...failover, 5000, failed("proxy")];
+  assert.equal(listRoles(later)[1], "Leader, invoices failing");
+  assert.equal(
+    describeNodeLane(later, "lnd-2"),
+    "lnd-2: 3000 leader; 5000 leader, invoices failing",
+  );
+});
+
+test("a leader without etcd does not look healthy, even if nobody sends it requests", () => {
+  for (const script of [
+    [leads("lnd-1"), etcdStops],
+    [leads("lnd-1"), cut("lnd-1:etcd")],
+    [members(3), leads("lnd-1", "etcd-2"), cut("*:etcd-2")],
+  ])
+    assert.deepEqual(listRoles(script), ["Leader, no etcd"]);
+});
+
+test("a restarted node has its own key and the stale one, each with its place in line", () => {
+  const again = ["campaigning", "queued"] as const;
+  const { rows } = draw([
+    leads("lnd-1"),
+    waits("lnd-2"),
+    again.map((kind) => ({ kind, node: "lnd-2", lease: "new" })),
+  ]);
+  assert.deepEqual(
+    rows[1]?.keys.map(({ place, states }) => `${place} ${states}`),
+    ["3 queued", "2 queued,stale"],
+  );
+});
+
+test("a large cluster has rows for the nodes that the lesson names", () => {
+  const names = Array.from({ length: 9 }, (_value, index) => `lnd-${index + 2}`);
+  const script = [leads("lnd-1"), ...names.map((name) => waits(name))];
+  const { rows, others } = draw(script, { parts: ["lnd-9.key"] });
+  assert.deepEqual(
+    rows.map(({ box }) => box.shows),
+    ["lnd-1", "lnd-2", "lnd-9"],
+  );
+  assert.equal(others, "and 7 more, on standby");
+});
+
+test("probes, requests and wallet states are withheld while the reader is guessing", () => {
+  const describe = (isGuessing: boolean) =>
+    describeDrawing(draw(roundRobin, { parts: ["lnd-2.probe"], isGuessing })).join("\n");
+  assert.match(
+    describe(false),
+    /lnd-2: Standby\. WAITING_TO_START\. probe passes\. Requests: failing/,
+  );
+  assert.doesNotMatch(describe(true), /WAITING|probe|fail|served/);
+});
+
+test("a lesson's timeline has only the lanes that it names, and shows when etcd was away", () => {
+  const script = [leads("lnd-1"), waits("lnd-2"), added("lnd-1"), 10, etcdStops, 20, etcdStarts];
+  const lanes = listLessonLanes({
+    ...buildLanes(script),
+    mechanism: undefined,
+    untilMs: 30,
+    parts: ["etcd", "lnd-1.lease"],
+    maxCountdowns: 2,
+  });
+  assert.deepEqual(lanes.map(describeLane), [
+    "etcd: 0 up; 10 down; 20 up",
+    "lnd-1: 0 leader; 10 leader, no etcd; 20 leader",
+  ]);
+});
+
+test("time in which nobody sent invoice requests is marked as not measured", () => {
+  const dryRun = { kind: "invoiceAdded", target: "lnd-1", isDryRun: true } as const;
+  const paused = { kind: "invoicesPaused" } as const;
+  const { lanes } = buildLanes([10, dryRun, 20, paused, 30, dryRun, 40, paused]);
+  assert.deepEqual(
+    lanes[0]?.spans.map(({ fromMs, toMs = "", caption }) => `${fromMs}–${toMs} ${caption}`),
+    ["0–10 not measured", "20–30 not measured", "40– not measured"],
+  );
+});

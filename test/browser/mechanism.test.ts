@@ -1,0 +1,81 @@
+import assert from "node:assert/strict";
+import { describe, test } from "node:test";
+import { assertAccessible, drawn } from "../harness/every-look.ts";
+import { announced, atMoment, button, useLessonPage } from "../harness/lesson-page.ts";
+import { laptop } from "../harness/looks.ts";
+import { needs, parts } from "../harness/required-part.ts";
+
+/** Two laptops, two phones, and a laptop and a monitor at 200 % zoom. */
+const viewports = [
+  [1440, 900],
+  [1366, 650],
+  [390, 844],
+  [320, 568],
+  [683, 325],
+  [960, 470],
+] as const;
+
+/** Runs in the page, and lists the texts that are smaller than 12 px or leave their box. */
+const findIllegibleTexts = `[
+  ...document.querySelectorAll(".mechanism-grid :is(span, strong, code, b), :is(.lanes, .small-lanes) text"),
+].filter((text) => text.checkVisibility() && text.textContent !== "").filter((text) => {
+  const size = parseFloat(getComputedStyle(text).fontSize) * (text.getScreenCTM?.().a ?? 1);
+  const box = text.closest("[class*=-box], .mechanism, .timeline, .small-lanes").getBoundingClientRect();
+  const { left, right, top, bottom } = text.getBoundingClientRect();
+  return size < 11.95 || left < box.left - 1 || right > box.right + 1 || top < box.top - 1 || bottom > box.bottom + 1;
+}).map((text) => text.textContent)`;
+
+describe("the drawing of a lesson's lnd nodes", needs(parts.chromium), () => {
+  const site = useLessonPage(laptop);
+
+  async function openMoment(lesson: string, number: number) {
+    const page = await site.visit(`#lesson=${lesson}`);
+    await page.locator("body:not([data-loading]) .step[data-key=guess]").waitFor();
+    await button(page, "Skip the guess").click();
+    await atMoment(page, 1);
+    for (let next = 2; next <= number; next++) {
+      await page.keyboard.press("n");
+      await atMoment(page, next);
+    }
+    return page;
+  }
+
+  test("countdowns are withheld until the reader has guessed", async () => {
+    const page = await site.visit("#lesson=crash-or-goodbye");
+    await announced(page, "How long");
+    const drawing = page.getByRole("region", { name: "The cluster" });
+    await drawing.locator("[data-node=lnd-1][data-look=dead]").waitFor();
+    assert.doesNotMatch((await drawing.textContent()) ?? "", /\d s left|answered/);
+    assert.equal(await page.locator(".countdown").count(), 0);
+    await button(page, "Skip the guess").click();
+    await atMoment(page, 1);
+    assert.match((await drawing.textContent()) ?? "", /\d s left/);
+    assert.ok((await page.locator(".countdown").count()) > 0);
+  });
+
+  test("a screen reader learns that a session is dead while etcd holds its lease", async () => {
+    const page = await openMoment("three-leaders", 3);
+    const row = page.getByRole("listitem").filter({ hasText: /^lnd-2: / });
+    assert.match(
+      (await row.textContent()) ?? "",
+      /Session: 0 s: dead\..* lost\..*backoff.*number 1 in line, lease: 7\d s left\.$/,
+    );
+    await assertAccessible(page, "three-leaders");
+  });
+
+  for (const [lesson, moment] of [
+    ["three-leaders", 2],
+    ["its-etcd-answers", 3],
+    ["proxy-lies", 3],
+  ] as const) {
+    test(`${lesson}: no text is smaller than 12 px or leaves its box`, async () => {
+      const page = await openMoment(lesson, moment);
+      for (const [width, height] of viewports) {
+        await page.setViewportSize({ width, height });
+        await drawn(page);
+        assert.deepEqual(await page.evaluate(findIllegibleTexts), [], `${width}x${height}`);
+      }
+      assert.deepEqual(site.errors, []);
+    });
+  }
+});
