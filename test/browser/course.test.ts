@@ -144,6 +144,15 @@ describeInLooks("the course", (look) => {
     });
   }
 
+  if (!look.isPhone) {
+    test("a small laptop shows the way from the simulator to the course without scrolling", async () => {
+      const page = await site.visit("#seed=1");
+      await page.setViewportSize(shortLaptop.viewport);
+      await button(page, "Stop etcd").waitFor();
+      assert.ok(await isOnScreen(button(page, "Take the ten-minute course")));
+    });
+  }
+
   test("the link of a merged lesson opens the lesson that replaced it", async () => {
     await announced(await site.visit("#lesson=200-is-not-ready"), "How many requests fail?");
   });

@@ -113,9 +113,9 @@ describeInLooks("learning on the page", (look) => {
     await button(page, "SIGTERM").click();
     await button(page, "Run again").click();
     await announced(page, "Solved.");
-    await checkStep("Next lesson: Two of four members die");
+    await checkStep("Next lesson: A network partition");
     await button(page, "Next lesson").click();
-    await announced(page, "Two of four members are down.");
+    await announced(page, "Both think they're the leader.");
   });
 
   test("playback travels to each moment and waits there, and the keys move between moments", async () => {
@@ -245,7 +245,7 @@ describeInLooks("learning on the page", (look) => {
     await atMoment(page, 1);
     assert.equal(await drawingTop(), top);
     await page.keyboard.type("nnnn");
-    await button(page, "half are left ✕ wrong").waitFor();
+    await button(page, "It succeeds ✕ wrong").waitFor();
     await button(page, "times out ✓ right").waitFor();
     assert.equal(await drawingTop(), top);
     await inEveryLook(page);

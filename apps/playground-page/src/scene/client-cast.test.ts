@@ -60,10 +60,11 @@ test("no copy changes before a quorum has the write", async () => {
 
 test("a new etcd leader restarts a dead worker's lease, and the messages lead to the handover", async () => {
   const { cast, sceneAt, stopMs, verdictMs, sum } = await play("09-lock-of-six-seconds");
+  const leaderDiesMs = stopMs + 2000;
   const keys = (atMs: number) =>
     sceneAt(atMs).keys?.rows.map((key) => `${key?.position} ${key?.caption}`);
-  assert.deepEqual(keys(stopMs - 1), ["1 lease: 4 s left", "2 6 s lease"]);
-  assert.deepEqual(keys(stopMs + 100), ["1 lease: no timer", "2 lease: no timer"]);
+  assert.deepEqual(keys(leaderDiesMs - 1), ["1 lease: 4 s left", "2 6 s lease"]);
+  assert.deepEqual(keys(leaderDiesMs + 100), ["1 lease: no timer", "2 lease: no timer"]);
   assert.deepEqual(keys(verdictMs), ["0 its lease expired", "1 6 s lease"]);
   assert.deepEqual(processes(sceneAt(verdictMs)), [
     "worker-1 dead: Crashed",
@@ -76,12 +77,13 @@ test("a new etcd leader restarts a dead worker's lease, and the messages lead to
   );
   assert.deepEqual(
     cast.messages
-      .filter(({ atMs }) => atMs > stopMs)
+      .filter(({ atMs }) => atMs > leaderDiesMs)
       .map(({ kind, from, to }) => `${kind} ${from} ${to}`)
       .sort(),
     ["reply etcd-2 worker-2", "vote etcd-1 etcd-2", "write etcd-2 etcd-1"],
   );
-  assert.equal(sum, "1.2 s election + 7.1 s restarted lease = 8.3 s");
+  assert.equal(sum, "2.0 s lease + 1.2 s election + 7.1 s restarted lease = 10.3 s");
+  assert.match(Object.values(sceneAt(verdictMs).headline).join(), /10\.3 s/);
 });
 
 test("a write without the lock is shown as a problem", async () => {
