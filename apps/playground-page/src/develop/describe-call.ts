@@ -1,15 +1,17 @@
 import type { LabCall } from "@leaderlab/cluster";
 import { formatSatoshis } from "@leaderlab/cluster/state";
+import { describeFailure, quoteMemo } from "./format.ts";
 
 type Fields = { readonly [name: string]: unknown };
 
-/** Returns whether a call ended with an error. A client that closes a stream is not an error. */
-export function hasFailed({ status }: Pick<LabCall, "status">): boolean {
-  return status !== "OK" && status !== "OPEN" && status !== "CANCELLED";
+/** Returns whether a call ended with an error, or its payment failed. */
+export function hasFailed({ failure }: Pick<LabCall, "failure">): boolean {
+  return failure !== undefined;
 }
 
 /** Returns the text for a call's status column. */
-export function describeStatus({ status, method }: LabCall): string {
+export function describeStatus({ status, method, failure }: LabCall): string {
+  if (failure !== undefined && failure !== status) return "Payment failed";
   if (status === "CANCELLED") return "Closed";
   if (status !== "OPEN") return status;
   return /\.(Subscribe|Track|Register)|Interceptor|Acceptor/.test(method) ? "Streaming" : "Pending";
@@ -18,8 +20,12 @@ export function describeStatus({ status, method }: LabCall): string {
 /** Summarizes a call in a few words. */
 export function summarizeCall(call: LabCall): string {
   if (call.notice !== null) return call.notice.text;
-  if (hasFailed(call)) return call.error ?? "";
+  if (call.failure === call.status) return call.error ?? "";
   const [request, response] = [(call.request ?? {}) as Fields, (call.response ?? {}) as Fields];
+  if (call.failure !== undefined) {
+    const amount = response["value_sat"] === undefined ? "" : `${sat(response["value_sat"])}: `;
+    return `${amount}${describeFailure(call.failure)}`;
+  }
   const name = call.method.replace(/^.*\./, "");
   if (/^(Subscribe|TrackPayments)/.test(name)) {
     const count = `${call.responses} update${call.responses === 1 ? "" : "s"}`;
@@ -28,10 +34,7 @@ export function summarizeCall(call: LabCall): string {
   if (/^Add(Hold)?Invoice$/.test(name)) return describeInvoice(request);
   if (call.response === null) return "";
   if (name.startsWith("LookupInvoice")) return `${describeInvoice(response)}: ${response["state"]}`;
-  if (name.endsWith("PaymentV2")) {
-    const { status, failure_reason: reason, value_sat: value } = response;
-    return `${sat(value)}: ${status === "FAILED" ? reason : status}`;
-  }
+  if (name.endsWith("PaymentV2")) return `${sat(response["value_sat"])}: ${response["status"]}`;
   if (name === "GetInfo") return `Block ${response["block_height"]}`;
   if (name === "WalletBalance") return `${sat(response["confirmed_balance"])} confirmed`;
   if (name === "ChannelBalance") {
@@ -45,12 +48,5 @@ const sat = (value: unknown) => `${formatSatoshis(Number(value ?? 0))} sat`;
 
 function describeInvoice({ value, value_msat: msat, memo }: Fields): string {
   const satoshis = Number(value ?? 0) || Number(msat ?? 0) / 1000;
-  return `${satoshis === 0 ? "Any amount" : sat(satoshis)}${memo ? `, “${memo}”` : ""}`;
-}
-
-/** Formats a duration with one unit, such as `4 ms` or `3 min`. */
-export function formatElapsed(ms: number): string {
-  if (ms < 1000) return `${Math.max(0, Math.round(ms))} ms`;
-  if (ms < 120_000) return `${Math.floor(ms / 1000)} s`;
-  return ms < 7_200_000 ? `${Math.floor(ms / 60_000)} min` : `${Math.floor(ms / 3_600_000)} h`;
+  return `${satoshis === 0 ? "Any amount" : sat(satoshis)}${memo ? `, ${quoteMemo(String(memo))}` : ""}`;
 }

@@ -35,7 +35,8 @@ async function copy(text: string): Promise<boolean> {
   } catch {
     const focused = document.activeElement as HTMLElement | null;
     const field = make<HTMLTextAreaElement>("textarea", { class: "unseen" }, text);
-    document.body.append(field);
+    // Everything outside a modal dialog is inert, and cannot be selected.
+    (focused?.closest("dialog") ?? document.body).append(field);
     field.select();
     const isCopied = document.execCommand("copy");
     field.remove();
@@ -89,13 +90,6 @@ export function textField(
     ...attributes,
   });
   return make("label", { class: "grow", "data-key": label }, make("span", {}, label), input);
-}
-
-/** Parses an amount such as `5,000`. Text that is no number is passed on, for the lab to reject. */
-export function parseSatoshis(text: string): number | string | undefined {
-  const digits = text.trim().replaceAll(/[,_ ](?=\d{3}(\D|$))/g, "");
-  if (digits === "") return undefined;
-  return /^\d+$/.test(digits) ? Number(digits) : text;
 }
 
 /** Draws a row of fields and buttons. Pressing Enter in a field calls `onSubmit`. */

@@ -4,15 +4,13 @@ import { make, type PageChild, part, render } from "../dom/elements.ts";
 import { apiAddress } from "../runs/live-lab.ts";
 import { drawViewSwitch } from "../runs/view-switch.ts";
 import type { Screen } from "../screens/screen.ts";
-import { CallsTable } from "./calls-table.ts";
+import { ActivityLists } from "./activity-lists.ts";
 import { ConnectPanel } from "./connect-panel.ts";
 import { button, drawResult } from "./controls.ts";
 import { NetworkGraph } from "./graph/network-graph.ts";
-import { InvoiceCard } from "./invoice-card.ts";
 import { mine } from "./lab-commands.ts";
 import { CardAction, LabModel } from "./lab-model.ts";
 import { SidePanel } from "./panel/side-panel.ts";
-import { PayCard } from "./pay-card.ts";
 
 /** The live lab's Develop view: connect an app, change its network, and watch what it does. */
 export class DevelopScreen implements Screen {
@@ -26,9 +24,9 @@ export class DevelopScreen implements Screen {
   readonly #panel = new SidePanel(this.#model, this.#connect);
   readonly #graph = new NetworkGraph();
   readonly #mining = new CardAction(this.#model);
-  readonly #pay = new PayCard(this.#model);
-  readonly #invoice = new InvoiceCard(this.#model);
-  readonly #calls = new CallsTable(this.#model);
+  readonly #lists = new ActivityLists(this.#model, (to) =>
+    this.#panel.showForm({ form: "openChannel", from: this.#model.appNode, to }),
+  );
 
   async open(): Promise<void> {
     if (apiAddress === undefined) {
@@ -37,7 +35,6 @@ export class DevelopScreen implements Screen {
       );
     }
     this.#model.getAppNode = () => this.#connect.node?.name;
-    this.#model.onRefresh = () => void this.#invoice.refresh();
     await Promise.all([this.#model.refresh(), this.#graph.load()]);
   }
 
@@ -81,9 +78,7 @@ export class DevelopScreen implements Screen {
           { class: "work" },
           this.#drawTitle(),
           connections && this.#drawNetwork(view, connections),
-          ...(connections && node
-            ? [this.#pay.draw(), this.#invoice.draw(), this.#calls.draw(connections.unixMs)]
-            : []),
+          connections && node && this.#lists.draw(),
         ),
         make("p", { class: "unseen", role: "status", "data-part": "copy-status" }, copyStatus),
         connections && node && this.#panel.draw(view, connections, node),

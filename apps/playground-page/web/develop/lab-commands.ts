@@ -1,7 +1,7 @@
 /** The requests that change the lab's network. Each resolves with a confirmation. */
 import { formatSatoshis } from "@leaderlab/cluster/state";
 import type { ChannelView, NodeView } from "../../src/develop/network-view.ts";
-import { parseSatoshis } from "./controls.ts";
+import { parseSatoshis } from "../../src/develop/parse-satoshis.ts";
 import { request } from "./lab-model.ts";
 
 /** A new channel, with the amounts as they were typed. */
@@ -74,9 +74,9 @@ export async function startNode({ name, instances }: NodeView): Promise<string> 
 }
 
 function readAmount(what: string, text: string): number {
-  const satoshis = parseSatoshis(text);
-  if (typeof satoshis === "number") return satoshis;
-  throw new Error(`Enter ${what} in whole satoshis, such as 250,000.`);
+  const satoshis = parseSatoshis(text, what);
+  if (satoshis === undefined) throw new Error(`Enter ${what} in whole satoshis, such as 250,000.`);
+  return satoshis;
 }
 
 /** Rethrows the lab's refusal without its mention of a command-line flag. */

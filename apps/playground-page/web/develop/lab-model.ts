@@ -1,5 +1,4 @@
 import type { LabCall, NetworkStatus } from "@leaderlab/cluster";
-import type { ChannelBalances } from "@leaderlab/cluster/state";
 import type { Connections, NodeConnection } from "../../src/develop/connection.ts";
 import { apiAddress, toSentence } from "../runs/live-lab.ts";
 
@@ -41,7 +40,6 @@ export async function request<Reply>(
 /** The state of the running lab, which the Develop view polls while it is visible. */
 export class LabModel {
   connections: (Connections & { readonly unixMs: number }) | undefined;
-  channels: readonly ChannelBalances[] = [];
   network: NetworkStatus | undefined;
   /** Returns the node that the app uses, whose invoices and payments are listed. Default: the first. */
   getAppNode: () => string | undefined = () => undefined;
@@ -51,8 +49,6 @@ export class LabModel {
   problem = "";
   /** Redraws the view. */
   readonly invalidate: () => void;
-  /** Called after each successful refresh. */
-  onRefresh: () => void = () => {};
   #nextRefreshMs = 0;
   #latestRefresh = 0;
 
@@ -81,20 +77,17 @@ export class LabModel {
     try {
       const state = await Promise.all([
         request<LabModel["connections"]>("connections"),
-        request<readonly ChannelBalances[]>("channels"),
         this.#readNetwork(),
         request<readonly LabCall[]>("calls"),
         request<readonly LabCall[]>("calls?failed=true"),
       ]);
       if (refresh !== this.#latestRefresh) return;
-      const [connections, channels, network, latest, failed] = state;
+      const [connections, network, latest, failed] = state;
       const calls = new Map([...failed, ...latest].map((call) => [call.id, call]));
       this.connections = connections;
-      this.channels = channels;
       this.network = network;
       this.calls = [...calls.values()].sort((a, b) => a.id - b.id);
       this.problem = "";
-      this.onRefresh();
     } catch (error) {
       if (refresh !== this.#latestRefresh) return;
       this.problem = (error as Error).message;
@@ -131,12 +124,17 @@ export class CardAction {
     this.#model = model;
   }
 
+  /** Forgets the result of the last action. */
+  clear(): void {
+    this.message = "";
+    this.error = undefined;
+  }
+
   /** Runs `work`, which resolves with its confirmation, and then refreshes the view. */
   async run(work: () => Promise<string>): Promise<void> {
     if (this.isBusy) return;
     this.isBusy = true;
-    this.message = "";
-    this.error = undefined;
+    this.clear();
     this.#model.invalidate();
     try {
       this.message = await work();

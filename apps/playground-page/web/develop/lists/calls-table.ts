@@ -1,13 +1,9 @@
 import type { LabCall } from "@leaderlab/cluster";
-import {
-  describeStatus,
-  formatElapsed,
-  hasFailed,
-  summarizeCall,
-} from "../../src/develop/describe-call.ts";
-import { make, type PageChild } from "../dom/elements.ts";
-import { button, segmented } from "./controls.ts";
-import type { LabModel } from "./lab-model.ts";
+import { describeStatus, hasFailed, summarizeCall } from "../../../src/develop/describe-call.ts";
+import { formatAge, formatElapsed } from "../../../src/develop/format.ts";
+import { make, type PageChild } from "../../dom/elements.ts";
+import { button, segmented } from "../controls.ts";
+import type { LabModel } from "../lab-model.ts";
 
 const columns = ["When", "Method", "Details", "Status", "Duration"];
 
@@ -43,13 +39,12 @@ export class CallsTable {
       invalidate();
     };
     return make(
-      "section",
-      { class: "card", "data-card": "calls", "aria-label": "Your app’s latest calls" },
+      "div",
+      {},
       make(
-        "header",
-        {},
-        make("h2", {}, "Your app’s latest calls"),
-        make("p", { class: "quiet" }, "Select one to see its request and response."),
+        "div",
+        { class: "call-filter" },
+        make("p", { class: "quiet" }, "Select a call to see its request and response."),
         make("span", {}, newCount > 0 && button(`Show ${newCount} new`, showNew)),
         segmented("Filter", filters, this.#filter, (filter) => {
           this.#filter = filter;
@@ -57,7 +52,11 @@ export class CallsTable {
         }),
       ),
       rows.length === 0
-        ? make("p", { class: "quiet" }, this.#filter === "all" ? "No calls yet." : "No errors.")
+        ? make(
+            "p",
+            { class: "quiet empty" },
+            this.#filter === "all" ? "No calls yet." : "No errors.",
+          )
         : make(
             "table",
             { class: "calls" },
@@ -78,7 +77,6 @@ export class CallsTable {
       this.#expandedId = isExpanded ? undefined : call.id;
       this.#model.invalidate();
     };
-    const ageMs = nowMs - call.unixMs;
     const style = hasFailed(call) ? "failed" : call.notice === null ? "" : "flagged";
     const cell = (name: string, ...content: readonly PageChild[]) =>
       make("td", { class: name }, ...content);
@@ -88,7 +86,7 @@ export class CallsTable {
       make(
         "tr",
         { onclick: toggle },
-        cell("when", ageMs < 1000 ? "now" : `${formatElapsed(ageMs)} ago`),
+        cell("when", formatAge(nowMs - call.unixMs)),
         cell(
           "method",
           make("button", { type: "button", "aria-expanded": String(isExpanded) }, call.method),
