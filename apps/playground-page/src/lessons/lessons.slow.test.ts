@@ -131,3 +131,14 @@ test("an invalid lesson reports where the error is", () => {
   assert.throws(() => readLesson("# Only text", "mine.md"), /mine\.md:1:1/);
   assert.deepEqual(readLesson(text.replaceAll("\n", "\r\n"), "x"), readLesson(text, "x"));
 });
+
+test("a moment can only show known parts, each in a state of one word", () => {
+  const text = readFileSync(`${folder}02-two-leaders.md`, "utf8");
+  const withShows = (shows: string) => () =>
+    readLesson(text.replace(/shows: .*/, `shows: ${shows}`), "mine.md");
+  assert.deepEqual(withShows("{ worker-1.token: stale }")().moments[0]?.shows, {
+    "worker-1.token": "stale",
+  });
+  assert.throws(withShows("{ lnd-1.sesion: dead }"), /sesion.*PART is one of key, lease, session/);
+  assert.throws(withShows("{ lnd-1: shutting down }"), /must be one word/);
+});

@@ -1,4 +1,4 @@
-import { markTerms, type Term, type TermContext } from "../../src/course/glossary.ts";
+import { glossary, markTerms, type Term, type TermContext } from "../../src/course/glossary.ts";
 import { buttonAttributes } from "../dom/button-attributes.ts";
 import { make, part, render } from "../dom/elements.ts";
 
@@ -12,7 +12,9 @@ const runningText = [
 
 /** Makes the first mention of each glossary term in an element's text show its definition. */
 export function defineTerms(root: Element, context?: TermContext): Element {
-  const seen = new Set<Term>();
+  // Nearly every sentence names the two programs, so underlining them would clutter a headline.
+  const isHeadline = root.matches(".narration");
+  const seen = new Set(glossary.filter(({ name }) => isHeadline && /^(etcd|lnd)$/.test(name)));
   const isStrong = (node: Node) => node.nodeName === "STRONG";
   for (const paragraph of root.querySelectorAll(runningText)) {
     const nodes = [...paragraph.childNodes].flatMap((node) =>

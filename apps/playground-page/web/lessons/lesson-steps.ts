@@ -62,7 +62,8 @@ function nextLessonButton({ lesson, course }: LessonSession): StepButton {
     };
   }
   return {
-    caption: `Next lesson: ${course.titleOf(next)}`,
+    caption: "Next lesson:",
+    detail: course.titleOf(next),
     onClick: () => location.assign(`#lesson=${next}`),
   };
 }

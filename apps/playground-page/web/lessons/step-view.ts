@@ -29,9 +29,9 @@ export function drawStep(step: LessonStep, options: StepViewOptions): StepView {
   const isButtonOnStage = isOnStage && layout === "panel";
   const heading = drawHeading(step, phase, isOnStage || layout === "phone" ? "h1" : "h2");
   // Make it focusable, so that it can be scrolled with the keyboard.
-  const text = make("div", { class: "step-text", tabindex: 0 }, !isOnStage && heading, ...body);
-  for (const root of isOnStage ? [heading, text] : [text])
-    preventBreaksInTerms(defineTerms(root, termContext));
+  const text = make("div", { class: "step-text", tabindex: 0 }, ...body);
+  for (const root of [heading, text]) preventBreaksInTerms(defineTerms(root, termContext));
+  if (!isOnStage) text.prepend(heading);
   // The choices of a task matter more than the diagram of the run that is to be fixed.
   if (diagram && (phase === "repair" || phase === "solved")) text.append(diagram);
   else if (diagram) heading.after(diagram);
@@ -71,11 +71,11 @@ function drawHeading(
   );
 }
 
-function drawMainButton({ caption, onClick, progress, key = "N" }: StepButton): Element {
+function drawMainButton({ caption, detail, onClick, progress, key = "N" }: StepButton): Element {
   return make(
     "button",
     { class: "main", form: "step", "data-part": "next-step", disabled: onClick === undefined },
-    caption,
+    make("span", {}, caption, detail && make("small", {}, ` ${detail}`)),
     onClick && keyCap(key),
     progress !== undefined && make("progress", { value: progress, "aria-hidden": "true" }),
   );
@@ -95,7 +95,8 @@ function drawPlainButton(button: StepButton | undefined, hasShortcut: boolean): 
 
 /** Prevents line breaks inside terms such as "lnd-2" and "90 s". */
 function preventBreaksInTerms(text: Element): void {
-  for (const parent of text.querySelectorAll("h1, h2, :is(h1, h2) strong, p:not(.unseen)")) {
+  const parents = text.querySelectorAll("h1, :is(h1, h2) strong, p:not(.unseen)");
+  for (const parent of [text, ...parents]) {
     for (const node of [...parent.childNodes].filter((child) => child instanceof Text)) {
       const segments = node.data.split(/(\b[a-z]+-(?:\d+|[a-z]\b)|[\d.]+ s\b)/);
       node.replaceWith(

@@ -9,6 +9,8 @@ export type StepLayout = "panel" | "phone" | "strip";
 /** A button at the end of a step. */
 export interface StepButton {
   readonly caption: string;
+  /** A smaller second line of the main button. */
+  readonly detail?: string;
   /** The click handler. Undefined disables the button. */
   readonly onClick: ((event?: Event) => void) | undefined;
   /** Shows a progress bar, from 0 to 1. */
