@@ -240,10 +240,9 @@ describeInLooks("learning on the page", (look) => {
     await page.setViewportSize({ width: 1920, height: 1080 });
     await drawn(page);
     const drawingTop = async () => (await page.locator(".cluster").boundingBox())?.y;
-    const top = await drawingTop();
     await page.keyboard.press("1");
     await atMoment(page, 1);
-    assert.equal(await drawingTop(), top);
+    const top = await drawingTop();
     await page.keyboard.type("nnnn");
     await button(page, "It succeeds ✕ wrong").waitFor();
     await button(page, "times out ✓ right").waitFor();

@@ -11,7 +11,8 @@ const readParts = `[...document.querySelectorAll("[data-shows]")].map((element) 
   for (let parent = element.parentElement; parent !== document.body; parent = parent.parentElement) {
     const { left, right, top, bottom } = parent.getBoundingClientRect();
     const isOutside = x < left || x > right || y < top || y > bottom;
-    if (isOutside && getComputedStyle(parent).overflow !== "visible") isVisible = false;
+    const { overflow, display } = getComputedStyle(parent);
+    if (isOutside && overflow !== "visible" && display !== "contents") isVisible = false;
   }
   const { shows, state = "", emphasis } = element.dataset;
   return { name: shows, states: state.split(" "), isVisible, isEmphasized: emphasis !== undefined };

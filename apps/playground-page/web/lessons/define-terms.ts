@@ -6,7 +6,7 @@ const marginPx = 12;
 
 /** The elements whose own text may define terms. */
 const runningText = [
-  "p:not(.quiet, .idea, .problem, .question, .sum, .unseen)",
+  "p:not(.quiet, .idea, .problem, .sum, .unseen)",
   ".narration:not(.stale) h1:not(:has([data-part=result]))",
 ].join();
 

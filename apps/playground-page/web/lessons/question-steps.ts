@@ -102,10 +102,11 @@ function verdictStep(session: QuestionSession, content: QuestionContent): Lesson
 /** Draws what stays on display after the guess: the question, the guess and the moments. */
 function drawReminder(session: QuestionSession, content: QuestionContent): readonly PageChild[] {
   const { prompt, guess, playback, stopMs } = session;
-  // In presentation mode, keep the content so that the layout below does not shift.
   if (stepLayout() === "strip") {
-    const question = playback && make("p", { class: "question" }, prompt.ask);
-    return [question, ...content.before, hasChoices(session) && drawChoices(session)];
+    const choices = hasChoices(session) && drawChoices(session);
+    // Without moments, keep the content so that the layout below does not shift.
+    if (playback === undefined) return [...content.before, choices];
+    return [make("p", { class: "quiet" }, prompt.ask), choices];
   }
   const label = typeof guess === "number" ? formatSeconds(guess) : guess;
   return [
