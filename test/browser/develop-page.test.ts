@@ -6,7 +6,7 @@ import { after, before, describe, test } from "node:test";
 import type { Page } from "playwright-core";
 import { type BrowserPage, openPage } from "../harness/browser.ts";
 import { runToEnd } from "../harness/child-process.ts";
-import { inEveryLook } from "../harness/every-look.ts";
+import { assertAccessible, inEveryLook } from "../harness/every-look.ts";
 import { leaderlab, leaderlabBin } from "../harness/leaderlab.ts";
 import { rest } from "../harness/lnd-peer.ts";
 import { laptop, looks } from "../harness/looks.ts";
@@ -64,10 +64,15 @@ describe("the Develop view", options, () => {
     const response = await rest(at, path, { macaroon, ...(body && { method: "POST", body }) });
     return JSON.parse(response.body.trim().split("\n").at(-1) ?? "");
   };
-  const addInvoice = async (value: number, memo = "") =>
-    (await app("/v1/invoices", { value, memo })).payment_request as string;
   const button = (name: string | RegExp) => page.getByRole("button", { name, exact: true });
   const see = (text: string | RegExp) => page.getByText(text).first().waitFor();
+  /** Shows the connection details, which give way to the app's node after its first call. */
+  const showDetails = async () => {
+    if ((await button("Details").getAttribute("aria-expanded")) === "false") {
+      await button("Details").click();
+    }
+    await page.getByRole("heading", { name: "Connect your app" }).waitFor();
+  };
   const copy = async (name: string) => {
     await page.evaluate('document.querySelector("[data-part=copy-status]").textContent = ""');
     await button(name).click();
@@ -75,11 +80,6 @@ describe("the Develop view", options, () => {
       .locator("[data-part=copy-status]", { hasText: name.replace("Copy", "Copied") })
       .waitFor();
     return page.evaluate<string>("navigator.clipboard.readText()");
-  };
-  const pay = async (invoice: string) => {
-    await page.getByRole("textbox", { name: "Invoice" }).fill(invoice);
-    await see(/ to lnd: /);
-    await button("Pay").last().click();
   };
 
   test("a lab with a folder opens on it, and the credentials that it copies are the node's", async () => {
@@ -102,7 +102,19 @@ describe("the Develop view", options, () => {
     await page.getByLabel("Your app runs").selectOption("docker");
     await see("LND_GRPC_HOST=host.docker.internal:");
     await see(/leaderlab up --dir '.*my lab' --listen 0\.0\.0\.0/);
-    await inEveryLook(page);
+    await inEveryLook(page, async (look) => {
+      await showDetails();
+      const link = page.getByRole("link", { name: "Open in wallet" });
+      assert.equal(await link.isVisible(), look.startsWith("390"));
+    });
+  });
+
+  test("after the app's first call, a new page shows its node instead of how to connect", async () => {
+    const { identity_pubkey } = await app("/v1/getinfo");
+    await page.reload();
+    await see("Your app’s node. Ready.");
+    assert.equal(await copy("Copy pubkey"), identity_pubkey);
+    await showDetails();
   });
 
   const runners = [
@@ -140,64 +152,61 @@ describe("the Develop view", options, () => {
     });
   }
 
-  test("an invoice is decoded and paid, and a failure has its reason and a fix", async () => {
-    const invoice = await addInvoice(2100, "<b>Order 1042</b>");
-    await pay(` LIGHTNING:${invoice.toUpperCase()} `);
-    await see("Paid 2,100 sat for “<b>Order 1042</b>”: bob → lnd, no fee.");
-    await page.getByRole("img", { name: /bob has 197,900 sat/ }).waitFor();
-    await button("Pay").click();
-    await see("the invoice is already paid");
-    await pay(await addInvoice(250_000, "Order 1043"));
-    await see(/bob can send at most 187,900 sat.* 10,000 sat as the channel reserve/);
-    await see("FAILURE_REASON_INSUFFICIENT_BALANCE");
-    await inEveryLook(page, async (look) => {
-      if (look.startsWith("390")) await button("Pay").first().click();
-    });
-    await button("Open a channel from bob and retry").click();
-    await see("Paid 250,000 sat");
+  test("Tab reaches every node and channel, Enter selects one, and Escape returns to it", async () => {
+    const readFocus = () => page.evaluate<string>("document.activeElement.ariaLabel ?? ''");
+    await button(/^Node lnd/).focus();
+    const names: string[] = [];
+    for (let count = 0; count < 3; count++) {
+      await page.keyboard.press("Tab");
+      names.push(await readFocus());
+    }
+    assert.match(names.join("\n"), /^Node bob: ready\nNode carol: ready\nChannel: lnd has .* bob/);
+    await page.keyboard.press("Enter");
+    await page.locator("h2:focus", { hasText: "lnd – bob" }).waitFor();
+    await page.keyboard.press("Escape");
+    assert.equal(await readFocus(), names[2]);
   });
 
-  test("on a phone, an invoice is held until it is settled, and blocks are mined", async () => {
+  test("a channel that the app opens is drawn as opening until it is mined", async () => {
+    await button(/^Node carol/).click();
+    await page.getByRole("heading", { name: "carol" }).waitFor();
+    const node_pubkey = Buffer.from(await copy("Copy pubkey"), "hex").toString("base64");
+    await app("/v1/channels", { node_pubkey, local_funding_amount: 777_000, private: true });
+    await see(/^Opening, needs \d blocks?$/);
+    await page
+      .getByRole("group", { name: "With lnd" })
+      .getByRole("button", { name: /^Mine/ })
+      .click();
+    await button(/carol has 0 sat\. Active, private\.$/).waitFor();
+  });
+
+  test("on a phone, a node is funded, stopped and started, and its channel is force closed", async () => {
     await page.setViewportSize(phone.viewport);
-    await button("Connect").click();
-    await page.getByRole("link", { name: "Open in wallet" }).waitFor();
-    await button("Pay").first().click();
-    await page.getByLabel("Outcome").selectOption("hold");
-    await button("Create").click();
-    const payment_request = await copy("Copy invoice");
-    const paying = app("/v2/router/send", { payment_request, timeout_seconds: 60 });
-    await button("Settle").click();
-    assert.equal((await paying).result.status, "SUCCEEDED");
     const { block_height: height } = await app("/v1/getinfo");
     await button("Mine 6 blocks").click();
-    await see(`Mined block ${height + 6}.`);
-    await page.getByLabel("Unconfirmed").check();
-    await button("Fund lnd-1 with 1 BTC").click();
-    await see("Mine a block to confirm it");
-    assert.equal((await app("/v1/balance/blockchain")).unconfirmed_balance, "100000000");
-    await button("Stop carol").click();
-    await button("Start carol").waitFor();
-    await page.setViewportSize(laptop.viewport);
-  });
-
-  test("the calls are listed without secrets, flag removed methods, and hold still while focused", async () => {
-    await app("/v1/channels/transactions", {});
-    const permissions = [{ entity: "info", action: "read" }];
-    const { macaroon } = await app("/v1/macaroon", { permissions });
-    await see("Removed in lnd 0.21. Use Router.SendPaymentV2.");
-    await see("250,000 sat, “Order 1043”");
-    await button("Lightning.BakeMacaroon").click();
-    await see('"macaroon": "(hidden)"');
-    assert.ok(!(await page.content()).includes(macaroon));
-    await app("/v1/channels");
-    await button("Show 1 new").waitFor();
-    assert.equal(await button("Lightning.ListChannels").count(), 0);
-    await button("Show 1 new").click();
-    await button("Lightning.ListChannels").waitFor();
-    await inEveryLook(page, async (look) => {
-      if (look.startsWith("390")) await button("Calls").click();
-    });
-    // Chromium logs the response of each payment that failed on purpose.
+    await see(`Block ${height + 6}`);
+    await button(/^Node lnd/).click();
+    await button("Fund").click();
+    await page.getByLabel("Amount, sat", { exact: true }).fill("1.5");
+    await button("Send").click();
+    await see(/whole/);
+    await page.getByLabel("Amount, sat", { exact: true }).fill("250,000");
+    await page.getByLabel("Mine a block to confirm it").uncheck();
+    await button("Send").click();
+    await see("250,000 sat unconfirmed");
+    assert.equal((await app("/v1/balance/blockchain")).unconfirmed_balance, "250000");
+    await button("Stop").click();
+    await button(/^Node lnd: stopped/).waitFor();
+    await button(/carol has 0 sat\. Inactive/).waitFor();
+    await page.getByRole("group", { name: "With carol" }).getByText("Close", { exact: true }).click();
+    await see("cannot close while lnd is offline. Start lnd, or force close it.");
+    await button("Start").click();
+    await button(/carol has 0 sat\. Active/).click();
+    await page.getByRole("heading", { name: "lnd – carol" }).waitFor();
+    await button("Force close").click();
+    await button(/carol has 0 sat\. Force-closing/).waitFor();
+    assert.equal((await app("/v1/channels/pending")).waiting_close_channels.length, 1);
+    // Chromium logs the response to the close that was refused.
     assert.deepEqual(
       browser.errors.filter((error) => !error.includes("409")),
       [],
@@ -214,7 +223,86 @@ describe("the Develop view", options, () => {
     await see("lnd-1 isn't serving.");
     assert.doesNotMatch(await readPage(), /etcd|queue|standby/);
   });
+
+  test("when the lab stops, no node is ready, and the page says how to start it again", async () => {
+    await page.getByRole("link", { name: "Develop" }).click();
+    await button(/^Node bob: ready/).click();
+    await up[Symbol.asyncDispose]();
+    await see("The lab is offline.");
+    await see(/^leaderlab up --dir '.*my lab'$/);
+    assert.doesNotMatch(await page.locator(".develop").innerText(), /`|\bready\b|\bactive\b/i);
+    assert.ok((await button("Stop").isDisabled()) && (await button("Add a node").isDisabled()));
+    await inEveryLook(page);
+  });
 });
+
+/** Has `payee` create an invoice, and pays it from lnd. */
+async function payByClicking(page: Page, payee: string, amount: string): Promise<void> {
+  const dialog = page.getByRole("dialog");
+  await page.getByRole("button", { name: "Create an invoice" }).click();
+  await dialog.getByLabel("Payee").selectOption(payee);
+  await dialog.getByLabel("Amount, sat").fill(amount);
+  await dialog.getByRole("button", { name: "Create", exact: true }).click();
+  const invoice = await dialog.getByText(/^lnbcrt/).innerText();
+  await page.keyboard.press("Escape");
+  await page.getByRole("button", { name: "Paste an invoice" }).click();
+  await dialog.getByRole("textbox", { name: "Invoice" }).fill(invoice);
+  await dialog.getByLabel("From").selectOption("lnd");
+  await dialog.getByRole("button", { name: "Pay", exact: true }).click();
+  await dialog.getByText(`Paid ${amount} sat: lnd → ${payee}`).waitFor();
+  await page.keyboard.press("Escape");
+}
+
+const screens = [
+  { width: 390, height: 844, isStored: true },
+  { width: 1366, height: 650, isStored: false },
+  { width: 1440, height: 900, isStored: true },
+];
+for (const { isStored, ...viewport } of screens) {
+  const title = `at ${viewport.width} px ${isStored ? "with" : "without"} --dir, clicks build a network of three nodes, pay through it and close a channel`;
+  test(title, options, async () => {
+    using folder = temporaryFolder();
+    // Without a folder, the app's node is a cluster of three.
+    const kind = isStored ? ["--dir", folder.path, "--no-bitcoind"] : ["--etcd-port", "0"];
+    await using up = leaderlab(["up", "--json", ...freePorts, ...kind, "--peers", "alice"]);
+    const { webUrl } = JSON.parse(await up.line(/"kind":"ready"/)) as Ready;
+    await using browser = await openPage(`${webUrl}#develop`, { ...laptop, viewport });
+    const { page } = browser;
+    const button = (name: string | RegExp) => page.getByRole("button", { name, exact: true });
+    const readPositions = () =>
+      page.evaluate<string>(
+        "[...document.querySelectorAll('.vertex-box')].map((box) => box.outerHTML).join()",
+      );
+    await button("Add a node").click();
+    await button("Add").click();
+    await page.getByText("Added bob.").waitFor();
+    const positions = await readPositions();
+    for (const [from, to] of [
+      ["lnd", "alice"],
+      ["alice", "bob"],
+    ] as const) {
+      await button(new RegExp(`^Node ${from}: ready`)).click();
+      await page.getByRole("heading", { name: from, exact: true }).waitFor();
+      await button("Open channel").click();
+      await page.getByLabel("To", { exact: true }).selectOption(to);
+      if (from === "lnd") await assertAccessible(page, "the form");
+      await button("Open").click();
+      await page.getByText(`Opened a channel from ${from} to ${to}.`).waitFor();
+    }
+    await payByClicking(page, "bob", "40,000");
+    await button(/^Channel: alice has .* bob has 40,000 sat\. Active/).click();
+    await page.getByRole("heading", { name: "alice – bob" }).waitFor();
+    await button("Close").click();
+    await button(/bob has 40,000 sat\. Closing/).waitFor();
+    await assertAccessible(page, "the network");
+    await page.locator(".inspector").getByRole("button", { name: /^Mine/ }).click();
+    await button(/^Channel: alice has/).waitFor({ state: "detached" });
+    assert.equal(await button(/^Node /).count(), 3);
+    assert.equal(await button(/^Channel: lnd has .* alice has 40,00\d sat/).count(), 1);
+    assert.equal(await readPositions(), positions);
+    assert.deepEqual(browser.errors, []);
+  });
+}
 
 test("Let bob pay works on a channel in which bob has nothing yet", options, async () => {
   const network = ["--nodes", "1", "--peers", "bob", "--channel", "lnd:bob=1000000"];
@@ -229,6 +317,6 @@ test("Let bob pay works on a channel in which bob has nothing yet", options, asy
     .getByText(/5,000 from bob: settled/)
     .waitFor();
   await page.getByRole("link", { name: "Develop" }).click();
-  await page.getByRole("img", { name: /bob has 10,000 sat/ }).waitFor();
+  await page.getByRole("button", { name: /bob has 10,000 sat/ }).waitFor();
   await page.getByText("Waiting for your app to connect.").waitFor();
 });

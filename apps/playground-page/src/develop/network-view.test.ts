@@ -134,7 +134,7 @@ test("while the lab is offline, nothing is ready or active, and the advice names
   assert.equal(nodes[0]?.caption, "unknown");
   assert.deepEqual([channels[0]?.note, channels[0]?.summary], [undefined, "State unknown."]);
   assert.equal(describeRestart("/tmp/my lab").command, "leaderlab up --dir '/tmp/my lab'");
-  assert.match(describeRestart(null).advice, /had no folder/);
+  assert.match(describeRestart(null).advice, /nothing was saved/);
 });
 
 test("long names keep their ends, and a suggested name is free", () => {

@@ -32,7 +32,7 @@ const verticalLength = 80;
 /** The distance from a single column of nodes to the second column of bars. */
 const secondColumnOffset = 150;
 /** What a slot's drawbacks cost, in pixels of wire. */
-const penalties = { bend: 40, uTurn: 120, betweenOthers: 200 };
+const penalties = { bend: 40, uTurn: 120, betweenOthers: 500 };
 
 /** Gives each channel the free slot that needs the least wire. Slots never overlap. */
 export function placeBars(links: readonly Link[], options: BarOptions): ReadonlyMap<string, Bar> {

@@ -12,19 +12,49 @@ export interface Topology {
 /** Each node's column (`x`) and row (`y`). */
 export type Cells = ReadonlyMap<string, Point>;
 
+const swapRounds = 4;
+
 /** Arranges the nodes in a grid, as near as its size allows to where dagre puts them. */
 export function arrangeNodes(topology: Topology, columns: number): Cells {
   const rows = Math.max(2, Math.ceil(topology.nodes.length / columns));
   const free = listCells(columns, rows);
   const cells = new Map<string, Point>();
-  for (const [name, wanted] of layOutInLayers(topology)) {
+  const layered = layOutInLayers(topology);
+  for (const [name, wanted] of layered) {
     // A single column lists the layers one after another.
     const cost = (cell: Point) => (columns === 1 ? 0 : distance(cell, wanted));
     const nearest = free.reduce((best, cell) => (cost(cell) < cost(best) ? cell : best));
     cells.set(name, nearest);
     free.splice(free.indexOf(nearest), 1);
   }
+  const hasFit = layered.every(([name, wanted]) => distance(cells.get(name) as Point, wanted) === 0);
+  if (!hasFit) shortenChannels(cells, topology);
   return extendCells(cells, topology.nodes, columns);
+}
+
+/**
+ * Swaps nodes while that shortens the channels, because folding the layers into the grid separates
+ * neighbors. The first node stays next to the app.
+ */
+function shortenChannels(cells: Map<string, Point>, { channels }: Topology): void {
+  const names = [...cells.keys()].slice(1);
+  const locate = (name: string) => cells.get(name) ?? { x: 0, y: 0 };
+  const measure = (links: Topology["channels"]) =>
+    links.reduce((total, { from, to }) => total + distance(locate(from), locate(to)), 0);
+  const swap = (a: string, b: string) => {
+    const cell = locate(a);
+    cells.set(a, locate(b)).set(b, cell);
+  };
+  for (let round = 0; round < swapRounds; round++) {
+    for (const [index, a] of names.entries()) {
+      for (const b of names.slice(index + 1)) {
+        const links = channels.filter(({ from, to }) => from === a || from === b || to === a || to === b);
+        const before = measure(links);
+        swap(a, b);
+        if (measure(links) >= before) swap(a, b);
+      }
+    }
+  }
 }
 
 /** Keeps the cells that nodes already have, and gives the first free ones to the others. */

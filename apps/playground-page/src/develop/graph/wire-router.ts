@@ -81,7 +81,7 @@ export class WireRouter {
           // A bend on top of another wire would look like a junction.
           const isFree = state === first || contains(box, point);
           const bend = isBend ? costs.bend + (isFree ? 0 : (this.#penalties[state ^ 1] ?? 0)) : 0;
-          const penalty = contains(box, next) ? 0 : (this.#penalties[nextState] ?? 0);
+          const penalty = contains(box, next) ? rateInside(box, next) : (this.#penalties[nextState] ?? 0);
           reach(nextState, next, cost + 1 + bend + penalty, state);
         }
       }
@@ -122,6 +122,12 @@ export class WireRouter {
     const row = Math.floor(index / this.#columns);
     return { x: (index % this.#columns) * wireSpacing, y: row * wireSpacing };
   }
+}
+
+/** A wire moves freely inside its own node, but should not enter at a rounded corner. */
+function rateInside({ left, top, right, bottom }: Rect, { x, y }: Point): number {
+  const isNear = (a: number, b: number) => Math.min(a, b) < wireSpacing;
+  return isNear(x - left, right - x) && isNear(y - top, bottom - y) ? costs.bend + 2 : 0;
 }
 
 function tracePath(parents: Int32Array, last: number): readonly number[] {

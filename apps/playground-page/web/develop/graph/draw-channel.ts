@@ -6,6 +6,8 @@ import { type Attributes, make, type PageChild } from "../../dom/elements.ts";
 
 const thickness = 12;
 const cornerRadius = 12;
+/** The average width of a character of the graph's small text, in pixels. */
+const characterWidth = 6.6;
 /** The least length of the part that is in flight, so that a small payment is visible. */
 const minHeldLength = 8;
 
@@ -21,6 +23,8 @@ interface ChannelOptions {
   readonly ownName: string | undefined;
   /** Whether the channel, or one of its nodes, is selected. */
   readonly isHighlighted: boolean;
+  /** Whether the graph has so many wires that names matter more than a note's details. */
+  readonly isDense: boolean;
   /** The attributes that make the bar a button. */
   readonly control: Attributes;
 }
@@ -40,7 +44,9 @@ export function drawChannel(channel: ChannelView, layout: ChannelLayout, options
   const showsNames = layout.wires.some(
     (wire) => wire.length > 2 || distance(wire[0] as Point, wire[1] as Point) > 80,
   );
-  const drawText = layout.isVertical ? drawTextBeside : drawTextAround;
+  const text = layout.isVertical
+    ? drawTextBeside(channel, layout, sides, showsNames)
+    : drawTextAround(channel, layout, sides, showsNames && (options.isDense || !channel.note));
   return make(
     "g",
     {
@@ -63,7 +69,7 @@ export function drawChannel(channel: ChannelView, layout: ChannelLayout, options
         rx: 8,
       }),
       ...drawBar(channel, layout, sides),
-      ...drawText(channel, layout, sides, showsNames),
+      ...text,
     ),
   );
 }
@@ -90,7 +96,7 @@ function drawBar(channel: ChannelView, layout: ChannelLayout, sides: readonly [S
   return [segment("track", 0, length), share, held > 0 && segment("held", firstLength, held)];
 }
 
-/** Draws the text of a horizontal bar: the note or the names above it, and the balances below. */
+/** Draws the text of a horizontal bar: the note and the names above it, and the balances below. */
 function drawTextAround(
   { note, isPrivate }: ChannelView,
   { center, box }: ChannelLayout,
@@ -100,23 +106,19 @@ function drawTextAround(
   const [above, below] = [center.y - 12, center.y + 20];
   const atLeft = (y: number) => ({ x: box.left, y });
   const atRight = (y: number) => ({ x: box.right, y, "text-anchor": "end" });
-  const heading = note
-    ? [
-        make(
-          "text",
-          { x: center.x, y: above, "text-anchor": "middle" },
-          make("tspan", { class: "note" }, note.title),
-          note.detail && `, ${note.detail}`,
-        ),
-      ]
-    : showsNames
-      ? [
-          make("text", atLeft(above), abbreviate(first.name, 10)),
-          make("text", atRight(above), abbreviate(second.name, 10)),
-        ]
-      : [];
+  // The lock says as much as the word.
+  const title = showsNames && note?.title === "Private" ? "" : (note?.title ?? "");
+  const room = Math.floor(((box.right - box.left) / characterWidth - title.length - 1) / 2);
   return [
-    ...heading,
+    title !== "" &&
+      make(
+        "text",
+        { x: center.x, y: above, "text-anchor": "middle" },
+        make("tspan", { class: "note" }, title),
+        !showsNames && note?.detail && `, ${note.detail}`,
+      ),
+    showsNames && make("text", atLeft(above), abbreviate(first.name, room)),
+    showsNames && make("text", atRight(above), abbreviate(second.name, room)),
     make("text", atLeft(below), drawBalance(first)),
     make("text", atRight(below), drawBalance(second)),
     isPrivate && drawLock({ x: center.x, y: below - 4 }),

@@ -3,6 +3,7 @@ import { abbreviate, type NodeView } from "../../../src/develop/network-view.ts"
 import { type Attributes, make } from "../../dom/elements.ts";
 
 const maxNameLength = 10;
+const maxLargeNameLength = 8;
 
 /** Draws a node. `control` has the attributes that make it a button. */
 export function drawNode(node: NodeView, center: Point, control: Attributes): Element {
@@ -36,8 +37,9 @@ function drawBox(center: Point, name: string, caption: string): readonly Element
   const line = (style: string, offset: number, text: string) =>
     make("text", { class: style, x: center.x, y: center.y + offset }, text);
   const box = drawRect("vertex-box", getNodeBox(center), 8);
-  if (caption === "") return [box, line("name", 5, name)];
-  return [box, line("name", -2, name), line("caption", 14, caption)];
+  const style = name.length > maxLargeNameLength ? "name long" : "name";
+  if (caption === "") return [box, line(style, 5, name)];
+  return [box, line(style, -2, name), line("caption", 14, caption)];
 }
 
 function drawRect(style: string, { left, top, right, bottom }: Rect, rx: number): Element {

@@ -11,6 +11,8 @@ import { type Selection, toKey } from "../selection.ts";
 import { drawChannel } from "./draw-channel.ts";
 import { drawApp, drawNode } from "./draw-node.ts";
 
+const maxSparseChannels = 8;
+
 interface GraphOptions {
   readonly selection: Selection | undefined;
   readonly onSelect: (selection: Selection) => void;
@@ -97,6 +99,7 @@ function drawGraph(view: NetworkView, layout: GraphLayout, options: GraphOptions
     const { channelPoint, from, to } = channel;
     return drawChannel(channel, layout.channels.get(channelPoint) as ChannelLayout, {
       ownName,
+      isDense: view.channels.length > maxSparseChannels,
       isHighlighted:
         isSelected("channel", channelPoint) || isSelected("node", from) || isSelected("node", to),
       control: control("channel", channelPoint, describeChannel(channel)),
