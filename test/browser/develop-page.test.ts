@@ -198,7 +198,10 @@ describe("the Develop view", options, () => {
     await button("Stop").click();
     await button(/^Node lnd: stopped/).waitFor();
     await button(/carol has 0 sat\. Inactive/).waitFor();
-    await page.getByRole("group", { name: "With carol" }).getByText("Close", { exact: true }).click();
+    await page
+      .getByRole("group", { name: "With carol" })
+      .getByText("Close", { exact: true })
+      .click();
     await see("cannot close while lnd is offline. Start lnd, or force close it.");
     await button("Start").click();
     await button(/carol has 0 sat\. Active/).click();

@@ -91,7 +91,10 @@ export function describeRestart(dir: string | null | undefined): {
 } {
   const command = `leaderlab up --dir ${shellQuote(dir ?? ".lab")}`;
   if (dir !== null) return { advice: "Start it again with", command };
-  return { advice: "It ran without --dir, so nothing was saved. To keep the next lab, start it with", command };
+  return {
+    advice: "It ran without --dir, so nothing was saved. To keep the next lab, start it with",
+    command,
+  };
 }
 
 /** Replaces the host in `HOST:PORT`. */

@@ -27,7 +27,9 @@ export function arrangeNodes(topology: Topology, columns: number): Cells {
     cells.set(name, nearest);
     free.splice(free.indexOf(nearest), 1);
   }
-  const hasFit = layered.every(([name, wanted]) => distance(cells.get(name) as Point, wanted) === 0);
+  const hasFit = layered.every(
+    ([name, wanted]) => distance(cells.get(name) as Point, wanted) === 0,
+  );
   if (!hasFit) shortenChannels(cells, topology);
   return extendCells(cells, topology.nodes, columns);
 }
@@ -48,7 +50,9 @@ function shortenChannels(cells: Map<string, Point>, { channels }: Topology): voi
   for (let round = 0; round < swapRounds; round++) {
     for (const [index, a] of names.entries()) {
       for (const b of names.slice(index + 1)) {
-        const links = channels.filter(({ from, to }) => from === a || from === b || to === a || to === b);
+        const links = channels.filter(
+          ({ from, to }) => from === a || from === b || to === a || to === b,
+        );
         const before = measure(links);
         swap(a, b);
         if (measure(links) >= before) swap(a, b);

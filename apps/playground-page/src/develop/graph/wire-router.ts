@@ -81,7 +81,9 @@ export class WireRouter {
           // A bend on top of another wire would look like a junction.
           const isFree = state === first || contains(box, point);
           const bend = isBend ? costs.bend + (isFree ? 0 : (this.#penalties[state ^ 1] ?? 0)) : 0;
-          const penalty = contains(box, next) ? rateInside(box, next) : (this.#penalties[nextState] ?? 0);
+          const penalty = contains(box, next)
+            ? rateInside(box, next)
+            : (this.#penalties[nextState] ?? 0);
           reach(nextState, next, cost + 1 + bend + penalty, state);
         }
       }
