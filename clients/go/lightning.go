@@ -86,6 +86,7 @@ type Call struct {
 	Node, Method, Transport, Status, Error string
 	Request, Response                      map[string]any
 	IsTruncated                            bool
+	Failure                                string                       // Why the call or its payment failed, or empty.
 	Notice                                 *struct{ Kind, Text string } // Set for a deprecated or removed method.
 }
 

@@ -38,7 +38,7 @@ function formatCalls(calls: readonly LabCall[]): string {
     call.method,
     call.status,
     `${call.durationMs} ms`,
-    call.notice?.text ?? call.error ?? "",
+    call.notice?.text ?? call.error ?? (call.failure ? `payment failed: ${call.failure}` : ""),
   ]);
   const width = (column: number) => Math.max(...rows.map((row) => row[column]?.length ?? 0));
   const widths = rows[0]?.map((_cell, column) => width(column)) ?? [];

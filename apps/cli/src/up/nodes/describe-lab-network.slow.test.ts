@@ -5,6 +5,7 @@ import { mkdtempSync, readFileSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { after, before, test } from "node:test";
+import { isDeepStrictEqual } from "node:util";
 import { createRealClock } from "@leaderlab/clock/real";
 import type { LabCall, NetworkStatus } from "@leaderlab/cluster";
 import type { LabStatus } from "@leaderlab/playground";
@@ -169,7 +170,9 @@ test("a held payment outlasts newer invoices and a restart, and is then settled"
   await down();
   await up();
   assertHas(await poll(findHeld), { invoice, to: "carol", via: ["bob"], feeMsat: null });
-  assert.deepEqual(await poll(({ invoices: all }) => all[120] && all), before);
+  // The nodes read their invoices once they serve.
+  const byHash = (all: typeof before) => new Map(all.map((each) => [each.paymentHash, each]));
+  await poll(({ invoices: all }) => isDeepStrictEqual(byHash(all), byHash(before)) || undefined);
   await api("POST invoices/settle", { invoice });
   const settled = await poll(({ payments }) => payments.find((p) => p.status === "settled"));
   assertHas(settled, { invoice, feeMsat: 1040 });
@@ -202,4 +205,21 @@ test("a stopped node keeps its invoices, and its channels are inactive", async (
   assertHas(nodes[0], { isOnline: false, onChain: null, canSend: 0, peers: [] });
   assertHas(channels[0], { status: "open", isActive: false });
   assert.equal(listed.filter(({ payee }) => payee === "lnd").length, 100);
+});
+
+test("a cluster without a chain is one node, whose invoices outlast a failover", async () => {
+  await down();
+  const ports = ["--port=0", "--rest-port=0", "--rpc-port=0", "--etcd-port=0"];
+  lab = startAt(["up", "--no-web", "--json", "--nodes=2", ...ports], { clock: createRealClock() });
+  await lab.shows('"kind":"ready"');
+  apiUrl = /"apiUrl":"([^"]+)"/.exec(lab.terminal.stdout)?.[1] ?? assert.fail();
+  await api("POST invoices", { payee: "lnd", memo: "before" });
+  await api("POST nodes/lnd-1/stop", {});
+  await api("POST invoices", { payee: "lnd", memo: "after" });
+  const { nodes, channels, invoices: listed } = await readNetwork("?node=lnd-2");
+  assert.deepEqual([nodes.map(({ name }) => name), channels], [["lnd"], []]);
+  assert.deepEqual(
+    listed.map(({ payee, memo }) => `${payee} ${memo}`),
+    ["lnd after", "lnd before"],
+  );
 });
