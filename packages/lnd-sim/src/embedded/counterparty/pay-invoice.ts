@@ -106,7 +106,9 @@ async function choosePayer(
     if (key === payeeKey || (!node.isServing && allowsDirectPayments(lab.deps.lightning))) continue;
     const direct = ledger ? outboundMsat(ledger, key, payeeKey) : 0n;
     const total = ledger ? outboundMsat(ledger, key) : 0n;
-    const canRoute = direct >= amountMsat || (ledger?.isOnline(key) === true && hasRoute(ledger, key, invoice, amountMsat));
+    const canRoute =
+      direct >= amountMsat ||
+      (ledger?.isOnline(key) === true && hasRoute(ledger, key, invoice, amountMsat));
     const rank = [node.isServing, node.isPeer, direct >= amountMsat, canRoute, direct > 0n, total];
     candidates.push({ node, rank: rank.map(Number) });
   }
