@@ -14,16 +14,21 @@ export interface RouteView {
   readonly probe: Part | undefined;
 }
 
-/** Returns how a node's latest invoice request ended, unless its state has changed since. */
+/**
+ * Returns how a node's latest invoice request ended, unless its state has changed since. A node that
+ * is down fails them all.
+ */
 export function findLastRequest(
   name: string,
   { events, state }: DrawingInput,
 ): "succeeded" | "failed" | undefined {
+  const node = state.nodes.find((candidate) => candidate.name === name);
+  if (node?.state === null) return "failed";
   const isProxyTarget = state.proxyTarget === name;
   const sinceMs =
     events.findLast(
       (event) =>
-        (event.kind === "state" && event.node === name) ||
+        ((event.kind === "state" || event.kind === "paused") && event.node === name) ||
         (event.kind === "proxyTurned" && isProxyTarget),
     )?.atMs ?? 0;
   const isOwn = ({ target, atMs, hungMs = 0 }: Outage["first"]) =>

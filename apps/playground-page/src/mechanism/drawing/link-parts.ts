@@ -77,7 +77,7 @@ function viewWatch({ node, view, participant }: NodeFacts, input: DrawingInput):
   const watch = participant?.watches.findLast(({ target }) => target !== undefined);
   if (watch === undefined || view.appearance === "dead" || !namesAny(input, "watch"))
     return undefined;
-  const verb = watch.state === "fired" ? "woken by" : "watches";
+  const verb = watch.state === "fired" ? "was woken by" : "watches";
   return {
     shows: `${node.name}.watch`,
     states: [watch.state],

@@ -95,7 +95,7 @@ export function describeDrawing(drawing: LndDrawing): readonly string[] {
   const label = (name: string, part?: Part) => part?.text && `${name}: ${part.text}`;
   const describeKey = ({ place, states, text, lease }: KeyPart) => {
     if (place === undefined) return [text, lease.text].filter(Boolean).join(", ");
-    return `${states.includes("stale") ? text : "Key"}: number ${place} in line, lease: ${lease.text}`;
+    return `${states.includes("stale") ? "Stale key" : "Key"}: number ${place} in line, lease: ${lease.text}`;
   };
   return [
     [clients && label(clients.title, clients)],

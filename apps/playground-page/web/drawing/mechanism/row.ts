@@ -110,8 +110,9 @@ function drawKeys([own, ...stale]: readonly KeyPart[]): PageChild {
   return make("div", { class: "key-boxes" }, ...[own, ...stale].map(drawKey));
 }
 
-function drawKey(key: KeyPart): Element {
+function drawKey(key: KeyPart, index: number): Element {
   const { place, text, lease } = key;
+  const isStale = key.states.includes("stale");
   if (place === undefined) {
     return make(
       "div",
@@ -123,12 +124,12 @@ function drawKey(key: KeyPart): Element {
   return make(
     "div",
     markPart(key, "key-box"),
-    drawBar(text, lease),
+    drawBar(index === 0 ? text : "Stale key", lease),
     make(
       "div",
       { class: "queue-place" },
       make("b", {}, String(place)),
-      make("span", {}, "in line"),
+      make("span", {}, isStale ? "stale" : "in line"),
     ),
   );
 }
