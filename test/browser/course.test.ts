@@ -119,7 +119,7 @@ describeInLooks("the course", (look) => {
     assert.equal(await keyless.count(), 2);
     assert.match(
       (await page.locator(".moments [aria-current]").textContent()) ?? "",
-      /^5\+138\.\d s/,
+      /^5\+139\.\d s/,
     );
     await page.getByText("timed the outage just before a keep-alive").waitFor();
     assert.ok(await isOnScreen(page.getByText("Confirmed on real lnd").first()));

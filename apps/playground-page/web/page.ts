@@ -112,6 +112,7 @@ class Page {
     part("solo").replaceChildren();
     part("definition").hidePopover();
     render(part("diagram-note"));
+    render(part("mechanism"));
     render(part("narration"));
     scrollTo(0, 0);
     beginLoading();

@@ -1,5 +1,4 @@
 import type { ClusterState } from "@leaderlab/cluster/state";
-import type { DiagramLabels } from "../../src/lessons/lesson.ts";
 import { type ClusterLayout, layOut } from "../../src/view/cluster-layout.ts";
 import {
   actsAsLeader,
@@ -20,8 +19,6 @@ import { drawProcess, keyShape } from "./process-box.ts";
 /** Options for `drawCluster`. */
 export interface DrawingOptions extends LeaseView, MoneyOptions {
   readonly selected: string | undefined;
-  /** A lesson's own names for parts of the diagram. */
-  readonly labels?: DiagramLabels | undefined;
   readonly isCompact: boolean;
   readonly canAct: boolean;
   onSelect(node: string): void;
@@ -78,12 +75,12 @@ export function drawCluster(
       make(
         "g",
         { class: state.outage && "no-service" },
-        ...drawClientPath(state, nodes, layout, rowY, options),
+        ...drawClientPath(state, nodes, layout, rowY),
       ),
     ...nodes.flatMap((node, index) => [
       hasElection(state) && drawEtcdLink(node, state, layout, rowY(index), options),
       drawProcess(
-        { ...node, note: describeNode(node.name, state, options) },
+        { ...node, note: options.isGuessing ? undefined : getWalletState(node.name, state) },
         { x: layout.nodeX, y: rowY(index), width: layout.nodeWidth, height: rowHeight },
         options,
       ),
@@ -129,7 +126,7 @@ export function drawHatchPattern(): Element {
 function drawHeadings(
   layout: ClusterLayout,
   state: DisplayedState,
-  { isNarrow, labels }: DrawingOptions,
+  { isNarrow }: DrawingOptions,
 ): readonly PageChild[] {
   const heading = (x: number, text: string, anchor = "middle") =>
     make("text", { x, y: 18, "text-anchor": anchor, class: "quiet" }, text);
@@ -142,10 +139,7 @@ function drawHeadings(
   return [
     heading(7 + appsWidth / 2, "Clients"),
     state.proxyTarget !== undefined && heading(proxyX + proxyWidth / 2 - 1, "Proxy"),
-    heading(
-      nodeX + nodeWidth / 2,
-      labels?.nodes ?? (state.isStandalone ? "Your node" : "lnd nodes sharing one wallet"),
-    ),
+    heading(nodeX + nodeWidth / 2, state.isStandalone ? "Your node" : "lnd nodes sharing one wallet"),
     ...(members === undefined
       ? [
           hasElection(state) &&
@@ -204,7 +198,6 @@ function drawClientPath(
   nodes: readonly NodeView[],
   layout: ClusterLayout,
   rowY: (index: number) => number,
-  { labels, isGuessing }: DrawingOptions,
 ): readonly PageChild[] {
   const { nodeX, rowHeight, appsWidth, proxyX, proxyWidth } = layout;
   const appsEnd = 8 + appsWidth;
@@ -212,10 +205,7 @@ function drawClientPath(
   const middle = isAbovePeers ? rowY(0) + rowHeight / 2 : verticalCentre(layout);
   const hasProxy = state.proxyTarget !== undefined;
   const serving = nodes.filter(actsAsLeader);
-  const hidesRouting = isGuessing && labels?.showsProbe === true;
-  const ready = hidesRouting
-    ? []
-    : (state.ready ?? (labels?.showsProbe ? [] : serving.map(({ name }) => name)));
+  const ready = state.ready ?? serving.map(({ name }) => name);
   const targets = hasProxy ? [state.proxyTarget] : ready;
   const startX = hasProxy ? proxyX + proxyWidth : appsEnd;
   const lines = nodes
@@ -237,7 +227,7 @@ function drawClientPath(
   const box = (x: number, width: number, title: string, text: string) =>
     drawBox({ x, y: middle - boxHeight / 2 }, width, [title, text]);
   const hasTarget = targets.some((name) => name !== null && name !== undefined);
-  const appsCaption = hidesRouting ? "?" : hasTarget ? "connected" : "no backend";
+  const appsCaption = hasTarget ? "connected" : "no backend";
   return [
     ...lines,
     hasProxy && make("path", { d: `M${appsEnd} ${middle}H${proxyX - 16}`, class: "way used" }),
@@ -245,7 +235,7 @@ function drawClientPath(
     make(
       "g",
       { class: "apps" },
-      box(8, appsWidth, labels?.clients ?? "apps", state.outage ? "errors" : appsCaption),
+      box(8, appsWidth, "apps", state.outage ? "errors" : appsCaption),
     ),
     hasProxy &&
       box(
@@ -257,16 +247,6 @@ function drawClientPath(
   ];
 }
 
-/** Returns the line below a node's caption: the lesson's label, or else what the node reports. */
-function describeNode(
-  name: string,
-  state: ClusterState,
-  options: DrawingOptions,
-): string | undefined {
-  const { labels, isGuessing } = options;
-  const label = labels?.notes?.[name];
-  const walletState = state.nodes.find((node) => node.name === name)?.state;
-  if (label !== undefined || isGuessing || !walletState) return label;
-  if (!labels?.showsProbe) return walletState;
-  return `${walletState}, probe ${state.ready?.includes(name) ? "passes" : "fails"}`;
+function getWalletState(name: string, { nodes }: ClusterState): string | undefined {
+  return nodes.find((node) => node.name === name)?.state ?? undefined;
 }

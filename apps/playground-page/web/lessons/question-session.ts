@@ -119,7 +119,15 @@ export class QuestionSession {
       this.stopMs,
       firstMomentMs ?? first?.event.atMs ?? this.stopMs,
     );
-    return { fromMs: Math.max(0, incidentStartMs - 0.08 * (toMs - incidentStartMs)), toMs };
+    // A session's lane starts early enough to include its last answered keep-alive.
+    const namesSession = this.parts?.some((part) => part.endsWith(".session")) ?? false;
+    const keepAliveMs = namesSession ? (this.displayedRun?.ttlMs ?? 0) / 3 : 0;
+    const leadMs = Math.max(0.08 * (toMs - incidentStartMs), keepAliveMs);
+    const fromMs = Math.max(0, incidentStartMs - leadMs);
+    // Unless a guessed time has to stay in view, the range grows with playback.
+    if (!this.isNarrating || this.prompt.time !== undefined) return { fromMs, toMs };
+    const lengthMs = Math.max(1.08 * (this.player.presentMs - fromMs), 0.4 * (toMs - fromMs));
+    return { fromMs, toMs: Math.min(toMs, fromMs + lengthMs) };
   }
 
   /** Shows the run at the question, and starts playback if the reader has already answered. */

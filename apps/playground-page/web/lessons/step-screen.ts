@@ -66,7 +66,8 @@ export abstract class StepScreen<Session extends QuestionSession> implements Scr
       diagram: isPhone && drawSmallCluster(session),
     });
     render(part("narration"), ...headline);
-    if (!isPhone) this.#drawView(session);
+    if (isPhone) render(part("mechanism"));
+    else this.#drawView(session);
     render(part(isPhone ? "panel" : "solo"));
     render(part(isPhone ? "solo" : "panel"), this.header(session), form);
     emphasize(session.moment?.shows);

@@ -180,7 +180,7 @@ export class PlayerView {
 
   #drawDiagram(scene: Scene | undefined): void {
     const { player } = this;
-    const { ttlMs, onAction, onSelect, labels, time, isGuessing = false } = this.#options;
+    const { ttlMs, onAction, onSelect, time, isGuessing = false } = this.#options;
     const svg = part<SVGSVGElement>("cluster");
     const shared: MemberDrawingOptions = {
       selected: this.#selected,
@@ -200,7 +200,6 @@ export class PlayerView {
     }
     drawCluster(svg, player.state, {
       ...shared,
-      labels,
       isGuessing,
       leaseExpiries: player.leaseExpiries,
       isCompact: time !== undefined && document.body.classList.contains("presenting"),

@@ -61,7 +61,7 @@ function viewLease(key: KeyState, { mechanism, isGuessing }: DrawingInput): Omit
   const lease = mechanism?.queue.find((entry) => entry.lease.id === key.lease)?.lease;
   if (lease === undefined) return { states: ["held"], text: "held" };
   if (isGuessing) return { states: [], text: "? s left" };
-  if (lease.state === "frozen") return { states: ["frozen"], text: "not counting" };
+  if (lease.state === "frozen") return { states: ["frozen"], text: "paused" };
   return {
     states: listStates({ held: true, reset: lease.resetMs !== undefined }),
     text: `${formatLeft(lease.leftMs)} left`,

@@ -83,7 +83,12 @@ function listNodeLanes(
   const { name } = lane;
   const series = input.mechanism?.series(name, input.untilMs);
   const cutOff = findPeriods(input.events, (state) => !reachesEtcd(state, name));
-  const withoutEtcd = splitSpans(lane.spans, cutOff, ({ appearance }) =>
+  // A node that is backing off stays without etcd for a while after etcd has returned.
+  const untilReconnected = cutOff.map(({ startMs, endMs }) => {
+    const backoff = series?.backoffs.find((wait) => wait.startMs <= endMs && wait.endMs > endMs);
+    return { startMs, endMs: backoff?.endMs ?? endMs };
+  });
+  const withoutEtcd = splitSpans(lane.spans, untilReconnected, ({ appearance }) =>
     appearance === "leads" ? { appearance: "failing", caption: "leader, no etcd" } : {},
   );
   const spans = splitSpans(withoutEtcd, series?.shutdowns ?? [], ({ appearance }) => {

@@ -76,19 +76,26 @@ export function viewBox(facts: NodeFacts, input: DrawingInput): NodeBox {
 }
 
 /** A leader is failing if it has no etcd or its own requests fail, whatever other nodes do. */
-function chooseLook({ node, view }: NodeFacts, input: DrawingInput): NodeAppearance {
+function chooseLook(facts: NodeFacts, input: DrawingInput): NodeAppearance {
+  const { node, view } = facts;
   const { appearance, name } = view;
   if (appearance === "runs" && node.hasLostKey) return "stranded";
   if (appearance !== "leads" && appearance !== "failing") return appearance;
-  const isCutOff = node.isElected && !reachesEtcd(input.state, name);
+  const isCutOff = lacksEtcd(facts, input);
   if (input.isGuessing) return isCutOff && input.state.members.length === 0 ? "failing" : "leads";
   return isCutOff || findLastRequest(name, input) === "failed" ? "failing" : "leads";
 }
 
-function describeRole({ node, view }: NodeFacts, look: NodeAppearance, input: DrawingInput) {
+function lacksEtcd({ node, participant }: NodeFacts, { state }: DrawingInput): boolean {
+  const isBackingOff = participant?.connection?.state === "backoff";
+  return node.isElected && (isBackingOff || !reachesEtcd(state, node.name));
+}
+
+function describeRole(facts: NodeFacts, look: NodeAppearance, input: DrawingInput): string {
+  const { node, view } = facts;
   if (look === "leads") return node.isElected ? "Leader" : "Serving";
   if (look === "failing")
-    return reachesEtcd(input.state, node.name) ? "Leader, invoices failing" : "Leader, no etcd";
+    return lacksEtcd(facts, input) ? "Leader, no etcd" : "Leader, invoices failing";
   if (look === "keyless") return "Acts as leader, no key";
   if (look === "starting") return "Taking over";
   if (look === "waits") return "Standby";

@@ -17,7 +17,9 @@ export function markPart(part: Part, className: string, focus?: ShownParts): Att
 
 /** Draws a labelled bar. Its track is dashed if nothing counts down. */
 export function drawBar(label: string, part: Part, focus?: ShownParts): Element {
-  const { text, fraction } = part;
+  const { text, fraction, isProblem } = part;
+  // A bar that has run out keeps a dot of the problem colour.
+  const width = isProblem ? "0.8em" : `${100 * (fraction ?? 0)}%`;
   return make(
     "div",
     markPart(part, "gauge", focus),
@@ -26,7 +28,7 @@ export function drawBar(label: string, part: Part, focus?: ShownParts): Element 
     make(
       "svg",
       { class: fraction === undefined && "is-idle" },
-      make("rect", { width: `${100 * (fraction ?? 0)}%`, height: "100%", rx: 5 }),
+      make("rect", { width, height: "100%", rx: 5 }),
     ),
   );
 }
