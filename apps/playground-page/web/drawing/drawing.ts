@@ -139,7 +139,10 @@ function drawHeadings(
   return [
     heading(7 + appsWidth / 2, "Clients"),
     state.proxyTarget !== undefined && heading(proxyX + proxyWidth / 2 - 1, "Proxy"),
-    heading(nodeX + nodeWidth / 2, state.isStandalone ? "Your node" : "lnd nodes sharing one wallet"),
+    heading(
+      nodeX + nodeWidth / 2,
+      state.isStandalone ? "Your node" : "lnd nodes sharing one wallet",
+    ),
     ...(members === undefined
       ? [
           hasElection(state) &&
@@ -232,11 +235,7 @@ function drawClientPath(
     ...lines,
     hasProxy && make("path", { d: `M${appsEnd} ${middle}H${proxyX - 16}`, class: "way used" }),
     hasProxy && make("path", { d: `M${proxyX - 18} ${middle - 9}l18 9l-18 9z`, class: "arrow" }),
-    make(
-      "g",
-      { class: "apps" },
-      box(8, appsWidth, "apps", state.outage ? "errors" : appsCaption),
-    ),
+    make("g", { class: "apps" }, box(8, appsWidth, "apps", state.outage ? "errors" : appsCaption)),
     hasProxy &&
       box(
         proxyX,

@@ -63,7 +63,8 @@ export function drawCountdown(
     area += `M${x(startMs)} ${bottom}L${slope}V${bottom}z`;
   }
   const last = visible.at(-1);
-  const hasEndLabel = last !== undefined && x(presentMs) - x(last.endMs) < 2 && x(toMs) - x(presentMs) > 40;
+  const hasEndLabel =
+    last !== undefined && x(presentMs) - x(last.endMs) < 2 && x(toMs) - x(presentMs) > 40;
   return make(
     "g",
     { class: `countdown ${name}`, "data-lane": name },

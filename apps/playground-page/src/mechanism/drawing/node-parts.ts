@@ -50,7 +50,8 @@ export function viewBox(facts: NodeFacts, input: DrawingInput): NodeBox {
   const look = chooseLook(facts, input);
   // The standbys' wallet states are there for comparison with the node that takes over.
   const isTakingOver =
-    look === "waits" && input.parts.includes(node.name) &&
+    look === "waits" &&
+    input.parts.includes(node.name) &&
     input.state.nodes.some((other) => other.isElected && other.state !== "SERVER_ACTIVE");
   const walletState = input.isGuessing ? undefined : (node.state ?? undefined);
   const showsWallet =
