@@ -74,6 +74,10 @@ export async function buildSite(siteUrl = "") {
       path: join(site, basename(name)),
       contents: readFileSync(join(page, "web", name)),
     })),
+    ...readdirSync(join(page, "recordings")).map((name) => ({
+      path: join(site, name),
+      contents: readFileSync(join(page, "recordings", name)),
+    })),
     ...renderPages(reader, course.lessons, siteUrl),
     { path: join(site, "lessons.json"), contents: JSON.stringify(course) },
   ]);

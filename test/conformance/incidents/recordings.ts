@@ -10,7 +10,9 @@ export interface RecordedEvent {
   readonly code?: number;
   readonly method?: string;
   readonly result?: string;
+  readonly took?: number;
   readonly step?: string;
+  readonly nodes?: readonly string[];
   readonly states?: Readonly<Record<string, string>>;
 }
 

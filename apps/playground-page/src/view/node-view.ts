@@ -105,7 +105,10 @@ function getCaption(node: NodeState, appearance: NodeAppearance, queuePosition: 
 
 function deadCaption({ status, exit }: NodeState): string {
   if (status === "killed") return "Killed";
-  if (status === "exited") return `Exited (code ${exit?.code ?? 1})`;
+  if (status === "exited") {
+    // A recording that only polled the node has no exit code.
+    return exit?.code === undefined ? "Exited" : `Exited (code ${exit.code})`;
+  }
   return "Stopped";
 }
 

@@ -6,6 +6,7 @@ import { shareLink } from "../dom/copy-link.ts";
 import { make, type PageChild } from "../dom/elements.ts";
 import type { LessonSession } from "./lesson-session.ts";
 import { questionStep } from "./question-steps.ts";
+import { drawRealRunLink } from "./real-run-link.ts";
 import { drawSmallLanes } from "./small-lanes.ts";
 import { type LessonStep, type StepButton, stepLayout } from "./step.ts";
 import { drawChanges, drawCustomSettings, drawGoals } from "./task-form.ts";
@@ -38,7 +39,11 @@ export function lessonStep(session: LessonSession): LessonStep {
     before: drawText(before),
     lanes,
     takeaway: drawTakeaway(session),
-    evidence: [sum && make("p", { class: "takeaway sum" }, sum), drawEvidence(session)],
+    evidence: [
+      sum && make("p", { class: "takeaway sum" }, sum),
+      drawEvidence(session),
+      drawRealRunLink(lesson),
+    ],
     why: [
       ...drawText(sections.find(({ title }) => title === "Why")?.blocks ?? []),
       drawProbe(session),

@@ -36,6 +36,7 @@ export class ComparisonReplay {
   readonly layout = "comparison";
   readonly #view: PlayerView;
   readonly #report: ComparisonReport;
+  readonly #lesson: string | undefined;
   readonly #runs: AlignedRuns;
   readonly #time: VisibleTime;
   readonly #keyLanes: KeyLanes;
@@ -45,7 +46,8 @@ export class ComparisonReplay {
   /** The parts that the user has expanded. */
   readonly #expanded = new Set<"facts" | "lanes" | "log">();
 
-  constructor(view: PlayerView, report: ComparisonReport) {
+  /** `lesson` is the lesson that links to the report, if one does. */
+  constructor(view: PlayerView, report: ComparisonReport, lesson?: string) {
     const runs = alignRuns(report);
     const { originMs, predicted, real } = runs;
     const endMs = Math.max(predicted.endMs, real.endMs);
@@ -53,6 +55,7 @@ export class ComparisonReplay {
     const offsets = report.moments.flatMap(({ typical, real }) => [typical, real]);
     this.#view = view;
     this.#report = report;
+    this.#lesson = lesson;
     this.#runs = runs;
     this.#time = { fromMs: Math.max(0, originMs - marginMs), toMs: endMs + marginMs / 2 };
     this.#keyLanes = findKeyLanes(report, runs);
@@ -112,7 +115,9 @@ export class ComparisonReplay {
     });
     render(
       part("panel"),
+      this.#lesson && make("a", { href: `#result=${this.#lesson}` }, "← Back to the lesson"),
       make("h2", {}, "What happened"),
+      report.note && make("p", { class: "quiet" }, report.note),
       ...this.#drawMoments(),
       this.#drawDivergence(),
       ...report.missing.slice(1).map((text) => make("p", { class: "problem" }, capitalize(text))),

@@ -1,4 +1,5 @@
 import type { ComparisonReport } from "@leaderlab/cluster/comparison";
+import { realRuns, reportFileName } from "../../src/course/real-runs.ts";
 import type { RaceReport } from "../../src/scene/race-report.ts";
 import type { SimulationClient } from "../../src/worker/simulation-client.ts";
 import type { PlayerView } from "../screens/player-view.ts";
@@ -18,12 +19,13 @@ export class FileScreen implements Screen {
   constructor(view: PlayerView, file: File | string, simulation: SimulationClient | undefined) {
     const isName = typeof file === "string";
     const run = new FileRun(view.player, isName ? file : file.name);
+    const lesson = realRuns.find((realRun) => reportFileName(realRun) === file)?.lesson;
     this.#run = run;
     this.open = async (signal) => {
       try {
         await run.open(isName ? await (await fetch(file, { signal })).blob() : file, simulation);
         if (run.comparison !== undefined)
-          this.#content = new ComparisonReplay(view, run.comparison);
+          this.#content = new ComparisonReplay(view, run.comparison, lesson);
         else if (run.race === undefined) view.zoom.showAll();
         else this.#content = new RaceReplay(view, run.race);
       } catch (error) {

@@ -32,6 +32,8 @@ export interface ComparisonReport extends Comparison {
   };
   /** The real programs and their versions, such as `lnd 0.21.99, etcd 3.6.16`. */
   readonly programs: string;
+  /** How the real run was recorded, unless `scenario run --real` did it. */
+  readonly note?: string;
   /** The simulated run that is closest to the median. */
   readonly predicted: ReportedRun;
   readonly real: ReportedRun;
@@ -140,6 +142,7 @@ function createSchema() {
     moments: facts,
     scenario: z.object({ name: z.string(), source: z.string(), nodes: z.int(), ttlMs: time }),
     programs: z.string(),
+    note: z.string().optional(),
     predicted: run,
     real: run,
     log: z.array(z.object({ node: z.string(), atMs: time, text: z.string() })).max(maxLogLines),
