@@ -5,6 +5,8 @@ import { ScenarioRun, type ScenarioRunOptions } from "../scenarios/scenario-run.
 import type { TraceRecord } from "./trace-record.ts";
 import { Tracer } from "./tracer.ts";
 
+const partition = (link: string) => ({ kind: "partition", link });
+
 const incidents = {
   partition: {
     nodes: 2,
@@ -12,7 +14,7 @@ const incidents = {
     healthCheck: { interval: "10s", attempts: 2, backoff: "3s" },
     steps: [
       { await: { kind: "state", node: "lnd-1", state: "SERVER_ACTIVE" } },
-      { after: "12s", inject: { kind: "partition", link: "lnd-1:etcd" } },
+      { after: "12s", inject: partition("lnd-1:etcd") },
       { after: "25s" },
     ],
   },
@@ -35,7 +37,7 @@ const incidents = {
       { after: "1s", moveLeader: "etcd-1" },
       { etcd: { lock: "job", ttl: "6s", at: "etcd-2", by: "worker" } },
       { after: "3s", kill: "worker" },
-      { inject: { kind: "partition", link: "*:etcd-1" }, as: "cut" },
+      { inject: partition("*:etcd-1"), as: "cut" },
       { etcd: { put: "price", value: "12", at: "etcd-1", by: "app" } },
       { after: "5s", undo: "cut" },
       { after: "6s" },
