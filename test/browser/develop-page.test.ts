@@ -170,8 +170,11 @@ describe("the Develop view", options, () => {
   test("a channel that the app opens is drawn as opening until it is mined", async () => {
     await button(/^Node carol/).click();
     await page.getByRole("heading", { name: "carol" }).waitFor();
-    const node_pubkey = Buffer.from(await copy("Copy pubkey"), "hex").toString("base64");
-    await app("/v1/channels", { node_pubkey, local_funding_amount: 777_000, private: true });
+    const pubkey = await copy("Copy pubkey");
+    await app("/v1/peers", { addr: { pubkey, host: "127.0.0.1:9737" } });
+    const node_pubkey = Buffer.from(pubkey, "hex").toString("base64");
+    const channel = { node_pubkey, local_funding_amount: 777_000, private: true };
+    assert.equal((await app("/v1/channels", channel)).message, undefined);
     await see(/^Opening, needs \d blocks?$/);
     await page
       .getByRole("group", { name: "With lnd" })

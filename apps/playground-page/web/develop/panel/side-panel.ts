@@ -106,7 +106,8 @@ export class SidePanel {
       this.#connect.drawSummary(connections, node, content === "connection", toggleDetails),
       make(
         "div",
-        { class: "contents" },
+        // While the lab is offline, no control is left by which the keyboard could scroll.
+        { class: "contents", tabindex: this.#model.problem === "" ? undefined : 0 },
         content === "connection" && this.#connect.drawDetails(connections, node),
         content === "selection" && this.#drawSelection(connections),
       ),
