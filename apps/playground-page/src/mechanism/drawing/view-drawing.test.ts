@@ -26,7 +26,7 @@ const failed = (target: string, hungMs = 0): EventInput => ({
   hungMs,
 });
 const ready = (node: string): EventInput => ({ kind: "readinessChanged", node, isReady: true });
-const turned = (to: string): EventInput => ({ kind: "proxyTurned", from: null, to });
+const turned = (to: string): EventInput => ({ kind: "proxyTurned", from: null, to, why: "" });
 
 const roundRobin: Script = [
   leads("lnd-1"),
