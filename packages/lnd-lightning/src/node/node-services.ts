@@ -23,7 +23,7 @@ import { type ChannelServices, createChannelServices } from "./channel-services.
 import { resumeDeferredCloses } from "./close-when-drained.ts";
 import { joinLedger } from "./join-ledger.ts";
 import { createPaymentServices, type PaymentServices } from "./payment-services.ts";
-import { openActivity } from "./track-activity.ts";
+import { openActivity, sumBalance } from "./track-activity.ts";
 
 /** The services that exist once a node's wallet is unlocked. */
 export interface NodeServices extends PaymentServices, ChannelServices {
@@ -102,7 +102,7 @@ export async function createNodeServices(deps: NodeServicesDeps): Promise<NodeSe
   });
   const addresses = createAddressBook(store, keys, network);
   const channels = createChannelServices({ ...deps, ledger, addresses, keys, network, identity });
-  if (activity) activity.getBalance = () => channels.coins.knownBalance;
+  if (activity) activity.getBalance = () => sumBalance(channels.coins, ledger);
   const { release, channelSettings } = config;
   const defaultCltvDelta = channelSettings.policy.timeLockDelta;
   const invoiceDeps = { keys, network, clock, random, ledger, release, defaultCltvDelta };

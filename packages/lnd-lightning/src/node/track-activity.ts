@@ -1,9 +1,16 @@
 /** Keeps a `NodeActivity` up to date with a node's database. */
+import type { Ledger } from "@leaderlab/ledger";
 import type { LightningNetwork } from "../htlc/lightning-network.ts";
-import { type InvoiceSummary, NodeActivity, type PaymentSummary } from "../htlc/node-activity.ts";
+import {
+  type InvoiceSummary,
+  NodeActivity,
+  type PaymentSummary,
+  type WalletBalance,
+} from "../htlc/node-activity.ts";
 import { type PaymentRecord, routeFeeMsat } from "../htlc/payment-record.ts";
 import { expiresAtUnixMs, type InvoiceRecord } from "../invoices/invoice-record.ts";
 import type { InvoiceStore } from "../invoices/invoice-store.ts";
+import type { Coins } from "../onchain/coins.ts";
 import type { PaymentRegistry } from "../payments/payment-registry.ts";
 import type { PaymentStore } from "../payments/payment-store.ts";
 
@@ -65,6 +72,16 @@ export function trackPayments(store: PaymentStore, { payments }: NodeActivity): 
       return existed;
     },
   };
+}
+
+/** Adds up the wallet's coins that are not leased, without reading the database. */
+export function sumBalance(coins: Coins, ledger: Ledger | undefined): WalletBalance {
+  const balance = { confirmed: 0, unconfirmed: 0 };
+  for (const coin of coins.listKnown()) {
+    if (ledger?.leases.of(coin)) continue;
+    balance[coin.confirmations > 0 ? "confirmed" : "unconfirmed"] += Number(coin.amount);
+  }
+  return balance;
 }
 
 function summarizeInvoice(invoice: InvoiceRecord): InvoiceSummary {

@@ -118,20 +118,11 @@ export class Coins {
   /** Returns the wallet's own coins, including leased ones. */
   async list(): Promise<readonly WalletCoin[]> {
     await this.refresh();
-    return this.#listKnown();
+    return this.listKnown();
   }
 
-  /** The satoshis in the wallet's own coins that are not leased, without reading the database. */
-  get knownBalance(): { readonly confirmed: number; readonly unconfirmed: number } {
-    const balance = { confirmed: 0, unconfirmed: 0 };
-    for (const coin of this.#listKnown()) {
-      if (this.#deps.ledger?.leases.of(coin)) continue;
-      balance[coin.confirmations > 0 ? "confirmed" : "unconfirmed"] += Number(coin.amount);
-    }
-    return balance;
-  }
-
-  #listKnown(): readonly WalletCoin[] {
+  /** Like `list`, but as of the last `refresh`, so that it does not read the database. */
+  listKnown(): readonly WalletCoin[] {
     return [...this.scripts.all].flatMap(([script, issued]) =>
       this.listByScript(script).map((coin) => ({ ...coin, issued })),
     );
@@ -172,7 +163,7 @@ export class Coins {
   /** The wallet as the ledger's sweeper uses it. */
   readonly forSweeper: SweepWallet = {
     listSpendable: () =>
-      this.#listKnown()
+      this.listKnown()
         .filter((coin) => coin.confirmations > 0 && !this.#deps.ledger?.leases.of(coin))
         .map((coin) => this.#withKeys(coin)),
     findCoin: (output) => {

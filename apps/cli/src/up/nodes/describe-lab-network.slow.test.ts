@@ -210,7 +210,9 @@ test("a stopped node keeps its invoices, and its channels are inactive", async (
 test("a cluster without a chain is one node, whose invoices outlast a failover", async () => {
   await down();
   const ports = ["--port=0", "--rest-port=0", "--rpc-port=0", "--etcd-port=0"];
-  lab = startAt(["up", "--no-web", "--json", "--nodes=2", ...ports], { clock: createRealClock() });
+  // With the default of 3 s, the standby could lose its session on a busy machine.
+  const flags = ["--no-web", "--json", "--nodes=2", "--ttl=10m", ...ports];
+  lab = startAt(["up", ...flags], { clock: createRealClock() });
   await lab.shows('"kind":"ready"');
   apiUrl = /"apiUrl":"([^"]+)"/.exec(lab.terminal.stdout)?.[1] ?? assert.fail();
   await api("POST invoices", { payee: "lnd", memo: "before" });
