@@ -1,5 +1,5 @@
 import { formatSeconds, parseDuration } from "@leaderlab/clock";
-import type { Lesson } from "../lessons/lesson.ts";
+import type { Scenario } from "@leaderlab/cluster/scenarios";
 
 /** The settings by which a recording may differ from its lesson. */
 export interface RunSettings {
@@ -61,7 +61,7 @@ export function reportFileName({ lesson }: RealRun): string {
 
 /** Returns the settings of a lesson's scenario, or of an incident's. */
 export function readRunSettings(
-  scenario: Pick<Lesson["scenario"], "nodes" | "ttl" | "healthCheck">,
+  scenario: Pick<Scenario, "nodes" | "ttl" | "healthCheck">,
 ): RunSettings {
   return {
     nodes: scenario.nodes,

@@ -107,7 +107,7 @@ function deadCaption({ status, exit }: NodeState): string {
   if (status === "killed") return "Killed";
   if (status === "exited") {
     // A recording that only polled the node has no exit code.
-    return exit?.code === undefined ? "Exited" : `Exited (code ${exit.code})`;
+    return exit && exit.code === undefined ? "Exited" : `Exited (code ${exit?.code ?? 1})`;
   }
   return "Stopped";
 }
