@@ -121,7 +121,9 @@ const partPattern = new RegExp(`^[\\w-]+(\\.(${partNames.join("|")}))?$`);
 const showsSchema = z
   .record(
     z.string(),
-    z.string().regex(/^[a-z][a-zA-Z]*$/, { error: "must be one word, such as dead or shuttingDown" }),
+    z
+      .string()
+      .regex(/^[a-z][a-zA-Z]*$/, { error: "must be one word, such as dead or shuttingDown" }),
   )
   .superRefine((shows, context) => {
     for (const part of Object.keys(shows).filter((name) => !partPattern.test(name))) {
