@@ -23,9 +23,7 @@ const lessons = readdirSync(folder)
 
 /** Lessons whose moments do not say yet what they show. Remove each one that does. */
 const lessonsWithoutShows = new Set([
-  "half-are-left",
   "timed-out",
-  "wrong-second",
   "which-price",
   "lock-of-six-seconds",
   "one-cable",

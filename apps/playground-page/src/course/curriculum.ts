@@ -16,15 +16,58 @@ export type Topic = keyof typeof topics;
 /** Lesson 0, which has no question and no file. */
 export const basicsLesson = { lesson: "basics", title: "Leader election in one minute" } as const;
 
-/** The questions of the core path, which follow lesson 0. Their order is that of a score's digits. */
+/**
+ * The questions of the core path, which follow lesson 0 and tell the story of one week. Their order
+ * is that of a score's digits. `advice` is the lesson's line in the recap.
+ */
 export const coreQuestions = [
-  { lesson: "crash-or-goodbye", concept: "Leases" },
-  { lesson: "two-leaders", concept: "Split brain" },
-  { lesson: "half-are-left", concept: "Quorum" },
-  { lesson: "timed-out", concept: "Timeouts" },
-  { lesson: "which-price", concept: "Consistency" },
-  { lesson: "late-write", concept: "Fencing" },
+  {
+    lesson: "crash-or-goodbye",
+    day: "Monday",
+    concept: "Leases",
+    advice: "For planned work, stop lnd with SIGTERM, so that it deletes its own key.",
+  },
+  {
+    lesson: "pay-again",
+    day: "Monday",
+    concept: "Retries",
+    advice: "Store the invoice first, and retry with the same one.",
+  },
+  {
+    lesson: "two-leaders",
+    day: "Tuesday",
+    concept: "Split brain",
+    advice: "Use a 120 s lease, and run the leader check every 10 s.",
+  },
+  {
+    lesson: "half-are-left",
+    day: "Wednesday",
+    concept: "Quorum",
+    advice: "Run three or five members.",
+  },
+  {
+    lesson: "etcd-away",
+    day: "Thursday",
+    concept: "Outages",
+    advice: "Let the leader check retry for longer than etcd takes to restart.",
+  },
+  {
+    lesson: "three-leaders",
+    day: "Friday",
+    concept: "Sessions",
+    advice: "A 120 s lease survives this outage, but not every longer one.",
+  },
 ] as const;
+
+/** The questions of the core path in earlier versions. Stored progress may have a score for them. */
+export const formerCoreQuestions: readonly string[] = [
+  "crash-or-goodbye",
+  "two-leaders",
+  "half-are-left",
+  "timed-out",
+  "which-price",
+  "late-write",
+];
 
 /** The names of the lessons on the core path, in order. */
 export const corePath: readonly string[] = [basicsLesson, ...coreQuestions].map(
@@ -32,7 +75,14 @@ export const corePath: readonly string[] = [basicsLesson, ...coreQuestions].map(
 );
 
 /** Lessons that were merged into others. Their links and stored progress still work. */
-const mergedLessons = new Map([["200-is-not-ready", "proxy-lies"]]);
+export const mergedLessons: ReadonlyMap<string, string> = new Map([
+  ["200-is-not-ready", "proxy-lies"],
+  ["clock-skew", "crash-or-goodbye"],
+  ["lease-after-restart", "lock-of-six-seconds"],
+  ["locked-unlocked", "documented-probe"],
+  ["two-addresses", "two-leaders"],
+  ["wrong-second", "timed-out"],
+]);
 
 /** Returns the current name of a lesson. */
 export function resolveLessonName(name: string): string {
@@ -43,7 +93,7 @@ export function resolveLessonName(name: string): string {
 export function nextOnPath(finished: ReadonlySet<string>, current?: string): string | undefined {
   const [basics, ...questions] = corePath;
   const isOpen = (name: string) => !finished.has(name) && name !== current;
-  // The first screen asks the opening question, so answering it is not a decision to skip lesson 0.
+  // Earlier versions stored the first screen's guess, which is no decision to skip lesson 0.
   const hasStarted = questions.some((name) => name !== openingLesson && !isOpen(name));
   if (basics !== undefined && isOpen(basics) && !hasStarted) return basics;
   const later = questions.slice(questions.indexOf(current ?? "") + 1);

@@ -1,4 +1,4 @@
-import { basicsLesson, coreQuestions, describeScore, parseScore } from "./curriculum.ts";
+import { basicsLesson, coreQuestions, describeScore, mergedLessons, parseScore } from "./curriculum.ts";
 
 /** What a chat or social network shows for a link. */
 export interface Preview {
@@ -13,7 +13,7 @@ export interface Preview {
 export const sitePreview: Preview = {
   title: "How clusters fail, in ten minutes",
   description:
-    "Seven short lessons on leases, split brain, quorum and fencing. Guess what happens, then watch a simulated cluster play it out in your browser.",
+    "Seven short lessons on leases, split brain, quorum and a real lnd incident. Guess what happens, then watch a simulated cluster play it out in your browser.",
   image: "course.png",
   imageAlt:
     "How clusters fail, in ten minutes. Two servers both act as the leader of one database.",
@@ -54,6 +54,8 @@ export function listPreviews(
     const description = `${question.ask} Make a guess, then watch it play out in your browser.`;
     previews.set(`lesson=${lesson}`, { ...sitePreview, title, description });
   }
+  for (const [name, successor] of mergedLessons)
+    previews.set(`lesson=${name}`, previews.get(`lesson=${successor}`) ?? sitePreview);
   for (let bits = 0; bits < 2 ** coreQuestions.length; bits++) {
     const digits = bits.toString(2).padStart(coreQuestions.length, "0");
     const title = `How clusters fail: I got ${describeScore(parseScore(digits) ?? [])}. Your turn.`;

@@ -4,7 +4,7 @@ import { test } from "node:test";
 import { fileURLToPath } from "node:url";
 import { judgeFile } from "@leaderlab/check/lint";
 import { parseDuration } from "@leaderlab/clock";
-import { corePath, resolveLessonName } from "../course/curriculum.ts";
+import { corePath, mergedLessons } from "../course/curriculum.ts";
 import { findAnswer, isQuestionEvent, timeUntil } from "../simulation/find-answer.ts";
 import { judgeTask } from "../simulation/judge-task.ts";
 import { judgeRun, startLessonRun } from "../simulation/start-run.ts";
@@ -79,7 +79,7 @@ for (const [file, text] of files.filter(([name]) => name.endsWith(".md"))) {
       times.toSorted((a, b) => a - b),
     );
     assert.ok(verdictMs >= stop.atMs, "the verdict is about a moment after the question");
-    if (sum !== undefined) {
+    if (sum !== undefined && "mark" in question) {
       const answer = formatDuration(Number(await findAnswer(question, played, scenario)));
       assert.ok(sum.endsWith(`= ${answer}`), `${sum} adds up to the answer, ${answer}`);
     }
@@ -116,7 +116,7 @@ test("every question of the core path is a lesson, and so is the target of a mer
   const names = files
     .filter(([name]) => name.endsWith(".md"))
     .map(([name, text]) => readLesson(text, name).lesson);
-  for (const name of [...corePath.slice(1), resolveLessonName("200-is-not-ready")]) {
+  for (const name of [...corePath.slice(1), ...mergedLessons.values()]) {
     assert.ok(names.includes(name), name);
   }
 });

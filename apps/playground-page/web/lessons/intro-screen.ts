@@ -1,6 +1,6 @@
-import { openingLesson } from "../../src/course/opening-lesson.ts";
+import { answerOpeningPrompt, openingLesson, openingPrompt } from "../../src/course/opening-lesson.ts";
 import { sitePreview } from "../../src/course/share-pages.ts";
-import { type GuessValue, getPrompt, isCorrectGuess } from "../../src/lessons/prompt.ts";
+import { type GuessValue, isCorrectGuess } from "../../src/lessons/prompt.ts";
 import { make, part, render, setText } from "../dom/elements.ts";
 import type { Screen } from "../screens/screen.ts";
 import type { Course } from "./course.ts";
@@ -39,8 +39,8 @@ export class IntroScreen implements Screen {
         button.classList.remove("picked");
     });
     await this.#course.load(abortSignal);
-    const { answer } = await this.#course.firstRun(this.#course.lessonNamed(openingLesson));
-    this.#answerMs = Number(answer);
+    const run = await this.#course.firstRun(this.#course.lessonNamed(openingLesson));
+    this.#answerMs = Number(answerOpeningPrompt(run).answer);
   }
 
   draw(): void {
@@ -55,10 +55,9 @@ export class IntroScreen implements Screen {
   }
 
   #answer(key: string): void {
-    const prompt = getPrompt(this.#course.lessonNamed(openingLesson));
-    this.#guess = prompt.choices[Number(key) - 1];
+    this.#guess = openingPrompt.choices[Number(key) - 1];
     if (this.#guess === undefined && key !== "N") return;
-    const isCorrect = isCorrectGuess(prompt, this.#guess, this.#answerMs);
+    const isCorrect = isCorrectGuess(openingPrompt, this.#guess, this.#answerMs);
     const futureLanes = part("intro-future");
     futureLanes.style.setProperty("--overlap", `${(100 * this.#answerMs) / visibleRangeMs}%`);
     part("intro").classList.add("playing");

@@ -1,4 +1,4 @@
-import { coreQuestions, resolveLessonName, type Score } from "../../src/course/curriculum.ts";
+import { corePath, coreQuestions, formerCoreQuestions, resolveLessonName, type Score } from "../../src/course/curriculum.ts";
 import { openingLesson } from "../../src/course/opening-lesson.ts";
 
 const firstGuessesKey = "leaderlab-first-guesses";
@@ -12,11 +12,7 @@ export class LessonProgress {
   readonly #fallback = new Map<string, readonly unknown[]>();
 
   get solved(): ReadonlySet<string> {
-    return new Set(
-      this.#read(solvedKey)
-        .filter((name) => typeof name === "string")
-        .map(resolveLessonName),
-    );
+    return new Set(this.#read(solvedKey).filter((name) => typeof name === "string"));
   }
 
   /** Whether the first guess in each lesson was correct. It is null if the reader skipped it. */
@@ -26,16 +22,24 @@ export class LessonProgress {
     return new Map(this.#read(firstGuessesKey).filter(isEntry));
   }
 
-  /** The lessons whose verdict the reader has seen. */
+  /**
+   * The lessons whose verdict the reader has seen. A merged lesson counts for its successor, except
+   * on the core path, where that would score a question that was never asked.
+   */
   get finished(): ReadonlySet<string> {
-    return new Set([...this.firstGuesses.keys(), ...this.solved]);
+    const names = [...this.firstGuesses.keys(), ...this.solved];
+    const successors = names.map(resolveLessonName).filter((name) => !corePath.includes(name));
+    return new Set([...names, ...successors]);
   }
 
   /** The score on the core path, or undefined until all of its questions are finished. */
   get score(): Score | undefined {
-    const { finished, firstGuesses } = this;
-    if (!coreQuestions.every(({ lesson }) => finished.has(lesson))) return undefined;
-    return coreQuestions.map(({ lesson }) => firstGuesses.get(lesson) === true);
+    return this.#scoreOn(coreQuestions.map(({ lesson }) => lesson));
+  }
+
+  /** The score of a reader who finished the core path of an earlier version. */
+  get formerScore(): Score | undefined {
+    return this.#scoreOn(formerCoreQuestions);
   }
 
   /**
@@ -76,10 +80,17 @@ export class LessonProgress {
     this.#write(missedKey, [...missedLessons]);
   }
 
+  #scoreOn(questions: readonly string[]): Score | undefined {
+    const { finished, firstGuesses } = this;
+    if (!questions.every((name) => finished.has(name))) return undefined;
+    return questions.map((name) => firstGuesses.get(name) === true);
+  }
+
   get #missedLessons(): Map<string, number> {
     const isEntry = (entry: unknown): entry is [string, number] =>
       Array.isArray(entry) && typeof entry[0] === "string" && typeof entry[1] === "number";
-    return new Map(this.#read(missedKey).filter(isEntry));
+    const entries = this.#read(missedKey).filter(isEntry);
+    return new Map(entries.map(([name, unixMs]) => [resolveLessonName(name), unixMs]));
   }
 
   /** Reads localStorage every time, so that one tab does not overwrite another's additions. */

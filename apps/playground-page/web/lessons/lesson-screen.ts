@@ -1,4 +1,5 @@
 import { corePath, resolveLessonName, topics } from "../../src/course/curriculum.ts";
+import { answerOpeningPrompt, openingPrompt } from "../../src/course/opening-lesson.ts";
 import type { GuessValue, QuestionWithRun } from "../../src/lessons/prompt.ts";
 import { ClientCast } from "../../src/scene/client-cast.ts";
 import { make } from "../dom/elements.ts";
@@ -14,7 +15,7 @@ export interface LessonOptions {
   /** Opens the lesson at its verdict. */
   readonly showsAnswer?: boolean;
   /**
-   * Set if the reader comes from the landing page, which has asked the question already. Playback
+   * Set if the reader comes from the landing page, which has asked its own question. Playback
    * then starts at once. The guess is not scored, because that page gives no facts to reason from.
    */
   readonly teaser?: { readonly guess: GuessValue | undefined };
@@ -44,14 +45,16 @@ export class LessonScreen extends StepScreen<LessonSession> {
     await this.#course.load(abortSignal);
     abortSignal.throwIfAborted();
     const lesson = this.#course.lessonNamed(name);
-    const session = new LessonSession(lesson, this.view.player, this.#course);
+    const session = new LessonSession(lesson, this.view.player, this.#course, teaser && openingPrompt);
     this.session = session;
     document.title = `${lesson.title} · leaderlab`;
     const { scenario } = lesson;
     session.player.showPlaceholder(scenario.startsNodes ? scenario : { ...scenario, nodes: 0 });
     if (!scenario.startsNodes) session.player.setCast(new ClientCast([], []));
-    session.begin(await this.#course.firstRun(lesson));
-    session.isScored = teaser === undefined;
+    const run = await this.#course.firstRun(lesson);
+    session.begin(teaser ? answerOpeningPrompt(run) : run);
+    // A link to a result must not use up the reader's one guess at a question of the core path.
+    session.isScored = !teaser && !(showsAnswer && corePath.includes(lesson.lesson));
     if (teaser !== undefined) session.watch(teaser.guess);
     if (showsAnswer) session.explain();
   }

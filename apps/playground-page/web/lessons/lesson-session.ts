@@ -26,8 +26,8 @@ export class LessonSession extends QuestionSession {
   /** Whether the verdict records the guess in the reader's progress. */
   isScored = true;
 
-  constructor(lesson: Lesson, player: Player, course: Course) {
-    super(getPrompt(lesson), player);
+  constructor(lesson: Lesson, player: Player, course: Course, prompt = getPrompt(lesson)) {
+    super(prompt, player);
     this.lesson = lesson;
     this.course = course;
     for (const path of Object.keys(lesson.task.change)) {
