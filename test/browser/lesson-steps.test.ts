@@ -113,9 +113,9 @@ describeInLooks("learning on the page", (look) => {
     await button(page, "SIGTERM").click();
     await button(page, "Run again").click();
     await announced(page, "Solved.");
-    await checkStep("Next lesson: A network partition");
+    await checkStep("Next lesson: A retried payment");
     await button(page, "Next lesson").click();
-    await announced(page, "Both think they're the leader.");
+    await announced(page, "How much does the supplier get");
   });
 
   test("playback travels to each moment and waits there, and the keys move between moments", async () => {
@@ -176,7 +176,7 @@ describeInLooks("learning on the page", (look) => {
     assert.equal(await page.locator(".moments").count(), 0);
     await button(page, "Try other settings").click();
     await button(page, "Back to the explanation").click();
-    await announced(page, "It took");
+    await announced(page, "The answer");
     assert.equal(await page.locator(".step-text").textContent(), explanation);
     await inEveryLook(page, async (name) =>
       assert.match(
@@ -230,26 +230,27 @@ describeInLooks("learning on the page", (look) => {
 
   test("Present shows question, choices and verdict, and digits and N lead through a lesson", async () => {
     const page = await site.visit("#lesson=half-are-left");
-    await announced(page, "What happens to the write?");
+    await announced(page, "What happens to payments?");
     // A phone has no Present button, but may be connected to a keyboard and a projector.
     if (look.isPhone) await page.keyboard.press("p");
     else await button(page, "Present").click();
     await inEveryLook(page, async (name) =>
-      assert.ok(await isOnScreen(button(page, "It hangs")), name),
+      assert.ok(await isOnScreen(button(page, "They stop")), name),
     );
     await page.setViewportSize({ width: 1920, height: 1080 });
     await drawn(page);
-    const drawingTop = async () => (await page.locator(".cluster").boundingBox())?.y;
+    const drawingTop = async () => (await page.locator(".mechanism").boundingBox())?.y;
     await page.keyboard.press("1");
     await atMoment(page, 1);
     const top = await drawingTop();
-    await page.keyboard.type("nnnn");
-    await button(page, "It succeeds ✕ wrong").waitFor();
-    await button(page, "times out ✓ right").waitFor();
+    await page.keyboard.type("nnn");
+    await button(page, "They carry on ✕ wrong").waitFor();
+    await button(page, "takes over ✓ right").waitFor();
     assert.equal(await drawingTop(), top);
     await inEveryLook(page);
     await button(page, "Now fix it").click();
-    await page.keyboard.type("3n");
+    await button(page, "5 members").click();
+    await page.keyboard.press("n");
     await announced(page, "Solved.");
     await button(page, "Leave").click();
     await button(page, "Present").waitFor();
@@ -258,12 +259,12 @@ describeInLooks("learning on the page", (look) => {
   test("a wrongly answered question returns after a week, until it is answered correctly", async () => {
     await site.visit("#lessons");
     await site.page.evaluate(
-      `localStorage.clear(); localStorage["leaderlab-solved-lessons"] = '["frozen","wrong-second"]'`,
+      `localStorage.clear(); localStorage["leaderlab-solved-lessons"] = '["frozen","crash-or-goodbye"]'`,
     );
-    const page = await site.visit("#lesson=wrong-second");
+    const page = await site.visit("#lesson=crash-or-goodbye");
     const again = page.getByRole("region", { name: "Time to review" });
     const guess = async (seconds: string) => {
-      await announced(page, "When does it get an answer?");
+      await announced(page, "How long are payments down?");
       await page.getByLabel("Your guess in seconds").fill(seconds);
       await page.keyboard.press("n");
       await skipToAnswer(page);
@@ -283,8 +284,8 @@ describeInLooks("learning on the page", (look) => {
     assert.equal(await again.count(), 0);
     await passDays(1);
     await inEveryLook(page, async (name) => assert.ok(await isOnScreen(again), name));
-    await again.getByRole("link", { name: "A write during an election" }).click();
-    await guess("7");
+    await again.getByRole("link", { name: "The leader loses power" }).click();
+    await guess("75");
     assert.equal(await again.count(), 0);
   });
 
