@@ -4,6 +4,7 @@ import { readFileSync } from "node:fs";
 import { describe, test } from "node:test";
 import type { Page } from "playwright-core";
 import { openPage } from "../harness/browser.ts";
+import { Etcdctl } from "../harness/etcdctl.ts";
 import { inEveryLook } from "../harness/every-look.ts";
 import { leaderlab } from "../harness/leaderlab.ts";
 import { rest } from "../harness/lnd-peer.ts";
@@ -20,6 +21,7 @@ interface PlaceOfNode {
 
 interface Ready {
   readonly webUrl: string;
+  readonly etcdEndpoints: readonly string[];
   readonly nodes: readonly PlaceOfNode[];
   readonly peers: readonly PlaceOfNode[];
 }
@@ -75,12 +77,16 @@ describeInLooks("service in a running cluster", (look) => {
     await page.locator("[data-part=save]").click();
     await page.keyboard.press("e");
     await page.keyboard.press("Escape");
+    const offset = (name: string) => deed(page, name).evaluate(({ offsetTop }) => offsetTop);
+    const before = [await offset("kill lnd-1"), await offset("cut etcd")];
     await deed(page, "kill lnd-1").click();
     await looks(page, "lnd-1", "dead");
+    assert.equal(await offset("cut etcd"), before[1]);
     assert.doesNotMatch(lab.up.output, /etcdStopped/, "a key in a dialog must not reach the lab");
     await looks(page, "lnd-2", "leads");
     assert.equal(await title.textContent(), "lnd-2 is the leader.");
     await page.getByText(/Recovered after \d+\.\d s/).waitFor();
+    assert.deepEqual([await offset("kill lnd-2"), await offset("cut etcd")], before);
     await page.getByText("All events").click();
     const failover = page.locator('[data-part=events] [data-kind="failover"]');
     assert.match((await failover.textContent()) ?? "", /lnd-1 → lnd-2: downtime: \d+\.\d+ s/);
@@ -116,7 +122,7 @@ describe("the page of a running cluster in Chromium", options, () => {
     const { webUrl } = JSON.parse(await up.line(/"kind":"ready"/)) as Ready;
     await using opened = await openPage(webUrl);
     const { page } = opened;
-    await page.getByText("Register a program to give it its own link").waitFor();
+    await page.getByText("Take a lock with etcdctl").waitFor();
     const post = async (url: string, body: object) => {
       const headers = { "Content-Type": "application/json" };
       return (await fetch(url, { method: "POST", headers, body: JSON.stringify(body) })).json();
@@ -135,6 +141,41 @@ describe("the page of a running cluster in Chromium", options, () => {
     await looks(page, "billing", "idle");
     assert.deepEqual(opened.errors, []);
   });
+
+  test(
+    "a lab without nodes names the holder of etcdctl's lock, and narrates a failover",
+    needs(parts.etcdctl),
+    async ({ signal }) => {
+      await using up = leaderlab(["up", "--json", "--nodes", "0", ...freePorts]);
+      const { webUrl, etcdEndpoints } = JSON.parse(await up.line(/"kind":"ready"/)) as Ready;
+      await using opened = await openPage(webUrl);
+      const { page } = opened;
+      const title = (name: string) => page.getByRole("heading", { name }).waitFor();
+      const time = (data: object) => page.request.post(`${webUrl}api/time`, { data });
+      const etcdctl = new Etcdctl({ endpoint: etcdEndpoints[0] ?? "", signal });
+      const nameIn = (key: string) => `client-${key.trim().slice(-4)}`;
+      // Only the test moves the lab's clock, and the second client's lease outlasts every step.
+      await time({ action: "pause" });
+      await using first = etcdctl.start(["lock", "jobs", "--ttl=10"]);
+      const holder = nameIn(await first.line(/^jobs\//));
+      await title(`${holder} holds the lock “jobs”.`);
+      await using second = etcdctl.start(["lock", "jobs", "--ttl=600"]);
+      await page.getByText("is next in line.").waitFor();
+      await first.kill("SIGKILL");
+      await time({ action: "advance", ms: 6000 });
+      await title(`${holder} has stopped renewing its lease.`);
+      await time({ action: "advance", ms: 5000 });
+      const successor = nameIn(await second.line(/^jobs\//));
+      await title(`${successor} holds the lock “jobs”.`);
+      assert.match(
+        await page.locator(".story").innerText(),
+        new RegExp(`${holder}'s lease expired.*${successor} took over`, "s"),
+      );
+      await using _candidate = etcdctl.start(["elect", "cron", "blue"]);
+      await title("blue leads “cron”.");
+      assert.deepEqual(opened.errors, []);
+    },
+  );
 
   test("a payment that the cluster holds is drawn, and survives a failover", async () => {
     await using lab = await openLab(
@@ -163,7 +204,7 @@ describe("the page of a running cluster in Chromium", options, () => {
       [2500],
     );
     await page.getByRole("button", { name: "Pay alice 10,000 sat" }).click();
-    await page.getByText("−10,000 to alice: settled. lnd → alice").waitFor();
+    await page.getByText("−10,000 to alice: settled. cluster → alice").waitFor();
     assert.deepEqual(errors, []);
   });
 

@@ -67,8 +67,8 @@ describeInLooks("customer impact on the page", (look) => {
         await part("title").textContent(),
         "lnd-1 is the leader, but invoices are failing.",
       );
-      assert.match(await textOf(".story [aria-current]"), /^\+0\.1 sDowntime began/);
-      assert.equal(await page.locator(".story button:not(.later)").count(), 2);
+      assert.match(await textOf(".story [aria-current]"), /^\+0\.1 sFirst failure/);
+      assert.equal(await page.locator(".story button:not(.later)").count(), 3);
       assert.deepEqual(await overlappingLabels(), []);
     });
     await press("End");
@@ -183,6 +183,8 @@ describeInLooks("customer impact on the page", (look) => {
     await page.getByRole("button", { name: "Let bob pay 5,000 sat" }).click();
     await part("channel-sum").getByText("205,001").waitFor();
     await page.locator(".payment-mark circle").first().click();
-    await page.getByText("−10,000 to carol: settled. lnd → bob → carol, fee 1.01 sat.").waitFor();
+    await page
+      .getByText("−10,000 to carol: settled. cluster → bob → carol, fee 1.01 sat.")
+      .waitFor();
   });
 });

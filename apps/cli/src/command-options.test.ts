@@ -120,6 +120,7 @@ test("the last value within a limit is accepted, and the first beyond it is refu
     ["up --speed", "1000", "1000.1"],
     ["up --etcd-members", "7", "8"],
     ["up --etcd-members", "1", "0"],
+    ["up --members", "7", "8"],
     ["up --rest-port", "65533", "65534"],
     ["up --peer --rpc-port", "65532", "65533"],
     ["up --peers", "a,b,c,d,e,f,g,h,i,j", "a,b,c,d,e,f,g,h,i,j,k"],
@@ -143,6 +144,7 @@ test("flags that conflict or are incomplete are refused by name", async () => {
   const refused = {
     "up --etcd http://a:1 --speed 2": /--speed .* --etcd/,
     "up --etcd http://a:1 --etcd-members 2": /--etcd-members/,
+    "up --etcd http://a:1 --members 2": /members applies only to the in-memory etcd/,
     "up --nodes 0 --proxy": /--proxy needs nodes/,
     "up --nodes 0 --db postgres": /--db postgres needs nodes/,
     "up --fresh": /--fresh needs --dir/,

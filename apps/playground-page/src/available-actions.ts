@@ -19,26 +19,48 @@ export function listAvailableActions(
   state: DisplayedState,
   name: string,
 ): readonly AvailableAction[] {
-  const node = viewNodes(state).find((view) => view.name === name);
-  if (node !== undefined) return nodeActions(node, state);
+  const start = listStartActions(state).find(({ action }) => action.on === name);
+  return start ? [start] : listFaultButtons(state, name).filter(({ isDisabled }) => !isDisabled);
+}
+
+/** An action with a fixed place in the panel, which it keeps while it does not apply. */
+export interface FaultButton extends AvailableAction {
+  readonly isDisabled?: boolean;
+}
+
+/** Returns the buttons for a node, member or program. Their number is the same in every state. */
+export function listFaultButtons(state: DisplayedState, name: string): readonly FaultButton[] {
   if (state.programs?.includes(name)) return [linkAction(name, isPartitioned(state, name))];
+  const node = viewNodes(state).find((view) => view.name === name);
   const member = viewMembers(state).find((view) => view.name === name);
-  return member === undefined ? [] : memberActions(member, state);
+  const buttons = node ? nodeActions(node, state) : member ? memberActions(member, state) : [];
+  const isDead = (node ?? member)?.appearance === "dead";
+  return isDead ? buttons.map((button) => ({ ...button, isDisabled: true })) : buttons;
+}
+
+/** Returns an action for each node and member that is down. */
+export function listStartActions(state: DisplayedState): readonly AvailableAction[] {
+  const start = (views: readonly (NodeView | MemberView)[], effect: string) =>
+    views
+      .filter(({ appearance }) => appearance === "dead")
+      .map(
+        ({ name }): AvailableAction => ({
+          action: { verb: "start", on: name },
+          caption: `Start ${name}`,
+          effect,
+          key: "K",
+        }),
+      );
+  return [
+    ...start(viewNodes(state), state.isStandalone ? "" : "joins the queue"),
+    ...start(viewMembers(state), "catches up"),
+  ];
 }
 
 function nodeActions(
   { name, appearance, isPartitioned }: NodeView,
   { isStandalone }: DisplayedState,
-): readonly AvailableAction[] {
-  if (appearance === "dead")
-    return [
-      {
-        action: { verb: "start", on: name },
-        caption: `Start ${name}`,
-        effect: isStandalone ? "" : "joins the queue",
-        key: "K",
-      },
-    ];
+): readonly FaultButton[] {
   const isFrozen = appearance === "frozen";
   return [
     {
@@ -47,16 +69,13 @@ function nodeActions(
       effect: "like a power cut",
       key: "K",
     },
-    ...(isFrozen
-      ? []
-      : [
-          {
-            action: { verb: "stop", on: name },
-            caption: `Stop ${name}`,
-            effect: isStandalone ? "like SIGTERM" : "resigns first",
-            key: "S",
-          } as const,
-        ]),
+    {
+      action: { verb: "stop", on: name },
+      caption: `Stop ${name}`,
+      effect: isStandalone ? "like SIGTERM" : "resigns first",
+      key: "S",
+      ...(isFrozen && { isDisabled: true }),
+    },
     ...(isStandalone ? [] : [linkAction(name, isPartitioned)]),
     isFrozen
       ? {
@@ -90,15 +109,6 @@ function memberActions(
   { name, appearance, partitionedFrom }: MemberView,
   state: ClusterState,
 ): readonly AvailableAction[] {
-  if (appearance === "dead")
-    return [
-      {
-        action: { verb: "start", on: name },
-        caption: `Start ${name}`,
-        effect: "catches up",
-        key: "K",
-      },
-    ];
   const isLeader = appearance === "leads";
   const [partitionedPeer] = partitionedFrom;
   const fault =

@@ -149,6 +149,8 @@ export const upFlags = {
     placeholder: "N",
     help: `The number of members of the in-memory etcd, from 1 to ${maxMembers}, on consecutive ports. The members elect their own Raft leader, and each node connects to one of them.`,
     initial: "1",
+    // This is the flag's name in `leaderlab etcd`.
+    aliases: ["members"],
     read: integerBetween(1, maxMembers),
   }),
   "rest-port": flag({

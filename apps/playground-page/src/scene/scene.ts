@@ -13,6 +13,8 @@ export interface ProcessView {
   /** A line of the process's own output, such as lnd's wallet state. */
   readonly note?: string | undefined;
   readonly isPartitioned: boolean;
+  /** Set if it reaches etcd directly, without a link that could be partitioned. */
+  readonly hasNoLink?: boolean;
   /** The member that it talks to. Undefined means the first. */
   readonly member?: string | undefined;
 }

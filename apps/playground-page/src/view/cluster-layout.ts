@@ -48,10 +48,11 @@ export interface LayoutOptions {
   readonly hasChannels?: boolean;
   readonly isNarrow: boolean;
   /**
-   * Uses shorter rows, so that the diagram fits below a question in presentation mode without being
-   * scaled down.
+   * Uses shorter rows, so that the diagram fits a short window without being scaled down.
    */
   readonly isCompact?: boolean;
+  /** The available width in pixels. A diagram without members and channels narrows to fit it. */
+  readonly width?: number;
 }
 
 const compactRow = { height: 56, gap: 10 };
@@ -63,6 +64,16 @@ const wideColumns = {
   nodeWidth: 290,
   keyX: 838,
   keyWidth: 210,
+};
+const tightColumns: typeof wideColumns = {
+  width: 640,
+  appsWidth: 88,
+  proxyX: 118,
+  proxyWidth: 100,
+  nodeX: 252,
+  nodeWidth: 200,
+  keyX: 512,
+  keyWidth: 116,
 };
 const channelColumns = { ...wideColumns, nodeX: 526, nodeWidth: 244, keyX: 860, keyWidth: 188 };
 const narrowColumns = {
@@ -84,6 +95,22 @@ const memberAndProxyColumns = {
   nodeWidth: 242,
 };
 
+/** How far a diagram may be scaled down before its text, which keeps its size, no longer fits. */
+export const minScale = 0.85;
+/** The width in pixels that members or channels need beside the nodes. */
+export const minFullWidth = wideColumns.width * minScale;
+
+/** Returns the columns for a width, between the tight and the wide ones. */
+function fitColumns(width = wideColumns.width): typeof wideColumns {
+  const range = wideColumns.width - tightColumns.width;
+  const fraction = Math.min(1, Math.max(0, (width - tightColumns.width) / range));
+  const columns = { ...tightColumns };
+  for (const name of Object.keys(columns) as (keyof typeof columns)[]) {
+    columns[name] += Math.round(fraction * (wideColumns[name] - columns[name]));
+  }
+  return columns;
+}
+
 /** Computes the layout of the cluster diagram. */
 export function layOut(options: LayoutOptions): ClusterLayout {
   const { hasMore, members, hasProxy, isNarrow, isCompact } = options;
@@ -95,7 +122,11 @@ export function layOut(options: LayoutOptions): ClusterLayout {
   const top = 34;
   const bottom = top + nodes * (rowHeight + gap) + (hasMore ? 26 : 4);
   const rows = Array.from({ length: nodes }, (_, index) => top + index * (rowHeight + gap));
-  const columns = isNarrow ? narrowColumns : options.hasChannels ? channelColumns : wideColumns;
+  const columns = isNarrow
+    ? narrowColumns
+    : options.hasChannels
+      ? channelColumns
+      : fitColumns(options.width);
   const layout = { ...columns, rows, rowHeight, moreY: bottom - 8 };
   if (members === 0) return { ...layout, members: undefined, height: bottom };
   const membersLayout = layOutBelow(members, bottom + 2);
@@ -127,7 +158,7 @@ function layOutColumns(
         : count === 5
           ? 60
           : 48;
-  const pitch = rowHeight + (count <= 5 ? 20 : 14);
+  const pitch = rowHeight + (count <= 5 && !isCompact ? 20 : 14);
   const top = 48;
   const height = Math.min(58, rowHeight - 8);
   const boxes = rowAssignment.members.map((row) => ({

@@ -35,7 +35,11 @@ function said(state: DisplayedState, lostMs?: number): string {
   return `${isProblem ? "! " : ""}${title} ${detail}`;
 }
 
-const failing = (...script: Script) => ({ ...stateAfter(...script), outage: buildOutage(51_000) });
+const failing = (...script: Script) => ({
+  ...stateAfter(...script),
+  outage: buildOutage(51_000),
+  failingNodes: ["a"],
+});
 const down = (member: string) => ({ kind: "memberStopped", member }) as const;
 const frozen = (member: string) => ({ kind: "memberPaused", member }) as const;
 const follows = (member: string, leader: string | null, term: number) =>

@@ -36,7 +36,8 @@ export function buildHeadline(
       : { ...splitBrain, detail: `Downtime: ${outageDuration}.` };
   }
   const [leader] = actingLeaders;
-  if (state.isStandalone && nodes[0] !== undefined && (leader === undefined || outageDuration)) {
+  const isFailing = leader !== undefined && state.failingNodes?.includes(leader.name) === true;
+  if (state.isStandalone && nodes[0] !== undefined && (leader === undefined || isFailing)) {
     const detail = outageDuration === undefined ? "" : `Downtime: ${outageDuration}.`;
     const { name } = nodes[0];
     const title = leader ? `Invoices are failing on ${name}.` : `${name} isn't serving.`;
@@ -44,8 +45,7 @@ export function buildHeadline(
   }
   if (leader === undefined) return describeNoLeader(nodes, state, atMs);
   if (outageDuration !== undefined) {
-    const title = `${leader.name} is the leader, but invoices are failing.`;
-    return { title, detail: `Downtime: ${outageDuration}.`, isProblem: true };
+    return describeOutage(leader, isFailing, state, `Downtime: ${outageDuration}.`);
   }
   if (leader.appearance === "keyless") {
     const detail = "Its lease has expired, and it hasn't noticed.";
@@ -74,6 +74,25 @@ export function buildHeadline(
     .toSorted((a, b) => a.queuePosition - b.queuePosition);
   const detail = next === undefined ? "No standby is available." : `${next.name} is next in line.`;
   return { title: `${leader.name} is the leader.`, detail, isProblem: false };
+}
+
+/** Describes an outage during which one node leads, which need not be the one that fails. */
+function describeOutage(
+  { name, appearance }: NodeView,
+  isFailing: boolean,
+  { proxyTarget, ready, isStandalone }: DisplayedState,
+  detail: string,
+): Headline {
+  if (isFailing || appearance === "keyless") {
+    return { title: `${name} is the leader, but invoices are failing.`, detail, isProblem: true };
+  }
+  const getsTraffic =
+    proxyTarget === undefined ? (ready?.includes(name) ?? true) : proxyTarget === name;
+  if (!getsTraffic) {
+    return { title: `${name} is the leader, but gets no traffic.`, detail, isProblem: true };
+  }
+  const title = isStandalone ? `${name} is serving.` : `${name} is the leader.`;
+  return { title, detail: "Waiting for its first invoice.", isProblem: false };
 }
 
 const noNodesHeadline: Headline = {
@@ -107,10 +126,11 @@ function describeMembers(
   return `${strandedNode.name} can't take over: ${reason}.`;
 }
 
-function describePayments({ payments: [first] }: ClusterState): string | undefined {
+function describePayments(state: ClusterState): string | undefined {
+  const [first] = state.payments;
   if (first === undefined) return undefined;
   const { satoshis, from, to } = first;
-  return `${formatSatoshis(satoshis)} sat are in flight from ${displayName(from)} to ${displayName(to)}.`;
+  return `${formatSatoshis(satoshis)} sat are in flight from ${displayName(from, state)} to ${displayName(to, state)}.`;
 }
 
 function describeSplitBrain(

@@ -1,12 +1,21 @@
-import { type ChannelBalances, formatSatoshis, type TimelineEvent } from "@leaderlab/cluster/state";
+import {
+  type ChannelBalances,
+  type ClusterState,
+  formatSatoshis,
+  type TimelineEvent,
+} from "@leaderlab/cluster/state";
 
 /** The name under which peers know the cluster. */
 export const clusterName = "lnd";
 
 const isCluster = (name: string) => /^lnd(-\d+)?$/.test(name);
 
-/** Returns a node's name for use in a sentence. */
-export const displayName = (name: string): string => (name === clusterName ? "the cluster" : name);
+/** Returns the name to show for a channel's end. A cluster of one node goes by that node's name. */
+export function displayName(name: string, { nodes }: Pick<ClusterState, "nodes">): string {
+  if (name !== clusterName) return name;
+  const [first, second] = nodes;
+  return first !== undefined && second === undefined ? first.name : "the cluster";
+}
 
 /** The life cycle of a payment, as displayed. */
 export interface PaymentView {

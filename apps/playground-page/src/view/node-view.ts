@@ -3,6 +3,8 @@ import { type ClusterState, type NodeState, type Outage, placeOf } from "@leader
 /** The cluster's state at one point in time, with the ongoing outage, if any. */
 export type DisplayedState = ClusterState & {
   readonly outage?: Outage | undefined;
+  /** The nodes that failed their latest request. A leader is not to blame for those of others. */
+  readonly failingNodes?: readonly string[];
   /** The user's programs that have their own link to a live lab's etcd. */
   readonly programs?: readonly string[];
   /** Whether the lab runs a single node without an election, and so without etcd. */
@@ -13,7 +15,7 @@ export type DisplayedState = ClusterState & {
 export type NodeAppearance =
   /** It serves, and its key is in etcd. */
   | "leads"
-  /** It leads, but invoices fail. */
+  /** It leads, but the invoices that are sent to it fail. */
   | "failing"
   /** It still acts as the leader, but its key is gone. */
   | "keyless"
@@ -55,7 +57,7 @@ export function actsAsLeader({ appearance }: NodeView): boolean {
 function viewNode(state: DisplayedState, node: NodeState): NodeView {
   const queuePosition = placeOf(node, state);
   const base = getNodeAppearance(node, queuePosition);
-  const appearance = base === "leads" && state.outage !== undefined ? "failing" : base;
+  const appearance = base === "leads" && state.failingNodes?.includes(node.name) ? "failing" : base;
   return {
     name: node.name,
     appearance,

@@ -20,7 +20,7 @@ import {
 } from "../testing/timelines.ts";
 import { formatDuration, formatTick, formatTime } from "./format-time.ts";
 import { requestSpan } from "./request-span.ts";
-import { describeFault, outageLine, recoveryLine, storyLine } from "./story.ts";
+import { describeFault, outageLine, recoveryLine, storyLine, storySince } from "./story.ts";
 
 /** An event's line after a script; `>` marks an action, and `!` a problem. */
 function lineOf(input: EventInput, ...before: Script): string | undefined {
@@ -110,7 +110,7 @@ test("the first failed invoice of an outage is explained by the node that it was
   ] as const) {
     assert.equal(
       outageLine(buildOutage(5000), stateAfter(...script)).caption,
-      `Downtime began${why}`,
+      `First failure${why}`,
     );
   }
 });
@@ -126,7 +126,7 @@ test("an outage begins where a hanging invoice was sent, and ends with the time 
   });
   assert.deepEqual(outageLine(outage, state), {
     event: { ...first, atMs: 5000 },
-    caption: "Downtime began: invoices are failing on lnd-2",
+    caption: "First failure: invoices are failing on lnd-2",
     isAction: false,
     isProblem: true,
   });
@@ -231,4 +231,22 @@ test("an operator's steps are actions, and a key that they remove did not expire
   assert.equal(lineOf({ kind: "postgresStopped" }), "> Postgres is down");
   assert.equal(lineOf(etcdStops), "> etcd went down");
   assert.equal(lineOf(inject({ kind: "etcdDown" }), etcdStops), undefined);
+});
+
+test("the times of an outage's first and last lines differ by its downtime, also after rounding", () => {
+  const outage = { ...buildOutage(10_360, 13_440), fromMs: 9360 };
+  const story = [
+    outageLine(outage, stateAfter()),
+    recoveryLine(buildEvent(invoiceAdded, 13_440), outage),
+  ];
+  assert.deepEqual(
+    storySince(story, [buildOutage(2000, 3000), outage], 10_000).map(
+      ({ event, caption }) => `${formatTime(event.atMs, 10_000)} ${caption}`,
+    ),
+    [
+      "−0.7 s Downtime began (last success)",
+      "+0.4 s First failure: no node is available",
+      "+3.4 s Recovered after 4.1 s of downtime",
+    ],
+  );
 });

@@ -97,7 +97,7 @@ function describe(
     case "exited":
       return [`${event.node} exited`];
     default:
-      return describeServer(event) ?? describeMoney(event);
+      return describeServer(event) ?? describeMoney(event, state);
   }
 }
 
@@ -129,17 +129,17 @@ function describeClient(event: TimelineEvent): Description | undefined {
   }
 }
 
-function describeMoney(event: TimelineEvent): Description | undefined {
+function describeMoney(event: TimelineEvent, state: ClusterState): Description | undefined {
   switch (event.kind) {
     case "paymentSent":
       return [
-        `${formatSatoshis(event.satoshis)} sat sent from ${displayName(event.from)} to ${displayName(event.to)}`,
+        `${formatSatoshis(event.satoshis)} sat sent from ${displayName(event.from, state)} to ${displayName(event.to, state)}`,
       ];
     case "paymentEnded":
       return event.isSettled ? ["The payment settled"] : ["The payment failed", "problem"];
     case "channelClosed":
       return [
-        `A channel was ${event.isForced ? "force-closed" : "closed"} by ${displayName(event.by)}`,
+        `A channel was ${event.isForced ? "force-closed" : "closed"} by ${displayName(event.by, state)}`,
         "problem",
       ];
     default:
@@ -161,13 +161,13 @@ function describeFailedCheck(name: string, state: ClusterState): string {
 }
 
 /**
- * Describes the start of an outage. The line gets the time at which the invoice was requested, not
+ * Describes the first failure of an outage. The line gets the time at which the invoice was requested, not
  * the time at which the client timed out.
  */
 export function outageLine({ first, failedMs }: Outage, state: ClusterState): StoryLine {
   const target = first.target === "proxy" ? state.proxyTarget : first.target;
   const node = viewNodes(state).find(({ name }) => name === target);
-  const caption = `Downtime began${describeCause(node, state)}`;
+  const caption = `First failure${describeCause(node, state)}`;
   return { event: { ...first, atMs: failedMs }, caption, isAction: false, isProblem: true };
 }
 
@@ -187,6 +187,29 @@ function describeCause(node: NodeView | undefined, state: ClusterState): string 
 export function recoveryLine(event: TimelineEvent, { fromMs }: Outage): StoryLine {
   const caption = `Recovered after ${formatDuration(event.atMs - fromMs)} of downtime`;
   return { event, caption, isAction: false, isProblem: false };
+}
+
+/**
+ * Returns the story from `anchorMs` on. Downtime is counted from the last successful invoice, so each
+ * outage gets a line at that time, which may be before the anchor.
+ */
+export function storySince(
+  story: readonly StoryLine[],
+  outages: readonly Outage[],
+  anchorMs: number,
+): readonly StoryLine[] {
+  const round = (ms: number) => Math.round(ms / 100) * 100;
+  const starts = outages
+    .filter(({ toMs = anchorMs }) => toMs >= anchorMs)
+    .map(({ first, fromMs, failedMs, toMs }): StoryLine => {
+      // The times and the duration are shown in tenths of a second, and must add up after rounding.
+      const atMs =
+        toMs === undefined ? fromMs : anchorMs + round(toMs - anchorMs) - round(toMs - fromMs);
+      const caption = fromMs < failedMs ? "Downtime began (last success)" : "Downtime began";
+      return { event: { ...first, atMs }, caption, isAction: false, isProblem: true };
+    });
+  const lines = story.filter(({ event }) => event.atMs >= anchorMs);
+  return [...starts, ...lines].sort((a, b) => a.event.atMs - b.event.atMs);
 }
 
 /** Describes a fault for display. */

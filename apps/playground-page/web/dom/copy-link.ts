@@ -2,6 +2,11 @@ import { previewPageName } from "../../src/course/share-pages.ts";
 import { afterFrames } from "./announce.ts";
 import { make } from "./elements.ts";
 
+/** Whether the page's address is one that other computers cannot open. */
+export const isLoopback = /^(127(\.\d+){3}|0\.0\.0\.0|\[::1\]|(.+\.)?localhost)$/.test(
+  location.hostname,
+);
+
 const confirmationMs = 2000;
 const flashingButtons = new WeakSet<Element>();
 
@@ -29,7 +34,8 @@ export async function copyText(text: string): Promise<boolean> {
 
 /** Copies a link to this fragment, and resolves to the confirmation to show. */
 export async function copyLink(hash: string): Promise<string> {
-  if (await copyText(shareUrl(hash))) return "Copied";
+  if (await copyText(shareUrl(hash)))
+    return isLoopback ? "Copied, for this computer only" : "Copied";
   history.replaceState(null, "", `#${hash}`);
   return "Copy it from the address bar";
 }

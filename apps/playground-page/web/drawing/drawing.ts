@@ -1,5 +1,5 @@
 import type { ClusterState } from "@leaderlab/cluster/state";
-import { type ClusterLayout, layOut } from "../../src/view/cluster-layout.ts";
+import { type ClusterLayout, layOut, minFullWidth } from "../../src/view/cluster-layout.ts";
 import {
   actsAsLeader,
   type DisplayedState,
@@ -20,6 +20,8 @@ import { drawProcess, keyShape } from "./process-box.ts";
 export interface DrawingOptions extends LeaseView, MoneyOptions {
   readonly selected: string | undefined;
   readonly isCompact: boolean;
+  /** The available width in pixels. */
+  readonly width: number;
   readonly canAct: boolean;
   onSelect(node: string): void;
   /** Called when the user clicks a link to partition or heal it. */
@@ -27,21 +29,20 @@ export interface DrawingOptions extends LeaseView, MoneyOptions {
 }
 
 /** Draws the cluster: the apps, the proxy, and one row per node with that node's key in etcd. */
-export function drawCluster(
-  svg: SVGSVGElement,
-  state: DisplayedState,
-  options: DrawingOptions,
-): void {
+export function drawCluster(svg: SVGSVGElement, state: DisplayedState, view: DrawingOptions): void {
   const allNodes = viewNodes(state);
   if (allNodes.length === 0) {
     svg.setAttribute("viewBox", "0 0 900 1");
     render(svg);
     return;
   }
-  const nodes = selectVisibleNodes(allNodes, options.selected);
+  const nodes = selectVisibleNodes(allNodes, view.selected);
   const hiddenCount = allNodes.length - nodes.length;
-  const { isNarrow } = options;
   const hasChannels = state.channels.length > 0;
+  // Members and channels need the full width. Without it, they go below the nodes, as on a phone.
+  const isNarrow =
+    view.isNarrow || ((hasChannels || state.members.length > 0) && view.width < minFullWidth);
+  const options = { ...view, isNarrow };
   const layout = layOut({
     hasChannels,
     memberOfNodes: nodes.map(({ member }) =>
@@ -55,11 +56,12 @@ export function drawCluster(
     hasProxy: state.proxyTarget !== undefined,
     isNarrow,
     isCompact: options.isCompact,
+    width: options.width,
   });
   const { rowHeight, members } = layout;
   const hasPayer = state.payments.length > 0 && !isNarrow && !hasChannels;
   const payerEnd = hasPayer ? payerY(layout) + boxHeight + 6 : 0;
-  const money = hasChannels ? drawMoney(state.channels, nodes, layout, options) : undefined;
+  const money = hasChannels ? drawMoney(state, nodes, layout, options) : undefined;
   const height = Math.max(layout.height, payerEnd, money?.bottom ?? 0);
   svg.setAttribute("viewBox", `0 0 ${layout.width} ${height}`);
   const rowY = (index: number) => layout.rows[index] ?? 0;
@@ -148,7 +150,11 @@ function drawHeadings(
           hasElection(state) &&
             heading(
               keyX + keyWidth / 2,
-              state.isEtcdRunning ? "etcd: the oldest key wins" : "etcd is down",
+              state.isEtcdRunning
+                ? keyWidth < 160
+                  ? "Keys in etcd"
+                  : "etcd: the oldest key wins"
+                : "etcd is down",
             ),
         ]
       : [

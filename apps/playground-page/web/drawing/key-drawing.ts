@@ -15,7 +15,6 @@ export interface LeaseView {
   readonly isGuessing: boolean;
   readonly atMs: number;
   readonly ttlMs: number;
-  readonly isNarrow: boolean;
 }
 
 /** Draws an lnd node's election key, or the gap where it would be. */
@@ -23,7 +22,7 @@ export function drawKey(node: NodeView, state: ClusterState, box: Box, leases: L
   const { name: owner, queuePosition: position } = node;
   const key = state.queue[position - 1];
   if (key !== undefined)
-    return drawKeyBox({ owner, position, ...viewLease(key, state, leases) }, box);
+    return drawKeyBox({ owner, position, ...viewLease(key, state, leases, box.width >= 180) }, box);
   if (node.hasLostKey) {
     return drawKeyBox({ owner, position, caption: "its lease expired", isExpiring: false }, box);
   }
@@ -45,7 +44,8 @@ export function drawKey(node: NodeView, state: ClusterState, box: Box, leases: L
 function viewLease(
   { lease }: KeyState,
   state: ClusterState,
-  { leaseExpiries, atMs, ttlMs, isGuessing, isNarrow }: LeaseView,
+  { leaseExpiries, atMs, ttlMs, isGuessing }: LeaseView,
+  hasRoom: boolean,
 ): Omit<KeyView, "owner" | "position"> {
   const healthy = { fraction: 0.9, isExpiring: false };
   if (isGuessing) return { ...healthy, caption: `${formatSeconds(ttlMs)} lease` };
@@ -57,6 +57,6 @@ function viewLease(
   // A healthy lease is renewed after a third of its TTL, or slightly later on a busy machine.
   if (leftMs >= (ttlMs * 2) / 3 - 1000)
     return { ...healthy, caption: `${formatSeconds(ttlMs)} lease` };
-  const caption = `${isNarrow ? "" : "lease: "}${Math.ceil(leftMs / 1000)} s left`;
+  const caption = `${hasRoom ? "lease: " : ""}${Math.ceil(leftMs / 1000)} s left`;
   return { caption, fraction: leftMs / ttlMs, isExpiring: true };
 }

@@ -1,4 +1,4 @@
-import { type ChannelBalances, formatSatoshis } from "@leaderlab/cluster/state";
+import { type ChannelBalances, type ClusterState, formatSatoshis } from "@leaderlab/cluster/state";
 import type { ClusterLayout } from "../../src/view/cluster-layout.ts";
 import {
   type ChannelSide,
@@ -12,6 +12,7 @@ import { actsAsLeader, type NodeView } from "../../src/view/node-view.ts";
 import { buttonAttributes } from "../dom/button-attributes.ts";
 import { make, type PageChild } from "../dom/elements.ts";
 import { boxHeight, drawBox } from "./draw-box.ts";
+import { fitText } from "./fit-text.ts";
 
 /** Options for `drawMoney`. */
 export interface MoneyOptions {
@@ -44,11 +45,12 @@ const walletMargin = 50;
  * otherwise.
  */
 export function drawMoney(
-  channels: readonly ChannelBalances[],
+  state: ClusterState,
   nodes: readonly NodeView[],
   layout: ClusterLayout,
   options: MoneyOptions,
 ) {
+  const { channels } = state;
   const isBesideNodes = !options.isNarrow && layout.members === undefined;
   const rows = chooseRows(channelRows(channels, options.isNarrow ? 1 : 2), options.selectedChannel);
   const top = isBesideNodes
@@ -61,11 +63,11 @@ export function drawMoney(
     const near = row[0]?.near ?? "";
     const end =
       isBesideNodes && near === clusterName ? edge : edge - peerWidth - (isBesideNodes ? 8 : 0);
-    if (end < edge) boxes.push(drawPeer(near, end, y));
+    if (end < edge) boxes.push(drawPeer(near, end, y, state));
     const pitch = (end - 8) / row.length;
     return row.map((side, hop) => {
       const right = end - hop * pitch;
-      boxes.push(drawPeer(side.far, right - pitch, y));
+      boxes.push(drawPeer(side.far, right - pitch, y, state));
       return { ...side, left: right - pitch + peerWidth, right, y };
     });
   });
@@ -78,7 +80,7 @@ export function drawMoney(
     isBesideNodes &&
       drawWallet(placedChannels, nodes, layout, Math.max(bottom, layout.height - 10)),
     make("text", { x: 8, y: top - 12, class: "quiet small" }, heading),
-    ...placedChannels.map((channel) => drawChannel(channel, options)),
+    ...placedChannels.map((channel) => drawChannel(channel, state, options)),
     ...boxes,
     ...drawPaymentMarkers(placedChannels, channels, options),
   );
@@ -100,11 +102,10 @@ function chooseRows(
   return rows.filter((row) => visibleRows.includes(row));
 }
 
-function drawPeer(name: string, x: number, middle: number): PageChild {
-  const shortName = name.length > 9 ? `${name.slice(0, 8)}…` : name;
+function drawPeer(name: string, x: number, middle: number, state: ClusterState): PageChild {
   return drawBox({ x, y: middle - boxHeight / 2 }, peerWidth, [
-    shortName,
-    name === clusterName ? "the cluster" : "a peer",
+    fitText(displayName(name, state).replace(/^the /, ""), 9),
+    name === clusterName ? "yours" : "a peer",
   ]);
 }
 
@@ -139,14 +140,18 @@ function drawWallet(
   return make("g", {}, make("rect", { ...background, class: "wallet" }), ...lines);
 }
 
-function drawChannel(placedChannel: PlacedChannel, { onChannel }: MoneyOptions): PageChild {
+function drawChannel(
+  placedChannel: PlacedChannel,
+  state: ClusterState,
+  { onChannel }: MoneyOptions,
+): PageChild {
   const { channel, near, far, nearBalance, farBalance, left, right, y } = placedChannel;
   const { channelPoint, status, inFlight } = channel;
   const width = right - left;
   const split = left + (width * farBalance) / Math.max(1, farBalance + nearBalance);
   const [nearAmount, farAmount] = [formatSatoshis(nearBalance), formatSatoshis(farBalance)];
   const inFlightText = inFlight > 0 ? `, ${formatSatoshis(inFlight)} on their way` : "";
-  const label = `Channel with ${far}, ${status}: ${displayName(near)} has ${nearAmount} sat, ${far} ${farAmount}${inFlightText}`;
+  const label = `Channel with ${far}, ${status}: ${displayName(near, state)} has ${nearAmount} sat, ${far} ${farAmount}${inFlightText}`;
   const ownClass = near === clusterName ? " own" : "";
   // Stagger two long amounts that would not fit side by side on a short bar.
   const amountsOverlap = (nearAmount.length + farAmount.length) * 7 + 14 > width;

@@ -101,10 +101,12 @@ function toPath([start, end]: Line): string {
 }
 
 function drawLink(
-  { name, appearance, isPartitioned }: ProcessView,
+  { name, appearance, isPartitioned, hasNoLink }: ProcessView,
   line: Line,
-  { canAct, onLink, isNarrow }: SceneOptions,
+  options: SceneOptions,
 ): Element {
+  const { onLink, isNarrow } = options;
+  const canAct = options.canAct && !hasNoLink;
   const link = `${name}:etcd`;
   const middle = midpoint(line);
   const button = {

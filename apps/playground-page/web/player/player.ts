@@ -13,6 +13,7 @@ import type { Mechanism } from "../../src/mechanism/mechanism-view.ts";
 import { type MessageInTransit, MessagePacer } from "../../src/scene/message-pacer.ts";
 import type { Cast } from "../../src/scene/scene.ts";
 import { Lanes, type TimelineLane } from "../../src/view/lanes.ts";
+import { listFailingNodes } from "../../src/view/last-request.ts";
 import type { DisplayedState } from "../../src/view/node-view.ts";
 import { outageLine, recoveryLine, type StoryLine, storyLine } from "../../src/view/story.ts";
 import { type PendingCluster, placeholderState } from "./placeholder-state.ts";
@@ -140,9 +141,10 @@ export class Player {
 
   get state(): DisplayedState {
     const outage = this.#serviceMeter.at(this.#cursorMs);
+    const state = { ...this.#history.at(this.#cursorMs), outage };
     return {
-      ...this.#history.at(this.#cursorMs),
-      outage,
+      ...state,
+      failingNodes: listFailingNodes({ state, events: this.events }),
       programs: this.programs,
       isStandalone: this.isStandalone,
     };

@@ -1,4 +1,5 @@
-import { type LiveLease, ProgramCast } from "../../src/scene/program-cast.ts";
+import { findQueue, type LiveKey, type LiveLease } from "../../src/scene/contenders.ts";
+import { ProgramCast } from "../../src/scene/program-cast.ts";
 import { copyButton } from "../dom/copy-link.ts";
 import { make, type PageChild } from "../dom/elements.ts";
 import type { Player } from "../player/player.ts";
@@ -7,19 +8,31 @@ import { apiAddress, type LiveSnapshot } from "./live-lab.ts";
 const timeoutMs = 10_000;
 /** The number of programs whose connections are counted, which costs one request each. */
 const maxPolledPrograms = 12;
+/** The number of locks and elections that are followed, which costs one request each. */
+const maxPolledQueues = 6;
 
 /** Follows the user's programs in a live lab, and their leases if the lab has no lnd nodes. */
 export class LivePrograms {
   readonly #player: Player;
-  readonly #cast = new ProgramCast();
+  #cast = new ProgramCast();
   #isPolling = false;
 
   constructor(player: Player) {
     this.#player = player;
   }
 
-  /** Called with each snapshot of the lab. */
-  update(snapshot: LiveSnapshot): void {
+  /** The changes in the programs' locks and elections. */
+  get story() {
+    return this.#cast.contenders.story;
+  }
+
+  /** Forgets what was observed, because the lab has restarted. */
+  reset(): void {
+    this.#cast = new ProgramCast();
+  }
+
+  /** Called with each snapshot of the lab, and its time on the timeline. */
+  update(snapshot: LiveSnapshot, atMs: number): void {
     const { nodes, links } = snapshot;
     const builtIn = new Set(["proxy", ...nodes.map(({ name }) => name)]);
     const programs = links
@@ -30,10 +43,15 @@ export class LivePrograms {
     this.#player.isStandalone = snapshot.etcdEndpoints.length === 0;
     if (nodes.length > 0) return;
     if (this.#player.cast !== this.#cast) this.#player.setCast(this.#cast);
-    if (!this.#isPolling) void this.#poll(snapshot, programs.slice(0, maxPolledPrograms));
+    if (!this.#isPolling) void this.#poll(snapshot, programs.slice(0, maxPolledPrograms), atMs);
   }
 
-  async #poll({ isOwnEtcd, isEtcdRunning, members }: LiveSnapshot, programs: readonly string[]) {
+  async #poll(
+    { isOwnEtcd, isEtcdRunning, members }: LiveSnapshot,
+    programs: readonly string[],
+    atMs: number,
+  ) {
+    const cast = this.#cast;
     this.#isPolling = true;
     const hasLeader = members.length === 0 || members.some(({ name, leader }) => name === leader);
     const canListLeases = isOwnEtcd && isEtcdRunning && hasLeader;
@@ -43,13 +61,36 @@ export class LivePrograms {
         getJson<{ readonly openConnections: number }>(`programs/${encodeURIComponent(name)}`),
       ),
     ]);
-    this.#cast.leases = leases ?? [];
-    this.#cast.connections = new Map(
+    const keys = leases && (await getQueuedKeys(leases));
+    if (leases && keys) cast.contenders.observe(atMs, leases, keys);
+    cast.leases = leases ?? [];
+    cast.connections = new Map(
       programs.map((name, index) => [name, stats[index]?.openConnections ?? 0]),
     );
     this.#isPolling = false;
     this.#player.invalidate();
   }
+}
+
+/** Reads the keys of the locks and elections. Resolves to undefined if any read fails. */
+async function getQueuedKeys(
+  leases: readonly LiveLease[],
+): Promise<readonly LiveKey[] | undefined> {
+  const queues = new Set(
+    leases.flatMap(({ id, keys }) => keys.flatMap((key) => findQueue(key, id) ?? [])),
+  );
+  const lists = await Promise.all(
+    [...queues]
+      .sort()
+      .slice(0, maxPolledQueues)
+      .map(async (queue) => {
+        const keys = await getJson<readonly LiveKey[]>(
+          `etcd/keys?prefix=${encodeURIComponent(`${queue}/`)}`,
+        );
+        return keys?.filter(({ key, lease }) => findQueue(key, lease) === queue);
+      }),
+  );
+  return lists.includes(undefined) ? undefined : lists.flatMap((keys) => keys ?? []);
 }
 
 /** Explains how to connect a program to a lab that has no lnd nodes. */
@@ -61,13 +102,15 @@ export function drawProgramHelp({ etcdEndpoints }: LiveSnapshot): readonly PageC
     make(
       "p",
       { class: "quiet" },
-      "Any client can use etcd's endpoints. To inject faults into one program only, register it and use the endpoints in the response.",
+      "Take the lock in two terminals, then end its holder. Register a program to give it its own link, which you can then break.",
     ),
     make(
       "dl",
       { class: "facts" },
       make("dt", {}, "etcd"),
       make("dd", {}, copyButton(etcdEndpoints.join(","))),
+      make("dt", {}, "lock"),
+      make("dd", {}, copyButton(`etcdctl --endpoints=${etcdEndpoints.join(",")} lock jobs`)),
       make("dt", {}, "register"),
       make("dd", {}, copyButton(register)),
     ),

@@ -6,12 +6,13 @@ import { clusterName } from "../../src/view/money-view.ts";
 import type { PageChild } from "../dom/elements.ts";
 import type { Player } from "../player/player.ts";
 import { drawLabControls } from "./lab-controls.ts";
-import { apiAddress, callApi, type LiveSnapshot, shellCommands } from "./live-lab.ts";
+import { apiAddress, callApi, type LiveSnapshot, liveHash, shellCommands } from "./live-lab.ts";
 import { drawProgramHelp, LivePrograms } from "./live-programs.ts";
 import type { RunSource } from "./simulated-run.ts";
 
-const offlineMessage =
-  "Can't reach the lab. If it was stopped, start it with `npm start` or `leaderlab up`, and this page will reconnect.";
+const offlineMessage = `Can't reach the lab. If it has stopped, start it as before, for example with ${
+  liveHash === "#develop" ? "`leaderlab up --dir FOLDER`" : "`npm start` or `leaderlab up`"
+}, and this page will reconnect.`;
 
 /** Follows a running cluster. `leaderlab up` serves this page alongside its API. */
 export class LiveRun implements RunSource {
@@ -34,6 +35,10 @@ export class LiveRun implements RunSource {
 
   get ttlMs(): number {
     return (this.#snapshot?.sessionTtlSeconds ?? 60) * 1000;
+  }
+
+  get story() {
+    return this.#programs.story;
   }
 
   get canAct(): boolean {
@@ -62,9 +67,9 @@ export class LiveRun implements RunSource {
       this.#receivedMs = performance.now();
       if (this.problem === offlineMessage) this.problem = "";
       this.#player.isOffline = false;
-      this.#programs.update(this.#snapshot);
       const { unixMs, queue } = this.#snapshot;
       const atMs = unixMs - this.#startUnixMs;
+      this.#programs.update(this.#snapshot, atMs);
       this.#player.recordLeaseExpiries(
         queue.map(
           ({ lease, leaseRemainingMs }) => [lease, atMs + (leaseRemainingMs ?? 0)] as const,
@@ -152,6 +157,7 @@ export class LiveRun implements RunSource {
     this.#startUnixMs = first === undefined ? 0 : first.unixMs - first.atMs;
     this.#lastSeq = events.at(-1)?.seq ?? 0;
     const lastMs = events.at(-1)?.atMs ?? 0;
+    this.#programs.reset();
     this.#player.load(events, lastMs, lastMs, before);
     // The first snapshot says whether the lab has an etcd. Until then, go by the timeline.
     this.#player.isStandalone =

@@ -1,4 +1,4 @@
-import { type ChannelBalances, formatSatoshis } from "@leaderlab/cluster/state";
+import { type ChannelBalances, type ClusterState, formatSatoshis } from "@leaderlab/cluster/state";
 import type { Action } from "../../src/run-link.ts";
 import { findShortfall } from "../../src/top-up.ts";
 import {
@@ -22,12 +22,14 @@ export function drawMoneyPanel(
   onAction: ((action: Action) => void) | undefined,
   isLive: boolean,
 ): PageChild {
-  const { channels } = player.state;
+  const { state } = player;
+  const { channels } = state;
   const channel =
     channels.find(({ channelPoint }) => channelPoint === player.selectedChannel) ?? channels[0];
   if (channel === undefined) return undefined;
   const choices = channels.map(
-    ({ channelPoint, from, to }) => [channelPoint, `${from} – ${to}`] as const,
+    ({ channelPoint, from, to }) =>
+      [channelPoint, `${displayName(from, state)} – ${displayName(to, state)}`] as const,
   );
   return make(
     "div",
@@ -35,17 +37,17 @@ export function drawMoneyPanel(
     select("Channel, in sat", choices, channel.channelPoint, ({ target }) =>
       player.selectChannel((target as HTMLSelectElement).value),
     ),
-    drawBalances(channel),
+    drawBalances(channel, state),
     drawLastPayment(player),
-    ...(onAction === undefined ? [] : drawAvailableActions(channels, channel, onAction, isLive)),
+    ...(onAction === undefined ? [] : drawAvailableActions(state, channel, onAction, isLive)),
   );
 }
 
-function drawBalances(channel: ChannelBalances): PageChild {
+function drawBalances(channel: ChannelBalances, state: ClusterState): PageChild {
   const { near, far, nearBalance, farBalance } = viewChannel(channel);
   const { capacity, inFlight } = channel;
   const rows = [
-    [`${displayName(near)} has`, nearBalance],
+    [`${displayName(near, state)} has`, nearBalance],
     [`${far} has`, farBalance],
     ["in flight", inFlight],
     ["commitment fee", capacity - nearBalance - farBalance - inFlight],
@@ -60,7 +62,7 @@ function drawBalances(channel: ChannelBalances): PageChild {
   );
 }
 
-function drawLastPayment({ lanes, cursorMs }: Player): PageChild {
+function drawLastPayment({ lanes, cursorMs, state }: Player): PageChild {
   const lastPayment = lanes.payments.findLast(({ fromMs }) => fromMs <= cursorMs);
   if (lastPayment === undefined) return make("p", { class: "quiet" }, "No payment yet.");
   const { route, feeMsat } = lastPayment;
@@ -74,7 +76,7 @@ function drawLastPayment({ lanes, cursorMs }: Player): PageChild {
     ),
     route.length === 0
       ? "No route is known."
-      : `${route.join(" → ")}, fee ${formatSatoshis(feeMsat / 1000)} sat.`,
+      : `${route.map((name) => displayName(name, state).replace(/^the /, "")).join(" → ")}, fee ${formatSatoshis(feeMsat / 1000)} sat.`,
   );
 }
 
@@ -83,11 +85,13 @@ function drawLastPayment({ lanes, cursorMs }: Player): PageChild {
  * payment from the first peer in that row.
  */
 function drawAvailableActions(
-  channels: readonly ChannelBalances[],
+  state: ClusterState,
   selectedChannel: ChannelBalances,
   onAction: (action: Action) => void,
   isLive: boolean,
 ): readonly PageChild[] {
+  const { channels } = state;
+  const cluster = displayName(clusterName, state);
   const [first, second] =
     channelRows(channels, 2).find((row) =>
       row.some(({ channel }) => channel === selectedChannel),
@@ -113,12 +117,12 @@ function drawAvailableActions(
     ? `after sending ${first.far} ${amount}`
     : `fails: ${first.far} lacks ${amount}`;
   return [
-    make("h3", {}, "Move money"),
-    payButton(`${clusterName}:${payee}:10000`, `Pay ${payee} 10,000 sat`, "from the cluster"),
+    make("h3", {}, "Make a payment"),
+    payButton(`${clusterName}:${payee}:10000`, `Pay ${payee} 10,000 sat`, `from ${cluster}`),
     payButton(
       `${first.far}:${clusterName}:5000`,
       `Let ${first.far} pay 5,000 sat`,
-      shortfall === 0 ? "to the cluster" : remedy,
+      shortfall === 0 ? `to ${cluster}` : remedy,
     ),
   ];
 }

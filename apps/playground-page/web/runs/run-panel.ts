@@ -1,9 +1,15 @@
 import { placeOf } from "@leaderlab/cluster/state";
-import { type AvailableAction, listAvailableActions } from "../../src/available-actions.ts";
+import {
+  type AvailableAction,
+  type FaultButton,
+  listFaultButtons,
+  listStartActions,
+} from "../../src/available-actions.ts";
 import type { Action } from "../../src/run-link.ts";
 import { formatTime } from "../../src/view/format-time.ts";
 import { viewMembers } from "../../src/view/member-view.ts";
 import type { DisplayedState } from "../../src/view/node-view.ts";
+import { storySince } from "../../src/view/story.ts";
 import { copyButton } from "../dom/copy-link.ts";
 import { keyCap, make, type PageChild, render } from "../dom/elements.ts";
 import type { Player } from "../player/player.ts";
@@ -14,7 +20,9 @@ import type { RunSource } from "./simulated-run.ts";
 import { drawViewSwitch } from "./view-switch.ts";
 
 /** The maximum number of story lines. The rest are on the timeline. */
-const maxLines = 9;
+const maxLines = 10;
+/** The maximum number of Start buttons. Selecting a node that is down always shows its own. */
+const maxStartButtons = 3;
 
 /** Callbacks for the panel's controls. */
 export interface RunPanelCallbacks {
@@ -44,17 +52,17 @@ export class RunPanel {
     const isLive = run.name === "Live";
     render(
       panel,
-      // Wrap this in one element, so that later siblings keep their position and focus as the story
-      // grows.
+      // Whatever grows comes after the buttons, so that they never move. Each part is one element, so
+      // that its siblings keep their identity and focus.
+      make("div", { class: "opening" }, isLive && drawViewSwitch("live"), ...introduction(player)),
       make(
         "div",
-        { class: "opening" },
-        isLive && drawViewSwitch("live"),
-        ...(player.anchor === undefined ? introduction(player) : drawStory(player, callbacks)),
-        run.problem !== "" && make("p", { class: "problem", role: "alert" }, run.problem),
+        { class: "offers" },
+        ...this.drawAvailableActions(player, run, selected, callbacks),
+        run.problem !== "" && drawProblem(run.problem),
       ),
       drawMoneyPanel(player, run.canAct ? callbacks.onAction : undefined, isLive),
-      ...this.drawAvailableActions(player, run, selected, callbacks),
+      make("div", {}, ...drawStory(player, run, callbacks)),
       ...drawDetails(player, run, selected),
       ...run.drawControls(selected),
       ...drawEarlierRuns(run, callbacks),
@@ -88,26 +96,34 @@ export class RunPanel {
           key: "E",
         }
       : { action: { verb: "heal", on: "etcd" }, caption: "Start etcd", effect: "", key: "E" };
+    const buttons = [...listFaultButtons(state, selected), ...(state.isStandalone ? [] : [etcd])];
     return [
       title,
-      player.isPast &&
-        make("p", { class: "quiet" }, "A change in the past starts a new run. This one is kept."),
-      ...[...listAvailableActions(state, selected), ...(state.isStandalone ? [] : [etcd])].map(
-        (availableAction) => drawActionButton(availableAction, onAction),
-      ),
+      ...buttons.map((button) => drawActionButton(button, onAction)),
       make(
         "details",
         { "data-key": "more faults" },
         make("summary", {}, "More faults"),
         this.#form.draw(state, selected, onAction, onChange),
       ),
+      ...listStartActions(state)
+        .toSorted((a, b) => Number(b.action.on === selected) - Number(a.action.on === selected))
+        .slice(0, maxStartButtons)
+        .map((start) =>
+          drawActionButton(
+            { ...start, key: start.action.on === selected ? start.key : "" },
+            onAction,
+          ),
+        ),
       ...drawFaults(state, true, onAction),
+      player.isPast &&
+        make("p", { class: "quiet" }, "A change in the past starts a new run. This one is kept."),
     ];
   }
 }
 
 function drawActionButton(
-  { action, caption, effect, key }: AvailableAction,
+  { action, caption, effect, key, isDisabled = false }: FaultButton,
   onAction: (action: Action) => void,
 ): PageChild {
   return make(
@@ -115,13 +131,25 @@ function drawActionButton(
     {
       type: "button",
       class: "offer",
-      "data-key": `offer ${key}`,
+      "data-key": action.verb === "start" ? `start ${action.on}` : `offer ${key}`,
       "data-deed": `${action.verb} ${action.on}`,
-      onclick: () => onAction(action),
+      // Unlike `disabled`, this keeps the keyboard's focus on the button that was just pressed.
+      "aria-disabled": isDisabled && "true",
+      onclick: () => isDisabled || onAction(action),
     },
     make("strong", {}, caption),
     make("span", { class: "quiet" }, effect),
-    keyCap(key),
+    key !== "" && keyCap(key),
+  );
+}
+
+/** Draws an error message, with whatever it has in backticks as code. */
+function drawProblem(message: string): PageChild {
+  const pieces = message.split(/`([^`]+)`/);
+  return make(
+    "p",
+    { class: "problem", role: "alert" },
+    ...pieces.map((piece, index) => (index % 2 === 0 ? piece : make("code", {}, piece))),
   );
 }
 
@@ -131,8 +159,8 @@ function actionsTitle({ isPast, isOffline }: Player, { canAct, name }: RunSource
   return name === "Live" ? "Go live to break things" : "Recording (read-only)";
 }
 
-function introduction({ state }: Player): readonly PageChild[] {
-  if (state.nodes.length === 0 || state.isStandalone) return [];
+function introduction({ presentState: state, isStandalone }: Player): readonly PageChild[] {
+  if (state.nodes.length < 2 || isStandalone) return [];
   if (state.channels.length > 0)
     return [
       make(
@@ -146,19 +174,28 @@ function introduction({ state }: Player): readonly PageChild[] {
     make(
       "p",
       { class: "quiet" },
-      "etcd decides which. Break something, and watch who is taking over.",
+      "etcd decides which. Kill the leader, and watch a standby take over.",
     ),
   ];
 }
 
-function drawStory(player: Player, { onJump }: RunPanelCallbacks): readonly PageChild[] {
-  const { anchor, story, cursorMs } = player;
-  const anchorMs = anchor?.event.atMs ?? 0;
-  const linesSinceAnchor = story.filter(({ event }) => event.atMs >= anchorMs);
-  const lines = linesSinceAnchor.slice(0, maxLines);
-  const current = lines.findLast(({ event }) => event.atMs <= cursorMs + 0.5);
+function drawStory(
+  { anchor, story, outages, cursorMs }: Player,
+  run: RunSource,
+  { onJump }: RunPanelCallbacks,
+): readonly PageChild[] {
+  const anchorMs = anchor?.event.atMs;
+  const own = (anchorMs === undefined ? [] : storySince(story, outages, anchorMs)).map(
+    ({ event: { atMs }, caption }) => ({ atMs, caption }),
+  );
+  // A lab's programs act on their own, so their latest lines matter, not those after an action.
+  const others = run.story ?? [];
+  const all = [...own, ...others].sort((a, b) => a.atMs - b.atMs);
+  const lines = others.length > 0 ? all.slice(-maxLines) : all.slice(0, maxLines);
+  if (lines.length === 0) return [];
+  const current = lines.findLast(({ atMs }) => atMs <= cursorMs + 0.5);
   return [
-    make("h2", {}, "What happened"),
+    make("h3", {}, "What happened"),
     make(
       "ol",
       { class: "story" },
@@ -170,23 +207,18 @@ function drawStory(player: Player, { onJump }: RunPanelCallbacks): readonly Page
             "button",
             {
               type: "button",
-              "data-key": `story ${line.event.seq}`,
               "aria-current": line === current && "step",
-              class: line.event.atMs > cursorMs + 0.5 ? "later" : undefined,
-              onclick: () => onJump(line.event.atMs),
+              class: line.atMs > cursorMs + 0.5 ? "later" : undefined,
+              onclick: () => onJump(line.atMs),
             },
-            make("span", { class: "moment" }, formatTime(line.event.atMs, anchorMs)),
+            make("span", { class: "moment" }, formatTime(line.atMs, anchorMs)),
             make("span", {}, line.caption),
           ),
         ),
       ),
     ),
-    linesSinceAnchor.length > maxLines &&
-      make(
-        "p",
-        { class: "quiet" },
-        `… and ${linesSinceAnchor.length - maxLines} more on the timeline`,
-      ),
+    all.length > maxLines &&
+      make("p", { class: "quiet" }, `… and ${all.length - maxLines} more on the timeline`),
   ];
 }
 

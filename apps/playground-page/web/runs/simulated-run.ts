@@ -20,6 +20,8 @@ export interface RunSource {
   /** Whether actions can be taken at the cursor. */
   readonly canAct: boolean;
   readonly earlier: readonly EarlierRun[];
+  /** What happened apart from the timeline's events, oldest first. */
+  readonly story?: readonly { readonly atMs: number; readonly caption: string }[];
   act(action: Action): Promise<void>;
   /** Returns labelled shell commands that query a node or an etcd member. */
   commandsFor(name: string): readonly (readonly [name: string, command: string])[];

@@ -2,10 +2,13 @@ import type { DiagramLabels } from "../../src/lessons/lesson.ts";
 import type { ShownParts } from "../../src/lessons/shown-parts.ts";
 import type { Action } from "../../src/run-link.ts";
 import type { Scene } from "../../src/scene/scene.ts";
+import { minFullWidth } from "../../src/view/cluster-layout.ts";
 import { formatDuration, formatTime } from "../../src/view/format-time.ts";
 import type { Headline } from "../../src/view/headline.ts";
 import { selectVisibleNodes, viewNodes } from "../../src/view/node-view.ts";
+import { Selection } from "../../src/view/selection.ts";
 import { type PageChild, part, render, setText } from "../dom/elements.ts";
+import { DiagramFrame } from "../drawing/diagram-frame.ts";
 import { drawCluster } from "../drawing/drawing.ts";
 import { drawMechanism } from "../drawing/mechanism.ts";
 import type { MemberDrawingOptions } from "../drawing/member-drawing.ts";
@@ -23,6 +26,9 @@ import type { PageActions } from "./keys.ts";
 
 /** How long a payment's animation takes per hop, in real time. */
 const hopMs = 500;
+
+/** Whether the diagram and the timeline share a window that is too short for their full size. */
+const isShortWindow = () => innerWidth >= 1100 && innerHeight < 760;
 
 /** How a screen wants its run displayed. */
 export interface PlayerViewOptions {
@@ -75,7 +81,10 @@ export class PlayerView {
   readonly #timeline = new TimelineView(part<SVGSVGElement>("timeline"), () =>
     this.player.invalidate(),
   );
-  #selected = "lnd-1";
+  readonly #frame = new DiagramFrame(part<SVGSVGElement>("cluster"), () =>
+    this.player.invalidate(),
+  );
+  readonly #selection = new Selection();
   #options: PlayerViewOptions = { ttlMs: 60_000 };
 
   constructor() {
@@ -90,7 +99,7 @@ export class PlayerView {
 
   /** The node or member that shortcuts act on. */
   get selected(): string {
-    return this.#selected;
+    return this.#selection.name;
   }
 
   get ttlMs(): number {
@@ -122,8 +131,8 @@ export class PlayerView {
     showAll: () => this.#changeZoom(() => this.zoom.showAll()),
     selectNext: (direction) => {
       const names = this.#names;
-      const index = names.indexOf(this.#selected) + direction;
-      this.select(names[(index + names.length) % names.length] ?? this.#selected);
+      const index = names.indexOf(this.selected) + direction;
+      this.select(names[(index + names.length) % names.length] ?? this.selected);
     },
   };
 
@@ -136,7 +145,7 @@ export class PlayerView {
     this.#options = options;
     const { isLive = false, onAction } = options;
     const { state, cursorMs } = this.player;
-    if (!this.#names.includes(this.#selected)) this.#selected = this.#names[0] ?? this.#selected;
+    this.#selection.update(this.#names, viewNodes(state));
     const scene = this.player.cast?.scene(state, cursorMs, options.isGuessing ?? false);
     if (options.headline === undefined) drawHeadline(this.player, scene);
     else showHeadline(options.headline);
@@ -154,6 +163,7 @@ export class PlayerView {
     render(part("mechanism"), mechanism);
     if (options.bands === undefined && !mechanism) this.#drawDiagram(scene);
     else render(part("cluster"));
+    this.#frame.fit();
     this.#drawTimeline();
   }
 
@@ -183,8 +193,8 @@ export class PlayerView {
     const { ttlMs, onAction, onSelect, time, isGuessing = false } = this.#options;
     const svg = part<SVGSVGElement>("cluster");
     const shared: MemberDrawingOptions = {
-      selected: this.#selected,
-      isNarrow: innerWidth <= 640,
+      selected: this.selected,
+      isNarrow: innerWidth <= 640 || (scene !== undefined && this.#frame.width < minFullWidth),
       canAct: onAction !== undefined,
       onSelect: (name) => {
         this.select(name);
@@ -202,7 +212,9 @@ export class PlayerView {
       ...shared,
       isGuessing,
       leaseExpiries: player.leaseExpiries,
-      isCompact: time !== undefined && document.body.classList.contains("presenting"),
+      isCompact:
+        isShortWindow() || (time !== undefined && document.body.classList.contains("presenting")),
+      width: this.#frame.width,
       payments: player.lanes.payments,
       hopMs: hopMs * player.speed,
       selectedChannel: player.selectedChannel,
@@ -216,7 +228,7 @@ export class PlayerView {
     const { player, jump: onJump } = this;
     const { guessMs, markers, isGuessing = false, bands, parts = [] } = this.#options;
     const nodes = new Set(
-      selectVisibleNodes(viewNodes(player.presentState), this.#selected).map(({ name }) => name),
+      selectVisibleNodes(viewNodes(player.presentState), this.selected).map(({ name }) => name),
     );
     const time = this.#time;
     // Shorten the timeline if the etcd members need the room. A narrower page scrolls instead.
@@ -224,6 +236,7 @@ export class PlayerView {
       (player.presentState.channels.length > 0 ? 1000 : 860) + (nodes.size - 3) * laneHeight;
     const isShort =
       document.body.classList.contains("presenting") ||
+      isShortWindow() ||
       (player.presentState.members.length > 0 && innerHeight < minHeight && innerWidth >= 1100);
     this.#timeline.draw(player, time, {
       onJump,
@@ -260,7 +273,7 @@ export class PlayerView {
 
   /** Selects a node or member. */
   select(name: string): void {
-    this.#selected = name;
+    this.#selection.choose(name, viewNodes(this.player.state));
     this.player.invalidate();
   }
 

@@ -4,13 +4,12 @@ import {
   questionTopics,
   writeQuestionLink,
 } from "../../src/lessons/custom-question.ts";
-import { copyLink, flashConfirmation } from "../dom/copy-link.ts";
+import { copyLink, flashConfirmation, isLoopback } from "../dom/copy-link.ts";
 import { make, type PageChild, part } from "../dom/elements.ts";
 import type { PlayerView } from "./player-view.ts";
 import { savePage } from "./save.ts";
 import type { Screen } from "./screen.ts";
 
-const isLoopback = /^(127(\.\d+){3}|0\.0\.0\.0|\[::1\]|(.+\.)?localhost)$/.test(location.hostname);
 const loopbackWarning =
   "A link to this address works only on your computer. One HTML file works for anyone, without a server.";
 

@@ -9,7 +9,7 @@ export const pageStyle = `
   --good: #5fd28a; --bad: #ff8a80; --warn: #f0c060;
   --bar-good: #1f5a36; --bar-bad: #7a2925; --bar-waiting: #33406e; --bar-down: #3a4047; --bar-neutral: #2a3138; } }
 body { margin: 0; background: var(--paper); color: var(--ink); font: 15px/1.5 system-ui, sans-serif; }
-main { max-width: 960px; margin: 0 auto; padding: 24px; }
+main { max-width: 1000px; margin: 0 auto; padding: 24px; }
 h1 { font-size: 20px; overflow-wrap: anywhere; }
 h2 { font-size: 17px; margin-top: 32px; }
 h3 { font-size: 15px; margin: 0; }
@@ -30,9 +30,9 @@ th, td:not(:last-child) { white-space: nowrap; }
 .said { white-space: pre-wrap; max-height: 6em; overflow: auto; color: var(--soft); overflow-wrap: anywhere; }
 tr.broken td:first-child, tr.broken td:nth-child(3), li.broken, .scenario.broken h3 { color: var(--bad); }
 tr.kept td:first-child, .scenario.kept h3 { color: var(--good); }
-svg { width: 100%; height: auto; margin-top: 8px; }
+svg { display: block; width: 100%; min-width: 900px; height: auto; margin-top: 8px; }
 svg text { font: 12px ui-monospace, monospace; fill: var(--ink); }
-svg .tick { fill: var(--soft); text-anchor: middle; font-size: 11px; }
+svg .tick { fill: var(--soft); text-anchor: middle; }
 svg .grid { stroke: var(--line); stroke-dasharray: 2 4; }
 .bar.good rect { fill: var(--bar-good); } .bar.bad rect { fill: var(--bar-bad); }
 .bar.waiting rect { fill: var(--bar-waiting); }

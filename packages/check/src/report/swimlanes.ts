@@ -29,10 +29,10 @@ export function swimlanes({ scenario, lanes }: ScenarioVerdict): Markup | undefi
     nameWidth +
     (plotWidth * (Math.min(Math.max(ms, beginMs), endMs) - beginMs)) / (endMs - beginMs);
   const height = lanes.length * (laneHeight + gap) + axisHeight;
-  return html`<svg viewBox="0 0 ${width} ${height}" role="img" aria-label="${`Lanes of ${scenario}`}">
+  return html`<div class="wide" tabindex="0"><svg viewBox="0 0 ${width} ${height}" role="img" aria-label="${`Lanes of ${scenario}`}">
 ${lanes.map((lane, index) => renderLane(lane, index, toX))}
 ${renderAxis(beginMs, endMs, height, toX)}
-</svg>`;
+</svg></div>`;
 }
 
 function renderLane({ name, segments }: Lane, index: number, toX: (ms: number) => number): Markup {

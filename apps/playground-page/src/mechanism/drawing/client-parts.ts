@@ -1,4 +1,5 @@
-import { formatSatoshis, type Outage } from "@leaderlab/cluster/state";
+import { formatSatoshis } from "@leaderlab/cluster/state";
+import { findLastRequest } from "../../view/last-request.ts";
 import { applyPaymentEvent, type PaymentView } from "../../view/money-view.ts";
 import { type DrawingInput, namesAny, type Part } from "./drawing-input.ts";
 
@@ -12,35 +13,6 @@ export interface RouteView {
   /** Undefined if the node gets no traffic. */
   readonly request: Part | undefined;
   readonly probe: Part | undefined;
-}
-
-/**
- * Returns how a node's latest invoice request ended, unless its state has changed since. A node that
- * is down fails them all.
- */
-export function findLastRequest(
-  name: string,
-  { events, state }: DrawingInput,
-): "succeeded" | "failed" | undefined {
-  const node = state.nodes.find((candidate) => candidate.name === name);
-  if (node?.state === null) return "failed";
-  const isProxyTarget = state.proxyTarget === name;
-  const sinceMs =
-    events.findLast(
-      (event) =>
-        ((event.kind === "state" || event.kind === "paused") && event.node === name) ||
-        (event.kind === "proxyTurned" && isProxyTarget),
-    )?.atMs ?? 0;
-  const isOwn = ({ target, atMs, hungMs = 0 }: Outage["first"]) =>
-    (target === name || (target === "proxy" && isProxyTarget)) && atMs - hungMs >= sinceMs;
-  // An outage also knows of a request that still hangs, whose event is yet to come.
-  const first = state.outage?.first;
-  if (first !== undefined && first.seq > state.seq && isOwn(first)) return "failed";
-  const last = events.findLast(
-    (event) => (event.kind === "invoiceAdded" || event.kind === "invoiceFailed") && isOwn(event),
-  );
-  if (last === undefined) return undefined;
-  return last.kind === "invoiceAdded" ? "succeeded" : "failed";
 }
 
 function showsProbes(input: DrawingInput): boolean {

@@ -1,8 +1,8 @@
 import type { NodeState } from "@leaderlab/cluster/state";
 import { formatDuration } from "../../view/format-time.ts";
+import { findLastRequest } from "../../view/last-request.ts";
 import { actsAsLeader, type NodeAppearance, type NodeView } from "../../view/node-view.ts";
 import type { LeaderCheckResult, ParticipantView } from "../mechanism-view.ts";
-import { findLastRequest } from "./client-parts.ts";
 import {
   type DrawingInput,
   formatLeft,

@@ -1,0 +1,43 @@
+import type { NodeView } from "./node-view.ts";
+
+/**
+ * The node, member or program that the fault buttons act on. It follows the leader until the user
+ * chooses another, and again once the chosen node has died.
+ */
+export class Selection {
+  #name = "lnd-1";
+  /** The state in which the user chose it. Undefined while it follows the leader. */
+  #chosenWhile: "running" | "dead" | undefined;
+
+  get name(): string {
+    return this.#name;
+  }
+
+  choose(name: string, nodes: readonly NodeView[]): void {
+    this.#name = name;
+    const isDead = nodes.find((node) => node.name === name)?.appearance === "dead";
+    this.#chosenWhile = isDead ? "dead" : "running";
+  }
+
+  /** Moves on to the leader if it is due. `names` is everything that can be selected. */
+  update(names: readonly string[], nodes: readonly NodeView[]): void {
+    if (!names.includes(this.#name)) this.#follow(names[0] ?? this.#name);
+    const node = nodes.find(({ name }) => name === this.#name);
+    if (node === undefined) return;
+    if (this.#chosenWhile === "dead" && node.appearance !== "dead") this.#chosenWhile = "running";
+    const leader = nodes.find(({ appearance }) => ["leads", "failing"].includes(appearance));
+    if (leader !== undefined && this.#isDue(node)) this.#follow(leader.name);
+  }
+
+  #isDue({ appearance, queuePosition, isPartitioned }: NodeView): boolean {
+    // Waiting until its key is gone keeps the second half of a double click away from the leader.
+    if (appearance === "dead") return this.#chosenWhile !== "dead" && queuePosition === 0;
+    // A frozen or partitioned node stays selected, because its buttons undo the fault.
+    return this.#chosenWhile === undefined && appearance === "waits" && !isPartitioned;
+  }
+
+  #follow(name: string): void {
+    this.#name = name;
+    this.#chosenWhile = undefined;
+  }
+}

@@ -1,0 +1,77 @@
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import { formatReports } from "@leaderlab/check";
+import { writeTimeline } from "@leaderlab/cluster";
+import { writeReport } from "@leaderlab/cluster/comparison";
+import { raceRecording, raceScript } from "../../apps/playground-page/src/testing/race.ts";
+import { buildTimeline } from "../../apps/playground-page/src/testing/timelines.ts";
+import { brokenReport, sampleSource } from "../../packages/check/src/testing/sample-reports.ts";
+import {
+  buildReport,
+  partitionRun,
+} from "../../packages/cluster/src/comparison/testing/partition-run.ts";
+import { openPage } from "../harness/browser.ts";
+import { drawn } from "../harness/every-look.ts";
+import { leaderlab } from "../harness/leaderlab.ts";
+import { findIllegibleText } from "../harness/legibility.ts";
+import { shortLaptop } from "../harness/looks.ts";
+import { needs, parts } from "../harness/required-part.ts";
+
+const options = { ...needs(parts.chromium), timeout: 600_000 };
+const freePorts = ["--port", "0", "--etcd-port", "0", "--rest-port", "0", "--rpc-port", "0"];
+/** A small laptop, the same at 200 % zoom, and a phone. */
+const viewports = [shortLaptop.viewport, { width: 683, height: 325 }, { width: 390, height: 844 }];
+
+test(
+  "no text is under 12 px or clipped, on a laptop, at 200 % zoom or on a phone",
+  options,
+  async () => {
+    await using up = leaderlab([
+      "up",
+      "--json",
+      "--ttl",
+      "60",
+      "--proxy-ports",
+      "0,0,0",
+      ...freePorts,
+    ]);
+    const { webUrl } = JSON.parse(await up.line(/"kind":"ready"/));
+    await using opened = await openPage(webUrl, shortLaptop);
+    const { page, errors } = opened;
+    await page.emulateMedia({ reducedMotion: "reduce" });
+    const problems: string[] = [];
+    const check = async (screen: string, selector: string) => {
+      await page.locator(selector).first().waitFor();
+      for (const viewport of viewports) {
+        await page.setViewportSize(viewport);
+        await drawn(page);
+        const found = await findIllegibleText(page);
+        problems.push(...found.map((problem) => `${screen} at ${viewport.width}, ${problem}`));
+      }
+      await page.setViewportSize(shortLaptop.viewport);
+    };
+    const visit = (hash: string) => page.evaluate(`location.hash = ${JSON.stringify(hash)}`);
+    const drop = (text: string) =>
+      page.evaluate(`{
+      const dataTransfer = new DataTransfer();
+      dataTransfer.items.add(new File([${JSON.stringify(text)}], "dropped"));
+      dispatchEvent(new DragEvent("drop", { dataTransfer, cancelable: true }));
+    }`);
+
+    await check("Live", "[data-look=leads]");
+    await visit("members=3&seed=1&ttl=6s&do=10s.cut.lnd-1:etcd&at=25s");
+    await check("members", "[data-look=keyless]");
+    await visit("peers=2&seed=1&do=10s.pay.lnd:carol:10000&at=17s");
+    await check("channels", "[data-payment]");
+    await visit("cluster&conf=cluster.enable-leader-election%3Dtrue&broke=cut&seconds=20&tries=4");
+    await check("Your cluster", 'svg[aria-label^="Timeline of one run"]');
+    await drop(writeTimeline(buildTimeline(...raceScript), { race: raceRecording }));
+    await check("a race", '[data-node="copy-1"]');
+    await drop(writeReport(buildReport(partitionRun({ fault: 20, exit: 94.4 }))));
+    await check("a comparison", ".fact-table");
+    await page.goto("about:blank");
+    await page.setContent(formatReports([brokenReport], "html", { sourceOf: () => sampleSource }));
+    await check("check's report", "svg");
+    assert.deepEqual([...problems, ...errors], []);
+  },
+);
