@@ -61,6 +61,10 @@ test("the headline of one leader names the worst thing about it, or else its suc
     ],
     [
       stateAfter(leads("a"), payment),
+      "a is the leader. 5,000 sat are in flight from a to bob.",
+    ],
+    [
+      stateAfter(leads("a"), waits("b"), payment),
       "a is the leader. 5,000 sat are in flight from the cluster to bob.",
     ],
     [
