@@ -38,15 +38,15 @@ function renderCourseCard(): string {
     <rect class="body" x="${x}" y="78" width="300" height="150" rx="14"/>
     <text x="${x + 150}" y="144" text-anchor="middle" style="font: 700 34px var(--mono)">${name}</text>
     <text class="words" x="${x + 150}" y="186" text-anchor="middle" style="font-size: 27px">“I'm the leader”</text></g>`;
-  const drawing = `${server(50, "server-1")}${server(746, "server-2")}
+  const drawing = `${server(50, "lnd-1")}${server(746, "lnd-2")}
     <path d="M350 153h96M746 153h-96" class="wire cut" style="stroke-width: 6"/>
     <path d="M464 153l-22 -13v26zM632 153l22 -13v26z" class="incident-bar"/>
     <rect class="box" x="466" y="113" width="164" height="80" rx="12" style="stroke-width: 3"/>
-    <text class="strong" x="548" y="160" text-anchor="middle">one database</text>`;
+    <text class="strong" x="548" y="160" text-anchor="middle">one wallet</text>`;
   return renderCard(
     "How clusters fail, <span>in ten minutes.</span>",
     drawing,
-    "<b>Guess what happens, then watch it play out in your browser.</b>Seven short lessons on leases, split brain, quorum, timeouts and fencing.",
+    "<b>Guess what happens, then watch it play out in your browser.</b>Seven short lessons on leases, split brain, quorum and a real lnd incident.",
   );
 }
 

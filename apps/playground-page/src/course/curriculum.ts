@@ -84,9 +84,18 @@ export const mergedLessons: ReadonlyMap<string, string> = new Map([
   ["wrong-second", "timed-out"],
 ]);
 
-/** Returns the current name of a lesson. */
+/** The names that links use for lessons of the core path whose own name would be the answer. */
+const neutralNames: ReadonlyMap<string, string> = new Map([["three-leaders", "bad-timing"]]);
+
+/** Returns the lesson that a name in a link or in stored progress refers to. */
 export function resolveLessonName(name: string): string {
-  return mergedLessons.get(name) ?? name;
+  const [original] = [...neutralNames].find(([, neutral]) => neutral === name) ?? [];
+  return original ?? mergedLessons.get(name) ?? name;
+}
+
+/** Returns the URL fragment of a lesson's question, without the `#`. */
+export function lessonHash(name: string): string {
+  return `lesson=${neutralNames.get(name) ?? name}`;
 }
 
 /** Returns the next unfinished lesson on the core path, continuing after `current` if it is given. */

@@ -1,4 +1,4 @@
-import { basicsLesson, coreQuestions, describeScore, mergedLessons, parseScore } from "./curriculum.ts";
+import { basicsLesson, coreQuestions, describeScore, lessonHash, mergedLessons, parseScore } from "./curriculum.ts";
 
 /** What a chat or social network shows for a link. */
 export interface Preview {
@@ -16,7 +16,7 @@ export const sitePreview: Preview = {
     "Seven short lessons on leases, split brain, quorum and a real lnd incident. Guess what happens, then watch a simulated cluster play it out in your browser.",
   image: "course.png",
   imageAlt:
-    "How clusters fail, in ten minutes. Two servers both act as the leader of one database.",
+    "How clusters fail, in ten minutes. Two servers both act as the leader of one wallet.",
 };
 
 /** The preview of a link to the result of this lesson. Its question's link must not give it away. */
@@ -52,7 +52,8 @@ export function listPreviews(
   ]);
   for (const { lesson, title, question } of lessons) {
     const description = `${question.ask} Make a guess, then watch it play out in your browser.`;
-    previews.set(`lesson=${lesson}`, { ...sitePreview, title, description });
+    for (const hash of [`lesson=${lesson}`, lessonHash(lesson)])
+      previews.set(hash, { ...sitePreview, title, description });
   }
   for (const [name, successor] of mergedLessons)
     previews.set(`lesson=${name}`, previews.get(`lesson=${successor}`) ?? sitePreview);

@@ -35,12 +35,12 @@ export function drawBasics(step: number, downSeconds: number): Element {
           class: server.appearance === "dead" ? "wire dead" : "wire",
         }),
       drawProcess(
-        { ...server, name: `server-${index + 1}`, isPartitioned: false },
+        { ...server, name: `lnd-${index + 1}`, isPartitioned: false },
         { x: columns[index] ?? 0, y: 128, width: columnWidth, height: 76 },
       ),
     ]),
     make("rect", { x: 145, y: 10, width: 110, height: 46, rx: 10, class: "box" }),
-    make("text", { ...centred, y: 39, class: "strong" }, "users"),
+    make("text", { ...centred, y: 39, class: "strong" }, "customers"),
     step === 1 &&
       make("rect", { x: 1, y: 244, width: 398, height: 118, rx: 10, class: "key none" }),
     step === 1 && make("text", { ...centred, y: 308, class: "quiet" }, "Who picks the leader?"),
@@ -79,11 +79,11 @@ function drawEtcd(downSeconds: number | undefined): readonly PageChild[] {
   const isExpired = leftSeconds <= 0;
   const keys: readonly KeyView[] = [
     isExpired
-      ? { owner: "server-1", position: 0, caption: "its lease expired", isExpiring: false }
-      : { owner: "server-1", position: 1, caption: "oldest key", ...lease(leftSeconds, true) },
-    // server-2 renews its lease every three seconds.
+      ? { owner: "lnd-1", position: 0, caption: "its lease expired", isExpiring: false }
+      : { owner: "lnd-1", position: 1, caption: "oldest key", ...lease(leftSeconds, true) },
+    // lnd-2 renews its lease every three seconds.
     {
-      owner: "server-2",
+      owner: "lnd-2",
       position: isExpired ? 1 : 2,
       caption: "newer key",
       ...lease(basicsTtlSeconds - (((downSeconds ?? 0) + 1) % 3), false),

@@ -68,7 +68,7 @@ export class BasicsScreen implements Screen {
     this.#focusedStep = this.#step;
   }
 
-  /** The time since server-1 crashed, which runs up to the current step's end and stops there. */
+  /** The time since lnd-1 crashed, which runs up to the current step's end and stops there. */
   get #downSeconds(): number {
     if (this.#step < cardCount - 1) return 0;
     const [from, to] =

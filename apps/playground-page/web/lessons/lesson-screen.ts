@@ -1,4 +1,4 @@
-import { corePath, resolveLessonName, topics } from "../../src/course/curriculum.ts";
+import { corePath, lessonHash, resolveLessonName, topics } from "../../src/course/curriculum.ts";
 import { answerOpeningPrompt, openingPrompt } from "../../src/course/opening-lesson.ts";
 import type { GuessValue, QuestionWithRun } from "../../src/lessons/prompt.ts";
 import { ClientCast } from "../../src/scene/client-cast.ts";
@@ -30,7 +30,7 @@ export class LessonScreen extends StepScreen<LessonSession> {
 
   constructor(view: PlayerView, course: Course, options: LessonOptions) {
     super(view);
-    this.link = `lesson=${resolveLessonName(options.name)}`;
+    this.link = lessonHash(resolveLessonName(options.name));
     this.#course = course;
     this.#options = options;
   }

@@ -1,5 +1,5 @@
 import { lndStates } from "@leaderlab/check/judge";
-import { corePath, nextOnPath } from "../../src/course/curriculum.ts";
+import { corePath, lessonHash, nextOnPath } from "../../src/course/curriculum.ts";
 import { previewPageName } from "../../src/course/share-pages.ts";
 import { readText } from "../../src/lessons/lesson-text.ts";
 import { shareLink } from "../dom/copy-link.ts";
@@ -31,10 +31,9 @@ export function lessonStep(session: LessonSession): LessonStep {
   const sum = session.run?.explanation?.sum;
   const fixButton = { caption: "Now fix it", onClick: () => session.goTo("repair") };
   // On the core path the fix is optional, which keeps the path to ten minutes.
-  const isOnPath = corePath.includes(lesson.lesson);
-  const buttons = isOnPath
+  const buttons = corePath.includes(lesson.lesson)
     ? { next: nextLessonButton(session), third: fixButton }
-    : { next: fixButton, third: shareButton(session) };
+    : { next: fixButton, third: undefined };
   const step = questionStep(session, {
     before: drawText(before),
     lanes,
@@ -43,6 +42,7 @@ export function lessonStep(session: LessonSession): LessonStep {
       sum && make("p", { class: "takeaway sum" }, sum),
       drawEvidence(session),
       drawRealRunLink(lesson),
+      drawShareButton(session),
     ],
     why: [
       ...drawText(sections.find(({ title }) => title === "Why")?.blocks ?? []),
@@ -53,7 +53,7 @@ export function lessonStep(session: LessonSession): LessonStep {
   return phase === "reveal" ? { ...step, third: buttons.third } : step;
 }
 
-/** Leads along the core path and then to the score, or else through the lesson's topic. */
+/** Leads along the core path and then to the recap, or else through the lesson's topic. */
 function nextLessonButton({ lesson, course }: LessonSession): StepButton {
   const isOnPath = corePath.includes(lesson.lesson);
   const siblings = course.lessonsOn(lesson.topic);
@@ -62,25 +62,23 @@ function nextLessonButton({ lesson, course }: LessonSession): StepButton {
     : siblings[siblings.indexOf(lesson) + 1]?.lesson;
   if (next === undefined) {
     return {
-      caption: isOnPath ? "See your score" : "All lessons",
+      caption: isOnPath && course.progress.score ? "See the recap" : "All lessons",
       onClick: () => location.assign("#lessons"),
     };
   }
   return {
     caption: "Next lesson:",
     detail: course.titleOf(next),
-    onClick: () => location.assign(`#lesson=${next}`),
+    onClick: () => location.assign(`#${lessonHash(next)}`),
   };
 }
 
-/** Returns the button that shares a lesson's result, if that has a preview of its own. */
-function shareButton({ lesson }: LessonSession): StepButton | undefined {
+/** Draws the button that shares a lesson's result, if that has a preview of its own. */
+function drawShareButton({ lesson }: LessonSession): PageChild {
   const hash = `result=${lesson.lesson}`;
   if (previewPageName(hash) === undefined) return undefined;
-  return {
-    caption: "Share this result",
-    onClick: (event) => void shareLink(hash, lesson.idea, event?.target as Element),
-  };
+  const onclick = ({ target }: Event) => void shareLink(hash, lesson.idea, target as Element);
+  return make("button", { type: "button", "aria-live": "polite", onclick }, "Share this result");
 }
 
 /** Draws the lesson's idea, with whatever the layout would otherwise leave out of sight. */

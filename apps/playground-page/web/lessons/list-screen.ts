@@ -3,6 +3,7 @@ import {
   corePath,
   coreQuestions,
   describeScore,
+  lessonHash,
   nextOnPath,
   type Score,
   topics,
@@ -12,12 +13,14 @@ import type { Lesson } from "../../src/lessons/lesson.ts";
 import { make, type PageChild, part, render } from "../dom/elements.ts";
 import type { Screen } from "../screens/screen.ts";
 import type { Course } from "./course.ts";
+import type { LessonProgress } from "./lesson-progress.ts";
+import { drawRecap } from "./recap.ts";
 import { drawScoreCard } from "./score-card.ts";
 import { stepLayout } from "./step.ts";
 
 const minutesPerQuestion = 1.5;
 
-/** The course's home: the core path, the score and the topics. `friendsScore` comes from a link. */
+/** The course's home: the core path or its recap, and the topics. `friendsScore` comes from a link. */
 export function listScreen(course: Course, friendsScore?: Score): Screen {
   let hasFocused = false;
   return {
@@ -60,11 +63,7 @@ function drawCourse(course: Course, friendsScore: Score | undefined): void {
             ),
             drawLessons(dueLessons, new Set()),
           ),
-        make(
-          "ol",
-          { class: "path", "aria-label": "Core path" },
-          ...corePath.map((name) => drawStop(course, name, next)),
-        ),
+        score ? drawRecap(course, score) : drawPath(course, next),
       ),
       score && drawScoreCard(score),
       make(
@@ -116,11 +115,7 @@ function drawHeader(
           `A friend got ${describeScore(friendsScore)}. Your turn.`,
         ),
       make("h1", {}, "How clusters fail, in ten minutes"),
-      make(
-        "p",
-        { class: "quiet" },
-        "The core path: seven short lessons. Guess what happens, then watch it play out in your browser.",
-      ),
+      make("p", { class: "quiet" }, describePath(course.progress)),
     ),
     next !== undefined &&
       make(
@@ -134,19 +129,32 @@ function drawHeader(
         ),
         make(
           "a",
-          { class: "next", href: `#lesson=${next}`, "data-press": "N" },
+          { class: "next", href: `#${lessonHash(next)}`, "data-press": "N" },
           `${doneCount === 0 ? "Start" : "Continue"}: ${course.titleOf(next)}`,
         ),
       ),
   );
 }
 
+function describePath({ score, formerScore }: LessonProgress): string {
+  if (score) return "Your shop's week in review: what went wrong, and what to do about it.";
+  if (formerScore)
+    return `You got ${describeScore(formerScore)} on the earlier core path. It now has new questions, and ends with a real incident.`;
+  return "Your shop takes payments on three servers, and has a bad week. Guess what each failure does, then watch it play out.";
+}
+
+function drawPath(course: Course, next: string | undefined): Element {
+  const stops = corePath.map((name) => drawStop(course, name, next));
+  return make("ol", { class: "path", "aria-label": "Core path" }, ...stops);
+}
+
 function drawStop(course: Course, name: string, next: string | undefined): Element {
   const { finished, firstGuesses } = course.progress;
-  const concept = coreQuestions.find(({ lesson }) => lesson === name)?.concept;
+  // The stop names the day and not the concept, which would hint at the answer.
+  const day = coreQuestions.find(({ lesson }) => lesson === name)?.day;
   const isDone = finished.has(name);
   const guess = firstGuesses.get(name);
-  const pending = name === next ? "Up next" : concept === undefined ? "About 1 min" : "About 90 s";
+  const pending = name === next ? "Up next" : day === undefined ? "About 1 min" : "About 90 s";
   const status =
     typeof guess === "boolean"
       ? make(
@@ -160,8 +168,8 @@ function drawStop(course: Course, name: string, next: string | undefined): Eleme
     { class: isDone && "done" },
     make(
       "a",
-      { href: `#lesson=${name}`, "aria-current": name === next && "step" },
-      make("span", { class: "quiet" }, concept ?? "The basics"),
+      { href: `#${lessonHash(name)}`, "aria-current": name === next && "step" },
+      make("span", { class: "quiet" }, day ?? "The basics"),
       make("strong", {}, course.titleOf(name)),
       status,
     ),
@@ -195,7 +203,7 @@ function drawLessons(lessons: readonly Lesson[], finished: ReadonlySet<string>):
       {},
       make(
         "a",
-        { href: `#lesson=${lesson}`, "data-lesson": lesson },
+        { href: `#${lessonHash(lesson)}`, "data-lesson": lesson },
         finished.has(lesson)
           ? make("span", { class: "tick", role: "img", "aria-label": "done" }, "✓")
           : make("span", { class: "quiet", "aria-hidden": "true" }, "○"),
@@ -217,6 +225,7 @@ function drawFooter(): PageChild {
     make(
       "p",
       { class: "ways" },
+      make("a", { href: `#${lessonHash(basicsLesson.lesson)}` }, "Read the basics"),
       make("a", { href: "#seed=1" }, "Break a cluster yourself"),
       make("a", { href: "#cluster" }, "Try your own cluster"),
     ),

@@ -2,6 +2,7 @@ import {
   coreQuestions,
   describeScore,
   formatScore,
+  lessonHash,
   type Score,
 } from "../../src/course/curriculum.ts";
 import { shareLink, shareUrl } from "../dom/copy-link.ts";
@@ -23,11 +24,10 @@ export function drawScoreCard(score: Score): Element {
       make("strong", {}, describeScore(score)),
       " outcomes predicted correctly",
     ),
-    drawResults(score),
     missed[0] &&
       make(
         "a",
-        { href: `#lesson=${missed[0].lesson}` },
+        { href: `#${lessonHash(missed[0].lesson)}` },
         missed.length === 1 ? "Retry the one you missed" : "Retry the ones you missed",
       ),
     make("p", { class: "invitation" }, invitation, " ", make("code", {}, shareUrl(hash))),
@@ -38,15 +38,4 @@ export function drawScoreCard(score: Score): Element {
     ),
     make("a", { class: "onward", href: "#seed=1" }, "Next: break a cluster yourself"),
   );
-}
-
-function drawResults(score: Score): Element {
-  const tiles = coreQuestions.map(({ concept, lesson }, index) => {
-    const [symbol, tone, label] = score[index]
-      ? ["✓", "right", "correct:"]
-      : ["✕", "wrong", "missed:"];
-    const icon = make("span", { role: "img", "aria-label": label }, symbol);
-    return make("li", {}, make("a", { class: tone, href: `#lesson=${lesson}` }, icon, concept));
-  });
-  return make("ul", { class: "results" }, ...tiles);
 }

@@ -12,7 +12,7 @@ export interface StepButton {
   /** A smaller second line of the main button. */
   readonly detail?: string;
   /** The click handler. Undefined disables the button. */
-  readonly onClick: ((event?: Event) => void) | undefined;
+  readonly onClick: (() => void) | undefined;
   /** Shows a progress bar, from 0 to 1. */
   readonly progress?: number;
   /** The shortcut that the main button shows. Default: `N`, which always works. */
