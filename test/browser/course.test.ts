@@ -1,6 +1,6 @@
 import assert from "node:assert/strict";
 import { afterEach, test } from "node:test";
-import type { Page } from "playwright-core";
+import type { Locator, Page } from "playwright-core";
 import { assertAccessible, drawn, inEveryLook } from "../harness/every-look.ts";
 import {
   announced,
@@ -16,11 +16,11 @@ import { describeInLooks, type Look, shortLaptop } from "../harness/looks.ts";
 /** Each question of the core path with a guess, of which the second and the fourth are wrong. */
 const guesses = [
   ["How long are payments down?", 75, "Right"],
-  ["Both think they're the leader.", 1, "It took"],
-  ["What happens to the write?", "It hangs", "Right"],
-  ["What does shop-b read?", "An error", "The answer"],
-  ["What does it get?", "10, the old price", "Right"],
-  ["What stops it?", "Nothing stops it", "Right"],
+  ["How much does the supplier get", "5,000 sat", "The answer"],
+  ["What stops lnd-1?", "It asks etcd", "Right"],
+  ["What happens to payments", "They carry on", "The answer"],
+  ["etcd is down for 40 s", "lnd-1 exits", "Right"],
+  ["How many leaders do you get?", "Three", "Right"],
 ] as const;
 
 /** Continues through every moment to the verdict, and runs axe at the last moment. */
@@ -37,6 +37,13 @@ async function playMoments(page: Page, look: Look): Promise<void> {
   }
 }
 
+/** Whether an element is visible without scrolling the text behind the step's buttons. */
+async function isAboveButtons(element: Locator): Promise<boolean> {
+  const box = await element.boundingBox();
+  const buttons = await element.page().locator(".step-buttons").boundingBox();
+  return box !== null && buttons !== null && box.y + box.height <= buttons.y;
+}
+
 describeInLooks("the core path", testCorePath, [shortLaptop]);
 
 function testCorePath(look: Look): void {
@@ -48,12 +55,12 @@ function testCorePath(look: Look): void {
     else if (!look.isPhone) await inEveryLook(site.page);
   };
 
-  test("the core path leads from lesson 0 to a score, whose link opens the path for a friend", async () => {
+  test("the core path leads from lesson 0 to a recap and a score, whose link opens the path for a friend", async () => {
     const page = await site.visit("#lessons");
     const start = page.getByRole("link", { name: "Start: Leader election in one minute" });
     assert.ok(await isOnScreen(start));
     await start.click();
-    for (const action of ["Add a second server", "Add a referee", "Crash server-1"]) {
+    for (const action of ["Add a second server", "Add a referee", "Crash lnd-1"]) {
       assert.ok(await isOnScreen(button(page, action)), action);
       await button(page, action).click();
     }
@@ -69,6 +76,9 @@ function testCorePath(look: Look): void {
     for (const [question, guess, verdict] of guesses) {
       await button(page, "Next lesson").click();
       await announced(page, question);
+      assert.doesNotMatch(page.url(), /three/);
+      for (const choice of await page.locator(".choice").all())
+        assert.ok(await isAboveButtons(choice), question);
       if (typeof guess === "string") await button(page, guess).click();
       else await page.getByLabel("Your guess in seconds").fill(String(guess));
       if (look.isPhone || typeof guess === "number") await button(page, "See what happens").click();
@@ -81,9 +91,13 @@ function testCorePath(look: Look): void {
       );
     }
     await checkAccessibility();
-    await button(page, "See your score").click();
+    await button(page, "See the recap").click();
     await announced(page, "4 of 6 outcomes predicted correctly");
-    await page.getByRole("link", { name: /A network partition.*surprised you/ }).waitFor();
+    const recap = page.getByRole("region", { name: "Recap" }).getByRole("listitem");
+    assert.equal(await recap.count(), guesses.length);
+    await recap.getByRole("link", { name: /missed: Wednesday.*Two of four members die/ }).waitFor();
+    await recap.getByText("Run three or five members.").waitFor();
+    if (!look.isPhone) assert.ok(await isOnScreen(recap.last()));
     await checkAccessibility();
 
     const link = await copyWith(page, "Copy link to share");
@@ -95,10 +109,10 @@ function testCorePath(look: Look): void {
 
     // Only the first guess counts, so answering again does not change the score.
     await page.getByRole("link", { name: "Retry the ones you missed" }).click();
-    await page.getByLabel("Your guess in seconds").fill("40");
-    await button(page, "See what happens").click();
+    await button(page, "10,000 sat").click();
+    if (look.isPhone) await button(page, "See what happens").click();
     await skipToAnswer(page);
-    await button(page, "See your score").click();
+    await button(page, "See the recap").click();
     await announced(page, "4 of 6");
 
     await page.evaluate("localStorage.clear()");
@@ -123,6 +137,8 @@ describeInLooks("the course", (look) => {
     );
     await page.getByText("timed the outage just before a keep-alive").waitFor();
     assert.ok(await isOnScreen(page.getByText("Confirmed on real lnd").first()));
+    await button(page, "Share this result").waitFor();
+    assert.equal(await page.evaluate("localStorage.length"), 0, "the question is still open");
     if (!look.isPhone) await inEveryLook(page);
     if (look.isPhone) await page.locator(".moments button").last().click();
     else await page.locator('.markers [data-marker="6"]').click();
@@ -133,14 +149,14 @@ describeInLooks("the course", (look) => {
 
   if (look.isPhone) {
     test("the phone's diagram lists members in order, and shows notes and wallet states", async () => {
-      const boxes = site.page.locator(".small-cluster li");
-      await announced(await site.visit("#lesson=wrong-second"), "The app writes right now");
-      assert.match((await boxes.allInnerTexts()).join(), /etcd-1.*etcd-2.*etcd-3/s);
+      const diagram = site.page.locator(".small-cluster, .small-mechanism");
+      await announced(await site.visit("#result=one-cable"), "The answer");
+      assert.match(await diagram.innerText(), /etcd-1.*etcd-2.*etcd-3/s);
       const node = site.page.locator("[data-node=lnd-1]");
       await announced(await site.visit("#lesson=one-id"), "When does it notice");
       assert.match(await node.innerText(), /cluster\.id=twin/);
-      await announced(await site.visit("#result=locked-unlocked"), "The answer");
-      assert.match(await node.innerText(), /UNLOCKED/);
+      await announced(await site.visit("#result=documented-probe"), "The answer");
+      assert.match(await node.innerText(), /SERVER_ACTIVE/);
     });
   }
 
@@ -153,7 +169,49 @@ describeInLooks("the course", (look) => {
     });
   }
 
-  test("the link of a merged lesson opens the lesson that replaced it", async () => {
-    await announced(await site.visit("#lesson=200-is-not-ready"), "How many requests fail?");
-  });
+  if (!look.isPhone) testEarlierVersions(site);
 });
+
+function testEarlierVersions(site: ReturnType<typeof useLessonPage>): void {
+  test("an old link or shared page opens its lesson, or the one that replaced it", async () => {
+    for (const [link, title] of [
+      ["#lesson=200-is-not-ready", "An HTTP health check"],
+      ["#lesson=clock-skew", "The leader loses power"],
+      ["#lesson=lease-after-restart", "A dead worker's lock"],
+      ["#result=locked-unlocked", "The probe from the docs"],
+      ["#lesson=three-leaders", "A 45-second etcd outage"],
+      ["#lesson=wrong-second", "The write that timed out"],
+      ["lesson-two-addresses.html", "A network partition"],
+    ] as const) {
+      await (await site.visit(link)).locator(".lesson-title", { hasText: title }).waitFor();
+    }
+  });
+
+  test("progress on the earlier core path and in merged lessons is kept", async () => {
+    const store = async (progress: Record<string, unknown>) => {
+      await site.page.evaluate((entries) => {
+        localStorage.clear();
+        for (const [key, value] of entries) localStorage.setItem(key, JSON.stringify(value));
+      }, Object.entries(progress));
+      await site.visit("#lesson=basics");
+      return site.visit("#lessons");
+    };
+    const right = ["crash-or-goodbye", "two-leaders", "half-are-left", "timed-out", "which-price"];
+    const page = await store({
+      "leaderlab-first-guesses": [...right.map((name) => [name, true]), ["late-write", false]],
+    });
+    await page.getByText("You got 5 of 6 on the earlier core path").waitFor();
+    await page.getByRole("link", { name: /A network partition.*guessed right/ }).waitFor();
+    await page.getByRole("link", { name: "Continue: A retried payment" }).waitFor();
+
+    await store({
+      "leaderlab-solved-lessons": ["wrong-second", "two-addresses"],
+      "leaderlab-missed-lessons": [["locked-unlocked", 0]],
+    });
+    const review = page.getByRole("region", { name: "Time to review" });
+    await review.getByRole("link", { name: "The probe from the docs" }).waitFor();
+    await page.locator("[data-lesson=timed-out] .tick").waitFor();
+    // A merged lesson does not use up the guess at a question of the core path.
+    await page.getByText("0 of 7 done").waitFor();
+  });
+}

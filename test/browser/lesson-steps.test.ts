@@ -230,7 +230,7 @@ describeInLooks("learning on the page", (look) => {
 
   test("Present shows question, choices and verdict, and digits and N lead through a lesson", async () => {
     const page = await site.visit("#lesson=half-are-left");
-    await announced(page, "What happens to payments?");
+    await announced(page, "What happens to payments");
     // A phone has no Present button, but may be connected to a keyboard and a projector.
     if (look.isPhone) await page.keyboard.press("p");
     else await button(page, "Present").click();
@@ -245,7 +245,7 @@ describeInLooks("learning on the page", (look) => {
     const top = await drawingTop();
     await page.keyboard.type("nnn");
     await button(page, "They carry on ✕ wrong").waitFor();
-    await button(page, "takes over ✓ right").waitFor();
+    await button(page, "every node ✓ right").waitFor();
     assert.equal(await drawingTop(), top);
     await inEveryLook(page);
     await button(page, "Now fix it").click();

@@ -1,6 +1,6 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { corePath, describeScore, formatScore, nextOnPath, parseScore } from "./curriculum.ts";
+import { corePath, describeScore, formatScore, lessonHash, nextOnPath, parseScore, resolveLessonName } from "./curriculum.ts";
 import { markTerms, type Term, type TermContext } from "./glossary.ts";
 import { listPreviews, previewPageName, renderPreviewPage } from "./share-pages.ts";
 
@@ -60,4 +60,17 @@ test("a preview page has absolute URLs and escaped text, and only a result shows
   assert.match(render("score=101011"), /I got 4 of 6/);
   assert.ok([...previews.keys()].every((hash) => previewPageName(hash) !== undefined));
   assert.equal(previewPageName("seed=1&at=5s"), undefined);
+});
+
+test("a shared link to a merged lesson keeps its page, with the preview of its successor", () => {
+  const lesson = { lesson: "timed-out", title: "A timeout", question: { ask: "What now?" } };
+  assert.equal(listPreviews([lesson]).get("lesson=wrong-second")?.title, "A timeout");
+});
+
+test("the link to the last question does not name its answer, and has a preview page", () => {
+  const lesson = { lesson: "three-leaders", title: "An outage", question: { ask: "How many?" } };
+  const hash = lessonHash(lesson.lesson);
+  assert.doesNotMatch(hash, /three/);
+  assert.equal(resolveLessonName(hash.replace("lesson=", "")), lesson.lesson);
+  assert.equal(listPreviews([lesson]).get(hash)?.title, "An outage");
 });

@@ -38,15 +38,13 @@ export function lessonStep(session: LessonSession): LessonStep {
     before: drawText(before),
     lanes,
     takeaway: drawTakeaway(session),
-    evidence: [
+    why: [
       sum && make("p", { class: "takeaway sum" }, sum),
       drawEvidence(session),
-      drawRealRunLink(lesson),
-      drawShareButton(session),
-    ],
-    why: [
       ...drawText(sections.find(({ title }) => title === "Why")?.blocks ?? []),
       drawProbe(session),
+      drawRealRunLink(lesson),
+      drawShareButton(session),
     ],
     nextButton: buttons.next,
   });

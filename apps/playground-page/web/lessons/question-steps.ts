@@ -16,8 +16,6 @@ export interface QuestionContent {
   /** Shown right below the verdict. */
   readonly takeaway?: PageChild;
   /** Shown with the verdict, before the list of moments. */
-  readonly evidence?: readonly PageChild[];
-  /** Shown with the verdict, after everything else. */
   readonly why: readonly PageChild[];
   readonly nextButton: StepButton;
 }
@@ -87,9 +85,12 @@ function runStep(session: QuestionSession, content: QuestionContent): LessonStep
 /** Returns the verdict. While the reader revisits a moment, its sentence is the heading again. */
 function verdictStep(session: QuestionSession, content: QuestionContent): LessonStep {
   const { playback, moment } = session;
-  const { takeaway, evidence = [], why, nextButton } = content;
-  const reminder = drawReminder(session, content);
-  const details = stepLayout() === "strip" ? reminder : [...evidence, ...reminder, ...why];
+  const { takeaway, lanes, why, nextButton } = content;
+  const ask = make("p", { class: "quiet" }, session.prompt.ask);
+  const details =
+    stepLayout() === "strip"
+      ? drawReminder(session, content)
+      : [ask, ...why, lanes, playback && drawMoments(playback, session.stopMs)];
   return {
     heading: moment === undefined ? drawVerdict(session) : drawSentence(moment),
     ...(playback && { narration: { ...narrate(playback), lead: !moment && takeaway } }),
