@@ -1,6 +1,14 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { corePath, describeScore, formatScore, lessonHash, nextOnPath, parseScore, resolveLessonName } from "./curriculum.ts";
+import {
+  corePath,
+  describeScore,
+  formatScore,
+  lessonHash,
+  nextOnPath,
+  parseScore,
+  resolveLessonName,
+} from "./curriculum.ts";
 import { markTerms, type Term, type TermContext } from "./glossary.ts";
 import { listPreviews, previewPageName, renderPreviewPage } from "./share-pages.ts";
 

@@ -1,4 +1,11 @@
-import { basicsLesson, coreQuestions, describeScore, lessonHash, mergedLessons, parseScore } from "./curriculum.ts";
+import {
+  basicsLesson,
+  coreQuestions,
+  describeScore,
+  lessonHash,
+  mergedLessons,
+  parseScore,
+} from "./curriculum.ts";
 
 /** What a chat or social network shows for a link. */
 export interface Preview {
@@ -15,8 +22,7 @@ export const sitePreview: Preview = {
   description:
     "Seven short lessons on leases, split brain, quorum and a real lnd incident. Guess what happens, then watch a simulated cluster play it out in your browser.",
   image: "course.png",
-  imageAlt:
-    "How clusters fail, in ten minutes. Two servers both act as the leader of one wallet.",
+  imageAlt: "How clusters fail, in ten minutes. Two servers both act as the leader of one wallet.",
 };
 
 /** The preview of a link to the result of this lesson. Its question's link must not give it away. */

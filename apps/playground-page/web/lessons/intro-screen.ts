@@ -1,4 +1,8 @@
-import { answerOpeningPrompt, openingLesson, openingPrompt } from "../../src/course/opening-lesson.ts";
+import {
+  answerOpeningPrompt,
+  openingLesson,
+  openingPrompt,
+} from "../../src/course/opening-lesson.ts";
 import { sitePreview } from "../../src/course/share-pages.ts";
 import { type GuessValue, isCorrectGuess } from "../../src/lessons/prompt.ts";
 import { make, part, render, setText } from "../dom/elements.ts";

@@ -1,4 +1,10 @@
-import { corePath, coreQuestions, formerCoreQuestions, resolveLessonName, type Score } from "../../src/course/curriculum.ts";
+import {
+  corePath,
+  coreQuestions,
+  formerCoreQuestions,
+  resolveLessonName,
+  type Score,
+} from "../../src/course/curriculum.ts";
 import { openingLesson } from "../../src/course/opening-lesson.ts";
 
 const firstGuessesKey = "leaderlab-first-guesses";

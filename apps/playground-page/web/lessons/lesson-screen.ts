@@ -45,7 +45,12 @@ export class LessonScreen extends StepScreen<LessonSession> {
     await this.#course.load(abortSignal);
     abortSignal.throwIfAborted();
     const lesson = this.#course.lessonNamed(name);
-    const session = new LessonSession(lesson, this.view.player, this.#course, teaser && openingPrompt);
+    const session = new LessonSession(
+      lesson,
+      this.view.player,
+      this.#course,
+      teaser && openingPrompt,
+    );
     this.session = session;
     document.title = `${lesson.title} · leaderlab`;
     const { scenario } = lesson;

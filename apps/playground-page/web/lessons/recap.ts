@@ -14,7 +14,7 @@ export function drawRecap(course: Course, score: Score): Element {
       {},
       make(
         "a",
-        { href: `#${lessonHash(lesson)}` },
+        { class: "incident-link", href: `#${lessonHash(lesson)}` },
         make("span", { class: tone, role: "img", "aria-label": label }, symbol),
         make("small", { class: "quiet" }, `${day}: ${concept.toLowerCase()}`),
         make("strong", {}, title),
