@@ -146,7 +146,7 @@ test("a link to a node's clients can be cut, and the node does not notice", {
   assert.equal(cluster.snapshot().leader, "lnd-1");
 });
 
-test("etcd that comes back within the TTL has lost nothing: leases have their full TTL, the leader keeps leading", {
+test("etcd that is back before the first redial has lost nothing: leases have their full TTL, the leader keeps leading", {
   timeout,
 }, async () => {
   // A busy machine may take seconds to start etcd again; the lab's time must not run meanwhile.
@@ -156,11 +156,12 @@ test("etcd that comes back within the TTL has lost nothing: leases have their fu
     cluster.snapshot().queue.every(({ leaseRemainingMs }) => (leaseRemainingMs ?? 0) > 1500);
   while (!isFresh()) await cluster.time.advance(50);
   const down = await cluster.inject({ kind: "etcdDown" });
-  await cluster.time.advance(1000);
+  // The clients redial after 1 s. If etcd were still down, their sessions could die before the next try.
+  await cluster.time.advance(800);
   await down.undo();
   const seq = seqNow();
   for (const { leaseRemainingMs } of cluster.snapshot().queue) {
-    assert.ok(leaseRemainingMs !== null && leaseRemainingMs > 2000, `${leaseRemainingMs} ms`);
+    assert.ok(leaseRemainingMs !== null && leaseRemainingMs >= 3000, `${leaseRemainingMs} ms`);
   }
   await pass(5000);
   assert.deepEqual([cluster.snapshot().leader, cluster.snapshot().queue.length], ["lnd-1", 2]);
