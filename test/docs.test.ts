@@ -6,6 +6,7 @@ import type { Command } from "../apps/cli/src/command-line/command-line.ts";
 import { listVisibleFlags } from "../apps/cli/src/command-line/flag.ts";
 import { commands } from "../apps/cli/src/command-table.ts";
 import { runAt } from "../apps/cli/src/testing/fake-terminal.ts";
+import { parseExampleLink } from "../scripts/manual/example-links.ts";
 import { referencePages } from "../scripts/write-reference.ts";
 import { temporaryFolder } from "./harness/temporary-folder.ts";
 import { projectFiles, root } from "./tidy/source-files.ts";
@@ -47,6 +48,19 @@ test("the README links to every page of the manual", () => {
   assert.ok(manual.includes("docs/install.md"));
   assert.deepEqual(
     manual.filter((path) => !read("README.md").includes(`(${path})`)),
+    [],
+  );
+});
+
+test("every file in examples/ is included by a page", () => {
+  const included = pages.flatMap(({ text }) =>
+    withoutCode(text)
+      .split(/\n{2,}/)
+      .map((paragraph) => parseExampleLink(paragraph.trim())),
+  );
+  const files = projectFiles().filter(({ path }) => path.startsWith("examples/"));
+  assert.deepEqual(
+    files.map(({ path }) => path).filter((path) => !included.includes(path)),
     [],
   );
 });

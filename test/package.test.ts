@@ -91,7 +91,9 @@ test("the package has every module that the docs import, the page, and no more t
   for (const path of ["LICENSE", "dist/site/index.html", "dist/site/lessons.json"])
     assert.ok(paths.includes(path), path);
   assert.deepEqual(
-    paths.filter((path) => /\.(cache|map|test\.\w+)$|(?<!\.d)\.ts$/.test(path)),
+    paths.filter((path) =>
+      /\.(cache|map|pyc)$|^(?!examples\/).*\.test\.\w+$|(?<!\.d)\.ts$/.test(path),
+    ),
     [],
   );
 });

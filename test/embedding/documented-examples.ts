@@ -1,35 +1,59 @@
-import { readFileSync } from "node:fs";
-import { root } from "../tidy/source-files.ts";
+import { cpSync, existsSync, mkdirSync, writeFileSync } from "node:fs";
+import { dirname, join } from "node:path";
+import { projectFiles, root, type SourceFile } from "../tidy/source-files.ts";
 
-/** The pages whose examples are run. */
-export const pagesWithExamples = [
-  "README.md",
-  "docs/embedding.md",
-  "docs/counterparty.md",
-  "docs/election.md",
-  "docs/etcd-operations.md",
-  "docs/contract.md",
-  "docs/simulation.md",
-];
-
-/** A code block from the docs that is a complete file for one test runner. */
+/** A complete file for one test runner: a code block of a page, or a file in examples/. */
 export interface Example {
+  /** Such as `docs/etcd.md:12` or `examples/failover.test.js`. */
+  readonly name: string;
+  /** `node:test`, `vitest`, `jest`, or `node` for a plain program. */
   readonly runner: string;
-  readonly language: "ts" | "js";
   readonly code: string;
-  /** The block's first line in the page, starting at 1. */
-  readonly line: number;
+  /** Where `writeExamples` puts it, without the extension. It runs in that path's folder. */
+  readonly stem: string;
 }
 
-/** Extracts the code blocks that name a test runner, such as "```ts node:test". */
-export function documentedExamples(page: string): readonly Example[] {
-  const text = readFileSync(`${root}/${page}`, "utf8");
-  return [...text.matchAll(/^```(ts|js) (\S+)\n(.*?)^```$/gms)].map(
-    ([, language, runner = "", code = ""], index, all) => ({
-      language: language === "ts" ? "ts" : "js",
-      runner,
-      code,
-      line: text.slice(0, all[index]?.index).split("\n").length,
-    }),
-  );
+const runnersBySuffix: Readonly<Record<string, string>> = {
+  test: "node:test",
+  vitest: "vitest",
+  jest: "jest",
+};
+
+/**
+ * Finds the examples in the README, in the manual and in examples/. Those in examples/race take
+ * real seconds, so only test/race runs them.
+ */
+export function findExamples(): readonly Example[] {
+  return projectFiles().flatMap((file) => {
+    if (/^(README|docs\/[^/]+)\.md$/.test(file.path)) return extractExamples(file);
+    if (file.path.startsWith("examples/race/")) return [];
+    const [, stem, suffix = ""] = /^(examples\/.*\.(\w+))\.js$/.exec(file.path) ?? [];
+    const runner = runnersBySuffix[suffix];
+    return stem && runner ? [{ name: file.path, runner, code: file.text, stem }] : [];
+  });
+}
+
+/**
+ * Extracts the code blocks that name a runner, such as "```js node:test". A tag with a dot is a
+ * file name, not a runner.
+ */
+export function extractExamples({ path, text }: SourceFile): readonly Example[] {
+  return [...text.matchAll(/^```(?:ts|js) ([^\s.]+)\n(.*?)^```$/gms)].map((match) => {
+    const [, runner = "", code = ""] = match;
+    const name = `${path}:${text.slice(0, match.index).split("\n").length}`;
+    return { name, runner, code, stem: `examples/${name.replace(/\W+/g, "-")}` };
+  });
+}
+
+/**
+ * Copies examples/ into `folder`, so that an example finds the files beside it, and writes each
+ * example to its stem plus `extension`.
+ */
+export function writeExamples(folder: string, examples: readonly Example[], extension: string) {
+  const source = join(root, "examples");
+  if (existsSync(source)) cpSync(source, join(folder, "examples"), { recursive: true });
+  for (const { stem, code } of examples) {
+    mkdirSync(dirname(join(folder, stem)), { recursive: true });
+    writeFileSync(join(folder, stem + extension), code);
+  }
 }

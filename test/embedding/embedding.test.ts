@@ -1,99 +1,81 @@
+// Runs the documented examples against the workspace's build. test/installation runs them against
+// the packed package, and checks their types.
 import assert from "node:assert/strict";
-import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
+import { mkdirSync, mkdtempSync, rmSync } from "node:fs";
 import { dirname, join } from "node:path";
-import { describe, test } from "node:test";
+import { after, describe, test } from "node:test";
 import { stripVTControlCharacters } from "node:util";
 import { runToEnd } from "../harness/child-process.ts";
 import { needs, type Part, parts } from "../harness/required-part.ts";
-import { root } from "../tidy/source-files.ts";
-import { documentedExamples, type Example } from "./documented-examples.ts";
+import { projectFiles, root } from "../tidy/source-files.ts";
+import { extractExamples, findExamples, writeExamples } from "./documented-examples.ts";
 
-/** The pages, and the programs that their examples need besides a test runner. */
-const pages: readonly { readonly page: string; readonly needed: readonly Part[] }[] = [
-  { page: "docs/embedding.md", needed: [parts.lndClients] },
-  { page: "docs/contract.md", needed: [parts.dash, parts.curl, parts.jq] },
-];
+const current = findExamples();
 /** The examples from the 0.1.0 docs must keep working. Our API is the same under every runner. */
-const oldPages = pages.map(({ page, needed }) => ({
-  page: page.replace("docs/", "test/data/docs-0.1.0/"),
-  needed,
-}));
-const examples = [
-  ...pages.flatMap(examplesOf),
-  ...examplesOf({ page: "docs/counterparty.md", needed: [parts.lndClients] }),
-  ...examplesOf({ page: "docs/election.md", needed: [] }),
-  ...examplesOf({ page: "docs/etcd-operations.md", needed: [] }),
-  ...oldPages.flatMap(examplesOf).filter(({ runner }) => runner === "node:test"),
-];
+const old = projectFiles()
+  .filter(({ path }) => /^test\/data\/docs-0\.1\.0\/(embedding|contract)\.md$/.test(path))
+  .flatMap(extractExamples)
+  .filter(({ runner }) => runner === "node:test");
 
-for (const { page } of pages) {
-  test(`${page} has examples for each runner, and every code block is run`, () => {
-    const own = examples.filter((example) => example.page === page);
-    const names = new Set(own.map(({ runner }) => runner));
-    assert.deepEqual([...names], ["node:test", "vitest", "jest"]);
-  });
+// The examples are written next to the test runners, so that they can import the runners' packages
+// and the workspace's.
+const runnersFolder = join(root, ".cache", "test-runners");
+mkdirSync(runnersFolder, { recursive: true });
+const folder = mkdtempSync(join(runnersFolder, "examples-"));
+after(() => rmSync(folder, { recursive: true }));
+writeExamples(folder, [...current, ...old], ".test.mjs");
+
+interface Runner {
+  readonly parts: readonly Part[];
+  command(file: string): readonly [string, ...string[]];
 }
 
-/** How each runner runs a file. They resolve packages as a file of this workspace does. */
-const runners: Readonly<
-  Record<string, { readonly part?: Part; command(file: string): readonly [string, ...string[]] }>
-> = {
+const runners: Readonly<Record<string, Runner>> = {
+  node: { parts: [], command: (file) => [process.execPath, file] },
   "node:test": {
-    command: (file) => [process.execPath, "--import", "tsx", "--conditions=source", file],
+    parts: [],
+    command: (file) => [process.execPath, "--test-reporter=tap", file],
   },
   vitest: {
-    part: parts.vitest,
-    command: (file) => [parts.vitest.program, "run", "--root", dirname(file)],
+    parts: [parts.vitest],
+    command: (file) => [parts.vitest.program, "run", "--root", dirname(file), file],
   },
   jest: {
-    part: parts.jest,
+    parts: [parts.jest],
     command: (file) => [parts.jest.program, "--rootDir", dirname(file), "--testMatch", file],
   },
 };
 
+test("the manual has examples for node:test, Vitest and Jest", () => {
+  const used = new Set(current.map(({ runner }) => runner));
+  for (const runner of ["node:test", "vitest", "jest"]) assert.ok(used.has(runner), runner);
+  assert.ok(old.length > 0);
+});
+
 // These tests mostly wait, so they run concurrently.
 describe("examples", { concurrency: 2 }, () => {
-  for (const example of examples) {
-    const runner = runners[example.runner];
-    const { page, needed } = example;
-    if (runner === undefined)
-      throw new Error(`${page}:${example.line}: no runner ${example.runner}`);
-    const all = runner.part === undefined ? needed : [runner.part, ...needed];
-    const options = { ...needs(...all), timeout: 120_000 };
-    test(
-      `the example of ${page}:${example.line} runs with ${example.runner}`,
-      options,
-      async () => {
-        using file = exampleFile(example);
-        const { code, output } = await runToEnd(runner.command(file.path), {
-          cwd: example.runner === "node:test" ? root : dirname(file.path),
-          env: { NODE_TEST_CONTEXT: "", NODE_OPTIONS: nodeOptions(example) },
-        });
-        assert.equal(code, 0, output);
-        const said = stripVTControlCharacters(output);
-        assert.match(said, /^# pass [1-9]|^ +Tests +[1-9]|^Tests: +[1-9]/m, "something was run");
-      },
-    );
+  for (const { name, runner, code, stem } of [...current, ...old]) {
+    const { parts: runnerParts, command } = runners[runner] ?? assert.fail(`${name}: no ${runner}`);
+    const options = { ...needs(...runnerParts, ...findParts(code)), timeout: 120_000 };
+    test(`${name} runs with ${runner}`, options, async () => {
+      const file = join(folder, `${stem}.test.mjs`);
+      const nodeOptions = runner === "jest" ? "--experimental-vm-modules --no-warnings" : "";
+      const { code: exitCode, output } = await runToEnd(command(file), {
+        cwd: dirname(file),
+        env: { NODE_TEST_CONTEXT: "", NODE_OPTIONS: nodeOptions },
+      });
+      assert.equal(exitCode, 0, output);
+      if (runner === "node") return;
+      const said = stripVTControlCharacters(output);
+      assert.match(said, /^# pass [1-9]|^ +Tests +[1-9]|^Tests: +[1-9]/m, "something was run");
+    });
   }
 });
 
-function examplesOf({ page, needed }: (typeof pages)[number]) {
-  return documentedExamples(page).map((example) => ({ ...example, page, needed }));
-}
-
-/**
- * Writes an example next to the test runners, so that it can import their packages and the
- * workspace's.
- */
-function exampleFile({ code, language }: Example): Disposable & { readonly path: string } {
-  const runnersFolder = join(root, ".cache", "test-runners");
-  mkdirSync(runnersFolder, { recursive: true });
-  const folder = mkdtempSync(join(runnersFolder, "example-"));
-  const path = join(folder, language === "ts" ? "example.test.ts" : "example.test.mjs");
-  writeFileSync(path, code);
-  return { path, [Symbol.dispose]: () => rmSync(folder, { recursive: true }) };
-}
-
-function nodeOptions({ runner }: Example): string {
-  return runner === "jest" ? "--experimental-vm-modules --no-warnings" : "";
+/** Returns the programs and packages that an example needs besides its runner. */
+function findParts(code: string): readonly Part[] {
+  return [
+    ...(/"(lightning|ln-service|@lightningpolar\/.*)"/.test(code) ? [parts.lndClients] : []),
+    ...(/\/contract\b/.test(code) ? [parts.dash, parts.curl, parts.jq] : []),
+  ];
 }

@@ -1,23 +1,18 @@
 import assert from "node:assert/strict";
-import { mkdirSync, readFileSync, writeFileSync } from "node:fs";
-import { join } from "node:path";
+import { readFileSync, writeFileSync } from "node:fs";
+import { dirname, join } from "node:path";
 import { after, before, test } from "node:test";
 import { testOldCommandLines } from "../compatibility/old-command-lines.ts";
 import { testOldLabCommands } from "../compatibility/old-lab-commands.ts";
 import { testOldPrograms } from "../compatibility/old-programs.ts";
 import { testOldRoutes } from "../compatibility/old-routes.ts";
-import { documentedExamples, pagesWithExamples } from "../embedding/documented-examples.ts";
+import { type Example, findExamples, writeExamples } from "../embedding/documented-examples.ts";
 import { needs, parts } from "../harness/required-part.ts";
 import { temporaryFolder } from "../harness/temporary-folder.ts";
 import { root } from "../tidy/source-files.ts";
 import { type InstalledCopy, install, pack } from "./installed-copy.ts";
 
-const examples = pagesWithExamples.flatMap((page) =>
-  documentedExamples(page).map((example) => ({
-    ...example,
-    name: `${page.replace(/^docs\/|\.md$/g, "")}-${example.line}`,
-  })),
-);
+const examples = findExamples();
 const needed = needs(parts.node20, parts.dash, parts.curl, parts.jq);
 const timeout = 300_000;
 
@@ -30,38 +25,39 @@ before(
     const runners = readJson("test/parts/test-runners/package.json").dependencies;
     flags.push(...Object.entries(runners).map((row) => row.join("@")));
     copy = await install(parts.node20.program, { spec: pack(place.path), flags });
-    for (const folder of ["as-written", "typed"]) mkdirSync(join(copy.folder, folder));
-    for (const { name, runner, code } of examples) {
-      writeFileSync(
-        join(copy.folder, "as-written", `${name}.${toFileName(runner)}.test.mjs`),
-        code,
-      );
-      writeFileSync(join(copy.folder, "typed", `${name}.ts`), code);
-    }
+    writeExamples(join(copy.folder, "as-written"), examples, ".test.mjs");
+    writeExamples(join(copy.folder, "typed"), examples, ".ts");
   },
   { timeout },
 );
 after(() => copy?.[Symbol.dispose]());
 
-/** The command that runs each test runner's files. */
-const commands: Readonly<Record<string, readonly [string, ...string[]]>> = {
-  node: ["node", "--test"],
-  "node:test": ["node", "--test"],
-  vitest: ["vitest", "run"],
-  jest: ["node", "--experimental-vm-modules", "node_modules/jest/bin/jest.js", "--testMatch"],
-};
+/** Runs one runner's examples, with one process for those that share a folder. */
+async function runExamples(installed: InstalledCopy, runner: string, chosen: readonly Example[]) {
+  const jest = join(installed.folder, "node_modules/jest/bin/jest.js");
+  const commands: Readonly<Record<string, readonly [string, ...string[]]>> = {
+    node: ["node", "--test"],
+    "node:test": ["node", "--test"],
+    vitest: ["vitest", "run"],
+    jest: ["node", "--experimental-vm-modules", jest, "--testMatch"],
+  };
+  const command = commands[runner] ?? assert.fail(`no command for ${runner}`);
+  const files = chosen.map(({ stem }) => join(installed.folder, "as-written", `${stem}.test.mjs`));
+  assert.ok(files.length > 0);
+  for (const folder of new Set(files.map(dirname))) {
+    const own = files.filter((file) => dirname(file) === folder);
+    const { code, output } = await installed.runIn(folder, ...command, ...own);
+    assert.equal(code, 0, output);
+  }
+}
+
 for (const runner of new Set(examples.map((example) => example.runner))) {
   test(`the examples for ${runner} run on Node 20.19 as they are written`, {
     ...needed,
     timeout,
   }, async () => {
-    const command = commands[runner];
-    assert.ok(command, `no command for ${runner}`);
-    const files = examples
-      .filter((example) => example.runner === runner)
-      .map(({ name }) => join(copy.folder, "as-written", `${name}.${toFileName(runner)}.test.mjs`));
-    const { code, output } = await copy.run(...command, ...files);
-    assert.equal(code, 0, output);
+    const own = examples.filter((example) => example.runner === runner);
+    await runExamples(copy, runner, own);
   });
 }
 
@@ -76,13 +72,10 @@ for (const [version, node] of Object.entries({
     skip: needed.skip || needs(node).skip,
     timeout,
   }, async () => {
-    const files = examples
+    const chosen = examples
       .filter(({ runner, code }) => runner === "node:test" && /\bmacaroon\b/.test(code))
-      .filter(({ name }) => node === parts.node26 || name.startsWith("README"))
-      .map(({ name }) => join("as-written", `${name}.node-test.test.mjs`));
-    assert.ok(files.length > 0);
-    const { code, output } = await copy.withNode(node.program).run("node", "--test", ...files);
-    assert.equal(code, 0, output);
+      .filter(({ name }) => node === parts.node26 || name.startsWith("README"));
+    await runExamples(copy.withNode(node.program), "node:test", chosen);
   });
 }
 
@@ -91,7 +84,8 @@ test("the examples are strict TypeScript, with the types of all packages checked
   timeout,
 }, async () => {
   const options = { strict: true, skipLibCheck: false, target: "es2022", module: "nodenext" };
-  const config = { compilerOptions: { ...options, noEmit: true }, include: ["typed"] };
+  const files = examples.map(({ stem }) => `typed/${stem}.ts`);
+  const config = { compilerOptions: { ...options, allowJs: true, noEmit: true }, files };
   writeFileSync(join(copy.folder, "tsconfig.json"), JSON.stringify(config));
   const { code, output } = await copy.run("tsc");
   assert.equal(code, 0, output);
@@ -100,10 +94,6 @@ test("the examples are strict TypeScript, with the types of all packages checked
 // An installation is expensive, so the compatibility tests share this one.
 for (const register of [testOldPrograms, testOldCommandLines, testOldLabCommands, testOldRoutes]) {
   register(() => copy, { ...needed, timeout });
-}
-
-function toFileName(runner: string): string {
-  return runner.replace(":", "-");
 }
 
 function readJson(path: string) {

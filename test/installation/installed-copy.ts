@@ -15,6 +15,8 @@ export interface InstalledCopy extends Disposable {
   leaderlab(...args: readonly string[]): TestProcess;
   /** Runs a command to completion in the folder, using the installation's Node. */
   run(...command: readonly [string, ...string[]]): ReturnType<typeof runToEnd>;
+  /** Like `run`, but in another working directory. */
+  runIn(cwd: string, ...command: readonly [string, ...string[]]): ReturnType<typeof runToEnd>;
   /** Returns the same installation, run by another Node. The package has no native code. */
   withNode(node: string): InstalledCopy;
 }
@@ -44,6 +46,7 @@ export async function install(node: string, { spec, flags }: Origin): Promise<In
       folder,
       packageFolder: join(modules, "leaderlab"),
       run: (...command) => runToEnd(command, { cwd: folder, env }),
+      runIn: (cwd, ...command) => runToEnd(command, { cwd, env }),
       leaderlab: (...args) =>
         new TestProcess([join(bin, "leaderlab"), ...args], { cwd: folder, env }),
       withNode,

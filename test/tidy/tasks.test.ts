@@ -24,7 +24,8 @@ test("every test file is where a task discovers it", () => {
   const folders = ["test", ...workspaces.map(({ folder }) => folder)];
   const isFound = (path: string) =>
     path.endsWith(".ts") && folders.some((folder) => path.startsWith(`${folder}/`));
-  const isSample = (path: string) => /^test\/(data|parts)\//.test(path);
+  // test/embedding and test/race run the examples.
+  const isSample = (path: string) => /^test\/(data|parts)\/|^examples\/.*\.test\.js$/.test(path);
   assert.deepEqual(
     testFiles.filter((path) => !isFound(path) && !isSample(path)),
     [],
