@@ -79,7 +79,7 @@ export const createScopes: Readonly<Record<string, CreateScope>> = {
       return { variables, subject: counterparty };
     };
   },
-  async "docs/election.md#API"(defer) {
+  async "docs/race.md#Elect a leader in Node"(defer) {
     const etcd = await startEtcd();
     defer(() => etcd.stop());
     const clock = createRealClock();

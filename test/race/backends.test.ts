@@ -5,7 +5,7 @@ import { startRace } from "@leaderlab/race";
 import { needs, parts } from "../harness/required-part.ts";
 import { BackendServers } from "./backend-servers.ts";
 
-const worker = fileURLToPath(new URL("workers/backends/redis_lock.py", import.meta.url));
+const worker = fileURLToPath(new URL("../../examples/race/redis_lock.py", import.meta.url));
 
 test("a copy that bypasses its link makes neverTwo inconclusive", {
   ...needs(parts.redis, parts.anyPython),

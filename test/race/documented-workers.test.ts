@@ -7,19 +7,16 @@ import { needs, parts } from "../harness/required-part.ts";
 import { root } from "../tidy/source-files.ts";
 import { starvedGapMs, tryProgram, untilCaughtMs } from "./try-seeds.ts";
 
-// Inside the workspace, so that the examples can import its packages.
+// Inside the workspace, so that edited examples can import its packages.
 mkdirSync(join(root, ".cache"), { recursive: true });
 const folder = mkdtempSync(join(root, ".cache", "race-page-"));
 after(() => rmSync(folder, { recursive: true }));
 
-const page = readFileSync(join(root, "docs", "race.md"), "utf8");
-for (const [, name = "", code = ""] of page.matchAll(/^```(?:js|python) (\S+)\n(.*?)^```$/gms)) {
-  writeFileSync(join(folder, name === "node:test" ? "one-worker.test.mjs" : name), code);
-}
+const examples = join(root, "examples", "race");
 
 /** Writes a copy of an example with a TTL of 10 s, at which a late response outweighs its margin. Returns its path. */
 function withLongTtl(name: string): string {
-  const code = readFileSync(join(folder, name), "utf8");
+  const code = readFileSync(join(examples, name), "utf8");
   const changed = code.replace(/(ttlSeconds: |TTL, MARGIN = )3\b/, (_, prefix) => `${prefix}10`);
   assert.notEqual(changed, code);
   const path = join(folder, `long-${name}`);
@@ -31,9 +28,9 @@ function withLongTtl(name: string): string {
 const timeout = 800_000;
 const correct = { isCorrect: true, longestGapMs: starvedGapMs };
 
-describe("docs/race.md", { concurrency: 6 }, () => {
-  test("its first worker is caught", { timeout }, async () => {
-    const { found } = await tryProgram([process.execPath, join(folder, "worker.mjs")], 1, {
+describe("the etcd workers of examples/race", { concurrency: 6 }, () => {
+  test("the first worker is caught", { timeout }, async () => {
+    const { found } = await tryProgram([process.execPath, join(examples, "worker.mjs")], 1, {
       kinds: ["cut"],
       durationMs: untilCaughtMs,
       longestGapMs: starvedGapMs,
@@ -41,13 +38,13 @@ describe("docs/race.md", { concurrency: 6 }, () => {
     assert.equal(found?.moment.kind, "two");
   });
 
-  test("its repaired worker passes", { timeout }, async () => {
-    const tried = await tryProgram([process.execPath, join(folder, "repaired.mjs")], 1, correct);
+  test("the repaired worker passes", { timeout }, async () => {
+    const tried = await tryProgram([process.execPath, join(examples, "repaired.mjs")], 1, correct);
     assert.deepEqual(tried, { found: undefined, error: undefined });
   });
 
-  test("its Python worker passes", { ...needs(parts.anyPython), timeout }, async () => {
-    const tried = await tryProgram(["python3", join(folder, "worker.py")], 1, correct);
+  test("the Python worker passes", { ...needs(parts.anyPython), timeout }, async () => {
+    const tried = await tryProgram(["python3", join(examples, "worker.py")], 1, correct);
     assert.deepEqual(tried, { found: undefined, error: undefined });
   });
 
@@ -67,10 +64,10 @@ describe("docs/race.md", { concurrency: 6 }, () => {
     });
   }
 
-  test("its test passes", { timeout }, async () => {
-    const command = [process.execPath, "one-worker.test.mjs"] as const;
+  test("one-worker.test.js passes", { timeout }, async () => {
+    const command = [process.execPath, "one-worker.test.js"] as const;
     const { code, output } = await runToEnd(command, {
-      cwd: folder,
+      cwd: examples,
       env: { NODE_TEST_CONTEXT: "" },
     });
     assert.equal(code, 0, output);

@@ -1,6 +1,6 @@
 /** A correct worker with one safeguard removed. */
 export interface Mutant {
-  /** The worker that is run, relative to `workers/`. */
+  /** The worker that is run, as `correctWorkers` names it. */
   readonly worker: string;
   /** The file that is edited. Default: the worker. */
   readonly file?: string;
@@ -137,7 +137,7 @@ const threads = mutate("second-set/right_fenced_threads.py", [
   },
 ]);
 
-const redis = mutate("backends/redis_lock.py", [
+const redis = mutate("examples/race/redis_lock.py", [
   { name: "sets the key without NX", edit: ['"NX", ', ""] },
   { name: "has no deadline", edit: ["if sent_at >= deadline and not IS_FAULTY:", "if False:"] },
   { name: "takes an error for a renewal", edit: ['if reply == ":1":', "if True:"] },
@@ -153,7 +153,7 @@ const redis = mutate("backends/redis_lock.py", [
   },
 ]);
 
-const postgres = mutate("backends/advisory-lock.mjs", [
+const postgres = mutate("examples/race/advisory-lock.mjs", [
   { name: "ignores who got the lock", edit: [".rows[0].locked", ".rows[0]"] },
   { name: "never checks its session", edit: ['flag === "--faulty"', "true"] },
   { name: "checks without a timeout", edit: [", query_timeout: 1000", ""] },

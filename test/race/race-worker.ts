@@ -7,7 +7,7 @@ import {
   rmSync,
   writeFileSync,
 } from "node:fs";
-import { join } from "node:path";
+import { dirname, join } from "node:path";
 import { root } from "../tidy/source-files.ts";
 import type { BackendServers } from "./backend-servers.ts";
 import type { Mutant } from "./mutants.ts";
@@ -15,16 +15,21 @@ import { type AttemptOptions, type RaceAttempt, tryProgram } from "./try-seeds.t
 
 const workersFolder = join(root, "test", "race", "workers");
 
+/** The workers for Redis and Postgres are the manual's examples. */
+const backendWorkers = ["examples/race/advisory-lock.mjs", "examples/race/redis_lock.py"];
+
+const locate = (file: string) => join(backendWorkers.includes(file) ? root : workersFolder, file);
+
 const listFolder = (folder: string, pattern: RegExp) =>
   readdirSync(join(workersFolder, folder))
     .filter((name) => pattern.test(name))
     .map((name) => join(folder, name));
 
-/** The correct workers, relative to `workers/`. */
+/** The correct workers, relative to `workers/` unless they are examples. */
 export const correctWorkers = [
   ...listFolder(".", /^repaired\./),
   ...listFolder("second-set", /^right_/),
-  ...listFolder("backends", /\.(py|mjs)$/),
+  ...backendWorkers,
 ];
 
 /** The workers that were written with a bug, relative to `workers/`. */
@@ -45,9 +50,9 @@ export async function raceWorker(
 ): Promise<RaceAttempt> {
   const worker = typeof subject === "string" ? subject : subject.worker;
   using mutated = typeof subject === "string" ? undefined : writeMutant(subject);
-  const path = join(mutated?.path ?? workersFolder, worker);
+  const path = mutated ? join(mutated.path, worker) : locate(worker);
   const command = [worker.endsWith(".py") ? "python3" : process.execPath, path];
-  if (!worker.startsWith("backends/")) return await tryProgram(command, seed, options);
+  if (!backendWorkers.includes(worker)) return await tryProgram(command, seed, options);
   const [backend, address] = worker.includes("redis")
     ? [await servers.redis(), "{backend}"]
     : [await servers.postgres(), "postgres://lab@{backend}/postgres"];
@@ -57,7 +62,7 @@ export async function raceWorker(
 
 /** Returns the source of the file that a mutant edits, with the edit applied. */
 export function applyMutant({ worker, file = worker, name, edit: [from, to] }: Mutant): string {
-  const pieces = readFileSync(join(workersFolder, file), "utf8").split(from);
+  const pieces = readFileSync(locate(file), "utf8").split(from);
   if (pieces.length !== 2)
     throw new Error(`The mutant "${name}" needs ${JSON.stringify(from)} once in ${file}.`);
   return pieces.join(to);
@@ -69,6 +74,8 @@ function writeMutant(mutant: Mutant): Disposable & { readonly path: string } {
   mkdirSync(join(root, ".cache"), { recursive: true });
   const path = mkdtempSync(join(root, ".cache", "race-mutant-"));
   cpSync(workersFolder, path, { recursive: true, filter: (from) => !from.endsWith("__pycache__") });
-  writeFileSync(join(path, mutant.file ?? mutant.worker), source);
+  const edited = join(path, mutant.file ?? mutant.worker);
+  mkdirSync(dirname(edited), { recursive: true });
+  writeFileSync(edited, source);
   return { path, [Symbol.dispose]: () => rmSync(path, { recursive: true }) };
 }

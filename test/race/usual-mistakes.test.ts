@@ -64,8 +64,8 @@ describe("races", { concurrency: 8 }, () => {
   // A default round has several faults that expose each of these mutants.
   expectRace(getMutant("redis_lock.py", "has no deadline"), "two");
   expectRace(getMutant("repaired.py", "has no deadline"), "two");
-  expectRace("backends/redis_lock.py", "pass", ["cut", "reset", "halfOpen", "kill"]);
-  expectRace("backends/advisory-lock.mjs", "pass", ["reset", "halfOpen", "kill"]);
+  expectRace("examples/race/redis_lock.py", "pass", ["cut", "reset", "halfOpen", "kill"]);
+  expectRace("examples/race/advisory-lock.mjs", "pass", ["reset", "halfOpen", "kill"]);
   for (const worker of faultyWorkers.filter((name) => name.startsWith("wrong/")))
     expectRace(worker, "fail", basicFaults);
   // Few faults expose these, so a default round would leave too few chances.

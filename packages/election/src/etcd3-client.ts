@@ -21,7 +21,14 @@ const defaultRequestTimeoutMs = 30_000;
 export interface Etcd3ClientOptions {
   /**
    * One or more endpoints: `host:port`, or a URL with the scheme `http`, `https`, `unix` or `unixs`.
-   * Calls rotate over the endpoints that are connected, as in Go's client.
+   * The path of an HTTP URL is ignored.
+   *
+   * Calls rotate over the endpoints that are connected, as in Go's client. One that hangs with its
+   * connection open keeps its share of the calls, which time out. To drop such a connection, set
+   * "grpc.keepalive_time_ms" in `channelOptions`.
+   *
+   * `https_proxy` and `no_proxy` apply to remote hosts. Loopback addresses never use a proxy, and
+   * `http_proxy` is ignored.
    */
   readonly endpoints: readonly string[];
   /** The clock that timeouts run on. */

@@ -100,9 +100,9 @@ export interface Race extends AsyncDisposable {
    * its exit, and whenever it reports to LAB_WORK.
    *
    * It also throws, with a message that starts with `inconclusive:`, if the test could not have shown an overlap: for
-   * example, no line matched, only one copy ran, or a partitioned copy never used its link. If the
-   * test has not yet started a second copy or a partition, the check is postponed until `stop`. A
-   * later call replaces a postponed check.
+   * example, no line matched, only one copy ran, a partitioned copy never used its link, or a copy printed more than
+   * is kept (10,000 lines, or 16 MiB). If the test has not yet started a second copy or a partition, the check is
+   * postponed until `stop`. A later call replaces a postponed check.
    */
   neverTwo(begins?: string | RegExp, ends?: string | RegExp): void;
   /** Kills every copy, then stops etcd. Rejects with a RaceError if a postponed `neverTwo` fails. */

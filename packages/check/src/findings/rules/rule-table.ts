@@ -113,7 +113,7 @@ const otherRules = {
     severity: "error",
     title: "a proxy that does not speak TLS with lnd, or rejects its certificate",
     reason:
-      'lnd\'s ports speak TLS, with a self-signed certificate. Its REST port answers plain HTTP with 400 ("Client sent an HTTP request to an HTTPS server."), its gRPC port closes the connection, and a proxy that trusts only public CAs never connects.',
+      'lnd\'s ports speak TLS, with a self-signed certificate. Its REST port answers plain HTTP with 400 ("Client sent an HTTP request to an HTTPS server."), its gRPC port closes the connection, and a proxy that trusts only public CAs never connects. Plain HTTP to an lnd on the same machine is only a warning, because no-rest-tls allows it there.',
     advice:
       "Use TLS for requests and for health checks, and either skip verification or trust lnd's tls.cert.",
     example: {
