@@ -177,7 +177,7 @@ const hasReadiness = ({ containers }: Workload) =>
   );
 
 const statefulSetAdvice =
-  "Set podManagementPolicy: Parallel and updateStrategy: {type: OnDelete}. Then delete the standbys' pods, and the leader's 90 s later.";
+  "Set podManagementPolicy: Parallel and updateStrategy: {type: OnDelete}. Then delete the standbys' pods, and the leader's one session TTL later.";
 
 const deploymentAdvice = (replicas: number) =>
   replicas === 1

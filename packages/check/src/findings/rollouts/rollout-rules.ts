@@ -36,7 +36,7 @@ export const rolloutRules = {
     reason:
       "The update replaces every standby, and then waits for one of them to be ready. That only happens when the old leader is gone.",
     advice:
-      "Use a StatefulSet with podManagementPolicy: Parallel and updateStrategy: {type: OnDelete}. Until then, delete the leader's pod 90 s after all others are replaced: a stopped standby keeps its place in the election's queue until its session has expired.",
+      "Use a StatefulSet with podManagementPolicy: Parallel and updateStrategy: {type: OnDelete}. Until then, delete the leader's pod one session TTL after all others are replaced: a stopped standby keeps its place in the election's queue until its session has expired.",
     example: {
       wrong: "kubectl apply -f lnd.yaml && kubectl rollout status deployment/lnd",
       right: "kubectl apply -f lnd.yaml; sleep 120; kubectl delete pod POD-OF-THE-LEADER",
@@ -47,9 +47,9 @@ export const rolloutRules = {
     severity: "warning",
     title: "an update that stops the whole cluster",
     reason:
-      "If all pods are replaced within one session TTL, the new pods wait in the election queue behind the old pods' keys, which remain until their leases expire. That takes up to 90 s.",
+      "If all pods are replaced within one session TTL, the new pods wait in the election queue behind the old pods' keys, which remain until their leases expire. That takes up to one TTL, 90 s by default.",
     advice:
-      "Use a StatefulSet with podManagementPolicy: Parallel and updateStrategy: {type: OnDelete}, and replace the standbys first and the leader's pod at least 90 s later. Where standbys are ready, set minReadySeconds: 100 instead.",
+      "Use a StatefulSet with podManagementPolicy: Parallel and updateStrategy: {type: OnDelete}, and replace the standbys first and the leader's pod at least one session TTL later. Where standbys are ready, set minReadySeconds: 100 instead.",
     example: {
       wrong: "updateStrategy: {rollingUpdate: {maxUnavailable: 100%}}",
       right: "updateStrategy: {type: OnDelete}",
