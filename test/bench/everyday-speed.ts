@@ -10,7 +10,7 @@ import { leaderlabBin } from "../harness/leaderlab.ts";
 import { needs, parts } from "../harness/required-part.ts";
 import { temporaryFolder } from "../harness/temporary-folder.ts";
 import { measureFirstQuestion } from "./first-question.ts";
-import { measureStoredLab, type TargetRow } from "./stored-lab-speed.ts";
+import { measureStoredLab, type ResultRow } from "./stored-lab-speed.ts";
 
 type Timing = readonly [what: string, medianMs: number];
 type Network = Awaited<ReturnType<typeof startNetwork>>;
@@ -21,11 +21,10 @@ export async function measureEveryday(isQuick: boolean): Promise<string> {
     await listInvoices(isQuick ? 1000 : 10_000),
     ...(await checkFiles(isQuick ? 200 : 2000)),
     ...(needs(parts.chromium).skip === false ? [await showQuestion(1), await showQuestion(6)] : []),
+    await payAmongChannels(),
   ];
-  const rows = timings.map(([what, ms]) => `| ${what} | ${ms.toFixed(ms < 100 ? 1 : 0)} |`);
-  const [payment, paymentMs] = await payAmongChannels();
-  const targets: readonly TargetRow[] = [
-    [payment, `${paymentMs.toFixed(1)} ms`, "5 ms"],
+  const rows: readonly ResultRow[] = [
+    ...timings.map(([what, ms]): ResultRow => [what, `${ms.toFixed(ms < 100 ? 1 : 0)} ms`]),
     ...(await measureStoredLab(isQuick)),
   ];
   return `## Everyday tasks
@@ -34,13 +33,9 @@ Measured by \`npm run bench -- --everyday\` on ${cpus().length} cores with Node 
 medians of 5 runs, and of 300 payments.
 Calls of lnd go over gRPC with TLS, and include the client's work in the same process.
 
-| task | ms |
+| task | result |
 |---|---|
-${rows.join("\n")}
-
-| a lab for daily development | result | target, at most |
-|---|---|---|
-${targets.map((row) => `| ${row.join(" | ")} |`).join("\n")}
+${rows.map((row) => `| ${row.join(" | ")} |`).join("\n")}
 `;
 }
 

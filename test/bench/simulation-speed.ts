@@ -72,7 +72,7 @@ function renderPage(
   return `## Simulations
 
 Measured by \`npm run bench -- --simulation\` on ${cpus().length} cores with Node ${process.versions.node},
-one process per row. The TTL is 90 s; every ten virtual minutes the leader is killed and restarts as a follower.
+one process per row. The TTL is 90 s; every ten virtual minutes the leader is killed and restarts as a standby.
 
 | nodes | virtual hours | failovers | start, s | run, s | CPU, s | peak memory, MiB | a failover, ms |
 |---|---|---|---|---|---|---|---|

@@ -5,8 +5,8 @@ import { createRealClock } from "@leaderlab/clock/real";
 import { RunningLab } from "../harness/running-lab.ts";
 import { temporaryFolder } from "../harness/temporary-folder.ts";
 
-/** A row of the table: what was measured, the result and the target. */
-export type TargetRow = readonly [what: string, result: string, target: string];
+/** A row of the table: what was measured, and the result with its unit. */
+export type ResultRow = readonly [what: string, result: string];
 
 const network = [
   "--peers=alice,bob",
@@ -17,7 +17,7 @@ const median = (values: readonly number[]) =>
   values.toSorted((a, b) => a - b)[values.length >> 1] ?? Number.NaN;
 
 /** Measures a lab with `--dir`: its payments, its reopening at two sizes, and its idle load. */
-export async function measureStoredLab(isQuick: boolean): Promise<readonly TargetRow[]> {
+export async function measureStoredLab(isQuick: boolean): Promise<readonly ResultRow[]> {
   using folder = temporaryFolder();
   const small = isQuick ? 100 : 1000;
   const paymentTimes: number[] = [];
@@ -38,10 +38,9 @@ export async function measureStoredLab(isQuick: boolean): Promise<readonly Targe
     [
       "pay over two hops with `--dir`, from another process",
       `${median(paymentTimes).toFixed(1)} ms`,
-      "",
     ],
-    [first.what, `${first.ms.toFixed(0)} ms`, "2,000 ms"],
-    [second.what, `${second.ms.toFixed(0)} ms`, "ten times the row above"],
+    [first.what, `${first.ms.toFixed(0)} ms`],
+    [second.what, `${second.ms.toFixed(0)} ms`],
     ...idle,
   ];
 }
@@ -71,7 +70,7 @@ async function timeReopening(dir: string, runs: number): Promise<number> {
   return median(times);
 }
 
-async function measureIdle(dir: string, seconds: number): Promise<TargetRow> {
+async function measureIdle(dir: string, seconds: number): Promise<ResultRow> {
   await using lab = await RunningLab.start(dir);
   const clock = createRealClock();
   // /proc counts user and system time in hundredths of a second.
@@ -86,5 +85,5 @@ async function measureIdle(dir: string, seconds: number): Promise<TargetRow> {
   const before = readTicks();
   await clock.sleep(seconds * 1000);
   const percent = (readTicks() - before) / seconds;
-  return [`that lab while idle, over ${seconds} s`, `${percent.toFixed(2)} % of a core`, "1 %"];
+  return [`a stored lab while idle, over ${seconds} s`, `${percent.toFixed(2)} % of a core`];
 }

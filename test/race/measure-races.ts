@@ -1,4 +1,4 @@
-// Races every worker and mutant in this folder with default settings, and prints the table of docs/performance.md.
+// Races every worker and mutant in this folder with default settings, and prints the verdicts of each, and the totals for docs/performance.md.
 // Each result is appended to --results as it comes. A run that finds results there continues where they end.
 //
 // node --import tsx --conditions=source test/race/measure-races.ts --results FILE
@@ -113,11 +113,16 @@ async function runMissing(rows: readonly Row[], path: string): Promise<void> {
 function renderTable(rows: readonly Row[], results: readonly Result[]): string {
   const select = ({ label, seeds }: Row) =>
     results.filter((result) => result.label === label && result.seed <= seeds);
-  const lines = rows.map((row) => {
-    const counts = ["fail", "inconclusive", "pass"].map(
-      (verdict) => select(row).filter((result) => result.verdict === verdict).length,
-    );
-    return `| ${row.group} | ${row.label} | ${counts.join(" | ")} |`;
+  const countVerdicts = (selected: readonly Result[]) =>
+    ["fail", "inconclusive", "pass"]
+      .map((verdict) => selected.filter((result) => result.verdict === verdict).length)
+      .join(" | ");
+  const lines = rows.map(
+    (row) => `| ${row.group} | ${row.label} | ${countVerdicts(select(row))} |`,
+  );
+  const totals = [...new Set(rows.map(({ group }) => group))].map((group) => {
+    const members = rows.filter((row) => row.group === group);
+    return `| ${group} | ${members.length} | ${countVerdicts(members.flatMap(select))} |`;
   });
   const counted = rows.flatMap(select);
   const loads = counted.map(({ load }) => load);
@@ -126,11 +131,15 @@ function renderTable(rows: readonly Row[], results: readonly Result[]): string {
   const medianMs = passes.toSorted((a, b) => a - b)[Math.floor(passes.length / 2)];
   const duration = medianMs ? ` The median pass took ${Math.round(medianMs / 1000)} s.` : "";
   return [
-    `${counted.length} races on ${availableParallelism()} cores, with a load average of ${meanLoad.toFixed(1)}, and ${Math.max(...loads).toFixed(1)} at its highest.${duration}`,
-    "",
     "| group | worker | fail | inconclusive | pass |",
     "|---|---|---|---|---|",
     ...lines,
+    "",
+    `${counted.length} races on ${availableParallelism()} cores, with a load average of ${meanLoad.toFixed(1)}, and ${Math.max(...loads).toFixed(1)} at its highest.${duration}`,
+    "",
+    "| group | workers | fail | inconclusive | pass |",
+    "|---|---|---|---|---|",
+    ...totals,
   ].join("\n");
 }
 
