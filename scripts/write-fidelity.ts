@@ -1,161 +1,107 @@
 /**
- * Generates docs/fidelity.md, which lists what is simulated, what is refused, and what differs. The
- * method and flag tables come from the code, and the differences from fidelity/differences.ts. `npm
- * run gen` runs this script, and test/fidelity.test.ts fails if the page is stale.
+ * Generates docs/fidelity.md, which lists where leaderlab differs from the real programs. Methods,
+ * flags and versions come from the code, and the rest from fidelity/*-differences.ts. `npm run gen`
+ * runs this script, and test/fidelity.test.ts fails if the page is stale.
  */
 import { writeFileSync } from "node:fs";
 import { fileURLToPath } from "node:url";
-import { createSeededRandom, createVirtualClock } from "@leaderlab/clock";
-import { createRealClock } from "@leaderlab/clock/real";
-import { startEtcd } from "@leaderlab/etcd-server";
-import type { MethodDefinition } from "@leaderlab/proto";
-import * as etcd from "@leaderlab/proto/etcd";
-import { type CallSettings, createRpcClient, type RpcClient } from "@leaderlab/rpc/client";
 import { flagTable } from "../packages/etcd-server/src/command/config/flag-table.ts";
-import { lndFlagRows } from "../packages/lnd-node/src/config/release-flags.ts";
-import { type Difference, etcdDifferences, lndDifferences } from "./fidelity/differences.ts";
+import { renderDifferences } from "./fidelity/differences.ts";
+import { electionDifferences, etcdDifferences } from "./fidelity/etcd-differences.ts";
+import { findRefusedEtcdMethods } from "./fidelity/etcd-methods.ts";
+import {
+  bitcoindDifferences,
+  channelDifferences,
+  lndDifferences,
+  paymentDifferences,
+} from "./fidelity/lnd-differences.ts";
 import { renderLndIncidents } from "./fidelity/lnd-incidents.ts";
 import { renderLndMethods } from "./fidelity/lnd-methods.ts";
 import { renderLndStories } from "./fidelity/lnd-stories.ts";
-import { codeList, table } from "./fidelity/markdown.ts";
+import { renderLndVersions } from "./fidelity/lnd-versions.ts";
+import { kubernetesModel, scenarioDifferences } from "./fidelity/scenario-differences.ts";
+import { codeList, generatedBy } from "./reference/markdown.ts";
 
-const services = [
-  etcd.kv,
-  etcd.watch,
-  etcd.lease,
-  etcd.cluster,
-  etcd.maintenance,
-  etcd.auth,
-  etcd.election,
-  etcd.lock,
-  etcd.health,
-];
 const page = new URL("../docs/fidelity.md", import.meta.url);
 
 /** Renders the page as Markdown. */
 export async function renderFidelity(): Promise<string> {
-  const etcdFlags = flagTable.map(([name, , , effect]) => [
-    codeList([`--${name}`]),
-    effect.replace("noEffect", "no effect"),
-  ]);
-  const lndFlags = lndFlagRows
-    .filter(({ effect }) => effect === "used")
-    .map(({ name, description }) => [codeList([`--${name}`]), description]);
+  const refusedMethods = await findRefusedEtcdMethods();
+  const exceptions = refusedMethods.length === 0 ? "" : `, except ${codeList(refusedMethods)}`;
+  const refusedFlags = flagTable
+    .filter(([, , , effect]) => effect === "refused")
+    .map(([name]) => `--${name}`);
   return `# Fidelity
 
-leaderlab aims to behave like etcd 3.6.16 and lnd (master of August 2026, or [an older version](lnd-versions.md)).
-Each method and flag is simulated, refused with an error that names it, or listed as having no effect. Those tables come from
-the code (\`npm run gen\`). The lists of differences cover what is known, and are not complete. Our etcd is tested
-against the real one. Our lnd follows recorded responses and lnd's source, and only models the Lightning protocol and
-the chain: test against a real lnd before you move real funds.
+${generatedBy("write-fidelity.ts")}
 
-- etcd: [differences](#etcd), [methods](#etcd-methods), [flags](#etcd-flags)
-- lnd: [differences](#lnd), [recorded incidents](#recorded-incidents), [recorded stories](#recorded-stories), [methods](#lnd-methods), [flags](#lnd-flags)
+leaderlab imitates etcd 3.6.16, lnd (master of August 2026, or [an older version](#lnd-versions)) and Bitcoin Core 30. This page lists the known
+differences, and there will be others. Our etcd is tested against the real one. Our lnd follows recordings and lnd's source, and only models the
+Lightning protocol and the chain: **test against a real lnd before you move real funds.**
 
-## etcd
-
-${differenceTable(etcdDifferences)}
-
-### etcd methods
-
-${table(["method", "status"], await etcdMethods())}
+- Developing an app: [lnd](#lnd), [payments](#payments), [channels](#channels), [bitcoind](#bitcoind), [methods](#lnd-methods), [flags](#flags), [versions](#lnd-versions)
+- Testing a cluster: [etcd](#etcd), [the election library](#election-library), [scenarios](#scenarios), [Kubernetes](#kubernetes)
+- Evidence: [recorded incidents](#recorded-incidents), [recorded stories](#recorded-stories)
 
 ## lnd
 
-${differenceTable(lndDifferences)}
+${renderDifferences(lndDifferences)}
 
-### Recorded incidents
+### Payments
 
-${renderLndIncidents()}
+${renderDifferences(paymentDifferences)}
 
-### Recorded stories
+### Channels
 
-A story is a sequence of calls on three nodes, recorded on a real lnd network and replayed on leaderlab in CI. A step is equal if its
-status, error text and every field match, apart from random values and times. \`npm run story -- main\` prints the differences.
-
-${renderLndStories()}
+${renderDifferences(channelDifferences)}
 
 ### lnd methods
 
-A served method can still refuse a rare combination of fields, or a call that needs a chain if the node has none. The
-error then ends in "is not simulated".
-
 ${renderLndMethods()}
+
+## bitcoind
+
+${renderDifferences(bitcoindDifferences)}
+
+## etcd
+
+Every method of the v3 API is served${exceptions}.
+
+${renderDifferences(etcdDifferences)}
+
+## Election library
+
+\`leaderlab/election\` follows Go's \`clientv3/concurrency\`.
+
+${renderDifferences(electionDifferences)}
 
 ## Flags
 
-### etcd flags
+Every flag of etcd and lnd is parsed. \`leaderlab etcd --help\` and \`leaderlab lnd --help\` mark those that have no effect, and setting one prints a notice.
+etcd refuses ${codeList(refusedFlags)}.
 
-Setting a flag that has no effect is reported in the log.
+## Scenarios
 
-${table(["flag", "status"], etcdFlags.sort())}
+${renderDifferences(scenarioDifferences)}
 
-### lnd flags
+## Kubernetes
 
-These flags work. Every other flag of the simulated release is parsed, has no effect, and prints a notice. Flags of lnd's test
-builds, such as \`--dev.*\` and \`--protocol.anchors\`, print a warning; \`--sim.strict\` rejects them, as a release build does.
+\`check\` simulates Kubernetes, and never contacts a cluster.
 
-${table(["flag", "effect"], lndFlags.sort())}
+${renderDifferences(kubernetesModel)}
+
+## Recorded incidents
+
+${renderLndIncidents()}
+
+## Recorded stories
+
+${renderLndStories()}
+
+## lnd versions
+
+${renderLndVersions()}
 `;
-}
-
-function differenceTable(differences: readonly Difference[]): string {
-  return table(
-    ["topic", "behaviour in leaderlab"],
-    differences.map(({ topic, description }) => [topic, description]),
-  );
-}
-
-/**
- * The deadline of each call. A method that is still blocked then, for example on a lock, counts as
- * served.
- */
-const callTimeoutMs = 500;
-
-/** Starts a server and calls every method, to find out which methods are implemented. */
-async function etcdMethods(): Promise<string[][]> {
-  const server = await startEtcd({ clock: createVirtualClock(), random: createSeededRandom(1) });
-  const client = createRpcClient(server.endpoint.replace("http://", ""));
-  const clock = createRealClock();
-  const rows: string[][] = [];
-  try {
-    for (const service of services) {
-      for (const method of Object.values(service.methods)) {
-        const name = `${service.name.split(".").at(-1)}.${method.name}`;
-        const settings = { deadline: clock.now() + callTimeoutMs };
-        const isServed = await isImplemented(() => firstResponse(client, method, settings));
-        rows.push([codeList([name]), isServed ? "served" : "refused"]);
-      }
-    }
-  } finally {
-    client.close();
-    await server.stop();
-  }
-  return rows;
-}
-
-/**
- * Calls a method of any kind with an empty request, and waits for its first response or the end of
- * its stream.
- */
-async function firstResponse(
-  client: RpcClient,
-  method: MethodDefinition,
-  settings: CallSettings,
-): Promise<void> {
-  if (method.kind === "unary") return void (await client.unary(method as never, {}, settings));
-  const stream = method.kind === "bidi" ? client.bidi(method as never, settings) : undefined;
-  stream?.end();
-  for await (const _ of stream ?? client.serverStream(method as never, {}, settings)) return;
-}
-
-async function isImplemented(call: () => Promise<unknown>): Promise<boolean> {
-  try {
-    await call();
-    return true;
-  } catch (error) {
-    return (error as { code?: string }).code !== "UNIMPLEMENTED";
-  }
 }
 
 if (process.argv[1] === fileURLToPath(import.meta.url)) writeFileSync(page, await renderFidelity());

@@ -1,4 +1,4 @@
-// docs/fidelity.md lists the lnd flags that work. These tests keep that list true.
+// `leaderlab lnd --help` says which flags have an effect. These tests keep that true.
 
 import assert from "node:assert/strict";
 import { test } from "node:test";

@@ -1,71 +1,88 @@
-import { apiStatus, lndVersions, methodKey } from "@leaderlab/proto/lnd-history";
 import type { Endpoint } from "@leaderlab/rpc";
 import { getFieldRules } from "../../packages/lnd-lightning/src/fields/refuse-fields.ts";
 import { inactiveServices } from "../../packages/lnd-lightning/src/services/inactive-services.ts";
 import { listEndpoints } from "../../packages/lnd-lightning/src/services/list-endpoints.ts";
-import { lndRefusals } from "./differences.ts";
-import { codeList, table } from "./markdown.ts";
+import { codeList, groupBy, table } from "../reference/markdown.ts";
 
-const meanings = {
-  served: "every request field works, or is listed as having no effect",
-  partial: "a request that sets a listed field fails with UNIMPLEMENTED and the field's name",
-  inactive: "fails as it does in lnd when the subsystem is disabled",
-  refused: "fails with UNIMPLEMENTED",
-};
+/** The reason for each refused method. The first entry that matches a method applies. */
+const refusals: readonly { readonly calls: RegExp; readonly reason: string }[] = [
+  { calls: /OnionMessage/, reason: "onions are not simulated" },
+  { calls: /RemoveTransaction/, reason: "every transaction confirms in the next block" },
+  { calls: /LocalChanAlias/, reason: "a channel's alias is fixed" },
+  { calls: /WalletKit\.Import/, reason: "all keys are derived from the wallet's seed" },
+  {
+    calls: /MissionControl/,
+    reason: "mission control has lnd's defaults, and learns only from the node's own payments",
+  },
+  { calls: /^Autopilot\./, reason: "channels are never opened automatically" },
+  { calls: /Delete/, reason: "a lab's history is short, and is deleted with the lab" },
+];
 
-/** Renders a summary, followed by a table of methods for each service. */
+/** Matches the reasons of the fields that lnd ignores too, which are no difference. */
+const ignoredByLnd = /^(output only|(fails )?as in lnd[,;]|lnd (ignores|does not read))/;
+
+const listFormat = new Intl.ListFormat("en-GB");
+const shortService = (service: string) => service.replace(/^\w+\./, "");
+const fullName = ({ service, method }: Endpoint) => `${shortService(service)}.${method.name}`;
+const unique = (names: readonly string[]) => [...new Set(names)];
+
+/** Renders the methods and request fields that do not simply work. */
 export function renderLndMethods(): string {
-  const endpoints = listEndpoints();
-  const summary = Object.entries(meanings).map(([status, meaning]) => {
-    const { length } = endpoints.filter((endpoint) => getSupport(endpoint).status === status);
-    return [status, String(length), meaning];
-  });
-  const tables = [...new Set(endpoints.map(({ service }) => service))].map((service) => {
-    const rows = endpoints.filter((endpoint) => endpoint.service === service).map(toRow);
-    return `#### ${service}\n\n${table(["method", "REST", "status", "notes"], rows.sort())}`;
-  });
-  return [table(["status", "methods", "meaning"], summary), ...tables].join("\n\n");
+  const inactive = inactiveServices.map(({ service }) => service);
+  const endpoints = listEndpoints().filter(({ service }) => !inactive.includes(service));
+  const served = endpoints.filter(({ handler }) => handler !== undefined);
+  const refused = endpoints.filter(({ handler }) => handler === undefined).map(fullName);
+  const services = unique(endpoints.map(({ service }) => shortService(service)));
+  const refusedRows = groupBy(refused, getRefusalReason).map(([reason, names]) => [
+    codeList(names),
+    reason,
+  ]);
+  return `${served.length} methods are served: all but those below, in ${listFormat.format(services)}.
+${listFormat.format(inactive.map(shortService))} fail as they do in lnd when they are disabled.
+
+A refused method passes the usual state and macaroon checks, and then fails with UNIMPLEMENTED (501 over REST). A served one can still refuse a rare
+combination of fields, or a call that needs a chain if the node has none; the error then ends in "is not simulated". WalletKit.SubmitPackage,
+WalletKit.XCreateAccount and the lease fields of 0.21's patch releases are unknown in every version.
+
+${table(["refused methods", "why"], refusedRows)}
+
+A request that sets one of these fields fails with UNIMPLEMENTED:
+
+${table(["methods", "refused fields"], listRefusedFields(served))}
+
+These fields are accepted, but ignored:
+
+${table(["methods", "ignored fields", "why"], listIgnoredFields(served))}`;
 }
 
-function toRow(endpoint: Endpoint): readonly string[] {
-  const { name, bindings, path } = endpoint.method;
-  const { status, notes } = getSupport(endpoint);
-  const routes = bindings.map(
-    (route) => `${route.verb} ${route.path.replaceAll(/\{[\w.]+\}/g, "…")}`,
-  );
-  const versions = lndVersions.filter(
-    (version) => apiStatus(methodKey(path), version) !== "absent",
-  );
-  const since = versions[0] === lndVersions[0] ? [] : [`Since ${versions[0]}.`];
-  const until = versions.includes("master") ? [] : [`Up to ${versions.at(-1)}.`];
-  return [codeList([name]), codeList(routes), status, [...since, ...until, ...notes].join(" ")];
+function getRefusalReason(name: string): string {
+  const reason = refusals.find(({ calls }) => calls.test(name))?.reason;
+  if (reason === undefined) throw new Error(`${name} is refused. Add its reason to \`refusals\`.`);
+  return reason;
 }
 
-/**
- * Returns how far a method is supported. Throws if a refused method has no reason in `lndRefusals`.
- */
-function getSupport({ service, method, handler }: Endpoint): {
-  status: keyof typeof meanings;
-  notes: readonly string[];
-} {
-  if (inactiveServices.some((inactive) => inactive.service === service))
-    return { status: "inactive", notes: [] };
-  if (handler === undefined) {
-    const name = `${service.split(".")[1]}.${method.name}`;
-    const reason = lndRefusals.find(({ calls }) => calls.test(name))?.reason;
-    if (reason === undefined) throw new Error(`lndRefusals gives no reason for ${name}`);
-    return {
-      status: "refused",
-      notes: [`${reason.replace(/^./, (first) => first.toUpperCase())}.`],
-    };
-  }
-  const rules = getFieldRules(method);
-  const refused = rules.flatMap((rule) => rule.refused ?? []);
-  const accepted = rules.flatMap((rule) => Object.entries(rule.noEffect ?? {}));
-  const notes = [...new Set(accepted.map(([, reason]) => reason))].map((reason) => {
-    const fields = accepted.filter(([, text]) => text === reason).map(([field]) => field);
-    return `No effect: ${codeList(fields)} (${reason}).`;
+function listRefusedFields(endpoints: readonly Endpoint[]): readonly (readonly string[])[] {
+  const methods = endpoints.flatMap(({ method }) => {
+    const fields = getFieldRules(method).flatMap((rule) => rule.refused ?? []);
+    return fields.length === 0 ? [] : [{ name: method.name, fields: codeList(fields) }];
   });
-  if (refused.length === 0) return { status: "served", notes };
-  return { status: "partial", notes: [`Refused: ${codeList(refused)}.`, ...notes] };
+  return groupBy(methods, ({ fields }) => fields).map(([fields, group]) => [
+    codeList(group.map(({ name }) => name)),
+    fields,
+  ]);
+}
+
+function listIgnoredFields(endpoints: readonly Endpoint[]): readonly (readonly string[])[] {
+  const ignored = endpoints.flatMap(({ method }) =>
+    getFieldRules(method)
+      .flatMap((rule) => Object.entries(rule.noEffect ?? {}))
+      .map(([field, reason = ""]) => ({ name: method.name, field, reason })),
+  );
+  return groupBy(ignored, ({ reason }) => reason)
+    .filter(([reason]) => !ignoredByLnd.test(reason))
+    .map(([reason, group]) => [
+      codeList(unique(group.map(({ name }) => name))),
+      codeList(unique(group.map(({ field }) => field))),
+      reason,
+    ]);
 }

@@ -1,20 +1,15 @@
 import { knownDifferences } from "../../test/conformance/stories/known-differences.ts";
 import { readRecording } from "../../test/conformance/stories/recording.ts";
-import { codeList, table } from "./markdown.ts";
+import { bulletList } from "../reference/markdown.ts";
 
-/** Renders each story's share of equal steps, and the steps that differ. A test checks both. */
+/** Renders how many recorded steps are equal, and why the others differ. A test checks both. */
 export function renderLndStories(): string {
-  const stories = Object.entries(knownDifferences);
-  const figures = stories.map(([name, differences]) => {
-    const total = readRecording(name).length;
-    const equal = total - differences.flatMap(({ steps }) => steps).length;
-    return [name, `${equal} of ${total} (${((100 * equal) / total).toFixed(1)} %)`];
-  });
-  const rows = stories.flatMap(([name, differences]) =>
-    differences.map(({ steps, reason }) => [name, codeList(steps), reason]),
-  );
-  const summary = table(["story", "equal steps"], figures);
-  return rows.length === 0
-    ? summary
-    : `${summary}\n\n${table(["story", "steps that differ", "reason"], rows)}`;
+  const stories = Object.keys(knownDifferences);
+  const differences = Object.values(knownDifferences).flat();
+  const total = stories.flatMap((name) => readRecording(name)).length;
+  const equal = total - differences.flatMap(({ steps }) => steps).length;
+  return `A story is a sequence of calls on three nodes, recorded on a real lnd network and replayed on leaderlab. A step is equal if its status, error
+text and every field match, apart from random values and times. In ${stories.length} stories, **${equal.toLocaleString("en")} of ${total.toLocaleString("en")} steps are equal.** The others differ for these reasons:
+
+${bulletList(differences.map(({ reason }) => reason))}`;
 }

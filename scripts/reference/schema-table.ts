@@ -16,13 +16,15 @@ export interface Schema {
   readonly oneOf?: readonly Schema[];
 }
 
-/** Formats a type for a table cell. A named type links to its heading on the same page. */
-export function formatType(schema: Schema): string {
-  const name = schema.$ref?.split("/").at(-1);
-  if (name !== undefined) return `[${name}](#${name.toLowerCase()})`;
+/** Formats the name of an object's field, in bold if it is required. */
+export function formatField(name: string, { required = [] }: Schema): string {
+  return required.includes(name) ? `**\`${name}\`**` : `\`${name}\``;
+}
+
+/** Formats a type for a table cell. */
+function formatType(schema: Schema): string {
   const values = schema.enum ?? (schema.const === undefined ? [] : [schema.const]);
   if (values.length > 0) return values.map((value) => `\`${value}\``).join(", ");
-  if (schema.allOf !== undefined) return schema.allOf.map(formatType).join(" and ");
   if (schema.anyOf !== undefined) return schema.anyOf.map(formatType).join(" or ");
   if (schema.items !== undefined) return `list of ${formatType(schema.items)}`;
   if (schema.properties === undefined) return schema.type ?? "object";
@@ -30,19 +32,15 @@ export function formatType(schema: Schema): string {
 }
 
 /** Renders an object's fields as a table, with required fields in bold. */
-export function fieldTable({ properties = {}, required = [] }: Schema): string {
-  const rows = Object.entries(properties).map(([name, field]) => {
+export function fieldTable(schema: Schema): string {
+  const rows = Object.entries(schema.properties ?? {}).map(([name, field]) => {
     const defaultNote =
       field.default === undefined ? "" : `(default \`${JSON.stringify(field.default)}\`)`;
     return [
-      required.includes(name) ? `**\`${name}\`**` : `\`${name}\``,
+      formatField(name, schema),
       formatType(field),
       `${toMarkdown(field.description ?? "")} ${defaultNote}`.trim(),
     ];
   });
-  const columns = rows.some(([, , notes]) => notes !== "") ? 3 : 2;
-  return table(
-    ["field", "type", "notes"].slice(0, columns),
-    rows.map((row) => row.slice(0, columns)),
-  );
+  return table(["field", "type", "notes"], rows);
 }

@@ -6,17 +6,6 @@ import { refusalChanges } from "./refusal-changes.ts";
 import { responseChanges } from "./response-changes.ts";
 import { isSince, type ReleaseNumber, type VersionChange } from "./version-change.ts";
 
-/** The sections of the table, by heading. */
-export const versionChangeSections: Readonly<
-  Record<string, Readonly<Record<string, VersionChange>>>
-> = {
-  "Leader election": electionChanges,
-  "Removed or rejected": refusalChanges,
-  "Same request, different response": responseChanges,
-  Operation: operationChanges,
-  "Other flags and patch releases": additionChanges,
-};
-
 const table = {
   ...electionChanges,
   ...refusalChanges,
@@ -30,7 +19,7 @@ export type VersionChangeId = keyof typeof table;
 
 /**
  * What changed in lnd since 0.17, from its release notes and the source at its tags. The node,
- * `leaderlab upgrade` and docs/lnd-versions.md all read this table.
+ * `leaderlab upgrade` and docs/fidelity.md all read this table.
  */
 export const versionChanges: Readonly<Record<VersionChangeId, VersionChange>> = table;
 

@@ -3,7 +3,7 @@ import { accepted, used } from "../flag-row.ts";
 /** Flags for the database backends. */
 export const databaseRows = {
   db: [
-    used("db.backend", "string", "bolt, etcd, postgres or sqlite", { default: "bolt" }),
+    used("db.backend", "string", "bolt, etcd or postgres; not sqlite", { default: "bolt" }),
     accepted("db.batch-commit-interval", "time.Duration", "500ms"),
     used("db.use-native-sql", "bool", "On Postgres, keep invoices and payments in native SQL"),
     accepted("db.skip-native-sql-migration", "bool"),

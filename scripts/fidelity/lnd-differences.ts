@@ -1,0 +1,87 @@
+import type { Differences } from "./differences.ts";
+
+/** Where our lnd differs from lnd master of August 2026 (0.21.99-beta). */
+export const lndDifferences: Differences = {
+  Peers:
+    "There is no peer protocol, so nodes reach only other simulated nodes. Gossip is instant, unless a node has `--sim.lag`. ConnectPeer checks the port but not the host, and neither in a lab that was created with `--empty`. Of two leaders with one wallet, the one that last started or sent a payment holds the peer connections; real nodes keep taking them from each other.",
+  "Chain backend":
+    "A lab's nodes share its chain. A standalone node behaves as with `nochainbackend`, even if it is configured for btcd or bitcoind. With neutrino, it stays in RPC_ACTIVE.",
+  Databases:
+    "bolt, etcd and Postgres work, in our own format, which lnd cannot open. Only etcd's key layout and Postgres' table names are lnd's. sqlite is refused: it needs Node 22.5, and like bolt it serves only one node.",
+  "Calls to etcd":
+    "Outside the start, the shutdown and GetInfo, a node makes fewer reads than lnd, over three connections instead of six.",
+  Postgres:
+    "Transactions have fewer statements than lnd's, so a restart of Postgres under traffic shuts a node down with a different probability. `nativesql_kv` holds all of native SQL's invoices and payments, and the graph stays in `channeldb_kv`. The built-in Postgres (PGlite) runs one transaction at a time.",
+  "Postgres DSNs":
+    "Kerberos and OAuth are not supported. `channel_binding=require` acts like `prefer`, and `sslsni` and the protocol versions have no effect. A URL may list several IPv6 addresses, which lnd 0.21 refuses. Errors hide the password, and those about certificates are shorter.",
+  Startup:
+    "Nodes in labs and tests start much faster than lnd; `--sim.kdf-time=2.4s` gives them its costs. Those are the costs of lnd 0.21.99 on etcd without channels, whatever the version and database, and without lnd's background work. With `--noseedbackup`, the first key derivation comes before UNLOCKED instead of after it.",
+  "etcd lost during a start":
+    "Once its wallet is loaded, a starting node gives up at the first 30 s timeout, with a shorter message. lnd can keep going for more than three.",
+  "Health checks":
+    "Only the leader check runs. With an interval of 0 it runs continuously; by its source, lnd panics.",
+  Wallet:
+    "Passwords are hashed at a lower scrypt cost. InitWallet refuses an extended key and watch-only accounts, and an existing seed does not rescan the chain. The only account besides the default one is `imported`, for ImportTapscript. Coin leases, labels, imported scripts and changes to the node announcement are kept by the lab, not in the database.",
+  Signer:
+    "Schnorr signatures are valid, but not byte for byte lnd's. Without `key_loc`, SignOutputRaw finds only the keys of the wallet's addresses and about the last 250 derived keys. DeriveSharedKey searches 200 keys of a family. Errors for malformed input are worded differently.",
+  Files:
+    "A node writes no log files, and GetDebugInfo returns the last 1,000 lines. It refuses a folder in which a real lnd has run, and never replaces a certificate or deletes a macaroon that it did not write.",
+  gRPC: "Only the first 64 KiB of a message are read before the state and macaroon checks. A client that offers only HTTP/1.1 is rejected during the TLS handshake, not after it.",
+  REST: "A body has at most 1,000,000 JSON values. Of several invalid query parameters, the error names the first, not a random one. `--http-header-timeout` applies only to a connection's first request. SubscribeState ends without the error line that lnd often sends.",
+  "Integer overflow":
+    "Responses may differ where a negative number, NaN or a value above 2^53 makes lnd's arithmetic wrap around or lose precision.",
+  Configuration:
+    "`--db.etcd.certfile` and `--db.etcd.keyfile` (as lnd's election guide spells them), the flags of lnd's test builds and a missing network only cause a warning; `--sim.strict` rejects them. Host names are not resolved while flags are parsed.",
+  lncli:
+    "Commands that `lncli --help` does not list are refused, as are `--profile`, `--socksproxy` and the backup flags of `create`. The help, the errors for invalid JSON and the PSBT prompts are our own, and Ctrl-C at a prompt exits at once. The spacing of its JSON does not follow the version, so read it with `jq`. The real lncli works too, but 0.18 reports every refused call as `Wallet is encrypted`.",
+};
+
+/** Where payments differ from those between real nodes. */
+export const paymentDifferences: Differences = {
+  "Without a channel":
+    "In [some labs](payments.md), any amount arrives without a fee, over a fake one-hop route, until the lab has a channel. Payments between processes (`--lightning-network`) always do.",
+  Onions: "There are none. `onion_blob` and the signatures of channel updates are zeros.",
+  "Blinded paths":
+    "They are masked, not encrypted, so only simulated nodes can pay them. They have at most 5 hops, the shortest are offered instead of the most probable, and `--routing.blinding.*` has no effect.",
+  "Offline nodes":
+    "An HTLC is resolved only while its payer and payee (or their successors) run, or on chain. A channel to an offline peer is never disabled in the graph; lnd disables it after 20 minutes.",
+  "After a force close":
+    "The peer takes HTLCs until the close is final or it disconnects. lnd disconnects a minute after the first unanswered one, and may leave later ones in flight.",
+  "After a restart":
+    "Mission control is rebuilt from the stored payments, so it forgets deleted ones. Payment indexes continue; lnd skips to the next thousand.",
+  Limits: "A payment has at most 1,100 attempts, and an invoice at most 2,000 HTLCs.",
+};
+
+/** Where channels differ from those between real nodes. */
+export const channelDifferences: Differences = {
+  Updates:
+    "Both sides agree instantly, without per-hop delays. A channel keeps the commitment fee rate that it was opened with: 500 sat per 1,000 weight units, unless the lab has a fee rate.",
+  Aliases: "Both sides of a zero-conf channel use the same alias, and routes keep using it.",
+  "Cooperative closes":
+    "A close above the funder's fee limit is refused, and the channel stays open; in lnd the negotiation breaks off. With rbf-coop-close, only the closing side publishes a transaction. Between different lnd versions, the closing side decides when the close is final.",
+  "Force closes":
+    "There are no breaches or justice transactions. Taproot commitments are spent by key path, so their claims show no preimage. A node that has settled an HTLC waits for its offline peer even past the expiry; lnd force closes shortly before. When a dust HTLC fails, the rest of its route fails too; in lnd the invoice stays `ACCEPTED`.",
+  Sweeps:
+    "They confirm in the next block, so their fee rate never rises, and `--sweeper.*` has no effect. Nodes react to each block before the next is mined; a real node's sweep during `generate 150` needs one more block.",
+  Backups:
+    "They contain no keys, so they restore only channels of the same lab, and a real lnd cannot use them.",
+};
+
+/** Where the lab's chain and its JSON-RPC differ from Bitcoin Core 30 on regtest. */
+export const bitcoindDifferences: Differences = {
+  Methods:
+    "`leaderlab bitcoin-cli help` lists those that are served. Any other fails with code -32601.",
+  Chain:
+    "There are no reorgs. The chain ends at 100,000 blocks, and one call mines at most 10,000. Nodes count as synced at height 0. In a stored lab, blocks that an earlier release mined have no witness commitment.",
+  Network:
+    "There are no peers, no ZMQ and no cookie file, and `addnode` has no effect. A real lnd or Core Lightning cannot use the chain as a backend.",
+  Fees: "The estimate for every target is the lab's fee rate, 1 sat/vbyte by default; bitcoind has none on regtest. The minimum relay fee is 1 sat/vbyte, not 0.1, and is enough for the next block.",
+  Wallets:
+    'The wallet `""` owns the blocks that the lab mines, at first 5,000 BTC, and serves every request until you create another. With `--empty`, it appears at the first `getnewaddress` or `-generate`. Watch-only, blank and encrypted wallets and `avoid_reuse` are refused.',
+  Faucet:
+    "On an empty chain, `leaderlab fund` first mines 100 blocks. If mature coins fall short, it and the default wallet spend immature rewards, which makes that block invalid for other programs. Mine 100 blocks before you take 50 BTC or more.",
+  "Raw transactions":
+    "`sendrawtransaction` and lnd's PublishTransaction run scripts, but refuse OP_CODESEPARATOR, reserved opcodes, taproot annexes and more than 250 signatures in an input. `sendrawtransaction` also refuses version 3. Only sweeps and rbf-coop-close transactions can be replaced. Signature operations do not count towards the size, and a transaction without inputs cannot be decoded.",
+  Results:
+    "`desc`, `parent_descs` and `hdkeypath` are left out. `size_on_disk` is 0, and the mempool's `usage` is its serialized size. `validateaddress` locates one mistyped character, not two. `help` prints only usage lines.",
+};

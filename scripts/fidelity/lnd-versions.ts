@@ -1,0 +1,47 @@
+import { electionChanges } from "../../packages/lnd-node/src/versions/election-changes.ts";
+import { refusalChanges } from "../../packages/lnd-node/src/versions/refusal-changes.ts";
+import type { VersionChange } from "../../packages/lnd-node/src/versions/version-change.ts";
+import { versionChanges } from "../../packages/lnd-node/src/versions/version-changes.ts";
+import { bulletList, codeList, groupBy } from "../reference/markdown.ts";
+
+/** Renders the changes between lnd releases that can break an upgrade, or that no run shows. */
+export function renderLndVersions(): string {
+  const simulated = (changes: Readonly<Record<string, VersionChange>>) =>
+    Object.values(changes).filter(({ isSimulated }) => isSimulated);
+  const notSimulated = Object.values(versionChanges).filter(({ isSimulated }) => !isSimulated);
+  return `Choose a version from 0.17 to 0.21 with \`up --lnd-version\`, \`startLnd({ version })\`, \`--sim.version\` or a scenario's \`lndVersion\`.
+The facts come from lnd's release notes and source; no old release was run. \`lncli\` and the database's format are those of master in every version.
+
+[\`leaderlab upgrade\`](commands.md#upgrade) lists the changes that affect your program, including those to responses, which are not repeated here.
+\`leaderlab lnd --sim.version=0.18.2 --help\` lists a version's flags and defaults. The full data is in leaderlab's repository, in
+\`packages/lnd-node/src/versions\` and \`packages/proto/protos/lnd-api-history.tsv\`.
+
+### Changes to leader election
+
+${renderChanges(simulated(electionChanges))}
+
+### Removed or rejected
+
+${renderChanges(simulated(refusalChanges))}
+
+### Changes that are not simulated
+
+Every simulated version behaves alike here, so check these by hand when you upgrade.
+
+${renderChanges(notSimulated)}`;
+}
+
+function renderChanges(changes: readonly VersionChange[]): string {
+  const releases = groupBy(changes, ({ since }) => since.join(", ")).toSorted(([a], [b]) =>
+    a.localeCompare(b, "en", { numeric: true }),
+  );
+  return bulletList(
+    releases.map(([since, group]) => `**${since}**\n${group.map(describeChange).join("\n")}`),
+  );
+}
+
+function describeChange({ summary, when, methods = [] }: VersionChange): string {
+  const names = codeList([...new Set(methods.map((name) => name.replace(/.*\./, "")))]);
+  if (when !== undefined) return `  - ${names} ${when}: ${summary}.`;
+  return names === "" || summary.includes(names) ? `  - ${summary}` : `  - ${names}: ${summary}`;
+}
