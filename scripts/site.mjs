@@ -1,7 +1,7 @@
 // Builds dist/site, a static site with the page, its simulation and its lessons.
+// write-site.mjs adds the manual.
 import { readdirSync, readFileSync, rmSync } from "node:fs";
 import { basename, join } from "node:path";
-import { fileURLToPath } from "node:url";
 import { root } from "./install.mjs";
 import { replaceFiles } from "./replace-files.mjs";
 
@@ -9,15 +9,14 @@ import { replaceFiles } from "./replace-files.mjs";
 /** @import { Lesson, readLesson as ReadLesson } from "../apps/playground-page/src/lessons/lesson.ts" */
 
 const page = join(root, "apps", "playground-page");
-const site = join(root, "dist", "site");
 /** A temporary bundle that parses the lessons during the build. */
-const lessonReader = join(root, "dist", "lesson-reader.mjs");
+const lessonReader = join(root, ".cache", "lesson-reader.mjs");
 
 /**
  * Builds the site. `siteUrl` is its public address, which link previews need for their images.
- * Rejects if esbuild fails, after esbuild has printed the error.
+ * `hasManual` adds a link to manual/. Rejects if esbuild fails, after esbuild has printed the error.
  */
-export async function buildSite(siteUrl = "") {
+export async function buildSite({ folder: site = join(root, "dist", "site"), siteUrl = "", hasManual = false } = {}) {
   const { build, stop } = await import("esbuild");
   /** @type {BuildOptions} */
   const shared = { absWorkingDir: page, bundle: true, format: "esm", conditions: ["source"] };
@@ -78,7 +77,7 @@ export async function buildSite(siteUrl = "") {
       path: join(site, name),
       contents: readFileSync(join(page, "recordings", name)),
     })),
-    ...renderPages(reader, course.lessons, siteUrl),
+    ...renderPages(reader, course.lessons, siteUrl, hasManual).map(({ name, contents }) => ({ path: join(site, name), contents })),
     { path: join(site, "lessons.json"), contents: JSON.stringify(course) },
   ]);
 }
@@ -88,40 +87,23 @@ export async function buildSite(siteUrl = "") {
  * @param {typeof import("../apps/playground-page/src/course/share-pages.ts")} reader
  * @param {Lesson[]} lessons
  * @param {string} siteUrl
+ * @param {boolean} hasManual
  */
-function renderPages(reader, lessons, siteUrl) {
+function renderPages(reader, lessons, siteUrl, hasManual) {
   const { listPreviews, previewPageName, renderPreviewPage, renderPreviewTags, sitePreview } =
     reader;
   const index = readFileSync(join(page, "web", "index.html"), "utf8").replace(
     "<title>leaderlab</title>",
     () => renderPreviewTags(sitePreview, siteUrl),
-  );
+  ).replace("</header>", hasManual ? '<a class="manual" href="manual/">Manual</a></header>' : "$&");
   return [
-    { path: join(site, "index.html"), contents: index },
+    { name: "index.html", contents: index },
     ...[...listPreviews(lessons)].map(([hash, preview]) => {
       const name = previewPageName(hash);
       if (name === undefined) throw new Error(`#${hash} has a preview, but no page name`);
-      return { path: join(site, name), contents: renderPreviewPage(hash, preview, siteUrl) };
+      return { name, contents: renderPreviewPage(hash, preview, siteUrl) };
     }),
   ];
-}
-
-/**
- * Returns the value of `--url` with a trailing slash. Exits if the arguments are invalid.
- * @param {string[]} args
- */
-function readSiteUrl(args) {
-  if (args.length === 0) return "";
-  const [flag, text = "", ...rest] = args.flatMap((arg) => arg.split(/(?<=^--url)=/));
-  if (
-    flag === "--url" &&
-    rest.length === 0 &&
-    /^https?:\/\/[^?#]+$/.test(text) &&
-    URL.canParse(text)
-  )
-    return new URL(text).href.replace(/\/?$/, "/");
-  console.error("Usage: npm run site -- [--url https://NAME.github.io/leaderlab/]");
-  process.exit(2);
 }
 
 /**
@@ -171,8 +153,3 @@ const loadLayoutOnDemand = {
     );
   },
 };
-
-if (process.argv[1] === fileURLToPath(import.meta.url)) {
-  await buildSite(readSiteUrl(process.argv.slice(2)));
-  console.log("The site is in dist/site; serve it with any web server.");
-}

@@ -1,6 +1,6 @@
 /**
  * `npm run pictures` takes the screenshots in docs/pictures. It needs Chromium, and dist/site from
- * `npm run site`.
+ * `npm run build`.
  */
 import { mkdirSync } from "node:fs";
 import { fileURLToPath } from "node:url";

@@ -6,7 +6,8 @@ import type { Command } from "../apps/cli/src/command-line/command-line.ts";
 import { listVisibleFlags } from "../apps/cli/src/command-line/flag.ts";
 import { commands } from "../apps/cli/src/command-table.ts";
 import { runAt } from "../apps/cli/src/testing/fake-terminal.ts";
-import { parseExampleLink } from "../scripts/manual/example-links.ts";
+import { contentsPath, parseContents } from "../scripts/manual/contents.ts";
+import { listExamples } from "../scripts/manual/example-links.ts";
 import { referencePages } from "../scripts/write-reference.ts";
 import { temporaryFolder } from "./harness/temporary-folder.ts";
 import { projectFiles, root } from "./tidy/source-files.ts";
@@ -43,21 +44,17 @@ test("every link leads to a file, and to a heading in it", () => {
   assert.deepEqual(broken, []);
 });
 
-test("the README links to every page of the manual", () => {
-  const manual = pages.map(({ path }) => path).filter((path) => dirname(path) === "docs");
-  assert.ok(manual.includes("docs/install.md"));
-  assert.deepEqual(
-    manual.filter((path) => !read("README.md").includes(`(${path})`)),
-    [],
-  );
+test("the table of contents, which is the site's sidebar, lists every page of the manual once", () => {
+  const isManual = (path: string) => dirname(path) === "docs" && path !== contentsPath;
+  const listed = parseContents(read(contentsPath)).flatMap((section) => section.pages);
+  const manual = pages.map(({ path }) => path).filter(isManual);
+  assert.ok(manual.includes("docs/start.md"));
+  assert.deepEqual(listed.map(({ path }) => path).filter(isManual).sort(), manual.sort());
+  assert.ok(read("README.md").includes(`(${contentsPath})`), "the README links to it");
 });
 
 test("every file in examples/ is included by a page", () => {
-  const included = pages.flatMap(({ text }) =>
-    withoutCode(text)
-      .split(/\n{2,}/)
-      .map((paragraph) => parseExampleLink(paragraph.trim())),
-  );
+  const included = pages.flatMap(({ text }) => listExamples(text));
   const files = projectFiles().filter(({ path }) => path.startsWith("examples/"));
   assert.deepEqual(
     files.map(({ path }) => path).filter((path) => !included.includes(path)),

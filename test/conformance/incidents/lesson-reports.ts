@@ -14,7 +14,7 @@ import { readPolls } from "./read-polls.ts";
 import { readRecordings } from "./recordings.ts";
 import { toTimeline } from "./to-timeline.ts";
 
-/** The folder of the reports that lessons link to. `npm run site` copies them next to the page. */
+/** The folder of the reports that lessons link to. `npm run build` copies them next to the page. */
 export const reportFolder = new URL("../../../apps/playground-page/recordings/", import.meta.url);
 
 /** One recorded run of an incident, ready to be compared with its prediction. */

@@ -11,7 +11,7 @@ import { LessonProgress } from "./lesson-progress.ts";
 
 const loadTimeoutMs = 60_000;
 
-/** The contents of lessons.json, which `npm run site` writes. */
+/** The contents of lessons.json, which `npm run build` writes. */
 interface LessonsFile {
   readonly lessons: readonly Lesson[];
   /** The recordings that lessons use, with their file names. */

@@ -1,0 +1,73 @@
+// VitePress's configuration. build-manual.ts copies this folder beside the pages, and adds
+// markdown.ts, settings.json and theme/tokens.css.
+import { fixAccessibility } from "./fix-accessibility.js";
+import { slugify } from "./markdown.ts";
+import settings from "./settings.json";
+
+const { base, outDir, sidebar } = settings;
+
+/** Highlights code in the product's colours, which follow the system's light or dark mode. */
+const codeTheme = {
+  name: "leaderlab",
+  fg: "var(--ink)",
+  bg: "var(--page)",
+  settings: [
+    { scope: ["comment"], settings: { foreground: "var(--quiet)", fontStyle: "italic" } },
+    { scope: ["string", "constant"], settings: { foreground: "var(--serve-ink)" } },
+    { scope: ["string.unquoted.argument", "meta.template.expression"], settings: { foreground: "var(--ink)" } },
+    { scope: ["keyword", "storage", "entity.name.command"], settings: { fontStyle: "bold" } },
+    { scope: ["keyword.operator"], settings: { fontStyle: "" } },
+    { scope: ["entity.name.tag"], settings: { foreground: "var(--ink)" } },
+  ],
+};
+
+/** Keeps Vue from evaluating `{{ … }}`, which is plain text on GitHub. */
+function escapeInterpolation(markdown) {
+  for (const type of ["text", "code_inline"]) {
+    const render = markdown.renderer.rules[type];
+    markdown.renderer.rules[type] = (...args) => render(...args).replaceAll("{{", "&#123;&#123;");
+  }
+}
+
+// biome-ignore lint/style/noDefaultExport: VitePress requires it.
+export default {
+  base,
+  outDir,
+  title: "leaderlab",
+  description: "Run, break, study and test a leader-elected lnd cluster on a laptop, offline",
+  head: [["link", { rel: "icon", type: "image/svg+xml", href: `${base}icon.svg` }]],
+  appearance: false,
+  metaChunk: true,
+  ignoreDeadLinks: "localhostLinks",
+  markdown: {
+    theme: codeTheme,
+    anchor: { slugify },
+    attrs: { disable: true },
+    config: (markdown) => markdown.disable("emoji").use(escapeInterpolation),
+  },
+  vite: { plugins: [fixAccessibility], build: { chunkSizeWarningLimit: 2000 } },
+  themeConfig: {
+    logo: { src: "/icon.svg", alt: "" },
+    nav: [
+      { text: "Manual", link: "/start", activeMatch: "^/(?!api|$)" },
+      { text: "API", link: "/api", activeMatch: "^/api" },
+      // The target makes the router leave the manual.
+      { text: "Course", link: "../", target: "_self" },
+    ],
+    sidebar,
+    search: {
+      provider: "local",
+      options: {
+        miniSearch: {
+          searchOptions: {
+            combineWith: "AND",
+            fuzzy: 0.1,
+            // A guide is a better first answer than a declaration or a change. This function is
+            // serialized for the browser, so it can't refer to anything outside itself.
+            boostDocument: (id) => (/\/(api-[^/]*|changelog\.html[^/]*)$/.test(id) ? 0.5 : 1),
+          },
+        },
+      },
+    },
+  },
+};
