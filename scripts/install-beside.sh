@@ -1,6 +1,6 @@
 #!/bin/sh
-# Installs the packages of test/parts/NAME into .cache/NAME: test runners for the examples in docs/embedding.md, linters for the
-# published package, or knip. They are not workspace dependencies, because neither running nor developing the lab needs them.
+# Installs the packages of test/parts/NAME into .cache/NAME: test runners for the documented examples, linters for the published package,
+# knip, or the tools that build the manual. They are not workspace dependencies, because neither running nor developing the lab needs them.
 #   scripts/install-beside.sh NAME
 set -eu
 name=$1

@@ -1,9 +1,10 @@
 import assert from "node:assert/strict";
 import { execFileSync } from "node:child_process";
 import { readdirSync, readFileSync } from "node:fs";
-import { join } from "node:path";
+import { dirname, join } from "node:path";
 import { test } from "node:test";
 import { pglitePackages } from "@leaderlab/cluster";
+import { mapLinks } from "../scripts/manual/markdown.ts";
 import { root, typeScriptFiles } from "./tidy/source-files.ts";
 
 type Dependencies = Readonly<Record<string, string>>;
@@ -23,6 +24,17 @@ interface Packed {
 const manifestOf = (folder: string): Manifest =>
   JSON.parse(readFileSync(join(root, folder, "package.json"), "utf8"));
 const manifest = manifestOf(".");
+const packedFiles = listPackedFiles();
+
+function listPackedFiles(): readonly string[] {
+  const text = execFileSync("npm", ["pack", "--dry-run", "--json", "--ignore-scripts"], {
+    cwd: root,
+    encoding: "utf8",
+  });
+  // npm lists one package as an array, or by its name, depending on its version.
+  const packed = JSON.parse(text) as Readonly<Record<string, Packed>>;
+  return Object.values(packed).flatMap(({ files }) => files.map(({ path }) => path));
+}
 
 test("the package depends on the versions that the workspace is tested with", () => {
   const folders = ["packages", "apps"].flatMap((place) =>
@@ -81,19 +93,27 @@ test("the package has every module that the docs import, the page, and no more t
   ]);
   assert.ok(imported.length > 10);
   for (const [, subpath] of imported) assert.ok(`.${subpath}` in manifest.exports, subpath);
-  const text = execFileSync("npm", ["pack", "--dry-run", "--json", "--ignore-scripts"], {
-    cwd: root,
-    encoding: "utf8",
-  });
-  // npm lists one package as an array, or by its name, depending on its version.
-  const packed = JSON.parse(text) as Readonly<Record<string, Packed>>;
-  const paths = Object.values(packed).flatMap(({ files }) => files.map(({ path }) => path));
   for (const path of ["LICENSE", "dist/site/index.html", "dist/site/lessons.json"])
-    assert.ok(paths.includes(path), path);
+    assert.ok(packedFiles.includes(path), path);
   assert.deepEqual(
-    paths.filter((path) =>
+    packedFiles.filter((path) =>
       /\.(cache|map|pyc)$|^(?!examples\/).*\.test\.\w+$|(?<!\.d)\.ts$/.test(path),
     ),
     [],
   );
+});
+
+test("every link and picture in the package's pages leads to a file in the package", () => {
+  const pages = packedFiles.filter((path) => path.endsWith(".md"));
+  assert.ok(pages.includes("README.md") && pages.includes("docs/README.md"));
+  const dead: string[] = [];
+  for (const page of pages) {
+    mapLinks(readFileSync(join(root, page), "utf8"), (link) => {
+      const target = join(dirname(page), link, ".");
+      const isPacked = packedFiles.some((path) => path === target || path.startsWith(`${target}/`));
+      if (!isPacked) dead.push(`${page}: ${link}`);
+      return link;
+    });
+  }
+  assert.deepEqual(dead, []);
 });

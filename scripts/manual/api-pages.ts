@@ -1,5 +1,6 @@
 import type { ApiExport, ApiItem, ApiModule } from "./api-model.ts";
 import { escapeHtml, slugify } from "./markdown.ts";
+import { simplify } from "./simplify-api.ts";
 
 const sectionTitles: Readonly<Record<ApiExport["kind"], string>> = {
   function: "Functions",
@@ -32,7 +33,7 @@ export function renderApi(modules: readonly ApiModule[]): ReadonlyMap<string, st
       const shared = module.shared.find((other) => other.name === name);
       return linkTo(shared?.module ?? module.name, name);
     };
-    return [`${toPageName(module.name)}.md`, renderModule(module, findLink)] as const;
+    return [`${toPageName(module.name)}.md`, renderModule(simplify(module, modules), findLink)] as const;
   });
   return new Map([["api.md", renderOverview(modules)], ...pages]);
 }

@@ -6,6 +6,7 @@ import {
   mkdtempSync,
   readdirSync,
   readFileSync,
+  realpathSync,
   rmSync,
   writeFileSync,
 } from "node:fs";
@@ -25,7 +26,7 @@ async function buildManual(output: string, base: string): Promise<void> {
   const guides = renderGuides(paths, read);
   ensureTools();
   // VitePress resolves Vue from its sources' folder, so they are staged next to the tools.
-  const folder = mkdtempSync(join(toolsFolder, "build-"));
+  const folder = realpathSync(mkdtempSync(join(toolsFolder, "build-")));
   try {
     const { readApi } = await import("./read-api.ts");
     const modules = await readApi(join(folder, "api"));

@@ -3,7 +3,7 @@ import { join } from "node:path";
 import { pathToFileURL } from "node:url";
 import type { ApiExport, ApiItem, ApiModule } from "./api-model.ts";
 import { root, toolsFolder } from "./tools.ts";
-import type { Comment, CommentPart, ConverterContext, Reflection } from "./typedoc-types.ts";
+import type { Comment, CommentPart, ConverterContext, Reflection, SignatureNode } from "./typedoc-types.ts";
 
 const typedoc = await import(
   pathToFileURL(join(toolsFolder, "node_modules/typedoc/dist/index.js")).href
@@ -49,6 +49,11 @@ export async function readApi(folder: string): Promise<readonly ApiModule[]> {
     if (reflection.kind === ReflectionKind.TypeAlias)
       expansions.set(reflection, expandAlias(context, reflection));
   });
+  app.converter.on("createSignature", (_: unknown, signature: Reflection, node?: SignatureNode) => {
+    // TypeDoc spells out an inferred type even where the declaration names it.
+    const written = node?.type?.getText() ?? "";
+    if (/^\w+$/.test(written) && signature.type?.declaration) signature.type = new typedoc.UnknownType(written);
+  });
   const project: Reflection | undefined = await app.convert();
   if (project?.children?.length !== entryPoints.length || app.logger.hasErrors())
     throw new Error("TypeDoc could not read the declarations; see its messages above.");
@@ -93,7 +98,9 @@ function expandAlias(context: ConverterContext, alias: Reflection): Expansion | 
   const flags = NoTruncation | UseAliasDefinedOutsideCurrentScope;
   const type = checker.getDeclaredTypeOfSymbol(symbol);
   const isObject = type.flags & (ts.TypeFlags.Object | ts.TypeFlags.Intersection);
-  if (!isObject || type.getProperties().length === 0)
+  const names = type.getProperties().map(({ name }) => name);
+  // Functions have no members, and those of arrays are not worth listing.
+  if (!isObject || names.length === 0 || names.includes("length"))
     return { text: checker.typeToString(type, undefined, flags | InTypeAlias) };
   const members = type.getProperties().map((member) => {
     const mark = member.flags & ts.SymbolFlags.Optional ? "?" : "";
@@ -154,7 +161,8 @@ function isDeprecated({ comment, signatures }: Reflection): boolean {
 }
 
 function formatParameter({ name, flags, type }: Reflection): string {
-  const label = name === "__namedParameters" ? "options" : name;
+  // An implementation calls its options `given` until it has checked them.
+  const label = name === "__namedParameters" || name === "given" ? "options" : name;
   return `${flags.isRest ? "..." : ""}${label}${flags.isOptional ? "?" : ""}: ${type}`;
 }
 

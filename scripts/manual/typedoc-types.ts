@@ -25,7 +25,7 @@ export interface Reflection {
   readonly flags: { readonly isOptional: boolean; readonly isRest: boolean; readonly isStatic: boolean };
   readonly parent?: Reflection;
   readonly comment?: Comment;
-  readonly type?: Type;
+  type?: Type;
   readonly children?: readonly Reflection[];
   readonly signatures?: readonly Reflection[];
   readonly getSignature?: Reflection;
@@ -34,6 +34,11 @@ export interface Reflection {
   readonly extendedTypes?: readonly Type[];
   /** Present for a re-export of a declaration that is documented elsewhere. */
   getTargetReflectionDeep?(): Reflection;
+}
+
+export interface SignatureNode {
+  /** The return type. */
+  readonly type?: { getText(): string };
 }
 
 export interface CompilerSymbol {

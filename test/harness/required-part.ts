@@ -111,6 +111,13 @@ export const parts = {
     ),
     install: "scripts/install-beside.sh package-checks",
   },
+  /** Installed together with TypeDoc. */
+  vitepress: {
+    program: fileURLToPath(
+      new URL("../../.cache/manual/node_modules/.bin/vitepress", import.meta.url),
+    ),
+    install: "scripts/install-beside.sh manual",
+  },
   /** A Java launcher with jetcd on its classpath. */
   jetcd: {
     program: fileURLToPath(new URL("../../.cache/java/java-with-jetcd", import.meta.url)),

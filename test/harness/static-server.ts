@@ -18,18 +18,18 @@ export interface StaticServer extends AsyncDisposable {
   readonly requests: readonly string[];
 }
 
-/** Serves a folder at `/some/folder/` with a strict Content Security Policy. */
-export async function serveFolder(folder: string): Promise<StaticServer> {
+const strictPolicy =
+  "default-src 'none'; script-src 'self'; style-src 'self'; img-src 'self'; connect-src 'self'; worker-src 'self'";
+
+/** Serves a folder at `/some/folder/` with a Content Security Policy. */
+export async function serveFolder(folder: string, policy = strictPolicy): Promise<StaticServer> {
   const place = "/some/folder/";
   const requests: string[] = [];
   const server = createServer(({ url = "" }, response) => {
     requests.push(url);
-    const path = url.slice(place.length) || "index.html";
+    const path = url.replace(/\/$/, "/index.html").slice(place.length);
     response.setHeader("Content-Type", types[extname(path)] ?? "text/plain");
-    response.setHeader(
-      "Content-Security-Policy",
-      "default-src 'none'; script-src 'self'; style-src 'self'; img-src 'self'; connect-src 'self'; worker-src 'self'",
-    );
+    response.setHeader("Content-Security-Policy", policy);
     try {
       response.end(readFileSync(join(folder, path)));
     } catch {

@@ -38,7 +38,8 @@ export default {
   head: [["link", { rel: "icon", type: "image/svg+xml", href: `${base}icon.svg` }]],
   appearance: false,
   metaChunk: true,
-  ignoreDeadLinks: "localhostLinks",
+  // dead-links.ts checks the built pages instead, with their anchors.
+  ignoreDeadLinks: true,
   markdown: {
     theme: codeTheme,
     anchor: { slugify },
