@@ -16,7 +16,11 @@ const lessonReader = join(root, ".cache", "lesson-reader.mjs");
  * Builds the site. `siteUrl` is its public address, which link previews need for their images.
  * `hasManual` adds a link to manual/. Rejects if esbuild fails, after esbuild has printed the error.
  */
-export async function buildSite({ folder: site = join(root, "dist", "site"), siteUrl = "", hasManual = false } = {}) {
+export async function buildSite({
+  folder: site = join(root, "dist", "site"),
+  siteUrl = "",
+  hasManual = false,
+} = {}) {
   const { build, stop } = await import("esbuild");
   /** @type {BuildOptions} */
   const shared = { absWorkingDir: page, bundle: true, format: "esm", conditions: ["source"] };
@@ -77,7 +81,10 @@ export async function buildSite({ folder: site = join(root, "dist", "site"), sit
       path: join(site, name),
       contents: readFileSync(join(page, "recordings", name)),
     })),
-    ...renderPages(reader, course.lessons, siteUrl, hasManual).map(({ name, contents }) => ({ path: join(site, name), contents })),
+    ...renderPages(reader, course.lessons, siteUrl, hasManual).map(({ name, contents }) => ({
+      path: join(site, name),
+      contents,
+    })),
     { path: join(site, "lessons.json"), contents: JSON.stringify(course) },
   ]);
 }
@@ -92,10 +99,12 @@ export async function buildSite({ folder: site = join(root, "dist", "site"), sit
 function renderPages(reader, lessons, siteUrl, hasManual) {
   const { listPreviews, previewPageName, renderPreviewPage, renderPreviewTags, sitePreview } =
     reader;
-  const index = readFileSync(join(page, "web", "index.html"), "utf8").replace(
-    "<title>leaderlab</title>",
-    () => renderPreviewTags(sitePreview, siteUrl),
-  ).replace("</header>", hasManual ? '<a class="manual" href="manual/">Manual</a></header>' : "$&");
+  const index = readFileSync(join(page, "web", "index.html"), "utf8")
+    .replace("<title>leaderlab</title>", () => renderPreviewTags(sitePreview, siteUrl))
+    .replace(
+      "</header>",
+      hasManual ? '<a class="manual" href="manual/">Manual</a></header>' : "$&",
+    );
   return [
     { name: "index.html", contents: index },
     ...[...listPreviews(lessons)].map(([hash, preview]) => {

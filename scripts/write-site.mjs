@@ -45,5 +45,6 @@ if (process.argv[1] === fileURLToPath(import.meta.url)) {
   ensureInstalled();
   await build();
   process.exitCode = await writeSite(join(root, "dist", "site"), siteUrl);
-  if (process.exitCode === 0) console.log("The site is in dist/site; serve it with any web server.");
+  if (process.exitCode === 0)
+    console.log("The site is in dist/site; serve it with any web server.");
 }

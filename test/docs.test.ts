@@ -49,7 +49,13 @@ test("the table of contents, which is the site's sidebar, lists every page of th
   const listed = parseContents(read(contentsPath)).flatMap((section) => section.pages);
   const manual = pages.map(({ path }) => path).filter(isManual);
   assert.ok(manual.includes("docs/start.md"));
-  assert.deepEqual(listed.map(({ path }) => path).filter(isManual).sort(), manual.sort());
+  assert.deepEqual(
+    listed
+      .map(({ path }) => path)
+      .filter(isManual)
+      .sort(),
+    manual.sort(),
+  );
   assert.ok(read("README.md").includes(`(${contentsPath})`), "the README links to it");
 });
 

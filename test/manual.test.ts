@@ -62,5 +62,8 @@ test("a declaration links to a type whose name differs from a function's only in
     { ...rest, kind: "type", name: "Lease", signatures: ["type Lease = bigint"] },
   ];
   const pages = renderApi([{ name: "leaderlab/a/b", comment: "", exports, shared: [] }]);
-  assert.match(pages.get("api-a-b.md") ?? "", /&lt;<a href=".\/api-a-b.html#lease-1">Lease<\/a>&gt;/);
+  assert.match(
+    pages.get("api-a-b.md") ?? "",
+    /&lt;<a href=".\/api-a-b.html#lease-1">Lease<\/a>&gt;/,
+  );
 });

@@ -31,9 +31,17 @@ export function renderApi(modules: readonly ApiModule[]): ReadonlyMap<string, st
   const pages = modules.map((module) => {
     const findLink: FindLink = (name) => {
       const shared = module.shared.find((other) => other.name === name);
-      return linkTo(shared?.module ?? module.name, name);
+      return (
+        linkTo(shared?.module ?? module.name, name) ??
+        linkTo("leaderlab/clock", name) ??
+        // `StartXOptions` is the exported `XOptions`, with shorthands.
+        linkTo(module.name, name.replace(/^Start(?=\w+Options$)/, ""))
+      );
     };
-    return [`${toPageName(module.name)}.md`, renderModule(simplify(module, modules), findLink)] as const;
+    return [
+      `${toPageName(module.name)}.md`,
+      renderModule(simplify(module, modules), findLink),
+    ] as const;
   });
   return new Map([["api.md", renderOverview(modules)], ...pages]);
 }

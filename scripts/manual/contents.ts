@@ -15,9 +15,11 @@ export function parseContents(markdown: string): readonly Section[] {
   const [, ...sections] = markdown.split(/^## /m);
   return sections.map((section) => ({
     title: section.slice(0, section.indexOf("\n")),
-    pages: [...section.matchAll(/^- \[(.+?)\]\((.+?\.md)\)/gm)].map(([, title = "", link = ""]) => ({
-      title,
-      path: posix.join("docs", link),
-    })),
+    pages: [...section.matchAll(/^- \[(.+?)\]\((.+?\.md)\)/gm)].map(
+      ([, title = "", link = ""]) => ({
+        title,
+        path: posix.join("docs", link),
+      }),
+    ),
   }));
 }

@@ -3,7 +3,13 @@ import { join } from "node:path";
 import { pathToFileURL } from "node:url";
 import type { ApiExport, ApiItem, ApiModule } from "./api-model.ts";
 import { root, toolsFolder } from "./tools.ts";
-import type { Comment, CommentPart, ConverterContext, Reflection, SignatureNode } from "./typedoc-types.ts";
+import type {
+  Comment,
+  CommentPart,
+  ConverterContext,
+  Reflection,
+  SignatureNode,
+} from "./typedoc-types.ts";
 
 const typedoc = await import(
   pathToFileURL(join(toolsFolder, "node_modules/typedoc/dist/index.js")).href
@@ -52,7 +58,8 @@ export async function readApi(folder: string): Promise<readonly ApiModule[]> {
   app.converter.on("createSignature", (_: unknown, signature: Reflection, node?: SignatureNode) => {
     // TypeDoc spells out an inferred type even where the declaration names it.
     const written = node?.type?.getText() ?? "";
-    if (/^\w+$/.test(written) && signature.type?.declaration) signature.type = new typedoc.UnknownType(written);
+    if (/^\w+$/.test(written) && signature.type?.declaration)
+      signature.type = new typedoc.UnknownType(written);
   });
   const project: Reflection | undefined = await app.convert();
   if (project?.children?.length !== entryPoints.length || app.logger.hasErrors())

@@ -22,7 +22,11 @@ export interface Type {
 export interface Reflection {
   readonly name: string;
   readonly kind: number;
-  readonly flags: { readonly isOptional: boolean; readonly isRest: boolean; readonly isStatic: boolean };
+  readonly flags: {
+    readonly isOptional: boolean;
+    readonly isRest: boolean;
+    readonly isStatic: boolean;
+  };
   readonly parent?: Reflection;
   readonly comment?: Comment;
   type?: Type;

@@ -64,7 +64,10 @@ describe("the manual", { ...needs(parts.chromium, parts.vitepress), timeout: 900
   test("the API reference links a function to its options, and omits deprecated names", async () => {
     await open("api-lnd.html");
     await page.locator("#startlnd + pre").getByRole("link", { name: "LndOptions" }).click();
-    assert.match((await page.locator("#lndoptions ~ dl").first().textContent()) ?? "", /seed\?: number/);
+    assert.match(
+      (await page.locator("#lndoptions ~ dl").first().textContent()) ?? "",
+      /seed\?: number/,
+    );
     assert.equal(await page.locator("#createcallrecorder").count(), 0);
     await inEveryLook(page);
   });

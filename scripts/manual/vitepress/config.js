@@ -14,7 +14,10 @@ const codeTheme = {
   settings: [
     { scope: ["comment"], settings: { foreground: "var(--quiet)", fontStyle: "italic" } },
     { scope: ["string", "constant"], settings: { foreground: "var(--serve-ink)" } },
-    { scope: ["string.unquoted.argument", "meta.template.expression"], settings: { foreground: "var(--ink)" } },
+    {
+      scope: ["string.unquoted.argument", "meta.template.expression"],
+      settings: { foreground: "var(--ink)" },
+    },
     { scope: ["keyword", "storage", "entity.name.command"], settings: { fontStyle: "bold" } },
     { scope: ["keyword.operator"], settings: { fontStyle: "" } },
     { scope: ["entity.name.tag"], settings: { foreground: "var(--ink)" } },
@@ -65,7 +68,7 @@ export default {
             fuzzy: 0.1,
             // A guide is a better first answer than a declaration or a change. This function is
             // serialized for the browser, so it can't refer to anything outside itself.
-            boostDocument: (id) => (/\/(api-[^/]*|changelog\.html[^/]*)$/.test(id) ? 0.5 : 1),
+            boostDocument: (id) => (/\/changelog\.html/.test(id) ? 0.1 : /\/api-[^/]*$/.test(id) ? 0.5 : 1),
           },
         },
       },

@@ -1,6 +1,10 @@
 /** Corrections to the ARIA roles in VitePress's default theme, by component. */
 const replacements = {
   "VPLocalNav.vue": [[':class="classes"', ':class="classes" role="navigation" aria-label="Page"']],
+  "VPNavBarSearchButton.vue": [
+    // The button's name must contain its visible text, so the shortcut is drawn by the style sheet.
+    ['<kbd class="DocSearch-Button-Key">K</kbd>', '<kbd class="DocSearch-Button-Key letter"></kbd>'],
+  ],
   "VPSidebarItem.vue": [
     // No group can be collapsed, so its title is not a button.
     [':role="itemRole"', ""],
@@ -11,7 +15,9 @@ const replacements = {
     [`:aria-owns="results?.length ? 'localsearch-list' : undefined"`, ""],
     ['aria-expanded="true"', ""],
     ['aria-haspopup="listbox"', ""],
-    ['aria-autocomplete="both"', 'aria-autocomplete="both" :aria-label="buttonText"'],
+    ['class="search-keyboard-shortcuts"', 'class="search-keyboard-shortcuts" aria-hidden="true"'],
+    [`:aria-label="[...p.titles, p.title].join(' > ')"`, ""],
+    ['class="title-icon"', 'class="title-icon" aria-hidden="true"'],
     // An option must not contain a link, so the link becomes the option.
     [`:id="'localsearch-item-' + index"`, ""],
     [`:aria-selected="selectedIndex === index ? 'true' : 'false'"`, ""],
