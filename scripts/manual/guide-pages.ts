@@ -4,7 +4,12 @@ import { mapExamples } from "./example-links.ts";
 import { escapeHtml, mapLinks } from "./markdown.ts";
 
 /** Code blocks' languages, for the extensions that don't name one. */
-const languages: Readonly<Record<string, string>> = { mjs: "js", conf: "ini", cfg: "text", tpl: "text" };
+const languages: Readonly<Record<string, string>> = {
+  mjs: "js",
+  conf: "ini",
+  cfg: "text",
+  tpl: "text",
+};
 
 /** Returns a page's file name on the site. All pages are in one folder. */
 export function toSiteName(path: string): string {

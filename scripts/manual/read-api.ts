@@ -58,7 +58,7 @@ export async function readApi(folder: string): Promise<readonly ApiModule[]> {
   app.converter.on("createSignature", (_: unknown, signature: Reflection, node?: SignatureNode) => {
     // TypeDoc spells out an inferred type even where the declaration names it.
     const written = node?.type?.getText() ?? "";
-    if (/^\w+$/.test(written) && signature.type?.declaration)
+    if (/^\w+( \| undefined)?$/.test(written) && `${signature.type}`.includes("{"))
       signature.type = new typedoc.UnknownType(written);
   });
   const project: Reflection | undefined = await app.convert();

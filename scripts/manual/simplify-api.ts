@@ -4,7 +4,8 @@ import type { ApiItem, ApiModule } from "./api-model.ts";
 const maxUnionLength = 60;
 
 /** Says what the type `WithDurations` means, which is left out of the declarations. */
-const durationsNote = 'An option whose name ends in `Ms` or `Seconds` also takes text, such as `"30s"`.';
+const durationsNote =
+  'An option whose name ends in `Ms` or `Seconds` also takes text, such as `"30s"`.';
 
 /**
  * Removes the noise that the compiler adds to a module's declarations, and restores the names of the

@@ -68,7 +68,8 @@ export default {
             fuzzy: 0.1,
             // A guide is a better first answer than a declaration or a change. This function is
             // serialized for the browser, so it can't refer to anything outside itself.
-            boostDocument: (id) => (/\/changelog\.html/.test(id) ? 0.1 : /\/api-[^/]*$/.test(id) ? 0.5 : 1),
+            boostDocument: (id) =>
+              /\/changelog\.html/.test(id) ? 0.1 : /\/api-[^/]*$/.test(id) ? 0.5 : 1,
           },
         },
       },

@@ -3,7 +3,10 @@ const replacements = {
   "VPLocalNav.vue": [[':class="classes"', ':class="classes" role="navigation" aria-label="Page"']],
   "VPNavBarSearchButton.vue": [
     // The button's name must contain its visible text, so the shortcut is drawn by the style sheet.
-    ['<kbd class="DocSearch-Button-Key">K</kbd>', '<kbd class="DocSearch-Button-Key letter"></kbd>'],
+    [
+      '<kbd class="DocSearch-Button-Key">K</kbd>',
+      '<kbd class="DocSearch-Button-Key letter"></kbd>',
+    ],
   ],
   "VPSidebarItem.vue": [
     // No group can be collapsed, so its title is not a button.
