@@ -149,7 +149,7 @@ describeInLooks("the course", (look) => {
 
   if (look.isPhone) {
     test("the phone's diagram lists members in order, and shows notes and wallet states", async () => {
-      const diagram = site.page.locator(".small-cluster, .small-mechanism");
+      const diagram = site.page.locator(".small-mechanism");
       await announced(await site.visit("#result=one-cable"), "The answer");
       assert.match(await diagram.innerText(), /etcd-1.*etcd-2.*etcd-3/s);
       const node = site.page.locator("[data-node=lnd-1]");

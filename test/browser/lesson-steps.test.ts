@@ -79,7 +79,7 @@ describeInLooks("learning on the page", (look) => {
       await skipToAnswer(page),
       "You guessed “An error”. The answer: 10, the old price.",
     );
-    assert.equal(await page.locator(look.isPhone ? "[data-name]" : "[data-node]").count(), 2);
+    assert.equal(await page.locator("[data-node]").count(), 2);
   });
 
   test("a key breaks a cluster that was still loading when it was pressed", async () => {

@@ -21,15 +21,6 @@ const lessons = readdirSync(folder)
   .filter((file) => file.endsWith(".md"))
   .map((file) => readLesson(readFileSync(`${folder}/${file}`, "utf8"), file));
 
-/** Lessons whose moments do not say yet what they show. Remove each one that does. */
-const lessonsWithoutShows = new Set([
-  "timed-out",
-  "which-price",
-  "lock-of-six-seconds",
-  "one-cable",
-  "late-write",
-]);
-
 const smallViewports = [shortLaptop.viewport, { width: 390, height: 844 }];
 
 const plainSentence = ({ text, title }: Lesson["moments"][number]) =>
@@ -42,7 +33,7 @@ describe("the lessons in a browser", { ...needs(parts.chromium), timeout: 1_200_
   for (const { lesson, question, moments } of lessons) {
     test(`${lesson}: every moment draws what its sentence names, on a small laptop and a phone`, async () => {
       const isComplete = moments.every(({ shows = {} }) => Object.keys(shows).length > 0);
-      assert.equal(isComplete, !lessonsWithoutShows.has(lesson), "every moment has `shows`");
+      assert.ok(isComplete, "every moment has `shows`");
       const page = await site.visit(`#lesson=${lesson}`);
       await announced(page, question.ask);
       const problems: string[] = [];
@@ -54,7 +45,7 @@ describe("the lessons in a browser", { ...needs(parts.chromium), timeout: 1_200_
           if (index > 0) await page.keyboard.press("n");
           const sentence = plainSentence(moment);
           assert.ok((await atMoment(page, index + 1)).endsWith(`: ${sentence}`), sentence);
-          if (isComplete) assert.match(sentence, /^(?!.*[.!?] ).+\.”?$/, "one sentence");
+          assert.match(sentence, /^(?!.*[.!?] ).+\.”?$/, "one sentence");
           for (const problem of await compareShownParts(page, moment.shows ?? {}))
             problems.push(`moment ${index + 1} at ${viewport.width} px: ${problem}`);
         }

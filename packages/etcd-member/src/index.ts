@@ -26,6 +26,7 @@ export type {
   MemberNetwork,
   MemberPeers,
   MemberProcess,
+  PeerMessage,
   RequestContext,
 } from "./protocol/member-process.ts";
 export {

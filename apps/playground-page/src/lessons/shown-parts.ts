@@ -9,6 +9,7 @@ export const partNames = [
   "link",
   "watch",
   "log",
+  "vote",
   "token",
   "value",
   "request",

@@ -46,6 +46,9 @@ function viewMechanism(index: TraceIndex, atMs: number): MechanismView {
     participants,
     queue: leases.queue,
     logs: index.members.map((member) => viewLog(index, member, atMs)),
+    votes: index.members.flatMap((member) => [
+      ...new Map(index.records("vote", member, atMs).map((vote) => [vote.voter, vote])).values(),
+    ]),
     keepAliveEveryMs: newest && newest.ttlMs / 3,
   };
 }

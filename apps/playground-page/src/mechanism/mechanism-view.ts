@@ -151,6 +151,16 @@ export interface MemberLogView {
   readonly entries: readonly LogEntryView[];
 }
 
+/** A candidate's latest request for one member's vote or pre-vote. */
+export interface VoteView {
+  readonly candidate: string;
+  readonly voter: string;
+  /** A request stays `sent` if it never arrives, and `received` if the voter ignores it. */
+  readonly state: "sent" | "received" | "granted" | "rejected";
+  /** When the request entered this state. */
+  readonly atMs: number;
+}
+
 /** The mechanism at one time. */
 export interface MechanismView {
   readonly atMs: number;
@@ -160,6 +170,8 @@ export interface MechanismView {
   readonly queue: readonly QueueEntryView[];
   /** Empty for a single-member etcd. */
   readonly logs: readonly MemberLogView[];
+  /** Includes those of elections that are over. */
+  readonly votes: readonly VoteView[];
   /** The keep-alive interval, a third of the latest session's TTL. Undefined before the first. */
   readonly keepAliveEveryMs: number | undefined;
 }

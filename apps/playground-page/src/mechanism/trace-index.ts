@@ -52,6 +52,7 @@ export class TraceIndex {
 function getSubject(record: TraceRecord): string {
   if ("owner" in record) return record.owner;
   if ("lease" in record) return record.lease;
+  if ("candidate" in record) return record.candidate;
   return "member" in record ? record.member : "";
 }
 

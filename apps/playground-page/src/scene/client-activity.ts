@@ -5,7 +5,8 @@ import type { ProcessView } from "./scene.ts";
 
 /** An event of a scenario's etcd client. */
 export type ClientEvent = Extract<TimelineEvent, { readonly client: string }>;
-type Reply = Extract<ClientEvent, { kind: "etcdAnswered" }>;
+/** The outcome of a client's request. */
+export type Reply = Extract<ClientEvent, { kind: "etcdAnswered" }>;
 
 /** What a client is doing, as its box and the headline put it. */
 export interface Activity extends Pick<ProcessView, "appearance" | "caption"> {

@@ -20,7 +20,6 @@ const maxRows = 6;
 
 /** Presents a live lab without nodes: the user's programs, their locks, and the leased keys. */
 export class ProgramCast implements Cast {
-  readonly messages = [];
   readonly contenders = new Contenders();
   /** The leases at the present. The lab keeps no history of them. */
   leases: readonly LiveLease[] = [];
@@ -57,7 +56,7 @@ export class ProgramCast implements Cast {
         )
         .slice(0, maxRows),
       storesTitle: state.members.length > 0 ? "etcd members" : "etcd",
-      stores: hasStores ? viewStores(state).map((member) => ({ ...member, values: [] })) : [],
+      stores: hasStores ? viewStores(state) : [],
       status: state.members.length > 0 ? etcdStatus(state) : undefined,
       ...(keys.length > 0 && {
         keys: { title: `${keysTitle}${count(keys)}`, rows: keys.slice(0, maxRows) },

@@ -14,7 +14,6 @@ const laneCaptions: Partial<Record<LaneSpan["appearance"], string>> = {
 
 /** Presents a recorded race: the copies of the user's program, and the backend that they share. */
 export class RaceCast implements Cast {
-  readonly messages = [];
   readonly incidents: readonly Incident[];
   readonly #report: RaceReport;
 
@@ -76,7 +75,7 @@ export class RaceCast implements Cast {
         isProblem: count > 1,
       },
       storesTitle: "Lock service",
-      stores: showsKeys ? [] : stores.map((store) => ({ ...store, values: [] })),
+      stores: showsKeys ? [] : stores,
       ...(showsKeys && {
         keys: {
           title: state.isEtcdRunning ? "Their keys in etcd" : "etcd is down",

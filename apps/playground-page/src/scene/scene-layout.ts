@@ -27,13 +27,13 @@ interface Columns {
 const top = 42;
 const gap = 16;
 const minHeight = 268;
+const storeHeight = 60;
 
 /** Lays out a scene. The result depends on the number of boxes, never on their state. */
 export function layOutScene(scene: Scene, isNarrow: boolean): SceneLayout {
   const { processes, stores, keys } = scene;
   const columns = chooseColumns(scene, isNarrow);
   const processHeight = processes.length > 4 ? 60 : 82;
-  const storeHeight = 60 + 30 * Math.max(0, ...stores.map(({ values }) => values.length));
   const nearCount = isNarrow ? stores.length : Math.min(2, stores.length);
   const keyCount = keys?.rows.length ?? 0;
   const stack = (count: number, height: number, space = gap) => count * (height + space) - space;

@@ -1,3 +1,4 @@
+import type { Mechanism } from "../mechanism/mechanism-view.ts";
 import type { EtcdStatus } from "../view/etcd-status.ts";
 import type { Headline } from "../view/headline.ts";
 import type { Incident, TimelineLane } from "../view/lanes.ts";
@@ -30,11 +31,6 @@ export interface KeyView {
   readonly isExpiring: boolean;
 }
 
-/** An etcd member, or a whole backend, with its own copy of the data. */
-export interface StoreView extends MemberView {
-  readonly values: readonly { readonly text: string; readonly isStale: boolean }[];
-}
-
 /** Everything that the diagram shows at one point in time. */
 export interface Scene {
   readonly headline: Headline;
@@ -43,29 +39,20 @@ export interface Scene {
   /** What the working processes share, drawn to their left. */
   readonly work?: { readonly caption: string; readonly isProblem: boolean };
   readonly storesTitle: string;
-  readonly stores: readonly StoreView[];
+  readonly stores: readonly MemberView[];
   readonly status?: EtcdStatus | undefined;
   /** The column of keys, in which `undefined` leaves a row empty. Absent if there are no keys. */
   readonly keys?: { readonly title: string; readonly rows: readonly (KeyView | undefined)[] };
 }
 
-/** A message between two boxes of the diagram. */
-export interface Message {
-  readonly atMs: number;
-  readonly kind: "vote" | "write" | "request" | "reply";
-  readonly from: string;
-  readonly to: string;
-  readonly label: string;
-}
-
 /** The participants of a run without lnd nodes, and how to present them. */
 export interface Cast {
-  /** `isGuessing` hides whatever would give away the answer to a question. */
-  scene(state: DisplayedState, atMs: number, isGuessing: boolean): Scene;
+  /** Absent for a lesson's clients, which are drawn like a lesson's lnd nodes. */
+  scene?(state: DisplayedState, atMs: number): Scene;
+  /** The headline of a cast without a scene. */
+  headline?(atMs: number): Headline;
   /** Returns the lanes to draw, given those that the events produce. */
-  lanes(lanes: readonly TimelineLane[]): readonly TimelineLane[];
+  lanes(lanes: readonly TimelineLane[], mechanism?: Mechanism): readonly TimelineLane[];
   /** The periods to highlight on the timeline. Default: those that the events report. */
   readonly incidents?: readonly Incident[];
-  /** In time order. */
-  readonly messages: readonly Message[];
 }

@@ -30,8 +30,6 @@ export interface LaneSpan {
     | "stopping"
     | "unpredicted";
   readonly caption: string;
-  /** Set on a lease's lane, whose spans slope down to the time at which the lease expires. */
-  readonly lease?: { readonly ttlMs: number; readonly expiresMs: number };
 }
 
 /** A point event on a lane: an invoice, or a process exit. */
@@ -48,7 +46,6 @@ export interface TimelineLane {
     | "etcd"
     | "members"
     | "client"
-    | "lease"
     | "countdown"
     | "proxy"
     | "probes"

@@ -6,10 +6,13 @@ import {
   type LndDrawing,
   viewDrawing,
 } from "../../src/mechanism/drawing/view-drawing.ts";
+import { ClientCast } from "../../src/scene/client-cast.ts";
+import { describeClientsDrawing } from "../../src/scene/clients/view-clients-drawing.ts";
 import { make } from "../dom/elements.ts";
 import type { Player } from "../player/player.ts";
 import { drawService } from "./mechanism/clients.ts";
 import { markPart } from "./mechanism/gauges.ts";
+import { drawMemberRows } from "./mechanism/member-rows.ts";
 import { drawMember, drawRow } from "./mechanism/row.ts";
 
 /** Options for `drawMechanism`. */
@@ -23,33 +26,32 @@ export interface MechanismOptions {
 }
 
 /**
- * Draws the lnd nodes at the player's cursor, one row each: the node, its link and its key in etcd.
+ * Draws a lesson at the player's cursor, with a row for each lnd node or else each member of etcd.
  * The same elements serve every size, and mechanism.css arranges them.
  */
 export function drawMechanism(player: Player, options: MechanismOptions): Element {
-  const { state, cursorMs: atMs } = player;
-  const drawing = viewDrawing({
+  const { state, cast, cursorMs: atMs } = player;
+  const input = {
     ...options,
     state,
     events: player.events.filter(({ seq }) => seq <= state.seq),
     mechanism: player.mechanism?.at(atMs),
     atMs,
     zeroMs: player.anchor?.event.atMs ?? 0,
-  });
+  };
+  if (cast instanceof ClientCast) {
+    const members = cast.view(input);
+    return drawSection(describeClientsDrawing(members), drawMemberRows(members));
+  }
+  const drawing = viewDrawing(input);
   const { clients, rows, etcd, database } = drawing;
   const features = listStates({
     "has-clients": clients !== undefined,
     "has-members": state.members.length > 0,
     "has-election": etcd !== undefined,
   });
-  return make(
-    "section",
-    { class: "mechanism", "aria-label": "The cluster" },
-    make(
-      "ul",
-      { class: "unseen" },
-      ...describeDrawing(drawing).map((text) => make("li", {}, text)),
-    ),
+  return drawSection(
+    describeDrawing(drawing),
     make(
       "div",
       { class: ["mechanism-grid", ...features].join(" "), "aria-hidden": "true" },
@@ -70,6 +72,16 @@ export function drawMechanism(player: Player, options: MechanismOptions): Elemen
       drawFooter(drawing),
       drawService(database, "database"),
     ),
+  );
+}
+
+/** Puts a drawing beside the sentences that stand in for it in a screen reader. */
+function drawSection(sentences: readonly string[], drawing: Element): Element {
+  return make(
+    "section",
+    { class: "mechanism", "aria-label": "The cluster" },
+    make("ul", { class: "unseen" }, ...sentences.map((text) => make("li", {}, text))),
+    drawing,
   );
 }
 

@@ -1,6 +1,5 @@
 import type { ClusterState } from "@leaderlab/cluster/state";
 import { getFaultId } from "../../src/faults.ts";
-import type { StoreView } from "../../src/scene/scene.ts";
 import type { Box, MembersLayout } from "../../src/view/cluster-layout.ts";
 import { etcdStatus } from "../../src/view/etcd-status.ts";
 import { type MemberLink, viewMemberLinks } from "../../src/view/member-links.ts";
@@ -65,16 +64,16 @@ function drawCrown({ x, y }: Point): Element {
   return make("path", { d: `M${x} ${y + 3}l5 5l5-8l5 8l5-5v13h-20z`, class: "crown" });
 }
 
-/** Draws a member. The lower part of a tall box shows its copy of the data. */
+/** Draws a member. */
 export function drawMember(
-  member: MemberView & Partial<Pick<StoreView, "values">>,
+  member: MemberView,
   { x, y, width, height }: Box,
   options: MemberDrawingOptions,
 ): Element {
-  const { name, appearance, values = [] } = member;
+  const { name, appearance } = member;
   const caption = options.isNarrow ? member.caption.replace("etcd l", "L") : member.caption;
   const isSelected = name === options.selected;
-  const middle = y + (height - 30 * values.length) / 2;
+  const middle = y + height / 2;
   const outline = { x: x - 6, y: y - 6, width: width + 12, height: height + 12, rx: 13 };
   const padding = options.isNarrow ? 10 : 16;
   return make(
@@ -83,7 +82,7 @@ export function drawMember(
       ...buttonAttributes(() => options.onSelect(name)),
       class: `member ${appearance}`,
       "aria-pressed": String(isSelected),
-      "aria-label": describeMember(member, [caption, ...values.map(({ text }) => text)].join(" ")),
+      "aria-label": describeMember(member, caption),
       "data-key": `member ${name}`,
       "data-member": name,
       "data-look": appearance,
@@ -95,16 +94,6 @@ export function drawMember(
     " ",
     make("text", { x: x + padding, y: middle + 16, class: "words" }, caption),
     drawMemberIcon(appearance, { x: x + width - (options.isNarrow ? 28 : 38), y: middle - 10 }),
-    ...values.map(({ text, isStale }, index) => {
-      const top = y + height - 30 * (values.length - index) - 4;
-      return make(
-        "g",
-        { class: isStale ? "value stale" : "value" },
-        " ",
-        make("rect", { x: x + 10, y: top, width: width - 20, height: 26, rx: 5 }),
-        make("text", { x: x + 17, y: top + 18 }, fitText(text, (width - 30) / 8.4)),
-      );
-    }),
   );
 }
 

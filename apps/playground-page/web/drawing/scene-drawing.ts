@@ -1,5 +1,4 @@
 import type { ClusterState } from "@leaderlab/cluster/state";
-import type { MessageInTransit } from "../../src/scene/message-pacer.ts";
 import type { ProcessView, Scene } from "../../src/scene/scene.ts";
 import { layOutScene, type SceneLayout } from "../../src/scene/scene-layout.ts";
 import type { Box } from "../../src/view/cluster-layout.ts";
@@ -12,23 +11,16 @@ import { drawHatchPattern } from "./drawing.ts";
 import { drawKeyBox } from "./key-box.ts";
 import { drawCross, drawScissors, type Point } from "./link-icons.ts";
 import { drawMember, drawMemberLink, type MemberDrawingOptions } from "./member-drawing.ts";
-import { drawMessage, drawMessageLegend } from "./message-drawing.ts";
 import { drawProcess } from "./process-box.ts";
-
-/** Options for `drawScene`. */
-export interface SceneOptions extends MemberDrawingOptions {
-  /** The messages that are visible now. Undefined if the run has no messages at all. */
-  readonly messages: readonly MessageInTransit[] | undefined;
-}
 
 type Line = readonly [start: Point, end: Point];
 
-/** Draws any processes, the members or backend that they talk to, their keys and their messages. */
+/** Draws any processes, the members or backend that they talk to, and their keys. */
 export function drawScene(
   svg: SVGSVGElement,
   scene: Scene,
   state: ClusterState,
-  options: SceneOptions,
+  options: MemberDrawingOptions,
 ): void {
   const layout = layOutScene(scene, options.isNarrow);
   const boxes = new Map<string, Box>([
@@ -66,10 +58,6 @@ export function drawScene(
         (key, index) => key && drawKeyBox(key, layout.keys[index] as Box),
       ),
     ),
-    ...(options.messages ?? []).map((message) => {
-      const line = lineBetween(message.from, message.to);
-      return line && drawMessage(message, ...line);
-    }),
   );
 }
 
@@ -103,7 +91,7 @@ function toPath([start, end]: Line): string {
 function drawLink(
   { name, appearance, isPartitioned, hasNoLink }: ProcessView,
   line: Line,
-  options: SceneOptions,
+  options: MemberDrawingOptions,
 ): Element {
   const { onLink, isNarrow } = options;
   const canAct = options.canAct && !hasNoLink;
@@ -157,7 +145,7 @@ function drawWork({ work, processes }: Scene, layout: SceneLayout): readonly Pag
 function drawCaptions(
   { processesTitle, storesTitle, keys, status, stores }: Scene,
   layout: SceneLayout,
-  { isNarrow, messages }: SceneOptions,
+  { isNarrow }: MemberDrawingOptions,
 ): readonly PageChild[] {
   const heading = (boxes: readonly Box[], text: string) => {
     if (boxes.length === 0) return undefined;
@@ -183,6 +171,5 @@ function drawCaptions(
         line,
       ),
     ),
-    messages && stores.length > 1 && !isNarrow && drawMessageLegend({ x: 262, y: y - 5 }),
   ];
 }

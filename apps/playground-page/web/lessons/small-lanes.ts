@@ -12,7 +12,6 @@ import {
 } from "../../src/view/lanes.ts";
 import { make, type PageChild } from "../dom/elements.ts";
 import type { Player } from "../player/player.ts";
-import { drawLeaseRamps } from "../timeline/lease-ramps.ts";
 import { drawMarkers, markersHeight } from "../timeline/markers.ts";
 import { drawCountdown, drawLeaderChecks, getLessonLanes } from "../timeline/mechanism-lanes.ts";
 import { drawMarks } from "../timeline/timeline-lanes.ts";
@@ -87,7 +86,7 @@ export function drawSmallLanes(session: QuestionSession, names?: readonly string
         make(
           "text",
           { y: 17, class: lane.kind === "node" ? "quiet node-name" : "quiet" },
-          lane.kind === "lease" ? "lease left" : lane.name,
+          lane.name,
         ),
         ...drawLane(lane, player, scale),
       ),
@@ -106,7 +105,7 @@ function chooseLanes(
   if (player.cast === undefined && parts.length > 0)
     return getLessonLanes(player, { parts, isGuessing: phase === "guess", maxCountdowns: 2 });
   const hasClients = allLanes.some(({ kind }) => kind === "client");
-  const kinds = hasClients ? ["lease", "members", "client"] : ["invoices", "etcd"];
+  const kinds = hasClients ? ["countdown", "members", "client"] : ["invoices", "etcd"];
   return allLanes.filter(({ kind }) => kinds.includes(kind));
 }
 
@@ -186,7 +185,6 @@ function drawLane(lane: LessonLane, player: Player, scale: TimelineScale): reado
   if (lane.countdown !== undefined)
     return [drawCountdown(lane.name, lane.countdown, { y: 0, height: barHeight }, scale)];
   if (lane.kind === "invoices") return drawInvoices(lane, player, scale);
-  if (lane.kind === "lease") return drawLeaseRamps(lane.spans, { y: 0, height: barHeight }, scale);
   if (lane.kind === "payments") return drawPayments(player, scale);
   if (lane.spans.length === 0) return drawMarks(lane, 3, scale);
   const spans = visibleSpans(withOutages(lane.spans, listOwnOutages(lane, player.outages)), scale);

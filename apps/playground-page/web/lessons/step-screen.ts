@@ -1,11 +1,11 @@
 import type { Moment } from "../../src/lessons/moments.ts";
-import { part, render } from "../dom/elements.ts";
+import { make, part, render } from "../dom/elements.ts";
+import { drawMechanism } from "../drawing/mechanism.ts";
 import type { PlayerView } from "../screens/player-view.ts";
 import type { Screen } from "../screens/screen.ts";
 import { emphasize } from "./emphasize.ts";
 import { describePosition } from "./moment-view.ts";
 import type { QuestionSession } from "./question-session.ts";
-import { drawSmallCluster } from "./small-cluster.ts";
 import { type LessonStep, stepLayout } from "./step.ts";
 import { drawStep } from "./step-view.ts";
 
@@ -63,7 +63,7 @@ export abstract class StepScreen<Session extends QuestionSession> implements Scr
     const { form, headline } = drawStep(this.step(session), {
       phase: session.phase,
       termContext: session.player.cast === undefined ? "lnd" : "etcd",
-      diagram: isPhone && drawSmallCluster(session),
+      diagram: isPhone && drawPhoneDiagram(session),
     });
     render(part("narration"), ...headline);
     if (isPhone) render(part("mechanism"));
@@ -106,4 +106,11 @@ export abstract class StepScreen<Session extends QuestionSession> implements Scr
       },
     });
   }
+}
+
+/** Draws the diagram that a phone shows inside the text. */
+function drawPhoneDiagram(session: QuestionSession): Element {
+  const { player, shows, parts = [], displayedRun, phase } = session;
+  const options = { parts, shows, isGuessing: phase === "guess", labels: displayedRun?.labels };
+  return make("div", { class: "small-mechanism" }, drawMechanism(player, options));
 }

@@ -36,6 +36,7 @@ function headlineAtCursor(player: Player, scene: Scene | undefined): Headline {
   if (player.isPlaceholder) return { title: "Starting the cluster…", detail: "", isProblem: false };
   return (
     scene?.headline ??
+    player.cast?.headline?.(player.cursorMs) ??
     buildHeadline(player.state, player.cursorMs, (node) => player.getKeyLostMs(node))
   );
 }

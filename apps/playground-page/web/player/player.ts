@@ -10,7 +10,6 @@ import {
 } from "@leaderlab/cluster/state";
 import { createMechanism } from "../../src/mechanism/create-mechanism.ts";
 import type { Mechanism } from "../../src/mechanism/mechanism-view.ts";
-import { type MessageInTransit, MessagePacer } from "../../src/scene/message-pacer.ts";
 import type { Cast } from "../../src/scene/scene.ts";
 import { Lanes, type TimelineLane } from "../../src/view/lanes.ts";
 import { listFailingNodes } from "../../src/view/last-request.ts";
@@ -50,7 +49,6 @@ export class Player {
   #selectedChannel: string | undefined;
   #cast: Cast | undefined;
   #mechanism: Mechanism | undefined;
-  #pacer = new MessagePacer();
   /** The user's programs that have their own link to a live lab's etcd. */
   programs: readonly string[] = [];
   /** Whether a live lab has no etcd. */
@@ -95,7 +93,6 @@ export class Player {
 
   setCast(cast: Cast | undefined): void {
     this.#cast = cast;
-    this.#pacer = new MessagePacer(cast?.messages);
     this.#version += 1;
   }
 
@@ -112,12 +109,7 @@ export class Player {
   /** The lanes to draw, in order. */
   get visibleLanes(): readonly TimelineLane[] {
     const lanes = this.#lanes.all.filter(({ kind }) => kind !== "etcd" || !this.isStandalone);
-    return this.#cast?.lanes(lanes) ?? lanes;
-  }
-
-  /** The messages to draw at the cursor. */
-  get messages(): readonly MessageInTransit[] {
-    return this.#pacer.visibleAt(this.#cursorMs, this.isPlaying);
+    return this.#cast?.lanes(lanes, this.#mechanism) ?? lanes;
   }
 
   /** The events that affect leadership, up to the present. */
@@ -282,8 +274,7 @@ export class Player {
   /** Advances playback by some real time, moving the present along as far as events are known. */
   advance(realMs: number): void {
     if (!this.isPlaying) return;
-    const pacedMs = this.#pacer.advance(this.#cursorMs, realMs, this.speed);
-    const atMs = Math.min(pacedMs, this.#knownMs, this.#pauseMs);
+    const atMs = Math.min(this.#cursorMs + realMs * this.speed, this.#knownMs, this.#pauseMs);
     if (atMs === this.#pauseMs) this.setPlaying(false);
     if (atMs > this.#presentMs) this.#advancePresent(atMs);
     this.#cursorMs = atMs;

@@ -146,7 +146,7 @@ export class PlayerView {
     const { isLive = false, onAction } = options;
     const { state, cursorMs } = this.player;
     this.#selection.update(this.#names, viewNodes(state));
-    const scene = this.player.cast?.scene(state, cursorMs, options.isGuessing ?? false);
+    const scene = this.player.cast?.scene?.(state, cursorMs);
     if (options.headline === undefined) drawHeadline(this.player, scene);
     else showHeadline(options.headline);
     part("speed").parentElement?.toggleAttribute("hidden", isLive || options.hidesSpeed === true);
@@ -204,8 +204,7 @@ export class PlayerView {
         onAction?.({ verb: isPartitioned ? "heal" : "cut", on: link }),
     };
     if (scene !== undefined) {
-      const messages = player.cast?.messages.length === 0 ? undefined : player.messages;
-      drawScene(svg, scene, player.state, { ...shared, messages });
+      drawScene(svg, scene, player.state, shared);
       return;
     }
     drawCluster(svg, player.state, {

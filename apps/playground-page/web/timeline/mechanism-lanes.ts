@@ -46,7 +46,7 @@ export function getLessonLanes(player: Player, options: LessonLanesOptions): rea
 /** Plots the time left on a session or a lease. Where nothing counted, the lane stays empty. */
 export function drawCountdown(
   name: string,
-  { ramps, maxLeftMs, keepAlives }: Countdown,
+  { ramps, maxLeftMs, keepAlives, resetLabel = "etcd restarts and resets it" }: Countdown,
   band: Band,
   scale: TimelineScale,
 ): Element {
@@ -71,7 +71,7 @@ export function drawCountdown(
     make("path", { d: `M${x(fromMs)} ${bottom}H${x(presentMs)}`, class: "grid" }),
     make("path", { d: area, class: "area" }),
     make("path", { d: line, class: "slope" }),
-    ...visible.map((ramp) => labelReset(ramp, bottom - 5, scale)),
+    ...visible.map((ramp) => labelReset(ramp, resetLabel, bottom - 5, scale)),
     ...drawKeepAlives(keepAlives, bottom - 8, scale),
     hasEndLabel &&
       make(
@@ -88,8 +88,13 @@ function getLeftMs({ startMs, endMs, startLeftMs, endLeftMs }: Ramp, atMs: numbe
 }
 
 /** Explains a jump that no keep-alive caused, to the left of it. */
-function labelReset({ cause, startMs }: Ramp, y: number, { x, fromMs }: TimelineScale): PageChild {
-  const label = ["etcd restarts and resets it", "reset"].find(
+function labelReset(
+  { cause, startMs }: Ramp,
+  text: string,
+  y: number,
+  { x, fromMs }: TimelineScale,
+): PageChild {
+  const label = [text, "reset"].find(
     ({ length }) => length * characterWidth + 8 < x(startMs) - x(fromMs),
   );
   if (cause !== "reset" || label === undefined) return undefined;

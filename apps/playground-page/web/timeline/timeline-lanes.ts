@@ -12,7 +12,6 @@ import {
 } from "../../src/view/lanes.ts";
 import { make, type PageChild } from "../dom/elements.ts";
 import type { Player } from "../player/player.ts";
-import { drawLeaseRamps } from "./lease-ramps.ts";
 import type { Marker } from "./markers.ts";
 import { drawCountdown, drawLeaderChecks } from "./mechanism-lanes.ts";
 import { drawOutages } from "./outage-bars.ts";
@@ -179,13 +178,6 @@ export function drawLane(
       ),
     ];
   }
-  if (lane.kind === "lease") {
-    return [
-      drawName({ ...lane, name: lane.name.replace(/ lease$/, "") }, y + 8, scale),
-      make("text", { x: 2, y: y + 41, class: "quiet small" }, "lease time left"),
-      ...drawLeaseRamps(lane.spans, { y, height: 48 }, scale),
-    ];
-  }
   if (lane.countdown !== undefined) {
     return [
       make("text", { x: 14, y: y + 22, class: "quiet" }, lane.name),
@@ -230,7 +222,7 @@ function drawSpans(
 
 function drawName({ name, kind }: TimelineLane, y: number, { x, fromMs }: TimelineScale): Element {
   const maxCharacters = Math.floor(x(fromMs) / 8);
-  const isName = kind === "node" || kind === "client" || kind === "lease";
+  const isName = kind === "node" || kind === "client";
   const isMain = kind === "invoices" || kind === "payments";
   const label = name.length > maxCharacters ? `${name.slice(0, maxCharacters - 1)}…` : name;
   return make(

@@ -6,7 +6,7 @@ export const lanesTop = 64;
 export const rulerHeight = lanesTop - 6;
 
 /** The lanes that are taller than the others, by kind. */
-const tallLanes: Readonly<Record<string, number>> = { invoices: 40, lease: 58, countdown: 43 };
+const tallLanes: Readonly<Record<string, number>> = { invoices: 40, countdown: 43 };
 
 /** Returns the top of a lane. Passing `lanes.length` returns the bottom of the last one. */
 export function laneTop(lanes: readonly { readonly kind: string }[], index: number): number {

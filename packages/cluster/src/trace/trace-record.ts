@@ -90,6 +90,17 @@ interface LogEntryChange {
   readonly state: "uncommitted" | "committed" | "discarded";
 }
 
+/** A request stays `sent` if it never arrives, and `received` if the voter ignores it. */
+export type VoteState = "sent" | "received" | "granted" | "rejected";
+
+/** The state of a candidate's latest request for one member's vote or pre-vote. */
+interface VoteChange {
+  readonly kind: "vote";
+  readonly candidate: string;
+  readonly voter: string;
+  readonly state: VoteState;
+}
+
 /** A trace record without its time. */
 export type TraceChange =
   | SessionChange
@@ -100,6 +111,7 @@ export type TraceChange =
   | LeaseChange
   | KeyChange
   | LogEntryChange
+  | VoteChange
   /** The trace reached its limit, so nothing is known after this record. */
   | { readonly kind: "truncated" };
 

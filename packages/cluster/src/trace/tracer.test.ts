@@ -140,6 +140,22 @@ test("a deposed raft leader's uncommitted entry is discarded", async () => {
   assert.ok(run.etcdTrace.every(({ replicas }) => replicas.every(({ values }) => !values.length)));
 });
 
+test("a partitioned member's requests for votes never arrive, and the others elect a leader", async () => {
+  const run = await play(incidents.members, { traces: true });
+  const [cutMs = 0, healedMs = 0] = run.events
+    .filter(({ kind }) => kind.startsWith("fault"))
+    .map(({ atMs }) => atMs);
+  const votes = select(run, "vote").filter(({ atMs }) => atMs > cutMs && atMs < healedMs);
+  const statesOf = (isCut: boolean) =>
+    new Set(
+      votes
+        .filter(({ candidate, voter }) => [candidate, voter].includes("etcd-1") === isCut)
+        .map(({ state }) => state),
+    );
+  assert.deepEqual([...statesOf(true)], ["sent"]);
+  assert.deepEqual([...statesOf(false)], ["sent", "received", "granted"]);
+});
+
 test("deadlines on a drifting clock are converted to the timeline's time", async () => {
   const drift = { kind: "clockDrift", node: "lnd-1", partsPerMillion: 200_000 } as const;
   const steps = [{ inject: drift }, { after: "5s" }];

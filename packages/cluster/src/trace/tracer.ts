@@ -1,18 +1,18 @@
 import type { Clock, HostClock } from "@leaderlab/clock";
-import type { Operation } from "@leaderlab/etcd-member";
+import type { Operation, PeerMessage } from "@leaderlab/etcd-member";
 import type { LeaderCheckEvent } from "@leaderlab/lnd-sim";
 import { ConnectionTracer } from "./connection-tracer.ts";
 import { LeaseTracer } from "./lease-tracer.ts";
 import { LogTracer } from "./log-tracer.ts";
-import type { TraceChange, TraceRecord, TraceWriter } from "./trace-record.ts";
+import type { TraceChange, TraceRecord, TraceWriter, VoteState } from "./trace-record.ts";
 import type { TracedEtcd } from "./traced-etcd.ts";
 
 const defaultMaxRecords = 50_000;
 
 /**
  * Records the mechanism behind a simulated run: sessions, keep-alives, connections, watches, leader
- * checks, leases and raft logs. It only reads and is told. It sets no timer and draws no random
- * number, so the run is the same without it.
+ * checks, leases, raft logs and votes. It only reads and is told. It sets no timer and draws no
+ * random number, so the run is the same without it.
  */
 export class Tracer implements TraceWriter {
   readonly #records: TraceRecord[] = [];
@@ -68,6 +68,22 @@ export class Tracer implements TraceWriter {
         ...event,
         ...(delayMs !== undefined && { dueMs: this.#timeAfter(delayMs, clock) }),
       });
+  }
+
+  /** Returns the listener for the raft messages that one of `members` sends and receives. */
+  traceVotes(
+    id: bigint,
+    members: readonly { readonly id: bigint; readonly name: string }[],
+  ): (message: PeerMessage) => void {
+    const getName = (member: bigint) => members.find((other) => other.id === member)?.name ?? "";
+    const write = (candidate: bigint, voter: bigint, state: VoteState) =>
+      this.write({ kind: "vote", candidate: getName(candidate), voter: getName(voter), state });
+    return (message) => {
+      const { kind, from, to } = message;
+      if (kind === "vote" || kind === "preVote") write(from, to, from === id ? "sent" : "received");
+      else if ((kind === "voteResponse" || kind === "preVoteResponse") && from === id)
+        write(to, from, message.reject ? "rejected" : "granted");
+    };
   }
 
   /** Starts to follow etcd, which must then call `inspectEtcd` whenever it may have changed. */

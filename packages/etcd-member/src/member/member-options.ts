@@ -1,6 +1,6 @@
 import type { Clock, Random } from "@leaderlab/clock";
 import type { Etcd, ReplicatedEtcd } from "@leaderlab/etcd-core";
-import type { MemberPeers } from "../protocol/member-process.ts";
+import type { MemberPeers, PeerMessage } from "../protocol/member-process.ts";
 import type { MemberDisk, Operation } from "../protocol/operation.ts";
 import type { RaftTiming } from "../protocol/timing.ts";
 
@@ -39,6 +39,8 @@ export interface MemberOptions {
   readonly onApplied?: () => void;
   /** Called after this member has renewed a lease, which does not go through the log. */
   readonly onRenewed?: () => void;
+  /** Called with each raft message that this member sends or receives, before it is handled. */
+  readonly onMessage?: (message: PeerMessage) => void;
   /** Called with raft's current term when the leader changes or is lost. */
   readonly onLeader?: (term: number) => void;
   /** Called when this member has been removed from the cluster. The caller must then end it. */

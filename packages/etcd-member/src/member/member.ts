@@ -195,6 +195,7 @@ export class Member implements MemberProcess {
       return;
     }
     this.#sender.countReceived(message);
+    this.#options.onMessage?.(message);
     try {
       this.#raft.step(message);
       this.#scheduleFlush();
@@ -295,6 +296,7 @@ export class Member implements MemberProcess {
     for (const { context, index } of reads) {
       this.#reads.onReadIndex(context, index, this.appliedIndex);
     }
+    if (this.#options.onMessage !== undefined) messages.forEach(this.#options.onMessage);
     this.#sender.sendAll(messages);
     if (committed.length > 0) this.#options.core.advance(this.#options.clock.now());
     for (const entry of committed) {

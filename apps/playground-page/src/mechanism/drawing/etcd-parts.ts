@@ -1,6 +1,7 @@
 import type { KeyState } from "@leaderlab/cluster/state";
 import { etcdStatus } from "../../view/etcd-status.ts";
 import { viewMembers } from "../../view/member-view.ts";
+import type { LeaseView } from "../mechanism-view.ts";
 import {
   type DrawingInput,
   formatLeft,
@@ -48,17 +49,18 @@ function viewMissingKey({ node, view }: NodeFacts): KeyPart {
 
 function viewKey(key: KeyState, isStale: boolean, input: DrawingInput): KeyPart {
   const place = input.state.queue.indexOf(key) + 1;
+  const lease = input.mechanism?.queue.find((entry) => entry.lease.id === key.lease)?.lease;
   return {
     shows: `${key.node}.key`,
     states: listStates({ first: place === 1, queued: place > 1, stale: isStale }),
     text: "Lease",
     place,
-    lease: { shows: `${key.node}.lease`, ...viewLease(key, input) },
+    lease: { shows: `${key.node}.lease`, ...viewLease(lease, input.isGuessing) },
   };
 }
 
-function viewLease(key: KeyState, { mechanism, isGuessing }: DrawingInput): Omit<Part, "shows"> {
-  const lease = mechanism?.queue.find((entry) => entry.lease.id === key.lease)?.lease;
+/** Describes the lease of a key that exists. A run without a trace has no `lease`. */
+export function viewLease(lease: LeaseView | undefined, isGuessing: boolean): Omit<Part, "shows"> {
   if (lease === undefined) return { states: ["held"], text: "held" };
   if (isGuessing) return { states: [], text: "? s left" };
   if (lease.state === "frozen") return { states: ["frozen"], text: "paused" };

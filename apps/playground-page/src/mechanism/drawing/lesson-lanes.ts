@@ -13,6 +13,8 @@ export interface LessonLane extends TimelineLane {
   /** The graph of a session or a lease, with the keep-alives that should renew it. */
   readonly countdown?: Pick<ParticipantSeries, "maxLeftMs" | "keepAlives"> & {
     readonly ramps: readonly Ramp[];
+    /** Explains a reset that is not due to a restart of etcd. */
+    readonly resetLabel?: string;
   };
   /** The results of a node's leader checks. */
   readonly leaderChecks?: ParticipantSeries["leaderChecks"];

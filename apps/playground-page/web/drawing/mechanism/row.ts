@@ -110,7 +110,8 @@ function drawKeys([own, ...stale]: readonly KeyPart[]): PageChild {
   return make("div", { class: "key-boxes" }, ...[own, ...stale].map(drawKey));
 }
 
-function drawKey(key: KeyPart, index: number): Element {
+/** Draws a key with its lease and its place in line. Only `index` 0 is the owner's current key. */
+export function drawKey(key: KeyPart, index: number): Element {
   const { place, text, lease } = key;
   const isStale = key.states.includes("stale");
   if (place === undefined) {

@@ -95,7 +95,10 @@ export class MemoryMember implements NetworkHost, EtcdBackend {
       random,
       onOperation,
       exit: () => this.kill(),
-      ...(tracer && { onRenewed: () => tracer.inspectEtcd() }),
+      ...(tracer && {
+        onRenewed: () => tracer.inspectEtcd(),
+        onMessage: tracer.traceVotes(info.id, options.initialMembers),
+      }),
     });
   }
 
