@@ -20,7 +20,7 @@ export function isTimeout({ code, message = "" }: Reply): boolean {
 
 /** Describes a client at `atMs`, given its latest event. */
 export function describeActivity(event: ClientEvent, atMs: number): Activity {
-  const { client } = event;
+  const client = nameClient(event);
   switch (event.kind) {
     case "etcdAsked": {
       const { request, key, value, member } = event;
@@ -56,7 +56,8 @@ export function describeActivity(event: ClientEvent, atMs: number): Activity {
 }
 
 function describeReply(reply: Reply): Activity {
-  const { client, request, key, value, found, member, tookMs } = reply;
+  const { request, key, value, found, member, tookMs } = reply;
+  const client = nameClient(reply);
   const took = tookMs < 100 ? "" : ` after ${formatDuration(tookMs)}`;
   const operation = { put: "write", get: "read", watch: "watch", lock: "lock request" }[request];
   if (reply.code !== "OK") {
@@ -66,7 +67,7 @@ function describeReply(reply: Reply): Activity {
   }
   if (reply.isFencedOff || found !== undefined) {
     const reason = reply.isFencedOff ? "Its fencing token is stale." : `${key} has changed.`;
-    return activity("idle", "Write rejected", `etcd rejected ${client}'s write.`, reason);
+    return activity("idle", "Write rejected", `${client}'s write was rejected.`, reason);
   }
   if (request === "lock") {
     const detail = tookMs < 100 ? "" : `It waited ${formatDuration(tookMs)}.`;
@@ -74,6 +75,11 @@ function describeReply(reply: Reply): Activity {
   }
   const result = `${request === "put" ? "wrote" : "read"} ${key} = ${value ?? "(none)"}`;
   return activity("idle", capitalize(result), `${client} ${result}.`, `${member} replied${took}.`);
+}
+
+/** Names a client at the start of a sentence: `The app`, but `worker-1`. */
+function nameClient({ client }: ClientEvent): string {
+  return /^[a-z]+$/.test(client) ? `The ${client}` : client;
 }
 
 function activity(

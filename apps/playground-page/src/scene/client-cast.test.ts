@@ -103,7 +103,7 @@ test("a new etcd leader restarts a dead worker's lease, and every figure agrees"
 });
 
 test("a member that cannot reach the leader gets no votes, and no reply is drawn for its client", async () => {
-  const { guess, drawings, end } = await play("10-one-cable");
+  const { guess, drawings, end, cast, verdictMs } = await play("10-one-cable");
   const listLinks = ({ rows }: ClientsDrawing) =>
     rows.flatMap(({ links }) =>
       links.map(({ ends, states, vote }) => [...ends, ...states, vote?.text]),
@@ -118,6 +118,7 @@ test("a member that cannot reach the leader gets no votes, and no reply is drawn
     ["Follower", "No heartbeat", "Candidate: has 1 of the 2 votes it needs"],
   );
   assert.equal(listClients(end)[0]?.request?.hasReply, false);
+  assert.equal(cast.headline(verdictMs).title, "The app's write timed out after 7.0 s.");
 });
 
 test("a stale token overwrites the report, unless the write is fenced", async () => {

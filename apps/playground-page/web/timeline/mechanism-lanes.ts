@@ -71,7 +71,9 @@ export function drawCountdown(
     make("path", { d: `M${x(fromMs)} ${bottom}H${x(presentMs)}`, class: "grid" }),
     make("path", { d: area, class: "area" }),
     make("path", { d: line, class: "slope" }),
-    ...visible.map((ramp) => labelReset(ramp, resetLabel, bottom - 5, scale)),
+    ...visible.map((ramp, index) =>
+      labelReset(ramp, resetLabel, bottom - 5, { x, fromMs: visible[index - 1]?.endMs ?? fromMs }),
+    ),
     ...drawKeepAlives(keepAlives, bottom - 8, scale),
     hasEndLabel &&
       make(
@@ -87,12 +89,12 @@ function getLeftMs({ startMs, endMs, startLeftMs, endLeftMs }: Ramp, atMs: numbe
   return startLeftMs + progress * (endLeftMs - startLeftMs);
 }
 
-/** Explains a jump that no keep-alive caused, to the left of it. */
+/** Explains a jump that no keep-alive caused, in the gap between `fromMs` and the jump. */
 function labelReset(
   { cause, startMs }: Ramp,
   text: string,
   y: number,
-  { x, fromMs }: TimelineScale,
+  { x, fromMs }: Pick<TimelineScale, "x" | "fromMs">,
 ): PageChild {
   const label = [text, "reset"].find(
     ({ length }) => length * characterWidth + 8 < x(startMs) - x(fromMs),

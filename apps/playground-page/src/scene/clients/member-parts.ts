@@ -36,7 +36,8 @@ export function viewReplica(member: MemberView, input: ClientsInput): ReplicaVie
   // That a member is cut off from the leader is for the reader to work out.
   const appearance =
     input.isGuessing && member.appearance === "cut" ? "follows" : member.appearance;
-  const keys = namesAny(input, "value") ? input.roster.keys : [];
+  // A lesson whose moments name no parts at all gets the values too.
+  const keys = input.parts.length === 0 || namesAny(input, "value") ? input.roster.keys : [];
   return {
     box: {
       shows: name,

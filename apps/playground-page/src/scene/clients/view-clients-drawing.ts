@@ -35,7 +35,7 @@ export function viewClientsDrawing(input: ClientsInput): ClientsDrawing {
   return {
     etcd: { shows: "etcd", ...viewEtcd(input) },
     keysTitle: hasLocks ? keysTitle : undefined,
-    namesRequests: namesAny(input, "request"),
+    namesRequests: input.parts.length === 0 || namesAny(input, "request"),
     rows: members.map((member) => ({
       ...viewReplica(member, input),
       clients: clients.filter((client) => client.member === member.name),
