@@ -1,13 +1,14 @@
 // Bundles the source of every workspace package into dist/, the published `leaderlab` package. It
 // contains the CLI and a module for each entry in `exports`. Bundled, a command loads a few files
 // instead of hundreds.
-import { readdirSync, readFileSync } from "node:fs";
+import { readFileSync } from "node:fs";
 import { join, relative, sep } from "node:path";
+import { collectLicenses } from "./collect-licenses.mjs";
 import { root } from "./install.mjs";
 import { replaceFiles } from "./replace-files.mjs";
 
 const dist = join(root, "dist");
-const manifest = readJson("package.json");
+const manifest = JSON.parse(readFileSync(join(root, "package.json"), "utf8"));
 
 /** The source file and output name for each subpath that the package exports. */
 const modules = Object.values(manifest.exports)
@@ -53,7 +54,7 @@ export async function bundle() {
   });
   replaceFiles(dist, [
     ...outputFiles,
-    { path: join(dist, "LICENSES.txt"), contents: collectLicenses(metafile) },
+    { path: join(dist, "LICENSES.txt"), contents: collectLicenses(root, [metafile]) },
   ]);
 }
 
@@ -75,29 +76,3 @@ const preserveImportMetaUrl = {
     });
   },
 };
-
-/**
- * Returns the license texts of the third-party packages that are bundled into dist/.
- * @param {import("esbuild").Metafile} metafile
- */
-function collectLicenses({ outputs }) {
-  const folders = new Set();
-  for (const { inputs } of Object.values(outputs)) {
-    for (const path of Object.keys(inputs)) {
-      const [folder] = /^.*node_modules\/(@[^/]+\/)?[^/]+/.exec(path) ?? [];
-      if (folder) folders.add(folder);
-    }
-  }
-  const texts = [...folders].sort().map((folder) => {
-    const { name, version, license } = readJson(folder, "package.json");
-    const file = readdirSync(join(root, folder)).find((name) => /^licen[cs]e/i.test(name));
-    const text = file ? readFileSync(join(root, folder, file), "utf8").trim() : "";
-    return `${name} ${version} (${license})\n\n${text}\n`;
-  });
-  return `leaderlab bundles the following packages.\n\n${texts.join(`\n${"-".repeat(80)}\n\n`)}`;
-}
-
-/** @param {string[]} path */
-function readJson(...path) {
-  return JSON.parse(readFileSync(join(root, ...path), "utf8"));
-}

@@ -2,6 +2,7 @@
 import { readdirSync, readFileSync, rmSync } from "node:fs";
 import { basename, join } from "node:path";
 import { fileURLToPath } from "node:url";
+import { collectLicenses } from "./collect-licenses.mjs";
 import { root } from "./install.mjs";
 import { replaceFiles } from "./replace-files.mjs";
 
@@ -26,6 +27,7 @@ export async function buildSite(siteUrl = "") {
     ...shared,
     outdir: site,
     write: false,
+    metafile: true,
     minify: true,
     platform: "browser",
     target: "es2023",
@@ -68,6 +70,7 @@ export async function buildSite(siteUrl = "") {
   const reader = await import(lessonReader);
   const course = readLessons(reader.readLesson);
   rmSync(lessonReader);
+  const metafiles = built.map(({ metafile }) => metafile);
   replaceFiles(site, [
     ...built.flatMap(({ outputFiles = [] }) => outputFiles),
     ...["icon.svg", "previews/course.png", "previews/three-leaders.png"].map((name) => ({
@@ -79,6 +82,7 @@ export async function buildSite(siteUrl = "") {
       contents: readFileSync(join(page, "recordings", name)),
     })),
     ...renderPages(reader, course.lessons, siteUrl),
+    { path: join(site, "LICENSES.txt"), contents: collectLicenses(page, metafiles) },
     { path: join(site, "lessons.json"), contents: JSON.stringify(course) },
   ]);
 }

@@ -90,6 +90,8 @@ test("the package has every module that the docs import, the page, and no more t
   const paths = Object.values(packed).flatMap(({ files }) => files.map(({ path }) => path));
   for (const path of ["LICENSE", "dist/site/index.html", "dist/site/lessons.json"])
     assert.ok(paths.includes(path), path);
+  const siteLicenses = readFileSync(join(root, "dist/site/LICENSES.txt"), "utf8");
+  assert.match(siteLicenses, /^@dagrejs\/dagre .*\n\nCopyright[\s\S]*^uqr .*\n\nMIT/m);
   assert.deepEqual(
     paths.filter((path) => /\.(cache|map|test\.\w+)$|(?<!\.d)\.ts$/.test(path)),
     [],

@@ -15,6 +15,8 @@ import { temporaryFolder } from "../harness/temporary-folder.ts";
 
 const options = { ...needs(parts.chromium), timeout: 600_000 };
 const freePorts = ["--port", "0", "--rest-port", "0", "--rpc-port", "0"];
+/** With the default TTL, a node could lose its lease on a busy machine. */
+const cluster = ["--etcd-port=0", "--ttl=10m"];
 const phone = looks[1] ?? laptop;
 
 interface Ready {
@@ -48,7 +50,6 @@ describe("the Develop view", options, () => {
     node = ready.nodes[0] ?? assert.fail();
     browser = await openPage(ready.webUrl);
     page = browser.page;
-    page.setDefaultTimeout(90_000);
     await page.context().grantPermissions(["clipboard-read", "clipboard-write"]);
   });
   after(async () => {
@@ -193,6 +194,9 @@ describe("the Develop view", options, () => {
     await page.getByLabel("Amount, sat", { exact: true }).fill("1.5");
     await button("Send").click();
     await see(/whole/);
+    await page.getByLabel("Amount, sat", { exact: true }).fill("0");
+    await button("Send").click();
+    await see("Enter an amount above 0.");
     await page.getByLabel("Amount, sat", { exact: true }).fill("250,000");
     await page.getByLabel("Mine a block to confirm it").uncheck();
     await button("Send").click();
@@ -269,7 +273,7 @@ for (const { isStored, ...viewport } of screens) {
   test(title, options, async () => {
     using folder = temporaryFolder();
     // Without a folder, the app's node is a cluster of three.
-    const kind = isStored ? ["--dir", folder.path, "--no-bitcoind"] : ["--etcd-port", "0"];
+    const kind = isStored ? ["--dir", folder.path, "--no-bitcoind"] : cluster;
     await using up = leaderlab(["up", "--json", ...freePorts, ...kind, "--peers", "alice"]);
     const { webUrl } = JSON.parse(await up.line(/"kind":"ready"/)) as Ready;
     await using browser = await openPage(`${webUrl}#develop`, { ...laptop, viewport });
@@ -306,17 +310,19 @@ for (const { isStored, ...viewport } of screens) {
     assert.equal(await button(/^Node /).count(), 3);
     assert.equal(await button(/^Channel: lnd has .* alice has 40,00\d sat/).count(), 1);
     assert.equal(await readPositions(), positions);
+    await page.reload();
+    await button(/^Node bob/).waitFor();
+    assert.equal(await readPositions(), positions);
     assert.deepEqual(browser.errors, []);
   });
 }
 
 test("Let bob pay works on a channel in which bob has nothing yet", options, async () => {
   const network = ["--nodes", "1", "--peers", "bob", "--channel", "lnd:bob=1000000"];
-  await using up = leaderlab(["up", "--json", "--etcd-port", "0", ...freePorts, ...network]);
+  await using up = leaderlab(["up", "--json", ...cluster, ...freePorts, ...network]);
   const { webUrl } = JSON.parse(await up.line(/"kind":"ready"/)) as Ready;
   await using browser = await openPage(webUrl);
   const { page } = browser;
-  page.setDefaultTimeout(90_000);
   await page.getByRole("button", { name: /Let bob pay 5,000 sat.*sending bob 15,000 sat/ }).click();
   await page
     .locator("[data-part=last-payment]")

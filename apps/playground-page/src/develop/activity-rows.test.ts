@@ -164,3 +164,8 @@ test("a long memo is shortened to one line, between two characters", () => {
   assert.equal(row?.title, `Invoice “Order 1 ${"👩‍👩‍👧".repeat(4)}…”`);
   assert.equal(row?.memo, memo);
 });
+
+test("a memo cannot reverse the text after it", () => {
+  const [row] = list({ invoices: [invoice({ memo: "Order \u202e1" })] }).latest;
+  assert.equal(row?.title, "Invoice “Order 1”");
+});

@@ -16,9 +16,15 @@ export function formatAge(ms: number): string {
   return ms < 1000 ? "now" : `${formatElapsed(ms)} ago`;
 }
 
-/** Puts a memo on one line and in quotes, and shortens a long one between two characters. */
+/**
+ * Puts a memo on one line and in quotes, and shortens a long one between two characters. It drops
+ * bidirectional controls, which would also reverse the text after the memo.
+ */
 export function quoteMemo(memo: string): string {
-  const line = memo.replaceAll(/\s+/g, " ").trim();
+  const line = memo
+    .replaceAll(/\p{Bidi_Control}/gu, "")
+    .replaceAll(/\s+/g, " ")
+    .trim();
   if (line.length <= maxMemoLength) return `“${line}”`;
   const end = new Intl.Segmenter().segment(line).containing(maxMemoLength - 1)?.index;
   return `“${line.slice(0, end).trimEnd()}…”`;

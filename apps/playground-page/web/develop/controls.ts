@@ -101,16 +101,6 @@ export function formRow(onSubmit: () => unknown, ...children: readonly PageChild
   return make("form", { class: "row", onsubmit }, ...children);
 }
 
-export function card(name: string, title: string, hint: string, ...children: readonly PageChild[]) {
-  const heading = make("header", {}, make("h2", {}, title), make("p", { class: "quiet" }, hint));
-  return make(
-    "section",
-    { class: "card", "data-card": name, "aria-label": title },
-    heading,
-    ...children,
-  );
-}
-
 /** Draws an action's result as a status message. `extras` follow its text. */
 export function drawResult(
   { isBusy, message, error }: CardAction,

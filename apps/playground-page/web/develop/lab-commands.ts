@@ -21,6 +21,7 @@ export async function mine(blocks: number): Promise<string> {
 
 export async function fund(to: string, amount: string, confirmed: boolean): Promise<string> {
   const satoshis = readAmount("an amount", amount);
+  if (satoshis === 0) throw new Error("Enter an amount above 0.");
   await request("chain/fund", { to, satoshis, confirmed });
   const next = confirmed ? ", and mined a block" : ". Mine a block to confirm it";
   return `Sent ${formatSatoshis(satoshis)} sat to ${to}${next}.`;

@@ -191,11 +191,16 @@ test("a channel is listed from its funding until its force close has been swept"
   assertHas(await find(), { status: "open", isActive: true, blocksLeft: 0 });
   const refused = await api(`DELETE channels/${channelPoint}?by=bob`, undefined, /400/);
   assert.equal(refused.error, "only carol or dave can close this channel");
+  const held = await api("POST invoices", { payee: "dave", satoshis: 50_000, outcome: "hold" });
+  await api("POST invoices/pay", { invoice: held.invoice, from: "carol" });
   await api(`DELETE channels/${channelPoint}?force=always&confirmed=false&by=carol`);
   assertHas(await find(), { status: "closing", isForceClosed: true, confirmations: 0 });
   await mineRest();
-  assert.ok(((await find())?.blocksLeft ?? 0) > 100, "carol's funds are time-locked");
-  for (let step = 0; step < 3 && (await find()); step++) await mineRest();
+  assertHas(await find(), { inFlight: 50_000 });
+  for (let step = 0; step < 5 && (await find())?.inFlight; step++) await mineRest();
+  assertHas(await find(), { inFlight: 0, htlcs: [] });
+  assert.ok(((await find())?.blocksLeft ?? 0) > 10, "carol's funds are time-locked");
+  for (let step = 0; step < 5 && (await find()); step++) await mineRest();
   assert.equal(await find(), undefined);
 });
 

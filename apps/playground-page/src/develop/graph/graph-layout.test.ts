@@ -161,3 +161,11 @@ test("a line of nodes has straight wires: in a row on a laptop, and in a column 
     );
   }
 });
+
+test("neighbors in the last column have a straight channel, with its text on the left", () => {
+  const topology = network("lnd a b c", "lnd:a lnd:b a:c b:c");
+  const layout = layOutGraph(topology, 660);
+  assertReadable(topology, layout);
+  const wires = [...layout.channels.values()].flatMap((channel) => channel.wires);
+  assert.deepEqual(new Set(wires.map(({ length }) => length)), new Set([2]));
+});

@@ -29,6 +29,12 @@ export interface GraphLayout {
   readonly channels: ReadonlyMap<string, ChannelLayout>;
 }
 
+/** The part of a layout that is enough to put the nodes back. */
+export interface NodePositions {
+  readonly grid: Pick<Grid, "width" | "columns">;
+  readonly cells: Cells;
+}
+
 /** The room below the lowest box: for wires, and then as a margin. */
 const wireMargin = 80;
 const bottomMargin = 20;
@@ -37,7 +43,7 @@ const bottomMargin = 20;
 export function layOutGraph(
   topology: Topology,
   width: number,
-  previous?: GraphLayout,
+  previous?: GraphLayout | NodePositions,
 ): GraphLayout {
   const grid = chooseGrid(width, topology.nodes.length);
   const arranged = arrangeNodes(topology, grid.columns);
@@ -57,8 +63,9 @@ export function layOutGraph(
     from: nodes.get(from) ?? origin,
     to: nodes.get(to) ?? origin,
   }));
-  const keepsBars = previous?.grid.width === grid.width && !haveMoved(previous.nodes, nodes);
-  const kept = keepsBars ? previous.channels : new Map();
+  const drawn = previous && "channels" in previous ? previous : undefined;
+  const keepsBars = drawn?.grid.width === grid.width && !haveMoved(drawn.nodes, nodes);
+  const kept = keepsBars ? drawn.channels : new Map();
   const centers = [...nodes.values()];
   const bars = placeBars(links, { grid, app, nodes: centers, kept });
   const appBox = getNodeBox(app);

@@ -29,6 +29,8 @@ interface BarOptions {
 }
 
 const verticalLength = 80;
+/** The room beside a vertical bar for its text. */
+const textWidth = 105;
 /** The distance from a single column of nodes to the second column of bars. */
 const secondColumnOffset = 150;
 /** What a slot's drawbacks cost, in pixels of wire. */
@@ -92,7 +94,9 @@ function listSlots({ grid, app, nodes }: BarOptions, count: number): Bar[] {
       slots.push(...gaps.map((x) => toHorizontalSlot(x, y, grid.barLength)));
     }
     for (const y of range(top + grid.rowPitch / 2, lastRow, grid.rowPitch)) {
-      slots.push(...range(left, right, grid.columnPitch).map((x) => toVerticalSlot(x, y)));
+      for (const x of range(left, right, grid.columnPitch)) {
+        slots.push(toVerticalSlot(x, y, x + textWidth > grid.width ? "left" : "right"));
+      }
     }
   }
   const boxes = [app, ...nodes].map(getNodeBox);
@@ -106,9 +110,10 @@ function toHorizontalSlot(x: number, y: number, length: number): Bar {
   return { center: { x, y }, isVertical: false, length, box, isReversed: false };
 }
 
-function toVerticalSlot(x: number, y: number): Bar {
+function toVerticalSlot(x: number, y: number, textSide: "left" | "right" = "right"): Bar {
   const length = verticalLength;
-  const box = { left: x - 22, top: y - length / 2, right: x + 105, bottom: y + length / 2 };
+  const [left, right] = textSide === "left" ? [x - textWidth, x + 22] : [x - 22, x + textWidth];
+  const box = { left, top: y - length / 2, right, bottom: y + length / 2 };
   return { center: { x, y }, isVertical: true, length, box, isReversed: false };
 }
 

@@ -1,8 +1,9 @@
 import { formatSatoshis } from "@leaderlab/cluster/state";
-import { distance, type Point } from "../../../src/develop/graph/geometry.ts";
+import { distance, inflate, type Point } from "../../../src/develop/graph/geometry.ts";
 import type { ChannelLayout } from "../../../src/develop/graph/graph-layout.ts";
 import { abbreviate, type ChannelView } from "../../../src/develop/network-view.ts";
 import { type Attributes, make, type PageChild } from "../../dom/elements.ts";
+import { drawControl } from "./draw-control.ts";
 
 const thickness = 12;
 const cornerRadius = 12;
@@ -39,7 +40,7 @@ export function drawChannel(channel: ChannelView, layout: ChannelLayout, options
   const from = toSide(channel.from, channel.fromBalance);
   const to = toSide(channel.to, channel.toBalance);
   const sides = layout.isReversed ? ([to, from] as const) : ([from, to] as const);
-  const { left, top, right, bottom } = layout.box;
+  const tooltip = `${sides[0].name} – ${sides[1].name}`;
   // Names help only where the eye has to follow a wire.
   const showsNames = layout.wires.some(
     (wire) => wire.length > 2 || distance(wire[0] as Point, wire[1] as Point) > 80,
@@ -56,21 +57,10 @@ export function drawChannel(channel: ChannelView, layout: ChannelLayout, options
       "data-highlighted": options.isHighlighted,
     },
     make("path", { class: "edge-line", d: layout.wires.map(toPath).join("") }),
-    make(
-      "g",
-      options.control,
-      make("title", {}, `${sides[0].name} – ${sides[1].name}`),
-      make("rect", {
-        class: "halo",
-        x: left - 4,
-        y: top - 3,
-        width: right - left + 8,
-        height: bottom - top + 6,
-        rx: 8,
-      }),
+    ...drawControl({ box: inflate(layout.box, 4), tooltip, attributes: options.control }, [
       ...drawBar(channel, layout, sides),
       ...text,
-    ),
+    ]),
   );
 }
 
@@ -125,15 +115,17 @@ function drawTextAround(
   ];
 }
 
-/** Draws the text of a vertical bar on its right: a balance at each end, and the note between. */
+/** Draws the text of a vertical bar beside it: a balance at each end, and the note between. */
 function drawTextBeside(
   { note, isPrivate }: ChannelView,
   { center, box }: ChannelLayout,
   [first, second]: readonly [Side, Side],
   showsNames: boolean,
 ): readonly PageChild[] {
+  const direction = box.right - center.x > center.x - box.left ? 1 : -1;
+  const anchor = { x: center.x + 12 * direction, "text-anchor": direction > 0 ? "start" : "end" };
   const line = (y: number, ...content: readonly PageChild[]) =>
-    make("text", { x: center.x + 12, y }, ...content);
+    make("text", { ...anchor, y }, ...content);
   const balanceLine = (y: number, side: Side) => {
     const room = Math.max(3, 14 - formatSatoshis(side.balance).length);
     return line(y, drawBalance(side), showsNames && ` ${abbreviate(side.name, room)}`);
@@ -143,7 +135,7 @@ function drawTextBeside(
     note && line(center.y + (note.detail ? -3 : 4), make("tspan", { class: "note" }, note.title)),
     note?.detail !== undefined && line(center.y + 12, note.detail),
     balanceLine(box.bottom - 3, second),
-    isPrivate && drawLock({ x: center.x - 16, y: center.y }),
+    isPrivate && drawLock({ x: center.x - 16 * direction, y: center.y }),
   ];
 }
 

@@ -1,6 +1,7 @@
-import { getNodeBox, inflate, type Point, type Rect } from "../../../src/develop/graph/geometry.ts";
+import { getNodeBox, inflate, type Point } from "../../../src/develop/graph/geometry.ts";
 import { abbreviate, type NodeView } from "../../../src/develop/network-view.ts";
 import { type Attributes, make } from "../../dom/elements.ts";
+import { drawControl, toRectAttributes } from "./draw-control.ts";
 
 const maxNameLength = 10;
 const maxLargeNameLength = 8;
@@ -9,10 +10,11 @@ const maxLargeNameLength = 8;
 export function drawNode(node: NodeView, center: Point, control: Attributes): Element {
   return make(
     "g",
-    { class: "vertex", "data-state": node.status, "data-own": node.isOwn, ...control },
-    make("title", {}, node.name),
-    drawRect("halo", inflate(getNodeBox(center), 4), 12),
-    ...drawBox(center, abbreviate(node.name, maxNameLength), node.caption),
+    { class: "vertex", "data-state": node.status, "data-own": node.isOwn },
+    ...drawControl(
+      { box: inflate(getNodeBox(center), 4), tooltip: node.name, attributes: control },
+      drawBox(center, abbreviate(node.name, maxNameLength), node.caption),
+    ),
   );
 }
 
@@ -36,13 +38,8 @@ export function drawApp(app: Point, node: Point, transport: string | undefined):
 function drawBox(center: Point, name: string, caption: string): readonly Element[] {
   const line = (style: string, offset: number, text: string) =>
     make("text", { class: style, x: center.x, y: center.y + offset }, text);
-  const box = drawRect("vertex-box", getNodeBox(center), 8);
+  const box = make("rect", { class: "vertex-box", ...toRectAttributes(getNodeBox(center)), rx: 8 });
   const style = name.length > maxLargeNameLength ? "name long" : "name";
   if (caption === "") return [box, line(style, 5, name)];
   return [box, line(style, -2, name), line("caption", 14, caption)];
-}
-
-function drawRect(style: string, { left, top, right, bottom }: Rect, rx: number): Element {
-  const size = { width: right - left, height: bottom - top };
-  return make("rect", { class: style, x: left, y: top, ...size, rx });
 }

@@ -10,6 +10,7 @@ import { make } from "../../dom/elements.ts";
 import { type Selection, toKey } from "../selection.ts";
 import { drawChannel } from "./draw-channel.ts";
 import { drawApp, drawNode } from "./draw-node.ts";
+import { loadPositions, savePositions } from "./stored-positions.ts";
 
 const maxSparseChannels = 8;
 
@@ -25,6 +26,8 @@ export class NetworkGraph {
   #layOut: typeof layOutGraph | undefined;
   #hasFailedToLoad = false;
   #layout: GraphLayout | undefined;
+  /** The positions from before a reload, which the first layout takes over. */
+  #stored = loadPositions();
   /** What `#layout` was computed from. */
   #layoutKey = "";
   #width = 0;
@@ -72,8 +75,11 @@ export class NetworkGraph {
     };
     const key = JSON.stringify([topology, this.#width]);
     if (this.#layout === undefined || key !== this.#layoutKey) {
-      this.#layout = this.#layOut?.(topology, this.#width, this.#layout);
+      this.#layout = this.#layOut?.(topology, this.#width, this.#layout ?? this.#stored);
       this.#layoutKey = key;
+      if (this.#layout === undefined) return undefined;
+      this.#stored = undefined;
+      savePositions(this.#layout);
     }
     return this.#layout;
   }

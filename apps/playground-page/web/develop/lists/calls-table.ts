@@ -1,4 +1,5 @@
 import type { LabCall } from "@leaderlab/cluster";
+import { describeConnection } from "../../../src/develop/connection.ts";
 import { describeStatus, hasFailed, summarizeCall } from "../../../src/develop/describe-call.ts";
 import { formatAge, formatElapsed } from "../../../src/develop/format.ts";
 import { make, type PageChild } from "../../dom/elements.ts";
@@ -73,10 +74,16 @@ export class CallsTable {
   /** Draws a call as its own row group, so that expanding it does not displace the other rows. */
   #drawCall(call: LabCall, nowMs: number, showsNode: boolean): Element {
     const isExpanded = call.id === this.#expandedId;
-    const toggle = () => {
+    const toggle = ({ currentTarget }: Event) => {
+      const group = (currentTarget as Element).closest("tbody");
       this.#expandedId = isExpanded ? undefined : call.id;
       this.#model.invalidate();
+      // The view is redrawn earlier in the same frame.
+      if (!isExpanded) requestAnimationFrame(() => group?.scrollIntoView({ block: "nearest" }));
     };
+    const connections = this.#model.connections?.nodes ?? [];
+    const callee = connections.find(({ name }) => name === call.node);
+    const nodeName = callee ? describeConnection(callee, connections) : call.node;
     const style = hasFailed(call) ? "failed" : call.notice === null ? "" : "flagged";
     const cell = (name: string, ...content: readonly PageChild[]) =>
       make("td", { class: name }, ...content);
@@ -90,7 +97,7 @@ export class CallsTable {
         cell(
           "method",
           make("button", { type: "button", "aria-expanded": String(isExpanded) }, call.method),
-          showsNode && make("span", { class: "quiet" }, ` ${call.node}`),
+          showsNode && make("span", { class: "quiet" }, ` ${nodeName}`),
         ),
         cell("details", summarizeCall(call)),
         cell("status", describeStatus(call)),
@@ -100,13 +107,13 @@ export class CallsTable {
         make(
           "tr",
           { class: "expanded" },
-          make("td", { colspan: columns.length }, ...drawMessages(call)),
+          make("td", { colspan: columns.length }, ...drawMessages(call, nodeName)),
         ),
     );
   }
 }
 
-function drawMessages(call: LabCall): readonly PageChild[] {
+function drawMessages(call: LabCall, nodeName: string): readonly PageChild[] {
   const message = (title: string, content: string) =>
     make(
       "div",
@@ -123,7 +130,7 @@ function drawMessages(call: LabCall): readonly PageChild[] {
     make(
       "p",
       { class: "quiet" },
-      `To ${call.node} over ${transport}. Bytes are shown in hex.${truncation}`,
+      `To ${nodeName} over ${transport}. Bytes are shown in hex.${truncation}`,
     ),
     call.error !== null && make("p", {}, `${call.status}: ${call.error}`),
     make(

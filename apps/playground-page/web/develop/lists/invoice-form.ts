@@ -11,6 +11,9 @@ const outcomes: readonly Choice<InvoiceOutcome>[] = [
   ["fail", "fails"],
 ];
 
+/** The longest description that fits into a BOLT 11 invoice. */
+const maxMemoBytes = 639;
+
 /** The form in which the user creates an invoice for the app to pay. */
 export class InvoiceForm implements DialogContent {
   readonly title = "Create an invoice";
@@ -38,11 +41,18 @@ export class InvoiceForm implements DialogContent {
     const { appNode, peers, parties } = this.#model;
     const names = peers.length > 0 ? parties.filter((name) => name !== appNode) : [];
     const payees = names.map((name) => [name, name] as const);
-    const payee = names.includes(form.payee) ? form.payee : names[0];
+    // The user may choose a payee and submit before the next redraw.
+    const getPayee = () => (names.includes(form.payee) ? form.payee : names[0]);
+    const payee = getPayee();
     const create = async () => {
       this.#createdHash = undefined;
       const { memo, outcome } = form;
-      const body = { payee, satoshis: parseSatoshis(form.amount), memo, outcome };
+      if (new TextEncoder().encode(memo).length > maxMemoBytes) {
+        throw new RangeError(
+          `An invoice has room for a memo of ${maxMemoBytes} bytes. Shorten it.`,
+        );
+      }
+      const body = { payee: getPayee(), satoshis: parseSatoshis(form.amount), memo, outcome };
       this.#createdHash = (await request<Invoice>("invoices", body)).paymentHash;
       return "";
     };

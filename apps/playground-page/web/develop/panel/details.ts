@@ -78,7 +78,11 @@ function drawNodeActions(node: NodeView, context: PanelContext): Element {
 
 function drawChannelCard(channel: ChannelView, node: NodeView, context: PanelContext): Element {
   const { channelPoint, from, to, capacity, summary } = channel;
-  const title = `With ${from === node.name ? to : from}`;
+  const peer = from === node.name ? to : from;
+  const title = `With ${peer}`;
+  // Only their balances tell parallel channels apart.
+  const isParallel = node.channels.filter((each) => [each.from, each.to].includes(peer)).length > 1;
+  const balance = from === node.name ? channel.fromBalance : channel.toBalance;
   const select = () => context.select({ kind: "channel", id: channelPoint });
   return make(
     "div",
@@ -89,7 +93,7 @@ function drawChannelCard(channel: ChannelView, node: NodeView, context: PanelCon
       button(title, select, { class: "text-button" }),
       make("span", {}, sat(capacity)),
     ),
-    make("p", { class: "quiet" }, summary),
+    make("p", { class: "quiet" }, summary, isParallel && ` ${node.name} has ${sat(balance)}.`),
     drawChannelActions(channel, context, node.status === "ready" ? node.name : undefined),
   );
 }
@@ -99,11 +103,14 @@ export function drawChannelDetails(channel: ChannelView, context: PanelContext) 
   const nodeLink = (name: string) =>
     button(name, () => context.select({ kind: "node", id: name }), { class: "text-button" });
   const inFlight = htlcs.map(({ from, satoshis }) => `${sat(satoshis)} from ${from}`);
+  const fees = capacity - fromBalance - toBalance - channel.inFlight;
+  const feeFacts: Fact[] = channel.status === "closing" ? [] : [["Kept for fees", sat(fees)]];
   const facts: Fact[] = [
     ["Capacity", sat(capacity)],
     [`${from} has`, sat(fromBalance)],
     [`${to} has`, sat(toBalance)],
     ["In flight", inFlight.length > 0 ? drawLines(inFlight) : "Nothing"],
+    ...feeFacts,
     ["Opened by", nodeLink(from)],
     toIdFact("Point", "Copy channel point", channelPoint),
   ];

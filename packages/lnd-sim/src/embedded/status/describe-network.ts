@@ -74,7 +74,7 @@ function describeChannel(
 ): NetworkChannel {
   const { terms, closing, status } = channel;
   const htlcs = [terms.funder, terms.fundee].flatMap((side) => {
-    const offered = channel.htlcs.filter(({ from }) => from === side);
+    const offered = listHtlcsInFlight(channel).filter(({ from }) => from === side);
     const satoshis = toSatoshis(offered.reduce((sum, { amountMsat }) => sum + amountMsat, 0n));
     return offered.length === 0 ? [] : { from: getName(side), count: offered.length, satoshis };
   });
@@ -97,6 +97,15 @@ function describeChannel(
     confirmations,
     blocksLeft: countBlocksLeft(channel, confirmations, height),
   };
+}
+
+/** A force-closed channel keeps its HTLCs, also those that have been resolved on chain since. */
+function listHtlcsInFlight({ htlcs, closing }: Channel): Channel["htlcs"] {
+  if (closing?.contracts === undefined) return htlcs;
+  const unresolved = closing.contracts
+    .filter(({ type }) => type === "OUTGOING_HTLC")
+    .filter(({ state }) => state === "contested" || state === "sweeping");
+  return unresolved.flatMap(({ htlcPosition = -1 }) => htlcs[htlcPosition] ?? []);
 }
 
 function countBlocksLeft(channel: Channel, confirmations: number, height: number): number {
