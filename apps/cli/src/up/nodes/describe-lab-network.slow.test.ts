@@ -195,6 +195,7 @@ test("a channel is listed from its funding until its force close has been swept"
   await api("POST invoices/pay", { invoice: held.invoice, from: "carol" });
   await api(`DELETE channels/${channelPoint}?force=always&confirmed=false&by=carol`);
   assertHas(await find(), { status: "closing", isForceClosed: true, confirmations: 0 });
+  assertHas(await find(), { inFlight: 50_000 });
   await mineRest();
   assertHas(await find(), { inFlight: 50_000 });
   for (let step = 0; step < 5 && (await find())?.inFlight; step++) await mineRest();

@@ -20,7 +20,7 @@ const maxColumnPitch = 340;
 /** A node's box and the margins on both sides of the grid. */
 const outerWidth = 130;
 const appOffset = { x: 150, y: 90 };
-/** Larger networks get taller rows, which leave room for more channels. */
+/** Larger networks get taller rows, with room for a bar above and below each vertical one. */
 const maxCompactNodes = 6;
 
 /** Chooses the grid for a number of nodes. A narrow screen gets a single column. */
@@ -32,13 +32,13 @@ export function chooseGrid(availableWidth: number, nodeCount: number): Grid {
   const span = width - outerWidth - (isAppAbove ? 0 : appOffset.x);
   const gaps = isNarrow ? 0 : Math.floor(span / minColumnPitch);
   const columnPitch = Math.min(maxColumnPitch, snap(span / Math.max(1, gaps), 20));
-  const [compactPitch, tallPitch] = isNarrow ? [160, 240] : [180, 280];
+  const [compactPitch, tallPitch] = isNarrow ? [160, 240] : [180, 320];
   return {
     width,
     columns: gaps + 1,
     columnPitch,
     rowPitch: isCompact ? compactPitch : tallPitch,
-    barPitch: isCompact ? 60 : 70,
+    barPitch: isCompact ? 60 : 80,
     barLength: Math.min(190, columnPitch - 130),
     isAppAbove,
   };

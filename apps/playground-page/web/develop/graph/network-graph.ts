@@ -97,6 +97,7 @@ function drawGraph(view: NetworkView, layout: GraphLayout, options: GraphOptions
   });
   const locate = (name: string) => layout.nodes.get(name) as Point;
   const ownName = view.nodes[0]?.name;
+  const isDense = view.channels.length > maxSparseChannels;
   const nodes = view.nodes.map((node) => {
     const name = `Node ${node.name}: ${node.status}${node.isOwn ? ", used by your app" : ""}`;
     return drawNode(node, locate(node.name), control("node", node.name, name));
@@ -105,7 +106,7 @@ function drawGraph(view: NetworkView, layout: GraphLayout, options: GraphOptions
     const { channelPoint, from, to } = channel;
     return drawChannel(channel, layout.channels.get(channelPoint) as ChannelLayout, {
       ownName,
-      isDense: view.channels.length > maxSparseChannels,
+      isDense,
       isHighlighted:
         isSelected("channel", channelPoint) || isSelected("node", from) || isSelected("node", to),
       control: control("channel", channelPoint, describeChannel(channel)),
@@ -117,6 +118,6 @@ function drawGraph(view: NetworkView, layout: GraphLayout, options: GraphOptions
     { class: "graph", ...size, role: "group", "aria-label": "Nodes and channels" },
     ownName !== undefined && drawApp(layout.app, locate(ownName), transport),
     make("g", {}, ...nodes),
-    make("g", {}, ...channels),
+    make("g", { "data-dense": isDense }, ...channels),
   );
 }

@@ -101,7 +101,8 @@ function describeChannel(
 
 /** A force-closed channel keeps its HTLCs, also those that have been resolved on chain since. */
 function listHtlcsInFlight({ htlcs, closing }: Channel): Channel["htlcs"] {
-  if (closing?.contracts === undefined) return htlcs;
+  // The contracts exist once the close has confirmed.
+  if (!closing?.contracts?.length) return htlcs;
   const unresolved = closing.contracts
     .filter(({ type }) => type === "OUTGOING_HTLC")
     .filter(({ state }) => state === "contested" || state === "sweeping");
