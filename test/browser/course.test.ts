@@ -65,6 +65,11 @@ function testCorePath(look: Look): void {
       await button(page, action).click();
     }
     await announced(page, "The lease runs out");
+    const picture = await page.locator(".basics [aria-current] svg").boundingBox();
+    const title = await page.locator("[data-part=step-heading]").boundingBox();
+    assert.ok(picture !== null && title !== null);
+    const isBeside = picture.x + picture.width <= title.x + 1;
+    assert.ok(isBeside || picture.y + picture.height <= title.y + 1, "the picture covers no text");
     await page.getByRole("img", { name: "Its lease has 3 seconds left" }).waitFor();
     await button(page, /^lease$/).press("Enter");
     await page.getByRole("status").getByText("A timer in etcd").waitFor();

@@ -49,7 +49,7 @@ export const coreQuestions = [
     lesson: "etcd-away",
     day: "Thursday",
     concept: "Outages",
-    advice: "Let the leader check retry for longer than etcd takes to restart.",
+    advice: "Let the leader check retry through a restart, with a lease that is longer still.",
   },
   {
     lesson: "three-leaders",

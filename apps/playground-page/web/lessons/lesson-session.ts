@@ -23,7 +23,7 @@ export class LessonSession extends QuestionSession {
   isComputing = false;
   /** The error from the last attempt, or an empty string. */
   problem = "";
-  /** Whether the verdict records the guess in the reader's progress. */
+  /** Whether the guess and the fix are recorded in the reader's progress. */
   isScored = true;
 
   constructor(lesson: Lesson, player: Player, course: Course, prompt = getPrompt(lesson)) {
@@ -79,7 +79,7 @@ export class LessonSession extends QuestionSession {
   protected override finish(): void {
     super.finish();
     if (this.phase !== "rerun" || this.isComputing) return;
-    if (this.isSolved) this.course.progress.markSolved(this.lesson.lesson);
+    if (this.isSolved && this.isScored) this.course.progress.markSolved(this.lesson.lesson);
     this.goTo(this.isSolved ? "solved" : "repair");
   }
 }

@@ -140,7 +140,7 @@ function describePath({ score, formerScore }: LessonProgress): string {
   if (score) return "Your shop's week in review: what went wrong, and what to do about it.";
   if (formerScore)
     return `You got ${describeScore(formerScore)} on the earlier core path. It now has new questions, and ends with a real incident.`;
-  return "Your shop takes payments on three servers, and has a bad week. Guess what each failure does, then watch it play out.";
+  return "Your shop's three payment servers have a bad week. Guess what happens, then watch why.";
 }
 
 function drawPath(course: Course, next: string | undefined): Element {
