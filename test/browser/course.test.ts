@@ -140,7 +140,7 @@ describeInLooks("the course", (look) => {
       (await page.locator(".moments [aria-current]").textContent()) ?? "",
       /^5\+139\.\d s/,
     );
-    await page.getByText("timed the outage just before a keep-alive").waitFor();
+    await page.getByText("in 7 of 10 runs").waitFor();
     assert.ok(await isOnScreen(page.getByText("Confirmed on real lnd").first()));
     await button(page, "Share this result").waitFor();
     assert.equal(await page.evaluate("localStorage.length"), 0, "the question is still open");
