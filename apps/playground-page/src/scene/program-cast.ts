@@ -18,6 +18,14 @@ import { viewStores } from "./view-stores.ts";
 /** The maximum number of programs, and of keys, that get a row. */
 const maxRows = 6;
 
+const placeholder: ProcessView = {
+  name: "your client",
+  appearance: "idle",
+  caption: "No lease yet",
+  isPartitioned: false,
+  hasNoLink: true,
+};
+
 /** Presents a live lab without nodes: the user's programs, their locks, and the leased keys. */
 export class ProgramCast implements Cast {
   readonly contenders = new Contenders();
@@ -35,7 +43,8 @@ export class ProgramCast implements Cast {
     const contenders = this.contenders.at(atMs);
     // etcd cannot tell which program owns a key, so registered programs replace the keys' owners.
     const showsContenders = programs.length === 0 && contenders.length > 0;
-    const processes = showsContenders ? contenders.map(viewContender) : programs;
+    const known = showsContenders ? contenders.map(viewContender) : programs;
+    const processes = known.length === 0 && this.leases.length === 0 ? [placeholder] : known;
     const keys = [
       ...contenders.map((contender) => viewQueuedKey(contender, atMs, state.isEtcdRunning)),
       ...this.leases.flatMap(viewOtherKeys).toSorted((a, b) => a.owner.localeCompare(b.owner)),
@@ -43,7 +52,8 @@ export class ProgramCast implements Cast {
     const count = (items: readonly unknown[]) =>
       items.length > maxRows ? ` (${maxRows} of ${items.length})` : "";
     const title = showsContenders ? "Clients" : "Your programs";
-    const keysTitle = contenders.length > 0 ? "The oldest key wins" : "Keys with a lease, now";
+    const keysTitle =
+      contenders.length > 0 ? "etcd: the oldest key wins" : "Keys with a lease, now";
     const hasStores = !showsContenders || state.members.length > 0 || !state.isEtcdRunning;
     return {
       headline: describeLab(programs, contenders, state, atMs),
@@ -75,8 +85,20 @@ export class ProgramCast implements Cast {
   }
 }
 
-function viewContender({ name, position, isCandidate, isSilent, queue }: Contender): ProcessView {
-  const process = { name, note: queue, isPartitioned: false, hasNoLink: true };
+function viewContender({
+  name,
+  position,
+  isCandidate,
+  isSilent,
+  queue,
+  key,
+}: Contender): ProcessView {
+  const process = {
+    name,
+    note: `${queue}/…${key.slice(-4)}`,
+    isPartitioned: false,
+    hasNoLink: true,
+  };
   if (isSilent) return { ...process, appearance: "stranded", caption: "Not renewing its lease" };
   return position === 1
     ? { ...process, appearance: "leads", caption: isCandidate ? "Leader" : "Holds the lock" }

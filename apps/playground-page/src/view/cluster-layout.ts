@@ -80,7 +80,7 @@ const narrowColumns = {
   ...clientColumns,
   width: 440,
   nodeX: 2,
-  nodeWidth: 250,
+  nodeWidth: 240,
   keyX: 322,
   keyWidth: 116,
 };
@@ -204,7 +204,7 @@ const membersPerRow = 3;
 
 /** Lays out the members below the nodes, for phones. */
 function layOutBelow(members: number, y: number): MembersLayout {
-  const [width, height, gap] = [112, 58, 42];
+  const [width, height, gap] = [120, 58, 32];
   const boxes = Array.from({ length: members }, (_, index) => {
     const row = Math.floor(index / membersPerRow);
     const membersInRow = Math.min(membersPerRow, members - row * membersPerRow);

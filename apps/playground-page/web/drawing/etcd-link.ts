@@ -54,7 +54,8 @@ export function drawEtcdLink(
       class: isBroken ? "wire cut" : isIdle ? "wire dead" : "wire",
     }),
     isBroken ? drawCross(icon) : canCut && drawScissors(icon),
-    drawLabel(node, isNarrow && member !== undefined, icon),
+    // Beside the members, or in a tight layout, only the cross fits.
+    (isNarrow || end.x - start.x >= 80) && drawLabel(node, isNarrow && member !== undefined, icon),
   );
 }
 

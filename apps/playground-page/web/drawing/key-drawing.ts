@@ -22,9 +22,13 @@ export function drawKey(node: NodeView, state: ClusterState, box: Box, leases: L
   const { name: owner, queuePosition: position } = node;
   const key = state.queue[position - 1];
   if (key !== undefined)
-    return drawKeyBox({ owner, position, ...viewLease(key, state, leases, box.width >= 180) }, box);
+    return drawKeyBox(
+      { owner, position, ...viewLease(key, node, state, leases, box.width >= 180) },
+      box,
+    );
   if (node.hasLostKey) {
-    return drawKeyBox({ owner, position, caption: "its lease expired", isExpiring: false }, box);
+    const caption = box.width < 170 ? "lease expired" : "its lease expired";
+    return drawKeyBox({ owner, position, caption, isExpiring: false }, box);
   }
   const { x, y, width, height } = box;
   const text = { x: x + width / 2, y: y + height / 2 + 5, "text-anchor": "middle" };
@@ -43,6 +47,7 @@ export function drawKey(node: NodeView, state: ClusterState, box: Box, leases: L
 /** The bar of a lease only shrinks while the lease is not being renewed. */
 function viewLease(
   { lease }: KeyState,
+  { appearance, isPartitioned }: NodeView,
   state: ClusterState,
   { leaseExpiries, atMs, ttlMs, isGuessing }: LeaseView,
   hasRoom: boolean,
@@ -55,7 +60,8 @@ function viewLease(
   }
   const leftMs = Math.max(0, (leaseExpiries.get(lease) ?? Number.POSITIVE_INFINITY) - atMs);
   // A healthy lease is renewed after a third of its TTL, or slightly later on a busy machine.
-  if (leftMs >= (ttlMs * 2) / 3 - 1000)
+  const isSilent = appearance === "dead" || appearance === "frozen" || isPartitioned;
+  if (isSilent ? leftMs > ttlMs : leftMs >= (ttlMs * 2) / 3 - 1000)
     return { ...healthy, caption: `${formatSeconds(ttlMs)} lease` };
   const caption = `${hasRoom ? "lease: " : ""}${Math.ceil(leftMs / 1000)} s left`;
   return { caption, fraction: leftMs / ttlMs, isExpiring: true };

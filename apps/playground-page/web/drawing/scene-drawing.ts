@@ -102,7 +102,8 @@ function drawLink(
     "aria-label": `${isPartitioned ? "partitioned: heal" : "Partition"} the link between ${name} and etcd`,
     "data-link": link,
   };
-  const wire = isPartitioned ? "wire cut" : appearance === "dead" ? "wire dead" : "wire";
+  const isSilent = appearance === "dead" || (hasNoLink && appearance === "stranded");
+  const wire = isPartitioned ? "wire cut" : isSilent ? "wire dead" : "wire";
   const label = {
     x: middle.x,
     y: middle.y - 20,

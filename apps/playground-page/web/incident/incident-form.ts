@@ -61,7 +61,7 @@ export class IncidentForm {
       make(
         "p",
         { class: "quiet" },
-        "The runs search for the worst case. They vary since when the leader leads, the moment of the fault, whether clients are calling, and the seed.",
+        "The runs search for the worst case. They vary how long the leader has led, the moment of the fault, whether clients are calling, and the seed.",
       ),
     );
     for (const [name, value] of Object.entries(formValues)) this.#input(name).value = value;

@@ -37,9 +37,9 @@ export function drawMoneyPanel(
     select("Channel, in sat", choices, channel.channelPoint, ({ target }) =>
       player.selectChannel((target as HTMLSelectElement).value),
     ),
-    drawBalances(channel, state),
-    drawLastPayment(player),
     ...(onAction === undefined ? [] : drawAvailableActions(state, channel, onAction, isLive)),
+    drawLastPayment(player),
+    drawBalances(channel, state),
   );
 }
 
@@ -117,7 +117,6 @@ function drawAvailableActions(
     ? `after sending ${first.far} ${amount}`
     : `fails: ${first.far} lacks ${amount}`;
   return [
-    make("h3", {}, "Make a payment"),
     payButton(`${clusterName}:${payee}:10000`, `Pay ${payee} 10,000 sat`, `from ${cluster}`),
     payButton(
       `${first.far}:${clusterName}:5000`,

@@ -162,13 +162,7 @@ function actionsTitle({ isPast, isOffline }: Player, { canAct, name }: RunSource
 function introduction({ presentState: state, isStandalone }: Player): readonly PageChild[] {
   if (state.nodes.length < 2 || isStandalone) return [];
   if (state.channels.length > 0)
-    return [
-      make(
-        "h2",
-        {},
-        "The channels belong to the wallet. Whichever node is the leader can use them.",
-      ),
-    ];
+    return [make("h2", {}, "The channels belong to the wallet, so any leader can use them.")];
   return [
     make("h2", {}, "Several lnd nodes share one wallet. Only one may be active."),
     make(

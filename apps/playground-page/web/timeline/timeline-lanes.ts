@@ -221,10 +221,12 @@ function drawSpans(
 }
 
 function drawName({ name, kind }: TimelineLane, y: number, { x, fromMs }: TimelineScale): Element {
-  const maxCharacters = Math.floor(x(fromMs) / 8);
   const isName = kind === "node" || kind === "client";
   const isMain = kind === "invoices" || kind === "payments";
-  const label = name.length > maxCharacters ? `${name.slice(0, maxCharacters - 1)}…` : name;
+  const maxCharacters = Math.floor(x(fromMs) / (isName ? 8 : characterWidth));
+  // Names tend to differ at their end, so a long one loses its middle.
+  const label =
+    name.length > maxCharacters ? `${name.slice(0, maxCharacters - 5)}…${name.slice(-4)}` : name;
   return make(
     "text",
     { x: 2, y: y + 15, class: isName ? "mono strong" : isMain ? "strong" : "quiet" },
