@@ -96,7 +96,7 @@ const memberAndProxyColumns = {
 };
 
 /** How far a diagram may be scaled down before its text, which keeps its size, no longer fits. */
-export const minScale = 0.85;
+export const minScale = 0.83;
 /** The width in pixels that members or channels need beside the nodes. */
 export const minFullWidth = wideColumns.width * minScale;
 

@@ -41,9 +41,9 @@ export class IncidentForm {
       text("probe", "Readiness probe (a command, or Kubernetes YAML)", 3),
       count("nodes", "Nodes"),
       count("members", "etcd members"),
-      field("Round trip to etcd (ms)", "input", { name: "latency", inputmode: "numeric" }),
       field("Incident", "select", { name: "broke" }, ...choices),
       field("Duration (seconds)", "input", { name: "seconds", inputmode: "numeric" }),
+      field("Round trip to etcd (ms)", "input", { name: "latency", inputmode: "numeric" }),
       // The number of trials can only be changed through a link, so hide it while it has its
       // default.
       make(
