@@ -286,36 +286,37 @@ describe("the page of a running cluster in Chromium", options, () => {
   });
 });
 
-test("a lab without nodes names the holder of etcdctl's lock, and narrates a failover", {
-  ...options,
-  ...needs(parts.chromium, parts.etcdctl),
-}, async ({ signal }) => {
-  await using up = leaderlab(["up", "--json", "--nodes", "0", ...freePorts]);
-  const { webUrl, etcdEndpoints } = JSON.parse(await up.line(/"kind":"ready"/)) as Ready;
-  await using opened = await openPage(webUrl);
-  const { page } = opened;
-  const title = (name: string) => page.getByRole("heading", { name }).waitFor();
-  const time = (data: object) => page.request.post(`${webUrl}api/time`, { data });
-  const etcdctl = new Etcdctl({ endpoint: etcdEndpoints[0] ?? "", signal });
-  const nameIn = (key: string) => `client-${key.trim().slice(-4)}`;
-  // Only the test moves the lab's clock, and the second client's lease outlasts every step.
-  await time({ action: "pause" });
-  await using first = etcdctl.start(["lock", "jobs", "--ttl=10"]);
-  const holder = nameIn(await first.line(/^jobs\//));
-  await title(`${holder} holds the lock “jobs”.`);
-  await using second = etcdctl.start(["lock", "jobs", "--ttl=600"]);
-  await page.getByText("is next in line.").waitFor();
-  await first.kill("SIGKILL");
-  await time({ action: "advance", ms: 6000 });
-  await title(`${holder} has stopped renewing its lease.`);
-  await time({ action: "advance", ms: 5000 });
-  const successor = nameIn(await second.line(/^jobs\//));
-  await title(`${successor} holds the lock “jobs”.`);
-  assert.match(
-    await page.locator(".story").innerText(),
-    new RegExp(`${holder}'s lease expired.*${successor} took over`, "s"),
-  );
-  await using _candidate = etcdctl.start(["elect", "cron", "blue"]);
-  await title("blue leads “cron”.");
-  assert.deepEqual(opened.errors, []);
-});
+test(
+  "a lab without nodes names the holder of etcdctl's lock, and narrates a failover",
+  etcdctlOptions,
+  async ({ signal }) => {
+    await using up = leaderlab(["up", "--json", "--nodes", "0", ...freePorts]);
+    const { webUrl, etcdEndpoints } = JSON.parse(await up.line(/"kind":"ready"/)) as Ready;
+    await using opened = await openPage(webUrl);
+    const { page } = opened;
+    const title = (name: string) => page.getByRole("heading", { name }).waitFor();
+    const time = (data: object) => page.request.post(`${webUrl}api/time`, { data });
+    const etcdctl = new Etcdctl({ endpoint: etcdEndpoints[0] ?? "", signal });
+    const nameIn = (key: string) => `client-${key.trim().slice(-4)}`;
+    // Only the test moves the lab's clock, and the second client's lease outlasts every step.
+    await time({ action: "pause" });
+    await using first = etcdctl.start(["lock", "jobs", "--ttl=10"]);
+    const holder = nameIn(await first.line(/^jobs\//));
+    await title(`${holder} holds the lock “jobs”.`);
+    await using second = etcdctl.start(["lock", "jobs", "--ttl=600"]);
+    await page.getByText("is next in line.").waitFor();
+    await first.kill("SIGKILL");
+    await time({ action: "advance", ms: 6000 });
+    await title(`${holder} has stopped renewing its lease.`);
+    await time({ action: "advance", ms: 5000 });
+    const successor = nameIn(await second.line(/^jobs\//));
+    await title(`${successor} holds the lock “jobs”.`);
+    assert.match(
+      await page.locator(".story").innerText(),
+      new RegExp(`${holder}'s lease expired.*${successor} took over`, "s"),
+    );
+    await using _candidate = etcdctl.start(["elect", "cron", "blue"]);
+    await title("blue leads “cron”.");
+    assert.deepEqual(opened.errors, []);
+  },
+);
