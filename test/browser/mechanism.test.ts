@@ -4,6 +4,7 @@ import { assertAccessible, drawn } from "../harness/every-look.ts";
 import { announced, atMoment, button, useLessonPage } from "../harness/lesson-page.ts";
 import { laptop } from "../harness/looks.ts";
 import { needs, parts } from "../harness/required-part.ts";
+import { compareShownParts } from "../harness/shown-parts.ts";
 
 /** Two laptops, two phones, and a laptop and a monitor at 200 % zoom. */
 const viewports = [
@@ -61,6 +62,28 @@ describe("the drawing of a lesson's lnd nodes", needs(parts.chromium), () => {
       /Session: 0 s: dead\..* lost\..*backoff.*number 1 in line, lease: 7\d s left\.$/,
     );
     await assertAccessible(page, "three-leaders");
+    await page.emulateMedia({ colorScheme: "dark" });
+    await assertAccessible(page, "three-leaders in dark mode");
+    await page.emulateMedia({ colorScheme: "light" });
+  });
+
+  test("the check of a moment reports parts that are missing, hidden or in another state", async () => {
+    const page = await openMoment("frozen", 1);
+    await page.setViewportSize({ width: 390, height: 844 });
+    await drawn(page);
+    const shows = {
+      "lnd-1": "leader",
+      "lnd-2": "standby",
+      "lnd-2.leaderCheck": "off",
+      "lnd-2.backoff": "waiting",
+    };
+    assert.deepEqual(await compareShownParts(page, shows), [
+      "lnd-1 is frozen, not leader",
+      "lnd-2 is not emphasized",
+      "lnd-2.leaderCheck is hidden or scrolled away",
+      "lnd-2.backoff is not drawn",
+      "lnd-1.leaderCheck is emphasized, but not named",
+    ]);
   });
 
   for (const [lesson, moment] of [

@@ -14,6 +14,7 @@ export const partNames = [
   "value",
   "request",
   "probe",
+  "wallet",
 ] as const;
 
 /**
@@ -22,8 +23,3 @@ export const partNames = [
  * in `data-shows` and `data-state`.
  */
 export type ShownParts = Readonly<Record<string, string>>;
-
-/** Returns the owners of the parts without duplicates, in the order in which they are named. */
-export function listOwners(shows: ShownParts = {}): readonly string[] {
-  return [...new Set(Object.keys(shows).map((part) => part.replace(/\..*/, "")))];
-}

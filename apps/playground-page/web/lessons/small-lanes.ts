@@ -190,7 +190,7 @@ function drawLane(lane: LessonLane, player: Player, scale: TimelineScale): reado
   const spans = visibleSpans(withOutages(lane.spans, listOwnOutages(lane, player.outages)), scale);
   return [
     ...spans.map((span) => drawBar(span, span.appearance, labelCandidates(span), scale)),
-    ...drawLeaderChecks(lane, barHeight / 2, scale),
+    ...drawLeaderChecks(lane, 0, scale),
   ];
 }
 

@@ -72,7 +72,7 @@ export function drawCountdown(
     make("path", { d: area, class: "area" }),
     make("path", { d: line, class: "slope" }),
     ...visible.map((ramp, index) =>
-      labelReset(ramp, resetLabel, bottom - 5, { x, fromMs: visible[index - 1]?.endMs ?? fromMs }),
+      labelReset(ramp, resetLabel, band.y + 9, { x, fromMs: visible[index - 1]?.endMs ?? fromMs }),
     ),
     ...drawKeepAlives(keepAlives, bottom - 8, scale),
     hasEndLabel &&
@@ -131,7 +131,10 @@ function drawKeepAlives(
   });
 }
 
-/** Marks a node's failed leader checks, and those that passed although its key was gone. */
+/**
+ * Marks a node's failed leader checks, and those that passed although its key was gone. The marks
+ * sit on the lane's top edge, `y`, clear of its captions.
+ */
 export function drawLeaderChecks(
   { leaderChecks = [], spans }: LessonLane,
   y: number,
@@ -143,6 +146,6 @@ export function drawLeaderChecks(
     ({ outcome, atMs }) => outcome !== "leader" || isKeyless(atMs),
   );
   return visibleItems(notable, ({ atMs }) => atMs, scale).map(({ atMs, outcome }) =>
-    make("circle", { cx: scale.x(atMs), cy: y, r: 5, class: `leader-check ${outcome}` }),
+    make("circle", { cx: scale.x(atMs), cy: y, r: 4, class: `leader-check ${outcome}` }),
   );
 }

@@ -189,7 +189,7 @@ export function drawLane(
     drawName(lane, y, scale),
     make("g", { "data-lane": lane.name }, ...drawSpans(spans, y, scale)),
     ...drawMarks(lane, y, scale),
-    ...drawLeaderChecks(lane, y + 10, scale),
+    ...drawLeaderChecks(lane, y, scale),
   ];
 }
 

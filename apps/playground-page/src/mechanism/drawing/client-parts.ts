@@ -84,7 +84,8 @@ export function viewClients(input: DrawingInput): ServiceBox | undefined {
     return { ...box, states: ["mixed"], text, isProblem: true };
   }
   if (failed.length > 0) return { ...box, states: ["failing"], text: "errors", isProblem: true };
-  return { ...box, states: ["serving"], text: `to ${targets.toSorted().join(", ")}` };
+  const names = targets.length > 2 ? `${targets.length} nodes` : targets.toSorted().join(", ");
+  return { ...box, states: ["serving"], text: `to ${names}` };
 }
 
 function viewPayee(input: DrawingInput): ServiceBox | undefined {

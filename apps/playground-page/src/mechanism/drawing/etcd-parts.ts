@@ -53,7 +53,7 @@ function viewKey(key: KeyState, isStale: boolean, input: DrawingInput): KeyPart 
   return {
     shows: `${key.node}.key`,
     states: listStates({ first: place === 1, queued: place > 1, stale: isStale }),
-    text: "Lease",
+    text: isStale ? "Stale key" : "Lease",
     place,
     lease: { shows: `${key.node}.lease`, ...viewLease(lease, input.isGuessing) },
   };

@@ -4,7 +4,7 @@ import {
   nextState,
   type TimelineEvent,
 } from "@leaderlab/cluster/state";
-import { splitSpans, type TimelineLane } from "../../view/lanes.ts";
+import { type LaneSpan, splitSpans, type TimelineLane } from "../../view/lanes.ts";
 import type { Mechanism, ParticipantSeries, Period, Ramp } from "../mechanism-view.ts";
 import { namesAny, reachesEtcd } from "./drawing-input.ts";
 
@@ -31,9 +31,14 @@ export interface LanesInput {
   readonly untilMs: number;
   /** The parts that any moment of the lesson names. */
   readonly parts: readonly string[];
+  /** Hides the probes' results, which would give away the answer. Default: false. */
+  readonly isGuessing?: boolean;
   /** How many session and lease lanes there is room for. */
   readonly maxCountdowns: number;
 }
+
+/** A node has a lane if the lesson names its box, or a part that the timeline plots. */
+const laneParts = ["", ".session", ".lease", ".leaderCheck"];
 
 /** Returns the lanes of whatever a lesson names. A node's session and lease follow its own lane. */
 export function listLessonLanes(input: LanesInput): readonly LessonLane[] {
@@ -53,11 +58,11 @@ export function listLessonLanes(input: LanesInput): readonly LessonLane[] {
       requests.size > 1 ? buildRequestLane(events) : lane,
     ),
     ...ofKind("payments"),
-    ...(namesEtcd ? [members ?? buildEtcdLane(events, untilMs)] : []),
+    ...(namesEtcd ? [members ? countMembers(members) : buildEtcdLane(events, untilMs)] : []),
     ...ofKind("node")
-      .filter(({ name }) => owners.includes(name))
+      .filter(({ name }) => laneParts.some((suffix) => parts.includes(name + suffix)))
       .flatMap((lane) => listNodeLanes(lane, countdowns, input)),
-    ...ofKind("probes", namesAny(input, "probe")),
+    ...ofKind("probes", namesAny(input, "probe") && !input.isGuessing),
   ];
 }
 
@@ -67,6 +72,21 @@ function buildRequestLane(events: readonly TimelineEvent[]): TimelineLane {
     .filter(({ kind }) => kind === "invoiceAdded" || kind === "invoiceFailed")
     .map(({ kind, atMs }) => ({ atMs, isSuccess: kind === "invoiceAdded" }));
   return { name: "requests", kind: "proxy", spans: [], marks };
+}
+
+/** Leaves etcd's own leader and term out of the captions, because the lesson is about lnd's leader. */
+function countMembers(lane: TimelineLane): TimelineLane {
+  const spans = lane.spans.map((span) => ({ ...span, caption: span.caption.replace(/.*, /, "") }));
+  return { ...lane, spans };
+}
+
+/** Captions a takeover, and calls no node a leader if there is no election. */
+function captionSpans({ spans }: TimelineLane, { events }: LanesInput): readonly LaneSpan[] {
+  const hasElection = events.some(({ kind }) => kind === "campaigning");
+  return spans.map((span) => {
+    if (!hasElection) return span.appearance === "leads" ? { ...span, caption: "serving" } : span;
+    return span.appearance === "starting" ? { ...span, caption: "taking over" } : span;
+  });
 }
 
 function buildEtcdLane(events: readonly TimelineEvent[], untilMs: number): TimelineLane {
@@ -90,7 +110,7 @@ function listNodeLanes(
     const backoff = series?.backoffs.find((wait) => wait.startMs <= endMs && wait.endMs > endMs);
     return { startMs, endMs: backoff?.endMs ?? endMs };
   });
-  const withoutEtcd = splitSpans(lane.spans, untilReconnected, ({ appearance }) =>
+  const withoutEtcd = splitSpans(captionSpans(lane, input), untilReconnected, ({ appearance }) =>
     appearance === "leads" ? { appearance: "failing", caption: "leader, no etcd" } : {},
   );
   const spans = splitSpans(withoutEtcd, series?.shutdowns ?? [], ({ appearance }) => {

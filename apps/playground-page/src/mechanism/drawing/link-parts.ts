@@ -48,12 +48,17 @@ function getLinkState({ view, participant }: NodeFacts, { state }: DrawingInput)
   return isListening && isConnected ? "connected" : "disconnected";
 }
 
+/** Whether the lesson is about keep-alives, or about what they renew. */
+export function showsKeepAlives(input: DrawingInput): boolean {
+  return namesAny(input, "keepAlive", "session", "lease");
+}
+
 function viewKeepAlives({ node, participant }: NodeFacts, input: DrawingInput) {
   const marks = (participant?.keepAlives ?? [])
     .slice(-maxMarks)
     .map((keepAlive) => ({ ...keepAlive, time: formatOffset(keepAlive.sentMs, input) }));
   const latest = marks.at(-1);
-  if (latest === undefined || !namesAny(input, "keepAlive", "session", "lease")) return undefined;
+  if (latest === undefined || !showsKeepAlives(input)) return undefined;
   return {
     shows: `${node.name}.keepAlive`,
     states: [latest.state],

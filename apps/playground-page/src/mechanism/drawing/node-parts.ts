@@ -24,7 +24,7 @@ export interface NodeFacts {
 /** A node's box. */
 export interface NodeBox extends Part {
   readonly look: NodeAppearance;
-  /** The lesson's note, or else the wallet state where it matters. */
+  /** The lesson's note about this node. */
   readonly note: string | undefined;
 }
 
@@ -40,7 +40,7 @@ const stateWords: Readonly<Record<NodeAppearance, readonly string[]>> = {
   dead: ["down"],
 };
 
-/** Describes a node's box. Its states include the wallet state, such as `waitingToStart`. */
+/** Describes a node's box. */
 export function viewBox(facts: NodeFacts, input: DrawingInput): NodeBox {
   const { node, view, participant } = facts;
   const { shutdown } = participant ?? {};
@@ -48,14 +48,6 @@ export function viewBox(facts: NodeFacts, input: DrawingInput): NodeBox {
     view.appearance !== "dead" &&
     (node.status === "stopping" || (shutdown !== undefined && shutdown.endMs === undefined));
   const look = chooseLook(facts, input);
-  // The standbys' wallet states are there for comparison with the node that takes over.
-  const isTakingOver =
-    look === "waits" &&
-    input.parts.includes(node.name) &&
-    input.state.nodes.some((other) => other.isElected && other.state !== "SERVER_ACTIVE");
-  const walletState = input.isGuessing ? undefined : (node.state ?? undefined);
-  const showsWallet =
-    look === "starting" || isTakingOver || input.labels?.showsProbe || namesAny(input, "probe");
   const isRestarted =
     input.events.filter((event) => event.kind === "nodeStarted" && event.node === node.name)
       .length > 1;
@@ -67,12 +59,11 @@ export function viewBox(facts: NodeFacts, input: DrawingInput): NodeBox {
     states: [
       ...stateWords[look],
       ...listStates({ shuttingDown: isShuttingDown, restarted: isRestarted }),
-      ...(walletState === undefined ? [] : [toCamelCase(walletState)]),
     ],
     text: isShuttingDown ? shutdownText : runningText,
     isProblem: look === "keyless" || look === "failing" || look === "stranded",
     look,
-    note: input.labels?.notes?.[node.name] ?? (showsWallet ? walletState : undefined),
+    note: input.labels?.notes?.[node.name],
   };
 }
 
@@ -102,6 +93,13 @@ function describeRole(facts: NodeFacts, look: NodeAppearance, input: DrawingInpu
   if (look === "waits") return "Standby";
   if (look === "stranded") return "Standby, no key";
   return look === "runs" ? "Starting" : view.caption;
+}
+
+/** Describes the state that lnd reports. Undefined unless the lesson is about it or about probes. */
+export function viewWallet({ node }: NodeFacts, input: DrawingInput): Part | undefined {
+  const isRelevant = input.labels?.showsProbe || namesAny(input, "wallet", "probe");
+  if (!isRelevant || input.isGuessing || !node.state) return undefined;
+  return { shows: `${node.name}.wallet`, states: [toCamelCase(node.state)], text: node.state };
 }
 
 function toCamelCase(constant: string): string {

@@ -167,6 +167,31 @@ test("a lesson's timeline has only the lanes that it names, and shows when etcd 
   ]);
 });
 
+test("a node's wallet state is drawn only in a lesson that is about it", () => {
+  const listWallets = (part: string) =>
+    draw(roundRobin, { parts: [part] }).rows.map(({ wallet }) => wallet?.states[0]);
+  assert.deepEqual(listWallets("lnd-2"), [undefined, undefined, undefined]);
+  assert.deepEqual(listWallets("lnd-2.wallet"), [
+    "serverActive",
+    "waitingToStart",
+    "waitingToStart",
+  ]);
+});
+
+test("the lanes keep the probes' results from a reader who is guessing", () => {
+  const listNames = (isGuessing: boolean) =>
+    listLessonLanes({
+      ...buildLanes(roundRobin),
+      mechanism: undefined,
+      untilMs: 3000,
+      parts: ["lnd-1", "lnd-2.probe"],
+      isGuessing,
+      maxCountdowns: 0,
+    }).map(({ name }) => name);
+  assert.deepEqual(listNames(false), ["lnd-1", "probes"]);
+  assert.deepEqual(listNames(true), ["lnd-1"]);
+});
+
 test("time in which nobody sent invoice requests is marked as not measured", () => {
   const dryRun = { kind: "invoiceAdded", target: "lnd-1", isDryRun: true } as const;
   const paused = { kind: "invoicesPaused" } as const;

@@ -13,12 +13,13 @@ import {
 } from "./client-parts.ts";
 import { type DrawingInput, formatLeft, type Part } from "./drawing-input.ts";
 import { type KeyPart, viewEtcd, viewKeys, viewMemberParts } from "./etcd-parts.ts";
-import { type LinkView, viewLink } from "./link-parts.ts";
-import { type NodeBox, viewBox, viewLeaderCheck, viewSession } from "./node-parts.ts";
+import { type LinkView, showsKeepAlives, viewLink } from "./link-parts.ts";
+import { type NodeBox, viewBox, viewLeaderCheck, viewSession, viewWallet } from "./node-parts.ts";
 
 /** One node with its link and its keys. */
 export interface NodeRow extends RouteView {
   readonly box: NodeBox;
+  readonly wallet: Part | undefined;
   readonly session: Part | undefined;
   readonly leaderCheck: Part | undefined;
   readonly link: LinkView;
@@ -61,6 +62,7 @@ export function viewDrawing(input: DrawingInput): LndDrawing {
     return {
       ...viewRoute(node.name, input),
       box: viewBox(facts, input),
+      wallet: viewWallet(facts, input),
       session: viewSession(facts, input),
       leaderCheck: viewLeaderCheck(facts, input),
       link: viewLink(facts, input),
@@ -69,7 +71,7 @@ export function viewDrawing(input: DrawingInput): LndDrawing {
     };
   });
   const others = views.filter((view) => !shown.has(view));
-  const everyMs = mechanism?.keepAliveEveryMs;
+  const everyMs = showsKeepAlives(input) ? mechanism?.keepAliveEveryMs : undefined;
   return {
     nodesTitle: labels?.nodes ?? (views.length === 1 ? "lnd" : "lnd nodes sharing one wallet"),
     linksTitle: everyMs === undefined ? "" : `keep-alives, due every ${formatLeft(everyMs)}`,
@@ -99,9 +101,10 @@ export function describeDrawing(drawing: LndDrawing): readonly string[] {
   };
   return [
     [clients && label(clients.title, clients)],
-    ...rows.map(({ box, session, leaderCheck, link, member, keys, probe, request }) => [
+    ...rows.map(({ box, wallet, session, leaderCheck, link, member, keys, probe, request }) => [
       label(box.shows, box),
       box.note,
+      wallet?.text,
       probe?.text,
       label(request?.states.includes("payment") ? "Payment" : "Requests", request),
       label("Session", session),

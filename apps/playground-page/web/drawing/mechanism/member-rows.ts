@@ -71,7 +71,7 @@ function drawClient({ box, token, request, key }: ClientView): Element {
       token && make("span", markPart(token, "token"), token.text),
     ),
     request ? drawRequest(request) : make("div", { class: "exchange is-unused" }, make("i")),
-    key && make("div", { class: "key-boxes" }, drawKey(key, 0)),
+    key && make("div", { class: "key-boxes" }, drawKey(key)),
   );
 }
 

@@ -35,7 +35,7 @@ export function drawRow(row: NodeRow, options: RowOptions): Element {
   );
 }
 
-function drawNode({ box, session, leaderCheck }: NodeRow, { focus }: RowOptions): Element {
+function drawNode({ box, wallet, session, leaderCheck }: NodeRow, { focus }: RowOptions): Element {
   return make(
     "div",
     { ...markPart(box, "node-box"), "data-node": box.shows, "data-look": box.look },
@@ -45,6 +45,7 @@ function drawNode({ box, session, leaderCheck }: NodeRow, { focus }: RowOptions)
       make("strong", {}, box.shows),
       make("span", { class: "role-name" }, box.text),
       box.note !== undefined && make("code", {}, box.note),
+      wallet && make("code", markPart(wallet, "wallet-state"), wallet.text),
     ),
     session && drawBar("Session", session, focus),
     drawRing(leaderCheck, focus),
@@ -54,6 +55,9 @@ function drawNode({ box, session, leaderCheck }: NodeRow, { focus }: RowOptions)
 function drawLink(link: LinkView, { focus, isPlaying }: RowOptions): Element {
   const { keepAlives, backoff, watch } = link;
   const isNamed = [link, keepAlives, backoff, watch].some((part) => part && part.shows in focus);
+  // A working link needs a caption only while a sentence is about it.
+  const isCaptioned = link.shows in focus && link.states.includes("connected");
+  const caption = isCaptioned ? "connected" : link.text;
   const latest = keepAlives?.marks.at(-1);
   return make(
     "div",
@@ -74,7 +78,7 @@ function drawLink(link: LinkView, { focus, isPlaying }: RowOptions): Element {
     make(
       "div",
       { class: "link-status" },
-      drawRing(backoff) ?? (link.text !== "" && make("span", {}, link.text)),
+      drawRing(backoff) ?? (caption !== "" && make("span", {}, caption)),
       watch && make("span", markPart(watch, "watch"), watch.text),
     ),
   );
@@ -105,15 +109,13 @@ export function drawMember(member: Part): Element {
   );
 }
 
-function drawKeys([own, ...stale]: readonly KeyPart[]): PageChild {
-  if (own === undefined) return undefined;
-  return make("div", { class: "key-boxes" }, ...[own, ...stale].map(drawKey));
+function drawKeys(keys: readonly KeyPart[]): PageChild {
+  return keys.length > 0 && make("div", { class: "key-boxes" }, ...keys.map(drawKey));
 }
 
 /** Draws a key with its lease and its place in line. Only `index` 0 is the owner's current key. */
-export function drawKey(key: KeyPart, index: number): Element {
+export function drawKey(key: KeyPart): Element {
   const { place, text, lease } = key;
-  const isStale = key.states.includes("stale");
   if (place === undefined) {
     return make(
       "div",
@@ -125,12 +127,12 @@ export function drawKey(key: KeyPart, index: number): Element {
   return make(
     "div",
     markPart(key, "key-box"),
-    drawBar(index === 0 ? text : "Stale key", lease),
+    drawBar(text, lease),
     make(
       "div",
       { class: "queue-place" },
       make("b", {}, String(place)),
-      make("span", {}, isStale ? "stale" : "in line"),
+      make("span", {}, "in line"),
     ),
   );
 }
