@@ -30,7 +30,11 @@ describe("the drawing of a lesson's lnd nodes", needs(parts.chromium), () => {
   const site = useLessonPage(laptop);
 
   async function openMoment(lesson: string, number: number) {
-    const page = await site.visit(`#lesson=${lesson}`);
+    const hash = `#lesson=${lesson}`;
+    const isOpen = site.page.url().endsWith(hash);
+    const page = await site.visit(hash);
+    // Going to the current URL does not open the lesson again.
+    if (isOpen) await page.keyboard.press("r");
     await page.locator("body:not([data-loading]) .step[data-key=guess]").waitFor();
     await button(page, "Skip the guess").click();
     await atMoment(page, 1);
