@@ -43,7 +43,7 @@ export function drawChannel(channel: ChannelView, layout: ChannelLayout, options
   const tooltip = `${sides[0].name} – ${sides[1].name}`;
   // Names help only where the eye has to follow a wire.
   const showsNames = layout.wires.some(
-    (wire) => wire.length > 2 || distance(wire[0] as Point, wire[1] as Point) > 80,
+    (wire) => wire.length > 2 || distance(wire[0] as Point, wire[1] as Point) > 100,
   );
   const text = layout.isVertical
     ? drawTextBeside(channel, layout, sides, showsNames)
