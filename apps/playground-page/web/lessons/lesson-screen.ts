@@ -1,5 +1,5 @@
 import { corePath, lessonHash, resolveLessonName, topics } from "../../src/course/curriculum.ts";
-import { answerOpeningPrompt, openingPrompt } from "../../src/course/opening-lesson.ts";
+import { answerOpeningPrompt, openingPrompt } from "../../src/lessons/opening-prompt.ts";
 import type { GuessValue, QuestionWithRun } from "../../src/lessons/prompt.ts";
 import { ClientCast } from "../../src/scene/client-cast.ts";
 import { make } from "../dom/elements.ts";

@@ -1,10 +1,10 @@
 import assert from "node:assert/strict";
 import { readdirSync, readFileSync } from "node:fs";
 import { test } from "node:test";
-import { readLesson } from "../lessons/lesson.ts";
-import { choiceLabel, getPrompt } from "../lessons/prompt.ts";
-import { basicsSteps } from "./basics.ts";
-import { coreQuestions } from "./curriculum.ts";
+import { basicsSteps } from "../course/basics.ts";
+import { coreQuestions } from "../course/curriculum.ts";
+import { readLesson } from "./lesson.ts";
+import { choiceLabel, getPrompt } from "./prompt.ts";
 
 const folder = new URL("../../lessons/", import.meta.url);
 const questions = coreQuestions.map((question) => {
