@@ -194,10 +194,11 @@ function testEarlierVersions(site: ReturnType<typeof useLessonPage>): void {
 
   test("progress on the earlier core path and in merged lessons is kept", async () => {
     const store = async (progress: Record<string, unknown>) => {
-      await site.page.evaluate((entries) => {
+      await site.page.evaluate(`{
         localStorage.clear();
-        for (const [key, value] of entries) localStorage.setItem(key, JSON.stringify(value));
-      }, Object.entries(progress));
+        for (const [key, value] of Object.entries(${JSON.stringify(progress)}))
+          localStorage.setItem(key, JSON.stringify(value));
+      }`);
       await site.visit("#lesson=basics");
       return site.visit("#lessons");
     };

@@ -1,9 +1,6 @@
-import {
-  answerOpeningPrompt,
-  openingLesson,
-  openingPrompt,
-} from "../../src/course/opening-lesson.ts";
+import { openingLesson } from "../../src/course/opening-lesson.ts";
 import { sitePreview } from "../../src/course/share-pages.ts";
+import { answerOpeningPrompt, openingPrompt } from "../../src/lessons/opening-prompt.ts";
 import { type GuessValue, isCorrectGuess } from "../../src/lessons/prompt.ts";
 import { make, part, render, setText } from "../dom/elements.ts";
 import type { Screen } from "../screens/screen.ts";
