@@ -2,6 +2,7 @@
 // write-site.mjs adds the manual.
 import { readdirSync, readFileSync, rmSync } from "node:fs";
 import { basename, join } from "node:path";
+import { collectLicenses } from "./collect-licenses.mjs";
 import { root } from "./install.mjs";
 import { replaceFiles } from "./replace-files.mjs";
 
@@ -29,6 +30,7 @@ export async function buildSite({
     ...shared,
     outdir: site,
     write: false,
+    metafile: true,
     minify: true,
     platform: "browser",
     target: "es2023",
@@ -71,6 +73,7 @@ export async function buildSite({
   const reader = await import(lessonReader);
   const course = readLessons(reader.readLesson);
   rmSync(lessonReader);
+  const metafiles = built.map(({ metafile }) => metafile);
   replaceFiles(site, [
     ...built.flatMap(({ outputFiles = [] }) => outputFiles),
     ...["icon.svg", "previews/course.png", "previews/three-leaders.png"].map((name) => ({
@@ -85,6 +88,7 @@ export async function buildSite({
       path: join(site, name),
       contents,
     })),
+    { path: join(site, "LICENSES.txt"), contents: collectLicenses(page, metafiles) },
     { path: join(site, "lessons.json"), contents: JSON.stringify(course) },
   ]);
 }

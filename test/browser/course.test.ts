@@ -65,6 +65,11 @@ function testCorePath(look: Look): void {
       await button(page, action).click();
     }
     await announced(page, "The lease runs out");
+    const picture = await page.locator(".basics [aria-current] svg").boundingBox();
+    const title = await page.locator("[data-part=step-heading]").boundingBox();
+    assert.ok(picture !== null && title !== null);
+    const isBeside = picture.x + picture.width <= title.x + 1;
+    assert.ok(isBeside || picture.y + picture.height <= title.y + 1, "the picture covers no text");
     await page.getByRole("img", { name: "Its lease has 3 seconds left" }).waitFor();
     await button(page, /^lease$/).press("Enter");
     await page.getByRole("status").getByText("A timer in etcd").waitFor();
@@ -135,7 +140,7 @@ describeInLooks("the course", (look) => {
       (await page.locator(".moments [aria-current]").textContent()) ?? "",
       /^5\+139\.\d s/,
     );
-    await page.getByText("timed the outage just before a keep-alive").waitFor();
+    await page.getByText("in 7 of 10 runs").waitFor();
     assert.ok(await isOnScreen(page.getByText("Confirmed on real lnd").first()));
     await button(page, "Share this result").waitFor();
     assert.equal(await page.evaluate("localStorage.length"), 0, "the question is still open");
@@ -149,7 +154,7 @@ describeInLooks("the course", (look) => {
 
   if (look.isPhone) {
     test("the phone's diagram lists members in order, and shows notes and wallet states", async () => {
-      const diagram = site.page.locator(".small-cluster, .small-mechanism");
+      const diagram = site.page.locator(".small-mechanism");
       await announced(await site.visit("#result=one-cable"), "The answer");
       assert.match(await diagram.innerText(), /etcd-1.*etcd-2.*etcd-3/s);
       const node = site.page.locator("[data-node=lnd-1]");
@@ -189,10 +194,11 @@ function testEarlierVersions(site: ReturnType<typeof useLessonPage>): void {
 
   test("progress on the earlier core path and in merged lessons is kept", async () => {
     const store = async (progress: Record<string, unknown>) => {
-      await site.page.evaluate((entries) => {
+      await site.page.evaluate(`{
         localStorage.clear();
-        for (const [key, value] of entries) localStorage.setItem(key, JSON.stringify(value));
-      }, Object.entries(progress));
+        for (const [key, value] of Object.entries(${JSON.stringify(progress)}))
+          localStorage.setItem(key, JSON.stringify(value));
+      }`);
       await site.visit("#lesson=basics");
       return site.visit("#lessons");
     };

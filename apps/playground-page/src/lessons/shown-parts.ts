@@ -9,10 +9,12 @@ export const partNames = [
   "link",
   "watch",
   "log",
+  "vote",
   "token",
   "value",
   "request",
   "probe",
+  "wallet",
 ] as const;
 
 /**
@@ -21,8 +23,3 @@ export const partNames = [
  * in `data-shows` and `data-state`.
  */
 export type ShownParts = Readonly<Record<string, string>>;
-
-/** Returns the owners of the parts without duplicates, in the order in which they are named. */
-export function listOwners(shows: ShownParts = {}): readonly string[] {
-  return [...new Set(Object.keys(shows).map((part) => part.replace(/\..*/, "")))];
-}

@@ -5,7 +5,8 @@ import type { ProcessView } from "./scene.ts";
 
 /** An event of a scenario's etcd client. */
 export type ClientEvent = Extract<TimelineEvent, { readonly client: string }>;
-type Reply = Extract<ClientEvent, { kind: "etcdAnswered" }>;
+/** The outcome of a client's request. */
+export type Reply = Extract<ClientEvent, { kind: "etcdAnswered" }>;
 
 /** What a client is doing, as its box and the headline put it. */
 export interface Activity extends Pick<ProcessView, "appearance" | "caption"> {
@@ -19,7 +20,7 @@ export function isTimeout({ code, message = "" }: Reply): boolean {
 
 /** Describes a client at `atMs`, given its latest event. */
 export function describeActivity(event: ClientEvent, atMs: number): Activity {
-  const { client } = event;
+  const client = nameClient(event);
   switch (event.kind) {
     case "etcdAsked": {
       const { request, key, value, member } = event;
@@ -55,7 +56,8 @@ export function describeActivity(event: ClientEvent, atMs: number): Activity {
 }
 
 function describeReply(reply: Reply): Activity {
-  const { client, request, key, value, found, member, tookMs } = reply;
+  const { request, key, value, found, member, tookMs } = reply;
+  const client = nameClient(reply);
   const took = tookMs < 100 ? "" : ` after ${formatDuration(tookMs)}`;
   const operation = { put: "write", get: "read", watch: "watch", lock: "lock request" }[request];
   if (reply.code !== "OK") {
@@ -65,7 +67,7 @@ function describeReply(reply: Reply): Activity {
   }
   if (reply.isFencedOff || found !== undefined) {
     const reason = reply.isFencedOff ? "Its fencing token is stale." : `${key} has changed.`;
-    return activity("idle", "Write rejected", `etcd rejected ${client}'s write.`, reason);
+    return activity("idle", "Write rejected", `${client}'s write was rejected.`, reason);
   }
   if (request === "lock") {
     const detail = tookMs < 100 ? "" : `It waited ${formatDuration(tookMs)}.`;
@@ -73,6 +75,11 @@ function describeReply(reply: Reply): Activity {
   }
   const result = `${request === "put" ? "wrote" : "read"} ${key} = ${value ?? "(none)"}`;
   return activity("idle", capitalize(result), `${client} ${result}.`, `${member} replied${took}.`);
+}
+
+/** Names a client at the start of a sentence: `The app`, but `worker-1`. */
+function nameClient({ client }: ClientEvent): string {
+  return /^[a-z]+$/.test(client) ? `The ${client}` : client;
 }
 
 function activity(

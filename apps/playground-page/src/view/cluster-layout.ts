@@ -80,7 +80,7 @@ const narrowColumns = {
   ...clientColumns,
   width: 440,
   nodeX: 2,
-  nodeWidth: 250,
+  nodeWidth: 240,
   keyX: 322,
   keyWidth: 116,
 };
@@ -96,7 +96,7 @@ const memberAndProxyColumns = {
 };
 
 /** How far a diagram may be scaled down before its text, which keeps its size, no longer fits. */
-export const minScale = 0.85;
+export const minScale = 0.83;
 /** The width in pixels that members or channels need beside the nodes. */
 export const minFullWidth = wideColumns.width * minScale;
 
@@ -204,7 +204,7 @@ const membersPerRow = 3;
 
 /** Lays out the members below the nodes, for phones. */
 function layOutBelow(members: number, y: number): MembersLayout {
-  const [width, height, gap] = [112, 58, 42];
+  const [width, height, gap] = [120, 58, 32];
   const boxes = Array.from({ length: members }, (_, index) => {
     const row = Math.floor(index / membersPerRow);
     const membersInRow = Math.min(membersPerRow, members - row * membersPerRow);

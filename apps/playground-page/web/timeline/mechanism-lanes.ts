@@ -46,7 +46,7 @@ export function getLessonLanes(player: Player, options: LessonLanesOptions): rea
 /** Plots the time left on a session or a lease. Where nothing counted, the lane stays empty. */
 export function drawCountdown(
   name: string,
-  { ramps, maxLeftMs, keepAlives }: Countdown,
+  { ramps, maxLeftMs, keepAlives, resetLabel = "etcd restarts and resets it" }: Countdown,
   band: Band,
   scale: TimelineScale,
 ): Element {
@@ -71,7 +71,9 @@ export function drawCountdown(
     make("path", { d: `M${x(fromMs)} ${bottom}H${x(presentMs)}`, class: "grid" }),
     make("path", { d: area, class: "area" }),
     make("path", { d: line, class: "slope" }),
-    ...visible.map((ramp) => labelReset(ramp, bottom - 5, scale)),
+    ...visible.map((ramp, index) =>
+      labelReset(ramp, resetLabel, band.y + 9, { x, fromMs: visible[index - 1]?.endMs ?? fromMs }),
+    ),
     ...drawKeepAlives(keepAlives, bottom - 8, scale),
     hasEndLabel &&
       make(
@@ -87,9 +89,14 @@ function getLeftMs({ startMs, endMs, startLeftMs, endLeftMs }: Ramp, atMs: numbe
   return startLeftMs + progress * (endLeftMs - startLeftMs);
 }
 
-/** Explains a jump that no keep-alive caused, to the left of it. */
-function labelReset({ cause, startMs }: Ramp, y: number, { x, fromMs }: TimelineScale): PageChild {
-  const label = ["etcd restarts and resets it", "reset"].find(
+/** Explains a jump that no keep-alive caused, in the gap between `fromMs` and the jump. */
+function labelReset(
+  { cause, startMs }: Ramp,
+  text: string,
+  y: number,
+  { x, fromMs }: Pick<TimelineScale, "x" | "fromMs">,
+): PageChild {
+  const label = [text, "reset"].find(
     ({ length }) => length * characterWidth + 8 < x(startMs) - x(fromMs),
   );
   if (cause !== "reset" || label === undefined) return undefined;
@@ -124,7 +131,10 @@ function drawKeepAlives(
   });
 }
 
-/** Marks a node's failed leader checks, and those that passed although its key was gone. */
+/**
+ * Marks a node's failed leader checks, and those that passed although its key was gone. The marks
+ * sit on the lane's top edge, `y`, clear of its captions.
+ */
 export function drawLeaderChecks(
   { leaderChecks = [], spans }: LessonLane,
   y: number,
@@ -136,6 +146,6 @@ export function drawLeaderChecks(
     ({ outcome, atMs }) => outcome !== "leader" || isKeyless(atMs),
   );
   return visibleItems(notable, ({ atMs }) => atMs, scale).map(({ atMs, outcome }) =>
-    make("circle", { cx: scale.x(atMs), cy: y, r: 5, class: `leader-check ${outcome}` }),
+    make("circle", { cx: scale.x(atMs), cy: y, r: 4, class: `leader-check ${outcome}` }),
   );
 }

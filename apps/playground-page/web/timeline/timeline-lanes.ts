@@ -12,7 +12,6 @@ import {
 } from "../../src/view/lanes.ts";
 import { make, type PageChild } from "../dom/elements.ts";
 import type { Player } from "../player/player.ts";
-import { drawLeaseRamps } from "./lease-ramps.ts";
 import type { Marker } from "./markers.ts";
 import { drawCountdown, drawLeaderChecks } from "./mechanism-lanes.ts";
 import { drawOutages } from "./outage-bars.ts";
@@ -179,13 +178,6 @@ export function drawLane(
       ),
     ];
   }
-  if (lane.kind === "lease") {
-    return [
-      drawName({ ...lane, name: lane.name.replace(/ lease$/, "") }, y + 8, scale),
-      make("text", { x: 2, y: y + 41, class: "quiet small" }, "lease time left"),
-      ...drawLeaseRamps(lane.spans, { y, height: 48 }, scale),
-    ];
-  }
   if (lane.countdown !== undefined) {
     return [
       make("text", { x: 14, y: y + 22, class: "quiet" }, lane.name),
@@ -197,7 +189,7 @@ export function drawLane(
     drawName(lane, y, scale),
     make("g", { "data-lane": lane.name }, ...drawSpans(spans, y, scale)),
     ...drawMarks(lane, y, scale),
-    ...drawLeaderChecks(lane, y + 10, scale),
+    ...drawLeaderChecks(lane, y, scale),
   ];
 }
 
@@ -229,10 +221,12 @@ function drawSpans(
 }
 
 function drawName({ name, kind }: TimelineLane, y: number, { x, fromMs }: TimelineScale): Element {
-  const maxCharacters = Math.floor(x(fromMs) / 8);
-  const isName = kind === "node" || kind === "client" || kind === "lease";
+  const isName = kind === "node" || kind === "client";
   const isMain = kind === "invoices" || kind === "payments";
-  const label = name.length > maxCharacters ? `${name.slice(0, maxCharacters - 1)}…` : name;
+  const maxCharacters = Math.floor(x(fromMs) / (isName ? 8 : characterWidth));
+  // Names tend to differ at their end, so a long one loses its middle.
+  const label =
+    name.length > maxCharacters ? `${name.slice(0, maxCharacters - 5)}…${name.slice(-4)}` : name;
   return make(
     "text",
     { x: 2, y: y + 15, class: isName ? "mono strong" : isMain ? "strong" : "quiet" },

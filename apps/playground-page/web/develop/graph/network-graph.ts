@@ -10,6 +10,7 @@ import { make } from "../../dom/elements.ts";
 import { type Selection, toKey } from "../selection.ts";
 import { drawChannel } from "./draw-channel.ts";
 import { drawApp, drawNode } from "./draw-node.ts";
+import { loadPositions, savePositions } from "./stored-positions.ts";
 
 const maxSparseChannels = 8;
 
@@ -25,6 +26,8 @@ export class NetworkGraph {
   #layOut: typeof layOutGraph | undefined;
   #hasFailedToLoad = false;
   #layout: GraphLayout | undefined;
+  /** The positions from before a reload, which the first layout takes over. */
+  #stored = loadPositions();
   /** What `#layout` was computed from. */
   #layoutKey = "";
   #width = 0;
@@ -72,8 +75,11 @@ export class NetworkGraph {
     };
     const key = JSON.stringify([topology, this.#width]);
     if (this.#layout === undefined || key !== this.#layoutKey) {
-      this.#layout = this.#layOut?.(topology, this.#width, this.#layout);
+      this.#layout = this.#layOut?.(topology, this.#width, this.#layout ?? this.#stored);
       this.#layoutKey = key;
+      if (this.#layout === undefined) return undefined;
+      this.#stored = undefined;
+      savePositions(this.#layout);
     }
     return this.#layout;
   }
@@ -91,6 +97,7 @@ function drawGraph(view: NetworkView, layout: GraphLayout, options: GraphOptions
   });
   const locate = (name: string) => layout.nodes.get(name) as Point;
   const ownName = view.nodes[0]?.name;
+  const isDense = view.channels.length > maxSparseChannels;
   const nodes = view.nodes.map((node) => {
     const name = `Node ${node.name}: ${node.status}${node.isOwn ? ", used by your app" : ""}`;
     return drawNode(node, locate(node.name), control("node", node.name, name));
@@ -99,7 +106,7 @@ function drawGraph(view: NetworkView, layout: GraphLayout, options: GraphOptions
     const { channelPoint, from, to } = channel;
     return drawChannel(channel, layout.channels.get(channelPoint) as ChannelLayout, {
       ownName,
-      isDense: view.channels.length > maxSparseChannels,
+      isDense,
       isHighlighted:
         isSelected("channel", channelPoint) || isSelected("node", from) || isSelected("node", to),
       control: control("channel", channelPoint, describeChannel(channel)),
@@ -111,6 +118,6 @@ function drawGraph(view: NetworkView, layout: GraphLayout, options: GraphOptions
     { class: "graph", ...size, role: "group", "aria-label": "Nodes and channels" },
     ownName !== undefined && drawApp(layout.app, locate(ownName), transport),
     make("g", {}, ...nodes),
-    make("g", {}, ...channels),
+    make("g", { "data-dense": isDense }, ...channels),
   );
 }
