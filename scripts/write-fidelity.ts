@@ -47,6 +47,17 @@ Lightning protocol and the chain: **test against a real lnd before you move real
 
 ${renderDifferences(lndDifferences)}
 
+### Startup costs
+
+A proxy counted the calls between etcd and lnd 0.21.99 without channels. A simulated node makes as many, whatever its version and database, but
+leaves out lnd's background work. A real node with channels loads more, which was not measured.
+
+| | calls in a row | key derivation |
+|---|---|---|
+| a takeover, from the election to SERVER_ACTIVE | 537 | 2.4 s |
+| the first start, which creates the wallet | about 900 | 7.2 s |
+| a shutdown, from SIGTERM to the resignation | 17 | none |
+
 ### Payments
 
 ${renderDifferences(paymentDifferences)}

@@ -15,7 +15,7 @@ export const lndDifferences: Differences = {
   "Postgres DSNs":
     "Kerberos and OAuth are not supported. `channel_binding=require` acts like `prefer`, and `sslsni` and the protocol versions have no effect. A URL may list several IPv6 addresses, which lnd 0.21 refuses. Errors hide the password, and those about certificates are shorter.",
   Startup:
-    "Nodes in labs and tests start much faster than lnd; `--sim.kdf-time=2.4s` gives them its costs. Those are the costs of lnd 0.21.99 on etcd without channels, whatever the version and database, and without lnd's background work. With `--noseedbackup`, the first key derivation comes before UNLOCKED instead of after it.",
+    "Nodes in labs, tests and version 1 scenarios start much faster than lnd, unless they have `--sim.kdf-time=2.4s`. In predictions and in `leaderlab lnd` with an election, they have [lnd's costs](#startup-costs). With `--noseedbackup`, the first key derivation comes before UNLOCKED instead of after it.",
   "etcd lost during a start":
     "Once its wallet is loaded, a starting node gives up at the first 30 s timeout, with a shorter message. lnd can keep going for more than three.",
   "Health checks":
@@ -39,7 +39,7 @@ export const lndDifferences: Differences = {
 /** Where payments differ from those between real nodes. */
 export const paymentDifferences: Differences = {
   "Without a channel":
-    "In [some labs](payments.md), any amount arrives without a fee, over a fake one-hop route, until the lab has a channel. Payments between processes (`--lightning-network`) always do.",
+    "In [some labs](payments.md#without-a-channel), any amount arrives without a fee, over a fake one-hop route, until the lab has a channel. Payments between processes (`--lightning-network`) always do.",
   Onions: "There are none. `onion_blob` and the signatures of channel updates are zeros.",
   "Blinded paths":
     "They are masked, not encrypted, so only simulated nodes can pay them. They have at most 5 hops, the shortest are offered instead of the most probable, and `--routing.blinding.*` has no effect.",

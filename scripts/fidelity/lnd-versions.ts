@@ -10,7 +10,11 @@ export function renderLndVersions(): string {
     Object.values(changes).filter(({ isSimulated }) => isSimulated);
   const notSimulated = Object.values(versionChanges).filter(({ isSimulated }) => !isSimulated);
   return `Choose a version from 0.17 to 0.21 with \`up --lnd-version\`, \`startLnd({ version })\`, \`--sim.version\` or a scenario's \`lndVersion\`.
+Patch numbers count, and a version without one means 0.17.5, 0.18.5, 0.19.3, 0.20.1 or 0.21.0.
 The facts come from lnd's release notes and source; no old release was run. \`lncli\` and the database's format are those of master in every version.
+
+A method that a version lacks fails with UNIMPLEMENTED, and its REST route with 404 or 501. An unknown request field is ignored, except in a JSON body (400).
+An unknown flag stops the start.
 
 [\`leaderlab upgrade\`](commands.md#upgrade) lists the changes that affect your program, including those to responses, which are not repeated here.
 \`leaderlab lnd --sim.version=0.18.2 --help\` lists a version's flags and defaults. The full data is in leaderlab's repository, in
