@@ -1,5 +1,5 @@
 import assert from "node:assert/strict";
-import { readFileSync, writeFileSync } from "node:fs";
+import { copyFileSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { test } from "node:test";
 import { TestProcess } from "../harness/child-process.ts";
@@ -20,11 +20,12 @@ test("the app of docs/development.md gets paid, and has the same balance after k
 }, async () => {
   using folder = temporaryFolder();
   const cwd = folder.path;
-  writeFileSync(join(cwd, "app.mjs"), /^```js\n(.*?)^```/ms.exec(guide)?.[1] ?? "");
+  const [example = ""] = findCommand(/^cp node_modules\/leaderlab\/(.*) \.$/m);
+  copyFileSync(join(root, example), join(cwd, "app.mjs"));
+  // The lab runs in the foreground, so that the test can kill it.
+  const up = findCommand(/^npx --no leaderlab (up .*) --detach$/m);
   const startLab = async () => {
-    const lab = leaderlab([...findCommand(/^npx --no leaderlab (up .*)/m), ...freePortFlags], {
-      cwd,
-    });
+    const lab = leaderlab([...up, ...freePortFlags], { cwd });
     await lab.line(/Ctrl-C stops everything/);
     return lab;
   };
@@ -41,6 +42,7 @@ test("the app of docs/development.md gets paid, and has the same balance after k
   );
   assert.equal((await payer.ended).code, 0, payer.output);
   assert.equal(await app.line(/^Paid/), `Paid. Balance: ${before + 2100} sat`);
+  assert.ok(guide.includes(`Paid. Balance: ${before + 2100} sat`), "the guide shows this balance");
   await lab.kill("SIGKILL");
 
   await using _reopened = await startLab();

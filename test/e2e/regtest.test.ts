@@ -7,10 +7,14 @@ import { test } from "node:test";
 import { fileURLToPath } from "node:url";
 import { RunningLab } from "../harness/running-lab.ts";
 
-const page = readFileSync(new URL("../../docs/regtest.md", import.meta.url), "utf8");
-const [upLine = "", setUpScript = "", curlScript = ""] = [
-  ...page.matchAll(/```sh\n(.*?)```/gs),
-].map(([, text]) => text);
+const read = (path: string) => readFileSync(new URL(`../../${path}`, import.meta.url), "utf8");
+const page = read("docs/regtest.md");
+const blocks = [...page.matchAll(/```sh\n(.*?)```/gs)].map(([, text = ""]) => text);
+const findBlock = (text: string) =>
+  blocks.find((block) => block.includes(text)) ?? assert.fail(`the guide has no ${text}`);
+const upLine = findBlock("leaderlab up");
+const curlScript = findBlock("curl");
+const setUpScript = read("examples/develop/regtest-setup.sh");
 const program = fileURLToPath(new URL("../../apps/cli/bin/leaderlab.js", import.meta.url));
 
 test("the guide's scripts run on the guide's lab, and its wallet survives kill -9", async (context) => {
@@ -38,7 +42,7 @@ test("the guide's scripts run on the guide's lab, and its wallet survives kill -
     assert.equal(status, 0, stderr);
     return stdout.trimEnd();
   };
-  const flags = upLine.trim().replace("leaderlab up --dir .lab ", "").split(" ");
+  const flags = upLine.trim().replace("leaderlab up --dir .lab --detach ", "").split(" ");
   const dir = join(folder, ".lab");
   const readBalance = "leaderlab bitcoin-cli --dir .lab getbalance";
   let balance: string;

@@ -59,7 +59,7 @@ export const createScopes: Readonly<Record<string, CreateScope>> = {
     const { invoice: request } = await network.counterparty.createInvoice({ satoshis: 1 });
     return () => ({ variables: { startNetwork, request, name: "alice" }, subject: network });
   },
-  async "docs/counterparty.md#Operations"(defer) {
+  async "docs/development.md#Act as the other party"(defer) {
     const { counterparty, stop } = await startLnd({ chain: true });
     defer(stop);
     return async () => {

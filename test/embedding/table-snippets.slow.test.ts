@@ -5,7 +5,7 @@ import { root } from "../tidy/source-files.ts";
 import { createScopes, type Scope } from "./table-scopes.ts";
 
 /** The pages whose tables show JavaScript in their first column. */
-const pages = ["docs/embedding.md", "docs/counterparty.md", "docs/race.md"];
+const pages = ["docs/embedding.md", "docs/development.md", "docs/race.md"];
 
 interface Row {
   /** The page and the heading above the table, such as `docs/embedding.md#Start an etcd`. */
