@@ -6,8 +6,8 @@ import { after, before, describe, test } from "node:test";
 import type { Page } from "playwright-core";
 import { type BrowserPage, openPage } from "../harness/browser.ts";
 import { runToEnd } from "../harness/child-process.ts";
-import { assertAccessible, inEveryLook } from "../harness/every-look.ts";
-import { looks } from "../harness/looks.ts";
+import { assertAccessible, drawn } from "../harness/every-look.ts";
+import { laptop, phone } from "../harness/looks.ts";
 import { needs, parts } from "../harness/required-part.ts";
 import { type StaticServer, serveFolder } from "../harness/static-server.ts";
 import { temporaryFolder } from "../harness/temporary-folder.ts";
@@ -44,10 +44,22 @@ describe("the manual", { ...needs(parts.chromium, parts.vitepress), timeout: 900
     await page.waitForFunction('document.querySelector("#app").__vue_app__ !== undefined');
   }
 
+  /** Runs axe on a light laptop and on a dark phone. */
+  async function checkLooks(): Promise<void> {
+    for (const { name, viewport, colorScheme } of [phone, laptop]) {
+      await page.setViewportSize(viewport);
+      await page.emulateMedia({ colorScheme });
+      await drawn(page);
+      await page.waitForFunction("document.getAnimations().length === 0");
+      assert.equal(await page.evaluate("document.documentElement.scrollWidth"), viewport.width);
+      await assertAccessible(page, name);
+    }
+  }
+
   test("the course and the manual link to each other", async () => {
     await page.getByRole("link", { name: "Manual" }).click();
     await page.getByRole("link", { name: "Get started" }).waitFor();
-    await inEveryLook(page);
+    await checkLooks();
     await page.getByRole("link", { name: "Course", exact: true }).click();
     await page.locator("body[data-screen]").waitFor();
     assert.equal(page.url().split("#")[0], site.url);
@@ -58,7 +70,7 @@ describe("the manual", { ...needs(parts.chromium, parts.vitepress), timeout: 900
     const path = "examples/check/chart/templates/lnd.yaml";
     const shown = page.locator("figure", { hasText: path }).locator("code");
     assert.equal(await shown.textContent(), readFileSync(join(root, path), "utf8").trimEnd());
-    await inEveryLook(page);
+    await checkLooks();
   });
 
   test("the API reference links a function to its options, and omits deprecated names", async () => {
@@ -69,10 +81,10 @@ describe("the manual", { ...needs(parts.chromium, parts.vitepress), timeout: 900
       /seed\?: number/,
     );
     assert.equal(await page.locator("#createcallrecorder").count(), 0);
-    await inEveryLook(page);
+    await checkLooks();
   });
 
-  for (const { name, viewport } of looks.slice(0, 2)) {
+  for (const { name, viewport } of [laptop, phone]) {
     test(`search finds a guide and an API name (${name})`, async () => {
       await page.setViewportSize(viewport);
       await open("start.html");
@@ -92,7 +104,7 @@ describe("the manual", { ...needs(parts.chromium, parts.vitepress), timeout: 900
   }
 
   test("no page scrolls sideways on a phone", async () => {
-    await page.setViewportSize({ width: 390, height: 844 });
+    await page.setViewportSize(phone.viewport);
     const names = readdirSync(join(folder.path, "manual")).filter((name) => name.endsWith(".html"));
     assert.ok(names.length > 30);
     for (const name of names) {

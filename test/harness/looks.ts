@@ -18,6 +18,9 @@ function lookOf(isPhone: boolean, colorScheme: Look["colorScheme"]): Look {
 /** A laptop in light mode. */
 export const laptop = lookOf(false, "light");
 
+/** A phone in dark mode. */
+export const phone = lookOf(true, "dark");
+
 /** A small laptop, whose browser leaves little height. */
 export const shortLaptop: Look = {
   ...laptop,
@@ -26,7 +29,7 @@ export const shortLaptop: Look = {
 };
 
 /** Every combination of size and scheme. The first two cover both sizes and both schemes. */
-export const looks = [laptop, lookOf(true, "dark"), lookOf(false, "dark"), lookOf(true, "light")];
+export const looks = [laptop, phone, lookOf(false, "dark"), lookOf(true, "light")];
 
 /**
  * Runs a suite on a laptop in light mode and on a phone in dark mode. That is enough, because the

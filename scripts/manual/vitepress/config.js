@@ -32,6 +32,17 @@ function escapeInterpolation(markdown) {
   }
 }
 
+/** Turns a table's empty headers into plain cells, which screen readers don't announce. */
+function demoteEmptyHeaders(markdown) {
+  markdown.core.ruler.push("demote-empty-headers", ({ tokens }) => {
+    for (const [index, token] of tokens.entries()) {
+      if (token.type !== "th_open" || tokens[index + 1].content !== "") continue;
+      token.tag = "td";
+      tokens[index + 2].tag = "td";
+    }
+  });
+}
+
 // biome-ignore lint/style/noDefaultExport: VitePress requires it.
 export default {
   base,
@@ -47,7 +58,7 @@ export default {
     theme: codeTheme,
     anchor: { slugify },
     attrs: { disable: true },
-    config: (markdown) => markdown.disable("emoji").use(escapeInterpolation),
+    config: (markdown) => markdown.disable("emoji").use(escapeInterpolation).use(demoteEmptyHeaders),
   },
   vite: { plugins: [fixAccessibility], build: { chunkSizeWarningLimit: 2000 } },
   themeConfig: {
