@@ -43,6 +43,13 @@ function demoteEmptyHeaders(markdown) {
   });
 }
 
+/** Renders indented code like fenced code, which is the only kind that VitePress styles. */
+function fenceIndentedCode(markdown) {
+  markdown.core.ruler.push("fence-indented-code", ({ tokens }) => {
+    for (const token of tokens) if (token.type === "code_block") token.type = "fence";
+  });
+}
+
 // biome-ignore lint/style/noDefaultExport: VitePress requires it.
 export default {
   base,
@@ -58,7 +65,12 @@ export default {
     theme: codeTheme,
     anchor: { slugify },
     attrs: { disable: true },
-    config: (markdown) => markdown.disable("emoji").use(escapeInterpolation).use(demoteEmptyHeaders),
+    config: (markdown) =>
+      markdown
+        .disable("emoji")
+        .use(escapeInterpolation)
+        .use(demoteEmptyHeaders)
+        .use(fenceIndentedCode),
   },
   vite: { plugins: [fixAccessibility], build: { chunkSizeWarningLimit: 2000 } },
   themeConfig: {
