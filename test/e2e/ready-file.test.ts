@@ -33,7 +33,10 @@ test("the ready file describes a node, and is removed on exit", async () => {
 test("an unwritable path is reported before the node starts", async () => {
   await using node = leaderlab(["lnd", "--ready-file=/nosuch/ready.json", ...flags]);
   assert.deepEqual(await node.ended, { code: 1, signal: null });
-  assert.match(node.output, /leaderlab lnd: \/nosuch\/ready\.json could not be written: ENOENT/);
+  assert.match(
+    node.output,
+    /leaderlab lnd: \/nosuch\/ready\.json could not be written: its folder/,
+  );
   await using empty = leaderlab(["lnd", "--ready-file"]);
   assert.deepEqual(await empty.ended, { code: 1, signal: null });
   assert.match(empty.output, /--ready-file takes the path of a file/);

@@ -125,8 +125,10 @@ export class FileReplacement {
 }
 
 function writeError(path: string, error: unknown): Error {
-  const { message } = error as Error;
-  return Object.assign(error as Error, { message: `${path} could not be written: ${message}` });
+  const { code, syscall, message } = error as NodeJS.ErrnoException;
+  // Node's message would name the temporary file, which the user has never heard of.
+  const reason = code === "ENOENT" && syscall === "open" ? "its folder does not exist" : message;
+  return Object.assign(error as Error, { message: `${path} could not be written: ${reason}` });
 }
 
 /** Writes a file completely or not at all. Throws the same errors as `FileReplacement`. */

@@ -177,7 +177,7 @@ test("replay --page serves a recording until Ctrl-C; a taken port gives exit cod
   assert.match(taken.stderr, /; choose another port with --port\n$/);
   const missing = await runAt(["replay", "--page", "--port=0", `${path}.none`]);
   assert.deepEqual(missing.ending, { code: 2 });
-  assert.match(missing.stderr, /^leaderlab replay: .*ENOENT[^;]*$/);
+  assert.match(missing.stderr, /^leaderlab replay: cannot read [^;]*$/);
 });
 
 test("etcd --control writes its addresses to the ready file, and ends by the signal that stops it", async (t) => {
@@ -253,7 +253,7 @@ test("a network file adds to the peers and channels of the command line", (t) =>
   const file = join(tempFolder(t), "network.yaml");
   const channel = { from: "lnd", to: "bob", capacity: 100_000, pushed: 0 };
   const given = { peers: ["alice"], channels: [channel], mineEveryMs: undefined, file };
-  assert.throws(() => buildNetworkPlan(given), { name: "InputError", message: /ENOENT/ });
+  assert.throws(() => buildNetworkPlan(given), { name: "InputError", message: /cannot read/ });
   writeFileSync(file, "peers: 7");
   assert.throws(() => buildNetworkPlan(given), { name: "InputError", message: /network\.yaml:1/ });
   writeFileSync(file, "peers: [carol]");

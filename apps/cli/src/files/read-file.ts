@@ -1,4 +1,5 @@
 import { FileLimitError, readParts, readFile as readUpTo } from "@leaderlab/files";
+import { goErrorReason } from "@leaderlab/golang";
 import { InputError } from "../command-line/usage-error.ts";
 
 const mib = 1024 * 1024;
@@ -9,6 +10,21 @@ const tooLargeError = (what: string, maxBytes: number) =>
 /** Reads a file, pipe or device. Throws Node's error, or an InputError if it exceeds `maxBytes`. */
 export function readFile(path: string, maxBytes: number): Buffer {
   return withInputErrors(path, () => readUpTo(path, maxBytes));
+}
+
+/** Reads a file that the user named. Throws an InputError if it is unreadable or exceeds `maxBytes`. */
+export function readInputFile(path: string, maxBytes: number): Buffer {
+  try {
+    return readFile(path, maxBytes);
+  } catch (error) {
+    throw explainReadError(path, error);
+  }
+}
+
+/** Converts a failed system call into an InputError, and returns any other error unchanged. */
+function explainReadError(path: string, error: unknown): unknown {
+  if (!(error instanceof Error && "syscall" in error)) return error;
+  return new InputError(`cannot read ${path}: ${goErrorReason(error)}. Pass a readable file.`);
 }
 
 /** Calls `read`, and converts a FileLimitError into an InputError that names the file. */
@@ -22,7 +38,7 @@ function withInputErrors<T>(path: string, read: () => T): T {
 
 /**
  * Yields the lines of a file of any size without their terminators, holding one line in memory at a
- * time. Throws an InputError if a line exceeds `maxLineBytes` or the file is UTF-16.
+ * time. Throws an InputError if the file is unreadable or UTF-16, or a line exceeds `maxLineBytes`.
  */
 export function* readLines(path: string, maxLineBytes: number): Generator<string> {
   const chunks = readParts(path);
@@ -46,6 +62,8 @@ export function* readLines(path: string, maxLineBytes: number): Generator<string
       if (bytes > maxLineBytes) throw tooLargeError(`a line of ${path}`, maxLineBytes);
     }
     if (bytes > 0) yield decodeText(Buffer.concat(pendingChunks));
+  } catch (error) {
+    throw explainReadError(path, error);
   } finally {
     chunks.return(undefined);
   }

@@ -40,7 +40,7 @@ test("a ready file that another server has replaced stays", () => {
 });
 
 test("a path that cannot be written is refused at the start, and so is a file of more than 1 MiB", () => {
-  assert.throws(() => new ReadyFile(join(folder, "none", "ready.json")), /ENOENT/);
+  assert.throws(() => new ReadyFile(join(folder, "none", "ready.json")), /folder does not exist/);
   const path = join(folder, "large.json");
   writeFileSync(path, '{"version":1,"pid":7'.padEnd(1024 * 1024 + 1));
   assert.throws(() => new ReadyFile(path), /is not a ready file/);

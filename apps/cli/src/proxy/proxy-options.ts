@@ -22,7 +22,7 @@ import {
   parseNodeAddress,
 } from "../command-line/node-address.ts";
 import { UsageError } from "../command-line/usage-error.ts";
-import { readFile } from "../files/read-file.ts";
+import { readInputFile } from "../files/read-file.ts";
 
 /** The options of `leaderlab proxy`. */
 export interface ProxyOptions {
@@ -283,7 +283,7 @@ function readEtcdTls(values: Values): NonNullable<ProxyEtcd["tls"]> {
 function readPem(path: string, name: string): Buffer {
   let content: Buffer;
   try {
-    content = readFile(path, maxPemBytes);
+    content = readInputFile(path, maxPemBytes);
   } catch (error) {
     throw new UsageError(`--${name}: ${error instanceof Error ? error.message : String(error)}`);
   }

@@ -31,7 +31,7 @@ const refused: readonly (readonly [argv: readonly string[], words: RegExp])[] = 
   [["--backend", "h:1", "--grpc", "off"], /no client could connect/],
   [["--backend", "h:1", "--grpc", "x"], /--grpc takes HOST:PORT, PORT or off, not "x"/],
   [["--backend", "h:1", "--check-timeout", "0"], /--check-timeout takes a duration from 10ms/],
-  [["--backend", "h:1", "--backend-ca", "/nope"], /--backend-ca: ENOENT/],
+  [["--backend", "h:1", "--backend-ca", "/nope"], /--backend-ca: cannot read/],
   [["--zzzz"], /Unknown option '--zzzz'/],
 ];
 

@@ -1,7 +1,7 @@
 import { basename } from "node:path";
 import type { RacedProgram, Template } from "@leaderlab/race/run";
 import { InputError } from "../command-line/usage-error.ts";
-import { decodeText, readFile } from "../files/read-file.ts";
+import { decodeText, readInputFile } from "../files/read-file.ts";
 
 const maxTemplateBytes = 1024 * 1024;
 
@@ -29,12 +29,9 @@ export function readTemplates(
 function readText(path: string): string {
   let text: string;
   try {
-    text = decodeText(readFile(path, maxTemplateBytes));
+    text = decodeText(readInputFile(path, maxTemplateBytes));
   } catch (error) {
-    if (error instanceof InputError) throw error;
-    throw new InputError(
-      `--template: cannot read ${path} (${(error as NodeJS.ErrnoException).code})`,
-    );
+    throw new InputError(`--template: ${(error as Error).message}`);
   }
   if (/[\0\ufffd]/.test(text))
     throw new InputError(`--template: ${path} is not UTF-8 text. Save it as UTF-8.`);

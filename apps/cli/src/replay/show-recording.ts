@@ -2,7 +2,7 @@ import { parseTimeline } from "@leaderlab/cluster";
 import { isReport, parseReport, summarizeComparison } from "@leaderlab/cluster/comparison";
 import { startRecordingPage } from "@leaderlab/playground";
 import { CommandError } from "../command-line/usage-error.ts";
-import { decodeText, readFile } from "../files/read-file.ts";
+import { decodeText, readInputFile } from "../files/read-file.ts";
 import { type ExitStatus, firstSignal, type Terminal } from "../terminal/terminal.ts";
 import { isFileError } from "./is-file-error.ts";
 
@@ -22,7 +22,7 @@ export async function showRecording(
 ): Promise<ExitStatus> {
   const stopped = firstSignal(terminal);
   try {
-    const text = decodeText(readFile(path, maxBytes));
+    const text = decodeText(readInputFile(path, maxBytes));
     const summary = isReport(text, path)
       ? `${summarizeComparison(parseReport(text, path))} The report is`
       : `${parseTimeline(text, path).events.length} events`;

@@ -2,7 +2,7 @@ import { formatSeconds } from "@leaderlab/clock";
 import { describeFault, FaultError, parseTimeline } from "@leaderlab/cluster";
 import { type ClusterState, type NodeState, placeOf, StateHistory } from "@leaderlab/cluster/state";
 import { InputError } from "../command-line/usage-error.ts";
-import { decodeText, readFile } from "../files/read-file.ts";
+import { decodeText, readInputFile } from "../files/read-file.ts";
 import { escapeStrings } from "../terminal/escaping-terminal.ts";
 import { formatJsonReport } from "../terminal/json-report.ts";
 import type { ExitStatus, Terminal } from "../terminal/terminal.ts";
@@ -20,7 +20,7 @@ interface StateOptions {
 /** Prints the cluster's state at time `atMs` of a recording. */
 export function showState({ path, atMs, isJson }: StateOptions, terminal: Terminal): ExitStatus {
   try {
-    const { events } = parseTimeline(decodeText(readFile(path, maxBytes)), path);
+    const { events } = parseTimeline(decodeText(readInputFile(path, maxBytes)), path);
     const history = new StateHistory(events);
     const count = history.countUntil(atMs);
     const state = escapeStrings(history.after(count));

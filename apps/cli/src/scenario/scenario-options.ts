@@ -8,6 +8,7 @@ import {
   ScenarioError,
   scenarioNames,
 } from "@leaderlab/cluster/scenarios";
+import { goErrorReason } from "@leaderlab/golang";
 import type { CommandLine } from "../command-line/command-line.ts";
 import { parseEtcdEndpoint } from "../command-line/etcd-endpoint.ts";
 import {
@@ -162,7 +163,7 @@ function loadScenario(name: string): Scenario {
     if (error instanceof InputError) throw error;
     const hint = didYouMean(name, scenarioNames()) || "; `leaderlab scenario list` shows all";
     throw new InputError(
-      `there is no scenario and no file ${name} (${(error as Error).message})${hint}`,
+      `there is no scenario and no file ${name} (${goErrorReason(error)})${hint}`,
     );
   }
   try {

@@ -70,7 +70,7 @@ test("what cannot be simulated or replayed is refused with exit code 2", async (
     [["sim", "--nodes=0"], /--nodes takes a whole number from 1 to 10000/],
     [["sim", "--runs=2", "--timeline=x"], /--timeline cannot be combined with --runs/],
     [["replay"], /expected exactly one file/],
-    [["replay", join(folder, "absent")], /ENOENT/],
+    [["replay", join(folder, "absent")], /cannot read/],
     [["replay", noHeader], /none\.jsonl:1:1: expected a header/],
     [["replay", live], /live\.jsonl:1:1: this timeline was not simulated/],
   ] as const) {

@@ -2,7 +2,7 @@ import { type NetworkPlan, readNetworkPlan, shortestPeriodMs } from "@leaderlab/
 import { ScenarioError } from "@leaderlab/cluster/scenarios";
 import { clusterName, isLabRefusal, type LabNetwork } from "@leaderlab/lnd-sim";
 import { InputError } from "../command-line/usage-error.ts";
-import { decodeText, readFile } from "../files/read-file.ts";
+import { decodeText, readInputFile } from "../files/read-file.ts";
 import type { UpOptions } from "./up-options.ts";
 
 /** The size limit for the `--network` file. */
@@ -77,10 +77,8 @@ export async function openPlannedChannels(
 
 function readPlan(file: string): NetworkPlan {
   try {
-    return readNetworkPlan(decodeText(readFile(file, maxPlanBytes)), file);
+    return readNetworkPlan(decodeText(readInputFile(file, maxPlanBytes)), file);
   } catch (error) {
-    const isExpected =
-      error instanceof ScenarioError || (error instanceof Error && "syscall" in error);
-    throw isExpected ? new InputError((error as Error).message) : error;
+    throw error instanceof ScenarioError ? new InputError(error.message) : error;
   }
 }
