@@ -1,9 +1,10 @@
 /** The variables with which the snippets in the docs' tables run. */
 import { createRealClock } from "@leaderlab/clock/real";
+import { startCluster } from "@leaderlab/cluster";
 import { Election, Mutex, observeLeader, openSession } from "@leaderlab/election";
 import { createEtcd3Client } from "@leaderlab/election/etcd3";
 import { startEtcd } from "@leaderlab/etcd-server";
-import { createLightningNetwork, startLnd, startNetwork } from "@leaderlab/lnd-sim";
+import { startLnd } from "@leaderlab/lnd-sim";
 
 /** What the snippets of one row can use. */
 export interface Scope {
@@ -21,43 +22,17 @@ type CreateScope = (
 
 /** The scopes, by page and heading. */
 export const createScopes: Readonly<Record<string, CreateScope>> = {
-  async "docs/embedding.md#Start an etcd"(defer) {
-    const etcd = await startEtcd();
-    defer(() => etcd.stop());
-    return () => ({ variables: { etcd, key: "a", value: "1", prefix: "a" } });
+  async "docs/lnd-in-tests.md#Try other failures"(defer) {
+    return async () => {
+      const cluster = await startCluster({ nodes: 2, clock: "virtual" });
+      defer(() => cluster.stop());
+      return { variables: { cluster } };
+    };
   },
-  async "docs/embedding.md#Make requests fail"(defer) {
+  async "docs/etcd.md#Make requests fail"(defer) {
     const etcd = await startEtcd();
     defer(() => etcd.stop());
     return () => ({ use: (fault) => etcd.injectFault(fault as object).undo() });
-  },
-  async "docs/embedding.md#Lose a member"(defer) {
-    const etcd = await startEtcd({ members: 3 });
-    defer(() => etcd.stop());
-    const member = etcd.member(2);
-    return async () => {
-      if (!member.isRunning) await member.start();
-      while (etcd.leader === undefined || member.leaderId !== etcd.leader.id) {
-        await createRealClock().sleep(20);
-      }
-      return { variables: { etcd, member }, subject: member };
-    };
-  },
-  async "docs/embedding.md#Receive a payment"(defer) {
-    const node = await startLnd();
-    defer(() => node.stop());
-    const { invoice: request } = await node.counterparty.createInvoice({
-      payee: "lnd",
-      satoshis: 1,
-    });
-    const variables = { startLnd, request, lightning: createLightningNetwork() };
-    return () => ({ variables, subject: node });
-  },
-  async "docs/embedding.md#Pay over channels"(defer) {
-    const network = await startNetwork();
-    defer(() => network.stop());
-    const { invoice: request } = await network.counterparty.createInvoice({ satoshis: 1 });
-    return () => ({ variables: { startNetwork, request, name: "alice" }, subject: network });
   },
   async "docs/development.md#Act as the other party"(defer) {
     const { counterparty, stop } = await startLnd({ chain: true });

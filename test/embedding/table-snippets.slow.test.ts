@@ -5,10 +5,10 @@ import { root } from "../tidy/source-files.ts";
 import { createScopes, type Scope } from "./table-scopes.ts";
 
 /** The pages whose tables show JavaScript in their first column. */
-const pages = ["docs/embedding.md", "docs/development.md", "docs/race.md"];
+const pages = ["docs/lnd-in-tests.md", "docs/etcd.md", "docs/development.md", "docs/race.md"];
 
 interface Row {
-  /** The page and the heading above the table, such as `docs/embedding.md#Start an etcd`. */
+  /** The page and the heading above the table, such as `docs/etcd.md#Make requests fail`. */
   readonly section: string;
   /** The code spans in the row's first cell. */
   readonly snippets: readonly string[];

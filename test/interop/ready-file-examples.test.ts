@@ -1,5 +1,5 @@
 import assert from "node:assert/strict";
-import { readFileSync, writeFileSync } from "node:fs";
+import { copyFileSync } from "node:fs";
 import { delimiter, join } from "node:path";
 import { test } from "node:test";
 import { runToEnd } from "../harness/child-process.ts";
@@ -7,21 +7,18 @@ import { needs, parts } from "../harness/required-part.ts";
 import { temporaryFolder } from "../harness/temporary-folder.ts";
 import { root } from "../tidy/source-files.ts";
 
-const page = readFileSync(join(root, "docs/embedding.md"), "utf8");
 /** Puts `leaderlab` on the PATH, as an installation would. */
 const PATH = [join(root, "node_modules", ".bin"), process.env["PATH"]].join(delimiter);
 
 const examples = [
-  { language: "python", part: parts.python, file: "example.py", args: [] },
-  { language: "go", part: parts.go, file: "example_test.go", args: ["test"] },
+  { language: "python", part: parts.python, file: "ready_file.py", args: [] },
+  { language: "go", part: parts.go, file: "ready_file_test.go", args: ["test"] },
 ] as const;
 
 for (const { language, part, file, args } of examples) {
   test(`the example in ${language} starts a node and finds it`, needs(part), async () => {
-    const code = new RegExp(`^\`\`\`${language}\\n(.*?)^\`\`\``, "ms").exec(page)?.[1];
-    assert.ok(code !== undefined);
     using folder = temporaryFolder();
-    writeFileSync(join(folder.path, file), code);
+    copyFileSync(join(root, "examples", "lnd", file), join(folder.path, file));
     const ended = await runToEnd([part.program, ...args, file], {
       cwd: folder.path,
       env: { PATH },
