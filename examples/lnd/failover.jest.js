@@ -5,7 +5,12 @@ import { authenticatedLndGrpc, createInvoice, getInvoice } from "lightning";
 
 jest.setTimeout(60_000);
 
-const cluster = await startCluster({ nodes: 2, proxy: {}, clock: "virtual" });
+const cluster = await startCluster({
+  nodes: 2,
+  proxy: {},
+  clock: "virtual",
+  sessionTtlSeconds: 30,
+});
 afterAll(() => cluster.stop());
 
 test("an invoice can be paid after a failover", async () => {
@@ -16,7 +21,7 @@ test("an invoice can be paid after a failover", async () => {
   const { id, request } = await createInvoice({ lnd, tokens: 1000 });
 
   await cluster.node("lnd-1").kill();
-  await cluster.advance("10s");
+  await cluster.advance("40s");
   expect(proxy.leader).toBe("lnd-2");
 
   await cluster.counterparty.pay(request);

@@ -4,7 +4,12 @@ import { startCluster } from "leaderlab/cluster";
 import { authenticatedLndGrpc, createInvoice, getInvoice } from "lightning";
 
 test("an invoice can be paid after a failover", async (t) => {
-  const cluster = await startCluster({ nodes: 2, proxy: {}, clock: "virtual" });
+  const cluster = await startCluster({
+    nodes: 2,
+    proxy: {},
+    clock: "virtual",
+    sessionTtlSeconds: 30,
+  });
   t.after(() => cluster.stop());
 
   // Connect to the proxy, which forwards to whichever node leads.
@@ -15,7 +20,7 @@ test("an invoice can be paid after a failover", async (t) => {
   const { id, request } = await createInvoice({ lnd, tokens: 1000 });
 
   await cluster.node("lnd-1").kill();
-  await cluster.advance("10s"); // The lease expires, and the standby takes over.
+  await cluster.advance("40s"); // The lease expires, and the standby takes over.
   assert.equal(proxy.leader, "lnd-2");
 
   await cluster.counterparty.pay(request);

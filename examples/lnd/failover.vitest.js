@@ -3,7 +3,12 @@ import { authenticatedLndGrpc, createInvoice, getInvoice } from "lightning";
 import { assert, expect, onTestFinished, test } from "vitest";
 
 test("an invoice can be paid after a failover", { timeout: 60_000 }, async () => {
-  const cluster = await startCluster({ nodes: 2, proxy: {}, clock: "virtual" });
+  const cluster = await startCluster({
+    nodes: 2,
+    proxy: {},
+    clock: "virtual",
+    sessionTtlSeconds: 30,
+  });
   onTestFinished(() => cluster.stop());
 
   const { proxy } = cluster;
@@ -13,7 +18,7 @@ test("an invoice can be paid after a failover", { timeout: 60_000 }, async () =>
   const { id, request } = await createInvoice({ lnd, tokens: 1000 });
 
   await cluster.node("lnd-1").kill();
-  await cluster.advance("10s");
+  await cluster.advance("40s");
   expect(proxy.leader).toBe("lnd-2");
 
   await cluster.counterparty.pay(request);

@@ -21,8 +21,9 @@ export interface SocketsClusterOptions extends CommonClusterOptions {
   /** @deprecated Use `runtime`. */
   readonly fabric?: "sockets";
   /**
-   * With "virtual", the clock is paused once the first leader serves, and only `advance` moves it.
-   * Default: "real", which the cluster can pause, advance and speed up.
+   * With "virtual", the clock is paused once the first leader serves, or after 30 s without one,
+   * and then only `advance` moves it. Default: "real", which the cluster can pause, advance and
+   * speed up.
    */
   readonly clock?: Clock | "real" | "virtual";
   /** Seeds the randomness. On sockets, that alone does not make a run repeatable. Default: random. */
