@@ -58,6 +58,9 @@ leaves out lnd's background work. A real node with channels loads more, which wa
 | the first start, which creates the wallet | about 900 | 7.2 s |
 | a shutdown, from SIGTERM to the resignation | 17 | none |
 
+A takeover writes, so it fails under NOSPACE. The leader check starts at RPC_ACTIVE, 100 calls before the end. SIGTERM ends the keep-alives at once, but a starting
+node notices it only between steps. A node with a quick start skips most of the reads while its database answers within 5 ms.
+
 ### Payments
 
 ${renderDifferences(paymentDifferences)}

@@ -86,19 +86,46 @@ test("every flag in a documented command line exists, in its preferred spelling"
   assert.deepEqual(unknown, []);
 });
 
-test("the outage in docs/scenarios.md prints what the page shows, and its fix works", async () => {
-  const blocks = read("docs/scenarios.md").matchAll(/^```\w*\n(.*?)\n```/gms);
-  const [scenario = "", shown = ""] = [...blocks].map(([, text]) => text);
+/** Returns the lines of the sample output that follows a command on a page. `…` marks an omission. */
+function readSampleOutput(page: string, command: string): readonly string[] {
+  const text = read(page);
+  assert.ok(text.includes(command), `${page} does not have ${command}`);
+  const blocks = [...text.slice(text.indexOf(command)).matchAll(/\n\n```\n(.*?)\n```/gs)];
+  const parts = (blocks[0]?.[1] ?? "").split(/[\n…]/).filter((part) => part.trim() !== "");
+  assert.notDeepEqual(parts, []);
+  return parts;
+}
+
+function assertPrints(stdout: string, parts: readonly string[]): void {
+  for (const part of parts) assert.ok(stdout.includes(part), `${part}\nis not in\n${stdout}`);
+}
+
+test("the outage in docs/scenarios.md prints what the page shows, and so does its fix", async () => {
+  const [page, example] = ["docs/scenarios.md", "examples/scenarios/last-night.yaml"];
+  const outage = await runAt(["scenario", "run", join(root, example)]);
+  assert.deepEqual(outage.ending, { code: 1 });
+  assertPrints(outage.stdout, readSampleOutput(page, "scenario run last-night.yaml\n"));
+
   using folder = temporaryFolder();
-  const run = (text: string) => {
-    const path = join(folder.path, "last-night.yaml");
-    writeFileSync(path, text);
-    return runAt(["scenario", "run", path]);
-  };
-  const { ending, stdout } = await run(scenario);
-  assert.deepEqual(ending, { code: 1 });
-  for (const part of shown.split(/[\n…]/))
-    assert.ok(stdout.includes(part), `${part}\nis not in\n${stdout}`);
-  const fixed = scenario.replace("ttl: 30s", "ttl: 90s").replace("interval: 1m", "interval: 10s");
-  assert.deepEqual((await run(fixed)).ending, { code: 0 });
+  const fixed = join(folder.path, "last-night.yaml");
+  const text = read(example).replace("ttl: 30s", "ttl: 90s");
+  writeFileSync(fixed, text.replace("interval: 1m", "interval: 10s"));
+  assert.deepEqual((await runAt(["scenario", "run", fixed])).ending, { code: 0 });
+
+  // The first run is the worst, and the other 19 would take too long here.
+  const search = await runAt(["scenario", "run", fixed, "--phases", "1"]);
+  assertPrints(search.stdout, readSampleOutput(page, "--phases 20").slice(0, 2));
+});
+
+test("the example of scripted etcd clients passes", async () => {
+  const path = join(root, "examples/scenarios/etcd-clients.yaml");
+  assert.deepEqual((await runAt(["scenario", "run", path])).ending, { code: 0 });
+});
+
+test("timing prints what docs/lessons.md shows for its lnd.conf", async () => {
+  const limits = "--max-outage 2m --max-overlap 15s";
+  const path = join(root, "examples/scenarios/lnd.conf");
+  const { stdout } = await runAt(["timing", path, "--simulate=0", ...limits.split(" ")]);
+  for (const command of ["timing lnd.conf\n", limits])
+    assertPrints(stdout, readSampleOutput("docs/lessons.md", command));
 });

@@ -4,14 +4,22 @@ import type { Differences } from "./differences.ts";
 export const scenarioDifferences: Differences = {
   "In memory":
     "There is no TLS, REST, client streaming or bolt. Passwords get a plain hash, so wallets are not protected, and a seed's words are useless elsewhere. An `admin` step has the server's own permissions, and etcd checks a password in no time. Postgres is a model of its locks and transactions.",
+  "The simulated network":
+    "Its latency is 0.5 ± 0.25 ms each way, unless `network` sets another. As in TCP, data arrives in order and once, so `loss`, `reorder` and `duplicate` only cause delays. Up to a latency of 1 ms, a keep-alive on an idle connection without faults is answered at once.",
   "On sockets":
     "An etcd member exits at once after SIGTERM; in memory it keeps open streams for 7 s, as etcd does. `tableLock` is refused, because the built-in Postgres has one session.",
+  etcd:
+    "Without `--real`, `etcdFlags` may set only `--auth-token-ttl`, `--quota-backend-bytes` and `--max-txn-ops`. With an external etcd, `etcdFlags`, `admin` steps and signals to `etcd` are refused.",
   Postgres:
     "Without `--real`, it starts and stops instantly, so clients never see `the database system is starting up`, and its links take no faults.",
   "With `--real`":
-    "The nodes have no chain, so there are no peers, channels or payments. Faults that need a simulated clock, etcd or client are refused, and invariants that need etcd's internals are not checked. The `etcd-…` scenarios describe etcd 3.6; 3.4 has no pre-vote by default, and returns some other codes.",
+    "The nodes have no chain, so there are no peers, channels or payments. Also refused are `clockDrift`, `rpcDelay`, `rpcError`, faults on the link of a scripted etcd client, patterns for `deposedWrite`, more than 20 nodes, an `lndVersion` other than the binary's, and flags that could name a file, address or network outside the run. Only the invariants `electedInOrder`, `firstInLineLeads` and `proxyReachesLeader` are checked. The `etcd-…` scenarios describe etcd 3.6; 3.4 has no pre-vote by default, and returns some other codes.",
+  "With `--compare`":
+    "The simulated runs vary key derivation from 1.0 to 4.2 s, a process's start from 0.1 to 2 s, the delay after an `await` up to 0.3 s, and one-way latency from 0.1 to 1 ms. A slower machine shows as a difference in every takeover.",
   "Worst cases":
     '`timing`, TIME004 and "Your cluster" assume that lnd keeps its data in etcd, so `check` gives no TIME004 with Postgres. The search aims only a scenario\'s first fault. `check` ignores `--etcd-latency` for Compose and systemd.',
+  "Your cluster":
+    "A node that exits is restarted. Unless its YAML says otherwise, the probe runs every 10 s, and three failures mark a node as not ready. Every 2 s, an invoice goes to the next ready node, and times out after 5 s. A saved scenario uses the default probe, so its downtime can differ. The limits are 5 nodes, 5 etcd members, a round trip of 500 ms, an incident of 900 s, and 600 s for each of lnd's times.",
 };
 
 /** How `leaderlab check` models Kubernetes. */

@@ -4,6 +4,7 @@ import {
   faultNames,
   preferredFaultName,
 } from "../../packages/cluster/src/faults/fault-table.ts";
+import { eventFields } from "../../packages/cluster/src/scenarios/event-kinds.ts";
 import { scenarioJsonSchema } from "../../packages/cluster/src/scenarios/scenario.ts";
 import { generatedBy, table, toMarkdown } from "./markdown.ts";
 import { fieldTable, formatField, type Schema } from "./schema-table.ts";
@@ -29,6 +30,17 @@ Two lists are required as well: **\`steps\`** (below) and **\`expect\`** ([expec
 
 ${fieldTable(steps?.items ?? {})}
 
+## Processes
+
+| name | on \`terminate\` and \`stop\` | \`wipe\` erases |
+|---|---|---|
+| \`lnd-1\` | A leader resigns. | its certificate and macaroons, but not the database |
+| \`etcd\` | It refuses new calls at once, and exits after 7 s if a client has a stream open. Every member gets the signal. | all keys, leases and users |
+| \`etcd-2\` | The same, and a leader first transfers its leadership. | its disk; it cannot start again while a member that knew it is running |
+| \`postgres\` | A fast shutdown (SIGINT) ends every session. | all tables |
+
+A wiped process stays down until a \`start\`. The lab creates the first wallet, but none after the database is wiped.
+
 ## Admin actions
 
 ${table(["action", "effect", "fields"], adminRows(steps?.items?.properties?.["admin"]))}
@@ -44,7 +56,29 @@ The same objects work in \`inject\`, \`cluster.inject()\` and \`POST /api/faults
 - \`rate\` is a probability above 0 and up to 1. \`count\` limits the number of affected requests.
 
 ${table(["kind", "effect", "fields"], faultRows())}
+
+## Events
+
+A pattern in \`await\` or in an [expectation](scenarios.md#expectations) is a \`kind\` with any of its fields.
+
+${table(["kind", "fields"], eventRows())}
+
+- \`callEnded\` ends a \`call\` or \`unlock\` step, and \`etcdAnswered\` an \`etcd\` step. Their \`code\` is gRPC's, such as \`OK\` or \`UNAVAILABLE\`. A call that is still waiting when the run ends is cancelled.
+- In \`etcdAnswered\`, \`found\` is the current value if \`expects\` did not match, and \`isFencedOff\` means that the lock of \`fencedBy\` was gone.
+- A key that a step removes is a \`leaseExpired\` with \`removedBy\`: \`revokeLease\`, \`deleteKey\` or \`wipe\`. Passwords never appear in events.
+- \`isDryRun\` marks the page's own [dry runs](scenarios.md#watch-for-downtime).
 `;
+}
+
+/** Returns one row for all kinds of event that have the same fields. */
+function eventRows(): readonly (readonly string[])[] {
+  const formatNames = (names: readonly string[]) => names.map((name) => `\`${name}\``).join(", ");
+  const kindsByFields = new Map<string, readonly string[]>();
+  for (const [kind, fields] of Object.entries(eventFields)) {
+    const names = formatNames(Object.keys(fields));
+    kindsByFields.set(names, [...(kindsByFields.get(names) ?? []), kind]);
+  }
+  return [...kindsByFields].map(([fields, kinds]) => [formatNames(kinds), fields]);
 }
 
 function adminRows({ oneOf = [] }: Schema = {}): readonly (readonly string[])[] {

@@ -49,7 +49,8 @@ const channel = {
 
 const nodeCall = { ...node, method: string, call: number };
 
-const eventFields: EventFields = {
+/** The fields that a pattern can match, by kind of event. */
+export const eventFields: EventFields = {
   adminAction: { action: string, owner: string, user: string },
   blocksMined: { blocks: number, height: number, transactions: number },
   callEnded: { ...nodeCall, code: string, message: string, tookMs: number },
