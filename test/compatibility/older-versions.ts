@@ -10,6 +10,15 @@ import { root } from "../tidy/source-files.ts";
 export const olderVersions = ["0.1.0", "bfb3d79", "425fbad", "21be8df7", "f69a990f"] as const;
 export type OlderVersion = (typeof olderVersions)[number];
 
+/** Names each commit's files in `test/data` and `programs/` after the feature that it was the first baseline to have. */
+const fileNames: Readonly<Record<OlderVersion, string>> = {
+  "0.1.0": "0.1.0",
+  bfb3d79: "with-networks",
+  "425fbad": "with-etcd-members",
+  "21be8df7": "with-stored-labs",
+  f69a990f: "with-real-lnd",
+};
+
 /** A version's public surface: exported values by module, flags by command, and playground API routes. */
 export interface Surface {
   readonly exports: { readonly [module: string]: readonly string[] };
@@ -18,12 +27,14 @@ export interface Surface {
 }
 
 export function readSurface(version: OlderVersion): Surface {
-  return JSON.parse(readFileSync(join(root, `test/data/surface-${version}.json`), "utf8"));
+  return JSON.parse(
+    readFileSync(join(root, `test/data/surface-${fileNames[version]}.json`), "utf8"),
+  );
 }
 
 /** Returns the path of a file that an older version wrote. */
 export function storedPath(version: OlderVersion, name: string): string {
-  return join(root, `test/data/leaderlab-${version}`, name);
+  return join(root, `test/data/leaderlab-${fileNames[version]}`, name);
 }
 
 export function readStored(version: OlderVersion, name: string): string {

@@ -109,7 +109,7 @@ test("the JSON keeps every field of version 1", () => {
 });
 
 test("a race that an earlier release reported renders to the same JSON, plus new fields", () => {
-  const path = "../../../../test/data/leaderlab-425fbad/reports/race.json";
+  const path = "../../../../test/data/leaderlab-with-etcd-members/reports/race.json";
   const stored = JSON.parse(readFileSync(new URL(path, import.meta.url), "utf8"));
   const { seed, ranMs, ttlMs, faults } = stored;
   const moments = stored.moments.map((moment: object) => ({ ...moment, cause: undefined }));
