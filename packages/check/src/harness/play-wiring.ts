@@ -2,9 +2,9 @@ import type { Cluster, ClusterNode } from "@leaderlab/cluster";
 import { startMemoryClusterWith } from "@leaderlab/cluster/memory";
 import { predictionFlags } from "@leaderlab/lnd-timing";
 import type { Lane } from "../model/check-report.ts";
+import { getSessionTtl } from "../model/cluster/session-ttl.ts";
 import type { NodeWiring } from "../model/route/resolved-route.ts";
 import { RunRecord } from "./kubernetes/run-record.ts";
-import { getSessionTtl } from "./start-idle-cluster.ts";
 
 /** A node of the cluster to play. */
 export interface WiredNode extends NodeWiring {

@@ -120,6 +120,11 @@ test("an update that stalls or stops the cluster is explained, with the fields t
     update: { outageMs, replacedAllAtOnce },
   });
   const never = "ROLLOUT002 error: a rolling update never finishes →";
+  const withTtl = (seconds: number, field = "") =>
+    workload("StatefulSet", `replicas: 3, ${field}`, {
+      args: `${elects}, --cluster.leader-session-ttl=${seconds}`,
+    });
+  const tooFast = "ROLLOUT004 note: during an update no node serves for 1 min →";
   const atOnce = "an update replaces all pods at once →";
   await assertRows(summary, [
     [
@@ -142,6 +147,9 @@ test("an update that stalls or stops the cluster is explained, with the fields t
       [[set], outage(45_001)],
       "ROLLOUT004 note: during an update no node serves for 45 s → minReadySeconds: 100",
     ],
+    [[[withTtl(180)], outage(60_000)], `${tooFast} minReadySeconds: 190`],
+    [[[withTtl(60)], outage(60_000)], `${tooFast} minReadySeconds: 70`],
+    [[[withTtl(60, "minReadySeconds: 80")], outage(60_000)], `${tooFast} `],
     [[[set], outage(90_000, true)], `ROLLOUT004 error: ${atOnce} ${free}`],
     [[[byHand], outage(90_000, true)], `ROLLOUT004 warning: ${atOnce} `],
     [[[deployment(3)], outage(90_000, true)], `ROLLOUT004 warning: ${atOnce} `],

@@ -5,7 +5,7 @@ import type {
   ScenarioResult,
   UpdateResult,
 } from "../../model/cluster/cluster-result.ts";
-import { getSessionTtl } from "../start-idle-cluster.ts";
+import { getStaleKeySeconds } from "../../model/cluster/session-ttl.ts";
 import { ControlPlane } from "./control-plane.ts";
 import { listEndpoints } from "./endpoints.ts";
 import type { Pod } from "./pod.ts";
@@ -40,8 +40,7 @@ class ClusterRun {
   constructor(controlPlane: ControlPlane) {
     this.#controlPlane = controlPlane;
     const { workloads } = controlPlane.plan;
-    this.#staleKeyMs =
-      (Math.max(...workloads.map(({ flags }) => getSessionTtl(flags))) + 10) * 1000;
+    this.#staleKeyMs = getStaleKeySeconds(controlPlane.plan) * 1000;
     this.#idleTimeoutMs = 2 * this.#staleKeyMs + Math.max(0, ...workloads.map(slowestProbeMs));
   }
 

@@ -1,7 +1,7 @@
 import type { ClusterNode } from "@leaderlab/cluster";
 import type { ClusterPlan } from "../../model/cluster/cluster-plan.ts";
+import { getSessionTtl } from "../../model/cluster/session-ttl.ts";
 import type { ControlPlane } from "../kubernetes/control-plane.ts";
-import { getSessionTtl } from "../start-idle-cluster.ts";
 
 /** A sequence of events to run a container's probes through. */
 export interface TimeScenario {

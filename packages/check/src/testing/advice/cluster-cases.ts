@@ -6,6 +6,7 @@ import {
   exec,
   healthcheck,
   kubernetesCluster,
+  livenessCheck,
   probe,
   readinessCheck,
   service,
@@ -70,6 +71,7 @@ const leavesLeader = cluster(
   "replicas: 3, strategy: {rollingUpdate: {maxUnavailable: 2}}",
   "Deployment",
 );
+const readyStandbys = kubernetesCluster(probe(exec(livenessCheck)), { spec: "replicas: 2" });
 const withBudget = (field: string): AdviceCase => ({
   ...withObject(budget(field)),
   variant: `a budget with ${field}`,
@@ -87,6 +89,11 @@ export const rolloutCases: AdviceCases = {
   ROLLOUT003: [{ ...leavesLeader, follow: toStatefulSet }],
   ROLLOUT004: [
     { ...cluster("replicas: 3, strategy: {type: Recreate}", "Deployment"), follow: toStatefulSet },
+    {
+      ...withFlag(readyStandbys, "--cluster.leader-session-ttl=300"),
+      variant: "ready standbys with a long session TTL",
+      follow: "fix",
+    },
   ],
   ROLLOUT005: [withBudget("maxUnavailable: 1"), withBudget("minAvailable: 1")],
   ROLLOUT006: [{ ...withObject(service("publishNotReadyAddresses: true, ")), follow: "fix" }],
