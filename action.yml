@@ -11,8 +11,8 @@ inputs:
 runs:
   using: composite
   steps:
-  - uses: actions/setup-node@v4
-    with: { node-version: 24 }
+  - uses: actions/setup-node@v6
+    with: { node-version: 24, package-manager-cache: false }
   - name: Install leaderlab
     shell: bash
     run: npm ci --omit=dev --ignore-scripts && node scripts/build.mjs

@@ -84,6 +84,7 @@ export const parts = {
     program: "docker-compose",
     install: "micromamba install -c conda-forge docker-compose",
   },
+  actionlint: { program: "actionlint", install: "micromamba install -c conda-forge actionlint" },
   postgres: { program: postgresProgram(), install: "apt-get install postgresql" },
   redis: { program: "redis-server", install: "apt-get install redis-server" },
   chromium: { program: "chromium", install: "apt-get install chromium" },

@@ -1,0 +1,36 @@
+import assert from "node:assert/strict";
+import { readdirSync, readFileSync } from "node:fs";
+import { join } from "node:path";
+import { test } from "node:test";
+import { parse } from "yaml";
+import { runToEnd } from "../harness/child-process.ts";
+import { needs, parts } from "../harness/required-part.ts";
+import { root } from "../tidy/source-files.ts";
+
+const folder = join(root, ".github/workflows");
+const paths = readdirSync(folder).map((name) => join(folder, name));
+const readYaml = (path: string) => parse(readFileSync(path, "utf8"));
+
+test("actionlint accepts every workflow", needs(parts.actionlint), async () => {
+  // Without these flags, the result would depend on which other linters are installed.
+  const flags = ["-shellcheck=", "-pyflakes="];
+  const { code, output } = await runToEnd([parts.actionlint.program, ...flags, ...paths]);
+  assert.equal(code, 0, output);
+});
+
+test("every job has a timeout, and no workflow lets all of its jobs write", () => {
+  for (const path of paths) {
+    const { permissions, jobs } = readYaml(path);
+    assert.equal(typeof permissions, "object", `${path} must list its permissions`);
+    assert.ok(!Object.values(permissions).includes("write"), path);
+    for (const [name, job] of Object.entries<object>(jobs))
+      assert.ok("timeout-minutes" in job, `${path}: ${name}`);
+  }
+});
+
+test("npm test runs on the oldest supported Node, and on each later one that the package is tested on", () => {
+  const { node } = readYaml(join(folder, "test.yml")).jobs.test.strategy.matrix;
+  const { engines } = JSON.parse(readFileSync(join(root, "package.json"), "utf8"));
+  const [, ...later] = Object.keys(parts).flatMap((name) => /^node(\d+)$/.exec(name)?.[1] ?? []);
+  assert.deepEqual(node, [`${engines.node.replace(">=", "")}.0`, ...later]);
+});
