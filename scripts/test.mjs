@@ -4,7 +4,7 @@
 import { spawnSync } from "node:child_process";
 import { join } from "node:path";
 import { build } from "./build.mjs";
-import { ensureInstalled, requireNode, root } from "./install.mjs";
+import { ensureInstalled, exitOnWindows, requireNode, root } from "./install.mjs";
 import { isSlow, testFiles } from "./tests/find-files.mjs";
 import { describeQuarantine, readQuarantine } from "./tests/quarantine.mjs";
 import { clearSummaries, readTaskResults } from "./tests/task-results.mjs";
@@ -13,9 +13,11 @@ import { runTurbo } from "./turbo.mjs";
 const tasks = ["lint", "typecheck", "test", "lint:root", "typecheck:root", "test:root"];
 
 requireNode();
+const args = process.argv.slice(2);
+if (args.every((arg) => arg === "--force" || arg === "--wide"))
+  exitOnWindows("the tests need Unix sockets, signals and a POSIX shell");
 ensureInstalled();
 await build();
-const args = process.argv.slice(2);
 if (args.every((arg) => arg === "--force")) {
   process.exitCode = runAllTasks();
 } else {

@@ -5,6 +5,9 @@ import type { ExitStatus, Terminal } from "./terminal/terminal.ts";
 /** The environment variable that enables stack traces. */
 const stackVariable = "LEADERLAB_STACK";
 
+/** Names are compared, because importing the classes would load the simulated lnd for every command. */
+const expectedErrors = new Set(["ForeignFilesError", "UnsupportedPlatformError"]);
+
 /** The command that failed. */
 interface ErrorContext {
   readonly name: string | undefined;
@@ -35,14 +38,13 @@ export function reportError(
 }
 
 /**
- * Formats an unhandled error as one line. Refused folders and failed system calls are printed as
- * they are. Anything else is a bug in leaderlab and is marked as unexpected.
+ * Formats an unhandled error as one line. Refused folders and platforms, and failed system calls,
+ * are printed as they are. Anything else is a bug in leaderlab and is marked as unexpected.
  */
 function describeUnexpected(error: unknown, env: Terminal["env"]): string {
   if (env[stackVariable] && error instanceof Error) return String(error.stack);
   const message = visibleText(error instanceof Error ? error.message : String(error));
-  // The name is compared, because importing the class would load the simulated lnd for every command.
   const isExpected =
-    error instanceof Error && ("syscall" in error || error.name === "ForeignFilesError");
+    error instanceof Error && ("syscall" in error || expectedErrors.has(error.name));
   return isExpected ? message : `unexpected: ${message} (${stackVariable}=1 prints a stack trace)`;
 }

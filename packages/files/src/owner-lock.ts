@@ -4,6 +4,7 @@ import { connect, createServer } from "node:net";
 import { tmpdir } from "node:os";
 import { basename, dirname, join } from "node:path";
 import type { Clock } from "@leaderlab/clock";
+import { requireUnixSockets } from "./unix-sockets.ts";
 
 /** The interval between attempts to take a held lock, as in bbolt. */
 const retryMs = 50;
@@ -32,7 +33,7 @@ export interface FileLock {
 /**
  * Takes an exclusive, machine-wide lock on a file. `path` must be its real path, in an existing
  * directory. Resolves to undefined if the lock stays held, by this or another process, until the
- * timeout. The lock is released when its process exits for any reason.
+ * timeout. The lock is released when its process exits for any reason. Rejects on Windows.
  *
  * Node has no flock, so the owner listens on a Unix socket next to the file. A dead process's
  * socket refuses connections and is removed. Every socket has a unique name, so a live one is never
@@ -43,6 +44,7 @@ export async function lockForOwner(
   path: string,
   options: LockOptions,
 ): Promise<FileLock | undefined> {
+  requireUnixSockets("locking a file");
   const { clock, timeoutMs, signal } = options;
   const startMs = clock.now();
   let directory = directoryNextTo(path);
