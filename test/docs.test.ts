@@ -59,6 +59,13 @@ test("the table of contents, which is the site's sidebar, lists every page of th
   assert.ok(read("README.md").includes(`(${contentsPath})`), "the README links to it");
 });
 
+test("the README quotes the whole range of etcd's measured rates", () => {
+  const rows = read("docs/performance.md").matchAll(/\| per second \|.*?\| ([\d.]+) ×/g);
+  const ratios = [...rows].map(([, ratio]) => Number(ratio));
+  const range = `${Math.min(...ratios).toFixed(2)} to ${Math.max(...ratios).toFixed(2)} times`;
+  assert.ok(read("README.md").includes(range), `README.md should say "${range}"`);
+});
+
 test("every file in examples/ is included by a page", () => {
   const included = pages.flatMap(({ text }) => listExamples(text));
   const files = projectFiles().filter(({ path }) => path.startsWith("examples/"));
