@@ -9,7 +9,7 @@ const cluster = await startCluster({
   nodes: 2,
   proxy: {},
   clock: "virtual",
-  sessionTtlSeconds: 30,
+  sessionTtlSeconds: 10,
 });
 afterAll(() => cluster.stop());
 
@@ -21,7 +21,7 @@ test("an invoice can be paid after a failover", async () => {
   const { id, request } = await createInvoice({ lnd, tokens: 1000 });
 
   await cluster.node("lnd-1").kill();
-  await cluster.advance("40s");
+  await cluster.advance("15s");
   expect(proxy.leader).toBe("lnd-2");
 
   await cluster.counterparty.pay(request);

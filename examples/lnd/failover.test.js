@@ -8,7 +8,7 @@ test("an invoice can be paid after a failover", async (t) => {
     nodes: 2,
     proxy: {},
     clock: "virtual",
-    sessionTtlSeconds: 30,
+    sessionTtlSeconds: 10,
   });
   t.after(() => cluster.stop());
 
@@ -20,7 +20,7 @@ test("an invoice can be paid after a failover", async (t) => {
   const { id, request } = await createInvoice({ lnd, tokens: 1000 });
 
   await cluster.node("lnd-1").kill();
-  await cluster.advance("40s"); // The lease expires, and the standby takes over.
+  await cluster.advance("15s"); // The lease expires, and the standby takes over.
   assert.equal(proxy.leader, "lnd-2");
 
   await cluster.counterparty.pay(request);

@@ -7,7 +7,7 @@ test("an invoice can be paid after a failover", { timeout: 60_000 }, async () =>
     nodes: 2,
     proxy: {},
     clock: "virtual",
-    sessionTtlSeconds: 30,
+    sessionTtlSeconds: 10,
   });
   onTestFinished(() => cluster.stop());
 
@@ -18,7 +18,7 @@ test("an invoice can be paid after a failover", { timeout: 60_000 }, async () =>
   const { id, request } = await createInvoice({ lnd, tokens: 1000 });
 
   await cluster.node("lnd-1").kill();
-  await cluster.advance("40s");
+  await cluster.advance("15s");
   expect(proxy.leader).toBe("lnd-2");
 
   await cluster.counterparty.pay(request);
