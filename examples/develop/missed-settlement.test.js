@@ -8,7 +8,10 @@ test("an app misses a settlement during a failover, unless it passes settle_inde
   const cluster = await startCluster({ nodes: 2, sessionTtlSeconds: 60 });
   t.after(() => cluster.stop());
   const connect = async (name = "lnd-1") => {
-    await awaitEvent(cluster.timeline, (e) => e.kind === "state" && e.node === name && e.state === "SERVER_ACTIVE");
+    await awaitEvent(
+      cluster.timeline,
+      (e) => e.kind === "state" && e.node === name && e.state === "SERVER_ACTIVE",
+    );
     const { cert, macaroon, grpcHost } = cluster.node(name);
     return authenticatedLndGrpc({ cert: btoa(cert), macaroon, socket: grpcHost }).lnd;
   };
@@ -17,7 +20,9 @@ test("an app misses a settlement during a failover, unless it passes settle_inde
   const before = await createInvoice({ lnd, description: "before", tokens: 1000 });
   const during = await createInvoice({ lnd, description: "during", tokens: 1000 });
   await cluster.counterparty.pay(before.request);
-  const { settle_index } = await promisify(lnd.default.lookupInvoice).call(lnd.default, { r_hash_str: before.id });
+  const { settle_index } = await promisify(lnd.default.lookupInvoice).call(lnd.default, {
+    r_hash_str: before.id,
+  });
 
   // The customer pays the new leader before the app has reconnected.
   await cluster.node("lnd-1").stop();
@@ -27,7 +32,9 @@ test("an app misses a settlement during a failover, unless it passes settle_inde
   // Subscribes as the app does, and returns the orders that it ships, up to the one named "last".
   const shipOrders = async (request = {}) => {
     const shipped = [];
-    for await (const { state, memo } of lnd.default.subscribeInvoices(request).on("error", () => {})) {
+    for await (const { state, memo } of lnd.default
+      .subscribeInvoices(request)
+      .on("error", () => {})) {
       if (state === "SETTLED") shipped.push(memo);
       if (shipped.includes("last")) return shipped;
     }
