@@ -73,7 +73,7 @@ const flags = {
   "lnd-version": versionFlag("The lnd version of all nodes, instead of the scenario's"),
   phases: flag({
     placeholder: "N",
-    help: "Search for the worst downtime, split brain and misrouted traffic in N runs. They vary since when the leader leads, the moment of the first fault, whether clients are calling, and the seed. Simulation only.",
+    help: "Search for the worst downtime, split brain and misrouted traffic in N runs. The runs differ in how long the leader has led, the moment of the first fault, whether clients are calling, and the seed. Simulation only.",
     read: integerBetween(1, 200),
   }),
   "etcd-latency": etcdLatencyFlag("Needs --phases. "),
