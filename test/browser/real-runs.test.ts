@@ -18,9 +18,9 @@ describe("a recording of real lnd beside a lesson", {
     });
     const page = await site.visit("#lesson=three-leaders");
     const link = page.getByRole("link", { name: "Compare with a recording of real lnd" });
-    await button(page, "One").waitFor();
+    await button(page, /One/).waitFor();
     assert.equal(await link.count(), 0);
-    await button(page, "One").click();
+    await button(page, /One/).click();
     await skipToAnswer(page);
     await page.getByText("It has the same settings and the same fault as this lesson.").waitFor();
     assert.deepEqual(reports, []);
