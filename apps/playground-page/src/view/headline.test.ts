@@ -59,10 +59,7 @@ test("the headline of one leader names the worst thing about it, or else its suc
       stateAfter(leads("a"), waits("b"), waits("c"), waits("b")),
       "a is the leader. c is next in line.",
     ],
-    [
-      stateAfter(leads("a"), payment),
-      "a is the leader. 5,000 sat are in flight from a to bob.",
-    ],
+    [stateAfter(leads("a"), payment), "a is the leader. 5,000 sat are in flight from a to bob."],
     [
       stateAfter(leads("a"), waits("b"), payment),
       "a is the leader. 5,000 sat are in flight from the cluster to bob.",

@@ -9,6 +9,8 @@ const thickness = 12;
 const cornerRadius = 12;
 /** The average width of a character of the graph's small text, in pixels. */
 const characterWidth = 6.6;
+/** How many characters fit beside a vertical bar. */
+const maxLengthBeside = 14;
 /** The least length of the part that is in flight, so that a small payment is visible. */
 const minHeldLength = 8;
 
@@ -126,15 +128,15 @@ function drawTextBeside(
   const anchor = { x: center.x + 12 * direction, "text-anchor": direction > 0 ? "start" : "end" };
   const line = (y: number, ...content: readonly PageChild[]) =>
     make("text", { ...anchor, y }, ...content);
-  const balanceLine = (y: number, side: Side) => {
-    const room = Math.max(3, 14 - formatSatoshis(side.balance).length);
-    return line(y, drawBalance(side), showsNames && ` ${abbreviate(side.name, room)}`);
-  };
+  // The names take the place of the note's second line.
+  const detail = showsNames ? undefined : note?.detail;
   return [
-    balanceLine(box.top + 11, first),
-    note && line(center.y + (note.detail ? -3 : 4), make("tspan", { class: "note" }, note.title)),
-    note?.detail !== undefined && line(center.y + 12, note.detail),
-    balanceLine(box.bottom - 3, second),
+    line(box.top + 11, drawBalance(first)),
+    showsNames && line(box.top + 25, abbreviate(first.name, maxLengthBeside)),
+    note && line(center.y + (detail ? -3 : 4), make("tspan", { class: "note" }, note.title)),
+    detail !== undefined && line(center.y + 12, detail),
+    showsNames && line(box.bottom - 17, abbreviate(second.name, maxLengthBeside)),
+    line(box.bottom - 3, drawBalance(second)),
     isPrivate && drawLock({ x: center.x - 16 * direction, y: center.y }),
   ];
 }
