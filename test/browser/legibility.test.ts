@@ -45,6 +45,8 @@ test(
       for (const viewport of viewports) {
         await page.setViewportSize(viewport);
         await drawn(page);
+        // A new size changes a diagram's layout and then its height, each in a frame of its own.
+        await drawn(page);
         const found = await findIllegibleText(page);
         problems.push(...found.map((problem) => `${screen} at ${viewport.width}, ${problem}`));
       }
