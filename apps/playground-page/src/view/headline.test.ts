@@ -65,6 +65,13 @@ test("the headline of one leader names the worst thing about it, or else its suc
       "a is the leader. 5,000 sat are in flight from the cluster to bob.",
     ],
     [
+      stateAfter(
+        { kind: "nodeStarted", node: "a" },
+        { kind: "state", node: "a", state: "SERVER_ACTIVE" },
+      ),
+      "a is serving. ",
+    ],
+    [
       stateAfter(leads("a"), cut("a:etcd")),
       "a is the leader. It is partitioned from etcd, but clients can still reach it.",
     ],

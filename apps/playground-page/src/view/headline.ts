@@ -3,7 +3,13 @@ import { etcdStatus } from "./etcd-status.ts";
 import { formatDuration } from "./format-time.ts";
 import { viewMembers } from "./member-view.ts";
 import { displayName } from "./money-view.ts";
-import { actsAsLeader, type DisplayedState, type NodeView, viewNodes } from "./node-view.ts";
+import {
+  actsAsLeader,
+  type DisplayedState,
+  type NodeView,
+  servesWithoutElection,
+  viewNodes,
+} from "./node-view.ts";
 
 /** The status line at the top of the page: who leads, and what that means. */
 export interface Headline {
@@ -55,7 +61,7 @@ export function buildHeadline(
       isProblem: true,
     };
   }
-  if (state.isStandalone) {
+  if (state.isStandalone || state.nodes.some(servesWithoutElection)) {
     return {
       title: `${leader.name} is serving.`,
       detail: describePayments(state) ?? "",

@@ -54,6 +54,11 @@ export function actsAsLeader({ appearance }: NodeView): boolean {
   return appearance === "leads" || appearance === "failing" || appearance === "keyless";
 }
 
+/** Whether a node serves without ever having campaigned, because leader election is turned off. */
+export function servesWithoutElection({ state, lease }: NodeState): boolean {
+  return state === "SERVER_ACTIVE" && !lease;
+}
+
 function viewNode(state: DisplayedState, node: NodeState): NodeView {
   const queuePosition = placeOf(node, state);
   const base = getNodeAppearance(node, queuePosition);

@@ -31,7 +31,7 @@ export interface LanesInput {
   readonly untilMs: number;
   /** The parts that any moment of the lesson names. */
   readonly parts: readonly string[];
-  /** Hides the probes' results, which would give away the answer. Default: false. */
+  /** Hides payments and the probes' results, which would give away the answer. Default: false. */
   readonly isGuessing?: boolean;
   /** How many session and lease lanes there is room for. */
   readonly maxCountdowns: number;
@@ -57,7 +57,7 @@ export function listLessonLanes(input: LanesInput): readonly LessonLane[] {
     ...ofKind("invoices", owners.includes("proxy") || requests.size > 0).map((lane) =>
       requests.size > 1 ? buildRequestLane(events) : lane,
     ),
-    ...ofKind("payments"),
+    ...ofKind("payments", !input.isGuessing),
     ...(namesEtcd ? [members ? countMembers(members) : buildEtcdLane(events, untilMs)] : []),
     ...ofKind("node")
       .filter(({ name }) => laneParts.some((suffix) => parts.includes(name + suffix)))

@@ -123,15 +123,14 @@ export function viewSession(
   return { shows, states: ["alive"], text, fraction: fractionLeft(session) };
 }
 
-/** Describes the leader check. Undefined unless the lesson is about it. */
+/** Describes the leader check. Undefined during the guess, and unless the lesson is about it. */
 export function viewLeaderCheck(facts: NodeFacts, input: DrawingInput): Part | undefined {
   const check = facts.participant?.leaderCheck;
-  if (check === undefined || !namesAny(input, "leaderCheck")) return undefined;
+  if (check === undefined || input.isGuessing || !namesAny(input, "leaderCheck")) return undefined;
   const shows = `${facts.node.name}.leaderCheck`;
   const { state, timer, last } = check;
   if (state === "off" || state === "failed") return { shows, ...viewIdleCheck(facts, input) };
-  if (input.isGuessing || timer === undefined)
-    return { shows, states: [], text: "Leader check: on" };
+  if (timer === undefined) return { shows, states: [], text: "Leader check: on" };
   const fraction = fractionLeft(timer);
   const left = formatLeft(timer.leftMs);
   if (state === "checking")

@@ -192,6 +192,14 @@ test("the lanes keep the probes' results from a reader who is guessing", () => {
   assert.deepEqual(listNames(true), ["lnd-1"]);
 });
 
+test("a payment's lane is withheld while the reader is guessing", () => {
+  const sent = { kind: "paymentSent", payment: "", from: "lnd-1", to: "bob", satoshis: 1 } as const;
+  const input = { ...buildLanes([leads("lnd-1"), sent]), mechanism: undefined, untilMs: 0 };
+  const listKinds = (isGuessing: boolean) =>
+    listLessonLanes({ ...input, parts: [], isGuessing, maxCountdowns: 0 }).map(({ kind }) => kind);
+  assert.deepEqual([listKinds(false), listKinds(true)], [["payments"], []]);
+});
+
 test("time in which nobody sent invoice requests is marked as not measured", () => {
   const dryRun = { kind: "invoiceAdded", target: "lnd-1", isDryRun: true } as const;
   const paused = { kind: "invoicesPaused" } as const;

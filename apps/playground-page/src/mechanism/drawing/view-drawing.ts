@@ -2,6 +2,7 @@ import {
   describeOthers,
   type NodeView,
   selectVisibleNodes,
+  servesWithoutElection,
   viewNodes,
 } from "../../view/node-view.ts";
 import {
@@ -52,8 +53,7 @@ export function viewDrawing(input: DrawingInput): LndDrawing {
   const views = viewNodes(state);
   const shown = chooseRows(views, input.parts);
   const members = viewMemberParts(input);
-  // A node that serves without ever having campaigned runs with leader election turned off.
-  const hasElection = !state.nodes.some((node) => node.state === "SERVER_ACTIVE" && !node.lease);
+  const hasElection = !state.nodes.some(servesWithoutElection);
   const rows = state.nodes.flatMap((node, index) => {
     const view = views[index];
     if (view === undefined || !shown.has(view)) return [];
