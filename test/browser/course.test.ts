@@ -1,5 +1,5 @@
 import assert from "node:assert/strict";
-import { afterEach, test } from "node:test";
+import { afterEach, describe, test } from "node:test";
 import type { Locator, Page } from "playwright-core";
 import { assertAccessible, drawn, inEveryLook } from "../harness/every-look.ts";
 import {
@@ -11,7 +11,8 @@ import {
   skipToAnswer,
   useLessonPage,
 } from "../harness/lesson-page.ts";
-import { describeInLooks, type Look, shortLaptop } from "../harness/looks.ts";
+import { type Look, laptop, phone, shortLaptop } from "../harness/looks.ts";
+import { needs, parts } from "../harness/required-part.ts";
 
 /** Each question of the core path with a guess, of which the second and the fourth are wrong. */
 const guesses = [
@@ -23,16 +24,37 @@ const guesses = [
   ["How many leaders do you get?", "Three", "Right"],
 ] as const;
 
+const screens = [laptop, shortLaptop, phone] as const;
+
+/** Runs `check` on each screen, and ends on `last`. Resizing is far cheaper than playing again. */
+async function onEveryScreen(
+  page: Page,
+  last: Look,
+  check: (look: Look) => Promise<void>,
+): Promise<void> {
+  for (const look of [...screens.filter((screen) => screen !== last), last]) {
+    await page.setViewportSize(look.viewport);
+    await page.emulateMedia({ colorScheme: look.colorScheme });
+    await drawn(page);
+    await check(look);
+  }
+}
+
 /** Continues through every moment to the verdict, and runs axe at the last moment. */
-async function playMoments(page: Page, look: Look): Promise<void> {
+async function playMoments(page: Page, player: Look): Promise<void> {
   await atMoment(page, 1);
   const count = await page.locator(".moments li").count();
+  // The two laptops draw the same elements, so they take turns with axe.
+  const audited = [phone, player.isPhone ? laptop : player];
   for (let number = 1; number <= count; number++) {
     const spoken = await atMoment(page, number);
-    assert.ok(await isOnScreen(page.locator("[data-part=step-heading]")), spoken);
-    assert.ok(await isOnScreen(button(page, "Continue")), spoken);
     assert.equal(await page.getByText("Still to come").count(), count - number);
-    if (number === count) await assertAccessible(page, `${look.name}: ${spoken}`);
+    await onEveryScreen(page, player, async (look) => {
+      const message = `${look.name}: ${spoken}`;
+      assert.ok(await isOnScreen(page.locator("[data-part=step-heading]")), message);
+      assert.ok(await isOnScreen(page.locator("[data-part=next-step]")), message);
+      if (number === count && audited.includes(look)) await assertAccessible(page, message);
+    });
     await button(page, "Continue").click();
   }
 }
@@ -44,66 +66,137 @@ async function isAboveButtons(element: Locator): Promise<boolean> {
   return box !== null && buttons !== null && box.y + box.height <= buttons.y;
 }
 
-describeInLooks("the core path", testCorePath, [shortLaptop]);
+type Site = ReturnType<typeof useLessonPage>;
 
-function testCorePath(look: Look): void {
-  const site = useLessonPage(look);
+// The tests share one page, which keeps each lesson's first run until it is reloaded.
+describe("the course", { ...needs(parts.chromium), timeout: 1_200_000 }, () => {
+  const site = useLessonPage(laptop);
   afterEach(() => assert.deepEqual(site.errors, []));
-  /** `inEveryLook` covers two sizes and both themes, so only the small laptop needs its own check. */
-  const checkAccessibility = async () => {
-    if (look === shortLaptop) await assertAccessible(site.page, look.name);
-    else if (!look.isPhone) await inEveryLook(site.page);
-  };
+  testVerdicts(site);
+  testCorePath(site);
+  testEarlierVersions(site);
 
-  test("the core path leads from lesson 0 to a recap and a score, whose link opens the path for a friend", async () => {
-    const page = await site.visit("#lessons");
-    const start = page.getByRole("link", { name: "Start: Leader election in one minute" });
-    assert.ok(await isOnScreen(start));
-    await start.click();
-    for (const action of ["Add a second server", "Add a referee", "Crash lnd-1"]) {
-      assert.ok(await isOnScreen(button(page, action)), action);
-      await button(page, action).click();
-    }
-    await announced(page, "The lease runs out");
+  test("a small laptop shows the way from the simulator to the course without scrolling", async () => {
+    const page = await site.visit("#seed=1");
+    await page.setViewportSize(shortLaptop.viewport);
+    await button(page, "Stop etcd").waitFor();
+    await drawn(page);
+    assert.ok(await isOnScreen(button(page, "Take the ten-minute course")));
+  });
+});
+
+function testVerdicts(site: Site): void {
+  test("a verdict stops at its moment, and the numbered moments jump to theirs", async () => {
+    const page = await site.visit("#result=three-leaders");
+    await announced(page, "The answer: Three.");
+    const keyless = page.locator("[data-look=keyless]").filter({ visible: true });
+    const current = page.locator(".moments [aria-current]");
+    assert.match((await current.textContent()) ?? "", /^5\+139\.\d s/);
+    await page.getByText("in 7 of 10 runs").waitFor();
+    await button(page, "Share this result").waitFor();
+    assert.equal(await page.evaluate("localStorage.length"), 0, "the question is still open");
+    await inEveryLook(page, async (name) => {
+      assert.equal(await keyless.count(), 2, name);
+      assert.ok(await isOnScreen(page.getByText("Confirmed on real lnd").first()), name);
+    });
+    await page.locator('.markers [data-marker="6"]').click();
+    await current.filter({ hasText: "one leader is left" }).waitFor();
+    await drawn(page);
+    assert.equal(await keyless.count(), 0);
+
+    await page.setViewportSize(phone.viewport);
+    await drawn(page);
+    await page.locator(".moments button", { hasText: "all three act as leader" }).click();
+    await keyless.nth(1).waitFor();
+  });
+
+  test("the phone's diagram lists members in order, and shows notes and wallet states", async () => {
+    const open = async (hash: string, heading: string) => {
+      await announced(await site.visit(hash), heading);
+      await site.page.setViewportSize(phone.viewport);
+      await drawn(site.page);
+      return site.page.locator(".small-mechanism");
+    };
+    const members = await open("#result=one-cable", "The answer");
+    assert.match(await members.innerText(), /etcd-1.*etcd-2.*etcd-3/s);
+    const notes = await open("#lesson=one-id", "When does it notice");
+    await notes.locator("[data-node=lnd-1]").getByText("cluster.id=twin").waitFor();
+    const states = await open("#result=documented-probe", "The answer");
+    assert.match(await states.locator("[data-node=lnd-1]").innerText(), /SERVER_ACTIVE/);
+  });
+}
+
+async function playBasics(page: Page): Promise<void> {
+  const start = page.getByRole("link", { name: "Start: Leader election in one minute" });
+  const steps = ["Add a second server", "Add a referee", "Crash lnd-1"];
+  for (const control of [start, ...steps.map((action) => button(page, action))]) {
+    await control.waitFor();
+    await onEveryScreen(page, laptop, async ({ name }) =>
+      assert.ok(await isOnScreen(control), `${name}: ${control}`),
+    );
+    await control.click();
+  }
+  await announced(page, "The lease runs out");
+  await onEveryScreen(page, laptop, async ({ name }) => {
     const picture = await page.locator(".basics [aria-current] svg").boundingBox();
     const title = await page.locator("[data-part=step-heading]").boundingBox();
     assert.ok(picture !== null && title !== null);
     const isBeside = picture.x + picture.width <= title.x + 1;
-    assert.ok(isBeside || picture.y + picture.height <= title.y + 1, "the picture covers no text");
-    await page.getByRole("img", { name: "Its lease has 3 seconds left" }).waitFor();
-    await button(page, /^lease$/).press("Enter");
-    await page.getByRole("status").getByText("A timer in etcd").waitFor();
-    await checkAccessibility();
-    await page.keyboard.press("Escape");
-    await button(page, "Let the lease expire").click();
-    await announced(page, "That was a failover");
+    const isAbove = picture.y + picture.height <= title.y + 1;
+    assert.ok(isBeside || isAbove, `${name}: the picture covers no text`);
+  });
+  await page.getByRole("img", { name: "Its lease has 3 seconds left" }).waitFor();
+  await button(page, /^lease$/).press("Enter");
+  await page.getByRole("status").getByText("A timer in etcd").waitFor();
+  await inEveryLook(page);
+  await page.keyboard.press("Escape");
+  await button(page, "Let the lease expire").click();
+  await announced(page, "That was a failover");
+}
 
-    for (const [question, guess, verdict] of guesses) {
-      await button(page, "Next lesson").click();
-      await announced(page, question);
-      assert.doesNotMatch(page.url(), /three/);
-      for (const choice of await page.locator(".choice").all())
-        assert.ok(await isAboveButtons(choice), question);
-      if (typeof guess === "string") await button(page, guess).click();
-      else await page.getByLabel("Your guess in seconds").fill(String(guess));
-      if (look.isPhone || typeof guess === "number") await button(page, "See what happens").click();
-      await playMoments(page, look);
-      await announced(page, verdict);
-      assert.ok(await isOnScreen(page.locator(".idea")), question);
-      assert.equal(
-        await page.evaluate("document.documentElement.scrollWidth"),
-        look.viewport.width,
-      );
+/** Plays the next question on one screen, and checks its steps on all of them. */
+async function playQuestion(
+  page: Page,
+  player: Look,
+  [question, guess, verdict]: (typeof guesses)[number],
+): Promise<void> {
+  await button(page, "Next lesson").click();
+  await announced(page, question);
+  assert.doesNotMatch(page.url(), /three/);
+  assert.doesNotMatch(await page.locator("main:visible").innerText(), /Leader check/);
+  await onEveryScreen(page, player, async ({ name }) => {
+    for (const choice of await page.locator(".choice").all())
+      assert.ok(await isAboveButtons(choice), `${name}: ${question}`);
+  });
+  if (typeof guess === "string") await button(page, guess).click();
+  else await page.getByLabel("Your guess in seconds").fill(String(guess));
+  if (player.isPhone || typeof guess === "number") await button(page, "See what happens").click();
+  await playMoments(page, player);
+  await announced(page, verdict);
+  await onEveryScreen(page, laptop, async ({ name, viewport }) => {
+    assert.ok(await isOnScreen(page.locator(".idea")), `${name}: ${question}`);
+    assert.equal(await page.evaluate("document.documentElement.scrollWidth"), viewport.width);
+  });
+}
+
+function testCorePath(site: Site): void {
+  test("the core path leads from lesson 0 to a recap and a score, whose link opens the path for a friend", async (t) => {
+    const page = await site.visit("#lessons");
+    await t.test("lesson 0", () => playBasics(page));
+    for (const [index, row] of guesses.entries()) {
+      const player = screens[index % screens.length] ?? laptop;
+      await t.test(`${row[0]} (${player.name})`, () => playQuestion(page, player, row));
     }
-    await checkAccessibility();
     await button(page, "See the recap").click();
     await announced(page, "4 of 6 outcomes predicted correctly");
     const recap = page.getByRole("region", { name: "Recap" }).getByRole("listitem");
     assert.equal(await recap.count(), guesses.length);
     await recap.getByRole("link", { name: /missed: Wednesday.*Two of four members die/ }).waitFor();
     await recap.getByText("Run three or five members.").waitFor();
-    if (!look.isPhone) assert.ok(await isOnScreen(recap.last()));
-    await checkAccessibility();
+    await onEveryScreen(page, laptop, async ({ name, isPhone }) =>
+      assert.ok(isPhone || (await isOnScreen(recap.last())), name),
+    );
+    await inEveryLook(page);
 
     const link = await copyWith(page, "Copy link to share");
     assert.match(link, /\/score-101011\.html$/);
@@ -115,7 +208,6 @@ function testCorePath(look: Look): void {
     // Only the first guess counts, so answering again does not change the score.
     await page.getByRole("link", { name: "Retry the ones you missed" }).click();
     await button(page, "10,000 sat").click();
-    if (look.isPhone) await button(page, "See what happens").click();
     await skipToAnswer(page);
     await button(page, "See the recap").click();
     await announced(page, "4 of 6");
@@ -127,57 +219,7 @@ function testCorePath(look: Look): void {
   });
 }
 
-describeInLooks("the course", (look) => {
-  const site = useLessonPage(look);
-  afterEach(() => assert.deepEqual(site.errors, []));
-
-  test("a verdict stops at its moment, and the numbered moments jump to theirs", async () => {
-    const page = await site.visit("#result=three-leaders");
-    await announced(page, "The answer: Three.");
-    const keyless = page.locator("[data-look=keyless]").filter({ visible: true });
-    assert.equal(await keyless.count(), 2);
-    assert.match(
-      (await page.locator(".moments [aria-current]").textContent()) ?? "",
-      /^5\+139\.\d s/,
-    );
-    await page.getByText("in 7 of 10 runs").waitFor();
-    assert.ok(await isOnScreen(page.getByText("Confirmed on real lnd").first()));
-    await button(page, "Share this result").waitFor();
-    assert.equal(await page.evaluate("localStorage.length"), 0, "the question is still open");
-    if (!look.isPhone) await inEveryLook(page);
-    if (look.isPhone) await page.locator(".moments button").last().click();
-    else await page.locator('.markers [data-marker="6"]').click();
-    await page.locator(".moments [aria-current]", { hasText: "one leader is left" }).waitFor();
-    await drawn(page);
-    assert.equal(await keyless.count(), 0);
-  });
-
-  if (look.isPhone) {
-    test("the phone's diagram lists members in order, and shows notes and wallet states", async () => {
-      const diagram = site.page.locator(".small-mechanism");
-      await announced(await site.visit("#result=one-cable"), "The answer");
-      assert.match(await diagram.innerText(), /etcd-1.*etcd-2.*etcd-3/s);
-      const node = site.page.locator("[data-node=lnd-1]");
-      await announced(await site.visit("#lesson=one-id"), "When does it notice");
-      assert.match(await node.innerText(), /cluster\.id=twin/);
-      await announced(await site.visit("#result=documented-probe"), "The answer");
-      assert.match(await node.innerText(), /SERVER_ACTIVE/);
-    });
-  }
-
-  if (!look.isPhone) {
-    test("a small laptop shows the way from the simulator to the course without scrolling", async () => {
-      const page = await site.visit("#seed=1");
-      await page.setViewportSize(shortLaptop.viewport);
-      await button(page, "Stop etcd").waitFor();
-      assert.ok(await isOnScreen(button(page, "Take the ten-minute course")));
-    });
-  }
-
-  if (!look.isPhone) testEarlierVersions(site);
-});
-
-function testEarlierVersions(site: ReturnType<typeof useLessonPage>): void {
+function testEarlierVersions(site: Site): void {
   test("an old link or shared page opens its lesson, or the one that replaced it", async () => {
     for (const [link, title] of [
       ["#lesson=200-is-not-ready", "An HTTP health check"],

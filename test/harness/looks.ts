@@ -18,6 +18,9 @@ function lookOf(isPhone: boolean, colorScheme: Look["colorScheme"]): Look {
 /** A laptop in light mode. */
 export const laptop = lookOf(false, "light");
 
+/** A phone in dark mode. */
+export const phone = lookOf(true, "dark");
+
 /** A small laptop, whose browser leaves little height. */
 export const shortLaptop: Look = {
   ...laptop,
@@ -26,21 +29,16 @@ export const shortLaptop: Look = {
 };
 
 /** Every combination of size and scheme. The first two cover both sizes and both schemes. */
-export const looks = [laptop, lookOf(true, "dark"), lookOf(false, "dark"), lookOf(true, "light")];
+export const looks = [laptop, phone, lookOf(false, "dark"), lookOf(true, "light")];
 
 /**
  * Runs a suite on a laptop in light mode and on a phone in dark mode. That is enough, because the
  * schemes differ only in colors, which `inEveryLook` checks. To select other combinations, set
- * LEADERLAB_LOOKS="1440-dark 390-light". The suite also runs in `extraLooks`.
+ * LEADERLAB_LOOKS="1440-dark 390-light".
  */
-export function describeInLooks(
-  title: string,
-  addTests: (look: Look) => void,
-  extraLooks: readonly Look[] = [],
-): void {
+export function describeInLooks(title: string, addTests: (look: Look) => void): void {
   const names = process.env["LEADERLAB_LOOKS"]?.split(" ");
   const chosen = looks.filter(({ name }, index) => names?.includes(name) ?? index < 2);
   const options = { ...needs(parts.chromium), timeout: 1_200_000 };
-  for (const look of [...chosen, ...extraLooks])
-    describe(`${title} (${look.name})`, options, () => addTests(look));
+  for (const look of chosen) describe(`${title} (${look.name})`, options, () => addTests(look));
 }
