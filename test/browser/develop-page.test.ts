@@ -286,6 +286,7 @@ for (const { isStored, ...viewport } of screens) {
     await button("Add a node").click();
     await button("Add").click();
     await page.getByText("Added bob.").waitFor();
+    await button(/^Node bob/).waitFor();
     const positions = await readPositions();
     for (const [from, to] of [
       ["lnd", "alice"],

@@ -86,8 +86,8 @@ describeInLooks("service in a running cluster", (look) => {
     assert.equal(await offset("cut etcd"), before[1]);
     assert.doesNotMatch(lab.up.output, /etcdStopped/, "a key in a dialog must not reach the lab");
     await looks(page, "lnd-2", "leads");
-    assert.equal(await title.textContent(), "lnd-2 is the leader.");
     await page.getByText(/Recovered after \d+\.\d s/).waitFor();
+    assert.equal(await title.textContent(), "lnd-2 is the leader.");
     assert.deepEqual([await offset("kill lnd-2"), await offset("cut etcd")], before);
     await page.getByText("All events").click();
     const failover = page.locator('[data-part=events] [data-kind="failover"]');
@@ -161,6 +161,7 @@ describe("the page of a running cluster in Chromium", options, () => {
     await page.getByText("2,500 sat are in flight from alice to the cluster.").waitFor();
     await deed(page, "kill lnd-1").click();
     await looks(page, "lnd-2", "leads");
+    await page.getByText(/Recovered after/).waitFor();
     assert.equal(await payment.count(), 1);
     assert.equal(await page.locator("[data-wallet]").getAttribute("data-wallet"), "lnd-2");
     const channels = (await (await fetch(`${ready.webUrl}api/channels`)).json()) as {
@@ -300,15 +301,17 @@ test(
     const nameIn = (key: string) => `client-${key.trim().slice(-4)}`;
     // Only the test moves the lab's clock, and the second client's lease outlasts every step.
     await time({ action: "pause" });
-    await using first = etcdctl.start(["lock", "jobs", "--ttl=10"]);
+    await using first = etcdctl.start(["lock", "jobs", "--ttl=60"]);
     const holder = nameIn(await first.line(/^jobs\//));
     await title(`${holder} holds the lock “jobs”.`);
     await using second = etcdctl.start(["lock", "jobs", "--ttl=600"]);
     await page.getByText("is next in line.").waitFor();
     await first.kill("SIGKILL");
-    await time({ action: "advance", ms: 6000 });
+    // Stopping just short of the expiry lets the page recognize it, even if a poll spans the next step.
+    await time({ action: "advance", ms: 59_900 });
     await title(`${holder} has stopped renewing its lease.`);
-    await time({ action: "advance", ms: 5000 });
+    await page.getByText("is due to take over in 0.10 s.").first().waitFor();
+    await time({ action: "advance", ms: 1000 });
     const successor = nameIn(await second.line(/^jobs\//));
     await title(`${successor} holds the lock “jobs”.`);
     assert.match(
