@@ -320,6 +320,7 @@ test(
     );
     await using _candidate = etcdctl.start(["elect", "cron", "blue"]);
     await title("blue leads “cron”.");
+    await page.locator('[data-lane="blue"]').waitFor({ state: "attached" });
     assert.deepEqual(opened.errors, []);
   },
 );

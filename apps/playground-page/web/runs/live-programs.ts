@@ -68,6 +68,8 @@ export class LivePrograms {
       programs.map((name, index) => [name, stats[index]?.openConnections ?? 0]),
     );
     this.#isPolling = false;
+    // Setting the cast again redraws its lanes, which would be stale while the lab's clock is paused.
+    if (this.#player.cast === cast) this.#player.setCast(cast);
     this.#player.invalidate();
   }
 }
