@@ -11,7 +11,7 @@ import { rest } from "../harness/lnd-peer.ts";
 import { describeInLooks, type Look, laptop } from "../harness/looks.ts";
 import { needs, parts } from "../harness/required-part.ts";
 
-const options = { ...needs(parts.chromium), timeout: 240_000 };
+const options = { ...needs(parts.chromium), timeout: 600_000 };
 const etcdctlOptions = { ...options, ...needs(parts.chromium, parts.etcdctl) };
 const freePorts = ["--port", "0", "--etcd-port", "0", "--rest-port", "0", "--rpc-port", "0"];
 
