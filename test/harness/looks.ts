@@ -34,16 +34,11 @@ export const looks = [laptop, phone, lookOf(false, "dark"), lookOf(true, "light"
 /**
  * Runs a suite on a laptop in light mode and on a phone in dark mode. That is enough, because the
  * schemes differ only in colors, which `inEveryLook` checks. To select other combinations, set
- * LEADERLAB_LOOKS="1440-dark 390-light". The suite also runs in `extraLooks`.
+ * LEADERLAB_LOOKS="1440-dark 390-light".
  */
-export function describeInLooks(
-  title: string,
-  addTests: (look: Look) => void,
-  extraLooks: readonly Look[] = [],
-): void {
+export function describeInLooks(title: string, addTests: (look: Look) => void): void {
   const names = process.env["LEADERLAB_LOOKS"]?.split(" ");
   const chosen = looks.filter(({ name }, index) => names?.includes(name) ?? index < 2);
   const options = { ...needs(parts.chromium), timeout: 1_200_000 };
-  for (const look of [...chosen, ...extraLooks])
-    describe(`${title} (${look.name})`, options, () => addTests(look));
+  for (const look of chosen) describe(`${title} (${look.name})`, options, () => addTests(look));
 }
