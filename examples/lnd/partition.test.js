@@ -21,6 +21,6 @@ test("a slow link to etcd does not cost the leadership", async (t) => {
   t.after(() => cluster.stop());
   const slow = await cluster.link("*", "etcd").latency({ latencyMs: 500, direction: "toServer" });
   await cluster.advance("2m");
-  assert.ok(slow.hits > 0, "the fault affected traffic");
+  assert.ok(slow.hits, "the fault affected traffic");
   assert.equal(cluster.node("lnd-1").state, "SERVER_ACTIVE");
 });
