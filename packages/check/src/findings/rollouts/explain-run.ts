@@ -1,9 +1,11 @@
+import type { ClusterPlan } from "../../model/cluster/cluster-plan.ts";
 import type { ClusterResult } from "../../model/cluster/cluster-result.ts";
 import type {
   PlannedCluster,
   ScenarioFinding,
   ScenarioName,
 } from "../../model/cluster/evaluated-cluster.ts";
+import { getStaleKeySeconds } from "../../model/cluster/session-ttl.ts";
 import { clientServices } from "../../model/deployment/election.ts";
 import type {
   FieldValues,
@@ -91,15 +93,21 @@ function updateFindings(
   // standbys.
   const isPaced = control.update === "OnDelete" && !update.replacedAllAtOnce;
   if (update.outageMs <= outageMs || replicas === 1 || isPaced) return notes;
-  return [outageFinding(workload, update), ...notes];
+  return [outageFinding(plan, workload, update), ...notes];
 }
 
-function outageFinding(workload: Workload, update: ClusterResult["update"]): ScenarioFinding {
+function outageFinding(
+  plan: ClusterPlan,
+  workload: Workload,
+  update: ClusterResult["update"],
+): ScenarioFinding {
   const { control } = workload;
   const outage = formatDuration(update.outageMs);
   if (!update.replacedAllAtOnce) {
     const message = `during an update no node serves for ${outage}: the pods are replaced faster than the sessions of stopped standbys expire`;
-    const edits = workload.write({ minReadySeconds: 100 });
+    const minReadySeconds = getStaleKeySeconds(plan);
+    const edits =
+      workload.minReadyMs < minReadySeconds * 1000 ? workload.write({ minReadySeconds }) : [];
     return createScenarioFinding("update", "ROLLOUT004", workload, message, {
       severity: "note",
       edits,

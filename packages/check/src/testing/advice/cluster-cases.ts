@@ -6,7 +6,6 @@ import {
   exec,
   healthcheck,
   kubernetesCluster,
-  livenessCheck,
   probe,
   readinessCheck,
   service,
@@ -71,7 +70,7 @@ const leavesLeader = cluster(
   "replicas: 3, strategy: {rollingUpdate: {maxUnavailable: 2}}",
   "Deployment",
 );
-const readyStandbys = kubernetesCluster(probe(exec(livenessCheck)), { spec: "replicas: 2" });
+const readyStandbys = sampleFile("k8s-leader-proxy-in-each-pod.yaml");
 const withBudget = (field: string): AdviceCase => ({
   ...withObject(budget(field)),
   variant: `a budget with ${field}`,
@@ -90,9 +89,13 @@ export const rolloutCases: AdviceCases = {
   ROLLOUT004: [
     { ...cluster("replicas: 3, strategy: {type: Recreate}", "Deployment"), follow: toStatefulSet },
     {
-      ...withFlag(readyStandbys, "--cluster.leader-session-ttl=300"),
+      ...readyStandbys,
+      text: readyStandbys.text.replace(election, `${election}, --cluster.leader-session-ttl=300`),
       variant: "ready standbys with a long session TTL",
-      follow: "fix",
+      follow: {
+        says: ["the session TTL plus 10"],
+        edit: [["minReadySeconds: 100", "minReadySeconds: 310"]],
+      },
     },
   ],
   ROLLOUT005: [withBudget("maxUnavailable: 1"), withBudget("minAvailable: 1")],
