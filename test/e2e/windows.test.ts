@@ -73,23 +73,23 @@ for (const args of commands.map((line) => line.split(" "))) {
   });
 }
 
-test("the library points to WSL where it needs a Unix socket, and runs a cluster without one", async () => {
+test("the library points to WSL where it needs a Unix socket, and runs an etcd without one", async () => {
   using folder = temporaryFolder();
   const script = `
     import { createRealClock } from "leaderlab/clock";
-    import { startCluster } from "leaderlab/cluster";
+    import { startEtcd } from "leaderlab/etcd";
     import { createFolderNetwork, LabStore } from "leaderlab/lnd";
     const [folder, clock] = [process.argv[1], createRealClock()];
     const print = (error) => console.log(error.message);
     await LabStore.open(folder + "/lab.db", { clock, realClock: clock }).catch(print);
     await createFolderNetwork(folder, clock).join("02ab", () => {}).catch(print);
-    const cluster = await startCluster({ nodes: 1 });
-    await cluster.stop();
-    console.log("the cluster ran");`;
+    const etcd = await startEtcd();
+    await etcd.stop();
+    console.log("etcd ran");`;
   const command = [...windowsNode, "--input-type=module", "-e", script, folder.path] as const;
   const { output } = await runToEnd(command, { cwd: root });
-  const [store = "", network = "", cluster] = output.split("\n");
+  const [store = "", network = "", etcd] = output.split("\n");
   assert.match(store, advice);
   assert.match(network, advice);
-  assert.equal(cluster, "the cluster ran");
+  assert.equal(etcd, "etcd ran");
 });
