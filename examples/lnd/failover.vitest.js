@@ -9,7 +9,7 @@ test("an invoice can be paid after a failover", { timeout: 60_000 }, async () =>
     clock: "virtual",
     sessionTtlSeconds: 10,
   });
-  onTestFinished(() => cluster.stop());
+  onTestFinished(() => cluster.stop(), 60_000);
 
   const { proxy } = cluster;
   assert(proxy?.grpcHost);
