@@ -21,9 +21,9 @@ export interface SocketsClusterOptions extends CommonClusterOptions {
   /** @deprecated Use `runtime`. */
   readonly fabric?: "sockets";
   /**
-   * With "virtual", the clock is paused once the first leader serves, or after 30 s without one,
-   * and then only `advance` moves it. Default: "real", which the cluster can pause, advance and
-   * speed up.
+   * With "virtual", the clock is paused once the first leader serves, and then only `advance` moves
+   * it. If the start is stuck for 30 s, or takes 5 min on a busy machine, it is paused with a
+   * warning. Default: "real", which the cluster can pause, advance and speed up.
    */
   readonly clock?: Clock | "real" | "virtual";
   /** Seeds the randomness. On sockets, that alone does not make a run repeatable. Default: random. */

@@ -131,7 +131,9 @@ export class ClusterProxy {
         // This node has not been the leader yet.
       }
     }
-    throw new Error("no node has an admin macaroon yet");
+    throw new Error(
+      "no node has an admin macaroon yet, because no leader has finished starting. Wait for one with awaitEvent, or advance a virtual clock.",
+    );
   }
 
   /**

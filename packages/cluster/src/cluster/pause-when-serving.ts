@@ -1,25 +1,52 @@
+import { performance } from "node:perf_hooks";
 import { awaitEvent } from "../timeline/await-event.ts";
 import type { Cluster } from "./cluster-api.ts";
 import type { ClusterNode } from "./cluster-node.ts";
 
-/** How long to wait for a first leader. The caller can advance the clock if none serves by then. */
-const maxWaitMs = 30_000;
+/**
+ * How long the event loop may be idle before a start counts as stuck. Busy time is not counted,
+ * because the nodes run in this process: on a slow machine they are still working.
+ */
+const maxIdleMs = 30_000;
+/** Limits the wait in a process that is never idle. */
+const maxWaitMs = 300_000;
+const pollIntervalMs = 1000;
+
+const getEventLoopIdleMs = () => performance.eventLoopUtilization().idle;
 
 /**
  * Pauses a new cluster's clock as soon as clients can use it, as `startLnd` does for one node. It
- * does not wait for a leader whose start is held or delayed on purpose.
+ * does not wait for a leader whose start is held or delayed on purpose. A start that is stuck only
+ * causes a warning, because some tests want a cluster that never serves.
  */
-export async function pauseWhenServing(cluster: Cluster): Promise<void> {
-  const { timeline, clock } = cluster;
-  const timeout = new AbortController();
-  const { signal } = timeout;
-  const timer = clock.setTimer(maxWaitMs, () => timeout.abort());
-  while (isStarting(cluster) && !signal.aborted) {
-    const afterSeq = timeline.events.at(-1)?.seq ?? 0;
-    await awaitEvent(timeline, () => true, { afterSeq, signal }).catch(() => {});
-  }
-  timer.cancel();
+export async function pauseWhenServing(
+  cluster: Cluster,
+  getIdleMs = getEventLoopIdleMs,
+): Promise<void> {
+  const { clock } = cluster;
+  const startMs = clock.now();
+  const startIdleMs = getIdleMs();
+  const hasTimeLeft = () =>
+    getIdleMs() - startIdleMs < maxIdleMs && clock.now() - startMs < maxWaitMs;
+  while (isStarting(cluster) && hasTimeLeft()) await awaitNextEvent(cluster, pollIntervalMs);
+  if (isStarting(cluster)) warnNotServing(cluster);
   cluster.pause();
+}
+
+/** Resolves at the next event on the timeline, or after `timeoutMs` without one. */
+async function awaitNextEvent({ timeline, clock }: Cluster, timeoutMs: number): Promise<void> {
+  const timeout = new AbortController();
+  const timer = clock.setTimer(timeoutMs, () => timeout.abort());
+  const afterSeq = timeline.events.at(-1)?.seq ?? 0;
+  await awaitEvent(timeline, () => true, { afterSeq, signal: timeout.signal }).catch(() => {});
+  timer.cancel();
+}
+
+function warnNotServing({ nodes }: Cluster): void {
+  const states = nodes.map(({ name, state, status }) => `${name} is ${state ?? status}`).join(", ");
+  process.emitWarning(
+    `startCluster paused the clock before clients could reach a leader: ${states}. Call advance() to let the start continue.`,
+  );
 }
 
 function isStarting({ nodes, proxy }: Cluster): boolean {
