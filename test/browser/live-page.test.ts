@@ -3,6 +3,7 @@ import { createHash } from "node:crypto";
 import { readFileSync } from "node:fs";
 import { describe, test } from "node:test";
 import type { Page } from "playwright-core";
+import { awaitLeaseExpiry, longTtl } from "../harness/lab-leases.ts";
 import { openPage } from "../harness/browser.ts";
 import { Etcdctl } from "../harness/etcdctl.ts";
 import { inEveryLook } from "../harness/every-look.ts";
@@ -29,7 +30,7 @@ interface Ready {
 
 /** Starts a playground, and opens its page once the first leader is serving. */
 async function openLab(look: Look, ...flags: readonly string[]) {
-  const up = leaderlab(["up", "--json", ...freePorts, ...flags]);
+  const up = leaderlab(["up", "--json", "--ttl", longTtl, ...freePorts, ...flags]);
   const ready = JSON.parse(await up.line(/"kind":"ready"/)) as Ready;
   const opened = await openPage(ready.webUrl, look);
   await looks(opened.page, "lnd-1", "leads");
@@ -85,6 +86,7 @@ describeInLooks("service in a running cluster", (look) => {
     await looks(page, "lnd-1", "dead");
     assert.equal(await offset("cut etcd"), before[1]);
     assert.doesNotMatch(lab.up.output, /etcdStopped/, "a key in a dialog must not reach the lab");
+    await awaitLeaseExpiry(lab.up, lab.ready.webUrl);
     await looks(page, "lnd-2", "leads");
     await page.getByText(/Recovered after \d+\.\d s/).waitFor();
     assert.equal(await title.textContent(), "lnd-2 is the leader.");
@@ -160,6 +162,8 @@ describe("the page of a running cluster in Chromium", options, () => {
     await payment.waitFor();
     await page.getByText("2,500 sat are in flight from alice to the cluster.").waitFor();
     await deed(page, "kill lnd-1").click();
+    await looks(page, "lnd-1", "dead");
+    await awaitLeaseExpiry(lab.up, ready.webUrl);
     await looks(page, "lnd-2", "leads");
     await page.getByText(/Recovered after/).waitFor();
     assert.equal(await payment.count(), 1);
@@ -267,7 +271,7 @@ describe("the page of a running cluster in Chromium", options, () => {
       assert.equal(await page.locator("[data-part=title]").textContent(), "Can't reach the lab.");
     });
     const port = new URL(page.url()).port;
-    await using again = leaderlab(["up", "--json", ...freePorts, "--port", port]);
+    await using again = leaderlab(["up", "--json", "--ttl", "60", ...freePorts, "--port", port]);
     await again.line(/"kind":"ready"/);
     await alert.waitFor({ state: "detached" });
     await looks(page, "lnd-1", "leads");

@@ -9,6 +9,7 @@ import { playgroundScenario } from "../../apps/playground-page/src/run-link.ts";
 import { startRun } from "../../apps/playground-page/src/simulation/start-run.ts";
 import { raceRecording, raceScript } from "../../apps/playground-page/src/testing/race.ts";
 import { buildTimeline } from "../../apps/playground-page/src/testing/timelines.ts";
+import { awaitLeaseExpiry, longTtl } from "../harness/lab-leases.ts";
 import { openPage } from "../harness/browser.ts";
 import { inEveryLook } from "../harness/every-look.ts";
 import { leaderlab } from "../harness/leaderlab.ts";
@@ -214,13 +215,14 @@ describe("the player beside a running cluster, and with a recording", options, (
   const freePorts = ["--port", "0", "--etcd-port", "0", "--rest-port", "0", "--rpc-port", "0"];
 
   test("faults are injected into a live cluster, and its history is browsed while it runs", async () => {
-    await using up = leaderlab(["up", "--json", "--ttl", "3", ...freePorts]);
+    await using up = leaderlab(["up", "--json", "--ttl", longTtl, ...freePorts]);
     const { webUrl } = JSON.parse(await up.line(/"kind":"ready"/));
     await using opened = await openPage(`${webUrl}learn/#live`);
     const { page, errors } = opened;
     await page.locator('[data-node="lnd-1"][data-look="leads"]').waitFor();
     await page.locator('[data-deed="kill lnd-1"]').click();
     await page.locator('[data-node="lnd-1"][data-look="dead"]').waitFor();
+    await awaitLeaseExpiry(up, webUrl);
     await page.locator('[data-node="lnd-2"][data-look="leads"]').waitFor();
     await page.getByRole("button", { name: /lnd-1 was killed/ }).click();
     await page.locator("[data-part=past]").waitFor();

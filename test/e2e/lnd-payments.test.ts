@@ -2,6 +2,7 @@ import assert from "node:assert/strict";
 import { createHash } from "node:crypto";
 import { dirname, join } from "node:path";
 import { describe, test } from "node:test";
+import { revokeLeader } from "../harness/contenders.ts";
 import { startEtcdTarget, targetName } from "../harness/etcd-target.ts";
 import { leaderlab } from "../harness/leaderlab.ts";
 import { contending, type LndCommand, portsOpen, startLndCommand } from "../harness/lnd-command.ts";
@@ -30,7 +31,7 @@ describe(`nodes in different processes pay each other, on ${targetName}`, { time
       await node.process.line(portsOpen);
       return node;
     };
-    const cluster = [...contending(etcd.address), "--cluster.leader-session-ttl=3"];
+    const cluster = [...contending(etcd.address), "--cluster.leader-session-ttl=60"];
     await using first = await start([...cluster, "--cluster.id=lnd-1"]);
     await statesUntil(first, "SERVER_ACTIVE");
     await using second = await start([...cluster, "--cluster.id=lnd-2"]);
@@ -69,6 +70,7 @@ describe(`nodes in different processes pay each other, on ${targetName}`, { time
 
     await first.process.kill("SIGKILL");
     assert.deepEqual(await leaderPays.ended, { code: 1, signal: null });
+    await revokeLeader(etcd.client, "e");
     await statesUntil(second, "SERVER_ACTIVE");
     await say(second, "settleinvoice", toCluster);
     assert.deepEqual(await alicePays.ended, ended, alicePays.output);

@@ -5,6 +5,7 @@ import { tmpdir } from "node:os";
 import { dirname, join } from "node:path";
 import { describe, test } from "node:test";
 import { type InvariantReport, parseTimeline } from "@leaderlab/cluster";
+import { awaitLeaseExpiry, longTtl } from "../harness/lab-leases.ts";
 import type { TestProcess } from "../harness/child-process.ts";
 import { startEtcdTarget, targetName } from "../harness/etcd-target.ts";
 import { freePort } from "../harness/free-port.ts";
@@ -113,11 +114,12 @@ describe("leaderlab up", { concurrency: 2 }, () => {
   });
 
   test("a kill or a stop through the API causes a failover, and a stopped node can be restarted", async () => {
-    await using up = leaderlab(["up", "--json", "--ttl", "4", ...freePorts]);
+    await using up = leaderlab(["up", "--json", "--ttl", longTtl, ...freePorts]);
     const { webUrl } = await ready(up);
     await up.line(/"state":"SERVER_ACTIVE"/);
     const killed = await post(`${webUrl}api/nodes/lnd-1/kill`);
     assert.equal(killed.status, 200);
+    await awaitLeaseExpiry(up, webUrl);
     await up.line(/"kind":"leaseExpired","node":"lnd-1"/);
     await up.line(/"kind":"failover","from":"lnd-1","to":"lnd-2"/);
     assert.equal((await post(`${webUrl}api/nodes/lnd-1/kill`)).status, 409);

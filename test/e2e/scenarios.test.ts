@@ -1,16 +1,18 @@
 import assert from "node:assert/strict";
 import { join } from "node:path";
 import { describe, test } from "node:test";
-import { createSystemRandom } from "@leaderlab/clock";
+import { createScaledClock, createSystemRandom } from "@leaderlab/clock";
 import { createRealClock } from "@leaderlab/clock/real";
 import {
   namedScenario,
   runScenario,
+  type Scenario,
   scenarioCluster,
   scenarioNames,
   startCluster,
 } from "@leaderlab/cluster";
 import { realEtcd, startEtcdTarget, targetName } from "../harness/etcd-target.ts";
+import { startSteppedClock } from "../harness/stepped-clock.ts";
 import { temporaryFolder } from "../harness/temporary-folder.ts";
 
 /** The extra delay to tolerate, because all scenarios run concurrently. */
@@ -22,6 +24,10 @@ const names = scenarioNames().filter((name) => {
   const isOurs = etcdMembers > 1 || steps.some(({ inject }) => inject?.kind === "etcdDown");
   return fabrics.includes("sockets") && (realEtcd === undefined || !isOurs);
 });
+
+/** Returns whether a scenario has only etcd's members and clients, and starts no lnd node. */
+const isEtcdOnly = ({ startsNodes, steps }: Scenario) =>
+  startsNodes === false && !steps.some(({ start }) => String(start).startsWith("lnd-"));
 
 describe(`the named scenarios on real sockets, on ${targetName}`, {
   timeout: 280_000,
@@ -35,8 +41,10 @@ describe(`the named scenarios on real sockets, on ${targetName}`, {
       await using real =
         realEtcd === undefined ? undefined : await startEtcdTarget(folder.path, { signal });
       const etcd = real && [{ address: real.address, isTls: false, insecureSkipVerify: false }];
+      // The scaled clock leaves out only stalls of over a second, and etcd's elections leave less to spare.
+      using stepped = isEtcdOnly(scenario) ? startSteppedClock() : undefined;
       await using cluster = await startCluster({
-        clock: createRealClock(),
+        clock: stepped?.clock ?? createScaledClock(createRealClock()),
         random: createSystemRandom(),
         folder: join(folder.path, "lab"),
         ...scenarioCluster(scenario),

@@ -31,3 +31,12 @@ export async function contendersWhen(
   }
   throw new Error(`the watch of ${name} ended`);
 }
+
+/**
+ * Ends the lease of a killed leader that has one standby. The standby sees the same as at the end
+ * of the TTL, so a test can use a TTL that no stall of the machine outlasts.
+ */
+export async function revokeLeader(client: EtcdClient, name: string): Promise<void> {
+  const [leader] = await contendersWhen(client, name, 2);
+  await client.revoke(BigInt(`0x${leader?.lease}`));
+}

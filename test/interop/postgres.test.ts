@@ -2,6 +2,7 @@ import assert from "node:assert/strict";
 import { after, before, describe, test } from "node:test";
 import { lnd } from "@leaderlab/proto";
 import { createRpcClient } from "@leaderlab/rpc/client";
+import { revokeLeader } from "../harness/contenders.ts";
 import { type EtcdTarget, startEtcdTarget, targetName } from "../harness/etcd-target.ts";
 import { type LndCommand, portsOpen, startLndCommand } from "../harness/lnd-command.ts";
 import { rest, statesUntil } from "../harness/lnd-peer.ts";
@@ -30,7 +31,8 @@ describe(`lnd nodes on a real PostgreSQL, with their election on ${targetName}`,
       `--db.etcd.host=${etcd.address}`,
       "--db.etcd.disabletls",
       "--cluster.enable-leader-election",
-      "--cluster.leader-session-ttl=3",
+      "--cluster.etcd-election-prefix=leader",
+      "--cluster.leader-session-ttl=60",
       `--cluster.id=${name}`,
     ];
     const node = await startLndCommand(
@@ -64,6 +66,7 @@ describe(`lnd nodes on a real PostgreSQL, with their election on ${targetName}`,
     assert.equal(state, "WAITING_TO_START");
     const identity = await identityOf(first);
     await first.process.kill("SIGKILL");
+    await revokeLeader(etcd.client, "leader");
     await statesUntil(second, "SERVER_ACTIVE");
     assert.equal(await identityOf(second), identity);
     assert.deepEqual(await second.process.kill("SIGTERM"), { code: 0, signal: null });

@@ -1,5 +1,5 @@
 import assert from "node:assert/strict";
-import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { copyFileSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { after, describe, test } from "node:test";
 import { runToEnd } from "../harness/child-process.ts";
@@ -14,13 +14,18 @@ after(() => rmSync(folder, { recursive: true }));
 
 const examples = join(root, "examples", "race");
 
-/** Writes a copy of an example with a TTL of 10 s, at which a late response outweighs its margin. Returns its path. */
-function withLongTtl(name: string): string {
+/** Returns an example's code with a TTL of 10 s, at which a late response outweighs its margin. */
+function readWithLongTtl(name: string): string {
   const code = readFileSync(join(examples, name), "utf8");
   const changed = code.replace(/(ttlSeconds: |TTL, MARGIN = )3\b/, (_, prefix) => `${prefix}10`);
   assert.notEqual(changed, code);
+  return changed;
+}
+
+/** Writes a copy of an example with the long TTL, and returns its path. */
+function withLongTtl(name: string): string {
   const path = join(folder, `long-${name}`);
-  writeFileSync(path, changed);
+  writeFileSync(path, readWithLongTtl(name));
   return path;
 }
 
@@ -65,9 +70,18 @@ describe("the etcd workers of examples/race", { concurrency: 6 }, () => {
   }
 
   test("one-worker.test.js passes", { timeout }, async () => {
+    // Unlike a full race, this test does not repeat what a stall has spoiled. So its worker gets a
+    // longer lease and margin. The tests above race the worker as it is.
+    const worker = readWithLongTtl("repaired.mjs");
+    assert.match(worker, /marginMs = \d+;/);
+    writeFileSync(
+      join(folder, "repaired.mjs"),
+      worker.replace(/marginMs = \d+/, "marginMs = 3000"),
+    );
+    copyFileSync(join(examples, "one-worker.test.js"), join(folder, "one-worker.test.js"));
     const command = [process.execPath, "one-worker.test.js"] as const;
     const { code, output } = await runToEnd(command, {
-      cwd: examples,
+      cwd: folder,
       env: { NODE_TEST_CONTEXT: "" },
     });
     assert.equal(code, 0, output);

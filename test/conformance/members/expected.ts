@@ -72,7 +72,7 @@ export const failed =
  * Throws if a duration is outside the span. The upper bound allows for scheduling delay (`lateMs`).
  */
 export function checkTime(tookMs: number, [from, to]: Span, lateMs = 0): void {
-  if (tookMs >= from && tookMs <= to + 2 * lateMs) return;
+  if (tookMs >= from && tookMs <= to + lateMs) return;
   const late = lateMs > tickMs ? `; the machine was ${Math.round(lateMs)} ms late` : "";
   assert.fail(`it took ${Math.round(tookMs)} ms, not ${from} to ${to}${late}`);
 }

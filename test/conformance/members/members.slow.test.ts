@@ -18,15 +18,13 @@ test(`three members, on ${targetName}`, { ...membersNeeds, concurrency, timeout 
       t.test(incident.name, { timeout }, async (t) => {
         const reasonOf = ({ sentence }: Finding) =>
           isOurs ? differences[incident.name]?.[sentence] : undefined;
-        const { findings, tooLateMs } = await playIncident(incident, t.signal);
+        const findings = await playIncident(incident, t.signal);
         for (const finding of findings) {
           const { sentence, problem } = finding;
           const reason = reasonOf(finding);
           const skip = reason !== undefined && `not so on ours: ${reason}`;
-          await t.test(sentence, { skip }, (t) => {
-            if (problem === undefined) return;
-            if (tooLateMs === undefined) throw problem;
-            t.skip(`inconclusive: the machine kept etcd waiting for ${Math.round(tooLateMs)} ms`);
+          await t.test(sentence, { skip }, () => {
+            if (problem !== undefined) throw problem;
           });
         }
       }),

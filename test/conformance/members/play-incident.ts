@@ -1,26 +1,13 @@
 import { once } from "node:events";
 import { createRealClock } from "@leaderlab/clock/real";
 import { withDeadline } from "@leaderlab/election";
-import { tickMs } from "./expected.ts";
 import type { Incident } from "./incident.ts";
 import type { MemberCluster } from "./member-cluster.ts";
 import { type Fact, Scene } from "./scene.ts";
 import { startMembers } from "./start-members.ts";
 
-/**
- * Members that are starved of CPU for this long miss heartbeats, and may hold a spurious election.
- */
-const tooLateMs = tickMs;
-
 /** An incident that hangs is reported by name, well before the whole suite times out. */
 const incidentTimeoutMs = 120_000;
-
-/** The result of running an incident. */
-export interface Playing {
-  readonly findings: readonly Finding[];
-  /** The scheduling delay, set only if it was long enough to cause a spurious election. */
-  readonly tooLateMs: number | undefined;
-}
 
 /** The result of checking one fact. */
 export interface Finding {
@@ -30,7 +17,7 @@ export interface Finding {
 }
 
 /** Runs an incident once, on a new cluster. */
-export async function playIncident(incident: Incident, signal: AbortSignal): Promise<Playing> {
+export async function playIncident(incident: Incident, signal: AbortSignal): Promise<Finding[]> {
   await using cluster = await startNext(incident, signal);
   using scene = new Scene(cluster);
   const play = (deadline: AbortSignal) =>
@@ -41,9 +28,7 @@ export async function playIncident(incident: Incident, signal: AbortSignal): Pro
   await withDeadline(createRealClock(), incidentTimeoutMs, play).catch((error) => {
     scene.check("it can be played to its end", Promise.reject(error));
   });
-  const findings = await Promise.all(scene.facts.map(lookAt));
-  const { lateMs } = scene;
-  return { findings, tooLateMs: lateMs < tooLateMs ? undefined : lateMs };
+  return await Promise.all(scene.facts.map(lookAt));
 }
 
 async function lookAt({ sentence, check }: Fact): Promise<Finding> {

@@ -3,7 +3,7 @@ import type { Clock } from "@leaderlab/clock";
 import type { Ask } from "../caller.ts";
 import type { Plain, PlainValue } from "../plain-message.ts";
 import { status } from "./calls.ts";
-import { checkTime, type Expected, type Span } from "./expected.ts";
+import { checkTime, type Expected, type Span, tickMs } from "./expected.ts";
 import { Lateness } from "./lateness.ts";
 import { type CallOptions, type Ending, MemberClients } from "./member-clients.ts";
 import type { Member, MemberCluster } from "./member-cluster.ts";
@@ -47,11 +47,6 @@ export class Scene implements Disposable {
     this.#clients = new MemberClients(cluster.clock, this.#lateness);
   }
 
-  /** The maximum scheduling delay of this process, which also affects the members. */
-  get lateMs(): number {
-    return this.#lateness.since(0);
-  }
-
   /** Registers an assertion about the result of a pending call. */
   fact(sentence: string, call: Promise<Ending>, expected: Expected): void {
     this.check(sentence, call.then(expected));
@@ -69,8 +64,16 @@ export class Scene implements Disposable {
 
   /** Registers an assertion about the time between `startedAt` and `endedAt`. */
   took(sentence: string, startedAt: number, endedAt: number, span: Span): void {
-    const lateMs = this.#lateness.since(startedAt);
-    this.check(sentence, (async () => checkTime(endedAt - startedAt, span, lateMs))());
+    this.check(sentence, (async () => this.checkSpan(startedAt, endedAt, span))());
+  }
+
+  /**
+   * Throws if the time between two events is outside the span. A stall delays the moment at which
+   * either is noticed, so it widens the span at both ends.
+   */
+  checkSpan(startedAt: number, endedAt: number, [from, to]: Span): void {
+    const lateMs = this.#lateness.since(startedAt - tickMs);
+    checkTime(endedAt - startedAt, [from - lateMs, to], lateMs);
   }
 
   /** Sends a GET request to the member's client port. */

@@ -4,7 +4,6 @@ import {
   after,
   answered,
   atOnce,
-  checkTime,
   election,
   refused,
   wholeLease,
@@ -46,13 +45,14 @@ export const leaderCutOff: Incident = {
       refused("UNAVAILABLE", timedOut, after(7000)),
     );
 
+    const askedAt = scene.clock.now();
     const stepsDown = scene.untilLeaderless(leader);
     const { leader: successor } = await scene.roles(followers);
     const electedAt = scene.clock.now();
     scene.took("the others have a leader after 1 to 2 s, rarely later", cutAt, electedAt, election);
     scene.check(
       "it gives up its lead after 1 to 2.5 s",
-      stepsDown.then((tookMs) => checkTime(tookMs, [900, 3000])),
+      stepsDown.then((tookMs) => scene.checkSpan(askedAt, askedAt + tookMs, [900, 3000])),
     );
     await stepsDown;
     scene.fact(
@@ -90,7 +90,7 @@ export const leaderCutOff: Incident = {
     scene.check(
       "it follows soon after the links are healed, without an election",
       (async () => {
-        checkTime(scene.clock.now() - healedAt, within(1000));
+        scene.checkSpan(healedAt, scene.clock.now(), within(1000));
         assert.equal(last, successor);
       })(),
     );

@@ -1,6 +1,6 @@
 import assert from "node:assert/strict";
 import { grant, keepAlive, put, read, timeToLive } from "../calls.ts";
-import { after, answered, atOnce, checkTime, election, refused, within } from "../expected.ts";
+import { after, answered, atOnce, election, refused, within } from "../expected.ts";
 import type { Incident } from "../incident.ts";
 import { checkLostWrites, sendWrites } from "./call-groups.ts";
 
@@ -49,7 +49,7 @@ export const leaderFrozen: Incident = {
       "it follows the next leader soon after it goes on",
       (async () => {
         assert.equal(last, successor);
-        checkTime(scene.clock.now() - resumedAt, within(1000));
+        scene.checkSpan(resumedAt, scene.clock.now(), within(1000));
       })(),
     );
     scene.check("a call that it held ends then, in one way or another", held);
