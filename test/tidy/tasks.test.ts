@@ -13,8 +13,10 @@ const testFiles = files.map(({ path }) => path).filter((path) => /\.test\.[cm]?[
 
 test("every workspace is linted and typechecked, and runs the tests that it has", () => {
   assert.ok(workspaces.length > 20);
+  const { lint } = JSON.parse(readFileSync(`${root}/package.json`, "utf8")).scripts;
+  assert.equal(lint, "biome check --error-on-warnings .");
   for (const { folder, scripts } of workspaces) {
-    assert.ok(scripts.lint && scripts.typecheck, `${folder} needs a lint and a typecheck script`);
+    assert.ok(scripts.typecheck, `${folder} needs a typecheck script`);
     if (!testFiles.some((path) => path.startsWith(`${folder}/`))) continue;
     assert.equal(scripts.test, "node ../../scripts/run-tests.mjs --quick .", folder);
   }
