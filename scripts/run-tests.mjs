@@ -2,6 +2,7 @@
 // Tests are not retried. A file that fails in a shared process is rerun in its own process, but
 // only to diagnose whether other files were involved. It counts as failed either way.
 import { compileTests } from "./tests/compile-tests.mjs";
+import { failUnexpectedSkips, readExpectedSkips } from "./tests/expected-skips.mjs";
 import { describeFailures, hasFailed, printRun, printSlowest } from "./tests/print-run.mjs";
 import { applyQuarantine, describeQuarantine, readQuarantine } from "./tests/quarantine.mjs";
 import { groupIntoBatches, runBatch } from "./tests/run-batch.mjs";
@@ -14,13 +15,16 @@ import { createSourceMapper } from "./tests/source-positions.mjs";
 /** How many of the slowest files are listed at the end. */
 const slowestFileCount = 5;
 
-const { files, concurrency, timeoutMs, quarantineFile, listOnly } = parseRunnerOptions();
+const { files, concurrency, timeoutMs, quarantineFile, expectedSkipsFile, listOnly } =
+  parseRunnerOptions();
 if (listOnly) {
   await new Promise((resolve) => process.stdout.write(`${files.join("\n")}\n`, resolve));
   process.exit(0);
 }
 for (const signal of ["SIGINT", "SIGTERM", "SIGHUP"]) process.once(signal, () => process.exit(1));
 const quarantine = readQuarantine(quarantineFile);
+const expectedSkips = readExpectedSkips(expectedSkipsFile);
+const refusesSkips = process.env.LEADERLAB_REQUIRE_PARTS === "1";
 const { folder, problems } = await compileTests(files);
 const toSources = createSourceMapper(folder);
 /** @type {FileRun[]} */
@@ -43,7 +47,8 @@ await Promise.all([
 const results = runs.flatMap((run) => run.results);
 const tests = results.filter(({ isSuite }) => !isSuite);
 const passed = tests.filter(({ isPassed, isSkipped }) => isPassed && !isSkipped).length;
-const skipped = tests.filter(({ isPassed, isSkipped }) => isPassed && isSkipped).length;
+// A skipped suite does not report its tests, so it counts as one.
+const skipped = results.filter(({ isPassed, isSkipped }) => isPassed && isSkipped).length;
 const failed = runs.filter(hasFailed).reduce((sum, run) => sum + countFailures(run), 0);
 printSlowest(runs, slowestFileCount);
 console.log(`${describeFailures(runs)}\n${describeQuarantine(quarantine)}`);
@@ -92,6 +97,7 @@ async function diagnose(run) {
  * @param {FileRun} run
  */
 function record(run) {
+  if (refusesSkips) run.results = failUnexpectedSkips(run, expectedSkips);
   run.output = toSources(run.output);
   for (const result of run.results) if (result.error) result.error = toSources(result.error);
   printRun(run);

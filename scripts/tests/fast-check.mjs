@@ -1,13 +1,14 @@
 // Wraps fast-check in tests. By default a property gets a fifth of its `numRuns`, and with
-// LEADERLAB_THOROUGH=1 (as in .ci/run) it gets all of them. The seed is fixed, so every run tries
-// the same inputs. Set LEADERLAB_SEED=N to try other inputs.
+// LEADERLAB_THOROUGH=1 (as in .ci/run) it gets all of them. The seed is that of the other
+// randomized tests, so by default every run tries the same inputs.
+import { getSeed } from "@leaderlab/clock/testing";
 import fastCheck from "fast-check";
 
 export * from "fast-check";
 
 const runFraction = process.env.LEADERLAB_THOROUGH === "1" ? 1 : 0.2;
 const minRuns = 10;
-const seed = Number.parseInt(process.env.LEADERLAB_SEED ?? "1", 10);
+const seed = getSeed();
 
 /**
  * Like fast-check's `assert`, with fewer runs and a fixed seed. `numRuns` defaults to 100.
@@ -21,5 +22,15 @@ export function assert(property, parameters = {}) {
   return fastCheck.assert(property, { seed, ...parameters, numRuns });
 }
 
+/**
+ * Like fast-check's `sample`, with a fixed seed.
+ * @template Value
+ * @param {import("fast-check").Arbitrary<Value>} arbitrary
+ * @param {import("fast-check").Parameters<Value>} parameters
+ */
+export function sample(arbitrary, parameters) {
+  return fastCheck.sample(arbitrary, { seed, ...parameters });
+}
+
 // biome-ignore lint/style/noDefaultExport: fast-check has one
-export default { ...fastCheck, assert };
+export default { ...fastCheck, assert, sample };

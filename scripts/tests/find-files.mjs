@@ -1,5 +1,5 @@
 // Discovers test files by scanning folders, so that a new file never has to be registered.
-import { readdirSync, statSync } from "node:fs";
+import { readdirSync, readFileSync, statSync } from "node:fs";
 import { join, relative, resolve, sep } from "node:path";
 import { root } from "../install.mjs";
 
@@ -44,4 +44,13 @@ export function testFiles(path) {
  */
 export function isSlow(file) {
   return file.endsWith(".slow.test.ts") || slowFolders.test(file);
+}
+
+/**
+ * Returns whether a test file draws its inputs from a seed that the environment can change.
+ * @param {string} file
+ */
+export function isRandomized(file) {
+  const seedImport = /^(import .*|\}) from "(fast-check|@leaderlab\/clock\/testing)";$/m;
+  return seedImport.test(readFileSync(join(root, file), "utf8"));
 }

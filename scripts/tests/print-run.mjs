@@ -34,16 +34,45 @@ function printResult({ name, nesting, isPassed, isSkipped, reason, ms, error }) 
  * @param {FileRun[]} runs
  */
 export function describeFailures(runs) {
-  return runs.filter(hasFailed).map(describeFailure).join("");
+  return runs
+    .filter(hasFailed)
+    .map((run) => describeFailure(run, process.env))
+    .join("");
 }
 
-/** @param {FileRun} run */
-function describeFailure(run) {
+/**
+ * Returns the shell command that runs a file with the same LEADERLAB_* variables.
+ * @param {string} file
+ * @param {NodeJS.ProcessEnv} env
+ */
+export function formatRerunCommand(file, env) {
+  /** @param {string} word */
+  const quote = (word) =>
+    /^[\w,./:=@-]+$/.test(word) ? word : `'${word.replaceAll("'", "'\\''")}'`;
+  const variables = Object.entries(env)
+    // A connection string may hold a password.
+    .map(([name, value = ""]) => [name, name === "LEADERLAB_TEST_POSTGRES" ? "DSN" : value])
+    .filter(([name]) => name?.startsWith("LEADERLAB_"))
+    .map(([name, value = ""]) => `${name}=${quote(value)}`);
+  return [...variables.sort(), "node scripts/run-tests.mjs", quote(file)].join(" ");
+}
+
+/**
+ * Describes a failed file that ran with the environment `env`.
+ * @param {FileRun} run
+ * @param {NodeJS.ProcessEnv} env
+ */
+export function describeFailure(run, env) {
   const errors = run.results.filter(({ isPassed, error }) => !isPassed && error !== undefined);
   const lines = errors.map(({ name, error = "" }) => `  ✖ ${name}\n${indent(error, 3)}`);
   if (run.problem !== undefined) lines.push(`  ✖ the file ${run.problem}`);
   if (run.diagnosis !== undefined) lines.push(`  ${run.diagnosis}`);
-  lines.push(`  Run it alone: node scripts/run-tests.mjs ${run.file}`);
+  const [, seed] = /\bLEADERLAB_SEED=(\d+)/.exec(lines.join("\n")) ?? [];
+  lines.push(`  Run it alone: ${formatRerunCommand(run.file, env)}`);
+  if (seed !== undefined && seed !== env.LEADERLAB_SEED) {
+    const command = formatRerunCommand(run.file, { ...env, LEADERLAB_SEED: seed });
+    lines.push(`  Run only that seed: ${command}`);
+  }
   return `\n${colorize("red", `failed: ${run.file}`)}\n${lines.join("\n")}\n`;
 }
 

@@ -10,6 +10,9 @@ import { root } from "../install.mjs";
 /** The list is capped, so that flaky tests get fixed instead of piling up. */
 const maxEntries = 5;
 
+/** The reason on the skip that replaces a quarantined test's failure. */
+export const quarantineReason = "failed, but is in quarantine";
+
 /**
  * Reads the `{ file, test, reason }` entries. Exits with code 2 if the list is invalid.
  * @returns {Entry[]}
@@ -40,7 +43,7 @@ export function applyQuarantine(run, entries) {
   // A test that fails only because of a subtest has no error of its own.
   const causes = run.results.filter(({ isPassed, error }) => !isPassed && error !== undefined);
   if (causes.length === 0 || !causes.every(find)) return run;
-  const skipped = { isPassed: true, isSkipped: true, reason: "failed, but is in quarantine" };
+  const skipped = { isPassed: true, isSkipped: true, reason: quarantineReason };
   const results = run.results.map((result) =>
     result.isPassed ? result : { ...result, ...skipped },
   );

@@ -11,6 +11,8 @@ const usage = `Usage: node scripts/run-tests.mjs [flags] FOLDER|FILE ...
   --concurrency N    Run N processes at a time. Default: 2, plus one for files that mostly wait.
   --timeout SECONDS  Fail a file that reports no result for this long. Default: 300.
   --quarantine FILE  The list of known flaky tests. Default: test/quarantine.json.
+  --skips FILE       The skips that LEADERLAB_REQUIRE_PARTS=1 accepts; any other then fails.
+                     Default: test/expected-skips.json.
   --list             Print the selected files instead of running them.
 
 Exit code 0: passed; 1: a test failed, or none passed; 2: bad input.`;
@@ -22,6 +24,7 @@ const flags = /** @type {const} */ ({
   concurrency: { type: "string" },
   timeout: { type: "string", default: "300" },
   quarantine: { type: "string" },
+  skips: { type: "string" },
   list: { type: "boolean" },
   help: { type: "boolean", short: "h" },
 });
@@ -52,6 +55,7 @@ export function parseRunnerOptions() {
     concurrency: values.concurrency === undefined ? undefined : positive("concurrency"),
     timeoutMs: positive("timeout") * 1000,
     quarantineFile: values.quarantine,
+    expectedSkipsFile: values.skips,
     listOnly: values.list === true,
   };
 }

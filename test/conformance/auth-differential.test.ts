@@ -1,6 +1,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { createSeededRandom, type Random } from "@leaderlab/clock";
+import { getSeeds } from "@leaderlab/clock/testing";
 import { etcdVersion, startDefaultEtcd } from "../harness/default-etcd.ts";
 import { needs, parts } from "../harness/required-part.ts";
 import { temporaryFolder } from "../harness/temporary-folder.ts";
@@ -14,7 +15,6 @@ const yardstick = parts.etcd.program;
 const { skip: missing } = needs(parts.etcd);
 const isOld = missing === false && etcdVersion(yardstick) === "3.4";
 const skip = isOld ? "etcd 3.4 grants ranges that later ones refuse" : missing;
-const seedCount = Number(process.env["LEADERLAB_SEEDS"] ?? 2);
 const operations = Number(process.env["LEADERLAB_OPERATIONS"] ?? 300);
 
 const keys = ["\0", "a", "a\0", "b", "bb", "c", "d", "d\xff", "e", "\xff"] as const;
@@ -83,7 +83,7 @@ function nextAsk(random: Random): { readonly ask: Ask; readonly by: string } {
     : { ask: pick(asAnybody), by: pick(users) };
 }
 
-for (let seed = 1; seed <= seedCount; seed++) {
+for (const seed of getSeeds(2)) {
   test(`permissions have the same effect on ours and on ${yardstick}, seed ${seed}`, {
     skip,
     timeout: 120_000,

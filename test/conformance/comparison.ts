@@ -12,8 +12,6 @@ export interface ComparisonOptions {
   readonly real: Side;
   /** Known version differences (keys of `differencesOf34`) that the operations must avoid. */
   readonly leaveOut: readonly string[];
-  /** The command that repeats the comparison. */
-  readonly again: string;
 }
 
 /**
@@ -90,12 +88,12 @@ function compactedBy(operation: Operation): number | undefined {
   return isCompaction ? Number(operation.request["revision"]) : undefined;
 }
 
-function same(actual: unknown, expected: unknown, place: string, { again }: ComparisonOptions) {
+function same(actual: unknown, expected: unknown, place: string, { seed }: ComparisonOptions) {
   try {
     assert.deepEqual(actual, expected);
   } catch (error) {
     if (!(error instanceof assert.AssertionError)) throw error;
-    const message = `${place}\nours (actual) and the real one (expected): ${error.message}\nAgain: ${again}`;
+    const message = `${place}\nours (actual) and the real one (expected): ${error.message}\nLEADERLAB_SEED=${seed}`;
     throw new assert.AssertionError({ message, actual, expected, operator: error.operator });
   }
 }

@@ -25,10 +25,11 @@ export function renderResults(results: readonly GroupResult[]): string {
     .join("\n\n");
 }
 
-/** Counts the trials that passed and failed. */
-export function tallyOf(results: readonly GroupResult[]): { passed: number; failed: number } {
-  const [equal = 0, , failed = 0] = counts(results.flatMap(({ verdicts }) => verdicts));
-  return { passed: equal, failed };
+/** Counts the trials. One that is skipped belongs to a case that states why it differs by design. */
+export function tallyOf(results: readonly GroupResult[]) {
+  const verdicts = results.flatMap((result) => result.verdicts);
+  const [passed = 0, skipped = 0, failed = 0] = counts(verdicts);
+  return { passed, failed, skipped };
 }
 
 function totals(results: readonly GroupResult[]): string[][] {

@@ -1,4 +1,5 @@
 import { test } from "node:test";
+import { getSeeds } from "@leaderlab/clock/testing";
 import { etcdVersion, startDefaultEtcd } from "../harness/default-etcd.ts";
 import { needs, parts } from "../harness/required-part.ts";
 import { temporaryFolder } from "../harness/temporary-folder.ts";
@@ -6,11 +7,7 @@ import { compareSides } from "./comparison.ts";
 import { differencesOf34 } from "./operations.ts";
 import { Side } from "./side.ts";
 
-/** Uses the seeds listed in LEADERLAB_SEED (`7` or `7,9`), or else seeds 1 to LEADERLAB_SEEDS. */
-const seedCount = Number(process.env["LEADERLAB_SEEDS"] ?? 3);
-const seeds =
-  process.env["LEADERLAB_SEED"]?.split(",").map(Number) ??
-  Array.from({ length: seedCount }, (_, index) => index + 1);
+const seeds = getSeeds(3);
 const operations = Number(process.env["LEADERLAB_OPERATIONS"] ?? 500);
 
 /** The reference etcd to compare ours with, regardless of the test target. */
@@ -30,12 +27,6 @@ for (const seed of seeds) {
     await using realEtcd = await startDefaultEtcd(realFolder.path, { program: yardstick, signal });
     using ours = await Side.open(ourEtcd.rpc);
     using real = await Side.open(realEtcd.rpc);
-    await compareSides({ seed, operations, ours, real, leaveOut, again: again(seed) });
+    await compareSides({ seed, operations, ours, real, leaveOut });
   });
-}
-
-function again(seed: number): string {
-  const variables = `LEADERLAB_TEST_ETCD=${yardstick} LEADERLAB_SEED=${seed} LEADERLAB_OPERATIONS=${operations}`;
-  const runner = "node scripts/run-tests.mjs";
-  return `${variables} ${runner} test/conformance/differential.slow.test.ts`;
 }

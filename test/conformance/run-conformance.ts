@@ -63,7 +63,7 @@ const results = groups.flatMap(({ group, cases }) => {
 
 console.log(`\n${renderResults(results)}`);
 for (const words of missing) console.log(`\nNOT COMPARED with ${words}`);
-const { passed, failed } = tallyOf(results);
+const { passed, failed, skipped } = tallyOf(results);
 const missed = process.env["LEADERLAB_REQUIRE_PARTS"] === "1" ? missing.length : 0;
-console.log(`\n${passed} passed, ${failed + missed} failed`);
+console.log(`\n${passed} passed, ${failed + missed} failed, ${skipped} skipped`);
 process.exitCode = failed + missed === 0 ? 0 : 1;

@@ -8,16 +8,16 @@ import { statSync } from "node:fs";
 import { join } from "node:path";
 import { test } from "node:test";
 import { createSeededRandom, type Random } from "@leaderlab/clock";
+import { getSeeds } from "@leaderlab/clock/testing";
 import { lightning } from "@leaderlab/proto/lnd";
 import { TestProcess } from "../harness/child-process.ts";
 import { leaderlabBin } from "../harness/leaderlab.ts";
 import { PeerWorkload } from "../harness/peer-workload.ts";
 import { freePortFlags, RunningLab } from "../harness/running-lab.ts";
-import { seedsOf } from "../harness/seeds.ts";
 import { temporaryFolder } from "../harness/temporary-folder.ts";
 
 const crashes = Number(process.env["LEADERLAB_CRASHES"] ?? 3);
-const { seeds, again } = seedsOf("test/e2e/lab-crash.test.ts", { crashes }, 1);
+const seeds = getSeeds(1);
 const network = [
   "--peers=alice,bob",
   "--channel=lnd:alice=8000000,4000000",
@@ -141,7 +141,7 @@ class Workload {
 }
 
 for (const seed of seeds) {
-  test(`${crashes} kills during payments lose nothing that was acknowledged (${again(seed)})`, {
+  test(`${crashes} kills during payments lose nothing that was acknowledged (LEADERLAB_SEED=${seed})`, {
     timeout: 120_000 + 30_000 * crashes,
   }, async (context) => {
     using folder = temporaryFolder();

@@ -5,14 +5,14 @@ import { connect } from "node:net";
 import { test } from "node:test";
 import { createSeededRandom, withTimeout } from "@leaderlab/clock";
 import { createRealClock } from "@leaderlab/clock/real";
+import { getSeeds } from "@leaderlab/clock/testing";
 import { openHttp2 } from "../harness/raw-grpc.ts";
-import { seedsOf } from "../harness/seeds.ts";
 import { spoiledCall, spoiledFrames, spoiledHttp } from "./attacks.ts";
 import { Mutator } from "./mutator.ts";
 import { maxKeptBytes, serveEtcd } from "./serve-etcd.ts";
 
 const inputs = Number(process.env["LEADERLAB_INPUTS"] ?? 400);
-const { seeds, again } = seedsOf("test/fuzz/fuzz.test.ts", { inputs }, 1);
+const seeds = getSeeds(1);
 /** A valid request must succeed after each batch of this many inputs. */
 const batch = 20;
 /**
@@ -46,9 +46,7 @@ for (const seed of seeds) {
         assert.deepEqual(etcd.faults.slice(0, 3), []);
       } catch (error) {
         const end = etcd.refusalReply;
-        throw new Error(
-          `${String(error)}\nThe server said:\n${end}\nTo run it again:\n  ${again(seed)}`,
-        );
+        throw new Error(`${String(error)}\nThe server said:\n${end}\nLEADERLAB_SEED=${seed}`);
       }
     });
   }

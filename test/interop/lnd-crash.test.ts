@@ -3,6 +3,7 @@ import { join } from "node:path";
 import { describe, test } from "node:test";
 import { createSeededRandom, type Random } from "@leaderlab/clock";
 import { createRealClock } from "@leaderlab/clock/real";
+import { getSeed } from "@leaderlab/clock/testing";
 import { realEtcd, startEtcdTarget, targetName } from "../harness/etcd-target.ts";
 import { type LndCommand, portsOpen, startLndCommand } from "../harness/lnd-command.ts";
 import { rest, statesUntil } from "../harness/lnd-peer.ts";
@@ -15,8 +16,7 @@ import { temporaryFolder } from "../harness/temporary-folder.ts";
  */
 const crashesOnFile = Number(process.env["LEADERLAB_CRASHES"] ?? 10);
 const crashesElsewhere = Math.ceil(crashesOnFile / 4);
-/** A failing run prints its seed. Set LEADERLAB_SEED to reproduce it. */
-const seed = Number(process.env["LEADERLAB_SEED"] ?? 1);
+const seed = getSeed();
 /**
  * The upper bounds on acknowledged invoices and on the extra delay before a kill, which lands while
  * other writes are in flight.

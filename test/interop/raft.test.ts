@@ -6,10 +6,10 @@ import { createInterface } from "node:readline";
 import { after, test } from "node:test";
 import { fileURLToPath } from "node:url";
 import { gunzipSync } from "node:zlib";
+import { getSeeds } from "@leaderlab/clock/testing";
 import { Replay } from "../../packages/raft/src/testing/replay.ts";
 import { runToEnd } from "../harness/child-process.ts";
 import { buildGo } from "../harness/go-program.ts";
-import { seedsOf } from "../harness/seeds.ts";
 import { temporaryFolder } from "../harness/temporary-folder.ts";
 import { parseCase } from "./raft/scripted-case.ts";
 import { ScriptedCluster } from "./raft/scripted-cluster.ts";
@@ -19,7 +19,7 @@ const { program, skip } = buildGo("raft", built.path);
 after(() => built[Symbol.dispose]());
 
 const steps = Number(process.env["LEADERLAB_OPERATIONS"] ?? 5000);
-const { seeds, again } = seedsOf("test/interop/raft.test.ts", { steps }, 6);
+const seeds = getSeeds(6);
 
 test(`${seeds.length} random scripts of ${steps} steps give the same output on the real raft`, {
   skip,
@@ -33,7 +33,7 @@ test(`${seeds.length} random scripts of ${steps} steps give the same output on t
       for await (const line of createInterface({ input: real.stdout })) replay.read(line);
       replay.end();
     } catch (error) {
-      throw new Error(again(seed), { cause: error });
+      throw new Error(`LEADERLAB_SEED=${seed}`, { cause: error });
     } finally {
       real.kill();
     }

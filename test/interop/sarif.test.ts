@@ -31,7 +31,7 @@ async function offences(log: string): Promise<readonly string[]> {
 }
 
 test("SARIF is valid against its schema, whatever a report contains", options, async () => {
-  const evil = fc.sample(hostileReports, { numRuns: 8, seed: 7 });
+  const evil = fc.sample(hostileReports, { numRuns: 8 });
   for (const reports of [[brokenReport, goodReport], [], ...evil]) {
     assert.deepEqual(await offences(asSarif(reports)), []);
   }

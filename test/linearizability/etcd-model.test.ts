@@ -1,6 +1,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { createSeededRandom, type Random } from "@leaderlab/clock";
+import { getSeeds, includesDefaultSeeds } from "@leaderlab/clock/testing";
 import { checkLinearizable, type Operation } from "./checker.ts";
 import { type EtcdOp, type EtcdOutput, type EtcdState, etcdModel } from "./etcd-model.ts";
 import { RandomOperations } from "./random-operations.ts";
@@ -11,7 +12,9 @@ type Server = (state: EtcdState, op: EtcdOp, random: Random) => ReturnType<typeo
 
 const soundServer: Server = (state, op) => etcdModel.step(state, op);
 const clients = 5;
-const seeds = Array.from({ length: 20 }, (_, index) => index + 1);
+const seeds = getSeeds(20);
+/** Not every seed exposes a flaw, so the flawed servers always get these. */
+const flawSeeds = Array.from({ length: 20 }, (_, index) => index + 1);
 
 /**
  * Generates the history of a server that runs `count` operations sequentially. Each call starts
@@ -104,11 +107,14 @@ const flaws: Readonly<Record<string, Server>> = {
 
 for (const [name, server] of Object.entries(flaws)) {
   test(`${name} is found`, () => {
-    const found = seeds.filter((seed) => {
+    const found = flawSeeds.filter((seed) => {
       earlier = etcdModel.initial;
       return checkLinearizable(etcdModel, history(server, seed)).kind === "violation";
     });
-    assert.ok(found.length >= seeds.length / 4, `found with ${found.length} of ${seeds.length}`);
+    assert.ok(
+      found.length >= flawSeeds.length / 4,
+      `found with ${found.length} of ${flawSeeds.length}`,
+    );
   });
 }
 
@@ -119,9 +125,10 @@ test("pruning by revisions and reads gives the same result as an unpruned search
     for (const seed of seeds) {
       const recorded = history(server, seed, 20);
       const { kind } = checkLinearizable(etcdModel, recorded);
-      assert.equal(kind, checkLinearizable(blind, recorded).kind, `seed ${seed}`);
+      assert.equal(kind, checkLinearizable(blind, recorded).kind, `LEADERLAB_SEED=${seed}`);
       outcomes.add(kind);
     }
   }
+  if (!includesDefaultSeeds(seeds, 20)) return;
   assert.deepEqual([...outcomes].toSorted(), ["linearizable", "violation"]);
 });

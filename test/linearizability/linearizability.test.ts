@@ -1,10 +1,10 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
+import { getSeeds } from "@leaderlab/clock/testing";
 import { startEtcd } from "@leaderlab/etcd-server";
 import { createRpcClient } from "@leaderlab/rpc/client";
 import { startDefaultEtcd } from "../harness/default-etcd.ts";
 import { realEtcd, targetName } from "../harness/etcd-target.ts";
-import { seedsOf } from "../harness/seeds.ts";
 import { temporaryFolder } from "../harness/temporary-folder.ts";
 import { checkLinearizable, type Operation } from "./checker.ts";
 import { grpcClient, jsonClient } from "./etcd-client.ts";
@@ -12,7 +12,7 @@ import { type EtcdOp, type EtcdOutput, etcdModel } from "./etcd-model.ts";
 import { recordHistory } from "./record-history.ts";
 
 const operations = Number(process.env["LEADERLAB_OPERATIONS"] ?? 80);
-const { seeds, again } = seedsOf("test/linearizability/linearizability.test.ts", { operations });
+const seeds = getSeeds(3);
 
 interface Target extends AsyncDisposable {
   readonly baseUrl: string;
@@ -34,7 +34,7 @@ for (const seed of seeds) {
     assert.ok(known > recorded.length / 2, "most operations were answered");
     const verdict = checkLinearizable(etcdModel, recorded);
     if (verdict.kind === "linearizable") return;
-    assert.fail(`${described(verdict)}\nTo run it again:\n  ${again(seed)}`);
+    assert.fail(`${described(verdict)}\nLEADERLAB_SEED=${seed}`);
   });
 }
 

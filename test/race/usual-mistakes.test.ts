@@ -1,7 +1,7 @@
 import assert from "node:assert/strict";
 import { after, describe, test } from "node:test";
+import { getSeeds } from "@leaderlab/clock/testing";
 import { needs, parts } from "../harness/required-part.ts";
-import { seedsOf } from "../harness/seeds.ts";
 import { BackendServers } from "./backend-servers.ts";
 import { getMutant, type Mutant, mutants } from "./mutants.ts";
 import { applyMutant, correctWorkers, faultyWorkers, raceWorker } from "./race-worker.ts";
@@ -18,7 +18,7 @@ const basicFaults = [
   "slow",
   "kill",
 ] as const;
-const { seeds } = seedsOf("test/race/usual-mistakes.test.ts", {}, 1);
+const seeds = getSeeds(1);
 const servers = new BackendServers();
 after(() => servers[Symbol.asyncDispose]());
 

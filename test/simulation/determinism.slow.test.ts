@@ -4,6 +4,7 @@ import { createHash } from "node:crypto";
 import { test } from "node:test";
 import { fileURLToPath } from "node:url";
 import { promisify } from "node:util";
+import { getSeeds } from "@leaderlab/clock/testing";
 import { chaoticTimeline } from "./chaotic-run.ts";
 
 const program = fileURLToPath(new URL("./chaotic-run.ts", import.meta.url));
@@ -18,11 +19,11 @@ async function hashElsewhere(seed: number): Promise<string> {
 }
 
 test("the same seed gives the same timeline twice in one process, with any faults", async () => {
-  for (const seed of process.env["LEADERLAB_THOROUGH"] === "1" ? [1, 2, 3] : [1]) {
+  for (const seed of getSeeds(process.env["LEADERLAB_THOROUGH"] === "1" ? 3 : 1)) {
     const first = (await chaoticTimeline(seed)).split("\n");
     const again = (await chaoticTimeline(seed)).split("\n");
     const differs = first.findIndex((line, at) => line !== again[at]);
-    assert.equal(differs, -1, `seed ${seed}: ${first[differs]} … ${again[differs]}`);
+    assert.equal(differs, -1, `LEADERLAB_SEED=${seed}: ${first[differs]} … ${again[differs]}`);
     assert.equal(first.length, again.length);
   }
 });

@@ -1,12 +1,12 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { seedsOf } from "../harness/seeds.ts";
+import { getSeeds } from "@leaderlab/clock/testing";
 import { raftBugs } from "./raft/raft-bugs.ts";
 import { BrokenRule } from "./raft/raft-rules.ts";
 import { type RaftBug, runRandomRaft } from "./raft/random-raft.ts";
 
 const steps = Number(process.env["LEADERLAB_OPERATIONS"] ?? 5000);
-const { seeds, again } = seedsOf("test/simulation/raft-rules.slow.test.ts", { steps }, 40);
+const seeds = getSeeds(40);
 
 for (const members of [3, 5]) {
   test(`${members} members keep raft's safety properties under random faults`, (t) => {
@@ -19,7 +19,7 @@ for (const members of [3, 5]) {
         terms += Math.max(...all.map(({ raft }) => raft.term));
         entries += Math.max(...all.map(({ raft }) => raft.commit));
       } catch (error) {
-        throw new Error(again(seed), { cause: error });
+        throw new Error(`LEADERLAB_SEED=${seed}`, { cause: error });
       }
     }
     t.diagnostic(`${seeds.length} seeds: ${terms} terms, ${entries} committed entries`);

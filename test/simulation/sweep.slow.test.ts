@@ -1,9 +1,9 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
+import { getSeeds } from "@leaderlab/clock/testing";
 import { describeScheduledFault, drawSchedule, simulate } from "@leaderlab/cluster";
-import { seedsOf } from "../harness/seeds.ts";
 
-const { seeds, again } = seedsOf("test/simulation/sweep.slow.test.ts", {}, 8);
+const seeds = getSeeds(8);
 
 test(`with any faults, no invariant is violated: ${seeds.length} seeds`, async () => {
   for (const seed of seeds) {
@@ -16,8 +16,8 @@ test(`with any faults, no invariant is violated: ${seeds.length} seeds`, async (
     const faults = schedule.filter(({ atMs }) => atMs <= first.atMs).map(describeScheduledFault);
     const { nodes } = options;
     assert.fail(
-      `seed ${seed} breaks ${first.invariant} after ${(first.atMs / 1000).toFixed(1)} s: ${first.message}\n` +
-        `${faults.join("\n")}\nagain: ${again(seed)}\nshrunk: npx --no leaderlab sim --seed=${seed} --nodes=${nodes} ` +
+      `LEADERLAB_SEED=${seed} breaks ${first.invariant} after ${(first.atMs / 1000).toFixed(1)} s: ${first.message}\n` +
+        `${faults.join("\n")}\nshrunk: npx --no leaderlab sim --seed=${seed} --nodes=${nodes} ` +
         `--ttl=${ttlSeconds} --hours=${240 / 3600}`,
     );
   }

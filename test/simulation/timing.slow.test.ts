@@ -1,6 +1,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { createSeededRandom } from "@leaderlab/clock";
+import { getSeeds } from "@leaderlab/clock/testing";
 import {
   computeTimings,
   defaultProbe,
@@ -22,7 +23,7 @@ const timings = computeTimings(settings);
 const count = process.env["LEADERLAB_THOROUGH"] === "1" ? 12 : 4;
 
 test("partitions at random moments, which the search did not choose, stay within the bounds", async () => {
-  for (let seed = 1; seed <= count; seed++) {
+  for (const seed of getSeeds(count)) {
     const random = createSeededRandom(seed);
     const wait = () => `${Math.round(random.nextFloat() * 10_000)}ms`;
     const scenario = scenarioSchema.parse({
@@ -53,7 +54,7 @@ test("partitions at random moments, which the search did not choose, stay within
     ];
     for (const [name, ms] of measured) {
       const { minMs, maxMs } = timingOf(timings, name);
-      assert.ok(minMs - 10 <= ms && ms <= maxMs, `seed ${seed}: ${name} took ${ms} ms`);
+      assert.ok(minMs - 10 <= ms && ms <= maxMs, `LEADERLAB_SEED=${seed}: ${name} took ${ms} ms`);
     }
   }
 });

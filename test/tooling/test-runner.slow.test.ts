@@ -7,7 +7,7 @@ import { root } from "../tidy/source-files.ts";
 
 const imports = `import assert from "node:assert/strict";
 import { mkdirSync } from "node:fs";
-import { after, test } from "node:test";
+import { after, describe, test } from "node:test";
 `;
 const passes = `test("passes", () => {});`;
 const fails = `test("fails", () => assert.fail("on purpose"));`;
@@ -19,10 +19,13 @@ interface RunOptions {
   readonly flags?: readonly string[];
   /** The name of a test in `b.test.ts` to put in quarantine. */
   readonly quarantined?: string;
+  /** The expected skips of `b.test.ts`. If given, other skips fail, as they do in CI. */
+  readonly skips?: readonly { readonly reason: string; readonly tests?: readonly string[] }[];
 }
 
 /** Runs these test files as one package, so that they share a process. */
-function runTests(files: Record<string, string>, { flags = [], quarantined }: RunOptions = {}) {
+function runTests(files: Record<string, string>, options: RunOptions = {}) {
+  const { flags = [], quarantined, skips } = options;
   mkdirSync(join(root, ".cache"), { recursive: true });
   const home = mkdtempSync(join(root, ".cache", "runner-"));
   try {
@@ -35,8 +38,15 @@ function runTests(files: Record<string, string>, { flags = [], quarantined }: Ru
     const entries = quarantined ? [{ file, test: quarantined, reason: "a known race" }] : [];
     const list = join(home, "quarantine.json");
     writeFileSync(list, JSON.stringify(entries));
-    const args = ["scripts/run-tests.mjs", "--quarantine", list, ...flags, folder];
-    const env = { ...process.env, MARKER: join(home, "marker") };
+    const skipList = join(home, "skips.json");
+    writeFileSync(skipList, JSON.stringify((skips ?? []).map((skip) => ({ file, ...skip }))));
+    const lists = ["--quarantine", list, "--skips", skipList];
+    const args = ["scripts/run-tests.mjs", ...lists, ...flags, folder];
+    const env = {
+      ...process.env,
+      LEADERLAB_REQUIRE_PARTS: skips ? "1" : "",
+      MARKER: join(home, "marker"),
+    };
     const { status, stdout } = spawnSync(process.execPath, args, {
       cwd: root,
       env,
@@ -79,8 +89,32 @@ test("a run in which every test was skipped does not pass", () => {
   assert.deepEqual([status, summary], [1, "0 passed, 0 failed, 1 skipped"]);
 });
 
+test("in CI a skip fails, unless it is declared for that file, reason and test", () => {
+  const skip = (name: string, reason: string) => `test("${name}", (t) => t.skip("${reason}"));`;
+  const declared = skip("declared", "3.4 differs");
+  const skips = [{ reason: "3.4 differs", tests: ["declared"] }];
+  const expected = runTests({ a: passes, b: declared }, { skips });
+  assert.deepEqual([expected.status, expected.summary], [0, "1 passed, 0 failed, 1 skipped"]);
+  const { status, stdout, summary } = runTests(
+    {
+      a: declared,
+      b: declared + skip("other", "3.4 differs") + skip("declared", "3.5 differs"),
+      c: `${passes} describe("suite", { skip: true }, () => {});`,
+    },
+    { skips },
+  );
+  assert.deepEqual([status, summary], [1, "1 passed, 4 failed, 1 skipped"]);
+  assert.match(stdout, /Unexpected skip: 3\.5 differs\n.*test\/expected-skips\.json/);
+});
+
+test("a skip for a missing program or a slow machine cannot be declared", () => {
+  for (const reason of ["jq is not installed", "the machine kept etcd waiting"]) {
+    assert.equal(runTests({ b: passes }, { skips: [{ reason }] }).status, 2);
+  }
+});
+
 test("a quarantined test is listed with its reason, and excuses no other failure", () => {
-  const alone = runTests({ a: passes, b: failsOnce }, { quarantined: "fails once" });
+  const alone = runTests({ a: passes, b: failsOnce }, { quarantined: "fails once", skips: [] });
   assert.deepEqual([alone.status, alone.summary], [0, "1 passed, 0 failed, 1 skipped"]);
   assert.match(alone.stdout, /b\.test\.ts: fails once\n +a known race/);
   assert.equal(runTests({ b: failsOnce + fails }, { quarantined: "fails once" }).status, 1);

@@ -1,12 +1,12 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { createSeededRandom, type Random } from "@leaderlab/clock";
+import { getSeeds } from "@leaderlab/clock/testing";
 import { type EtcdServer, startEtcd } from "@leaderlab/etcd-server";
 import { etcd } from "@leaderlab/proto";
 import { createRpcClient, type RpcClient } from "@leaderlab/rpc/client";
 import { etcdVersion, startDefaultEtcd } from "../harness/default-etcd.ts";
 import { realEtcd, targetName } from "../harness/etcd-target.ts";
-import { seedsOf } from "../harness/seeds.ts";
 import { temporaryFolder } from "../harness/temporary-folder.ts";
 import { grpcClient } from "../linearizability/etcd-client.ts";
 import { type EtcdOp, type EtcdOutput, revisionOf } from "../linearizability/etcd-model.ts";
@@ -17,11 +17,7 @@ import type { WatchRecord, WatchWish } from "./watch-record.ts";
 import { endKey, type WatchingOptions, watchToTheEnd } from "./watching-client.ts";
 
 const operations = Number(process.env["LEADERLAB_OPERATIONS"] ?? 1500);
-const { seeds, again } = seedsOf(
-  "test/watch-guarantees/watch-guarantees.test.ts",
-  { operations },
-  1,
-);
+const seeds = getSeeds(1);
 const writers = 3;
 /** The number of revisions that each compaction retains. */
 const historyLeft = 300;
@@ -71,7 +67,7 @@ for (const seed of seeds) {
       .flatMap((record) => brokenGuarantees(record, truth))
       .filter((line) => etcdVersion() !== "3.4" || !isDefectOf34(line, played));
     if (broken.length === 0) return;
-    assert.fail(`${broken.slice(0, 20).join("\n")}\nTo run it again:\n  ${again(seed)}`);
+    assert.fail(`${broken.slice(0, 20).join("\n")}\nLEADERLAB_SEED=${seed}`);
   });
 }
 

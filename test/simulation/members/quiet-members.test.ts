@@ -1,10 +1,11 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
+import { getSeeds } from "@leaderlab/clock/testing";
 import { SimulatedCluster } from "../../../packages/etcd-member/src/testing/simulated-cluster.ts";
 
 const isThorough = process.env["LEADERLAB_THOROUGH"] === "1";
 const quietMinutes = isThorough ? 60 : 5;
-const seeds = Array.from({ length: isThorough ? 100 : 8 }, (_, index) => index + 1);
+const seeds = getSeeds(isThorough ? 100 : 8);
 
 const termsOf = ({ members }: SimulatedCluster) =>
   members.map(({ disk }) => disk.log.hardState.term);
@@ -32,16 +33,16 @@ test("a member that was partitioned, frozen or killed rejoins without an electio
     const [back, other] = followers as [(typeof followers)[0], (typeof followers)[0]];
     const links = cluster.members.filter((member) => member !== back);
     for (const { id } of links) cluster.network.link(back.id, id).cut();
-    await cluster.clock.advance(5000 + seed * 97);
+    await cluster.clock.advance(5000 + (seed % 128) * 97);
     for (const { id } of links) cluster.network.link(back.id, id).heal();
     other.freeze();
-    await cluster.clock.advance(3000 + seed * 31);
+    await cluster.clock.advance(3000 + (seed % 128) * 31);
     other.thaw();
     back.kill();
     await cluster.clock.advance(3000);
     back.start();
     await cluster.clock.advance(5000);
-    assert.deepEqual(termsOf(cluster), terms, `seed ${seed}`);
+    assert.deepEqual(termsOf(cluster), terms, `LEADERLAB_SEED=${seed}`);
   }
 });
 
@@ -65,6 +66,9 @@ test("after one leader change, a dead client's lease expires within 2 TTLs plus 
     await cluster.clock.runUntil(() => !isThere(), 20_000);
     const heldMs = cluster.clock.now() - grantedMs;
     const isInTime = heldMs >= ttlMs && heldMs <= 2 * ttlMs + 1500 + electionMs;
-    assert.ok(isInTime, `seed ${seed}: ${heldMs} ms, with an election of ${electionMs} ms`);
+    assert.ok(
+      isInTime,
+      `LEADERLAB_SEED=${seed}: ${heldMs} ms, with an election of ${electionMs} ms`,
+    );
   }
 });

@@ -1,17 +1,13 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
+import { getSeeds, includesDefaultSeeds } from "@leaderlab/clock/testing";
 import { type Etcd, EtcdError, type MemberStore } from "@leaderlab/etcd-core";
 import { Member } from "@leaderlab/etcd-member";
 import { withMethods } from "../../../packages/etcd-member/src/testing/planted-bug.ts";
-import { seedsOf } from "../../harness/seeds.ts";
 import { runReplicas } from "./run-replicas.ts";
 
 const defaultSeeds = 8;
-const { seeds, again } = seedsOf(
-  "test/simulation/replicas/replicas.slow.test.ts",
-  {},
-  defaultSeeds,
-);
+const seeds = getSeeds(defaultSeeds);
 
 /** Responses that at least one run must produce, so that the test cannot pass vacuously. */
 const exercised = [
@@ -49,10 +45,10 @@ test(`under random requests and faults, replicas agree and hold exactly the ackn
     try {
       await runReplicas(seed, tally);
     } catch (error) {
-      throw new Error(`seed ${seed}; again: ${again(seed)}`, { cause: error });
+      throw new Error(`LEADERLAB_SEED=${seed}`, { cause: error });
     }
   }
-  if (seeds.length < defaultSeeds) return;
+  if (!includesDefaultSeeds(seeds, defaultSeeds)) return;
   assert.deepEqual(
     exercised.filter((response) => !tally.has(response)),
     [],

@@ -14,7 +14,7 @@ import { visibleText } from "./visible-text.ts";
 
 const both = [brokenReport, goodReport];
 const sourceOf = (file: string) => (file === "deploy/lnd.yaml" ? sampleSource : undefined);
-const sample = fc.sample(hostileReports, { numRuns: 60, seed: 7 });
+const sample = fc.sample(hostileReports, { numRuns: 60 });
 
 test("cases have ids that are unique, made of names, and the same when lines move", () => {
   const ids = casesOf(brokenReport).map(({ id }) => id);

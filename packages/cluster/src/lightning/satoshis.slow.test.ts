@@ -5,6 +5,7 @@ import { join } from "node:path";
 import { test } from "node:test";
 import { createSeededRandom, createSystemRandom } from "@leaderlab/clock";
 import { createRealClock } from "@leaderlab/clock/real";
+import { getSeed, getSeeds } from "@leaderlab/clock/testing";
 import { clusterName, createChainNetwork } from "@leaderlab/lnd-sim";
 import * as lnd from "@leaderlab/proto/lnd";
 import { type ClusterOptions, startCluster } from "../cluster/cluster.ts";
@@ -120,14 +121,14 @@ async function check(fabric: ClusterOptions, seed: number, actions: number): Pro
 const what = "no satoshi appears or vanishes over payments, blocks, new channels, kills, failovers";
 
 test(`${what}, in simulation`, async () => {
-  const seeds = process.env["LEADERLAB_THOROUGH"] === "1" ? [1, 2, 3, 4, 5, 6, 7, 8, 9, 10] : [1];
+  const seeds = getSeeds(process.env["LEADERLAB_THOROUGH"] === "1" ? 10 : 1);
   for (const seed of seeds) await check({ runtime: "memory", seed }, seed, 60);
 });
 
 test(`${what}, on sockets`, { timeout: 4 * minute }, async () => {
   const folder = mkdtempSync(join(tmpdir(), "leaderlab-satoshis-"));
   try {
-    await check({ clock: createRealClock(), random: createSystemRandom(), folder }, 1, 40);
+    await check({ clock: createRealClock(), random: createSystemRandom(), folder }, getSeed(), 40);
   } finally {
     rmSync(folder, { recursive: true });
   }

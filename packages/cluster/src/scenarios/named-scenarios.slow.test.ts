@@ -1,5 +1,6 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
+import { getSeeds } from "@leaderlab/clock/testing";
 import { startCluster } from "../cluster/cluster.ts";
 import { namedScenario, scenarioNames } from "./named-scenarios.ts";
 import { runScenario, scenarioCluster } from "./run-scenario.ts";
@@ -11,7 +12,7 @@ for (const name of scenarioNames()) {
   const scenario = namedScenario(name);
   assert.ok(scenario);
   test(`in simulation: ${scenario.title}`, async () => {
-    for (const seed of dependOnSeed.has(name) ? [1] : [1, 2]) {
+    for (const seed of dependOnSeed.has(name) ? [1] : getSeeds(2)) {
       const options = { runtime: "memory", seed, ...scenarioCluster(scenario) } as const;
       await using cluster = await startCluster(options);
       const { holds, verdicts } = await runScenario(scenario, cluster);
@@ -19,7 +20,10 @@ for (const name of scenarioNames()) {
       const wrong = verdicts.filter(({ problem }) => problem !== undefined);
       assert.ok(
         holds,
-        wrong.map(({ expectation, problem }) => `${expectation}: ${problem}`).join("\n"),
+        [
+          `LEADERLAB_SEED=${seed}`,
+          ...wrong.map(({ expectation, problem }) => `${expectation}: ${problem}`),
+        ].join("\n"),
       );
     }
   });

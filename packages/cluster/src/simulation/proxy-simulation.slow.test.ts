@@ -1,5 +1,6 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
+import { getSeeds, includesDefaultSeeds } from "@leaderlab/clock/testing";
 import { drawSchedule } from "./chaos.ts";
 import { simulate } from "./simulate.ts";
 
@@ -20,16 +21,17 @@ test("a proxy does not change the other faults of a simulation", () => {
 
 test("during chaos no request reaches a follower through the proxy, and in the end it finds the leader", async () => {
   let turns = 0;
-  for (const seed of [1, 2, 3]) {
+  const seeds = getSeeds(3);
+  for (const seed of seeds) {
     const schedule = drawSchedule({ ...shape, seed, profile: "chaos", hasProxy: true });
     const options = { ...shape, seed, hasProxy: true };
     const onEvent = ({ kind }: { kind: string }) => {
       if (kind === "proxyTurned") turns += 1;
     };
     const { violations } = await simulate(options, schedule, { onEvent });
-    assert.deepEqual(violations, [], `seed ${seed}`);
+    assert.deepEqual(violations, [], `LEADERLAB_SEED=${seed}`);
   }
-  assert.ok(turns > 10, `it turned ${turns} times`);
+  if (includesDefaultSeeds(seeds, 3)) assert.ok(turns > 10, `it turned ${turns} times`);
 });
 
 test("a run with a proxy is repeatable with the same seed", async () => {

@@ -1,5 +1,6 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
+import { getSeeds, includesDefaultSeeds } from "@leaderlab/clock/testing";
 import type { FaultSpec } from "../faults/fault-table.ts";
 import { drawSchedule } from "./chaos.ts";
 import { generateMemberChaos } from "./member-chaos.ts";
@@ -15,7 +16,8 @@ const kindsIn = (schedule: readonly ScheduledFault[]) =>
 
 test("every kind of fault that a simulation draws, including those of the leader, is read from a file unchanged", () => {
   const drawn = new Set<string>();
-  for (let seed = 1; seed <= 100; seed++) {
+  const seeds = getSeeds(100);
+  for (const seed of seeds) {
     const schedule = drawSchedule({
       profile: "chaos",
       seed,
@@ -29,6 +31,7 @@ test("every kind of fault that a simulation draws, including those of the leader
     );
     for (const kind of kindsIn(schedule)) drawn.add(kind);
   }
+  if (!includesDefaultSeeds(seeds, 100)) return;
   // A new kind is not drawn until chaos.ts lists it, because that changes the run of every seed.
   assert.equal(
     [...drawn].sort().join(" "),
@@ -136,7 +139,7 @@ test("chaos at a proxy reaches each of its links, for up to twice the TTL", () =
 
 test("chaos is in order, begins after 5 s, ends with the run, and concerns members only if there are several", () => {
   const options = { ...days, profile: "chaos", hasProxy: true, etcdMembers: 2 } as const;
-  for (let seed = 0; seed < 10; seed++) {
+  for (const seed of getSeeds(10)) {
     let lastMs = 5000;
     for (const { atMs, lastsMs } of drawSchedule({ ...options, seed, durationMs: minute })) {
       assert.ok(atMs >= lastMs && lastsMs > 0 && atMs + lastsMs <= minute);

@@ -1,5 +1,6 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
+import { getSeeds } from "@leaderlab/clock/testing";
 import {
   computeTimings,
   defaultProbe,
@@ -11,10 +12,7 @@ import { forkRandom } from "../runtimes/memory/fork-random.ts";
 import { simulatedTimings, simulateTimings } from "./simulate-timings.ts";
 
 const isThorough = process.env["LEADERLAB_THOROUGH"] === "1";
-const seedCount = Number(process.env["LEADERLAB_SEEDS"] ?? (isThorough ? 6 : 2));
-const seeds =
-  process.env["LEADERLAB_SEED"]?.split(",").map(Number) ??
-  Array.from({ length: seedCount }, (_, index) => index + 1);
+const seeds = getSeeds(isThorough ? 6 : 2);
 
 /** A bound allows half a second for etcd's expiry tick, which no run can aim at. */
 const resolutionMs = 750;

@@ -1,15 +1,13 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
+import { getSeeds, includesDefaultSeeds } from "@leaderlab/clock/testing";
 import { ln } from "../testing/memory-lab.ts";
 import type { MemoryNode } from "../testing/memory-node.ts";
 import { createHistory, playStep, type Step } from "../testing/random-history.ts";
 import { RestartableLab } from "../testing/restartable-lab.ts";
 
 const size = 3;
-const seedCount = Number(process.env["LEADERLAB_SEEDS"] ?? 2);
-const seeds =
-  process.env["LEADERLAB_SEED"]?.split(",").map(Number) ??
-  Array.from({ length: seedCount }, (_, index) => index + 1);
+const seeds = getSeeds(2);
 
 /** Reads what an app sees of a node, without txids and channel IDs, which are random. */
 async function observe(node: MemoryNode) {
@@ -117,7 +115,8 @@ test("a stuck payment stays stuck across restarts, and can then be released", as
 for (const seed of seeds) {
   test(`a restarted lab equals one that kept running (LEADERLAB_SEED=${seed})`, async () => {
     const history = createHistory(seed, 40, size);
-    assert.ok(history.some(({ kind }) => kind === "restart" || kind === "crash"));
+    const hasRestart = history.some(({ kind }) => kind === "restart" || kind === "crash");
+    if (includesDefaultSeeds(seeds, 2)) assert.ok(hasRestart);
     await compare(history);
   });
 }

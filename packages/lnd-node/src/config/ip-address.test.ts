@@ -2,6 +2,7 @@ import assert from "node:assert/strict";
 import { isIP } from "node:net";
 import { test } from "node:test";
 import { createSeededRandom } from "@leaderlab/clock";
+import { getSeed } from "@leaderlab/clock/testing";
 import { isInRange, parseIp, parseIpRange } from "./ip-address.ts";
 
 test("an IPv4 address equals its IPv4-mapped IPv6 address", () => {
@@ -25,7 +26,7 @@ test("a range contains the addresses with the same prefix", () => {
 });
 
 test("an IP address is valid exactly when Node accepts it", () => {
-  const random = createSeededRandom(1);
+  const random = createSeededRandom(getSeed());
   const valid = ["1:2:3:4:5:6:7:8", "::", "::1.2.3.4", "1::8", "127.0.0.1", "a:b:c:d:e:f:1.2.3.4"];
   const letters = ":.0129af";
   for (let round = 0; round < 20_000; round++) {

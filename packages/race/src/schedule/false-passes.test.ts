@@ -1,6 +1,7 @@
 import assert from "node:assert/strict";
 import { createHash } from "node:crypto";
 import { test } from "node:test";
+import { getSeeds } from "@leaderlab/clock/testing";
 import { toEvents } from "../testing/events.ts";
 import { type Behaviour, createSimulatedHarness } from "../testing/simulated-harness.ts";
 import { findAdvice } from "../verdict/advice.ts";
@@ -10,7 +11,7 @@ import type { RaceResult, ScheduleOptions } from "./race-options.ts";
 const race = (behaviour: Behaviour, options: Partial<ScheduleOptions> = {}) =>
   createSimulatedHarness(behaviour).race(options);
 const outcome = ({ verdict, evidence }: RaceResult) => `${verdict}: ${evidence.missing.join("\n")}`;
-const seeds = [1, 2, 3];
+const seeds = getSeeds(3);
 
 interface TurnOptions {
   readonly nameRun?: (turn: number, copy: number) => string;

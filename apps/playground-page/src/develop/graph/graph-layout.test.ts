@@ -1,6 +1,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { createSeededRandom } from "@leaderlab/clock";
+import { getSeeds } from "@leaderlab/clock/testing";
 import { distance, getNodeBox, inflate, overlaps, type Point, type Rect } from "./geometry.ts";
 import { type GraphLayout, layOutGraph } from "./graph-layout.ts";
 import { getEnds } from "./place-bars.ts";
@@ -74,7 +75,8 @@ const listBars = ({ channels }: GraphLayout) =>
   new Map([...channels].map(([id, { center }]) => [id, center]));
 
 test("12 nodes and 30 channels fit the width, and no box or wire covers a box", () => {
-  for (const [seed, width] of [...widths, ...widths].entries()) {
+  for (const seed of getSeeds(8)) {
+    const width = widths[seed % widths.length] as number;
     const topology = randomNetwork(seed, 12, 30);
     const layout = layOutGraph(topology, width);
     assert.equal(layout.grid.width, width);
