@@ -21,7 +21,8 @@ const pinWorkspaces = (text) => text.replaceAll(/("@leaderlab\/[\w-]+": ")[^"]+/
 
 const lock = JSON.parse(pinWorkspaces(read("package-lock.json")));
 lock.version = lock.packages[""].version = version;
-for (const [folder, entry] of Object.entries(lock.packages)) {
+for (const folder of Object.keys(lock.packages)) {
+  const entry = lock.packages[folder];
   if (!entry.name?.startsWith("@leaderlab/") || folder.includes("node_modules")) continue;
   entry.version = version;
   edit(join(folder, "package.json"), (text) =>
