@@ -9,11 +9,12 @@ const folder = mkdtempSync(join(tmpdir(), "leaderlab-worst-"));
 after(() => rmSync(folder, { recursive: true }));
 
 test("timing saves its longest split brain as a scenario that passes with the same figure", async () => {
-  const path = join(folder, "timing.yaml");
+  const path = join(folder, "worst run.yaml");
   const flags = ["--simulate=1", "--etcd-latency=4ms", "--json", `--save-worst=${path}`];
   const { stdout, stderr } = await runAt(["timing", ...flags]);
   const { maxMs } = JSON.parse(stdout)[0].simulated.distributions.at(-1);
-  assert.match(stderr, /^Saved the worst run in .* --seed 1`/);
+  assert.match(stderr, /^Saved the worst run in /);
+  assert.ok(stderr.includes(`\`leaderlab scenario run '${path}' --seed 1\``), stderr);
   const text = readFileSync(path, "utf8");
   assert.match(text, new RegExp(`split brain for ${(maxMs / 1000).toFixed(1)} s`));
   assert.doesNotMatch(text, /--sim\./);

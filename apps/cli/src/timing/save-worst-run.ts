@@ -2,6 +2,7 @@ import { findWorstRun } from "@leaderlab/cluster/state";
 import { formatRunFile, type SearchRun } from "@leaderlab/cluster/worst-case";
 import { writeOutput } from "@leaderlab/files";
 import { SaveError } from "../command-line/usage-error.ts";
+import { quote } from "../lab-folder/env-file.ts";
 import type { Terminal } from "../terminal/terminal.ts";
 
 /**
@@ -24,6 +25,6 @@ export async function saveWorstRun(
     throw new SaveError(`cannot save the worst run: ${error.message}`);
   });
   terminal.err(
-    `Saved the worst run in ${path}. Repeat it with \`leaderlab scenario run FILE --seed ${run.seed}\`, and add --real to confirm it on real programs.\n`,
+    `Saved the worst run in ${path}. Repeat it with \`leaderlab scenario run ${quote(path)} --seed ${run.seed}\`, and add --real to confirm it on real programs.\n`,
   );
 }

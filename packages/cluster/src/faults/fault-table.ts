@@ -60,7 +60,7 @@ export const faultNames = Object.keys(faultKinds) as readonly FaultName[];
 
 /**
  * Preferred names, and the kinds that they stand for. Input may use either. Timelines, API
- * responses and stored files always have the kind, which programs match on.
+ * responses and recordings always have the kind, which programs match on.
  */
 export const faultAliases = { partition: "blackhole" } as const;
 

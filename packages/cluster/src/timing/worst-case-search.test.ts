@@ -38,7 +38,11 @@ test("split brain is longest for a later leader whose clients are calling", asyn
 
 test("a saved run passes, with the figure that the search found", async () => {
   const played = await new WorstCaseSearch({ scenario: partition, etcdLatencyMs: 10 }).play(0, 1);
-  const scenario = readScenario(await formatRunFile(played), "worst.yaml");
+  const text = await formatRunFile(played);
+  assert.match(text, /kind: partition/);
+  const scenario = readScenario(text, "worst.yaml");
+  const olderText = text.replace("kind: partition", "kind: blackhole");
+  assert.deepEqual(readScenario(olderText, "older.yaml"), scenario);
   const run = await ScenarioRun.start({ scenario, seed: 1 });
   await run.runToEnd(3_600_000);
   assert.equal(run.outcome().verdict, "pass");

@@ -1,8 +1,9 @@
 import { formatSeconds } from "@leaderlab/clock";
 import { Document, isMap, isSeq } from "yaml";
+import { preferredFaultName, resolveFaultName } from "../faults/fault-table.ts";
 import { matches } from "../scenarios/judge-expectation.ts";
 import { stepsLimitMs } from "../scenarios/run-scenario.ts";
-import { type Expectation, scenarioSchema } from "../scenarios/scenario.ts";
+import { type Expectation, type ScenarioStep, scenarioSchema } from "../scenarios/scenario.ts";
 import { ScenarioRun } from "../scenarios/scenario-run.ts";
 import { measureService } from "../timeline/state/service-meter.ts";
 import { toSpan } from "./incident-steps.ts";
@@ -29,7 +30,7 @@ export async function formatRunFile({
     title,
     about: `One run of the search for the worst case. With --seed ${seed}, it predicts ${figure}.`,
     ...withoutDefaults(settings),
-    steps,
+    steps: steps.map(withPreferredFaultName),
     expect,
   };
   const document = new Document(file, { aliasDuplicateObjects: false });
@@ -37,6 +38,13 @@ export async function formatRunFile({
     for (const item of isSeq(list) ? list.items : []) if (isMap(item)) item.flow = true;
   }
   return document.toString({ lineWidth: 0 });
+}
+
+/** Names a step's fault as the docs do, because people read and edit the file. */
+function withPreferredFaultName(step: ScenarioStep): object {
+  const kind = resolveFaultName(step.inject?.kind);
+  if (kind === undefined) return step;
+  return { ...step, inject: { ...step.inject, kind: preferredFaultName(kind) } };
 }
 
 /** Names the harm that the fault causes, and returns expectations that the handover cannot meet. */
