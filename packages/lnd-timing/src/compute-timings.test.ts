@@ -82,6 +82,15 @@ test("a suggestion meets its target, and changes nothing unnecessarily", () => {
   assert.deepEqual(suggestSettings(lndDefaults, { maxOutageMs: 200_000 }).changes, []);
 });
 
+test("a suggestion says how much split brain remains, unless the target limits it", () => {
+  const conflicting = { ...lndDefaults, ttlSeconds: 30 };
+  const { changes, remarks } = suggestSettings(conflicting, {});
+  assert.deepEqual(changes, ["--cluster.leader-session-ttl=82"]);
+  assert.match(remarks.join(), /still allow split brain for up to 72\.7 s\. Pass --max-overlap/);
+  const limited = suggestSettings(conflicting, { maxOverlapMs: 15_000 });
+  assert.doesNotMatch(limited.remarks.join(), /--max-overlap/);
+});
+
 test("an impossible target is refused with the reason, and with what is possible instead", () => {
   for (const [target, reason] of [
     [{ maxOutageMs: 3000 }, /the shortest that settings can ensure is ([\d.]+) s, because etcd/],

@@ -55,7 +55,7 @@ export function suggestSettings(current: TimingSettings, target: TimingTarget): 
   );
   for (const base of bases) {
     const found = withEachTtl(base, target).find((candidate) => isMet(candidate, target));
-    if (found !== undefined) return toSuggestion(current, found);
+    if (found !== undefined) return toSuggestion(current, found, target);
   }
   const remarks = explainUnmetTarget(withEachTtl(bases.at(-1) ?? current), target);
   return { settings: current, isMet: false, changes: [], remarks };
@@ -159,7 +159,11 @@ function explainUnmetTarget(
   ];
 }
 
-function toSuggestion(current: TimingSettings, settings: TimingSettings): Suggestion {
+function toSuggestion(
+  current: TimingSettings,
+  settings: TimingSettings,
+  { maxOverlapMs }: TimingTarget,
+): Suggestion {
   const describeSettings = (candidate: TimingSettings) => [
     ...Object.entries(electionOptions(candidate)).map(([name, value]) => `--${name}=${value}`),
     `probe period ${candidate.probe.periodMs / 1000}s`,
@@ -172,5 +176,10 @@ function toSuggestion(current: TimingSettings, settings: TimingSettings): Sugges
     settings.ttlSeconds < safeTtlSeconds
       ? [`with this TTL a node loses leadership if etcd does not respond for ${seconds(marginMs)}`]
       : [];
+  if (changes.length > 0 && maxOverlapMs === undefined) {
+    remarks.push(
+      `these settings still allow split brain for up to ${seconds(worstCaseOf(settings).overlapMs)}. Pass --max-overlap to limit it`,
+    );
+  }
   return { settings, isMet: true, changes, remarks: [...listCosts(current, settings), ...remarks] };
 }
