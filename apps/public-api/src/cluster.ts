@@ -22,6 +22,7 @@ export {
   replay,
   runScenario,
   ScenarioError,
+  scenarioCluster,
   simulate,
   startCluster,
   startInvoiceWorkload,

@@ -161,8 +161,6 @@ export {
   /** @deprecated Internal to leaderlab. */
   type Suggestion,
   /** @deprecated Internal to leaderlab. */
-  scenarioCluster,
-  /** @deprecated Internal to leaderlab. */
   scenarioJsonSchema,
   /** @deprecated Internal to leaderlab. */
   scenarioNames,
