@@ -66,6 +66,11 @@ test("the README quotes the whole range of etcd's measured rates", () => {
   assert.ok(read("README.md").includes(range), `README.md should say "${range}"`);
 });
 
+test("docs/race.md and race's help agree on how long a race takes", () => {
+  const length = /A race lasts (\d+ to \d+ times)/.exec(read("docs/race.md"))?.[1];
+  assert.ok(read("docs/commands.md").includes(`takes ${length} the TTL`), length);
+});
+
 test("every file in examples/ is included by a page", () => {
   const included = pages.flatMap(({ text }) => listExamples(text));
   const files = projectFiles().filter(({ path }) => path.startsWith("examples/"));

@@ -45,6 +45,19 @@ A wiped process stays down until a \`start\`. The lab creates the first wallet, 
 
 ${table(["action", "effect", "fields"], adminRows(steps?.items?.properties?.["admin"]))}
 
+To enable authentication before lnd connects, start the nodes yourself:
+
+\`\`\`yaml
+lnd: { "*": [--db.etcd.user=lnd, --db.etcd.pass=first] }
+startsNodes: false
+steps:
+  - admin: { action: addUser, user: lnd, password: first }
+  - admin: { action: enableAuth }
+  - start: lnd-1
+  - await: { kind: state, node: lnd-1, state: SERVER_ACTIVE }
+  - admin: { action: changePassword, user: lnd, password: second }
+\`\`\`
+
 ## Faults
 
 The same objects work in \`inject\`, \`cluster.inject()\` and \`POST /api/faults\`. \`leaderlab fault KIND\` takes the fields as flags:

@@ -54,7 +54,7 @@ const flags = {
   },
   for: flag({
     placeholder: "DURATION",
-    help: "How long to race after the first copy starts working, such as 1m. Default: one round of all faults, which takes about thirty times the TTL.",
+    help: "How long to race after the first copy starts working, such as 1m. Default: one round of all faults, which takes 30 to 40 times the TTL.",
     read: duration,
   }),
   begins: flag({

@@ -11,7 +11,7 @@ export const passesWhileLocked: ProbeRule<"PROBE022"> = {
   title: "a single node that counts as ready while its wallet is locked",
   reason:
     "lnd opens its ports at once, and answers while it migrates its database or waits for its wallet password. Until it serves, it refuses almost every call. A check of the port, of the process, or of any reply passes during all of that time.",
-  advice: `${readinessAdvice} If clients must reach a locked node to unlock it, pass --contract leader.`,
+  advice: `${readinessAdvice} If clients must reach a locked node to unlock it, pass \`--contract leader\`.`,
   example: {
     wrong: "curl -sk https://localhost:8080/v1/getinfo",
     right: "lncli state | grep -q SERVER_ACTIVE",
