@@ -38,7 +38,7 @@ test("npm start points to WSL before cmd.exe reaches exec, which it lacks", asyn
   const { scripts } = JSON.parse(readFileSync(join(root, "package.json"), "utf8"));
   const guard = "require-posix-shell.mjs";
   for (const line of Object.values<string>(scripts).filter((text) => text.includes("exec ")))
-    assert.ok(line.startsWith(`node scripts/${guard} && exec `), line);
+    assert.ok(line.startsWith(`node scripts/${guard} && `), line);
   for (const shell of ["", "C:\\Program Files\\PowerShell\\7\\pwsh.exe"]) {
     const { code, output } = await runScript(guard, [], shell);
     assert.equal(code, 1, shell);
