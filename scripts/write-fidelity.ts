@@ -49,7 +49,7 @@ ${renderDifferences(lndDifferences)}
 
 ### Startup costs
 
-A proxy counted the calls between etcd and lnd 0.21.99 without channels. A simulated node makes as many, whatever its version and database, but
+A proxy counted the calls between etcd and lnd 0.21.99 without channels. Unless it starts quickly, a simulated node makes as many, whatever its version and database, but
 leaves out lnd's background work. A real node with channels loads more, which was not measured.
 
 | | calls in a row | key derivation |

@@ -5,7 +5,7 @@ export const etcdDifferences: Differences = {
   Storage:
     "Data is in memory. `--snapshot-on-exit` saves it on a graceful stop, and a kill loses everything since. Only with that flag is `--data-dir` locked against a second server. A real etcd's data (3.5 or 3.6) is loaded and never modified, but refused if that etcd was killed, because the WAL is not read.",
   Quota:
-    "V8's heap caps it: 2 GiB on a machine with 16 GiB, about 56 MiB with `--max-old-space-size=96`. `dbSize` and `dbSizeInUse` are computed, and are within a few per cent of etcd's.",
+    "V8's heap caps it: 2 GiB on a machine with 16 GiB, about 56 MiB with `--max-old-space-size=96`. Writes beyond it fail with `database space exceeded`. `dbSize` and `dbSizeInUse` are computed, and are within a few per cent of etcd's.",
   Snapshots:
     "They are real bbolt files, but always defragmented. A real etcd's lease checkpoints are ignored, so each lease gets its full TTL again.",
   "One member":
@@ -13,20 +13,20 @@ export const etcdDifferences: Differences = {
   "Several members":
     "With `--members`, they share one process, quota, certificate and saved state, and every start bootstraps a new cluster. They have no peer ports, so the peer TLS flags have no effect, and `--name`, `--initial-cluster` and Unix sockets are refused. An added member gets the next free name, and runs only once a program starts it. A wiped member's bootstrap check reaches its peers even across a partition.",
   "Requests in a cluster":
-    "A committed write that exceeds a member's quota raises NOSPACE and succeeds; etcd stores it too, but may report an error. A new leader delays LeaseTimeToLive until its first commit; etcd may respond from its old state. A lagging member catches up before it checks a newer token; etcd returns `user name is empty` if it has not applied `auth enable`. Removing the last voter is refused even with `--strict-reconfig-check=false`.",
+    "A committed write that exceeds a member's quota raises its NOSPACE alarm and succeeds; etcd stores it too, but may report an error. A new leader delays LeaseTimeToLive until its first commit; etcd may respond from its old state. A lagging member catches up before it checks a newer token; etcd returns `user name is empty` if it has not applied `auth enable`. Removing the last voter is refused even with `--strict-reconfig-check=false`.",
   "Extra limits":
     "A member with 100,000 writes or 256 MiB in progress (less with a small heap) returns `too many requests`, and a leader with that much uncommitted data drops proposals. Transactions nest at most 500 deep, and a JSON body has at most 1,000,000 values.",
   "Graceful stop":
     "After SIGTERM, open calls continue for up to 1 s. etcd takes 7 s if a client has an open stream, and 1 s if one is merely connected. In a scenario, `etcdDown` with `stopMs: 7000` reproduces that.",
   Timing:
-    "Leases and simple tokens expire exactly on time; etcd is up to 0.5 s and 1 s late. A watch gets past events at once, not at the next 100 ms tick, and progress notifications have no jitter.",
+    "Leases and simple tokens expire exactly on time; in etcd, a lease is up to 0.5 s late, and a token up to 1 s. A watch gets past events at once, not at the next 100 ms tick, and progress notifications have no jitter.",
   Authentication:
     "A token with a future index is rejected; etcd waits for that index. RSA keys for JWT need 2048 bits. A login fails if users or roles change during 100 password comparisons in a row. With `--client-cert-auth` and no Accept header, the gateway acts without a user; etcd's acts as the user of the server's certificate.",
   Sorting:
     "More than 12 results with the same sort key are ordered by key; etcd's order is undefined.",
   Observers: "An election's observer continues after a compaction; etcd ends its stream.",
   "Requests that crash etcd":
-    "A compaction works at a revision that deleted a key and put it again. Three other requests get an error: a transaction that deletes an open range and puts one of its keys with `ignore_value` or `ignore_lease`, an alarm with an unknown action, and an invalid peer URL for a member that has not started.",
+    "Four requests make etcd panic. Here, a compaction at a revision that deleted a key and put it again succeeds, and the other three get an error: a transaction that deletes an open range and puts one of its keys with `ignore_value` or `ignore_lease`, an alarm with an unknown action, and an invalid peer URL for a member that has not started.",
   "gRPC framing":
     "A call without a DATA frame gets a response; etcd leaves it open. grpc-go's measuring pings are acknowledged up to 50 ms late.",
   "gRPC over TLS":

@@ -21,7 +21,7 @@ export const lndDifferences: Differences = {
   "Health checks":
     "Only the leader check runs. With an interval of 0 it runs continuously; by its source, lnd panics.",
   Wallet:
-    "Passwords are hashed at a lower scrypt cost. InitWallet refuses an extended key and watch-only accounts, and an existing seed does not rescan the chain. The only account besides the default one is `imported`, for ImportTapscript. Coin leases, labels, imported scripts and changes to the node announcement are kept by the lab, not in the database.",
+    "Passwords are hashed at a lower scrypt cost than lnd's. InitWallet refuses an extended key and watch-only accounts, and an existing seed does not rescan the chain. The only account besides the default one is `imported`, for ImportTapscript. Coin leases, labels, imported scripts and changes to the node announcement are kept by the lab, not in the database.",
   Signer:
     "Schnorr signatures are valid, but not byte for byte lnd's. Without `key_loc`, SignOutputRaw finds only the keys of the wallet's addresses and about the last 250 derived keys. DeriveSharedKey searches 200 keys of a family. Errors for malformed input are worded differently.",
   Files:
@@ -48,7 +48,7 @@ export const paymentDifferences: Differences = {
   "After a force close":
     "The peer takes HTLCs until the close is final or it disconnects. lnd disconnects a minute after the first unanswered one, and may leave later ones in flight.",
   "After a restart":
-    "Mission control is rebuilt from the stored payments, so it forgets deleted ones. Payment indexes continue; lnd skips to the next thousand.",
+    "Mission control is rebuilt from the stored payments, so it forgets deleted ones. Payment indexes continue; lnd skips to the next thousand. A resumed payment sends its missing parts; lnd sends none.",
   Limits: "A payment has at most 1,100 attempts, and an invoice at most 2,000 HTLCs.",
 };
 
@@ -58,7 +58,7 @@ export const channelDifferences: Differences = {
     "Both sides agree instantly, without per-hop delays. A channel keeps the commitment fee rate that it was opened with: 500 sat per 1,000 weight units, unless the lab has a fee rate.",
   Aliases: "Both sides of a zero-conf channel use the same alias, and routes keep using it.",
   "Cooperative closes":
-    "A close above the funder's fee limit is refused, and the channel stays open; in lnd the negotiation breaks off. With rbf-coop-close, only the closing side publishes a transaction. Between different lnd versions, the closing side decides when the close is final.",
+    "A close above the funder's fee limit is refused, and the channel stays open; in lnd the negotiation breaks off. With rbf-coop-close, only the closing side publishes a transaction; in lnd its peer does too. Between different lnd versions, the closing side decides when the close is final.",
   "Force closes":
     "There are no breaches or justice transactions. Taproot commitments are spent by key path, so their claims show no preimage. A node that has settled an HTLC waits for its offline peer even past the expiry; lnd force closes shortly before. When a dust HTLC fails, the rest of its route fails too; in lnd the invoice stays `ACCEPTED`.",
   Sweeps:

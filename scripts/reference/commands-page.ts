@@ -22,6 +22,8 @@ These hold for every command except the drop-in programs.
 - The exit code is 0 for success, 1 if the operation failed (a payment, a port in use, a lab that is not running), and 2 for bad input.
   \`pay\` exits with 1 for an invalid invoice too. For commands that give a verdict, see [verdicts](troubleshooting.md#verdicts).
 - Errors go to standard error. With \`--json\`, standard output also gets \`{"kind":"error","error":"…","exitCode":2}\`, unless it already has the report.
+- Ctrl-C or SIGTERM ends a command within 2 s, even if nothing reads its output.
+- Control characters in values from etcd, files and requests are printed as escapes.
 - A DURATION has a unit: \`250ms\`, \`30s\`, \`1m30s\`, \`24h\`. An AMOUNT is in satoshis, or in bitcoin as in \`0.5btc\`.`;
 
 /** Renders docs/commands.md from the tables that also parse command lines and print `--help`. */

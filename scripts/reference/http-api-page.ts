@@ -37,8 +37,8 @@ curl -N http://127.0.0.1:5170/api/events
 
 There is no authentication, and \`/api/connections\` returns the nodes' macaroons, so keep the API on loopback.
 
-An error is \`{"error": "…"}\` with status 400 (invalid request), 403 (sent by a web page of another site), 404 (unknown name) or
-409 (not possible in the current state).
+An error is \`{"error": "…"}\` with status 400 (invalid request), 403 (sent by a web page of another site), 404 (unknown name),
+409 (not possible in the current state) or 503 (too many event streams).
 
 ## Routes
 

@@ -5,7 +5,8 @@ import { type StatusCode, statusCodes } from "@leaderlab/rpc";
 /**
  * A fault in the gRPC and JSON traffic between clients and the server. By default it affects
  * requests, before they are executed. With `at: "response"`, it affects the responses of requests
- * that were executed. Each message of a stream is affected separately.
+ * that were executed. Each message of a stream is affected separately. A request that cannot be
+ * decoded is not affected.
  *
  *     { method: "Put", code: "UNAVAILABLE", text: "etcdserver: leader changed", count: 1 }   fails the next put
  *     { method: "Put", at: "response", drop: true }                  puts succeed, but clients get no response
