@@ -1,6 +1,5 @@
-import { once } from "node:events";
+import type { Clock } from "@leaderlab/clock";
 import { createRealClock } from "@leaderlab/clock/real";
-import { withDeadline } from "@leaderlab/election";
 import type { Incident } from "./incident.ts";
 import type { MemberCluster } from "./member-cluster.ts";
 import { type Fact, Scene } from "./scene.ts";
@@ -20,15 +19,20 @@ export interface Finding {
 export async function playIncident(incident: Incident, signal: AbortSignal): Promise<Finding[]> {
   await using cluster = await startNext(incident, signal);
   using scene = new Scene(cluster);
-  const play = (deadline: AbortSignal) =>
-    Promise.race([
-      incident.play(scene),
-      once(deadline, "abort").then(() => deadline.throwIfAborted()),
-    ]);
-  await withDeadline(createRealClock(), incidentTimeoutMs, play).catch((error) => {
+  const ended = new AbortController();
+  const hang = rejectOnHang(cluster.clock, ended.signal);
+  await Promise.race([incident.play(scene), hang]).catch((error) => {
     scene.check("it can be played to its end", Promise.reject(error));
   });
+  ended.abort();
   return await Promise.all(scene.facts.map(lookAt));
+}
+
+/** Waits on both clocks, because a virtual one falls behind on a busy machine and races ahead on an idle one. */
+async function rejectOnHang(clusterClock: Clock, signal: AbortSignal): Promise<never> {
+  const clocks = [clusterClock, createRealClock()];
+  await Promise.all(clocks.map((clock) => clock.sleep(incidentTimeoutMs, signal)));
+  throw new Error(`the incident has not ended after ${incidentTimeoutMs / 1000} s`);
 }
 
 async function lookAt({ sentence, check }: Fact): Promise<Finding> {
