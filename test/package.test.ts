@@ -87,9 +87,11 @@ test("the package's types need no package that is not installed with it", () => 
 });
 
 test("the package has every module that the docs import, the page, and no more than is needed", () => {
-  const pages = readdirSync(join(root, "docs")).filter((name) => name.endsWith(".md"));
-  const imported = pages.flatMap((name) => [
-    ...readFileSync(join(root, "docs", name), "utf8").matchAll(/from "leaderlab(\/[^"]+)"/g),
+  const pagesAndExamples = packedFiles.filter((path) =>
+    /^(docs|examples)\/.*\.(md|js)$/.test(path),
+  );
+  const imported = pagesAndExamples.flatMap((path) => [
+    ...readFileSync(join(root, path), "utf8").matchAll(/from "leaderlab(\/[^"]+)"/g),
   ]);
   assert.ok(imported.length > 10);
   for (const [, subpath] of imported) assert.ok(`.${subpath}` in manifest.exports, subpath);
