@@ -226,6 +226,21 @@ test("where standbys are ready, each way to replace pods works, and so does each
   }
 });
 
+test("standbys that pass their probe count as ready, however late the probe first runs", async () => {
+  const services = [{ workloads: [0], publishesNotReady: false }];
+  for (const slowness of [{ periodMs: 30_000 }, { initialDelayMs: 150_000 }]) {
+    const timings = { ...kubernetesTimings, ...slowness };
+    const probe: PlannedProbe = {
+      ...onlyLeader,
+      timings,
+      passes: ["WAITING_TO_START", "SERVER_ACTIVE"],
+    };
+    const workload = { ...set(4, parallel), minReadyMs: 100_000, containers: [[probe]] };
+    const { start, update } = await played([workload], "1.34", { services });
+    assert.deepEqual([start.services, update.ready], [[{ standbys: 3, reached: 3 }], 4]);
+  }
+});
+
 test("W1: after an update, standbys are not ready, so tools that wait for all pods wait forever", async () => {
   const { update } = await played([deployment(3, { update: "Recreate" })]);
   assert.equal(update.ready, 1);

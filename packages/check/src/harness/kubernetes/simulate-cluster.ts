@@ -17,10 +17,14 @@ import type { Pod } from "./pod.ts";
 export async function simulateCluster(plan: ClusterPlan): Promise<ClusterResult> {
   await using controlPlane = await ControlPlane.start(plan);
   const run = new ClusterRun(controlPlane);
-  const start = await run.start();
+  // A scenario ends when a leader is ready. Standbys may become ready later, so they are counted
+  // once the cluster has settled.
+  const started = await run.start();
   await run.settle();
-  const update = await run.update();
+  const start = { ...started, services: run.countStandbyEndpoints() };
+  const updated = await run.update();
   await run.settle();
+  const update = { ...updated, ready: controlPlane.pods.filter(isReady).length };
   const standby = controlPlane.pods.find((pod) => pod !== controlPlane.leader);
   const standbyDrain = standby && (await run.drain(standby));
   await run.settle();
@@ -41,7 +45,8 @@ class ClusterRun {
     this.#controlPlane = controlPlane;
     const { workloads } = controlPlane.plan;
     this.#staleKeyMs = getStaleKeySeconds(controlPlane.plan) * 1000;
-    this.#idleTimeoutMs = 2 * this.#staleKeyMs + Math.max(0, ...workloads.map(slowestProbeMs));
+    const stepsMs = workloads.map((item) => slowestProbeMs(item) + item.minReadyMs + item.graceMs);
+    this.#idleTimeoutMs = 2 * this.#staleKeyMs + Math.max(0, ...stepsMs);
   }
 
   async start() {
@@ -57,13 +62,18 @@ class ClusterRun {
       ...this.#scenarioResult(fromMs),
       created: workloads.map((_workload, owner) => countPods(owner)),
       ready: controlPlane.pods.filter(isReady).length,
-      services: controlPlane.plan.services.map((service) => {
-        const standbys = controlPlane.pods.filter(
-          (pod) => service.workloads.includes(pod.owner) && !controlPlane.shouldGetTraffic(pod),
-        );
-        return { standbys: standbys.length, reached: listEndpoints(service, standbys).length };
-      }),
     };
+  }
+
+  /** Counts each Service's standbys, and those among them that are its endpoints. */
+  countStandbyEndpoints() {
+    const controlPlane = this.#controlPlane;
+    return controlPlane.plan.services.map((service) => {
+      const standbys = controlPlane.pods.filter(
+        (pod) => service.workloads.includes(pod.owner) && !controlPlane.shouldGetTraffic(pod),
+      );
+      return { standbys: standbys.length, reached: listEndpoints(service, standbys).length };
+    });
   }
 
   /** Updates one workload after another, the leader's last. */
@@ -101,12 +111,7 @@ class ClusterRun {
       const [first, last] = [deletions[0]?.atMs ?? 0, deletions.at(-1)?.atMs ?? 0];
       return replicas > 1 && deletions.length >= replicas && last - first < 1000;
     });
-    return {
-      ...this.#scenarioResult(fromMs),
-      replacedAllAtOnce,
-      workloads: results,
-      ready: controlPlane.pods.filter(isReady).length,
-    };
+    return { ...this.#scenarioResult(fromMs), replacedAllAtOnce, workloads: results };
   }
 
   /**
@@ -146,10 +151,14 @@ class ClusterRun {
     return { ...this.#scenarioResult(nowMs), hasRecovered };
   }
 
-  /** Waits until all pods are up, one leads, and no stale key is left in the election queue. */
+  /**
+   * Waits until all pods are up and have been probed, one leads, and no stale key is left in the
+   * election queue.
+   */
   async settle(): Promise<void> {
+    const { workloads } = this.#controlPlane.plan;
     this.#controlPlane.repair();
-    await this.#controlPlane.advance(this.#staleKeyMs);
+    await this.#controlPlane.advance(Math.max(this.#staleKeyMs, ...workloads.map(slowestProbeMs)));
     await this.#until(
       () => this.#hasReadyLeader() && this.#controlPlane.pods.every(({ node }) => node.isUp),
     );
@@ -184,14 +193,10 @@ const isReady = ({ readySinceMs, isTerminating }: Pod) =>
 const leaderLast = (a: Pod, b: Pod) => Number(a.node.isElected) - Number(b.node.isElected);
 
 /** Returns the longest time that a workload's probes may need to notice a change. */
-function slowestProbeMs({
-  containers,
-  minReadyMs,
-  graceMs,
-}: ClusterPlan["workloads"][number]): number {
+function slowestProbeMs({ containers }: ClusterPlan["workloads"][number]): number {
   const spans = containers.flat().map(({ timings, role }) => {
     const { initialDelayMs, periodMs, timeoutMs, successThreshold } = timings;
     return role === "liveness" ? 0 : initialDelayMs + (successThreshold + 1) * periodMs + timeoutMs;
   });
-  return spans.reduce((sum, span) => sum + span, 0) + minReadyMs + graceMs;
+  return spans.reduce((sum, span) => sum + span, 0);
 }

@@ -37,7 +37,7 @@ export interface ClusterResult {
     readonly workloads: readonly UpdateResult[];
     /** Whether all pods of a multi-replica workload were deleted within one second. */
     readonly replacedAllAtOnce: boolean;
-    /** Number of ready pods after the update. */
+    /** Number of ready pods once the cluster has settled after the update. */
     readonly ready: number;
   };
   /** Undefined if there was no standby. */

@@ -70,6 +70,7 @@ const leavesLeader = cluster(
   "replicas: 3, strategy: {rollingUpdate: {maxUnavailable: 2}}",
   "Deployment",
 );
+const readyStandbys = sampleFile("k8s-leader-proxy-in-each-pod.yaml");
 const withBudget = (field: string): AdviceCase => ({
   ...withObject(budget(field)),
   variant: `a budget with ${field}`,
@@ -87,6 +88,15 @@ export const rolloutCases: AdviceCases = {
   ROLLOUT003: [{ ...leavesLeader, follow: toStatefulSet }],
   ROLLOUT004: [
     { ...cluster("replicas: 3, strategy: {type: Recreate}", "Deployment"), follow: toStatefulSet },
+    {
+      ...readyStandbys,
+      text: readyStandbys.text.replace(election, `${election}, --cluster.leader-session-ttl=300`),
+      variant: "ready standbys with a long session TTL",
+      follow: {
+        says: ["the session TTL plus 10"],
+        edit: [["minReadySeconds: 100", "minReadySeconds: 310"]],
+      },
+    },
   ],
   ROLLOUT005: [withBudget("maxUnavailable: 1"), withBudget("minAvailable: 1")],
   ROLLOUT006: [{ ...withObject(service("publishNotReadyAddresses: true, ")), follow: "fix" }],
