@@ -3,6 +3,7 @@ import {
   chmodSync,
   existsSync,
   linkSync,
+  mkdirSync,
   mkdtempSync,
   readdirSync,
   readFileSync,
@@ -84,6 +85,14 @@ test("a file that cannot be written is named, and keeps its old content", {
   const before = readdirSync(folder);
   assert.throws(() => replaceFile(folder, "text"), { code: "EISDIR" });
   assert.deepEqual(readdirSync(folder), before);
+});
+
+test("an error does not name the temporary file", () => {
+  const path = join(folder, "taken");
+  const replacement = new FileReplacement(path);
+  mkdirSync(path);
+  const message = `${path} could not be written: EISDIR: illegal operation on a directory`;
+  assert.throws(() => replacement.finish(), { message });
 });
 
 test("a file that is truncated while its content is staged in place fails instead of hanging", () => {

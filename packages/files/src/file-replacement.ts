@@ -126,8 +126,9 @@ export class FileReplacement {
 
 function writeError(path: string, error: unknown): Error {
   const { code, syscall, message } = error as NodeJS.ErrnoException;
-  // Node's message would name the temporary file, which the user has never heard of.
-  const reason = code === "ENOENT" && syscall === "open" ? "its folder does not exist" : message;
+  // Node's message ends with the system call and the temporary file, which the user has never heard of.
+  const [cause] = message.split(`, ${syscall}`);
+  const reason = code === "ENOENT" && syscall === "open" ? "its folder does not exist" : cause;
   return Object.assign(error as Error, { message: `${path} could not be written: ${reason}` });
 }
 
