@@ -55,6 +55,7 @@ async function buildManual(output: string, base: string): Promise<void> {
 function stage(source: string, files: readonly (readonly [string, string])[]): void {
   for (const [from, to] of Object.entries({
     "scripts/manual/vitepress": ".vitepress",
+    "scripts/collect-licenses.mjs": ".vitepress/collect-licenses.mjs",
     "scripts/manual/markdown.ts": ".vitepress/markdown.ts",
     "scripts/manual/home.md": "index.md",
     "docs/pictures": "pictures",

@@ -1,5 +1,6 @@
 // VitePress's configuration. build-manual.ts copies this folder beside the pages, and adds
-// markdown.ts, settings.json and theme/tokens.css.
+// collect-licenses.mjs, markdown.ts, settings.json and theme/tokens.css.
+import { readLicenses } from "./collect-licenses.mjs";
 import { fixAccessibility } from "./fix-accessibility.js";
 import { slugify } from "./markdown.ts";
 import settings from "./settings.json";
@@ -50,6 +51,19 @@ function fenceIndentedCode(markdown) {
   });
 }
 
+/** A Vite plugin that writes the licenses of the packages in the browser's bundle. */
+const writeLicenses = {
+  name: "write-licenses",
+  apply: ({ build }) => !build?.ssr,
+  generateBundle(_options, bundle) {
+    const paths = Object.values(bundle)
+      .flatMap(({ moduleIds = [] }) => moduleIds)
+      // Rollup marks virtual modules with a NUL.
+      .filter((id) => !id.startsWith("\0"));
+    this.emitFile({ type: "asset", fileName: "LICENSES.txt", source: readLicenses(".", paths) });
+  },
+};
+
 // biome-ignore lint/style/noDefaultExport: VitePress requires it.
 export default {
   base,
@@ -72,7 +86,7 @@ export default {
         .use(demoteEmptyHeaders)
         .use(fenceIndentedCode),
   },
-  vite: { plugins: [fixAccessibility], build: { chunkSizeWarningLimit: 2000 } },
+  vite: { plugins: [fixAccessibility, writeLicenses], build: { chunkSizeWarningLimit: 2000 } },
   themeConfig: {
     logo: { src: "/icon.svg", alt: "" },
     nav: [
