@@ -24,6 +24,8 @@ const privateKeyFormats = {
   Ed25519: ["pkcs8"],
 } as const;
 const goParserNames = { pkcs1: "ParsePKCS1PrivateKey", sec1: "ParseECPrivateKey" } as const;
+/** The ASN.1 tag of the field that follows a private key's version, which tells the formats apart. */
+const secondFieldTags = { pkcs1: 0x02, sec1: 0x04, pkcs8: 0x30 } as const;
 const minRsaBits = 2048;
 
 /**
@@ -75,7 +77,12 @@ function parsePrivateKey(family: Family, der: Buffer): KeyObject {
   throw keyError(keyTexts.unreadable);
 }
 
+/** Parses only the given format, as Go does. Newer versions of Node also accept the others. */
 function tryParsePrivateKey(der: Buffer, type: "pkcs1" | "pkcs8" | "sec1"): KeyObject | undefined {
+  const length = der[1] ?? 0;
+  const headerBytes = length < 0x80 ? 2 : 2 + (length & 0x7f);
+  const versionBytes = 3;
+  if (der[headerBytes + versionBytes] !== secondFieldTags[type]) return undefined;
   return tryParse(() => createPrivateKey({ key: der, format: "der", type }));
 }
 
