@@ -114,7 +114,8 @@ test("a stream's handler waits for a client that does not read, and ends when it
   await client.send(settingFrame(4, 0), begin(1, "Spell"), sendLast(""));
   const before = sent;
   assert.ok(before < 10, `${before} messages wait`);
-  await client.send(frame("WINDOW_UPDATE", 1, word(60_000)));
+  // The window must exceed the stream's buffer, which is 64 KiB since Node 22.
+  await client.send(...[0, 1].map((stream) => frame("WINDOW_UPDATE", stream, word(100_000))));
   await client.send();
   assert.ok(sent > before && sent < 20, `${sent} messages were taken`);
   await client.send(frame("RST_STREAM", 1, word(8)));
