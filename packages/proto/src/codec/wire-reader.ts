@@ -87,7 +87,8 @@ export class WireReader {
   int64(): string {
     if (this.#isSingleByte()) return shortDigits[this.#bytes[this.#offset++] as number] as string;
     this.#varint();
-    const [low, high] = [this.#low, this.#high];
+    const low = this.#low;
+    const high = this.#high;
     if (high < 0x20_0000) return String(high * two32 + low);
     return formatWideInt64(low, high);
   }
@@ -96,7 +97,8 @@ export class WireReader {
   uint64(): string {
     if (this.#isSingleByte()) return shortDigits[this.#bytes[this.#offset++] as number] as string;
     this.#varint();
-    const [low, high] = [this.#low, this.#high];
+    const low = this.#low;
+    const high = this.#high;
     if (high < 0x20_0000) return String(high * two32 + low);
     return ((BigInt(high) << 32n) | BigInt(low)).toString();
   }
@@ -336,7 +338,8 @@ export class WireReader {
    * offset.
    */
   #signedLength(): number {
-    const [low, high] = [this.#low, this.#high];
+    const low = this.#low;
+    const high = this.#high;
     if (high === 0) return low;
     const overflows = high === 0x7fff_ffff && low + this.#offset >= two32;
     if (high >= 0x8000_0000 || overflows) throw new WireError(negativeLength);
@@ -345,7 +348,8 @@ export class WireReader {
 
   /** Reads a varint of up to ten bytes into `#low` and `#high`; bits above 64 are dropped. */
   #varint(): void {
-    let [low, high] = [0, 0];
+    let low = 0;
+    let high = 0;
     for (let shift = 0; ; shift += 7) {
       if (shift >= 64) throw new WireError(overflow);
       if (this.#offset >= this.#end) throw new WireError(unexpectedEnd);

@@ -38,7 +38,8 @@ export class FrameReader {
   /** Returns the next frame if it is complete. Throws ConnectionError for invalid HTTP/2. */
   next(): Frame | undefined {
     if (!this.#hasPreface && !this.#readPreface()) return undefined;
-    const [bytes, at] = [this.#bytes, this.#offset];
+    const bytes = this.#bytes;
+    const at = this.#offset;
     if (bytes.length - at < frameHeadBytes) return undefined;
     const { type, flag, stream, length } = readFrameHead(bytes, at);
     if (length > defaultFrameBytes) throw new ConnectionError("frame too large");

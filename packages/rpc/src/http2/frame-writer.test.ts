@@ -18,19 +18,26 @@ function openWriter() {
   return { clock, transport, writer, stream };
 }
 
-test("the ACK of a BDP ping goes after the next reply, in the same write", () => {
+test("the ACK of a BDP ping follows the reply that completes 32 KiB of data", () => {
   const { transport, writer, stream } = openWriter();
-  writer.batch(() => writer.pong(measuring));
-  assert.equal(transport.read(), null);
-  writer.batch(() => writer.data(stream, Buffer.from("reply")));
-  const reply = frameOf({ type: frameTypes.data, stream: 1 }, Buffer.from("reply"));
-  assert.deepEqual(transport.read(), Buffer.concat([reply, pong(measuring)]));
+  const payload = Buffer.alloc(2048);
+  const reply = frameOf({ type: frameTypes.data, stream: 1 }, payload);
+  for (const sample of ["first", "second"]) {
+    writer.batch(() => writer.pong(measuring));
+    assert.equal(transport.read(), null);
+    for (let replies = 1; replies < 16; replies += 1) {
+      writer.batch(() => writer.data(stream, payload));
+      assert.deepEqual(transport.read(), reply, `reply ${replies} of the ${sample} sample`);
+    }
+    writer.batch(() => writer.data(stream, payload));
+    assert.deepEqual(transport.read(), Buffer.concat([reply, pong(measuring)]));
+  }
 });
 
-test("the ACK of a BDP ping waits no longer than 50 ms for a reply", async () => {
+test("the ACK of a BDP ping waits no longer than 250 ms for data", async () => {
   const { clock, transport, writer } = openWriter();
   writer.batch(() => writer.pong(measuring));
-  await clock.advance(49);
+  await clock.advance(249);
   assert.equal(transport.read(), null);
   await clock.advance(1);
   assert.deepEqual(transport.read(), pong(measuring));

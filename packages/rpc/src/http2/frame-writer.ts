@@ -31,10 +31,13 @@ const maxBatchBuffers = 32;
  */
 const bdpPing = Buffer.from([2, 4, 16, 16, 9, 14, 7, 7]);
 /**
- * How long the ack of a BDP ping may wait to be batched with a response, which saves both sides a
- * system call.
+ * The ack of a BDP ping waits until this much data has been sent since the previous ack. grpc-go
+ * grows its window only after a sample of two thirds of it, so an earlier ack would just trigger
+ * the next ping, at the cost of a system call on both sides.
  */
-const bdpAckDelayMs = 50;
+const minBdpSampleBytes = 32 * 1024;
+/** How long the ack of a BDP ping waits for that data. */
+const bdpAckDelayMs = 250;
 
 /** Callbacks that report a connection's writes. */
 export interface FrameWriterListener {
@@ -66,8 +69,10 @@ export class FrameWriter {
   #isScheduled = false;
   /** Whether control frames are waiting to be batched with a response. */
   #isPostponed = false;
-  /** The pending ack of a BDP ping. It is sent after the next response. */
+  /** The pending ack of a BDP ping. */
   #bdpAck: Buffer | undefined;
+  /** The DATA bytes sent since the last ack of a BDP ping. */
+  #bdpSampleBytes = 0;
   #bdpAckTimer: Timer | undefined;
   /** Whether the pending frames include part of a response. */
   #hasReply = false;
@@ -178,7 +183,8 @@ export class FrameWriter {
     bytes: Buffer,
     trailers: OutgoingHttpHeaders,
   ): void {
-    const [headBlock, trailerBlock] = [this.#encodeBlock(head), encodeHeaders(trailers)];
+    const headBlock = this.#encodeBlock(head);
+    const trailerBlock = encodeHeaders(trailers);
     if (Math.max(headBlock.length, trailerBlock.length) > defaultFrameBytes) {
       this.headers(stream.id, head, false);
       this.data(stream, bytes);
@@ -232,8 +238,16 @@ export class FrameWriter {
     this.#bdpAck = frame;
     this.#bdpAckTimer ??= this.#clock.setTimer(bdpAckDelayMs, () => {
       this.#bdpAckTimer = undefined;
+      this.#queueBdpAck();
       this.flush();
     });
+  }
+
+  #queueBdpAck(): void {
+    if (this.#bdpAck === undefined) return;
+    this.#buffers.push(this.#bdpAck);
+    this.#bdpAck = undefined;
+    this.#bdpSampleBytes = 0;
   }
 
   /** Stops all further writes. */
@@ -253,8 +267,7 @@ export class FrameWriter {
 
   /**
    * Runs `work`, then flushes what it wrote in few writes. If it wrote only control frames, they
-   * wait briefly for a response to share the write, because gRPC clients ping after almost every
-   * response.
+   * wait briefly for a response to share the write, which saves both sides a system call.
    */
   batch(work: () => void): void {
     this.#isBatching = true;
@@ -285,10 +298,7 @@ export class FrameWriter {
   };
 
   flush(): void {
-    if (this.#bdpAck !== undefined) {
-      this.#buffers.push(this.#bdpAck);
-      this.#bdpAck = undefined;
-    }
+    if (this.#bdpSampleBytes >= minBdpSampleBytes) this.#queueBdpAck();
     if (this.#buffers.length === 0) return;
     const buffers =
       this.#buffers.length === 1 ? this.#buffers : coalesceSmallBuffers(this.#buffers);
@@ -333,6 +343,7 @@ export class FrameWriter {
   #consumeWindow(stream: SendingStream, bytes: number): void {
     stream.sendWindow -= bytes;
     this.window -= bytes;
+    this.#bdpSampleBytes += bytes;
   }
 }
 

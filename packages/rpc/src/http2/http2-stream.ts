@@ -119,6 +119,9 @@ export class Http2Stream implements CallStream, SendingStream {
     if (unreadBytes > 0) this.#host.consumed(this, unreadBytes);
     this.#unreadChunks = [];
     this.#sendQueue = [];
+    // V8 keeps a Map's outgrown tables until the next major collection, and with them closed
+    // streams. Through its reader, each would move a whole call to the old generation.
+    this.#reader = undefined;
     this.#host.removeStream(this);
     this.#reportDrained();
     const listeners = this.#closeListeners;
