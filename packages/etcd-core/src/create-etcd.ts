@@ -194,8 +194,10 @@ class InMemoryEtcd implements MemberStore {
       this.#alarms.requireWritable();
       this.access.requirePut(request);
       requireLease(this.#lessor, request);
-      if (needsPreviousRecord(request)) this.#store.counters.countRange();
-      requirePrevious(this.#store.get(request.key), request);
+      if (needsPreviousRecord(request)) {
+        this.#store.counters.countRange();
+        requirePrevious(this.#store.get(request.key), request);
+      }
       return this.#write((txn) => applyPut(txn, request));
     });
   }

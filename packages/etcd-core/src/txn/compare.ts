@@ -1,3 +1,4 @@
+import { isSingleKey } from "../common/key-range.ts";
 import type { Compare, CompareResult } from "../common/requests.ts";
 import type { KeyValue } from "../common/responses.ts";
 import type { ReadView } from "../mvcc/read-view.ts";
@@ -19,12 +20,14 @@ const predicates: { readonly [R in CompareResult]: (order: number) => boolean } 
  */
 export function compareHolds(view: ReadView, compare: Compare): boolean {
   view.counters.countRange();
+  if (isSingleKey(compare)) return recordHolds(view.get(compare.key), compare);
   const { kvs } = view.range(compare, view.revision);
-  if (kvs.length === 0) return compare.target !== "value" && recordHolds(undefined, compare);
+  if (kvs.length === 0) return recordHolds(undefined, compare);
   return kvs.every((kv) => recordHolds(kv, compare));
 }
 
 function recordHolds(kv: KeyValue | undefined, compare: Compare): boolean {
+  if (kv === undefined && compare.target === "value") return false;
   if (typeof compare.result === "number") return true;
   return predicates[compare.result](compareRecord(kv, compare));
 }

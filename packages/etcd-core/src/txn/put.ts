@@ -35,7 +35,7 @@ export function needsPreviousRecord(request: PutRequest): boolean {
 
 /** Writes a key; lease and previous record are already checked. */
 export function applyPut(txn: WriteTxn, request: PutRequest): PutResponse {
-  const previous = txn.get(request.key);
+  const previous = needsPreviousRecord(request) ? txn.get(request.key) : undefined;
   const value = request.ignoreValue && previous ? previous.value : request.value;
   const lease = request.ignoreLease && previous ? previous.lease : requestedLease(request);
   txn.put(request.key, value, lease);

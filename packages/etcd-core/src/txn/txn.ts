@@ -28,9 +28,8 @@ interface DecidedTxn {
   readonly ops: readonly DecidedOp[];
 }
 
-type DecidedOp =
-  | Exclude<RequestOp, { readonly kind: "txn" | "none" }>
-  | { readonly kind: "txn"; readonly txn: DecidedTxn };
+type SimpleOp = Exclude<RequestOp, { readonly kind: "txn" | "none" }>;
+type DecidedOp = SimpleOp | { readonly kind: "txn"; readonly txn: DecidedTxn };
 
 /** Returns true if a transaction only reads. As in etcd, a nested transaction counts as a write. */
 export function isReadOnly(request: TxnRequest): boolean {
@@ -65,22 +64,26 @@ function decide(view: ReadView, request: TxnRequest): DecidedTxn {
 }
 
 /** All operations of a decided transaction, including those of nested ones. */
-function* flatten(decided: DecidedTxn): IterableIterator<Exclude<DecidedOp, { kind: "txn" }>> {
+function flatten(decided: DecidedTxn, ops: SimpleOp[] = []): readonly SimpleOp[] {
   for (const op of decided.ops) {
-    if (op.kind === "txn") yield* flatten(op.txn);
-    else yield op;
+    if (op.kind === "txn") flatten(op.txn, ops);
+    else ops.push(op);
   }
+  return ops;
 }
 
 function requireDecided(view: ReadView, decided: DecidedTxn, leases: LeaseLookup): void {
-  for (const op of flatten(decided)) {
+  const ops = flatten(decided);
+  for (const op of ops) {
     if (op.kind === "range") requireRevision(view, op.request);
     if (op.kind !== "put") continue;
-    if (op.request.ignoreValue || op.request.ignoreLease) view.counters.countRange();
-    requirePrevious(view.get(op.request.key), op.request);
+    if (op.request.ignoreValue || op.request.ignoreLease) {
+      view.counters.countRange();
+      requirePrevious(view.get(op.request.key), op.request);
+    }
     requireLease(leases, op.request);
   }
-  requireUndeleted(decided);
+  requireUndeleted(ops);
 }
 
 /**
@@ -97,9 +100,9 @@ function requireRevision(view: ReadView, { revision = 0 }: RangeRequest): void {
  * earlier. Deviates: with an unbounded deletion this passes etcd's checks, fails halfway and
  * crashes the real server.
  */
-function requireUndeleted(decided: DecidedTxn): void {
+function requireUndeleted(ops: readonly SimpleOp[]): void {
   const deletes: DeleteRangeRequest[] = [];
-  for (const op of flatten(decided)) {
+  for (const op of ops) {
     if (op.kind === "deleteRange" && op.request.rangeEnd !== "") deletes.push(op.request);
     if (op.kind !== "put" || !(op.request.ignoreValue || op.request.ignoreLease)) continue;
     const { key } = op.request;

@@ -184,6 +184,7 @@ export class WatchHub implements StreamHub {
    * number of other watchers.
    */
   notify(changes: readonly KeyValue[]): void {
+    if (this.#watcherCount === 0) return;
     const batches = new Map<Watcher, ChangeEvent[]>();
     for (const record of changes) {
       const watchers = this.#synced.findWatchers(record.key);

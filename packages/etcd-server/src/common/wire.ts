@@ -5,7 +5,7 @@ import { SelfWritingMessage, type WireWriter } from "@leaderlab/proto/wire";
 
 /** Converts bytes to a latin1 string, which is how etcd-core represents them. */
 export function fromBytes(bytes: Buffer): core.ByteString {
-  return bytes.toString("latin1");
+  return bytes.length === 0 ? "" : bytes.toString("latin1");
 }
 
 /** Converts a latin1 string from etcd-core to bytes. */
@@ -19,6 +19,11 @@ export function toBytes(text: core.ByteString): Buffer {
  */
 export function toNumber(digits: string): number {
   return Number(digits);
+}
+
+/** Converts a lease or watch id. Most are unset, and parsing a BigInt is slow. */
+function toId(digits: string): bigint {
+  return digits === "0" ? 0n : BigInt(digits);
 }
 
 const sortOrders = { NONE: "none", ASCEND: "ascend", DESCEND: "descend" } as const;
@@ -51,7 +56,7 @@ export function putRequest(request: etcd.PutRequest): core.PutRequest {
   return {
     key: fromBytes(request.key),
     value: fromBytes(request.value),
-    lease: BigInt(request.lease),
+    lease: toId(request.lease),
     prevKv: request.prev_kv,
     ignoreValue: request.ignore_value,
     ignoreLease: request.ignore_lease,
@@ -142,7 +147,7 @@ export function watchCreateRequest(request: etcd.WatchCreateRequest): core.Watch
     withoutPuts: request.filters.includes("NOPUT"),
     withoutDeletes: request.filters.includes("NODELETE"),
     prevKv: request.prev_kv,
-    watchId: BigInt(request.watch_id),
+    watchId: toId(request.watch_id),
     fragment: request.fragment,
   };
 }
