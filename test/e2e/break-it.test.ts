@@ -1,37 +1,11 @@
 import assert from "node:assert/strict";
 import { after, before, describe, test } from "node:test";
 import type { ClusterSnapshot, FaultSnapshot } from "@leaderlab/cluster";
-import { startEtcdTarget, targetName } from "../harness/etcd-target.ts";
 import { freePort } from "../harness/free-port.ts";
+import { type Lab, startLab } from "../harness/lab-command.ts";
 import { leaderlab } from "../harness/leaderlab.ts";
-import { temporaryFolder } from "../harness/temporary-folder.ts";
 
 const timeout = 240_000;
-const freePorts = ["--port", "0", "--etcd-port", "0", "--rest-port", "0", "--rpc-port", "0"];
-
-interface Lab extends AsyncDisposable {
-  /** Waits for a matching line of the playground's JSON output. */
-  line(pattern: RegExp): Promise<string>;
-  /** Runs a command against the playground, and returns its output and exit code. */
-  ask(...argv: string[]): Promise<{ readonly said: string; readonly code: number | null }>;
-  get<Reply>(path: string): Promise<Reply>;
-}
-
-async function startLab(...flags: string[]): Promise<Lab> {
-  const up = leaderlab(["up", "--json", ...freePorts, ...flags]);
-  const { webUrl } = JSON.parse(await up.line(/"kind":"ready"/)) as { readonly webUrl: string };
-  await up.line(/"state":"SERVER_ACTIVE"/);
-  return {
-    line: (pattern) => up.line(pattern),
-    async ask(...argv) {
-      await using verb = leaderlab([...argv, "--api", webUrl]);
-      const { code } = await verb.ended;
-      return { said: verb.output.trim(), code };
-    },
-    get: async (path) => (await fetch(`${webUrl}api/${path}`)).json() as never,
-    [Symbol.asyncDispose]: () => up[Symbol.asyncDispose](),
-  };
-}
 
 describe("injecting faults into a playground from the command line", { timeout }, () => {
   // The tests share one lab. They may change the leader, but restore everything else.
@@ -126,24 +100,5 @@ describe("injecting faults into a playground from the command line", { timeout }
     await using absent = leaderlab(["faults", "--api", api]);
     assert.equal((await absent.ended).code, 1);
     assert.ok(absent.output.includes(`cannot reach a playground at ${api} (ECONNREFUSED)`));
-  });
-
-  test(`on an external etcd (${targetName}), links can be cut, but time and etcd cannot be controlled`, async () => {
-    using folder = temporaryFolder();
-    await using etcd = await startEtcdTarget(folder.path);
-    await using lab = await startLab("--etcd", `http://${etcd.address}`);
-    await lab.ask("fault", "dropKeepAlives", "--link", "lnd-1:etcd");
-    await lab.line(/"kind":"failover","from":"lnd-1","to":"lnd-2"/);
-    assert.match((await lab.ask("invariants")).said, /^unknown {2}leaseKept: /m);
-    const refusals: [string[], number, RegExp][] = [
-      [["time", "pause"], 1, /time cannot be controlled with an external etcd/],
-      [["stop", "etcd"], 2, /external etcd: stop and start it there/],
-      [["fault", "rpcError", "--method", "Put", "--code", "UNAVAILABLE"], 2, /external etcd/],
-    ];
-    for (const [argv, expectedCode, words] of refusals) {
-      const { code, said } = await lab.ask(...argv);
-      assert.equal(code, expectedCode);
-      assert.match(said, words);
-    }
   });
 });

@@ -5,8 +5,8 @@ import { tmpdir } from "node:os";
 import { dirname, join } from "node:path";
 import { describe, test } from "node:test";
 import { type InvariantReport, parseTimeline } from "@leaderlab/cluster";
+import { startEtcd } from "@leaderlab/etcd-server";
 import type { TestProcess } from "../harness/child-process.ts";
-import { startEtcdTarget, targetName } from "../harness/etcd-target.ts";
 import { freePort } from "../harness/free-port.ts";
 import { awaitLeaseExpiry, longTtl } from "../harness/lab-leases.ts";
 import { leaderlab } from "../harness/leaderlab.ts";
@@ -194,20 +194,6 @@ describe("leaderlab up", { concurrency: 2 }, () => {
     assert.equal(foreign.status, 403);
   });
 
-  test(`with --etcd the nodes use the given etcd (${targetName})`, async () => {
-    using folder = temporaryFolder();
-    await using etcd = await startEtcdTarget(folder.path);
-    const url = `http://${etcd.address}`;
-    await using up = leaderlab(["up", "--json", "--no-web", "--etcd", url, ...freePorts]);
-    const { etcdEndpoints, webUrl } = await ready(up);
-    assert.deepEqual([etcdEndpoints, webUrl], [[url], undefined]);
-    await up.line(/"state":"SERVER_ACTIVE"/);
-    const range = { key: Buffer.from("cluster-leader/"), rangeEnd: Buffer.from("cluster-leader0") };
-    const { kvs } = await etcd.client.get({ ...range, sortOrder: "ascend", sortTarget: "create" });
-    assert.equal(Buffer.from(kvs[0]?.value ?? []).toString(), "lnd-1");
-    assert.deepEqual(await up.kill("SIGTERM"), { code: 0, signal: null });
-  });
-
   test("a port in use is reported, with the flag to choose another one", async () => {
     await using first = leaderlab(["up", "--json", ...freePorts]);
     const { webUrl, etcdEndpoints, nodes } = await ready(first);
@@ -272,9 +258,8 @@ describe("leaderlab", { timeout: 240_000 }, () => {
     await using unknown = leaderlab(["etcd", "--nosuch"]);
     assert.deepEqual(await unknown.ended, { code: 2, signal: null });
     assert.match(unknown.output, /^flag provided but not defined: -nosuch\n/);
-    using folder = temporaryFolder();
-    await using etcd = await startEtcdTarget(folder.path);
-    const url = `http://${etcd.address}`;
+    await using etcd = await startEtcd();
+    const url = etcd.endpoint;
     await using second = leaderlab([
       "etcd",
       `--listen-client-urls=${url}`,

@@ -1,5 +1,7 @@
+import assert from "node:assert/strict";
 import { cpSync, existsSync, mkdirSync, writeFileSync } from "node:fs";
 import { dirname, join } from "node:path";
+import { stripVTControlCharacters } from "node:util";
 import { projectFiles, root, type SourceFile } from "../tidy/source-files.ts";
 
 /** A complete file for one test runner: a code block of a page, or a file in examples/. */
@@ -56,4 +58,10 @@ export function writeExamples(folder: string, examples: readonly Example[], exte
     mkdirSync(dirname(join(folder, stem)), { recursive: true });
     writeFileSync(join(folder, stem + extension), code);
   }
+}
+
+/** Fails unless the output of node:test, Vitest or Jest reports a test that passed. */
+export function assertTestsPassed(output: string): void {
+  const summary = /^[#ℹ] pass [1-9]|^ +Tests +[1-9]\d* passed|^Tests: +[1-9]\d* passed/m;
+  assert.match(stripVTControlCharacters(output), summary, `no test ran:\n${output}`);
 }

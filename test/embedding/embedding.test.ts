@@ -1,21 +1,32 @@
-// Runs the documented examples against the workspace's build. test/installation runs them against
-// the packed package, and checks their types.
+// Runs the documented examples against the workspace's build. test/installation runs today's against
+// the packed package too, and checks their types, so `.ci/run` does not repeat them here.
 import assert from "node:assert/strict";
 import { mkdirSync, mkdtempSync, rmSync } from "node:fs";
 import { dirname, join } from "node:path";
 import { after, describe, test } from "node:test";
-import { stripVTControlCharacters } from "node:util";
+import { transformSync } from "esbuild";
 import { runToEnd } from "../harness/child-process.ts";
 import { needs, type Part, parts } from "../harness/required-part.ts";
 import { projectFiles, root } from "../tidy/source-files.ts";
-import { extractExamples, findExamples, writeExamples } from "./documented-examples.ts";
+import {
+  assertTestsPassed,
+  extractExamples,
+  findExamples,
+  writeExamples,
+} from "./documented-examples.ts";
 
 const current = findExamples();
 /** The examples from the 0.1.0 docs must keep working. Our API is the same under every runner. */
 const old = projectFiles()
   .filter(({ path }) => /^test\/data\/docs-0\.1\.0\/(embedding|contract)\.md$/.test(path))
   .flatMap(extractExamples)
-  .filter(({ runner }) => runner === "node:test");
+  .filter(({ runner }) => runner === "node:test")
+  // They use TypeScript and `await using`, which Node 20 cannot parse.
+  .map((example) => ({
+    ...example,
+    code: transformSync(example.code, { loader: "ts", target: "node20" }).code,
+  }));
+const examples = process.env["LEADERLAB_REQUIRE_PARTS"] === "1" ? old : [...current, ...old];
 
 // The examples are written next to the test runners, so that they can import the runners' packages
 // and the workspace's.
@@ -23,7 +34,7 @@ const runnersFolder = join(root, ".cache", "test-runners");
 mkdirSync(runnersFolder, { recursive: true });
 const folder = mkdtempSync(join(runnersFolder, "examples-"));
 after(() => rmSync(folder, { recursive: true }));
-writeExamples(folder, [...current, ...old], ".test.mjs");
+writeExamples(folder, examples, ".test.mjs");
 
 interface Runner {
   readonly parts: readonly Part[];
@@ -54,7 +65,7 @@ test("the manual has examples for node:test, Vitest and Jest", () => {
 
 // These tests mostly wait, so they run concurrently.
 describe("examples", { concurrency: 2 }, () => {
-  for (const { name, runner, code, stem } of [...current, ...old]) {
+  for (const { name, runner, code, stem } of examples) {
     const { parts: runnerParts, command } = runners[runner] ?? assert.fail(`${name}: no ${runner}`);
     const options = { ...needs(...runnerParts, ...findParts(code)), timeout: 120_000 };
     test(`${name} runs with ${runner}`, options, async () => {
@@ -65,9 +76,7 @@ describe("examples", { concurrency: 2 }, () => {
         env: { NODE_TEST_CONTEXT: "", NODE_OPTIONS: nodeOptions },
       });
       assert.equal(exitCode, 0, output);
-      if (runner === "node") return;
-      const said = stripVTControlCharacters(output);
-      assert.match(said, /^# pass [1-9]|^ +Tests +[1-9]|^Tests: +[1-9]/m, "something was run");
+      if (runner !== "node") assertTestsPassed(output);
     });
   }
 });

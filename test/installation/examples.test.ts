@@ -6,7 +6,12 @@ import { testOldCommandLines } from "../compatibility/old-command-lines.ts";
 import { testOldLabCommands } from "../compatibility/old-lab-commands.ts";
 import { testOldPrograms } from "../compatibility/old-programs.ts";
 import { testOldRoutes } from "../compatibility/old-routes.ts";
-import { type Example, findExamples, writeExamples } from "../embedding/documented-examples.ts";
+import {
+  assertTestsPassed,
+  type Example,
+  findExamples,
+  writeExamples,
+} from "../embedding/documented-examples.ts";
 import { needs, parts } from "../harness/required-part.ts";
 import { temporaryFolder } from "../harness/temporary-folder.ts";
 import { root } from "../tidy/source-files.ts";
@@ -48,6 +53,7 @@ async function runExamples(installed: InstalledCopy, runner: string, chosen: rea
     const own = files.filter((file) => dirname(file) === folder);
     const { code, output } = await installed.runIn(folder, ...command, ...own);
     assert.equal(code, 0, output);
+    if (runner !== "node") assertTestsPassed(output);
   }
 }
 

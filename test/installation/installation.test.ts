@@ -1,5 +1,5 @@
 import assert from "node:assert/strict";
-import { existsSync, readdirSync, readFileSync, writeFileSync } from "node:fs";
+import { existsSync, readdirSync, readFileSync, symlinkSync, writeFileSync } from "node:fs";
 import { dirname, join } from "node:path";
 import { after, test } from "node:test";
 import { contentOf } from "../harness/await-file.ts";
@@ -46,26 +46,20 @@ test("TypeScript 5 strikes through the legacy names, and no others", {
   marksLegacyNames(await sharedCopy());
 });
 
-// An installation from git builds the package, so one runs on the oldest Node and one on the newest.
-test("installed from a git URL on Node 20.19, it works and has types", {
-  ...needs(parts.node20, parts.publint),
-  timeout,
-}, async () => {
-  using copy = await install(parts.node20.program, { spec: repository, flags: [] });
-  await runsMainCommands(copy);
-  await loadsModules(copy);
-  await hasTypes(copy);
-  marksLegacyNames(copy);
-});
-
-test("installed globally from a branch on Node 26, it works", {
-  ...needs(parts.node26),
-  timeout,
+// An installation from git builds the package, which takes minutes, so there is only one. A global one is the harder
+// case, because npm runs `prepare` before it has installed any dependencies.
+test("installed globally from a git branch on Node 26, it works and has types", {
+  ...needs(parts.node26, parts.publint),
+  timeout: 2 * timeout,
 }, async () => {
   // Without --install-links, npm links to a clone that it then deletes.
   const flags = ["-g", "--install-links"];
   using copy = await install(parts.node26.program, { spec: `${repository}#next`, flags });
   await runsMainCommands(copy);
+  linkIntoProject(copy);
+  await loadsModules(copy);
+  await hasTypes(copy);
+  marksLegacyNames(copy);
 });
 
 test("installed globally from a tarball on Node 26, it works", {
@@ -107,6 +101,13 @@ test("its types and file list pass the package linters", needs(parts.publint), a
   const typed = await runToEnd([areTheTypesWrong, tarball, ...flags]);
   assert.equal(typed.code, 0, typed.output);
 });
+
+/** Lets the project import a global installation and its dependencies. */
+function linkIntoProject({ folder, packageFolder }: InstalledCopy): void {
+  const modules = join(packageFolder, "node_modules");
+  symlinkSync(packageFolder, join(modules, "leaderlab"));
+  symlinkSync(modules, join(folder, "node_modules"));
+}
 
 async function runsMainCommands(copy: InstalledCopy): Promise<void> {
   await failsOver(copy);

@@ -124,7 +124,12 @@ const queue = mutate("second-set/right_queue.py", [
 const threads = mutate("second-set/right_fenced_threads.py", [
   {
     name: "renews for a dead thread",
-    edit: ["while thread.is_alive():", "while now() < deadline:"],
+    // It renews until its lease is gone, and does not spin. On a busy machine it could otherwise give up its lock
+    // during every reset, which hides the bug.
+    edit: [
+      "thread.is_alive():\n        if now() < deadline:\n            deadline = renew(lease, deadline)\n        thread.join(0.5)",
+      "deadline > 0:\n        deadline = renew(lease, max(deadline, now() + 0.5))\n        time.sleep(0.2)",
+    ],
   },
   {
     name: "keeps its thread after the deadline",

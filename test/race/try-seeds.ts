@@ -7,6 +7,8 @@ export interface RaceAttempt {
   readonly found: { readonly moment: Moment; readonly afterMs: number } | undefined;
   /** Why the race could not run or was inconclusive. */
   readonly error: string | undefined;
+  /** The faults that were injected, with their times in seconds, to explain an unexpected pass. */
+  readonly faults?: string;
 }
 
 /**
@@ -32,6 +34,8 @@ export interface AttemptOptions {
   readonly isCorrect?: boolean;
 }
 
+const seconds = (ms: number | undefined) => (ms === undefined ? "" : (ms / 1000).toFixed(1));
+
 /** Races a program with default settings until its first violation. */
 export async function tryProgram(
   command: readonly string[],
@@ -53,12 +57,18 @@ export async function tryProgram(
     seed,
   };
   try {
-    const { moments, evidence } = await runRace(
+    const { moments, evidence, faults } = await runRace(
       { ...options, ...schedule },
       isCorrect ? {} : { onMoment },
     );
     if (moments[0] !== undefined) onMoment(moments[0]);
-    return { found, error: found === undefined ? evidence.missing[0] : undefined };
+    return {
+      found,
+      error: found === undefined ? evidence.missing[0] : undefined,
+      faults: faults
+        .map(({ kind, fromMs, toMs }) => `${kind} ${seconds(fromMs)}-${seconds(toMs)}`)
+        .join(", "),
+    };
   } catch (error) {
     return { found, error: (error as Error).message };
   }

@@ -41,13 +41,21 @@ function expectRace(
   for (const seed of seeds) {
     const name = `${label} ${outcome}${faults}, seed ${seed}`;
     test(name, { ...needs(...required), timeout: 800_000 }, async () => {
-      const { found, error } = await raceWorker(subject, seed, servers, {
+      const {
+        found,
+        error,
+        faults: injected,
+      } = await raceWorker(subject, seed, servers, {
         ...options,
         ...((expected === "pass" || expected === "two") && { longestGapMs: starvedGapMs }),
         ...(kinds && { kinds }),
       });
       const actual = expected === "fail" && found ? "fail" : (found?.moment.kind ?? "pass");
-      assert.deepEqual([actual, error], [expected, undefined], JSON.stringify(found ?? error));
+      assert.deepEqual(
+        [actual, error],
+        [expected, undefined],
+        JSON.stringify(found ?? error ?? injected),
+      );
     });
   }
 }

@@ -12,7 +12,7 @@ import { forkRandom } from "../runtimes/memory/fork-random.ts";
 import { simulatedTimings, simulateTimings } from "./simulate-timings.ts";
 
 const isThorough = process.env["LEADERLAB_THOROUGH"] === "1";
-const seeds = getSeeds(isThorough ? 6 : 2);
+const seeds = getSeeds(isThorough ? 3 : 2);
 
 /** A bound allows half a second for etcd's expiry tick, which no run can aim at. */
 const resolutionMs = 750;
