@@ -45,12 +45,12 @@ describe("the etcd workers of examples/race", { concurrency: 6 }, () => {
 
   test("the repaired worker passes", { timeout }, async () => {
     const tried = await tryProgram([process.execPath, join(examples, "repaired.mjs")], 1, correct);
-    assert.deepEqual(tried, { found: undefined, error: undefined });
+    assert.deepEqual([tried.found, tried.error], [undefined, undefined]);
   });
 
   test("the Python worker passes", { ...needs(parts.anyPython), timeout }, async () => {
     const tried = await tryProgram(["python3", join(examples, "worker.py")], 1, correct);
-    assert.deepEqual(tried, { found: undefined, error: undefined });
+    assert.deepEqual([tried.found, tried.error], [undefined, undefined]);
   });
 
   for (const [program, name, options] of [
@@ -65,7 +65,7 @@ describe("the etcd workers of examples/race", { concurrency: 6 }, () => {
         ...correct,
         kinds: ["delay"],
       });
-      assert.deepEqual(tried, { found: undefined, error: undefined });
+      assert.deepEqual([tried.found, tried.error], [undefined, undefined]);
     });
   }
 
