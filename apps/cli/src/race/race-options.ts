@@ -169,6 +169,7 @@ export const raceCommandLine: CommandLine<typeof flags, RaceCommandOptions> = {
         throw new UsageError(`--${name} takes a duration from 1s to 1h`);
       }
     }
+    if (values.backend !== undefined) checkBackendFlags(values);
     if (values["etcd-members"] === 1 && values.faults?.every((kind) => kind === "memberAway")) {
       throw new UsageError(
         "--faults memberDown needs several etcd members. Pass --etcd-members 3.",
@@ -177,7 +178,6 @@ export const raceCommandLine: CommandLine<typeof flags, RaceCommandOptions> = {
     if (values.ends !== undefined && values.begins === undefined) {
       throw new UsageError("--ends needs --begins: the line that marks the start of work");
     }
-    if (values.backend !== undefined) checkBackendFlags(values);
     return {
       race: {
         backend: values.backend,

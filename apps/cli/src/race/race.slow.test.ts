@@ -142,6 +142,7 @@ test("bad input is rejected with a hint", async () => {
     [["--faults=memberDown", "--", "w"], "Pass --etcd-members 3."],
     [["--start-timeout=0s", "--", "w"], "--start-timeout takes a duration from 1s to 1h"],
     [["--backend=127.0.0.1:1", "--faults=revoke", "--", "w"], "choose from partition, reset"],
+    [["--backend=127.0.0.1:1", "--faults=memberDown", "--", "w"], "choose from partition, reset"],
     [["--backend=127.0.0.1:1", "--key={name}", "--", "w"], "--key needs the built-in server"],
     [["--template", join(folder, "missing"), "--", "w"], "--template: cannot read"],
     [["--template=/dev/null", "--", "w"], "the program is never given /dev/null"],
