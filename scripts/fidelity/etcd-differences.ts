@@ -24,7 +24,8 @@ export const etcdDifferences: Differences = {
     "A token with a future index is rejected; etcd waits for that index. RSA keys for JWT need 2048 bits. A login fails if users or roles change during 100 password comparisons in a row. With `--client-cert-auth` and no Accept header, the gateway acts without a user; etcd's acts as the user of the server's certificate.",
   Sorting:
     "More than 12 results with the same sort key are ordered by key; etcd's order is undefined.",
-  Observers: "An election's observer continues after a compaction; etcd ends its stream.",
+  Observers:
+    "An election's observer continues even if a compaction removes revisions that it has not read yet; etcd then ends its stream.",
   "Requests that crash etcd":
     "Four requests make etcd panic. Here, a compaction at a revision that deleted a key and put it again succeeds, and the other three get an error: a transaction that deletes an open range and puts one of its keys with `ignore_value` or `ignore_lease`, an alarm with an unknown action, and an invalid peer URL for a member that has not started.",
   "gRPC framing":
@@ -42,7 +43,8 @@ export const etcdDifferences: Differences = {
 /** Where `leaderlab/election` differs from Go's `clientv3/concurrency`. */
 export const electionDifferences: Differences = {
   Sessions: "Each has its own keep-alive stream; in Go, a client's sessions share one.",
-  Observers: "`observe` continues after a compaction; in Go, the channel closes.",
+  Observers:
+    "`observe` continues even if a compaction removes revisions that it has not read yet; in Go, the channel then closes.",
   TLS: "`tls` applies to `http://` endpoints too. A connection to an IP address sends the server name `localhost` and verifies the address; Go sends no name.",
   Proxies:
     "Only lower-case variables are read, including `grpc_proxy`; Go also reads `HTTPS_PROXY` and `NO_PROXY`.",

@@ -32,10 +32,11 @@ const optionTable: OptionTable<ObserveLeaderOptions> = {
 };
 
 /**
- * Yields each leader of an election and each value that it proclaims, in order, starting with the
+ * Yields an election's leaders and the values that they proclaim, in order, starting with the
  * current leader. Values that were overwritten during an etcd outage or before a compaction may be
  * skipped, but the latest value is always delivered. There is no buffer, so a slow reader applies
- * backpressure. Returns when the signal aborts, and throws on a non-retryable EtcdClientError.
+ * backpressure, and misses a leader whose term ends before it catches up. Returns when the signal
+ * aborts, and throws on a non-retryable EtcdClientError.
  *
  * Mirrors: etcd clientv3/concurrency Election.Observe. Deviates: Go closes its channel if the
  * watched revision has been compacted. This function looks up the leader again and continues,
