@@ -82,7 +82,8 @@ test("an inconclusive race says what was missing, and a busy machine is reported
 
 test("each violation is listed with its cause", () => {
   const moments = [{ ...overlap, kind: "none", fromMs: 1000, toMs: 1500 } as const, overlap];
-  assert.deepEqual(lines(finished({ verdict: "fail", moments })).slice(1, 3), [
+  assert.deepEqual(lines(finished({ verdict: "fail", moments })).slice(1, 4), [
+    "Fail: 2 violations, with 1 fault injected.",
     "  1.0 s  no copy works, although a and b can reach etcd, for 0.50 s  no fault before it",
     "  3.0 s  a and b both work, for 10.25 s                              a was partitioned from etcd at 2.0 s",
   ]);
@@ -151,7 +152,7 @@ test("an overlap after a freeze is explained, and accepted overlaps are listed",
 
 test("each fix is printed once", () => {
   const moments = [overlap, { ...overlap, fromMs: 4000 }];
-  const [cause, fix, ...rest] = lines(finished({ verdict: "fail", moments })).slice(3);
+  const [cause, fix, ...rest] = lines(finished({ verdict: "fail", moments })).slice(4);
   assert.match(cause ?? "", /^Likely cause at 3\.0 s: a keeps working until it hears/);
   assert.match(fix ?? "", /^Fix: Count the TTL on your own clock/);
   assert.deepEqual(rest, []);
@@ -190,4 +191,19 @@ test("a measured TTL is stated, and the command that repeats the race passes it"
     { plan: [{ kind: "cut", afterMs: 0, lastsMs: 0 }], isTried: true },
   );
   assert.match(renderRace(failed), /--faults partition --ttl 6500ms …/);
+});
+
+test("a pass presents the allowed gap as a limit, and names skipped faults as --faults does", () => {
+  const skippedFaults = [{ name: "restart", reason: "needs control of the server" }];
+  const report = renderRace(finished({ evidence: { ...evidence, skippedFaults } }));
+  assert.match(report, /the limit of 8\.0 s \(--gap\)/);
+  assert.match(report, /needs control of the server: etcdDown\.$/m);
+});
+
+test("a closed connection is not said to end the lock, which may be a key with a TTL", () => {
+  for (const kind of ["halfOpen", "reset"] as const) {
+    const advice = findAdvice(overlap, { ...cut, kind }, "127.0.0.1:6379");
+    assert.match(advice?.likelyCause ?? "", /was closed, and meanwhile another copy gets the lock/);
+    assert.match(advice?.usualFix ?? "", /timeout.*its connection.*otherwise.*TTL/);
+  }
 });

@@ -109,6 +109,7 @@ function renderVerdict({ result, smallest, seed, backend }: FinishedRace): reado
   if (verdict === "fail") {
     const explained = explainViolations(result, smallest, backend);
     return [
+      `Fail: ${pluralize(explained.length, "violation")}, with ${pluralize(faults.length, "fault")} injected.`,
       ...renderViolations(explained, result, backend),
       ...renderAdvice(explained),
       ...renderShrinkResult(smallest, seed, evidence.measuredTtlMs),
@@ -129,7 +130,7 @@ function renderVerdict({ result, smallest, seed, backend }: FinishedRace): reado
   ];
   return [
     `Pass: ${exercised.join("; ")}.`,
-    `${evidence.acceptedOverlaps ? "Apart from the accepted overlaps, two" : "Two"} copies never worked at once, and work never stopped for more than ${formatSeconds(longestGapMs, 1)} while a copy could reach ${getServerNames(backend).server}.`,
+    `${evidence.acceptedOverlaps ? "Apart from the accepted overlaps, two" : "Two"} copies never worked at once, and no gap in the work reached the limit of ${formatSeconds(longestGapMs, 1)} (--gap) while a copy could reach ${getServerNames(backend).server}.`,
     `Tested: ${formatFaultNames([...kinds].filter((kind) => !untestedFaults.includes(kind)))}.${untestedFaults.length > 0 ? ` Not tested: ${formatFaultNames(untestedFaults)}.` : ""}`,
     caveat,
   ];
@@ -214,7 +215,10 @@ function renderNotes({ result, backend }: FinishedRace): readonly string[] {
     return `Accepted: ${describeAccepted(overlap, backend)}${reason}.`;
   });
   const skipped = [...new Set(skippedFaults.map(({ reason }) => reason))].map((reason) => {
-    const names = skippedFaults.filter((fault) => fault.reason === reason).map(({ name }) => name);
+    const names = skippedFaults
+      .filter((fault) => fault.reason === reason)
+      // The JSON's `restart` is not a name that --faults accepts.
+      .map(({ name }) => (name === "restart" ? "etcdAway" : name));
     return `Skipped, because each ${reason}: ${formatFaultNames(names)}.`;
   });
   return [

@@ -68,7 +68,7 @@ test("a race with a backend and a UTF-16 template is recorded, and nothing in it
   const config = ["--template", template, `--env=CONFIG=${template}`, "--env=PASSWORD=hunter2"];
   const { ending, out, err } = await race(...flags, ...config, ...node(worker));
   assert.deepEqual(ending, { code: 1 });
-  assert.match(out, /^Skipped, because each needs control of the server: restart, revoke, /m);
+  assert.match(out, /^Skipped, because each needs control of the server: etcdDown, revoke, /m);
   const recording = readFileSync(path, "utf8");
   assert.doesNotMatch((out + err + recording).replaceAll(folder, ""), /etcd|hunter2/i);
   const { race: recorded } = JSON.parse(recording.split("\n")[0] ?? "");

@@ -101,10 +101,10 @@ function describePatterns(
   backend: string | undefined,
 ): Partial<Record<RaceFaultKind, Advice>> {
   const { server } = getServerNames(backend);
-  const lostSession = {
-    likelyCause: `${copy} keeps working after its connection was closed, although it can no longer hold the lock.`,
+  const lostConnection = {
+    likelyCause: `${copy} keeps working after its connection was closed, and meanwhile another copy gets the lock.`,
     usualFix:
-      "Check the connection that holds the lock several times per TTL, with a timeout, and stop on the first failure.",
+      "Renew or check the lock several times per TTL, with a timeout. If it ends with its connection, stop on the first failure; otherwise stop before the TTL ends on your own clock.",
   };
   const ignoredFailure = {
     likelyCause: `${copy} keeps working while its renewals fail, although its lock can expire meanwhile.`,
@@ -143,7 +143,7 @@ function describePatterns(
       likelyCause: `${copy} renews its lease, but never checks that its key still exists.`,
       usualFix: "Watch the key, or make each write conditional on the key's create revision.",
     },
-    halfOpen: lostSession,
-    ...(backend !== undefined && { reset: lostSession }),
+    halfOpen: lostConnection,
+    ...(backend !== undefined && { reset: lostConnection }),
   };
 }
