@@ -7,6 +7,7 @@
  * const { harm } = await search.play(0, 1);
  */
 
+export { longestWindowMs } from "./timing/longest-window.ts";
 export { simulateSuggestion } from "./timing/simulate-suggestion.ts";
 export { type SearchedTimings, searchTimings } from "./timing/simulate-timings.ts";
 export { type SearchRun, WorstCaseSearch } from "./timing/worst-case-search.ts";

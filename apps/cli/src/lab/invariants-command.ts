@@ -1,7 +1,12 @@
 import { formatSeconds } from "@leaderlab/clock";
 import type { InvariantReport, InvariantStatus, WindowSummary } from "@leaderlab/cluster";
 import { UsageError } from "../command-line/usage-error.ts";
-import { formatCount, formatMissing, verdictCodes } from "../terminal/verdict-text.ts";
+import {
+  formatCount,
+  formatMissing,
+  formatSplitBrain,
+  verdictCodes,
+} from "../terminal/verdict-text.ts";
 import { LabError } from "./lab-api.ts";
 import type { LabCommand } from "./lab-command.ts";
 
@@ -29,11 +34,13 @@ export const invariantsCommand: LabCommand = {
       fail: ["An invariant was violated."],
       inconclusive: formatMissing(missing),
     }[verdict];
+    const overlap = windows.find(({ window }) => window === "overlap");
     const lines = [
       ...invariants.flatMap(formatInvariant),
       "",
       ...windows.map(formatWindow),
       "",
+      ...formatSplitBrain(overlap?.open.length ? Infinity : (overlap?.longestMs ?? 0)),
       ...conclusion,
     ];
     const json = { version: 1, status: verdict, ...report };

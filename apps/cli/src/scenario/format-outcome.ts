@@ -1,12 +1,14 @@
-import type { ScenarioOutcome } from "@leaderlab/cluster";
+import type { ScenarioOutcome, TimelineEvent } from "@leaderlab/cluster";
+import { longestWindowMs } from "@leaderlab/cluster/worst-case";
 import { escapeStrings } from "../terminal/escaping-terminal.ts";
 import type { createStyle } from "../terminal/style.ts";
-import { formatMissing } from "../terminal/verdict-text.ts";
+import { formatMissing, formatSplitBrain } from "../terminal/verdict-text.ts";
 import { formatEvidence } from "./format-evidence.ts";
 
-/** Formats the result of each expectation, followed by the verdict. */
+/** Formats the result of each expectation, followed by any split brain and the verdict. */
 export function formatOutcome(
   outcome: ScenarioOutcome,
+  events: readonly TimelineEvent[],
   style: ReturnType<typeof createStyle>,
 ): string {
   const { verdicts, verdict, evidence, missing } = escapeStrings(outcome);
@@ -21,5 +23,6 @@ export function formatOutcome(
     fail: [style.bad("Not every expectation held.")],
     inconclusive: formatMissing(missing),
   }[verdict];
-  return `\n${[...lines, ...conclusion].join("\n")}\n`;
+  const splitBrain = formatSplitBrain(longestWindowMs(events, "overlap", 0)).map(style.bad);
+  return `\n${[...lines, ...splitBrain, ...conclusion].join("\n")}\n`;
 }

@@ -68,7 +68,9 @@ async function run(options: RunOptions, terminal: Terminal): Promise<ExitStatus>
     const outcome = await runScenario(scenario, cluster, { slackMs });
     unsubscribe();
     terminal.out(
-      isJson ? formatJsonReport(outcome, outcome.verdict) : formatOutcome(outcome, style),
+      isJson
+        ? formatJsonReport(outcome, outcome.verdict)
+        : formatOutcome(outcome, cluster.timeline.events, style),
     );
     if (!isJson && scenario.version !== 2) terminal.err(versionNote);
     return { code: verdictCodes[outcome.verdict] };

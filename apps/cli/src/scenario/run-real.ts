@@ -27,7 +27,7 @@ export async function runReal(
   terminal.out(
     isJson
       ? formatJsonReport({ ...outcome, versions, cpu }, outcome.verdict)
-      : formatOutcome(outcome, style),
+      : formatOutcome(outcome, run.events, style),
   );
   for (const note of listNotes(run, options.real?.logsFolder)) terminal.err(`${note}\n`);
   return { code: verdictCodes[outcome.verdict] };

@@ -192,3 +192,11 @@ test("a pass says what was exercised, and a run that proves nothing exits with 2
     assert.deepEqual([holds, verdict, missing.length], [false, "inconclusive", 1]);
   }
 });
+
+test("a run with split brain says so next to its verdict, although it passes", async () => {
+  assert.match(
+    (await run("run", "paused-leader")).out,
+    /^Split brain: two nodes served at once for [\d.]+ s\. .*not an invariant/m,
+  );
+  assert.doesNotMatch((await run("run", file(mine))).out, /Split brain/);
+});

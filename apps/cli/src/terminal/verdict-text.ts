@@ -1,3 +1,4 @@
+import { formatSeconds } from "@leaderlab/clock";
 import type { InvariantChecks, RunVerdict } from "@leaderlab/cluster";
 
 /** The exit code of each verdict. */
@@ -26,4 +27,18 @@ export function formatInvariantEvidence(checks: InvariantChecks): string {
 /** Returns the lines that explain an inconclusive verdict. */
 export function formatMissing(missing: readonly string[]): readonly string[] {
   return ["Inconclusive:", ...missing.map((reason) => `  ${reason}`)];
+}
+
+/**
+ * Returns a line that reports split brain, so that invariants that hold do not read as safety.
+ * Infinity means that it has not ended. Returns no lines for 0.
+ */
+export function formatSplitBrain(longestMs: number): readonly string[] {
+  if (longestMs === 0) return [];
+  const what = Number.isFinite(longestMs)
+    ? `served at once for ${formatSeconds(longestMs, 1)}`
+    : "still serve at once";
+  return [
+    `Split brain: two nodes ${what}. Real lnd allows that, so ruling it out is not an invariant.`,
+  ];
 }
