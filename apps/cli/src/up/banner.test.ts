@@ -38,7 +38,7 @@ test("the banner mentions a feature only when the playground has it", async () =
     [{ peers: [bob] }, /: outside the cluster/],
     [{ peers: [bob] }, /--lnddir=\/bob --rpcserver=bob:2 payinvoice/],
     [{ lightning }, /Pay +over channels .*--direct-payments/],
-    [{ isDetached: true }, /`leaderlab down` stops it/],
+    [{ isDetached: true }, /`npx --no leaderlab down` stops it/],
     [
       {
         nodes: [
@@ -48,6 +48,7 @@ test("the banner mentions a feature only when the playground has it", async () =
       },
       /lnd +0\.19\.3 +bob runs 0\.18\.5;/,
     ],
+    [{ bitcoindUrl: "http://127.0.0.1:2" }, /bitcoin-cli -rpcport=2 help/],
     [{ webUrl: undefined }, /API +http:\S+\/api\//],
     [{ hasKeys: true }, /o opens the page, k kills the leader/],
     [{ isEmbeddedEtcd: false }, /an external etcd runs in real time/],
@@ -61,7 +62,9 @@ test("the banner mentions a feature only when the playground has it", async () =
   const style = createStyle(false);
   for (const [facts, text] of features) {
     assert.doesNotMatch(renderBanner(plain, style), text);
-    assert.match(renderBanner({ ...plain, ...facts }, style), text);
+    const rendered = renderBanner({ ...plain, ...facts }, style);
+    assert.match(rendered, text);
+    assert.doesNotMatch(rendered, /(?<!npx --no )leaderlab [a-z]/, "it may not be on the PATH");
   }
   const banner = renderBanner({ ...plain, peers: [bob] }, style);
   assert.match(

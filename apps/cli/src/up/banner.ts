@@ -7,6 +7,9 @@ import { quote } from "../lab-folder/env-file.ts";
 import type { Style } from "../terminal/style.ts";
 import { defaultWebPort, loopback } from "./up-flags.ts";
 
+/** How the hints run leaderlab. A project's own installation is not on the PATH. */
+const program = "npx --no leaderlab";
+
 /** The data shown in the startup banner. */
 export interface BannerInfo {
   readonly version: string;
@@ -128,7 +131,7 @@ function listenLine({ listen = loopback }: BannerInfo, style: Style): string[] {
 function bitcoindLine({ bitcoindUrl, stored }: BannerInfo, style: Style): string[] {
   if (bitcoindUrl === undefined) return [];
   const flag = stored ? `--dir ${quote(stored.dir)}` : `-rpcport=${new URL(bitcoindUrl).port}`;
-  const text = `bitcoind's JSON-RPC: leaderlab bitcoin-cli ${flag} help`;
+  const text = `bitcoind's JSON-RPC: ${program} bitcoin-cli ${flag} help`;
   return [
     `  ${style.good("➜")}  ${style.bold("Chain")}   ${style.accent(bitcoindUrl)}  ${style.dim(text)}`,
   ];
@@ -139,7 +142,10 @@ function paymentsLine({ lightning, snapshot, peers }: BannerInfo, style: Style):
   if (lightning.ledger?.channels.length || snapshot.nodes.length + peers.length === 0) return [];
   const [mode, text] = allowsDirectPayments(lightning)
     ? ["directly", "unlike in lnd, any amount arrives until the lab has a channel"]
-    : ["over channels", "there is none yet: use leaderlab open-channel, or pass --direct-payments"];
+    : [
+        "over channels",
+        `there is none yet: use ${program} open-channel, or pass --direct-payments`,
+      ];
   return [createLineFormatter(style)("Pay", mode, text)];
 }
 
@@ -163,9 +169,9 @@ function formatShortcutHint({ hasKeys, webUrl, snapshot }: BannerInfo): string {
 
 /** Formats a command for this playground, with `--dir` or `--api` where needed. */
 function labCommand(text: string, { apiUrl, stored }: BannerInfo): string {
-  if (stored !== undefined) return `leaderlab ${text} --dir ${quote(stored.dir)}`;
+  if (stored !== undefined) return `${program} ${text} --dir ${quote(stored.dir)}`;
   const isDefault = new URL(apiUrl).port === `${defaultWebPort}`;
-  return `leaderlab ${text}${isDefault ? "" : ` --api ${apiUrl}`}`;
+  return `${program} ${text}${isDefault ? "" : ` --api ${apiUrl}`}`;
 }
 
 function describeTime(info: BannerInfo, style: Style): string {
@@ -241,20 +247,17 @@ function nextCommands(info: BannerInfo): string[] {
   const [peer] = peers;
   const endpoints = snapshot.etcdEndpoints.join(",");
   if (first === undefined && peer !== undefined) {
-    return [
-      `npx --no ${labCommand("mine 6", info)}`,
-      `npx --no ${labCommand(`fund ${peer.name} 1btc`, info)}`,
-    ];
+    return [labCommand("mine 6", info), labCommand(`fund ${peer.name} 1btc`, info)];
   }
   if (first === undefined) {
     return [
       `etcdctl --endpoints=${endpoints} put key value`,
       `curl -H Content-Type:application/json -d '{"name":"worker-1"}' ${apiUrl}api/programs`,
-      `npx --no ${labCommand("fault partition --link worker-1:etcd", info)}`,
+      labCommand("fault partition --link worker-1:etcd", info),
     ];
   }
   const lncli = ({ tlsCertPath, rpcAddress }: { tlsCertPath: string; rpcAddress: string }) =>
-    `npx --no leaderlab lncli --network=regtest --lnddir=${dirname(tlsCertPath)} --rpcserver=${toGrpcHost(rpcAddress)}`;
+    `${program} lncli --network=regtest --lnddir=${dirname(tlsCertPath)} --rpcserver=${toGrpcHost(rpcAddress)}`;
   return [
     `curl -sk https://${first.restAddress}/v1/state`,
     `etcdctl --endpoints=${endpoints} get --prefix ${electionPrefix}/`,
@@ -263,7 +266,7 @@ function nextCommands(info: BannerInfo): string[] {
       : [
           `${lncli(first)} addinvoice 1000`,
           `${lncli(peer)} payinvoice --force PAYMENT_REQUEST`,
-          `npx --no ${labCommand("mine 6", info)}`,
+          labCommand("mine 6", info),
         ]),
     `curl -X POST ${apiUrl}api/nodes/${first.name}/kill`,
   ];
@@ -271,11 +274,11 @@ function nextCommands(info: BannerInfo): string[] {
 
 function storedLabCommands(info: BannerInfo, dir: string): string[] {
   const payer = info.peers[info.snapshot.nodes.length === 0 ? 1 : 0];
-  const lncli = `npx --no leaderlab lncli --dir ${dir}`;
+  const lncli = `${program} lncli --dir ${dir}`;
   return [
     `${lncli} addinvoice 1000`,
-    ...(payer ? [`npx --no ${labCommand("pay PAYMENT_REQUEST", info)}`] : []),
-    `npx --no ${labCommand("mine 6", info)}`,
+    ...(payer ? [labCommand("pay PAYMENT_REQUEST", info)] : []),
+    labCommand("mine 6", info),
   ];
 }
 
