@@ -36,22 +36,40 @@ export function explainNeedlessFailovers(
   );
 }
 
-/** Lists what gets worse with a change of settings. Each item is a clause without a full stop. */
-export function listCosts(before: TimingSettings, after: TimingSettings): readonly string[] {
+/** Returns the worst cases that a user cares about, before and after a change of settings. */
+function compareWorstCases(before: TimingSettings, after: TimingSettings) {
   const [oldTimings, newTimings] = [computeTimings(before), computeTimings(after)];
-  const longerTimings = (
+  return (
     [
       ["outageAfterCrash", "the outage after a crash"],
       ["overlapCut", "split brain during a partition"],
       ["overlapPaused", "split brain after a pause"],
     ] as const
-  ).flatMap(([name, subject]) => {
-    const oldMs = timingOf(oldTimings, name).maxMs;
-    const newMs = timingOf(newTimings, name).maxMs;
-    return newMs > oldMs
-      ? `${subject} can last ${seconds(newMs)} instead of ${seconds(oldMs)}`
-      : [];
-  });
+  ).map(([name, subject]) => ({
+    subject,
+    oldMs: timingOf(oldTimings, name).maxMs,
+    newMs: timingOf(newTimings, name).maxMs,
+  }));
+}
+
+/** Lists the worst cases that a change of settings shortens, as clauses without a full stop. */
+export function listGains(before: TimingSettings, after: TimingSettings): readonly string[] {
+  return compareWorstCases(before, after)
+    .filter(({ oldMs, newMs }) => newMs < oldMs)
+    .map(
+      ({ subject, oldMs, newMs }) =>
+        `${subject} lasts at most ${seconds(newMs)} instead of ${seconds(oldMs)}`,
+    );
+}
+
+/** Lists what gets worse with a change of settings. Each item is a clause without a full stop. */
+export function listCosts(before: TimingSettings, after: TimingSettings): readonly string[] {
+  const longerTimings = compareWorstCases(before, after)
+    .filter(({ oldMs, newMs }) => newMs > oldMs)
+    .map(
+      ({ subject, oldMs, newMs }) =>
+        `${subject} can last ${seconds(newMs)} instead of ${seconds(oldMs)}`,
+    );
   const [oldOutageMs, newOutageMs] = [splitBrainOutageMs(before), splitBrainOutageMs(after)];
   const shorterOutage =
     newOutageMs < oldOutageMs

@@ -1,8 +1,8 @@
 import { formatRoundedSeconds } from "@leaderlab/clock";
-import { lndCosts } from "./lnd-costs.ts";
 import {
+  etcdRoundTrips,
   fixedTimes,
-  longestShutdownMs,
+  partitionedShutdownMs,
   type TimingSettings,
   takeoverRange,
 } from "./timing-settings.ts";
@@ -36,7 +36,7 @@ export interface Timing {
  * Computes how long failovers and split brains last in a cluster of real lnd and etcd. Only the
  * leader's own settings matter.
  *
- * The formulas assume that etcd is up unless stated otherwise, that it holds lnd's database, and
+ * The formulas assume that etcd is up unless stated otherwise, that Postgres is reachable, and
  * that clocks do not drift. They do not cover two cases:
  * - Nodes that share a `--cluster.id` can lead at the same time indefinitely.
  * - After an etcd outage longer than `splitBrainOutageMs`, a standby can lead without a key and every
@@ -101,7 +101,7 @@ function leaseTimings(settings: TimingSettings): readonly Timing[] {
       minMs: takeover.minMs,
       maxMs: latestMs + takeover.maxMs,
       formula:
-        `stop ${seconds(fixedTimes.stopMs + lndCosts.stopRoundTrips * etcdLatencyMs)} + ${takeoverText} if the next candidate is alive; a stopped follower's key ` +
+        `stop ${seconds(fixedTimes.stopMs + etcdRoundTrips(settings).stop * etcdLatencyMs)} + ${takeoverText} if the next candidate is alive; a stopped follower's key ` +
         `blocks the candidates behind it for ${lease}`,
     },
     {
@@ -113,7 +113,7 @@ function leaseTimings(settings: TimingSettings): readonly Timing[] {
     },
     {
       name: "outageSeen",
-      title: "the same outage as the readiness probe sees it",
+      title: "no node is marked ready after a crash, because the readiness probe lags",
       minMs: earliestMs + takeover.minMs,
       maxMs: latestMs + takeover.maxMs + readyMs,
       formula:
@@ -178,21 +178,26 @@ function overlapTimings(settings: TimingSettings): readonly Timing[] {
   const { intervalMs, attempts } = leaderCheck;
   const successorReadyMs =
     grantedTtlMs(settings) - keepAliveMs(settings) + takeoverRange(settings).minMs;
-  const stopMs = fixedTimes.stopMs + lndCosts.stopRoundTrips * etcdLatencyMs;
+  const stopMs = fixedTimes.stopMs + etcdRoundTrips(settings).stop * etcdLatencyMs;
   // The interval of the first check begins before the node serves.
-  const untilCheckMs = intervalMs - (lndCosts.serverStartRoundTrips - 2) * etcdLatencyMs;
+  const untilCheckMs = intervalMs - etcdRoundTrips(settings).serverStart * etcdLatencyMs;
   const pausedMs =
     Math.max(0, untilCheckMs) + checkDurations.deposedMs + attempts * etcdLatencyMs + stopMs;
   const partitionedMs = Math.max(
     0,
     intervalMs +
       checkDurations.unreachableMs +
-      longestShutdownMs +
+      partitionedShutdownMs(settings) +
       fixedTimes.stopMs -
       successorReadyMs,
   );
   const probeDelayMs = probe.failureThreshold * probe.periodMs + probe.timeoutMs;
   const successorText = `minus at least ${seconds(successorReadyMs)} until its successor serves`;
+  const timeout = seconds(fixedTimes.databaseTimeoutMs);
+  const databaseText =
+    settings.database === "postgres"
+      ? ""
+      : `on a database read ${timeout}, on clients' calls ${timeout} and `;
   return [
     {
       name: "overlapPaused",
@@ -206,16 +211,14 @@ function overlapTimings(settings: TimingSettings): readonly Timing[] {
       title: "two leaders while the old one is cut off from etcd",
       minMs: 0,
       maxMs: partitionedMs,
-      formula:
-        `until the old leader notices (see above) + its shutdown, which hangs on a database read ` +
-        `${seconds(fixedTimes.databaseTimeoutMs)}, on clients' calls ${seconds(fixedTimes.databaseTimeoutMs)} and on resigning ${seconds(fixedTimes.resignTimeoutMs)}, ${successorText}`,
+      formula: `until the old leader notices (see above) + its shutdown, which hangs ${databaseText}on resigning ${seconds(fixedTimes.resignTimeoutMs)}, ${successorText}`,
     },
     {
       name: "overlapSeen",
-      title: "the longer of the two as the readiness probe sees it",
+      title: "two nodes are marked ready, because the readiness probe lags",
       minMs: 0,
       maxMs: Math.max(pausedMs, partitionedMs) + probeDelayMs,
-      formula: `the same + probe failure detection ${seconds(probeDelayMs)}`,
+      formula: `the longest time with two leaders ${seconds(Math.max(pausedMs, partitionedMs))} + probe failure detection ${seconds(probeDelayMs)}`,
     },
   ];
 }

@@ -6,7 +6,12 @@
  * const { maxMs } = timingOf(computeTimings(settings), "outageAfterCrash");
  * @module
  */
-export { explainNeedlessFailovers, failedCheckChance, listCosts } from "./change-costs.ts";
+export {
+  explainNeedlessFailovers,
+  failedCheckChance,
+  listCosts,
+  listGains,
+} from "./change-costs.ts";
 export {
   computeTimings,
   failedCheckDurations,

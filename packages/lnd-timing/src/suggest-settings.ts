@@ -4,7 +4,7 @@ import { electionOptions, noticeMs, noticesInTime } from "./election-settings.ts
 import {
   fixedTimes,
   type LeaderCheck,
-  longestShutdownMs,
+  partitionedShutdownMs,
   type TimingSettings,
 } from "./timing-settings.ts";
 
@@ -57,7 +57,7 @@ export function suggestSettings(current: TimingSettings, target: TimingTarget): 
     const found = withEachTtl(base, target).find((candidate) => isMet(candidate, target));
     if (found !== undefined) return toSuggestion(current, found, target);
   }
-  const remarks = explainUnmetTarget(withEachTtl(bases.at(-1) ?? current), target);
+  const remarks = explainUnmetTarget(current, withEachTtl(bases.at(-1) ?? current), target);
   return { settings: current, isMet: false, changes: [], remarks };
 }
 
@@ -121,6 +121,7 @@ function withEachTtl(
  * conflict.
  */
 function explainUnmetTarget(
+  current: TimingSettings,
   fastestSettings: readonly TimingSettings[],
   { maxOutageMs = Infinity, maxOverlapMs = Infinity }: TimingTarget,
 ): string[] {
@@ -153,7 +154,7 @@ function explainUnmetTarget(
   return [
     `an outage of at most ${seconds(maxOutageMs)} contradicts two leaders for at most ${seconds(maxOverlapMs)}. ` +
       `Allow an outage of ${seconds(outageMs)}, or two leaders for ${seconds(overlapMs)}`,
-    `a leader that is cut off keeps serving while lnd's shutdown waits up to ${seconds(longestShutdownMs)} for etcd. Only a ` +
+    `a leader that is cut off keeps serving while lnd's shutdown waits up to ${seconds(partitionedShutdownMs(current))} for etcd. Only a ` +
       "long TTL keeps its successor from serving meanwhile, but it also lengthens the outage after a crash. To get both, kill " +
       "the process from outside (a liveness probe, fencing)",
   ];

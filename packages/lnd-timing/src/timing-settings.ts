@@ -12,6 +12,8 @@ export interface TimingSettings {
   readonly takeover: { readonly minMs: number; readonly maxMs: number };
   /** The round trip between the nodes and etcd, in milliseconds. Default: 0, for a nearby etcd. */
   readonly etcdLatencyMs?: number;
+  /** Where lnd keeps its data. Postgres is taken to be nearby and reachable. Default: etcd. */
+  readonly database?: "etcd" | "postgres";
 }
 
 /** The health check with which a leader verifies in etcd that it still leads. */
@@ -50,16 +52,30 @@ export const defaultTakeover = {
   maxMs: takeoverWork.maxMs + lndCosts.kdfMs,
 } as const;
 
+/** Returns how many sequential calls to etcd a node makes while it takes over and stops. */
+export function etcdRoundTrips({ database }: Pick<TimingSettings, "database">) {
+  // With Postgres, a successor only learns of its election from etcd, and a leader only resigns.
+  if (database === "postgres") return { minTakeover: 0, maxTakeover: 4, serverStart: 0, stop: 2 };
+  const { takeoverRoundTrips, serverStartRoundTrips, stopRoundTrips } = lndCosts;
+  return {
+    // The count varies a little with how the standby learns of its election.
+    minTakeover: takeoverRoundTrips - 2,
+    maxTakeover: takeoverRoundTrips + 4,
+    serverStart: serverStartRoundTrips - 2,
+    stop: stopRoundTrips,
+  };
+}
+
 /** Returns the shortest and longest takeover, including its sequential calls to etcd. */
 export function takeoverRange({
   takeover,
   etcdLatencyMs = 0,
-}: Pick<TimingSettings, "takeover" | "etcdLatencyMs">) {
-  const roundTrips = lndCosts.takeoverRoundTrips;
+  ...rest
+}: Pick<TimingSettings, "takeover" | "etcdLatencyMs" | "database">) {
+  const { minTakeover, maxTakeover } = etcdRoundTrips(rest);
   return {
-    // The count varies a little with how the standby learns of its election.
-    minMs: Math.max(takeoverWork.minMs, takeover.minMs) + (roundTrips - 2) * etcdLatencyMs,
-    maxMs: Math.max(takeoverWork.maxMs, takeover.maxMs) + (roundTrips + 4) * etcdLatencyMs,
+    minMs: Math.max(takeoverWork.minMs, takeover.minMs) + minTakeover * etcdLatencyMs,
+    maxMs: Math.max(takeoverWork.maxMs, takeover.maxMs) + maxTakeover * etcdLatencyMs,
   };
 }
 
@@ -92,3 +108,8 @@ export const fixedTimes = {
  * shutdown waits for client calls that have just begun to read their macaroon, and then it resigns.
  */
 export const longestShutdownMs = 2 * fixedTimes.databaseTimeoutMs + fixedTimes.resignTimeoutMs;
+
+/** Returns the longest shutdown without etcd. If the data is in Postgres, only resigning hangs. */
+export function partitionedShutdownMs({ database }: Pick<TimingSettings, "database">): number {
+  return database === "postgres" ? fixedTimes.resignTimeoutMs : longestShutdownMs;
+}

@@ -22,7 +22,8 @@ export const runTiming = defineCommand(timingCommandLine, async (options, termin
   if (isJson) terminal.out(`${JSON.stringify(results.map(toJson))}\n`);
   else {
     const style = createStyle(terminal.hasColor);
-    for (const { node, simulated, suggestion } of results) {
+    for (const [index, { node, simulated, suggestion }] of results.entries()) {
+      if (results.length > 1) terminal.out(`${index > 0 ? "\n" : ""}${style.bold(node.name)}\n`);
       terminal.out(renderTimings(node, simulated, style));
       if (suggestion !== undefined) terminal.out(renderSuggestion(node, suggestion, style));
     }

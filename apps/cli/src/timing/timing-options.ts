@@ -1,5 +1,6 @@
 import { existsSync } from "node:fs";
 import { join } from "node:path";
+import { isDeepStrictEqual } from "node:util";
 import type { ConfiguredNode } from "@leaderlab/check/check";
 import { formatSeconds } from "@leaderlab/clock";
 import {
@@ -12,8 +13,8 @@ import {
 import { goReadError } from "@leaderlab/golang";
 import { parseLndRelease } from "@leaderlab/lnd-sim";
 import {
-  type LeaderSettings,
   leaderSettingFlags,
+  readConfSettings,
   readLeaderSettings,
 } from "@leaderlab/lnd-sim/leader-settings";
 import type { CommandLine } from "../command-line/command-line.ts";
@@ -22,6 +23,7 @@ import {
   type FlagValues,
   flag,
   integerBetween,
+  oneOf,
   secondsBetween,
   toggle,
   type ValueParser,
@@ -36,6 +38,12 @@ export interface TimedNode {
   /** The path of its lnd.conf, or `flags` if there is none. */
   readonly name: string;
   readonly settings: TimingSettings;
+  /** Whether the settings come from an lnd.conf, so that a suggestion is written for one. */
+  readonly isConf: boolean;
+  /** The value of `db.backend`. Undefined if it is not set. */
+  readonly backend: string | undefined;
+  /** The settings that nothing sets, by lnd's name for them or as `probe`. */
+  readonly defaults: readonly string[];
 }
 
 /** The options of `leaderlab timing`. */
@@ -97,6 +105,11 @@ const flags = {
     placeholder: "DURATION",
     help: "The time between two attempts. lnd's default: 5s.",
     read: validateOnly(duration),
+  }),
+  "db.backend": flag({
+    placeholder: "NAME",
+    help: "etcd or postgres: where lnd keeps its data. Default: the file's, or else etcd.",
+    read: oneOf(["etcd", "postgres"]),
   }),
   "probe.period": flag({
     placeholder: "DURATION",
@@ -184,10 +197,11 @@ export const timingCommandLine: CommandLine<typeof flags, TimingOptions> = {
     const files =
       paths.length === 0 ? [undefined] : paths.filter((path) => !deployments.includes(path));
     const nodes = files.map((path) => {
-      const { sessionTtlSeconds, leaderCheck } = leaderSettings(path, values);
+      const { sessionTtlSeconds, leaderCheck, options } = leaderSettings(path, values);
       const settings: TimingSettings = { ttlSeconds: sessionTtlSeconds, leaderCheck, ...rest };
       const problem = explainBadCheck(settings);
-      if (problem === undefined) return { name: path ?? "flags", settings };
+      const source = { name: path ?? "flags", isConf: path !== undefined, hasProbe: false };
+      if (problem === undefined) return completeNode(settings, { ...source, options }, values);
       throw new UsageError(problem);
     });
     const { "max-outage": maxOutageMs, "max-overlap": maxOverlapMs } = values;
@@ -233,10 +247,35 @@ function toTimedNode(
     const settings = { ...rest, ttlSeconds, leaderCheck, probe: timings };
     const problem = explainBadCheck(settings);
     if (problem !== undefined) throw new Error(problem);
-    return { name, settings };
+    const source = { name, isConf: false, hasProbe: probe !== undefined, options };
+    return completeNode(settings, source, values);
   } catch (error) {
     throw new InputError(`${name}: ${(error as Error).message}`);
   }
+}
+
+/** A file or the command line, with the lnd options that the file sets. */
+interface Source extends Pick<TimedNode, "name" | "isConf"> {
+  readonly options: Readonly<Record<string, unknown>>;
+  readonly hasProbe: boolean;
+}
+
+/** Adds the database to the settings, and notes which of them are defaults. */
+function completeNode(settings: TimingSettings, source: Source, values: Values): TimedNode {
+  const { name, isConf, options, hasProbe } = source;
+  const backend = values["db.backend"] ?? options["db.backend"]?.toString();
+  const given = { ...options, ...leaderFlags(values) };
+  const hasDefaultProbe = !hasProbe && isDeepStrictEqual(settings.probe, defaultProbe);
+  return {
+    name,
+    isConf,
+    backend,
+    settings: { ...settings, database: backend === "postgres" ? backend : "etcd" },
+    defaults: [
+      ...leaderSettingFlags.filter((option) => !(option in given)),
+      ...(hasDefaultProbe ? ["probe"] : []),
+    ],
+  };
 }
 
 function leaderFlags(values: Values): Record<string, string> {
@@ -249,10 +288,11 @@ function leaderFlags(values: Values): Record<string, string> {
   );
 }
 
-function leaderSettings(path: string | undefined, values: Values): LeaderSettings {
+function leaderSettings(path: string | undefined, values: Values) {
   try {
     const conf = path === undefined ? undefined : { path, text: readConf(path) };
-    return readLeaderSettings(conf, leaderFlags(values));
+    const options = Object.fromEntries(conf === undefined ? [] : readConfSettings(conf));
+    return { ...readLeaderSettings(conf, leaderFlags(values)), options };
   } catch (error) {
     if (error instanceof UsageError) throw error;
     const { message } = error as Error;

@@ -29,8 +29,7 @@ test("lnd's defaults are explained with their formulas", async () => {
 
 test("each formula comes with the results of a few simulations, also in JSON", async () => {
   const { out } = await run("--ttl=5", "--simulate=1");
-  const figures = "min [\\d.]+ s · p50 [\\d.]+ s · p99 [\\d.]+ s · max [\\d.]+ s";
-  assert.match(out, new RegExp(`after a crash.*\n.*= TTL.*\n +simulated, 1 run: ${figures}`));
+  assert.match(out, /after a crash.*\n.*= TTL.*\n +simulated, 1 run: [\d.]+ s\n/);
   const [{ version, simulated, timings, suggestion }] = JSON.parse(
     (await run("--ttl=5", "--simulate=2", "--json")).out,
   );
@@ -58,7 +57,7 @@ test("an lnd.conf is read, flags override it, and a target gets a suggestion", a
       [30, { intervalMs: 20_000, attempts: 2, timeoutMs: 5000, backoffMs: 5000 }],
     );
     const asked = await run(path, "--max-outage", "30s", "--probe.period=2s", "--simulate=0");
-    assert.match(asked.out, /--cluster\.leader-session-ttl=23/);
+    assert.match(asked.out, /^ {2}cluster\.leader-session-ttl=23$/m);
     assert.match(asked.out, /Note: short outages cause more needless failovers/);
     assert.deepEqual((await run(path, "--max-outage", "1s", "--simulate=0")).ending, { code: 1 });
     writeFileSync(path, "[cluster]\ncluster.leader-session-ttl=soon\n");

@@ -56,3 +56,10 @@ for (const seed of seeds) {
   test(`no run exceeds a bound, and the search comes within 10 % of it (LEADERLAB_SEED=${seed})`, () =>
     assertTight(drawSettings(seed), isThorough ? 7 : 2));
 }
+
+test("the bounds are as tight with the data in Postgres, also if etcd is far away", async () => {
+  const leaderCheck = { intervalMs: 8000, attempts: 1, timeoutMs: 2000, backoffMs: 1000 };
+  const far = { ttlSeconds: 6, leaderCheck, takeover: defaultTakeover, etcdLatencyMs: 100 };
+  for (const settings of isThorough ? seeds.map(drawSettings) : [{ ...far, probe: defaultProbe }])
+    await assertTight({ ...settings, database: "postgres" }, isThorough ? 7 : 1);
+});

@@ -37,7 +37,7 @@ export interface FaultTiming {
   readonly extraStandbyMs: number;
   /**
    * From the fault to the last moment at which a client's call still prolongs the shutdown after a
-   * failed health check. Infinity if the leader never checks.
+   * failed health check. Infinity if the leader never checks, or if its data is not in etcd.
    */
   readonly lastCallMs: number;
 }
@@ -106,7 +106,8 @@ export function timeFault(
   const shiftMs = Math.round(untilCheckPointMs + (waitsForKeepAlive ? remainderMs : 0));
   const faultMs = earliestMs + shiftMs;
   const untilCheckMs = modulo(origins.checksFromMs - faultMs, intervalMs);
-  const serverStopMs = failedCheckDurations(settings).unreachableMs + fixedTimes.databaseTimeoutMs;
+  const readMs = settings.database === "postgres" ? Infinity : fixedTimes.databaseTimeoutMs;
+  const serverStopMs = failedCheckDurations(settings).unreachableMs + readMs;
   return {
     delayMs: faultMs - origins.readyMs,
     shiftMs,

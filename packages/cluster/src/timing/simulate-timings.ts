@@ -208,6 +208,7 @@ function createSearch(id: string, incident: TimedIncident, settings: TimingSetti
     title: incident.title,
     nodes: incident.nodes,
     ttl: toSpan(grantedTtlMs(settings)),
+    ...(settings.database === "postgres" && { database: "postgres" }),
     lnd: { "*": flags.map(([name, value]) => `--${name}=${value}`) },
     steps: [{ await: { kind: "state", state: "SERVER_ACTIVE" } }, ...incident.steps(settings)],
     expect: [],

@@ -99,6 +99,7 @@ export class WorstCaseSearch {
       probe: defaultProbe,
       takeover,
       etcdLatencyMs,
+      database: scenario.database ?? "etcd",
     };
     this.#incident = findIncident(scenario);
   }

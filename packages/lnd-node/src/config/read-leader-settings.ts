@@ -26,6 +26,15 @@ export const leaderSettingFlags = [
   "healthcheck.leader.backoff",
 ] as const satisfies readonly FlagName[];
 
+/** Returns the options that an lnd.conf sets. Throws a `ConfError` with path and line. */
+export function readConfSettings(
+  { path, text }: { readonly path: string; readonly text: string },
+  release: LndRelease = masterRelease,
+): FlagSettings {
+  const onUnknownSection = hasChange(release, "unknownSection") ? undefined : () => {};
+  return readLndConf(path, text, getReleaseFlags(release).root, onUnknownSection);
+}
+
 /**
  * Reads the leader settings from flags and an optional lnd.conf. Flags take precedence, and the
  * defaults are those of `release`. A release before 0.18.3 has no leader check, and so 0 attempts.
@@ -37,11 +46,7 @@ export function readLeaderSettings(
   flags: Readonly<Partial<Record<(typeof leaderSettingFlags)[number], string>>>,
   release: LndRelease = masterRelease,
 ): LeaderSettings {
-  const onUnknownSection = hasChange(release, "unknownSection") ? undefined : () => {};
-  const settings: FlagSettings =
-    conf === undefined
-      ? new Map()
-      : readLndConf(conf.path, conf.text, getReleaseFlags(release).root, onUnknownSection);
+  const settings: FlagSettings = conf === undefined ? new Map() : readConfSettings(conf, release);
   for (const name of leaderSettingFlags) {
     const text = flags[name];
     if (text !== undefined) setFlag(settings, lndFlagRow(name), text);

@@ -12,7 +12,7 @@ import { createSiblingLister, createSiblingReader } from "./sibling-reader.ts";
 export interface ConfiguredNode {
   /** For example `lnd.yaml: StatefulSet lnd, container lnd`. */
   readonly name: string;
-  /** The election's timings by option name, as written. */
+  /** The election's timings and `db.backend` by option name, as written. */
   readonly options: { readonly [name: string]: string };
   /** The version to simulate, such as `0.18.5`. Undefined if the image does not tell. */
   readonly version: string | undefined;
@@ -47,7 +47,7 @@ export async function readConfiguredNodes(path: string): Promise<readonly Config
       );
       if (gap !== undefined) throw new SourceError(gap.message, gap.position);
       const options = Object.fromEntries(
-        leaderSettingFlags
+        [...leaderSettingFlags, "db.backend"]
           .flatMap((name) => findLastEntry(entries, name) ?? [])
           .map(({ name, value }) => [name, value]),
       );

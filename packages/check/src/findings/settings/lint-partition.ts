@@ -26,8 +26,8 @@ export async function lintPartitions(
 }
 
 /**
- * Returns a note if the search for the worst case finds split brain during a partition. The search
- * keeps lnd's data in etcd, so a node with another database gets no note.
+ * Returns a note if the search for the worst case finds split brain during a partition. This rule
+ * simulates lnd's data in etcd, so a node with another database gets no note.
  */
 async function lintPartition(
   settings: LndSettings,

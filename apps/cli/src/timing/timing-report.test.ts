@@ -1,0 +1,122 @@
+import assert from "node:assert/strict";
+import { appendFileSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import { after, test } from "node:test";
+import { suggestSettings } from "@leaderlab/lnd-timing";
+import { readCommandLine } from "../command-line/command-line.ts";
+import { createStyle } from "../terminal/style.ts";
+import { runAt } from "../testing/fake-terminal.ts";
+import { timingCommandLine } from "./timing-options.ts";
+import { renderSuggestion, renderTimings } from "./timing-table.ts";
+
+const folder = mkdtempSync(join(tmpdir(), "leaderlab-timing-"));
+after(() => rmSync(folder, { recursive: true }));
+
+const election = `[cluster]
+cluster.enable-leader-election=true
+cluster.leader-session-ttl=45
+[healthcheck]
+healthcheck.leader.interval=20s
+healthcheck.leader.attempts=2
+healthcheck.leader.timeout=10s
+`;
+
+function write(name: string, text: string): string {
+  writeFileSync(join(folder, name), text);
+  return join(folder, name);
+}
+
+const writeConf = (backend: string) =>
+  write("lnd.conf", `[db]\ndb.backend=${backend}\n${election}`);
+
+/** Renders the report and the suggestion without simulating either. */
+function report(...argv: string[]): string {
+  const options = readCommandLine(timingCommandLine, argv);
+  const [node = assert.fail()] = options === "help" ? [] : options.nodes;
+  const style = createStyle(false);
+  const timings = renderTimings(node, { seeds: 0, distributions: [] }, style);
+  return timings + renderSuggestion(node, suggestSettings(node.settings, {}), style);
+}
+
+test("the report starts with the worst cases for the file's database", () => {
+  assert.match(
+    report(writeConf("etcd")),
+    /^Worst case: no leader for 48\.5 s after a crash, and split brain for 77\.2 s in a partition\.\n.*59\.5 s.*108\.2 s/,
+  );
+  const postgres = report(writeConf("postgres"));
+  assert.match(postgres, /^Worst case: .* 48\.5 s .* split brain for 25\.1 s after a pause/);
+  assert.match(postgres, /0 s to 17\.2 s +two leaders while/);
+  assert.doesNotMatch(postgres, /database read/);
+  assert.match(report("--healthcheck.leader.attempts=0"), /^Worst.*split brain forever/);
+});
+
+test("the database comes from a flag, a file or a manifest, and otherwise is named as assumed", async () => {
+  const pod = `apiVersion: v1
+kind: Pod
+metadata: {name: lnd}
+spec:
+  containers:
+  - {name: lnd, image: "lightninglabs/lnd:v0.21.0-beta", args: [--db.backend=postgres]}
+`;
+  for (const argv of [
+    [write("pod.yaml", pod)],
+    [writeConf("etcd"), "--db.backend=postgres", "--ttl=60"],
+  ]) {
+    const { stdout } = await runAt(["timing", ...argv, "--simulate=0", "--json"]);
+    assert.equal(JSON.parse(stdout)[0].settings.database, "postgres");
+  }
+  const [unset = ""] = report().split("\n\n");
+  assert.match(unset, /db\.backend is not set, so these times assume .* etcd/);
+  assert.match(report(writeConf("sqlite")), /cannot share db\.backend=sqlite/);
+  assert.doesNotMatch(report(writeConf("etcd")), /assume/);
+});
+
+test("the worst run is simulated and saved with the file's database", async () => {
+  const path = join(folder, "worst.yaml");
+  const argv = [
+    "timing",
+    writeConf("postgres"),
+    "--ttl=46",
+    "--simulate=1",
+    `--save-worst=${path}`,
+  ];
+  assert.match((await runAt(argv)).stdout, /successor\s+serves\n +simulated, 1 run: 1\d\.\d+ s\n/);
+  assert.match(readFileSync(path, "utf8"), /split brain for 2\d\.\d s.*^database: postgres$/ms);
+  assert.deepEqual((await runAt(["scenario", "run", path])).ending, { code: 0 });
+});
+
+test("a setting that was not given is listed as a default", () => {
+  const path = writeConf("etcd");
+  assert.match(report(path), /^At their defaults: backoff, probe\. /m);
+  const complete = report(path, "--healthcheck.leader.backoff=5s", "--probe.period=2s");
+  assert.doesNotMatch(complete, /defaults/);
+});
+
+test("the suggestion for an lnd.conf states its gain, and can be appended to the file", () => {
+  const path = writeConf("postgres");
+  const text = report(path);
+  assert.match(
+    text,
+    /Gain: split brain during a partition lasts at most 9\.2 s instead of 17\.2 s/,
+  );
+  const [, lines = ""] = /Set this instead:\n(.*?)\s+Gain/s.exec(text) ?? [];
+  assert.equal(lines, "  [cluster]\n  cluster.leader-session-ttl=57");
+  appendFileSync(path, lines);
+  assert.doesNotMatch(report(path), /conflict/);
+  assert.match(report("--ttl=30"), /\n {2}--cluster\.leader-session-ttl=82\n/);
+});
+
+test("percentiles are shown only if the runs differ", () => {
+  const options = readCommandLine(timingCommandLine, []);
+  const [node = assert.fail()] = options === "help" ? [] : options.nodes;
+  const same = { count: 3, minMs: 2000, p50Ms: 2000, p99Ms: 2000, maxMs: 2000 };
+  const distributions = [
+    { ...same, name: "leaseEnd" },
+    { ...same, name: "detectCut", minMs: 1000 },
+  ] as const;
+  assert.match(
+    renderTimings(node, { seeds: 3, distributions }, createStyle(false)),
+    /3 runs: always 2 s\n.*3 runs: min 1 s · p50 2 s · p99 2 s · max 2 s\n/s,
+  );
+});
