@@ -90,6 +90,8 @@ describe("the manual", { ...needs(parts.chromium, parts.vitepress), timeout: 900
       await open("start.html");
       for (const [query, address] of [
         ["redis lock", "race.html#race-a-redis-lock"],
+        ["timing postgres", "lessons.html#timing-with-postgres"],
+        ["PROBE020", "rules.html#probe020-a-check-that-fails-even-when-lnd-serves"],
         ["startCluster", "api-cluster.html#startcluster"],
       ] as const) {
         await page.getByRole("button", { name: "Search" }).click();

@@ -103,10 +103,13 @@ export default {
           searchOptions: {
             combineWith: "AND",
             fuzzy: 0.1,
-            // A guide is a better first answer than a declaration or a change. This function is
-            // serialized for the browser, so it can't refer to anything outside itself.
-            boostDocument: (id) =>
-              /\/changelog\.html/.test(id) ? 0.1 : /\/api-[^/]*$/.test(id) ? 0.5 : 1,
+            // A guide is a better first answer than a declaration or a change, unless the term is
+            // the declaration's own camel-case name. This function is serialized for the browser,
+            // so it can't refer to anything outside itself.
+            boostDocument: (id, term, { title }) => {
+              if (!/\/(api-[^/]*$|changelog\.html)/.test(id)) return 1;
+              return /[a-z][A-Z]/.test(title) && title.toLowerCase() === term ? 0.5 : 0.05;
+            },
           },
         },
       },
