@@ -3,9 +3,8 @@ import { goTexts } from "./go-texts.ts";
 
 /** Decodes hexadecimal digits of either case. Throws GoValueError. Mirrors: Go hex.DecodeString. */
 export function parseGoHex(text: string): Buffer {
-  const invalidByte = Buffer.from(text).find(
-    (byte) => !/[0-9a-fA-F]/.test(String.fromCharCode(byte)),
-  );
+  const invalidCharacter = /[^0-9a-fA-F]/u.exec(text)?.[0];
+  const invalidByte = invalidCharacter === undefined ? undefined : Buffer.from(invalidCharacter)[0];
   if (invalidByte !== undefined)
     throw new GoValueError(goTexts.invalidHexByte(describeByte(invalidByte)));
   if (text.length % 2 !== 0) throw new GoValueError(goTexts.oddHexLength);

@@ -24,16 +24,9 @@ export function hasMethod(version: LndRelease | string, path: string): boolean {
 export function adaptToVersion(release: LndRelease, endpoint: Endpoint): Endpoint {
   const { method } = endpoint;
   const { requestType, responseType } = method;
-  const schema = VersionSchema.of(release);
-  const bindings = method.bindings.filter(
-    ({ verb, path }) => apiStatusIn(release, `route ${verb} ${path}`) !== "absent",
-  );
-  const routedEndpoint = { ...endpoint, method: { ...method, bindings } };
-  const changes = behaviourChanges.filter(
-    (change) => change.method === method && !hasChange(release, change.id),
-  );
-  if (release.api === "master" && !schema.differs(requestType) && !schema.differs(responseType))
-    return routedEndpoint;
+  const { schema, routedMethod, changes, isUnchanged } = findDifferences(release, method);
+  const routedEndpoint = { ...endpoint, method: routedMethod };
+  if (isUnchanged) return routedEndpoint;
   return mapMessages(routedEndpoint, () => ({
     request(original) {
       // Decoding fills in the defaults that handlers rely on.
@@ -55,6 +48,40 @@ export function adaptToVersion(release: LndRelease, endpoint: Endpoint): Endpoin
       return changes.map((change) => change.error?.(error)).find(Boolean) ?? error;
     },
   }));
+}
+
+type Method = Endpoint["method"];
+type Differences = ReturnType<typeof listDifferences>;
+
+/** The differences by release and method, because every start of a node adapts every endpoint. */
+const cachedDifferences = new WeakMap<LndRelease, WeakMap<Method, Differences>>();
+
+function findDifferences(release: LndRelease, method: Method): Differences {
+  const byMethod = cachedDifferences.get(release) ?? new WeakMap<Method, Differences>();
+  const cached = byMethod.get(method);
+  if (cached !== undefined) return cached;
+  const differences = listDifferences(release, method);
+  cachedDifferences.set(release, byMethod.set(method, differences));
+  return differences;
+}
+
+/** Returns how a method in a release differs from the one that its handler was written for. */
+function listDifferences(release: LndRelease, method: Method) {
+  const schema = VersionSchema.of(release);
+  const bindings = method.bindings.filter(
+    ({ verb, path }) => apiStatusIn(release, `route ${verb} ${path}`) !== "absent",
+  );
+  return {
+    schema,
+    routedMethod: { ...method, bindings },
+    changes: behaviourChanges.filter(
+      (change) => change.method === method && !hasChange(release, change.id),
+    ),
+    isUnchanged:
+      release.api === "master" &&
+      !schema.differs(method.requestType) &&
+      !schema.differs(method.responseType),
+  };
 }
 
 interface OutgoingChannels {

@@ -56,7 +56,8 @@ export function decryptAesGcm(key: Uint8Array, nonce: Uint8Array, sealed: Uint8A
 /** Compares secrets of the same length in constant time. */
 export function isSameSecret(one: Uint8Array, other: Uint8Array): boolean {
   let difference = 0;
-  for (const [index, byte] of one.entries()) difference |= byte ^ (other[index] ?? -1);
+  for (let index = 0; index < one.length; index++)
+    difference |= (one[index] ?? 0) ^ (other[index] ?? -1);
   return difference === 0;
 }
 

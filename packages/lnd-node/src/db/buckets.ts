@@ -79,7 +79,7 @@ export function viewBuckets<T>(
           options,
         );
         return entries
-          .filter(({ key }) => key.at(-1) === valueSuffix[0])
+          .filter(({ key }) => key.at(-1) === valueSuffix)
           .map(({ key, value }) => ({
             name: key.subarray(start.length, -1).toString("latin1"),
             value,
@@ -89,7 +89,7 @@ export function viewBuckets<T>(
   );
 }
 
-const valueSuffix = Buffer.from([0x00]);
+const valueSuffix = 0x00;
 const bucketSuffix = Buffer.from([0xff]);
 const rootId = sha256(Buffer.from("@"));
 
@@ -100,6 +100,8 @@ export function isBucketKey(key: Buffer): boolean {
 
 /** A bucket path, as keys of the store. */
 interface ResolvedPath {
+  /** See `pathName`. */
+  readonly name: string;
   /** The key and the id of each bucket in the path, outermost first. */
   readonly buckets: readonly { readonly key: Buffer; readonly id: Buffer }[];
   /** The key prefix of the innermost bucket's values. */
@@ -109,8 +111,15 @@ interface ResolvedPath {
 /** How many paths are cached. Resolving one takes a hash for each of its levels. */
 const maxCachedPaths = 256;
 const pathCache = new Map<string, ResolvedPath>();
+/** The most recent path. Consecutive calls usually pass the same array, which needs no lookup. */
+let recent: { readonly path: BucketPath; readonly resolved: ResolvedPath } | undefined;
 
 function resolvePath(path: BucketPath): ResolvedPath {
+  if (recent?.path !== path) recent = { path, resolved: lookUpPath(path) };
+  return recent.resolved;
+}
+
+function lookUpPath(path: BucketPath): ResolvedPath {
   const name = pathName(path);
   const cached = pathCache.get(name);
   if (cached !== undefined) return cached;
@@ -121,7 +130,7 @@ function resolvePath(path: BucketPath): ResolvedPath {
     id = sha256(key);
     return { key: Buffer.concat([Buffer.from(database), key]), id };
   });
-  const resolved = { buckets, prefix: Buffer.concat([Buffer.from(database), id]) };
+  const resolved = { name, buckets, prefix: Buffer.concat([Buffer.from(database), id]) };
   const oldest = pathCache.keys().next().value;
   if (pathCache.size >= maxCachedPaths && oldest !== undefined) pathCache.delete(oldest);
   pathCache.set(name, resolved);
@@ -136,16 +145,22 @@ function pathName(path: BucketPath): string {
 }
 
 function valueKey(path: BucketPath, name: string): Buffer {
-  return Buffer.concat([resolvePath(path).prefix, nameBytes(name), valueSuffix]);
+  const { prefix } = resolvePath(path);
+  const key = Buffer.allocUnsafe(prefix.length + name.length + 1);
+  key.set(prefix);
+  for (let index = 0; index < name.length; index++)
+    key[prefix.length + index] = name.charCodeAt(index);
+  key[key.length - 1] = valueSuffix;
+  return key;
 }
 
 function createBucketTx(raw: KeyValueTx): BucketTx {
   const ensuredPaths = new Set<string>();
   const ensureBuckets = async (path: BucketPath): Promise<void> => {
-    const name = pathName(path);
+    const { name, buckets } = resolvePath(path);
     if (ensuredPaths.has(name)) return;
     ensuredPaths.add(name);
-    for (const { key, id } of resolvePath(path).buckets) {
+    for (const { key, id } of buckets) {
       if ((await raw.get(key)) === undefined) raw.put(key, id);
     }
   };

@@ -46,7 +46,7 @@ export interface EtcdStoreOptions {
  */
 export function createEtcdStore(storeOptions: EtcdStoreOptions): KeyValueStore {
   const timeout = new CallTimeout({ ...storeOptions, timeoutMs: callTimeoutMs });
-  const options = { ...storeOptions, timeout };
+  const options = { ...storeOptions, timeout, prefixBytes: Buffer.from(storeOptions.prefix) };
   return {
     async update(work) {
       for (let attempt = 1; ; attempt++) {
@@ -73,9 +73,10 @@ export function createEtcdStore(storeOptions: EtcdStoreOptions): KeyValueStore {
   };
 }
 
-/** The options, plus the timeout helper that all calls of a store share. */
+/** The options, plus what all calls of a store share. */
 interface OpenStoreOptions extends EtcdStoreOptions {
   readonly timeout: CallTimeout;
+  readonly prefixBytes: Buffer;
 }
 
 /** Matches etcd's error for a compacted revision. A view that fails with it is retried. */
@@ -97,7 +98,8 @@ class Snapshot {
 
   async range(range: RangeRequest): Promise<readonly EtcdKeyValue[]> {
     const revision = this.#revision;
-    const request = { ...range, ...(revision !== undefined && { revision, serializable: true }) };
+    // V8 copies an object much faster if the spread comes last.
+    const request = revision === undefined ? range : { revision, serializable: true, ...range };
     const result = await callEtcd(this.#options, "stm.fetch()", (signal) =>
       this.#options.client.get(request, signal),
     );
@@ -130,16 +132,16 @@ class EtcdView implements KeyValueView {
   }
 
   async #range(range: RangeRequest): Promise<readonly KeyValue[]> {
-    const { prefix } = this.#options;
+    const { prefixBytes } = this.#options;
     return (await this.#snapshot.range(range)).map((kv) => ({
-      key: Buffer.from(kv.key).subarray(Buffer.byteLength(prefix)),
+      key: Buffer.from(kv.key).subarray(prefixBytes.length),
       value: Buffer.from(kv.value),
     }));
   }
 }
 
-function addPrefix({ prefix }: OpenStoreOptions, key: Buffer): Buffer {
-  return Buffer.concat([Buffer.from(prefix), key]);
+function addPrefix({ prefixBytes }: OpenStoreOptions, key: Buffer): Buffer {
+  return Buffer.concat([prefixBytes, key]);
 }
 
 /**
@@ -164,6 +166,7 @@ async function callEtcd<T>(
 }
 
 interface ReadEntry {
+  /** The key in etcd, with the prefix. */
   readonly key: Buffer;
   readonly value: Buffer | undefined;
   /** 0 for a missing key. */
@@ -171,6 +174,7 @@ interface ReadEntry {
 }
 
 interface WriteEntry {
+  /** The key in etcd, with the prefix. */
   readonly key: Buffer;
   /** The new value, or undefined to delete the key. */
   readonly value: Buffer | undefined;
@@ -191,7 +195,7 @@ class EtcdTx implements KeyValueTx {
     const name = key.toString("latin1");
     const pendingWrite = this.#writes.get(name);
     if (pendingWrite !== undefined) return pendingWrite.value;
-    const entry = this.#reads.get(name) ?? (await this.#fetch(key));
+    const entry = this.#reads.get(name) ?? (await this.#fetch(name, addPrefix(this.#options, key)));
     return entry.value;
   }
 
@@ -206,16 +210,20 @@ class EtcdTx implements KeyValueTx {
     });
     const found = new Map(kvs.map((kv) => [Buffer.from(kv.key).toString("latin1"), kv]));
     for (const key of keys) {
-      this.#recordRead(key, found.get(addPrefix(this.#options, key).toString("latin1")));
+      const etcdKey = addPrefix(this.#options, key);
+      this.#recordRead(key.toString("latin1"), etcdKey, found.get(etcdKey.toString("latin1")));
     }
   }
 
   put(key: Buffer, value: Buffer): void {
-    this.#writes.set(key.toString("latin1"), { key, value });
+    this.#writes.set(key.toString("latin1"), { key: addPrefix(this.#options, key), value });
   }
 
   delete(key: Buffer): void {
-    this.#writes.set(key.toString("latin1"), { key, value: undefined });
+    this.#writes.set(key.toString("latin1"), {
+      key: addPrefix(this.#options, key),
+      value: undefined,
+    });
   }
 
   /** Commits, and returns false if a key that was read has changed since. */
@@ -224,7 +232,7 @@ class EtcdTx implements KeyValueTx {
     const compare: Compare[] = [
       ...[...this.#reads.values()].map(
         (read): Compare => ({
-          key: addPrefix(this.#options, read.key),
+          key: read.key,
           target: "mod",
           result: "equal",
           operand: read.modRevision,
@@ -232,7 +240,7 @@ class EtcdTx implements KeyValueTx {
       ),
       ...[...this.#writes.values()].map(
         (write): Compare => ({
-          key: addPrefix(this.#options, write.key),
+          key: write.key,
           target: "mod",
           result: "less",
           operand: revisionBound,
@@ -240,9 +248,9 @@ class EtcdTx implements KeyValueTx {
       ),
     ];
     if (compare.length === 0) return true;
-    const success = [...this.#writes.values()].map((write) => this.#writeOp(write));
+    const success = [...this.#writes.values()].map(toWriteOp);
     const failure = [...this.#reads.values()].map(
-      ({ key }): RequestOp => ({ kind: "range", request: { key: addPrefix(this.#options, key) } }),
+      ({ key }): RequestOp => ({ kind: "range", request: { key } }),
     );
     const result = await callEtcd(this.#options, "stm.Commit()", (signal) =>
       this.#options.client.txn({ compare, success, failure }, signal),
@@ -250,21 +258,20 @@ class EtcdTx implements KeyValueTx {
     return result.succeeded;
   }
 
-  async #fetch(key: Buffer): Promise<ReadEntry> {
-    const [kv] = await this.#snapshot.range({ key: addPrefix(this.#options, key) });
-    return this.#recordRead(key, kv);
+  async #fetch(name: string, key: Buffer): Promise<ReadEntry> {
+    const [kv] = await this.#snapshot.range({ key });
+    return this.#recordRead(name, key, kv);
   }
 
-  #recordRead(key: Buffer, kv: EtcdKeyValue | undefined): ReadEntry {
+  #recordRead(name: string, key: Buffer, kv: EtcdKeyValue | undefined): ReadEntry {
     const value = kv && Buffer.from(kv.value);
     const entry = { key, value, modRevision: kv?.modRevision ?? 0 };
-    this.#reads.set(key.toString("latin1"), entry);
+    this.#reads.set(name, entry);
     return entry;
   }
+}
 
-  #writeOp({ key, value }: WriteEntry): RequestOp {
-    const prefixedKey = addPrefix(this.#options, key);
-    if (value === undefined) return { kind: "deleteRange", request: { key: prefixedKey } };
-    return { kind: "put", request: { key: prefixedKey, value } };
-  }
+function toWriteOp({ key, value }: WriteEntry): RequestOp {
+  if (value === undefined) return { kind: "deleteRange", request: { key } };
+  return { kind: "put", request: { key, value } };
 }

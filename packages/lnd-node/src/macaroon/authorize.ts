@@ -1,7 +1,8 @@
+import { isSameSecret } from "#crypto";
 import { readHex } from "../encoding/read-hex.ts";
 import { LndError } from "../errors/index.ts";
 import { type CaveatContext, checkCaveat } from "./check-caveat.ts";
-import { parseMacaroon } from "./macaroon.ts";
+import { type Macaroon, parseMacaroon } from "./macaroon.ts";
 import { decodeMacaroonId } from "./macaroon-id.ts";
 import { getRequiredPermissions } from "./method-permissions.ts";
 import { formatPermission, type Permission } from "./permission.ts";
@@ -34,8 +35,12 @@ export async function authorizeCall(call: MacaroonCall, findRootKey: FindRootKey
     throw new LndError("expectedOneMacaroon", call.macaroons.length);
   }
   const required = { ...call, permissions: methodPermissions };
-  await authorizeMacaroon(readHex(hex), required, findRootKey);
+  if (recent?.hex !== hex) recent = { hex, macaroon: new PresentedMacaroon(readHex(hex)) };
+  await recent.macaroon.authorize(required, findRootKey);
 }
+
+/** The macaroon of the last call. A client sends the same one with every call. */
+let recent: { readonly hex: string; readonly macaroon: PresentedMacaroon } | undefined;
 
 /** The permissions that a macaroon must have. */
 export interface RequiredPermissions extends CaveatContext {
@@ -52,18 +57,48 @@ export async function authorizeMacaroon(
   required: RequiredPermissions,
   findRootKey: FindRootKey,
 ): Promise<void> {
-  const macaroon = parseMacaroon(bytes);
-  // If no permission is required, lnd checks nothing else.
-  if (required.permissions.length === 0) return;
-  const id = decodeMacaroonId(macaroon.id);
-  const rootKeyId = id.rootKeyId.toString();
-  const rootKey = await findRootKey(rootKeyId);
-  if (rootKey === undefined) throw new LndError("unknownRootKey", rootKeyId);
-  const conditions = verifySignature(macaroon, rootKey);
-  for (const condition of conditions) checkCaveat(condition, required);
-  const granted = new Set(id.permissions.map(formatPermission));
-  const isGranted = (permission: Permission) => granted.has(formatPermission(permission));
-  if (required.permissions.every(isGranted)) return;
-  if (isGranted({ entity: "uri", action: required.path })) return;
-  throw new LndError("permissionDenied");
+  await new PresentedMacaroon(bytes).authorize(required, findRootKey);
+}
+
+/**
+ * A macaroon that a client sent. It is decoded once, and verified once per root key. The root key is
+ * looked up and the caveats are checked on every call, so deleting a key or expiry takes effect at once.
+ */
+class PresentedMacaroon {
+  readonly #macaroon: Macaroon;
+  #id: { readonly rootKeyId: string; readonly granted: ReadonlySet<string> } | undefined;
+  #verified: { readonly rootKey: Buffer; readonly conditions: readonly string[] } | undefined;
+
+  constructor(bytes: Buffer) {
+    this.#macaroon = parseMacaroon(bytes);
+  }
+
+  async authorize(required: RequiredPermissions, findRootKey: FindRootKey): Promise<void> {
+    // If no permission is required, lnd checks nothing else.
+    if (required.permissions.length === 0) return;
+    this.#id ??= this.#decodeId();
+    const { rootKeyId, granted } = this.#id;
+    const rootKey = await findRootKey(rootKeyId);
+    if (rootKey === undefined) throw new LndError("unknownRootKey", rootKeyId);
+    for (const condition of this.#verify(rootKey)) checkCaveat(condition, required);
+    const isGranted = (permission: Permission) => granted.has(formatPermission(permission));
+    if (required.permissions.every(isGranted)) return;
+    if (isGranted({ entity: "uri", action: required.path })) return;
+    throw new LndError("permissionDenied");
+  }
+
+  #decodeId() {
+    const { rootKeyId, permissions } = decodeMacaroonId(this.#macaroon.id);
+    return { rootKeyId: rootKeyId.toString(), granted: new Set(permissions.map(formatPermission)) };
+  }
+
+  /** Verifies the signature, and returns the conditions of the caveats. */
+  #verify(rootKey: Buffer): readonly string[] {
+    const verified = this.#verified;
+    if (verified?.rootKey.length === rootKey.length && isSameSecret(verified.rootKey, rootKey))
+      return verified.conditions;
+    const conditions = verifySignature(this.#macaroon, rootKey);
+    this.#verified = { rootKey: Buffer.from(rootKey), conditions };
+    return conditions;
+  }
 }

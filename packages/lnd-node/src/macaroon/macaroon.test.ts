@@ -102,6 +102,20 @@ test("a macaroon of another root key is refused", async () => {
   assert.equal(await getError({ macaroons: [realAdmin] }), mismatch);
 });
 
+test("a macaroon that has just passed is refused once its root key is replaced or deleted", async () => {
+  const call = { path: getInfo, macaroons: [bake("info:read")], nowUnixMs: 0, peerIp: "::1" };
+  await authorizeCall(call, findRootKey);
+  for (const otherKey of [Buffer.alloc(32), Buffer.concat([rootKey, rootKey])])
+    await assert.rejects(
+      authorizeCall(call, () => otherKey),
+      { reason: "signatureMismatch" },
+    );
+  await assert.rejects(
+    authorizeCall(call, () => undefined),
+    { reason: "unknownRootKey" },
+  );
+});
+
 test("a macaroon permits exactly what it was created for", async () => {
   const readonly = macaroonFiles.readonly.permissions.map(formatPermission).join(" ");
   const stop = "/lnrpc.Lightning/StopDaemon";

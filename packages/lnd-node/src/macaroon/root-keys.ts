@@ -50,6 +50,8 @@ export async function openRootKeys(
     ...(unlockResult.rootKey !== undefined && { key: unlockResult.rootKey }),
     replace: unlockResult.replaceRootKey === true,
   });
+  /** The key that was found last. Every call reads it again, but it rarely needs decrypting. */
+  let recent: { readonly stored: Buffer; readonly key: Buffer } | undefined;
   return {
     async find(id) {
       const stored = await viewBuckets(store, async (view) => {
@@ -59,7 +61,9 @@ export async function openRootKeys(
           throw new DatabaseError(macaroonReasons.bucketNotFound);
         return key;
       });
-      return stored && decrypt(dataKey, stored);
+      if (stored === undefined) return undefined;
+      if (!recent?.stored.equals(stored)) recent = { stored, key: decrypt(dataKey, stored) };
+      return recent.key;
     },
     findOrCreate: (id) => findOrCreate(id),
     list: () =>
