@@ -17,7 +17,8 @@ import type { Scenario, ScenarioStep } from "../scenarios/scenario.ts";
 import { ScenarioRun, type ScenarioRunOptions, type TimedStep } from "../scenarios/scenario-run.ts";
 import { type Harm, HarmMeter } from "../timeline/state/harm.ts";
 import type { TimelineEvent } from "../timeline/timeline-event.ts";
-import { type CycleOrigins, readElectionSettings, timeFault } from "./fault-timing.ts";
+import { findCycleOrigins } from "./cycle-origins.ts";
+import { readElectionSettings, timeFault } from "./fault-timing.ts";
 import {
   findIncident,
   firstLeader,
@@ -87,8 +88,6 @@ export class WorstCaseSearch {
   readonly #options: SearchOptions;
   readonly #settings: TimingSettings;
   readonly #incident: Incident;
-  /** The results of the runs without the fault, by leader and seed. */
-  readonly #origins = new Map<string, CycleOrigins | undefined>();
 
   /** Throws a ScenarioError if no step causes a fault, or if lnd would reject the settings. */
   constructor(options: SearchOptions) {
@@ -297,46 +296,16 @@ export class WorstCaseSearch {
     return Math.max(minWarmUpMs, count * probe.periodMs + probe.timeoutMs + stepMs);
   }
 
-  /** Plays the steps before the fault. Returns undefined if they fail, or if no node then serves. */
-  async #findOrigins(leader: RunPlan["leader"], runSeed: number) {
+  #findOrigins(leader: RunPlan["leader"], seed: number) {
     const layout = leader === "first" ? leader : "successor";
-    // Only the election among etcd's members makes the start depend on the seed.
-    const seed = (this.#options.scenario.etcdMembers ?? 1) > 1 ? runSeed : 1;
-    const key = `${layout} ${seed}`;
-    if (!this.#origins.has(key)) this.#origins.set(key, await this.#measureOrigins(layout, seed));
-    return this.#origins.get(key);
-  }
-
-  async #measureOrigins(
-    leader: RunPlan["leader"],
-    seed: number,
-  ): Promise<CycleOrigins | undefined> {
-    const scenario = this.#withSteps(leader, [...this.#stepsBefore(leader, 0), {}]);
-    const run = await ScenarioRun.start({ scenario, seed, isDryRun: true });
-    await run.runToEnd(stepsLimitMs);
-    const readyMs = run.actionTimesMs.at(-1);
-    if (!run.isDone || run.problems.length > 0 || readyMs === undefined) return undefined;
-    const findState = (state: string) =>
-      run.events.findLast((event) => event.kind === "state" && event.state === state);
-    const limitMs = readyMs + minWarmUpMs + 4 * takeoverRange(this.#settings).maxMs;
-    while (findState("SERVER_ACTIVE") === undefined && run.nowMs < limitMs)
-      await run.runTo(run.nowMs + 1000);
-    const [serving, checking] = [findState("SERVER_ACTIVE"), findState("RPC_ACTIVE")];
-    const session = run.events.findLast(
-      (event) => event.kind === "campaigning" && event.node === this.#incident.node,
-    );
-    if (serving?.kind !== "state" || checking === undefined || session === undefined)
-      return undefined;
-    // Nodes that start by themselves schedule their second keep-alive before any latency begins.
-    const { ttlSeconds } = this.#settings;
-    const keepAliveAtMs = session.atMs + (scenario.startsNodes ? keepAliveMs({ ttlSeconds }) : 0);
-    return {
-      readyMs,
-      keepAliveAtMs,
-      leader: serving.node,
-      servingMs: serving.atMs,
-      checksFromMs: checking.atMs,
-    };
+    return findCycleOrigins({
+      scenario: this.#withSteps(layout, [...this.#stepsBefore(layout, 0), {}]),
+      // Only the election among etcd's members makes the start depend on the seed.
+      seed: (this.#options.scenario.etcdMembers ?? 1) > 1 ? seed : 1,
+      node: this.#incident.node,
+      ttlSeconds: this.#settings.ttlSeconds,
+      timeoutMs: minWarmUpMs + 4 * takeoverRange(this.#settings).maxMs,
+    });
   }
 
   /**

@@ -36,7 +36,7 @@ export class EtcdUnaryCall implements RunningCall, ChannelCall {
     this.#timer = host.clock.setTimer(timeoutMs, () =>
       this.#abandon(callFailures.deadlineExceeded),
     );
-    signal?.addEventListener("abort", this.#onAbort, { once: true });
+    signal?.addEventListener("abort", this.#onAbort);
     this.#waitingCall = calls.channel.connect(this);
   }
 
