@@ -11,6 +11,7 @@ import { needs, parts } from "../harness/required-part.ts";
 import { temporaryFolder } from "../harness/temporary-folder.ts";
 import { measureFirstQuestion } from "./first-question.ts";
 import { measureStoredLab, type ResultRow } from "./stored-lab-speed.ts";
+import { measureTimeToAdvice } from "./time-to-advice.ts";
 
 type Timing = readonly [what: string, medianMs: number];
 type Network = Awaited<ReturnType<typeof startNetwork>>;
@@ -20,7 +21,9 @@ export async function measureEveryday(isQuick: boolean): Promise<string> {
   const timings = [
     await listInvoices(isQuick ? 1000 : 10_000),
     ...(await checkFiles(isQuick ? 200 : 2000)),
-    ...(needs(parts.chromium).skip === false ? [await showQuestion(1), await showQuestion(6)] : []),
+    ...(needs(parts.chromium).skip === false
+      ? [await showQuestion(1), await showQuestion(6), await giveAdvice(isQuick ? 1 : 5)]
+      : []),
     await payAmongChannels(),
   ];
   const rows: readonly ResultRow[] = [
@@ -94,6 +97,11 @@ async function showQuestion(slowdown: number): Promise<Timing> {
   const times = await measureFirstQuestion(slowdown);
   const how = slowdown === 1 ? "" : `, processor slowed ${slowdown} times`;
   return [`paint the first question of \`/learn/\`${how}`, times[times.length >> 1] ?? Number.NaN];
+}
+
+async function giveAdvice(visits: number): Promise<Timing> {
+  const times = await measureTimeToAdvice(visits);
+  return ['get advice from "Your cluster" for its example', times[times.length >> 1] ?? Number.NaN];
 }
 
 const otherManifest = (name: string) => `apiVersion: apps/v1
