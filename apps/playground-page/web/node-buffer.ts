@@ -1,5 +1,10 @@
 /** A browser shim for the parts of `node:buffer` that the simulation imports. */
-export { Buffer } from "buffer";
+import { Buffer } from "buffer";
+import { addFastPaths } from "../src/worker/fast-buffer.ts";
+
+addFastPaths(Buffer);
+
+export { Buffer };
 
 const strictDecoder = new TextDecoder("utf-8", { fatal: true });
 

@@ -32,20 +32,21 @@ import { makeQuestion, shareScreen } from "./screens/share.ts";
  */
 class Page {
   readonly #view = new PlayerView();
-  readonly #simulation = createSimulationClient();
+  readonly #simulation = createSimulationClient(document.baseURI);
   readonly #simulatedRun = new SimulatedRun(this.#view.player, this.#simulation, readLink("").spec);
   readonly #course = new Course(this.#simulation);
   #screen: Screen | undefined;
   #screenAbort = new AbortController();
   #isStale = true;
   #lastMs = 0;
+  #isFrameRequested = false;
 
   start(): void {
     this.#view.player.onChange(() => {
       this.#isStale = true;
+      this.#requestFrame();
     });
     this.#listen();
-    requestAnimationFrame((nowMs) => this.#frame(nowMs));
     if (isSavedPage) {
       for (const name of ["lessons", "copy-link", "save", "make-question"]) part(name).remove();
     }
@@ -105,6 +106,7 @@ class Page {
     this.#screenAbort = new AbortController();
     this.#simulation.dropResponses();
     this.#screen = screen;
+    this.#requestFrame();
     this.#view.zoom.reset();
     this.#view.player.load([], 0, 0);
     this.#view.player.setPlaying(false);
@@ -128,6 +130,12 @@ class Page {
     if (this.#simulation.status === "ready") this.#course.load(signal).catch(() => {});
   }
 
+  #requestFrame(): void {
+    if (this.#isFrameRequested) return;
+    this.#isFrameRequested = true;
+    requestAnimationFrame((nowMs) => this.#frame(nowMs));
+  }
+
   #frame(nowMs: number): void {
     // Cap the step, so that a background tab, which gets no frames, resumes where it was.
     this.#view.player.advance(Math.min(250, nowMs - this.#lastMs));
@@ -135,7 +143,8 @@ class Page {
     drawLoading(this.#simulation.status);
     this.#screen?.tick?.();
     if (this.#isStale && this.#screen !== undefined) this.#draw(this.#screen);
-    requestAnimationFrame((next) => this.#frame(next));
+    this.#isFrameRequested = false;
+    if (!this.#screen?.isStill) this.#requestFrame();
   }
 
   #draw(screen: Screen): void {

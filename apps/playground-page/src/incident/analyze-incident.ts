@@ -14,10 +14,12 @@ import {
   type LineChange,
   listDeviations,
   listSafetyChecks,
+  type SafetyCheck,
   toElectionSettings,
   validateIncident,
 } from "./incident-setup.ts";
-import { describeIncident, IncidentTrials } from "./run-trial.ts";
+import { describeIncident, runTrial } from "./run-trial.ts";
+import { type TrialRunner, TrialScheduler, type TrialTask } from "./trial-scheduler.ts";
 
 /** Smaller differences are noise from the timing of trials and invoices. */
 const noiseMs = 4000;
@@ -35,9 +37,14 @@ type Analysis<Result = void> = AsyncGenerator<AnalysisProgress, Result>;
 
 /**
  * Simulates an incident, then finds the safe changes that help, best first. Yields after each run,
- * so that the caller can abandon it.
+ * so that the caller can abandon it. `runRemotely` runs trials on another thread, which only makes
+ * the analysis faster.
  */
-export async function* analyzeIncident(formValues: IncidentInput): Analysis {
+export async function* analyzeIncident(
+  formValues: IncidentInput,
+  runRemotely?: TrialRunner,
+): Analysis {
+  const scheduler = new TrialScheduler(runTrial, runRemotely);
   try {
     const setup = await validateIncident(formValues);
     yield {
@@ -46,19 +53,23 @@ export async function* analyzeIncident(formValues: IncidentInput): Analysis {
       count: setup.tries,
       notes: [...listDeviations(formValues.conf), ...setup.probeNotes],
     };
-    yield* new IncidentAnalysis(setup).run();
+    yield* new IncidentAnalysis(setup, scheduler).run();
   } catch (error) {
     if (!(error instanceof FieldError)) throw error;
     yield { kind: "refused", field: error.field, message: error.message, line: error.line };
+  } finally {
+    scheduler.stop();
   }
 }
 
 class IncidentAnalysis {
   readonly #setup: IncidentSetup;
-  /** The trials of each setup so far. */
-  readonly #trials = new Map<string, IncidentTrials>();
+  readonly #scheduler: TrialScheduler;
+  /** The trials of each setup so far, in the order in which they were needed. */
+  readonly #trials = new Map<string, Trial[]>();
 
-  constructor(setup: IncidentSetup) {
+  constructor(setup: IncidentSetup, scheduler: TrialScheduler) {
+    this.#scheduler = scheduler;
     this.#setup = setup;
   }
 
@@ -69,8 +80,9 @@ class IncidentAnalysis {
    */
   async *run(): Analysis {
     const baseline = this.#getTrials(this.#setup);
-    for (let phase = 0; phase < this.#setup.tries; phase++) {
-      yield { kind: "trial", trial: await this.#addTrial(this.#setup, phase) };
+    const tasks = this.#listMissingTrials(this.#setup);
+    for (const [index, task] of tasks.entries()) {
+      yield { kind: "trial", trial: await this.#addTrial(task, tasks.slice(index + 1)) };
     }
     const worstFirst = baseline.toSorted((a, b) => totalCost([b]) - totalCost([a]));
     const costSoFar = ({ setup }: LineChange) => totalCost(this.#getTrials(setup));
@@ -91,7 +103,15 @@ class IncidentAnalysis {
       } else {
         const caption = `Trying ${best.newLine}: run ${done + 1} of ${this.#setup.tries}`;
         yield { kind: "working", caption };
-        await this.#addTrial(best.setup, next.phase);
+        const untried = changes.slice(1).filter(({ setup }) => this.#getTrials(setup).length === 0);
+        await this.#addTrial({ setup: best.setup, phase: next.phase }, [
+          ...untried.map(({ setup }) => ({ setup, phase: worstFirst[0]?.phase ?? 0 })),
+          // One trial rules out most changes, so a second one is not started ahead of time.
+          ...(done === 0 ? [] : worstFirst.slice(done + 1)).map(({ phase }) => ({
+            setup: best.setup,
+            phase,
+          })),
+        ]);
       }
     }
   }
@@ -101,16 +121,18 @@ class IncidentAnalysis {
    * safety checks use seeds that had no part in choosing the change.
    */
   async *#findHazard(change: LineChange): Analysis<Regression | undefined> {
-    for (const check of listSafetyChecks(this.#setup)) {
+    const checks = listSafetyChecks(this.#setup);
+    const listTasks = (check: SafetyCheck) =>
+      [this.#setup, change.setup].flatMap((base) => this.#listMissingTrials({ ...base, ...check }));
+    for (const check of checks) {
       for (const [variant, base] of [
         ["without", this.#setup],
         ["with", change.setup],
       ] as const) {
-        const setup = { ...base, ...check };
-        for (let phase = this.#getTrials(setup).length; phase < setup.tries; phase++) {
-          const caption = `Checking what happens ${variant} ${change.newLine} if ${describeIncident(setup)}`;
+        for (const task of this.#listMissingTrials({ ...base, ...check })) {
+          const caption = `Checking what happens ${variant} ${change.newLine} if ${describeIncident(check)}`;
           yield { kind: "working", caption };
-          await this.#addTrial(setup, phase);
+          await this.#addTrial(task, checks.flatMap(listTasks).slice(1));
         }
       }
       const regression = this.#findHazardIn(change, check);
@@ -153,17 +175,21 @@ class IncidentAnalysis {
     return { incident, kind, before, after };
   }
 
-  #addTrial(setup: IncidentSetup, phase: number): Promise<Trial> {
-    return this.#findTrials(setup).run(phase);
+  /** Lists the remaining trials of a setup whose phases run in order. */
+  #listMissingTrials(setup: IncidentSetup): readonly TrialTask[] {
+    const tasks = Array.from({ length: setup.tries }, (_, phase) => ({ setup, phase }));
+    return tasks.slice(this.#getTrials(setup).length);
   }
 
-  #getTrials(setup: IncidentSetup): readonly Trial[] {
-    return this.#findTrials(setup).finished;
+  async #addTrial(task: TrialTask, upcoming: readonly TrialTask[]): Promise<Trial> {
+    const trial = await this.#scheduler.run(task, upcoming);
+    this.#getTrials(task.setup).push(trial);
+    return trial;
   }
 
-  #findTrials(setup: IncidentSetup): IncidentTrials {
+  #getTrials(setup: IncidentSetup): Trial[] {
     const key = JSON.stringify(setup);
-    const trials = this.#trials.get(key) ?? new IncidentTrials(setup);
+    const trials = this.#trials.get(key) ?? [];
     this.#trials.set(key, trials);
     return trials;
   }

@@ -15,6 +15,7 @@ import {
   toFlags,
   validateIncident,
 } from "./incident-setup.ts";
+import type { TrialTask } from "./trial-scheduler.ts";
 
 /** The timeline of one trial, for the player. */
 export interface TrialRecording {
@@ -29,47 +30,28 @@ export function describeIncident(incident: Pick<IncidentSetup, "broke" | "second
   return `${failureModes[incident.broke].caption} for ${incident.seconds} s`;
 }
 
-/** The runs of the search for one incident's worst case. */
-export class IncidentTrials {
-  /** The trials so far, in the order in which they ran. */
-  readonly finished: Trial[] = [];
-  readonly #setup: IncidentSetup;
-  readonly #search: WorstCaseSearch;
-
-  constructor(setup: IncidentSetup) {
-    this.#setup = setup;
-    this.#search = createSearch(setup);
-  }
-
-  /** Simulates one phase. Each has its own conditions and its own seed. */
-  async run(phase: number): Promise<Trial> {
-    const { leader, hasClients, faultMs, settledMs, harm, events } = await simulate(
-      this.#search,
-      this.#setup,
-      phase,
-    );
-    const lanes = new Lanes();
-    for (const event of events) lanes.add(event);
-    const trial = {
-      phase,
-      leader,
-      hasClients,
-      harm,
-      beginMs: faultMs,
-      settledMs: Math.max(
-        settledMs,
-        events.findLast(({ kind }) => kind === "invoiceFailed")?.atMs ?? 0,
-      ),
-      endMs: events.at(-1)?.atMs ?? 0,
-      lanes: lanes.all
-        .filter(({ kind }) => kind === "invoices" || kind === "node")
-        // A handover starts the last node first.
-        .toSorted((a, b) => a.name.localeCompare(b.name, "en")),
-      outages: measureService(events).outages.filter(({ toMs = faultMs }) => toMs >= faultMs),
-    };
-    this.finished.push(trial);
-    return trial;
-  }
+/** Simulates one phase of an incident. Each has its own conditions and its own seed. */
+export async function runTrial({ setup, phase }: TrialTask): Promise<Trial> {
+  const { leader, hasClients, faultMs, settledMs, harm, events } = await simulate(setup, phase);
+  const lanes = new Lanes();
+  for (const event of events) lanes.add(event);
+  return {
+    phase,
+    leader,
+    hasClients,
+    harm,
+    beginMs: faultMs,
+    settledMs: Math.max(
+      settledMs,
+      events.findLast(({ kind }) => kind === "invoiceFailed")?.atMs ?? 0,
+    ),
+    endMs: events.at(-1)?.atMs ?? 0,
+    lanes: lanes.all
+      .filter(({ kind }) => kind === "invoices" || kind === "node")
+      // A handover starts the last node first.
+      .toSorted((a, b) => a.name.localeCompare(b.name, "en")),
+    outages: measureService(events).outages.filter(({ toMs = faultMs }) => toMs >= faultMs),
+  };
 }
 
 /** Returns the timeline of the trial that a link names. Rejects if the link is invalid. */
@@ -97,7 +79,7 @@ async function repeatTrial({ formValues, phase, line }: TrialLink) {
     throw new Error(
       "This link names a run that does not exist. Open “Your cluster” to start over.",
     );
-  return { setup, run: await simulate(createSearch(setup), setup, phase) };
+  return { setup, run: await simulate(setup, phase) };
 }
 
 /** Sets up a Kubernetes-like cluster: nodes restart when they exit, and clients use the ready nodes. */
@@ -126,12 +108,8 @@ function createSearch(setup: IncidentSetup): WorstCaseSearch {
   });
 }
 
-async function simulate(
-  search: WorstCaseSearch,
-  setup: IncidentSetup,
-  phase: number,
-): Promise<SearchRun> {
-  const result = await search.play(phase, setup.firstSeed + phase);
+async function simulate(setup: IncidentSetup, phase: number): Promise<SearchRun> {
+  const result = await createSearch(setup).play(phase, setup.firstSeed + phase);
   const problem = result.verdicts.find((verdict) => verdict.problem !== undefined)?.problem;
   if (problem !== undefined) throw new Error(`Couldn't simulate this incident: ${problem}`);
   return result;

@@ -52,10 +52,15 @@ export async function startRun(spec: RunSpec): Promise<ScenarioRun> {
 
 type State = (typeof lndStates)[number];
 
+/** The last evaluation, because callers ask several questions about one probe. */
+let evaluated: { readonly probe: string; readonly judgements: readonly Judgement[] } | undefined;
+
 /** Evaluates a probe in each wallet state. The shell is large, so it loads on first use. */
 async function evaluateProbe(probe: string): Promise<readonly Judgement[]> {
   const { judgeIn } = await import("@leaderlab/check/shell");
-  return judgeIn(lndStates, probe);
+  if (evaluated?.probe !== probe)
+    evaluated = { probe, judgements: await judgeIn(lndStates, probe) };
+  return evaluated.judgements;
 }
 
 /** Returns the states in which a probe succeeds. */

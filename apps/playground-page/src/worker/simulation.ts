@@ -1,6 +1,7 @@
 import type { ScenarioRun } from "@leaderlab/cluster/memory";
 import { analyzeIncident } from "../incident/analyze-incident.ts";
-import { formatTrialFile, recordTrial } from "../incident/run-trial.ts";
+import type { IncidentInput } from "../incident/incident-input.ts";
+import { formatTrialFile, recordTrial, runTrial } from "../incident/run-trial.ts";
 import { applyCustomSettings } from "../lessons/custom-settings.ts";
 import { changeScenario } from "../lessons/lesson.ts";
 import { findAnswer, isQuestionEvent } from "../simulation/find-answer.ts";
@@ -12,6 +13,7 @@ import {
   startRun,
   usesUnknownProgram,
 } from "../simulation/start-run.ts";
+import type { SimulationClient } from "./simulation-client.ts";
 import { TimelineBatches } from "./timeline-batches.ts";
 import type { RunUpdate, SimulationRequest, SimulationResponses } from "./worker-messages.ts";
 
@@ -23,12 +25,18 @@ const unknownProgramMessage =
 
 /** The simulator behind the page. It handles one request at a time and keeps the latest run. */
 export class Simulation {
+  readonly #secondWorker: SimulationClient | undefined;
   #run: ScenarioRun | undefined;
   readonly #recordings = new Map<string, string>();
   #analysis: ReturnType<typeof analyzeIncident> | undefined;
   readonly #timeline = new TimelineBatches();
   /** How many events have been sent to the page. */
   #sentCount = 0;
+
+  /** `secondWorker` shares the trials of an analysis. */
+  constructor(secondWorker?: SimulationClient) {
+    this.#secondWorker = secondWorker;
+  }
 
   async handle(
     request: SimulationRequest,
@@ -39,8 +47,10 @@ export class Simulation {
       case "timeline":
         return this.#timeline.read(await request.file.text(), request.name);
       case "analyze":
-        if (request.formValues !== undefined) this.#analysis = analyzeIncident(request.formValues);
+        if (request.formValues !== undefined) await this.#startAnalysis(request.formValues);
         return (await this.#analysis?.next())?.value ?? { kind: "done" };
+      case "trialTask":
+        return runTrial(request.task);
       case "trial":
         return recordTrial(request.link);
       case "trialFile":
@@ -83,6 +93,17 @@ export class Simulation {
         };
       }
     }
+  }
+
+  async #startAnalysis(formValues: IncidentInput): Promise<void> {
+    await this.#analysis?.return();
+    const worker = this.#secondWorker;
+    // The worker loads while this one evaluates the probe. If it fails to, so does its first trial.
+    worker?.request("ping", {}).catch(() => {});
+    this.#analysis = analyzeIncident(
+      formValues,
+      worker && (async (task) => worker.request("trialTask", { task })),
+    );
   }
 
   async #runTo(run: ScenarioRun, untilMs: number): Promise<RunUpdate> {

@@ -1,9 +1,10 @@
 import type { EtcdSample, TraceRecord } from "@leaderlab/cluster/memory";
 import type { ExpectationResult } from "@leaderlab/cluster/scenarios";
 import type { TimelineEvent } from "@leaderlab/cluster/state";
-import type { AnalysisProgress } from "../incident/analysis-progress.ts";
+import type { AnalysisProgress, Trial } from "../incident/analysis-progress.ts";
 import type { IncidentInput, TrialLink } from "../incident/incident-input.ts";
 import type { TrialRecording } from "../incident/run-trial.ts";
+import type { TrialTask } from "../incident/trial-scheduler.ts";
 import type { CustomSettings } from "../lessons/custom-settings.ts";
 import type { Lesson } from "../lessons/lesson.ts";
 import type { RunSpec } from "../simulation/start-run.ts";
@@ -22,6 +23,8 @@ export type SimulationRequest =
    * analysis.
    */
   | { readonly ask: "analyze"; readonly formValues?: IncidentInput }
+  /** Runs one trial for the analysis in another worker. */
+  | { readonly ask: "trialTask"; readonly task: TrialTask }
   /** Repeats one trial of an incident and returns its timeline. */
   | { readonly ask: "trial"; readonly link: TrialLink }
   /** Repeats one trial of an incident and returns it as a scenario file. */
@@ -68,6 +71,7 @@ export interface SimulationResponses {
   readonly ping: undefined;
   readonly run: RunUpdate;
   readonly analyze: AnalysisProgress;
+  readonly trialTask: Trial;
   readonly trial: TrialRecording;
   readonly trialFile: string;
   readonly extend: RunUpdate;

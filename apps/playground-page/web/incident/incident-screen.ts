@@ -17,7 +17,7 @@ import { formatDuration } from "../../src/view/format-time.ts";
 import type { Headline } from "../../src/view/headline.ts";
 import type { SimulationClient } from "../../src/worker/simulation-client.ts";
 import { flashConfirmation } from "../dom/copy-link.ts";
-import { make, type PageChild, part, render } from "../dom/elements.ts";
+import { make, type PageChild, part, render, setText } from "../dom/elements.ts";
 import { showHeadline } from "../player/headline-view.ts";
 import { download } from "../screens/save.ts";
 import type { Screen } from "../screens/screen.ts";
@@ -59,6 +59,7 @@ const cardInset = 34;
 export class IncidentScreen implements Screen {
   readonly name = "Your cluster";
   readonly layout = "incident";
+  readonly isStill = true;
   readonly #simulation: SimulationClient;
   readonly #form: IncidentForm;
   readonly #section = make("div", { class: "incident" });
@@ -230,9 +231,14 @@ export class IncidentScreen implements Screen {
     const results = this.#results;
     results.activity = "Starting…";
     try {
+      let progress: AnalysisProgress | undefined;
       for (let request = firstRequest; results.activity !== ""; request = {}) {
-        this.draw();
-        results.activity = this.#applyProgress(await this.#simulation.request("analyze", request));
+        const response = this.#simulation.request("analyze", request);
+        // Most updates change one line, and drawing the rest would take time from the simulation.
+        if (progress?.kind === "working") setText("incident-status", results.activity);
+        else this.draw();
+        progress = await response;
+        results.activity = this.#applyProgress(progress);
       }
     } catch (error) {
       this.#results = new AnalysisResults();

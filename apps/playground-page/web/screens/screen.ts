@@ -8,6 +8,8 @@ export interface Screen {
   readonly name: string;
   /** The body's `data-screen` attribute, which the style sheets use. */
   readonly layout: string;
+  /** Whether nothing on it moves, so that the page can stop requesting frames. Default: false. */
+  readonly isStill?: boolean;
   /** The URL fragment for "Copy link". Undefined hides that button. */
   readonly link?: string | undefined;
   /** The screen's question, for saving it as a page. */
