@@ -156,11 +156,7 @@ test("in a folder, unrelated files are only counted, start nothing and do not af
   const { status, stdout, stderr } = run(files, "check .");
   assert.deepEqual(
     [status, stderr, stdout.split("\n")[0]],
-    [
-      0,
-      "",
-      '✓ The contract "serving" holds: 1 file checked (1 probe), 1 script not judged, 3 other files skipped.',
-    ],
+    [0, "", "✓ Pass: 1 file checked (1 probe), 1 script not judged, 3 other files skipped."],
   );
 });
 

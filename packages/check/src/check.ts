@@ -3,6 +3,7 @@
  */
 
 export * from "./check/index.ts";
+export { findChartPart } from "./check/project/chart-files.ts";
 export { checkLoaded } from "./check/project/check-paths.ts";
 export { expandPath } from "./check/project/expand-path.ts";
 export { describeEmptyInput, loadPaths } from "./check/project/load-paths.ts";

@@ -2,6 +2,7 @@ import {
   createSiblingLister,
   createSiblingReader,
   describeEmptyInput,
+  findChartPart,
 } from "@leaderlab/check/check";
 import {
   type Finding,
@@ -78,14 +79,19 @@ async function fixPath(file: string, options: FixOptions, terminal: Terminal): P
     terminal.err(`leaderlab fix: ${visibleText(error)}\n`);
     return { file, status: "inconclusive", error };
   };
+  const chart = file === "-" ? undefined : findChartPart(file);
+  const refuseChart = () => reportError(describeChart(file, chart?.command));
+  if (chart?.kind === "chart") return refuseChart();
   let source: SourceText;
   try {
     source = await readSource(file, terminal);
   } catch (error) {
     const { message, cause } = error as Error;
     const isFolder = (cause as NodeJS.ErrnoException | undefined)?.code === "EISDIR";
+    if (isFolder && chart !== undefined) return refuseChart();
     return reportError(isFolder ? describeFolder(file) : message);
   }
+  if (chart?.kind === "template" && source.text.includes("{{")) return refuseChart();
   if (isBlank(source.text)) return reportError(describeEmptyInput(file));
   if (source.isUtf16 === true) return reportError(`${file} is UTF-16: save it as UTF-8 first`);
   let fixed: FixedFile;
@@ -98,6 +104,7 @@ async function fixPath(file: string, options: FixOptions, terminal: Terminal): P
   } catch (error) {
     if (!(error instanceof SourceError)) throw error;
     const { position } = error;
+    if (chart !== undefined && position === undefined) return refuseChart();
     return reportError(
       position === undefined
         ? error.message
@@ -113,14 +120,23 @@ async function fixPath(file: string, options: FixOptions, terminal: Terminal): P
       return { ...reportError((error as Error).message), fixed };
     }
   }
-  if (fixed.isDiffRedacted === true && !options.shouldWrite) {
-    terminal.err("leaderlab fix: the patch has secrets masked and will not apply; use --write\n");
-  }
+  printCaveats(fixed, options, terminal);
   return { file, status: printSummary(file, fixed, terminal), fixed, isWritten };
 }
 
+function printCaveats(fixed: FixedFile, { shouldWrite }: FixOptions, terminal: Terminal): void {
+  if (fixed.isDiffRedacted === true && !shouldWrite)
+    terminal.err("leaderlab fix: the patch has secrets masked and will not apply; use --write\n");
+  if (fixed.diff !== "" && /^# Source: \S+\/templates\//m.test(fixed.text))
+    terminal.err("leaderlab fix: this is the output of helm; make the same change in the chart\n");
+}
+
+function describeChart(path: string, checkCommand = "leaderlab check"): string {
+  return `${path} belongs to a Helm chart, and fix does not edit templates. Run ${checkCommand}, and make the change that each finding describes in the template or values file that it names.`;
+}
+
 function describeFolder(path: string): string {
-  return `${path} is a folder, and fix only takes files. Run leaderlab check on it to see which files have findings, then pass those files to leaderlab fix.`;
+  return `${path} is a folder, and fix only takes files. Run leaderlab check on it to see which files have findings, then pass those files to leaderlab fix. It does not edit the templates of Helm charts.`;
 }
 
 function printSummary(file: string, fixed: FixedFile, terminal: Terminal): FixStatus {

@@ -1,6 +1,6 @@
 import assert from "node:assert/strict";
 import { execFileSync } from "node:child_process";
-import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { test } from "node:test";
@@ -41,6 +41,27 @@ test("fix says what to do with a folder", async () => {
     const { code, out, err } = await run("fix", folder);
     assert.deepEqual([code, out], [2, ""]);
     assert.match(err, /is a folder.*Run leaderlab check .* pass those files to leaderlab fix/);
+  });
+});
+
+test("fix says that it does not edit a chart, whichever part of it is passed", async () => {
+  await inFolder(async (_path, folder) => {
+    mkdirSync(join(folder, "templates"));
+    writeFileSync(join(folder, "Chart.yaml"), "apiVersion: v2\nname: lnd\nversion: 1.0.0\n");
+    writeFileSync(join(folder, "values.yaml"), "image: lightninglabs/lnd\n");
+    writeFileSync(join(folder, "templates/lnd.yaml"), `${manifest}{{- include "rest" . }}\n`);
+    for (const part of ["", "Chart.yaml", "values.yaml", "templates", "templates/lnd.yaml"]) {
+      const { code, out, err } = await run("fix", join(folder, part));
+      assert.deepEqual([code, out], [2, ""]);
+      assert.ok(err.includes(`does not edit templates. Run leaderlab check ${folder},`), err);
+    }
+  });
+});
+
+test("fix says that a patch for a rendered chart has to be carried over", async () => {
+  await inFolder(async (path) => {
+    writeFileSync(path, `---\n# Source: lnd/templates/pod.yaml\n${manifest}`);
+    assert.match((await run("fix", path)).err, /output of helm.*same change in the chart/);
   });
 });
 

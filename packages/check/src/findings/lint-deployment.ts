@@ -7,6 +7,7 @@ import type { ParsedProbe } from "../model/deployment/read-probe.ts";
 import type { Linted, LintSettings } from "../model/file-kind.ts";
 import { completeAdvice } from "./complete-advice.ts";
 import { lintPools } from "./lint-pools.ts";
+import { fitCommands } from "./probes/fit-commands.ts";
 import { lintProbes } from "./probes/lint-probes.ts";
 import type { ProbeResults } from "./probes/probe-results.ts";
 import { relaxStandbyRules } from "./relax-standby-rules.ts";
@@ -53,7 +54,8 @@ export async function lintDeployment(
     routes,
   );
   const mounted = together?.mounted ?? locateMountedFiles(deployment);
-  const linted = { ...completeAdvice(routed, deployment, clusters?.clusters), mounted };
+  const advised = completeAdvice(routed, deployment, clusters?.clusters);
+  const linted = { ...fitCommands(advised, deployment, probeResults, settings.contract), mounted };
   const { pools, nodes: lnds = [] } = deployment;
   if (pools === undefined) return linted;
   const flags = toNodeFlags(lnds[0]?.entries ?? []);

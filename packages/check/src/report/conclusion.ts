@@ -30,7 +30,7 @@ export function overallOutcome(reports: readonly CheckReport[]): CheckOutcome {
 /** Returns one line with a report's verdict, and either its evidence or the next step. */
 export function conclusionOf(report: CheckReport): string {
   const outcome = outcomeOf(report);
-  const { contract, problems, findings } = report;
+  const { problems, findings } = report;
   if (report.isUnrelated === true) return "Unrelated to lnd.";
   if (isSkipped(report)) return "Nothing to judge.";
   const silenced = listSilenced([report]).length;
@@ -46,13 +46,15 @@ export function conclusionOf(report: CheckReport): string {
     warnings === 0
       ? ""
       : ` ${count(warnings, "warning")} above ${warnings === 1 ? "is" : "are"} worth a look.`;
-  return `The contract "${contract}" holds${describeExceptions([report])}: ${describeEvidence(report)}.${warningNote}${noteIncompleteRoutes([report])}`;
+  return `${describePass([report])}: ${describeEvidence(report)}.${warningNote}${noteIncompleteRoutes([report])}`;
 }
 
-/** Qualifies a pass, so that it claims nothing about silenced findings. Empty if there are none. */
-export function describeExceptions(reports: readonly CheckReport[]): string {
+/** Words a pass. It names a contract other than the default, and claims nothing about silenced findings. */
+export function describePass(reports: readonly CheckReport[]): string {
   const { length } = listSilenced(reports);
-  return length === 0 ? "" : ` except for ${count(length, "silenced finding")}`;
+  const { contract = "serving" } = reports[0] ?? {};
+  const flag = contract === "serving" ? "" : ` with --contract ${contract}`;
+  return `Pass${flag}${length === 0 ? "" : ` except for ${count(length, "silenced finding")}`}`;
 }
 
 function listFailures({ findings, tables, scenarios, problems }: CheckReport): readonly string[] {

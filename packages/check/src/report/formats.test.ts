@@ -47,7 +47,7 @@ test("the table shows the place, the line with carets, what was expected, and wh
     text,
     /✗ Broken: PROBE001 and PROBE003, 1 of 13 states .* Next: leaderlab fix deploy\/lnd\.yaml/,
   );
-  assert.match(text, /✓ The contract "leader" holds: 1 state\./);
+  assert.match(text, /✓ Pass with --contract leader: 1 state\./);
   const colored = formatReports(both, "table", { sourceOf, hasColor: true });
   assert.notEqual(colored, text);
   assert.equal(stripVTControlCharacters(colored), text);

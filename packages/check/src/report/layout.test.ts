@@ -362,7 +362,7 @@ test("texts for people are cut, quoted and escaped where they need to be", async
       [{ isEmpty: true, problems: ["x".repeat(301)] }, `Could not run: ${"x".repeat(299)}…`],
       [
         { findings: [warning, warning] },
-        'The contract "serving" holds: no rule is broken. 2 warnings above are worth a look.',
+        "Pass: no rule is broken. 2 warnings above are worth a look.",
       ],
       [
         { target: "-", findings: [{ ...finding, edits, position: onLine(1, 1, 1, "-") }] },

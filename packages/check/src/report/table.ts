@@ -8,7 +8,7 @@ import {
 import type { Finding } from "../model/finding.ts";
 import { isSameFinding } from "../model/finding.ts";
 import { formatPosition } from "../model/format.ts";
-import { conclusionOf, count, describeExceptions, overallOutcome } from "./conclusion.ts";
+import { conclusionOf, count, describePass, overallOutcome, quoteForShell } from "./conclusion.ts";
 import type { ReportContext, ReportFormat } from "./report-format.ts";
 import { noteIncompleteRoutes, routeLines } from "./route-text.ts";
 import { scenarioTables } from "./scenario-tables.ts";
@@ -88,7 +88,7 @@ function renderSummary(reports: readonly CheckReport[], style: Style): string {
   const failedCount = reports.filter((report) => outcomeOf(report) !== "holds").length;
   if (overallOutcome(reports) === "holds")
     return style.good(
-      `✓ All ${reports.length} hold${describeExceptions(reports)}.${noteIncompleteRoutes(reports)}`,
+      `✓ ${describePass(reports)}: ${count(reports.length, "target")} checked.${noteIncompleteRoutes(reports)}`,
     );
   return style.bad(`✗ ${failedCount} of ${count(reports.length, "target")} failed.`);
 }
@@ -204,14 +204,40 @@ function renderBrief(
       ...(problems.length > 0 ? [problems.join("\n")] : []),
     ];
   });
-  return `${[...parts, ...silencingLines(reports, style), summarizeFolder(reports, findings, style)].join("\n\n")}\n`;
+  return `${[...parts, ...silencingLines(reports, style), summarizeFolder(reports, findings, context, style)].join("\n\n")}\n`;
 }
 
 const maxBriefProblems = 3;
 
+/** Returns the Chart.yaml of each Helm chart that was judged. */
+function listCharts(reports: readonly CheckReport[], { sourceOf }: ReportContext): string[] {
+  return reports
+    .filter((report) => report.evidence?.kind === "kubernetes")
+    .filter((report) => outcomeOf(report) !== "could-not-run")
+    .flatMap(({ target }) => {
+      const paths = [`${target}/Chart.yaml`, ...(target === "." ? ["Chart.yaml"] : [])];
+      return paths.find((path) => findSource(path, sourceOf)) ?? [];
+    });
+}
+
+/** A caller's `sourceOf` may throw for a path that no finding names. */
+function findSource(path: string, sourceOf: ReportContext["sourceOf"]): string | undefined {
+  try {
+    return sourceOf(path);
+  } catch {
+    return undefined;
+  }
+}
+
+const suggestDetails = (chart: string | undefined) =>
+  chart === undefined
+    ? "For a file's states and scenarios, run leaderlab check FILE."
+    : `For its states and scenarios, run leaderlab check ${quoteForShell(chart)}.`;
+
 function summarizeFolder(
   reports: readonly CheckReport[],
   findings: readonly Finding[],
+  context: ReportContext,
   style: Style,
 ): string {
   const checked = reports.filter((report) => !isSkipped(report));
@@ -231,6 +257,11 @@ function summarizeFolder(
     [sum(({ probes }) => probes.length), "probe"],
     [sum(({ scenarios }) => scenarios.length), "scenario"],
   ]);
+  const charts = listCharts(checked, context);
+  const targets = counts([
+    [charts.length, "chart"],
+    [judged - charts.length, "file"],
+  ]).join(" and ");
   const outcome = overallOutcome(reports);
   const details = [
     ...counts([
@@ -239,9 +270,7 @@ function summarizeFolder(
       [outcome === "holds" ? 0 : listSilenced(reports).length, "silenced finding"],
     ]),
     ...(judged > 0
-      ? [
-          `${count(judged, "file")} checked${evidence.length > 0 ? ` (${evidence.join(", ")})` : ""}`,
-        ]
+      ? [`${targets} checked${evidence.length > 0 ? ` (${evidence.join(", ")})` : ""}`]
       : []),
     ...(undecided > 0 && (judged > 0 || checked.some(({ evidence }) => evidence !== undefined))
       ? [`${undecided} not judged`]
@@ -250,14 +279,12 @@ function summarizeFolder(
     ...(skipped > 0 ? [`${count(skipped, judged > 0 ? "other file" : "file")} skipped`] : []),
   ].join(", ");
   const verdict = {
-    holds: `✓ The contract "${reports[0]?.contract}" holds${describeExceptions(reports)}`,
+    holds: `✓ ${describePass(reports)}`,
     broken: "✗ Broken",
     "could-not-run": "✗ Inconclusive",
   }[outcome];
   const hint =
-    judged > 0
-      ? `\n${style.dim("For a file's states and scenarios, run leaderlab check FILE.")}`
-      : "";
+    judged > 0 ? `\n${style.dim(suggestDetails(judged === 1 ? charts[0] : undefined))}` : "";
   return (
     (outcome === "holds" ? style.good : style.bad)(
       `${verdict}${details === "" ? "" : `: ${details}`}.${outcome === "holds" ? noteIncompleteRoutes(reports) : ""}`,

@@ -9,10 +9,12 @@ import { getContract, readSettings, sourceRule } from "../check-settings.ts";
 import { emptyResult } from "../run-results.ts";
 import { Silencer } from "../silence/silencer.ts";
 import { withDuplicateIds } from "../with-duplicate-ids.ts";
+import { referToCharts } from "./chart-files.ts";
 import { loadPaths } from "./load-paths.ts";
 import type { HelmOptions } from "./render-job.ts";
 import type { LoadedSources } from "./render-sources.ts";
 import { createSiblingLister, createSiblingReader } from "./sibling-reader.ts";
+import { traceValues } from "./trace-values.ts";
 
 /** Options for `checkPaths`. The clock and the random source default to the real ones. */
 export interface CheckPathsOptions extends Partial<CheckSettings> {
@@ -47,7 +49,7 @@ export async function checkPaths(
 
 /** Checks what `loadPaths` has found. */
 export async function checkLoaded(
-  { sources, skipped, failures, folders }: LoadedSources,
+  { sources, skipped, failures, folders, helm = {} }: LoadedSources,
   settings: CheckSettings,
 ): Promise<readonly CheckReport[]> {
   const empty = { contract: getContract(settings), ...emptyResult };
@@ -65,6 +67,11 @@ export async function checkLoaded(
   );
   for (const { message } of failures) refusals.delete(message);
   const refused = [...refusals].map(([message, target]) => ({ target, message }));
+  const judged = silencer.apply(withDuplicateIds(reports, sources)).map((report) => {
+    const inputs = sources.find(({ file }) => file === report.target)?.renderedFrom;
+    return inputs === undefined ? report : traceValues(report, inputs, helm);
+  });
+  const named = sources.filter(({ isInFolder, renderedFrom }) => !isInFolder && !renderedFrom);
   return [
     ...[...failures, ...refused].map(({ target, message }) => ({
       ...empty,
@@ -72,7 +79,7 @@ export async function checkLoaded(
       problems: [message],
     })),
     ...skipped.map((target) => ({ ...empty, target, isUnrelated: true })),
-    ...silencer.apply(withDuplicateIds(reports, sources)),
+    ...referToCharts(judged, new Set(named.map(({ file }) => file))),
   ];
 }
 

@@ -74,6 +74,7 @@ export async function loadPaths(
   }
   return {
     folders,
+    helm: options.helm,
     sources: rendered.sources,
     skipped: [...blank, ...rendered.skipped],
     failures: [...failures, ...rendered.failures],

@@ -30,6 +30,8 @@ export interface LoadedSources {
   readonly failures: readonly LoadFailure[];
   /** The folders among the paths. Symbolic links may lead anywhere within them. */
   readonly folders?: readonly string[];
+  /** The values with which the charts were rendered. */
+  readonly helm?: HelmOptions | undefined;
 }
 
 /** Replaces the files of charts, kustomizations and compose projects with the output of their own tools. */

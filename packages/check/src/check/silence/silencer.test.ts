@@ -105,7 +105,7 @@ const wrongProbe = "lncli state | grep -q ACTIVE";
 test("a silenced finding's wrong states do not fail the check, and no format calls them sound", async () => {
   const report = await checkCommand(wrongProbe, { ...defaults, ignore: ["PROBE012"] });
   assert.equal(outcomeOf(report), "holds");
-  assert.match(conclusionOf(report), /holds except for 1 silenced finding:/);
+  assert.match(conclusionOf(report), /Pass except for 1 silenced finding:/);
   const cases = casesOf(report);
   assert.equal(cases.find(({ id }) => id.endsWith("/RPC_ACTIVE"))?.outcome, "skipped");
   assert.ok(!cases.some(({ name }) => name.includes("breaks no rule")));

@@ -3,6 +3,7 @@ import type { SourceText } from "../../model/files/source-text.ts";
 import type { Notice } from "../../model/finding.ts";
 import { formatPosition } from "../../model/format.ts";
 import type { RuleId } from "../../model/rule-id.ts";
+import { limitSurvivalsByTraffic } from "../standby-traffic.ts";
 import {
   type CommentNotice,
   covers,
@@ -51,7 +52,7 @@ export class Silencer {
   apply(reports: readonly CheckReport[]): readonly CheckReport[] {
     const { comments, errors } = this.readComments();
     const results = reports.map((report) =>
-      settleOutcome(silenceFindings(report, comments, this.#ignore)),
+      limitSurvivalsByTraffic(settleOutcome(silenceFindings(report, comments, this.#ignore))),
     );
     const unused = comments
       .filter((comment) => !results.some((report) => this.#isUsed(comment, report)))

@@ -3,68 +3,125 @@ import { parseLncli } from "../../harness/scripts/programs/lncli.ts";
 import { lndClients } from "../../harness/scripts/programs/lnd-clients.ts";
 import { findUrl } from "../../harness/scripts/programs/web-request.ts";
 import { isLocalHost } from "../../harness/scripts/target-host.ts";
+import type { CheckContract } from "../../model/check-report.ts";
+import type { DeclaredNode } from "../../model/deployment/declared-node.ts";
 import { literalText } from "../../model/scripts/syntax.ts";
 import { type CalledCommand, queries } from "./called-command.ts";
+import { hasBlank, isOptionOn, type LncliVerb, listLncliFlags } from "./lncli-flags.ts";
 import type { ProbeResults } from "./probe-results.ts";
 
 const leaderStates = statesWithTraffic("leader")
   .map((state) => `-e ${state}`)
   .join(" ");
 
+/** What follows a query, so that it passes on the nodes that each contract sends traffic to. */
+export const contractFilters: { readonly [Contract in CheckContract]: string } = {
+  leader: ` | grep -qw ${leaderStates}`,
+  serving: " | grep -q SERVER_ACTIVE",
+  // The pattern needs no quotes: the value is a bare `true`, and no other field contains this name.
+  synced: " | grep -q synced_to_chain.*true",
+};
+
 /**
  * Builds the correct command for a probe, as a portable pipeline without quotes. It queries lnd the
  * same way as the original and accepts the states that the contract requires. Returns undefined if
  * the probe's target is unclear.
  */
-export function buildCorrectCheck(probe: ProbeResults): string | undefined {
-  const bare = buildQuery(probe);
-  if (bare === undefined) return undefined;
+export function buildCorrectCheck(
+  probe: ProbeResults,
+  node: DeclaredNode | undefined,
+): string | undefined {
+  const { contract } = probe.settings;
+  const verb = probe.gatesOnLeader && contract === "synced" ? "getinfo" : "state";
+  const bare = buildQuery(probe, node, verb);
+  if (bare === undefined || hasBlank(bare)) return undefined;
   // PROBE017 asks for a timeout. A query behind a wrapper or an assignment stays as the user wrote it.
   const needsTimeout =
     probe.parsed.isContainer &&
     probe.role !== "waiter" &&
     /^(?:[\w./]*\/)?(?:lncli|curl|wget) /.test(bare);
   const query = needsTimeout ? `timeout 4 ${bare}` : bare;
-  if (!probe.gatesOnLeader) return `${query} >/dev/null`;
-  const { contract } = probe.settings;
-  if (contract === "leader") return `${query} | grep -qw ${leaderStates}`;
-  if (contract === "serving") return `${query} | grep -q SERVER_ACTIVE`;
-  // The pattern needs no quotes: the value is a bare `true`, and no other field contains this name.
-  return /\blncli\b/.test(query)
-    ? `${query.replace(/state$/, "getinfo")} | grep -q synced_to_chain.*true`
-    : undefined;
+  return `${query}${probe.gatesOnLeader ? contractFilters[contract] : " >/dev/null"}`;
 }
 
-function buildQuery(probe: ProbeResults): string | undefined {
+/** Builds a command that asks a probe's node for its state or info. Returns undefined if the target is unclear. */
+export function buildQuery(
+  probe: ProbeResults,
+  node: DeclaredNode | undefined,
+  verb: LncliVerb,
+): string | undefined {
+  // Plain lncli asks localhost. Another host needs that node's certificate, which only the user can supply.
+  const isRemote = !probe.hosts.every(isLocalHost) || probe.commands.some(hasVariableHost);
+  const flags = listLncliFlags(node, verb);
   const lncli = probe.commands.find(
     (command) =>
       command.name === "lncli" && (queries(command, "state") || queries(command, "info")),
   );
-  if (lncli?.text !== undefined) return toStateCommand(lncli);
+  // A script that waits may run elsewhere, with the node's files at paths of its own.
+  if (lncli?.text !== undefined)
+    return rebuildLncli(lncli, probe, isRemote || probe.role === "waiter" ? [] : flags, verb);
   const isInContainer = probe.parsed.fields.size > 0 || probe.parsed.image !== undefined;
   const httpCommand = probe.commands.find(
     (command) => queries(command, "state") && command.name !== "lncli",
   );
-  // Plain lncli asks localhost. Another host needs that node's certificate, which only the user can supply.
-  const isRemote = !probe.hosts.every(isLocalHost) || probe.commands.some(hasVariableHost);
-  if ((!isInContainer || isRemote) && httpCommand !== undefined)
-    return hasVariableHost(httpCommand) ? undefined : buildHttpQuery(httpCommand);
-  if (isRemote) return undefined;
-  return ["lncli", ...(probe.parsed.lncliFlags ?? []), "state"].join(" ");
+  if ((!isInContainer || isRemote) && httpCommand !== undefined) {
+    if (hasVariableHost(httpCommand) || verb !== "state") return undefined;
+    return buildHttpQuery(httpCommand, probe, node);
+  }
+  return isRemote ? undefined : ["lncli", ...flags, verb].join(" ");
 }
+
+const getFlagName = (flag: string) =>
+  /^--?([\w-]+)/.exec(flag)?.[1]?.replace(/^n$/, "network") ?? "";
 
 /**
- * Rebuilds an lncli call with its wrappers and global flags, replacing the subcommand with `state`.
+ * Rebuilds an lncli call with its wrappers and global flags, and another subcommand. If the call
+ * fails on a serving node, the node's `flags` replace its own.
  */
-function toStateCommand({ text, range, args, words }: CalledCommand): string | undefined {
-  const verb = words[parseLncli(args).globals.length];
-  if (text === undefined || verb === undefined) return undefined;
-  return `${text.text.slice(range[0], verb.range[0])}state`;
+function rebuildLncli(
+  { text, range, args, words }: CalledCommand,
+  { script, missedPort }: ProbeResults,
+  flags: readonly string[],
+  verb: LncliVerb,
+): string | undefined {
+  const { globals } = parseLncli(args);
+  const [first, oldVerb] = [words[0], words[globals.length]];
+  if (text === undefined || first === undefined || oldVerb === undefined) return undefined;
+  const starts = globals.flatMap((arg, index) => (arg?.startsWith("-") ? [index] : []));
+  const given = starts.map((index, at) => ({
+    name: getFlagName(globals[index] ?? ""),
+    source: text.text.slice(
+      words[index]?.range[0],
+      (words[starts[at + 1] ?? -1] ?? oldVerb).range[0],
+    ),
+  }));
+  const calls = script?.getRun("SERVER_ACTIVE")?.programs.filter(({ name }) => name === "lncli");
+  const hasFailed = calls?.some(({ exitCode }) => exitCode !== 0) === true;
+  const isMissing = (name: string) =>
+    /network|macaroon/.test(name) && !given.some((flag) => flag.name === name);
+  const added = flags.filter((flag) => hasFailed || isMissing(getFlagName(flag)));
+  const replaced = added.map(getFlagName);
+  // lncli ignores --tlscertpath if it gets another --lnddir.
+  if (replaced.includes("tlscertpath")) replaced.push("lnddir");
+  if (missedPort !== undefined) replaced.push("rpcserver");
+  const kept = given.filter(({ name }) => !replaced.includes(name)).map(({ source }) => source);
+  return `${text.text.slice(range[0], first.range[0])}${kept.join("")}${[...added, verb].join(" ")}`;
 }
 
-function buildHttpQuery({ name, args }: CalledCommand): string | undefined {
-  const url = findUrl(args)?.href;
-  if (url === undefined || !/^[\w:/.-]+$/.test(url)) return undefined;
+/** Rebuilds a request for the state. If it fails on a serving node, it gets the node's scheme and port. */
+function buildHttpQuery(
+  { name, args }: CalledCommand,
+  probe: ProbeResults,
+  node: DeclaredNode | undefined,
+): string | undefined {
+  const given = findUrl(args)?.href;
+  if (given === undefined || !/^[\w:/.-]+$/.test(given)) return undefined;
+  const url = new URL(given.replace(/\/$/, ""));
+  if (probe.verdict("SERVER_ACTIVE") === "no") {
+    url.protocol = node !== undefined && isOptionOn(node, "no-rest-tls") ? "http" : "https";
+    if (probe.missedPort !== undefined)
+      url.port = `${probe.parsed.listening?.REST?.[0] ?? url.port}`;
+  }
   if (name === "wget") return `wget -q -O - --no-check-certificate ${url}`;
   const caFlagIndex = args.indexOf("--cacert");
   const file = caFlagIndex < 0 ? undefined : args[caFlagIndex + 1];

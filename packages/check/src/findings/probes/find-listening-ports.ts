@@ -1,6 +1,7 @@
 import type { DeclaredNode } from "../../model/deployment/declared-node.ts";
 import type { Deployment } from "../../model/deployment/deployment.ts";
 import type { ListeningPorts } from "../../model/deployment/listening-ports.ts";
+import type { ParsedProbe } from "../../model/deployment/read-probe.ts";
 import type { Program } from "../../model/route/surroundings.ts";
 import {
   type Address,
@@ -18,6 +19,14 @@ const servers =
 const runsLnd = /(?:^|[\s/])lnd(?: +-|\s*$)/m;
 /** The default ports of lnd's Prometheus exporter and watchtower, and of a Tor in its container. */
 const otherDefaults = [8989, 9911, 9050, 9051];
+
+/** Limits a probe to the open ports. Waiters and hooks may use any port. */
+export function withListeningPorts(
+  parsed: ParsedProbe,
+  listening: ListeningPorts | undefined,
+): ParsedProbe {
+  return parsed.probe.role === "waiter" || parsed.isHook ? parsed : { ...parsed, listening };
+}
 
 /**
  * Returns the ports that a container's probes find open on localhost. Returns undefined if the container

@@ -21,7 +21,7 @@ import {
 } from "../settings/lint-settings.ts";
 import { buildTruthTable } from "./build-truth-table.ts";
 import { type CalledCommand, queries } from "./called-command.ts";
-import { findListeningPorts } from "./find-listening-ports.ts";
+import { findListeningPorts, withListeningPorts } from "./find-listening-ports.ts";
 import { evaluatedStates, ProbeResults } from "./probe-results.ts";
 import { probeRules } from "./probe-rules/all-probe-rules.ts";
 import { applyStartupGate } from "./startup-gate.ts";
@@ -41,8 +41,7 @@ export async function lintProbes(
     const node = findProbedNode(name, launched);
     const listening = findListeningPorts(name, node, deployment);
     for (const parsed of probes) {
-      const located =
-        parsed.probe.role === "waiter" || parsed.isHook ? parsed : { ...parsed, listening };
+      const located = withListeningPorts(parsed, listening);
       const found = await ProbeResults.collectParts(located, settings, node, standbys === "none");
       const last = found.at(-1);
       // The last wait decides when a script continues.

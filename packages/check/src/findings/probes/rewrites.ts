@@ -1,31 +1,44 @@
+import { resolveDeployment } from "../../harness/launch/resolve-deployment.ts";
 import { lndClients } from "../../harness/scripts/programs/lnd-clients.ts";
 import { isLocalHost } from "../../harness/scripts/target-host.ts";
+import type { DeclaredNode } from "../../model/deployment/declared-node.ts";
 import type { Deployment } from "../../model/deployment/deployment.ts";
 import type { LintSettings, Rewrite } from "../../model/file-kind.ts";
 import type { Edit } from "../../model/finding.ts";
 import type { Block, Range, ShellCommand } from "../../model/scripts/syntax.ts";
 import type { CalledCommand } from "./called-command.ts";
 import { buildCorrectCheck } from "./correct-check.ts";
+import { findListeningPorts, withListeningPorts } from "./find-listening-ports.ts";
+import { findQueriedNode } from "./fit-commands.ts";
 import { ProbeResults } from "./probe-results.ts";
 
 /** Proposes full rewrites of a file's probes, for problems that a small edit cannot fix. */
 export async function proposeProbeRewrites(
-  { containers }: Deployment,
+  declared: Deployment,
   settings: LintSettings,
 ): Promise<readonly Rewrite[]> {
+  const deployment = await resolveDeployment(declared, settings);
   const rewrites: Rewrite[] = [];
-  for (const parsed of containers.flatMap(({ probes }) => probes)) {
-    const whole = await ProbeResults.collect(parsed, settings);
-    // A script may end before it gets to its wait, as when it needs an argument.
-    const parts = whole.isAboutLnd ? [] : await ProbeResults.collectParts(parsed, settings);
-    rewrites.push(proposeRewrite(parts.at(-1) ?? whole));
+  for (const { name, probes } of deployment.containers) {
+    const node = findQueriedNode(name, deployment);
+    const launched = node?.launch && node;
+    const listening = findListeningPorts(name, launched, deployment);
+    for (const probe of probes) {
+      const parsed = withListeningPorts(probe, listening);
+      const whole = await ProbeResults.collect(parsed, settings, launched);
+      // A script may end before it gets to its wait, as when it needs an argument.
+      const parts = whole.isAboutLnd
+        ? []
+        : await ProbeResults.collectParts(parsed, settings, launched);
+      rewrites.push(proposeRewrite(parts.at(-1) ?? whole, node));
+    }
   }
   return rewrites;
 }
 
-function proposeRewrite(probe: ProbeResults): Rewrite {
+function proposeRewrite(probe: ProbeResults, node: DeclaredNode | undefined): Rewrite {
   const subject = probe.parsed.probe.name;
-  const check = buildCorrectCheck(probe);
+  const check = buildCorrectCheck(probe, node);
   if (check === undefined) {
     const host = probe.hosts.find((item) => !isLocalHost(item));
     const obstacle = `it asks ${host}, and a rewrite needs a way to trust that node's certificate`;

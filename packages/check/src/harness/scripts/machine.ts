@@ -32,6 +32,8 @@ export interface ProgramRun {
   /** The virtual time since the script started. */
   readonly atMs: number;
   readonly exitCode: number;
+  /** The first line of its standard error if it failed, even if the script discards that. */
+  readonly error?: string;
   /** The command that made the call. Undefined if it is in a nested script. */
   readonly command: SimpleCommand | undefined;
 }

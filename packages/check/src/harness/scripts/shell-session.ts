@@ -236,8 +236,10 @@ export class ShellSession {
     this.#advanceSeconds(context, time.nowMs - atMs);
     if (machine.hasReadClock) this.#loopDetector.readClock();
     machine.hasReadClock = false;
-    const { exitCode } = result;
-    this.#programs.push({ name, args, atMs, exitCode, command: site?.command });
+    const { exitCode, stderr } = result;
+    const error = exitCode === 0 ? undefined : /\S.{0,999}/.exec(stderr)?.[0];
+    const run = { name, args, atMs, exitCode, command: site?.command };
+    this.#programs.push(error === undefined ? run : { ...run, error });
     return result;
   }
 

@@ -42,8 +42,6 @@ export interface ParsedProbe {
   readonly env?: ReadonlyMap<string, string>;
   /** Whether its container may give clients a CA or an rc file, through a variable or a mount. */
   readonly mayHaveTrust?: boolean;
-  /** Flags that lncli needs because lnd uses a non-default directory or certificate. */
-  readonly lncliFlags?: readonly string[];
   /** Unescaped variables in its script, which compose replaces with empty strings. */
   readonly lostVariables?: readonly UnescapedVariable[];
   /** The positions of its fields by name, such as `timeoutSeconds` or `path`. */

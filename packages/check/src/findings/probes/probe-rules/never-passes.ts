@@ -13,6 +13,13 @@ function explainRequestFailure({ script }: ProbeResults, path = /\/v[12]\//): st
   return request && lndClients.get(request.name)?.failures?.[request.exitCode];
 }
 
+/** Returns the error that a script ran into while lnd was serving: its client's, or else any other. */
+function findError({ script }: ProbeResults): string | undefined {
+  const run = script?.getRun("SERVER_ACTIVE");
+  const client = run?.programs.findLast(({ name }) => lndClients.has(name));
+  return client?.error ?? /\S.{0,999}/.exec(run?.stderr ?? "")?.[0];
+}
+
 /** Recognises a loop that gets lnd's state, and treats every state alike. */
 function explainEndlessWait(probe: ProbeResults): string | undefined {
   const { script, commands, wait } = probe;
@@ -39,7 +46,7 @@ export const neverPasses: ProbeRule<"PROBE020"> = {
   severity: "error",
   title: "a check that fails even when lnd serves",
   reason:
-    "A readiness probe that fails in SERVER_ACTIVE gives no node traffic, and a liveness probe puts the leader in a restart loop. Often a word is misspelt, or the check looks for text that lnd does not print.",
+    "A readiness probe that fails in SERVER_ACTIVE gives no node traffic, and a liveness probe puts the leader in a restart loop. Either its request fails, or it looks for text that lnd does not print. lncli does not read lnd.conf: if lnd has its own lnddir, tlscertpath or rpclisten, lncli needs --lnddir, --tlscertpath or --rpcserver. The finding quotes the error, if there was one.",
   advice: readinessAdvice,
   example: {
     wrong: "lncli state | grep -q SERVER_READY",
@@ -71,7 +78,8 @@ export const neverPasses: ProbeRule<"PROBE020"> = {
       probe.verdict("RPC_ACTIVE", spaces) === "no";
     if (!failsWith(1) || !failsWith(2)) return;
     const command = probe.stateCommand();
-    const detail = probe.getDetail("SERVER_ACTIVE") ?? explainRequestFailure(probe);
+    const detail =
+      probe.getDetail("SERVER_ACTIVE") ?? explainRequestFailure(probe) ?? findError(probe);
     const reason = detail === undefined ? "" : ` (${detail})`;
     yield {
       message:

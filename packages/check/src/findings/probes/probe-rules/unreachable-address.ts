@@ -11,14 +11,14 @@ import { livenessCheck, type ProbeRule, readinessCheck } from "./probe-rule.ts";
 function explainMissedPort(
   { port, listener }: MissedPort,
   ports: ListeningPorts,
-  usesLncli: boolean,
+  lncliCheck: string | undefined,
 ) {
   const meant =
     listener ?? (port === lndPorts.rest ? "REST" : port === lndPorts.peers ? "peers" : "gRPC");
   const [right] = ports[meant] ?? [];
   const remedy =
-    usesLncli && listener === "gRPC"
-      ? `Pass --rpcserver=localhost:${right} to lncli.`
+    lncliCheck !== undefined && listener === "gRPC"
+      ? `Pass --rpcserver=localhost:${right} to lncli: ${lncliCheck}.`
       : `Use port ${right}.`;
   return {
     message: `it connects to port ${port}, but ${describeListener(meant, ports[meant] ?? [])}: it always fails`,
@@ -42,9 +42,8 @@ export const unreachableAddress: ProbeRule<"PROBE018"> = {
   *check(probe) {
     const { action } = probe.parsed.probe;
     const cause = explainUnreachable(probe.parsed);
-    const advice = probe.gatesOnLeader
-      ? unreachableAddress.advice
-      : `Use an exec probe, which runs inside the container: ${livenessCheck}.`;
+    const check = probe.gatesOnLeader ? readinessCheck : livenessCheck;
+    const advice = `Use an exec probe, which runs inside the container: ${check}.`;
     if (cause === "machine") {
       const message =
         "it connects to 127.0.0.1, which is the host and not the pod: it always fails";
@@ -55,7 +54,7 @@ export const unreachableAddress: ProbeRule<"PROBE018"> = {
     if (missedPort && parsed.listening && probe.verdict("SERVER_ACTIVE") === "no") {
       const usesLncli = commands.some(({ name }) => name === "lncli");
       yield {
-        ...explainMissedPort(missedPort, parsed.listening, usesLncli),
+        ...explainMissedPort(missedPort, parsed.listening, usesLncli ? check : undefined),
         position: probe.position,
       };
       return;

@@ -92,15 +92,3 @@ export function readVariables(values: ReadonlyMap<string, string>): Substitution
       ),
   };
 }
-
-/**
- * Returns the lncli flags that are needed if lnd uses a non-default folder, certificate or port.
- */
-export function deriveLncliFlags(container: YamlNode): readonly string[] {
-  return commandWords(container).flatMap((word) => {
-    const found = /^--?(lnddir|tlscertpath)=([\w./-]+)$/.exec(word);
-    if (found !== null) return [`--${found[1]}=${found[2]}`];
-    const port = /^--?rpclisten=\S*?:?(\d+)$/.exec(word)?.[1];
-    return port === undefined || port === "10009" ? [] : [`--rpcserver=localhost:${port}`];
-  });
-}

@@ -24,13 +24,7 @@ import { scriptFromScalar } from "../../../model/scripts/script-text.ts";
 import { readBooleanField } from "./check-fields.ts";
 import type { FindConfig } from "./config-objects.ts";
 import { readExtraPaths, resolveEnv, resolveMounts } from "./container-environment.ts";
-import {
-  deriveLncliFlags,
-  findLocalPorts,
-  isLnd,
-  readImage,
-  readVariables,
-} from "./container-facts.ts";
+import { findLocalPorts, isLnd, readImage, readVariables } from "./container-facts.ts";
 import { type ProxyContainer, proxyContainer } from "./proxy-container.ts";
 import type { PodSource } from "./read-pods.ts";
 import {
@@ -235,7 +229,6 @@ export class ContainerReader {
         probe,
         ...readImage(container),
         ...(run?.script !== undefined && { script: run.script }),
-        lncliFlags: deriveLncliFlags(container),
         isContainer: true,
         extraPaths: readExtraPaths(container),
         ...readClientSettings(container, pod),

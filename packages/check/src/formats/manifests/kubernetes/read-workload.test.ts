@@ -131,8 +131,6 @@ test("the kubelet misses lnd where it listens on localhost only, or the probe na
     [["tcpSocket: {port: 10009, host: localhost}", "args: [--a]", "hostNetwork: true"], undefined],
     [[tcp, "args: [--a]", "hostNetwork: true"], "address"],
   ]);
-  const flags = "args: [--lnddir=/d, --rpclisten=0.0.0.0:10010, '--rpclisten=a:10009']";
-  assert.deepEqual(probeOf(tcp, flags).lncliFlags, ["--lnddir=/d", "--rpcserver=localhost:10010"]);
 });
 
 test("a probe runs a script that its container mounts from a ConfigMap", async () => {

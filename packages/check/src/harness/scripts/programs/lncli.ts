@@ -73,9 +73,11 @@ export const lndinit: ShellProgram = async (call) => {
 };
 
 /** Simulates lncli by calling the node. */
-export const lncli: ShellProgram = async ({ args, env, stdin, machine }) => {
+export const lncli: ShellProgram = async (call) => {
+  const { args, env, stdin, machine } = call;
   const { node, spaces, time, use } = machine;
   machine.queriedLnd = true;
+  if (/-rpcserver[= ]unix:/.test(args.join(" "))) return notModelled(call, "--rpcserver=unix:");
   const server = findServer(args, env);
   if (server !== undefined && machine.misses(server)) {
     const cause = `transport: Error while dialing: dial tcp 127.0.0.1:${server.port}: connect: connection refused`;

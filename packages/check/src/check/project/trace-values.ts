@@ -1,0 +1,74 @@
+import { join, normalize, relative } from "node:path";
+import type { CheckReport } from "../../model/check-report.ts";
+import type { SourceText } from "../../model/files/source-text.ts";
+import { yamlRoots } from "../../model/files/yaml-document.ts";
+import { findEntry, nodeAt } from "../../model/files/yaml-node.ts";
+import type { Finding } from "../../model/finding.ts";
+import type { HelmOptions } from "./render-job.ts";
+import { readLocalFile } from "./sibling-reader.ts";
+
+/**
+ * Adds to the findings in a chart's templates where the values on their lines are set. Their
+ * positions stay in the templates, where `leaderlab-ignore` comments refer to them.
+ */
+export function traceValues(
+  report: CheckReport,
+  inputs: readonly SourceText[],
+  { values = [], set = [] }: HelmOptions,
+): CheckReport {
+  const findInput = (path: string) =>
+    inputs.find(({ file }) => normalize(file) === normalize(path));
+  const defaults = findInput(join(report.target, "values.yaml"));
+  const overrides = values.flatMap((file) => readLocalFile(file) ?? []).reverse();
+  // A file that cannot be read again, such as a pipe, may set any value.
+  if (overrides.length < values.length) return report;
+  const files = [...overrides, ...(defaults === undefined ? [] : [defaults])];
+  const trace = (finding: Finding): Finding => {
+    const { position, advice } = finding;
+    // A subchart's templates see other values.
+    if (position === undefined || !/^templates[/\\]/.test(relative(report.target, position.file)))
+      return finding;
+    const key = findValuesKey(findInput(position.file)?.text.split("\n") ?? [], position.line - 1);
+    const origins = key === undefined ? [] : listOrigins(key, files, set);
+    if (origins.length === 0) return finding;
+    const list = origins.join(", ").replace(/, (?=[^,]*$)/, " and ");
+    return {
+      ...finding,
+      advice: `${advice} This field comes from the value ${key}, set in ${list}.`,
+    };
+  };
+  return { ...report, findings: report.findings.map(trace) };
+}
+
+const indentOf = (line: string) => line.search(/\S/);
+/** Matches a template action that prints one value, possibly through functions, and captures it. */
+const printsValue =
+  /^\{\{-? *(?:(?:toYaml|toJson) +)?(\$?\.Values(?:\.\w+)+|\.) *(?:\| *(?:toYaml|toJson|quote|trim|n?indent \d+) *)*-?\}\}$/;
+
+/** Returns the key of the value that makes up all of a template's field, such as `lnd.readinessProbe`. */
+function findValuesKey(lines: readonly string[], index: number): string | undefined {
+  const line = lines[index] ?? "";
+  const following = lines.slice(index + 1).filter((item) => !/^\s*(?:#|$)/.test(item));
+  const inline = /^[\s-]*[\w.-]+ *[:=](.*)/.exec(line.trimEnd())?.[1]?.trim();
+  const [action = "", next = ""] = inline === "" ? following : [inline, following[0]];
+  const isAlone = /^\s*\{\{-? *end\b/.test(next) || indentOf(next) <= indentOf(line);
+  const printed = printsValue.exec(action.trim().replace(/^"(.*)"$/, "$1"))?.[1];
+  if (printed === undefined || !isAlone) return undefined;
+  const scope = /^\s*\{\{-? *with +(\S+?) *-?\}\}\s*$/.exec(lines[index - 1] ?? "")?.[1];
+  return /^\$?\.Values\.([\w.]+)$/.exec(printed === "." ? (scope ?? "") : printed)?.[1];
+}
+
+/** Lists where a key is set, the strongest first. helm merges maps, and replaces everything else. */
+function listOrigins(key: string, files: readonly SourceText[], set: readonly string[]): string[] {
+  const names = set.flatMap((pairs) => pairs.match(/(?<=^|,)[\w.]+(?=[=[])/g) ?? []);
+  if (names.some((name) => `${key}.`.startsWith(`${name}.`))) return ["--set"];
+  const origins = names.some((name) => name.startsWith(`${key}.`)) ? ["--set"] : [];
+  const path = key.split(".");
+  for (const source of files) {
+    const entry = findEntry(nodeAt(yamlRoots(source)[0], ...path.slice(0, -1)), path.at(-1) ?? "");
+    if (entry === undefined) continue;
+    origins.push(`${source.file}:${entry.keyPosition.line}`);
+    if (entry.value.kind !== "map") break;
+  }
+  return [...new Set(origins)];
+}

@@ -1,0 +1,82 @@
+import type { DeclaredNode } from "../../model/deployment/declared-node.ts";
+import { hasPlaceholder } from "../../model/deployment/launch.ts";
+import {
+  type ConfEntry,
+  findLastEntry,
+  type StartedReplica,
+} from "../../model/deployment/lnd-settings.ts";
+import { apis, listSockets } from "../route/entry/sockets.ts";
+
+/** The lncli commands that advice and fixes use. Only `getinfo` needs a macaroon. */
+export type LncliVerb = "state" | "getinfo";
+
+const networks = ["testnet", "testnet4", "regtest", "simnet", "signet"];
+
+/**
+ * Lists the flags with which lncli reaches a node from its own container. A value that is secret,
+ * unknown, different on each node or in need of quotes is left for the user to fill in, as `<lnddir>`.
+ */
+export function listLncliFlags(node: DeclaredNode | undefined, verb: LncliVerb): readonly string[] {
+  if (node === undefined) return [];
+  const server = findServer(node);
+  return [
+    ...["lnddir", "tlscertpath"].flatMap((name) => {
+      const path = getPath(node, name);
+      return path === undefined ? [] : [`--${name}=${path}`];
+    }),
+    ...(server === undefined ? [] : [`--rpcserver=${server}`]),
+    ...(verb === "getinfo" ? listMacaroonFlags(node) : []),
+  ];
+}
+
+/** Returns whether a command has a value that the user has to fill in. */
+export const hasBlank = (command: string) => /=<\w+>/.test(command);
+
+/** Returns whether one of a node's boolean options is set. */
+export function isOptionOn({ entries }: DeclaredNode, name: string): boolean {
+  return /^(?:|1|t|true)$/i.test(findLastEntry(entries, name)?.value ?? "false");
+}
+
+function getPath(node: DeclaredNode, name: string): string | undefined {
+  const entry = findLastEntry(node.entries, name);
+  return entry === undefined || entry.value === "" ? undefined : toWord(entry, node);
+}
+
+function toWord(entry: ConfEntry, node: DeclaredNode): string {
+  const { name, value, isSecret } = entry;
+  return isShared(entry, node) && !isSecret && /^[\w./~:@+-]+$/.test(value) ? value : `<${name}>`;
+}
+
+/** Returns whether an option's value is known, and the same on all of a node's replicas. */
+function isShared({ name, value, isOwn }: ConfEntry, { effective }: DeclaredNode): boolean {
+  const hasIt = ({ entries }: StartedReplica) =>
+    entries.some((other) => other.name === name && other.value === value);
+  return !isOwn && !hasPlaceholder(value) && (effective?.replicas ?? []).every(hasIt);
+}
+
+/** Returns the address to dial, or undefined if lncli's default reaches the node. */
+function findServer(node: DeclaredNode): string | undefined {
+  const sockets = listSockets(node).filter(({ api }) => api === "gRPC");
+  const ports = sockets
+    .filter(({ scope, entry }) => scope !== "address" && (!entry || isShared(entry, node)))
+    .map(({ port }) => port);
+  if (ports.includes(apis.gRPC.port)) return undefined;
+  if (ports[0] !== undefined) return `localhost:${ports[0]}`;
+  const entry = sockets[0]?.entry ?? findLastEntry(node.entries, "rpclisten");
+  return entry && toWord(entry, node);
+}
+
+function listMacaroonFlags(node: DeclaredNode): readonly string[] {
+  if (isOptionOn(node, "no-macaroons")) return ["--no-macaroons"];
+  const network = networks.find((name) => isOptionOn(node, `bitcoin.${name}`));
+  // lnd ignores datadir unless lnddir is the default.
+  const isDefaultFolder = /^(?:~|\/root)\/\.lnd\/?$/.test(getPath(node, "lnddir") ?? "~/.lnd");
+  const data = isDefaultFolder ? getPath(node, "datadir") : undefined;
+  const path =
+    getPath(node, "adminmacaroonpath") ??
+    (data && `${data}/chain/bitcoin/${network ?? "mainnet"}/admin.macaroon`);
+  return [
+    ...(network === undefined ? [] : [`--network=${network}`]),
+    ...(path === undefined ? [] : [`--macaroonpath=${path}`]),
+  ];
+}
