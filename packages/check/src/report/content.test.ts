@@ -23,8 +23,8 @@ const reportWith = (parts: Partial<CheckReport>): CheckReport => ({
 
 test("the conclusion sums up a report, and names the most useful next step", () => {
   const conclusions: readonly (readonly [Partial<CheckReport>, RegExp])[] = [
-    [{}, /Pass: no rule is broken\.$/],
-    [{ probes, findings: warning }, /Pass: 1 probe\. 1 warning above is /],
+    [{}, /Pass with --contract leader: no rule is broken\.$/],
+    [{ probes, findings: warning }, /Pass with --contract leader: 1 probe\. 1 warning above is /],
     [{ findings: fixable }, /^Broken: PROBE001\. Next: leaderlab fix deploy\/lnd\.yaml$/],
     [{ findings: fixable, target: "a command" }, /Next: leaderlab explain PROBE001$/],
     [
@@ -63,7 +63,10 @@ test("the table's last line counts several targets, and files unrelated to lnd",
   const lastLine = (...reports: readonly CheckReport[]) =>
     formatReports(reports, "table").trimEnd().split("\n").at(-1);
   assert.equal(lastLine(goodReport), `✓ ${conclusionOf(goodReport)}`);
-  assert.equal(lastLine(goodReport, goodReport), "✓ Pass: 2 targets checked.");
+  assert.equal(
+    lastLine(goodReport, goodReport),
+    "✓ Pass with --contract leader: 2 targets checked.",
+  );
   assert.equal(lastLine(goodReport, goodReport, brokenReport), "✗ 1 of 3 targets failed.");
   assert.equal(
     lastLine(goodReport, reportWith({ isUnrelated: true })),
