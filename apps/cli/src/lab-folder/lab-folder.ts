@@ -115,10 +115,13 @@ export class LabFolder {
 
 function rejectForeignFiles(paths: LabPaths): void {
   const { database, env, info, nodes, state } = paths;
-  const isLab =
-    existsSync(state) && isFolder(state) && (isManifestFile(paths) || isDatabase(database));
   const isUnused = (folder: string) =>
     isFolder(folder) && readdirSync(folder).every((name) => leftoverPattern.test(name));
+  // If the state was deleted, `lab.json` still shows that this is a lab's folder.
+  const isLab =
+    !existsSync(state) || isUnused(state)
+      ? existsSync(info) && isInfoFile(info)
+      : isFolder(state) && (isManifestFile(paths) || isDatabase(database));
   const checks: readonly (readonly [path: string, isOurs: () => boolean])[] = [
     [env, () => hasHeader(env)],
     [info, () => isInfoFile(info)],

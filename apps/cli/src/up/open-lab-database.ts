@@ -38,7 +38,8 @@ export async function openExistingLab(
   const { paths } = folder;
   const copy = readManifest(paths);
   if (!existsSync(paths.database)) {
-    const wasComplete = copy?.isComplete ?? (existsSync(paths.manifest) && existsSync(paths.info));
+    const hasRemains = existsSync(paths.manifest) || existsSync(paths.nodes);
+    const wasComplete = copy?.isComplete ?? (hasRemains && existsSync(paths.info));
     if (wasComplete) throw new LabFolderError(`${paths.database} is missing. ${restoreAdvice}`);
     return { store: undefined, manifest: copy };
   }

@@ -162,6 +162,16 @@ test("a newer, damaged or incomplete folder is refused and left as it is", async
   assert.equal((await complete("--fresh")).isNew, true);
 });
 
+test("a lab whose state folder was deleted says so, and --fresh starts over", async (context) => {
+  const { dir, complete, write, read } = createFolder(context);
+  await complete();
+  write("nodes/lnd-1/notes.txt", "mine");
+  rmSync(join(dir, "state"), { recursive: true });
+  await assert.rejects(complete(), /lab\.db is missing\. Restore it .* or pass --fresh/);
+  assert.equal((await complete("--fresh")).isNew, true);
+  assert.equal(read("nodes/lnd-1/notes.txt"), "mine");
+});
+
 test("a manifest with a typing error is rebuilt, and the edited file is kept", async (context) => {
   const { complete, write, read } = createFolder(context);
   await complete("--peers a");
