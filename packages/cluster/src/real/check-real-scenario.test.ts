@@ -52,6 +52,18 @@ test("every step, setting and expectation that real programs cannot do is named"
   ]);
 });
 
+test("faults that exist only in memory are refused, and those that need sockets are not", () => {
+  const link = "lnd-1:etcd";
+  const faults = [
+    { kind: "loss", link, rate: 0.1 },
+    { kind: "reorder", link, rate: 0.1, delayMs: 5 },
+    { kind: "duplicate", link, rate: 0.1 },
+    { kind: "halfOpen", link },
+  ];
+  const scenario = toScenario({ steps: faults.map((inject) => ({ inject })) });
+  assert.deepEqual(listRefused(scenario), ["step 1, loss", "step 2, reorder", "step 3, duplicate"]);
+});
+
 test("a flag that could leave the folder, loopback or regtest is refused, without its value", () => {
   const names =
     `-C --lnddir --configfile --datadir --adminmacaroonpath --routerrpc.routermacaroonpath

@@ -1,4 +1,5 @@
 import { basename } from "node:path";
+import { faultKind } from "../faults/fault-table.ts";
 import { isPeerLink, parseLinkName } from "../faults/link-name.ts";
 import {
   type EventPattern,
@@ -90,7 +91,7 @@ function listOwnFlags(program: string, command: Command = []): readonly string[]
 
 function checkStep(step: ScenarioStep, scenario: Scenario): readonly string[] {
   const { inject } = step;
-  const faultProblem = inject && refusedFaults[inject.kind];
+  const faultProblem = inject && explainRefusedFault(inject.kind);
   const link = inject && "link" in inject ? inject.link : undefined;
   return [
     ...(step.pay === undefined ? [] : [`pay: ${noChain}`]),
@@ -99,6 +100,11 @@ function checkStep(step: ScenarioStep, scenario: Scenario): readonly string[] {
     ...(link === undefined || hasLink(link, scenario) ? [] : [`link ${link}: it has no relay`]),
     ...(step.await === undefined ? [] : checkPattern(step.await)),
   ];
+}
+
+function explainRefusedFault(kind: string): string | undefined {
+  if (faultKind(kind).fabrics.includes("sockets")) return refusedFaults[kind];
+  return "TCP hides it from real programs; use latency on the link";
 }
 
 function hasLink(text: string, { nodes, proxy, database, etcdMembers = 1 }: Scenario): boolean {
