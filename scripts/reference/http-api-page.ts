@@ -6,7 +6,12 @@ type Schemas = Readonly<Record<string, Schema>>;
 
 interface Operation {
   readonly summary: string;
-  readonly parameters?: readonly { name: string; in: string; description: string }[];
+  readonly parameters?: readonly {
+    name: string;
+    in: string;
+    description: string;
+    required?: boolean;
+  }[];
   readonly requestBody?: {
     readonly content?: Readonly<Record<string, { readonly schema?: Schema }>>;
   };
@@ -25,7 +30,7 @@ export function renderHttpApi(): string {
 
 ${generatedBy("write-reference.ts")}
 
-\`leaderlab up\` serves this API at \`http://127.0.0.1:5170\`. \`leaderlab etcd --control PORT\` serves it for a standalone etcd.
+\`leaderlab up\` serves this API at \`http://127.0.0.1:5170\`. \`leaderlab etcd --control PORT\` serves the routes that need no lnd.
 This page lists the routes. The running lab describes every parameter, field and response at \`/openapi.json\`.
 
 \`\`\`
@@ -37,8 +42,8 @@ curl -N http://127.0.0.1:5170/api/events
 
 There is no authentication, and \`/api/connections\` returns the nodes' macaroons, so keep the API on loopback.
 
-An error is \`{"error": "…"}\` with status 400 (invalid request), 403 (sent by a web page of another site), 404 (unknown name),
-409 (not possible in the current state) or 503 (too many event streams).
+An error is \`{"error": "…"}\`, usually with status 400 (invalid request, or etcd is down), 403 (the page or host name of another site), 404 (unknown name in the path),
+409 (not possible in the current state), 413 (body too large) or 503 (too many event streams).
 
 ## Routes
 
@@ -61,7 +66,7 @@ function describeRoute({ summary, parameters = [], requestBody }: Operation, sch
     ...actions.map(({ description }) => `Action: ${toMarkdown(description)}`),
     ...list(
       "Query",
-      query.map(({ name }) => `\`${name}\``),
+      query.map(({ name, required }) => formatField(name, { required: required ? [name] : [] })),
     ),
     ...list("Body", body),
   ].join("<br>");

@@ -39,6 +39,7 @@ ${fieldTable(steps?.items ?? {})}
 | \`etcd-2\` | The same, and a leader first transfers its leadership. | its disk; it cannot start again while a member that knew it is running |
 | \`postgres\` | A fast shutdown (SIGINT) ends every session. | all tables |
 
+A step that does not apply, such as \`resume\` without a pause, fails on a node, and is [inconclusive](scenarios.md#inconclusive-runs) on etcd or Postgres.
 A wiped process stays down until a \`start\`. The lab creates the first wallet, but none after the database is wiped.
 
 ## Admin actions
@@ -64,7 +65,7 @@ The same objects work in \`inject\`, \`cluster.inject()\` and \`POST /api/faults
 \`latencyMs: 200\` is \`--latency 200ms\`.
 
 - \`link\` is \`FROM:TO\`, such as \`lnd-1:etcd\`, \`client:lnd-1\` or \`*:etcd\`. A fault with a link also takes a \`direction\`: \`both\` (the default), \`toServer\` or \`toClient\`.
-- \`node\` is a node or an etcd member.
+- \`node\` is a node, or for \`pause\` also an etcd member.
 - \`method\` is a method of etcd: \`Put\`, \`KV/Put\`, \`KV/*\` or \`*\`.
 - \`rate\` is a probability above 0 and up to 1. \`count\` limits the number of affected requests.
 
@@ -76,7 +77,7 @@ A pattern in \`await\` or in an [expectation](scenarios.md#expectations) is a \`
 
 ${table(["kind", "fields"], eventRows())}
 
-- \`callEnded\` ends a \`call\` or \`unlock\` step, and \`etcdAnswered\` an \`etcd\` step. Their \`code\` is gRPC's, such as \`OK\` or \`UNAVAILABLE\`. A call that is still waiting when the run ends is cancelled.
+- \`callEnded\` ends a \`call\` or \`unlock\` step, and \`etcdAnswered\` an \`etcd\` step; \`repeatFor\` records each change of the result. Their \`code\` is gRPC's, such as \`OK\` or \`UNAVAILABLE\`. A call that is still waiting when the run ends is cancelled.
 - In \`etcdAnswered\`, \`found\` is the current value if \`expects\` did not match, and \`isFencedOff\` means that the lock of \`fencedBy\` was gone.
 - A key that a step removes is a \`leaseExpired\` with \`removedBy\`: \`revokeLease\`, \`deleteKey\` or \`wipe\`. Passwords never appear in events.
 - \`isDryRun\` marks the page's own [dry runs](scenarios.md#watch-for-downtime).
@@ -118,7 +119,8 @@ function faultRows(): readonly (readonly string[])[] {
         : `${formatField(field, schema)}: ${toMarkdown(description)}`,
     );
     const { summary, fabrics, on } = faultKinds[name];
-    const runtimeNote = fabrics.includes("sockets") ? "" : " (in memory only)";
+    const place = fabrics.includes("sockets") ? "on sockets" : "in memory";
+    const runtimeNote = fabrics.length === 1 ? ` (${place} only)` : "";
     return [
       `\`${preferredFaultName(name)}\``,
       `${toMarkdown(summary)}${on === "postgres" ? " (in scenarios only)" : runtimeNote}`,

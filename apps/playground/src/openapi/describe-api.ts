@@ -62,7 +62,7 @@ const paths: Paths = {
       pathParams: {
         ...node,
         action:
-          "kill, stop, start, restart, pause or resume; for a member of etcd also lead, wipe (erase its disk) or join (start with --initial-cluster-state=existing).",
+          "kill, stop, start, restart, pause or resume, but a peer cannot pause; for a member of etcd also lead, wipe (erase its disk) or join (start with --initial-cluster-state=existing).",
       },
       errorStatuses: [404, 409],
     }),
@@ -119,7 +119,7 @@ const paths: Paths = {
   },
   "/api/etcd/keys": {
     get: {
-      ...jsonOperation("etcd's keys, in ascending order.", {
+      ...jsonOperation("etcd's keys, in ascending order: at most 1,000.", {
         reply: listOf(ref("Key")),
         errorStatuses: [400],
       }),

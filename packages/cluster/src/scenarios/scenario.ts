@@ -54,7 +54,7 @@ const step = z
     restart: target.exactOptional().describe("a stop and a start"),
     kill: target.exactOptional().describe("like kill -9; also works on an etcd client"),
     pause: target.exactOptional().describe("like SIGSTOP; also works on an etcd client"),
-    resume: target.exactOptional().describe("like SIGCONT"),
+    resume: target.exactOptional().describe("ends a pause, like SIGCONT"),
     wipe: target.exactOptional().describe("kills it if it is running, and erases its data"),
     unlock: node
       .exactOptional()
@@ -211,7 +211,7 @@ export const scenarioSchema = z.strictObject({
   invoices: periodSchema
     .exactOptional()
     .describe(
-      "a client adds an invoice at this interval, through the proxy or else round-robin on the ready nodes",
+      "a client adds an invoice at this interval, through the proxy, or else on the ready nodes in turn, or without probes on a serving node",
     ),
   peers: z
     .array(peerNameSchema)
@@ -219,7 +219,10 @@ export const scenarioSchema = z.strictObject({
     .default([])
     .describe("nodes outside the cluster, on the same chain"),
   channels: z.array(channelSchema).max(50).default([]).describe("channels to open at the start"),
-  fabrics: z.array(z.enum(["memory", "sockets"])).default(["memory", "sockets"]),
+  fabrics: z
+    .array(z.enum(["memory", "sockets"]))
+    .default(["memory", "sockets"])
+    .describe("the values of --runtime that it may run with"),
   steps: z.array(step).max(1000),
   expect: z.array(expectationSchema).max(1000),
 });

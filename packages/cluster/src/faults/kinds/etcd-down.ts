@@ -7,7 +7,9 @@ const schema = z.strictObject({
   kind: z.literal("etcdDown"),
   stopMs: msField
     .exactOptional()
-    .describe("how long the process takes to exit; real etcd takes 7000 after SIGTERM; default 0"),
+    .describe(
+      "how long the process takes to exit; with a stream open, real etcd takes 7000 after SIGTERM; default 0",
+    ),
   member: z
     .string()
     .min(1)
