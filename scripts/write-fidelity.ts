@@ -49,7 +49,7 @@ ${renderDifferences(lndDifferences)}
 
 ### Startup costs
 
-A proxy counted the calls between etcd and lnd 0.21.99 without channels. Unless it starts quickly, a simulated node makes as many, whatever its version and database, but
+A proxy counted the calls between etcd and lnd 0.21.99 without channels. With lnd's costs, a simulated node on etcd or Postgres makes as many, whatever its version, but
 leaves out lnd's background work. A real node with channels loads more, which was not measured.
 
 | | calls in a row | key derivation |
@@ -59,7 +59,7 @@ leaves out lnd's background work. A real node with channels loads more, which wa
 | a shutdown, from SIGTERM to the resignation | 17 | none |
 
 A takeover writes, so it fails under NOSPACE. The leader check starts at RPC_ACTIVE, 100 calls before the end. SIGTERM ends the keep-alives at once, but a starting
-node notices it only between steps. A node with a quick start skips most of the reads while its database answers within 5 ms.
+node notices it only between steps. A node with a quick start, or in \`check\`, can skip most of the reads while its database answers within 5 ms.
 
 ### Payments
 
@@ -91,7 +91,7 @@ ${renderDifferences(electionDifferences)}
 
 ## Flags
 
-Every flag of etcd and lnd is parsed. \`leaderlab etcd --help\` and \`leaderlab lnd --help\` mark those that have no effect, and setting one prints a notice.
+Every flag of etcd and lnd is parsed. \`leaderlab etcd\` and \`leaderlab lnd\` mark those without effect in \`--help\`, and print a notice if you set one.
 etcd refuses ${codeList(refusedFlags)}.
 
 ## Scenarios

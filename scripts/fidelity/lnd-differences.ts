@@ -7,7 +7,7 @@ export const lndDifferences: Differences = {
   "Chain backend":
     "A lab's nodes share its chain. A standalone node behaves as with `nochainbackend`, even if it is configured for btcd or bitcoind. With neutrino, it stays in RPC_ACTIVE.",
   Databases:
-    "bolt, etcd and Postgres work, in our own format, which lnd cannot open. Only etcd's key layout and Postgres' table names are lnd's. sqlite is refused: it needs Node 22.5, and like bolt it serves only one node.",
+    "bolt, etcd and Postgres work, in our own format, which lnd cannot open. Only etcd's key layout and Postgres' table names are lnd's. sqlite is refused.",
   "Calls to etcd":
     "Outside the start, the shutdown and GetInfo, a node makes fewer reads than lnd, over three connections instead of six.",
   Postgres:
@@ -77,11 +77,11 @@ export const bitcoindDifferences: Differences = {
     "There are no peers, no ZMQ and no cookie file, and `addnode` has no effect. A real lnd or Core Lightning cannot use the chain as a backend.",
   Fees: "The estimate for every target is the lab's fee rate, 1 sat/vbyte by default; bitcoind has none on regtest. The minimum relay fee is 1 sat/vbyte, not 0.1, and is enough for the next block.",
   Wallets:
-    'The wallet `""` owns the blocks that the lab mines, at first 5,000 BTC, and serves every request until you create another. With `--empty`, it appears at the first `getnewaddress` or `-generate`. Watch-only, blank and encrypted wallets and `avoid_reuse` are refused.',
+    'The wallet `""` owns the blocks that the lab mines, at first 5,000 BTC or more, and serves every request until you create another. With `--empty`, it appears at the first `getnewaddress` or `-generate`. Watch-only, blank and encrypted wallets and `avoid_reuse` are refused.',
   Faucet:
     "On an empty chain, `leaderlab fund` first mines 100 blocks. If mature coins fall short, it and the default wallet spend immature rewards, which makes that block invalid for other programs. Mine 100 blocks before you take 50 BTC or more.",
   "Raw transactions":
-    "`sendrawtransaction` and lnd's PublishTransaction run scripts, but refuse OP_CODESEPARATOR, reserved opcodes, taproot annexes and more than 250 signatures in an input. `sendrawtransaction` also refuses version 3. Only sweeps and rbf-coop-close transactions can be replaced. Signature operations do not count towards the size, and a transaction without inputs cannot be decoded.",
+    "`sendrawtransaction` and lnd's PublishTransaction run scripts, but refuse OP_CODESEPARATOR, reserved opcodes, taproot annexes and more than 250 signatures in an input. `sendrawtransaction` also refuses version 3. Only sweeps and rbf-coop-close transactions can be replaced. Signature operations do not count towards the size, and a transaction with one output and no inputs cannot be decoded.",
   Results:
     "`desc`, `parent_descs` and `hdkeypath` are left out. `size_on_disk` is 0, and the mempool's `usage` is its serialized size. `validateaddress` locates one mistyped character, not two. `help` prints only usage lines.",
 };

@@ -40,7 +40,7 @@ ${renderChanges(simulated(operationChanges))}
 
 ### Changes that are not simulated
 
-Every simulated version behaves alike here, so check these by hand when you upgrade.
+Apart from flags and fields, all simulated versions behave alike here, so check these by hand when you upgrade.
 
 ${renderChanges(notSimulated)}`;
 }

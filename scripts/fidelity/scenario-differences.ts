@@ -16,9 +16,9 @@ export const scenarioDifferences: Differences = {
   "With `--compare`":
     "The simulated runs vary key derivation from 1.0 to 4.2 s, a process's start from 0.1 to 2 s, the delay after an `await` up to 0.3 s, and one-way latency from 0.1 to 1 ms. A slower machine shows as a difference in every takeover.",
   "Worst cases":
-    'With Postgres, `timing` assumes that it is nearby and stays reachable. `check` and "Your cluster" calculate with the data in etcd, so there is no TIME004 with Postgres. The search aims only a scenario\'s first fault. `check` ignores `--etcd-latency` for Compose and systemd.',
+    'With Postgres, `timing` assumes that it is nearby and stays reachable. `check` and "Your cluster" calculate with the data in etcd, so there is no TIME004 with Postgres. The search aims only a scenario\'s first fault.',
   "Your cluster":
-    "A node that exits is restarted. Unless its YAML says otherwise, the probe runs every 10 s, and three failures mark a node as not ready. Every 2 s, an invoice goes to the next ready node, and times out after 5 s. A saved scenario uses the default probe, so its downtime can differ. The limits are 5 nodes, 5 etcd members, a round trip of 500 ms, an incident of 900 s, and 600 s for each of lnd's times.",
+    "A node that exits is restarted. Unless its YAML says otherwise, the probe runs every 10 s, and three failures mark a node as not ready. In runs with clients, an invoice goes to the next ready node every 2 s, and times out after 5 s. A saved scenario uses the default probe, so its downtime can differ. The limits are 5 nodes, 5 etcd members, a round trip of 500 ms, an incident of 900 s, and 600 s for each of lnd's times.",
 };
 
 /** How `leaderlab check` models Kubernetes. */
@@ -26,5 +26,5 @@ export const kubernetesModel: Differences = {
   Kubelet:
     "Each probe runs once per period, from a random offset, and is cancelled at its timeout. It is not executed again: its result is the one that `check` measured for the node's state. A container that exits is restarted with a backoff of up to 5 minutes. A deleted pod runs its `preStop` hook, gets SIGTERM, and is killed after the grace period.",
   "Rolling updates":
-    "A parallel StatefulSet replaces one pod and waits until it leads. Kubernetes 1.35.0 to 1.35.3 replace none while `maxUnavailable` is smaller than the set, and 1.37 replaces every standby at once. `--kubernetes` chooses the version.",
+    "If only the leader is ready, a parallel StatefulSet replaces one pod and waits until it leads. Kubernetes 1.35.0 to 1.35.3 replace none while `maxUnavailable` is smaller than the set, and 1.37 replaces every standby at once. `--kubernetes` chooses the version.",
 };
