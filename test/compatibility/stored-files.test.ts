@@ -199,8 +199,11 @@ test("reports have every field that they had", async () => {
       storedPath("21be8df7", "reports/probe.sh"),
     ],
   ] as const;
+  // Several versions have a report of the same command.
+  const outputs = new Map<string, string>();
   for (const [version, name, ...argv] of reports) {
-    const { stdout } = await runAt(argv);
+    const stdout = outputs.get(argv.join(" ")) ?? (await runAt(argv)).stdout;
+    outputs.set(argv.join(" "), stdout);
     const missing = missingFields(JSON.parse(readStored(version, name)), JSON.parse(stdout));
     assert.deepEqual(missing, [], `${name} of ${version}`);
   }
