@@ -185,6 +185,20 @@ test("a race whose faults tested nothing is inconclusive", () => {
   assert.equal(judge([fault("cut"), fault("cut", { fromMs: 5000 })]).verdict, "pass");
 });
 
+test("a race that gave up on an overloaded machine does not blame exits that never happened", () => {
+  const idle: Row[] = [
+    [0, "a", "started"],
+    [0, "b", "started"],
+    [0, "a", "begins"],
+    [3000, "a", "rests"],
+  ];
+  const lags = [5000, 10_000, 15_000].map((atMs) => ({ atMs, lateMs: 2000 }));
+  assertInconclusive(
+    judge([fault("reset")], { stopReason: "stalled", ranMs: 20_000, lags }, idle),
+    /gave up at 20\.0 s, but the machine was too busy to blame the program/,
+  );
+});
+
 test("a recording that may hide a violation is inconclusive", () => {
   const cut = [fault("cut")];
   assertInconclusive(judge(cut, { isTruncated: true }), /too many events/);

@@ -9,6 +9,7 @@ import {
 import { getServerNames } from "../model/server-names.ts";
 import { isFailedElection, measureTakeoverMs, type ObservedFault } from "./fault-effect.ts";
 import type { RaceLog } from "./race-log.ts";
+import { findViolations } from "./violations.ts";
 
 /** A fault and what it was seen to do. */
 export type AssessedFault = ObservedFault & { readonly effect: FaultEffect };
@@ -20,13 +21,9 @@ export function findMissingEvidence(
   testedKinds: readonly RaceFaultKind[],
   handovers: number,
 ): readonly string[] {
-  const { kinds, requiresAllKinds, stopReason, ranMs, backend, unusedLinks = [] } = log;
+  const { kinds, requiresAllKinds, stopReason, backend, unusedLinks = [] } = log;
   if (stopReason === "aborted") return ["The race was stopped early. Let it run to the end."];
-  if (stopReason === "stalled") {
-    return [
-      `No copy was working when the race gave up at ${formatSeconds(ranMs, 1)}, and no copy stayed up long enough to count as idle. Pass --verbose to see why the copies exit.`,
-    ];
-  }
+  if (stopReason === "stalled") return [explainGivingUp(log)];
   if (unusedLinks.length > 0) {
     const { server, address } = getServerNames(backend);
     return [
@@ -67,6 +64,18 @@ export function findMissingEvidence(
     ];
   }
   return [];
+}
+
+/** Idle copies fail a race before it gives up, unless lag excuses them or they keep exiting. */
+function explainGivingUp(log: RaceLog): string {
+  const { events, ranMs } = log;
+  const isExcusedByLag = findViolations(events, ranMs, { ...log, lags: [] }).some(
+    ({ kind, toMs }) => kind === "none" && toMs >= ranMs,
+  );
+  const reason = isExcusedByLag
+    ? "but the machine was too busy to blame the program. Run the race again on an idle machine."
+    : "and no copy stayed up long enough to count as idle. Pass --verbose to see why the copies exit.";
+  return `No copy was working when the race gave up at ${formatSeconds(ranMs, 1)}, ${reason}`;
 }
 
 /** Explains why a long pause is not held against a program whose TTL is unknown. */
