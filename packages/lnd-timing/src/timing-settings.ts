@@ -54,8 +54,8 @@ export const defaultTakeover = {
 
 /** Returns how many sequential calls to etcd a node makes while it takes over and stops. */
 export function etcdRoundTrips({ database }: Pick<TimingSettings, "database">) {
-  // With Postgres, a successor only learns of its election from etcd, and a leader only resigns.
-  if (database === "postgres") return { minTakeover: 0, maxTakeover: 4, serverStart: 0, stop: 2 };
+  // With Postgres, a successor only gets a watch event and reads the keys, and a leader only resigns.
+  if (database === "postgres") return { minTakeover: 1.5, maxTakeover: 2, serverStart: 0, stop: 2 };
   const { takeoverRoundTrips, serverStartRoundTrips, stopRoundTrips } = lndCosts;
   return {
     // The count varies a little with how the standby learns of its election.
