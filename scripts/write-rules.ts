@@ -29,7 +29,7 @@ export function renderRules(): string {
 ${generatedBy("write-rules.ts")}
 
 These are the rules of [\`leaderlab check\`](check.md), each with its remedy. An error breaks the contract, and a warning may break it.
-A rule's id is never reused.
+The severity is the usual one: a finding's can be higher or lower. A rule's id is never reused.
 
 \`\`\`
 leaderlab explain PROBE001                  # why the rule matters, with a wrong and a right example

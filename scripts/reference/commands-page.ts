@@ -22,8 +22,8 @@ These hold for every command except the drop-in programs.
 - The exit code is 0 for success, 1 if the operation failed (a payment, a port in use, a lab that is not running), and 2 for bad input.
   \`pay\` exits with 1 for an invalid invoice too. For commands that give a verdict, see [verdicts](troubleshooting.md#verdicts).
 - Errors go to standard error. With \`--json\`, standard output also gets \`{"kind":"error","error":"…","exitCode":2}\`, unless it already has the report.
-- Ctrl-C or SIGTERM ends a command within 2 s, even if nothing reads its output.
-- Control characters in values from etcd, files and requests are printed as escapes.
+- Ctrl-C or SIGTERM ends a command within 2 s, even if nothing reads its output. \`race\` can wait 5 s for a copy that ignores SIGTERM.
+- Control characters in values from etcd, files and requests are printed as escapes, except in a patch that goes to a pipe or a file.
 - A DURATION has a unit: \`250ms\`, \`30s\`, \`1m30s\`, \`24h\`. An AMOUNT is in satoshis, or in bitcoin as in \`0.5btc\`.`;
 
 /** Renders docs/commands.md from the tables that also parse command lines and print `--help`. */
@@ -61,7 +61,8 @@ ${conventions}
 ## Lab commands
 
 These act on a lab that [\`up\`](#up) runs. They find it through \`--dir FOLDER\`, or else through \`--api URL\`, \`LEADERLAB_API\` or
-\`http://127.0.0.1:5170\`. \`--dir\` can be anywhere on the line. The kinds of \`fault\` are listed under [faults](scenario-format.md#faults).
+\`http://127.0.0.1:5170\`. \`--dir\` can be anywhere on the line. Blocks, coins and channels need a chain, which \`up\` has with \`--dir\` or \`--peer\`.
+The kinds of \`fault\` are listed under [faults](scenario-format.md#faults).
 
 ${table(["command", "what it does"], labLines.map(toLabRow))}
 

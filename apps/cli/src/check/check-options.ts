@@ -110,7 +110,7 @@ const flags = {
   kind: kindFlag(fileKinds),
   role: choice({
     placeholder: "ROLE",
-    help: `The role of a command, URL or script: ${roles.join(", ")}. Default: readiness.`,
+    help: `The role of a command, URL or script: ${roles.join(", ")}. Default: readiness, or waiter for a script that polls.`,
     names: roles,
   }),
   shell: repeatedFlag({
@@ -126,7 +126,7 @@ const flags = {
   }),
   timeout: flag({
     placeholder: "DURATION",
-    help: "The timeout of a command or URL. Default: 1s, as in Kubernetes; 10s for a waiter.",
+    help: "The timeout of a command or URL. Default: 1s, as in Kubernetes; 10s for a waiter in a real shell.",
     read: readTimeout,
   }),
   "rest-port": flag({
@@ -147,7 +147,9 @@ const flags = {
   "run-anything": toggle(
     "Allows running on this machine: probes that call a program the virtual shell lacks, whole scripts with --shell, and proxy configurations that run programs.",
   ),
-  "no-scenarios": toggle("Skips the scenarios."),
+  "no-scenarios": toggle(
+    "Skips the scenarios of probes and proxies, but not those of deployments.",
+  ),
   seed: flag({
     placeholder: "N",
     help: "The seed of the scenarios. Default: 1.",
@@ -161,7 +163,7 @@ const flags = {
   output: flag({
     placeholder: "FILE",
     short: "o",
-    help: "Writes the report to a file, and one line to standard output.",
+    help: "Writes the report to a file, and each verdict to standard output.",
     read: anyString,
   }),
   json: toggle("Prints the report as JSON, even if --output also writes it to a file."),

@@ -277,8 +277,9 @@ test("standard input is read up to 4 MiB", async () => {
 
 test("a folder's files are found in order, and the files beside one only by relative paths", (t) => {
   const folder = tempFolder(t);
-  mkdirSync(join(folder, "b"));
-  const files = ["a.sh", "b/lnd.yaml", "c.conf"].map((name) => join(folder, name));
+  for (const name of ["b", ".circleci"]) mkdirSync(join(folder, name));
+  const names = [".circleci/config.yml", "a.sh", "b/lnd.yaml", "c.conf"];
+  const files = names.map((name) => join(folder, name));
   for (const path of [...files, join(folder, ".env"), join(folder, "d.md")])
     writeFileSync(path, "x");
   writeFileSync(join(folder, "large.md"), Buffer.alloc(4 * 1024 * 1024 + 1));

@@ -38,6 +38,16 @@ const lnd = (folder: string, ...flags: readonly string[]) => [
   ...["--db.backend=bolt", "--restlisten=127.0.0.1:0", ...flags],
 ];
 
+test("--mine-every gives a lab without peers a chain to mine", async () => {
+  const flags = "--nodes=0 --no-web --json --mine-every=1h";
+  const { terminal, shows, interrupt } = startAt(up(flags), { clock });
+  await shows("\n");
+  const { apiUrl } = JSON.parse(terminal.stdout.split("\n")[0] ?? "");
+  const { stdout } = await runAt(["mine", `--api=${apiUrl}`]);
+  await interrupt();
+  assert.match(stdout, /^block \d+/);
+});
+
 test("up opens the planned channels before it is ready, records its timeline, and leaves nothing behind", async (t) => {
   const path = join(tempFolder(t), "run.jsonl");
   const network = "--peer --channel=lnd:alice=100000 --mine-every=10s";

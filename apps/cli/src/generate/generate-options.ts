@@ -56,7 +56,7 @@ export const generateCommandLine: CommandLine<typeof flags, GenerateRequest> = {
   name: "generate",
   forms: [`${generatorNames.join("|")} [flags]`],
   about:
-    "Writes a reference configuration for a leader-elected lnd cluster: gRPC and REST reach only the leader, and streams to a former leader are closed. HAProxy and Envoy check the nodes themselves; nginx, Caddy and Traefik forward to `leaderlab proxy`, because they cannot match lnd's state or do not close streams. Comments in the output explain each setting.",
+    "Writes a reference configuration for a leader-elected lnd cluster: gRPC and REST reach only the leader, and the proxies close streams to a former leader. HAProxy and Envoy check the nodes themselves; nginx, Caddy and Traefik forward to `leaderlab proxy`, because they cannot match lnd's state or do not close streams. Comments in the output explain each setting.",
   flags,
   examples: [
     "haproxy --node lnd-1=10.0.0.1 --node lnd-2=10.0.0.2 > haproxy.cfg",

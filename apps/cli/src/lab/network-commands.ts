@@ -11,7 +11,7 @@ const settingFlags = {
   alias: flag({ placeholder: "TEXT", help: "The node's alias.", read: anyString }),
   "lnd-version": flag({
     placeholder: "VERSION",
-    help: "The version of lnd that this node simulates, such as 0.19. Default: the lab's.",
+    help: "The version of lnd that this node simulates instead of the lab's, such as 0.19.",
     read: anyString,
   }),
   "lnd-flag": repeatedFlag({

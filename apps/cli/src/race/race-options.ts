@@ -54,7 +54,7 @@ const flags = {
   },
   for: flag({
     placeholder: "DURATION",
-    help: "How long to race after the first copy starts working, such as 1m. Default: one round of all faults, which takes 30 to 40 times the TTL.",
+    help: "How long to race after the first copy starts working, such as 1m. Default: one round of all faults, which takes about two minutes with a TTL of 3s.",
     read: duration,
   }),
   begins: flag({
@@ -84,7 +84,7 @@ const flags = {
   }),
   template: repeatedFlag({
     placeholder: "FILE",
-    help: "A config file with placeholders, which is rendered into each copy's {folder}. An argument that equals FILE becomes the path of the rendered file, as does {template}.",
+    help: "A config file with placeholders, which is rendered into each copy's {folder}. An argument that equals FILE becomes the path of the rendered file, and {template} is that of the first one.",
     read: anyString,
   }),
   "real-lnd": flag({

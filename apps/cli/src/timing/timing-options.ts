@@ -17,7 +17,7 @@ import {
   readConfSettings,
   readLeaderSettings,
 } from "@leaderlab/lnd-sim/leader-settings";
-import type { CommandLine } from "../command-line/command-line.ts";
+import type { CommandLine, GivenFlags } from "../command-line/command-line.ts";
 import {
   duration,
   type FlagValues,
@@ -178,7 +178,7 @@ export const timingCommandLine: CommandLine<typeof flags, TimingOptions> = {
   notes:
     "Exit code 0: the settings or the suggested ones meet the targets; 1: no settings do; 2: bad input.",
   allowPositionals: true,
-  read(values, paths) {
+  read(values, paths, givenFlags) {
     const { takeover: maxMs, "etcd-latency": etcdLatencyMs, "save-worst": worstRunPath } = values;
     const rest = {
       probe: {
@@ -208,7 +208,7 @@ export const timingCommandLine: CommandLine<typeof flags, TimingOptions> = {
     return {
       nodes,
       deployments,
-      toTimedNode: (node) => toTimedNode(node, values, rest),
+      toTimedNode: (node) => toTimedNode(node, values, givenFlags, rest),
       target: {
         ...(maxOutageMs !== undefined && { maxOutageMs }),
         ...(maxOverlapMs !== undefined && { maxOverlapMs }),
@@ -224,14 +224,15 @@ function isDeployment(path: string): boolean {
   return /\.(?:ya?ml|json|service)$/i.test(path) || existsSync(join(path, "Chart.yaml"));
 }
 
-/** Combines a deployed node with the command line. A probe flag counts if it differs from its default. */
+/** Combines a deployed node with the command line, whose flags take precedence. */
 function toTimedNode(
   { name, options, version = "master", probe }: ConfiguredNode,
   values: Values,
+  givenFlags: GivenFlags,
   rest: Pick<TimingSettings, "probe" | "takeover" | "etcdLatencyMs">,
 ): TimedNode {
-  const pick = (key: keyof typeof defaultProbe) =>
-    (rest.probe[key] === defaultProbe[key] ? (probe ?? rest.probe) : rest.probe)[key];
+  const pick = (key: keyof typeof defaultProbe, flagName: keyof Values) =>
+    (givenFlags.has(flagName) ? rest.probe : (probe ?? rest.probe))[key];
   try {
     const { sessionTtlSeconds: ttlSeconds, leaderCheck } = readLeaderSettings(
       undefined,
@@ -239,10 +240,10 @@ function toTimedNode(
       parseLndRelease(version),
     );
     const timings = {
-      periodMs: pick("periodMs"),
-      timeoutMs: pick("timeoutMs"),
-      failureThreshold: pick("failureThreshold"),
-      successThreshold: pick("successThreshold"),
+      periodMs: pick("periodMs", "probe.period"),
+      timeoutMs: pick("timeoutMs", "probe.timeout"),
+      failureThreshold: pick("failureThreshold", "probe.failure-threshold"),
+      successThreshold: pick("successThreshold", "probe.success-threshold"),
     };
     const settings = { ...rest, ttlSeconds, leaderCheck, probe: timings };
     const problem = explainBadCheck(settings);

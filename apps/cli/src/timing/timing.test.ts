@@ -4,7 +4,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { test } from "node:test";
 import { createVirtualClock } from "@leaderlab/clock";
-import { readCommandLine } from "../command-line/command-line.ts";
+import { readCommandLine, readFlagValues } from "../command-line/command-line.ts";
 import { runCommand } from "../run-command.ts";
 import { createStyle } from "../terminal/style.ts";
 import { createFakeTerminal, runAt } from "../testing/fake-terminal.ts";
@@ -96,6 +96,13 @@ test("an invalid duration, file or flag is refused with what to write instead", 
   } finally {
     rmSync(folder, { recursive: true });
   }
+});
+
+test("a probe flag overrides the manifest, even with its default value", () => {
+  const probe = { periodMs: 2000, timeoutMs: 5000, failureThreshold: 1, successThreshold: 1 };
+  const { toTimedNode } = readFlagValues(timingCommandLine, new Map([["probe.period", ["10s"]]]));
+  const { settings } = toTimedNode({ name: "lnd", options: {}, probe });
+  assert.deepEqual(settings.probe, { ...probe, periodMs: 10_000 });
 });
 
 test("settings that already meet the target are left alone", async () => {

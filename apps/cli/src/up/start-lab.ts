@@ -120,7 +120,8 @@ async function createNetwork(
 ): Promise<LightningNetwork> {
   if (lightningNetworkDir !== "") return createFolderNetwork(lightningNetworkDir, clock);
   if (isEmpty) return createChainNetwork(clock, { height: 0 });
-  const needsChain = network.peers.length > 0 || (bitcoindPort ?? feeRate) !== undefined;
+  const needsChain =
+    network.peers.length > 0 || (bitcoindPort ?? feeRate ?? network.mineEveryMs) !== undefined;
   return needsChain ? createChainNetwork(clock) : createLightningNetwork();
 }
 

@@ -54,7 +54,7 @@ export const upFlags = {
   ),
   nodes: flag({
     placeholder: "N",
-    help: `The number of nodes, up to ${maxNodes}; with 0 there are only etcd and the peers. With --dir, a new lab has 1 unless you pass this flag.`,
+    help: `The number of nodes, from 0 to ${maxNodes}. With --dir, a new lab has 1 unless you pass this flag, and has an etcd only with 2 or more.`,
     initial: "3",
     read: integerBetween(0, maxNodes),
   }),
@@ -125,7 +125,7 @@ export const upFlags = {
   }),
   "bitcoind-port": flag({
     placeholder: "P",
-    help: `Serves bitcoind's JSON-RPC for the lab's chain on this port. With --dir that is the default, on port ${defaultBitcoindPort}.`,
+    help: `Serves bitcoind's JSON-RPC for the lab's chain on this port. With --dir that is the default, on port ${defaultBitcoindPort}, or on a free one if you pass --rpc-port.`,
     read: port,
   }),
   "bitcoind-auth": flag({
@@ -188,7 +188,7 @@ export const upFlags = {
     read: readChannel,
   }),
   "direct-payments": toggle(
-    "Lets nodes pay each other any amount until the lab has a channel. That is the default, except in a new lab with --dir and with --bitcoind-port.",
+    "Lets nodes pay each other any amount until the lab has a channel. That is the default, except with --dir or --bitcoind-port. A stored lab remembers it.",
   ),
   "mine-every": flag({
     placeholder: "DURATION",

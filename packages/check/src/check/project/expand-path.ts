@@ -5,7 +5,7 @@ import { goReadError } from "@leaderlab/golang";
 /** The maximum number of files that are read from one folder tree. */
 const maxFiles = 20_000;
 /** Matches the names to skip: dependency folders and hidden files, except for CI configuration. */
-const skippedNamePattern = /^(node_modules|vendor|\.(?!github$|gitlab-ci\.ya?ml$).*)$/;
+const skippedNamePattern = /^(node_modules|vendor|\.(?!github$|circleci$|gitlab-ci\.ya?ml$).*)$/;
 /**
  * Matches the names of files that may start or probe a node. A file without an extension may be a
  * script.
