@@ -67,8 +67,8 @@ test("the README quotes the whole range of etcd's measured rates", () => {
 });
 
 test("docs/race.md and race's help agree on how long a race takes", () => {
-  const length = /A race lasts (\d+ to \d+ times)/.exec(read("docs/race.md"))?.[1];
-  assert.ok(read("docs/commands.md").includes(`takes ${length} the TTL`), length);
+  const length = /A race lasts (.+?),/.exec(read("docs/race.md"))?.[1];
+  assert.ok(read("docs/commands.md").includes(`takes ${length}.`), length);
 });
 
 test("every file in examples/ is included by a page", () => {

@@ -54,7 +54,7 @@ const flags = {
   },
   for: flag({
     placeholder: "DURATION",
-    help: "How long to race after the first copy starts working, such as 1m. Default: one round of all faults, which takes about two minutes with a TTL of 3s.",
+    help: "How long to race after the first copy starts working, such as 1m. Default: one round of all faults, which takes about two minutes with a TTL of 3 s.",
     read: duration,
   }),
   begins: flag({
