@@ -234,7 +234,9 @@ test("no satoshi appears or vanishes, whatever nodes do", () => {
         }
         for (const channel of ledger.channels) checkChannel(channel);
       }
-      ledger.mine(1);
+      // A block can trigger a sweep, whose fee belongs to no one until it is mined too.
+      do ledger.mine(1);
+      while (ledger.chain.mempool.length > 0);
       const mined = Array.from({ length: ledger.chain.tip.height }, (_value, at) =>
         subsidyAt(at + 1),
       );

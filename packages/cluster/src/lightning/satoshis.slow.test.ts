@@ -109,7 +109,9 @@ async function check(fabric: ClusterOptions, seed: number, actions: number): Pro
     const parts = outputs.reduce((sum, sats) => sum + sats + 330n, commitFee);
     assert.deepEqual([channel.htlcs.length, parts], [0, channel.terms.capacity]);
   }
-  ledger.mine(1);
+  // A block can trigger a sweep, whose fee belongs to no one until it is mined too.
+  do ledger.mine(1);
+  while (ledger.chain.mempool.length > 0);
   const heights = Array.from({ length: ledger.chain.tip.height }, (_value, at) => at + 1);
   assert.equal(
     ledger.chain.supply,
