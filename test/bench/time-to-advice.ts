@@ -2,6 +2,13 @@ import { openPage } from "../harness/browser.ts";
 import { serveFolder } from "../harness/static-server.ts";
 import { root } from "../tidy/source-files.ts";
 
+/** Resolves when the recommended line appears. A locator would notice it up to half a second late. */
+const untilAdvice = `new Promise((resolve, reject) => {
+  AbortSignal.timeout(300_000).onabort = () => reject(new Error("no advice within five minutes"));
+  new MutationObserver(() => document.querySelector(".incident-advice ins") && resolve())
+    .observe(document.body, { childList: true, subtree: true });
+})`;
+
 /**
  * Measures the time from submitting the example of "Your cluster" until its advice appears, in a
  * fresh browser for each visit. Returns milliseconds in ascending order.
@@ -14,12 +21,7 @@ export async function measureTimeToAdvice(visits: number): Promise<readonly numb
     const { page } = opened;
     await page.getByRole("button", { name: "Simulate this outage" }).click();
     const startMs = performance.now();
-    // A locator would notice the advice up to half a second late.
-    await page.waitForFunction(
-      'document.querySelector(".incident-advice ins") !== null',
-      undefined,
-      { polling: 50, timeout: 300_000 },
-    );
+    await page.evaluate(untilAdvice);
     times.push(performance.now() - startMs);
   }
   return times.sort((one, other) => one - other);
