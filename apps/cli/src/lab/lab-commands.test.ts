@@ -106,6 +106,11 @@ test("an action on a node prints the node's status and the leader", async () => 
   }
 });
 
+test("an action on lnd prints the lab's only node", async () => {
+  const snapshot = { nodes: [{ name: "lnd-1", status: "down" }], members: [], etcdEndpoints: [] };
+  await assertExchange("stop lnd", "POST nodes/lnd/stop", snapshot, "lnd-1 is down");
+});
+
 test("an action on a member of etcd prints its status and etcd's leader", async () => {
   const cases = [
     [{ isRunning: true, leader: "etcd-1" }, "etcd-1 is running; etcd-1 leads etcd"],

@@ -30,12 +30,14 @@ export function createNodeCommand(action: string, description: string): LabComma
       if (peer !== undefined) return { json: peer, text: `${name} is ${peer.status}` };
       const member = members.find((candidate) => candidate.name === name);
       if (member !== undefined) return { json: member, text: formatMember(member, members) };
-      const node = nodes.find((candidate) => candidate.name === name);
+      // The lab also accepts `lnd` for its only node.
+      const node = nodes.find((candidate) => candidate.name === name) ?? nodes[0];
       const status = node?.isPaused === true ? "paused" : node?.status;
       const state = node?.state === null || node?.state === undefined ? "" : `, ${node.state}`;
       const leaderText = leader === null ? "; no node leads" : `; ${leader} leads`;
       const hasElection = etcdEndpoints?.length !== 0;
-      return { json: node, text: `${name} is ${status}${state}${hasElection ? leaderText : ""}` };
+      const text = `${node?.name ?? name} is ${status}${state}${hasElection ? leaderText : ""}`;
+      return { json: node, text };
     },
   };
 }

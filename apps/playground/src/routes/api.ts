@@ -105,8 +105,7 @@ export function createApi(
     response.json(cluster.snapshot());
   });
   router.patch("/nodes/:name/knobs", express.json({ limit: maxBodySize }), (request, response) => {
-    const node = findNode(cluster, request.params["name"] ?? "");
-    node.override(parseOverrides(request.body));
+    findNodeWithKnobs(cluster, request.params["name"] ?? "").override(parseOverrides(request.body));
     response.json(cluster.snapshot());
   });
   router.use(faultRoutes(cluster), timeRoutes(cluster), programRoutes(cluster));
@@ -143,7 +142,7 @@ function shareDryRuns(cluster: Cluster, clock: Clock): (response: Response) => v
 async function runNodeAction(cluster: Cluster, clock: Clock, name: string, action: string) {
   const handler = Object.hasOwn(actions, action) ? actions[action] : undefined;
   const member = cluster.etcd.members.find((candidate) => candidate.name === name);
-  const process = member === undefined ? findNode(cluster, name) : cluster.process(name);
+  const process = member === undefined ? requireNode(cluster, name) : cluster.process(name);
   const isMemberAction = member !== undefined && Object.hasOwn(memberActions, action);
   if (isMemberAction) await runMemberAction(member, action);
   else if (handler === undefined) throw new NotFoundError(`unknown action ${action}`);
@@ -172,8 +171,21 @@ async function runMemberAction(member: EtcdMember, action: string): Promise<void
   });
 }
 
-function findNode(cluster: Cluster, name: string): ClusterNode {
-  const node = cluster.nodes.find((candidate) => candidate.name === name);
+/** Finds a node of the cluster. If there is only one, `lnd` also names it. */
+function findNode({ nodes }: Cluster, name: string): ClusterNode | undefined {
+  return nodes.find((node) => node.name === name || (name === "lnd" && nodes.length === 1));
+}
+
+function findNodeWithKnobs(cluster: Cluster, name: string): ClusterNode {
+  const node = findNode(cluster, name);
+  if (node !== undefined) return node;
+  const names = cluster.nodes.map((candidate) => candidate.name).join(", ");
+  const hint = names === "" ? "this lab has none" : `the nodes with knobs are ${names}`;
+  throw new NotFoundError(`${name} is not a node of the cluster; ${hint}`);
+}
+
+function requireNode(cluster: Cluster, name: string): ClusterNode {
+  const node = findNode(cluster, name);
   if (node === undefined) {
     const names = [...cluster.nodes, ...cluster.peers.all, ...cluster.etcd.members]
       .map((target) => target.name)
