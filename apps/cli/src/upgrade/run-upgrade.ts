@@ -75,7 +75,6 @@ async function runOnVersion(
     nodes: names,
     flags: options.lndFlags,
     channels: [channel],
-    history: false,
   } as const;
   const network = await startNetwork(plan).catch(({ message }: Error) => {
     const [, reason] = /^startLnd: (failed to load config.*)/s.exec(message) ?? [];

@@ -25,6 +25,7 @@ async function useLab(env: Env): Promise<void> {
   const { identity_pubkey: pubkey, block_height: height } = await lncli("getinfo");
   assert.equal(pubkey, env["LND_PUBKEY"]);
   const { payment_request: invoice } = await lncli("addinvoice", "--amt=21");
+  assert.match(await run("calls"), /^lnd +grpc +Lightning\.AddInvoice +OK/m);
   assert.match(await run("pay", invoice, "--from=alice"), /^alice paid lnd 21 sat/);
   await run("mine", "2");
   assert.equal(Number(await run("bitcoin-cli", "getblockcount")), height + 2);
