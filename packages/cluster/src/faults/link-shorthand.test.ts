@@ -43,3 +43,16 @@ test("faults that are impossible on a link are refused by name", async () => {
   }
   await using _every = await cluster.link("*", "etcd").blackhole();
 });
+
+test("an unknown link's message mentions the links between etcd's members, if it has several", async () => {
+  for (const runtime of ["memory", "sockets"] as const) {
+    for (const etcdMembers of [1, 3]) {
+      await using cluster = await startCluster({ runtime, nodes: 0, etcdMembers });
+      await assert.rejects(cluster.link("etcd1", "etcd2").partition(), ({ message }: Error) => {
+        assert.match(message, /^unknown link etcd1:etcd2; /);
+        assert.equal(message.endsWith("such as etcd-1:etcd-2"), etcdMembers > 1, message);
+        return true;
+      });
+    }
+  }
+});

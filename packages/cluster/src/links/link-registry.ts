@@ -25,13 +25,16 @@ export class LinkRegistry {
     if (index >= 0) this.#links.splice(index, 1);
   }
 
-  /** Adds a toxic to every matching link. Throws a FaultError that lists the links if none matches. */
-  addToxic({ link: selector, direction, toxic }: AppliedToxic): Undo {
+  /**
+   * Adds a toxic to every matching link. If none matches, it throws a FaultError that lists the
+   * links, followed by `otherLinks`.
+   */
+  addToxic({ link: selector, direction, toxic }: AppliedToxic, otherLinks = ""): Undo {
     const links = this.#links.filter(({ name }) => isLinkMeant(name, selector));
     if (links.length === 0) {
       const { names } = this;
       const hint = names.length === 0 ? "there are no links" : `there are ${names.join(", ")}`;
-      throw new FaultError(`unknown link ${formatLinkName(selector)}; ${hint}`);
+      throw new FaultError(`unknown link ${formatLinkName(selector)}; ${hint}${otherLinks}`);
     }
     const applied = { toxic, direction };
     for (const link of links) link.check(applied);

@@ -15,7 +15,7 @@ import type {
 import type { EtcdAdminClient } from "../runtimes/etcd-admin-client.ts";
 import { createGrpcAdminClient } from "../runtimes/grpc-admin-client.ts";
 import type { ManagedPostgres } from "../runtimes/managed-postgres.ts";
-import { requirePeerLink } from "../runtimes/members/require-peer-link.ts";
+import { describePeerLinks, requirePeerLink } from "../runtimes/members/require-peer-link.ts";
 import type { EtcdEndpoint } from "../runtimes/node-flags.ts";
 import type { RuntimeProxy, RuntimeProxyOptions } from "../runtimes/runtime-proxy.ts";
 import { PendingWork } from "../runtimes/sockets/pending-work.ts";
@@ -139,8 +139,10 @@ export class RealRuntime implements ClusterRuntime {
   }
 
   addToxic(applied: AppliedToxic): Undo {
-    if (!isPeerLink(applied.link)) return this.#registry.addToxic(applied);
-    requirePeerLink(applied, this.#etcd?.members ?? []);
+    const members = this.#etcd?.members ?? [];
+    if (!isPeerLink(applied.link))
+      return this.#registry.addToxic(applied, describePeerLinks(members));
+    requirePeerLink(applied, members);
     return this.#peerLinks.addToxic(applied);
   }
 

@@ -24,3 +24,10 @@ export function requirePeerLink(
       : `unknown link ${formatLinkName(link)}; the members of etcd are ${names}`,
   );
 }
+
+/** Returns what to append to a list of links for those between members. Empty unless there are several. */
+export function describePeerLinks(members: readonly { readonly name: string }[]): string {
+  const [from, to] = members.map(({ name }) => name);
+  if (from === undefined || to === undefined) return "";
+  return `; etcd's members also have links, such as ${formatLinkName({ from, to })}`;
+}

@@ -16,7 +16,7 @@ import type {
 } from "../cluster-runtime.ts";
 import type { EtcdAdminClient } from "../etcd-admin-client.ts";
 import { parseEtcdFlags } from "../etcd-flags.ts";
-import { requirePeerLink } from "../members/require-peer-link.ts";
+import { describePeerLinks, requirePeerLink } from "../members/require-peer-link.ts";
 import type { EtcdEndpoint } from "../node-flags.ts";
 import type { RuntimeProxy, RuntimeProxyOptions } from "../runtime-proxy.ts";
 import { connectMemoryEtcd } from "./authenticated-client.ts";
@@ -218,7 +218,7 @@ export class MemoryRuntime implements ClusterRuntime {
     const proxyLinks = this.#hasProxy ? ", proxy:etcd, proxy:NODE, client:proxy" : "";
     throw new FaultError(
       `unknown link ${formatLinkName(link)}; in memory the links are NODE:etcd, client:NODE${proxyLinks}, and * for ` +
-        `every client of one; the nodes are ${formatNodeNames([...this.#hosts.keys()])}`,
+        `every client of one; the nodes are ${formatNodeNames([...this.#hosts.keys()])}${describePeerLinks(this.#members)}`,
     );
   }
 

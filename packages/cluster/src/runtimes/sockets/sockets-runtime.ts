@@ -24,7 +24,7 @@ import type { EtcdAdminClient } from "../etcd-admin-client.ts";
 import { parseEtcdFlags } from "../etcd-flags.ts";
 import { createGrpcAdminClient } from "../grpc-admin-client.ts";
 import { joinHostPort } from "../listen-address.ts";
-import { requirePeerLink } from "../members/require-peer-link.ts";
+import { describePeerLinks, requirePeerLink } from "../members/require-peer-link.ts";
 import { MemoryNetwork } from "../memory/memory-network.ts";
 import { type EtcdEndpoint, nodeFolder } from "../node-flags.ts";
 import type { ProgramLink } from "../program-link.ts";
@@ -240,11 +240,12 @@ export class SocketsRuntime implements ClusterRuntime {
   }
 
   addToxic(applied: AppliedToxic): Undo {
+    const members = this.#members?.members ?? [];
     if (isPeerLink(applied.link)) {
-      requirePeerLink(applied, this.#members?.members ?? []);
+      requirePeerLink(applied, members);
       return this.#peerNetwork?.addToxic(applied) ?? (() => {});
     }
-    return this.#registry.addToxic(applied);
+    return this.#registry.addToxic(applied, describePeerLinks(members));
   }
 
   /** Resumes a paused clock while waiting, since the work could not finish otherwise. */
