@@ -85,10 +85,8 @@ function remember(ports: readonly number[]): void {
 async function areFree(ports: readonly number[], hosts: readonly string[]): Promise<boolean> {
   for (const host of hosts) {
     const codes = await Promise.all(ports.map((port) => tryListen(port, host)));
-    if (codes.includes("EADDRNOTAVAIL")) {
-      const hint = `on macOS \`sudo ifconfig lo0 alias ${host}\` adds it`;
-      throw new NoFreePortError(`this system has no address ${host}, which a node needs; ${hint}`);
-    }
+    if (codes.includes("EADDRNOTAVAIL"))
+      throw new NoFreePortError(`this system has no address ${host}, which a node needs`);
     if (codes.some((code) => code !== undefined)) return false;
   }
   return true;

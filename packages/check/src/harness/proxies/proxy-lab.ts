@@ -122,7 +122,10 @@ async function pickAddresses(random: Random, count: number): Promise<readonly No
     { length: Math.min(count, maxNodes) },
     (_, index) => `${subnet}.${index + 1}`,
   );
-  const grpcPort = await findFreePort({ hosts, random });
+  // Only Linux has all of 127.0.0.0/8, and adding an alias cannot help, because the subnet is random.
+  const grpcPort = await findFreePort({ hosts, random }).catch(({ message }: Error) => {
+    throw new ProxyError(`${message}. Run the check on Linux, or pass --lint-only`);
+  });
   const restPort = await findFreePort({ hosts, random });
   return hosts.map((host) => ({ host, grpcPort, restPort }));
 }
