@@ -209,6 +209,8 @@ test("PROBE013 and PROBE014 name what they found", async () => {
   );
   assert.match((await lint("pgrep -x lnd")).findings[0]?.message ?? "", /^the process is running/);
   assert.deepEqual(await rules("lncli state | grep -q RPC_ACTIVE"), ["PROBE014"]);
+  const { findings } = await lint("lncli state | grep -q RPC_ACTIVE");
+  assert.match(findings[0]?.message ?? "", /RPC_ACTIVE, which ends once lnd has synced/);
 });
 
 test("other programs' ports, and the one that lnd opens when it serves, are no matter", async () => {

@@ -1,13 +1,13 @@
 import { livenessAdvice, type ProbeRule, readinessAdvice } from "./probe-rule.ts";
 
-/** PROBE014: RPC_ACTIVE lasts only a moment, so a check for that state alone misses it. */
+/** PROBE014: lnd only passes through RPC_ACTIVE, so a check for that state alone can miss it. */
 export const stopsAtRpcActive: ProbeRule<"PROBE014"> = {
   id: "PROBE014",
   family: "probe",
   severity: "error",
   title: "a wait for RPC_ACTIVE that does not end at SERVER_ACTIVE",
   reason:
-    "lnd is in RPC_ACTIVE only for a moment (some 50 ms) before SERVER_ACTIVE, where it stays. A loop that waits for RPC_ACTIVE misses it and never ends.",
+    "lnd is in RPC_ACTIVE while it syncs to the chain, and then stays in SERVER_ACTIVE. A node that is already synced can pass through between two polls, and a loop that waits for RPC_ACTIVE then never ends.",
   advice: readinessAdvice,
   example: {
     wrong: "until lncli state | grep -q RPC_ACTIVE; do sleep 1; done",
@@ -19,8 +19,8 @@ export const stopsAtRpcActive: ProbeRule<"PROBE014"> = {
     yield {
       message:
         probe.role === "waiter"
-          ? "it waits for RPC_ACTIVE, which only lasts a moment: in SERVER_ACTIVE it waits forever"
-          : "it passes in RPC_ACTIVE, which only lasts a moment, and fails in SERVER_ACTIVE",
+          ? "it waits for RPC_ACTIVE, which ends once lnd has synced: in SERVER_ACTIVE it waits forever"
+          : "it passes in RPC_ACTIVE, which ends once lnd has synced, and fails in SERVER_ACTIVE",
       ...(!probe.gatesOnLeader && { advice: livenessAdvice }),
       position: probe.positionOf(command, command?.pipeline),
     };
