@@ -196,3 +196,8 @@ test("YAML that the page cannot simulate is rejected, never run as a command", a
     await assert.rejects(read({ probe }), { field: "probe", message });
   }
 });
+
+test("an lnd.conf with Postgres is told where to get its own times", () => {
+  assert.match(listDeviations("db.backend=postgres")[0] ?? "", /in etcd, not.*leaderlab timing/);
+  assert.doesNotMatch(listDeviations("db.backend=bolt")[0] ?? "", /leaderlab timing/);
+});

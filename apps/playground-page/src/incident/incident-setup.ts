@@ -148,8 +148,9 @@ export function listDeviations(conf: string): readonly string[] {
   const backend = values.get("db.backend") ?? "etcd";
   const notes: string[] = [];
   if (backend !== "etcd") {
+    const hint = backend === "postgres" ? " For times with Postgres, run leaderlab timing." : "";
     notes.push(
-      `Simulated with lnd's data in etcd, not ${backend}: your leader can still save invoices without etcd.`,
+      `Simulated with lnd's data in etcd, not ${backend}: your leader can still save invoices without etcd.${hint}`,
     );
   }
   if (/^(0|f)/i.test(values.get("cluster.enable-leader-election") ?? "false")) {

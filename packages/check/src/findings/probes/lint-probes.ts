@@ -12,7 +12,7 @@ import type { Linted, LintSettings, Unjudged } from "../../model/file-kind.ts";
 import { type Finding, isSameFinding, type Notice } from "../../model/finding.ts";
 import { literalText, type SimpleCommand } from "../../model/scripts/syntax.ts";
 import { createFinding } from "../rules/create-finding.ts";
-import { lintPartitions } from "../settings/lint-partition.ts";
+import { lintPartitions, notePostgres } from "../settings/lint-partition.ts";
 import { lintRefusals } from "../settings/lint-refusals.ts";
 import {
   lintElectionSettings,
@@ -87,7 +87,7 @@ export async function lintProbes(
       ...sameIdFindings(nodes),
     ],
     judged: lintedProbes.length + lintedNodes.length,
-    notices: [...notices, ...items.flatMap((item) => item.notices)],
+    notices: [...notices, ...items.flatMap((item) => item.notices), ...notePostgres(nodes)],
     unjudged: [...unjudged, ...items.flatMap((item) => item.unjudged)],
     tables: applyStartupGate(
       containers,

@@ -31,6 +31,19 @@ test("the figure is not claimed for a node whose data is in Postgres", async () 
   assert.equal(await findRule("TIME004", ["db.backend=postgres"]), undefined);
 });
 
+test("a file with Postgres is told that the times are for etcd, and where to get its own", async () => {
+  const listNotices = async (backend: string) => {
+    const text = `cluster.enable-leader-election=true\ncluster.id=a\ndb.backend=${backend}\n`;
+    const { notices } = await judgeFile({ file: "lnd.conf", text }, { contract: "serving" });
+    return notices.map(({ position, message }) => `${position?.line}: ${message}`);
+  };
+  assert.deepEqual(await listNotices("etcd"), []);
+  assert.match(
+    (await listNotices("postgres")).join(),
+    /^3: .*Postgres.* in etcd.*leaderlab timing/,
+  );
+});
+
 test("the advice for conflicting timings names its cost", async () => {
   const { advice } =
     (await findRule("TIME001", ["cluster.leader-session-ttl=30"])) ?? assert.fail();
@@ -38,4 +51,10 @@ test("the advice for conflicting timings names its cost", async () => {
     advice ?? "",
     /^Set cluster\.leader-session-ttl=82\. The cost: the outage after a crash/,
   );
+});
+
+test("with Postgres, that cost has no takeover through a distant etcd", async () => {
+  const lines = ["cluster.leader-session-ttl=30", "db.backend=postgres"];
+  const { advice } = (await findRule("TIME001", lines, 50)) ?? assert.fail();
+  assert.match(advice, /the outage after a crash can last 8\d(\.\d+)? s instead of 3\d/);
 });

@@ -5,8 +5,12 @@ import {
   type TimingSettings,
   timingOf,
 } from "@leaderlab/lnd-timing";
-import { findLastEntry, type LndSettings } from "../../model/deployment/lnd-settings.ts";
-import type { Finding } from "../../model/finding.ts";
+import {
+  enablesElection,
+  findLastEntry,
+  type LndSettings,
+} from "../../model/deployment/lnd-settings.ts";
+import type { Finding, Notice } from "../../model/finding.ts";
 import { searchPartition } from "../cached-simulations.ts";
 import { readSoundTimings, settingFinding } from "./lint-settings.ts";
 
@@ -23,6 +27,17 @@ export async function lintPartitions(
     if (notes.length > 0) return notes;
   }
   return [];
+}
+
+/** Returns one notice if a node with an election keeps its data in Postgres, which `check` does not simulate. */
+export function notePostgres(nodes: readonly LndSettings[]): readonly Notice[] {
+  const entry = nodes
+    .filter(({ entries }) => enablesElection(entries))
+    .map(({ entries }) => findLastEntry(entries, "db.backend"))
+    .find((backend) => backend?.value === "postgres");
+  const message =
+    "failover times and split brain with Postgres, because check simulates lnd's data in etcd: run leaderlab timing for those";
+  return entry === undefined ? [] : [{ message, position: entry.position }];
 }
 
 /**

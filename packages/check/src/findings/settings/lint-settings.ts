@@ -177,10 +177,12 @@ function parseElection(
  * the TTL cannot be edited, only the health check is changed.
  */
 function suggestFix(
-  current: TimingSettings,
+  election: TimingSettings,
   { entries, isFile }: LndSettings,
   anchor: ConfEntry,
 ): FindingOptions {
+  const isPostgres = findLastEntry(entries, "db.backend")?.value === "postgres";
+  const current: TimingSettings = { ...election, database: isPostgres ? "postgres" : "etcd" };
   const before = Object.values(electionOptions(current));
   for (const target of [{}, { maxOutageMs: worstCaseOf(current).outageMs }]) {
     const { settings } = suggestSettings(current, target);
