@@ -68,7 +68,7 @@ export class Http2Connection implements StreamHost {
   readonly #options: Http2ConnectionOptions;
   readonly #frameReader = new FrameReader();
   readonly #headerReader: HeaderReader;
-  readonly #streams = new Map<number, Http2Stream>();
+  #streams = new Map<number, Http2Stream>();
   #lastStreamId = 0;
   /**
    * The ID of the only stream with frames in the current socket read. It is 0 before the first such
@@ -177,6 +177,8 @@ export class Http2Connection implements StreamHost {
 
   removeStream(stream: Http2Stream): void {
     this.#streams.delete(stream.id);
+    // Once a Map is in V8's old generation, so is every table that it allocates while it churns.
+    if (this.#streams.size === 0) this.#streams = new Map();
     this.writer.removeStream(stream);
     this.#endIfIdle();
   }
