@@ -49,7 +49,7 @@ test("copies that all work are reported, with exit code 1, and recorded", async 
   assert.match(err, /^Expect the race to take about 5 s\.$/m);
 });
 
-test("a race with a backend and a UTF-16 template is recorded, and nothing in its output mentions etcd", async (t) => {
+test("a race with a backend and a UTF-16 template is recorded, and only a fault's name mentions etcd", async (t) => {
   const server = createServer((socket) => socket.on("error", () => {}).resume());
   await once(server.listen(0, "127.0.0.1"), "listening");
   t.after(() => server.close());
@@ -70,7 +70,8 @@ test("a race with a backend and a UTF-16 template is recorded, and nothing in it
   assert.deepEqual(ending, { code: 1 });
   assert.match(out, /^Skipped, because each needs control of the server: etcdDown, revoke, /m);
   const recording = readFileSync(path, "utf8");
-  assert.doesNotMatch((out + err + recording).replaceAll(folder, ""), /etcd|hunter2/i);
+  const rest = out.replace("server: etcdDown,", "") + err + recording;
+  assert.doesNotMatch(rest.replaceAll(folder, ""), /etcd|hunter2/i);
   const { race: recorded } = JSON.parse(recording.split("\n")[0] ?? "");
   assert.deepEqual(
     [recorded.backend.name, recorded.verdict, recorded.findings[0].title, recorded.output[0].text],
