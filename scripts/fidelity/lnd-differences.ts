@@ -23,7 +23,7 @@ export const lndDifferences: Differences = {
   Wallet:
     "Passwords are hashed at a lower scrypt cost than lnd's. InitWallet refuses an extended key and watch-only accounts, and an existing seed does not rescan the chain. The only account besides the default one is `imported`, for ImportTapscript. Coin leases, labels, imported scripts and changes to the node announcement are kept by the lab, not in the database.",
   Signer:
-    "Schnorr signatures are valid, but not byte for byte lnd's. Without `key_loc`, SignOutputRaw finds only the keys of the wallet's addresses and about the last 250 derived keys. DeriveSharedKey searches 200 keys of a family. Errors for malformed input are worded differently.",
+    "Schnorr signatures are valid, but not byte for byte lnd's. Without `key_loc`, SignOutputRaw finds only the keys of the wallet's addresses and about the last 250 derived keys. DeriveSharedKey searches 200 keys of a family. Some errors, such as for a malformed transaction, are worded differently.",
   Files:
     "A node writes no log files, and GetDebugInfo returns the last 1,000 lines. It refuses a folder in which a real lnd has run, and never replaces a certificate or deletes a macaroon that it did not write.",
   gRPC: "Only the first 64 KiB of a message are read before the state and macaroon checks. A client that offers only HTTP/1.1 is rejected during the TLS handshake, not after it.",
@@ -77,7 +77,7 @@ export const bitcoindDifferences: Differences = {
     "There are no peers, no ZMQ and no cookie file, and `addnode` has no effect. A real lnd or Core Lightning cannot use the chain as a backend.",
   Fees: "The estimate for every target is the lab's fee rate, 1 sat/vbyte by default; bitcoind has none on regtest. The minimum relay fee is 1 sat/vbyte, not 0.1, and is enough for the next block.",
   Wallets:
-    'The wallet `""` owns the blocks that the lab mines, at first 5,000 BTC or more, and serves every request until you create another. With `--empty`, it appears at the first `getnewaddress` or `-generate`. Watch-only, blank and encrypted wallets and `avoid_reuse` are refused.',
+    'The wallet `""` owns the blocks that the lab mines, at first 5,000 BTC or more, and serves every request until you create another, although `listwallets` omits it. With `--empty`, it serves only `getnewaddress` and `-generate` until it has an address or coins. Watch-only, blank and encrypted wallets and `avoid_reuse` are refused.',
   Faucet:
     "On an empty chain, `leaderlab fund` first mines 100 blocks. If mature coins fall short, it and the default wallet spend immature rewards, which makes that block invalid for other programs. Mine 100 blocks before you take 50 BTC or more.",
   "Raw transactions":
