@@ -68,6 +68,18 @@ test("an unknown link says what to supply, and no survival is claimed", async ()
   assert.match(conclusionOf(report), /The route is incomplete \(unknown: unlock\)/);
 });
 
+test("a pass with a broken link says that it depends on a repair outside the files", async () => {
+  const { report } = await check(wiredManifest, [
+    "- --wallet-unlock-password-file=/wallet/password",
+    "- --alias=a",
+  ]);
+  assert.equal(outcomeOf(report), "holds");
+  assert.match(
+    conclusionOf(report),
+    /The route works only if something outside these files repairs it \(broken: unlock\)\.$/,
+  );
+});
+
 test("a readiness probe that picks the leader a little early is a warning if lnd unlocks itself", async () => {
   const early: Slip = ["grep -q SERVER_ACTIVE", "grep -q ACTIVE"];
   const judge = async (...slips: readonly Slip[]) => {

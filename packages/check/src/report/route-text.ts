@@ -41,9 +41,18 @@ export function routeLines(route: Route, style: Style): readonly string[] {
   return [...lines, ...listMissingParts(route).map((line) => `  ${visibleText(line)}`)];
 }
 
-/** Returns the sentence that a passing verdict gets if a route has an unknown link, with a leading space. */
+const caveats = {
+  broken: "The route works only if something outside these files repairs it",
+  unknown: "The route is incomplete",
+} as const;
+
+/** Returns the sentences that a passing verdict gets for broken and unknown links, each with a leading space. */
 export function noteIncompleteRoutes(reports: readonly CheckReport[]): string {
   const links = reports.flatMap(({ routes = [] }) => routes).flatMap((route) => route.links);
-  const kinds = new Set(links.filter(({ status }) => status === "unknown").map(({ kind }) => kind));
-  return kinds.size === 0 ? "" : ` The route is incomplete (unknown: ${[...kinds].join(", ")}).`;
+  return Object.entries(caveats)
+    .map(([status, caveat]) => {
+      const kinds = new Set(links.filter((link) => link.status === status).map(({ kind }) => kind));
+      return kinds.size === 0 ? "" : ` ${caveat} (${status}: ${[...kinds].join(", ")}).`;
+    })
+    .join("");
 }

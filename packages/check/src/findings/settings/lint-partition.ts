@@ -69,7 +69,7 @@ function adviseTtl(current: TimingSettings): string | undefined {
   for (let ttlSeconds = current.ttlSeconds + 1; ttlSeconds <= maxTtlSeconds; ttlSeconds++) {
     const changed = { ...current, ttlSeconds };
     if (canOverlap(changed)) continue;
-    return `To rule it out, set cluster.leader-session-ttl=${ttlSeconds}. The cost: ${listCosts(current, changed).join("; ")}.`;
+    return `To rule it out in a partition, though not after a pause, set cluster.leader-session-ttl=${ttlSeconds}. The cost: ${listCosts(current, changed).join("; ")}.`;
   }
   return undefined;
 }
