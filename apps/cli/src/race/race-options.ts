@@ -146,7 +146,7 @@ const flags = {
 export const raceCommandLine: CommandLine<typeof flags, RaceCommandOptions> = {
   name: "race",
   forms: ["[flags] -- PROGRAM [ARG ...]", "--real-lnd PATH [flags] [-- LNDFLAG ...]"],
-  about: `Runs copies of any program that elects a leader through etcd or through a --backend of yours, injects faults, and reports whenever two copies work at once, or none works although one could. Each copy gets its own etcd address in ETCD_ENDPOINTS. Its arguments can contain ${placeholders.join(", ")}, and {port-2} to {port-9} for further ports.\nA POST to the URL in LAB_WORK also counts as work. Its body can name the run of a job and carry a fencing token, {"job": "backup-12:00", "token": 17}, so that duplicate runs and stale tokens are reported.`,
+  about: `Runs copies of any program that elects a leader through etcd or through a --backend of yours, injects faults, and reports when two copies work at once for 50 ms or more, or none works for longer than --gap although one could. Each copy gets its own etcd address in ETCD_ENDPOINTS. Its arguments can contain ${placeholders.join(", ")}, and {port-2} to {port-9} for further ports.\nA POST to the URL in LAB_WORK also counts as work. Its body can name the run of a job and carry a fencing token, {"job": "backup-12:00", "token": 17}, so that duplicate runs and stale tokens are reported.`,
   flags,
   examples: [
     "-- ./worker",
