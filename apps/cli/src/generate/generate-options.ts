@@ -30,7 +30,7 @@ const flags = {
   }),
   listen: flag({
     placeholder: "[HOST:]GRPC[:REST]",
-    help: "The address that clients connect to.",
+    help: "The address that clients connect to; ignored for kubernetes.",
     initial: ":10009:8080",
     read: readAddress,
   }),
