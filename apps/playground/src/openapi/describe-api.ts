@@ -16,7 +16,9 @@ const paths: Paths = {
     },
   },
   "/openapi.json": { get: jsonOperation("The OpenAPI document.", { reply: { type: "object" } }) },
-  "/api/snapshot": { get: jsonOperation("The current state of everything.", { reply: snapshot }) },
+  "/api/snapshot": {
+    get: jsonOperation("The state of the nodes, election, faults and clock.", { reply: snapshot }),
+  },
   "/api/timeline": {
     get: {
       summary: "What happened, oldest first: at most 10,000 events.",
