@@ -149,7 +149,10 @@ export const scenarioSchema = z.strictObject({
     .describe(
       "use 2, in which nodes take as long to start as real lnd; in 1, the default, a takeover is about 2.7 s shorter",
     ),
-  scenario: z.string().regex(/^[a-z0-9-]+$/, { error: "may only contain a-z, 0-9 and -" }),
+  scenario: z
+    .string()
+    .regex(/^[a-z0-9-]+$/, { error: "may only contain a-z, 0-9 and -" })
+    .describe("a name of a-z, 0-9 and -"),
   title: z.string().min(1),
   about: z.string().exactOptional(),
   nodes: z.int().min(1).max(1000).default(3),
