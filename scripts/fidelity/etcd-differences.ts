@@ -26,7 +26,7 @@ export const etcdDifferences: Differences = {
   Observers:
     "An election's observer continues even if a compaction removes revisions that it has not read yet; etcd then ends its stream.",
   "Requests that crash etcd":
-    "Four requests make etcd panic. Here, a compaction at a revision that deleted a key and put it again succeeds, and the other three get an error: a transaction that deletes an open range and puts one of its keys with `ignore_value` or `ignore_lease`, an alarm with an unknown action, and an invalid peer URL for a member that has not started.",
+    "Four requests crash etcd, the first only when its key is next read. Here, a compaction at a revision that deleted a key and put it again succeeds, and the other three get an error: a transaction that deletes an open range and puts one of its keys with `ignore_value` or `ignore_lease`, an alarm with an unknown action, and an invalid peer URL for a member that has not started.",
   "gRPC framing":
     "A call without a DATA frame gets a response; etcd leaves it open. grpc-go's measuring pings are acknowledged up to 250 ms late.",
   "gRPC over TLS":
