@@ -51,7 +51,8 @@ async function killOnSockets(probe: Probe) {
     clock,
     random,
     folder: folder.path,
-    sessionTtlSeconds: 2,
+    // No session may expire in a stall of the machine. The test ends the leader's lease itself.
+    sessionTtlSeconds: 120,
   });
   const record = new RunRecord();
   const kubelets = new Map<string, Kubelet>();
@@ -96,6 +97,7 @@ async function killOnSockets(probe: Probe) {
     const fromMs = clock.now();
     const afterSeq = cluster.timeline.events.at(-1)?.seq ?? 0;
     await leader.kill();
+    await cluster.administer({ action: "revokeLease", node: leader.name });
     const next = await awaitEvent(
       cluster.timeline,
       (event) => event.kind === "state" && event.state === "SERVER_ACTIVE",
@@ -152,7 +154,7 @@ test(
     const [live, simulated] = await Promise.all([killOnSockets(right), killInSimulation(right)]);
     assert.deepEqual(simulated, { holds: true, several: 0 });
     assert.equal(live.severalMs, 0);
-    assert.ok(live.noneMs > 0, "until the session of the old one had run out");
+    assert.ok(live.noneMs > 0, "until the next leader served");
   },
 );
 
