@@ -3,7 +3,7 @@ import { contentsPath } from "./contents.ts";
 import { mapExamples } from "./example-links.ts";
 import { escapeHtml, mapLinks } from "./markdown.ts";
 
-/** Code blocks' languages, for the extensions that don't name one. */
+/** Maps a file extension to its syntax highlighting language, where the two differ. */
 const languages: Readonly<Record<string, string>> = {
   mjs: "js",
   conf: "ini",

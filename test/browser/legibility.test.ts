@@ -12,13 +12,13 @@ import {
 } from "../../packages/cluster/src/comparison/testing/partition-run.ts";
 import { openPage } from "../harness/browser.ts";
 import { drawn } from "../harness/every-look.ts";
+import { freePorts } from "../harness/lab-command.ts";
 import { leaderlab } from "../harness/leaderlab.ts";
 import { findIllegibleText } from "../harness/legibility.ts";
 import { shortLaptop } from "../harness/looks.ts";
 import { needs, parts } from "../harness/required-part.ts";
 
 const options = { ...needs(parts.chromium), timeout: 600_000 };
-const freePorts = ["--port", "0", "--etcd-port", "0", "--rest-port", "0", "--rpc-port", "0"];
 /** A small laptop, the same at 200 % zoom, and a phone. */
 const viewports = [shortLaptop.viewport, { width: 683, height: 325 }, { width: 390, height: 844 }];
 

@@ -6,6 +6,7 @@ import type { Page } from "playwright-core";
 import { openPage } from "../harness/browser.ts";
 import { Etcdctl } from "../harness/etcdctl.ts";
 import { inEveryLook } from "../harness/every-look.ts";
+import { freePorts } from "../harness/lab-command.ts";
 import { awaitLeaseExpiry, longTtl } from "../harness/lab-leases.ts";
 import { leaderlab } from "../harness/leaderlab.ts";
 import { rest } from "../harness/lnd-peer.ts";
@@ -14,7 +15,6 @@ import { needs, parts } from "../harness/required-part.ts";
 
 const options = { ...needs(parts.chromium), timeout: 600_000 };
 const etcdctlOptions = { ...options, ...needs(parts.chromium, parts.etcdctl) };
-const freePorts = ["--port", "0", "--etcd-port", "0", "--rest-port", "0", "--rpc-port", "0"];
 
 interface PlaceOfNode {
   readonly restAddress: string;

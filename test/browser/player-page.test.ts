@@ -11,6 +11,7 @@ import { raceRecording, raceScript } from "../../apps/playground-page/src/testin
 import { buildTimeline } from "../../apps/playground-page/src/testing/timelines.ts";
 import { openPage } from "../harness/browser.ts";
 import { inEveryLook } from "../harness/every-look.ts";
+import { freePorts } from "../harness/lab-command.ts";
 import { awaitLeaseExpiry, longTtl } from "../harness/lab-leases.ts";
 import { leaderlab } from "../harness/leaderlab.ts";
 import { needs, parts } from "../harness/required-part.ts";
@@ -212,8 +213,6 @@ describe("the player, from a plain web server in a subfolder", options, () => {
 });
 
 describe("the player beside a running cluster, and with a recording", options, () => {
-  const freePorts = ["--port", "0", "--etcd-port", "0", "--rest-port", "0", "--rpc-port", "0"];
-
   test("faults are injected into a live cluster, and its history is browsed while it runs", async () => {
     await using up = leaderlab(["up", "--json", "--ttl", longTtl, ...freePorts]);
     const { webUrl } = JSON.parse(await up.line(/"kind":"ready"/));

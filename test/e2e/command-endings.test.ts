@@ -4,11 +4,11 @@ import { once } from "node:events";
 import { existsSync, openSync, readdirSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { test } from "node:test";
+import { freePorts } from "../harness/lab-command.ts";
 import { leaderlab, leaderlabBin } from "../harness/leaderlab.ts";
 import { temporaryFolder } from "../harness/temporary-folder.ts";
 
 const timeout = 180_000;
-const freePorts = ["--port", "0", "--etcd-port", "0", "--rest-port", "0", "--rpc-port", "0"];
 
 test("a playground whose output is no longer read keeps serving, and exits on request", {
   timeout,

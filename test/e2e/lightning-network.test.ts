@@ -2,6 +2,7 @@ import assert from "node:assert/strict";
 import { readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { describe, test } from "node:test";
+import { freePorts } from "../harness/lab-command.ts";
 import { leaderlab } from "../harness/leaderlab.ts";
 import { rest } from "../harness/lnd-peer.ts";
 import { temporaryFolder } from "../harness/temporary-folder.ts";
@@ -17,7 +18,6 @@ interface Places {
   readonly nodes: readonly Place[];
   readonly peers: readonly Place[];
 }
-const freePorts = ["--port", "0", "--etcd-port", "0", "--rest-port", "0", "--rpc-port", "0"];
 
 /** Runs a command to completion. */
 async function run(...words: readonly string[]): Promise<{ code: number | null; output: string }> {

@@ -8,11 +8,10 @@ import { type InvariantReport, parseTimeline } from "@leaderlab/cluster";
 import { startEtcd } from "@leaderlab/etcd-server";
 import type { TestProcess } from "../harness/child-process.ts";
 import { freePort } from "../harness/free-port.ts";
+import { freePorts } from "../harness/lab-command.ts";
 import { awaitLeaseExpiry, longTtl } from "../harness/lab-leases.ts";
 import { leaderlab } from "../harness/leaderlab.ts";
 import { temporaryFolder } from "../harness/temporary-folder.ts";
-
-const freePorts = ["--port", "0", "--etcd-port", "0", "--rest-port", "0", "--rpc-port", "0"];
 
 interface Ready {
   readonly webUrl: string;

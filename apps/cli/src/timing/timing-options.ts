@@ -42,7 +42,7 @@ export interface TimedNode {
   readonly isConf: boolean;
   /** The value of `db.backend`. Undefined if it is not set. */
   readonly backend: string | undefined;
-  /** The settings that nothing sets, by lnd's name for them or as `probe`. */
+  /** The lnd options left at their defaults, plus `probe` if no probe was given. */
   readonly defaults: readonly string[];
 }
 

@@ -2,7 +2,7 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { FastAbortController, FastAbortSignal } from "./fast-abort.ts";
 
-/** Returns what the listeners of a few signals observe. */
+/** Runs a fixed sequence of aborts with the given classes, and returns what the listeners saw. */
 function observe(Controller: typeof FastAbortController, Signal: typeof FastAbortSignal) {
   const seen: unknown[] = [];
   const [first, second, third] = [new Controller(), new Controller(), new Controller()];

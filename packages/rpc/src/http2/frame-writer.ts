@@ -36,7 +36,7 @@ const bdpPing = Buffer.from([2, 4, 16, 16, 9, 14, 7, 7]);
  * the next ping, at the cost of a system call on both sides.
  */
 const minBdpSampleBytes = 32 * 1024;
-/** How long the ack of a BDP ping waits for that data. */
+/** The maximum delay before a BDP ping is acknowledged. */
 const bdpAckDelayMs = 250;
 
 /** Callbacks that report a connection's writes. */
