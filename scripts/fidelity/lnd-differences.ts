@@ -25,7 +25,7 @@ export const lndDifferences: Differences = {
   Signer:
     "Schnorr signatures are valid, but not byte for byte lnd's. Without `key_loc`, SignOutputRaw finds only the keys of the wallet's addresses and about the last 250 derived keys. DeriveSharedKey searches 200 keys of a family. Some errors, such as for a malformed transaction, are worded differently.",
   Files:
-    "A node writes no log files, and GetDebugInfo returns the last 1,000 lines. It refuses a folder in which a real lnd has run, and never replaces a certificate or deletes a macaroon that it did not write.",
+    "A node does not write lnd's log files, and GetDebugInfo returns the last 1,000 lines. It refuses a folder in which a real lnd has run, and never replaces a certificate or deletes a macaroon that it did not write.",
   gRPC: "Only the first 64 KiB of a message are read before the state and macaroon checks. A client that offers only HTTP/1.1 is rejected during the TLS handshake, not after it.",
   REST: "A body has at most 1,000,000 JSON values. Of several invalid query parameters, the error names the first, not a random one. `--http-header-timeout` applies only to a connection's first request. SubscribeState ends without the error line that lnd often sends.",
   "Integer overflow":
@@ -75,7 +75,7 @@ export const bitcoindDifferences: Differences = {
     "There are no reorgs. The chain ends at 100,000 blocks, and one call mines at most 10,000. Nodes count as synced at height 0. In a stored lab, blocks that an earlier release mined have no witness commitment.",
   Network:
     "There are no peers, no ZMQ and no cookie file, and `addnode` has no effect. A real lnd or Core Lightning cannot use the chain as a backend.",
-  Fees: "The estimate for every target is the lab's fee rate, 1 sat/vbyte by default; bitcoind has none on regtest. The minimum relay fee is 1 sat/vbyte, not 0.1, and is enough for the next block.",
+  Fees: "The estimate for every target is the lab's fee rate, 1 sat/vbyte by default; bitcoind has none on regtest. The minimum relay fee is 1 sat/vbyte, not 0.1. A block takes up to 2,000 transactions, oldest first, whatever their fee.",
   Wallets:
     'The wallet `""` owns the blocks that the lab mines, at first 5,000 BTC or more, and serves every request until you create another, although `listwallets` omits it. With `--empty`, it serves only `getnewaddress` and `-generate` until it has an address or coins. Watch-only, blank and encrypted wallets and `avoid_reuse` are refused.',
   Faucet:

@@ -7,7 +7,7 @@ import { codeList, groupBy, table } from "../reference/markdown.ts";
 /** The reason for each refused method. The first entry that matches a method applies. */
 const refusals: readonly { readonly calls: RegExp; readonly reason: string }[] = [
   { calls: /OnionMessage/, reason: "onions are not simulated" },
-  { calls: /RemoveTransaction/, reason: "every transaction confirms in the next block" },
+  { calls: /RemoveTransaction/, reason: "every transaction confirms, whatever its fee" },
   { calls: /LocalChanAlias/, reason: "a channel's alias is fixed" },
   { calls: /WalletKit\.Import/, reason: "all keys are derived from the wallet's seed" },
   {
