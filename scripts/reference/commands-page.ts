@@ -18,7 +18,7 @@ const conventions = `## Conventions
 
 These hold for every command except the drop-in programs.
 
-- \`--json\` prints one JSON value, or one per line if the command reports events. A verdict is its \`status\`.
+- \`--json\` prints one JSON value, or one per line if the command reports events. A verdict is its \`status\`; \`timing\` prints a list, with one per node.
 - The exit code is 0 for success, 1 if the operation failed (a payment, a port in use, a lab that is not running), and 2 for bad input.
   \`pay\` exits with 1 for an invalid invoice too. For commands that give a verdict, see [verdicts](troubleshooting.md#verdicts).
 - Errors go to standard error. With \`--json\`, standard output also gets \`{"kind":"error","error":"…","exitCode":2}\`, unless it already has the report.
@@ -61,7 +61,7 @@ ${conventions}
 ## Lab commands
 
 These act on a lab that [\`up\`](#up) runs. They find it through \`--dir FOLDER\`, or else through \`--api URL\`, \`LEADERLAB_API\` or
-\`http://127.0.0.1:5170\`. \`--dir\` can be anywhere on the line. Blocks, coins and channels need a chain, which \`up\` has with \`--dir\` or \`--peer\`.
+\`http://127.0.0.1:5170\`. \`--dir\` can be anywhere on the line. Blocks, coins and channels need a chain, which \`up\` has with \`--dir\`, a peer or \`--bitcoind-port\`.
 The kinds of \`fault\` are listed under [faults](scenario-format.md#faults).
 
 ${table(["command", "what it does"], labLines.map(toLabRow))}

@@ -142,7 +142,7 @@ const flags = {
     read: readProbePort,
   }),
   "lint-only": toggle(
-    "Runs nothing on this machine: no proxy, real shell, helm, kustomize or docker compose.",
+    "Runs nothing on this machine: no proxy, real shell, helm, kustomize or docker compose. Also skips the scenarios of probes.",
   ),
   "run-anything": toggle(
     "Allows running on this machine: probes that call a program the virtual shell lacks, whole scripts with --shell, and proxy configurations that run programs.",
@@ -177,7 +177,7 @@ export const checkCommandLine: CommandLine<typeof flags, CheckOptions> = {
     "[flags] --command 'lncli state | grep -q SERVER_ACTIVE'",
     "[flags] --url https://localhost:8080/v1/state",
   ],
-  about: `Checks that a probe or a proxy finds the leader: runs it against a node in every state, applies the rules (leaderlab explain), and takes it through failovers, an etcd outage and a long wait. FILE is a Kubernetes manifest, a compose file, a proxy's configuration, a script or a Dockerfile; - is standard input. For a FOLDER, the report has each cluster's route, what it survives, the findings and a summary; name a file to see the runs behind them. Charts, kustomizations and compose projects are loaded by helm, kustomize or docker compose, offline. Commands and scripts run in a virtual shell with no access to this machine; --shell and --run-anything also run them in a real one.`,
+  about: `Checks that a probe or a proxy finds the leader: runs it against a node in every state, applies the rules (leaderlab explain), and takes it through failovers, an etcd outage and a long wait. FILE is a Kubernetes manifest, a compose file, a proxy's configuration, a script or another --kind; - is standard input. For a FOLDER, the report has each cluster's route, what it survives, the findings and a summary; name a file to see the runs behind them. Charts, kustomizations and compose projects are loaded by helm, kustomize or docker compose, offline. Commands and scripts run in a virtual shell with no access to this machine; --shell and --run-anything also run them in a real one.`,
   flags,
   examples: [
     "deploy/lnd.yaml",

@@ -33,7 +33,7 @@ export const labCommands = {
   ),
   start: createNodeCommand(
     "start",
-    "Starts a stopped node. It joins the back of the election queue.\n\nNODE may also be a peer, a member such as etcd-1, or etcd. As in real etcd, a restart resets every lease to its full TTL.",
+    "Starts a stopped node. It joins the back of the election queue.\n\nNODE may also be a peer, a member such as etcd-1, or etcd. When etcd restarts or gets a new leader, every lease has its full TTL again.",
   ),
   restart: createNodeCommand("restart", "Stops a node if it is running, then starts it again."),
   pause: createNodeCommand("pause", "Pauses a node's process, like SIGSTOP."),

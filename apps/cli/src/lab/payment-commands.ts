@@ -71,7 +71,7 @@ const createFlags = {
   }),
   payee: flag({
     placeholder: "NODE",
-    help: "The node that creates the invoice. Default: the first peer.",
+    help: "The node that creates the invoice. Default: the first running peer.",
     read: anyString,
   }),
   expiry: flag({

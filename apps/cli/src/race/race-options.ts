@@ -94,7 +94,7 @@ const flags = {
   }),
   faults: flag({
     placeholder: "KINDS",
-    help: `The faults to inject, separated by commas: ${formatFaultNames(raceFaultKinds)}. A pass needs each of them to take effect. Default: all but deleteKey.`,
+    help: `The faults to inject, separated by commas: ${formatFaultNames(raceFaultKinds)}. A pass needs each that you name to take effect, unless it is skipped. Default: all but deleteKey.`,
     read: parseFaultNames,
   }),
   seed: flag({

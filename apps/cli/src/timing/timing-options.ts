@@ -168,7 +168,7 @@ export const timingCommandLine: CommandLine<typeof flags, TimingOptions> = {
   name: "timing",
   forms: ["[flags] [lnd.conf|MANIFEST ...]"],
   about:
-    "Calculates how long a failover can take and how long two nodes can both be leader, and searches for the worst case of both in simulations. Reads settings from flags, lnd.conf files, or the lnd and readiness probe of a manifest, chart, compose file or systemd unit. Suggests better settings if they conflict, or to meet --max-outage and --max-overlap. Every suggestion names its costs, is verified by the search, and passes `leaderlab check`. Flags take precedence over a file; missing settings have lnd's defaults.",
+    "Calculates how long a failover can take and how long two nodes can both be leader, and searches for the worst case of both in simulations. Reads settings from flags, lnd.conf files, or the lnd and readiness probe of a manifest, chart, compose file or systemd unit. Suggests better settings if they conflict, or to meet --max-outage and --max-overlap. Every suggestion names its costs, is verified by the search unless that would take too long, and passes `leaderlab check`. Flags take precedence over a file; missing settings have lnd's defaults.",
   flags,
   examples: [
     "--ttl 30s --max-outage 40s",

@@ -28,7 +28,7 @@ export const counterpartySchemas = {
       satoshis: described(number, "Default: the payer chooses."),
       memo: text,
       outcome: described(oneOf("settle", "hold", "fail"), "Default settle."),
-      payee: described(text, "Default: the first peer."),
+      payee: described(text, "Default: the first running peer."),
       expirySeconds: number,
     },
   ),

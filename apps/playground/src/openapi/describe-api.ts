@@ -64,7 +64,7 @@ const paths: Paths = {
       pathParams: {
         ...node,
         action:
-          "kill, stop, start, restart, pause or resume, but a peer cannot pause; for a member of etcd also lead, wipe (erase its disk) or join (start with --initial-cluster-state=existing).",
+          "kill, stop, start, restart, pause or resume, but a peer cannot pause, and its kill is a stop; for a member of etcd also lead, wipe (erase its disk) or join (start with --initial-cluster-state=existing).",
       },
       errorStatuses: [404, 409],
     }),

@@ -25,7 +25,7 @@ export const labPaths: Paths = {
   "/api/network": {
     get: {
       ...jsonOperation(
-        "The nodes with their balances in satoshis, the channels that are not fully closed, and a node's latest invoices and payments.",
+        "The nodes with their balances in satoshis, up to 500 channels that are not fully closed, and a node's latest invoices and payments.",
         { reply: ref("Network"), errorStatuses },
       ),
       parameters: [query("node", "The node of your app. Default: the cluster, or the first peer.")],
@@ -38,12 +38,15 @@ export const labPaths: Paths = {
     }),
   },
   "/api/peers": {
-    post: jsonOperation("Adds a peer with a new wallet. A stored lab funds and keeps it.", {
-      reply: ref("NodeDetails"),
-      body: ref("NewPeer"),
-      status: 201,
-      errorStatuses: [400, 409],
-    }),
+    post: jsonOperation(
+      "Adds a peer with a new wallet. A stored lab keeps it, and funds it above height 0.",
+      {
+        reply: ref("NodeDetails"),
+        body: ref("NewPeer"),
+        status: 201,
+        errorStatuses: [400, 409],
+      },
+    ),
   },
   "/api/peers/{name}": forcible(
     jsonOperation("Closes a peer's channels, and removes the peer with its credentials.", {
