@@ -50,7 +50,7 @@ The load comes from ${load}, ${seconds} s per case; figures are medians of ${rep
 Machine: ${cpus().length} cores and ${gib} GiB, shared by server and load; Node ${process.versions.node}${missing}.
 
 **With more cores the ratios fall**: our etcd uses one core, and the real one uses all of them.
-A lab makes a few hundred calls a second, far below either limit.
+A lab makes a few hundred calls a second, far below either limit. Single rounds scatter widely, so read a ratio near 1 as a tie.
 
 <details><summary>All measurements</summary>
 

@@ -18,6 +18,7 @@ import { benchCases } from "./bench-cases.ts";
 import { clusterCases, startBenchCluster } from "./bench-cluster.ts";
 import { benchCommand, type Side, startBenchServer } from "./bench-server.ts";
 import { type CostAt, notifyCosts, putCosts } from "./core-costs.ts";
+import { withCpuPerCall } from "./cpu-per-call.ts";
 import { measureEveryday } from "./everyday-speed.ts";
 import { figuresPage, writeSection } from "./figures-page.ts";
 import { buildLoad, doLoad, findCoreLoad } from "./load.ts";
@@ -108,10 +109,9 @@ async function measureCalls(order: readonly Side[]): Promise<void> {
     if (program === undefined) continue;
     for (const side of order) {
       const server = side === "ours" ? ours : (other ?? ours);
-      const cpuBefore = server.cpuSeconds();
-      const took = await doLoad(program, server.address, { seconds, ...one });
-      const cpuMicroseconds = ((server.cpuSeconds() - cpuBefore) * 1e6) / Math.max(1, took.calls);
-      const { calls, p50, p99 } = took;
+      const running = doLoad(program, server.address, { seconds, ...one });
+      const took = await withCpuPerCall(server, running);
+      const { calls, p50, p99, cpuMicroseconds } = took;
       note(words, "per second", side, { value: calls / took.seconds, p50, p99, cpuMicroseconds });
     }
   }
