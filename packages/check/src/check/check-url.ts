@@ -36,6 +36,11 @@ export async function checkUrl(text: string, options: CheckOptions = {}): Promis
   if (typeof url === "string")
     return { target, contract, ...emptyResult, problems: [redactText(url)] };
   if (url.pathname === "/" && url.search === "") {
+    if (settings.isLintOnly || settings.hasNoScenarios) {
+      const flag = settings.isLintOnly ? "--lint-only" : "--no-scenarios";
+      const problem = `only scenarios can check a running proxy: leave out ${flag}, or check the proxy's configuration file`;
+      return { target, contract, ...emptyResult, problems: [problem] };
+    }
     const { checkRunningProxy } = await import("./run-proxy.ts");
     const report = await checkRunningProxy(url, settings);
     return settings.role === undefined

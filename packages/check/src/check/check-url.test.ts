@@ -1,0 +1,15 @@
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import { checkUrl } from "./check-url.ts";
+
+test("a running proxy is not checked if nothing may run, or without scenarios", async () => {
+  // A check that starts the nodes is aborted before that.
+  const signal = AbortSignal.abort(new Error("started"));
+  for (const [options, flag] of [
+    [{ isLintOnly: true }, "--lint-only"],
+    [{ hasNoScenarios: true }, "--no-scenarios"],
+  ] as const) {
+    const { problems } = await checkUrl("https://127.0.0.1:1", { ...options, signal });
+    assert.match(problems.join(), new RegExp(`leave out ${flag},`));
+  }
+});
