@@ -26,8 +26,10 @@ export function createPatch(
     before: redactor.mask(source, findings.before).split("\n"),
     after: redactor.mask({ file, text: fixedText }, findings.after).split("\n"),
   };
+  // `git apply` refuses a path with a `.` segment.
+  const path = file.replace(/(?<=^|\/)(?:\.\/+)+/g, "");
   const diffWith = (context: number) =>
-    createTwoFilesPatch(file, file, text, fixedText, undefined, undefined, {
+    createTwoFilesPatch(path, path, text, fixedText, undefined, undefined, {
       context,
       headerOptions: FILE_HEADERS_ONLY,
     });
