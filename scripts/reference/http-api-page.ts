@@ -31,7 +31,7 @@ export function renderHttpApi(): string {
 ${generatedBy("write-reference.ts")}
 
 \`leaderlab up\` serves this API at \`http://127.0.0.1:5170\`. \`leaderlab etcd --control PORT\` serves those for etcd, its members, programs, faults and time.
-This page lists the routes. The running lab describes every parameter, field and response at \`/openapi.json\`.
+This page lists the routes. The running lab describes their parameters and responses at \`/openapi.json\`.
 
 \`\`\`
 curl http://127.0.0.1:5170/api/snapshot

@@ -18,7 +18,7 @@ export function renderScenarioFormat(): string {
 ${generatedBy("write-reference.ts")}
 
 To write your first scenario, see [Break a cluster](scenarios.md). \`leaderlab scenario schema\` prints the full JSON schema, for your editor.
-Fields in bold are required. Durations are strings such as \`500ms\`, \`5s\` or \`2m\`.
+Fields in bold are required. Durations are strings such as \`500ms\`, \`5s\` or \`2m\`, but a field whose name ends in \`Ms\` takes a number of milliseconds.
 
 ## The file
 

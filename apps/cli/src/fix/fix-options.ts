@@ -39,7 +39,7 @@ export const fixCommandLine: CommandLine<typeof flags, FixOptions> = {
   name: "fix",
   forms: ["[flags] FILE ..."],
   about:
-    "Fixes what the rules find in a Kubernetes manifest, a compose file, a script or a proxy's configuration, and prints a patch, for patch -p0 or git apply -p0. The rest of the file stays as it is. Nothing runs on this machine. Findings that cannot be fixed are listed with the reason. Use - for standard input.",
+    "Fixes what the rules find in a Kubernetes manifest, a compose file, a script or a proxy's configuration, and prints a patch. To apply it with patch -p0 or git apply -p0, give FILE as a relative path within the current folder. The rest of the file stays as it is. Nothing runs on this machine. Findings that cannot be fixed are listed with the reason. Use - for standard input.",
   flags,
   examples: ["deploy/lnd.yaml | patch -p0", "--write probe.sh"],
   notes:
