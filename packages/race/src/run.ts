@@ -24,6 +24,7 @@ export {
   /** @deprecated Use `WorkMarkers`. */
   type WorkMarkers as LineSign,
 } from "./model/work-lines.ts";
+export { createProgramMasker } from "./recording/program-masker.ts";
 export { RaceRecorder, type RaceSummary } from "./recording/race-recorder.ts";
 export { type RaceHooks, type RaceOptions, runRace, type WorkSign } from "./run-race.ts";
 export type { RaceProgress, RaceResult } from "./schedule/race-options.ts";

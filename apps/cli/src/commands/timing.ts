@@ -1,16 +1,18 @@
+import type { SearchedTimings } from "@leaderlab/cluster/worst-case";
 import {
   computeTimings,
   noticesInTime,
-  type Suggestion,
   splitBrainOutageMs,
-} from "@leaderlab/cluster/timing";
-import type { SearchedTimings } from "@leaderlab/cluster/worst-case";
+  type TimingSettings,
+  worstCaseOf,
+} from "@leaderlab/lnd-timing";
 import { defineCommand } from "../command-line/command-line.ts";
 import { InputError } from "../command-line/usage-error.ts";
 import { createStyle } from "../terminal/style.ts";
 import type { Terminal } from "../terminal/terminal.ts";
+import { renderAnswer, type Suggestions } from "../timing/timing-answer.ts";
 import { defaultSeeds, type TimingOptions, timingCommandLine } from "../timing/timing-options.ts";
-import { renderSuggestion, renderTimings } from "../timing/timing-table.ts";
+import { renderTimings } from "../timing/timing-table.ts";
 
 /** Runs `leaderlab timing`. Exits with 1 if a target cannot be met, and with 2 for bad input. */
 export const runTiming = defineCommand(timingCommandLine, async (options, terminal) => {
@@ -22,10 +24,10 @@ export const runTiming = defineCommand(timingCommandLine, async (options, termin
   if (isJson) terminal.out(`${JSON.stringify(results.map(toJson))}\n`);
   else {
     const style = createStyle(terminal.hasColor);
-    for (const [index, { node, simulated, suggestion }] of results.entries()) {
+    for (const [index, { node, simulated, ...suggestions }] of results.entries()) {
       if (results.length > 1) terminal.out(`${index > 0 ? "\n" : ""}${style.bold(node.name)}\n`);
+      terminal.out(`${renderAnswer(node, suggestions, style)}\n`);
       terminal.out(renderTimings(node, simulated, style));
-      if (suggestion !== undefined) terminal.out(renderSuggestion(node, suggestion, style));
     }
   }
   if (options.worstRunPath !== undefined) {
@@ -42,18 +44,17 @@ export const runTiming = defineCommand(timingCommandLine, async (options, termin
 
 const meetsTarget = ({ suggestion }: NodeResult) => suggestion?.isMet ?? true;
 
-interface NodeResult {
+interface NodeResult extends Suggestions {
   readonly node: TimingOptions["nodes"][number];
   readonly simulated: SearchedTimings;
-  readonly suggestion: Suggestion | undefined;
 }
 
 async function analyzeNodes(
-  { nodes, target, seeds }: TimingOptions,
+  options: TimingOptions,
   { clock }: Pick<Terminal, "clock">,
 ): Promise<readonly NodeResult[]> {
-  const { searchTimings, simulateSuggestion } = await import("@leaderlab/cluster/worst-case");
-  const hasTarget = Object.keys(target).length > 0;
+  const { searchTimings } = await import("@leaderlab/cluster/worst-case");
+  const { nodes, seeds } = options;
   const startMs = clock.now();
   const results: NodeResult[] = [];
   for (const [index, node] of nodes.entries()) {
@@ -63,13 +64,26 @@ async function analyzeNodes(
     results.push({
       node,
       simulated: await searchTimings(node.settings, limits),
-      suggestion:
-        hasTarget || !noticesInTime(node.settings)
-          ? await simulateSuggestion(node.settings, target)
-          : undefined,
+      ...(await findSuggestions(node.settings, options)),
     });
   }
   return results;
+}
+
+async function findSuggestions(
+  settings: TimingSettings,
+  { target, isJson }: TimingOptions,
+): Promise<Suggestions> {
+  const hasTarget = Object.keys(target).length > 0;
+  if (!hasTarget && noticesInTime(settings)) return {};
+  const { simulateSuggestion } = await import("@leaderlab/cluster/worst-case");
+  const suggestion = await simulateSuggestion(settings, target);
+  // The smallest change is usually a longer TTL, which can multiply the outage after a crash.
+  const maxOutageMs = worstCaseOf(settings).outageMs;
+  if (hasTarget || isJson || worstCaseOf(suggestion.settings).outageMs <= maxOutageMs)
+    return { suggestion };
+  const alternative = await simulateSuggestion(settings, { maxOutageMs });
+  return alternative.isMet ? { suggestion, alternative } : { suggestion };
 }
 
 /** Builds one node's JSON report. JSON.stringify turns unbounded times (Infinity) into null. */

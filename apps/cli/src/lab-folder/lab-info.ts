@@ -1,5 +1,6 @@
 import { existsSync } from "node:fs";
 import { isLocked, realPathForWriting } from "@leaderlab/files";
+import { quoteForShell } from "../terminal/format-command.ts";
 import { readJsonObject } from "./lab-manifest.ts";
 import { getLabPaths, LabFolderError, type LabPaths } from "./lab-paths.ts";
 
@@ -76,7 +77,7 @@ export async function readRunningLab(dir: string): Promise<LabInfo> {
   const paths = getLabPaths(dir);
   if (!(await isLabRunning(dir))) {
     throw new LabFolderError(
-      `the lab in ${paths.dir} is not running; start it with \`leaderlab up --dir ${dir}\``,
+      `the lab in ${paths.dir} is not running; start it with \`leaderlab up --dir ${quoteForShell(dir)}\``,
     );
   }
   const info = readLabInfo(paths);
@@ -93,7 +94,7 @@ export async function isLabRunning(dir: string): Promise<boolean> {
     return isLocked(realPathForWriting(paths.manifest));
   }
   throw new LabFolderError(
-    `there is no lab in ${paths.dir}; create one with \`leaderlab up --dir ${dir}\``,
+    `there is no lab in ${paths.dir}; create one with \`leaderlab up --dir ${quoteForShell(dir)}\``,
   );
 }
 

@@ -32,7 +32,8 @@ function finished(
     plan: [],
     events: [],
   };
-  return { seed: 7, copies: 2, result: { ...times, ...passed, ...result }, smallest, warnings: [] };
+  const rest = { seed: 7, copies: 2, smallest, warnings: [], repeatCommand: "race -- w" };
+  return { ...rest, result: { ...times, ...passed, ...result } };
 }
 
 const lines = (race: FinishedRace) => renderRace(race).trimEnd().split("\n");
@@ -88,7 +89,7 @@ test("each violation is listed with its cause", () => {
     "  3.0 s  a and b both work, for 10.25 s                              a was partitioned from etcd at 2.0 s",
   ]);
   assert.match(
-    lines(finished({ verdict: "fail", moments: Array(51).fill(overlap) })).at(-3) ?? "",
+    lines(finished({ verdict: "fail", moments: Array(51).fill(overlap) })).at(-5) ?? "",
     /and 1 more/,
   );
 });
@@ -121,16 +122,15 @@ test("a race that an earlier release reported renders to the same JSON, plus new
 });
 
 test("faults are called sufficient only after a rerun", () => {
-  const repeat = "\nTo repeat: leaderlab race --seed 7";
   for (const [count, isTried, end] of [
     [0, true, "It takes no fault at all."],
-    [1, true, `One fault is enough: partition${repeat} --faults partition …`],
-    [2, true, `2 faults are enough: partition, partition${repeat} --faults partition …`],
-    [1, false, `The faults before it (not confirmed by a rerun): partition${repeat} …`],
+    [1, true, "One fault is enough: partition"],
+    [2, true, "2 faults are enough: partition, partition"],
+    [1, false, "The faults before it (not confirmed by a rerun): partition"],
   ] as const) {
     const plan = Array(count).fill({ kind: "cut", afterMs: 0, lastsMs: 1 });
     const race = finished({ verdict: "fail", moments: [overlap] }, { plan, isTried });
-    assert.ok(renderRace(race).endsWith(`.\n${end}\n`), renderRace(race));
+    assert.ok(renderRace(race).endsWith(`.\n${end}\nTo repeat:\n  race -- w\n`), renderRace(race));
     assert.deepEqual(
       JSON.parse(renderRaceJson(race)).fewestFaults,
       isTried ? Array(count).fill("cut") : null,
@@ -155,7 +155,7 @@ test("each fix is printed once", () => {
   const [cause, fix, ...rest] = lines(finished({ verdict: "fail", moments })).slice(4);
   assert.match(cause ?? "", /^Likely cause at 3\.0 s: a keeps working until it hears/);
   assert.match(fix ?? "", /^Fix: Count the TTL on your own clock/);
-  assert.deepEqual(rest, []);
+  assert.deepEqual(rest, ["To repeat:", "  race -- w"]);
 });
 
 test("a bug that needs no fault is not blamed on one", () => {
@@ -183,14 +183,9 @@ test("a write that fencing has stopped is listed, with what it relies on", () =>
   );
 });
 
-test("a measured TTL is stated, and the command that repeats the race passes it", () => {
+test("a measured TTL is stated", () => {
   const measured = { ttlMs: 6500, evidence: { ...evidence, measuredTtlMs: 6500 } };
   assert.match(renderRace(finished(measured)), /^The TTL is measured: a standby took over 6\.5 s/m);
-  const failed = finished(
-    { ...measured, verdict: "fail", moments: [overlap] },
-    { plan: [{ kind: "cut", afterMs: 0, lastsMs: 0 }], isTried: true },
-  );
-  assert.match(renderRace(failed), /--faults partition --ttl 6500ms …/);
 });
 
 test("a pass presents the allowed gap as a limit, and names skipped faults as --faults does", () => {
@@ -206,4 +201,17 @@ test("a closed connection is not said to end the lock, which may be a key with a
     assert.match(advice?.likelyCause ?? "", /was closed, and meanwhile another copy gets the lock/);
     assert.match(advice?.usualFix ?? "", /timeout.*its connection.*otherwise.*TTL/);
   }
+});
+
+test("on a busy machine, a pass and a failure both say that they count", () => {
+  const passed = renderRace(finished({ lateMs: 10_000 }));
+  assert.match(passed, /^This machine was busy, but the pass counts, and you need not run/m);
+  assert.doesNotMatch(passed, /Warning/);
+  const failed = finished({ verdict: "fail", moments: [overlap], lateMs: 10_000 });
+  assert.match(renderRace(failed), /^Warning: This machine was busy\..* so they count/m);
+});
+
+test("a command with masked secrets says what to fill in", () => {
+  const race = { ...finished({ verdict: "fail", moments: [overlap] }), repeatCommand: "w '***'" };
+  assert.match(renderRace(race), /^To repeat, with your secrets in place of \*\*\*:$/m);
 });

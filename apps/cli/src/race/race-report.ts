@@ -10,6 +10,7 @@ import {
   type RaceResult,
   type SmallestRace,
 } from "@leaderlab/race/run";
+import { secretPlaceholder } from "@leaderlab/secrets";
 import { formatFaultNames } from "./fault-names.ts";
 
 /** The input of a race's report. */
@@ -21,6 +22,8 @@ export interface FinishedRace {
   readonly result: RaceResult;
   /** Undefined unless the race failed and was rerun with fewer faults. */
   readonly smallest: SmallestRace | undefined;
+  /** The shell command that repeats the race, with its secrets masked. */
+  readonly repeatCommand: string;
   /** Warnings that do not come from the result itself. */
   readonly warnings: readonly string[];
 }
@@ -33,6 +36,15 @@ const maxListedFixes = 3;
 
 const caveat =
   "A pass is not a proof. A race cannot show other timings, clock drift, or a pause between a check and the write after it. Only fencing tokens protect against those.";
+
+/** `judgeRace` never passes an overlap that a stall may explain, unless its fault was repeated cleanly. */
+const busyPassNote =
+  "This machine was busy, but the pass counts, and you need not run the race again. Stalls excused no overlap: they only extended the time allowed for a gap in the work, and for stopping after a pause.";
+const busyWarnings = {
+  fail: "This machine was busy. The violations above outlasted its stalls, so they count, but shorter ones may be missing.",
+  inconclusive:
+    "This machine was busy, so short violations were not counted. Run the race again on an idle machine.",
+} as const;
 
 const pluralize = (number: number, noun: string) => `${number} ${noun}${number === 1 ? "" : "s"}`;
 
@@ -104,7 +116,12 @@ export function describeAbortedRace(seed: number, copies: number, reason: string
   };
 }
 
-function renderVerdict({ result, smallest, seed, backend }: FinishedRace): readonly string[] {
+function renderVerdict({
+  result,
+  smallest,
+  backend,
+  repeatCommand,
+}: FinishedRace): readonly string[] {
   const { verdict, evidence, faults, longestGapMs } = result;
   if (verdict === "fail") {
     const explained = explainViolations(result, smallest, backend);
@@ -112,7 +129,9 @@ function renderVerdict({ result, smallest, seed, backend }: FinishedRace): reado
       `Fail: ${pluralize(explained.length, "violation")}, with ${pluralize(faults.length, "fault")} injected.`,
       ...renderViolations(explained, result, backend),
       ...renderAdvice(explained),
-      ...renderShrinkResult(smallest, seed, evidence.measuredTtlMs),
+      ...renderShrinkResult(smallest),
+      `To repeat${repeatCommand.includes(secretPlaceholder) ? `, with your secrets in place of ${secretPlaceholder}` : ""}:`,
+      `  ${repeatCommand}`,
     ];
   }
   if (verdict === "inconclusive")
@@ -179,21 +198,12 @@ function renderAdvice(explained: readonly ExplainedViolation[]): readonly string
   return [...fixes.values()].slice(0, maxListedFixes).flat();
 }
 
-function renderShrinkResult(
-  smallest: SmallestRace | undefined,
-  seed: number,
-  measuredTtlMs: number | undefined,
-): readonly string[] {
+function renderShrinkResult(smallest: SmallestRace | undefined): readonly string[] {
   if (smallest === undefined) return [];
   const kinds = smallest.plan.map(({ kind }) => kind);
   if (kinds.length === 0) return ["It takes no fault at all."];
   const shrinkSummary =
     kinds.length === 1 ? "One fault is enough" : `${kinds.length} faults are enough`;
-  // If no rerun reproduced the violation, only the full schedule is known to cause it.
-  const faultsFlag = smallest.isTried ? ` --faults ${formatFaultNames(new Set(kinds), ",")}` : "";
-  // Without its first kill, a race cannot measure the TTL again.
-  const ttlFlag =
-    smallest.isTried && measuredTtlMs !== undefined ? ` --ttl ${measuredTtlMs}ms` : "";
   return [
     `${smallest.isTried ? shrinkSummary : "The faults before it (not confirmed by a rerun)"}: ${formatFaultNames(kinds)}`,
     ...(smallest.mayNeedNoFault
@@ -201,7 +211,6 @@ function renderShrinkResult(
           "There was no time to check whether it also happens without a fault. Pass a longer --shrink.",
         ]
       : []),
-    `To repeat: leaderlab race --seed ${seed}${faultsFlag}${ttlFlag} …`,
   ];
 }
 
@@ -234,6 +243,7 @@ function renderNotes({ result, backend }: FinishedRace): readonly string[] {
     repeatedFaults > 0 &&
       `${pluralize(repeatedFaults, "fault")} coincided with a stall of this machine, so the race repeated them and counted the repeats.`,
     ...skipped,
+    result.verdict === "pass" && wasMachineBusy(result) && busyPassNote,
   ].filter((line) => typeof line === "string");
 }
 
@@ -245,7 +255,7 @@ function describeAccepted(overlap: Moment, backend: string | undefined): string 
 }
 
 function listWarnings({ result, warnings }: FinishedRace): readonly string[] {
-  const busyWarning =
-    "This machine was busy, so short violations were not counted. Run the race again on an idle machine.";
-  return wasMachineBusy(result) ? [busyWarning, ...warnings] : warnings;
+  const { verdict } = result;
+  if (verdict === "pass" || !wasMachineBusy(result)) return warnings;
+  return [busyWarnings[verdict], ...warnings];
 }

@@ -31,3 +31,11 @@ export function lndCommand(program: string, flags: readonly string[]): readonly 
  * it exits, even if another node has been elected since.
  */
 export const lndLineMarkers: WorkMarkers = { begins: "Elected as leader", ends: undefined };
+
+/** Reverses `lndCommand`. Returns undefined for any other command. */
+export function parseLndCommand(command: readonly string[]) {
+  const [path = ""] = command;
+  const prefix = lndCommand(path, []);
+  const isLnd = prefix.every((word, index) => word === command[index]);
+  return isLnd ? { path, flags: command.slice(prefix.length) } : undefined;
+}

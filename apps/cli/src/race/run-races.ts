@@ -11,6 +11,7 @@ import {
 } from "@leaderlab/race/run";
 import { InputError } from "../command-line/usage-error.ts";
 import { checkTimelineFile } from "../files/record-timeline.ts";
+import { program as leaderlab } from "../terminal/format-command.ts";
 import {
   type ExitStatus,
   exitBySignal,
@@ -23,7 +24,7 @@ import type { RaceCommandOptions } from "./race-options.ts";
 import { reportProgress } from "./race-progress.ts";
 import { describeAbortedRace, renderRace, renderRaceJson } from "./race-report.ts";
 import { readTemplates } from "./read-templates.ts";
-import { buildRepeatCommand } from "./repeat-command.ts";
+import { buildRepeatArgs, formatRepeatCommand } from "./repeat-command.ts";
 
 const endMarkerWarning =
   "Without --ends, a copy counts as working until it exits. If yours stops earlier, make it print a line, and pass that as --ends.";
@@ -67,11 +68,10 @@ export async function runRaces(
       smallest = await shrinkRace(race, result, { clock, signal: abortController.signal });
       timer.cancel();
     }
+    // Without its first kill, a race cannot measure the TTL again.
+    const repeat = { ...race, ttlMs: result.evidence.measuredTtlMs ?? race.ttlMs };
     if (timelinePath !== undefined && recorder !== undefined) {
-      const reproduce = buildRepeatCommand(
-        { ...race, ttlMs: result.evidence.measuredTtlMs ?? race.ttlMs },
-        smallest,
-      );
+      const reproduce = [...leaderlab.split(" "), ...buildRepeatArgs(repeat, smallest)];
       const text = recorder.serialize({
         result,
         seed,
@@ -84,7 +84,9 @@ export async function runRaces(
         log(`--timeline: ${error.message}`);
       });
     }
-    const finishedRace = { backend, seed, copies: race.copies, result, smallest, warnings };
+    const repeatCommand = formatRepeatCommand(repeat, smallest, terminal.env);
+    const { copies } = race;
+    const finishedRace = { backend, seed, copies, result, smallest, warnings, repeatCommand };
     if (receivedSignal !== undefined) log(`The race was stopped early by ${receivedSignal}.`);
     terminal.out(isJson ? `${renderRaceJson(finishedRace)}\n` : renderRace(finishedRace));
     return receivedSignal !== undefined && !failed

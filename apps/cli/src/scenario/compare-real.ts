@@ -18,8 +18,8 @@ import { writeOutput } from "@leaderlab/files";
 import { parseLndRelease } from "@leaderlab/lnd-sim/release";
 import { createProgress } from "../check/progress.ts";
 import { InputError, SaveError } from "../command-line/usage-error.ts";
-import { quote } from "../lab-folder/env-file.ts";
 import { escapeStrings } from "../terminal/escaping-terminal.ts";
+import { formatCommand } from "../terminal/format-command.ts";
 import { formatJsonReport } from "../terminal/json-report.ts";
 import { createStyle } from "../terminal/style.ts";
 import type { ExitStatus, Terminal } from "../terminal/terminal.ts";
@@ -172,7 +172,7 @@ function formatText(
   const lines = [
     ...formatComparison(report),
     ...broken,
-    ...(path === null ? [] : [`Player: leaderlab replay ${quote(path)}`]),
+    ...(path === null ? [] : [`Player: ${formatCommand(["replay", path])}`]),
   ];
   const highlight = (line: string) => (line.endsWith("  DIFFERS") ? style.bad(line) : line);
   return `${escapeStrings(lines).map(highlight).join("\n")}\n`;

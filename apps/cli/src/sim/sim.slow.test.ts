@@ -198,7 +198,7 @@ Broken: oneLeader: two lead
 The shortest schedule that still breaks it, seed 2, 1 nodes:
   no fault at all
 Run it again:
-  leaderlab replay ${path}
+  npx --no leaderlab replay ${path}
 `,
   );
   assert.match((await run("replay", path)).out, /^[1-9]\d* events, each as recorded/);

@@ -1,5 +1,7 @@
 import { formatSeconds } from "@leaderlab/clock";
 import { describeScheduledFault, type SimulationResult } from "@leaderlab/cluster";
+import { grantedTtlMs } from "@leaderlab/lnd-timing";
+import { formatCommand } from "../terminal/format-command.ts";
 import { formatJsonReport } from "../terminal/json-report.ts";
 import type { ExitStatus, Terminal } from "../terminal/terminal.ts";
 import {
@@ -28,7 +30,7 @@ function render(outcome: SimOutcome, options: SimOptions): string {
   const { result, runs, seed, tookMs, failure } = outcome;
   const seeds = runs === 1 ? `seed ${seed}` : `${runs} seeds from ${options.firstSeed} to ${seed}`;
   const lines = [
-    `${seeds}: ${options.nodes} nodes, TTL ${options.ttlSeconds} s, faults: ${options.profile}; ${formatSeconds(tookMs, 1)}`,
+    `${seeds}: ${options.nodes} nodes, TTL ${grantedTtlMs(options) / 1000} s, faults: ${options.profile}; ${formatSeconds(tookMs, 1)}`,
     ...(runs === 1 ? formatRunSummary(result) : []),
     ...(result.isCutShort ? ["The time limit was reached: the last run was cut short."] : []),
   ];
@@ -43,7 +45,7 @@ function render(outcome: SimOutcome, options: SimOptions): string {
     ...(schedule.length === 0
       ? ["  no fault at all"]
       : schedule.map((span) => `  ${describeScheduledFault(span)}`)),
-    ...(path === null ? [] : ["Run it again:", `  leaderlab replay ${path}`]),
+    ...(path === null ? [] : ["Run it again:", `  ${formatCommand(["replay", path])}`]),
   ].join("\n")}\n`;
 }
 

@@ -14,7 +14,7 @@ test("timing saves its longest split brain as a scenario that passes with the sa
   const { stdout, stderr } = await runAt(["timing", ...flags]);
   const { maxMs } = JSON.parse(stdout)[0].simulated.distributions.at(-1);
   assert.match(stderr, /^Saved the worst run in /);
-  assert.ok(stderr.includes(`\`leaderlab scenario run '${path}' --seed 1\``), stderr);
+  assert.ok(stderr.endsWith(`\n  npx --no leaderlab scenario run '${path}' --seed 1\n`), stderr);
   const text = readFileSync(path, "utf8");
   assert.match(text, new RegExp(`split brain for ${(maxMs / 1000).toFixed(1)} s`));
   assert.doesNotMatch(text, /--sim\./);

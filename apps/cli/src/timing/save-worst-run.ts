@@ -2,7 +2,7 @@ import { findWorstRun } from "@leaderlab/cluster/state";
 import { formatRunFile, type SearchRun } from "@leaderlab/cluster/worst-case";
 import { writeOutput } from "@leaderlab/files";
 import { SaveError } from "../command-line/usage-error.ts";
-import { quote } from "../lab-folder/env-file.ts";
+import { formatCommand } from "../terminal/format-command.ts";
 import type { Terminal } from "../terminal/terminal.ts";
 
 /**
@@ -24,7 +24,8 @@ export async function saveWorstRun(
   await writeOutput(path, text, terminal.clock).catch((error: Error) => {
     throw new SaveError(`cannot save the worst run: ${error.message}`);
   });
+  const command = formatCommand(["scenario", "run", path, "--seed", `${run.seed}`]);
   terminal.err(
-    `Saved the worst run in ${path}. Repeat it with \`leaderlab scenario run ${quote(path)} --seed ${run.seed}\`, and add --real to confirm it on real programs.\n`,
+    `Saved the worst run in ${path}. To repeat it (add --real to confirm it on real programs):\n  ${command}\n`,
   );
 }

@@ -7,8 +7,9 @@ import { suggestSettings } from "@leaderlab/lnd-timing";
 import { readCommandLine } from "../command-line/command-line.ts";
 import { createStyle } from "../terminal/style.ts";
 import { runAt } from "../testing/fake-terminal.ts";
+import { renderAnswer } from "./timing-answer.ts";
 import { timingCommandLine } from "./timing-options.ts";
-import { renderSuggestion, renderTimings } from "./timing-table.ts";
+import { renderTimings } from "./timing-table.ts";
 
 const folder = mkdtempSync(join(tmpdir(), "leaderlab-timing-"));
 after(() => rmSync(folder, { recursive: true }));
@@ -36,7 +37,7 @@ function report(...argv: string[]): string {
   const [node = assert.fail()] = options === "help" ? [] : options.nodes;
   const style = createStyle(false);
   const timings = renderTimings(node, { seeds: 0, distributions: [] }, style);
-  return timings + renderSuggestion(node, suggestSettings(node.settings, {}), style);
+  return renderAnswer(node, { suggestion: suggestSettings(node.settings, {}) }, style) + timings;
 }
 
 test("the report starts with the worst cases for the file's database", () => {
@@ -100,7 +101,7 @@ test("the suggestion for an lnd.conf states its gain, and can be appended to the
     text,
     /Gain: split brain during a partition lasts at most 9\.2 s instead of 17\.2 s/,
   );
-  const [, lines = ""] = /Set this instead:\n(.*?)\s+Gain/s.exec(text) ?? [];
+  const [, lines = ""] = /Set this instead:\n(.*?)\s+Cost/s.exec(text) ?? [];
   assert.equal(lines, "  [cluster]\n  cluster.leader-session-ttl=57");
   appendFileSync(path, lines);
   assert.doesNotMatch(report(path), /conflict/);

@@ -8,8 +8,8 @@ import { readCommandLine, readFlagValues } from "../command-line/command-line.ts
 import { runCommand } from "../run-command.ts";
 import { createStyle } from "../terminal/style.ts";
 import { createFakeTerminal, runAt } from "../testing/fake-terminal.ts";
+import { renderAnswer } from "./timing-answer.ts";
 import { timingCommandLine } from "./timing-options.ts";
-import { renderSuggestion } from "./timing-table.ts";
 
 async function run(...argv: string[]) {
   const terminal = createFakeTerminal();
@@ -24,11 +24,27 @@ test("lnd's defaults are explained with their formulas", async () => {
   assert.match(out, /= TTL 90 s \+ etcd's expiry tick 0\.5 s \+ takeover 3 s/);
   assert.match(out, /0 s to 67\.2 s +two leaders while/);
   assert.match(out, /^Warning: an etcd outage of 34 s or more can cause split brain/m);
-  assert.doesNotMatch(out, /simulated/);
+  assert.match(out, /^These settings do not conflict\. For shorter times, pass --max-outage/m);
+  assert.doesNotMatch(out, /simulated|without a key/);
+});
+
+test("the advice and its cost precede the details, with an alternative that keeps the TTL", async () => {
+  const { out } = await run("--ttl=20", "--simulate=0");
+  const [worstCase = "", advice = ""] = out.split("\n\n");
+  assert.match(worstCase, /^Worst case: no leader for 23\.5 s/);
+  assert.match(
+    advice,
+    /ttl=82\n {2}Cost: the outage after a crash can last 85\.5 s instead of 23\.5 s/,
+  );
+  assert.match(
+    advice,
+    /^Or, .*\n {2}--healthcheck\.leader\.interval=10s\n {2}Cost: short outages/m,
+  );
+  assert.doesNotMatch(advice, /Note: (the outage|short outages)/);
 });
 
 test("each formula comes with the results of a few simulations, also in JSON", async () => {
-  const { out } = await run("--ttl=5", "--simulate=1");
+  const { out } = await run("--ttl=7", "--healthcheck.leader.interval=1s", "--simulate=1");
   assert.match(out, /after a crash.*\n.*= TTL.*\n +simulated, 1 run: [\d.]+ s\n/);
   const [{ version, simulated, timings, suggestion }] = JSON.parse(
     (await run("--ttl=5", "--simulate=2", "--json")).out,
@@ -58,7 +74,7 @@ test("an lnd.conf is read, flags override it, and a target gets a suggestion", a
     );
     const asked = await run(path, "--max-outage", "30s", "--probe.period=2s", "--simulate=0");
     assert.match(asked.out, /^ {2}cluster\.leader-session-ttl=23$/m);
-    assert.match(asked.out, /Note: short outages cause more needless failovers/);
+    assert.match(asked.out, /Cost: short outages cause more needless failovers/);
     assert.deepEqual((await run(path, "--max-outage", "1s", "--simulate=0")).ending, { code: 1 });
     writeFileSync(path, "[cluster]\ncluster.leader-session-ttl=soon\n");
     const refused = await run(path);
@@ -125,7 +141,7 @@ test("a suggestion names a conflict and each change, and wraps its notes", () =>
     const [node] = options === "help" ? [] : options.nodes;
     assert.ok(node !== undefined);
     const suggestion = { changes, remarks, isMet, settings: node.settings };
-    return renderSuggestion(node, suggestion, createStyle(false));
+    return `${renderAnswer(node, { suggestion }, createStyle(false)).split("\n\n")[1]}\n`;
   };
   assert.equal(rendered([], ["--a=1"], []), "Set this instead:\n  --a=1\n");
   assert.match(rendered(["--ttl=5"], ["--a=1"], []), /^These settings conflict: .*\nSet this/s);

@@ -277,7 +277,7 @@ export class ComparisonReplay {
         { class: "break" },
         copyButton(
           "Copy the command",
-          () => `leaderlab scenario run ${shellQuote(source)} --real --compare`,
+          () => `npx --no leaderlab scenario run ${shellQuote(source)} --real --compare`,
         ),
         copyButton("Copy as text", () => formatComparison(report).join("\n")),
       ),

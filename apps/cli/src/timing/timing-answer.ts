@@ -1,0 +1,132 @@
+import {
+  computeTimings,
+  explainLateNotice,
+  explainSplitBrainOutage,
+  listCosts,
+  listGains,
+  noticesInTime,
+  type Suggestion,
+  seconds,
+  type TimingName,
+  type TimingSettings,
+  timingOf,
+} from "@leaderlab/lnd-timing";
+import { formatCommand } from "../terminal/format-command.ts";
+import type { Style } from "../terminal/style.ts";
+import type { TimedNode } from "./timing-options.ts";
+import { wrapText } from "./wrap-text.ts";
+
+/** The settings suggested for a node. */
+export interface Suggestions {
+  /** Undefined if the settings do not conflict and there is no target. */
+  readonly suggestion?: Suggestion | undefined;
+  /** Another way to resolve a conflict, if `suggestion` lengthens the outage after a crash. */
+  readonly alternative?: Suggestion | undefined;
+}
+
+/** Renders the top of a node's report: its worst cases, what to change, and what that costs. */
+export function renderAnswer(node: TimedNode, suggestions: Suggestions, style: Style): string {
+  const lines = [
+    ...renderWorstCase(node, style),
+    ...wrapText(describeDatabase(node)),
+    "",
+    ...renderAdvice(node, suggestions, style),
+    "",
+    ...wrapText(`Warning: ${explainSplitBrainOutage(node.settings)}. To see how:`),
+    `  ${formatCommand(["scenario", "run", "three-leaders"])}`,
+  ];
+  return `${lines.join("\n")}\n`;
+}
+
+/** Answers the two questions that the command is asked: how long without a leader, and with two. */
+function renderWorstCase({ settings }: TimedNode, style: Style): string[] {
+  const timings = computeTimings(settings);
+  const maxMs = (name: TimingName) => timingOf(timings, name).maxMs;
+  const lasting = (name: TimingName) =>
+    Number.isFinite(maxMs(name)) ? `for ${seconds(maxMs(name))}` : "forever";
+  const splitBrain =
+    maxMs("overlapCut") >= maxMs("overlapPaused")
+      ? `${lasting("overlapCut")} in a partition`
+      : `${lasting("overlapPaused")} after a pause`;
+  return [
+    style.bold(
+      `Worst case: no leader ${lasting("outageAfterCrash")} after a crash, and split brain ${splitBrain}.`,
+    ),
+    `The readiness probe lags behind: it can show no ready node ${lasting("outageSeen")}, and two ${lasting("overlapSeen")}.`,
+  ];
+}
+
+/** Says which database the times are for, and what they assume about it. */
+function describeDatabase({ backend }: TimedNode): string {
+  if (backend === "etcd") return "lnd's data is in etcd.";
+  if (backend === "postgres")
+    return "lnd's data is in Postgres, so both leaders can write during split brain. These times assume that Postgres stays reachable: otherwise a start or shutdown can hang without a limit.";
+  const reason =
+    backend === undefined ? "db.backend is not set" : `Nodes cannot share db.backend=${backend}`;
+  return `${reason}, so these times assume that lnd's data is in etcd. For Postgres, pass --db.backend postgres.`;
+}
+
+/** Renders any conflict between the settings, and the changes that resolve it or meet the target. */
+function renderAdvice(
+  node: TimedNode,
+  { suggestion, alternative }: Suggestions,
+  style: Style,
+): string[] {
+  if (suggestion === undefined)
+    return [
+      "These settings do not conflict. For shorter times, pass --max-outage or --max-overlap.",
+    ];
+  const conflict = noticesInTime(node.settings)
+    ? []
+    : wrapText(`These settings conflict: ${explainLateNotice(node.settings)}.`);
+  const heading =
+    suggestion.changes.length === 0 ? "The target holds with these settings." : "Set this instead:";
+  return [
+    ...conflict.map((line) => style.bad(line)),
+    suggestion.isMet ? style.good(heading) : style.bad("No settings meet both limits."),
+    ...renderChanges(node, suggestion, style),
+    ...(alternative === undefined
+      ? []
+      : [
+          style.good("Or, to keep failovers quick, set this:"),
+          ...renderChanges(node, alternative, style),
+        ]),
+  ];
+}
+
+/** Renders a suggestion's changes, followed by its costs, its gains and its other remarks. */
+function renderChanges(
+  { settings, isConf }: TimedNode,
+  suggestion: Suggestion,
+  style: Style,
+): string[] {
+  const { changes, remarks } = suggestion;
+  const costs = listCosts(settings, suggestion.settings);
+  const notes = remarks.filter((remark) => !costs.includes(remark));
+  const label = (name: string, clauses: readonly string[]) =>
+    clauses.flatMap((clause) => wrapText(`${name}: ${clause}.`));
+  return [
+    ...(isConf ? toConfLines(changes) : changes),
+    ...label("Cost", costs).map((line) => style.bold(line)),
+    ...label("Gain", describeGains(settings, suggestion)),
+    ...label("Note", notes).map((line) => style.dim(line)),
+  ].map((line) => `  ${line}`);
+}
+
+/** Writes lnd's flags as sections of an lnd.conf, and changes to the probe as comments. */
+function toConfLines(changes: readonly string[]): string[] {
+  const lines = changes.flatMap((change) => {
+    const [, option, section] = /^--((\w+)\..*)$/.exec(change) ?? [];
+    return option === undefined ? `; also set the readiness ${change}` : [`[${section}]`, option];
+  });
+  return [...new Set(lines)];
+}
+
+/** Lists what a suggestion improves, so that the reader can weigh it against its costs. */
+function describeGains(before: TimingSettings, { settings: after }: Suggestion): string[] {
+  const resolvesConflict = !noticesInTime(before) && noticesInTime(after);
+  return [
+    ...listGains(before, after),
+    ...(resolvesConflict ? ["`leaderlab check` no longer reports the conflict as an error"] : []),
+  ];
+}
