@@ -255,3 +255,54 @@ test("validateaddress describes a valid address, and says what is wrong with ano
     });
   }
 });
+
+test("a transaction without inputs is decoded, except as a witness transaction, and cannot be sent", async () => {
+  const { call, fail } = start();
+  for (const count of [1, 2]) {
+    const outputs = (littleEndian(1000, 8) + withLength(lock)).repeat(count);
+    const hex = `0200000000${littleEndian(count, 1)}${outputs}00000000`;
+    const txid = Buffer.from(hash(hash(hex)), "hex")
+      .reverse()
+      .toString("hex");
+    for (const params of [[hex], [hex, false]]) {
+      const {
+        txid: id,
+        hash: wtxid,
+        vin,
+        vout,
+        vsize,
+      } = await call("decoderawtransaction", params);
+      assert.deepEqual(
+        [id, wtxid, vin, vout.length, vsize],
+        [txid, txid, [], count, hex.length / 2],
+      );
+    }
+    assert.equal(await fail("decoderawtransaction", [hex, true]), "-22 TX decode failed");
+    assert.match(await fail("sendrawtransaction", [hex]), /^-22 .* at least one input/);
+  }
+  assert.equal(
+    await fail("sendrawtransaction", ["02000000000000000000"]),
+    "-26 bad-txns-vin-empty",
+  );
+  assert.equal(
+    await fail("decoderawtransaction", [spend(hash("")), false]),
+    "-22 TX decode failed",
+  );
+});
+
+test("of two ways to decode a transaction, the one with valid scripts wins, and segwit in a tie", async () => {
+  const { call } = start();
+  // In the legacy format, the outpoint supplies an amount and the length of one long script.
+  const encode = (script: string) =>
+    `02000000000101${"00".repeat(7)}3c${"51".repeat(24)}0000000000${"00".repeat(4)}01${"00".repeat(8)}01${script}010e${"51".repeat(14)}00000000`;
+  const countInputs = async (...params: unknown[]) =>
+    (await call("decoderawtransaction", params)).vin.length;
+  assert.deepEqual(
+    [
+      await countInputs(encode("51")),
+      await countInputs(encode("ff")),
+      await countInputs(encode("ff"), true),
+    ],
+    [1, 0, 1],
+  );
+});

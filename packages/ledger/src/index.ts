@@ -14,6 +14,7 @@ export { type ChainBlock, getMedianTime } from "./chain/block.ts";
 export { bytesToHex, hexToBytes } from "./chain/bytes.ts";
 export type { Chain, ChainTransaction, Coin } from "./chain/chain.ts";
 export { decodeDetails, disassemble } from "./chain/decode.ts";
+export { decodeRawTransaction } from "./chain/decode-raw.ts";
 export { faucetKeySeed } from "./chain/faucet.ts";
 export type { FeeEstimator } from "./chain/fee-estimator.ts";
 export { LedgerError } from "./chain/ledger-error.ts";

@@ -3,7 +3,7 @@ import {
   type Chain,
   type ChainTransaction,
   decodeDetails,
-  hexToBytes,
+  decodeRawTransaction,
   type Ledger,
   type Transaction,
 } from "@leaderlab/ledger";
@@ -41,12 +41,11 @@ const defaultMaxSatPerKvb = 10_000_000n;
 const oneBitcoin = 100_000_000n;
 const decodeHint = "Make sure the tx has at least one input.";
 
-function readTransaction(ledger: Ledger, hex: string, message: string): Transaction {
-  try {
-    return ledger.read(hexToBytes(hex));
-  } catch {
-    throw new RpcError("deserialization", message);
-  }
+/** Reads a transaction that is to be broadcast. As in bitcoind, one with outputs needs an input. */
+function readTransaction(hex: string, message: string): Transaction {
+  const transaction = decodeRawTransaction(hex, true);
+  if (transaction === undefined) throw new RpcError("deserialization", message);
+  return transaction;
 }
 
 /** Reads `maxfeerate`, and returns whether a fee exceeds it. Mirrors: Bitcoin Core ParseFeeRate. */
@@ -139,16 +138,14 @@ function describeEntry(chain: Chain, transaction: ChainTransaction) {
 /** The methods for raw transactions, the mempool and unspent outputs. */
 export const mempoolMethods = {
   decoderawtransaction({ hexstring, iswitness }, { ledger }) {
-    const message = "TX decode failed";
-    const transaction = readTransaction(ledger, hexstring, message);
-    if (iswitness === false && decodeDetails(transaction).wtxid !== transaction.txid)
-      throw new RpcError("deserialization", message);
+    const transaction = decodeRawTransaction(hexstring, iswitness);
+    if (transaction === undefined) throw new RpcError("deserialization", "TX decode failed");
     return { ...describeTransaction(ledger, transaction), hex: undefined };
   },
   async sendrawtransaction({ hexstring, maxfeerate, maxburnamount = "0" }, { ledger }) {
     const { chain } = ledger;
     const maxBurn = readAmount(maxburnamount);
-    const transaction = readTransaction(ledger, hexstring, `TX decode failed. ${decodeHint}`);
+    const transaction = readTransaction(hexstring, `TX decode failed. ${decodeHint}`);
     if (
       transaction.outputs.some(({ script, amount }) => script.startsWith("6a") && amount > maxBurn)
     ) {
@@ -191,7 +188,7 @@ export const mempoolMethods = {
     const exceedsLimit = readFeeLimit(maxfeerate);
     const transactions = rawtxs
       .map(readString)
-      .map((hex) => readTransaction(ledger, hex, `TX decode failed: ${hex} ${decodeHint}`));
+      .map((hex) => readTransaction(hex, `TX decode failed: ${hex} ${decodeHint}`));
     const packageError = findPackageError(transactions);
     const results = packageError ? [] : await testPackage(ledger, transactions, exceedsLimit);
     return transactions.map((transaction, index) => ({

@@ -1,4 +1,5 @@
 import { RawTx } from "@scure/btc-signer";
+import { RawOldTx } from "@scure/btc-signer/script.js";
 import { bytesToHex, doubleSha256, formatHash, hexToBytes } from "./bytes.ts";
 import { decodeNumber, nameOpcode, parseScript } from "./script/parse-script.ts";
 import type { Outpoint, Transaction } from "./transaction.ts";
@@ -20,8 +21,10 @@ export interface TransactionDetails {
 }
 
 /** Decodes the remaining fields of a transaction. */
-export function decodeDetails({ raw }: Transaction): TransactionDetails {
-  const { version, lockTime, inputs, witnesses } = RawTx.decode(raw);
+export function decodeDetails({ raw, weight }: Transaction): TransactionDetails {
+  // RawTx would mistake "no inputs, one output" for the segwit marker.
+  const { version, lockTime, inputs, witnesses } =
+    weight === 4 * raw.length ? { ...RawOldTx.decode(raw), witnesses: [] } : RawTx.decode(raw);
   return {
     wtxid: formatHash(doubleSha256(raw)),
     version: version >>> 0,

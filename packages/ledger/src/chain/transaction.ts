@@ -1,4 +1,5 @@
 import { RawTx } from "@scure/btc-signer";
+import { RawOldTx } from "@scure/btc-signer/script.js";
 import { bytesToHex, doubleSha256, formatHash } from "./bytes.ts";
 
 /** A transaction output: its amount in satoshis and its hex-encoded script. */
@@ -28,16 +29,19 @@ const zeroTxid = "00".repeat(32);
 
 /** Parses a transaction. Throws if the bytes are invalid. */
 export function readTransaction(raw: Uint8Array): Transaction {
-  const { version, inputs, outputs, lockTime } = RawTx.decode(raw);
-  const withoutWitnesses = {
-    version,
-    inputs,
-    outputs,
-    lockTime,
-    segwitFlag: undefined,
-    witnesses: undefined,
-  };
-  const stripped = RawTx.encode(withoutWitnesses);
+  return toTransaction(raw, RawTx.decode(raw));
+}
+
+/** Parses a transaction in the format from before segwit, which allows no inputs. Throws if the bytes are invalid. */
+export function readLegacyTransaction(raw: Uint8Array): Transaction {
+  return toTransaction(raw, RawOldTx.decode(raw));
+}
+
+function toTransaction(
+  raw: Uint8Array,
+  { version, inputs, outputs, lockTime }: ReturnType<typeof RawOldTx.decode>,
+): Transaction {
+  const stripped = RawOldTx.encode({ version, inputs, outputs, lockTime });
   return {
     txid: formatHash(doubleSha256(stripped)),
     raw,
