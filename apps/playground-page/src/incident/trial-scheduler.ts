@@ -61,7 +61,7 @@ export class TrialScheduler {
           this.#results.set(key, result);
           this.#idle.push(runner);
         } else {
-          // The worker may have failed to load, so this thread repeats the trial and does the rest.
+          // The worker may have hung or failed to load, so this thread repeats the trial and does the rest.
           this.#results.delete(key);
           this.#lookahead = 0;
         }

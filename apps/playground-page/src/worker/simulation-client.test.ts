@@ -95,3 +95,15 @@ test("a worker that fails to load rejects its requests", async () => {
   workers[0]?.failToLoad();
   await assert.rejects(request, /did not load/);
 });
+
+test("a second worker that hangs, even while it loads, is stopped without blaming the probe", async () => {
+  for (const pingsAnswered of [0, 1]) {
+    const { client, workers, timers, expireTimers } = createClient();
+    const trial = client.request("trialTask", { task: {} as never });
+    workers[0]?.answer(pingsAnswered);
+    assert.equal(timers.size, 1);
+    expireTimers();
+    await assert.rejects(trial, { message: "The second worker did not respond." });
+    assert.deepEqual([workers.length, workers[0]?.isTerminated, timers.size], [1, true, 0]);
+  }
+});

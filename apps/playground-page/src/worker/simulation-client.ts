@@ -32,6 +32,11 @@ interface PendingRequest {
  * probe blocks the worker, and only terminating the worker stops it.
  */
 const probeTimeoutMs = 60_000;
+/**
+ * How long a second worker may take to load and run a trial. The first worker then repeats the trial
+ * itself, and must still be able to finish within `probeTimeoutMs`.
+ */
+const sharedTrialTimeoutMs = 15_000;
 
 /** Sends requests to the simulation worker, which it starts on first use. */
 export class SimulationClient {
@@ -75,7 +80,8 @@ export class SimulationClient {
   #send(request: PendingRequest): void {
     const worker = this.#worker ?? this.#startWorker();
     worker.postMessage(request.message);
-    if (this.#pending.push(request) === 1) this.#restartTimeout();
+    const isFirst = this.#pending.push(request) === 1;
+    if (isFirst || request.message.ask === "trialTask") this.#restartTimeout();
   }
 
   #startWorker(): WorkerHandle {
@@ -87,8 +93,8 @@ export class SimulationClient {
       },
     );
     this.#worker = worker;
-    // The worker responds to the ping once it has loaded, so loading time never counts towards a
-    // request's timeout.
+    // The worker responds to the ping once it has loaded, so loading time never counts towards
+    // `probeTimeoutMs`.
     this.#send({ message: { ask: "ping", id: 0 } });
     for (const message of this.#recordings.values()) this.#send({ message });
     return worker;
@@ -114,6 +120,13 @@ export class SimulationClient {
 
   #restartTimeout(): void {
     this.#cancelTimeout?.();
+    if (this.#pending.some(({ message }) => message.ask === "trialTask")) {
+      this.#cancelTimeout = this.#deps.setTimer(sharedTrialTimeoutMs, () => {
+        const error = new Error("The second worker did not respond.");
+        for (const { caller } of this.#stopWorker()) caller?.reject(error);
+      });
+      return;
+    }
     const kind = this.#pending[0]?.message.ask;
     if (!["analyze", "trial", "trialFile", "lessonRun"].includes(kind ?? "")) return;
     this.#cancelTimeout = this.#deps.setTimer(probeTimeoutMs, () => {
