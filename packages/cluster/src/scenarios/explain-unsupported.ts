@@ -1,5 +1,6 @@
 import type { RuntimeKind } from "../faults/fault-kind.ts";
 import { faultKind } from "../faults/fault-table.ts";
+import { parseLinkName } from "../faults/link-name.ts";
 import { parseEtcdFlags } from "../runtimes/etcd-flags.ts";
 import { isClient, processVerbs } from "./find-mistakes.ts";
 import type { Scenario, ScenarioStep } from "./scenario.ts";
@@ -30,6 +31,7 @@ export function explainUnsupported(
   for (const [index, step] of scenario.steps.entries()) {
     const reason =
       explainFault(step, environment.runtime) ??
+      explainLink(step, scenario) ??
       (environment.hasExternalEtcd ? explainEtcdChange(step, scenario) : undefined);
     if (reason !== undefined) return `step ${index + 1}: ${reason}`;
   }
@@ -43,6 +45,34 @@ function explainFault({ inject }: ScenarioStep, runtime: RuntimeKind): string | 
   }
   if (faultKind(inject.kind).fabrics.includes(runtime)) return undefined;
   return `${inject.kind} only works ${runtime === "memory" ? "on real sockets" : "in a simulation"}`;
+}
+
+/** Refuses a link to Postgres, or with an end that is not in the scenario. The runtime checks the rest. */
+function explainLink({ inject }: ScenarioStep, scenario: Scenario): string | undefined {
+  const name = inject !== undefined && "link" in inject ? String(inject.link) : "";
+  const link = parseLinkName(name);
+  if (link === undefined) return undefined;
+  if (link.to === "postgres") {
+    return `the link ${name} exists only with --real and \`database: postgres\`; otherwise use \`pause: postgres\` or \`stop: postgres\`, which affect every node`;
+  }
+  const { nodes, etcdMembers = 1, proxy, peers = [] } = scenario;
+  const listNames = (prefix: string, length: number) =>
+    Array.from({ length }, (_, index) => `${prefix}-${index + 1}`);
+  const ends = [
+    ...listNames("lnd", nodes),
+    ...peers,
+    "etcd",
+    ...(etcdMembers > 1 ? listNames("etcd", etcdMembers) : []),
+    "client",
+    ...(proxy ? ["proxy"] : []),
+  ];
+  const unknown = [link.from, link.to].find(
+    (end) => end !== "*" && !ends.includes(end) && !isClient(end, scenario),
+  );
+  return (
+    unknown &&
+    `the link ${name} names ${unknown}, which is not in this scenario; use ${ends.join(", ")}`
+  );
 }
 
 function explainEtcdChange(step: ScenarioStep, scenario: Scenario): string | undefined {

@@ -152,7 +152,13 @@ test("what a runtime cannot do is named before the start", () => {
   const external = { runtime: "sockets", hasExternalEtcd: true } as const;
   const lock = buildScenario({ database: "postgres", steps: [{ inject: { kind: "tableLock" } }] });
   assert.equal(explainUnsupported(lock, memory), undefined);
+  const cut = (link: string) =>
+    ({ nodes: 2, steps: [{ inject: { kind: "partition", link } }] }) as const;
+  assert.equal(explainUnsupported(buildScenario(cut("*:lnd-2")), memory), undefined);
   const cases = [
+    [{ ...cut("lnd-1:postgres"), database: "postgres" }, memory, /^step 1: .* only with --real/],
+    [cut("lnd-3:etcd"), memory, /names lnd-3, which is not in this scenario; use lnd-1, lnd-2,/],
+    [cut("client:proxy"), external, /names proxy/],
     [lock, { runtime: "sockets" }, /^step 1: tableLock does not work on sockets/],
     [{ etcdFlags: ["--snapshot-count=5"] }, memory, /does not support --snapshot-count/],
     [{ etcdFlags: ["--auth-token-ttl=3s"] }, memory, /--auth-token-ttl takes a whole number/],
