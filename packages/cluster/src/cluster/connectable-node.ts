@@ -10,6 +10,7 @@ import { toGrpcHost } from "@leaderlab/rpc";
 
 /** The members that a cluster's node has in common with the node that `startLnd` returns. */
 export abstract class ConnectableNode {
+  abstract readonly name: string;
   abstract readonly rpcAddress: string;
   abstract readonly overrides: OverrideSettings;
   abstract override(changes: OverrideChanges): void;
@@ -61,14 +62,19 @@ export abstract class ConnectableNode {
     return this.config.macaroons.paths.admin;
   }
 
-  /** The TLS certificate in PEM format. Throws ENOENT if the node has never been started. */
+  /** The TLS certificate in PEM format. Throws an error with the code ENOENT if the node has never been started. */
   get cert(): string {
-    return this.readFile(this.certPath).toString();
+    return this.#readCredential(
+      this.certPath,
+      "has no TLS certificate yet, because it has never run. Start it first",
+    ).toString();
   }
 
-  /** The admin macaroon in hex. Throws ENOENT until the node has been the leader once. */
+  /** The admin macaroon in hex. Throws an error with the code ENOENT until the node has been the leader once. */
   get macaroon(): string {
-    return this.readFile(this.macaroonPath).toString("hex");
+    const problem =
+      "has no admin macaroon yet: lnd writes it only once it leads and has unlocked its wallet. Use the leader's macaroon, which every node accepts, or wait until this node serves";
+    return this.#readCredential(this.macaroonPath, problem).toString("hex");
   }
 
   /** @deprecated Use `macaroon`. */
@@ -94,5 +100,16 @@ export abstract class ConnectableNode {
   /** The lnd version that the node simulates, such as `0.20` or `master`. */
   get version(): string {
     return this.config.release?.api ?? "master";
+  }
+
+  /** Reads a file that lnd writes. If it is missing, the error explains why and keeps the code ENOENT. */
+  #readCredential(path: string, problem: string): Buffer {
+    try {
+      return this.readFile(path);
+    } catch (cause) {
+      const { code } = cause as { readonly code?: string };
+      if (code !== "ENOENT") throw cause;
+      throw Object.assign(new Error(`${this.name} ${problem}.`, { cause }), { code, path });
+    }
   }
 }

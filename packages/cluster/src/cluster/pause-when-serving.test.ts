@@ -41,4 +41,8 @@ for (const [load, limitSeconds] of [
 test("a proxy without a macaroon says how to wait for one", async () => {
   await using cluster = await startMemoryCluster({ nodes: 1, proxy: {}, startsNodes: false });
   assert.throws(() => cluster.proxy?.macaroon, /no node has an admin macaroon yet.*awaitEvent/);
+  assert.throws(() => cluster.node("lnd-1").macaroon, {
+    code: "ENOENT",
+    message: /^lnd-1 has no admin macaroon yet: .* Use the leader's macaroon/,
+  });
 });

@@ -190,7 +190,7 @@ export async function startLabNode(
     };
     const macaroonPath = node.config.macaroons.paths.admin;
     const cert = readFileSync(node.config.tls.certPath, "utf8");
-    const readMacaroon = () => readFileSync(macaroonPath, "hex");
+    const readMacaroon = () => readAdminMacaroon(name, macaroonPath);
     lab.add(name, { node, recorder, cert, readMacaroon, dispose: stop });
     return {
       name,
@@ -275,3 +275,15 @@ const lndOptionTable: OptionTable<LndOptions> = {
   lightning: is.objectWith("a network from createLightningNetwork()", "join"),
   chain: is.boolean,
 };
+
+/** Returns a node's admin macaroon in hex. If it is missing, the error explains why and keeps the code ENOENT. */
+function readAdminMacaroon(name: string, path: string): string {
+  try {
+    return readFileSync(path, "hex");
+  } catch (cause) {
+    const { code } = cause as { readonly code?: string };
+    if (code !== "ENOENT") throw cause;
+    const message = `${name} has no admin macaroon: lnd writes it once its wallet is unlocked, and never with --no-macaroons. Create or unlock the wallet, and wait until the node serves.`;
+    throw Object.assign(new Error(message, { cause }), { code, path });
+  }
+}
