@@ -53,6 +53,7 @@ test("the banner mentions a feature only when the playground has it", async () =
     [{ hasKeys: true }, /o opens the page, k kills the leader/],
     [{ isEmbeddedEtcd: false }, /an external etcd runs in real time/],
     [{ apiUrl: "http://127.0.0.1:1/" }, /leaderlab time pause --api /],
+    [{ snapshot: { ...snapshot, sessionTtlSeconds: 1 } }, /TTL +2 s .*minimum; lnd asks for 1 s/],
     [{ snapshot: withProxy }, /Proxy +https:/],
     [{ snapshot: { ...snapshot, postgres: "dsn" } }, /State +dsn/],
     [{ snapshot: { ...snapshot, nodes: [] } }, /No nodes.*api\/programs/s],

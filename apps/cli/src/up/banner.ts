@@ -2,13 +2,12 @@ import { dirname, join } from "node:path";
 import type { ClusterSnapshot, Peer } from "@leaderlab/cluster";
 import { allowsDirectPayments, type LightningNetwork } from "@leaderlab/lnd-sim";
 import { masterRelease } from "@leaderlab/lnd-sim/versions";
+import { grantedTtlMs } from "@leaderlab/lnd-timing";
 import { toGrpcHost } from "@leaderlab/rpc";
 import { quote } from "../lab-folder/env-file.ts";
+import { program } from "../terminal/format-command.ts";
 import type { Style } from "../terminal/style.ts";
 import { defaultWebPort, loopback } from "./up-flags.ts";
-
-/** How the hints run leaderlab. A project's own installation is not on the PATH. */
-const program = "npx --no leaderlab";
 
 /** The data shown in the startup banner. */
 export interface BannerInfo {
@@ -154,11 +153,13 @@ function ttlLine(
   style: Style,
 ): string[] {
   if (nodes.length === 0 || etcdEndpoints.length === 0) return [];
-  const text =
-    "election session TTL: the longest wait for a killed leader's lease to expire (lnd's default: 90 s)";
-  return [
-    `  ${style.good("➜")}  ${style.bold("TTL")}     ${sessionTtlSeconds} s  ${style.dim(text)}`,
-  ];
+  const grantedSeconds = grantedTtlMs({ ttlSeconds: sessionTtlSeconds }) / 1000;
+  const remark =
+    grantedSeconds > sessionTtlSeconds
+      ? `etcd's minimum; lnd asks for ${sessionTtlSeconds} s`
+      : "lnd's default: 90 s";
+  const text = `election session TTL: the longest wait for a killed leader's lease to expire (${remark})`;
+  return [`  ${style.good("➜")}  ${style.bold("TTL")}     ${grantedSeconds} s  ${style.dim(text)}`];
 }
 
 function formatShortcutHint({ hasKeys, webUrl, snapshot }: BannerInfo): string {

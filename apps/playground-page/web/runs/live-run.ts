@@ -1,4 +1,5 @@
 import type { ClusterState, TimelineEvent } from "@leaderlab/cluster/state";
+import { grantedTtlMs } from "@leaderlab/lnd-timing";
 import { buildFault, getFaultId, isFaultType } from "../../src/faults.ts";
 import type { Action } from "../../src/run-link.ts";
 import { findShortfall } from "../../src/top-up.ts";
@@ -34,7 +35,7 @@ export class LiveRun implements RunSource {
   }
 
   get ttlMs(): number {
-    return (this.#snapshot?.sessionTtlSeconds ?? 60) * 1000;
+    return grantedTtlMs({ ttlSeconds: this.#snapshot?.sessionTtlSeconds ?? 60 });
   }
 
   get story() {
