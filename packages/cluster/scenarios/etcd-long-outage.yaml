@@ -1,7 +1,7 @@
 # yaml-language-server: $schema=./scenario.schema.json
 version: 2
 scenario: etcd-long-outage
-title: After an etcd outage longer than the TTL, a follower leads without a key, and then both nodes exit
+title: After an etcd outage longer than the TTL, a standby whose lease has expired becomes leader, and then both nodes exit
 about: >
   Both nodes stop renewing their leases during the outage. On restart, etcd resets the leases to their full TTL and
   later deletes both keys. The follower sees its predecessor's key disappear and becomes leader without a key. Both

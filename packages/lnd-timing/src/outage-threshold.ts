@@ -38,6 +38,6 @@ export function explainSplitBrainOutage(
 ): string {
   return (
     `an etcd outage of ${seconds(Math.max(1000, splitBrainOutageMs(settings)))} or more can cause split brain, although the TTL is ` +
-    `${seconds(grantedTtlMs(settings))}: gRPC's reconnect backoff can outlast a standby's session, and lnd then leads without a key`
+    `${seconds(grantedTtlMs(settings))}: gRPC's reconnect backoff can outlast a standby's lease, and lnd doesn't notice that it has expired, so the standby can become a second leader`
   );
 }

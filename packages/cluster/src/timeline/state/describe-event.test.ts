@@ -45,7 +45,7 @@ test("the leaders of etcd, of the proxy and of the nodes are named, and so is th
     [{ kind: "windowOpened", window: "overlap", nodes: ["a", "b"] }, "bad: a and b serve at once"],
     [
       { kind: "windowClosed", window: "leaderWithoutKey", nodes: ["a"], durationMs: 1500 },
-      "plain: over after 1.50 s: a leads without a key in etcd",
+      "plain: over after 1.50 s: a acts as leader although its election key is gone",
     ],
   ]);
 });

@@ -193,7 +193,9 @@ function describeWindow({
 }): string {
   const names = nodes.join(" and ");
   if (window === "noLeader") return "no node serves";
-  return window === "overlap" ? `${names} serve at once` : `${names} leads without a key in etcd`;
+  return window === "overlap"
+    ? `${names} serve at once`
+    : `${names} acts as leader although its election key is gone`;
 }
 
 function line(words: string, tone: EventTone = "plain"): EventWords {
