@@ -49,7 +49,7 @@ export const flagDescriptions: { readonly [flag: string]: string } = {
   members:
     "Number of members to run in this process, up to 7. The first listens on the port of --listen-client-urls and the others on the following ports. Default ports: 2379, 22379, 32379 …",
   control:
-    "Port on 127.0.0.1 for the control API (time, faults, links, keys and leases). 0 picks a free port and reports it in the ready file. Pass its URL as --api to `leaderlab time`, `fault` and others.",
+    "Port on 127.0.0.1 for the control API (time, faults, links, keys and leases). 0 picks a free port and reports it in the ready file. Pass its URL as --api to `leaderlab time`, `fault` and others. As in a lab, the clock then stops while the process is suspended, so no lease expires.",
   "ready-file":
     "JSON file to write once clients can connect, with `endpoint`, `endpoints` (one per member) and, with --control, `control`.",
   "snapshot-on-exit":
