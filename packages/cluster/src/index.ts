@@ -69,6 +69,7 @@ export {
   type ActiveFault,
   type ClusterLink,
   describeFault,
+  FaultConflictError,
   FaultError,
   type FaultField,
   type FaultName,

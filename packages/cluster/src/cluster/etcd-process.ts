@@ -1,4 +1,4 @@
-import { FaultError } from "../faults/fault-kind.ts";
+import { FaultConflictError, FaultError } from "../faults/fault-kind.ts";
 import type { ManagedEtcd, ManagedMember } from "../runtimes/cluster-runtime.ts";
 import type { EtcdReplica } from "../runtimes/etcd-replica.ts";
 import type { EtcdStore } from "../runtimes/etcd-store.ts";
@@ -44,8 +44,9 @@ export function createEtcdProcess(
 ): EtcdProcess & { readonly server: Server } {
   const requireManaged = (): ManagedEtcd => {
     if (etcd !== undefined) return etcd;
-    if (!hasExternalEtcd) throw new FaultError("this lab has no etcd: it needs two or more nodes");
-    throw new FaultError("this cluster uses an external etcd: stop and start it there");
+    if (!hasExternalEtcd)
+      throw new FaultConflictError("this lab has no etcd: it needs two or more nodes");
+    throw new FaultConflictError("this cluster uses an external etcd: stop and start it there");
   };
   const server = new EtcdServer(requireManaged, timeline);
   return {
@@ -53,7 +54,7 @@ export function createEtcdProcess(
     get store() {
       const { store } = requireManaged();
       if (store !== undefined) return store;
-      throw new FaultError(
+      throw new FaultConflictError(
         server.isListening
           ? "etcd's keys are not available, because it is simulated or all its members are down"
           : "etcd is down: start it first",

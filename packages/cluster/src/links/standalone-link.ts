@@ -5,6 +5,7 @@ import {
   createFaultBoard,
   describeFault,
   type FaultBoard,
+  FaultConflictError,
   FaultError,
   type FaultTargets,
   type LinkName,
@@ -123,7 +124,8 @@ async function handleRequest(
   } catch (error) {
     const isBadRequest = error instanceof FaultError || error instanceof SyntaxError;
     const message = error instanceof Error ? error.message : String(error);
-    reply(isBadRequest ? 400 : 500, { error: message });
+    const status = isBadRequest ? 400 : 500;
+    reply(error instanceof FaultConflictError ? 409 : status, { error: message });
   }
 }
 
