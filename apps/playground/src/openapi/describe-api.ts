@@ -165,6 +165,7 @@ const paths: Paths = {
       summary: "The whole state of etcd as JSON lines, including password hashes.",
       responses: {
         200: { description: "Done.", content: { "application/jsonl": {} } },
+        400: { description: errorDescriptions[400], content: json(ref("Error")) },
         409: { description: errorDescriptions[409], content: json(ref("Error")) },
       },
     },

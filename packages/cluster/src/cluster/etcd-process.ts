@@ -44,9 +44,8 @@ export function createEtcdProcess(
 ): EtcdProcess & { readonly server: Server } {
   const requireManaged = (): ManagedEtcd => {
     if (etcd !== undefined) return etcd;
-    if (!hasExternalEtcd)
-      throw new FaultConflictError("this lab has no etcd: it needs two or more nodes");
-    throw new FaultConflictError("this cluster uses an external etcd: stop and start it there");
+    if (!hasExternalEtcd) throw new FaultError("this lab has no etcd: it needs two or more nodes");
+    throw new FaultError("this cluster uses an external etcd: stop and start it there");
   };
   const server = new EtcdServer(requireManaged, timeline);
   return {
