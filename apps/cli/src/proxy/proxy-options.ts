@@ -91,7 +91,7 @@ const flags = {
   "node-ca": flag({
     aliases: ["backend-ca"],
     placeholder: "FILE",
-    help: "Verify the nodes' certificates against this file: their shared tls.cert, or their CA. Of several certificates with the same subject, as lnd generates them, only the first works. Default: any certificate is accepted, since they are self-signed.",
+    help: "Verify the nodes' certificates against this file: their shared tls.cert, their CA, or all their certificates concatenated. Default: any certificate is accepted, since they are self-signed.",
     read: readPem,
   }),
   etcd: repeatedFlag({

@@ -6,6 +6,7 @@ import {
 import { connect as connectTls, type TLSSocket } from "node:tls";
 import * as lnd from "@leaderlab/proto/lnd";
 import type { StateConnection, StateSource } from "../tracker/state-source.ts";
+import { parseBundle, verifyServer } from "./certificate-bundle.ts";
 import { frameMessage, GrpcMessageSplitter } from "./grpc-frames.ts";
 import { requireAddress } from "./parse-address.ts";
 
@@ -20,6 +21,8 @@ export interface SocketStateSourceOptions {
  */
 export function createSocketStateSource(options: SocketStateSourceOptions = {}): StateSource {
   const { ca } = options;
+  const bundle = ca === undefined ? [] : parseBundle(ca);
+  const hasSeveral = bundle.length > 1;
   return {
     connect({ grpcAddress }) {
       const { host, port } = requireAddress(grpcAddress);
@@ -27,10 +30,12 @@ export function createSocketStateSource(options: SocketStateSourceOptions = {}):
         host,
         port,
         ALPNProtocols: ["h2"],
-        rejectUnauthorized: ca !== undefined,
+        // With several certificates, `verifyServer` decides instead.
+        rejectUnauthorized: ca !== undefined && !hasSeveral,
         ...(ca !== undefined && { ca }),
       });
-      return new SocketStateConnection(socket, grpcAddress);
+      const verify = () => (hasSeveral ? verifyServer(socket, host, bundle) : undefined);
+      return new SocketStateConnection(socket, grpcAddress, verify);
     },
   };
 }
@@ -44,10 +49,18 @@ class SocketStateConnection implements StateConnection {
   /** The first error, which later calls rethrow. */
   #failure: Error | undefined;
 
-  constructor(socket: TLSSocket, authority: string) {
+  constructor(socket: TLSSocket, authority: string, verify: () => Error | undefined) {
     this.#socket = socket;
     socket.setNoDelay(true);
     socket.on("error", (error) => this.#fail(error));
+    // This listener must precede the session's, so that nothing is sent to a rejected server.
+    socket.once("secureConnect", () => {
+      const error = verify();
+      if (error === undefined) return;
+      this.#fail(error);
+      this.#session.destroy(error);
+      socket.destroy();
+    });
     this.#authority = authority;
     // The URL is a placeholder, because some hosts that can be dialled are not valid in a URL.
     this.#session = connectHttp2("https://localhost", { createConnection: () => socket });
