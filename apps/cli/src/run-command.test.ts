@@ -128,6 +128,13 @@ test("generate prints a configuration for the given nodes", async () => {
   assert.deepEqual(ending, { code: 0 });
 });
 
+test("generate warns on stderr about a flag that its target ignores, and still succeeds", async () => {
+  const { stdout, stderr, ending } = await runAt(["generate", "kubernetes", "--listen=1:2"]);
+  assert.match(stderr, /^leaderlab generate: warning: --listen is ignored for kubernetes/);
+  assert.equal(stdout, (await runAt(["generate", "kubernetes"])).stdout);
+  assert.deepEqual(ending, { code: 0 });
+});
+
 test("the script for fish has each flag with its values and the first sentence of its help", async () => {
   const lines = (await runAt(["completion", "fish"])).stdout.split("\n");
   const of = (command: string) =>

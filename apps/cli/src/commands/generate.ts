@@ -5,7 +5,8 @@ import { formatJsonReport } from "../terminal/json-report.ts";
 
 /** Runs `leaderlab generate`. Exits with 2 for bad input. */
 export const runGenerate = defineCommand(generateCommandLine, (request, terminal) => {
-  const { target, options, isJson } = request;
+  const { target, options, isJson, warnings } = request;
+  for (const warning of warnings) terminal.err(`leaderlab generate: warning: ${warning}\n`);
   const text = generators[target](options);
   terminal.out(isJson ? formatJsonReport({ target, text }) : text);
   return { code: 0 };

@@ -1,5 +1,6 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
+import { generatorNames, generators } from "@leaderlab/check/generate";
 import { readCommandLine } from "../command-line/command-line.ts";
 import { UsageError } from "../command-line/usage-error.ts";
 import { generateCommandLine } from "./generate-options.ts";
@@ -18,6 +19,33 @@ test("nodes, addresses and ports are parsed", () => {
   assert.deepEqual(leaderProxy, { host: "p.local", grpcPort: 1, restPort: 2, adminPort: 9110 });
   const ports = readCommandLine(generateCommandLine, ["nginx", "--listen", "10009:8080"]);
   assert.ok(ports !== "help" && ports.options.listen.host === "");
+});
+
+test("each flag either changes a target's configuration or gets a warning", () => {
+  const generate = (...argv: string[]) => {
+    const request = readCommandLine(generateCommandLine, argv);
+    assert.ok(request !== "help");
+    const text = generators[request.target](request.options);
+    // A comment that only admits to ignoring a flag does not count as using it.
+    return { text: text.replace(/^# Envoy matches.*\n/m, ""), warnings: request.warnings ?? [] };
+  };
+  const samples: { readonly [flag: string]: readonly string[] } = {
+    node: ["--node=a=one", "--node=b=two", "--node=c=three"],
+    listen: ["--listen=1:2"],
+    "proxy-address": ["--proxy=other:1:2"],
+    "proxy-admin": ["--proxy-admin=1"],
+    contract: ["--contract=leader"],
+  };
+  assert.deepEqual([...Object.keys(samples), "json"], Object.keys(generateCommandLine.flags));
+  for (const target of generatorNames) {
+    const plain = generate(target);
+    assert.deepEqual(plain.warnings, []);
+    for (const [name, argv] of Object.entries(samples)) {
+      const { text, warnings } = generate(target, ...argv);
+      const isWarned = warnings.some((warning) => warning.includes(`--${name} `));
+      assert.equal(isWarned, text === plain.text, `${target} --${name}`);
+    }
+  }
 });
 
 test("an invalid request is refused with the valid values", () => {

@@ -14,12 +14,15 @@ import {
 } from "../command-line/node-address.ts";
 import { didYouMean } from "../command-line/suggestion.ts";
 import { UsageError } from "../command-line/usage-error.ts";
+import { describeUnusedFlags } from "./unused-flags.ts";
 
 /** The options of `leaderlab generate`. */
 export interface GenerateRequest {
   readonly target: GeneratorName;
   readonly options: GenerateOptions;
   readonly isJson: boolean;
+  /** One message for each given flag that the target ignores. */
+  readonly warnings: readonly string[];
 }
 
 const flags = {
@@ -30,20 +33,20 @@ const flags = {
   }),
   listen: flag({
     placeholder: "[HOST:]GRPC[:REST]",
-    help: "The address that clients connect to; ignored for kubernetes.",
+    help: "The address that clients connect to. Not for kubernetes.",
     initial: ":10009:8080",
     read: readAddress,
   }),
   "proxy-address": flag({
     aliases: ["proxy"],
     placeholder: "HOST:GRPC:REST",
-    help: "The address of `leaderlab proxy`.",
+    help: "The address of `leaderlab proxy`, for nginx, caddy and traefik.",
     initial: "127.0.0.1:11009:8090",
     read: readAddress,
   }),
   "proxy-admin": flag({
     placeholder: "PORT",
-    help: "The admin port of `leaderlab proxy`.",
+    help: "The admin port of `leaderlab proxy`, for nginx, caddy and traefik.",
     initial: "9110",
     read: (text, name) => parsePort(name, text, 0),
   }),
@@ -62,9 +65,9 @@ export const generateCommandLine: CommandLine<typeof flags, GenerateRequest> = {
     "haproxy --node lnd-1=10.0.0.1 --node lnd-2=10.0.0.2 > haproxy.cfg",
     "kubernetes > lnd.yaml",
   ],
-  notes: "Exit code 0; 2 for bad input.",
+  notes: "A flag that the target ignores gets a warning on stderr. Exit code 0; 2 for bad input.",
   allowPositionals: true,
-  read(values, [name, ...extra]) {
+  read(values, [name, ...extra], given) {
     const { node, listen, "proxy-address": proxy, "proxy-admin": adminPort, contract } = values;
     const target = generatorNames.find((candidate) => candidate === name);
     if (target === undefined || extra.length > 0) {
@@ -80,7 +83,8 @@ export const generateCommandLine: CommandLine<typeof flags, GenerateRequest> = {
       throw new UsageError("two --node flags have the same name");
     }
     const options = { nodes, contract, listen, leaderProxy: { ...proxy, adminPort } };
-    return { target, options, isJson: values.json };
+    const warnings = describeUnusedFlags(target, options, given);
+    return { target, options, isJson: values.json, warnings };
   },
 };
 

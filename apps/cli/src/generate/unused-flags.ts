@@ -1,0 +1,34 @@
+import type { GenerateOptions, GeneratorName } from "@leaderlab/check/generate";
+import type { GivenFlags } from "../command-line/command-line.ts";
+
+/**
+ * Returns a warning for each given flag that a target ignores, in whole or in part. Such flags are
+ * not refused, because earlier releases accepted them.
+ */
+export function describeUnusedFlags(
+  target: GeneratorName,
+  { contract }: GenerateOptions,
+  given: GivenFlags,
+): readonly string[] {
+  const warnings: string[] = [];
+  const isKubernetes = target === "kubernetes";
+  if (isKubernetes && given.has("node"))
+    warnings.push(
+      "for kubernetes, --node only sets the number of pods, and the first one sets the ports of all. Its names and hosts are ignored: the pods are lnd-0, lnd-1 and so on.",
+    );
+  if (isKubernetes && given.has("listen"))
+    warnings.push(
+      "--listen is ignored for kubernetes, where clients connect to the Service lnd on the nodes' ports. Set those with --node HOST:GRPC:REST, or edit the Service.",
+    );
+  if (isKubernetes || target === "haproxy" || target === "envoy") {
+    for (const name of ["proxy-address", "proxy-admin"].filter((flag) => given.has(flag)))
+      warnings.push(
+        `--${name} is ignored for ${target}, which finds the leader without \`leaderlab proxy\`. Leave it out.`,
+      );
+  }
+  if (target === "envoy" && contract !== "serving")
+    warnings.push(
+      `--contract ${contract} is ignored for envoy, which can match only one state, so a locked leader gets no traffic. Generate haproxy instead if it must.`,
+    );
+  return warnings;
+}
