@@ -72,7 +72,7 @@ test("a patch shows what changes, with three lines around it", async () => {
            readinessProbe:
 -            tcpSocket:
 -              port: 10009
-+            exec: {command: ["/bin/sh", "-c", "timeout 4 lncli state | grep -q SERVER_ACTIVE"]}
++            exec: {command: ["/bin/sh", "-c", "timeout 1 lncli state | grep -q SERVER_ACTIVE"]}
 `,
   );
 });

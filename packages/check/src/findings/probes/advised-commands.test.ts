@@ -56,6 +56,23 @@ for (const [options, contract, command] of rows) {
   });
 }
 
+test("the advice and the fix end within the probe's timeout", async () => {
+  for (const [container, seconds] of [
+    [httpGet.replace("timeoutSeconds: 5", "timeoutSeconds: 3"), 2],
+    [httpGet.replace(", timeoutSeconds: 5", ""), 1],
+    [httpGet.replace("timeoutSeconds: 5", "timeoutSeconds: 30"), 4],
+    [probe(exec("timeout 10 lncli state")), 4],
+    [probe(exec("timeout 3 lncli state")), 3],
+  ] as const) {
+    const check = `timeout ${seconds} lncli state ${serves}`;
+    const text = manifest([], container);
+    const [finding] = await listProblems(text);
+    assert.ok(finding?.advice.includes(check), finding?.advice);
+    const fixed = await proposeFixes({ file: "lnd.yaml", text }, { contract: "serving" });
+    assert.ok(fixed.text.includes(check), fixed.diff);
+  }
+});
+
 test("a probe that lacks a flag is told lncli's error and the flag", async () => {
   const check = `timeout 4 lncli --tlscertpath=/tls/tls.crt state ${serves}`;
   for (const call of ["lncli state", "lncli --tlscertpath /old.crt state 2>/dev/null"]) {
@@ -80,6 +97,7 @@ test("a missing probe is added with the node's flags", async () => {
   const text = `${manifest(options, "tty: false", 2)}---\n${service}`;
   const [finding] = await listProblems(text);
   assert.equal(finding?.rule, "PROBE015");
+  assert.match(finding.advice, /timeoutSeconds: 5 .*timeout 4 /);
   for (const part of [finding.advice, finding.edits?.[0]?.text ?? ""])
     assert.match(part, /lncli --tlscertpath=\/tls\/tls\.crt state/);
 });

@@ -7,6 +7,7 @@ import type { CheckContract } from "../../model/check-report.ts";
 import type { DeclaredNode } from "../../model/deployment/declared-node.ts";
 import { literalText } from "../../model/scripts/syntax.ts";
 import { type CalledCommand, queries } from "./called-command.ts";
+import { buildTimeout, capTimeout } from "./command-timeout.ts";
 import { hasBlank, isOptionOn, type LncliVerb, listLncliFlags } from "./lncli-flags.ts";
 import type { ProbeResults } from "./probe-results.ts";
 
@@ -40,7 +41,9 @@ export function buildCorrectCheck(
     probe.parsed.isContainer &&
     probe.role !== "waiter" &&
     /^(?:[\w./]*\/)?(?:lncli|curl|wget) /.test(bare);
-  const query = needsTimeout ? `timeout 4 ${bare}` : bare;
+  const query = needsTimeout
+    ? `${buildTimeout(probe.limitMs)} ${bare}`
+    : capTimeout(bare, probe.limitMs);
   return `${query}${probe.gatesOnLeader ? contractFilters[contract] : " >/dev/null"}`;
 }
 

@@ -6,6 +6,7 @@ import type { Deployment } from "../../model/deployment/deployment.ts";
 import type { ParsedProbe } from "../../model/deployment/read-probe.ts";
 import type { Linted } from "../../model/file-kind.ts";
 import type { Finding } from "../../model/finding.ts";
+import { buildTimeout, capTimeout } from "./command-timeout.ts";
 import { buildQuery, contractFilters } from "./correct-check.ts";
 import { hasBlank, type LncliVerb, listLncliFlags } from "./lncli-flags.ts";
 import type { ProbeResults } from "./probe-results.ts";
@@ -22,7 +23,7 @@ export function findQueriedNode(
   return findProbedNode(container, launched) ?? nodes.find(({ subject }) => subject === container);
 }
 
-/** Rewrites the command in each finding's advice, so that it reaches this node and meets the contract. */
+/** Rewrites the command in each finding's advice, so that it reaches this node, meets the contract and ends within the probe's timeout. */
 export function fitCommands(
   linted: Linted,
   deployment: Deployment,
@@ -87,7 +88,8 @@ function buildAdvisedQuery(
   const isLocal = probe?.hosts.every(isLocalHost) ?? true;
   const query = own ?? ["lncli", ...(isLocal ? listLncliFlags(node, verb) : []), verb].join(" ");
   const line = query.replace(/\s*\\\r?\n\s*/g, " ");
-  if (/\btimeout /.test(line)) return line;
-  if (/^(?:curl|wget) /.test(line)) return probe?.parsed.isContainer ? `timeout 4 ${line}` : line;
-  return line.replace(/(?<=^|\s)(?=(?:[\w./-]*\/)?lncli\s)/, "timeout 4 ");
+  if (/\btimeout /.test(line)) return capTimeout(line, probe?.limitMs);
+  const timeout = buildTimeout(probe?.limitMs);
+  if (/^(?:curl|wget) /.test(line)) return probe?.parsed.isContainer ? `${timeout} ${line}` : line;
+  return line.replace(/(?<=^|\s)(?=(?:[\w./-]*\/)?lncli\s)/, `${timeout} `);
 }

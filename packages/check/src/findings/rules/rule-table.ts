@@ -14,7 +14,7 @@ const otherRules = {
     reason:
       "A Kubernetes Service sends traffic to every pod that is ready, and a pod without a readiness probe is ready as soon as it runs. Standbys run and answer, but refuse almost every call.",
     advice:
-      "Add a readiness probe that asks for the state: timeout 4 lncli state | grep -q SERVER_ACTIVE.",
+      "Add a readiness probe with timeoutSeconds: 5 that asks for the state: timeout 4 lncli state | grep -q SERVER_ACTIVE.",
     example: {
       wrong: "containers: [{name: lnd, image: lightninglabs/lnd}]",
       right:
@@ -27,7 +27,8 @@ const otherRules = {
     title: "a node without a probe",
     reason:
       "Without a readiness probe or healthcheck, a container counts as ready as soon as it runs. Clients then reach lnd while its wallet is still locked.",
-    advice: "Add a readiness probe or healthcheck: timeout 4 lncli state | grep -q SERVER_ACTIVE.",
+    advice:
+      "Add a readiness probe or healthcheck that may take 5 s: timeout 4 lncli state | grep -q SERVER_ACTIVE.",
     example: {
       wrong: "lnd: {image: lightninglabs/lnd}",
       right:
