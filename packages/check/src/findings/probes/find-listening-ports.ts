@@ -1,10 +1,12 @@
 import type { DeclaredNode } from "../../model/deployment/declared-node.ts";
 import type { Deployment } from "../../model/deployment/deployment.ts";
+import { isIpAddress } from "../../model/deployment/host.ts";
 import type { ListeningPorts } from "../../model/deployment/listening-ports.ts";
 import type { ParsedProbe } from "../../model/deployment/read-probe.ts";
 import type { Program } from "../../model/route/surroundings.ts";
 import {
   type Address,
+  type Api,
   isListenerKnown,
   listPeerAddresses,
   listSockets,
@@ -52,29 +54,35 @@ export function findListeningPorts(
       (isPartial || !toolImages.test(image) || runsLnd.test(text) || /^(?:-|$)/.test(text)));
   if (!neighbors.some(({ subject }) => subject === container) || neighbors.some(mayListen))
     return undefined;
-  const toPorts = (option: string, addresses: readonly Address[]) =>
-    isListenerKnown(node, option, addresses)
-      ? addresses.flatMap(({ port }) => port ?? [])
-      : undefined;
-  const sockets = listSockets(node);
+  const ifKnown = (option: string, addresses: readonly Address[]) =>
+    isListenerKnown(node, option, addresses) ? addresses : undefined;
+  const listApi = (name: Api) => listSockets(node).filter(({ api }) => api === name);
+  const grpc = ifKnown("rpclisten", listApi("gRPC"));
+  const rest = ifKnown("restlisten", listApi("REST"));
+  const peers = ifKnown("listen", listPeerAddresses(node));
   const otherOptions = node.entries.filter(({ name }) => /\.listen$|profile$/.test(name));
   const sidecarPorts = hosts
     .flatMap(({ name, pod }) => (name === own.owner ? (pod?.ports ?? []) : []))
     .filter(({ isLnd }) => !isLnd);
   return {
-    gRPC: toPorts(
-      "rpclisten",
-      sockets.filter(({ api }) => api === "gRPC"),
-    ),
-    REST: toPorts(
-      "restlisten",
-      sockets.filter(({ api }) => api === "REST"),
-    ),
-    peers: toPorts("listen", listPeerAddresses(node)),
+    gRPC: grpc && listPorts(grpc),
+    REST: rest && listPorts(rest),
+    peers: peers && listPorts(peers),
+    closedOnLoopback: listClosedOnLoopback([grpc, rest, peers].flatMap((known) => known ?? [])),
     others: [
       ...otherDefaults,
       ...sidecarPorts.map(({ port }) => port),
       ...otherOptions.flatMap(({ value }) => value.match(/\d+$/g) ?? []).map(Number),
     ],
   };
+}
+
+const listPorts = (addresses: readonly Address[]) => addresses.flatMap(({ port }) => port ?? []);
+
+/** Lists the ports that are bound only to IP addresses other than loopback. A name may resolve to either. */
+function listClosedOnLoopback(addresses: readonly Address[]): readonly number[] {
+  const mayBeLoopback = ({ scope, host = "" }: Address) =>
+    scope !== "address" || !isIpAddress(host);
+  const open = listPorts(addresses.filter(mayBeLoopback));
+  return listPorts(addresses).filter((port) => !open.includes(port));
 }

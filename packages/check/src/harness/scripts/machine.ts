@@ -107,7 +107,9 @@ export class Machine {
   /** Returns whether a connection certainly misses lnd, and records it if so. */
   misses(connection: MissedPort): boolean {
     const ports = this.getPortsAt(connection.host);
-    if (ports === undefined || !missesLnd(ports, connection)) return false;
+    if (ports === undefined) return false;
+    if (!ports.closedOnLoopback?.includes(connection.port) && !missesLnd(ports, connection))
+      return false;
     this.queriedLnd = true;
     this.missedPort ??= connection;
     return true;

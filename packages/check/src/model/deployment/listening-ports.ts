@@ -5,10 +5,12 @@ export interface ListeningPorts {
   readonly peers: readonly number[] | undefined;
   /** The ports that may be open for something else, such as lnd's profiler. */
   readonly others: readonly number[];
+  /** Those of lnd's ports that are closed on localhost, because lnd binds them to another address. Default: none. */
+  readonly closedOnLoopback?: readonly number[];
 }
 
 /** One of the listeners that probes connect to. */
-export type Listener = Exclude<keyof ListeningPorts, "others">;
+export type Listener = Exclude<keyof ListeningPorts, "others" | "closedOnLoopback">;
 
 /** A connection to a port on which lnd does not have the listener that the client needs. */
 export interface MissedPort {

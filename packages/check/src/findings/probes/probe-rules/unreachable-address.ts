@@ -1,8 +1,10 @@
 import { lndPorts } from "../../../harness/scripts/lnd-addresses.ts";
 import {
   describeListener,
+  findListener,
   type ListeningPorts,
   type MissedPort,
+  missesLnd,
 } from "../../../model/deployment/listening-ports.ts";
 import { explainUnreachable } from "../../../model/deployment/read-probe.ts";
 import { livenessCheck, type ProbeRule, readinessCheck } from "./probe-rule.ts";
@@ -26,6 +28,18 @@ function explainMissedPort(
   };
 }
 
+const listenOptions = { gRPC: "rpclisten", REST: "restlisten", peers: "listen" } as const;
+
+/** Explains a connection to the right port on localhost, which lnd has bound to another address. */
+function explainMissedAddress({ port }: MissedPort, ports: ListeningPorts) {
+  const option = listenOptions[findListener(ports, port) ?? "gRPC"];
+  return {
+    message: `it connects to localhost:${port}, but ${option} binds that port to another address only: it always fails`,
+    // Dialling the other address would also need a certificate that is valid for it.
+    advice: `Add ${option}=localhost:${port} next to the existing ${option}.`,
+  };
+}
+
 /** PROBE018: a probe connects to a port or an interface on which lnd does not listen. */
 export const unreachableAddress: ProbeRule<"PROBE018"> = {
   id: "PROBE018",
@@ -33,7 +47,7 @@ export const unreachableAddress: ProbeRule<"PROBE018"> = {
   severity: "error",
   title: "a probe of an address on which lnd does not listen",
   reason:
-    "httpGet, tcpSocket and grpc probes come from the kubelet, which connects to the pod's IP address. lnd listens on localhost by default, for gRPC and for REST, so such a probe always fails. So does any probe of a port other than those in rpclisten, restlisten and listen, such as lncli without --rpcserver after the gRPC port has moved.",
+    "httpGet, tcpSocket and grpc probes come from the kubelet, which connects to the pod's IP address. lnd listens on localhost by default, for gRPC and for REST, so such a probe always fails. So does any probe of a port other than those in rpclisten, restlisten and listen, such as lncli without --rpcserver after the gRPC port has moved, and a command that asks localhost while lnd listens only on the pod's address.",
   advice: `Use an exec probe, which runs inside the container: ${readinessCheck}.`,
   example: {
     wrong: "args: [--rpclisten=localhost:10009]; readinessProbe: {tcpSocket: {port: 10009}}",
@@ -54,7 +68,9 @@ export const unreachableAddress: ProbeRule<"PROBE018"> = {
     if (missedPort && parsed.listening && probe.verdict("SERVER_ACTIVE") === "no") {
       const usesLncli = commands.some(({ name }) => name === "lncli");
       yield {
-        ...explainMissedPort(missedPort, parsed.listening, usesLncli ? check : undefined),
+        ...(missesLnd(parsed.listening, missedPort)
+          ? explainMissedPort(missedPort, parsed.listening, usesLncli ? check : undefined)
+          : explainMissedAddress(missedPort, parsed.listening)),
         position: probe.position,
       };
       return;

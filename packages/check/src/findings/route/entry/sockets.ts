@@ -18,6 +18,8 @@ export interface Address {
   readonly port: number | undefined;
   /** `address` is one particular interface other than loopback. */
   readonly scope: "loopback" | "address" | "all";
+  /** The host as it is written, without brackets. Undefined for lnd's default. */
+  readonly host?: string;
   /** Undefined for lnd's default. */
   readonly entry?: ConfEntry;
 }
@@ -86,6 +88,7 @@ function parse(entry: ConfEntry, lndDefault: number | undefined): Address {
   return {
     port: port === undefined ? defaultPort : Number(port),
     scope: isLoopback(host) ? "loopback" : isAll ? "all" : "address",
+    host: host.replace(/^\[|\]$/g, ""),
     entry,
   };
 }
