@@ -39,3 +39,59 @@ test("a finding points at its line in a file that kustomize writes as a quoted s
 test("a finding whose line is in no input points at the generator", async () => {
   assert.deepEqual(await locate(block, {}), ["kustomization.yaml:2"]);
 });
+
+const sidecar = `        - name: exporter
+          image: example/exporter
+          args:
+            - --port=9092
+`;
+/** Renders a cluster whose nodes share no certificate. `flags` are further lines of lnd's args. */
+const cluster = (name: string, flags: readonly string[]) => `apiVersion: apps/v1
+kind: StatefulSet
+metadata: {name: lnd}
+spec:
+  replicas: 3
+  template:
+    spec:
+      containers:
+${sidecar}        - name: ${name}
+          image: lightninglabs/lnd:v0.20.0-beta
+          args:
+            - --bitcoin.signet
+            - --bitcoin.node=neutrino
+            - --db.backend=etcd
+            - --db.etcd.host=etcd:2379
+            - --cluster.enable-leader-election
+${flags.map((flag) => `            ${flag}\n`).join("")}`;
+
+/** Returns the line of the template that ROUTE006 points at. */
+async function locateCertificate(written: readonly string[], rendered: readonly string[]) {
+  const template = { file: "c/templates/lnd.yaml", text: cluster("{{ .Chart.Name }}", written) };
+  const subchart = { file: "c/charts/other/templates/lnd.yaml", text: cluster("lnd", rendered) };
+  const text = `---\n# Source: c/templates/lnd.yaml\n${cluster("lnd", rendered)}`;
+  const { findings } = await checkText(
+    { file: "c", text, renderedFrom: [subchart, template] },
+    readSettings("checkFiles", { isLintOnly: true }),
+  );
+  const position = findings.find(({ rule }) => rule === "ROUTE006")?.position;
+  assert.equal(position?.file, template.file);
+  const lines = template.text.split("\n");
+  assert.ok(position.line > lines.indexOf("            - --port=9092") + 1, "it is in the sidecar");
+  return lines[position.line - 1]?.trim();
+}
+
+test("a finding about a flag points at the template's line that produces it", async () => {
+  const flag = "- --tlscertpath=/tls/tls.cert";
+  for (const line of [
+    "- --tlscertpath={{ .Values.tls.dir }}/tls.cert",
+    '- "--tlscertpath={{ .Values.tls.path }}"',
+    '- {{ printf "--tlscertpath=%s" .Values.tls.path }}',
+  ])
+    assert.equal(await locateCertificate([`# ${flag}`, line], [flag]), line);
+  assert.equal(await locateCertificate(["{{- toYaml .Values.args }}"], [flag]), "args:");
+});
+
+test("a finding about a certificate that no flag names points at lnd's container", async () => {
+  for (const flags of [[], ["- --tlsextradomain=lnd"]])
+    assert.equal(await locateCertificate(flags, flags), "- name: {{ .Chart.Name }}");
+});

@@ -68,17 +68,20 @@ function traceLine(
   const copied =
     kind === "kind: ConfigMap" ? findCopiedLine(lines[index] ?? "", inputs) : undefined;
   if (copied !== undefined) return copied;
-  const chain: string[] = [];
-  for (const line of lines.slice(start, index + 1).reverse()) {
-    if (isStructure(line) && (chain.length === 0 || indentOf(line) < indentOf(chain[0] ?? "")))
-      chain.unshift(line);
+  const chain: Step[] = [];
+  for (let at = index; at >= start; at--) {
+    const [line = "", inner] = [lines[at], chain[0]];
+    if (isStructure(line) && (inner === undefined || indentOf(line) < indentOf(inner.line)))
+      chain.unshift({ line, head: findItemHead(lines, at) });
   }
   const candidates = inputs.filter(({ file, text }) =>
     template === undefined
       ? kind === undefined || text.includes(kind)
       : `/${file}`.endsWith(`/${template}`),
   );
-  const matches = candidates.map(({ file, text }) => ({
+  // A subchart may have a template with the same name, at a longer path.
+  const own = template && candidates.toSorted((a, b) => a.file.length - b.file.length).slice(0, 1);
+  const matches = (own || candidates).map(({ file, text }) => ({
     file,
     ...follow(text.split("\n"), chain, 0, text.split("\n").length),
   }));
@@ -169,13 +172,38 @@ interface Match {
 
 const maxBranches = 4;
 
-/** Follows a chain of nested lines through a range of a file. An equal line scores more than an equal key. */
-function follow(
-  lines: readonly string[],
-  chain: readonly string[],
-  from: number,
-  to: number,
-): Match {
+/** A line of the output, on the path from its document's root to the line that is traced. */
+interface Step {
+  readonly line: string;
+  /** The first line of its list item, such as a container's name. Undefined outside of a list item. */
+  readonly head: string | undefined;
+}
+
+/** Returns the first line of the list item that has the field at `index`. */
+function findItemHead(lines: readonly string[], index: number): string | undefined {
+  const indent = indentOf(lines[index] ?? "");
+  for (let at = index; at >= 0; at--) {
+    const line = lines[at] ?? "";
+    if (!isStructure(line) || indentOf(line) > indent) continue;
+    if (indentOf(line) < indent) return undefined;
+    if (/^\s*- /.test(line)) return line;
+  }
+  return undefined;
+}
+
+/** Rates how likely a line of an input is to produce `wanted`, from 0 (it does not) to 4 (they are equal). */
+function rateLine(line: string, wanted: string, isLast: boolean): number {
+  const [content, goal] = [contentOf(line), contentOf(wanted)];
+  if (content.startsWith("#")) return 0;
+  if (content === goal) return 4;
+  if (producesLine(content, goal) || (isLast && goal.length > 8 && line.includes(goal))) return 3;
+  const flag = /^--[\w.-]+=/.exec(goal)?.[0];
+  if (flag !== undefined) return line.includes(flag) ? 2 : 0;
+  return keyOf(wanted) !== undefined && keyOf(line) === keyOf(wanted) ? 2 : 0;
+}
+
+/** Follows a chain of nested lines through a range of a file, and returns the best match for its end. */
+function follow(lines: readonly string[], chain: readonly Step[], from: number, to: number): Match {
   const [wanted, ...rest] = chain;
   let best: Match = {
     score: 0,
@@ -184,15 +212,12 @@ function follow(
   };
   if (wanted === undefined) return best;
   const found = lines.slice(from, to).flatMap((line, offset) => {
-    const isEqual =
-      contentOf(line) === contentOf(wanted) ||
-      (rest.length === 0 && contentOf(wanted).length > 8 && line.includes(contentOf(wanted)));
-    const score = isEqual
-      ? 2
-      : keyOf(wanted) !== undefined && keyOf(line) === keyOf(wanted)
-        ? 1
-        : 0;
-    return score === 0 ? [] : [{ at: from + offset, line, score }];
+    const at = from + offset;
+    const score = rateLine(line, wanted.line, rest.length === 0);
+    if (score === 0) return [];
+    // Containers have the same fields, so their first lines break the tie.
+    const bonus = wanted.head ? rateLine(findItemHead(lines, at) ?? "", wanted.head, false) / 5 : 0;
+    return [{ at, line, score: score + bonus }];
   });
   const likeliest = found.toSorted(
     (a, b) => b.score - a.score || indentOf(a.line) - indentOf(b.line),

@@ -1,11 +1,12 @@
 import { hasPlaceholder } from "../../model/deployment/launch.ts";
+import type { Position } from "../../model/finding.ts";
 import type { ClientAccess, ResolvedLink } from "../../model/route/resolved-route.ts";
 import type { Surroundings } from "../../model/route/surroundings.ts";
 import { coversHost, isInOtherNamespace, matchesHost, readDnsNames } from "./certificate-names.ts";
 import { brokenLink, type Defect, soundLink, unknownLink } from "./create-link.ts";
 import { type FileOrigin, findFileOrigin } from "./file-origin.ts";
 import type { Member } from "./members.ts";
-import { expandPath, findOutlier, getValue, isEnabled, locateOption } from "./members.ts";
+import { expandPath, findOutlier, getEntry, getValue, isEnabled, locateOption } from "./members.ts";
 
 /** A member's certificate and key. */
 interface KeyPair {
@@ -18,7 +19,11 @@ interface KeyPair {
   readonly ignoresPaths: boolean;
 }
 
-const options = ["tlscertpath", "tlskeypath", "tlsextradomain"];
+/** Returns the option that names a member's certificate or key, or else its container, where they are mounted. */
+function locateFiles(member: Member, option = "tlscertpath"): Position | undefined {
+  const entry = [option, "tlscertpath", "tlskeypath"].map((name) => getEntry(member, name));
+  return entry.find(Boolean)?.position ?? member.node.launch?.position ?? locateOption(member);
+}
 
 /** lnd replaces both paths if lnddir is not its default, even if they are set. */
 function findKeyPair(member: Member, surroundings: Surroundings | undefined): KeyPair {
@@ -64,7 +69,7 @@ export function resolveCertificateLink(
   access: ClientAccess | undefined,
 ): ResolvedLink {
   const [first] = members;
-  const position = locateOption(first, ...options);
+  const position = locateFiles(first);
   const pairs = members.map((member) => findKeyPair(member, surroundings));
   const visible = pairs.filter(({ member }) => member.otherOptions !== "possible");
   const failure = visible.map((pair) => checkFiles(pair) ?? checkRefresh(pair)).find(Boolean);
@@ -167,7 +172,7 @@ function checkFiles({
       member,
       message: `lnd ignores tlscertpath and tlskeypath when lnddir is set, and generates its own certificate at ${certPath}, which clients reject`,
       advice: `Mount the certificate and its key at ${certPath} and ${keyPath}.`,
-      position: locateOption(member, option, ...options),
+      position: locateFiles(member, option),
       isRepairable: true,
     };
   }
@@ -179,7 +184,7 @@ function checkFiles({
     member,
     message: `lnd finds no TLS ${noun} at ${path} (${missing.reason}), and ${outcome}`,
     advice: `Mount the shared ${noun} at ${path}${getValue(member, "lnddir") ? "" : `, or set ${option} to where it is mounted`}.`,
-    position: locateOption(member, option, ...options),
+    position: locateFiles(member, option),
     isRepairable: !isReadOnly || (missing.isRepairable && missing.mount?.kind !== "volume"),
   };
 }
@@ -228,7 +233,7 @@ function explainSeparate(
     member: odd.member,
     message: `${cause}, so ${outcome}`,
     advice: `Mount the same certificate and key on every node, at ${odd.certPath} and ${odd.keyPath}.`,
-    position: locateOption(odd.member, ...options),
+    position: locateFiles(odd.member),
     isRepairable: true,
   };
 }
@@ -276,7 +281,7 @@ function checkClients(
     member,
     message: `${subject} dials ${host}, but the TLS certificate is only valid for ${names.slice(0, 6).join(", ")}`,
     advice: `Issue the certificate for ${host} too.`,
-    position: locateOption(member, ...options),
+    position: locateFiles(member),
     isRepairable: !isProven || mayBeRenamed,
   };
 }
@@ -302,7 +307,7 @@ function checkNames(pair: KeyPair, access: ClientAccess | undefined): Defect | u
     advice: isSupplied(cert)
       ? `Issue the certificate for ${dialed} too.`
       : `Set tlsextradomain=${dialed} on every node, and delete the old certificate.`,
-    position: locateOption(member, ...(isSupplied(cert) ? options : options.toReversed())),
+    position: locateFiles(member, isSupplied(cert) ? undefined : "tlsextradomain"),
     isRepairable: true,
   };
 }
