@@ -77,7 +77,7 @@ test("fix prints a patch that git and patch apply, and --write writes the same",
     const patched = readFileSync(path, "utf8");
     assert.match(
       patched,
-      /"timeout 4 lncli state \| grep -q SERVER_ACTIVE"\]\n {6}periodSeconds: {3}1\n$/,
+      /"timeout 1 lncli state \| grep -q SERVER_ACTIVE"\]\n {6}periodSeconds: {3}1\n$/,
     );
 
     writeFileSync(path, manifest);

@@ -2,6 +2,7 @@ import { lintDeployment } from "../findings/lint-deployment.ts";
 import { ruleTable } from "../findings/rules/rule-table.ts";
 import { type EmbeddedFile, embeddedFiles, maxEmbeddedFiles } from "../formats/embedded-files.ts";
 import { fileKindOf } from "../formats/file-kinds.ts";
+import { proxyFormats } from "../formats/proxies/proxy-formats.ts";
 import { hasShellShebang } from "../formats/scripts/script-kind.ts";
 import type { Deployment } from "../model/deployment/deployment.ts";
 import { isAboutLnd } from "../model/deployment/read-probe.ts";
@@ -98,7 +99,9 @@ async function lintEmbedded(
     if (kind.name === "script" && !isAboutLnd(inner.text)) return undefined;
     const linted = await lintDeployment(kind.read(inner, settings), settings);
     const { findings, notices, unjudged = [] } = linted;
-    const judged = Math.max(0, linted.judged - unjudged.length);
+    // One directive of a proxy can affect all of its pools.
+    const isInDoubt = kind.name in proxyFormats && unjudged.length > 0;
+    const judged = isInDoubt ? 0 : Math.max(0, linted.judged - unjudged.length);
     return { findings, notices: [...notices, ...unjudged], judged };
   } catch (error) {
     if (!(error instanceof SourceError)) throw error;

@@ -10,8 +10,9 @@ import {
   type ProxiedPool,
   peerPort,
 } from "../model/deployment/proxied-pool.ts";
-import type { Linted, LintSettings } from "../model/file-kind.ts";
+import type { Linted, LintSettings, Unjudged } from "../model/file-kind.ts";
 import type { Finding, Notice } from "../model/finding.ts";
+import { formatPosition } from "../model/format.ts";
 import { findCheckTarget, lintHttpCheck, lintOddServers, lintTransport } from "./lint-requests.ts";
 import type { RuleViolation } from "./rule-violation.ts";
 import { createFinding } from "./rules/create-finding.ts";
@@ -60,10 +61,20 @@ export async function lintLndPools(
       ...lndBackends.filter((pool) => !loadBalanced.includes(pool)).flatMap(noticeUnknownCheck),
       ...(nodes === 1 ? directPools.slice(0, 1).map(noticeSingleNode) : []),
     ],
-    unjudged: loadBalanced.flatMap(noticeUnknownCheck),
+    unjudged: [...loadBalanced.flatMap(noticeUnknownCheck), ...listUnevaluated(lndBackends)],
     judged: lndBackends.length,
     nodes: directPools.length === 0 ? undefined : nodes,
   };
+}
+
+/** Describes the directives that the rules skipped, each once even if it affects several pools. */
+export function listUnevaluated(pools: readonly ProxiedPool[]): readonly Unjudged[] {
+  const all = pools.flatMap(({ unevaluated = [] }) => unevaluated);
+  const distinct = new Map(all.map((item) => [formatPosition(item.position), item]));
+  return [...distinct.values()].map(({ name, remedy = "check a copy without it", ...rest }) => ({
+    message: `${name} can change routing or health, and was not evaluated: ${remedy}`,
+    ...rest,
+  }));
 }
 
 function noticeSingleNode({ subject, position }: ProxiedPool): Notice {

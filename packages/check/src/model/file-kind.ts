@@ -90,6 +90,8 @@ export interface Unjudged extends Notice {
    * result.
    */
   readonly subject?: string;
+  /** Whether it is a part of a proxy's configuration that running the proxy does not evaluate either. */
+  readonly isExternal?: boolean;
 }
 
 /**

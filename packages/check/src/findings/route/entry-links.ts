@@ -7,6 +7,7 @@ import type { Workload } from "../../model/deployment/workload.ts";
 import type { LintSettings } from "../../model/file-kind.ts";
 import type { Finding } from "../../model/finding.ts";
 import type { NodeGroup, ResolvedLink } from "../../model/route/resolved-route.ts";
+import { listUnevaluated } from "../lint-pools.ts";
 import type { ProbeResults } from "../probes/probe-results.ts";
 import { describeAccess } from "./entry/client-access.ts";
 import { applyClients } from "./entry/clients.ts";
@@ -187,6 +188,11 @@ async function resolveProxyLink(
   const { findings, unjudged = [] } = await lintRoutedPools(pools, context, settings);
   const all = [...backendFindings, ...findings];
   const link = { text, position };
+  const [skipped] = listUnevaluated(traced.map(({ pool }) => pool));
+  if (skipped !== undefined) {
+    const unknown = { text, position: skipped.position ?? position, isUnreadable: true };
+    return createLink({ ...unknown, status: "unknown", advice: `Its ${skipped.message}.` }, all);
+  }
   const [unverified] = unjudged;
   if (unverified !== undefined) {
     const advice = `Let it check /v1/state on lnd's REST port: ${unverified.message}.`;

@@ -32,6 +32,7 @@ export function relocateConfig(
           : check,
       ),
       idleLimits: pool.idleLimits.map(({ edit: _edit, ...limit }) => relocate(limit)),
+      unevaluated: (pool.unevaluated ?? []).map(relocate),
       ...(leak && { leak: relocate(leak) }),
       ...(transportPosition && { transportPosition: locate(transportPosition) }),
       ...(detectPosition && { detectPosition: locate(detectPosition) }),

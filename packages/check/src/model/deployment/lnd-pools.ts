@@ -50,6 +50,7 @@ export function lndPools<Pool extends ProxiedPool>(pools: readonly Pool[]): read
 function isCertainlyLnd(pool: ProxiedPool): boolean {
   const { subject, servers, check, ownText = "" } = pool;
   if (pool.choosesElsewhere !== true && leadsToLeaderProxy(pool)) return true;
+  if (check.kind === "unknown" && isLeaderProxy(subject)) return true;
   const names = [subject, ...servers.map(({ name, host }) => `${name} ${host}`)].join(" ");
   if (isAboutLnd(names) || (check.kind === "http" && isAboutLnd(check.path))) return true;
   if (/lightning/i.test(names) && servers.some(({ port }) => isGrpcPort(port))) return true;

@@ -144,6 +144,16 @@ export interface Fix {
   readonly edits?: readonly Edit[];
 }
 
+/** A directive that can change a pool's routing or health, and that the rules do not evaluate. */
+export interface UnevaluatedDirective {
+  readonly name: string;
+  readonly position: Position;
+  /** The step that leads to a verdict. Default: `check a copy without it`. */
+  readonly remedy?: string;
+  /** Whether it depends on other files, hosts or variables, so that a test run does not evaluate it either. */
+  readonly isExternal?: boolean;
+}
+
 /** A group of servers that a proxy balances between, independent of the proxy's format. */
 export interface ProxiedPool {
   /** For example `backend lnd_grpc`. */
@@ -187,5 +197,7 @@ export interface ProxiedPool {
   readonly ownText?: string;
   /** The text of the whole file. */
   readonly fileText?: string;
+  /** Any of these makes a pass inconclusive. Default: none. */
+  readonly unevaluated?: readonly UnevaluatedDirective[];
   readonly fixes: { readonly [Id in RuleId]?: Fix };
 }

@@ -13,6 +13,7 @@ import { replaceAt, type Word, withComment } from "../text/config-text.ts";
 import { allDirectives } from "../text/read-blocks.ts";
 import { parseProxyDuration } from "../time-span.ts";
 import type { CaddySegment, CaddySite } from "./caddy-site.ts";
+import { findUnevaluated } from "./caddy-unevaluated.ts";
 import { type Caddyfile, segmentOf } from "./read-caddyfile.ts";
 
 /** An upstream's address, and the word that contains it. */
@@ -67,6 +68,7 @@ function readPool(site: CaddySite, segment: CaddySegment, file: Caddyfile): Cadd
       " ",
     ),
     fileText: file.text,
+    unevaluated: findUnevaluated(site, segment, file),
     idleLimits: idle.flatMap((item) => readIdleLimit(item, file)),
     fixes: {
       PROXY001: {

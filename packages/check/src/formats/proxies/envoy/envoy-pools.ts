@@ -23,10 +23,14 @@ import type { Edit } from "../../../model/finding.ts";
 import { type CheckSchedule, computeDetection } from "../detection.ts";
 import { parseProxyDuration, timeoutOrDefault } from "../time-span.ts";
 import { routesTo, tcpProxiesTo, terminatesTls } from "./envoy-traffic.ts";
+import { findUnevaluated } from "./envoy-unevaluated.ts";
 
 /** Returns a pool for each cluster of a static configuration. */
 export function envoyPools(root: YamlNode): readonly ProxiedPool[] {
-  return itemsAt(root, "static_resources", "clusters").map((cluster) => readPool(cluster, root));
+  return itemsAt(root, "static_resources", "clusters").map((cluster) => ({
+    ...readPool(cluster, root),
+    unevaluated: findUnevaluated(cluster, root),
+  }));
 }
 
 function readPool(cluster: YamlNode, root: YamlNode): ProxiedPool {

@@ -19,6 +19,7 @@ import {
 import { buildFixes } from "./haproxy-fixes.ts";
 import type { HaproxyPool } from "./haproxy-pool.ts";
 import { type HaproxyServer, readServers } from "./haproxy-server.ts";
+import { findUnevaluated } from "./haproxy-unevaluated.ts";
 import { type HaproxyFile, type HaproxySection, lastLine, startsWith } from "./read-haproxy.ts";
 
 /**
@@ -94,6 +95,10 @@ function readPool(section: HaproxySection, file: HaproxyFile): HaproxyPool {
       .map((item) => withComment(file, item.head.from, item.lines.at(-1)?.nextFrom ?? head.to))
       .join("\n"),
     fileText: file.text,
+    unevaluated: findUnevaluated(
+      { sections: [section, checkedSection, ...frontends], checkLines, checkedServers },
+      file,
+    ),
   } as const;
   return { ...pool, fixes: buildFixes({ ...pool, checkLines, file }) };
 }

@@ -1,4 +1,9 @@
-import type { BodyMatch, PoolCheck, ProxiedPool } from "../../../model/deployment/proxied-pool.ts";
+import type {
+  BodyMatch,
+  PoolCheck,
+  ProxiedPool,
+  UnevaluatedDirective,
+} from "../../../model/deployment/proxied-pool.ts";
 import { SourceError } from "../../../model/files/source-error.ts";
 import type { SourceText } from "../../../model/files/source-text.ts";
 import { type ConfigText, configText, withComment } from "../text/config-text.ts";
@@ -40,12 +45,39 @@ function readPool({ words, block = [], from, to }: Directive, file: ConfigText):
     idleLimits: [],
     ownText: withComment(file, from, to),
     fileText: file.text,
+    unevaluated: findUnevaluated(block, file),
     fixes: { PROXY001: { advice }, PROXY007: { advice } },
   };
 }
 
+const isChecker = ({ name }: Directive) => /^[A-Z]+_(CHECK|GET)$/.test(name.text);
+
+/** Lists what the rules skip in a `virtual_server`. They evaluate only the first server's first checker. */
+function findUnevaluated(block: readonly Directive[], file: ConfigText): UnevaluatedDirective[] {
+  const locate = ({ name }: Directive) => ({
+    name: name.text,
+    position: file.at(name.from, name.to),
+  });
+  const servers = block.filter(({ name }) => name.text === "real_server");
+  // Each server may have its own port.
+  const describeCheck = (server: Directive | undefined) =>
+    JSON.stringify(readCheck(server, file), (key, value: unknown) =>
+      /position$|^port$/i.test(key) ? undefined : value,
+    );
+  const remedy = "check a copy in which all servers have the same checker";
+  return [
+    ...allDirectives(block)
+      .filter(({ name }) => /^(?:sorry_server|include\w?)$/.test(name.text))
+      .map(locate),
+    ...servers.flatMap((server) => (server.block ?? []).filter(isChecker).slice(1)).map(locate),
+    ...servers
+      .filter((server) => describeCheck(server) !== describeCheck(servers[0]))
+      .map((server) => ({ ...locate(server), name: "a real_server with another checker", remedy })),
+  ];
+}
+
 function readCheck(server: Directive | undefined, file: ConfigText): PoolCheck | undefined {
-  const found = server?.block?.find(({ name }) => /^[A-Z]+_(CHECK|GET)$/.test(name.text));
+  const found = server?.block?.find(isChecker);
   if (found === undefined) return undefined;
   const { name, block } = found;
   const position = file.at(found.from, name.to);

@@ -1,4 +1,8 @@
-import type { IdleLimit, ProxiedPool } from "../../../model/deployment/proxied-pool.ts";
+import type {
+  IdleLimit,
+  ProxiedPool,
+  UnevaluatedDirective,
+} from "../../../model/deployment/proxied-pool.ts";
 import {
   findEntry,
   itemsAt,
@@ -38,6 +42,7 @@ export function ingressPools(root: YamlNode): readonly ProxiedPool[] {
     const { position } = service;
     return [
       {
+        unevaluated: findSnippets(root),
         subject: `Ingress ${name}, service ${host}`,
         position,
         servers: [{ name: host, host, ...(port > 0 && { port }), position }],
@@ -79,4 +84,15 @@ function isNginx(root: YamlNode): boolean {
     textAt(annotations, "kubernetes.io/ingress.class") ??
     "";
   return kind.includes("nginx") || names.some((name) => name.startsWith(prefix));
+}
+
+/** Lists the annotations that add a script, another target or an include to nginx's configuration. */
+function findSnippets(root: YamlNode): readonly UnevaluatedDirective[] {
+  return ["configuration-snippet", "server-snippet", "stream-snippet"].flatMap((name) => {
+    const entry = findEntry(nodeAt(root, "metadata", "annotations"), `${prefix}${name}`);
+    const canRoute = /_by_lua|\b(?:proxy_pass|grpc_pass|include)\s/.test(
+      textAt(entry?.value) ?? "",
+    );
+    return entry !== undefined && canRoute ? [{ name, position: entry.keyPosition }] : [];
+  });
 }

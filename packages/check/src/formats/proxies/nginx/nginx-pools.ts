@@ -13,6 +13,7 @@ import { allDirectives, findDirective } from "../text/read-blocks.ts";
 import { timeoutOrDefault } from "../time-span.ts";
 import { readHealthCheck } from "./nginx-check.ts";
 import type { NginxPass } from "./nginx-pass.ts";
+import { findUnevaluated, findUnresolvedPasses } from "./nginx-unevaluated.ts";
 import { around, findInherited, type NginxDirective, type NginxFile } from "./read-nginx.ts";
 
 /**
@@ -98,12 +99,16 @@ const isOn = (directive: NginxDirective, name: string) =>
 /** Returns a pool for each distinct `proxy_pass` or `grpc_pass` target. */
 export function nginxPools(file: NginxFile, notices: Notice[]): readonly NginxPool[] {
   const byTarget = new Map<string, NginxPass[]>();
-  for (const pass of findPasses(file)) {
+  const resolved = findPasses(file);
+  const unresolved = findUnresolvedPasses(allDirectives(file.directives), resolved, file);
+  for (const pass of resolved) {
     byTarget.set(pass.target, [...(byTarget.get(pass.target) ?? []), pass]);
   }
   const pools = [...byTarget.values()].flatMap((passes) => {
     const [first] = passes;
-    return first === undefined ? [] : [readPool(first, passes, file)];
+    if (first === undefined) return [];
+    const unevaluated = [...findUnevaluated(passes, file), ...unresolved];
+    return [{ ...readPool(first, passes, file), unevaluated }];
   });
   for (const { passes } of lndPools(pools)) {
     notices.push(...passes.flatMap((pass) => bufferNotices(pass, file)));

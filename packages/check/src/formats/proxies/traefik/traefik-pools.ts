@@ -3,6 +3,7 @@ import type {
   PooledServer,
   ProxiedPool,
   Transport,
+  UnevaluatedDirective,
 } from "../../../model/deployment/proxied-pool.ts";
 import {
   booleanAt,
@@ -45,7 +46,12 @@ export function traefikPools(root: YamlNode): readonly ProxiedPool[] {
         transport === "tls" &&
         itemsAt(tls, "rootCAs").length === 1 &&
         !booleanAt(tls, "insecureSkipVerify");
-      return [{ ...servicePool({ ...service, ownText: ownText.join(" ") }), verifiesServers }];
+      const unevaluated = [
+        ...serviceRouters.flatMap((router) => findPlugins(router.value, nodeAt(root, protocol))),
+        ...findForeignMembers(value, services),
+      ];
+      const pool = servicePool({ ...service, ownText: ownText.join(" ") });
+      return [{ ...pool, verifiesServers, unevaluated }];
     });
   });
 }
@@ -62,13 +68,43 @@ function findBalancers(
   const balancer = nodeAt(service, "loadBalancer");
   if (balancer !== undefined) return [balancer];
   if (isNested) return [];
-  const names = [
-    ...itemsAt(service, "weighted", "services").map((item) => textAt(item, "name")),
-    ...["service", "fallback"].map((key) => textAt(service, "failover", key)),
-  ];
-  return names.flatMap((name) =>
-    findBalancers(nodeAt(services, name ?? "") ?? service, services, true),
+  return listMembers(service).flatMap((name) =>
+    findBalancers(nodeAt(services, toLocalName(name)) ?? service, services, true),
   );
+}
+
+/** Returns the names of a weighted or failover service's members. */
+function listMembers(service: YamlNode): readonly YamlNode[] {
+  return [
+    ...itemsAt(service, "weighted", "services").map((item) => nodeAt(item, "name")),
+    ...["service", "fallback"].map((key) => nodeAt(service, "failover", key)),
+  ].filter((name) => name !== undefined);
+}
+
+const toLocalName = (name: YamlNode) => textAt(name)?.replace(/@file$/, "") ?? "";
+
+/** Lists the members of a service whose servers are not in the file, or are nested more deeply. */
+function findForeignMembers(service: YamlNode, services: YamlNode): UnevaluatedDirective[] {
+  return listMembers(service)
+    .filter((name) => nodeAt(services, toLocalName(name), "loadBalancer") === undefined)
+    .map((name) => ({
+      name: `service ${textAt(name)}`,
+      position: name.position,
+      remedy: "check a copy that defines it as a loadBalancer",
+    }));
+}
+
+/** Lists the plugins among a router's middlewares, including those in chains. They run a user's code. */
+function findPlugins(router: YamlNode, section: YamlNode | undefined): UnevaluatedDirective[] {
+  const names = new Set(itemsAt(router, "middlewares").map(toLocalName));
+  const plugins: UnevaluatedDirective[] = [];
+  for (const name of names) {
+    const middleware = nodeAt(section, "middlewares", name);
+    for (const item of itemsAt(middleware, "chain", "middlewares")) names.add(toLocalName(item));
+    const position = findEntry(middleware, "plugin")?.keyPosition;
+    if (position !== undefined) plugins.push({ name: `plugin ${name}`, position });
+  }
+  return plugins;
 }
 
 /** A Traefik service from a file, container labels or an IngressRoute. */

@@ -1,0 +1,32 @@
+import type { UnevaluatedDirective } from "../../../model/deployment/proxied-pool.ts";
+import type { CaddySegment, CaddySite } from "./caddy-site.ts";
+import type { Caddyfile } from "./read-caddyfile.ts";
+
+/** Lists the directives that can change a `reverse_proxy`'s routing or health, and that the rules do not evaluate. */
+export function findUnevaluated(
+  site: CaddySite,
+  { block = [] }: CaddySegment,
+  file: Caddyfile,
+): readonly UnevaluatedDirective[] {
+  const locate = ({ name, from, to }: CaddySegment) => ({
+    name: name.text,
+    position: file.at(from, to),
+    isExternal: true,
+  });
+  // Only `dynamic a NAME PORT` and its like are read as upstreams.
+  const isSkipped = ({ name, args }: CaddySegment) =>
+    /^(?:health_upstream|dynamic_upstreams)$/.test(name.text) ||
+    (name.text === "dynamic" && args.length < 2);
+  const hasBraces = file.text[site.bodyFrom - 1] === "{";
+  const isInSite = (segment: CaddySegment): boolean => {
+    if (segment.parent !== undefined) return isInSite(segment.parent);
+    // Any site may import a snippet.
+    if (segment.name.text.startsWith("(")) return true;
+    return hasBraces ? segment.from === site.from : segment.from > site.from;
+  };
+  const remedy = "check a copy with the imported text in its place";
+  return [
+    ...block.filter(isSkipped).map(locate),
+    ...file.foreignImports.filter(isInSite).map((item) => ({ ...locate(item), remedy })),
+  ];
+}

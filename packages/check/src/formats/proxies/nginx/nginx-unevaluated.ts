@@ -1,0 +1,72 @@
+import type { UnevaluatedDirective } from "../../../model/deployment/proxied-pool.ts";
+import { findDirective } from "../text/read-blocks.ts";
+import type { NginxPass } from "./nginx-pass.ts";
+import type { NginxDirective, NginxFile } from "./read-nginx.ts";
+
+/** Matches the directives that run Lua, Perl or JavaScript, except those that only log. */
+const scripts =
+  /^(?:(?!log_)\w+_by_lua\w*|perl(?:_set)?|js_(?:access|content|filter|periodic|preread|set))$/;
+/** Matches the usual names of included files that only have MIME types, headers or TLS settings. */
+const harmlessFiles = /(?:mime\.types|_params|(?:ssl|tls)[^/]*)$/;
+
+/** Lists the directives that can change where these passes lead, and that the rules do not evaluate. */
+export function findUnevaluated(
+  passes: readonly NginxPass[],
+  file: NginxFile,
+): readonly UnevaluatedDirective[] {
+  const blocks = new Set<NginxDirective>();
+  for (const { directive, upstream } of passes) {
+    if (upstream !== undefined) blocks.add(upstream);
+    for (let at = directive.parent; at !== undefined; at = at.parent) blocks.add(at);
+  }
+  const inScope = [...file.directives, ...[...blocks].flatMap(({ block = [] }) => block)];
+  const locate = ({ name }: NginxDirective) => ({
+    name: name.text,
+    position: file.at(name.from, name.to),
+  });
+  // An include outside of a server or an upstream usually adds other sites.
+  const isIncluded = ({ name, args, parent }: NginxDirective) =>
+    name.text === "include" &&
+    !/^(?:http|stream)$/.test(parent?.name.text ?? "http") &&
+    !harmlessFiles.test(args[0]?.text ?? "");
+  const matchNames = passes.flatMap(
+    ({ directive }) => findDirective(directive.parent?.block, "health_check")?.args ?? [],
+  );
+  const conditions = inScope
+    .filter(({ name }) => name.text === "match")
+    .filter(({ args }) => matchNames.some(({ text }) => text === `match=${args[0]?.text}`))
+    .flatMap(({ block = [] }) =>
+      block.filter(({ name }) => /^(?:header|require)$/.test(name.text)),
+    );
+  return [
+    ...inScope
+      .filter(({ name }) => scripts.test(name.text))
+      .map((item) => ({ ...locate(item), remedy: "check a copy without scripts" })),
+    ...inScope.filter(isIncluded).map((item) => ({
+      ...locate(item),
+      remedy: "check a copy with the included text in its place",
+      isExternal: true,
+    })),
+    ...conditions.map(locate),
+  ];
+}
+
+/** Lists the passes that name lnd, and that belong to no pool because their target is an unknown variable. */
+export function findUnresolvedPasses(
+  all: readonly NginxDirective[],
+  resolved: readonly NginxPass[],
+  file: NginxFile,
+): readonly UnevaluatedDirective[] {
+  return all
+    .filter(
+      ({ name, args }) =>
+        /^(?:proxy|grpc)_pass$/.test(name.text) && /lnd/i.test(args[0]?.text ?? ""),
+    )
+    .filter((item) => !resolved.some(({ directive }) => directive === item))
+    .map(({ name, from, to }) => ({
+      name: `${name.text} to a variable`,
+      position: file.at(from, to),
+      remedy: "check a copy that names its target",
+      isExternal: true,
+    }));
+}
