@@ -126,6 +126,8 @@ function createLink(
     status: "broken",
     text: link.text,
     ...(position && { position }),
+    // A warning does not fail the check, so what was not understood must still keep it from passing.
+    ...(link.isUnreadable && link.advice && { isUnreadable: true, advice: link.advice }),
     findings,
   };
 }
