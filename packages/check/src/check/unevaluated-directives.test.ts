@@ -165,7 +165,10 @@ test("Lua in a ConfigMap or in a mounted file keeps the check from passing", asy
   const proxy = `  proxy: {image: haproxy, ports: ["10009:10009"], volumes: ["./haproxy.cfg:/usr/local/etc/haproxy/haproxy.cfg"]}\n`;
   const mounted = config.replace(/10\.0\.0\.(\d)/g, "lnd$1");
   const readFile = (path: string) => (path.endsWith("haproxy.cfg") ? mounted : undefined);
-  const source = { file: "compose.yaml", text: wiredCompose.replaceAll("--bitcoin.signet", "$& --restlisten=:8080") + proxy };
+  const source = {
+    file: "compose.yaml",
+    text: wiredCompose.replaceAll("--bitcoin.signet", "$& --restlisten=:8080") + proxy,
+  };
   const { unjudged = [] } = await judgeFile(source, { contract: "serving", readFile });
   assert.match(unjudged[0]?.message ?? "", /^HAProxy\. Its lua-load .*check a copy without Lua/);
   assert.match(unjudged[0]?.position?.file ?? "", /haproxy\.cfg$/);
