@@ -69,7 +69,6 @@ export {
   type ActiveFault,
   type ClusterLink,
   describeFault,
-  FaultConflictError,
   FaultError,
   type FaultField,
   type FaultName,

@@ -1,6 +1,5 @@
 import {
   CounterpartyError,
-  FaultConflictError,
   FaultError,
   NodeStateError,
   OverrideError,
@@ -29,7 +28,7 @@ const counterpartyStatuses = { invalid: 400, notFound: 404, conflict: 409 };
 function toHttpStatus(error: unknown): number {
   if (error instanceof CounterpartyError) return counterpartyStatuses[error.kind];
   if (error instanceof NotFoundError) return 404;
-  if (error instanceof NodeStateError || error instanceof FaultConflictError) return 409;
+  if (error instanceof NodeStateError) return 409;
   if (error instanceof TimeError || error instanceof ConflictError) return 409;
   if (error instanceof OverrideError || error instanceof FaultError) return 400;
   if (error instanceof BadRequestError || error instanceof RangeError) return 400;

@@ -123,7 +123,7 @@ const paths: Paths = {
     get: {
       ...jsonOperation("etcd's keys, in ascending order: at most 1,000.", {
         reply: listOf(ref("Key")),
-        errorStatuses: [400, 409],
+        errorStatuses: [400],
       }),
       parameters: [
         query("prefix", "Only keys with this prefix."),
@@ -137,12 +137,12 @@ const paths: Paths = {
         properties: { key: { type: "string" }, value: { type: "string" } },
         required: ["key", "value"],
       },
-      errorStatuses: [400, 409],
+      errorStatuses: [400],
     }),
     delete: {
       ...jsonOperation("Deletes a key.", {
         reply: { type: "object", properties: { deleted: { type: "string" } } },
-        errorStatuses: [400, 404, 409],
+        errorStatuses: [400, 404],
       }),
       parameters: [{ ...query("key", "The key."), required: true }],
     },
@@ -150,14 +150,14 @@ const paths: Paths = {
   "/api/etcd/leases": {
     get: jsonOperation("etcd's leases, in order of expiry.", {
       reply: listOf(ref("Lease")),
-      errorStatuses: [400, 409],
+      errorStatuses: [400],
     }),
   },
   "/api/etcd/leases/{id}": {
     delete: jsonOperation("Expires a lease immediately.", {
       reply: listOf(ref("Lease")),
       pathParams: { id: "In hexadecimal, as etcdctl prints it." },
-      errorStatuses: [400, 404, 409],
+      errorStatuses: [400, 404],
     }),
   },
   "/api/etcd/dump": {
@@ -166,7 +166,6 @@ const paths: Paths = {
       responses: {
         200: { description: "Done.", content: { "application/jsonl": {} } },
         400: { description: errorDescriptions[400], content: json(ref("Error")) },
-        409: { description: errorDescriptions[409], content: json(ref("Error")) },
       },
     },
     put: {
@@ -239,7 +238,7 @@ const paths: Paths = {
       reply: ref("Program"),
       status: 201,
       body: { type: "object", properties: { name: { type: "string" } }, required: ["name"] },
-      errorStatuses: [400, 409],
+      errorStatuses: [400],
     }),
   },
   "/api/programs/{name}": {

@@ -1,4 +1,4 @@
-import { FaultConflictError, FaultError } from "../faults/fault-kind.ts";
+import { FaultError } from "../faults/fault-kind.ts";
 import type { ManagedEtcd, ManagedMember } from "../runtimes/cluster-runtime.ts";
 import type { EtcdReplica } from "../runtimes/etcd-replica.ts";
 import type { EtcdStore } from "../runtimes/etcd-store.ts";
@@ -53,7 +53,7 @@ export function createEtcdProcess(
     get store() {
       const { store } = requireManaged();
       if (store !== undefined) return store;
-      throw new FaultConflictError(
+      throw new FaultError(
         server.isListening
           ? "etcd's keys are not available, because it is simulated or all its members are down"
           : "etcd is down: start it first",

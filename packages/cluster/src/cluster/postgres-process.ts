@@ -1,4 +1,4 @@
-import { FaultConflictError, type Undo } from "../faults/fault-kind.ts";
+import { FaultError, type Undo } from "../faults/fault-kind.ts";
 import type { ManagedPostgres } from "../runtimes/managed-postgres.ts";
 import { withoutPassword } from "../runtimes/node-flags.ts";
 import type { Timeline } from "../timeline/timeline.ts";
@@ -66,7 +66,7 @@ export function createPostgresProcess(
   return Object.assign(toServerProcess(server, timeline), {
     async lockTable(table: string) {
       if (isRunning && !isPaused) return postgres.lockTable(table);
-      throw new FaultConflictError("Postgres is stopped or paused, so no table can be locked");
+      throw new FaultError("Postgres is stopped or paused, so no table can be locked");
     },
   });
 }

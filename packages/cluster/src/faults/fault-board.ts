@@ -3,7 +3,6 @@ import { checkOptions, convertDurations, type WithDurations } from "@leaderlab/o
 import type { ActiveFault, InjectOptions } from "./active-fault.ts";
 import {
   type AppliedToxic,
-  FaultConflictError,
   FaultError,
   type FaultTargets,
   type RuntimeKind,
@@ -121,7 +120,7 @@ export function createFaultBoard(
       const spec = parseFaultSpec(convertDurations<object>(input));
       checkInjection(spec, forMs, targets.fabric);
       if (activeFaults.size >= maxFaults) {
-        throw new FaultConflictError(`${maxFaults} faults are already active; undo some first`);
+        throw new FaultError(`${maxFaults} faults are already active; undo some first`);
       }
       const meter =
         "countsHits" in options && options.countsHits ? new FaultMeter(spec, clock) : undefined;

@@ -60,9 +60,6 @@ export class FaultError extends Error {
   override readonly name = "FaultError";
 }
 
-/** A FaultError for a valid request that the cluster's state rules out, such as a stopped etcd. */
-export class FaultConflictError extends FaultError {}
-
 /** The definition of one kind of fault. */
 export interface FaultKind<Schema extends z.ZodType = z.ZodType> {
   /**

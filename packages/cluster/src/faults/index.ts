@@ -4,7 +4,6 @@ export { createFaultBoard, type FaultBoard, type FaultChange } from "./fault-boa
 export { type FaultField, fieldsOfFault } from "./fault-fields.ts";
 export {
   type AppliedToxic,
-  FaultConflictError,
   FaultError,
   type FaultKind,
   type FaultTargets,

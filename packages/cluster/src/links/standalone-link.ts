@@ -5,7 +5,6 @@ import {
   createFaultBoard,
   describeFault,
   type FaultBoard,
-  FaultConflictError,
   FaultError,
   type FaultTargets,
   type LinkName,
@@ -124,8 +123,7 @@ async function handleRequest(
   } catch (error) {
     const isBadRequest = error instanceof FaultError || error instanceof SyntaxError;
     const message = error instanceof Error ? error.message : String(error);
-    const status = isBadRequest ? 400 : 500;
-    reply(error instanceof FaultConflictError ? 409 : status, { error: message });
+    reply(isBadRequest ? 400 : 500, { error: message });
   }
 }
 

@@ -1,11 +1,6 @@
 import type { Clock, Random } from "@leaderlab/clock";
 import type { ClientUrlMapper } from "@leaderlab/etcd-server";
-import {
-  FaultConflictError,
-  FaultError,
-  formatLinkName,
-  parseLinkName,
-} from "../../faults/index.ts";
+import { FaultError, formatLinkName, parseLinkName } from "../../faults/index.ts";
 import { Link } from "../../links/link.ts";
 import type { LinkRegistry } from "../../links/link-registry.ts";
 import type { Relay } from "../../links/relay.ts";
@@ -44,10 +39,10 @@ export class ProgramLinks {
       throw new FaultError(`"${name}" is not a valid program name: use letters, digits, . _ and -`);
     }
     if (registry.names.includes(formatLinkName(link))) {
-      throw new FaultConflictError(`there is a link ${formatLinkName(link)} already`);
+      throw new FaultError(`there is a link ${formatLinkName(link)} already`);
     }
     if (this.#relays.size >= maxPrograms) {
-      throw new FaultConflictError(`${maxPrograms} programs already have a link; remove one first`);
+      throw new FaultError(`${maxPrograms} programs already have a link; remove one first`);
     }
     const programLink = new Link({
       name: link,

@@ -10,7 +10,7 @@ import {
   type Fault,
 } from "@leaderlab/etcd-server";
 import { type PausableEtcd, startPausableEtcd } from "@leaderlab/etcd-server/pausable";
-import { FaultConflictError, FaultError, type RpcFault, type Undo } from "../../faults/index.ts";
+import { FaultError, type RpcFault, type Undo } from "../../faults/index.ts";
 import { isFromForeignSite } from "../../links/foreign-site.ts";
 import type { ManagedEtcd } from "../cluster-runtime.ts";
 import type { EtcdSettings } from "../etcd-flags.ts";
@@ -158,9 +158,7 @@ export class SocketsEtcd implements ManagedEtcd {
 
   injectFault(fault: RpcFault): Undo {
     if (this.#server === undefined)
-      throw new FaultConflictError(
-        "etcd is stopped, so the fault would have no effect; start etcd first",
-      );
+      throw new FaultError("etcd is stopped, so the fault would have no effect; start etcd first");
     const injected = { fault, undo: injectServerFault(this.#server, fault) };
     this.#faults.add(injected);
     return () => {

@@ -11,7 +11,7 @@ import {
   type MemberStartOptions,
   startEtcdCluster,
 } from "@leaderlab/etcd-server";
-import { FaultConflictError, FaultError, type RpcFault, type Undo } from "../../faults/index.ts";
+import { FaultError, type RpcFault, type Undo } from "../../faults/index.ts";
 import type {
   ClosableEtcdClient,
   ManagedEtcd,
@@ -154,9 +154,7 @@ export class SocketsMembers implements ManagedEtcd {
   injectFault(fault: RpcFault): Undo {
     const running = this.#cluster.members.filter(({ isRunning }) => isRunning);
     if (running.length === 0)
-      throw new FaultConflictError(
-        "etcd is stopped, so the fault would have no effect; start etcd first",
-      );
+      throw new FaultError("etcd is stopped, so the fault would have no effect; start etcd first");
     const undos = running.map((member) => injectServerFault(member, fault));
     return () => {
       for (const undo of undos) undo();
@@ -183,12 +181,12 @@ function startMembers(
 function readOnlyStore(cluster: EtcdCluster): EtcdStore {
   const inspectLeader = (): Inspection => {
     if (cluster.leader !== undefined) return cluster.leader.inspection;
-    throw new FaultConflictError(
+    throw new FaultError(
       "etcd's keys are not available, because it has no leader. Start a majority of its members",
     );
   };
   const rejectWrite = () => {
-    throw new FaultConflictError(
+    throw new FaultError(
       "the keys of an etcd cluster can only be changed by a client, such as etcdctl. Use one, or start etcd with a single member",
     );
   };
