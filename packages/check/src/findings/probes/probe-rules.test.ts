@@ -119,6 +119,19 @@ test("PROBE005 is silent where the pattern allows UNLOCKED on purpose, or matche
   }
 });
 
+test("PROBE005 accepts a match of UNLOCKED where the contract or the role wants one", async () => {
+  const { rules } = linterOf("PROBE005");
+  const script = "lncli state | grep -qE 'NON_EXISTING|LOCKED|ACTIVE'";
+  assert.deepEqual(await rules(script, { contract: "leader" }), []);
+  assert.deepEqual(await rules(script), ["PROBE005"]);
+  const isAlive = "lncli state | grep -qE 'WAITING|NON_EXISTING|LOCKED|ACTIVE'";
+  assert.deepEqual(await rules(isAlive, { role: "liveness" }), []);
+  assert.deepEqual(await rules(isAlive, { role: "startup" }), []);
+  assert.deepEqual(await rules("lncli state | grep -q LOCKED", { contract: "leader" }), [
+    "PROBE005",
+  ]);
+});
+
 test("PROBE006 and PROBE007 accept probes that pass on a standby", async () => {
   const { inManifest } = linterOf("PROBE006", "PROBE007");
   const exec = (script: string) => `exec: {command: [sh, -c, "${script}"]}`;

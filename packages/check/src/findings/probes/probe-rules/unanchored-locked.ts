@@ -17,6 +17,12 @@ export const unanchoredLocked: ProbeRule<"PROBE005"> = {
       "until lncli state | grep -qw LOCKED; do sleep 1; done; lncli unlock --stdin </run/secrets/wallet",
   },
   *check(probe) {
+    // These probes may pass in every state of a leader, so matching UNLOCKED is no mistake.
+    const mayPassUnlocked =
+      probe.settings.contract === "leader" || probe.role === "liveness" || probe.role === "startup";
+    const passesWhenOpen =
+      probe.verdict("UNLOCKED") === "yes" && probe.verdict("SERVER_ACTIVE") === "yes";
+    if (mayPassUnlocked && passesWhenOpen && !probe.unlocksWallet) return;
     const matchingGrepRuns = (probe.script?.getRun("UNLOCKED")?.programs ?? []).filter(
       ({ name, exitCode }) => /grep$/.test(name) && exitCode === 0,
     );
