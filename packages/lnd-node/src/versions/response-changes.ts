@@ -62,7 +62,7 @@ export const responseChanges = {
     "In `lncli listchannels` and `closedchannels`, `chan_id` is the 32-byte channel ID, and the number is in `scid`. The RPCs are unchanged.",
     { methods: lightning("ListChannels", "ClosedChannels") },
   ),
-  statusTexts: simulated("0.19", "Eleven methods that returned `{}` have a `status` text.", {
+  statusTexts: simulated("0.19", "Ten methods that returned `{}` have a `status` text.", {
     isApiChange: true,
   }),
   closeWithHtlcs: simulated("0.19", "The error for a channel with pending HTLCs has a new text.", {
