@@ -137,7 +137,11 @@ test("the example of scripted etcd clients passes", async () => {
 test("timing prints what docs/lessons.md shows for its lnd.conf", async () => {
   const limits = "--max-outage 2m --max-overlap 15s";
   const path = join(root, "examples/scenarios/lnd.conf");
-  const { stdout } = await runAt(["timing", path, "--simulate=0", ...limits.split(" ")]);
-  for (const command of ["timing lnd.conf\n", limits])
-    assertPrints(stdout, readSampleOutput("docs/lessons.md", command));
+  for (const [command, flags] of [
+    ["timing lnd.conf\n", []],
+    [limits, limits.split(" ")],
+  ] as const) {
+    const { stdout } = await runAt(["timing", path, "--simulate=0", ...flags]);
+    assertPrints(stdout.replace(path, "lnd.conf"), readSampleOutput("docs/lessons.md", command));
+  }
 });
