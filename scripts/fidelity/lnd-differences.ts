@@ -58,7 +58,7 @@ export const channelDifferences: Differences = {
     "Both sides agree instantly, without per-hop delays. A channel keeps the commitment fee rate that it was opened with: 500 sat per 1,000 weight units, unless the lab has a fee rate.",
   Aliases: "Both sides of a zero-conf channel use the same alias, and routes keep using it.",
   "Cooperative closes":
-    "A close above the funder's fee limit is refused, and the channel stays open; in lnd the negotiation breaks off. With rbf-coop-close, only the closing side publishes a transaction; in lnd its peer does too. Between different lnd versions, the closing side decides when the close is final.",
+    "A close above the funder's fee limit is refused, and the channel stays open; in lnd the negotiation breaks off. With rbf-coop-close, only the closing side publishes a transaction; in lnd its peer does too, if it can pay the fee. Between different lnd versions, the closing side decides when the close is final.",
   "Force closes":
     "There are no breaches or justice transactions. Taproot commitments are spent by key path, so their claims show no preimage. A node that has settled an HTLC waits for its offline peer even past the expiry; lnd force closes shortly before. When a dust HTLC fails, the rest of its route fails too; in lnd the invoice stays `ACCEPTED`.",
   Sweeps:
