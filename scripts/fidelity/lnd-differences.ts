@@ -77,7 +77,7 @@ export const bitcoindDifferences: Differences = {
     "There are no peers, no ZMQ and no cookie file, and `addnode` has no effect. A real lnd or Core Lightning cannot use the chain as a backend.",
   Fees: "The estimate for every target is the lab's fee rate, 1 sat/vbyte by default; bitcoind has none on regtest. The minimum relay fee is 1 sat/vbyte, not 0.1. A block takes up to 2,000 transactions, oldest first, whatever their fee.",
   Wallets:
-    'The wallet `""` owns the blocks that the lab mines, at first 5,000 BTC or more, and counts as the loaded wallet until you create another. With `--empty`, it is not listed, and serves only `getnewaddress` and `-generate` until it has an address or coins. Watch-only, blank and encrypted wallets and `avoid_reuse` are refused.',
+    'The wallet `""` owns the blocks that the lab mines, at first 5,000 BTC or more, and serves every request until you create another. `listwallets` omits it, so that a set-up script goes on to create its own. With `--empty`, it serves only `getnewaddress` and `-generate` until it has an address or coins. Watch-only, blank and encrypted wallets and `avoid_reuse` are refused.',
   Faucet:
     "On an empty chain, `leaderlab fund` first mines 100 blocks. If mature coins fall short, it and the default wallet spend immature rewards, which makes that block invalid for other programs. Mine 100 blocks before you take 50 BTC or more.",
   "Raw transactions":

@@ -30,7 +30,7 @@ async function cli(...argv: string[]): Promise<string> {
 
 test("results are printed as bitcoin-cli prints them", async () => {
   assert.equal(await cli("-regtest", "getbalance"), "0 5000.00000000\n");
-  assert.equal(await cli("--chain=regtest", "getrawmempool"), "0 [\n]\n");
+  assert.equal(await cli("--chain=regtest", "listwallets"), "0 [\n]\n");
   assert.equal(await cli("addnode", "a", "onetry"), "0 ");
   assert.equal(await cli("getblockhash", "100"), `0 ${ledger.chain.tip.hash}\n`);
   assert.equal(

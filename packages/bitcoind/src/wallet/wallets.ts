@@ -29,17 +29,12 @@ export class Wallets {
 
   /** The names of the loaded wallets. */
   get names(): readonly string[] {
-    return this.#servesDefault ? [defaultWalletName] : [...this.#loaded.keys()];
+    return [...this.#loaded.keys()];
   }
 
   /** The names of all wallets that were created. */
   get storedNames(): readonly string[] {
-    return this.#servesDefault ? [defaultWalletName] : [...this.#records.keys()];
-  }
-
-  /** Whether the default wallet counts as loaded, although nobody has created it. See `select`. */
-  get #servesDefault(): boolean {
-    return this.#records.size === 0 && !this.#default.isUnused;
+    return [...this.#records.keys()];
   }
 
   create(name: string, loadsOnStartup = false): void {
@@ -58,7 +53,7 @@ export class Wallets {
   }
 
   load(name: string, loadsOnStartup?: boolean): void {
-    if (this.names.includes(name))
+    if (this.#loaded.has(name))
       throw new RpcError("walletAlreadyLoaded", `Wallet "${name}" is already loaded.`);
     if (!this.#records.has(name))
       throw verificationError("walletNotFound", "load", name, "Path does not exist.");
@@ -67,11 +62,8 @@ export class Wallets {
   }
 
   unload(name: string, loadsOnStartup?: boolean): void {
-    if (!this.names.includes(name)) throw notLoaded();
-    this.#loaded.delete(name);
-    // The default wallet needs a record, or it would count as loaded again.
-    if (loadsOnStartup !== undefined || !this.#records.has(name))
-      this.#save(name, loadsOnStartup ?? true);
+    if (!this.#loaded.delete(name)) throw notLoaded();
+    if (loadsOnStartup !== undefined) this.#save(name, loadsOnStartup);
   }
 
   /**
@@ -81,7 +73,7 @@ export class Wallets {
    * addresses, so that a script which probes for a wallet goes on to create one.
    */
   select(name: string | undefined, { issuesAddress = false } = {}): Wallet {
-    const hasDefault = this.#servesDefault || (issuesAddress && this.#records.size === 0);
+    const hasDefault = this.#records.size === 0 && (issuesAddress || !this.#default.isUnused);
     if (name === defaultWalletName || (name === undefined && hasDefault)) return this.#default;
     const wallet = this.#loaded.get(name ?? this.names[0] ?? "");
     if (name !== undefined && wallet === undefined) throw notLoaded();
