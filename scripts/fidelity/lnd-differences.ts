@@ -3,7 +3,7 @@ import type { Differences } from "./differences.ts";
 /** Where our lnd differs from lnd master of August 2026 (0.21.99-beta). */
 export const lndDifferences: Differences = {
   Peers:
-    "There is no peer protocol, so nodes reach only other simulated nodes. Gossip is instant, unless a node has `--sim.lag`. ConnectPeer checks the port but not the host, and neither in a lab that was created with `--empty`. Of two leaders with one wallet, the one that last started or sent a payment receives the payments, although both list the peers as connected; real nodes keep taking the connections from each other.",
+    "There is no peer protocol, so nodes reach only other simulated nodes. Gossip is instant, unless a node has `--sim.lag`. ConnectPeer checks the port but not the host, and neither in a lab that was created with `--empty`. Of two leaders with one wallet, the one that last started or sent a payment receives the payments, although both list the peers as connected; real nodes can keep taking the connections from each other.",
   "Chain backend":
     "A lab's nodes share its chain. A standalone node behaves as with `nochainbackend`, even if it is configured for btcd or bitcoind. With neutrino, it stays in RPC_ACTIVE.",
   Databases:
