@@ -118,12 +118,18 @@ export function findSecrets(text: string, mode: keyof typeof patternsByMode): re
 
 const assigningArgument = new RegExp(raw`^(?:--env=)?[\w.-]{0,40}${anyName}=(?=.)`, "is");
 const secretFlag = new RegExp(raw`^-[\w.-]{0,40}${anyName}$`, "i");
+/** Matches `--user name:` up to its password. It excludes a URL, and Docker's `--user 1000:1000`. */
+const userArgument = /^(?:--user[ =]|-u )[^\s:]*:(?!\/\/|\d*$)/;
 
 /**
  * Returns the range of an argument's secret, which may contain anything: the whole argument after
- * a flag such as `--password`, or the rest of it after `PASSWORD=`.
+ * a flag such as `--password`, or the rest of it after `PASSWORD=` or `--user name:`.
  */
 export function findSecretArgument(word: string, previousWord = ""): readonly Range[] {
+  const prefix = word.startsWith("-") ? "" : `${previousWord} `;
+  const user = userArgument.exec(prefix + word)?.[0];
+  if (user !== undefined && user.length > prefix.length)
+    return [[user.length - prefix.length, word.length]];
   const followsFlag = secretFlag.test(previousWord) && !word.startsWith("--");
   const name = followsFlag ? previousWord : assigningArgument.exec(word)?.[0];
   if (name === undefined) return [];

@@ -36,6 +36,14 @@ test("the command has the fewest faults only if a rerun has confirmed them", () 
   assert.match(format(["--", "w"], { plan, isTried: false }), / --seed=7 -- w$/);
 });
 
+test("the command masks the password after --user, but not a group's ID", () => {
+  assert.match(format(["--", "etcdctl", "--user", "root:hunter2"]), / --user 'root:\*\*\*'$/);
+  assert.match(format(["--", "etcdctl", "--user=root:a b"]), / '--user=root:\*\*\*'$/);
+  assert.match(format(["--", "curl", "-u", "a:hunter2"]), / -u 'a:\*\*\*'$/);
+  assert.match(format(["--", "docker", "run", "-u", "1000:1000"]), / -u 1000:1000$/);
+  assert.match(format(["--", "redis-cli", "-u", "redis://h:1"]), / -u redis:\/\/h:1$/);
+});
+
 test("the command masks secrets", () => {
   const command = format(["--env=PASSWORD=hunter2", "--", "w", "redis://a:swordfish@{backend}"]);
   assert.match(command, / '--env=PASSWORD=\*\*\*' -- w 'redis:\/\/a:\*\*\*@\{backend\}'$/);
