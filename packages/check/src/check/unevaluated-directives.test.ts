@@ -44,6 +44,7 @@ const inUpstream = (text: string) => after("upstream leader_proxy_grpc {", text)
 const inCluster = (text: string) => before("    health_checks:", `    ${text}\n`);
 const snippet = (text: string) =>
   after("annotations:\n", `    nginx.ingress.kubernetes.io/server-snippet: "${text}"\n`);
+const caddySnippet = "(a) {\nimport a.conf\n}\n";
 const wasm = "type.googleapis.com/envoy.extensions.filters.network.wasm.v3.Wasm";
 const lintOnly = readSettings("checkFiles", { isLintOnly: true });
 
@@ -78,6 +79,18 @@ const rows: readonly (readonly [keyof typeof sound, string, ...Slip[]])[] = [
   ],
   ["nginx.conf", "", inLocation("include proxy_params; log_by_lua_block { count() }")],
   ["nginx.conf", "", after("\nhttp {", "include conf.d/*; server { content_by_lua_file a; }")],
+  ["nginx.conf", "", inLocation("include security-headers.conf; include proxy_params.conf;")],
+  ["nginx.conf", "", inLocation("include snippets/self-signed.conf; include snakeoil.conf;")],
+  ["nginx.conf", "include", inUpstream("include tls-servers.conf;")],
+  ["nginx.conf", "", before("location /", "location /a { proxy_pass http://$upstream_lndg; }")],
+  ["nginx.conf", "", before("location /", "location /a { proxy_pass http://lndhub$uri; }")],
+  ["Caddyfile", "", before("lnd.example.com:10009", `${caddySnippet}blog {\nimport a\n}\n`)],
+  [
+    "Caddyfile",
+    "import",
+    before("lnd.example.com:10009", caddySnippet),
+    before("\t\ttransport http", "import a\n"),
+  ],
   ["Caddyfile", "import", before("\t\ttransport http", "import upstreams\n")],
   ["Caddyfile", "dynamic", before("\t\ttransport http", "dynamic docker\n")],
   ["Caddyfile", "", before("lnd.example.com:10009", "import sites/*\n")],

@@ -8,6 +8,8 @@ export type CaddySegment = Directive;
 export interface CaddySite {
   readonly addresses: readonly Word[];
   readonly segments: readonly CaddySegment[];
+  /** The imports of other files, also those in the snippets that it imports. Default: none. */
+  readonly foreignImports?: readonly CaddySegment[];
   readonly from: number;
   /** The offset at which a new directive can be inserted. */
   readonly bodyFrom: number;

@@ -17,16 +17,9 @@ export function findUnevaluated(
   const isSkipped = ({ name, args }: CaddySegment) =>
     /^(?:health_upstream|dynamic_upstreams)$/.test(name.text) ||
     (name.text === "dynamic" && args.length < 2);
-  const hasBraces = file.text[site.bodyFrom - 1] === "{";
-  const isInSite = (segment: CaddySegment): boolean => {
-    if (segment.parent !== undefined) return isInSite(segment.parent);
-    // Any site may import a snippet.
-    if (segment.name.text.startsWith("(")) return true;
-    return hasBraces ? segment.from === site.from : segment.from > site.from;
-  };
   const remedy = "check a copy with the imported text in its place";
   return [
     ...block.filter(isSkipped).map(locate),
-    ...file.foreignImports.filter(isInSite).map((item) => ({ ...locate(item), remedy })),
+    ...(site.foreignImports ?? []).map((item) => ({ ...locate(item), remedy })),
   ];
 }

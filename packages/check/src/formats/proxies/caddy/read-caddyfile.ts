@@ -29,7 +29,7 @@ export function readCaddyfile(source: SourceText): Caddyfile {
   for (const { name, block } of rest) {
     if (isSnippet(name) && block !== undefined) snippets.set(name.text.slice(1, -1), block);
   }
-  const foreignImports = new Set<CaddySegment>();
+  const foreignImports: CaddySegment[] = [];
   const expand = (all: readonly CaddySegment[], depth: number): readonly CaddySegment[] =>
     all.flatMap((segment): readonly CaddySegment[] => {
       const { name, args, block } = segment;
@@ -38,10 +38,14 @@ export function readCaddyfile(source: SourceText): Caddyfile {
       }
       const snippet = snippets.get(args[0]?.text ?? "");
       if (snippet !== undefined && depth < maxDepth) return expand(snippet, depth + 1);
-      foreignImports.add(segment);
+      foreignImports.push(segment);
       return [];
     });
-  const sites = readSites(rest, (block) => expand(block, 0));
+  const sites = readSites(rest, (block) => {
+    const start = foreignImports.length;
+    const expanded = expand(block, 0);
+    return { segments: expanded, foreignImports: foreignImports.slice(start) };
+  });
   // Top-level imports add more sites, so record them too.
   expand(
     rest.filter(({ name }) => name.text === "import"),
@@ -51,7 +55,7 @@ export function readCaddyfile(source: SourceText): Caddyfile {
     ...file,
     options: hasOptions ? first : undefined,
     sites,
-    foreignImports: [...foreignImports],
+    foreignImports: [...new Set(foreignImports)],
   };
 }
 
@@ -59,18 +63,18 @@ const isSnippet = ({ text }: Word) => /^\(.+\)$/.test(text);
 
 function readSites(
   segments: readonly CaddySegment[],
-  expand: (block: readonly CaddySegment[]) => readonly CaddySegment[],
+  expand: (block: readonly CaddySegment[]) => Pick<CaddySite, "segments" | "foreignImports">,
 ): readonly CaddySite[] {
   const sites: CaddySite[] = [];
   for (const [index, { name, words, block, from, blockFrom, to }] of segments.entries()) {
     if (isSnippet(name) || name.text === "import" || words.length === 0) continue;
     const addresses = words.filter(({ text }) => text !== ",");
     if (block !== undefined && blockFrom !== undefined) {
-      sites.push({ addresses, segments: expand(block), from, bodyFrom: blockFrom });
+      sites.push({ addresses, ...expand(block), from, bodyFrom: blockFrom });
       continue;
     }
     // Without braces the whole file is one site.
-    sites.push({ addresses, segments: expand(segments.slice(index + 1)), from, bodyFrom: to });
+    sites.push({ addresses, ...expand(segments.slice(index + 1)), from, bodyFrom: to });
     break;
   }
   return sites;

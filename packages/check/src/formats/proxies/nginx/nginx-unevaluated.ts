@@ -7,7 +7,10 @@ import type { NginxDirective, NginxFile } from "./read-nginx.ts";
 const scripts =
   /^(?:(?!log_)\w+_by_lua\w*|perl(?:_set)?|js_(?:access|content|filter|periodic|preread|set))$/;
 /** Matches the usual names of included files that only have MIME types, headers or TLS settings. */
-const harmlessFiles = /(?:mime\.types|_params|(?:ssl|tls)[^/]*)$/;
+const harmlessFiles =
+  /(?:mime\.types|_params(?:\.conf)?|(?:ssl|tls|headers|self-signed|snakeoil)[^/]*)$/;
+/** Matches the names of other programs that start with lnd, and that often share its proxy. */
+const companionApps = /lnd(?:g(?![a-z])|[-_]?hub)/gi;
 
 /** Lists the directives that can change where these passes lead, and that the rules do not evaluate. */
 export function findUnevaluated(
@@ -28,7 +31,7 @@ export function findUnevaluated(
   const isIncluded = ({ name, args, parent }: NginxDirective) =>
     name.text === "include" &&
     !/^(?:http|stream)$/.test(parent?.name.text ?? "http") &&
-    !harmlessFiles.test(args[0]?.text ?? "");
+    (parent?.name.text === "upstream" || !harmlessFiles.test(args[0]?.text ?? ""));
   const matchNames = passes.flatMap(
     ({ directive }) => findDirective(directive.parent?.block, "health_check")?.args ?? [],
   );
@@ -60,7 +63,8 @@ export function findUnresolvedPasses(
   return all
     .filter(
       ({ name, args }) =>
-        /^(?:proxy|grpc)_pass$/.test(name.text) && /lnd/i.test(args[0]?.text ?? ""),
+        /^(?:proxy|grpc)_pass$/.test(name.text) &&
+        /lnd/i.test(args[0]?.text.replace(companionApps, "") ?? ""),
     )
     .filter((item) => !resolved.some(({ directive }) => directive === item))
     .map(({ name, from, to }) => ({
