@@ -166,7 +166,10 @@ test("timing reads the TTL and the probe of a manifest", () => {
     `${election}\n            - --cluster.leader-session-ttl=120`,
   ).concat("            periodSeconds: 7\n");
   const { stdout } = run({ "lnd.yaml": text }, "timing --simulate 0 lnd.yaml");
-  assert.match(stdout, /^lnd\.yaml: StatefulSet lnd, container lnd: TTL 120 s .* probe every 7 s/m);
+  assert.match(
+    stdout,
+    /^Details for lnd\.yaml: StatefulSet lnd, container lnd: TTL 120 s .* probe every 7 s/m,
+  );
 });
 
 test("checkFile takes a path, and a manifest can be the subject of a contract", async () => {
