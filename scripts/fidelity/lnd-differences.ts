@@ -74,7 +74,7 @@ export const bitcoindDifferences: Differences = {
   Chain:
     "There are no reorgs. The chain ends at 100,000 blocks, and one call mines at most 10,000. Nodes count as synced at height 0. In a stored lab, blocks that an earlier release mined have no witness commitment.",
   Network:
-    "There are no peers, no ZMQ and no cookie file, and `addnode` has no effect. A real lnd or Core Lightning cannot use the chain as a backend.",
+    "There are no peers, no ZMQ and no cookie file, and `addnode` has no effect. A real lnd cannot use the chain as a backend, and Core Lightning is untested.",
   Fees: "The estimate for every target is the lab's fee rate, 1 sat/vbyte by default; bitcoind has none on regtest. The minimum relay fee is 1 sat/vbyte, not 0.1. A block takes up to 2,000 transactions, oldest first, whatever their fee.",
   Wallets:
     'The wallet `""` owns the blocks that the lab mines, at first 5,000 BTC or more, and serves every request until you create another. `listwallets` omits it, so that a set-up script goes on to create its own. With `--empty`, it serves only `getnewaddress` and `-generate` until it has an address or coins. Watch-only, blank and encrypted wallets and `avoid_reuse` are refused.',
