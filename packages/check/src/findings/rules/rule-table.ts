@@ -153,7 +153,7 @@ const otherRules = {
     severity: "note",
     title: "an etcd outage of less than a minute can cause split brain",
     reason:
-      "After an etcd outage, gRPC's reconnect backoff can outlast a standby's session. lnd doesn't watch its session, so it can become leader without a key. `leaderlab scenario run three-leaders` shows how. A longer TTL tolerates longer outages, but slows down failover after a crash.",
+      "After an etcd outage, gRPC's reconnect backoff can outlast a standby's session. lnd doesn't watch its session, so it can become leader although its election key has expired. `leaderlab scenario run three-leaders` shows how. A longer TTL tolerates longer outages, but slows down failover after a crash.",
     advice:
       "To tolerate an outage of a minute, set cluster.leader-session-ttl=180; failover after a crash then takes up to about 3 minutes.",
     example: {
