@@ -35,9 +35,12 @@ test("a fixed probe meets the contract in every state and every shell", options,
       t.test(`${id}, ${contract}`, async () => {
         const fixture = fixtures.find((one) => one.id === id) ?? assert.fail(id);
         const { text } = fixFile(fixture.source, { contract });
-        const { containers, findings } = lintFile({ ...fixture.source, text }, { contract });
+        const { findings } = lintFile({ ...fixture.source, text }, { contract });
         const faults = findings.filter(({ severity }) => severity !== "note");
         assert.deepEqual(faults, []);
+        // `patience` extends the probe's timeout, but not a one-second `timeout` in its command.
+        const patientText = text.replaceAll("timeout 1 ", `timeout ${patience} `);
+        const { containers } = lintFile({ ...fixture.source, text: patientText }, { contract });
         const probes = containers.flatMap((container) => container.probes);
         const probe = probes.find(({ role }) => role === fixture.role) ?? assert.fail();
         const lncli = lncliInProcess({ clock, random });
