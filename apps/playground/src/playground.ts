@@ -52,6 +52,11 @@ export async function startPlayground(options: PlaygroundOptions): Promise<Playg
   const { cluster, clock, host = "127.0.0.1", port, hasPage = true } = options;
   const app = express();
   app.disable("x-powered-by");
+  // `url` ends with a slash, and scripts append `/api/…` to it.
+  app.use((request, _response, next) => {
+    request.url = request.url.replace(/^\/+/, "/");
+    next();
+  });
   app.use(securityHeaders, rejectCrossSite(host));
   // A plain API on an external address answers to any name, except where it returns credentials.
   app.use(options.connection ? "/" : ["/api/connections", "/api/calls"], rejectRebinding);

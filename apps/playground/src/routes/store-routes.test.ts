@@ -107,3 +107,8 @@ test("a foreign election key reaches the event stream and the snapshot", async (
   }
   assert.match(received, /"queue":\[\{"lease":"x"/);
 });
+
+test("a path may be appended to the URL with its own slash, as in $LEADERLAB_API/api/…", async () => {
+  const response = await fetch(`${playground.url}/api/etcd/leases`);
+  assert.deepEqual([response.status, await response.text()], [200, "[]"]);
+});
