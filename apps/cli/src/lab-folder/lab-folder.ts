@@ -1,6 +1,7 @@
 import { existsSync, mkdirSync, readdirSync, rmSync, statSync } from "node:fs";
 import type { Clock } from "@leaderlab/clock";
 import { type FileLock, lockForOwner, realPathForWriting, replaceFile } from "@leaderlab/files";
+import { cleanAndExpandPath } from "@leaderlab/lnd-sim/clean-path";
 import { tryReadText } from "../files/ready-file.ts";
 import { formatEnvFile, generatedHeader, toEnvironment } from "./env-file.ts";
 import { checkFolders, checkWritable } from "./folder-problem.ts";
@@ -46,6 +47,7 @@ export class LabFolder {
    */
   static async claim(dir: string, clock: Clock): Promise<LabFolder> {
     const paths = getLabPaths(dir);
+    rejectVariables(paths);
     checkFolders([paths.dir]);
     checkWritable([paths.dir]);
     rejectForeignFiles(paths);
@@ -111,6 +113,15 @@ export class LabFolder {
   release(): void {
     this.#lock.release();
   }
+}
+
+/** lnd and lncli expand `$NAME` in paths, with no way to escape it. An existing lab still opens. */
+function rejectVariables({ dir, manifest, database }: LabPaths): void {
+  const isExpanded = cleanAndExpandPath(dir, { homeDir: "", variables: {} }) !== dir;
+  if (!isExpanded || existsSync(manifest) || existsSync(database)) return;
+  throw new LabFolderError(
+    `lnd would read the $ in ${dir} as a variable, and write its keys to another folder. Choose a --dir without $ in its path.`,
+  );
 }
 
 function rejectForeignFiles(paths: LabPaths): void {
