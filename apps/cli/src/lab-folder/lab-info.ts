@@ -1,6 +1,6 @@
 import { existsSync } from "node:fs";
 import { isLocked, realPathForWriting } from "@leaderlab/files";
-import { quoteForShell } from "../terminal/format-command.ts";
+import { quoteForShell } from "@leaderlab/options";
 import { readJsonObject } from "./lab-manifest.ts";
 import { getLabPaths, LabFolderError, type LabPaths } from "./lab-paths.ts";
 

@@ -1,10 +1,7 @@
+import { quoteForShell } from "@leaderlab/options";
+
 /** How printed commands run leaderlab. A project's own installation is not on the PATH. */
 export const program = "npx --no leaderlab";
-
-/** Quotes a word for a POSIX shell, if it needs that. */
-export function quoteForShell(word: string): string {
-  return /^[\w@%+=:,./-]+$/.test(word) ? word : `'${word.replaceAll("'", String.raw`'\''`)}'`;
-}
 
 /** Formats a leaderlab command with these arguments, so that it can be pasted into a shell. */
 export function formatCommand(args: readonly string[]): string {

@@ -1,5 +1,6 @@
 import type { Clock } from "@leaderlab/clock";
 import { type RaceRecording, writeTimeline } from "@leaderlab/cluster";
+import { quoteForShell } from "@leaderlab/options";
 import type { SecretMasker } from "@leaderlab/secrets";
 import { followOnTimeline } from "../live/follow-on-timeline.ts";
 import type { LiveHarness } from "../live/live-harness.ts";
@@ -174,8 +175,4 @@ function listFindings(result: RaceResult, smallest: SmallestRace | undefined, ba
   return [...violations, ...accepted]
     .slice(0, maxFindings)
     .toSorted((a, b) => a.found.fromMs - b.found.fromMs);
-}
-
-function quoteForShell(word: string): string {
-  return /^[\w@%+=:,./-]+$/.test(word) ? word : `'${word.replaceAll("'", String.raw`'\''`)}'`;
 }
