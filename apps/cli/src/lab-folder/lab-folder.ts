@@ -115,7 +115,10 @@ export class LabFolder {
   }
 }
 
-/** lnd and lncli expand `$NAME` in paths, with no way to escape it. An existing lab still opens. */
+/**
+ * Throws if a new lab's path contains `$NAME`, which lnd and lncli expand with no way to escape it.
+ * An existing lab is exempt, so that it still opens.
+ */
 function rejectVariables({ dir, manifest, database }: LabPaths): void {
   const isExpanded = cleanAndExpandPath(dir, { homeDir: "", variables: {} }) !== dir;
   if (!isExpanded || existsSync(manifest) || existsSync(database)) return;

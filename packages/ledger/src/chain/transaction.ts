@@ -32,7 +32,7 @@ export function readTransaction(raw: Uint8Array): Transaction {
   return toTransaction(raw, RawTx.decode(raw));
 }
 
-/** Parses a transaction in the format from before segwit, which allows no inputs. Throws if the bytes are invalid. */
+/** Parses a transaction in the pre-segwit format, in which the list of inputs may be empty. Throws if the bytes are invalid. */
 export function readLegacyTransaction(raw: Uint8Array): Transaction {
   return toTransaction(raw, RawOldTx.decode(raw));
 }

@@ -56,7 +56,8 @@ export function findListeningPorts(
     return undefined;
   const ifKnown = (option: string, addresses: readonly Address[]) =>
     isListenerKnown(node, option, addresses) ? addresses : undefined;
-  const listApi = (name: Api) => listSockets(node).filter(({ api }) => api === name);
+  const sockets = listSockets(node);
+  const listApi = (name: Api) => sockets.filter(({ api }) => api === name);
   const grpc = ifKnown("rpclisten", listApi("gRPC"));
   const rest = ifKnown("restlisten", listApi("REST"));
   const peers = ifKnown("listen", listPeerAddresses(node));

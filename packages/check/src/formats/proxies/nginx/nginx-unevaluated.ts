@@ -9,7 +9,7 @@ const scripts =
 /** Matches the usual names of included files that only have MIME types, headers or TLS settings. */
 const harmlessFiles =
   /(?:mime\.types|_params(?:\.conf)?|(?:ssl|tls|headers|self-signed|snakeoil)[^/]*)$/;
-/** Matches the names of other programs that start with lnd, and that often share its proxy. */
+/** Matches LNDg and LNDhub, which often share a proxy with lnd and must not be mistaken for it. */
 const companionApps = /lnd(?:g(?![a-z])|[-_]?hub)/gi;
 
 /** Lists the directives that can change where these passes lead, and that the rules do not evaluate. */
