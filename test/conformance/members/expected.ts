@@ -15,15 +15,20 @@ const busyMs = 150;
 export const atOnce: Span = [0, 2 * tickMs + busyMs];
 /** The duration of a call that waits for a timer of `ms`. */
 export const after = (ms: number): Span => [ms - tickMs, ms + tickMs + busyMs];
-/** The time to elect a new leader: 1 to 2 s, or twice that after a split vote. */
-export const election: Span = [900, 4000];
+/**
+ * The rounds of voting to allow for. Real members start together and so tick together, which splits
+ * about one vote in twenty.
+ */
+export const maxRounds = 3;
+/** The time to elect a new leader: 1 to 2 s for each round. */
+export const election: Span = [900, maxRounds * 2000];
 /** The time from an election until an abandoned lease expires. etcd checks expiry every 500 ms. */
 export const wholeLease = (ttlSeconds: number): Span => [
   ttlSeconds * 1000 + 700,
   ttlSeconds * 1000 + 1900,
 ];
-/** The duration of a call that may wait for an election, which rarely needs a second round. */
-export const withElection: Span = [0, 4000];
+/** The duration of a call that may wait for an election. */
+export const withElection: Span = [0, election[1]];
 /** Any duration up to `ms`. */
 export const within = (ms: number): Span => [0, ms + busyMs];
 

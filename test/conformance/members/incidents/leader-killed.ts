@@ -22,6 +22,7 @@ export const leaderKilled: Incident = {
   play: async (scene) => {
     const { leader, followers } = await scene.roles();
     const [one, other] = followers;
+    const askedTermAt = scene.clock.now();
     const { raftTerm: term } = await scene.answerOf(one, status);
     const { ID = 0 } = await scene.answerOf(one, grant({ TTL: 60 }));
     const watching = await scene.watch(other, { needsLeader: true });
@@ -96,11 +97,28 @@ export const leaderKilled: Incident = {
     });
     await scene.answerOf(successor, put("k", "by the next leader"));
     scene.check(
-      "a watch that needs a leader goes on after the election",
-      watching.untilValue("by the next leader"),
+      "a watch that needs a leader goes on, unless the election takes 3 s or more",
+      watching.untilValue("by the next leader").catch(async (error) => {
+        if (electedAt - killedAt < election[0] + 2000) throw error;
+        refused(
+          "UNAVAILABLE",
+          "etcdserver: no leader",
+          withElection,
+        )(await watching.ending(killedAt));
+      }),
     );
     const { raftTerm = 0 } = await scene.answerOf(successor, status);
-    scene.check("the term is one higher", (async () => assert.equal(raftTerm, Number(term) + 1))());
+    // A split vote costs a term, and another election timeout.
+    const possibleRounds = Math.max(1, Math.floor((electedAt - askedTermAt) / election[0]));
+    const rounds = Number(raftTerm) - Number(term);
+    scene.check(
+      "the term rises by one, or by one for each election timeout after a split vote",
+      (async () =>
+        assert.ok(
+          rounds >= 1 && rounds <= possibleRounds,
+          `${rounds} terms in ${Math.round(electedAt - askedTermAt)} ms`,
+        ))(),
+    );
 
     await leader.start();
     await scene.roles();

@@ -1,6 +1,15 @@
 import assert from "node:assert/strict";
 import { grant, put, read, readOwn, status } from "../calls.ts";
-import { after, answered, atOnce, refused, wholeLease, within } from "../expected.ts";
+import {
+  after,
+  answered,
+  atOnce,
+  maxRounds,
+  refused,
+  wholeLease,
+  withElection,
+  within,
+} from "../expected.ts";
 import type { Incident } from "../incident.ts";
 import { replied } from "../member-http.ts";
 import { checkLostWrites, sendWrites } from "./call-groups.ts";
@@ -66,22 +75,26 @@ export const followersKilled: Incident = {
       scene.ask(leader, readOwn("leased")),
       answered(atOnce, { count: 1 }),
     );
+    const alone = scene.ask(leader, status);
+    scene.fact("its term stays the same without a quorum", alone, answered(atOnce, { raftTerm }));
+    await alone;
     const watching = await scene.watch(leader);
 
     const startedAt = scene.clock.now();
     await one.start();
     await scene.roles([leader, one]);
     const electedAt = scene.clock.now();
-    scene.took("there is a leader soon after one is back", startedAt, electedAt, [0, 4000]);
+    scene.took("there is a leader soon after one is back", startedAt, electedAt, withElection);
     scene.fact(
       "the write that was refused is there",
       scene.ask(one, read("unfinished")),
       answered(within(1000), { count: 1 }),
     );
     const next = await scene.answerOf(leader, status);
+    const rounds = Number(next["raftTerm"]) - Number(raftTerm);
     scene.check(
-      "the term is one higher",
-      (async () => assert.equal(next["raftTerm"], Number(raftTerm) + 1))(),
+      "the term rises by one for each round of voting",
+      (async () => assert.ok(rounds >= 1 && rounds <= maxRounds, `${rounds} terms`))(),
     );
     const deletedAt = await watching.untilValue("");
     scene.took(
