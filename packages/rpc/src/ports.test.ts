@@ -1,8 +1,9 @@
 import assert from "node:assert/strict";
 import { once } from "node:events";
+import { connect } from "node:net";
 import { test } from "node:test";
 import { createSeededRandom } from "@leaderlab/clock";
-import { findFreePort, holdPort, tryListen } from "./ports.ts";
+import { findFreePort, holdPort, PortReservations, tryListen } from "./ports.ts";
 
 test("free ports lie below 20000, and concurrent calls that draw alike never share one", async () => {
   const find = () => findFreePort({ random: createSeededRandom(1) });
@@ -21,6 +22,20 @@ test("a preferred port is kept unless it, or one that follows it, is in use", as
   } finally {
     await once(server.close(), "close");
   }
+});
+
+test("a reserved port refuses clients, and a server can listen on it again and again", async () => {
+  const reservations = new PortReservations();
+  for (const host of ["127.0.0.1", "localhost"]) {
+    const port = await reservations.reserve(host);
+    await assert.rejects(once(connect(port, host), "connect"), { code: "ECONNREFUSED" });
+    assert.deepEqual(
+      [await tryListen(port, host), await tryListen(port, host)],
+      [undefined, undefined],
+    );
+  }
+  assert.ok(!process.getActiveResourcesInfo().includes("TCPSocketWrap"));
+  reservations.release();
 });
 
 test("a range never includes an excluded port", async () => {

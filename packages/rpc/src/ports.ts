@@ -1,5 +1,5 @@
 import { once } from "node:events";
-import { createServer, type Server } from "node:net";
+import { type AddressInfo, connect, createServer, type Server, type Socket } from "node:net";
 import { createSystemRandom, type Random } from "@leaderlab/clock";
 
 const loopback = "127.0.0.1";
@@ -37,6 +37,56 @@ export async function tryListen(port: number, host = loopback): Promise<string |
     return undefined;
   } catch (error) {
     return (error as NodeJS.ErrnoException).code ?? String(error);
+  }
+}
+
+/** How long a reservation's connection to this machine may take. */
+const reservationTimeoutMs = 5000;
+
+/**
+ * Ports for servers that stop and start again on the same address.
+ *
+ * Linux gives a closed port to the next program that asks for a free one, unless a connection still
+ * uses it. A reservation is such an idle connection. A server can still listen on the port
+ * (SO_REUSEADDR), and clients are refused while none does. It does not keep the process alive.
+ */
+export class PortReservations {
+  readonly #sockets = new Set<Socket>();
+
+  /**
+   * Returns a free port, which stays reserved until `release`. Rejects if `host` cannot be bound. A
+   * wildcard host is reserved on 127.0.0.1 only, where nearly all requests for a free port are made.
+   */
+  async reserve(host: string | undefined): Promise<number> {
+    const server = createServer().listen({ host, port: 0 });
+    await once(server, "listening");
+    const { address, port } = server.address() as AddressInfo;
+    const target = address === "::" || address === "0.0.0.0" ? loopback : address;
+    const socket = connect({ host: target, port, timeout: reservationTimeoutMs });
+    this.#keep(socket);
+    await new Promise<unknown>((resolve) => {
+      server.on("error", resolve).on("connection", (accepted) => {
+        // A client of the port's previous owner may still be reconnecting.
+        if (accepted.remotePort !== socket.localPort) accepted.destroy();
+        else resolve(this.#keep(accepted));
+      });
+      // If a firewall blocks the connection, the port is still usable, only not reserved. After a
+      // stall, the timeout fires one turn of the event loop before the connection is accepted.
+      socket.once("close", resolve).once("timeout", () => setImmediate(resolve));
+    });
+    socket.setTimeout(0);
+    server.close();
+    return port;
+  }
+
+  /** Gives all ports back to the system. Servers that listen on them are not affected. */
+  release(): void {
+    for (const socket of this.#sockets) socket.destroy();
+    this.#sockets.clear();
+  }
+
+  #keep(socket: Socket): void {
+    this.#sockets.add(socket.unref().on("error", () => {}));
   }
 }
 

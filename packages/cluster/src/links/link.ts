@@ -17,6 +17,7 @@ export class Link {
   readonly #options: LinkOptions;
   readonly #toxics = new LinkToxics();
   readonly #relays = new Set<Relay>();
+  #isStopped = false;
 
   constructor(options: LinkOptions) {
     this.name = options.name;
@@ -34,6 +35,7 @@ export class Link {
       toxics: this.#toxics,
     });
     this.#relays.add(relay);
+    if (this.#isStopped) await relay.stop();
     return relay;
   }
 
@@ -63,6 +65,7 @@ export class Link {
   }
 
   async stop(): Promise<void> {
+    this.#isStopped = true;
     await Promise.all([...this.#relays].map((relay) => relay.stop()));
   }
 }

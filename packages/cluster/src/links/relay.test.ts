@@ -41,12 +41,6 @@ test("without a server behind the relay a connection is reset; while it is shut,
   await connected(bench);
 });
 
-test("a free port is one that no outgoing connection takes while the relay is shut", async () => {
-  await using bench = await startRelayHarness();
-  const { port } = bench.relay.address;
-  assert.ok(port >= 10_000 && port < 32_768, `${port}`);
-});
-
 test("a blackhole keeps connections open and passes nothing; when undone, everything arrives", async () => {
   await using bench = await startRelayHarness();
   const { client, server } = await connected(bench);

@@ -1,6 +1,7 @@
-import { type AddressInfo, createServer, type Server, type Socket } from "node:net";
-import { type Clock, createSystemRandom, type Random } from "@leaderlab/clock";
+import { createServer, type Server, type Socket } from "node:net";
+import type { Clock, Random } from "@leaderlab/clock";
 import { resetSocket } from "@leaderlab/leader-proxy/reset-socket";
+import { PortReservations } from "@leaderlab/rpc/ports";
 import { FaultError, type Undo } from "../faults/index.ts";
 import { type DirectedToxic, LinkToxics } from "./link-toxics.ts";
 import { type Address, RelayedConnection } from "./relayed-connection.ts";
@@ -70,28 +71,34 @@ const maxConnections = 2000;
  * await using relay = await startRelay({ clock, random, to });
  */
 export async function startRelay(options: RelayOptions): Promise<Relay> {
-  const relay = new SocketRelay(options);
-  await relay.open();
+  const { host, port } = options.listen ?? { host: "127.0.0.1", port: 0 };
+  const reservations = new PortReservations();
+  const address = { host, port: port || (await reservations.reserve(host)) };
+  const relay = new SocketRelay(options, address, reservations);
+  try {
+    await relay.open();
+  } catch (error) {
+    reservations.release();
+    throw error;
+  }
   return relay;
 }
 
 class SocketRelay implements Relay {
+  readonly address: Address;
+  readonly #reservations: PortReservations;
   readonly #options: RelayOptions;
   readonly #toxics: LinkToxics;
   readonly #connections = new Set<RelayedConnection>();
   #traffic = 0;
   #acceptedCount = 0;
-  #address: Address;
   #server: Server | undefined;
 
-  constructor(options: RelayOptions) {
+  constructor(options: RelayOptions, address: Address, reservations: PortReservations) {
+    this.address = address;
+    this.#reservations = reservations;
     this.#options = options;
     this.#toxics = options.toxics ?? new LinkToxics();
-    this.#address = options.listen ?? { host: "127.0.0.1", port: 0 };
-  }
-
-  get address(): Address {
-    return this.#address;
   }
 
   get connections(): number {
@@ -133,25 +140,19 @@ class SocketRelay implements Relay {
 
   async open(): Promise<void> {
     if (this.#server !== undefined) return;
-    const { host, port } = this.#address;
-    for (const candidate of port === 0 ? candidatePorts() : [port]) {
-      const server = createServer({ allowHalfOpen: true, pauseOnConnect: true }, (client) =>
-        this.#accept(client),
-      );
-      this.#server = server;
-      try {
-        await startListening(server, { host, port: candidate });
-        this.#address = { host, port: (server.address() as AddressInfo).port };
-        return;
-      } catch (error) {
-        this.#server = undefined;
-        if (candidate === port) throw error;
-      }
+    this.#server = createServer({ allowHalfOpen: true, pauseOnConnect: true }, (client) =>
+      this.#accept(client),
+    );
+    try {
+      await startListening(this.#server, this.address);
+    } catch (error) {
+      this.#server = undefined;
+      throw error;
     }
   }
 
   /**
-   * Releases the port immediately. It does not wait for the server's close event, which fires only
+   * Closes the listener immediately. It does not wait for the server's close event, which fires only
    * after the last connection ends.
    */
   shut(): void {
@@ -161,6 +162,7 @@ class SocketRelay implements Relay {
 
   async stop(): Promise<void> {
     this.shut();
+    this.#reservations.release();
     for (const connection of this.#connections) connection.reset();
     await Promise.all([...this.#connections].map(({ closed }) => closed));
   }
@@ -186,16 +188,6 @@ class SocketRelay implements Relay {
     this.#connections.add(connection);
     void connection.closed.then(() => this.#connections.delete(connection));
   }
-}
-
-/**
- * Yields candidate ports below the ephemeral range. An ephemeral port could be taken by an outgoing
- * connection while the relay is not listening. The last candidate is 0, which lets the OS choose.
- */
-function* candidatePorts(): Generator<number> {
-  const random = createSystemRandom();
-  for (let attempt = 0; attempt < 20; attempt++) yield 10_000 + (random.nextUint32() % 22_000);
-  yield 0;
 }
 
 function startListening(server: Server, { host, port }: Address): Promise<void> {

@@ -1,4 +1,5 @@
 import type { Clock } from "@leaderlab/clock";
+import type { PortReservations } from "@leaderlab/rpc/ports";
 import type { EtcdServer } from "../server/etcd-server.ts";
 import type { ClusterHooks, EtcdCluster } from "../server/members/etcd-cluster.ts";
 import type { EtcdConfig } from "./config/etcd-config.ts";
@@ -33,14 +34,18 @@ export interface ControlledEtcd {
 export const graceMs = 1000;
 
 /** Wraps a configuration so that the control API can start it. */
-export function controllableEtcd(config: EtcdConfig, deps: StartupDeps): ControllableEtcd {
+export function controllableEtcd(
+  config: EtcdConfig,
+  deps: StartupDeps,
+  reservations: PortReservations,
+): ControllableEtcd {
   return {
     controlPort: Number(config.control),
     members: config.members,
     maxTxnOps: config.maxTxnOps,
     graceMs,
     startServer: ({ clock, ...controlled }) =>
-      startEtcdFromConfig(config, { ...deps, clock }, controlled),
+      startEtcdFromConfig(config, { ...deps, clock }, { ...controlled, reservations }),
     startMembers: (clock, hooks) => startClusterFromConfig(config, { ...deps, clock }, hooks),
   };
 }

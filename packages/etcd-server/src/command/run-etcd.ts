@@ -1,6 +1,7 @@
 import type { Clock, Random } from "@leaderlab/clock";
 import { goTexts } from "@leaderlab/golang";
 import { nearest } from "@leaderlab/options";
+import { PortReservations } from "@leaderlab/rpc/ports";
 import { configTexts } from "../common/config-texts.ts";
 import { FlagError } from "../common/flag-error.ts";
 import type { Log } from "../common/log.ts";
@@ -167,7 +168,7 @@ async function serve(
   return { signal: await signal };
 }
 
-function start(
+async function start(
   config: EtcdConfig,
   deps: StartupDeps,
   process: EtcdProcess,
@@ -179,9 +180,15 @@ function start(
   }
   if (process.startControlled === undefined)
     throw new FlagError(configTexts.notSimulated("--control"));
-  return process.startControlled(controllableEtcd(config, deps)).catch((error) => {
+  const reservations = new PortReservations();
+  try {
+    const etcd = await process.startControlled(controllableEtcd(config, deps, reservations));
+    const { endpoints, control } = etcd;
+    return { endpoints, control, stop: () => etcd.stop().finally(() => reservations.release()) };
+  } catch (error) {
+    reservations.release();
     throw toListenError(error);
-  });
+  }
 }
 
 function openReadyFile({ readyFile }: EtcdConfig, process: EtcdProcess): EtcdReadyFile | undefined {

@@ -1,6 +1,7 @@
 import { unlinkSync } from "node:fs";
 import type { Clock } from "@leaderlab/clock";
 import type { Etcd } from "@leaderlab/etcd-core";
+import type { PortReservations } from "@leaderlab/rpc/ports";
 import type { ListenAddress } from "../api/listeners/listeners.ts";
 import type { ClientUrlMapper } from "../api/services/cluster.ts";
 import { configTexts } from "../common/config-texts.ts";
@@ -35,7 +36,7 @@ export interface ControlledProcess {
 export async function startEtcdFromConfig(
   config: EtcdConfig,
   deps: StartupDeps,
-  controlled?: Omit<ControlledProcess, "clock">,
+  controlled?: Omit<ControlledProcess, "clock"> & { readonly reservations: PortReservations },
 ): Promise<EtcdServer> {
   const { clock, random, log } = deps;
   log("info", "configuring peer listeners", { "listen-peer-urls": config.listenPeerUrls });
@@ -46,7 +47,10 @@ export async function startEtcdFromConfig(
   checkCluster(config, log);
   warnAboutRequestLimit(config.maxRequestBytes, log);
   const tls = loadTls(config, tlsConfig, log);
-  const listen = pinPorts(planListeners(config, tls), controlled?.endpoints);
+  const planned = planListeners(config, tls);
+  const listen = controlled
+    ? await pinPorts(planned, controlled.reservations, controlled.endpoints)
+    : planned;
   for (const address of listen) removeStaleSocket(address);
   logStarting(config, deps.settings, log);
   const bufferedLog = bufferLog(log);

@@ -1,5 +1,6 @@
 import type { ScaledClock } from "@leaderlab/clock";
 import type { LndConfig, LndNode, OverrideSettings } from "@leaderlab/lnd-node";
+import { PortReservations } from "@leaderlab/rpc/ports";
 import { type StartUntilParts, startLndNodeUntil } from "../node/start-lnd-node-until.ts";
 import { whileRunning } from "./lab-clock.ts";
 
@@ -16,13 +17,14 @@ export interface RestartableNodeOptions extends StartUntilParts {
   readonly configure: (ports: NodePorts) => LndConfig;
 }
 
-const freePort = "127.0.0.1:0";
+const loopback = "127.0.0.1";
 
 /** A node whose process can be restarted with the same files, ports and overrides. */
 export class RestartableNode {
   readonly ports: NodePorts;
   readonly config: LndConfig;
   readonly #options: RestartableNodeOptions;
+  readonly #reservations: PortReservations;
   #overrides: OverrideSettings;
   #process: LndNode;
   /** Settles when the latest `restart`, `kill` or `dispose` has finished. */
@@ -30,10 +32,16 @@ export class RestartableNode {
   #isDisposed = false;
   #isRunning = false;
 
-  private constructor(options: RestartableNodeOptions, initialProcess: LndNode) {
+  private constructor(
+    options: RestartableNodeOptions,
+    initialProcess: LndNode,
+    reservations: PortReservations,
+    ports: NodePorts,
+  ) {
     const { rpcAddresses, restAddresses, overrides } = initialProcess;
-    this.ports = { rpc: rpcAddresses[0] ?? freePort, rest: restAddresses[0] ?? freePort };
+    this.ports = { rpc: rpcAddresses[0] ?? ports.rpc, rest: restAddresses[0] ?? ports.rest };
     this.config = options.configure(this.ports);
+    this.#reservations = reservations;
     this.#options = options;
     this.#overrides = overrides.settings;
     this.#process = initialProcess;
@@ -53,13 +61,21 @@ export class RestartableNode {
 
   /** Resolves when the node is serving or held in a state. Rejects if it exits before then. */
   static async start(options: RestartableNodeOptions): Promise<RestartableNode> {
-    const config = options.configure({ rpc: freePort, rest: freePort });
-    if (config.knobs.holdIn === "LOCKED") {
-      // Only a wallet that exists can be locked, so a first process creates it.
-      const knobs = { ...config.knobs, holdIn: null };
-      await (await startProcess({ ...config, knobs }, options)).stop();
+    const reservations = new PortReservations();
+    const reserve = async () => `${loopback}:${await reservations.reserve(loopback)}`;
+    try {
+      const ports = { rpc: await reserve(), rest: await reserve() };
+      const config = options.configure(ports);
+      if (config.knobs.holdIn === "LOCKED") {
+        // Only a wallet that exists can be locked, so a first process creates it.
+        const knobs = { ...config.knobs, holdIn: null };
+        await (await startProcess({ ...config, knobs }, options)).stop();
+      }
+      return new RestartableNode(options, await startProcess(config, options), reservations, ports);
+    } catch (error) {
+      reservations.release();
+      throw error;
     }
-    return new RestartableNode(options, await startProcess(config, options));
   }
 
   /** The current process, or the last one if it has exited. */
@@ -107,6 +123,7 @@ export class RestartableNode {
   /** Kills the process and prevents further restarts. */
   dispose(): Promise<void> {
     this.#isDisposed = true;
+    this.#reservations.release();
     return this.kill();
   }
 

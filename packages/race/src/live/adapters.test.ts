@@ -10,7 +10,6 @@ import { type Row, toEvents } from "../testing/events.ts";
 import { followOnTimeline } from "./follow-on-timeline.ts";
 import { pollWork, probeHttp } from "./poll-work.ts";
 import { startReportServer } from "./report-server.ts";
-import { retryWhilePortInUse } from "./retry-port.ts";
 
 test("LAB_WORK records valid reports, and remembers the first invalid one", async (t) => {
   const clock = createVirtualClock();
@@ -93,20 +92,6 @@ test("polling records work and its end, and ignores failed probes", async () => 
       [500, "a", "seen"],
     ]),
   );
-});
-
-test("a server is restarted for 10 s while its port is in use, but not after other errors", async () => {
-  for (const [code, expectedMs] of [
-    ["EADDRINUSE", 9750],
-    ["ENOSPC", 0],
-  ] as const) {
-    const clock = createVirtualClock();
-    const failed = retryWhilePortInUse(() => Promise.reject({ code }), clock).catch(() =>
-      clock.now(),
-    );
-    await clock.advance(20_000);
-    assert.equal(await failed, expectedMs);
-  }
 });
 
 test("the timeline shows a working copy as a serving node", async () => {

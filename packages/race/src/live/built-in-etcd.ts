@@ -1,16 +1,14 @@
-import type { Clock } from "@leaderlab/clock";
 import { type Cluster, startCluster } from "@leaderlab/cluster";
 import { EtcdObserver } from "./etcd-observer.ts";
 import { LeaseOwners } from "./lease-owners.ts";
 import { type LockServer, type OwnedLease, unavailable } from "./lock-server.ts";
-import { retryWhilePortInUse } from "./retry-port.ts";
 
 const requestTimeoutMs = 10_000;
 /** The key that is written before a compaction, so that every watch has fallen behind. */
 const compactionKey = btoa("leaderlab/race/compaction");
 
 /** Starts an etcd in this process. */
-export async function startBuiltInEtcd(etcdMembers: number, clock: Clock): Promise<LockServer> {
+export async function startBuiltInEtcd(etcdMembers: number): Promise<LockServer> {
   const observer = new EtcdObserver();
   const owners = new LeaseOwners();
   const cluster = await startCluster({
@@ -22,7 +20,7 @@ export async function startBuiltInEtcd(etcdMembers: number, clock: Clock): Promi
     name: "etcd",
     cluster,
     timeline: cluster.timeline,
-    etcd: controlEtcd(cluster, { observer, owners, clock }),
+    etcd: controlEtcd(cluster, { observer, owners }),
     readVersion: () => observer.readVersion(),
     inject: (spec, options) => cluster.inject(spec, options),
     link: (from, to) => cluster.link(from, to),
@@ -37,7 +35,7 @@ export async function startBuiltInEtcd(etcdMembers: number, clock: Clock): Promi
 
 function controlEtcd(
   cluster: Cluster,
-  { observer, owners, clock }: { observer: EtcdObserver; owners: LeaseOwners; clock: Clock },
+  { observer, owners }: { observer: EtcdObserver; owners: LeaseOwners },
 ): LockServer["etcd"] {
   const { etcd } = cluster;
   const listLeases = () => readLeases(cluster, owners);
@@ -49,7 +47,7 @@ function controlEtcd(
     members: etcd.members.map((member) => ({
       name: member.name,
       kill: () => member.kill(),
-      start: () => retryWhilePortInUse(() => member.start(), clock),
+      start: () => member.start(),
     })),
     get hasWrites() {
       return observer.readVersion().revision > 1;
@@ -58,7 +56,7 @@ function controlEtcd(
     listLeaseTtls: () => (listLeases() ?? []).map(({ ttlMs }) => ttlMs),
     hasKey: (key) => etcd.store.list(key).some((found) => found.key === key),
     stop: () => etcd.stop(),
-    start: () => retryWhilePortInUse(() => etcd.start(), clock),
+    start: () => etcd.start(),
     revokeLeases: (copy) =>
       callEach(
         "lease/revoke",

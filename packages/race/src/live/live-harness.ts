@@ -111,7 +111,7 @@ async function openServer({
   etcdMembers,
   clock,
 }: LiveHarnessOptions): Promise<LockServer> {
-  if (backend === undefined) return startBuiltInEtcd(etcdMembers, clock);
+  if (backend === undefined) return startBuiltInEtcd(etcdMembers);
   if (etcdMembers === 1) return connectBackend(backend, clock);
   throw new RaceError(
     "etcdMembers applies only to the built-in etcd. Leave it out, or the backend.",

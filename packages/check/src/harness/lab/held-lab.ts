@@ -114,13 +114,13 @@ class Lab implements HeldLab {
   async #hold(state: HeldState, options: HoldOptions): Promise<HeldNodeSlot> {
     const { slowMs = defaultSlowMs, ports = { rest: 0, rpc: 0 }, isStoppable = false } = options;
     const walletFolder = await this.#ensureWallet();
-    return createSlot(state, (targetState, currentPorts) => {
+    return createSlot(state, ports, (targetState, slotPorts) => {
       this.#folderCount += 1;
       const lndDir = join(this.#folder, `${this.#folderCount}-${targetState}`, ".lnd");
       const context = { ...this.#options, lndDir, walletFolder, slowMs, isStoppable };
       return {
         lndDir,
-        heldProcess: holdState(targetState, { ...context, ports: currentPorts ?? ports }),
+        heldProcess: holdState(targetState, { ...context, ports: slotPorts }),
       };
     });
   }

@@ -1,19 +1,41 @@
 import { is } from "@leaderlab/options";
+import { PortReservations } from "@leaderlab/rpc/ports";
 import type { HeldState } from "../../model/check-report.ts";
 import { heldStates } from "../../model/check-report.ts";
 import type { HeldNodeSlot, HeldPorts } from "./held-node.ts";
 import type { HeldProcess } from "./hold-state.ts";
 import { clientPaths } from "./lnd-folder.ts";
 
-/** Starts a node in a new folder and holds it in a state, on the given ports or on free ones. */
+/** Starts a node in a new folder and holds it in a state, on the given ports. */
 type StartHold = (
   state: HeldState,
-  ports?: HeldPorts,
+  ports: HeldPorts,
 ) => { readonly lndDir: string; readonly heldProcess: Promise<HeldProcess> };
 
-/** Creates a slot, which is a fixed pair of ports whose node can be replaced. */
-export async function createSlot(initialState: HeldState, start: StartHold): Promise<HeldNodeSlot> {
-  const initialNode = start(initialState);
+/** Creates a slot, which is a fixed pair of ports whose node can be replaced. A port of 0 picks a free one. */
+export async function createSlot(
+  initialState: HeldState,
+  wanted: HeldPorts,
+  start: StartHold,
+): Promise<HeldNodeSlot> {
+  const reservations = new PortReservations();
+  const pin = async (port: number) => port || (await reservations.reserve("127.0.0.1"));
+  try {
+    const ports = { rest: await pin(wanted.rest), rpc: await pin(wanted.rpc) };
+    return await startSlot(initialState, ports, start, reservations);
+  } catch (error) {
+    reservations.release();
+    throw error;
+  }
+}
+
+async function startSlot(
+  initialState: HeldState,
+  ports: HeldPorts,
+  start: StartHold,
+  reservations: PortReservations,
+): Promise<HeldNodeSlot> {
+  const initialNode = start(initialState, ports);
   let { lndDir } = initialNode;
   let heldProcess = await initialNode.heldProcess;
   let state = initialState;
@@ -26,11 +48,10 @@ export async function createSlot(initialState: HeldState, start: StartHold): Pro
     return done;
   };
   /**
-   * Restarts the node on the same ports. If another program takes them in between, the slot is left
+   * Restarts the node on the same ports. If another program binds one in between, the slot is left
    * with nothing listening.
    */
   const restart = async (targetState: HeldState) => {
-    const { ports } = heldProcess;
     await heldProcess.release();
     heldProcess = { ports, release: async () => {} };
     state = "nothing-listening";
@@ -68,6 +89,7 @@ export async function createSlot(initialState: HeldState, start: StartHold): Pro
     turn: moveTo,
     release: () =>
       enqueue(async () => {
+        reservations.release();
         if (!isReleased) await heldProcess.release();
         isReleased = true;
       }),

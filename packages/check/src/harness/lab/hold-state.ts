@@ -7,7 +7,6 @@ import { type Relay, startRelay } from "@leaderlab/cluster/links";
 import type { WalletState } from "@leaderlab/lnd-sim";
 import { lndStates } from "@leaderlab/lnd-timing";
 import { createCertificate } from "@leaderlab/rpc/certificate";
-import { findFreePort } from "@leaderlab/rpc/ports";
 import type { HeldState } from "../../model/check-report.ts";
 import { startGarbagePort, startUnrelatedSite } from "./garbage-port.ts";
 import { startHeldLnd } from "./held-lnd.ts";
@@ -24,7 +23,6 @@ export interface HoldStateOptions {
   readonly lndDir: string;
   /** A template directory with a wallet and a certificate. */
   readonly walletFolder: string;
-  /** A port of 0 picks a free one. */
   readonly ports: HeldPorts;
   /** The response delay in the `slow` state. */
   readonly slowMs: number;
@@ -54,9 +52,7 @@ const setups: { readonly [S in Exclude<HeldState, WalletState>]: Setup } = {
   migrating: createSetup("migrating"),
   "nothing-listening": async (options) => {
     makeLndFolder(options.lndDir, options.walletFolder);
-    const rest = options.ports.rest || (await findFreePort({ random: options.random }));
-    const rpc = options.ports.rpc || (await findFreePort({ random: options.random }));
-    return { ports: { rest, rpc }, release: async () => {} };
+    return { ports: options.ports, release: async () => {} };
   },
   hanging: withoutLnd(startSilentPort),
   "stopped-leader": async (options) => {

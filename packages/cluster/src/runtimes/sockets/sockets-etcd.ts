@@ -10,6 +10,7 @@ import {
   type Fault,
 } from "@leaderlab/etcd-server";
 import { type PausableEtcd, startPausableEtcd } from "@leaderlab/etcd-server/pausable";
+import { PortReservations } from "@leaderlab/rpc/ports";
 import { FaultError, type RpcFault, type Undo } from "../../faults/index.ts";
 import { isFromForeignSite } from "../../links/foreign-site.ts";
 import type { ManagedEtcd } from "../cluster-runtime.ts";
@@ -39,6 +40,8 @@ export interface SocketsEtcdOptions {
   readonly custom?: Pick<ControllableEtcd, "startServer" | "graceMs"> | undefined;
 }
 
+const loopback = "127.0.0.1";
+
 /** Large enough for lnd's biggest transaction, as lnd's etcd guide recommends. */
 export const etcdLimits = { maxTxnOps: 16_384, maxRequestBytes: 104_857_600 } as const;
 /**
@@ -47,7 +50,7 @@ export const etcdLimits = { maxTxnOps: 16_384, maxRequestBytes: 104_857_600 } as
 const etcdAccess = { cors: ["*"], hostWhitelist: ["*"], isRefused: isFromForeignSite };
 
 /** Returns the options that make etcd listen on an IP address and accept the callers it expects there. */
-export function etcdListenOptions(host = "127.0.0.1") {
+export function etcdListenOptions(host = loopback) {
   const isRefused: typeof isFromForeignSite = (headers) => isFromForeignSite(headers, host);
   return { host, access: { ...etcdAccess, isRefused } };
 }
@@ -68,6 +71,7 @@ export class SocketsEtcd implements ManagedEtcd {
   readonly endpoint: EtcdEndpoint;
   readonly #options: SocketsEtcdOptions;
   readonly #endpoints: readonly string[];
+  readonly #reservations: PortReservations;
   #server: EtcdServer | undefined;
   #process: EtcdProcess;
   /** The server that is shutting down after `terminate`. */
@@ -76,8 +80,13 @@ export class SocketsEtcd implements ManagedEtcd {
   /** Faults that must be injected again after a restart. */
   readonly #faults = new Set<{ readonly fault: RpcFault; undo: () => void }>();
 
-  private constructor(options: SocketsEtcdOptions, process: EtcdProcess) {
+  private constructor(
+    options: SocketsEtcdOptions,
+    process: EtcdProcess,
+    reservations: PortReservations,
+  ) {
     const { server } = process;
+    this.#reservations = reservations;
     this.#process = process;
     this.#options = options;
     this.#server = server;
@@ -89,7 +98,17 @@ export class SocketsEtcd implements ManagedEtcd {
 
   /** Starts etcd. Rejects with Node's error (such as EADDRINUSE) if it cannot listen. */
   static async start(options: SocketsEtcdOptions): Promise<SocketsEtcd> {
-    return new SocketsEtcd(options, await startServer(options, []));
+    const reservations = new PortReservations();
+    try {
+      // A custom etcd has addresses of its own, and reserves them itself.
+      const needsPort = options.port === 0 && options.custom === undefined;
+      const port = needsPort ? await reservations.reserve(options.host ?? loopback) : options.port;
+      const pinned = { ...options, port };
+      return new SocketsEtcd(pinned, await startServer(pinned, []), reservations);
+    } catch (error) {
+      reservations.release();
+      throw error;
+    }
   }
 
   get store(): EtcdStore | undefined {
@@ -168,6 +187,7 @@ export class SocketsEtcd implements ManagedEtcd {
   }
 
   async close(): Promise<void> {
+    this.#reservations.release();
     this.resume();
     await this.#draining?.stop();
     await this.#server?.stop({ graceMs: this.#options.custom?.graceMs ?? graceMs });
@@ -194,20 +214,19 @@ export function injectServerFault(
 }
 
 /**
- * Starts a server. After a restart, `endpoints` holds the previous addresses, whose ports are
- * reused.
+ * Starts a server. After a restart, `endpoints` holds the previous addresses, whose ports a
+ * custom etcd reuses.
  */
 async function startServer(
   options: SocketsEtcdOptions,
   endpoints: readonly string[],
 ): Promise<EtcdProcess> {
-  const { clock, random, folder, wrapCore, mapClientUrls, custom } = options;
+  const { clock, random, folder, port, wrapCore, mapClientUrls, custom } = options;
   const stateFile = join(folder, stateFileName);
   if (custom !== undefined)
     return {
       server: await custom.startServer({ clock, wrapCore, mapClientUrls, stateFile, endpoints }),
     };
-  const port = endpoints[0] === undefined ? options.port : Number(new URL(endpoints[0]).port);
   return startPausableEtcd({
     clock,
     random,

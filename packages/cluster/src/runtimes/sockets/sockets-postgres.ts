@@ -1,5 +1,6 @@
 import { once } from "node:events";
-import { type AddressInfo, connect, createServer, type Socket } from "node:net";
+import { connect, createServer, type Socket } from "node:net";
+import { PortReservations } from "@leaderlab/rpc/ports";
 import { FaultError } from "../../faults/fault-kind.ts";
 import { fastShutdownError, type ManagedPostgres } from "../managed-postgres.ts";
 import { type EmbeddedPostgres, startEmbeddedPostgres } from "./embedded-postgres.ts";
@@ -19,6 +20,7 @@ interface Session {
 export class SocketsPostgres implements ManagedPostgres {
   readonly #server = createServer({ noDelay: true }, (client) => this.#accept(client));
   readonly #sessions = new Set<Session>();
+  readonly #reservations = new PortReservations();
   #embedded: EmbeddedPostgres;
   #port = 0;
   #isPaused = false;
@@ -39,8 +41,8 @@ export class SocketsPostgres implements ManagedPostgres {
   }
 
   async start(): Promise<void> {
+    this.#port ||= await this.#reservations.reserve(host);
     await once(this.#server.listen(this.#port, host), "listening");
-    this.#port = (this.#server.address() as AddressInfo).port;
   }
 
   async stop(): Promise<void> {
@@ -83,6 +85,7 @@ export class SocketsPostgres implements ManagedPostgres {
 
   async close(): Promise<void> {
     await this.kill();
+    this.#reservations.release();
     await this.#embedded.stop();
   }
 

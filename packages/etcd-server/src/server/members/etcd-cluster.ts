@@ -14,6 +14,7 @@ import {
   PeerNetwork,
 } from "@leaderlab/etcd-member";
 import { is, type WithDurations } from "@leaderlab/options";
+import { PortReservations } from "@leaderlab/rpc/ports";
 import { listInitialMembers, memberName } from "../../common/initial-members.ts";
 import { computeClusterId, memberIdentity } from "../../common/member-identity.ts";
 import { computeMinLeaseTtl } from "../../common/min-lease-ttl.ts";
@@ -102,6 +103,7 @@ class RaftCluster implements EtcdCluster {
   readonly #peerNetwork: PeerNetwork;
   readonly #initialMembers: readonly MemberInfo[];
   readonly #members: MemberHost[] = [];
+  readonly #reservations = new PortReservations();
   readonly #stopController = new AbortController();
   #durableState: DurableState | undefined;
   /** Settles when every pending `load` has finished. */
@@ -226,6 +228,7 @@ class RaftCluster implements EtcdCluster {
     const stopMember = (member: MemberHost) =>
       options.graceMs === undefined ? member.kill() : member.stopWithoutTransfer(options);
     await Promise.all(this.#members.map(stopMember));
+    this.#reservations.release();
     await this.#durableState?.save();
   }
 
@@ -235,6 +238,8 @@ class RaftCluster implements EtcdCluster {
 
   /** Starts every member and waits until all serve clients, advancing the clock if it is stopped. */
   async #startMembers(abortSignal: AbortSignal | undefined): Promise<void> {
+    // Reservations finish in any order. Making them first keeps a seeded start reproducible.
+    for (const member of this.#members) await member.reservePorts();
     await Promise.all(this.#members.map((member) => member.start()));
     const timeoutMs = Math.max(60_000, 20 * (this.#options.electionTimeoutMs ?? 0));
     const ready = Promise.all(this.#members.map(({ untilReady }) => untilReady));
@@ -287,6 +292,7 @@ class RaftCluster implements EtcdCluster {
         clusterId: computeClusterId(initialMembers.map(({ id }) => id)),
         options: this.#options,
         listen: memberAddresses(this.#options, index),
+        reservations: this.#reservations,
         advertisedUrl: advertiseClientUrls?.[index],
         time: this.#time,
         random: random ?? createMemberRandom(seed, index),

@@ -11,6 +11,7 @@ import {
 } from "@leaderlab/etcd-member";
 import { checkOptions, is, type WithDurations } from "@leaderlab/options";
 import type { RequestHistory } from "@leaderlab/rpc";
+import type { PortReservations } from "@leaderlab/rpc/ports";
 import { Freezer } from "../../api/listeners/freezer.ts";
 import type { ListenAddress } from "../../api/listeners/listeners.ts";
 import { describeError, errorMessage, type Log, silentLog } from "../../common/log.ts";
@@ -37,6 +38,7 @@ export interface MemberHostOptions {
   readonly options: EtcdOptions;
   /** Port 0 is replaced with a free port at the first start, which restarts then reuse. */
   readonly listen: readonly ListenAddress[];
+  readonly reservations: PortReservations;
   /** The client URL in the member list. Default: the address that the member listens on. */
   readonly advertisedUrl: string | undefined;
   readonly time: ServerTime;
@@ -77,6 +79,7 @@ export class MemberHost implements ClusterMember {
   #starting: Promise<void> | undefined;
   #stopping: Promise<void> = Promise.resolve();
   #endpoints: readonly string[] = [];
+  #listen: readonly ListenAddress[] | undefined;
   #untilReady: Promise<void> = Promise.resolve();
 
   constructor(config: MemberHostOptions) {
@@ -171,6 +174,12 @@ export class MemberHost implements ClusterMember {
 
   get history(): RequestHistory {
     return this.#requireRunning().server.history;
+  }
+
+  /** Returns the addresses to listen on, with a reserved port in place of port 0. */
+  async reservePorts(): Promise<readonly ListenAddress[]> {
+    this.#listen ??= await pinPorts(this.#config.listen, this.#config.reservations);
+    return this.#listen;
   }
 
   start(options: MemberStartOptions = {}): Promise<void> {
@@ -292,8 +301,9 @@ export class MemberHost implements ClusterMember {
     this.#untilReady = new Promise((resolve) => {
       markReady = resolve;
     });
+    const listen = await this.reservePorts();
     const server = await startServer(
-      { ...options, listen: pinPorts(this.#config.listen, this.#endpoints), log: this.#log },
+      { ...options, listen, log: this.#log },
       {
         ...toBackendDeps({ ...this.#config, disk: this.#disk, lifecycle, clock, onLeader }),
         freezer,
