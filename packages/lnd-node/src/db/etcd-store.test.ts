@@ -56,7 +56,11 @@ function createFakeEtcd() {
           put(Buffer.from(op.request.key).toString(), Buffer.from(op.request.value).toString());
         if (op.kind === "deleteRange") keys.delete(Buffer.from(op.request.key).toString());
       }
-      return { revision: fake.revision, succeeded, responses: [] };
+      const responses = (succeeded ? [] : request.failure).map((op) => {
+        const found = op.kind === "range" && keys.get(Buffer.from(op.request.key).toString());
+        return { kind: op.kind, response: { kvs: found ? [found] : [] } };
+      });
+      return { revision: fake.revision, succeeded, responses };
     },
   } as unknown as EtcdClient;
   return { client, keys, asked, put, fake };
@@ -108,6 +112,7 @@ test("when another client changes what was read, the work runs again on the new 
     return value;
   });
   assert.deepEqual([runs, seen, String(etcd.keys.get("ns/b")?.value)], [2, "2", "from 2"]);
+  assert.equal(etcd.asked.ranges.length, 1, "the failed commit returns the new value");
 });
 
 test("a conflict that never ends is an error after a hundred attempts", async () => {

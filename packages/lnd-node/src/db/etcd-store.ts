@@ -39,8 +39,8 @@ export interface EtcdStoreOptions {
 /**
  * Creates a store backed by etcd, using lnd's software transactional memory (STM). A transaction's
  * first read pins the revision for all later reads. The commit is a single etcd transaction that
- * compares the mod revision of every key that was read or written, and reads the read set again on
- * failure. Large transactions therefore need a high enough `--max-txn-ops` in etcd.
+ * compares the mod revision of every key that was read or written. On failure it reads the read set
+ * again, so that the next attempt need not fetch it. Large transactions therefore need a high enough `--max-txn-ops` in etcd.
  *
  * Mirrors: lnd kvdb/etcd stm.
  */
@@ -49,10 +49,12 @@ export function createEtcdStore(storeOptions: EtcdStoreOptions): KeyValueStore {
   const options = { ...storeOptions, timeout, prefixBytes: Buffer.from(storeOptions.prefix) };
   return {
     async update(work) {
+      let prefetched: ReadSet | undefined;
       for (let attempt = 1; ; attempt++) {
-        const tx = new EtcdTx(options);
+        const tx = new EtcdTx(options, prefetched);
         const result = await work(tx);
-        if (await tx.commit()) return result;
+        prefetched = await tx.commit();
+        if (prefetched === undefined) return result;
         if (attempt === maxAttempts) {
           throw new DatabaseError(`etcd error: stm.Commit() failed - ${attempt} conflicts`);
         }
@@ -173,6 +175,9 @@ interface ReadEntry {
   readonly modRevision: number;
 }
 
+/** What a transaction has read, by key without the prefix. */
+type ReadSet = ReadonlyMap<string, ReadEntry>;
+
 interface WriteEntry {
   /** The key in etcd, with the prefix. */
   readonly key: Buffer;
@@ -185,17 +190,20 @@ class EtcdTx implements KeyValueTx {
   readonly #reads = new Map<string, ReadEntry>();
   readonly #writes = new Map<string, WriteEntry>();
   readonly #snapshot: Snapshot;
+  readonly #prefetched: ReadSet | undefined;
 
-  constructor(options: OpenStoreOptions) {
+  constructor(options: OpenStoreOptions, prefetched: ReadSet | undefined) {
     this.#options = options;
     this.#snapshot = new Snapshot(options);
+    this.#prefetched = prefetched;
   }
 
   async get(key: Buffer): Promise<Buffer | undefined> {
     const name = key.toString("latin1");
     const pendingWrite = this.#writes.get(name);
     if (pendingWrite !== undefined) return pendingWrite.value;
-    const entry = this.#reads.get(name) ?? (await this.#fetch(name, addPrefix(this.#options, key)));
+    const entry = this.#reads.get(name) ?? this.#prefetched?.get(name) ?? (await this.#fetch(key));
+    this.#reads.set(name, entry);
     return entry.value;
   }
 
@@ -211,7 +219,8 @@ class EtcdTx implements KeyValueTx {
     const found = new Map(kvs.map((kv) => [Buffer.from(kv.key).toString("latin1"), kv]));
     for (const key of keys) {
       const etcdKey = addPrefix(this.#options, key);
-      this.#recordRead(key.toString("latin1"), etcdKey, found.get(etcdKey.toString("latin1")));
+      const entry = toReadEntry(etcdKey, found.get(etcdKey.toString("latin1")));
+      this.#reads.set(key.toString("latin1"), entry);
     }
   }
 
@@ -226,8 +235,8 @@ class EtcdTx implements KeyValueTx {
     });
   }
 
-  /** Commits, and returns false if a key that was read has changed since. */
-  async commit(): Promise<boolean> {
+  /** Commits. If a key has changed since it was read, resolves with the read set as it is now. */
+  async commit(): Promise<ReadSet | undefined> {
     const revisionBound = (this.#snapshot.revision ?? Number.MAX_SAFE_INTEGER - 1) + 1;
     const compare: Compare[] = [
       ...[...this.#reads.values()].map(
@@ -247,7 +256,7 @@ class EtcdTx implements KeyValueTx {
         }),
       ),
     ];
-    if (compare.length === 0) return true;
+    if (compare.length === 0) return undefined;
     const success = [...this.#writes.values()].map(toWriteOp);
     const failure = [...this.#reads.values()].map(
       ({ key }): RequestOp => ({ kind: "range", request: { key } }),
@@ -255,20 +264,24 @@ class EtcdTx implements KeyValueTx {
     const result = await callEtcd(this.#options, "stm.Commit()", (signal) =>
       this.#options.client.txn({ compare, success, failure }, signal),
     );
-    return result.succeeded;
+    if (result.succeeded) return undefined;
+    return new Map(
+      [...this.#reads].map(([name, { key }], index) => {
+        const op = result.responses[index];
+        return [name, toReadEntry(key, op?.kind === "range" ? op.response.kvs[0] : undefined)];
+      }),
+    );
   }
 
-  async #fetch(name: string, key: Buffer): Promise<ReadEntry> {
-    const [kv] = await this.#snapshot.range({ key });
-    return this.#recordRead(name, key, kv);
+  async #fetch(key: Buffer): Promise<ReadEntry> {
+    const etcdKey = addPrefix(this.#options, key);
+    const [kv] = await this.#snapshot.range({ key: etcdKey });
+    return toReadEntry(etcdKey, kv);
   }
+}
 
-  #recordRead(name: string, key: Buffer, kv: EtcdKeyValue | undefined): ReadEntry {
-    const value = kv && Buffer.from(kv.value);
-    const entry = { key, value, modRevision: kv?.modRevision ?? 0 };
-    this.#reads.set(name, entry);
-    return entry;
-  }
+function toReadEntry(key: Buffer, kv: EtcdKeyValue | undefined): ReadEntry {
+  return { key, value: kv && Buffer.from(kv.value), modRevision: kv?.modRevision ?? 0 };
 }
 
 function toWriteOp({ key, value }: WriteEntry): RequestOp {
