@@ -7,6 +7,7 @@ import { createRealClock } from "@leaderlab/clock/real";
 import { type CommandLine, mapSpellings } from "./command-line/command-line.ts";
 import { type Flags, listVisibleFlags } from "./command-line/flag.ts";
 import { type CommandEntry, commands, listCommands } from "./command-table.ts";
+import { interceptRequests } from "./testing/fake-lab.ts";
 import { runAt } from "./testing/fake-terminal.ts";
 import { tempFolder } from "./testing/fixtures.ts";
 
@@ -192,9 +193,9 @@ const verdictRuns: {
     });
     return [];
   },
-  invariants(t) {
+  async invariants(t) {
     const report = { invariants: [], windows: [], verdict: "inconclusive" };
-    t.mock.method(globalThis, "fetch", async () => Response.json(report));
+    t.after(await interceptRequests(t.mock, (_, response) => response.end(JSON.stringify(report))));
     return ["--api=http://lab"];
   },
 };

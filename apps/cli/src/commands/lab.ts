@@ -28,8 +28,9 @@ const commonFlags = {
 };
 
 /** Creates a command that sends a request to a running playground. */
-export function labCommand(name: LabCommandName): Command {
-  const command = labCommands[name] as LabCommand<Flags>;
+export async function labCommand(name: LabCommandName): Promise<Command> {
+  const entry = labCommands[name];
+  const command = (typeof entry === "function" ? await entry() : entry) as LabCommand<Flags>;
   const line = {
     name,
     forms: [`${command.form ?? ""} [flags]`.trimStart()],

@@ -1,8 +1,11 @@
+import type { IncomingMessage } from "node:http";
 import { readBody } from "@leaderlab/files/streams";
 import { CommandError } from "../command-line/usage-error.ts";
 import { escapeStrings } from "../terminal/escaping-terminal.ts";
 
 const maxResponseBytes = 64 * 1024 * 1024;
+/** How long a lab may stay silent during a request. */
+const idleTimeoutMs = 300_000;
 
 /** The playground rejected a request or could not be reached. */
 export class LabError extends CommandError {
@@ -57,48 +60,64 @@ export class LabApi {
     body?: unknown,
     signal?: AbortSignal,
   ): Promise<Reply> {
-    const response = await this.#fetch(method, path, body, signal);
-    const text = await readBody(response.body, maxResponseBytes).then(String, (error: Error) => {
+    const response = await this.#send(method, path, body, signal);
+    const { statusCode: status = 0 } = response;
+    const text = await readBody(response, maxResponseBytes).then(String, (error: Error) => {
       throw new LabError(`cannot read the response from ${this.#base}: ${error.message}`);
     });
     let reply: unknown;
     try {
       reply = JSON.parse(text);
     } catch {
-      throw new LabError(
-        `${this.#base} is not a leaderlab playground: it returned HTTP ${response.status}`,
-      );
+      throw new LabError(`${this.#base} is not a leaderlab playground: it returned HTTP ${status}`);
     }
     if (this.#escapesText) reply = escapeStrings(reply);
-    if (response.ok) return reply as Reply;
+    if (status >= 200 && status < 300) return reply as Reply;
     const { error, reason } = (reply ?? {}) as Readonly<Record<string, unknown>>;
-    const message = typeof error === "string" ? error : `it returned HTTP ${response.status}`;
-    const exitCode = badInputStatuses.has(response.status) ? 2 : undefined;
+    const message = typeof error === "string" ? error : `it returned HTTP ${status}`;
+    const exitCode = badInputStatuses.has(status) ? 2 : undefined;
     throw new LabError(message, exitCode, reason === undefined ? undefined : (reply as object));
   }
 
-  async #fetch(
+  async #send(
     method: string,
     path: string,
     body: unknown,
     signal?: AbortSignal,
-  ): Promise<Response> {
+  ): Promise<IncomingMessage> {
     try {
-      return await fetch(`${this.#base}/api/${path}`, {
-        method,
-        ...(signal && { signal }),
-        ...(body !== undefined && {
-          body: JSON.stringify(body),
-          headers: { "Content-Type": "application/json" },
-        }),
-      });
+      return await sendJson(new URL(`${this.#base}/api/${path}`), method, body, signal);
     } catch (error) {
-      const { cause = error } = error as { readonly cause?: unknown };
-      const { code } = cause as { readonly code?: string };
-      const reason = code ?? (cause instanceof Error ? cause.message : String(cause));
+      const { code, message } = error as NodeJS.ErrnoException;
+      const reason = code ?? message;
       throw new LabError(
         `cannot reach a playground at ${this.#base} (${reason}); start one with \`leaderlab up\`, or pass its URL with --api`,
       );
     }
   }
+}
+
+/**
+ * Sends a request, and resolves once the response begins. Loading `fetch` would double the CPU time
+ * of a command, and so would importing `node:http`, which on Node 22 loads the same library.
+ */
+function sendJson(
+  url: URL,
+  method: string,
+  body: unknown,
+  signal: AbortSignal | undefined,
+): Promise<IncomingMessage> {
+  const { request } =
+    url.protocol === "https:"
+      ? process.getBuiltinModule("node:https")
+      : process.getBuiltinModule("node:http");
+  const headers = body === undefined ? {} : { "Content-Type": "application/json" };
+  return new Promise((resolve, reject) => {
+    const options = { method, headers, signal, agent: false, timeout: idleTimeoutMs };
+    const outgoing = request(url, options, resolve).on("error", reject);
+    outgoing.on("timeout", () =>
+      outgoing.destroy(new Error(`no response for ${idleTimeoutMs / 1000} s`)),
+    );
+    outgoing.end(body === undefined ? undefined : JSON.stringify(body));
+  });
 }

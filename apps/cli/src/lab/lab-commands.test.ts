@@ -1,17 +1,26 @@
 import assert from "node:assert/strict";
+import { Readable } from "node:stream";
+import { text } from "node:stream/consumers";
+import { pipeline } from "node:stream/promises";
 import { after, mock, test } from "node:test";
+import { interceptRequests } from "../testing/fake-lab.ts";
 import { runAt } from "../testing/fake-terminal.ts";
 
-let respond: () => Response;
+/** Returns the response, or undefined to drop the connection. */
+let respond: () => Response | undefined;
 const requests: string[] = [];
-// No request leaves this process.
-mock.method(globalThis, "fetch", async (url: string, { method, body, headers }: RequestInit) => {
-  assert.deepEqual(headers, body ? { "Content-Type": "application/json" } : undefined);
-  requests.push(`${method} ${url.replace("http://lab/api/", "")} ${body ?? ""}`.trim());
-  return respond();
+const stopIntercepting = await interceptRequests(mock, async (request, outgoing) => {
+  const { method, url = "", headers } = request;
+  const body = await text(request);
+  assert.equal(headers["content-type"], body ? "application/json" : undefined);
+  requests.push(`${method} ${url.replace("http://lab/api/", "")} ${body}`.trim());
+  const response = respond();
+  if (response === undefined) return void outgoing.destroy();
+  outgoing.statusCode = response.status;
+  // The command hangs up on a response that is too large.
+  await pipeline(Readable.from(response.body ?? []), outgoing).catch(() => {});
 });
-// Later files in this process call real labs.
-after(() => mock.restoreAll());
+after(stopIntercepting);
 
 /** Runs a command for a playground that answers every request with this JSON, or as this function does. */
 async function lab(line: string, reply: object = {}, api: string | null = "http://lab/") {
@@ -32,9 +41,6 @@ test("the playground is at --api, or else at LEADERLAB_API, or else at the defau
 });
 
 test("a refusal, another server and no server are each reported", async () => {
-  const failing = (error: unknown) => () => {
-    throw error;
-  };
   const none = (reason: string) =>
     `cannot reach a playground at http://lab (${reason}); start one with \`leaderlab up\`, or pass its URL with --api`;
   const cases = [
@@ -44,8 +50,7 @@ test("a refusal, another server and no server are each reported", async () => {
       () => new Response("<html>"),
       "http://lab is not a leaderlab playground: it returned HTTP 200",
     ],
-    [failing(new Error("failed", { cause: { code: "ECONNREFUSED" } })), none("ECONNREFUSED")],
-    [failing(new Error("bad URL")), none("bad URL")],
+    [() => undefined, none("ECONNRESET")],
   ] as const;
   for (const [index, [response, message]] of cases.entries()) {
     const code = index === 0 ? 2 : 1;

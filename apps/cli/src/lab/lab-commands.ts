@@ -1,7 +1,7 @@
 import { callsCommand } from "./calls-command.ts";
 import { fundCommand, mineCommand, setFeeRateCommand } from "./chain-commands.ts";
 import { createEtcdCommand } from "./etcd-command.ts";
-import { faultCommand, faultsCommand, healCommand } from "./fault-commands.ts";
+import { faultsCommand, healCommand } from "./fault-commands.ts";
 import { invariantsCommand } from "./invariants-command.ts";
 import {
   addPeerCommand,
@@ -38,7 +38,8 @@ export const labCommands = {
   restart: createNodeCommand("restart", "Stops a node if it is running, then starts it again."),
   pause: createNodeCommand("pause", "Pauses a node's process, like SIGSTOP."),
   resume: createNodeCommand("resume", "Resumes a paused node, like SIGCONT."),
-  fault: faultCommand,
+  // Its flags come from the schemas of the faults, which take as long to load as all the rest.
+  fault: async () => (await import("./inject-command.ts")).faultCommand,
   faults: faultsCommand,
   heal: healCommand,
   invariants: invariantsCommand,
