@@ -2,6 +2,7 @@ import assert from "node:assert/strict";
 import { describe, test } from "node:test";
 import { startEtcdTarget, targetName } from "../harness/etcd-target.ts";
 import { freePorts, startLab } from "../harness/lab-command.ts";
+import { longTtl } from "../harness/lab-leases.ts";
 import { leaderlab } from "../harness/leaderlab.ts";
 import { temporaryFolder } from "../harness/temporary-folder.ts";
 
@@ -10,7 +11,16 @@ describe("leaderlab up --etcd", { timeout: 240_000 }, () => {
     using folder = temporaryFolder();
     await using etcd = await startEtcdTarget(folder.path);
     const url = `http://${etcd.address}`;
-    await using up = leaderlab(["up", "--json", "--no-web", "--etcd", url, ...freePorts]);
+    await using up = leaderlab([
+      "up",
+      "--json",
+      "--no-web",
+      "--etcd",
+      url,
+      "--ttl",
+      longTtl,
+      ...freePorts,
+    ]);
     const { etcdEndpoints, webUrl } = JSON.parse(await up.line(/"kind":"ready"/));
     assert.deepEqual([etcdEndpoints, webUrl], [[url], undefined]);
     await up.line(/"state":"SERVER_ACTIVE"/);
@@ -23,7 +33,7 @@ describe("leaderlab up --etcd", { timeout: 240_000 }, () => {
   test(`on an external etcd (${targetName}), links can be cut, but time and etcd cannot be controlled`, async () => {
     using folder = temporaryFolder();
     await using etcd = await startEtcdTarget(folder.path);
-    await using lab = await startLab("--etcd", `http://${etcd.address}`);
+    await using lab = await startLab("--etcd", `http://${etcd.address}`, "--ttl", longTtl);
     await lab.ask("fault", "dropKeepAlives", "--link", "lnd-1:etcd");
     await lab.line(/"kind":"failover","from":"lnd-1","to":"lnd-2"/);
     assert.match((await lab.ask("invariants")).said, /^unknown {2}leaseKept: /m);

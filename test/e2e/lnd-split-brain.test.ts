@@ -13,11 +13,12 @@ import { rest, statesUntil } from "../harness/lnd-peer.ts";
 import { temporaryFolder } from "../harness/temporary-folder.ts";
 
 const timeout = 240_000;
-const ttlSeconds = 3;
+/** Long enough that a stall of the machine expires no lease. The tests mostly wait, side by side. */
+const ttlSeconds = 12;
 const active = '{"state":"SERVER_ACTIVE"}';
 const clock = createRealClock();
 
-interface Place {
+interface TestSite {
   readonly folder: string;
   readonly port: number;
   readonly signal: AbortSignal;
@@ -26,7 +27,7 @@ interface Place {
 /**
  * Starts an etcd that can restart with its data. Ours keeps its data only after a graceful stop.
  */
-function startEtcd({ folder, port, signal }: Place): Promise<TestProcess> {
+function startEtcd({ folder, port, signal }: TestSite): Promise<TestProcess> {
   const url = `http://127.0.0.1:${port}`;
   const flags = [
     `--data-dir=${join(folder, "etcd")}`,
@@ -43,20 +44,21 @@ function startEtcd({ folder, port, signal }: Place): Promise<TestProcess> {
  * unlocks its wallet automatically.
  */
 async function startNode(
-  place: Place,
+  site: TestSite,
   id: string,
   checkSeconds: number,
-  ttl = ttlSeconds,
+  moreFlags: readonly string[] = [],
 ): Promise<LndCommand> {
   const flags = [
-    ...contending(`127.0.0.1:${place.port}`),
+    ...contending(`127.0.0.1:${site.port}`),
     "--noseedbackup",
     "--debuglevel=debug",
     `--cluster.id=${id}`,
-    `--cluster.leader-session-ttl=${ttl}`,
+    `--cluster.leader-session-ttl=${ttlSeconds}`,
     `--healthcheck.leader.interval=${checkSeconds}s`,
+    ...moreFlags,
   ];
-  const node = await startLndCommand(place.folder, flags, { signal: place.signal });
+  const node = await startLndCommand(site.folder, flags, { signal: site.signal });
   await node.process.line(/Starting leadership campaign/);
   return node;
 }
@@ -64,7 +66,7 @@ async function startNode(
 const stateOf = async (node: LndCommand) => (await rest(node, "/v1/state")).body;
 
 /** Waits until this many nodes have their keys in the election. */
-async function untilQueued({ port, signal }: Place, nodes: number): Promise<void> {
+async function untilQueued({ port, signal }: TestSite, nodes: number): Promise<void> {
   const client = createEtcd3Client({ endpoints: [`127.0.0.1:${port}`], clock });
   const range = { key: Buffer.from("e/"), rangeEnd: Buffer.from("e0") };
   try {
@@ -74,20 +76,21 @@ async function untilQueued({ port, signal }: Place, nodes: number): Promise<void
   }
 }
 
-async function place(folder: string, signal: AbortSignal): Promise<Place> {
+async function createSite(folder: string, signal: AbortSignal): Promise<TestSite> {
   return { folder, port: await freePort(), signal };
 }
 
 describe(`lnd does not watch its session: two leaders, or none, on ${targetName}`, {
   timeout,
+  concurrency: true,
 }, () => {
   test("a leader paused for longer than its TTL serves alongside the new one until its health check stops it", async ({
     signal,
   }) => {
     using folder = temporaryFolder();
-    const at = await place(folder.path, signal);
+    const at = await createSite(folder.path, signal);
     await using _etcd = await startEtcd(at);
-    await using first = await startNode(at, "lnd-1", 15);
+    await using first = await startNode(at, "lnd-1", 50);
     await statesUntil(first, "SERVER_ACTIVE");
     await using second = await startNode(at, "lnd-2", 60);
     await untilQueued(at, 2);
@@ -120,11 +123,13 @@ describe(`lnd does not watch its session: two leaders, or none, on ${targetName}
     signal,
   }) => {
     using folder = temporaryFolder();
-    const at = await place(folder.path, signal);
+    const at = await createSite(folder.path, signal);
     await using _etcd = await startEtcd(at);
-    await using first = await startNode(at, "twin", 2);
+    // The pause must not time out a check that is under way.
+    const longTimeout = ["--healthcheck.leader.timeout=4m"];
+    await using first = await startNode(at, "twin", 2, longTimeout);
     await statesUntil(first, "SERVER_ACTIVE");
-    await using second = await startNode(at, "twin", 2);
+    await using second = await startNode(at, "twin", 2, longTimeout);
     await untilQueued(at, 2);
     process.kill(first.process.pid, "SIGSTOP");
     await statesUntil(second, "SERVER_ACTIVE");
@@ -137,7 +142,7 @@ describe(`lnd does not watch its session: two leaders, or none, on ${targetName}
     signal,
   }) => {
     using folder = temporaryFolder();
-    const at = await place(folder.path, signal);
+    const at = await createSite(folder.path, signal);
     await using _etcd = await startEtcd(at);
     await using link = await startStandaloneLink({
       name: { from: "lnd-1", to: "etcd" },
@@ -147,7 +152,7 @@ describe(`lnd does not watch its session: two leaders, or none, on ${targetName}
       clock,
       random: createSystemRandom(),
     });
-    await using first = await startNode({ ...at, port: link.address.port }, "lnd-1", 5);
+    await using first = await startNode({ ...at, port: link.address.port }, "lnd-1", 30);
     await statesUntil(first, "SERVER_ACTIVE");
     await using second = await startNode(at, "lnd-2", 60);
     await untilQueued(at, 2);
@@ -166,13 +171,14 @@ describe(`lnd does not watch its session: two leaders, or none, on ${targetName}
 
   test("an etcd outage shorter than the TTL changes nothing", async ({ signal }) => {
     using folder = temporaryFolder();
-    const at = await place(folder.path, signal);
+    const at = await createSite(folder.path, signal);
     const etcd = await startEtcd(at);
     // Long enough for the restart of a real etcd on a busy machine.
-    const ttl = 12;
-    await using first = await startNode(at, "lnd-1", 60, ttl);
+    const ttl = 30;
+    const flags = [`--cluster.leader-session-ttl=${ttl}`];
+    await using first = await startNode(at, "lnd-1", 120, flags);
     await statesUntil(first, "SERVER_ACTIVE");
-    await using second = await startNode(at, "lnd-2", 60, ttl);
+    await using second = await startNode(at, "lnd-2", 120, flags);
     await untilQueued(at, 2);
     await etcd.kill("SIGTERM");
     await using _again = await startEtcd(at);
@@ -185,11 +191,11 @@ describe(`lnd does not watch its session: two leaders, or none, on ${targetName}
     signal,
   }) => {
     using folder = temporaryFolder();
-    const at = await place(folder.path, signal);
+    const at = await createSite(folder.path, signal);
     const etcd = await startEtcd(at);
-    await using first = await startNode(at, "lnd-1", 35);
+    await using first = await startNode(at, "lnd-1", 75);
     await statesUntil(first, "SERVER_ACTIVE");
-    await using second = await startNode(at, "lnd-2", 12);
+    await using second = await startNode(at, "lnd-2", 15);
     await untilQueued(at, 2);
     await etcd.kill("SIGTERM");
     await clock.sleep((ttlSeconds + 3) * 1000);

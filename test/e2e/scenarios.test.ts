@@ -15,27 +15,61 @@ import { realEtcd, startEtcdTarget, targetName } from "../harness/etcd-target.ts
 import { startSteppedClock } from "../harness/stepped-clock.ts";
 import { temporaryFolder } from "../harness/temporary-folder.ts";
 
-/** The extra delay to tolerate, because all scenarios run concurrently. */
+/** The extra delay to tolerate on a busy machine. */
 const slackMs = 10_000;
 
-/** The scenarios that run on sockets. An external etcd cannot be stopped from here, and has one member. */
-const names = scenarioNames().filter((name) => {
-  const { steps = [], etcdMembers = 1, fabrics = [] } = namedScenario(name) ?? {};
-  const isOurs = etcdMembers > 1 || steps.some(({ inject }) => inject?.kind === "etcdDown");
-  return fabrics.includes("sockets") && (realEtcd === undefined || !isOurs);
+/** Returns what a scenario's steps do, and to what: `kill lnd`, `blackhole etcd:etcd`, `pay`. */
+function listFaultKinds({ steps }: Scenario): readonly string[] {
+  return steps.flatMap(({ inject, kill, stop, pause, moveLeader, pay }) =>
+    Object.entries({ kill, stop, pause, moveLeader })
+      .flatMap(([action, target]) => (target === undefined ? [] : `${action} ${target}`))
+      .concat(
+        inject ? `${inject.kind} ${"link" in inject ? inject.link : ""}` : [],
+        pay ? "pay" : [],
+      )
+      .map((kind) => kind.replaceAll(/-\d+/g, "")),
+  );
+}
+
+const socketScenarios = scenarioNames()
+  .map((name) => namedScenario(name) ?? assert.fail(name))
+  .filter(({ fabrics = [] }) => fabrics.includes("sockets"));
+
+/** Every scenario runs in memory. These cover each kind of fault on sockets as well. */
+const chosenNames = [
+  "leader-cut-off",
+  "woken-leader-pays",
+  "etcd-short-outage",
+  "killed-leader",
+  "stopped-leader",
+  "etcd-frozen-leader",
+  "etcd-lock-of-the-dead",
+  "etcd-planned-handover",
+  "etcd-two-leaders",
+];
+const chosen = socketScenarios.filter(({ scenario }) => chosenNames.includes(scenario));
+
+/** An external etcd cannot be stopped from here, and has one member. */
+const needsOurEtcd = ({ etcdMembers = 1, steps }: Scenario) =>
+  etcdMembers > 1 || steps.some(({ inject }) => inject?.kind === "etcdDown");
+
+test("each kind of fault that a named scenario has is run on sockets", () => {
+  assert.deepEqual(
+    new Set(chosen.flatMap(listFaultKinds)),
+    new Set(socketScenarios.flatMap(listFaultKinds)),
+  );
 });
 
 /** Returns whether a scenario has only etcd's members and clients, and starts no lnd node. */
 const isEtcdOnly = ({ startsNodes, steps }: Scenario) =>
   startsNodes === false && !steps.some(({ start }) => String(start).startsWith("lnd-"));
 
-describe(`the named scenarios on real sockets, on ${targetName}`, {
+describe(`named scenarios on real sockets, on ${targetName}`, {
   timeout: 280_000,
   concurrency: 4,
 }, () => {
-  for (const name of names) {
-    const scenario = namedScenario(name);
-    assert.ok(scenario);
+  for (const scenario of chosen) {
+    if (realEtcd !== undefined && needsOurEtcd(scenario)) continue;
     test(scenario.title, async ({ signal }) => {
       using folder = temporaryFolder();
       await using real =

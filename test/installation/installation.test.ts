@@ -118,7 +118,7 @@ async function runsMainCommands(copy: InstalledCopy): Promise<void> {
 
 /** Checks that `up` serves the page, and that another node takes over when the leader is killed. */
 async function failsOver(copy: InstalledCopy): Promise<void> {
-  const ports = ["--ttl=2", "--port=0", "--etcd-port=0", "--rest-port=0", "--rpc-port=0"];
+  const ports = ["--port=0", "--etcd-port=0", "--rest-port=0", "--rpc-port=0"];
   await using up = copy.leaderlab("up", "--json", ...ports);
   const { webUrl } = JSON.parse(await up.line(/"kind":"ready"/));
   const page = await fetch(webUrl);

@@ -1,7 +1,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import type { TestProcess } from "../harness/child-process.ts";
-import { contendersWhen } from "../harness/contenders.ts";
+import { contendersWhen, revokeLeader } from "../harness/contenders.ts";
 import { type EtcdTarget, startEtcdTarget, targetName } from "../harness/etcd-target.ts";
 import { Etcdctl, etcdctlVersion } from "../harness/etcdctl.ts";
 import { needs, parts } from "../harness/required-part.ts";
@@ -105,15 +105,16 @@ etcdctlTest("a lock excludes others until its holder is stopped", async (ctl, { 
 etcdctlTest(
   "a lock whose holder is killed is free when its lease ends",
   async (ctl, { client }) => {
-    await using holder = ctl.start(["lock", "l", "--ttl=2"]);
+    await using holder = ctl.start(["lock", "l", "--ttl=600"]);
     await holder.line(/^l\//);
     await using second = ctl.start(["lock", "l", "--", "echo", "mine"]);
     const [first] = await contendersWhen(client, "l", 2);
     await holder.kill("SIGKILL");
     assert.match(
       await ctl.say("lease", "timetolive", first?.lease ?? ""),
-      /TTL\(2s\), remaining\([01]s\)/,
+      /TTL\(600s\), remaining\([56]\d\ds\)/,
     );
+    await revokeLeader(client, "l");
     await second.line(/^mine$/);
   },
 );

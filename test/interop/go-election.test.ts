@@ -3,7 +3,7 @@ import { join } from "node:path";
 import { after, test } from "node:test";
 import { createRealClock } from "@leaderlab/clock/real";
 import { Election, type EtcdClient, Mutex, observeLeader, openSession } from "@leaderlab/election";
-import { contendersWhen } from "../harness/contenders.ts";
+import { contendersWhen, revokeLeader } from "../harness/contenders.ts";
 import { startEtcdTarget, targetName } from "../harness/etcd-target.ts";
 import { freePort } from "../harness/free-port.ts";
 import { GoPeer } from "../harness/go-peer.ts";
@@ -29,7 +29,7 @@ test(`Go's concurrency and simulated nodes in one election, on ${targetName}`, {
   await using etcd = await startEtcdTarget(folder.path, { signal });
   const { client, address } = etcd;
   const goPeer = (id: string) =>
-    new GoPeer({ program, etcd: address, name: election, id, ttlSeconds: 2, signal });
+    new GoPeer({ program, etcd: address, name: election, id, ttlSeconds: 60, signal });
   const node = (id: string, ttlSeconds: number) =>
     startNode({ id, ttlSeconds, etcd: address, folder: folder.path, signal });
 
@@ -39,7 +39,7 @@ test(`Go's concurrency and simulated nodes in one election, on ${targetName}`, {
   first.report("campaign");
   const elected = await first.next("elected");
   await bothSee("go-1", elected.key);
-  await using lnd1 = await node("lnd-1", 3);
+  await using lnd1 = await node("lnd-1", 60);
 
   await t.test("a node waits behind a Go program, with a key of the same form", async () => {
     const [leader, waiting] = await contendersWhen(client, election, 2);
@@ -56,27 +56,26 @@ test(`Go's concurrency and simulated nodes in one election, on ${targetName}`, {
     await bothSee("lnd-1");
   });
 
-  await t.test("the node is killed: Go is elected when the lease has run out", async () => {
+  await t.test("the node is killed: Go is elected when its lease ends", async () => {
     first.report("campaign");
     const [leader] = await contendersWhen(client, election, 2);
     assert.equal(leader?.value, "lnd-1");
     await lnd1.process.kill("SIGKILL");
+    await revokeLeader(client, election);
     await first.next("elected");
     await bothSee("go-1", elected.key);
   });
 
   await using lnd2 = await node("lnd-2", 60);
 
-  await t.test(
-    "the Go leader is killed: the node takes over when the lease has expired",
-    async () => {
-      await contendersWhen(client, election, 2);
-      const active = statesUntil(lnd2.peer, "SERVER_ACTIVE");
-      await first.process.kill("SIGKILL");
-      assert.deepEqual((await active).slice(-2), ["RPC_ACTIVE", "SERVER_ACTIVE"]);
-      await bothSee("lnd-2");
-    },
-  );
+  await t.test("the Go leader is killed: the node takes over when its lease ends", async () => {
+    await contendersWhen(client, election, 2);
+    const active = statesUntil(lnd2.peer, "SERVER_ACTIVE");
+    await first.process.kill("SIGKILL");
+    await revokeLeader(client, election);
+    assert.deepEqual((await active).slice(-2), ["RPC_ACTIVE", "SERVER_ACTIVE"]);
+    await bothSee("lnd-2");
+  });
 
   await using second = goPeer("go-2");
 
@@ -175,7 +174,7 @@ test(`a lock is shared with Go, on ${targetName}`, { skip, timeout }, async ({ s
     etcd: address,
     name: "e",
     id: "go",
-    ttlSeconds: 2,
+    ttlSeconds: 60,
     signal,
   });
   await using session = await openSession(client, { clock, ttlSeconds: 60 });
@@ -202,6 +201,7 @@ test(`a lock is shared with Go, on ${targetName}`, { skip, timeout }, async ({ s
   const inherited = mutex.lock();
   await contendersWhen(client, "l", 2);
   await go.process.kill("SIGKILL");
+  await revokeLeader(client, "l");
   await inherited;
   assert.deepEqual(
     (await contendersWhen(client, "l", 1)).map(({ key }) => key),

@@ -2,6 +2,7 @@ import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 import { request } from "node:https";
 import { test } from "node:test";
+import { longTtl } from "../harness/lab-leases.ts";
 import { leaderlab } from "../harness/leaderlab.ts";
 import { startRealEtcdCluster } from "../harness/real-etcd-cluster.ts";
 import { startRealPostgres } from "../harness/real-postgres.ts";
@@ -47,7 +48,7 @@ test("docs/etcd.md: three real etcd members with TLS and users, and a real Postg
     ...ports,
     ...etcd.members.flatMap(({ endpoint }) => ["--etcd", endpoint]),
     ...["--etcd-user", etcd.user, "--etcd-insecure-skip-verify"],
-    ...["--postgres", postgres.dsn],
+    ...["--postgres", postgres.dsn, "--ttl", longTtl],
   ]);
   const { nodes } = JSON.parse(await up.line(/"kind":"ready"/));
   const [first, second] = nodes as readonly ReadyNode[];

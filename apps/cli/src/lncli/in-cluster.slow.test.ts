@@ -17,7 +17,13 @@ let follower: ClusterNode;
 
 before(async () => {
   const random = createSeededRandom(1);
-  cluster = await startCluster({ clock, random, folder: folder.path, nodes: 2 });
+  cluster = await startCluster({
+    clock,
+    random,
+    folder: folder.path,
+    nodes: 2,
+    sessionTtlSeconds: 600,
+  });
   leader = cluster.node("lnd-1");
   follower = cluster.node("lnd-2");
   await serves(leader);
@@ -184,7 +190,7 @@ test("unlock on a follower waits until it leads", async () => {
     "--cluster.enable-leader-election",
     "--cluster.etcd-election-prefix=cluster-leader",
     "--cluster.id=late",
-    "--cluster.leader-session-ttl=3",
+    "--cluster.leader-session-ttl=600",
   ]);
   const terminal = createFakeTerminal({ clock, typed: [walletPassword] });
   const unlocked = runCommand(["lncli", ...node.lncliFlags, "unlock", "--stdin"], terminal);

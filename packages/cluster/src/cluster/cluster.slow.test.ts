@@ -3,7 +3,7 @@ import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterEach, beforeEach, type TestContext, test } from "node:test";
-import { createSystemRandom } from "@leaderlab/clock";
+import { createScaledClock, createSystemRandom } from "@leaderlab/clock";
 import { createRealClock } from "@leaderlab/clock/real";
 import { createEtcd3Client } from "@leaderlab/election/etcd3";
 import { awaitEvent } from "../timeline/await-event.ts";
@@ -19,7 +19,7 @@ let cluster: Cluster;
 beforeEach(
   async () => {
     folder = mkdtempSync(join(tmpdir(), "leaderlab-cluster-"));
-    const [clock, random] = [createRealClock(), createSystemRandom()];
+    const [clock, random] = [createScaledClock(createRealClock()), createSystemRandom()];
     cluster = await startCluster({ clock, random, folder, sessionTtlSeconds: 4 });
     await happened((event) => event.kind === "state" && event.state === "SERVER_ACTIVE");
   },

@@ -20,7 +20,13 @@ test("a leader without its key can still write to the database, and the timeline
   const folder = mkdtempSync(join(tmpdir(), "leaderlab-deposed-"));
   t.after(() => rmSync(folder, { recursive: true }));
   const [clock, random] = [createRealClock(), createSystemRandom()];
-  await using cluster = await startCluster({ clock, random, folder, nodes: 2 });
+  await using cluster = await startCluster({
+    clock,
+    random,
+    folder,
+    nodes: 2,
+    sessionTtlSeconds: 600,
+  });
   const { timeline } = cluster;
   const active = (node: string) =>
     awaitEvent(

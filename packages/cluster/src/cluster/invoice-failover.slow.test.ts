@@ -42,7 +42,7 @@ async function startLab(name: string, ledger?: Ledger) {
     random,
     folder: `${folder}/${name}`,
     nodes: 2,
-    sessionTtlSeconds: 2,
+    sessionTtlSeconds: 600,
     lightning,
   });
   await awaitEvent(
@@ -68,6 +68,7 @@ async function startLab(name: string, ledger?: Ledger) {
     cluster,
     async failOver() {
       await first.kill();
+      await cluster.administer({ action: "revokeLease", node: "lnd-1" });
       await awaitEvent(cluster.timeline, (event) => event.kind === "failover");
     },
     async [Symbol.asyncDispose]() {

@@ -3,7 +3,7 @@ import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterEach, beforeEach, test } from "node:test";
-import { createSystemRandom } from "@leaderlab/clock";
+import { createScaledClock, createSystemRandom } from "@leaderlab/clock";
 import { createRealClock } from "@leaderlab/clock/real";
 import { startCluster } from "../cluster/cluster.ts";
 import type { Cluster } from "../cluster/cluster-api.ts";
@@ -26,7 +26,7 @@ afterEach(async () => {
 });
 
 async function start(postgres: PostgresOptions): Promise<Cluster> {
-  const [clock, random] = [createRealClock(), createSystemRandom()];
+  const [clock, random] = [createScaledClock(createRealClock()), createSystemRandom()];
   cluster = await startCluster({ clock, random, folder, nodes: 2, sessionTtlSeconds: 4, postgres });
   return cluster;
 }
@@ -66,7 +66,7 @@ test("without an election every node serves at once on one database", { timeout 
 test("a managed Postgres on sockets keeps the wallet across a restart, and refuses a node while down", {
   timeout,
 }, async () => {
-  const [clock, random] = [createRealClock(), createSystemRandom()];
+  const [clock, random] = [createScaledClock(createRealClock()), createSystemRandom()];
   cluster = await startCluster({ clock, random, folder, nodes: 3, database: "postgres" });
   const { timeline } = cluster;
   const postgres = cluster.process("postgres");
