@@ -1,11 +1,13 @@
-// Compiles every workspace package through turbo, then bundles the npm package `leaderlab` into
-// dist/. Without the development dependencies, or with `--no-types`, it skips the declarations.
+// Compiles every workspace package, then bundles the npm package `leaderlab` into dist/. Without the
+// development dependencies, or with `--no-types`, it skips the declarations.
+import { existsSync } from "node:fs";
+import { join, sep } from "node:path";
 import { fileURLToPath } from "node:url";
 import { bundle } from "./bundle.mjs";
-import { copyDeclarations } from "./declarations.mjs";
-import { ensureInstalled, hasDevDependencies, isInstalled } from "./install.mjs";
+import { copyToPackage, copyToWorkspaces } from "./declarations.mjs";
+import { emitDeclarations } from "./emit-declarations.mjs";
+import { ensureInstalled, hasDevDependencies, isInstalled, root } from "./install.mjs";
 import { linkSelf } from "./link-self.mjs";
-import { isBundled, isNpmCacheClone, writeDeclarations } from "./npm-cache-clone.mjs";
 import { buildSite } from "./site.mjs";
 import { transpile } from "./transpile.mjs";
 import { runTurbo } from "./turbo.mjs";
@@ -13,26 +15,43 @@ import { runTurbo } from "./turbo.mjs";
 /** Builds the workspace. Exits the process if that fails. */
 export async function build({ withTypes = true } = {}) {
   if (isNpmCacheClone()) {
-    if (isBundled()) return;
-    writeDeclarations();
-    copyDeclarations();
-  } else if (withTypes && hasDevDependencies()) {
-    compile();
-    copyDeclarations();
+    if (existsSync(join(root, "dist", "command.js"))) return;
+    exitOnFailure(emitDeclarations());
+    copyToPackage();
   } else {
     await transpile();
+    if (withTypes && hasDevDependencies()) {
+      emitOrRestoreDeclarations();
+      copyToWorkspaces();
+      copyToPackage();
+    }
   }
   await bundle();
   await buildSite();
   linkSelf();
 }
 
-function compile() {
-  const result = runTurbo(["build", "--output-logs=errors-only"], { encoding: "utf8" });
-  if (result.status === 0) return;
-  process.stderr.write(`${result.stdout}${result.stderr}`);
+/**
+ * `npm install git+https://…` clones the repository into npm's cache, and runs `prepare` there
+ * twice: after installing, and again before packing. It keeps only the published files, so in such
+ * a clone the build produces only those, and only once.
+ */
+function isNpmCacheClone() {
+  const cache = process.env["npm_config_cache"];
+  return cache !== undefined && root.startsWith(cache + sep);
+}
+
+function emitOrRestoreDeclarations() {
+  const result = runTurbo(["declarations", "--output-logs=errors-only"], { encoding: "utf8" });
+  if (result.status !== 0) process.stderr.write(`${result.stdout}${result.stderr}`);
+  exitOnFailure(result.status ?? 1);
+}
+
+/** @param {number} exitCode */
+function exitOnFailure(exitCode) {
+  if (exitCode === 0) return;
   console.error("leaderlab: the build failed; see the compiler's messages above.");
-  process.exit(result.status ?? 1);
+  process.exit(exitCode);
 }
 
 if (process.argv[1] === fileURLToPath(import.meta.url)) {

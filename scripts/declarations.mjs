@@ -1,24 +1,40 @@
-// Copies the declaration files that the package's exports need from each workspace package into
-// dist/types. Imports of @leaderlab/… are rewritten to relative paths, because those packages are
-// not published.
-import { existsSync, mkdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+// Copies the declarations that emit-declarations.mjs wrote to where programs look for them.
+import { existsSync, readdirSync, readFileSync } from "node:fs";
 import { dirname, join, relative, sep } from "node:path";
+import { declarationsFolder } from "./emit-declarations.mjs";
 import { root } from "./install.mjs";
+import { replaceFiles, updateFiles } from "./replace-files.mjs";
 
 const types = join(root, "dist", "types");
 /** Matches the specifier in `from "…"`, `import "…"` and `import("…")`. */
 const specifiers = /(?<=\bfrom |\bimport |\bimport\()"([^"]+)"/g;
 
-/** Writes dist/types. Every package must have been built. */
-export function copyDeclarations() {
-  rmSync(types, { recursive: true, force: true });
+/** Puts the declarations of each workspace package next to its compiled files. */
+export function copyToWorkspaces() {
+  const files = readdirSync(declarationsFolder, { recursive: true, encoding: "utf8" });
+  updateFiles(
+    files
+      .filter((file) => file.endsWith(".d.ts"))
+      .map((file) => ({
+        path: join(root, file.replace(/(?<=[\\/])src(?=[\\/])/, "dist")),
+        contents: readFileSync(join(declarationsFolder, file)),
+      })),
+  );
+}
+
+/**
+ * Writes the declarations that the npm package's exports need to dist/types. Imports of
+ * `@leaderlab/…` are rewritten to relative paths, because those packages are not published.
+ */
+export function copyToPackage() {
   const { exports } = readJson("package.json");
   const queue = Object.values(exports).flatMap(({ types }) =>
-    types ? [types.replace(/^\.\/dist\/types\/((?:packages|apps)\/[^/]+)/, "$1/dist")] : [],
+    types ? [types.replace(/^\.\/dist\/types\/((?:packages|apps)\/[^/]+)/, "$1/src")] : [],
   );
   const seen = new Set(queue);
+  const outputs = [];
   for (const file of queue) {
-    const text = readFileSync(join(root, file), "utf8").replace(/\n\/\/# sourceMappingURL=.*/, "");
+    const text = readFileSync(join(declarationsFolder, file), "utf8");
     const rewritten = text.replaceAll(specifiers, (match, specifier) => {
       const target = resolveDeclaration(specifier, file);
       if (target === undefined) return match;
@@ -29,9 +45,9 @@ export function copyDeclarations() {
         `${path.startsWith(".") ? "" : "./"}${path.replace(/\.d\.ts$/, ".js")}`,
       );
     });
-    mkdirSync(dirname(toOutputPath(file)), { recursive: true });
-    writeFileSync(toOutputPath(file), rewritten);
+    outputs.push({ path: toOutputPath(file), contents: rewritten });
   }
+  replaceFiles(types, outputs, { recursive: true });
 }
 
 /**
@@ -47,15 +63,18 @@ function resolveDeclaration(specifier, file) {
   const [, name, subpath = ""] = /^@leaderlab\/([^/]+)(\/.*)?$/.exec(specifier) ?? [];
   if (name === undefined) return undefined;
   const folder = join(existsSync(join(root, "apps", name)) ? "apps" : "packages", name);
-  return join(folder, readJson(folder, "package.json").exports[`.${subpath}`].types);
+  return join(
+    folder,
+    readJson(folder, "package.json").exports[`.${subpath}`].source.replace(/\.ts$/, ".d.ts"),
+  );
 }
 
 /**
- * Maps a declaration file such as `packages/clock/dist/index.d.ts` to its path in dist/types.
+ * Maps a declaration file such as `packages/clock/src/index.d.ts` to its path in dist/types.
  * @param {string} file
  */
 function toOutputPath(file) {
-  return join(types, file.replace(/[\\/]dist(?=[\\/])/, ""));
+  return join(types, file.replace(/[\\/]src(?=[\\/])/, ""));
 }
 
 /** @param {string[]} path */

@@ -30,10 +30,10 @@ const { files, durationMs, concurrency, listOnly } = parseFreshSeedsOptions();
 if (listOnly) await exitWith(files.join("\n"), 0);
 
 // Properties try all their inputs, and comparisons use etcd 3.6 if `.ci/run` has built it.
-process.env.LEADERLAB_THOROUGH ??= "1";
+process.env["LEADERLAB_THOROUGH"] ??= "1";
 const etcd36 = join(root, ".cache", "parts", "etcd");
-if (existsSync(etcd36)) process.env.LEADERLAB_ETCD36 ??= etcd36;
-delete process.env.LEADERLAB_SEED;
+if (existsSync(etcd36)) process.env["LEADERLAB_ETCD36"] ??= etcd36;
+delete process.env["LEADERLAB_SEED"];
 
 /** @type {Tally[]} */
 const tallies = shuffle(files).map((file) => ({
@@ -85,7 +85,7 @@ async function runWithFreshSeed(tally) {
   }
   const hasRunTests = run.results.some(({ isSuite, isSkipped }) => !isSuite && !isSkipped);
   const outcome = hasFailed(run) ? "FAILED" : hasRunTests ? "passed" : "skipped";
-  const settings = `LEADERLAB_FIRST_SEED=${env.LEADERLAB_FIRST_SEED}`;
+  const settings = `LEADERLAB_FIRST_SEED=${env["LEADERLAB_FIRST_SEED"]}`;
   console.log(`${outcome.padEnd(7)} ${settings.padEnd(30)} ${file} (${run.seconds.toFixed(1)} s)`);
   if (outcome === "passed") tally.passed += 1;
   if (outcome === "FAILED") {

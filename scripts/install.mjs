@@ -73,7 +73,7 @@ export function hasDevDependencies() {
  * @param {string[]} args
  */
 function npm(args) {
-  const script = process.env.npm_execpath;
+  const script = process.env["npm_execpath"];
   const [command, leadingArgs] = script ? [process.execPath, [script]] : ["npm", []];
   // During `npm install -g`, the child npm would inherit the global setting and install globally
   // too.

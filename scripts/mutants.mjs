@@ -30,7 +30,7 @@ const mutants = sampleMutants(sources, { seed, count });
 if (mutants.length === 0) exitWithUsage("found no code to change");
 // Use a private TMPDIR, because mutated code might delete the temporary folders of running labs.
 const temporary = mkdtempSync(join(tmpdir(), "mutants-"));
-process.env.TMPDIR = temporary;
+process.env["TMPDIR"] = temporary;
 process.once("exit", () => rmSync(temporary, { recursive: true, force: true }));
 const counts = { tried: 0, noticed: 0 };
 for (const signal of ["SIGINT", "SIGTERM", "SIGHUP"]) process.once(signal, () => finish(signal));

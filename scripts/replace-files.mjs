@@ -1,22 +1,32 @@
 import { existsSync, mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
-import { join } from "node:path";
+import { dirname, join } from "node:path";
+
+/** @typedef {{ path: string, contents: string | Uint8Array }} OutputFile */
 
 /**
- * Replaces the files in a folder with the given `{ path, contents }` entries, and leaves subfolders
- * alone. Unchanged files are not rewritten, and obsolete files are deleted last, so that a lab
- * keeps working during a build.
- * @param {string} folder
- * @param {{ path: string, contents: string | Uint8Array }[]} files
+ * Writes the files whose contents have changed, and creates their folders. Rewriting thousands of
+ * unchanged files would take most of a build's time.
+ * @param {OutputFile[]} files
  */
-export function replaceFiles(folder, files) {
-  mkdirSync(folder, { recursive: true });
+export function updateFiles(files) {
   for (const { path, contents } of files) {
-    const isSame = existsSync(path) && readFileSync(path).equals(Buffer.from(contents));
-    if (!isSame) writeFileSync(path, contents);
+    if (existsSync(path) && readFileSync(path).equals(Buffer.from(contents))) continue;
+    mkdirSync(dirname(path), { recursive: true });
+    writeFileSync(path, contents);
   }
+}
+
+/**
+ * Replaces the files in a folder, and leaves subfolders alone unless `recursive` is set. Obsolete
+ * files are deleted last, so that a lab keeps working during a build.
+ * @param {string} folder
+ * @param {OutputFile[]} files
+ */
+export function replaceFiles(folder, files, { recursive = false } = {}) {
+  updateFiles(files);
   const written = new Set(files.map(({ path }) => path));
-  for (const entry of readdirSync(folder, { withFileTypes: true })) {
-    const path = join(folder, entry.name);
+  for (const entry of readdirSync(folder, { withFileTypes: true, recursive })) {
+    const path = join(entry.parentPath, entry.name);
     if (entry.isFile() && !written.has(path)) rmSync(path);
   }
 }

@@ -3,6 +3,6 @@
 import { exitOnWindows } from "./install.mjs";
 
 const isPosixShell = /(^|[\\/])(ba|da|z)?sh(\.exe)?$/i.test(
-  process.env.npm_config_script_shell ?? "",
+  process.env["npm_config_script_shell"] ?? "",
 );
 if (!isPosixShell) exitOnWindows("this npm script needs a POSIX shell");

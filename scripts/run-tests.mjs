@@ -3,6 +3,7 @@
 // only to diagnose whether other files were involved. It counts as failed either way.
 import { compileTests } from "./tests/compile-tests.mjs";
 import { failUnexpectedSkips, readExpectedSkips } from "./tests/expected-skips.mjs";
+import { defaultLimits, runJobs } from "./tests/job-queue.mjs";
 import { describeFailures, hasFailed, printRun, printSlowest } from "./tests/print-run.mjs";
 import { applyQuarantine, describeQuarantine, readQuarantine } from "./tests/quarantine.mjs";
 import { groupIntoBatches, runBatch } from "./tests/run-batch.mjs";
@@ -11,12 +12,11 @@ import { parseRunnerOptions } from "./tests/runner-options.mjs";
 import { createSourceMapper } from "./tests/source-positions.mjs";
 
 /** @import { FileRun } from "./tests/run-file.mjs" */
+/** @import { Suite } from "./tests/suites.mjs" */
 
-/** How many of the slowest files are listed at the end. */
-const slowestFileCount = 5;
-
-const { files, concurrency, timeoutMs, quarantineFile, expectedSkipsFile, listOnly } =
+const { suites, concurrency, timeoutMs, quarantineFile, expectedSkipsFile, listOnly } =
   parseRunnerOptions();
+const files = [...new Set(suites.flatMap((suite) => suite.files))];
 if (listOnly) {
   await new Promise((resolve) => process.stdout.write(`${files.join("\n")}\n`, resolve));
   process.exit(0);
@@ -24,25 +24,20 @@ if (listOnly) {
 for (const signal of ["SIGINT", "SIGTERM", "SIGHUP"]) process.once(signal, () => process.exit(1));
 const quarantine = readQuarantine(quarantineFile);
 const expectedSkips = readExpectedSkips(expectedSkipsFile);
-const refusesSkips = process.env.LEADERLAB_REQUIRE_PARTS === "1";
+const refusesSkips = process.env["LEADERLAB_REQUIRE_PARTS"] === "1";
 const { folder, problems } = await compileTests(files);
 const toSources = createSourceMapper(folder);
 /** @type {FileRun[]} */
 const runs = [];
 
-/** @param {string} file */
-const mustRunAlone = (file) =>
-  problems.has(file) || quarantine.some((entry) => entry.file === file);
-// These files spend most of their time waiting for child processes and leases.
-/** @param {string} file */
-const isIoBound = (file) => /^test\/(e2e|embedding|interop|proxies|browser)\//.test(file);
-const batches = groupIntoBatches(files, mustRunAlone);
-const cpuBound = batches.filter((batch) => !batch.some(isIoBound));
-const ioBound = batches.filter((batch) => batch.some(isIoBound));
-await Promise.all([
-  ...Array.from({ length: concurrency ?? 2 }, () => drain([cpuBound, ioBound])),
-  concurrency === undefined && drain([ioBound]),
-]);
+await runSuites(
+  suites.filter(({ needsQuietMachine }) => !needsQuietMachine),
+  defaultLimits,
+);
+await runSuites(
+  suites.filter(({ needsQuietMachine }) => needsQuietMachine),
+  { min: 2, max: 2 },
+);
 
 const results = runs.flatMap((run) => run.results);
 const tests = results.filter(({ isSuite }) => !isSuite);
@@ -50,7 +45,7 @@ const passed = tests.filter(({ isPassed, isSkipped }) => isPassed && !isSkipped)
 // A skipped suite does not report its tests, so it counts as one.
 const skipped = results.filter(({ isPassed, isSkipped }) => isPassed && isSkipped).length;
 const failed = runs.filter(hasFailed).reduce((sum, run) => sum + countFailures(run), 0);
-printSlowest(runs, slowestFileCount);
+printSlowest(runs, suites.length > 1 ? 40 : 5);
 console.log(`${describeFailures(runs)}\n${describeQuarantine(quarantine)}`);
 if (passed + failed === 0) console.log("Every test was skipped, so the run counts as failed.");
 // Waits until a pipe has taken all output, because exiting would drop the rest.
@@ -59,34 +54,56 @@ process.stdout.write(`${passed} passed, ${failed} failed, ${skipped} skipped\n`,
 );
 
 /**
- * Runs batches one at a time, always from the first queue that is not empty.
- * @param {string[][][]} queues
+ * Runs the files of all these suites in one queue, in order.
+ * @param {Suite[]} queued
+ * @param {typeof defaultLimits} limits
  */
-async function drain(queues) {
-  for (;;) {
-    const queue = queues.find(({ length }) => length > 0) ?? [];
-    const batch = queue.shift() ?? [];
-    const [first] = batch;
-    if (first === undefined) return;
-    if (batch.length === 1) {
-      record(applyQuarantine(await runAlone(first), quarantine));
-      continue;
-    }
-    const started = await runBatch(batch, folder, timeoutMs);
-    for (const run of started) record(hasFailed(run) ? await diagnose(run) : run);
-    if (started.length < batch.length) queue.unshift(batch.slice(started.length));
+function runSuites(queued, limits) {
+  /** @param {string} file */
+  const mustRunAlone = (file) =>
+    problems.has(file) || quarantine.some((entry) => entry.file === file);
+  /** @type {(batch: string[], suite: Suite) => () => Promise<void>} */
+  const toJob = (batch, suite) => async () => {
+    const rest = await runFiles(batch, suite);
+    if (rest.length > 0) jobs.unshift(toJob(rest, suite));
+  };
+  const jobs = queued.flatMap((suite) =>
+    groupIntoBatches(suite.files, mustRunAlone).map((batch) => toJob(batch, suite)),
+  );
+  return runJobs(jobs, concurrency === undefined ? limits : { min: concurrency, max: concurrency });
+}
+
+/**
+ * Runs files in one process. Resolves with those that did not start, because it exited early.
+ * @param {string[]} batch
+ * @param {Suite} suite
+ */
+async function runFiles(batch, suite) {
+  const [first = ""] = batch;
+  if (batch.length === 1) {
+    record(applyQuarantine(await runAlone(first, suite), quarantine), suite);
+    return [];
   }
+  const started = await runBatch(batch, folder, timeoutMs, suite.env);
+  for (const run of started) record(hasFailed(run) ? await diagnose(run, suite) : run, suite);
+  return batch.slice(started.length);
 }
 
-/** @param {string} file */
-async function runAlone(file) {
+/**
+ * @param {string} file
+ * @param {Suite} suite
+ */
+async function runAlone(file, { env }) {
   const problem = problems.get(file);
-  return problem ? createEmptyRun(file, problem) : await runFile(file, folder, timeoutMs);
+  return problem ? createEmptyRun(file, problem) : await runFile(file, folder, timeoutMs, env);
 }
 
-/** @param {FileRun} run */
-async function diagnose(run) {
-  const diagnosis = hasFailed(await runAlone(run.file))
+/**
+ * @param {FileRun} run
+ * @param {Suite} suite
+ */
+async function diagnose(run, suite) {
+  const diagnosis = hasFailed(await runAlone(run.file, suite))
     ? "It also fails in a process of its own."
     : "It passed in a process of its own: it is flaky, or another file left global state behind.";
   return { ...run, diagnosis };
@@ -95,8 +112,10 @@ async function diagnose(run) {
 /**
  * Maps a run's stack traces to the sources, prints it and keeps it for the summary.
  * @param {FileRun} run
+ * @param {Suite} suite
  */
-function record(run) {
+function record(run, suite) {
+  run.suite = suite;
   if (refusesSkips) run.results = failUnexpectedSkips(run, expectedSkips);
   run.output = toSources(run.output);
   for (const result of run.results) if (result.error) result.error = toSources(result.error);

@@ -1,4 +1,4 @@
-// `npm test` installs and builds what is missing, then lets turbo lint the repository, and typecheck
+// `npm test` installs and builds what is missing, then lets turbo lint and typecheck the repository,
 // and test each package whose inputs have changed since it last passed. `--force` ignores the cache.
 // `npm test -- FOLDER|FILE ...` runs only those tests, and `--wide` only the slow ones.
 import { spawnSync } from "node:child_process";
@@ -10,7 +10,7 @@ import { describeQuarantine, readQuarantine } from "./tests/quarantine.mjs";
 import { clearSummaries, readTaskResults } from "./tests/task-results.mjs";
 import { runTurbo } from "./turbo.mjs";
 
-const tasks = ["lint", "typecheck", "test", "typecheck:root", "test:root"];
+const tasks = ["lint", "typecheck:node", "typecheck:web", "test", "test:root"];
 
 requireNode();
 const args = process.argv.slice(2);

@@ -1,9 +1,9 @@
-// Compiles each package to dist/**/*.js in a second or two, without type checks, which is all that
-// `npm start` needs. `npm run build` does the same with tsc, adds declarations, and writes the
-// cache that makes `leaderlab etcd` start faster.
+// Compiles each workspace package to dist/**/*.js in a second or two, without type checks. Programs
+// in a clone that import `@leaderlab/…` load these files.
 import { existsSync, readdirSync, readFileSync } from "node:fs";
 import { join, relative } from "node:path";
 import { root } from "./install.mjs";
+import { updateFiles } from "./replace-files.mjs";
 
 /**
  * Transpiles every workspace package. Rejects if esbuild fails, after esbuild has printed the
@@ -11,10 +11,11 @@ import { root } from "./install.mjs";
  */
 export async function transpile() {
   const { build } = await import("esbuild");
-  await build({
+  const { outputFiles } = await build({
     absWorkingDir: root,
     entryPoints: ["packages", "apps", "compat"].flatMap(listEntryPoints),
     outdir: root,
+    write: false,
     bundle: true,
     format: "esm",
     platform: "node",
@@ -23,10 +24,11 @@ export async function transpile() {
     plugins: [keepImportsExternal],
     logLevel: "error",
   });
+  updateFiles(outputFiles);
 }
 
 /**
- * Returns an entry point for each file that tsc would compile: `src/a.ts` becomes `dist/a.js`.
+ * Returns an entry point for each source file: `src/a.ts` becomes `dist/a.js`.
  * @param {string} parent
  */
 function listEntryPoints(parent) {

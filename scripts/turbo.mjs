@@ -18,7 +18,7 @@ export function runTurbo(args, spawnOptions = { stdio: "inherit" }) {
     TURBO_CONCURRENCY: String(Math.max(2, availableParallelism())),
     ...process.env,
     // Tasks run on the same Node as this script, and test results are cached per Node version.
-    PATH: [dirname(process.execPath), process.env.PATH].join(delimiter),
+    PATH: [dirname(process.execPath), process.env["PATH"]].join(delimiter),
     TURBO_NODE_VERSION: process.version,
     TURBO_TELEMETRY_DISABLED: "1",
     TURBO_NO_UPDATE_NOTIFIER: "1",

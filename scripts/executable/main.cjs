@@ -8,7 +8,7 @@ const { dirname, join } = require("node:path");
 const { getAsset } = require("node:sea");
 const { gunzipSync } = require("node:zlib");
 
-const cache = join(process.env.XDG_CACHE_HOME || join(homedir(), ".cache"), "leaderlab");
+const cache = join(process.env["XDG_CACHE_HOME"] || join(homedir(), ".cache"), "leaderlab");
 const folder = join(cache, getAsset("digest", "utf8"));
 if (!existsSync(folder)) unpack();
 createRequire(join(folder, "main.js"))("./node_modules/leaderlab/apps/cli/bin/leaderlab.js");

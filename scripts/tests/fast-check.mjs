@@ -6,7 +6,7 @@ import fastCheck from "fast-check";
 
 export * from "fast-check";
 
-const runFraction = process.env.LEADERLAB_THOROUGH === "1" ? 1 : 0.2;
+const runFraction = process.env["LEADERLAB_THOROUGH"] === "1" ? 1 : 0.2;
 const minRuns = 10;
 const seed = getSeed();
 

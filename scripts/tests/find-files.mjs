@@ -39,6 +39,16 @@ export function testFiles(path) {
 }
 
 /**
+ * Returns the test files at or under `paths`, in that order, without those at or under `except`.
+ * @param {string[]} paths
+ * @param {string[]} except
+ */
+export function selectFiles(paths, except = []) {
+  const excluded = new Set(except.flatMap(testFiles));
+  return [...new Set(paths.flatMap(testFiles))].filter((file) => !excluded.has(file));
+}
+
+/**
  * Returns whether a test file belongs to `npm run test:wide` rather than to `npm test`.
  * @param {string} file
  */

@@ -15,10 +15,16 @@ const indent = (text, depth) => text.replace(/^(?=.)/gm, "  ".repeat(depth));
  */
 export function printRun(run) {
   const isFailed = hasFailed(run);
-  console.log(`${colorize(isFailed ? "red" : "bold", run.file)} (${run.seconds.toFixed(1)} s)`);
+  const times = `${run.seconds.toFixed(1)} s, ${run.cpuSeconds.toFixed(1)} s of CPU`;
+  console.log(`${colorize(isFailed ? "red" : "bold", formatTitle(run))} (${times})`);
   for (const result of run.results) printResult(result);
   if (run.problem !== undefined) console.log(colorize("red", `  ✖ the file ${run.problem}`));
   if (isFailed && run.output.trim() !== "") console.log(indent(run.output.trimEnd(), 2));
+}
+
+/** @param {FileRun} run */
+function formatTitle({ file, suite }) {
+  return suite?.name ? `${file} [${suite.name}]` : file;
 }
 
 /** @param {TestResult} result */
@@ -36,7 +42,7 @@ function printResult({ name, nesting, isPassed, isSkipped, reason, ms, error }) 
 export function describeFailures(runs) {
   return runs
     .filter(hasFailed)
-    .map((run) => describeFailure(run, process.env))
+    .map((run) => describeFailure(run, { ...process.env, ...run.suite?.env }))
     .join("");
 }
 
@@ -69,11 +75,11 @@ export function describeFailure(run, env) {
   if (run.diagnosis !== undefined) lines.push(`  ${run.diagnosis}`);
   const [, seed] = /\bLEADERLAB_SEED=(\d+)/.exec(lines.join("\n")) ?? [];
   lines.push(`  Run it alone: ${formatRerunCommand(run.file, env)}`);
-  if (seed !== undefined && seed !== env.LEADERLAB_SEED) {
+  if (seed !== undefined && seed !== env["LEADERLAB_SEED"]) {
     const command = formatRerunCommand(run.file, { ...env, LEADERLAB_SEED: seed });
     lines.push(`  Run only that seed: ${command}`);
   }
-  return `\n${colorize("red", `failed: ${run.file}`)}\n${lines.join("\n")}\n`;
+  return `\n${colorize("red", `failed: ${formatTitle(run)}`)}\n${lines.join("\n")}\n`;
 }
 
 /**
@@ -85,7 +91,7 @@ export function printSlowest(runs, count) {
   console.log("\nSlowest files (seconds of CPU time, and elapsed):");
   for (const run of runs.toSorted((a, b) => b.cpuSeconds - a.cpuSeconds).slice(0, count)) {
     const numbers = [run.cpuSeconds, run.seconds].map((value) => value.toFixed(1).padStart(7));
-    console.log(`${numbers.join("")}  ${run.file}`);
+    console.log(`${numbers.join("")}  ${formatTitle(run)}`);
   }
 }
 

@@ -1,6 +1,6 @@
 // The node:test reporter that runs in each test process. It writes each result as a line of JSON to
 // file descriptor 3, which run-file.mjs reads.
-import { writeSync } from "node:fs";
+import { existsSync, readFileSync, writeSync } from "node:fs";
 import { inspect } from "node:util";
 
 /** @import { TestEvent } from "node:test/reporters" */
@@ -13,6 +13,7 @@ import { inspect } from "node:util";
  * can clean up.
  */
 const graceMs = 2000;
+const statFile = "/proc/self/stat";
 
 /** The number of top-level tests that are enqueued but have no result yet. */
 let pendingCount = 0;
@@ -25,10 +26,20 @@ const send = (message) => writeSync(3, `${JSON.stringify(message)}\n`);
 
 process.on("exit", () => send({ type: "end", cpuSeconds: cpuSeconds(), unfinished: pendingCount }));
 
-/** Returns the CPU time that this process has used so far. */
+/** Returns the CPU time that this process and its ended children have used so far. */
 function cpuSeconds() {
   const { user, system } = process.cpuUsage();
-  return (user + system) / 1e6;
+  return (user + system) / 1e6 + childCpuSeconds();
+}
+
+/** Node has no API for this, so it is 0 on systems other than Linux. */
+function childCpuSeconds() {
+  if (!existsSync(statFile)) return 0;
+  const fields = readFileSync(statFile, "latin1")
+    .replace(/^.*\) /s, "")
+    .split(" ");
+  // These are cutime and cstime, in hundredths of a second.
+  return (Number(fields[13]) + Number(fields[14])) / 100;
 }
 
 /** @param {AsyncIterable<TestEvent>} events */

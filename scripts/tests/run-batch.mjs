@@ -9,7 +9,7 @@ import { createEmptyRun, runProcess } from "./run-file.mjs";
 
 const sharedProcess = fileURLToPath(new URL("./shared-process.mjs", import.meta.url));
 /** The batch size limit, which keeps memory use low and both cores busy until the end. */
-const maxBatchFiles = 30;
+const maxBatchFiles = 60;
 
 /**
  * Groups the files that can share a process, largest group first. Each file under test/ gets its
@@ -41,10 +41,11 @@ function split(files) {
  * @param {string[]} files
  * @param {string} folder
  * @param {number} timeoutMs
+ * @param {NodeJS.ProcessEnv} env
  */
-export async function runBatch(files, folder, timeoutMs) {
+export async function runBatch(files, folder, timeoutMs, env) {
   const paths = files.map((file) => join(folder, compiledName(file)));
-  const batchRun = await runProcess(files.join(" "), [sharedProcess, ...paths], timeoutMs);
+  const batchRun = await runProcess(files.join(" "), [sharedProcess, ...paths], timeoutMs, env);
   /** @type {FileRun[]} */
   const runs = [];
   /** @type {TestResult[]} */

@@ -14,7 +14,7 @@ import { compiledName } from "./compile-tests.mjs";
  * @property {boolean} isSkipped
  * @property {string | undefined} reason Why it was skipped.
  * @property {number} ms
- * @property {number} cpuSeconds The CPU time of the process so far.
+ * @property {number} cpuSeconds The CPU time so far of the process, and on Linux of its ended children.
  * @property {string | undefined} error
  */
 
@@ -27,9 +27,18 @@ import { compiledName } from "./compile-tests.mjs";
  * @property {number} cpuSeconds
  * @property {string | undefined} problem A failure that no test reported.
  * @property {string} [diagnosis] Whether the file also fails in a process of its own.
+ * @property {import("./suites.mjs").Suite} [suite]
  */
 
 const reporter = new URL("./reporter.mjs", import.meta.url).href;
+/**
+ * Tests run most code only a few times, so V8 should optimize less and collect garbage less often.
+ * Versions after Node 20 optimize less by default, and no longer accept the first flag.
+ */
+const v8Flags = [
+  ...(process.versions.v8.startsWith("11.3.") ? ["--interrupt-budget=1000000"] : []),
+  "--min-semi-space-size=16",
+];
 /** How many characters of a test file's output are kept. Older output is dropped. */
 const maxOutputLength = 64 * 1024;
 
@@ -66,7 +75,7 @@ export async function runProcess(file, script, timeoutMs, env = {}) {
   const startMs = performance.now();
   const child = spawn(
     process.execPath,
-    [`--test-reporter=${reporter}`, "--test-reporter-destination=stdout", ...script],
+    [...v8Flags, `--test-reporter=${reporter}`, "--test-reporter-destination=stdout", ...script],
     {
       cwd: root,
       env: { ...process.env, ...env },

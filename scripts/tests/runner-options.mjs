@@ -1,14 +1,17 @@
 // Parses the command line of run-tests.mjs.
 import { existsSync } from "node:fs";
 import { parseArgs } from "node:util";
-import { isSlow, testFiles } from "./find-files.mjs";
+import { isSlow, selectFiles } from "./find-files.mjs";
+import { suiteLists } from "./suites.mjs";
 
 const usage = `Usage: node scripts/run-tests.mjs [flags] FOLDER|FILE ...
+       node scripts/run-tests.mjs [flags] --suites ${Object.keys(suiteLists).join("|")}
 
   --quick            Run only the files that belong to \`npm test\`.
   --slow             Run only the files that belong to \`npm run test:wide\`.
   --except PATH      Leave out a file or folder; may be repeated.
-  --concurrency N    Run N processes at a time. Default: 2, plus one for files that mostly wait.
+  --suites NAME      Run a list of suites from scripts/tests/suites.mjs, each with its own variables.
+  --concurrency N    Run N processes at a time. Default: 2, and more while a core is idle.
   --timeout SECONDS  Fail a file that reports no result for this long. Default: 300.
   --quarantine FILE  The list of known flaky tests. Default: test/quarantine.json.
   --skips FILE       The skips that LEADERLAB_REQUIRE_PARTS=1 accepts; any other then fails.
@@ -21,6 +24,7 @@ const flags = /** @type {const} */ ({
   quick: { type: "boolean" },
   slow: { type: "boolean" },
   except: { type: "string", multiple: true },
+  suites: { type: "string" },
   concurrency: { type: "string" },
   timeout: { type: "string", default: "300" },
   quarantine: { type: "string" },
@@ -29,35 +33,51 @@ const flags = /** @type {const} */ ({
   help: { type: "boolean", short: "h" },
 });
 
-/** Returns the selected files and the options of the run. Exits with code 2 on bad input. */
+/** Returns the selected suites and the options of the run. Exits with code 2 on bad input. */
 export function parseRunnerOptions() {
   const { values, positionals: paths } = parse();
   if (values.help) {
     console.log(usage);
     process.exit(0);
   }
-  if (paths.length === 0) exitWithUsage("expected a folder or a file, such as packages/election");
-  const { except = [] } = values;
-  const missing = [...paths, ...except].find((path) => !existsSync(path));
-  if (missing !== undefined) exitWithUsage(`${missing} does not exist`);
-  const excluded = new Set(except.flatMap(testFiles));
-  const files = [...new Set(paths.flatMap(testFiles))].filter(
-    (file) => !excluded.has(file) && !(isSlow(file) ? values.quick : values.slow),
-  );
-  if (files.length === 0) exitWithUsage(`no matching *.test.ts under ${paths.join(" ")}`);
   /** @param {"concurrency" | "timeout"} name */
   const positive = (name) =>
     /^[1-9]\d{0,4}$/.test(values[name] ?? "")
       ? Number(values[name])
       : exitWithUsage(`--${name} must be an integer from 1 to 99999`);
   return {
-    files,
+    suites:
+      values.suites === undefined ? [selectSuite(paths, values)] : getSuites(values.suites, paths),
     concurrency: values.concurrency === undefined ? undefined : positive("concurrency"),
     timeoutMs: positive("timeout") * 1000,
     quarantineFile: values.quarantine,
     expectedSkipsFile: values.skips,
     listOnly: values.list === true,
   };
+}
+
+/**
+ * @param {string[]} paths
+ * @param {{ except?: string[], quick?: boolean, slow?: boolean }} values
+ * @returns {import("./suites.mjs").Suite}
+ */
+function selectSuite(paths, { except = [], quick, slow }) {
+  if (paths.length === 0) exitWithUsage("expected a folder or a file, such as packages/election");
+  const missing = [...paths, ...except].find((path) => !existsSync(path));
+  if (missing !== undefined) exitWithUsage(`${missing} does not exist`);
+  const files = selectFiles(paths, except).filter((file) => !(isSlow(file) ? quick : slow));
+  if (files.length === 0) exitWithUsage(`no matching *.test.ts under ${paths.join(" ")}`);
+  return { name: "", files, env: {} };
+}
+
+/**
+ * @param {string} name
+ * @param {string[]} paths
+ */
+function getSuites(name, paths) {
+  if (paths.length > 0) exitWithUsage("--suites takes no folders or files");
+  const [, list] = Object.entries(suiteLists).find(([key]) => key === name) ?? [];
+  return list?.() ?? exitWithUsage(`there is no list of suites called ${name}`);
 }
 
 function parse() {

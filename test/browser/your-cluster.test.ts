@@ -39,6 +39,10 @@ describeInLooks("Your cluster", (look) => {
     await page.locator("[name=broke]").selectOption("freeze");
     await page.getByLabel("Duration (seconds)").fill("20");
     await page.keyboard.press("Enter");
+    assert.match(
+      (await part("bounds").textContent()) ?? "",
+      /no node leads for up to 18\.5 s\. .* split brain can last for up to \d+\.\d s\.$/,
+    );
     await part("tradeoff").waitFor({ timeout: 180_000 });
     assert.match(page.url(), /conf=cluster\.leader-session-ttl%3D15.*&seconds=20&tries=3$/);
     const line = "cluster.leader-session-ttl=60";

@@ -15,8 +15,9 @@ test("every workspace is linted and typechecked, and runs the tests that it has"
   assert.ok(workspaces.length > 20);
   const { lint } = JSON.parse(readFileSync(`${root}/package.json`, "utf8")).scripts;
   assert.equal(lint, "biome check --error-on-warnings .");
+  const { include } = JSON.parse(readFileSync(`${root}/tsconfig.json`, "utf8"));
   for (const { folder, scripts } of workspaces) {
-    assert.ok(scripts.typecheck, `${folder} needs a typecheck script`);
+    assert.ok(include.includes(`${folder.split("/")[0]}/*/src`), `tsconfig.json omits ${folder}`);
     if (!testFiles.some((path) => path.startsWith(`${folder}/`))) continue;
     assert.equal(scripts.test, "node ../../scripts/run-tests.mjs --quick .", folder);
   }
