@@ -63,6 +63,11 @@ export class FieldError extends Error {
 
 /** Validates the form. Rejects with a FieldError. */
 export async function validateIncident(formValues: IncidentInput): Promise<IncidentSetup> {
+  return { ...readIncident(formValues), ...(await evaluateProbe(formValues.probe)), firstSeed: 1 };
+}
+
+/** Validates all of the form but the probe, which takes a shell to run. Throws a FieldError. */
+export function readIncident(formValues: IncidentInput) {
   const count = (field: keyof IncidentInput, max: number, min = 1) => {
     const value = Number(formValues[field]);
     if (Number.isInteger(value) && value >= min && value <= max) return value;
@@ -87,7 +92,7 @@ export async function validateIncident(formValues: IncidentInput): Promise<Incid
     throw new FieldError("broke", "With one member, choose “etcd outage”.");
   }
   const broke = formValues.broke as IncidentSetup["broke"];
-  return { settings, ...(await evaluateProbe(formValues.probe)), ...sizes, broke, firstSeed: 1 };
+  return { settings, ...sizes, broke };
 }
 
 async function evaluateProbe(text: string) {
@@ -172,7 +177,9 @@ export function toFlags({ settings }: IncidentSetup): string[] {
 }
 
 /** Returns the settings in the form that the timing formulas take. */
-export function toElectionSettings({ settings }: IncidentSetup): ElectionSettings {
+export function toElectionSettings({
+  settings,
+}: Pick<IncidentSetup, "settings">): ElectionSettings {
   const { ttl, interval, timeout, backoff, attempts } = settings;
   const [intervalMs, timeoutMs, backoffMs] = [interval * 1000, timeout * 1000, backoff * 1000];
   return { ttlSeconds: ttl, leaderCheck: { intervalMs, attempts, timeoutMs, backoffMs } };

@@ -1,5 +1,6 @@
 import type { ScenarioRun } from "@leaderlab/cluster/memory";
 import { analyzeIncident } from "../incident/analyze-incident.ts";
+import { calculateBounds } from "../incident/calculate-bounds.ts";
 import type { IncidentInput } from "../incident/incident-input.ts";
 import { formatTrialFile, recordTrial, runTrial } from "../incident/run-trial.ts";
 import { applyCustomSettings } from "../lessons/custom-settings.ts";
@@ -49,6 +50,8 @@ export class Simulation {
       case "analyze":
         if (request.formValues !== undefined) await this.#startAnalysis(request.formValues);
         return (await this.#analysis?.next())?.value ?? { kind: "done" };
+      case "bounds":
+        return calculateBounds(request.formValues);
       case "trialTask":
         return runTrial(request.task);
       case "trial":

@@ -2,6 +2,7 @@ import type { EtcdSample, TraceRecord } from "@leaderlab/cluster/memory";
 import type { ExpectationResult } from "@leaderlab/cluster/scenarios";
 import type { TimelineEvent } from "@leaderlab/cluster/state";
 import type { AnalysisProgress, Trial } from "../incident/analysis-progress.ts";
+import type { Bounds } from "../incident/calculate-bounds.ts";
 import type { IncidentInput, TrialLink } from "../incident/incident-input.ts";
 import type { TrialRecording } from "../incident/run-trial.ts";
 import type { TrialTask } from "../incident/trial-scheduler.ts";
@@ -23,6 +24,8 @@ export type SimulationRequest =
    * analysis.
    */
   | { readonly ask: "analyze"; readonly formValues?: IncidentInput }
+  /** Calculates the bounds for an incident's settings, without simulating anything. */
+  | { readonly ask: "bounds"; readonly formValues: IncidentInput }
   /** Runs one trial for the analysis in another worker. */
   | { readonly ask: "trialTask"; readonly task: TrialTask }
   /** Repeats one trial of an incident and returns its timeline. */
@@ -71,6 +74,7 @@ export interface SimulationResponses {
   readonly ping: undefined;
   readonly run: RunUpdate;
   readonly analyze: AnalysisProgress;
+  readonly bounds: Bounds | undefined;
   readonly trialTask: Trial;
   readonly trial: TrialRecording;
   readonly trialFile: string;

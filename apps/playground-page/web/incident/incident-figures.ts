@@ -7,6 +7,7 @@ import {
   summarizeHarm,
   type Trial,
 } from "../../src/incident/analysis-progress.ts";
+import type { Bounds } from "../../src/incident/calculate-bounds.ts";
 import { formatDuration } from "../../src/view/format-time.ts";
 import { make, type PageChild } from "../dom/elements.ts";
 
@@ -58,6 +59,21 @@ function drawFigure(comparison: Comparison, kind: HarmKind): readonly PageChild[
     make("span", { class: "unseen" }, " after"),
     frequency(`${formatFrequency(before)}; with the change, in ${after.affectedRuns}`),
   ];
+}
+
+/** Draws the calculated bounds, which are known before the first run. */
+export function drawBounds({ noLeaderMs, splitBrainMs }: Bounds): PageChild {
+  const lasting = (ms: number) =>
+    make("strong", {}, Number.isFinite(ms) ? `for up to ${formatDuration(ms)}` : "without a limit");
+  return make(
+    "p",
+    { class: "incident-card", "data-part": "bounds" },
+    "Calculated from your settings, for a node without channels: after a crash, no node leads ",
+    lasting(noLeaderMs),
+    ". If the leader is partitioned or frozen, split brain can last ",
+    lasting(splitBrainMs),
+    ".",
+  );
 }
 
 /** Draws a suggested change, its trade-offs, and how it was tested. */

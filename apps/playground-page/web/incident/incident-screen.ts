@@ -6,6 +6,7 @@ import {
   summarizeHarm,
   type Trial,
 } from "../../src/incident/analysis-progress.ts";
+import type { Bounds } from "../../src/incident/calculate-bounds.ts";
 import {
   exampleIncident,
   type IncidentInput,
@@ -22,6 +23,7 @@ import { showHeadline } from "../player/headline-view.ts";
 import { download } from "../screens/save.ts";
 import type { Screen } from "../screens/screen.ts";
 import {
+  drawBounds,
   drawFigures,
   drawRejections,
   drawSuggestion,
@@ -35,6 +37,7 @@ import { drawTrialLanes } from "./trial-lanes.ts";
 class AnalysisResults {
   formValues = exampleIncident;
   incident = "";
+  bounds: Bounds | undefined;
   trialCount = 1;
   notes: readonly string[] = [];
   readonly trials: Trial[] = [];
@@ -103,6 +106,7 @@ export class IncidentScreen implements Screen {
       this.#section,
       ...notes.map((note) => make("p", { class: "problem" }, note)),
       drawFigures(comparison),
+      results.bounds && drawBounds(results.bounds),
       selected &&
         make(
           "div",
@@ -223,7 +227,15 @@ export class IncidentScreen implements Screen {
     this.#results = new AnalysisResults();
     const { formValues } = this.#form;
     this.#results.formValues = formValues;
+    // If the worker fails, the analysis reports that.
+    this.#showBounds(formValues).catch(() => {});
     void this.#analyze({ formValues });
+  }
+
+  async #showBounds(formValues: IncidentInput): Promise<void> {
+    const results = this.#results;
+    results.bounds = await this.#simulation.request("bounds", { formValues });
+    this.draw();
   }
 
   /** Requests one run after another, until there is a suggestion or the analysis ends. */

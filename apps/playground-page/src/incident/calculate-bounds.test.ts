@@ -1,0 +1,23 @@
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import { calculateBounds } from "./calculate-bounds.ts";
+import { exampleIncident } from "./incident-input.ts";
+
+test("lnd's defaults have the bounds that `timing` prints", () => {
+  const { noLeaderMs, splitBrainMs } = calculateBounds(exampleIncident) ?? assert.fail();
+  assert.deepEqual([noLeaderMs, Math.round(splitBrainMs / 100)], [93_500, 672]);
+});
+
+test("a distant etcd lengthens the time without a leader", () => {
+  const bounds = calculateBounds({ ...exampleIncident, latency: "50" });
+  assert.ok(bounds !== undefined && bounds.noLeaderMs > 93_500 + 537 * 50);
+});
+
+test("split brain has no bound without a health check", () => {
+  const bounds = calculateBounds({ ...exampleIncident, conf: "healthcheck.leader.attempts=0" });
+  assert.equal(bounds?.splitBrainMs, Number.POSITIVE_INFINITY);
+});
+
+test("an lnd.conf that lnd rejects has no bounds", () => {
+  assert.equal(calculateBounds({ ...exampleIncident, conf: "cluster.ttl=15" }), undefined);
+});
