@@ -8,18 +8,16 @@ import {
 } from "@leaderlab/lnd-timing";
 import { defineCommand } from "../command-line/command-line.ts";
 import { InputError } from "../command-line/usage-error.ts";
+import { tuneJitForShortRun } from "../process/tune-jit.ts";
 import { createStyle } from "../terminal/style.ts";
-import type { Terminal } from "../terminal/terminal.ts";
 import { renderAnswer, type Suggestions } from "../timing/timing-answer.ts";
-import { defaultSeeds, type TimingOptions, timingCommandLine } from "../timing/timing-options.ts";
+import { type TimingOptions, timingCommandLine } from "../timing/timing-options.ts";
 import { renderTimings } from "../timing/timing-table.ts";
 
 /** Runs `leaderlab timing`. Exits with 1 if a target cannot be met, and with 2 for bad input. */
 export const runTiming = defineCommand(timingCommandLine, async (options, terminal) => {
-  const results = await analyzeNodes(
-    { ...options, nodes: [...options.nodes, ...(await readDeployments(options))] },
-    terminal,
-  );
+  const nodes = [...options.nodes, ...(await readDeployments(options))];
+  const results = await analyzeNodes({ ...options, nodes });
   const { isJson } = options;
   if (isJson) terminal.out(`${JSON.stringify(results.map(toJson))}\n`);
   else {
@@ -49,21 +47,15 @@ interface NodeResult extends Suggestions {
   readonly simulated: SearchedTimings;
 }
 
-async function analyzeNodes(
-  options: TimingOptions,
-  { clock }: Pick<Terminal, "clock">,
-): Promise<readonly NodeResult[]> {
+async function analyzeNodes(options: TimingOptions): Promise<readonly NodeResult[]> {
   const { searchTimings } = await import("@leaderlab/cluster/worst-case");
+  tuneJitForShortRun();
   const { nodes, seeds } = options;
-  const startMs = clock.now();
   const results: NodeResult[] = [];
-  for (const [index, node] of nodes.entries()) {
-    const deadlineMs = (defaultSeeds.ms * (index + 1)) / nodes.length;
-    const isOver = () => seeds === undefined && clock.now() - startMs > deadlineMs;
-    const limits = { seeds: seeds ?? defaultSeeds.max, isOver };
+  for (const node of nodes) {
     results.push({
       node,
-      simulated: await searchTimings(node.settings, limits),
+      simulated: await searchTimings(node.settings, { seeds }),
       ...(await findSuggestions(node.settings, options)),
     });
   }

@@ -69,7 +69,12 @@ export async function runSimulations(
   const simulation = { seed, ...sharedOptions(options) };
   const schedule = drawSchedule({ ...simulation, profile: options.profile });
   const failingRun = { options: simulation, schedule, violation };
-  const run = await shrink(failingRun, { maxRuns: maxShrinkRuns, onRun: () => !isPastDeadline() });
+  const hasTime = () => !isPastDeadline();
+  const run = await shrink(failingRun, {
+    maxRuns: maxShrinkRuns,
+    onRun: hasTime,
+    onProgress: hasTime,
+  });
   const path = await writeFailingRun(run, options, terminal).catch((error: Error) => {
     onWriteError(error);
     return null;

@@ -2,7 +2,6 @@ import { existsSync } from "node:fs";
 import { join } from "node:path";
 import { isDeepStrictEqual } from "node:util";
 import type { ConfiguredNode } from "@leaderlab/check/check";
-import { formatSeconds } from "@leaderlab/clock";
 import {
   defaultProbe,
   defaultTakeover,
@@ -54,18 +53,15 @@ export interface TimingOptions {
   /** Applies the command line to a node of one of those. */
   toTimedNode(node: ConfiguredNode): TimedNode;
   readonly target: TimingTarget;
-  /** The number of seeds to simulate. Undefined means as many as `defaultSeeds` allows. */
-  readonly seeds: number | undefined;
+  /** The number of runs of each incident. */
+  readonly seeds: number;
   /** The file to save the worst run in, as a scenario. */
   readonly worstRunPath: string | undefined;
   readonly isJson: boolean;
 }
 
-/**
- * The limits without `--simulate`: the number of seeds, and the total time after which no new seed
- * starts.
- */
-export const defaultSeeds = { max: 20, ms: 3000 } as const;
+/** Five runs try every edge of the keep-alive and health check cycles, for each kind of fault. */
+const defaultSeeds = 5;
 const maxSeeds = 100_000;
 const maxCount = 999_999;
 /** The size limit for an lnd.conf. For comparison, lnd's sample configuration is 80 KiB. */
@@ -154,7 +150,8 @@ const flags = {
   }),
   simulate: flag({
     placeholder: "N",
-    help: `Search with N runs of each incident, the likely worst first; 0 simulates only the suggestion. Default: ${defaultSeeds.max}, or as many as run in ${formatSeconds(defaultSeeds.ms)}.`,
+    help: "Search with N runs of each incident, the likely worst first; 0 simulates only the suggestion.",
+    initial: `${defaultSeeds}`,
     read: integerBetween(0, maxSeeds),
   }),
   "save-worst": saveWorstFlag(),

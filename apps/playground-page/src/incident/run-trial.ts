@@ -104,6 +104,7 @@ function createSearch(setup: IncidentSetup): WorstCaseSearch {
   return new WorstCaseSearch({
     scenario,
     etcdLatencyMs: setup.etcdLatencyMs,
+    abridgesStartup: true,
     probes: { readiness: (state) => setup.readyIn.includes(state), settings: setup.probeTiming },
   });
 }

@@ -19,13 +19,13 @@ import type { DatabaseChoice, EtcdEndpoint } from "../runtimes/node-flags.ts";
 import type { ProxySettings } from "../runtimes/runtime-proxy.ts";
 import type { InvariantChecks } from "../timeline/invariant-table.ts";
 import { createTimeline, type Timeline } from "../timeline/timeline.ts";
-import { awaitCampaign } from "./await-campaign.ts";
 import type { Cluster } from "./cluster-api.ts";
 import { ClusterNode } from "./cluster-node.ts";
 import { ClusterPeers } from "./cluster-peers.ts";
 import { getNodeFlags } from "./get-node-flags.ts";
 import { type ClusterDatabase, openClusterDatabase } from "./open-cluster-database.ts";
 import { RunningCluster } from "./running-cluster.ts";
+import { startInTurn } from "./start-in-turn.ts";
 import { listEndpoints, recordEndpoints, startManagedEtcd } from "./start-managed-etcd.ts";
 
 /** Options that apply to both runtimes. */
@@ -100,6 +100,8 @@ export interface RuntimeSettings {
   readonly watchesElection?: boolean;
   /** Wraps etcd's state machine. Tests use this to inject a deliberate bug. */
   readonly wrapEtcd?: PlantedBug["spoilEtcd"];
+  /** Called before each node is created. Return false to give up, with the nodes so far. */
+  readonly canCreateNode?: ((index: number) => boolean) | undefined;
   /** Starts the checks of an etcd whose state machine cannot be wrapped. */
   readonly checkFromOutside?: (options: Required<CheckInvariantsOptions>) => void;
 }
@@ -113,11 +115,12 @@ export async function startClusterOn(
   settings: RuntimeSettings = {},
 ): Promise<Cluster> {
   const { etcd: externalEndpoints, openDatabase, watchesElection = true } = settings;
+  const { canCreateNode = () => true } = settings;
   const { database: backend = "etcd" } = options;
   const timeline = createTimeline(runtime.clock);
   const { sessionTtlSeconds = defaultSessionTtlSeconds } = options;
   const prefix = `${options.namespace ?? ""}${options.electionPrefix ?? defaultElectionPrefix}`;
-  let nodes: readonly ClusterNode[] = [];
+  const nodes: ClusterNode[] = [];
   const checks: InvariantChecks = {};
   const checkOptions = { timeline, prefix, nodes: () => nodes, checks };
   const checker = checkInvariants(checkOptions);
@@ -142,9 +145,10 @@ export async function startClusterOn(
     const createsWallet = createWalletPolicy(timeline, backend);
     const members = etcd?.members ?? [];
     const sharedContext = { endpoints, members, timeline, lightning, createsWallet };
-    nodes = Array.from({ length: options.nodes ?? 3 }, (_value, index) =>
-      createNode(runtime, options, { ...sharedContext, name: `lnd-${index + 1}`, index, database }),
-    );
+    for (let index = 0; index < (options.nodes ?? 3) && canCreateNode(index); index++) {
+      const context = { ...sharedContext, name: `lnd-${index + 1}`, index, database };
+      nodes.push(createNode(runtime, options, context));
+    }
     forwardLeaseExpiries(timeline, nodes);
     const peers = createPeers(runtime, options, { ...sharedContext, index: nodes.length });
     cluster = new RunningCluster({
@@ -162,7 +166,10 @@ export async function startClusterOn(
       checks,
     });
     if (options.proxy !== undefined) await cluster.openProxy(options.proxy);
-    if (options.startsNodes !== false) await startInOrder(cluster, database, runtime);
+    if (options.startsNodes !== false) {
+      const { campaignTimeoutMs } = runtime;
+      for (const node of nodes) await startInTurn(node, cluster, { database, campaignTimeoutMs });
+    }
     return cluster;
   } catch (error) {
     // Ignore cleanup errors, so that they do not hide the startup error.
@@ -191,22 +198,6 @@ function createPeers(
       }),
   });
   return peers;
-}
-
-/** Starts each node only after the previous one has joined the election. */
-async function startInOrder(
-  cluster: Cluster,
-  database: DatabaseChoice,
-  { campaignTimeoutMs }: ClusterRuntime,
-): Promise<void> {
-  const { nodes, timeline, clock } = cluster;
-  for (const node of nodes) {
-    const afterSeq = timeline.events.at(-1)?.seq ?? 0;
-    await node.start();
-    await cluster.finish(
-      awaitCampaign({ name: node.name, database, timeline, afterSeq, clock, campaignTimeoutMs }),
-    );
-  }
 }
 
 function createHistoryRetention(

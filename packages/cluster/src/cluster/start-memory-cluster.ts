@@ -8,7 +8,7 @@ import {
   type MemoryClusterOptions,
   type StartMemoryClusterOptions,
 } from "./cluster-options.ts";
-import { startClusterOn } from "./start-cluster.ts";
+import { type RuntimeSettings, startClusterOn } from "./start-cluster.ts";
 
 /**
  * Starts a simulated cluster. Unlike `startCluster`, it loads no module that needs sockets or a
@@ -20,18 +20,21 @@ export async function startMemoryCluster(
   return startCheckedMemoryCluster(checkOptions("startMemoryCluster", options, clusterOptionTable));
 }
 
-/** Like `startMemoryCluster`, but reports the mechanism behind the run to `tracer`, if given. */
-export async function startTracedCluster(
+/** The settings of a simulated cluster that only leaderlab itself chooses. */
+type InternalOptions = Pick<MemoryRuntimeOptions, "abridgesStartup" | "tracer">;
+
+/** Like `startMemoryCluster`, for a scenario's run, which may be traced or abridged. */
+export async function startScenarioCluster(
   options: StartMemoryClusterOptions,
-  tracer: MemoryRuntimeOptions["tracer"],
+  internalOptions: InternalOptions,
 ): Promise<Cluster> {
   const checked = checkOptions("startMemoryCluster", options, clusterOptionTable);
-  return startCheckedMemoryCluster({ ...checked, tracer });
+  return startCheckedMemoryCluster({ ...checked, ...internalOptions });
 }
 
 /** Like `startMemoryCluster`, for options that `checkOptions` has returned. */
 export function startCheckedMemoryCluster(
-  options: AllClusterOptions & Pick<MemoryRuntimeOptions, "tracer">,
+  options: AllClusterOptions & InternalOptions,
 ): Promise<Cluster> {
   const { runtime, fabric, clock, seed = 1, ...rest } = options;
   if (clock === "real") {
@@ -43,19 +46,19 @@ export function startCheckedMemoryCluster(
 }
 
 /**
- * Like `startMemoryCluster`, but also lets `check` abridge the nodes' startup, and tests inject a
+ * Like `startMemoryCluster`, but also lets simulations abridge the nodes' startup, and tests inject a
  * deliberate bug.
  */
 export async function startMemoryClusterWith(
-  options: MemoryClusterOptions & Pick<MemoryRuntimeOptions, "abridgesStartup" | "tracer">,
+  options: MemoryClusterOptions & InternalOptions & Pick<RuntimeSettings, "canCreateNode">,
   plantedBug?: PlantedBug,
 ): Promise<Cluster> {
-  const { seed } = options;
+  const { seed, canCreateNode } = options;
   if (!Number.isSafeInteger(seed) || seed < 0) {
     throw new RangeError(`startCluster: the seed must be a non-negative integer, not ${seed}`);
   }
   const wrapConnection = plantedBug?.spoilConnection;
   const runtimeOptions = { ...options, ...(wrapConnection && { wrapConnection }) };
   const runtime = new MemoryRuntime(runtimeOptions);
-  return startClusterOn(runtime, options, { wrapEtcd: plantedBug?.spoilEtcd });
+  return startClusterOn(runtime, options, { wrapEtcd: plantedBug?.spoilEtcd, canCreateNode });
 }

@@ -41,6 +41,11 @@ export interface Toxic {
    * randomness, so that runs are reproducible.
    */
   readonly openJudge?: (random: Random) => Judge;
+  /**
+   * The delay that the judge adds to every chunk, in milliseconds, if it is always the same.
+   * @internal
+   */
+  readonly constantDelayMs?: number;
   /** Whether to reset open connections when the toxic is added, and new ones as they are opened. */
   readonly resetsConnections?: boolean;
   /**

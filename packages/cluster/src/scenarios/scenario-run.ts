@@ -1,7 +1,7 @@
 import { EtcdPrograms } from "../clients/etcd-programs.ts";
 import { NodeCalls } from "../clients/node-calls.ts";
 import type { Cluster } from "../cluster/cluster-api.ts";
-import { startTracedCluster } from "../cluster/start-memory-cluster.ts";
+import { startScenarioCluster } from "../cluster/start-memory-cluster.ts";
 import type { ActiveFault } from "../faults/active-fault.ts";
 import type { TimelineEvent } from "../timeline/timeline-event.ts";
 import { type EtcdSample, sampleEtcd } from "../trace/etcd-samples.ts";
@@ -39,6 +39,11 @@ export interface ScenarioRunOptions {
    * cost of a run.
    */
   readonly isDryRun?: boolean;
+  /**
+   * See `HostEnvironment.abridgesStartup`. Default: false.
+   * @internal
+   */
+  readonly abridgesStartup?: boolean;
   /** Whether to record the mechanism behind the events in `trace`. Default: false. */
   readonly traces?: boolean;
   /** Like `traces`, but also records each etcd member's keys in `etcdTrace`. Default: false. */
@@ -95,9 +100,12 @@ export class ScenarioRun {
 
   /** Starts the cluster and resolves when every node has started. */
   static async start(options: ScenarioRunOptions): Promise<ScenarioRun> {
-    const { scenario, seed } = options;
+    const { scenario, seed, abridgesStartup = false } = options;
     const tracer = options.traces || options.tracesEtcd ? new Tracer() : undefined;
-    const cluster = await startTracedCluster({ seed, ...scenarioCluster(scenario) }, tracer);
+    const cluster = await startScenarioCluster(
+      { seed, ...scenarioCluster(scenario) },
+      { tracer, abridgesStartup },
+    );
     return new ScenarioRun(cluster, options, tracer);
   }
 

@@ -21,6 +21,11 @@ export interface ShrinkOptions {
   readonly planted?: SimulationHooks["planted"];
   /** Called after each simulation. Return false to stop with the smallest run found so far. */
   readonly onRun?: (runs: number, smallest: FailingRun) => boolean | undefined;
+  /**
+   * Called during each simulation. Return false to abandon it.
+   * @internal
+   */
+  readonly onProgress?: () => boolean;
 }
 
 /**
@@ -112,14 +117,17 @@ class Search {
     changes: Partial<SimulationOptions>,
     schedule: readonly ScheduledFault[],
   ): Promise<boolean> {
-    const { maxRuns = 200, planted, onRun } = this.#options;
+    const { maxRuns = 200, planted, onRun, onProgress } = this.#options;
     if (this.#isDone || this.#runs >= maxRuns) {
       this.#isDone = true;
       return false;
     }
     this.#runs += 1;
     const options = { ...this.smallest.options, ...changes };
-    const { violations } = await simulate(options, schedule, { ...(planted && { planted }) });
+    const { violations } = await simulate(options, schedule, {
+      ...(planted && { planted }),
+      ...(onProgress && { onProgress }),
+    });
     const violation = violations.find(({ invariant }) => invariant === this.#invariant);
     if (violation !== undefined) this.smallest = { options, schedule, violation };
     if (onRun?.(this.#runs, this.smallest) === false) this.#isDone = true;

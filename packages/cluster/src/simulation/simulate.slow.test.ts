@@ -243,3 +243,20 @@ test("shrinking keeps the planted bug in each of its runs", async () => {
   const smaller = await shrink({ options, schedule, violation }, { planted: keysStay, maxRuns: 1 });
   assert.equal(smaller.options.durationMs, minute + 1000);
 });
+
+test("a large cluster can be cut short while its nodes are created or started, or within a minute", async () => {
+  const options = { seed: 1, nodes: 300, ttlSeconds: 10, durationMs: 10 * minute };
+  const runUntil = (shouldStop: (atMs: number, events: number) => boolean) =>
+    simulate(options, [], { onProgress: (atMs, events) => !shouldStop(atMs, events) });
+  const created = await runUntil(() => true);
+  assert.deepEqual([created.isCutShort, created.ranMs, created.verdict], [true, 0, "inconclusive"]);
+  const starting = await runUntil((_, events) => events > 10);
+  assert.ok(starting.isCutShort && starting.events < 300, `${starting.events} events`);
+  const kills = Array.from({ length: 300 }, (_, index) => ({
+    atMs: 1000 + 100 * index,
+    lastsMs: minute,
+    kill: `lnd-${index + 1}`,
+  }));
+  const busy = await simulate(options, kills, { onProgress: (atMs) => atMs < 10_000 });
+  assert.ok(busy.isCutShort && busy.ranMs < 30_000, `${busy.ranMs} ms`);
+});

@@ -4,6 +4,7 @@ import type { OptionTable } from "@leaderlab/options";
 import { checkOptions, is, type WithDurations } from "@leaderlab/options";
 import { startInvoiceWorkload } from "../clients/invoice-workload.ts";
 import type { Cluster } from "../cluster/cluster-api.ts";
+import { startInTurn } from "../cluster/start-in-turn.ts";
 import { startMemoryClusterWith } from "../cluster/start-memory-cluster.ts";
 import { countChecks } from "../invariants/invariant-report.ts";
 import type { PlantedBug } from "../invariants/planted-bug.ts";
@@ -35,7 +36,10 @@ export interface SimulationOptions {
 export interface SimulationHooks {
   /** Called for each event as it happens. */
   readonly onEvent?: (event: TimelineEvent) => void;
-  /** Called about every virtual minute, with the virtual time. Returning false ends the run. */
+  /**
+   * Called with the virtual time about every virtual minute, and more often while a large cluster
+   * starts or fails over. Returning false ends the run.
+   */
   readonly onProgress?: (atMs: number, events: number) => boolean | undefined;
   /** Whether to stop at the first violation. Default: true. */
   readonly endsAtViolation?: boolean;
@@ -81,6 +85,8 @@ export interface SimulationResult {
 }
 
 const stepMs = 60_000;
+/** `onProgress` is also called after this many events or new nodes, which take a fraction of a second. */
+const itemsPerProgress = 200;
 
 /** Returns how long a supervised cluster may take to serve again after the last fault. */
 export function recoveryMs({ ttlSeconds }: Pick<SimulationOptions, "ttlSeconds">): number {
@@ -91,7 +97,8 @@ export function recoveryMs({ ttlSeconds }: Pick<SimulationOptions, "ttlSeconds">
 
 /**
  * Simulates a cluster under a fault schedule, with a supervisor that restarts exited nodes. The run
- * ends with a fault-free recovery period, after which a node must be serving.
+ * ends with a fault-free recovery period, after which a node must be serving. Most of the database
+ * reads of a node's startup are replaced by the time that they would take.
  *
  * @example
  * const options = { seed: 7, nodes: 3, ttlSeconds: 10, durationMs: 3_600_000 };
@@ -113,6 +120,12 @@ export async function simulate(
       nodes,
       sessionTtlSeconds: ttlSeconds,
       flags: predictionFlags,
+      abridgesStartup: true,
+      startsNodes: false,
+      canCreateNode: (index) => {
+        if ((index + 1) % itemsPerProgress === 0) collector.progress(0);
+        return !collector.cutShort.aborted;
+      },
       ...(options.etcdMembers !== undefined && { etcdMembers: options.etcdMembers }),
       ...(options.hasProxy === true && { proxy: { timings: { checkIntervalMs: 2000 } } }),
     },
@@ -120,16 +133,23 @@ export async function simulate(
   );
   for (const event of cluster.timeline.events) collector.add(event);
   const unsubscribe = cluster.timeline.onEvent((event) => collector.add(event));
+  for (const node of cluster.nodes) {
+    if (!collector.cutShort.aborted)
+      await startInTurn(node, cluster, { database: { backend: "etcd" } });
+  }
   const stopSupervising = supervise(cluster);
   const { proxy, clock } = cluster;
   const workload = proxy && startInvoiceWorkload({ clock, target: () => proxy, periodMs: 10_000 });
   const countEffective = runSchedule(cluster, schedule);
   const endMs = cluster.clock.now() + durationMs + recoveryMs(options);
+  collector.endMs = endMs;
   const isDone = () =>
-    collector.isCutShort || (collector.violations.length > 0 && hooks.endsAtViolation !== false);
+    collector.cutShort.aborted ||
+    (collector.violations.length > 0 && hooks.endsAtViolation !== false);
   while (!isDone() && cluster.clock.now() < endMs) {
-    await cluster.time.advance(Math.min(stepMs, endMs - cluster.clock.now()));
-    collector.progress(cluster.clock.now(), endMs);
+    const step = clock.sleep(Math.min(stepMs, endMs - clock.now()), collector.cutShort);
+    await cluster.finish(step.catch(() => {}));
+    collector.progress(clock.now());
   }
   const finalChecks = isDone() ? {} : checkRecovery(cluster);
   const ranMs = cluster.clock.now();
@@ -143,7 +163,8 @@ export async function simulate(
     invariantChecks: { ...countChecks(cluster.invariants()), ...finalChecks },
   };
   unsubscribe();
-  await cluster.stop();
+  // Shutting down thousands of nodes takes long, and a simulated cluster holds only memory.
+  if (!result.isCutShort) await cluster.stop();
   const hasFailed = result.violations.length > 0;
   const run = {
     evidence,
@@ -179,8 +200,10 @@ const linesPerHash = 100;
 /** Accumulates the result from the timeline's events. */
 class ResultCollector {
   readonly violations: Violation[] = [];
-  isCutShort = false;
   elections = 0;
+  /** When the run ends by itself. A request to stop at that time does not cut it short. */
+  endMs = Number.POSITIVE_INFINITY;
+  readonly #cutShort = new AbortController();
   readonly #hooks: SimulationHooks;
   readonly #hash = createSha256();
   /** Lines waiting to be hashed. Hashing them in batches is much cheaper. */
@@ -188,9 +211,15 @@ class ResultCollector {
   readonly #failoversMs: number[] = [];
   readonly #windows = new Map<WindowName, WindowTotals>();
   #events = 0;
+  #eventsAtProgress = 0;
 
   constructor(hooks: SimulationHooks) {
     this.#hooks = hooks;
+  }
+
+  /** Aborts when `onProgress` stops the run early. */
+  get cutShort(): AbortSignal {
+    return this.#cutShort.signal;
   }
 
   add(event: TimelineEvent): void {
@@ -210,6 +239,7 @@ class ResultCollector {
       });
     }
     this.#hooks.onEvent?.(event);
+    if (this.#events - this.#eventsAtProgress >= itemsPerProgress) this.progress(event.atMs);
   }
 
   #hashLines(): void {
@@ -217,9 +247,11 @@ class ResultCollector {
     this.#lines = [];
   }
 
-  progress(atMs: number, endMs: number): void {
+  progress(atMs: number): void {
+    if (this.cutShort.aborted) return;
+    this.#eventsAtProgress = this.#events;
     const shouldStop = this.#hooks.onProgress?.(atMs, this.#events) === false;
-    if (shouldStop && atMs < endMs) this.isCutShort = true;
+    if (shouldStop && atMs < this.endMs) this.#cutShort.abort();
   }
 
   result(ranMs: number): Omit<SimulationResult, "verdict" | "evidence" | "missing"> {
@@ -234,7 +266,7 @@ class ResultCollector {
       ranMs,
       failoversMs: this.#failoversMs,
       windows: Object.fromEntries(windows) as SimulationResult["windows"],
-      isCutShort: this.isCutShort,
+      isCutShort: this.cutShort.aborted,
     };
   }
 }

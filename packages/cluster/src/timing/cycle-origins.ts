@@ -4,7 +4,7 @@ import type { Scenario } from "../scenarios/scenario.ts";
 import { ScenarioRun } from "../scenarios/scenario-run.ts";
 import type { CycleOrigins } from "./fault-timing.ts";
 
-/** Everything that a measurement of the cycles depends on. */
+/** The inputs for measuring when a node's keep-alive and health check cycles begin. */
 export interface OriginsQuery {
   /** A scenario that ends where the fault would begin. */
   readonly scenario: Scenario;
@@ -14,6 +14,7 @@ export interface OriginsQuery {
   readonly ttlSeconds: number;
   /** How long to wait for a serving node after the last step, in milliseconds. */
   readonly timeoutMs: number;
+  readonly abridgesStartup?: boolean;
 }
 
 /** Measurements by query. The searches for different faults of one cluster all begin alike. */
@@ -32,8 +33,8 @@ export async function findCycleOrigins(query: OriginsQuery): Promise<CycleOrigin
 }
 
 async function measure(query: OriginsQuery): Promise<CycleOrigins | undefined> {
-  const { scenario, seed, node, ttlSeconds, timeoutMs } = query;
-  const run = await ScenarioRun.start({ scenario, seed, isDryRun: true });
+  const { scenario, seed, node, ttlSeconds, timeoutMs, abridgesStartup = false } = query;
+  const run = await ScenarioRun.start({ scenario, seed, isDryRun: true, abridgesStartup });
   await run.runToEnd(stepsLimitMs);
   const readyMs = run.actionTimesMs.at(-1);
   if (!run.isDone || run.problems.length > 0 || readyMs === undefined) return undefined;

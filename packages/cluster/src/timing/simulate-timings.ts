@@ -213,7 +213,13 @@ function createSearch(id: string, incident: TimedIncident, settings: TimingSetti
     steps: [{ await: { kind: "state", state: "SERVER_ACTIVE" } }, ...incident.steps(settings)],
     expect: [],
   });
-  return new WorstCaseSearch({ scenario, etcdLatencyMs, takeover, triesInvoices: false });
+  return new WorstCaseSearch({
+    scenario,
+    etcdLatencyMs,
+    takeover,
+    triesInvoices: false,
+    abridgesStartup: true,
+  });
 }
 
 /**

@@ -66,6 +66,11 @@ export interface SearchOptions extends Pick<ScenarioRunOptions, "scenario" | "pr
    * of a run. Without it, the downtime is the time in which no node serves. Default: true.
    */
   readonly triesInvoices?: boolean;
+  /**
+   * Whether to abridge the nodes' startup where that leaves its duration unchanged. Only set it if
+   * no fault begins while a node reads its database at startup. Default: false.
+   */
+  readonly abridgesStartup?: boolean;
 }
 
 /** How long a successor is a standby at least. */
@@ -88,6 +93,7 @@ export class WorstCaseSearch {
   readonly #options: SearchOptions;
   readonly #settings: TimingSettings;
   readonly #incident: Incident;
+  readonly #abridgesStartup: boolean;
 
   /** Throws a ScenarioError if no step causes a fault, or if lnd would reject the settings. */
   constructor(options: SearchOptions) {
@@ -101,6 +107,9 @@ export class WorstCaseSearch {
       database: scenario.database ?? "etcd",
     };
     this.#incident = findIncident(scenario);
+    // A call to Postgres, or one that needs a quorum of members, takes more than one round trip.
+    const isPlainEtcd = this.#settings.database === "etcd" && (scenario.etcdMembers ?? 1) === 1;
+    this.#abridgesStartup = options.abridgesStartup === true && isPlainEtcd;
   }
 
   /**
@@ -131,6 +140,7 @@ export class WorstCaseSearch {
       scenario,
       seed,
       isDryRun,
+      abridgesStartup: this.#abridgesStartup,
       extraSteps: call ? [call] : [],
       ...(probes && { probes }),
     });
@@ -305,6 +315,7 @@ export class WorstCaseSearch {
       node: this.#incident.node,
       ttlSeconds: this.#settings.ttlSeconds,
       timeoutMs: minWarmUpMs + 4 * takeoverRange(this.#settings).maxMs,
+      abridgesStartup: this.#abridgesStartup,
     });
   }
 

@@ -41,6 +41,7 @@ export function readLndConf(
       onUnknownSection(flagTexts.unknownGroup(title));
       break;
     }
+    if (entries.length === 0) continue;
     const rows = groups.flatMap(flatten).flatMap((group) => group.rows);
     for (const entry of entries) setFromEntry(settings, path, rows, entry);
   }

@@ -41,8 +41,13 @@ function findAbsence(name: string, release: LndRelease): string | undefined {
   return removed && isSince(release, removed) ? `was removed in lnd ${removed[0]}` : undefined;
 }
 
+const flagsWithOldDefaults = new Set(
+  changesOfDefaults.flatMap(({ oldDefaults = {} }) => Object.keys(oldDefaults)),
+);
+
 /** Returns a flag's default in a release. The release need not have the flag. */
 export function defaultInRelease(row: FlagRow, release: LndRelease): string {
+  if (!flagsWithOldDefaults.has(row.name)) return row.default;
   const change = changesOfDefaults.find(
     ({ oldDefaults, since }) => oldDefaults?.[row.name] !== undefined && !isSince(release, since),
   );

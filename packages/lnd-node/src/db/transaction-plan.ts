@@ -1,5 +1,5 @@
 import type { Clock } from "@leaderlab/clock";
-import { type DatabaseName, updateBuckets } from "./buckets.ts";
+import { type BucketTx, type DatabaseName, updateBuckets } from "./buckets.ts";
 import { EtcdReadError } from "./etcd-store.ts";
 import { DatabaseError, type KeyValueStore } from "./key-value-store.ts";
 
@@ -29,39 +29,51 @@ export function planReads(
   return readCounts.map((reads) => ({ database, bucket, reads }));
 }
 
-/** A database that answers a read within this many milliseconds counts as nearby. */
-const nearbyMs = 5;
+/** Replaces reads with a delay. */
+export interface ReadSkipper {
+  readonly clock: Pick<Clock, "now">;
+  /** A read that takes less than this many milliseconds skips all later read-only work. */
+  readonly fastReadMs: number;
+  /** Waits in place of the round trips that were skipped before a write, or before the end. */
+  wait(roundTrips: number): Promise<void>;
+}
 
-/**
- * Makes the transactions one after another. Rejects with a `DatabaseError` when one fails.
- *
- * With `skipIfNearby`, the reads are timed on that clock, and a fast one skips all later reads.
- * Resolves with whether that happened.
- */
+/** Makes the transactions one after another. Rejects with a `DatabaseError` when one fails. */
 export async function runTransactions(
   store: KeyValueStore,
   plan: readonly PlannedTransaction[],
-  skipIfNearby?: Pick<Clock, "now">,
-): Promise<boolean> {
-  let isNearby = false;
-  for (const transaction of plan) {
-    const { database, bucket, reads, writes } = transaction;
-    if (isNearby && writes === undefined) continue;
+  skipper?: ReadSkipper,
+): Promise<void> {
+  let isSkipping = false;
+  let skippedRoundTrips = 0;
+  const transact = async (
+    tx: BucketTx,
+    { database, bucket, reads, writes }: PlannedTransaction,
+  ) => {
     const path = [database, bucket] as const;
-    try {
-      await updateBuckets(store, async (tx) => {
-        for (let index = 0; index < reads && !isNearby; index++) {
-          const sentMs = skipIfNearby?.now() ?? 0;
-          await tx.get(path, `${index}`);
-          isNearby = skipIfNearby !== undefined && skipIfNearby.now() - sentMs < nearbyMs;
-        }
-        if (writes !== undefined) await tx.put(path, writes, Buffer.alloc(1));
-      });
-    } catch (error) {
-      throw error instanceof DatabaseError ? describeFailure(error, transaction) : error;
+    for (let index = 0; index < reads; index++) {
+      const sentMs = skipper?.clock.now() ?? 0;
+      await tx.get(path, `${index}`);
+      if (skipper === undefined || writes !== undefined) continue;
+      isSkipping = skipper.clock.now() - sentMs < skipper.fastReadMs;
+      if (isSkipping) return reads - index - 1;
     }
+    if (writes !== undefined) await tx.put(path, writes, Buffer.alloc(1));
+    return 0;
+  };
+  for (const transaction of plan) {
+    if (isSkipping && transaction.writes === undefined) {
+      skippedRoundTrips += transaction.reads + 1;
+      continue;
+    }
+    if (isSkipping) await skipper?.wait(skippedRoundTrips);
+    skippedRoundTrips = await updateBuckets(store, (tx) => transact(tx, transaction)).catch(
+      (error: unknown) => {
+        throw error instanceof DatabaseError ? describeFailure(error, transaction) : error;
+      },
+    );
   }
-  return isNearby;
+  if (isSkipping) await skipper?.wait(skippedRoundTrips);
 }
 
 function describeFailure(

@@ -10,6 +10,14 @@ import type { Log } from "../log/log.ts";
 import type { Files } from "./files.ts";
 import type { CreateCertificate } from "./tls-files.ts";
 
+/** A link whose latency is known without sending anything. */
+export interface SimulatedLink {
+  /** Returns the constant delay that faults currently add to a round trip, in milliseconds. */
+  getAddedDelayMs(): number;
+  /** Returns how many milliseconds the next `count` round trips would have taken. */
+  timeRoundTrips(count: number): number;
+}
+
 /**
  * The machine that a node runs on, with its files, ports and connections. `thisMachine` is the real
  * machine. A simulation supplies an in-memory one that never waits for a socket, a disk or a
@@ -20,10 +28,16 @@ export interface HostEnvironment {
   /** Derives keys from passwords. Slow on a real machine, and instant in a simulation. */
   readonly deriveKey: DeriveKey;
   /**
-   * Saves CPU time in simulations that only watch a node's states. Most of the 500 reads of a start
-   * become a delay of a millisecond each, and a new wallet stores no addresses. Default: false.
+   * Saves CPU time in searches and long simulations. Once a step of the startup has made one fast
+   * read, a delay replaces its other reads, so a fault that begins during that delay is only
+   * noticed by the next step. A new wallet stores a single address. Default: false.
    */
   readonly abridgesStartup?: boolean | undefined;
+  /**
+   * Times the reads from etcd that an abridged startup skips. Default: a millisecond each.
+   * @internal
+   */
+  readonly etcdLink?: SimulatedLink | undefined;
   /** Is told of each step of the node's leader check, for a simulation's trace. */
   readonly onLeaderCheck?: ((event: LeaderCheckEvent) => void) | undefined;
   /**

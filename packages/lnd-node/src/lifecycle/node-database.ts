@@ -3,9 +3,10 @@ import { type DatabaseBackend, isRemoteBackend, type LndConfig } from "../config
 import { EtcdReadError } from "../db/etcd-store.ts";
 import { DatabaseError, type KeyValueStore } from "../db/key-value-store.ts";
 import { observeCommits } from "../db/observe-commits.ts";
-import { runTransactions } from "../db/transaction-plan.ts";
+import { type ReadSkipper, runTransactions } from "../db/transaction-plan.ts";
 import { GoPanic } from "../errors/go-panic.ts";
 import { startupTexts } from "../errors/index.ts";
+import type { HostEnvironment, SimulatedLink } from "../host/host-environment.ts";
 import type { Log } from "../log/log.ts";
 import { type OpenStoreDeps, openStore } from "./open-store.ts";
 import { type StartupStep, startupSteps } from "./startup-plan.ts";
@@ -14,8 +15,14 @@ import { type StartupStep, startupSteps } from "./startup-plan.ts";
 const canceledError = new Error(startupTexts.contextCanceled);
 const closedError = new Error("the database is closed");
 
+/** A database that answers a read within this many milliseconds counts as nearby. */
+const nearbyMs = 5;
+/** The link to a database in the same data centre, where a round trip takes a millisecond. */
+const nearbyLink: SimulatedLink = { getAddedDelayMs: () => 0, timeRoundTrips: (count) => count };
+
 /** Options for opening a node's database. */
 export interface NodeDatabaseDeps extends OpenStoreDeps {
+  readonly machine: HostEnvironment;
   readonly log: Log;
   /** Called after each transaction that wrote something. */
   readonly onCommit: () => void;
@@ -78,13 +85,27 @@ export class NodeDatabase {
    * A local database has no latency and no outages, so there the step is a delay, which `signal`
    * interrupts. A node without `--sim.kdf-time` is meant to start quickly, and replaces the reads
    * from a nearby database with the same delay, because they would cost it a second of CPU time.
+   * An abridged startup replaces them with the time that they would have taken.
    */
   async run(step: StartupStep, signal: AbortSignal): Promise<void> {
-    const { clock } = this.#deps;
-    const isDelay = !this.isRemote || (await this.#transact(step));
-    const delayMs = this.isRemote && this.#config.kdfMs ? estimateSkippedMs(step) : step.localMs;
-    if (!isDelay || delayMs === 0) return;
-    await clock.sleep(delayMs, this.isRemote ? this.#closing.signal : signal);
+    const { clock, machine } = this.#deps;
+    const { kdfMs, db } = this.#config;
+    const sleep = async (delayMs: number) => {
+      if (delayMs > 0) await clock.sleep(delayMs, this.isRemote ? this.#closing.signal : signal);
+    };
+    if (!this.isRemote) return sleep(step.localMs);
+    if (kdfMs && !machine.abridgesStartup) return this.#transact(step);
+    const link = (db.backend === "etcd" && machine.etcdLink) || nearbyLink;
+    let hasSkipped = this.#skipsReads;
+    await this.#transact(step, {
+      clock,
+      fastReadMs: nearbyMs + link.getAddedDelayMs(),
+      wait: async (roundTrips) => {
+        hasSkipped = true;
+        if (kdfMs) await sleep(link.timeRoundTrips(roundTrips));
+      },
+    });
+    if (hasSkipped && !kdfMs) await sleep(step.localMs);
   }
 
   /**
@@ -95,14 +116,11 @@ export class NodeDatabase {
     this.#skipsReads = !this.#config.kdfMs;
   }
 
-  /** Resolves with whether the step's reads were skipped. */
-  async #transact(step: StartupStep): Promise<boolean> {
+  async #transact(step: StartupStep, skipper?: ReadSkipper): Promise<void> {
     const store = await this.store;
     const plan = step.transactions.filter(({ writes }) => !this.#skipsReads || writes);
-    const { clock, machine } = this.#deps;
-    const skipIfNearby = this.#config.kdfMs && !machine.abridgesStartup ? undefined : clock;
     try {
-      return (await runTransactions(store, plan, skipIfNearby)) || this.#skipsReads;
+      await runTransactions(store, plan, skipper);
     } catch (error) {
       if (step.panicsOnFailedRead && (error as Error).cause instanceof EtcdReadError) {
         await runTransactions(store, step.transactions.slice(0, 1)).catch(() => {});
@@ -124,19 +142,6 @@ export class NodeDatabase {
     const store = await this.#opened.promise.catch(() => undefined);
     await store?.close();
   }
-}
-
-/** The round trip to a database in the same data centre. */
-const nearbyRoundTripMs = 1;
-
-/** Returns how long the reads and commits would have taken that a step skips after its first read. */
-function estimateSkippedMs({ transactions }: StartupStep): number {
-  const roundTrips = transactions.reduce(
-    (sum, { reads, writes }) => sum + reads + (writes === undefined ? 1 : 0),
-    0,
-  );
-  // The first read and its commit were made.
-  return (roundTrips - 2) * nearbyRoundTripMs;
 }
 
 /** Returns the line that lnd logs while it opens a backend. Mirrors: lnd BuildDatabase. */

@@ -91,8 +91,8 @@ export class NodeLifecycle {
       await this.#deriveKeys(1);
       return deps.machine.deriveKey(...args);
     };
-    const omitsAddresses = deps.machine.abridgesStartup;
-    this.loader = new WalletLoader({ ...deps, deriveKey, omitsAddresses }, this.#database.store);
+    const storesOneAddress = deps.machine.abridgesStartup;
+    this.loader = new WalletLoader({ ...deps, deriveKey, storesOneAddress }, this.#database.store);
     this.hub.onChange((state) => this.#report({ kind: "state", state }));
   }
 

@@ -21,7 +21,7 @@ const databaseVersion = Buffer.from([0, 0, 0, 35]);
 export interface OpenStoreDeps {
   readonly clock: Clock;
   readonly random: Pick<Random, "nextFloat">;
-  readonly machine: Pick<HostEnvironment, "connectEtcd" | "openLocalStore" | "abridgesStartup">;
+  readonly machine: Pick<HostEnvironment, "connectEtcd" | "openLocalStore">;
   readonly log?: Log;
   /** Called when a failed read from Postgres must shut the node down. */
   readonly requestShutdown?: () => void;

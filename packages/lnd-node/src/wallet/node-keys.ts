@@ -28,8 +28,8 @@ export interface NodeKeys {
 /** lnd's BIP 43 purpose. */
 const lndPurpose = 1017;
 
-/** How many wallets have their keys cached. */
-const maxWallets = 8;
+/** How many wallets have their keys cached. A search for the worst case reuses about thirty. */
+const maxWallets = 32;
 const wallets = new Map<string, NodeKeys>();
 
 /**

@@ -20,8 +20,11 @@ export interface WalletSecrets {
 export interface WalletCryptoDeps {
   readonly random: Pick<Random, "nextBytes">;
   readonly deriveKey: DeriveKey;
-  /** Whether a new wallet skips its large transaction of addresses. Default: false. */
-  readonly omitsAddresses?: boolean | undefined;
+  /**
+   * Whether a new wallet stores one address instead of hundreds, which takes the same number of
+   * round trips. Default: false.
+   */
+  readonly storesOneAddress?: boolean | undefined;
 }
 
 /** The data for a new wallet. */
@@ -86,7 +89,7 @@ export async function createWallet(
   await updateBuckets(store, async (tx) => {
     const wonRace = (await tx.get(mainBucket, wrappedKeyName))?.equals(wrappedKey) === true;
     if (!wonRace) throw new LndError("walletExists");
-    if (deps.omitsAddresses !== true) await putAddresses(tx, wallet.entropy);
+    await putAddresses(tx, wallet.entropy, deps.storesOneAddress ? 1 : addressRecords);
     await tx.put(mainBucket, versionName, walletVersion);
   });
   return { entropy: wallet.entropy, dataKey };
@@ -166,9 +169,9 @@ function computeVerifier(derivedKey: Buffer): Buffer {
   return sha256(derivedKey.subarray(0, verifierBytes));
 }
 
-async function putAddresses(tx: BucketTx, entropy: Buffer): Promise<void> {
+async function putAddresses(tx: BucketTx, entropy: Buffer, count: number): Promise<void> {
   const path: BucketPath = ["walletdb", "waddrmgr", "scope", "addr"];
-  const names = Array.from({ length: addressRecords }, (_value, index) =>
+  const names = Array.from({ length: count }, (_value, index) =>
     sha256(entropy, `address ${index}`).toString("latin1"),
   );
   await tx.readAll(path, names.slice(0, addressReads));

@@ -12,6 +12,7 @@ export const latency = defineLinkFault({
   describeEffect: ({ latencyMs, jitterMs = 0 }) =>
     `takes ${latencyMs} ms${jitterMs === 0 ? "" : ` ± ${jitterMs} ms`} longer`,
   toxic: ({ latencyMs, jitterMs = 0 }) => ({
+    ...(jitterMs === 0 && { constantDelayMs: latencyMs }),
     openJudge: (random) => () => ({
       delayMs: Math.max(0, latencyMs + (2 * random.nextFloat() - 1) * jitterMs),
     }),

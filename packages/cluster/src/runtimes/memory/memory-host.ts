@@ -147,12 +147,18 @@ export class MemoryHost implements Host, NetworkHost {
 
   /** Creates the environment for one process. Its connections are closed when it exits. */
   #createEnvironment(clock: HostClock, jitter: Random): HostEnvironment {
-    const { network, wrapConnection, onProxied, tracer } = this.#options;
+    const { network, wrapConnection, onProxied, tracer, abridgesStartup } = this.#options;
     const process: NetworkHost = { name: this.name, clock };
+    const link = { from: this.name, to: "etcd" };
+    const etcdLink = {
+      getAddedDelayMs: () => network.getAddedDelayMs(link),
+      timeRoundTrips: (count: number) => network.timeRoundTrips(link, count),
+    };
     return {
       files: this.#files,
       deriveKey: quickKey,
-      abridgesStartup: this.#options.abridgesStartup,
+      abridgesStartup,
+      etcdLink: abridgesStartup ? etcdLink : undefined,
       onLeaderCheck: tracer?.traceLeaderCheck(this.name, clock),
       connectEtcd: ({ user: name, password }, endpoints, _clock, purpose) =>
         wrapConnection(

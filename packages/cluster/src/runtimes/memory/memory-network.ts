@@ -145,6 +145,27 @@ export class MemoryNetwork {
     };
   }
 
+  /** Returns the constant delay that toxics add to a round trip on a link, in milliseconds. */
+  getAddedDelayMs(link: LinkName): number {
+    let delayMs = 0;
+    for (const { link: selector, toxic, direction } of this.#appliedToxics) {
+      const legs = direction === "both" ? 2 : 1;
+      if (isLinkMeant(link, selector)) delayMs += legs * (toxic.constantDelayMs ?? 0);
+    }
+    return delayMs;
+  }
+
+  /**
+   * Returns how many milliseconds the next `count` round trips on a link would take. It draws the
+   * same jitter as their packets would, so that skipping them does not change the rest of the run.
+   */
+  timeRoundTrips(link: LinkName, count: number): number {
+    const { latency } = this.#getLink(link);
+    let totalMs = count * this.getAddedDelayMs(link);
+    for (let trip = 0; trip < count; trip++) totalMs += latency() + latency();
+    return totalMs;
+  }
+
   #applyToxic(applied: AppliedToxic, connection: MemoryConnection): void {
     const { link, toxic, direction } = applied;
     const { from, to } = connection.link;
