@@ -113,6 +113,8 @@ test("when another client changes what was read, the work runs again on the new 
   });
   assert.deepEqual([runs, seen, String(etcd.keys.get("ns/b")?.value)], [2, "2", "from 2"]);
   assert.equal(etcd.asked.ranges.length, 1, "the failed commit returns the new value");
+  const guards = etcd.asked.txns.map(({ compare }) => compare.at(-1)?.operand);
+  assert.deepEqual(guards, [3, 4], "the write is guarded by the revision of that commit");
 });
 
 test("a conflict that never ends is an error after a hundred attempts", async () => {

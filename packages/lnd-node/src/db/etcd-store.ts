@@ -39,8 +39,9 @@ export interface EtcdStoreOptions {
 /**
  * Creates a store backed by etcd, using lnd's software transactional memory (STM). A transaction's
  * first read pins the revision for all later reads. The commit is a single etcd transaction that
- * compares the mod revision of every key that was read or written. On failure it reads the read set
- * again, so that the next attempt need not fetch it. Large transactions therefore need a high enough `--max-txn-ops` in etcd.
+ * compares the mod revision of every key that was read or written. If that fails, it returns the read
+ * set, and the next attempt starts from those values and their revision. Large transactions therefore
+ * need a high enough `--max-txn-ops` in etcd.
  *
  * Mirrors: lnd kvdb/etcd stm.
  */
@@ -49,12 +50,13 @@ export function createEtcdStore(storeOptions: EtcdStoreOptions): KeyValueStore {
   const options = { ...storeOptions, timeout, prefixBytes: Buffer.from(storeOptions.prefix) };
   return {
     async update(work) {
-      let prefetched: ReadSet | undefined;
+      let prefetched: Prefetch | undefined;
       for (let attempt = 1; ; attempt++) {
         const tx = new EtcdTx(options, prefetched);
         const result = await work(tx);
-        prefetched = await tx.commit();
-        if (prefetched === undefined) return result;
+        const { conflict } = await tx.commit();
+        if (conflict === undefined) return result;
+        prefetched = conflict;
         if (attempt === maxAttempts) {
           throw new DatabaseError(`etcd error: stm.Commit() failed - ${attempt} conflicts`);
         }
@@ -89,8 +91,9 @@ class Snapshot {
   readonly #options: OpenStoreOptions;
   #revision: number | undefined;
 
-  constructor(options: OpenStoreOptions) {
+  constructor(options: OpenStoreOptions, revision?: number) {
     this.#options = options;
+    this.#revision = revision;
   }
 
   /** The pinned revision, or undefined before the first read. */
@@ -175,8 +178,11 @@ interface ReadEntry {
   readonly modRevision: number;
 }
 
-/** What a transaction has read, by key without the prefix. */
-type ReadSet = ReadonlyMap<string, ReadEntry>;
+/** The current values of a transaction's read set, by key without the prefix. */
+interface Prefetch {
+  readonly revision: number;
+  readonly reads: ReadonlyMap<string, ReadEntry>;
+}
 
 interface WriteEntry {
   /** The key in etcd, with the prefix. */
@@ -190,11 +196,11 @@ class EtcdTx implements KeyValueTx {
   readonly #reads = new Map<string, ReadEntry>();
   readonly #writes = new Map<string, WriteEntry>();
   readonly #snapshot: Snapshot;
-  readonly #prefetched: ReadSet | undefined;
+  readonly #prefetched: Prefetch | undefined;
 
-  constructor(options: OpenStoreOptions, prefetched: ReadSet | undefined) {
+  constructor(options: OpenStoreOptions, prefetched: Prefetch | undefined) {
     this.#options = options;
-    this.#snapshot = new Snapshot(options);
+    this.#snapshot = new Snapshot(options, prefetched?.revision);
     this.#prefetched = prefetched;
   }
 
@@ -202,7 +208,8 @@ class EtcdTx implements KeyValueTx {
     const name = key.toString("latin1");
     const pendingWrite = this.#writes.get(name);
     if (pendingWrite !== undefined) return pendingWrite.value;
-    const entry = this.#reads.get(name) ?? this.#prefetched?.get(name) ?? (await this.#fetch(key));
+    const entry =
+      this.#reads.get(name) ?? this.#prefetched?.reads.get(name) ?? (await this.#fetch(key));
     this.#reads.set(name, entry);
     return entry.value;
   }
@@ -235,8 +242,8 @@ class EtcdTx implements KeyValueTx {
     });
   }
 
-  /** Commits. If a key has changed since it was read, resolves with the read set as it is now. */
-  async commit(): Promise<ReadSet | undefined> {
+  /** Commits. The result has a `conflict` if a key has changed since the transaction's revision. */
+  async commit(): Promise<{ readonly conflict?: Prefetch }> {
     const revisionBound = (this.#snapshot.revision ?? Number.MAX_SAFE_INTEGER - 1) + 1;
     const compare: Compare[] = [
       ...[...this.#reads.values()].map(
@@ -256,7 +263,7 @@ class EtcdTx implements KeyValueTx {
         }),
       ),
     ];
-    if (compare.length === 0) return undefined;
+    if (compare.length === 0) return {};
     const success = [...this.#writes.values()].map(toWriteOp);
     const failure = [...this.#reads.values()].map(
       ({ key }): RequestOp => ({ kind: "range", request: { key } }),
@@ -264,13 +271,15 @@ class EtcdTx implements KeyValueTx {
     const result = await callEtcd(this.#options, "stm.Commit()", (signal) =>
       this.#options.client.txn({ compare, success, failure }, signal),
     );
-    if (result.succeeded) return undefined;
-    return new Map(
-      [...this.#reads].map(([name, { key }], index) => {
-        const op = result.responses[index];
-        return [name, toReadEntry(key, op?.kind === "range" ? op.response.kvs[0] : undefined)];
-      }),
-    );
+    if (result.succeeded) return {};
+    const reads = [...this.#reads].map(([name, { key }], index) => {
+      const op = result.responses[index];
+      return [
+        name,
+        toReadEntry(key, op?.kind === "range" ? op.response.kvs[0] : undefined),
+      ] as const;
+    });
+    return { conflict: { revision: result.revision, reads: new Map(reads) } };
   }
 
   async #fetch(key: Buffer): Promise<ReadEntry> {
