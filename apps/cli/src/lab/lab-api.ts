@@ -6,6 +6,7 @@ import { escapeStrings } from "../terminal/escaping-terminal.ts";
 const maxResponseBytes = 64 * 1024 * 1024;
 /** How long a lab may stay silent during a request. */
 const idleTimeoutMs = 300_000;
+const maxRedirects = 5;
 
 /** The playground rejected a request or could not be reached. */
 export class LabError extends CommandError {
@@ -86,8 +87,17 @@ export class LabApi {
     signal?: AbortSignal,
   ): Promise<IncomingMessage> {
     try {
-      return await sendJson(new URL(`${this.#base}/api/${path}`), method, body, signal);
+      let url = new URL(`${this.#base}/api/${path}`);
+      for (let redirects = 0; ; redirects++) {
+        const response = await sendJson(url, method, body, signal);
+        const { statusCode = 0, headers } = response;
+        const isRedirect = statusCode >= 300 && statusCode < 400 && redirects < maxRedirects;
+        if (!isRedirect || headers.location === undefined) return response;
+        response.destroy();
+        url = new URL(headers.location, url);
+      }
     } catch (error) {
+      if (error instanceof LabError) throw error;
       const { code, message } = error as NodeJS.ErrnoException;
       const reason = code ?? message;
       throw new LabError(
@@ -116,7 +126,11 @@ function sendJson(
     const options = { method, headers, signal, agent: false, timeout: idleTimeoutMs };
     const outgoing = request(url, options, resolve).on("error", reject);
     outgoing.on("timeout", () =>
-      outgoing.destroy(new Error(`no response for ${idleTimeoutMs / 1000} s`)),
+      outgoing.destroy(
+        new LabError(
+          `${url.origin} sent nothing for ${idleTimeoutMs / 1000} s; check whether the lab is suspended`,
+        ),
+      ),
     );
     outgoing.end(body === undefined ? undefined : JSON.stringify(body));
   });

@@ -16,7 +16,7 @@ const stopIntercepting = await interceptRequests(mock, async (request, outgoing)
   requests.push(`${method} ${url.replace("http://lab/api/", "")} ${body}`.trim());
   const response = respond();
   if (response === undefined) return void outgoing.destroy();
-  outgoing.statusCode = response.status;
+  outgoing.writeHead(response.status, [...response.headers].flat());
   // The command hangs up on a response that is too large.
   await pipeline(Readable.from(response.body ?? []), outgoing).catch(() => {});
 });
@@ -38,6 +38,18 @@ test("the playground is at --api, or else at LEADERLAB_API, or else at the defau
   assert.deepEqual((await lab("faults --api http://b", [])).requests, ["GET http://b/api/faults"]);
   const byDefault = await lab("faults", [], null);
   assert.deepEqual(byDefault.requests, ["GET http://127.0.0.1:5170/api/faults"]);
+});
+
+test("a redirect is followed, up to five times", async () => {
+  const redirect = () => Response.redirect("http://b/api/faults", 308);
+  const once = await lab("faults", () => (requests.length === 1 ? redirect() : Response.json([])));
+  assert.deepEqual(
+    [once.requests, once.ending],
+    [["GET faults", "GET http://b/api/faults"], { code: 0 }],
+  );
+  const endless = await lab("faults", redirect);
+  assert.equal(endless.requests.length, 6);
+  assert.match(endless.stderr, /HTTP 308/);
 });
 
 test("a refusal, another server and no server are each reported", async () => {
