@@ -59,7 +59,11 @@ leaves out lnd's background work. A real node with channels loads more, which wa
 | a shutdown, from SIGTERM to the resignation | 17 | none |
 
 A takeover writes, so it fails under NOSPACE. The leader check starts at RPC_ACTIVE, 100 calls before the end. SIGTERM ends the keep-alives at once, but a starting
-node notices it only between steps. A node with a quick start, or in \`check\`, can skip most of the reads while its database answers within 5 ms.
+node notices it only between steps. A node with a quick start can skip most of the reads while its database answers within 5 ms.
+
+Scenarios and lessons make every call. \`sim\`, \`check\` and the searches of \`timing\` and "Your cluster" **abridge** a startup: once a step's first read has succeeded over a steady link,
+a delay of one round trip each replaces the others. The searches do so only where the run then reproduces with every call, to within 5 ms. In \`sim\` and \`check\`, a fault that begins during
+such a delay is noticed by the next step, an RPC fault can miss the skipped reads, and several etcd members add no time for their quorum.
 
 ### Payments
 

@@ -127,12 +127,12 @@ test("settings that already meet the target are left alone", async () => {
   assert.match(stdout, /The target holds with these settings/);
 });
 
-test("without --simulate, no further seed begins after 3 s", async () => {
-  let looks = 0;
-  const clock = { ...createVirtualClock(), now: () => [0, 3000][looks++] ?? 3001 };
+test("without --simulate, there are five seeds, however slow the machine is", async () => {
+  let minutes = 0;
+  const clock = { ...createVirtualClock(), now: () => 60_000 * minutes++ };
   const times = ["--ttl=5", "--healthcheck.leader.interval=1m", "--json"];
   const { stdout } = await runAt(["timing", ...times], { clock });
-  assert.equal(JSON.parse(stdout)[0].simulated.seeds, 2);
+  assert.equal(JSON.parse(stdout)[0].simulated.seeds, 5);
 });
 
 test("a suggestion names a conflict and each change, and wraps its notes", () => {

@@ -18,6 +18,7 @@ test("split brain has no bound without a health check", () => {
   assert.equal(bounds?.splitBrainMs, Number.POSITIVE_INFINITY);
 });
 
-test("an lnd.conf that lnd rejects has no bounds", () => {
+test("an lnd.conf that lnd rejects has no bounds, and neither has a single node", () => {
+  assert.equal(calculateBounds({ ...exampleIncident, nodes: "1" }), undefined);
   assert.equal(calculateBounds({ ...exampleIncident, conf: "cluster.ttl=15" }), undefined);
 });

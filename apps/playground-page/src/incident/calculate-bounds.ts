@@ -16,10 +16,11 @@ export interface Bounds {
   readonly splitBrainMs: number;
 }
 
-/** Calculates the bounds for a form's settings. Returns undefined if the form is invalid. */
+/** Calculates the bounds for a form's settings. Returns undefined if it is invalid, or has no standby. */
 export function calculateBounds(formValues: IncidentInput): Bounds | undefined {
   try {
     const incident = readIncident(formValues);
+    if (incident.nodes === 1) return undefined;
     const settings = {
       ...toElectionSettings(incident),
       etcdLatencyMs: incident.etcdLatencyMs,

@@ -68,7 +68,7 @@ export function drawBounds({ noLeaderMs, splitBrainMs }: Bounds): PageChild {
   return make(
     "p",
     { class: "incident-card", "data-part": "bounds" },
-    "Calculated from your settings, for a node without channels: after a crash, no node leads ",
+    "Calculated from your settings, for a node without channels: after a crash, the cluster has no leader ",
     lasting(noLeaderMs),
     ". If the leader is partitioned or frozen, split brain can last ",
     lasting(splitBrainMs),

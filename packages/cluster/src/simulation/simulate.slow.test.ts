@@ -234,6 +234,8 @@ test("shrinking ends at its limit of runs, or when its caller says so", async ()
   assert.deepEqual([count, limited.options.nodes, limited.schedule.length], [2, 1, 3]);
   const ended = await shrink(failing(2), { onRun: () => false });
   assert.deepEqual([ended.options.nodes, ended.schedule.length], [2, 4]);
+  const abandoned = await shrink(failing(2), { maxRuns: 3, onProgress: () => false });
+  assert.deepEqual(abandoned, failing(2));
 });
 
 test("shrinking keeps the planted bug in each of its runs", async () => {

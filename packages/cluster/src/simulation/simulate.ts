@@ -97,8 +97,8 @@ export function recoveryMs({ ttlSeconds }: Pick<SimulationOptions, "ttlSeconds">
 
 /**
  * Simulates a cluster under a fault schedule, with a supervisor that restarts exited nodes. The run
- * ends with a fault-free recovery period, after which a node must be serving. Most of the database
- * reads of a node's startup are replaced by the time that they would take.
+ * ends with a fault-free recovery period, after which a node must be serving. While a node's link to
+ * etcd is steady, a delay of one round trip each replaces most of the reads of its startup.
  *
  * @example
  * const options = { seed: 7, nodes: 3, ttlSeconds: 10, durationMs: 3_600_000 };
@@ -163,8 +163,7 @@ export async function simulate(
     invariantChecks: { ...countChecks(cluster.invariants()), ...finalChecks },
   };
   unsubscribe();
-  // Shutting down thousands of nodes takes long, and a simulated cluster holds only memory.
-  if (!result.isCutShort) await cluster.stop();
+  // The cluster is not stopped: it holds only memory, and a shutdown would outlast any deadline.
   const hasFailed = result.violations.length > 0;
   const run = {
     evidence,

@@ -93,7 +93,6 @@ export class WorstCaseSearch {
   readonly #options: SearchOptions;
   readonly #settings: TimingSettings;
   readonly #incident: Incident;
-  readonly #abridgesStartup: boolean;
 
   /** Throws a ScenarioError if no step causes a fault, or if lnd would reject the settings. */
   constructor(options: SearchOptions) {
@@ -107,9 +106,6 @@ export class WorstCaseSearch {
       database: scenario.database ?? "etcd",
     };
     this.#incident = findIncident(scenario);
-    // A call to Postgres, or one that needs a quorum of members, takes more than one round trip.
-    const isPlainEtcd = this.#settings.database === "etcd" && (scenario.etcdMembers ?? 1) === 1;
-    this.#abridgesStartup = options.abridgesStartup === true && isPlainEtcd;
   }
 
   /**
@@ -140,7 +136,7 @@ export class WorstCaseSearch {
       scenario,
       seed,
       isDryRun,
-      abridgesStartup: this.#abridgesStartup,
+      abridgesStartup: this.#canAbridge(leader),
       extraSteps: call ? [call] : [],
       ...(probes && { probes }),
     });
@@ -175,6 +171,14 @@ export class WorstCaseSearch {
       events: run.events,
       scenario: { ...scenario, steps: call ? [...insertStep(steps, timesMs, call)] : steps },
     };
+  }
+
+  #canAbridge(leader: RunPlan["leader"]): boolean {
+    const { abridgesStartup = false, etcdLatencyMs = 0, scenario } = this.#options;
+    // A call to Postgres, or one that needs a quorum of members, takes more than one round trip.
+    const isPlainEtcd = this.#settings.database === "etcd" && (scenario.etcdMembers ?? 1) === 1;
+    // The latency is a fault too, and it begins while the first leader is starting.
+    return abridgesStartup && isPlainEtcd && (leader !== "first" || etcdLatencyMs === 0);
   }
 
   /** Removes the handover, the latency and the call, which the expectations know nothing about. */
@@ -315,7 +319,7 @@ export class WorstCaseSearch {
       node: this.#incident.node,
       ttlSeconds: this.#settings.ttlSeconds,
       timeoutMs: minWarmUpMs + 4 * takeoverRange(this.#settings).maxMs,
-      abridgesStartup: this.#abridgesStartup,
+      abridgesStartup: this.#canAbridge(leader),
     });
   }
 

@@ -32,8 +32,8 @@ export function planReads(
 /** Replaces reads with a delay. */
 export interface ReadSkipper {
   readonly clock: Pick<Clock, "now">;
-  /** A read that takes less than this many milliseconds skips all later read-only work. */
-  readonly fastReadMs: number;
+  /** Returns whether a read that took this long lets all later read-only work be skipped. */
+  isFast(readMs: number): boolean;
   /** Waits in place of the round trips that were skipped before a write, or before the end. */
   wait(roundTrips: number): Promise<void>;
 }
@@ -55,7 +55,7 @@ export async function runTransactions(
       const sentMs = skipper?.clock.now() ?? 0;
       await tx.get(path, `${index}`);
       if (skipper === undefined || writes !== undefined) continue;
-      isSkipping = skipper.clock.now() - sentMs < skipper.fastReadMs;
+      isSkipping = skipper.isFast(skipper.clock.now() - sentMs);
       if (isSkipping) return reads - index - 1;
     }
     if (writes !== undefined) await tx.put(path, writes, Buffer.alloc(1));

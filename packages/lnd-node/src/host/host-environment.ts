@@ -12,8 +12,11 @@ import type { CreateCertificate } from "./tls-files.ts";
 
 /** A link whose latency is known without sending anything. */
 export interface SimulatedLink {
-  /** Returns the constant delay that faults currently add to a round trip, in milliseconds. */
-  getAddedDelayMs(): number;
+  /**
+   * Returns the milliseconds that faults currently add to each round trip, or undefined if a fault
+   * makes that vary.
+   */
+  getAddedDelayMs(): number | undefined;
   /** Returns how many milliseconds the next `count` round trips would have taken. */
   timeRoundTrips(count: number): number;
 }

@@ -95,11 +95,14 @@ export class NodeDatabase {
     };
     if (!this.isRemote) return sleep(step.localMs);
     if (kdfMs && !machine.abridgesStartup) return this.#transact(step);
-    const link = (db.backend === "etcd" && machine.etcdLink) || nearbyLink;
+    const link = (kdfMs && db.backend === "etcd" && machine.etcdLink) || nearbyLink;
     let hasSkipped = this.#skipsReads;
     await this.#transact(step, {
       clock,
-      fastReadMs: nearbyMs + link.getAddedDelayMs(),
+      isFast: (readMs) => {
+        const addedMs = link.getAddedDelayMs();
+        return addedMs !== undefined && readMs - addedMs < nearbyMs;
+      },
       wait: async (roundTrips) => {
         hasSkipped = true;
         if (kdfMs) await sleep(link.timeRoundTrips(roundTrips));

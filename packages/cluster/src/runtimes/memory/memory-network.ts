@@ -145,23 +145,28 @@ export class MemoryNetwork {
     };
   }
 
-  /** Returns the constant delay that toxics add to a round trip on a link, in milliseconds. */
-  getAddedDelayMs(link: LinkName): number {
+  /**
+   * Returns the milliseconds that toxics add to each round trip of a plain request on a link, or
+   * undefined if that can vary.
+   */
+  getAddedDelayMs(link: LinkName): number | undefined {
     let delayMs = 0;
     for (const { link: selector, toxic, direction } of this.#appliedToxics) {
-      const legs = direction === "both" ? 2 : 1;
-      if (isLinkMeant(link, selector)) delayMs += legs * (toxic.constantDelayMs ?? 0);
+      // A toxic that reads the content only affects keep-alives or watch events.
+      if (!isLinkMeant(link, selector) || !toxic.openJudge || toxic.readsContent) continue;
+      if (toxic.constantDelayMs === undefined) return undefined;
+      delayMs += (direction === "both" ? 2 : 1) * toxic.constantDelayMs;
     }
     return delayMs;
   }
 
   /**
    * Returns how many milliseconds the next `count` round trips on a link would take. It draws the
-   * same jitter as their packets would, so that skipping them does not change the rest of the run.
+   * jitter that their packets would have drawn, so the total is the same as without skipping them.
    */
   timeRoundTrips(link: LinkName, count: number): number {
     const { latency } = this.#getLink(link);
-    let totalMs = count * this.getAddedDelayMs(link);
+    let totalMs = count * (this.getAddedDelayMs(link) ?? 0);
     for (let trip = 0; trip < count; trip++) totalMs += latency() + latency();
     return totalMs;
   }
