@@ -1,14 +1,14 @@
 import assert from "node:assert/strict";
-import { spawnSync } from "node:child_process";
 import { writeFileSync } from "node:fs";
 import { cpus } from "node:os";
 import { join } from "node:path";
 import { startNetwork } from "@leaderlab/lnd-sim";
 import { lightning, router } from "@leaderlab/proto/lnd";
 import { createRpcClient } from "@leaderlab/rpc/client";
-import { leaderlabBin } from "../harness/leaderlab.ts";
 import { needs, parts } from "../harness/required-part.ts";
+import { RunningLab } from "../harness/running-lab.ts";
 import { temporaryFolder } from "../harness/temporary-folder.ts";
+import { medianCpuMs, runCommand } from "./command-cpu.ts";
 import { measureFirstQuestion } from "./first-question.ts";
 import { measureStoredLab, type ResultRow } from "./stored-lab-speed.ts";
 import { measureTimeToAdvice } from "./time-to-advice.ts";
@@ -20,6 +20,7 @@ type Network = Awaited<ReturnType<typeof startNetwork>>;
 export async function measureEveryday(isQuick: boolean): Promise<string> {
   const timings = [
     await listInvoices(isQuick ? 1000 : 10_000),
+    ...(await runCommands(isQuick)),
     ...(await checkFiles(isQuick ? 200 : 2000)),
     ...(needs(parts.chromium).skip === false
       ? [await showQuestion(1), await showQuestion(6), await giveAdvice(isQuick ? 1 : 5)]
@@ -93,6 +94,20 @@ async function payAmongChannels(): Promise<Timing> {
   return [`pay over two hops among ${channels.length} channels`, ms];
 }
 
+async function runCommands(isQuick: boolean): Promise<readonly Timing[]> {
+  using folder = temporaryFolder();
+  await using _lab = await RunningLab.start(folder.path);
+  const lines = [
+    "mine 1",
+    "timing --simulate 20",
+    `sim --nodes 100 --for ${isQuick ? "10m" : "4h"}`,
+  ];
+  return lines.map((line) => {
+    const args = [...line.split(" "), ...(line.startsWith("mine") ? ["--dir", folder.path] : [])];
+    return [`\`${line}\`, in CPU time`, medianCpuMs(...args)];
+  });
+}
+
 async function showQuestion(slowdown: number): Promise<Timing> {
   const times = await measureFirstQuestion(slowdown);
   const how = slowdown === 1 ? "" : `, processor slowed ${slowdown} times`;
@@ -137,23 +152,9 @@ const otherFiles: readonly (readonly [extension: string, text: (name: string) =>
   ],
 ];
 
-/** Makes a process print its CPU time in microseconds, including that of its threads, as it exits. */
-const printCpuTime = `data:text/javascript,import { isMainThread } from "node:worker_threads";
-if (isMainThread) process.on("exit", () => console.error(process.cpuUsage().user + process.cpuUsage().system));`;
-
 async function checkFiles(count: number): Promise<readonly Timing[]> {
-  const run = (...args: string[]) => {
-    const ended = spawnSync(process.execPath, ["--import", printCpuTime, leaderlabBin, ...args], {
-      maxBuffer: 2 ** 26,
-      encoding: "utf8",
-    });
-    assert.equal(ended.status, 0, `${ended.stdout}${ended.stderr}`.slice(-2000));
-    return { stdout: ended.stdout, cpuMs: Number(ended.stderr.trim().split("\n").at(-1)) / 1000 };
-  };
-  const medianCpuMs = (...args: string[]) =>
-    Array.from({ length: 5 }, () => run(...args).cpuMs).sort((a, b) => a - b)[2] ?? Number.NaN;
   using folder = temporaryFolder();
-  writeFileSync(join(folder.path, "lnd.yaml"), run("generate", "kubernetes").stdout);
+  writeFileSync(join(folder.path, "lnd.yaml"), runCommand("generate", "kubernetes").stdout);
   for (let index = 1; index < count; index++) {
     const [extension, text] = otherFiles[index % otherFiles.length] ?? assert.fail();
     writeFileSync(join(folder.path, `web-${index}.${extension}`), text(`web-${index}`));
