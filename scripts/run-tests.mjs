@@ -36,7 +36,7 @@ await runSuites(
 );
 await runSuites(
   suites.filter(({ needsQuietMachine }) => needsQuietMachine),
-  { min: 2, max: 2 },
+  { min: 1, max: 1 },
 );
 
 const results = runs.flatMap((run) => run.results);

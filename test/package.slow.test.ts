@@ -1,6 +1,6 @@
 import assert from "node:assert/strict";
 import { execFileSync } from "node:child_process";
-import { readdirSync, readFileSync } from "node:fs";
+import { existsSync, readdirSync, readFileSync } from "node:fs";
 import { dirname, join } from "node:path";
 import { test } from "node:test";
 import { pglitePackages } from "@leaderlab/cluster";
@@ -120,4 +120,20 @@ test("every link and picture in the package's pages leads to a file in the packa
     });
   }
   assert.deepEqual(dead, []);
+});
+
+test("the build writes the files that each workspace exports", () => {
+  const folders = ["packages", "apps", "compat"].flatMap((parent) =>
+    readdirSync(join(root, parent)).map((name) => `${parent}/${name}`),
+  );
+  const files = folders.flatMap((folder) =>
+    Object.values(manifestOf(folder).exports ?? {})
+      .flatMap((target) => (typeof target === "string" ? target : Object.values(target)))
+      .map((file) => join(folder, file)),
+  );
+  assert.ok(files.length > 100);
+  assert.deepEqual(
+    files.filter((file) => !existsSync(join(root, file))),
+    [],
+  );
 });

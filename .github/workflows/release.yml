@@ -30,6 +30,7 @@ jobs:
           fi
       - run: npm ci
       - run: npm test
+      - run: node scripts/run-tests.mjs --slow test/package.slow.test.ts test/compatibility
       - run: npm pack
       - uses: actions/upload-artifact@v7
         with:

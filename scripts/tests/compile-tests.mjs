@@ -89,7 +89,7 @@ const workspaceOnly = (replaced) => ({
         ? undefined
         : { external: true },
     );
-    onLoad({ filter: /\.ts$/ }, ({ path }) => {
+    onLoad({ filter: /\.(ts|mjs)$/ }, ({ path }) => {
       const text = replaced.get(path) ?? readFileSync(path, "utf8");
       // Let esbuild read an unchanged file itself, which is faster than passing it the text.
       if (!replaced.has(path) && !text.includes("import.meta.url")) return undefined;

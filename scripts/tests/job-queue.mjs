@@ -45,10 +45,12 @@ export function runJobs(jobs, { min, max }, measureIdleCores = createIdleMeter()
 
 function createIdleMeter() {
   const readIdleMs = () => cpus().reduce((sum, { times }) => sum + times.idle, 0);
+  // A container sees the host's cores, but may use only some of them.
+  const foreignCores = Math.max(0, cpus().length - availableParallelism());
   let last = { idleMs: readIdleMs(), atMs: performance.now() };
   return () => {
     const previous = last;
     last = { idleMs: readIdleMs(), atMs: performance.now() };
-    return (last.idleMs - previous.idleMs) / (last.atMs - previous.atMs);
+    return (last.idleMs - previous.idleMs) / (last.atMs - previous.atMs) - foreignCores;
   };
 }

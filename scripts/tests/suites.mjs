@@ -24,10 +24,6 @@ const on36 = { ...tools36, LEADERLAB_TEST_ETCD: part("etcd") };
 /** Debian's and Ubuntu's etcd. */
 const on34 = { ...tools36, LEADERLAB_TEST_ETCD: "etcd", LEADERLAB_ETCDCTL: "etcdctl" };
 
-/** Reading extra CA certificates slows down the start of every Node process, and only npm needs them. */
-const offline = { NODE_EXTRA_CA_CERTS: undefined };
-const online = { NODE_EXTRA_CA_CERTS: process.env["NODE_EXTRA_CA_CERTS"] };
-
 /** @param {string} path */
 const fromRoot = (path) => join(root, path);
 /** @type {(paths: string[], except?: string[]) => string[]} */
@@ -47,75 +43,89 @@ function selectEtcdTests(paths, except = []) {
     );
 }
 
+/**
+ * Creates a suite that has etcd 3.6's programs. It lacks the machine's extra CA certificates, which
+ * slow down the start of every Node process, and which only npm needs.
+ * @type {(name: string, files: string[], env?: NodeJS.ProcessEnv) => Suite}
+ */
+const suite = (name, files, env = {}) => ({
+  name,
+  files,
+  env: { NODE_EXTRA_CA_CERTS: undefined, ...tools36, ...env },
+});
+
+const splitBrain = "test/e2e/lnd-split-brain.test.ts";
+const etcdSuite = "test/interop/etcd-common.test.ts";
+const nodeCrashes = "test/interop/lnd-crash.test.ts";
+const members = "test/conformance/members";
+const checkers = ["test/linearizability", "test/watch-guarantees"];
+
+/** Lists the slow files that run early or with their own variables. */
+function listLongSuites() {
+  const { NODE_EXTRA_CA_CERTS } = process.env;
+  const spoiledConfig =
+    "packages/etcd-server/src/command/config/spoiled-configuration.slow.test.ts";
+  return [
+    suite("installed", select(["test/installation"]), { NODE_EXTRA_CA_CERTS }),
+    suite("ours", select(["test/race", etcdSuite, splitBrain, "test/e2e/scenarios.test.ts"])),
+    suite("500 seeds", select(["test/simulation/sweep.slow.test.ts"]), { LEADERLAB_SEEDS: "500" }),
+    suite("30 kills", select([nodeCrashes]), { LEADERLAB_CRASHES: "30" }),
+    suite("25 kills", select(["test/e2e/lab-crash.test.ts"]), { LEADERLAB_CRASHES: "25" }),
+    suite(
+      "ours",
+      select(["test/browser", "test/interop", "test/tooling"], [nodeCrashes, etcdSuite]).filter(
+        isSlow,
+      ),
+    ),
+    suite("1000 seeds", select(["test/simulation/members/members.slow.test.ts"]), {
+      LEADERLAB_SEEDS: "1000",
+    }),
+    suite("40 seeds", select(["test/simulation/planted-bugs.slow.test.ts"]), {
+      LEADERLAB_SEEDS: "40",
+    }),
+    suite("20 seeds", select(["test/linearizability"]), {
+      LEADERLAB_SEEDS: "20",
+      LEADERLAB_OPERATIONS: "200",
+    }),
+    suite("8 seeds", select(["test/watch-guarantees"]), { LEADERLAB_SEEDS: "8" }),
+    suite("fuzzing", select(["test/fuzz", spoiledConfig]), {
+      LEADERLAB_INPUTS: "4000",
+      LEADERLAB_SEED: "20261125",
+    }),
+    // On a busy machine a leader can miss a proxy's health checks, and is then marked down.
+    { ...suite("ours", select(["test/proxies"])), needsQuietMachine: true },
+  ];
+}
+
+function listRealEtcdSuites() {
+  // On ours, snapshots.test.ts already compares with 3.6.
+  const except = [members, "test/interop/snapshots.test.ts"];
+  const etcdctl = select(["test/interop"]).filter((file) => file.includes("/etcdctl"));
+  return [
+    suite(
+      "etcd 3.6",
+      selectEtcdTests([splitBrain, "test/interop", "test/conformance"], except),
+      on36,
+    ),
+    // A real etcd must pass too, which shows that the checkers raise no false alarms.
+    suite("etcd 3.6", select(checkers), { ...on36, LEADERLAB_SEEDS: "3" }),
+    // Real members have no virtual clock.
+    { ...suite("etcd 3.6", selectEtcdTests([members]), on36), needsQuietMachine: true },
+    suite("etcd 3.4", selectEtcdTests(["test/conformance"]), on34),
+    suite("etcdctl 3.4", etcdctl, { LEADERLAB_ETCDCTL: "etcdctl" }),
+  ];
+}
+
 /** @returns {Suite[]} */
 function listCiSuites() {
-  /** @type {Suite[]} */
-  const suites = [];
-  /** @type {(name: string, files: string[], env?: NodeJS.ProcessEnv, needsQuietMachine?: boolean) => void} */
-  const add = (name, files, env = {}, needsQuietMachine = false) =>
-    void suites.push({ name, files, env: { ...offline, ...tools36, ...env }, needsQuietMachine });
-  const splitBrain = "test/e2e/lnd-split-brain.test.ts";
-  const crashes = ["test/interop/lnd-crash.test.ts", "test/e2e/lab-crash.test.ts"];
-  const members = "test/conformance/members";
-
-  add("installed package", select(["test/installation"]), online);
-  add("races", select(["test/race"]));
-  add(
-    "ours",
-    select(["test/interop/etcd-common.test.ts", splitBrain, "test/e2e/scenarios.test.ts"]),
+  const long = listLongSuites();
+  const listed = new Set(long.flatMap(({ files }) => files));
+  // `.ci/run` runs the conformance cases with run-conformance.ts, and the differential test runs on the real etcds.
+  const except = ["etcd-cases", "differential"].map(
+    (name) => `test/conformance/${name}.slow.test.ts`,
   );
-  add("etcd 3.6", select([splitBrain]), on36);
-  add("500 seeds", select(["test/simulation/sweep.slow.test.ts"]), { LEADERLAB_SEEDS: "500" });
-  add("30 kills", select(crashes.slice(0, 1)), { LEADERLAB_CRASHES: "30" });
-  add("25 kills", select(crashes.slice(1)), { LEADERLAB_CRASHES: "25" });
-  add(
-    "ours",
-    select(["test/browser", "test/interop"], [...crashes, "test/interop/etcd-common.test.ts"]),
-  );
-  add("1000 seeds", select(["test/simulation/members/members.slow.test.ts"]), {
-    LEADERLAB_SEEDS: "1000",
-  });
-  add("40 seeds", select(["test/simulation/planted-bugs.slow.test.ts"]), { LEADERLAB_SEEDS: "40" });
-  add("20 seeds", select(["test/linearizability"]), {
-    LEADERLAB_SEEDS: "20",
-    LEADERLAB_OPERATIONS: "200",
-  });
-  add("8 seeds", select(["test/watch-guarantees"]), { LEADERLAB_SEEDS: "8" });
-  add(
-    "fuzzing",
-    select([
-      "test/fuzz",
-      "packages/etcd-server/src/command/config/spoiled-configuration.slow.test.ts",
-    ]),
-    { LEADERLAB_INPUTS: "4000", LEADERLAB_SEED: "20261125" },
-  );
-  // A leader that misses a proxy's health checks is marked down, and real members have no virtual clock.
-  add("proxies", select(["test/proxies"]), {}, true);
-
-  // Every other slow file runs on ours. run-conformance.ts has the cases, and the differential test needs a real etcd.
-  const listed = new Set(suites.flatMap(({ files }) => files));
-  const others = [
-    "test/conformance/etcd-cases.slow.test.ts",
-    "test/conformance/differential.slow.test.ts",
-  ];
-  const remaining = select(["test/tooling", "."], others).filter(
-    (file) => isSlow(file) && !listed.has(file),
-  );
-  add("ours", remaining);
-
-  add("etcd 3.6", selectEtcdTests([members]), on36, true);
-  // With the interop tests on ours, snapshots.test.ts has already compared ours with 3.6.
-  const on36Except = [members, "test/interop/snapshots.test.ts"];
-  add("etcd 3.6", selectEtcdTests(["test/interop", "test/conformance"], on36Except), on36);
-  // A real etcd must pass too, which shows that the checkers raise no false alarms.
-  add("etcd 3.6", select(["test/linearizability", "test/watch-guarantees"]), {
-    ...on36,
-    LEADERLAB_SEEDS: "3",
-  });
-  add("etcd 3.4", selectEtcdTests(["test/conformance"]), on34);
-  const etcdctl = select(["test/interop"]).filter((file) => file.includes("/etcdctl"));
-  add("etcdctl 3.4", etcdctl, { LEADERLAB_ETCDCTL: "etcdctl" });
-  return suites;
+  const remaining = select(["."], except).filter((file) => isSlow(file) && !listed.has(file));
+  return [...long, ...listRealEtcdSuites(), suite("ours", remaining)];
 }
 
 /**
@@ -126,9 +136,16 @@ function listCiSuites() {
 function listNightlySuites() {
   const clients = ["go-clients", "java-client", "patroni", "python-clients"];
   const except = clients.map((name) => `test/interop/${name}.test.ts`);
+  const realRuns = ["real-runtime", "real-endings", "compare"].map(
+    (name) => `test/e2e/${name}.test.ts`,
+  );
   return [
-    { name: "etcd 3.6", files: selectEtcdTests(["test/e2e"]), env: on36 },
-    { name: "etcd 3.4", files: selectEtcdTests(["test/e2e", "test/interop"], except), env: on34 },
+    suite("etcd 3.6", selectEtcdTests(["test/e2e"], [splitBrain]), on36),
+    suite(
+      "etcd 3.4",
+      [...selectEtcdTests(["test/e2e", "test/interop"], except), ...select(realRuns)],
+      on34,
+    ),
   ];
 }
 

@@ -18,7 +18,7 @@ const ttlSeconds = 12;
 const active = '{"state":"SERVER_ACTIVE"}';
 const clock = createRealClock();
 
-interface TestSite {
+interface TestEnvironment {
   readonly folder: string;
   readonly port: number;
   readonly signal: AbortSignal;
@@ -27,7 +27,7 @@ interface TestSite {
 /**
  * Starts an etcd that can restart with its data. Ours keeps its data only after a graceful stop.
  */
-function startEtcd({ folder, port, signal }: TestSite): Promise<TestProcess> {
+function startEtcd({ folder, port, signal }: TestEnvironment): Promise<TestProcess> {
   const url = `http://127.0.0.1:${port}`;
   const flags = [
     `--data-dir=${join(folder, "etcd")}`,
@@ -44,13 +44,13 @@ function startEtcd({ folder, port, signal }: TestSite): Promise<TestProcess> {
  * unlocks its wallet automatically.
  */
 async function startNode(
-  site: TestSite,
+  env: TestEnvironment,
   id: string,
   checkSeconds: number,
   moreFlags: readonly string[] = [],
 ): Promise<LndCommand> {
   const flags = [
-    ...contending(`127.0.0.1:${site.port}`),
+    ...contending(`127.0.0.1:${env.port}`),
     "--noseedbackup",
     "--debuglevel=debug",
     `--cluster.id=${id}`,
@@ -58,7 +58,7 @@ async function startNode(
     `--healthcheck.leader.interval=${checkSeconds}s`,
     ...moreFlags,
   ];
-  const node = await startLndCommand(site.folder, flags, { signal: site.signal });
+  const node = await startLndCommand(env.folder, flags, { signal: env.signal });
   await node.process.line(/Starting leadership campaign/);
   return node;
 }
@@ -66,7 +66,7 @@ async function startNode(
 const stateOf = async (node: LndCommand) => (await rest(node, "/v1/state")).body;
 
 /** Waits until this many nodes have their keys in the election. */
-async function untilQueued({ port, signal }: TestSite, nodes: number): Promise<void> {
+async function untilQueued({ port, signal }: TestEnvironment, nodes: number): Promise<void> {
   const client = createEtcd3Client({ endpoints: [`127.0.0.1:${port}`], clock });
   const range = { key: Buffer.from("e/"), rangeEnd: Buffer.from("e0") };
   try {
@@ -76,7 +76,7 @@ async function untilQueued({ port, signal }: TestSite, nodes: number): Promise<v
   }
 }
 
-async function createSite(folder: string, signal: AbortSignal): Promise<TestSite> {
+async function createEnvironment(folder: string, signal: AbortSignal): Promise<TestEnvironment> {
   return { folder, port: await freePort(), signal };
 }
 
@@ -88,7 +88,7 @@ describe(`lnd does not watch its session: two leaders, or none, on ${targetName}
     signal,
   }) => {
     using folder = temporaryFolder();
-    const at = await createSite(folder.path, signal);
+    const at = await createEnvironment(folder.path, signal);
     await using _etcd = await startEtcd(at);
     await using first = await startNode(at, "lnd-1", 50);
     await statesUntil(first, "SERVER_ACTIVE");
@@ -123,7 +123,7 @@ describe(`lnd does not watch its session: two leaders, or none, on ${targetName}
     signal,
   }) => {
     using folder = temporaryFolder();
-    const at = await createSite(folder.path, signal);
+    const at = await createEnvironment(folder.path, signal);
     await using _etcd = await startEtcd(at);
     // The pause must not time out a check that is under way.
     const longTimeout = ["--healthcheck.leader.timeout=4m"];
@@ -142,7 +142,7 @@ describe(`lnd does not watch its session: two leaders, or none, on ${targetName}
     signal,
   }) => {
     using folder = temporaryFolder();
-    const at = await createSite(folder.path, signal);
+    const at = await createEnvironment(folder.path, signal);
     await using _etcd = await startEtcd(at);
     await using link = await startStandaloneLink({
       name: { from: "lnd-1", to: "etcd" },
@@ -152,7 +152,7 @@ describe(`lnd does not watch its session: two leaders, or none, on ${targetName}
       clock,
       random: createSystemRandom(),
     });
-    await using first = await startNode({ ...at, port: link.address.port }, "lnd-1", 30);
+    await using first = await startNode({ ...at, port: link.address.port }, "lnd-1", 45);
     await statesUntil(first, "SERVER_ACTIVE");
     await using second = await startNode(at, "lnd-2", 60);
     await untilQueued(at, 2);
@@ -171,7 +171,7 @@ describe(`lnd does not watch its session: two leaders, or none, on ${targetName}
 
   test("an etcd outage shorter than the TTL changes nothing", async ({ signal }) => {
     using folder = temporaryFolder();
-    const at = await createSite(folder.path, signal);
+    const at = await createEnvironment(folder.path, signal);
     const etcd = await startEtcd(at);
     // Long enough for the restart of a real etcd on a busy machine.
     const ttl = 30;
@@ -191,7 +191,7 @@ describe(`lnd does not watch its session: two leaders, or none, on ${targetName}
     signal,
   }) => {
     using folder = temporaryFolder();
-    const at = await createSite(folder.path, signal);
+    const at = await createEnvironment(folder.path, signal);
     const etcd = await startEtcd(at);
     await using first = await startNode(at, "lnd-1", 75);
     await statesUntil(first, "SERVER_ACTIVE");

@@ -20,8 +20,8 @@ const slackMs = 10_000;
 
 /** Returns what a scenario's steps do, and to what: `kill lnd`, `blackhole etcd:etcd`, `pay`. */
 function listFaultKinds({ steps }: Scenario): readonly string[] {
-  return steps.flatMap(({ inject, kill, stop, pause, moveLeader, pay }) =>
-    Object.entries({ kill, stop, pause, moveLeader })
+  return steps.flatMap(({ inject, kill, stop, start, pause, moveLeader, pay }) =>
+    Object.entries({ kill, stop, start, pause, moveLeader })
       .flatMap(([action, target]) => (target === undefined ? [] : `${action} ${target}`))
       .concat(
         inject ? `${inject.kind} ${"link" in inject ? inject.link : ""}` : [],
@@ -31,23 +31,24 @@ function listFaultKinds({ steps }: Scenario): readonly string[] {
   );
 }
 
+const getScenario = (name: string) => namedScenario(name) ?? assert.fail(`no scenario ${name}`);
 const socketScenarios = scenarioNames()
-  .map((name) => namedScenario(name) ?? assert.fail(name))
+  .map(getScenario)
   .filter(({ fabrics = [] }) => fabrics.includes("sockets"));
 
-/** Every scenario runs in memory. These cover each kind of fault on sockets as well. */
-const chosenNames = [
+/** Every scenario runs in memory. These cover each kind of fault, and the recovery, on sockets as well. */
+const chosen = [
+  "standby-without-member",
   "leader-cut-off",
   "woken-leader-pays",
   "etcd-short-outage",
-  "killed-leader",
   "stopped-leader",
   "etcd-frozen-leader",
   "etcd-lock-of-the-dead",
+  "etcd-one-link-cut",
   "etcd-planned-handover",
-  "etcd-two-leaders",
-];
-const chosen = socketScenarios.filter(({ scenario }) => chosenNames.includes(scenario));
+  "etcd-restart-alone",
+].map(getScenario);
 
 /** An external etcd cannot be stopped from here, and has one member. */
 const needsOurEtcd = ({ etcdMembers = 1, steps }: Scenario) =>

@@ -44,7 +44,7 @@ test("a job that ends is replaced unless the cores are saturated, and two always
   await done;
 });
 
-test("CI runs every slow file, but for the cases that run-conformance.ts runs", () => {
+test("CI runs every slow file, except for the cases that run-conformance.ts runs", () => {
   const listed = new Set(suiteLists.ci().flatMap(({ files }) => files));
   assert.deepEqual(
     testFiles(root).filter((file) => isSlow(file) && !listed.has(file)),
