@@ -48,6 +48,7 @@ const chosen = [
   "etcd-one-link-cut",
   "etcd-planned-handover",
   "etcd-restart-alone",
+  "etcd-two-leaders",
 ].map(getScenario);
 
 /** An external etcd cannot be stopped from here, and has one member. */
