@@ -123,13 +123,13 @@ test("every link and picture in the package's pages leads to a file in the packa
 });
 
 test("the build writes the files that each workspace exports", () => {
-  const folders = ["packages", "apps", "compat"].flatMap((parent) =>
-    readdirSync(join(root, parent)).map((name) => `${parent}/${name}`),
-  );
+  const folders = ["packages", "apps", "compat"]
+    .flatMap((parent) => readdirSync(join(root, parent)).map((name) => `${parent}/${name}`))
+    .filter((folder) => existsSync(join(root, folder, "package.json")));
+  const listTargets = (exports: string | object): string[] =>
+    typeof exports === "string" ? [exports] : Object.values(exports).flatMap(listTargets);
   const files = folders.flatMap((folder) =>
-    Object.values(manifestOf(folder).exports ?? {})
-      .flatMap((target) => (typeof target === "string" ? target : Object.values(target)))
-      .map((file) => join(folder, file)),
+    listTargets(manifestOf(folder).exports ?? {}).map((file) => join(folder, file)),
   );
   assert.ok(files.length > 100);
   assert.deepEqual(
