@@ -4,7 +4,7 @@ import { CommandError } from "../command-line/usage-error.ts";
 import { escapeStrings } from "../terminal/escaping-terminal.ts";
 
 const maxResponseBytes = 64 * 1024 * 1024;
-/** How long a lab may stay silent during a request. */
+/** The socket's idle timeout during a request, in milliseconds. */
 const idleTimeoutMs = 300_000;
 const maxRedirects = 5;
 
@@ -108,8 +108,8 @@ export class LabApi {
 }
 
 /**
- * Sends a request, and resolves once the response begins. Loading `fetch` would double the CPU time
- * of a command, and so would importing `node:http`, which on Node 22 loads the same library.
+ * Sends a request, and resolves once the response begins. It avoids `fetch`, because loading that
+ * would double the CPU time of a command.
  */
 function sendJson(
   url: URL,

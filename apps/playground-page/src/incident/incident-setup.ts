@@ -66,7 +66,7 @@ export async function validateIncident(formValues: IncidentInput): Promise<Incid
   return { ...readIncident(formValues), ...(await evaluateProbe(formValues.probe)), firstSeed: 1 };
 }
 
-/** Validates all of the form but the probe, which takes a shell to run. Throws a FieldError. */
+/** Validates every field except the probe, which needs the virtual shell. Throws a FieldError. */
 export function readIncident(formValues: IncidentInput) {
   const count = (field: keyof IncidentInput, max: number, min = 1) => {
     const value = Number(formValues[field]);

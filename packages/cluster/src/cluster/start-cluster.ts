@@ -100,7 +100,7 @@ export interface RuntimeSettings {
   readonly watchesElection?: boolean;
   /** Wraps etcd's state machine. Tests use this to inject a deliberate bug. */
   readonly wrapEtcd?: PlantedBug["spoilEtcd"];
-  /** Called before each node is created. Return false to give up, with the nodes so far. */
+  /** Called before each node is created. If it returns false, no more nodes are created. */
   readonly canCreateNode?: ((index: number) => boolean) | undefined;
   /** Starts the checks of an etcd whose state machine cannot be wrapped. */
   readonly checkFromOutside?: (options: Required<CheckInvariantsOptions>) => void;

@@ -85,7 +85,7 @@ export interface SimulationResult {
 }
 
 const stepMs = 60_000;
-/** `onProgress` is also called after this many events or new nodes, which take a fraction of a second. */
+/** The most events, or newly created nodes, between two calls to `onProgress`. */
 const itemsPerProgress = 200;
 
 /** Returns how long a supervised cluster may take to serve again after the last fault. */

@@ -29,7 +29,7 @@ export function planReads(
   return readCounts.map((reads) => ({ database, bucket, reads }));
 }
 
-/** Replaces reads with a delay. */
+/** Decides when `runTransactions` may skip reads, and waits in their place. */
 export interface ReadSkipper {
   readonly clock: Pick<Clock, "now">;
   /** Returns whether a read that took this long lets all later read-only work be skipped. */

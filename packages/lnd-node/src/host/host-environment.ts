@@ -10,7 +10,7 @@ import type { Log } from "../log/log.ts";
 import type { Files } from "./files.ts";
 import type { CreateCertificate } from "./tls-files.ts";
 
-/** A link whose latency is known without sending anything. */
+/** Calculates the latency of a simulated link to etcd, without sending requests over it. */
 export interface SimulatedLink {
   /**
    * Returns the milliseconds that faults currently add to each round trip, or undefined if a fault
