@@ -24,7 +24,9 @@ test("V8 is asked for memory for some seconds after work, and not while there is
   };
   assert.deepEqual(await during(20, 10), [], "nothing to save without work");
   assert.deepEqual(await during(20, 900), []);
-  assert.deepEqual(await during(4, 0), [on]);
+  assert.deepEqual(await during(4, 0), [], "a short pause does not slow the next burst");
+  assert.deepEqual(await during(4, 900), []);
+  assert.deepEqual(await during(8, 0), [on]);
   assert.deepEqual(await during(4, 900), [off], "work comes first");
   assert.deepEqual(await during(60, 0), [on, off], "once is enough");
   end();
@@ -43,7 +45,7 @@ test("200 ms of processor time in 2 s is work, after which memory is saved for 1
   };
   assert.deepEqual(await changesAfter(199), []);
   assert.deepEqual(await changesAfter(200), [
-    [4000, on],
-    [14_000, off],
+    [8000, on],
+    [18_000, off],
   ]);
 });

@@ -5,6 +5,8 @@ import type { Clock } from "@leaderlab/clock";
 const sampleIntervalMs = 2000;
 /** The process counts as idle if it used less CPU time than this in one interval. */
 const busyThresholdMs = 200;
+/** How many idle intervals pass before V8 is slowed down, so that a pause between bursts is free. */
+const graceIntervals = 3;
 /**
  * How many intervals V8 stays in its low-memory mode. It collects incrementally, in up to three
  * cycles.
@@ -27,21 +29,16 @@ export interface IdleMemoryDeps {
 export function trimMemoryWhenIdle(deps: IdleMemoryDeps): () => void {
   const { clock, cpuMs = processCpuMs, setFlag = (flag) => setFlagsFromString(flag) } = deps;
   let lastCpuMs = cpuMs();
-  let wasBusy = false;
-  let intervalsLeft = 0;
-  const trimFor = (intervals: number) => {
-    if (intervals > 0 !== intervalsLeft > 0)
-      setFlag(`--${intervals > 0 ? "" : "no-"}optimize-for-size`);
-    intervalsLeft = intervals;
-  };
+  let idleIntervals = Number.POSITIVE_INFINITY;
+  let isTrimming = false;
   const sample = () => {
     const usedMs = cpuMs() - lastCpuMs;
     lastCpuMs += usedMs;
-    const isBusy = usedMs >= busyThresholdMs;
-    if (isBusy) trimFor(0);
-    else if (wasBusy) trimFor(trimIntervals);
-    else if (intervalsLeft > 0) trimFor(intervalsLeft - 1);
-    wasBusy = isBusy;
+    idleIntervals = usedMs >= busyThresholdMs ? 0 : idleIntervals + 1;
+    const shouldTrim =
+      idleIntervals >= graceIntervals && idleIntervals < graceIntervals + trimIntervals;
+    if (shouldTrim !== isTrimming) setFlag(`--${shouldTrim ? "" : "no-"}optimize-for-size`);
+    isTrimming = shouldTrim;
     timer = clock.setTimer(sampleIntervalMs, sample);
   };
   let timer = clock.setTimer(sampleIntervalMs, sample);
