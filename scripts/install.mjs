@@ -22,18 +22,6 @@ export function requireNode() {
 }
 
 /**
- * Exits with an error message that points to WSL if this is native Windows.
- * @param {string} problem
- */
-export function exitOnWindows(problem) {
-  if (process.platform !== "win32") return;
-  console.error(
-    `leaderlab: ${problem}. On Windows, clone and run leaderlab in WSL: https://learn.microsoft.com/windows/wsl/install`,
-  );
-  process.exit(1);
-}
-
-/**
  * Installs the packages in the lock file if node_modules is missing, outdated or incomplete. With
  * "run", installs only the production dependencies, about a third of the total. With "develop",
  * also installs the development dependencies.

@@ -2,6 +2,7 @@
 // write-site.mjs adds the manual.
 import { readdirSync, readFileSync, rmSync } from "node:fs";
 import { basename, join } from "node:path";
+import { pathToFileURL } from "node:url";
 import { collectLicenses } from "./collect-licenses.mjs";
 import { root } from "./install.mjs";
 import { replaceFiles } from "./replace-files.mjs";
@@ -70,7 +71,7 @@ export async function buildSite({
   const built = await Promise.all([buildingPage, buildingBoot, buildingSimulation, buildingReader]);
   // Stop esbuild's service, because `npm start` goes on to run the lab in this process.
   await stop();
-  const reader = await import(lessonReader);
+  const reader = await import(pathToFileURL(lessonReader).href);
   const course = readLessons(reader.readLesson);
   rmSync(lessonReader);
   const metafiles = built.map(({ metafile }) => metafile);

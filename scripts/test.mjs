@@ -4,7 +4,7 @@
 import { spawnSync } from "node:child_process";
 import { join } from "node:path";
 import { build } from "./build.mjs";
-import { ensureInstalled, exitOnWindows, requireNode, root } from "./install.mjs";
+import { ensureInstalled, requireNode, root } from "./install.mjs";
 import { isSlow, testFiles } from "./tests/find-files.mjs";
 import { describeQuarantine, readQuarantine } from "./tests/quarantine.mjs";
 import { clearSummaries, readTaskResults } from "./tests/task-results.mjs";
@@ -14,8 +14,6 @@ const tasks = ["lint", "typecheck:node", "typecheck:web", "test", "test:root"];
 
 requireNode();
 const args = process.argv.slice(2);
-if (args.every((arg) => arg === "--force" || arg === "--wide"))
-  exitOnWindows("the tests need Unix sockets, signals and a POSIX shell");
 ensureInstalled();
 await build();
 if (args.every((arg) => arg === "--force")) {

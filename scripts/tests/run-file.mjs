@@ -39,6 +39,8 @@ const v8Flags = [
   ...(process.versions.v8.startsWith("11.3.") ? ["--interrupt-budget=1000000"] : []),
   "--min-semi-space-size=16",
 ];
+/** On Windows, the children of a Node process die with it instead. */
+const hasProcessGroups = process.platform !== "win32";
 /** How many characters of a test file's output are kept. Older output is dropped. */
 const maxOutputLength = 64 * 1024;
 
@@ -80,7 +82,7 @@ export async function runProcess(file, script, timeoutMs, env = {}) {
       cwd: root,
       env: { ...process.env, ...env },
       stdio: ["ignore", "pipe", "pipe", "pipe"],
-      detached: true,
+      detached: hasProcessGroups,
     },
   );
   const run = createEmptyRun(file, undefined);
@@ -106,7 +108,8 @@ export async function runProcess(file, script, timeoutMs, env = {}) {
   });
   const killGroup = () => {
     try {
-      if (child.pid !== undefined) process.kill(-child.pid, "SIGKILL");
+      if (!hasProcessGroups) child.kill();
+      else if (child.pid !== undefined) process.kill(-child.pid, "SIGKILL");
     } catch {
       // The process group has already exited.
     }

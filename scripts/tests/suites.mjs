@@ -67,6 +67,7 @@ function listLongSuites() {
     "packages/etcd-server/src/command/config/spoiled-configuration.slow.test.ts";
   return [
     suite("installed", select(["test/installation"]), { NODE_EXTRA_CA_CERTS }),
+    suite("ours", select(["test/platforms"])),
     suite("ours", select(["test/race", etcdSuite, splitBrain, "test/e2e/scenarios.test.ts"])),
     suite("500 seeds", select(["test/simulation/sweep.slow.test.ts"]), { LEADERLAB_SEEDS: "500" }),
     suite("30 kills", select([nodeCrashes]), { LEADERLAB_CRASHES: "30" }),

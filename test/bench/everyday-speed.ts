@@ -100,7 +100,7 @@ async function runCommands(isQuick: boolean): Promise<readonly Timing[]> {
   const lines = [
     "mine 1",
     "timing --simulate 20",
-    `sim --nodes 100 --for ${isQuick ? "10m" : "4h"}`,
+    `sim --nodes 100 --for ${isQuick ? "10m" : "1h"}`,
   ];
   return lines.map((line) => {
     const args = [...line.split(" "), ...(line.startsWith("mine") ? ["--dir", folder.path] : [])];

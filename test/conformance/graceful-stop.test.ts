@@ -24,7 +24,7 @@ const goAways = {
 
 for (const scheme of ["http", "https"] as const) {
   test(`SIGTERM sends GOAWAY and lets open calls continue, over ${scheme}, on ${targetName}`, {
-    skip,
+    skip: skip || (process.platform === "win32" && "Windows has no SIGTERM"),
     timeout: 60_000,
   }, async (t) => {
     using folder = temporaryFolder();

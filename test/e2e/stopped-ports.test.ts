@@ -1,6 +1,6 @@
 import assert from "node:assert/strict";
 import { once } from "node:events";
-import { type AddressInfo, createServer } from "node:net";
+import { type AddressInfo, connect, createServer } from "node:net";
 import { join } from "node:path";
 import { test } from "node:test";
 import { setImmediate } from "node:timers/promises";
@@ -116,3 +116,22 @@ test("a held node keeps its ports while nothing listens", async () => {
   await slot.moveTo("hanging");
   assert.deepEqual(slot.ports, ports);
 });
+
+for (const etcdMembers of [1, 3]) {
+  test(`a link that opens while etcd (members: ${etcdMembers}) is down refuses connections until it is back`, async () => {
+    await using cluster = await startCluster({ nodes: 0, etcdMembers });
+    await cluster.etcd.stop();
+    const { endpoints } = await cluster.openProgramLink("app");
+    const tryConnect = (address: string) =>
+      new Promise((resolve) => {
+        const socket = connect(Number(address.split(":")[1]), "127.0.0.1", () => {
+          socket.destroy();
+          resolve("accepted");
+        });
+        socket.on("error", ({ code }: NodeJS.ErrnoException) => resolve(code));
+      });
+    for (const address of endpoints) assert.equal(await tryConnect(address), "ECONNREFUSED");
+    await cluster.etcd.start();
+    for (const address of endpoints) assert.equal(await tryConnect(address), "accepted");
+  });
+}

@@ -98,6 +98,7 @@ export const allowedImports: { readonly [name: string]: readonly string[] } = {
   check: [
     "options",
     "clock",
+    "files",
     "golang",
     "proto",
     "rpc",

@@ -1,5 +1,6 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
+import { fileURLToPath } from "node:url";
 import { type Command, readCommandLine } from "./command-line/command-line.ts";
 import { UsageError } from "./command-line/usage-error.ts";
 import { commands } from "./command-table.ts";
@@ -127,7 +128,7 @@ test("up's flags describe peers, channels and lnd's flags", async () => {
       lndFlags: ["--accept-amp", "--sim.version=0.20", "--a", "--b"],
     },
   });
-  const file = import.meta.url.replace("file://", "");
+  const file = fileURLToPath(import.meta.url);
   for (const [flags, message] of Object.entries({
     "--nodes 0 --channel lnd:lnd=1": /--channel needs nodes/,
     "--nodes 0 --postgres dsn": /--db postgres needs nodes/,

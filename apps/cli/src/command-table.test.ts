@@ -202,7 +202,8 @@ const verdictRuns: {
 
 describe("a verdict is a status in the JSON, with its exit code", () => {
   for (const { name } of own.filter(({ hasVerdict }) => hasVerdict)) {
-    test(name, async (t) => {
+    const needsPosix = name === "race" || name === "upgrade";
+    test(name, { skip: needsPosix && process.platform === "win32" }, async (t) => {
       const args = (await verdictRuns[name]?.(t)) ?? assert.fail("add a run to verdictRuns");
       const { stdout, ending } = await runAt([name, "--json", ...args], {
         clock: createRealClock(),

@@ -2,6 +2,7 @@ import type { Clock } from "@leaderlab/clock";
 import type { Cluster, LabNetwork } from "@leaderlab/cluster";
 import express from "express";
 import { handleError } from "./http/handle-error.ts";
+import { PendingChanges } from "./http/pending-changes.ts";
 import { rejectCrossSite } from "./http/reject-cross-site.ts";
 import { rejectRebinding } from "./http/reject-rebinding.ts";
 import { saveBeforeReply } from "./http/save-before-reply.ts";
@@ -61,7 +62,12 @@ export async function startPlayground(options: PlaygroundOptions): Promise<Playg
   // A plain API on an external address answers to any name, except where it returns credentials.
   app.use(options.connection ? "/" : ["/api/connections", "/api/calls"], rejectRebinding);
   const { lightning } = cluster;
-  if (lightning.save !== undefined) app.use(saveBeforeReply(() => lightning.save?.()));
+  const changes = new PendingChanges();
+  if (lightning.save !== undefined)
+    app.use(
+      changes.track,
+      saveBeforeReply(() => lightning.save?.()),
+    );
   const api = createApi(cluster, clock, options.network, options.connection, options.lab);
   app.use("/api", api.router);
   app.use(serviceRoutes(cluster));
@@ -75,7 +81,8 @@ export async function startPlayground(options: PlaygroundOptions): Promise<Playg
   });
   app.use(handleError);
   const server = await serveApp(app, host, port);
-  const stop = () => {
+  const stop = async () => {
+    await lightning.save?.()?.catch(() => changes.drain(clock));
     api.close();
     return server.stop();
   };

@@ -17,27 +17,35 @@ import { join } from "node:path";
 import { after, test } from "node:test";
 import { FileReplacement, replaceFile } from "./file-replacement.ts";
 
+const posixOnly = {
+  skip: process.platform === "win32" && "depends on POSIX paths, modes or links",
+};
+
 const folder = mkdtempSync(join(tmpdir(), "file-replacement-"));
 after(() => rmSync(folder, { recursive: true }));
 
-test("a file is replaced completely, behind a link too, and keeps its permissions", () => {
-  const path = join(folder, "probe.yaml");
-  const link = join(folder, "link.yaml");
-  writeFileSync(path, "old");
-  chmodSync(path, 0o640);
-  symlinkSync(path, link);
-  const before = readdirSync(folder);
-  const replacement = new FileReplacement(link);
-  replacement.append("ne");
-  assert.equal(readFileSync(path, "utf8"), "old");
-  replacement.append("w");
-  replacement.finish();
-  assert.equal(readFileSync(link, "utf8"), "new");
-  assert.equal(statSync(path).mode & 0o777, 0o640);
-  assert.deepEqual(readdirSync(folder), before);
-});
+test(
+  "a file is replaced completely, behind a link too, and keeps its permissions",
+  posixOnly,
+  () => {
+    const path = join(folder, "probe.yaml");
+    const link = join(folder, "link.yaml");
+    writeFileSync(path, "old");
+    chmodSync(path, 0o640);
+    symlinkSync(path, link);
+    const before = readdirSync(folder);
+    const replacement = new FileReplacement(link);
+    replacement.append("ne");
+    assert.equal(readFileSync(path, "utf8"), "old");
+    replacement.append("w");
+    replacement.finish();
+    assert.equal(readFileSync(link, "utf8"), "new");
+    assert.equal(statSync(path).mode & 0o777, 0o640);
+    assert.deepEqual(readdirSync(folder), before);
+  },
+);
 
-test("a link to a file that does not exist yet stays a link", () => {
+test("a link to a file that does not exist yet stays a link", posixOnly, () => {
   const link = join(folder, "latest.html");
   symlinkSync("report-1.html", link);
   replaceFile(link, "report");
@@ -87,7 +95,7 @@ test("a file that cannot be written is named, and keeps its old content", {
   assert.deepEqual(readdirSync(folder), before);
 });
 
-test("an error does not name the temporary file", () => {
+test("an error does not name the temporary file", posixOnly, () => {
   const path = join(folder, "taken");
   const replacement = new FileReplacement(path);
   mkdirSync(path);

@@ -4,11 +4,11 @@ import {
   closeSync,
   ftruncateSync,
   readSync,
-  renameSync,
   rmSync,
   writeSync,
 } from "node:fs";
 import { openStagingFile, type StagingFile } from "./staging-file.ts";
+import { renameOver } from "./system/file-system.ts";
 
 const chunkBytes = 1024 * 1024;
 
@@ -62,7 +62,7 @@ export class FileReplacement {
         if (oldStats.uid !== process.getuid?.()) chownSync(path, oldStats.uid, oldStats.gid);
         chmodSync(path, oldStats.mode);
       }
-      renameSync(path, target);
+      renameOver(path, target);
     });
     this.#isDone = true;
     return descriptor;

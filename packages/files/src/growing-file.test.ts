@@ -5,6 +5,10 @@ import { join } from "node:path";
 import { after, test } from "node:test";
 import { GrowingFile } from "./growing-file.ts";
 
+const posixOnly = {
+  skip: process.platform === "win32" && "depends on POSIX paths, modes or links",
+};
+
 const folder = mkdtempSync(join(tmpdir(), "growing-file-"));
 after(() => rmSync(folder, { recursive: true }));
 
@@ -14,23 +18,27 @@ function begin(name: string) {
   return { path, file: new GrowingFile(path, "1\n") };
 }
 
-test("text is appended to what replaced the old content", () => {
+test("text is appended to what replaced the old content", posixOnly, () => {
   const { path, file } = begin("grows");
   file.append("é\n");
   file.append("3\n");
   assert.equal(readFileSync(path, "utf8"), "1\né\n3\n");
 });
 
-test("a file that is removed, replaced or changed gets nothing more, and the error says what happened", () => {
-  const cases = {
-    "it was removed": (path: string) => rmSync(path),
-    "it was replaced by another file": (path: string) => new GrowingFile(path, "theirs\n"),
-    "another program has changed it": (path: string) => appendFileSync(path, "theirs\n"),
-  };
-  for (const [message, disturb] of Object.entries(cases)) {
-    const { path, file } = begin(message);
-    disturb(path);
-    assert.throws(() => file.append("2\n"), { message });
-    if (message !== "it was removed") assert.match(readFileSync(path, "utf8"), /theirs\n$/);
-  }
-});
+test(
+  "a file that is removed, replaced or changed gets nothing more, and the error says what happened",
+  posixOnly,
+  () => {
+    const cases = {
+      "it was removed": (path: string) => rmSync(path),
+      "it was replaced by another file": (path: string) => new GrowingFile(path, "theirs\n"),
+      "another program has changed it": (path: string) => appendFileSync(path, "theirs\n"),
+    };
+    for (const [message, disturb] of Object.entries(cases)) {
+      const { path, file } = begin(message);
+      disturb(path);
+      assert.throws(() => file.append("2\n"), { message });
+      if (message !== "it was removed") assert.match(readFileSync(path, "utf8"), /theirs\n$/);
+    }
+  },
+);

@@ -1,4 +1,4 @@
-import { type BigIntStats, fstatSync, ftruncateSync, statSync, writeSync } from "node:fs";
+import { type BigIntStats, ftruncateSync, statSync, writeSync } from "node:fs";
 import { FileReplacement } from "./file-replacement.ts";
 
 /**
@@ -17,7 +17,8 @@ export class GrowingFile {
     const replacement = new FileReplacement(path);
     replacement.append(text);
     this.#descriptor = replacement.publish();
-    this.#identity = fstatSync(this.#descriptor, { bigint: true });
+    // On Windows, fstat and stat can report different devices for the same file.
+    this.#identity = statSync(path, { bigint: true });
     this.#bytes = Buffer.byteLength(text);
   }
 

@@ -12,5 +12,4 @@ export { FileLimitError, readDatabaseFile, readFile, readParts } from "./read-fi
 export { realPathForWriting } from "./real-path.ts";
 export { isSameFile } from "./same-file.ts";
 export { isStream, StreamWriter } from "./stream-writer.ts";
-export { requireUnixSockets } from "./unix-sockets.ts";
 export { writeOutput } from "./write-output.ts";

@@ -6,7 +6,10 @@ import { Server } from "node:net";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterEach, beforeEach, test } from "node:test";
-import { type LockOptions, lockForOwner } from "./owner-lock.ts";
+import { isLocked, type LockOptions, lockForOwner } from "./owner-lock.ts";
+import { withSocketAddress } from "./system/socket-address.ts";
+
+const posixOnly = { skip: process.platform === "win32" && "Windows locks without sockets" };
 
 let folder: string;
 let path: string;
@@ -73,23 +76,32 @@ test("of many that start at once, one at a time owns the file", async () => {
 /** Starts another process that appears to own the file. */
 async function startOwner(): Promise<ChildProcess> {
   const program = `require("net").createServer().listen(process.argv[1], () => console.log("listens"))`;
-  const owner = spawn(process.execPath, ["-e", program, `${path}.lock-0000000a`], {
-    stdio: ["ignore", "pipe", "inherit"],
+  return withSocketAddress(`${path}.lock-0000000a`, async (address) => {
+    const owner = spawn(process.execPath, ["-e", program, address], {
+      stdio: ["ignore", "pipe", "inherit"],
+    });
+    await once(owner.stdout, "data");
+    return owner;
   });
-  await once(owner.stdout, "data");
-  return owner;
 }
 
-test("a process keeps its file while it is frozen, and loses it when it is killed", async () => {
-  const owner = await startOwner();
-  owner.kill("SIGSTOP");
-  assert.equal(await lockForOwner(path, { clock: createSleepClock(), timeoutMs: 500 }), undefined);
-  owner.kill("SIGKILL");
-  await once(owner, "exit");
-  assert.deepEqual(readdirSync(folder), ["wallet.db.lock-0000000a"]);
-  (await lock({ clock: createSleepClock(), timeoutMs: 1 })).release();
-  assert.deepEqual(readdirSync(folder), []);
-});
+test(
+  "a process keeps its file while it is frozen, and loses it when it is killed",
+  posixOnly,
+  async () => {
+    const owner = await startOwner();
+    owner.kill("SIGSTOP");
+    assert.equal(
+      await lockForOwner(path, { clock: createSleepClock(), timeoutMs: 500 }),
+      undefined,
+    );
+    owner.kill("SIGKILL");
+    await once(owner, "exit");
+    assert.deepEqual(readdirSync(folder), ["wallet.db.lock-0000000a"]);
+    (await lock({ clock: createSleepClock(), timeoutMs: 1 })).release();
+    assert.deepEqual(readdirSync(folder), []);
+  },
+);
 
 test("a folder whose path is too long for a socket has locks like any other", async () => {
   const deep = join(folder, "d".repeat(120));
@@ -101,23 +113,31 @@ test("a folder whose path is too long for a socket has locks like any other", as
   assert.deepEqual(readdirSync(deep), []);
 });
 
-test("a file on a file system without sockets is locked in the system's temporary folder", async (t) => {
-  const listen = Server.prototype.listen as (
-    this: Server,
-    path: string,
-    done: () => void,
-  ) => Server;
-  t.mock.method(Server.prototype, "listen", function (this: Server, at: string, done: () => void) {
-    if (!at.startsWith(folder)) return listen.call(this, at, done);
-    return this.emit("error", Object.assign(new Error("none here"), { code: "EPERM" }));
-  });
-  const options = { clock: createSleepClock(), timeoutMs: 200 };
-  const first = await lock(options);
-  assert.deepEqual(readdirSync(folder), []);
-  assert.equal(await lockForOwner(path, options), undefined);
-  first.release();
-  (await lock(options)).release();
-});
+test(
+  "a file on a file system without sockets is locked in the system's temporary folder",
+  posixOnly,
+  async (t) => {
+    const listen = Server.prototype.listen as (
+      this: Server,
+      path: string,
+      done: () => void,
+    ) => Server;
+    t.mock.method(
+      Server.prototype,
+      "listen",
+      function (this: Server, at: string, done: () => void) {
+        if (!at.includes("wallet.db")) return listen.call(this, at, done);
+        return this.emit("error", Object.assign(new Error("none here"), { code: "EPERM" }));
+      },
+    );
+    const options = { clock: createSleepClock(), timeoutMs: 200 };
+    const first = await lock(options);
+    assert.deepEqual(readdirSync(folder), []);
+    assert.equal(await lockForOwner(path, options), undefined);
+    first.release();
+    (await lock(options)).release();
+  },
+);
 
 test("a wait for a file ends when its signal aborts", async () => {
   const first = await lock({ clock: createSleepClock(), timeoutMs: 0 });
@@ -128,7 +148,7 @@ test("a wait for a file ends when its signal aborts", async () => {
   first.release();
 });
 
-test("a lock whose folder was removed is no longer held", async () => {
+test("a lock whose folder was removed is no longer held", posixOnly, async () => {
   const first = await lock({ clock: createSleepClock(), timeoutMs: 1 });
   assert.equal(first.isHeld(), true);
   rmSync(folder, { recursive: true });
@@ -136,4 +156,27 @@ test("a lock whose folder was removed is no longer held", async () => {
   mkdirSync(folder);
   (await lock({ clock: createSleepClock(), timeoutMs: 1 })).release();
   first.release();
+});
+
+test("locks work in a TMPDIR that is too long for a socket, as in Bazel or Nix", async (t) => {
+  const deep = join(folder, "t".repeat(100));
+  mkdirSync(deep);
+  const { env } = process;
+  process.env = { ...env, TMPDIR: deep };
+  t.after(() => {
+    process.env = env;
+  });
+  const options = { clock: createSleepClock(), timeoutMs: 200 };
+  const [one, other] = [join(deep, "one.db"), join(deep, "other.db")];
+  const locks = [await lock(options, one), await lock(options, other)];
+  assert.equal(await lockForOwner(one, options), undefined);
+  assert.equal(await isLocked(one), true);
+  for (const { release } of locks) release();
+  assert.equal(await isLocked(one), false);
+  assert.deepEqual(readdirSync(deep), []);
+});
+
+test("a file name that no socket address can hold is refused by name", posixOnly, async () => {
+  const options = { clock: createSleepClock(), timeoutMs: 1 };
+  await assert.rejects(lockForOwner(join(folder, "n".repeat(90)), options), /shorter file name/);
 });

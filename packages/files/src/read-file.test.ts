@@ -6,6 +6,10 @@ import { join } from "node:path";
 import { afterEach, beforeEach, test } from "node:test";
 import { FileLimitError, readDatabaseFile, readFile, readParts } from "./read-file.ts";
 
+const posixOnly = {
+  skip: process.platform === "win32" && "depends on POSIX paths, modes or links",
+};
+
 const mib = 1024 * 1024;
 let folder: string;
 beforeEach(() => {
@@ -37,14 +41,14 @@ test("an endless device is rejected, and an empty one is read", () => {
   assert.equal(readFile("/dev/null").length, 0);
 });
 
-test("a missing file and a directory throw Node's errors", () => {
+test("a missing file and a directory throw Node's errors", posixOnly, () => {
   assert.throws(() => readFile(join(folder, "missing")), { code: "ENOENT" });
   assert.throws(() => readFile(folder), { code: "EISDIR" });
   symlinkSync("circle", join(folder, "circle"));
   assert.throws(() => readFile(join(folder, "circle")), { code: "ELOOP" });
 });
 
-test("a pipe is read to its end, however its writer divides the text", () => {
+test("a pipe is read to its end, however its writer divides the text", posixOnly, () => {
   const path = makePipe();
   const script = `(printf a; printf b; head -c 300000 /dev/zero) > '${path}'`;
   spawn("sh", ["-c", script], { stdio: "ignore" });
@@ -52,7 +56,7 @@ test("a pipe is read to its end, however its writer divides the text", () => {
   assert.deepEqual([bytes.length, bytes.toString("latin1", 0, 2)], [300_002, "ab"]);
 });
 
-test("a pipe that receives no data times out", (t) => {
+test("a pipe that receives no data times out", posixOnly, (t) => {
   const looks = t.mock.method(Atomics, "wait", () => "timed-out" as const);
   const error = new FileLimitError("a pipe that receives no data");
   assert.throws(() => readFile(makePipe()), error);

@@ -5,13 +5,17 @@ import { join } from "node:path";
 import { afterEach, beforeEach, test } from "node:test";
 import { realPathForWriting } from "./real-path.ts";
 
+const posixOnly = {
+  skip: process.platform === "win32" && "depends on POSIX paths, modes or links",
+};
+
 let folder: string;
 beforeEach(() => {
   folder = realpathSync(mkdtempSync(join(tmpdir(), "leaderlab-real-path-")));
 });
 afterEach(() => rmSync(folder, { recursive: true }));
 
-test("every name of a file leads to it, before and after it exists", () => {
+test("every name of a file leads to it, before and after it exists", posixOnly, () => {
   const file = join(folder, "there", "state.db");
   symlinkSync(join("there", "state.db"), join(folder, "link"));
   symlinkSync("link", join(folder, "link-to-link"));
@@ -28,7 +32,7 @@ test("the folder is created, and one that cannot be is Node's error", () => {
   assert.throws(() => realPathForWriting(join(folder, "file", "state.db")), { syscall: "mkdir" });
 });
 
-test("a symlink loop throws Node's error", () => {
+test("a symlink loop throws Node's error", posixOnly, () => {
   symlinkSync("b", join(folder, "a"));
   symlinkSync("a", join(folder, "b"));
   assert.throws(() => realPathForWriting(join(folder, "a")), { code: "ELOOP" });

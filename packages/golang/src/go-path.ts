@@ -23,5 +23,6 @@ export function goJoinPath(...parts: readonly string[]): string {
 
 /** Returns the directory part of a path. */
 export function goDirOfPath(path: string): string {
-  return goCleanPath(path.slice(0, path.lastIndexOf("/") + 1));
+  const lastBackslash = /^[a-z]:\\/i.test(path) ? path.lastIndexOf("\\") : -1;
+  return goCleanPath(path.slice(0, Math.max(path.lastIndexOf("/"), lastBackslash) + 1));
 }

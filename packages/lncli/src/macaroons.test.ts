@@ -7,9 +7,13 @@ import { createRealClock } from "@leaderlab/clock/real";
 import { runAt } from "./testing/fake-terminal.ts";
 import { startSimulatedNode, temporaryFolder } from "./testing/simulated-node.ts";
 
+const posixOnly = {
+  skip: process.platform === "win32" && "depends on POSIX paths, modes or links",
+};
+
 const clock = createRealClock();
 
-test("a baked macaroon lists its permissions, and allows only those", async () => {
+test("a baked macaroon lists its permissions, and allows only those", posixOnly, async () => {
   using folder = temporaryFolder();
   await using node = await startSimulatedNode(folder.path, clock, ["--noseedbackup"]);
   await node.reaches("SERVER_ACTIVE");

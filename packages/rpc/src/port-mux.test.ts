@@ -15,6 +15,10 @@ import { untilAborted } from "./routing/interceptor.ts";
 import { createRouter } from "./routing/router.ts";
 import { type TextMethods, texts } from "./testing/text-service.ts";
 
+const posixOnly = {
+  skip: process.platform === "win32" && "depends on how POSIX sockets buffer and reset",
+};
+
 const certificateOf = (name: string, ipAddresses: readonly string[]) =>
   createCertificate({
     curve: "P-256",
@@ -180,25 +184,33 @@ async function say(address: string, tls: ClientTls): Promise<string> {
   }
 }
 
-test("a client checks the certificate against the address, unless it skips verification", async (t) => {
-  const ca = Buffer.from(second.cert);
-  const tls = { ...second, ca: first.cert, requestCert: true, refuse: () => undefined };
-  await using mux = await startPortMux({ host, tls, grpc: serveTexts() });
-  await assert.rejects(say(mux.address, { ca }), {
-    code: "UNAVAILABLE",
-    message: /IP: 127.0.0.1 is not in/,
-  });
-  const identity = { cert: Buffer.from(first.cert), key: Buffer.from(first.key) };
-  assert.equal(await say(mux.address, { insecureSkipVerify: true }), "1 é");
-  assert.equal(await say(mux.address, { insecureSkipVerify: true, ...identity }), "first 1 é");
+test(
+  "a client checks the certificate against the address, unless it skips verification",
+  posixOnly,
+  async (t) => {
+    const ca = Buffer.from(second.cert);
+    const tls = { ...second, ca: first.cert, requestCert: true, refuse: () => undefined };
+    await using mux = await startPortMux({ host, tls, grpc: serveTexts() });
+    await assert.rejects(say(mux.address, { ca }), {
+      code: "UNAVAILABLE",
+      message: /IP: 127.0.0.1 is not in/,
+    });
+    const identity = { cert: Buffer.from(first.cert), key: Buffer.from(first.key) };
+    assert.equal(await say(mux.address, { insecureSkipVerify: true }), "1 é");
+    assert.equal(await say(mux.address, { insecureSkipVerify: true, ...identity }), "first 1 é");
 
-  const folder = mkdtempSync(join(tmpdir(), "mux-"));
-  t.after(() => rmSync(folder, { recursive: true }));
-  const socketPath = join(folder, "socket");
-  await using local = await startPortMux({ socketPath, tls, grpc: serveTexts() });
-  assert.deepEqual([local.address, local.port], [socketPath, 0]);
-  assert.equal(await say(`unix:${socketPath}`, { ca }), "1 é", "a unix socket counts as localhost");
-});
+    const folder = mkdtempSync(join(tmpdir(), "mux-"));
+    t.after(() => rmSync(folder, { recursive: true }));
+    const socketPath = join(folder, "socket");
+    await using local = await startPortMux({ socketPath, tls, grpc: serveTexts() });
+    assert.deepEqual([local.address, local.port], [socketPath, 0]);
+    assert.equal(
+      await say(`unix:${socketPath}`, { ca }),
+      "1 é",
+      "a unix socket counts as localhost",
+    );
+  },
+);
 
 test("a client's call ends when its signal aborts or its deadline has passed", async (t) => {
   const [unary, stream] = [new AbortController(), new AbortController()];

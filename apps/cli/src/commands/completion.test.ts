@@ -3,7 +3,9 @@ import { spawnSync } from "node:child_process";
 import { test } from "node:test";
 import { runAt } from "../testing/fake-terminal.ts";
 
-test("the script completes commands, flags and values in bash", async () => {
+const posixOnly = { skip: process.platform === "win32" && "needs a POSIX shell and its tools" };
+
+test("the script completes commands, flags and values in bash", posixOnly, async () => {
   const { stdout, ending } = await runAt(["completion"]);
   assert.deepEqual(ending, { code: 0 });
   const completed = (...words: readonly string[]) => {

@@ -1,3 +1,4 @@
+import { requirePosix } from "@leaderlab/files/system";
 import { defineCommand } from "../command-line/command-line.ts";
 import { upgradeCommandLine } from "../upgrade/upgrade-options.ts";
 
@@ -6,6 +7,7 @@ import { upgradeCommandLine } from "../upgrade/upgrade-options.ts";
  * result is inconclusive.
  */
 export const runUpgrade = defineCommand(upgradeCommandLine, async (options, terminal) => {
+  requirePosix("this command");
   const { testUpgrade } = await import("../upgrade/run-upgrade.ts");
   return testUpgrade(options, terminal);
 });

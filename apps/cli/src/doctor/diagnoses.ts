@@ -1,4 +1,5 @@
 import { probePrograms } from "@leaderlab/check/run";
+import { getInstallHint, isWindows } from "@leaderlab/files/system";
 import { tryListen } from "@leaderlab/rpc/ports";
 import { defaultWebPort, upFlags as flags } from "../up/up-flags.ts";
 
@@ -50,6 +51,10 @@ export async function diagnose(path: string): Promise<readonly Diagnosis[]> {
  * Lists the installed programs in one line, and each missing program with its installation hint.
  */
 function checkPrograms(path: string): readonly Diagnosis[] {
+  if (isWindows()) {
+    const what = "POSIX, for `race`, `upgrade`, `--real`, `check --shell` and starting proxies";
+    return [{ result: "missing", what, advice: getInstallHint("sh") }];
+  }
   const programs = probePrograms(path);
   const names = programs.flatMap(({ name, path }) => (path === undefined ? [] : [name]));
   return [

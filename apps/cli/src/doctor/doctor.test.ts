@@ -4,8 +4,11 @@ import { writeFileSync } from "node:fs";
 import net from "node:net";
 import { join } from "node:path";
 import { type TestContext, test } from "node:test";
+import { getInstallHint } from "@leaderlab/files/system";
 import { runAt } from "../testing/fake-terminal.ts";
 import { replaceBuiltin, tempFolder } from "../testing/fixtures.ts";
+
+const posixOnly = { skip: process.platform === "win32" && "needs a POSIX shell and its tools" };
 
 /** Replaces this machine's ports: those in `refusals` fail with their code. Returns the ports that are open. */
 function replacePorts(t: TestContext, refusals: Record<number, string>): ReadonlySet<number> {
@@ -22,34 +25,42 @@ function replacePorts(t: TestContext, refusals: Record<number, string>): Readonl
   return open;
 }
 
-test("a port that cannot be opened is a problem, with a flag that avoids it", async (t) => {
-  const open = replacePorts(t, { 2379: "EACCES", 10010: "EADDRINUSE", 10011: "EADDRINUSE" });
-  const { stdout, ending } = await runAt(["doctor"]);
-  assert.deepEqual(stdout.split("\n").slice(0, 8), [
-    `ok       Node ${process.versions.node}`,
-    "ok       port 5170, the page",
-    "problem  port 2379, etcd: EACCES",
-    "         leaderlab up --etcd-port 0 picks a free one",
-    "ok       ports 8080 to 8082, the nodes' REST API",
-    "problem  port 10010, 10011, the nodes' gRPC API: in use",
-    "         leaderlab up --rpc-port 0 picks a free one",
-    "ok       programs that `check` can run: none",
-  ]);
-  assert.deepEqual([ending, open.size], [{ code: 1 }, 0]);
-});
+test(
+  "a port that cannot be opened is a problem, with a flag that avoids it",
+  posixOnly,
+  async (t) => {
+    const open = replacePorts(t, { 2379: "EACCES", 10010: "EADDRINUSE", 10011: "EADDRINUSE" });
+    const { stdout, ending } = await runAt(["doctor"]);
+    assert.deepEqual(stdout.split("\n").slice(0, 8), [
+      `ok       Node ${process.versions.node}`,
+      "ok       port 5170, the page",
+      "problem  port 2379, etcd: EACCES",
+      "         leaderlab up --etcd-port 0 picks a free one",
+      "ok       ports 8080 to 8082, the nodes' REST API",
+      "problem  port 10010, 10011, the nodes' gRPC API: in use",
+      "         leaderlab up --rpc-port 0 picks a free one",
+      "ok       programs that `check` can run: none",
+    ]);
+    assert.deepEqual([ending, open.size], [{ code: 1 }, 0]);
+  },
+);
 
-test("a missing program is named with how to get it, and is not a problem", async (t) => {
-  replacePorts(t, {});
-  const PATH = tempFolder(t);
-  writeFileSync(join(PATH, "curl"), "", { mode: 0o755 });
-  const { stdout, ending } = await runAt(["doctor", "--json"], { env: { PATH } });
-  const { version, diagnoses } = JSON.parse(stdout);
-  assert.deepEqual([version, ending], [1, { code: 0 }]);
-  assert.deepEqual(
-    diagnoses.filter(({ what }: { what: string }) => /^jq| curl/.test(what)),
-    [
-      { result: "ok", what: "programs that `check` can run: curl" },
-      { result: "missing", what: "jq, for probes that call it", advice: "apt-get install jq" },
-    ],
-  );
-});
+test(
+  "a missing program is named with how to get it, and is not a problem",
+  posixOnly,
+  async (t) => {
+    replacePorts(t, {});
+    const PATH = tempFolder(t);
+    writeFileSync(join(PATH, "curl"), "", { mode: 0o755 });
+    const { stdout, ending } = await runAt(["doctor", "--json"], { env: { PATH } });
+    const { version, diagnoses } = JSON.parse(stdout);
+    assert.deepEqual([version, ending], [1, { code: 0 }]);
+    assert.deepEqual(
+      diagnoses.filter(({ what }: { what: string }) => /^jq| curl/.test(what)),
+      [
+        { result: "ok", what: "programs that `check` can run: curl" },
+        { result: "missing", what: "jq, for probes that call it", advice: getInstallHint("jq") },
+      ],
+    );
+  },
+);

@@ -7,6 +7,10 @@ import { createVirtualClock } from "@leaderlab/clock";
 import { parseTimeline, type Timeline, type TimelineEvent } from "@leaderlab/cluster";
 import { checkTimelineFile, recordTimeline } from "./record-timeline.ts";
 
+const posixOnly = {
+  skip: process.platform === "win32" && "depends on POSIX paths, modes or links",
+};
+
 const folder = mkdtempSync(join(tmpdir(), "record-timeline-"));
 after(() => rmSync(folder, { recursive: true }));
 const skip = !existsSync("/dev/full") && "this system has no /dev/full";
@@ -40,22 +44,26 @@ function record(timeline: Pick<Timeline, "events" | "onEvent">, path: string): r
   return problems;
 }
 
-test("a file that is removed is reported once, and a new recording in its place stays readable", () => {
-  const path = join(folder, "run.jsonl");
-  const [first, second] = [timelineOfOne(), timelineOfOne()];
-  const problems = record(first.timeline, path);
-  first.report(event(2));
-  assert.deepEqual(parseTimeline(readFileSync(path, "utf8"), path).events, [event(1), event(2)]);
-  rmSync(path);
-  const others = record(second.timeline, path);
-  for (const seq of [3, 4]) first.report(event(seq));
-  second.report(event(2));
-  assert.deepEqual(parseTimeline(readFileSync(path, "utf8"), path).events, [event(1), event(2)]);
-  assert.deepEqual(problems, [
-    `the timeline is no longer recorded in ${path}: it was replaced by another file`,
-  ]);
-  assert.deepEqual(others, []);
-});
+test(
+  "a file that is removed is reported once, and a new recording in its place stays readable",
+  posixOnly,
+  () => {
+    const path = join(folder, "run.jsonl");
+    const [first, second] = [timelineOfOne(), timelineOfOne()];
+    const problems = record(first.timeline, path);
+    first.report(event(2));
+    assert.deepEqual(parseTimeline(readFileSync(path, "utf8"), path).events, [event(1), event(2)]);
+    rmSync(path);
+    const others = record(second.timeline, path);
+    for (const seq of [3, 4]) first.report(event(seq));
+    second.report(event(2));
+    assert.deepEqual(parseTimeline(readFileSync(path, "utf8"), path).events, [event(1), event(2)]);
+    assert.deepEqual(problems, [
+      `the timeline is no longer recorded in ${path}: it was replaced by another file`,
+    ]);
+    assert.deepEqual(others, []);
+  },
+);
 
 test("a full disk is reported once", { skip }, () => {
   const { timeline, report } = timelineOfOne();
@@ -65,7 +73,7 @@ test("a full disk is reported once", { skip }, () => {
   assert.match(problems[0] ?? "", /no longer recorded in \/dev\/full: ENOSPC/);
 });
 
-test("an old timeline stays until there is a new one", () => {
+test("an old timeline stays until there is a new one", posixOnly, () => {
   const path = join(folder, "old.jsonl");
   writeFileSync(path, "old");
   const place = join(path, "new.jsonl");

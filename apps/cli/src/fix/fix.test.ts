@@ -7,6 +7,8 @@ import { test } from "node:test";
 import { runCommand } from "../run-command.ts";
 import { createFakeTerminal } from "../testing/fake-terminal.ts";
 
+const posixOnly = { skip: process.platform === "win32" && "needs a POSIX shell and its tools" };
+
 async function run(command: string, ...argv: string[]) {
   const terminal = createFakeTerminal();
   const { code } = (await runCommand([command, ...argv], terminal)) as { code: number };
@@ -44,19 +46,23 @@ test("fix says what to do with a folder", async () => {
   });
 });
 
-test("fix says that it does not edit a chart, whichever part of it is passed", async () => {
-  await inFolder(async (_path, folder) => {
-    mkdirSync(join(folder, "templates"));
-    writeFileSync(join(folder, "Chart.yaml"), "apiVersion: v2\nname: lnd\nversion: 1.0.0\n");
-    writeFileSync(join(folder, "values.yaml"), "image: lightninglabs/lnd\n");
-    writeFileSync(join(folder, "templates/lnd.yaml"), `${manifest}{{- include "rest" . }}\n`);
-    for (const part of ["", "Chart.yaml", "values.yaml", "templates", "templates/lnd.yaml"]) {
-      const { code, out, err } = await run("fix", join(folder, part));
-      assert.deepEqual([code, out], [2, ""]);
-      assert.ok(err.includes(`does not edit templates. Run leaderlab check ${folder},`), err);
-    }
-  });
-});
+test(
+  "fix says that it does not edit a chart, whichever part of it is passed",
+  posixOnly,
+  async () => {
+    await inFolder(async (_path, folder) => {
+      mkdirSync(join(folder, "templates"));
+      writeFileSync(join(folder, "Chart.yaml"), "apiVersion: v2\nname: lnd\nversion: 1.0.0\n");
+      writeFileSync(join(folder, "values.yaml"), "image: lightninglabs/lnd\n");
+      writeFileSync(join(folder, "templates/lnd.yaml"), `${manifest}{{- include "rest" . }}\n`);
+      for (const part of ["", "Chart.yaml", "values.yaml", "templates", "templates/lnd.yaml"]) {
+        const { code, out, err } = await run("fix", join(folder, part));
+        assert.deepEqual([code, out], [2, ""]);
+        assert.ok(err.includes(`does not edit templates. Run leaderlab check ${folder},`), err);
+      }
+    });
+  },
+);
 
 test("fix says that a patch for a rendered chart has to be carried over", async () => {
   await inFolder(async (path) => {
@@ -65,31 +71,35 @@ test("fix says that a patch for a rendered chart has to be carried over", async 
   });
 });
 
-test("fix prints a patch that git and patch apply, and --write writes the same", async () => {
-  await inFolder(async (path, folder) => {
-    const { code, out, err } = await run("fix", path);
-    assert.equal(code, 0, err);
-    assert.equal(readFileSync(path, "utf8"), manifest);
-    assert.match(err, /fixed {4}\S+:10:\d+ {2}PROBE001 /);
-    const patch = out.replaceAll(path, "lnd.yaml");
-    execFileSync("git", ["apply", "-p0", "--check", "-"], { cwd: folder, input: patch });
-    execFileSync("git", ["apply", "-p0", "-"], { cwd: folder, input: patch });
-    const patched = readFileSync(path, "utf8");
-    assert.match(
-      patched,
-      /"timeout 1 lncli state \| grep -q SERVER_ACTIVE"\]\n {6}periodSeconds: {3}1\n$/,
-    );
+test(
+  "fix prints a patch that git and patch apply, and --write writes the same",
+  posixOnly,
+  async () => {
+    await inFolder(async (path, folder) => {
+      const { code, out, err } = await run("fix", path);
+      assert.equal(code, 0, err);
+      assert.equal(readFileSync(path, "utf8"), manifest);
+      assert.match(err, /fixed {4}\S+:10:\d+ {2}PROBE001 /);
+      const patch = out.replaceAll(path, "lnd.yaml");
+      execFileSync("git", ["apply", "-p0", "--check", "-"], { cwd: folder, input: patch });
+      execFileSync("git", ["apply", "-p0", "-"], { cwd: folder, input: patch });
+      const patched = readFileSync(path, "utf8");
+      assert.match(
+        patched,
+        /"timeout 1 lncli state \| grep -q SERVER_ACTIVE"\]\n {6}periodSeconds: {3}1\n$/,
+      );
 
-    writeFileSync(path, manifest);
-    assert.equal((await run("fix", path, "--write")).code, 0);
-    assert.equal(readFileSync(path, "utf8"), patched);
-    assert.deepEqual(await run("fix", path), {
-      code: 0,
-      out: "",
-      err: `${path}: nothing to fix (linted: 1, states run: 13)\n`,
+      writeFileSync(path, manifest);
+      assert.equal((await run("fix", path, "--write")).code, 0);
+      assert.equal(readFileSync(path, "utf8"), patched);
+      assert.deepEqual(await run("fix", path), {
+        code: 0,
+        out: "",
+        err: `${path}: nothing to fix (linted: 1, states run: 13)\n`,
+      });
     });
-  });
-});
+  },
+);
 
 test("fix reports what it leaves and why, and exits with 1", async () => {
   await inFolder(async (_, folder) => {

@@ -1,3 +1,4 @@
+import { toPortablePath } from "@leaderlab/files/system";
 import { tryReadText } from "../files/ready-file.ts";
 import { type BitcoindInfo, getDefaultNode, type LabInfo } from "./lab-info.ts";
 
@@ -14,8 +15,9 @@ export function toEnvironment(
   return {
     LND_GRPC_HOST: node.grpcHost,
     LND_REST_URL: node.restUrl,
-    LND_CERT_PATH: node.certPath,
-    LND_MACAROON_PATH: node.macaroonPath,
+    // Dotenv libraries would read the `\n` of `\nodes` as a line break.
+    LND_CERT_PATH: toPortablePath(node.certPath),
+    LND_MACAROON_PATH: toPortablePath(node.macaroonPath),
     LND_NETWORK: info.network,
     LND_PUBKEY: node.pubkey ?? "",
     LND_CERT_HEX: cert.toString("hex"),

@@ -31,7 +31,11 @@ const problems: Readonly<Record<string, readonly [cause: string, remedy: string]
  */
 export function toFolderError(error: unknown, dir: string): LabFolderError | undefined {
   if (!(error instanceof Error)) return undefined;
-  const { code = "", path, port = -1 } = error as NodeJS.ErrnoException & { port?: number };
+  const {
+    code = findFullDiskCode(error.message),
+    path,
+    port = -1,
+  } = error as NodeJS.ErrnoException & { port?: number };
   const problem = problems[code];
   // The folder's lock is a Unix socket, whose errors have the port -1.
   if (problem === undefined || port !== -1) return toFolderError(error.cause, dir);
@@ -41,6 +45,13 @@ export function toFolderError(error: unknown, dir: string): LabFolderError | und
     `cannot use the lab folder ${dir}: ${cause} (${detail}). ${remedy}, or choose another --dir.`,
     { cause: error },
   );
+}
+
+/** A node that exits leaves only a message, in Node's words or in Go's. */
+function findFullDiskCode(message: string): string {
+  if (/no space left on device/.test(message)) return "ENOSPC";
+  if (/\bEDQUOT\b|disk quota exceeded/.test(message)) return "EDQUOT";
+  return /file too large/.test(message) ? "EFBIG" : "";
 }
 
 /** Throws unless each of these paths is a folder or does not exist. List parents first. */

@@ -1,7 +1,9 @@
 import { existsSync, mkdirSync, readdirSync, rmSync, statSync } from "node:fs";
+import { dirname } from "node:path";
 import type { Clock } from "@leaderlab/clock";
 import { type FileLock, lockForOwner, realPathForWriting, replaceFile } from "@leaderlab/files";
 import { cleanAndExpandPath } from "@leaderlab/lnd-sim/clean-path";
+import { InputError } from "../command-line/usage-error.ts";
 import { tryReadText } from "../files/ready-file.ts";
 import { formatEnvFile, generatedHeader, toEnvironment } from "./env-file.ts";
 import { checkFolders, checkWritable } from "./folder-problem.ts";
@@ -48,6 +50,7 @@ export class LabFolder {
   static async claim(dir: string, clock: Clock): Promise<LabFolder> {
     const paths = getLabPaths(dir);
     rejectVariables(paths);
+    rejectFile(paths.dir);
     checkFolders([paths.dir]);
     checkWritable([paths.dir]);
     rejectForeignFiles(paths);
@@ -68,7 +71,8 @@ export class LabFolder {
 
   /** Throws a LabFolderError if the folder was deleted or moved, so that writes would be lost. */
   checkOwnership(): void {
-    if (this.#lock.isHeld()) return;
+    // Windows keeps the lock's file while the rest of the folder is deleted.
+    if (this.#lock.isHeld() && existsSync(this.paths.database)) return;
     throw new LabFolderError(`${this.paths.state} was deleted or moved while the lab was running`);
   }
 
@@ -113,6 +117,14 @@ export class LabFolder {
   release(): void {
     this.#lock.release();
   }
+}
+
+/** Throws an InputError if `dir`, or a part of its path, is a file. */
+function rejectFile(dir: string): void {
+  let path = dir;
+  while (!existsSync(path) && dirname(path) !== path) path = dirname(path);
+  if (!existsSync(path) || isFolder(path)) return;
+  throw new InputError(`${path} is not a folder. Move it away, or choose another --dir.`);
 }
 
 /**

@@ -91,7 +91,9 @@ export class LabApi {
       for (let redirects = 0; ; redirects++) {
         const response = await sendJson(url, method, body, signal);
         const { statusCode = 0, headers } = response;
-        const isRedirect = statusCode >= 300 && statusCode < 400 && redirects < maxRedirects;
+        // Only 307 and 308 ask for the same method and body again.
+        const codes = method === "GET" ? [301, 302, 303, 307, 308] : [307, 308];
+        const isRedirect = codes.includes(statusCode) && redirects < maxRedirects;
         if (!isRedirect || headers.location === undefined) return response;
         response.destroy();
         url = new URL(headers.location, url);

@@ -70,7 +70,7 @@ The flags replace the node's own earlier ones. An empty value, as in --lnd-versi
       throw new UsageError("expected --alias, --lnd-version or --lnd-flag");
     }
     const node = await api.patch<NodeDetails>(`nodes/${encodeURIComponent(name)}`, changes);
-    const alias = node.alias === "" ? "" : ` as ${JSON.stringify(node.alias)}`;
+    const alias = node.alias === "" ? "" : ` as "${node.alias}"`;
     const own = node.flags.length === 0 ? "" : `, with ${node.flags.join(" ")}`;
     return { json: node, text: `${node.name} now runs lnd ${node.version}${alias}${own}` };
   },

@@ -7,7 +7,7 @@ import { LabError } from "./lab-api.ts";
 import type { LabCommand } from "./lab-command.ts";
 
 const formatSatoshis = (satoshis: number) => `${satoshis.toLocaleString("en-US")} sat`;
-const formatMemo = (memo: string) => (memo === "" ? "" : ` for ${JSON.stringify(memo)}`);
+const formatMemo = (memo: string) => (memo === "" ? "" : ` for "${memo}"`);
 
 function requireInvoice(args: readonly string[]): string {
   const [invoice, ...extraArgs] = args;

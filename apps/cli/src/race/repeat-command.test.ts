@@ -6,6 +6,8 @@ import { readCommandLine } from "../command-line/command-line.ts";
 import { raceCommandLine } from "./race-options.ts";
 import { formatRepeatCommand } from "./repeat-command.ts";
 
+const posixOnly = { skip: process.platform === "win32" && "needs a POSIX shell and its tools" };
+
 function read(argv: readonly string[]) {
   const options = readCommandLine(raceCommandLine, argv);
   return options === "help" ? assert.fail() : options;
@@ -14,7 +16,7 @@ function read(argv: readonly string[]) {
 const format = (argv: readonly string[], smallest?: SmallestRace) =>
   formatRepeatCommand({ ...read(argv).race, seed: 7 }, smallest, {});
 
-test("a shell turns the command that repeats a race back into the same options", () => {
+test("a shell turns the command that repeats a race back into the same options", posixOnly, () => {
   for (const argv of [
     ["--backend=127.0.0.1:1", "--ttl=3s", "--", "python3", "my lock.py", "{backend}", ""],
     ["--begins=/leads? (now|$)/", "--ends=it's over!", "--", "sh", "-c", 'echo "$A"\n`b` *'],

@@ -17,7 +17,9 @@ const errors = {
 };
 
 for (const [args, message] of Object.entries(errors)) {
-  test(`scenario run ${args} is refused before anything starts`, async () => {
+  test(`scenario run ${args} is refused before anything starts`, {
+    skip: process.platform === "win32",
+  }, async () => {
     const terminal = Object.assign(createFakeTerminal(), { env: { PATH: "" } });
     const ending = await runCommand(["scenario", "run", ...args.split(" ")], terminal);
     assert.deepEqual(ending, { code: 2 });

@@ -1,6 +1,7 @@
 import { spawnSync } from "node:child_process";
 import { readFileSync } from "node:fs";
 import type { ReadStream } from "node:tty";
+import { isWindows } from "@leaderlab/files/system";
 
 /** Delivers single key presses without waiting for Enter. */
 export interface TerminalKeys {
@@ -73,9 +74,9 @@ export function createTerminalKeys(deps: KeyboardDeps): TerminalKeys {
   };
 }
 
-/** Returns the key reader for this process's terminal, or undefined if it has no TTY. */
+/** Returns the key reader for this process's terminal, or undefined if it has no TTY or no job control. */
 export function processKeys(): TerminalKeys | undefined {
-  if (!process.stdout.isTTY || !process.stdin.isTTY) return undefined;
+  if (!process.stdout.isTTY || !process.stdin.isTTY || isWindows()) return undefined;
   return createTerminalKeys({
     stream: process.stdin,
     isInForeground,

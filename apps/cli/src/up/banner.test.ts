@@ -18,7 +18,11 @@ test("the banner mentions a feature only when the playground has it", async () =
     webUrl: url,
     apiUrl: url,
     peers: [],
-    nodes: [{ name: "lnd-1", version: "master" }],
+    nodes: ["lnd-1", "bob"].map((name) => ({
+      name,
+      version: "master",
+      restUrl: "https://lnd:8080",
+    })),
     logsFolder: "/logs",
     isDetached: false,
     lightning: createLightningNetwork(),
@@ -42,8 +46,8 @@ test("the banner mentions a feature only when the playground has it", async () =
     [
       {
         nodes: [
-          { name: "lnd-1", version: "0.19.3" },
-          { name: "bob", version: "0.18.5" },
+          { name: "lnd-1", version: "0.19.3", restUrl: "https://lnd:8080" },
+          { name: "bob", version: "0.18.5", restUrl: "https://lnd:8080" },
         ],
       },
       /lnd +0\.19\.3 +bob runs 0\.18\.5;/,

@@ -3,6 +3,7 @@ import type { ClusterSnapshot, Peer } from "@leaderlab/cluster";
 import { allowsDirectPayments, type LightningNetwork } from "@leaderlab/lnd-sim";
 import { masterRelease } from "@leaderlab/lnd-sim/versions";
 import { grantedTtlMs } from "@leaderlab/lnd-timing";
+import type { NodeDetails } from "@leaderlab/playground";
 import { toGrpcHost } from "@leaderlab/rpc";
 import { quote } from "../lab-folder/env-file.ts";
 import { program } from "../terminal/format-command.ts";
@@ -22,8 +23,8 @@ export interface BannerInfo {
   readonly bitcoindUrl?: string | undefined;
   /** Nodes outside the cluster. */
   readonly peers: readonly Peer[];
-  /** The lnd version of each node and peer. */
-  readonly nodes: readonly { readonly name: string; readonly version: string }[];
+  /** The nodes, then the peers. */
+  readonly nodes: readonly Pick<NodeDetails, "name" | "version" | "restUrl">[];
   readonly logsFolder: string;
   readonly isDetached: boolean;
   readonly lightning: LightningNetwork;
@@ -59,7 +60,7 @@ export function renderBanner(info: BannerInfo, style: Style): string {
       return `  ${arrow}  ${style.bold(name)}  ${style.accent(endpoint)}  ${style.dim(kind)}`;
     }),
     ...postgresLine(snapshot, info, style),
-    ...proxyLines(snapshot, style),
+    ...proxyLines(info, style),
     ...ttlLine(snapshot, style),
     `  ${arrow}  ${style.bold("Time")}    ${describeTime(info, style)}`,
     ...paymentsLine(info, style),
@@ -197,25 +198,30 @@ function postgresLine(
   ];
 }
 
-function proxyLines({ proxy }: ClusterSnapshot, style: Style): string[] {
+function proxyLines({ snapshot: { proxy }, nodes }: BannerInfo, style: Style): string[] {
   if (proxy === null) return [];
   const line = createLineFormatter(style);
   return [
     line(
       "Proxy",
-      `https://${proxy.restAddress}`,
+      `${nodes[0]?.restUrl.split(":")[0]}://${proxy.restAddress}`,
       `gRPC ${toGrpcHost(proxy.grpcAddress ?? "")}; routes to the leader`,
     ),
     line("", `http://${proxy.adminAddress}`, "/leader /ready /live /metrics, grpc.health.v1"),
   ];
 }
 
-function nodeTable({ snapshot: { nodes }, peers, stored }: BannerInfo, style: Style): string[] {
+function nodeTable(info: BannerInfo, style: Style): string[] {
+  const {
+    snapshot: { nodes },
+    peers,
+    stored,
+  } = info;
   const [first] = [...nodes, ...peers];
   if (first === undefined) return ["  No nodes: this etcd is for your own programs."];
-  const rows = [...nodes, ...peers].map((node) => [
+  const rows = [...nodes, ...peers].map((node, index) => [
     node.name,
-    `https://${node.restAddress}`,
+    info.nodes[index]?.restUrl ?? "",
     toGrpcHost(node.rpcAddress),
     dirname(node.tlsCertPath),
   ]);
@@ -260,7 +266,7 @@ function nextCommands(info: BannerInfo): string[] {
   const lncli = ({ tlsCertPath, rpcAddress }: { tlsCertPath: string; rpcAddress: string }) =>
     `${program} lncli --network=regtest --lnddir=${dirname(tlsCertPath)} --rpcserver=${toGrpcHost(rpcAddress)}`;
   return [
-    `curl -sk https://${first.restAddress}/v1/state`,
+    `curl -sk ${info.nodes[0]?.restUrl}/v1/state`,
     `etcdctl --endpoints=${endpoints} get --prefix ${electionPrefix}/`,
     ...(peer === undefined
       ? []

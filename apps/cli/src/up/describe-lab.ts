@@ -18,7 +18,7 @@ export function describeLab(
     nodes: nodes.describe().map(({ state: _state, ...node }) => node),
     proxy: proxy && {
       grpcHost: toGrpcHost(proxy.grpcAddress ?? ""),
-      restUrl: `https://${proxy.restAddress}`,
+      restUrl: cluster.proxy?.restUrl ?? "",
     },
     etcdEndpoints,
     bitcoind,

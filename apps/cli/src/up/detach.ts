@@ -34,6 +34,7 @@ function startBackground({ givenFlags }: UpOptions, terminal: Terminal): Promise
   const args = [...process.execArgv, process.argv[1] ?? "", "up", ...flags];
   const child = spawn(process.execPath, args, {
     detached: true,
+    windowsHide: true,
     env: { ...terminal.env, [detachedVariable]: "1" },
     stdio: ["ignore", "pipe", "pipe", "ipc"],
   });

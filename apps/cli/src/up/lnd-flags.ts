@@ -6,7 +6,7 @@ import type { UpOptions } from "./up-options.ts";
 const pathFlags = /^(lnddir|datadir|b|tls(cert|key)path|.*macaroonpath|backupfilepath)$/;
 /** Further flags for what a lab folder determines. */
 const storedFlags =
-  /^(configfile|C|(rpc|rest)listen|norest|no-rest-tls|noseedbackup|wallet-unlock-.*|db\.backend|cluster\..*|bitcoin\.(mainnet|testnet4?|simnet|signet)|sim\.lightning-network)$/;
+  /^(configfile|C|(rpc|rest)listen|norest|noseedbackup|wallet-unlock-.*|db\.backend|cluster\..*|bitcoin\.(mainnet|testnet4?|simnet|signet)|sim\.lightning-network)$/;
 
 /**
  * Parses the lnd flags that every node and peer gets. Throws an InputError if lnd would reject them,

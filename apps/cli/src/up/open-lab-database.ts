@@ -86,12 +86,18 @@ export async function openForRemoval(folder: LabFolder, deps: StoredLabDeps): Pr
 /** Opens or creates the database. Rejects with a LabFolderError. */
 export async function openStore(
   folder: LabFolder,
-  { clock, terminal, height }: StoredLabDeps,
+  { clock, terminal, height, warn: onNotice }: StoredLabDeps,
 ): Promise<LabStore> {
   const { database, dir } = folder.paths;
   try {
     const beforeWrite = () => folder.checkOwnership();
-    return await LabStore.open(database, { clock, realClock: terminal.clock, beforeWrite, height });
+    return await LabStore.open(database, {
+      clock,
+      realClock: terminal.clock,
+      beforeWrite,
+      height,
+      onNotice,
+    });
   } catch (error) {
     if (!(error instanceof DatabaseError)) throw error;
     const { cause } = error;

@@ -147,8 +147,7 @@ async function run(options: UpOptions, deps: RunDeps): Promise<void> {
       const webUrl = options.hasWeb ? playground.url : undefined;
       terminal.onExit(listenToKeys(keys, { cluster, webUrl, openPage, out }));
     }
-    const failed = stored?.store.failed.then((error) => Promise.reject(error));
-    await Promise.race([deps.stopped, ...(failed ? [failed] : [])]);
+    await Promise.race([deps.stopped, ...(stored ? [stored.waitForFailure()] : [])]);
     if (!options.isJson) terminal.out("\n  stopping …\n");
   } finally {
     await bitcoind?.stop();
@@ -255,12 +254,13 @@ function printEvents({ timeline }: Cluster, { isJson }: UpOptions, terminal: Ter
 }
 
 /** Returns a peer's connection details as JSON. */
-function describePeer({ name, rpcAddress, restAddress, tlsCertPath, macaroonPath }: Peer) {
+function describePeer({ name, rpcAddress, restAddress, restUrl, tlsCertPath, macaroonPath }: Peer) {
   return {
     name,
     grpcHost: toGrpcHost(rpcAddress),
     rpcAddress,
     restAddress,
+    restUrl,
     tlsCertPath,
     macaroonPath,
   };

@@ -32,6 +32,8 @@ import type { UpOptions } from "./up-options.ts";
 /** The prefix of the election's keys. */
 export const electionPrefix = "cluster-leader";
 const startTimeoutMs = 30_000;
+/** Keeps the wait for a leader below the time that `--detach` allows for a start. */
+const maxExpiryMs = 240_000;
 const noLeaderText =
   "no node became SERVER_ACTIVE, so no channel can be opened; start without channels to see why";
 
@@ -106,6 +108,8 @@ export async function startLab(options: UpOptions, deps: StartLabDeps): Promise<
     const { cluster, network } = nodes;
     const started = { cluster, nodes, manager, network, lightning, stop };
     if (network !== undefined) await setUpNetwork(network, started, options, deps);
+    // Nobody watches the output of a detached lab, so its exit code has to tell whether it serves.
+    else if (options.isDetached && !isHeld(cluster)) await waitForLeader(cluster, options, deps);
     if (options.speed !== 1) cluster.time.setSpeed(options.speed);
     return started;
   } catch (error) {
@@ -167,7 +171,7 @@ async function setUpNetwork(
   const plan = options.network;
   // Wait for the wallet: channels need it, and scripts read the macaroon as soon as the banner is
   // printed.
-  const isServing = options.nodes === 0 || (await waitForLeader(cluster, stored !== undefined));
+  const isServing = await waitForLeader(cluster, options, deps);
   stored?.store.resumePayments();
   // `.env` points at the proxy, so it must be routing before the lab is ready.
   if (stored && cluster.proxy && isServing) await waitForProxy(cluster);
@@ -185,25 +189,40 @@ async function setUpNetwork(
     mineEvery(plan.mineEveryMs, network, deps);
 }
 
+/** Whether a flag keeps a node from starting on purpose. */
+const isHeld = ({ nodes }: Cluster) => nodes.some(({ overrides }) => overrides.holdIn);
+
 /**
- * Waits for a node to reach SERVER_ACTIVE. Returns false on timeout, as when a flag holds the node
- * or another cluster leads. With `failsOnExit`, rejects with a LabFolderError if a node exits.
+ * Waits for a node to reach SERVER_ACTIVE. Rejects with a LabFolderError if every node exits, or any
+ * node of a stored lab. On timeout it warns and returns false, but rejects for a detached lab, unless
+ * a flag holds a node or another cluster may lead.
  */
 async function waitForLeader(
-  { clock, timeline, sessionTtlSeconds }: Cluster,
-  failsOnExit: boolean,
+  cluster: Cluster,
+  { isDetached, etcd }: UpOptions,
+  { stored, warn }: StartLabDeps,
 ): Promise<boolean> {
-  const isFinal = (event: TimelineEvent) =>
-    event.kind === "state"
-      ? event.state === "SERVER_ACTIVE"
-      : failsOnExit && event.kind === "exited";
+  const { clock, timeline, nodes, sessionTtlSeconds } = cluster;
+  if (nodes.length === 0) return true;
+  const exited = new Set<string>();
+  const isFinal = (event: TimelineEvent) => {
+    if (event.kind === "state") return event.state === "SERVER_ACTIVE";
+    if (event.kind !== "exited") return false;
+    return stored !== undefined || exited.add(event.node).size === nodes.length;
+  };
   // On an external etcd, the keys of an earlier run may have to expire first.
-  const limitMs = sessionTtlSeconds * 1000 + startTimeoutMs;
+  const expiryMs = etcd.length > 0 ? Math.min(sessionTtlSeconds * 1000, maxExpiryMs) : 0;
+  const limitMs = expiryMs + startTimeoutMs;
   const event = await withDeadline(clock, limitMs, (signal) =>
     awaitEvent(timeline, isFinal, { signal }),
   ).catch(() => undefined);
   if (event?.kind === "exited") throw new LabFolderError(`${event.node} exited: ${event.message}`);
-  return event !== undefined;
+  if (event !== undefined) return true;
+  const problem = `no node became SERVER_ACTIVE within ${limitMs / 1000} s`;
+  if (isDetached && etcd.length === 0 && !isHeld(cluster))
+    throw new LabFolderError(`${problem}. Start the lab without --detach to see why.`);
+  warn(problem);
+  return false;
 }
 
 async function waitForProxy({ clock, timeline }: Cluster): Promise<void> {

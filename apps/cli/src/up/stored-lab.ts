@@ -1,5 +1,5 @@
 import { join } from "node:path";
-import type { Clock } from "@leaderlab/clock";
+import type { Clock, Timer } from "@leaderlab/clock";
 import { clusterName, DatabaseError, type LabStore } from "@leaderlab/lnd-sim";
 import { toFolderError } from "../lab-folder/folder-problem.ts";
 import { LabFolder } from "../lab-folder/lab-folder.ts";
@@ -25,6 +25,9 @@ import {
 import { listPortRanges, mergeStoredOptions, withPorts } from "./stored-options.ts";
 import type { UpOptions } from "./up-options.ts";
 
+/** How often a running lab checks that its folder is still there. */
+const watchIntervalMs = 1000;
+
 /** A lab folder that is locked and open, ready for its nodes to start. */
 export interface StoredLab {
   /** The command line's options, completed with the stored ones. */
@@ -49,6 +52,8 @@ export interface StoredLab {
    * running, and again whenever its nodes change.
    */
   publish(info: LabInfo): Promise<void>;
+  /** Rejects once a write has failed, or the folder has been deleted or moved. */
+  waitForFailure(): Promise<never>;
   /** Returns a message for the user if a write has failed, or if the folder caused `error`. */
   explainFailure(error?: unknown): string | undefined;
   /** Closes the database and unlocks the folder. */
@@ -112,7 +117,7 @@ interface OpenLabOptions {
   readonly manifest: LabManifest;
   /** The names and addresses that the certificates must contain. */
   readonly hosts: readonly string[];
-  readonly clock: Pick<Clock, "unixNow">;
+  readonly clock: Pick<Clock, "unixNow" | "setTimer">;
   readonly warn: (message: string) => void;
 }
 
@@ -123,9 +128,10 @@ class OpenLab implements StoredLab {
   readonly isNew: boolean;
   manifest: LabManifest;
   readonly #folder: LabFolder;
-  readonly #clock: Pick<Clock, "unixNow">;
+  readonly #clock: Pick<Clock, "unixNow" | "setTimer">;
   readonly #hosts: readonly string[];
   readonly #warn: (message: string) => void;
+  #watchTimer: Timer | undefined;
 
   constructor(
     folder: LabFolder,
@@ -177,6 +183,22 @@ class OpenLab implements StoredLab {
     this.#folder.writeConnectionFiles(info);
   }
 
+  waitForFailure(): Promise<never> {
+    return new Promise((_resolve, reject) => {
+      void this.store.failed.then(reject);
+      // An idle lab writes nothing, so it would keep its ports without anyone being able to find it.
+      const watch = () => {
+        try {
+          this.#folder.checkOwnership();
+          this.#watchTimer = this.#clock.setTimer(watchIntervalMs, watch);
+        } catch (error) {
+          reject(new LabFolderError(`stopped, because ${(error as Error).message}`));
+        }
+      };
+      watch();
+    });
+  }
+
   explainFailure(error?: unknown): string | undefined {
     const { failure } = this.store;
     if (failure instanceof LabFolderError) return `stopped, because ${failure.message}`;
@@ -185,6 +207,7 @@ class OpenLab implements StoredLab {
   }
 
   readonly close = async (): Promise<void> => {
+    this.#watchTimer?.cancel();
     try {
       // Changing the root key replaces macaroons while the lab runs.
       this.#recordCredentials();

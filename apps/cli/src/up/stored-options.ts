@@ -72,8 +72,12 @@ export function mergeStoredOptions(
   const options = readFlagValues(upCommandLine, merged);
   if (nodes < 2) rejectClusterFlags(options);
   const network = { ...options.network, peers, channels };
+  // Only a lab that was created with --empty ignores peer ports, and --peer does not change its payments.
+  const isRequested = stored?.ignoresPeerPorts
+    ? !givenFlags.has("direct-payments")
+    : given.requiresChannels;
   const requiresChannels =
-    given.requiresChannels && (stored === undefined || stored.requiresChannels === true);
+    isRequested && (stored === undefined || stored.requiresChannels === true);
   return {
     options: {
       ...options,

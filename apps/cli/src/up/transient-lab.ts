@@ -3,6 +3,7 @@ import { createScaledClock } from "@leaderlab/clock";
 import { createRunFolder } from "@leaderlab/cluster/run-folder";
 import { startPlayground } from "@leaderlab/playground";
 import { readFlagValues } from "../command-line/command-line.ts";
+import { CommandError } from "../command-line/usage-error.ts";
 import { readLabInfo } from "../lab-folder/lab-info.ts";
 import { LabFolderError } from "../lab-folder/lab-paths.ts";
 import { escapeStrings } from "../terminal/escaping-terminal.ts";
@@ -51,6 +52,10 @@ export async function withTransientLab<T>(
     } finally {
       await started.stop();
     }
+  } catch (error) {
+    // The API has explained its own errors.
+    const problem = error instanceof CommandError ? undefined : stored?.explainFailure(error);
+    throw problem === undefined ? error : new LabFolderError(problem);
   } finally {
     await stored?.close();
     rmSync(folder, { recursive: true, force: true });

@@ -188,7 +188,7 @@ export const upFlags = {
     read: readChannel,
   }),
   "direct-payments": toggle(
-    "Lets nodes pay each other any amount until the lab has a channel. That is the default, except with --dir or --bitcoind-port. A stored lab remembers it.",
+    "Lets nodes pay each other any amount until the lab has a channel. That is the default with --peer, and in a lab without --dir or --bitcoind-port. A stored lab remembers it.",
   ),
   "mine-every": flag({
     placeholder: "DURATION",

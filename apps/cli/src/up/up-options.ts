@@ -137,8 +137,7 @@ export const upCommandLine: CommandLine<typeof flags, UpOptions> = {
       proxy: values["proxy-ports"] ?? (values.proxy ? defaultProxyPorts : undefined),
       network,
       lightningNetworkDir: values["lightning-network"],
-      requiresChannels:
-        !values["direct-payments"] && (values.dir ?? values["bitcoind-port"]) !== undefined,
+      requiresChannels: readRequiresChannels(values),
       lndFlags: collectLndFlags(values),
       hasWeb: !values["no-web"],
       isJson: values.json,
@@ -222,6 +221,13 @@ function readNetworkOptions(values: Values): PeersOptions {
     );
   }
   return { peers, channels, file, mineEveryMs: values["mine-every"] || undefined };
+}
+
+function readRequiresChannels(values: Values): boolean {
+  // --peer promises that alice can pay, although it opens no channel.
+  const hasBarePeer = values.peer && !values.empty && values.channel.length === 0;
+  if (values["direct-payments"] || hasBarePeer) return false;
+  return (values.dir ?? values["bitcoind-port"]) !== undefined;
 }
 
 function readBitcoindPort(values: Values, given: GivenFlags): number | undefined {

@@ -23,6 +23,7 @@ export interface NodeConnection {
   readonly network: string;
   readonly grpcHost: string;
   readonly restAddress: string;
+  readonly restUrl: string;
   readonly tlsCertPath: string;
   /** The certificate in PEM format, or null if it does not exist yet. */
   readonly cert: string | null;
@@ -113,7 +114,7 @@ export function shellQuote(word: string): string {
 export function formatEnv(node: NodeConnection, scope: MacaroonScope, host?: string): string {
   const variables = {
     LND_GRPC_HOST: withHost(node.grpcHost, host),
-    LND_REST_URL: `https://${withHost(node.restAddress, host)}`,
+    LND_REST_URL: node.restUrl.replace(node.restAddress, withHost(node.restAddress, host)),
     LND_CERT_PATH: node.tlsCertPath,
     LND_MACAROON_PATH: node.macaroons[scope].path,
     LND_NETWORK: node.network,

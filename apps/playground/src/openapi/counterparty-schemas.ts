@@ -76,6 +76,7 @@ export const counterpartySchemas = {
     grpcHost: described(orNull(text), "The address for gRPC clients, such as localhost:10009."),
     rpcAddress: orNull(text),
     restAddress: orNull(text),
+    restUrl: described(orNull(text), "It starts with http:// if the node has --no-rest-tls."),
     tlsCertPath: text,
     cert: described(orNull(text), "In PEM format."),
     macaroons: object({ admin: macaroon, invoice: macaroon, readonly: macaroon }),

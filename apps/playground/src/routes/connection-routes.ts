@@ -19,6 +19,7 @@ type Node = Pick<
   | "state"
   | "rpcAddress"
   | "restAddress"
+  | "restUrl"
   | "tlsCertPath"
   | "macaroonPath"
   | "version"
@@ -45,6 +46,7 @@ export function connectionRoutes(cluster: Cluster, options: ConnectionOptions = 
               grpcHost: proxy.snapshot.grpcAddress && toGrpcHost(proxy.snapshot.grpcAddress),
               rpcAddress: proxy.snapshot.grpcAddress,
               restAddress: proxy.snapshot.restAddress,
+              restUrl: proxy.restUrl,
             },
           ]
         : [];
@@ -69,6 +71,7 @@ function describeNode(node: Node, kind: "node" | "peer") {
     grpcHost: toGrpcHost(rpcAddress),
     rpcAddress,
     restAddress,
+    restUrl: node.restUrl,
     tlsCertPath,
     cert: readIfPresent(tlsCertPath, "utf8"),
     macaroons: {

@@ -1,6 +1,7 @@
 import { rm } from "node:fs/promises";
 import { abortable, type Clock, type Random } from "@leaderlab/clock";
 import { createRunFolder } from "@leaderlab/cluster/run-folder";
+import { requirePosix } from "@leaderlab/files/system";
 import { type ProxyEngineName, proxyEngines } from "../formats/proxies/proxy-formats.ts";
 import { evaluateScenario } from "../harness/proxies/evaluate-scenario.ts";
 import {
@@ -138,7 +139,13 @@ async function runScenario(
   const [places] = proxies.flatMap(({ proxy }) => (proxy.kind === "running" ? [proxy.places] : []));
   const started: Stoppable[] = [];
   try {
-    const layout = places === undefined ? { nodes } : { places };
+    const configs = proxies.flatMap(({ proxy }) => (proxy.kind === "config" ? [proxy] : []));
+    if (configs.length > 0)
+      requirePosix("starting a proxy", "Pass --lint-only to check its rules.");
+    const sharesPorts = configs.some(({ engine, source }) =>
+      proxyEngines[engine].needsSharedPorts?.(source),
+    );
+    const layout = places === undefined ? { nodes, sharesPorts } : { places };
     await using lab = await startSequentially({ clock, random, folder, ...layout });
     try {
       // Start supervising first: on a busy machine, a leader may lose its lease while the proxies

@@ -1,3 +1,4 @@
+import { UnsupportedPlatformError } from "@leaderlab/files/system";
 import { NoFreePortError } from "@leaderlab/rpc/ports";
 import { type ProxyEngineName, proxyEngines } from "../formats/proxies/proxy-formats.ts";
 import { detectTls, type ProxyEndpoint } from "../harness/proxies/proxy-endpoints.ts";
@@ -105,8 +106,9 @@ async function runScenarios(
     const scenarios = await checkProxy({ clock, random, proxy, subject, signal, nodes });
     return discountStalls(scenarios, stopMeasuring());
   } catch (error) {
-    if (!(error instanceof ProxyError || error instanceof NoFreePortError)) throw error;
-    return { ...emptyResult, problems: [error.message] };
+    const expected = [ProxyError, NoFreePortError, UnsupportedPlatformError];
+    if (!expected.some((type) => error instanceof type)) throw error;
+    return { ...emptyResult, problems: [(error as Error).message] };
   } finally {
     stopMeasuring();
   }

@@ -193,6 +193,7 @@ function toUri(file: string): string {
     .replace(/\p{Surrogate}/gu, "\ufffd")
     .split("/")
     .map(encodeURIComponent);
+  if (/^[a-z]:\//i.test(file)) return `file:///${parts.join("/").replace("%3A", ":")}`;
   return file.startsWith("/") ? `file://${parts.join("/")}` : parts.join("/");
 }
 

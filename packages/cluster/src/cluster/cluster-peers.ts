@@ -17,6 +17,7 @@ export interface KnownPeer
     | "state"
     | "rpcAddress"
     | "restAddress"
+    | "restUrl"
     | "tlsCertPath"
     | "macaroonPath"
     | "adminMacaroon"

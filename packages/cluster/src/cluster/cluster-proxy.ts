@@ -85,9 +85,10 @@ export class ClusterProxy {
     return grpcAddress && toGrpcHost(grpcAddress);
   }
 
-  /** The REST URL for clients, `https://HOST:PORT`. It is null in memory. */
+  /** The REST URL for clients, with the scheme of the nodes. It is null in memory. */
   get restUrl(): string | null {
-    return this.restAddress && `https://${this.restAddress}`;
+    const [scheme] = (this.#nodes[0]?.restUrl ?? "https:").split(":");
+    return this.restAddress && `${scheme}://${this.restAddress}`;
   }
 
   /** The nodes' TLS certificate in PEM format. The proxy passes TLS through. */

@@ -44,9 +44,9 @@ export abstract class ConnectableNode {
     return toGrpcHost(this.rpcAddress);
   }
 
-  /** The REST URL, `https://HOST:PORT`. */
+  /** The REST URL, `https://HOST:PORT`, or `http://HOST:PORT` with `--no-rest-tls`. */
   get restUrl(): string {
-    return `https://${this.restAddress}`;
+    return `${this.config.rest.isTls ? "https" : "http"}://${this.restAddress}`;
   }
 
   get certPath(): string {

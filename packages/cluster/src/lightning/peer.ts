@@ -52,6 +52,8 @@ export interface Peer extends AsyncDisposable {
   readonly grpcHost: string;
   readonly rpcAddress: string;
   readonly restAddress: string;
+  /** The REST URL, `https://HOST:PORT`, or `http://HOST:PORT` with `--no-rest-tls`. */
+  readonly restUrl: string;
   readonly tlsCertPath: string;
   readonly macaroonPath: string;
   /** The hex-encoded admin macaroon. */
@@ -117,6 +119,7 @@ export async function startPeer(options: PeerOptions): Promise<Peer> {
     grpcHost: toGrpcHost(rpcAddress),
     rpcAddress,
     restAddress: toConnectAddress(restListen),
+    restUrl: `${config.rest.isTls ? "https" : "http"}://${toConnectAddress(restListen)}`,
     tlsCertPath: config.tls.certPath,
     macaroonPath: config.macaroons.paths.admin,
     get cert() {

@@ -4,6 +4,10 @@ import { connect } from "node:net";
 import { test } from "node:test";
 import { type Peer, type RelayHarness, startRelayHarness } from "./testing/relay-harness.ts";
 
+const posixOnly = {
+  skip: process.platform === "win32" && "depends on how POSIX sockets buffer and reset",
+};
+
 /** An open connection: both ends of it. */
 async function connected(bench: RelayHarness): Promise<{ client: Peer; server: Peer }> {
   const [server, client] = await Promise.all([bench.accepted(), bench.open()]);
@@ -105,15 +109,22 @@ test("a blackhole in one direction lets the other direction pass", async () => {
   assert.equal(server.received, "");
 });
 
-test("reset cuts open connections on both sides, and each new one, until it is undone", async () => {
-  await using bench = await startRelayHarness();
-  const { client, server } = await connected(bench);
-  const undo = bench.inject({ kind: "reset" });
-  assert.deepEqual(await Promise.all([client.closed, server.closed]), ["ECONNRESET", "ECONNRESET"]);
-  assert.equal(await bench.dial().closed, "ECONNRESET");
-  await undo();
-  await connected(bench);
-});
+test(
+  "reset cuts open connections on both sides, and each new one, until it is undone",
+  posixOnly,
+  async () => {
+    await using bench = await startRelayHarness();
+    const { client, server } = await connected(bench);
+    const undo = bench.inject({ kind: "reset" });
+    assert.deepEqual(await Promise.all([client.closed, server.closed]), [
+      "ECONNRESET",
+      "ECONNRESET",
+    ]);
+    assert.equal(await bench.dial().closed, "ECONNRESET");
+    await undo();
+    await connected(bench);
+  },
+);
 
 test("latency delays each chunk, and keeps their order", async () => {
   await using bench = await startRelayHarness();

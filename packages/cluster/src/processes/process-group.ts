@@ -3,6 +3,7 @@ import type { Readable } from "node:stream";
 import { createSystemRandom } from "@leaderlab/clock";
 import { createRealClock } from "@leaderlab/clock/real";
 import { LineSplitter } from "@leaderlab/files/streams";
+import { requirePosix } from "@leaderlab/files/system";
 import { explainSpawnError } from "./explain-spawn-error.ts";
 import {
   findDetachedDescendants,
@@ -97,6 +98,7 @@ export class ProcessGroup {
     // The name is unique, so that a group inside another group keeps both markers.
     const variable = `LEADERLAB_GROUP_${Buffer.from(createSystemRandom().nextBytes(8)).toString("hex")}`;
     return new Promise((resolve, reject) => {
+      requirePosix("running your program under leaderlab");
       const child = spawn(program, args, {
         ...user,
         cwd,

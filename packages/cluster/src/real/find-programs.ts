@@ -1,5 +1,6 @@
-import { accessSync, constants, existsSync, readdirSync, realpathSync, statSync } from "node:fs";
+import { existsSync, readdirSync, realpathSync } from "node:fs";
 import { delimiter, dirname, join, resolve } from "node:path";
+import { findProgram, requirePosix } from "@leaderlab/files/system";
 import type { Scenario } from "../scenarios/scenario.ts";
 import type { Environment, Launcher } from "./launcher.ts";
 import { RealRunError } from "./real-run-error.ts";
@@ -50,6 +51,7 @@ export function findPrograms(
   commands: ProgramCommands,
   env: Environment,
 ): FoundPrograms {
+  requirePosix("--real");
   const folders = (env["PATH"] ?? "").split(delimiter).filter(Boolean);
   const lnd = findCommand("lnd", commands.lnd, folders);
   const etcd = findCommand("etcd", commands.etcd, folders);
@@ -57,7 +59,7 @@ export function findPrograms(
   const server = findCommand("postgres", commands.postgres, [...folders, ...listPostgresFolders()]);
   const findTool = (name: string) => {
     const [path = ""] = server;
-    const found = findExecutable(name, [dirname(realpathSync(path)), dirname(path), ...folders]);
+    const found = findProgram(name, [dirname(realpathSync(path)), dirname(path), ...folders]);
     if (found !== undefined) return found;
     throw new RealRunError(`${name} is neither next to ${path} nor on PATH. Install it.`);
   };
@@ -70,26 +72,13 @@ function findCommand(name: string, command: Command | undefined, folders: Comman
   const [program = name, ...args] = command ?? [];
   const advice = `Install it, or pass its path with --${name}.`;
   if (!program.includes("/")) {
-    const path = findExecutable(program, folders);
+    const path = findProgram(program, folders);
     if (path === undefined) throw new RealRunError(`${program} is not on PATH. ${advice}`);
     return [path, ...args];
   }
   if (!existsSync(program))
     throw new RealRunError(`${program} does not exist. Correct the path in --${name}.`);
-  return [findExecutable(name, [program]) ?? resolve(program), ...args];
-}
-
-function findExecutable(name: string, folders: readonly string[]): string | undefined {
-  return folders.map((folder) => resolve(folder, name)).find(isExecutable);
-}
-
-function isExecutable(path: string): boolean {
-  try {
-    accessSync(path, constants.X_OK);
-    return statSync(path).isFile();
-  } catch {
-    return false;
-  }
+  return [findProgram(name, [program]) ?? resolve(program), ...args];
 }
 
 /** Lists the newest version first. */

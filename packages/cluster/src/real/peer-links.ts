@@ -1,12 +1,13 @@
 import { once } from "node:events";
+import { rmSync } from "node:fs";
 import { connect, createServer, type Server } from "node:net";
 import { join } from "node:path";
+import { withSocketAddress } from "@leaderlab/files/system";
 import type { AppliedToxic, Undo } from "../faults/fault-kind.ts";
 import { isLinkMeant } from "../faults/link-name.ts";
 import { Link } from "../links/link.ts";
 import type { Address } from "../links/relayed-connection.ts";
 import { loopback, type RealDeps } from "./real-deps.ts";
-import { RealRunError } from "./real-run-error.ts";
 
 /** A member's end of the peer links. */
 export interface Peer {
@@ -17,8 +18,6 @@ export interface Peer {
   readonly peerPort: number;
 }
 
-/** macOS has the lower limit. */
-const maxSocketPathBytes = 103;
 const reversed = { toServer: "toClient", toClient: "toServer", both: "both" } as const;
 
 /** Returns the URL that a member advertises. etcd takes its host and port as a relative path. */
@@ -46,8 +45,11 @@ export class PeerLinks {
 
   /** Accepts connections to a member that is about to start. */
   async listen(member: string): Promise<void> {
-    for (const { to, path, server } of this.#sockets)
-      if (to === member && !server.listening) await once(server.listen(path), "listening");
+    for (const { to, path, server } of this.#sockets) {
+      if (to !== member || server.listening) continue;
+      rmSync(path, { force: true });
+      await withSocketAddress(path, (address) => once(server.listen(address), "listening"));
+    }
   }
 
   /** Refuses connections to a member that is down, so that none reaches its next process. */
@@ -75,8 +77,6 @@ export class PeerLinks {
 
   async #open(from: Peer, to: Peer): Promise<void> {
     const path = join(from.folder, toSocketName(to.name));
-    if (Buffer.byteLength(path) > maxSocketPathBytes)
-      throw new RealRunError(`${path} is too long for a socket. Set TMPDIR to a shorter path.`);
     const { clock, random } = this.#deps;
     const name = { from: from.name, to: to.name };
     const link = new Link({ name, clock, random, readsGrpc: false });

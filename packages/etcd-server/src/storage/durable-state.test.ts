@@ -6,6 +6,10 @@ import { afterEach, beforeEach, test } from "node:test";
 import { startEtcd } from "../start-etcd.ts";
 import { StateFileError } from "./backend/state-file-error.ts";
 
+const posixOnly = {
+  skip: process.platform === "win32" && "depends on POSIX paths, modes or links",
+};
+
 let folder: string;
 beforeEach(() => {
   folder = mkdtempSync(join(tmpdir(), "durable-state-"));
@@ -59,7 +63,7 @@ test("a server that cannot start gives its file up", async () => {
   assert.deepEqual(readdirSync(folder), []);
 });
 
-test("the state is written although its folder was removed meanwhile", async () => {
+test("the state is written although its folder was removed meanwhile", posixOnly, async () => {
   const stateFile = join(folder, "data", "state.db");
   const etcd = await startEtcd(optionsFor(stateFile));
   etcd.core.put({ key: "a", value: "" });
@@ -68,24 +72,32 @@ test("the state is written although its folder was removed meanwhile", async () 
   assert.deepEqual(await keysIn(stateFile), ["a"]);
 });
 
-test("a server whose folder was removed does not replace the state of the next one there", async () => {
-  const stateFile = join(folder, "data", "state.db");
-  const first = await startEtcd(optionsFor(stateFile));
-  rmSync(join(folder, "data"), { recursive: true });
-  const second = await startEtcd(optionsFor(stateFile));
-  second.core.put({ key: "second", value: "" });
-  await assert.rejects(first.stop(), StateFileError);
-  await second.stop();
-  assert.deepEqual(await keysIn(stateFile), ["second"]);
-});
+test(
+  "a server whose folder was removed does not replace the state of the next one there",
+  posixOnly,
+  async () => {
+    const stateFile = join(folder, "data", "state.db");
+    const first = await startEtcd(optionsFor(stateFile));
+    rmSync(join(folder, "data"), { recursive: true });
+    const second = await startEtcd(optionsFor(stateFile));
+    second.core.put({ key: "second", value: "" });
+    await assert.rejects(first.stop(), StateFileError);
+    await second.stop();
+    assert.deepEqual(await keysIn(stateFile), ["second"]);
+  },
+);
 
-test("behind a symbolic link the file that it leads to is written, also when it is missing", async () => {
-  const [link, file] = [join(folder, "link.db"), join(folder, "elsewhere", "state.db")];
-  symlinkSync(file, link);
-  for (const key of ["a", "b"]) {
-    await using etcd = await startEtcd(optionsFor(link));
-    etcd.core.put({ key, value: "" });
-  }
-  assert.equal(lstatSync(link).isSymbolicLink(), true);
-  assert.deepEqual(await keysIn(file), ["a", "b"]);
-});
+test(
+  "behind a symbolic link the file that it leads to is written, also when it is missing",
+  posixOnly,
+  async () => {
+    const [link, file] = [join(folder, "link.db"), join(folder, "elsewhere", "state.db")];
+    symlinkSync(file, link);
+    for (const key of ["a", "b"]) {
+      await using etcd = await startEtcd(optionsFor(link));
+      etcd.core.put({ key, value: "" });
+    }
+    assert.equal(lstatSync(link).isSymbolicLink(), true);
+    assert.deepEqual(await keysIn(file), ["a", "b"]);
+  },
+);

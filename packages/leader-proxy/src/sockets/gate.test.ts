@@ -7,6 +7,10 @@ import { FakeNode, fakeStateSource } from "../testing/fake-cluster.ts";
 import { LeaderTracker } from "../tracker/leader-tracker.ts";
 import { type Gate, startGate } from "./gate.ts";
 
+const posixOnly = {
+  skip: process.platform === "win32" && "depends on how POSIX sockets buffer and reset",
+};
+
 const clock = createRealClock();
 const timings = { checkIntervalMs: 50, checkTimeoutMs: 200, longestBackoffMs: 50 };
 
@@ -101,20 +105,24 @@ test("bytes flow both ways between a client and the leader, and the end of one s
   assert.equal(gate.counters.routed, 1);
 });
 
-test("when the leader changes, connections to the old one are reset at once", async () => {
-  const client = dial();
-  await readUntil(client, "lnd-1:");
-  const failed = once(client, "error");
-  nodes[0].restart();
-  const [error] = (await failed) as [NodeJS.ErrnoException];
-  assert.equal(error.code, "ECONNRESET");
-  assert.equal(gate.counters.cut, 1);
-  nodes[1].setState("RPC_ACTIVE");
-  await tracker.confirm(nodes[1].backend);
-  nodes[1].setState("SERVER_ACTIVE");
-  await switchedTo("lnd-2");
-  assert.equal(await readUntil(dial(), "lnd-2:"), "lnd-2:");
-});
+test(
+  "when the leader changes, connections to the old one are reset at once",
+  posixOnly,
+  async () => {
+    const client = dial();
+    await readUntil(client, "lnd-1:");
+    const failed = once(client, "error");
+    nodes[0].restart();
+    const [error] = (await failed) as [NodeJS.ErrnoException];
+    assert.equal(error.code, "ECONNRESET");
+    assert.equal(gate.counters.cut, 1);
+    nodes[1].setState("RPC_ACTIVE");
+    await tracker.confirm(nodes[1].backend);
+    nodes[1].setState("SERVER_ACTIVE");
+    await switchedTo("lnd-2");
+    assert.equal(await readUntil(dial(), "lnd-2:"), "lnd-2:");
+  },
+);
 
 test("without a leader plain HTTP gets 503 with a body like lnd's, TLS an alert, others an end", async () => {
   nodes[0].restart();
@@ -163,25 +171,29 @@ test("clients beyond the limit are refused, and there is room again when one has
   assert.equal(await readUntil(dial(), "lnd-1:"), "lnd-1:");
 });
 
-test("a half-closed connection is cut when nothing comes on the other half", async () => {
-  const mute = createServer({ allowHalfOpen: true }, (socket) => {
-    socket.on("error", () => {});
-    socket.resume();
-  }).listen(0, "127.0.0.1");
-  await once(mute, "listening");
-  const port = (mute.address() as AddressInfo).port;
-  const other = await startGate({
-    name: "rest",
-    listen: { host: "127.0.0.1", port: 0 },
-    tracker,
-    clock,
-    getAddress: () => `127.0.0.1:${port}`,
-    timings: { halfOpenTimeoutMs: 50 },
-  });
-  const client = connect({ port: Number(other.address.split(":")[1]), allowHalfOpen: true });
-  client.end("x");
-  client.resume();
-  await closed(client);
-  await other.stop();
-  mute.close();
-});
+test(
+  "a half-closed connection is cut when nothing comes on the other half",
+  posixOnly,
+  async () => {
+    const mute = createServer({ allowHalfOpen: true }, (socket) => {
+      socket.on("error", () => {});
+      socket.resume();
+    }).listen(0, "127.0.0.1");
+    await once(mute, "listening");
+    const port = (mute.address() as AddressInfo).port;
+    const other = await startGate({
+      name: "rest",
+      listen: { host: "127.0.0.1", port: 0 },
+      tracker,
+      clock,
+      getAddress: () => `127.0.0.1:${port}`,
+      timings: { halfOpenTimeoutMs: 50 },
+    });
+    const client = connect({ port: Number(other.address.split(":")[1]), allowHalfOpen: true });
+    client.end("x");
+    client.resume();
+    await closed(client);
+    await other.stop();
+    mute.close();
+  },
+);

@@ -11,6 +11,10 @@ import { connectionOptions } from "./connection-options.ts";
 import { globalFlags } from "./global-flags.ts";
 import { parseFlags } from "./parse-flags.ts";
 
+const posixOnly = {
+  skip: process.platform === "win32" && "depends on POSIX paths, modes or links",
+};
+
 const folder = temporaryFolder();
 const dir = folder.path;
 const clock = createVirtualClock(Date.UTC(2026, 0, 1));
@@ -74,14 +78,18 @@ test("a macaroon gets the requested limits", () => {
   assert.match(Buffer.from(farthest.metadata["macaroon"] ?? "", "hex").toString(), /9999-12-31/);
 });
 
-test("--lnddir beats --tlscertpath, which counts only without it; an empty one means the system's", () => {
-  assert.throws(() => options([`--tlscertpath=${dir}/nope`, "-n=regtest", "--lnddir=~/.lnd"]), {
-    message: `could not load global options: could not load TLS cert file: open ${dir}/nope: no such file or directory`,
-  });
-  assert.equal(options([...here, "--tlscertpath=/nope"]).tls?.ca?.toString(), cert);
-  assert.deepEqual(options(["--tlscertpath="], false).tls, {});
-  assert.equal(options(["--insecure"], false).tls, undefined);
-});
+test(
+  "--lnddir beats --tlscertpath, which counts only without it; an empty one means the system's",
+  posixOnly,
+  () => {
+    assert.throws(() => options([`--tlscertpath=${dir}/nope`, "-n=regtest", "--lnddir=~/.lnd"]), {
+      message: `could not load global options: could not load TLS cert file: open ${dir}/nope: no such file or directory`,
+    });
+    assert.equal(options([...here, "--tlscertpath=/nope"]).tls?.ca?.toString(), cert);
+    assert.deepEqual(options(["--tlscertpath="], false).tls, {});
+    assert.equal(options(["--insecure"], false).tls, undefined);
+  },
+);
 
 test("missing files are reported with lncli's texts, in its order", () => {
   const start = "could not load global options: ";

@@ -19,6 +19,8 @@ import type { IncomingPayment } from "../htlc/incoming-payment.ts";
 import type { ReceivePayment, Reply } from "../htlc/lightning-network.ts";
 import { createFolderNetwork } from "./folder-network.ts";
 
+const posixOnly = { skip: process.platform === "win32" && "needs Unix sockets" };
+
 const root = mkdtempSync(join(tmpdir(), "leaderlab-network-"));
 after(() => rmSync(root, { recursive: true }));
 let made = 0;
@@ -38,81 +40,97 @@ const payment: IncomingPayment = {
 const settled: Reply = { outcome: "settled", preimage: "03".repeat(32) };
 const { signal } = new AbortController();
 
-test("a payment and its reply pass from one process to another through the folder", async () => {
-  const folder = newFolder();
-  const [payer, payee] = [1, 2].map(() => createFolderNetwork(folder, createVirtualClock()));
-  assert.equal(await payer?.find(identity), undefined);
-  const seen: IncomingPayment[] = [];
-  const leave = await payee?.join(identity, async (incoming) => {
-    seen.push(incoming);
-    return seen.length === 1 ? settled : { outcome: "refused" };
-  });
-  const receive = await payer?.find(identity);
-  assert.deepEqual(await receive?.(payment, signal), settled);
-  assert.deepEqual(await receive?.(payment, signal), { outcome: "refused" });
-  assert.deepEqual(seen, [payment, payment]);
-  assert.equal(statSync(folder).mode & 0o777, 0o700);
-  leave?.();
-  assert.equal(await payer?.find(identity), undefined);
-  assert.deepEqual(readdirSync(folder), []);
-});
-
-test("the last node to join with a key is found, and the end of the previous one does not remove it", async () => {
-  const folder = newFolder();
-  const network = createFolderNetwork(folder, createVirtualClock());
-  const leaveOld = await network.join(identity, async () => ({ outcome: "refused" }));
-  const leaveNew = await network.join(identity, async () => settled);
-  leaveOld();
-  assert.deepEqual(await (await network.find(identity))?.(payment, signal), settled);
-  leaveNew();
-});
-
-test("a payment is lost when its payee leaves, is replaced or is killed before it replies", async () => {
-  const folder = newFolder();
-  const clock = createVirtualClock();
-  const network = createFolderNetwork(folder, clock);
-  const taken: Deferred<void>[] = [new Deferred(), new Deferred()];
-  let gone = 0;
-  const hold: ReceivePayment = (_payment, ends) => {
-    taken[gone]?.resolve();
-    return new Promise((_resolve, reject) => {
-      ends.addEventListener("abort", () => {
-        gone += 1;
-        reject(ends.reason);
-      });
+test(
+  "a payment and its reply pass from one process to another through the folder",
+  posixOnly,
+  async () => {
+    const folder = newFolder();
+    const [payer, payee] = [1, 2].map(() => createFolderNetwork(folder, createVirtualClock()));
+    assert.equal(await payer?.find(identity), undefined);
+    const seen: IncomingPayment[] = [];
+    const leave = await payee?.join(identity, async (incoming) => {
+      seen.push(incoming);
+      return seen.length === 1 ? settled : { outcome: "refused" };
     });
-  };
-  const leaveFirst = await network.join(identity, hold);
-  const first = (await network.find(identity))?.(payment, signal);
-  await taken[0]?.promise;
-  leaveFirst();
-  assert.deepEqual(await first, { outcome: "lost" });
+    const receive = await payer?.find(identity);
+    assert.deepEqual(await receive?.(payment, signal), settled);
+    assert.deepEqual(await receive?.(payment, signal), { outcome: "refused" });
+    assert.deepEqual(seen, [payment, payment]);
+    assert.equal(statSync(folder).mode & 0o777, 0o700);
+    leave?.();
+    assert.equal(await payer?.find(identity), undefined);
+    assert.deepEqual(readdirSync(folder), []);
+  },
+);
 
-  const leaveSecond = await network.join(identity, hold);
-  const second = (await network.find(identity))?.(payment, signal);
-  await taken[1]?.promise;
-  const leaveThird = await network.join(identity, hold);
-  clock.advance(1000);
-  assert.deepEqual(await second, { outcome: "lost" });
-  leaveSecond();
+test(
+  "the last node to join with a key is found, and the end of the previous one does not remove it",
+  posixOnly,
+  async () => {
+    const folder = newFolder();
+    const network = createFolderNetwork(folder, createVirtualClock());
+    const leaveOld = await network.join(identity, async () => ({ outcome: "refused" }));
+    const leaveNew = await network.join(identity, async () => settled);
+    leaveOld();
+    assert.deepEqual(await (await network.find(identity))?.(payment, signal), settled);
+    leaveNew();
+  },
+);
 
-  const receive = await network.find(identity);
-  leaveThird();
-  assert.deepEqual(await receive?.(payment, signal), { outcome: "lost" });
-});
+test(
+  "a payment is lost when its payee leaves, is replaced or is killed before it replies",
+  posixOnly,
+  async () => {
+    const folder = newFolder();
+    const clock = createVirtualClock();
+    const network = createFolderNetwork(folder, clock);
+    const taken: Deferred<void>[] = [new Deferred(), new Deferred()];
+    let gone = 0;
+    const hold: ReceivePayment = (_payment, ends) => {
+      taken[gone]?.resolve();
+      return new Promise((_resolve, reject) => {
+        ends.addEventListener("abort", () => {
+          gone += 1;
+          reject(ends.reason);
+        });
+      });
+    };
+    const leaveFirst = await network.join(identity, hold);
+    const first = (await network.find(identity))?.(payment, signal);
+    await taken[0]?.promise;
+    leaveFirst();
+    assert.deepEqual(await first, { outcome: "lost" });
 
-test("the socket of a killed node is unused, and the next node replaces it", async () => {
-  const folder = newFolder();
-  const network = createFolderNetwork(folder, createVirtualClock());
-  (await network.join("02cd", async () => settled))();
-  writeFileSync(socketPath(folder), "");
-  assert.equal(await network.find(identity), undefined);
-  const leave = await network.join(identity, async () => settled);
-  assert.notEqual(await network.find(identity), undefined);
-  leave();
-});
+    const leaveSecond = await network.join(identity, hold);
+    const second = (await network.find(identity))?.(payment, signal);
+    await taken[1]?.promise;
+    const leaveThird = await network.join(identity, hold);
+    clock.advance(1000);
+    assert.deepEqual(await second, { outcome: "lost" });
+    leaveSecond();
 
-test("an invalid payment or reply only ends its connection", async () => {
+    const receive = await network.find(identity);
+    leaveThird();
+    assert.deepEqual(await receive?.(payment, signal), { outcome: "lost" });
+  },
+);
+
+test(
+  "the socket of a killed node is unused, and the next node replaces it",
+  posixOnly,
+  async () => {
+    const folder = newFolder();
+    const network = createFolderNetwork(folder, createVirtualClock());
+    (await network.join("02cd", async () => settled))();
+    writeFileSync(socketPath(folder), "");
+    assert.equal(await network.find(identity), undefined);
+    const leave = await network.join(identity, async () => settled);
+    assert.notEqual(await network.find(identity), undefined);
+    leave();
+  },
+);
+
+test("an invalid payment or reply only ends its connection", posixOnly, async () => {
   const folder = newFolder();
   const network = createFolderNetwork(folder, createVirtualClock());
   const leave = await network.join(identity, async () => settled);
@@ -142,44 +160,48 @@ test("a folder with a path that is too long for sockets is refused with the limi
   assert.match(outcome.outcome === "exit" ? outcome.stderr.join() : "", /at most \d+ bytes/);
 });
 
-test("a payment with one invalid part is ignored, and invalid optional parts are dropped", async () => {
-  const folder = newFolder();
-  const seen: IncomingPayment[] = [];
-  const timeout: Reply = { outcome: "refused", detail: "MPP_INVOICE_TIMEOUT" };
-  const network = createFolderNetwork(folder, createVirtualClock());
-  const leave = await network.join(identity, async (incoming) => {
-    seen.push(incoming);
-    return timeout;
-  });
-  const receive = (await network.find(identity)) ?? assert.fail("no payee");
-  const send = (changes: object) => receive({ ...payment, ...changes }, signal);
-  for (const changes of [
-    { hash: "01" },
-    { paymentAddr: "02" },
-    { amountMsat: -1n },
-    { htlc: { chanId: "x" } },
-    { htlc: { chanId: "1", htlcIndex: 0.5 } },
-  ]) {
-    assert.deepEqual(await send(changes), { outcome: "lost" });
-  }
-  const { hash, amountMsat, amp, records } = payment;
-  const bare = { paymentAddr: "", totalMsat: "x", htlc: { chanId: "1" } };
-  for (const changes of [
-    { amp: { ...amp, setId: "" }, records: {} },
-    { amp: { ...amp, share: "" }, records: { x: "00" } },
-    { amp: { ...amp, childIndex: -1 }, records: { 1: 1 } },
-  ]) {
-    assert.deepEqual(await send({ ...bare, ...changes, wireRecords: records }), timeout);
-  }
-  const htlc = { chanId: "1", htlcIndex: 0, acceptHeight: 0, expiryHeight: 0 };
-  assert.deepEqual(
-    seen,
-    Array(3).fill({ hash, paymentAddr: "", amountMsat, htlc, wireRecords: records }),
-  );
-  leave();
-});
+test(
+  "a payment with one invalid part is ignored, and invalid optional parts are dropped",
+  posixOnly,
+  async () => {
+    const folder = newFolder();
+    const seen: IncomingPayment[] = [];
+    const timeout: Reply = { outcome: "refused", detail: "MPP_INVOICE_TIMEOUT" };
+    const network = createFolderNetwork(folder, createVirtualClock());
+    const leave = await network.join(identity, async (incoming) => {
+      seen.push(incoming);
+      return timeout;
+    });
+    const receive = (await network.find(identity)) ?? assert.fail("no payee");
+    const send = (changes: object) => receive({ ...payment, ...changes }, signal);
+    for (const changes of [
+      { hash: "01" },
+      { paymentAddr: "02" },
+      { amountMsat: -1n },
+      { htlc: { chanId: "x" } },
+      { htlc: { chanId: "1", htlcIndex: 0.5 } },
+    ]) {
+      assert.deepEqual(await send(changes), { outcome: "lost" });
+    }
+    const { hash, amountMsat, amp, records } = payment;
+    const bare = { paymentAddr: "", totalMsat: "x", htlc: { chanId: "1" } };
+    for (const changes of [
+      { amp: { ...amp, setId: "" }, records: {} },
+      { amp: { ...amp, share: "" }, records: { x: "00" } },
+      { amp: { ...amp, childIndex: -1 }, records: { 1: 1 } },
+    ]) {
+      assert.deepEqual(await send({ ...bare, ...changes, wireRecords: records }), timeout);
+    }
+    const htlc = { chanId: "1", htlcIndex: 0, acceptHeight: 0, expiryHeight: 0 };
+    assert.deepEqual(
+      seen,
+      Array(3).fill({ hash, paymentAddr: "", amountMsat, htlc, wireRecords: records }),
+    );
+    leave();
+  },
+);
 
-test("a payment with a number that does not fit its RPC field is dropped", async () => {
+test("a payment with a number that does not fit its RPC field is dropped", posixOnly, async () => {
   const folder = newFolder();
   const network = createFolderNetwork(folder, createVirtualClock());
   const leave = await network.join(identity, async () => settled);
@@ -199,7 +221,7 @@ test("a payment with a number that does not fit its RPC field is dropped", async
   );
 });
 
-test("a payer that keeps sending after its payment is disconnected", async () => {
+test("a payer that keeps sending after its payment is disconnected", posixOnly, async () => {
   const folder = newFolder();
   const network = createFolderNetwork(folder, createVirtualClock());
   const leave = await network.join(identity, () => new Promise(() => {}));
@@ -212,7 +234,7 @@ test("a payer that keeps sending after its payment is disconnected", async () =>
   assert.ok(megabytes < 8);
 });
 
-test("a connection that sends no payment is closed after 10 seconds", async () => {
+test("a connection that sends no payment is closed after 10 seconds", posixOnly, async () => {
   const folder = newFolder();
   const clock = createVirtualClock();
   const network = createFolderNetwork(folder, clock);
@@ -226,21 +248,25 @@ test("a connection that sends no payment is closed after 10 seconds", async () =
   leave();
 });
 
-test("a folder that others have tampered with fails a join cleanly, and never a leave", async () => {
-  const folder = newFolder();
-  const network = createFolderNetwork(folder, createVirtualClock());
-  const leave = await network.join(identity, async () => settled);
-  rmSync(socketPath(folder));
-  symlinkSync(socketPath(folder), socketPath(folder));
-  assert.doesNotThrow(leave);
+test(
+  "a folder that others have tampered with fails a join cleanly, and never a leave",
+  posixOnly,
+  async () => {
+    const folder = newFolder();
+    const network = createFolderNetwork(folder, createVirtualClock());
+    const leave = await network.join(identity, async () => settled);
+    rmSync(socketPath(folder));
+    symlinkSync(socketPath(folder), socketPath(folder));
+    assert.doesNotThrow(leave);
 
-  rmSync(socketPath(folder));
-  mkdirSync(socketPath(folder));
-  await assert.rejects(network.join(identity, async () => settled));
-  assert.deepEqual(readdirSync(folder), [identity.slice(0, 20)]);
-});
+    rmSync(socketPath(folder));
+    mkdirSync(socketPath(folder));
+    await assert.rejects(network.join(identity, async () => settled));
+    assert.deepEqual(readdirSync(folder), [identity.slice(0, 20)]);
+  },
+);
 
-test("a file in place of the folder gives an error that says what to do", async () => {
+test("a file in place of the folder gives an error that says what to do", posixOnly, async () => {
   const folder = newFolder();
   writeFileSync(folder, "");
   await assert.rejects(

@@ -2,7 +2,7 @@ import { renameSync, rmSync, statSync, unlinkSync } from "node:fs";
 import { createServer, type Server, type Socket } from "node:net";
 import { join } from "node:path";
 import type { Clock } from "@leaderlab/clock";
-import { requireUnixSockets } from "@leaderlab/files";
+import { requirePosix } from "@leaderlab/files/system";
 import { makeFolder, socketNameDigits } from "@leaderlab/lnd-node";
 import type { LightningNetwork } from "../htlc/lightning-network.ts";
 import { PaymentFailures } from "../htlc/payment-failures.ts";
@@ -24,7 +24,7 @@ export function createFolderNetwork(folder: string, clock: Clock): LightningNetw
   return {
     failures: new PaymentFailures(),
     async join(identity, receive) {
-      requireUnixSockets("a Lightning network in a folder");
+      requirePosix("a Lightning network in a folder");
       createNetworkFolder(folder);
       const path = socketPath(identity);
       const connections = new Set<Socket>();

@@ -5,6 +5,10 @@ import { parseLndConfig } from "./config.ts";
 import { ConfigError } from "./config-error.ts";
 import { appDir, systemEnvironment } from "./environment.ts";
 
+const posixOnly = {
+  skip: process.platform === "win32" && "depends on POSIX paths, modes or links",
+};
+
 const homeDir = "/home/ann";
 
 test("lnd's folder is where each system keeps application data", () => {
@@ -20,7 +24,7 @@ test("the home folder is the user's, whatever $HOME says", () => {
   assert.equal(environment.homeDir, userInfo().homedir);
 });
 
-test("a configuration file without an end is refused, and not only left out", () => {
+test("a configuration file without an end is refused, and not only left out", posixOnly, () => {
   const message = "open /dev/zero: too large: the limit is 1 MiB";
   assert.throws(() => systemEnvironment().readTextFile("/dev/zero"), new ConfigError(message));
   const argv = ["--configfile=/dev/zero", "--bitcoin.regtest"];

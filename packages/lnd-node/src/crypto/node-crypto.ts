@@ -5,7 +5,6 @@
 import {
   createCipheriv,
   createDecipheriv,
-  createECDH,
   createHash,
   createHmac,
   scrypt,
@@ -46,12 +45,7 @@ export function hmacSha512(key: Uint8Array, data: Uint8Array): Buffer {
   return createHmac("sha512", key).update(data).digest();
 }
 
-/** Returns the compressed secp256k1 public key for a private key. */
-export function publicKeyOf(privateKey: Uint8Array): Buffer {
-  const curve = createECDH("secp256k1");
-  curve.setPrivateKey(privateKey);
-  return curve.getPublicKey(null, "compressed");
-}
+export { publicKeyOf } from "./public-key.ts";
 
 /** Encrypts with AES-256-GCM. Returns the ciphertext followed by a 16-byte tag. */
 export function encryptAesGcm(key: Uint8Array, nonce: Uint8Array, plaintext: Uint8Array): Buffer {

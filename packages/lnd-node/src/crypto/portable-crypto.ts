@@ -1,6 +1,5 @@
 /** The browser version of `node-crypto.ts`, with identical results. */
 import { gcm } from "@noble/ciphers/aes.js";
-import { secp256k1 } from "@noble/curves/secp256k1.js";
 import { hmac } from "@noble/hashes/hmac.js";
 import { scryptAsync } from "@noble/hashes/scrypt.js";
 import { sha256 as nobleSha256, sha512 } from "@noble/hashes/sha2.js";
@@ -8,6 +7,7 @@ import type { DeriveKey } from "./derive-key.ts";
 import type { Sha256 } from "./node-crypto.ts";
 
 export type { Sha256 } from "./node-crypto.ts";
+export { publicKeyOf } from "./public-key.ts";
 
 const toBytes = (chunk: Uint8Array | string) =>
   typeof chunk === "string" ? Buffer.from(chunk) : chunk;
@@ -36,11 +36,6 @@ export function hmacSha256(key: Uint8Array | string, data: Uint8Array): Buffer {
 /** HMAC with SHA-512. */
 export function hmacSha512(key: Uint8Array, data: Uint8Array): Buffer {
   return Buffer.from(hmac(sha512, key, data));
-}
-
-/** Returns the compressed secp256k1 public key for a private key. */
-export function publicKeyOf(privateKey: Uint8Array): Buffer {
-  return Buffer.from(secp256k1.getPublicKey(privateKey));
 }
 
 /** Encrypts with AES-256-GCM. Returns the ciphertext followed by a 16-byte tag. */

@@ -17,6 +17,14 @@ function cacheKey(signature: Buffer, recoveryId: number, digest: Buffer): string
   return Buffer.concat([Buffer.of(recoveryId), signature, digest]).toString("latin1");
 }
 
+/**
+ * Returns the compressed secp256k1 public key for a private key. It avoids node:crypto, which lacks
+ * this curve in Bun.
+ */
+export function publicKeyOf(privateKey: Uint8Array): Buffer {
+  return Buffer.from(secp256k1.getPublicKey(privateKey));
+}
+
 /** Verifies a 64-byte signature over a digest with a public key. */
 export function verifyDigest(signature: Buffer, digest: Buffer, publicKey: Buffer): boolean {
   try {

@@ -9,6 +9,10 @@ import { openFileStore } from "./file-store.ts";
 import { DatabaseError, type KeyValueStore } from "./key-value-store.ts";
 import type { StoreDisk } from "./store-disk.ts";
 
+const posixOnly = {
+  skip: process.platform === "win32" && "depends on POSIX paths, modes or links",
+};
+
 let folder: string;
 let path: string;
 beforeEach(() => {
@@ -50,11 +54,15 @@ test("committed data is there when the file is opened again, binary keys include
   assert.equal(await withStore((store) => store.update((tx) => tx.get(key))), undefined);
 });
 
-test("only its owner may read the file, and nothing else is left beside it", async () => {
-  await withStore((store) => store.update(async (tx) => tx.put(key, key)));
-  assert.equal(statSync(path).mode & 0o777, 0o600);
-  assert.deepEqual(readdirSync(join(folder, "deep")), ["wallet.db"]);
-});
+test(
+  "only its owner may read the file, and nothing else is left beside it",
+  posixOnly,
+  async () => {
+    await withStore((store) => store.update(async (tx) => tx.put(key, key)));
+    assert.equal(statSync(path).mode & 0o777, 0o600);
+    assert.deepEqual(readdirSync(join(folder, "deep")), ["wallet.db"]);
+  },
+);
 
 test("a transaction whose work throws changes nothing", async () => {
   await withStore(async (store) => {
@@ -265,4 +273,26 @@ test("a file's size stays proportional to its content, and the cost to the write
   const length = (await disk.read(path))?.length ?? 0;
   assert.ok(length < 10 * 10 * value.length, `${length} bytes`);
   assert.ok(disk.bytesWritten < 3 * 400 * value.length, `${disk.bytesWritten} bytes`);
+});
+
+test("a log that cannot be replaced stays in use, and the user is told", async (t) => {
+  const disk = new MemoryDisk();
+  const notices: string[] = [];
+  const onNotice = (text: string) => notices.push(text);
+  const store = await openFileStore(path, {
+    clock: createVirtualClock(),
+    timeoutMs: 1,
+    disk,
+    onNotice,
+  });
+  t.mock.method(disk, "rename", async () => {
+    throw Object.assign(new Error("in use"), { code: "EPERM" });
+  });
+  for (const digit of "0123456789") await put(store, "key", digit.repeat(20_000));
+  await store.close();
+  assert.match(
+    notices[0] ?? "",
+    /not be compacted: .*wallet\.db: operation not permitted\. No data is lost/,
+  );
+  assert.deepEqual(await withStore(readContents, disk), { key: "9".repeat(20_000) });
 });

@@ -16,7 +16,7 @@ import { inlineDisk, realDisk, type StoreDisk } from "./store-disk.ts";
 export interface FileStoreOptions extends LockOptions {
   /** The file system to use. Default: the real one. */
   readonly disk?: StoreDisk;
-  /** Called with a warning for the user if the file may be missing transactions. */
+  /** Called with a warning for the user if the file may be missing transactions, or cannot be compacted. */
   readonly onNotice?: ((text: string) => void) | undefined;
   /**
    * Syncs up to `delayMs` after a transaction instead of before it resolves. Transactions still

@@ -26,6 +26,13 @@ interface OpenFile {
   readonly compactAtLength: number;
 }
 
+interface LogSettings {
+  readonly disk: StoreDisk;
+  readonly path: string;
+  readonly onNotice: (text: string) => void;
+  readonly defersSync: boolean;
+}
+
 /** An open log and its content. */
 export interface OpenedLog {
   readonly log: LogFile;
@@ -35,7 +42,7 @@ export interface OpenedLog {
 /**
  * Opens or creates a log, and converts it if it has an older format. Rejects with a `DatabaseError`
  * for a corrupt file, which is left unchanged. `onNotice` receives a warning for the user if the
- * file may be missing transactions. With `defersSync`, appends are not synced until `sync` is called.
+ * file may be missing transactions, or cannot be compacted. With `defersSync`, appends are not synced until `sync` is called.
  */
 export async function openLogFile(
   disk: StoreDisk,
@@ -43,15 +50,15 @@ export async function openLogFile(
   onNotice: (text: string) => void = () => {},
   defersSync = false,
 ): Promise<OpenedLog> {
+  const settings = { disk, path, onNotice, defersSync };
   try {
     // Remove any partial file that a crash left behind during compaction.
     await disk.remove(temporaryPath(path));
     const bytes = await disk.read(path);
-    if (bytes !== undefined && !isLegacyJson(bytes))
-      return await openLog(disk, path, bytes, onNotice, defersSync);
+    if (bytes !== undefined && !isLegacyJson(bytes)) return await openLog(settings, bytes);
     const entries = SortedEntries.from(bytes === undefined ? new Map() : readLegacyJson(bytes));
     const file = await writeCompacted(disk, path, entries);
-    return { log: new LogFile(disk, path, file, defersSync), entries };
+    return { log: new LogFile(settings, file), entries };
   } catch (error) {
     const text =
       error instanceof CorruptLogError
@@ -70,8 +77,12 @@ export class LogFile {
   readonly #disk: StoreDisk;
   readonly #path: string;
   readonly #defersSync: boolean;
-  /** The error of a deferred sync. The kernel may have dropped data, so no append can follow. */
-  #syncError: unknown;
+  readonly #onNotice: (text: string) => void;
+  /**
+   * The error after which no append can follow: a deferred sync failed, so the kernel may have dropped
+   * data, or the file could not be reopened.
+   */
+  #fatalError: unknown;
   #file: StoreFile;
   #end: LogEnd;
   #compactAtLength: number;
@@ -82,7 +93,8 @@ export class LogFile {
   /** Whether a failed write may have left bytes after the end of the log. */
   #hasPartialWrite = false;
 
-  constructor(disk: StoreDisk, path: string, file: OpenFile, defersSync = false) {
+  constructor({ disk, path, onNotice, defersSync }: LogSettings, file: OpenFile) {
+    this.#onNotice = onNotice;
     this.#defersSync = defersSync;
     this.#disk = disk;
     this.#path = path;
@@ -95,7 +107,7 @@ export class LogFile {
   async append(writes: Writes): Promise<void> {
     const { bytes, end } = writeTransaction(writes, this.#end);
     try {
-      if (this.#syncError !== undefined) throw this.#syncError;
+      if (this.#fatalError !== undefined) throw this.#fatalError;
       await this.#discardPartialWrite();
       this.#hasPartialWrite = true;
       await this.#file.write(bytes, this.#end.length);
@@ -120,17 +132,30 @@ export class LogFile {
     if (this.#end.length < this.#compactAtLength) return;
     this.#compactAtLength = compactAtLength(estimateLength(entries));
     if (this.#end.length < this.#compactAtLength) return;
+    let isClosed = false;
     try {
-      const next = await writeCompacted(this.#disk, this.#path, entries);
-      const previous = this.#file;
+      // Windows cannot replace a file that is open.
+      const next = await writeCompacted(this.#disk, this.#path, entries, () => {
+        isClosed = true;
+        return this.#file.close();
+      });
       this.#file = next.file;
       this.#end = next.end;
       this.#compactAtLength = next.compactAtLength;
       this.#isDirectorySynced = false;
       this.#hasPartialWrite = false;
-      await previous.close();
-    } catch {
+    } catch (error) {
       this.#compactAtLength = compactAtLength(this.#end.length);
+      if (isClosed) await this.#reopen();
+      this.#onNotice(boltTexts.notCompacted(goFileError("write", this.#path, error)));
+    }
+  }
+
+  async #reopen(): Promise<void> {
+    try {
+      this.#file = await this.#disk.open(this.#path);
+    } catch (error) {
+      this.#fatalError = error;
     }
   }
 
@@ -140,7 +165,7 @@ export class LogFile {
       await this.#file.sync();
       await this.#storeLength().catch(() => {});
     } catch (error) {
-      this.#syncError = error;
+      this.#fatalError = error;
     }
   }
 
@@ -164,13 +189,8 @@ export class LogFile {
   }
 }
 
-async function openLog(
-  disk: StoreDisk,
-  path: string,
-  bytes: Buffer,
-  onNotice: (text: string) => void,
-  defersSync: boolean,
-): Promise<OpenedLog> {
+async function openLog(settings: LogSettings, bytes: Buffer): Promise<OpenedLog> {
+  const { disk, path, onNotice, defersSync } = settings;
   const values = new Map<string, Buffer>();
   const apply = (writes: Writes) => {
     for (const [name, value] of writes) {
@@ -185,7 +205,7 @@ async function openLog(
       onNotice(boltTexts.unfinished(path, end.length, await saveBackup(disk, path, bytes)));
     }
     const converted = await writeCompacted(disk, path, entries);
-    return { log: new LogFile(disk, path, converted, defersSync), entries };
+    return { log: new LogFile(settings, converted), entries };
   }
   const file = await disk.open(path);
   try {
@@ -195,7 +215,7 @@ async function openLog(
     throw error;
   }
   const openFile = { file, end, compactAtLength: compactAtLength(estimateLength(entries)) };
-  return { log: new LogFile(disk, path, openFile, defersSync), entries };
+  return { log: new LogFile(settings, openFile), entries };
 }
 
 /** Saves a copy of a file that may have been truncated, and returns the copy's path. */
@@ -216,6 +236,7 @@ async function writeCompacted(
   disk: StoreDisk,
   path: string,
   entries: SortedEntries,
+  beforeRename?: () => Promise<void>,
 ): Promise<OpenFile> {
   const temporary = temporaryPath(path);
   const file = await disk.create(temporary);
@@ -231,6 +252,7 @@ async function writeCompacted(
     const length = writeLength(end.length);
     await file.write(length.bytes, length.offset);
     await file.sync();
+    await beforeRename?.();
     await disk.rename(temporary, path);
     return { file, end, compactAtLength: compactAtLength(end.length) };
   } catch (error) {

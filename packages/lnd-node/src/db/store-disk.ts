@@ -1,8 +1,9 @@
 import { writeSync } from "node:fs";
-import { type FileHandle, open, rename, rm } from "node:fs/promises";
+import { type FileHandle, open, rm } from "node:fs/promises";
 import { dirname } from "node:path";
 import { setImmediate as nextTurn } from "node:timers/promises";
 import { readDatabaseFile } from "@leaderlab/files";
+import { renameOver, syncData, syncFolder } from "@leaderlab/files/system";
 
 /** The file operations that a store needs. Methods reject with node:fs errors, including `code`. */
 export interface StoreDisk {
@@ -12,6 +13,7 @@ export interface StoreDisk {
   open(path: string): Promise<StoreFile>;
   /** Creates or truncates a file that only its owner can read. */
   create(path: string): Promise<StoreFile>;
+  /** On Windows it fails while `to` is open. */
   rename(from: string, to: string): Promise<void>;
   /** Removes a file if it exists. */
   remove(path: string): Promise<void>;
@@ -41,16 +43,9 @@ export const realDisk: StoreDisk = {
   },
   open: async (path) => storeFile(await open(path, "r+")),
   create: async (path) => storeFile(await open(path, "w", 0o600)),
-  rename,
+  rename: async (from, to) => renameOver(from, to),
   remove: (path) => rm(path, { force: true }),
-  async syncDirectory(path) {
-    const folder = await open(dirname(path), "r");
-    try {
-      await folder.sync();
-    } finally {
-      await folder.close();
-    }
-  },
+  syncDirectory: (path) => syncFolder(dirname(path)),
 };
 
 /**
@@ -114,7 +109,7 @@ function storeFile(file: FileHandle): StoreFile {
       }
     },
     truncate: (length) => file.truncate(length),
-    sync: () => file.datasync(),
+    sync: () => syncData(file.fd),
     close: () => file.close(),
   };
 }

@@ -8,6 +8,10 @@ import { createSystemRandom, createVirtualClock } from "@leaderlab/clock";
 import { connectEtcd } from "./etcd-connection.ts";
 import { loadTlsFiles } from "./tls-files.ts";
 
+const posixOnly = {
+  skip: process.platform === "win32" && "depends on POSIX paths, modes or links",
+};
+
 const dayMs = 86_400_000;
 const startMs = Date.UTC(2026, 0, 1);
 
@@ -38,7 +42,7 @@ async function load(options: { atMs?: number; autoRefresh?: boolean; extraIps?: 
   return { files, lines, certificate: new X509Certificate(files.cert), config };
 }
 
-test("the files are created at the first start and reused at the next one", async () => {
+test("the files are created at the first start and reused at the next one", posixOnly, async () => {
   const first = await load();
   assert.deepEqual(first.lines, [
     "Generating TLS certificates...",

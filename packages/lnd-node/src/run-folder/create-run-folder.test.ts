@@ -15,6 +15,10 @@ import { after, test } from "node:test";
 import { createRunFolder, removeRunFolders } from "./create-run-folder.ts";
 import { currentProcessIdentity, type ProcessIdentity } from "./process-identity.ts";
 
+const posixOnly = {
+  skip: process.platform === "win32" && "depends on POSIX paths, modes or links",
+};
+
 const before = process.env["TMPDIR"];
 const place = mkdtempSync(join(tmpdir(), "run-folder-test-"));
 process.env["TMPDIR"] = place;
@@ -44,14 +48,18 @@ test("a process that must end at once removes all its folders", () => {
   assert.deepEqual(folders.map(existsSync), [false, false]);
 });
 
-test("a run's folder is its user's alone, and what a killed process left is removed", () => {
-  const gone = [left("leaderlab-a", ended), left("leaderlab-scenario-b", ended)];
-  const folder = createRunFolder("held");
-  assert.match(folder, /\/leaderlab-held-\w{6}$/);
-  assert.deepEqual(gone.map(existsSync), [false, false]);
-  createRunFolder();
-  assert.ok(existsSync(folder), "this process has not ended");
-});
+test(
+  "a run's folder is its user's alone, and what a killed process left is removed",
+  posixOnly,
+  () => {
+    const gone = [left("leaderlab-a", ended), left("leaderlab-scenario-b", ended)];
+    const folder = createRunFolder("held");
+    assert.match(folder, /\/leaderlab-held-\w{6}$/);
+    assert.deepEqual(gone.map(existsSync), [false, false]);
+    createRunFolder();
+    assert.ok(existsSync(folder), "this process has not ended");
+  },
+);
 
 test("another process that has got the id of the killed one does not keep its folder", {
   skip: own.began === "" && "this system does not say when a process began",
@@ -76,14 +84,18 @@ test("a folder that is not surely left by a run stays", () => {
   for (const path of kept) assert.ok(existsSync(join(path, "tls.key")), path);
 });
 
-test("a place that cannot be used is named, with the variable that names another one", () => {
-  process.env["TMPDIR"] = join(place, "no", "where");
-  assert.throws(
-    () => createRunFolder(),
-    /no\/where cannot be used: ENOENT.*set TMPDIR to use another/,
-  );
-  process.env["TMPDIR"] = place;
-});
+test(
+  "a place that cannot be used is named, with the variable that names another one",
+  posixOnly,
+  () => {
+    process.env["TMPDIR"] = join(place, "no", "where");
+    assert.throws(
+      () => createRunFolder(),
+      /no\/where cannot be used: ENOENT.*set TMPDIR to use another/,
+    );
+    process.env["TMPDIR"] = place;
+  },
+);
 
 test("a folder from before a reboot is removed, unless its owner's file cannot be trusted", {
   skip: own.boot === "" && "this system has no boot id",

@@ -1,6 +1,7 @@
 import { lstatSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
+import { isPrivate, isWindows } from "@leaderlab/files/system";
 import { currentProcessIdentity, hasExited, type ProcessIdentity } from "./process-identity.ts";
 
 const prefix = "leaderlab-";
@@ -30,7 +31,7 @@ export function createRunFolder(purpose?: string): string {
   } catch (error) {
     if (path !== undefined) rmSync(path, { recursive: true, force: true });
     const { message } = error as Error;
-    const hint = "set TMPDIR to use another folder for temporary files";
+    const hint = `set ${isWindows() ? "TEMP" : "TMPDIR"} to use another folder for temporary files`;
     throw Object.assign(error as Error, {
       message: `${parent} cannot be used: ${message}; ${hint}`,
     });
@@ -66,18 +67,15 @@ function isStale(path: string): boolean {
   try {
     const folder = lstatSync(path);
     const file = join(path, ownerFile);
-    if (!folder.isDirectory() || !isOwnedByUser(folder) || (folder.mode & 0o022) !== 0)
-      return false;
+    if (!folder.isDirectory() || !isPrivate(folder)) return false;
     const owner = lstatSync(file);
-    if (!owner.isFile() || !isOwnedByUser(owner) || owner.size > maxOwnerBytes) return false;
+    if (!owner.isFile() || !isPrivate(owner) || owner.size > maxOwnerBytes) return false;
     const identity: unknown = JSON.parse(readFileSync(file, "utf8"));
     return isIdentity(identity) && hasExited(identity);
   } catch {
     return false;
   }
 }
-
-const isOwnedByUser = ({ uid }: { readonly uid: number }) => uid === (process.getuid?.() ?? uid);
 
 function isIdentity(value: unknown): value is ProcessIdentity {
   if (typeof value !== "object" || value === null) return false;

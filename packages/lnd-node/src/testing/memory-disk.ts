@@ -9,7 +9,10 @@ interface MemoryFile {
 /** An injected fault: the disk fills up halfway through a write, or the power fails. */
 export type DiskFault = "full" | "off";
 
-/** An in-memory disk for tests. It counts writes, can fill up, and can lose unsynced data. */
+/**
+ * An in-memory disk for tests. It counts writes, can fill up, and can lose unsynced data. Like Windows,
+ * it cannot replace an open file.
+ */
 export class MemoryDisk implements StoreDisk {
   /** The number of operations so far, not counting reads and closes. */
   steps = 0;
@@ -18,6 +21,7 @@ export class MemoryDisk implements StoreDisk {
   fault: { readonly step: number; readonly kind: DiskFault } | undefined;
   #names = new Map<string, MemoryFile>();
   #syncedNames = new Map<string, MemoryFile>();
+  readonly #openFiles = new Set<MemoryFile | undefined>();
 
   /**
    * Returns the disk as it is after a power failure. `survived` selects whether unsynced contents
@@ -64,6 +68,7 @@ export class MemoryDisk implements StoreDisk {
     this.#step();
     const file = this.#names.get(from);
     if (file === undefined) throw systemError("ENOENT");
+    if (this.#openFiles.has(this.#names.get(to))) throw systemError("EPERM");
     this.#names.set(to, file);
     this.#names.delete(from);
   }
@@ -79,8 +84,10 @@ export class MemoryDisk implements StoreDisk {
   }
 
   #open(file: MemoryFile): StoreFile {
+    this.#openFiles.add(file);
     return {
       write: async (bytes, offset) => {
+        if (!this.#openFiles.has(file)) throw systemError("EBADF");
         const half = Buffer.from(bytes.subarray(0, bytes.length >>> 1));
         const write = (part: Uint8Array) => {
           const length = Math.max(file.visible.length, offset + part.length);
@@ -101,7 +108,7 @@ export class MemoryDisk implements StoreDisk {
         this.#step();
         file.synced = file.visible;
       },
-      close: async () => {},
+      close: async () => void this.#openFiles.delete(file),
     };
   }
 

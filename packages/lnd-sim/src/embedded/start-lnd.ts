@@ -74,7 +74,7 @@ export interface Lnd extends ClockControl, AsyncDisposable {
   readonly grpcHost: string;
   /** @deprecated Use `grpcHost`. This is the same port on 127.0.0.1. */
   readonly rpcAddress: string;
-  /** The REST URL, `https://127.0.0.1:PORT`. */
+  /** The REST URL, `https://127.0.0.1:PORT`, or `http://…` with `--no-rest-tls`. */
   readonly restUrl: string;
   /** The TLS certificate in PEM format. */
   readonly cert: string;
@@ -196,7 +196,7 @@ export async function startLabNode(
       name,
       grpcHost: toGrpcHost(node.ports.rpc),
       rpcAddress: node.ports.rpc,
-      restUrl: `https://${node.ports.rest}`,
+      restUrl: `${node.config.rest.isTls ? "https" : "http"}://${node.ports.rest}`,
       cert,
       certPath: node.config.tls.certPath,
       get macaroon() {

@@ -20,6 +20,8 @@ export interface LabStoreOptions {
   readonly height?: number | undefined;
   /** Runs before each write. If it throws, the store fails as it would on a full disk. */
   readonly beforeWrite?: () => void;
+  /** @internal Receives warnings for the user. */
+  readonly onNotice?: (text: string) => void;
 }
 
 const ledgerPrefix = "ledger/";
@@ -76,10 +78,15 @@ export class LabStore {
    * a corrupt file unchanged.
    */
   static async open(path: string, options: LabStoreOptions): Promise<LabStore> {
-    const { clock, realClock } = options;
+    const { clock, realClock, onNotice } = options;
     const { Ledger } = await import("@leaderlab/ledger");
     const deferredSync = { clock: realClock, delayMs: syncDelayMs };
-    const file = await openFileStore(path, { clock: realClock, timeoutMs: 1, deferredSync });
+    const file = await openFileStore(path, {
+      clock: realClock,
+      timeoutMs: 1,
+      deferredSync,
+      onNotice,
+    });
     try {
       const ledger = new Ledger(
         () => clock.unixNow(),

@@ -4,6 +4,7 @@ import { join } from "node:path";
 import type { Clock } from "@leaderlab/clock";
 import type { Cluster, Timeline } from "@leaderlab/cluster";
 import { waitUntilGone } from "@leaderlab/cluster/processes";
+import { requirePosix } from "@leaderlab/files/system";
 import { RaceError } from "../model/race-error.ts";
 import type { WorkMarkers } from "../model/work-lines.ts";
 import type { Harness } from "../schedule/harness.ts";
@@ -42,6 +43,7 @@ export interface LiveHarness extends Harness {
 
 /** Starts etcd or connects to the backend, and starts the LAB_WORK server. If that fails, nothing is left running. */
 export async function startLiveHarness(options: LiveHarnessOptions): Promise<LiveHarness> {
+  requirePosix("a race");
   const { backend, clock, lines, onLine } = options;
   const server = await openServer(options);
   const record = new RaceRecord(clock);

@@ -12,26 +12,32 @@ import { startRace } from "../start-race.ts";
 import { LeaseOwners } from "./lease-owners.ts";
 import { startLiveHarness } from "./live-harness.ts";
 
-test("each copy gets its own rendered templates and ports, and keeps them when it restarts", async () => {
-  const text = "{name} {port} {port-2} {port-3} {other} {template}";
-  const templates = [
-    { path: "conf/app.yml", text },
-    { path: "b.yml", text: "{port-2}" },
-  ];
-  await using race = await startRace({ templates, env: { SECOND: "b.yml" } });
-  const script = 'echo "$(cat "$0") $(echo "$1" | cut -d= -f2) $(cat "$SECOND")"';
-  const run = () => race.run("sh", "-c", script, "conf/app.yml", "--config=conf/app.yml");
-  const [first, second] = [await run(), await run()];
-  const lines = [await first.awaitLine("copy"), await second.awaitLine("copy")];
-  for (const line of lines)
-    assert.match(line, /^(copy-\d) \d+ (\d+) \d+ \{other\} (\S+\/\1\/app\.yml) \3 \2$/);
-  assert.equal(new Set(lines.flatMap((line) => line.split(" ").slice(1, 4))).size, 6);
-  await first.kill();
-  await first.start();
-  assert.match(await first.awaitLine("copy"), /^copy-1 \d+ (\d+) .* \1$/);
-});
+const posixOnly = { skip: process.platform === "win32" && "needs a POSIX shell and its tools" };
 
-test("a program that cannot start is reported with the real cause", async (t) => {
+test(
+  "each copy gets its own rendered templates and ports, and keeps them when it restarts",
+  posixOnly,
+  async () => {
+    const text = "{name} {port} {port-2} {port-3} {other} {template}";
+    const templates = [
+      { path: "conf/app.yml", text },
+      { path: "b.yml", text: "{port-2}" },
+    ];
+    await using race = await startRace({ templates, env: { SECOND: "b.yml" } });
+    const script = 'echo "$(cat "$0") $(echo "$1" | cut -d= -f2) $(cat "$SECOND")"';
+    const run = () => race.run("sh", "-c", script, "conf/app.yml", "--config=conf/app.yml");
+    const [first, second] = [await run(), await run()];
+    const lines = [await first.awaitLine("copy"), await second.awaitLine("copy")];
+    for (const line of lines)
+      assert.match(line, /^(copy-\d) \d+ (\d+) \d+ \{other\} (\S+\/\1\/app\.yml) \3 \2$/);
+    assert.equal(new Set(lines.flatMap((line) => line.split(" ").slice(1, 4))).size, 6);
+    await first.kill();
+    await first.start();
+    assert.match(await first.awaitLine("copy"), /^copy-1 \d+ (\d+) .* \1$/);
+  },
+);
+
+test("a program that cannot start is reported with the real cause", posixOnly, async (t) => {
   const folder = mkdtempSync(join(tmpdir(), "leaderlab-programs-"));
   t.after(() => rmSync(folder, { recursive: true }));
   await using race = await startRace();
@@ -75,31 +81,35 @@ test("a daemon whose parent has exited is frozen and killed with its copy", {
   while (readState() !== "Z") await clock.sleep(5);
 });
 
-test("a reset in flight lets the server execute the request, and spares a connection without one", async (t) => {
-  const requests: string[] = [];
-  const server = createServer((socket) => {
-    socket.on("error", () => {}).write("hello");
-    socket.on("data", (bytes) => requests.push(String(bytes)) && socket.write("done"));
-  });
-  await once(server.listen(0, "127.0.0.1"), "listening");
-  t.after(() => server.close());
-  const backend = `127.0.0.1:${(server.address() as AddressInfo).port}`;
-  const harness = await startLiveHarness({ backend, etcdMembers: 1, clock: createRealClock() });
-  t.after(() => harness.close());
-  const copy = await harness.addCopy({ command: ["echo", "{backend-port}"] });
-  const printed = new Promise<void>((resolve) => copy.onChange(resolve));
-  await Promise.all([copy.start(), printed]);
-  let resets = 0;
-  copy.resetRequests(() => resets++);
-  const client = connect(Number(copy.lines[0]?.text), "127.0.0.1");
-  await once(client, "data");
-  assert.equal(resets, 0);
-  client.write("renew");
-  await assert.rejects(once(client, "data"), { code: "ECONNRESET" });
-  assert.deepEqual([requests, resets], [["renew"], 1]);
-});
+test(
+  "a reset in flight lets the server execute the request, and spares a connection without one",
+  posixOnly,
+  async (t) => {
+    const requests: string[] = [];
+    const server = createServer((socket) => {
+      socket.on("error", () => {}).write("hello");
+      socket.on("data", (bytes) => requests.push(String(bytes)) && socket.write("done"));
+    });
+    await once(server.listen(0, "127.0.0.1"), "listening");
+    t.after(() => server.close());
+    const backend = `127.0.0.1:${(server.address() as AddressInfo).port}`;
+    const harness = await startLiveHarness({ backend, etcdMembers: 1, clock: createRealClock() });
+    t.after(() => harness.close());
+    const copy = await harness.addCopy({ command: ["echo", "{backend-port}"] });
+    const printed = new Promise<void>((resolve) => copy.onChange(resolve));
+    await Promise.all([copy.start(), printed]);
+    let resets = 0;
+    copy.resetRequests(() => resets++);
+    const client = connect(Number(copy.lines[0]?.text), "127.0.0.1");
+    await once(client, "data");
+    assert.equal(resets, 0);
+    client.write("renew");
+    await assert.rejects(once(client, "data"), { code: "ECONNRESET" });
+    assert.deepEqual([requests, resets], [["renew"], 1]);
+  },
+);
 
-test("etcd can fail the requests of a single copy", async (t) => {
+test("etcd can fail the requests of a single copy", posixOnly, async (t) => {
   const harness = await startLiveHarness({ etcdMembers: 1, clock: createRealClock() });
   t.after(() => harness.close());
   const addCopy = async () => {
@@ -119,7 +129,7 @@ test("etcd can fail the requests of a single copy", async (t) => {
   assert.deepEqual(await getStatuses(), [200, 200]);
 });
 
-test("a program is not blamed for idling once its backend has gone away", async (t) => {
+test("a program is not blamed for idling once its backend has gone away", posixOnly, async (t) => {
   const sockets: Socket[] = [];
   const server = createServer((socket) => sockets.push(socket.on("error", () => {}).resume()));
   await once(server.listen(0, "127.0.0.1"), "listening");

@@ -223,7 +223,10 @@ export class LabManager implements LabControl {
       return result;
     });
     this.#queue = done.catch(() => {});
-    return done;
+    return done.catch((error) => {
+      const problem = this.#nodes.deps.stored?.explainFailure(error);
+      throw problem === undefined ? error : conflict(problem);
+    });
   }
 }
 

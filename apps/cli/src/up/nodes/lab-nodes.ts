@@ -189,7 +189,7 @@ export class LabNodes {
       ...layout.resolve(settings),
       flags: new SecretMasker().maskCommand(settings.flags ?? []),
       grpcHost: toGrpcHost(atPort(node.rpcAddress, rpcPort)),
-      restUrl: `https://${atPort(node.restAddress, restPort)}`,
+      restUrl: atPort(node.restUrl, restPort),
       lndDir: dirname(tlsCertPath),
       certPath: tlsCertPath,
       macaroonPath,

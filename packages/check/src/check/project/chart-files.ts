@@ -1,7 +1,7 @@
 import { existsSync } from "node:fs";
-import { basename, dirname, join } from "node:path";
 import { type CheckReport, isSkipped } from "../../model/check-report.ts";
 import { quoteForShell } from "../../report/conclusion.ts";
+import { basename, dirname, join } from "./host-path.ts";
 
 /** The chart that a path belongs to. */
 export interface ChartPart {

@@ -1,9 +1,9 @@
-import { dirname, isAbsolute, join, relative } from "node:path";
 import { interpolate, readEnvFile } from "../../formats/manifests/compose/compose-variables.ts";
 import { SourceError } from "../../model/files/source-error.ts";
 import type { SourceText } from "../../model/files/source-text.ts";
 import { yamlRoots } from "../../model/files/yaml-document.ts";
 import { itemsAt, nodeAt, textAt, type YamlNode } from "../../model/files/yaml-node.ts";
+import { dirname, isAbsolute, join, relative } from "./host-path.ts";
 import { toLocalPath } from "./render-job.ts";
 import { readLocalFile } from "./sibling-reader.ts";
 

@@ -1,6 +1,6 @@
 import { readdirSync, statSync } from "node:fs";
-import { join } from "node:path";
 import { goReadError } from "@leaderlab/golang";
+import { join } from "./host-path.ts";
 
 /** The maximum number of files that are read from one folder tree. */
 const maxFiles = 20_000;

@@ -1,5 +1,5 @@
 import { readFile, stat } from "node:fs/promises";
-import { dirname, relative } from "node:path";
+import { toPortablePath } from "@leaderlab/files/system";
 import { goReadError } from "@leaderlab/golang";
 import { isBlank } from "../../model/files/is-blank.ts";
 import { SourceError } from "../../model/files/source-error.ts";
@@ -7,6 +7,7 @@ import { maxSourceBytes, tooLarge } from "../../model/files/source-limit.ts";
 import { sourceOf } from "../../model/files/source-of.ts";
 import type { SourceText } from "../../model/files/source-text.ts";
 import { walkPath } from "./expand-path.ts";
+import { dirname, relative } from "./host-path.ts";
 import { findRoot, refuseOutwardLink } from "./outward-links.ts";
 import type { LoadedSources, LoadFailure, RenderOptions } from "./render-sources.ts";
 import { renderSources } from "./render-sources.ts";
@@ -35,7 +36,7 @@ export async function loadPaths(
   };
   const folders: string[] = [];
   const links: string[] = [];
-  for (const path of paths) {
+  for (const path of paths.map(toPortablePath)) {
     try {
       const { files, isFolder } = walkPath(path, (link) => {
         if (deploymentNamePattern.test(relative(path, link))) links.push(link);

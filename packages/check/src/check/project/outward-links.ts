@@ -1,5 +1,5 @@
 import { type Dirent, lstatSync, readdirSync, realpathSync, statSync } from "node:fs";
-import { dirname, isAbsolute, join, relative, resolve, sep } from "node:path";
+import { dirname, isAbsolute, join, relative, resolve } from "./host-path.ts";
 
 /** The maximum number of entries that are searched for links in one chart. */
 const maxEntries = 100_000;
@@ -7,7 +7,7 @@ const maxEntries = 100_000;
 /** Returns whether a path is a folder or below it, without resolving links. */
 export function isInside(folder: string, path: string): boolean {
   const route = relative(folder, path);
-  return route !== ".." && !route.startsWith(`..${sep}`) && !isAbsolute(route);
+  return route !== ".." && !route.startsWith("../") && !isAbsolute(route);
 }
 
 /** Returns the folder that links must stay in: the outermost checked one that contains `folder`, or else `folder` itself. */
@@ -25,7 +25,7 @@ export function refuseOutwardLink(path: string, root: string): string | undefine
   let current = boundary;
   try {
     const realBoundary = realpathSync(boundary);
-    for (const name of relative(boundary, path).split(sep)) {
+    for (const name of relative(boundary, path).split("/")) {
       current = join(current, name);
       if (current === boundary || !lstatSync(current).isSymbolicLink()) continue;
       if (isInside(realBoundary, realpathSync(current))) continue;

@@ -1,8 +1,8 @@
 import { existsSync } from "node:fs";
-import { basename, dirname, join, relative } from "node:path";
 import { deploysLnd } from "../../model/files/relevance.ts";
 import type { SourceText } from "../../model/files/source-text.ts";
 import { expandPath } from "./expand-path.ts";
+import { basename, dirname, join, relative } from "./host-path.ts";
 import { findRoot, isInside, refuseOutwardLinkBelow } from "./outward-links.ts";
 import type { HelmOptions, RenderJob, RenderPlan } from "./render-job.ts";
 import { toLocalPath } from "./render-job.ts";
@@ -82,7 +82,7 @@ function findLoadedFiles(
     ({ file, isInFolder }) =>
       isInFolder === true &&
       isInside(chart, file) &&
-      prefixes.some((prefix) => relative(chart, file).replaceAll("\\", "/").startsWith(prefix)),
+      prefixes.some((prefix) => relative(chart, file).startsWith(prefix)),
   );
 }
 

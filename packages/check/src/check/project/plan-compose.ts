@@ -1,4 +1,3 @@
-import { basename, dirname } from "node:path";
 import { isComposeNeeded } from "../../formats/manifests/compose/compose-keys.ts";
 import { readCompose } from "../../formats/manifests/compose/read-compose.ts";
 import { mentionsLnd } from "../../model/files/mentions-lnd.ts";
@@ -8,6 +7,7 @@ import type { SourceText } from "../../model/files/source-text.ts";
 import { yamlRoots } from "../../model/files/yaml-document.ts";
 import { itemsAt, nodeAt, textAt } from "../../model/files/yaml-node.ts";
 import { findComposeReferences, withRelativePaths } from "./compose-paths.ts";
+import { basename, dirname } from "./host-path.ts";
 import { findRoot, refuseOutwardLinks } from "./outward-links.ts";
 import type { RenderJob, RenderPlan } from "./render-job.ts";
 import { toLocalPath } from "./render-job.ts";

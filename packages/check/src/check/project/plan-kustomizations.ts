@@ -1,10 +1,10 @@
 import { existsSync } from "node:fs";
-import { basename, dirname, join } from "node:path";
 import { mentionsLnd } from "../../model/files/mentions-lnd.ts";
 import { deploysLnd } from "../../model/files/relevance.ts";
 import type { SourceText } from "../../model/files/source-text.ts";
 import { yamlRoots } from "../../model/files/yaml-document.ts";
 import { textAt, type YamlNode } from "../../model/files/yaml-node.ts";
+import { basename, dirname, join } from "./host-path.ts";
 import { findRoot, refuseOutwardLinks } from "./outward-links.ts";
 import type { RenderJob, RenderPlan } from "./render-job.ts";
 import { toLocalPath } from "./render-job.ts";

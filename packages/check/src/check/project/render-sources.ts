@@ -1,14 +1,14 @@
-import { resolve } from "node:path";
 import type { SourceText } from "../../model/files/source-text.ts";
 import { Redactor } from "../../model/secrets/redactor.ts";
 import { quoteForShell } from "../../report/conclusion.ts";
 import type { CheckSettings } from "../check-settings.ts";
+import { resolve } from "./host-path.ts";
 import { planCharts } from "./plan-charts.ts";
 import { planComposeProjects } from "./plan-compose.ts";
 import { planKustomizations } from "./plan-kustomizations.ts";
 import type { HelmOptions, RenderJob } from "./render-job.ts";
 import type { Argv } from "./run-tool.ts";
-import { findProgram, runTool } from "./run-tool.ts";
+import { findTool, runTool } from "./run-tool.ts";
 
 /** Options for `renderSources`. */
 export interface RenderOptions
@@ -110,7 +110,7 @@ async function render(
       hasRun: false,
     };
   for (const argv of commands) {
-    const path = findProgram(argv[0]);
+    const path = findTool(argv[0]);
     if (path === undefined) continue;
     // Docker may be installed without its compose plugin.
     if (argv[0] === "docker" && "error" in (await runTool([path, "compose", "version"], signal)))

@@ -1,7 +1,7 @@
 import { execFile } from "node:child_process";
-import { accessSync, constants, statSync } from "node:fs";
 import { devNull } from "node:os";
-import { delimiter, isAbsolute, join } from "node:path";
+import { delimiter, isAbsolute } from "node:path";
+import { findProgram } from "@leaderlab/files/system";
 import { maxSourceBytes, tooLarge } from "../../model/files/source-limit.ts";
 
 /** A program and its arguments. */
@@ -51,18 +51,8 @@ function listPathFolders(): readonly string[] {
 }
 
 /** Returns the absolute path of a program on the PATH, or undefined if it is not installed. */
-export function findProgram(program: string): string | undefined {
-  const name = process.platform === "win32" ? `${program}.exe` : program;
-  return listPathFolders()
-    .map((folder) => join(folder, name))
-    .find((path) => {
-      try {
-        accessSync(path, constants.X_OK);
-        return statSync(path).isFile();
-      } catch {
-        return false;
-      }
-    });
+export function findTool(program: string): string | undefined {
+  return findProgram(program, listPathFolders());
 }
 
 /** Runs helm, kustomize or compose without a shell. Rejects only with the signal's reason. */

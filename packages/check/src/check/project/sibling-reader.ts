@@ -1,8 +1,8 @@
 import { readdirSync, readFileSync, statSync } from "node:fs";
-import { dirname, isAbsolute, join } from "node:path";
 import { SourceError } from "../../model/files/source-error.ts";
 import { maxSourceBytes } from "../../model/files/source-limit.ts";
 import type { SourceText } from "../../model/files/source-text.ts";
+import { dirname, isAbsolute, join } from "./host-path.ts";
 import { findRoot, refuseOutwardLink } from "./outward-links.ts";
 
 /** Where the symbolic links of a project may lead. */

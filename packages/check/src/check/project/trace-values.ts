@@ -1,9 +1,9 @@
-import { join, normalize, relative } from "node:path";
 import type { CheckReport } from "../../model/check-report.ts";
 import type { SourceText } from "../../model/files/source-text.ts";
 import { yamlRoots } from "../../model/files/yaml-document.ts";
 import { findEntry, nodeAt } from "../../model/files/yaml-node.ts";
 import type { Finding } from "../../model/finding.ts";
+import { join, relative } from "./host-path.ts";
 import type { HelmOptions } from "./render-job.ts";
 import { readLocalFile } from "./sibling-reader.ts";
 
@@ -16,8 +16,7 @@ export function traceValues(
   inputs: readonly SourceText[],
   { values = [], set = [] }: HelmOptions,
 ): CheckReport {
-  const findInput = (path: string) =>
-    inputs.find(({ file }) => normalize(file) === normalize(path));
+  const findInput = (path: string) => inputs.find(({ file }) => join(file) === join(path));
   const defaults = findInput(join(report.target, "values.yaml"));
   const overrides = values.flatMap((file) => readLocalFile(file) ?? []).reverse();
   // A file that cannot be read again, such as a pipe, may set any value.

@@ -1,5 +1,6 @@
-import { chmodSync, cpSync, mkdirSync, symlinkSync } from "node:fs";
+import { chmodSync, cpSync, lstatSync, mkdirSync } from "node:fs";
 import { join } from "node:path";
+import { linkFolder } from "@leaderlab/files/system";
 
 /** The directory in which lnd keeps each network's macaroons. */
 const networksDir = "data/chain/bitcoin";
@@ -22,13 +23,13 @@ export function clientPaths(lndDir: string) {
  */
 export function makeLndFolder(lndDir: string, templateDir?: string): void {
   mkdirSync(lndDir, { recursive: true, mode: 0o700 });
+  // Copying a link would need a privilege on Windows.
+  const filter = (path: string) => !lstatSync(path).isSymbolicLink();
   if (templateDir !== undefined)
-    cpSync(templateDir, lndDir, { recursive: true, preserveTimestamps: true });
+    cpSync(templateDir, lndDir, { recursive: true, preserveTimestamps: true, filter });
   chmodSync(lndDir, 0o700);
   mkdirSync(join(lndDir, networksDir), { recursive: true, mode: 0o700 });
-  for (const network of otherNetworks) {
-    if (templateDir === undefined) symlinkSync(nodeNetwork, join(lndDir, networksDir, network));
-  }
+  for (const network of otherNetworks) linkFolder(nodeNetwork, join(lndDir, networksDir, network));
 }
 
 /** Copies only the certificate and key from another folder. */

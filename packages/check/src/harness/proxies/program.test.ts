@@ -4,24 +4,33 @@ import { test } from "node:test";
 import { createVirtualClock } from "@leaderlab/clock";
 import { validate } from "./program.ts";
 
+const posixOnly = { skip: process.platform === "win32" && "needs a POSIX shell and its tools" };
+
 function startValidation(name: string, ...args: readonly string[]) {
   const clock = createVirtualClock();
-  const program = { name, debianPackage: "proxy" };
+  const program = { name };
   return { clock, done: validate(program, { args, folder: tmpdir() }, { file: "a.cfg", clock }) };
 }
 
-test("a configuration check that hangs is stopped and reported as a timeout", async () => {
-  const { clock, done } = startValidation("sleep", "600");
-  const rejection = assert.rejects(done, /sleep did not finish validating a\.cfg within 60 s/);
-  await clock.advance(60_000);
-  await rejection;
-});
+test(
+  "a configuration check that hangs is stopped and reported as a timeout",
+  posixOnly,
+  async () => {
+    const { clock, done } = startValidation("sleep", "600");
+    const rejection = assert.rejects(done, /sleep did not finish validating a\.cfg within 60 s/);
+    await clock.advance(60_000);
+    await rejection;
+  },
+);
 
-test("a configuration check that fails is reported with its output", async () => {
+test("a configuration check that fails is reported with its output", posixOnly, async () => {
   const { done } = startValidation("sh", "-c", "echo unknown keyword >&2; exit 1");
   await assert.rejects(done, /a\.cfg.*: unknown keyword$/);
 });
 
-test("a proxy that is not installed is reported with its package", async () => {
-  await assert.rejects(startValidation("leaderlab-no-such-proxy").done, /apt-get install proxy/);
+test("a proxy that is not installed is reported with its package", posixOnly, async () => {
+  await assert.rejects(
+    startValidation("leaderlab-no-such-proxy").done,
+    /is not installed: .*leaderlab-no-such-proxy/,
+  );
 });

@@ -1,12 +1,11 @@
 import { type ChildProcess, spawn } from "node:child_process";
 import { type Clock, formatSeconds } from "@leaderlab/clock";
+import { getInstallHint } from "@leaderlab/files/system";
 import { ProxyError } from "./proxy-error.ts";
 
 /** A proxy executable on this machine. */
 export interface Program {
   readonly name: string;
-  /** The Debian package that provides it. */
-  readonly debianPackage: string;
 }
 
 /** Options for starting a program. */
@@ -31,7 +30,7 @@ export class RunningProgram {
   #output = "";
   #hasExited = false;
 
-  constructor({ name, debianPackage }: Program, { args, folder, env = {} }: ProgramOptions) {
+  constructor({ name }: Program, { args, folder, env = {} }: ProgramOptions) {
     const childEnv = { ...process.env, ...env, PATH: searchPath(), HOME: folder };
     this.#child = spawn(name, args, {
       cwd: folder,
@@ -49,7 +48,7 @@ export class RunningProgram {
         this.#hasExited = true;
         reject(
           error.code === "ENOENT"
-            ? new ProxyError(`${name} is not installed: apt-get install ${debianPackage}`)
+            ? new ProxyError(`${name} is not installed: ${getInstallHint(name)}`)
             : new ProxyError(`${name} cannot be started: ${error.message}`),
         );
       });

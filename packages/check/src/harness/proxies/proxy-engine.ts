@@ -17,6 +17,8 @@ export interface ProxyEngine {
    * "nginx.conf …".
    */
   readonly onlyRead?: { readonly pattern: RegExp; readonly reason: string };
+  /** Whether a configuration can only check nodes that all use the same ports. Default: false. */
+  needsSharedPorts?(source: SourceText): boolean;
   /**
    * Returns the parts of a configuration that must be adapted to the test cluster. Throws a
    * SourceError.

@@ -10,7 +10,12 @@ test("a system with only 127.0.0.1 gets advice that works for a random subnet", 
     throw Object.assign(new Error("listen failed"), { code: "EADDRNOTAVAIL" });
   });
   await assert.rejects(
-    startProxyLab({ clock: createRealClock(), random: createSeededRandom(1), folder: "unused" }),
-    /no address 127\.[\d.]+, which a node needs\. Run the check on Linux, or pass --lint-only/,
+    startProxyLab({
+      clock: createRealClock(),
+      random: createSeededRandom(1),
+      folder: "unused",
+      sharesPorts: true,
+    }),
+    /no address 127\.[\d.]+, which a node needs, because .*\. Run the check on Linux, or pass --lint-only/,
   );
 });

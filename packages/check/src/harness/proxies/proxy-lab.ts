@@ -35,11 +35,10 @@ export interface ProxyLabOptions {
   readonly folder: string;
   /** Number of nodes, unless their addresses are given in `places`. Default: 3. */
   readonly nodes?: number | undefined;
-  /**
-   * The nodes' addresses. Default: distinct addresses in 127.0.0.0/8, all with the same two free
-   * ports.
-   */
+  /** The nodes' addresses. Default: free ports of 127.0.0.1. */
   readonly places?: readonly NodeAddresses[];
+  /** @internal Gives the nodes the same ports on distinct loopback addresses, which only Linux has. */
+  readonly sharesPorts?: boolean;
 }
 
 /** The nodes' election timings. Kept short so that failovers are quick. */
@@ -55,7 +54,8 @@ const startTimeoutMs = 60_000;
 /** Starts the nodes and waits until the first one serves. Rejects with a ProxyError when it cannot. */
 export async function startProxyLab(options: ProxyLabOptions): Promise<ProxyLab> {
   const { clock, random, folder } = options;
-  const places = options.places ?? (await pickAddresses(random, options.nodes ?? 3));
+  const pick = options.sharesPorts ? pickHosts : pickPorts;
+  const places = options.places ?? (await pick(random, Math.min(options.nodes ?? 3, maxNodes)));
   const cluster = await startCluster({
     clock,
     random,
@@ -112,19 +112,23 @@ function getListenAddress(places: readonly NodeAddresses[], index: number) {
 /** More nodes would take longer without showing anything new. */
 const maxNodes = 10;
 
-/**
- * Picks distinct loopback addresses with the same ports, as on separate machines. Health checks
- * often use one port for all servers.
- */
-async function pickAddresses(random: Random, count: number): Promise<readonly NodeAddresses[]> {
+async function pickPorts(random: Random, count: number): Promise<readonly NodeAddresses[]> {
+  const first = await findFreePort({ count: 2 * count, random });
+  return Array.from({ length: count }, (_, index) => ({
+    host: "127.0.0.1",
+    grpcPort: first + index,
+    restPort: first + count + index,
+  }));
+}
+
+async function pickHosts(random: Random, count: number): Promise<readonly NodeAddresses[]> {
   const subnet = `127.${64 + (random.nextUint32() % 64)}.${1 + (random.nextUint32() % 254)}`;
-  const hosts = Array.from(
-    { length: Math.min(count, maxNodes) },
-    (_, index) => `${subnet}.${index + 1}`,
-  );
-  // Only Linux has all of 127.0.0.0/8, and adding an alias cannot help, because the subnet is random.
+  const hosts = Array.from({ length: count }, (_, index) => `${subnet}.${index + 1}`);
+  // Adding an alias cannot help, because the subnet is random.
   const grpcPort = await findFreePort({ hosts, random }).catch(({ message }: Error) => {
-    throw new ProxyError(`${message}. Run the check on Linux, or pass --lint-only`);
+    throw new ProxyError(
+      `${message}, because the proxy checks the same port on every node. Run the check on Linux, or pass --lint-only`,
+    );
   });
   const restPort = await findFreePort({ hosts, random });
   return hosts.map((host) => ({ host, grpcPort, restPort }));

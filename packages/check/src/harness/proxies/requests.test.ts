@@ -4,6 +4,10 @@ import { type AddressInfo, createServer, type Socket } from "node:net";
 import { type TestContext, test } from "node:test";
 import { openRest } from "./requests.ts";
 
+const posixOnly = {
+  skip: process.platform === "win32" && "depends on how POSIX sockets buffer and reset",
+};
+
 /** Sends a request to a server that answers with `reply`. Resets the connection, and waits for the client to notice. */
 async function resetAfter(t: TestContext, reply: string): Promise<Error | null> {
   const server = createServer().listen(0, "127.0.0.1");
@@ -24,13 +28,13 @@ async function resetAfter(t: TestContext, reply: string): Promise<Error | null> 
   return socket.errored;
 }
 
-test("a reset after a WebSocket upgrade is not an uncaught error", async (t) => {
+test("a reset after a WebSocket upgrade is not an uncaught error", posixOnly, async (t) => {
   const reply =
     "HTTP/1.1 101 Switching Protocols\r\nConnection: Upgrade\r\nUpgrade: websocket\r\n\r\n";
   assert.match(String(await resetAfter(t, reply)), /ECONNRESET/);
 });
 
-test("a reset in the middle of a response is not an uncaught error", async (t) => {
+test("a reset in the middle of a response is not an uncaught error", posixOnly, async (t) => {
   const reply = "HTTP/1.1 200 OK\r\nContent-Length: 10\r\n\r\n";
   assert.match(String(await resetAfter(t, reply)), /ECONNRESET/);
 });

@@ -8,14 +8,16 @@ import { guessProtocol } from "./guess-protocol.ts";
 import type { ProxyEngine } from "./proxy-engine.ts";
 import { rewriteForLab } from "./rewrite-for-lab.ts";
 
-/** Rewrites a file for nodes n1 and n2 (gRPC on 1, REST on 2). The text comes back with single spaces. */
-async function rewritten(engine: ProxyEngine, text: string, idleScale = 1) {
+const hosts = ["n1", "n2"].map((host) => ({ host, grpcPort: 1, restPort: 2 }));
+
+/** Rewrites a file, by default for nodes n1 and n2 (gRPC on 1, REST on 2). The text comes back with single spaces. */
+async function rewritten(engine: ProxyEngine, text: string, idleScale = 1, nodes = hosts) {
   let port = 100;
   const config = await rewriteForLab(
     engine,
     { file: "f", text },
     {
-      nodes: ["n1", "n2"].map((host) => ({ host, grpcPort: 1, restPort: 2 })),
+      nodes,
       leaderProxy: { host: "gate", grpcPort: 3, restPort: 4, adminPort: 5 },
       certificate: { cert: "CERT", key: "KEY", both: "BOTH" },
       nodeCertificates: "NODES",
@@ -60,9 +62,9 @@ listen lnd_rest
   const expected = `global maxconn 9
     frontend in bind 127.0.0.1:101 ssl crt BOTH default_backend lnd
     frontend shop bind 127.0.0.1:102 stats enable default_backend web
-    backend lnd http-check connect port 2 http-check expect ! string port 1
+    backend lnd http-check connect http-check expect ! string port 1
     server a n1:1 check port 8080
-    server b n2:1 ca-file NODES verify required verifyhost localhost
+    server b n2:1 ca-file NODES verify required verifyhost localhost port 2
     backend web server w 127.0.0.1:1
     listen lnd_rest bind 127.0.0.1:103 server b n2:2 server a n1:2`;
   assert.equal(text, words(expected.replace("8080", "8080 port 2")));
@@ -187,4 +189,50 @@ test("Caddy's copy has no admin port, and serves TLS where the site did", async 
     ["a:80", false],
     ["a:81", true],
   ]);
+});
+
+test("nodes that share a host are each checked on their own port", async () => {
+  const nodes = [1, 2].map((index) => ({ host: "h", grpcPort: 10 + index, restPort: 20 + index }));
+  const listServers = async (lines: string) => {
+    const config = `backend lnd; ${lines}`.replaceAll("; ", "\n ");
+    const { text } = await rewritten(haproxyEngine, config, 1, nodes);
+    return text.replace(/^backend lnd | frontend .*/g, "");
+  };
+  await assertRows(listServers, [
+    [
+      "http-check connect port 8080 ssl; server a a:10009 check; server b b:10009 check",
+      "http-check connect ssl server a h:11 check port 21 server b h:12 check port 22",
+    ],
+    [
+      "http-check connect default port 8080; server a a:10009 ssl",
+      "http-check connect default server a h:11 ssl check-ssl port 21",
+    ],
+    [
+      "server-template s 2 lnd:10009 check port 8080",
+      "server s1 h:11 check port 8080 port 21 server s2 h:12 check port 8080 port 22",
+    ],
+    [
+      "server a a:10009 port 8080; server b b:10009",
+      "server a h:11 port 8080 port 21 server b h:12",
+    ],
+  ]);
+  const twoPorts =
+    "backend lnd\n http-check connect\n http-check connect port 8080\n server a a:10009";
+  assert.equal(haproxyEngine.needsSharedPorts?.({ file: "f", text: twoPorts }), true);
+  assert.match(
+    (await rewritten(haproxyEngine, twoPorts)).text,
+    /connect port 2 server a n1:1 front/,
+  );
+  const onlyPort = await rewritten(
+    caddyEngine,
+    ":81\nreverse_proxy lnd:8080 {\nhealth_port 8080\n}",
+  );
+  assert.ok(onlyPort.text.endsWith("{ health_uri / }"), onlyPort.text);
+  const caddyfile = (port: number) =>
+    `:81\nreverse_proxy lnd-1:${port} lnd-2:${port} {\nhealth_uri /v1/state\nhealth_port 8080\n}`;
+  const { text } = await rewritten(caddyEngine, caddyfile(8080), 1, nodes);
+  assert.ok(text.endsWith("reverse_proxy h:21 h:22 { health_uri /v1/state }"), text);
+  const needsSharedPorts = (port: number) =>
+    caddyEngine.needsSharedPorts?.({ file: "f", text: caddyfile(port) });
+  assert.deepEqual([8080, 10_009].map(needsSharedPorts), [false, true]);
 });

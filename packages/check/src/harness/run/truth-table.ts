@@ -1,4 +1,5 @@
 import { setMaxListeners } from "node:events";
+import { requirePosix } from "@leaderlab/files/system";
 import type { HeldState, ProbeRun, StateVerdict, TruthTable } from "../../model/check-report.ts";
 import { expectationsOf } from "../../model/deployment/expectations.ts";
 import type { Probe } from "../../model/deployment/probe.ts";
@@ -64,6 +65,7 @@ export async function truthTable(
       await runNetworkProbeInAllStates(action, getSharedNodePool()),
       options,
     );
+  requirePosix("a real shell", "Leave out --shell to use the virtual one.");
   const { lncli } = options;
   const shells = options.shells?.length ? options.shells : (["dash"] as const);
   const { command } = action;

@@ -37,6 +37,7 @@ export class HostLinks {
   readonly #clientLink: Link;
   #etcdLink: Link | undefined;
   #etcdRelay: Relay | undefined;
+  #isEtcdDown = false;
   /** The etcd address given in the node's flags. */
   #etcdHost = "";
   /** The relays in front of the node's ports. They keep their addresses across restarts. */
@@ -105,10 +106,12 @@ export class HostLinks {
 
   /** Makes the etcd relay refuse connections while etcd is down. */
   closeEtcdRelay(): void {
+    this.#isEtcdDown = true;
     this.#etcdRelay?.shut();
   }
 
   async openEtcdRelay(): Promise<void> {
+    this.#isEtcdDown = false;
     await this.#etcdRelay?.open();
   }
 
@@ -178,6 +181,7 @@ export class HostLinks {
     if (this.#etcdLink === undefined || this.#etcdRelay !== undefined) return;
     const to = parseAddress(this.#etcdHost);
     this.#etcdRelay = await this.#etcdLink.startRelay({ to: () => to });
+    if (this.#isEtcdDown) this.#etcdRelay.shut();
   }
 
   async #openPort(

@@ -10,6 +10,10 @@ import type { CertificateRequest } from "@leaderlab/rpc/certificate";
 import { startCluster } from "../../cluster/cluster.ts";
 import { LabCertificate } from "./lab-certificate.ts";
 
+const posixOnly = {
+  skip: process.platform === "win32" && "depends on POSIX paths, modes or links",
+};
+
 const dayMs = 86_400_000;
 const startMs = Date.UTC(2026, 0, 1);
 
@@ -81,7 +85,7 @@ test("a node with names or a duration that no certificate has gets its own", asy
   assert.notEqual((await lab.create(request, startMs)).cert, cert);
 });
 
-test("--tlscertpath and --tlskeypath have their effect on a node of a lab", async () => {
+test("--tlscertpath and --tlskeypath have their effect on a node of a lab", posixOnly, async () => {
   const own = [`--tlscertpath=${folder}/own.cert`, `--tlskeypath=${folder}/own.key`];
   const cluster = await startCluster({
     clock: createRealClock(),

@@ -23,6 +23,8 @@ export class ProgramLinks {
   readonly #deps: ProgramLinksDeps;
   /** Each program's relays, keyed by the etcd address that they forward to. */
   readonly #relays = new Map<string, ReadonlyMap<string, Relay>>();
+  /** The addresses of the members that are down. `undefined` stands for all of them. */
+  readonly #down = new Set<string | undefined>();
 
   constructor(deps: ProgramLinksDeps) {
     this.#deps = deps;
@@ -56,7 +58,9 @@ export class ProgramLinks {
     for (const { address } of etcd) {
       const { hostname: host, port } = new URL(`http://${address}`);
       const to = { host: host.replace(/^\[|\]$/g, ""), port: Number(port || 80) };
-      relays.set(address, await programLink.startRelay({ to: () => to }));
+      const relay = await programLink.startRelay({ to: () => to });
+      relays.set(address, relay);
+      if (this.#down.has(address) || this.#down.has(undefined)) relay.shut();
     }
     return {
       name,
@@ -97,13 +101,15 @@ export class ProgramLinks {
     return relay ? [`${scheme}://${relay.address.host}:${relay.address.port}`] : [];
   };
 
-  /** Refuses connections to the etcd at `address`, or to all members if it is omitted. */
+  /** Refuses connections to the etcd at `address`, or to all members if it is omitted, also on links that are opened later. */
   shut(address?: string): void {
+    this.#down.add(address);
     for (const relay of this.#relaysTo(address)) relay.shut();
   }
 
   /** Reverts `shut`. */
   async reopen(address?: string): Promise<void> {
+    this.#down.delete(address);
     for (const relay of this.#relaysTo(address)) await relay.open();
   }
 

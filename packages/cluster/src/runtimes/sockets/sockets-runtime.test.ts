@@ -18,6 +18,10 @@ import { ProgramLinks } from "./program-links.ts";
 import { SocketsRuntime, type SocketsRuntimeOptions } from "./sockets-runtime.ts";
 import { SocketsTime, type SocketsTimeOptions } from "./sockets-time.ts";
 
+const posixOnly = {
+  skip: process.platform === "win32" && "depends on POSIX paths, modes or links",
+};
+
 const timeout = 120_000;
 const folder = mkdtempSync(join(tmpdir(), "leaderlab-runtime-"));
 after(() => rmSync(folder, { recursive: true }));
@@ -122,24 +126,28 @@ function runtimeWith(options: Partial<SocketsRuntimeOptions> = {}): SocketsRunti
   });
 }
 
-test("hosts get consecutive ports or free ones, and password files that only their owner can read", () => {
-  const own = join(folder, "new", "lab");
-  const fixed = runtimeWith({ folder: own, rpcPort: 10_009, restPort: 8080 });
-  const plan = { unlockPassword: "secret" };
-  const listen = { host: "0.0.0.0", rpcPort: 1, restPort: 2 };
-  const hosts = [
-    fixed.createHost("a", 2, plan),
-    runtimeWith().createHost("b", 2, plan),
-    fixed.createHost("c", 3, { ...plan, listen }),
-  ];
-  assert.deepEqual(
-    hosts.map(({ rpcAddress, restAddress }) => `${rpcAddress} ${restAddress}`),
-    ["127.0.0.1:10011 127.0.0.1:8082", "127.0.0.1:0 127.0.0.1:0", "0.0.0.0:1 0.0.0.0:2"],
-  );
-  const file = hosts[0]?.passwordFile ?? "";
-  assert.equal(readFileSync(file, "utf8"), "secret\n");
-  assert.deepEqual([statSync(own).mode & 0o777, statSync(file).mode & 0o777], [0o700, 0o600]);
-});
+test(
+  "hosts get consecutive ports or free ones, and password files that only their owner can read",
+  posixOnly,
+  () => {
+    const own = join(folder, "new", "lab");
+    const fixed = runtimeWith({ folder: own, rpcPort: 10_009, restPort: 8080 });
+    const plan = { unlockPassword: "secret" };
+    const listen = { host: "0.0.0.0", rpcPort: 1, restPort: 2 };
+    const hosts = [
+      fixed.createHost("a", 2, plan),
+      runtimeWith().createHost("b", 2, plan),
+      fixed.createHost("c", 3, { ...plan, listen }),
+    ];
+    assert.deepEqual(
+      hosts.map(({ rpcAddress, restAddress }) => `${rpcAddress} ${restAddress}`),
+      ["127.0.0.1:10011 127.0.0.1:8082", "127.0.0.1:0 127.0.0.1:0", "0.0.0.0:1 0.0.0.0:2"],
+    );
+    const file = hosts[0]?.passwordFile ?? "";
+    assert.equal(readFileSync(file, "utf8"), "secret\n");
+    assert.deepEqual([statSync(own).mode & 0o777, statSync(file).mode & 0o777], [0o700, 0o600]);
+  },
+);
 
 test("a node has a link to its etcd unless a certificate's name forbids it, and only plain text can be read", () => {
   const etcd = (host: string, ...more: readonly string[]) => [

@@ -13,6 +13,8 @@ import { untilTrue } from "../../testing/virtual-cluster.ts";
 import { defaultAccessRules } from "./access-control.ts";
 import { createHttpEndpoints } from "./http-endpoints.ts";
 
+const posixOnly = { skip: process.platform === "win32" && "needs Unix sockets" };
+
 const clock = "virtual";
 const key = Buffer.from("k");
 const upgrade = {
@@ -112,26 +114,30 @@ test("only listed hosts are served, and only listed origins may read the reply",
   assert.equal(accepted.headers["sec-websocket-protocol"], "Bearer");
 });
 
-test("an address for metrics serves only metrics and health, and is not an endpoint", async (t) => {
-  const folder = mkdtempSync(join(tmpdir(), "metrics-"));
-  t.after(() => rmSync(folder, { recursive: true }));
-  const socketPath = join(folder, "socket");
-  await using server = await startEtcd({
-    clock,
-    listen: [{ socketPath, serves: "metrics" }, { host: "127.0.0.1" }],
-  });
-  assert.equal(server.endpoints.length, 1);
-  const expected = {
-    "/metrics": 200,
-    "/readyz/non_learner": 200,
-    "//health": 307,
-    "/version": 404,
-  };
-  for (const [path, status] of Object.entries(expected)) {
-    const reply = await sendHttpRequest("http://localhost", `GET ${path}`, { socketPath });
-    assert.deepEqual([reply.status, reply.headers.connection], [status, undefined], path);
-  }
-});
+test(
+  "an address for metrics serves only metrics and health, and is not an endpoint",
+  posixOnly,
+  async (t) => {
+    const folder = mkdtempSync(join(tmpdir(), "metrics-"));
+    t.after(() => rmSync(folder, { recursive: true }));
+    const socketPath = join(folder, "socket");
+    await using server = await startEtcd({
+      clock,
+      listen: [{ socketPath, serves: "metrics" }, { host: "127.0.0.1" }],
+    });
+    assert.equal(server.endpoints.length, 1);
+    const expected = {
+      "/metrics": 200,
+      "/readyz/non_learner": 200,
+      "//health": 307,
+      "/version": 404,
+    };
+    for (const [path, status] of Object.entries(expected)) {
+      const reply = await sendHttpRequest("http://localhost", `GET ${path}`, { socketPath });
+      assert.deepEqual([reply.status, reply.headers.connection], [status, undefined], path);
+    }
+  },
+);
 
 /** The samples of /metrics by their names with labels. */
 async function samplesOf(endpoint: string): Promise<Readonly<Record<string, number>>> {

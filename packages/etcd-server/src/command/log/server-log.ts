@@ -1,4 +1,5 @@
 import { closeSync, openSync, writeSync } from "node:fs";
+import { isAbsolute } from "node:path";
 import type { Clock } from "@leaderlab/clock";
 import { GoValueError, goFileError, goQuote, parseGoUrl } from "@leaderlab/golang";
 import { configTexts } from "../../common/config-texts.ts";
@@ -152,7 +153,8 @@ function openFile(output: string): number {
   const sinkError = (reason: string) => new FlagError(configTexts.logSink(goQuote(output), reason));
   let path = output;
   try {
-    const url = parseGoUrl(output);
+    // A Windows path would otherwise look like a URL with its drive as the scheme.
+    const url = isAbsolute(output) ? { scheme: "", path } : parseGoUrl(output);
     if (url.scheme !== "" && url.scheme !== "file")
       throw sinkError(configTexts.noSink(goQuote(url.scheme)));
     if (url.scheme === "file") path = url.path;

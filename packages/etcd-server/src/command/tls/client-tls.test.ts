@@ -18,6 +18,10 @@ import { clientTls } from "./client-tls.ts";
 import { revokedSerials } from "./revoked-serials.ts";
 import { createClientCheck } from "./verify-client.ts";
 
+const posixOnly = {
+  skip: process.platform === "win32" && "depends on POSIX paths, modes or links",
+};
+
 const folder = mkdtempSync(join(tmpdir(), "client-tls-"));
 after(() => rmSync(folder, { recursive: true }));
 
@@ -106,26 +110,30 @@ function refusalOf(changes: Partial<TlsConfig>): Error | undefined {
   return createClientCheck({ ...keys, ...changes })(socket as unknown as TLSSocket);
 }
 
-test("a trusted client needs an allowed name, and a certificate that is not revoked", () => {
-  const failed = "client certificate authentication failed";
-  for (const [changes, text] of [
-    [{}],
-    [{ allowedCommonNames: ["alice"] }],
-    [{ allowedCommonNames: ["lab"] }, failed],
-    [{ allowedHostnames: ["other", "lab"] }],
-    [{ allowedHostnames: ["127.0.0.1"] }],
-    [{ allowedHostnames: ["alice", "127.0.0.2"] }, failed],
-    [{ crlFile: fileOf("others.crl", revocationList([1])) }],
-    [
-      { crlFile: fileOf("own.crl", revocationList([1, 0x2a])) },
-      "transport: certificate serial 2a revoked",
-    ],
-    [{ crlFile: certFile }, "x509: malformed crl"],
-    [{ crlFile: join(folder, "none") }, `open ${folder}/none: no such file or directory`],
-  ] as const) {
-    assert.equal(refusalOf(changes)?.message, text, JSON.stringify(changes));
-  }
-});
+test(
+  "a trusted client needs an allowed name, and a certificate that is not revoked",
+  posixOnly,
+  () => {
+    const failed = "client certificate authentication failed";
+    for (const [changes, text] of [
+      [{}],
+      [{ allowedCommonNames: ["alice"] }],
+      [{ allowedCommonNames: ["lab"] }, failed],
+      [{ allowedHostnames: ["other", "lab"] }],
+      [{ allowedHostnames: ["127.0.0.1"] }],
+      [{ allowedHostnames: ["alice", "127.0.0.2"] }, failed],
+      [{ crlFile: fileOf("others.crl", revocationList([1])) }],
+      [
+        { crlFile: fileOf("own.crl", revocationList([1, 0x2a])) },
+        "transport: certificate serial 2a revoked",
+      ],
+      [{ crlFile: certFile }, "x509: malformed crl"],
+      [{ crlFile: join(folder, "none") }, `open ${folder}/none: no such file or directory`],
+    ] as const) {
+      assert.equal(refusalOf(changes)?.message, text, JSON.stringify(changes));
+    }
+  },
+);
 
 test("a revocation list may be empty or long, with either kind of time", () => {
   const many = Array.from({ length: 100 }, (_, at) => at + 1);
@@ -171,41 +179,45 @@ test("a rejected client is logged with the names of its certificate", () => {
   ]);
 });
 
-test("--auto-tls creates a private key and a certificate for its hosts once, and asks clients for none", async () => {
-  const { config } = await parsedFlags(
-    `--data-dir=${folder}/auto`,
-    "--listen-client-urls=https://[::1]:1,https://localhost:1",
-    "--listen-client-http-urls=https://localhost:2",
-    "--advertise-client-urls=https://lab:1",
-    "--self-signed-cert-validity=2",
-    "--client-cert-auth",
-  );
-  const { log, messages } = recordingLog();
-  const parts = {
-    clock: createVirtualClock(Date.UTC(2025, 0)),
-    random: createSeededRandom(1),
-    log,
-  };
-  const made = await makeAutoTls(config, parts);
-  const { subjectAltName, validTo, serialNumber } = new X509Certificate(
-    readFileSync(made.certFile),
-  );
-  assert.equal(subjectAltName, "DNS:localhost, IP Address:0:0:0:0:0:0:0:1");
-  assert.deepEqual(
-    [Date.parse(validTo), made.clientCertAuth, serialNumber.length],
-    [Date.UTC(2027, 0), false, 32],
-  );
-  assert.deepEqual(
-    [made.keyFile, config.dataDir].map((path) => statSync(path).mode & 0o777),
-    [0o600, 0o700],
-  );
-  await makeAutoTls(config, parts);
-  assert.deepEqual(messages(), [
-    "automatically generate certificates",
-    "created cert file",
-    "created key file",
-  ]);
-  rmSync(made.keyFile);
-  await makeAutoTls(config, parts);
-  assert.equal(messages().length, 6, "half a pair is replaced");
-});
+test(
+  "--auto-tls creates a private key and a certificate for its hosts once, and asks clients for none",
+  posixOnly,
+  async () => {
+    const { config } = await parsedFlags(
+      `--data-dir=${folder}/auto`,
+      "--listen-client-urls=https://[::1]:1,https://localhost:1",
+      "--listen-client-http-urls=https://localhost:2",
+      "--advertise-client-urls=https://lab:1",
+      "--self-signed-cert-validity=2",
+      "--client-cert-auth",
+    );
+    const { log, messages } = recordingLog();
+    const parts = {
+      clock: createVirtualClock(Date.UTC(2025, 0)),
+      random: createSeededRandom(1),
+      log,
+    };
+    const made = await makeAutoTls(config, parts);
+    const { subjectAltName, validTo, serialNumber } = new X509Certificate(
+      readFileSync(made.certFile),
+    );
+    assert.equal(subjectAltName, "DNS:localhost, IP Address:0:0:0:0:0:0:0:1");
+    assert.deepEqual(
+      [Date.parse(validTo), made.clientCertAuth, serialNumber.length],
+      [Date.UTC(2027, 0), false, 32],
+    );
+    assert.deepEqual(
+      [made.keyFile, config.dataDir].map((path) => statSync(path).mode & 0o777),
+      [0o600, 0o700],
+    );
+    await makeAutoTls(config, parts);
+    assert.deepEqual(messages(), [
+      "automatically generate certificates",
+      "created cert file",
+      "created key file",
+    ]);
+    rmSync(made.keyFile);
+    await makeAutoTls(config, parts);
+    assert.equal(messages().length, 6, "half a pair is replaced");
+  },
+);

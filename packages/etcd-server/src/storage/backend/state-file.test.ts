@@ -14,6 +14,10 @@ import { afterEach, beforeEach, test } from "node:test";
 import { createEtcd } from "@leaderlab/etcd-core";
 import { loadStateFile, saveStateFile, stateFileIn } from "./state-file.ts";
 
+const posixOnly = {
+  skip: process.platform === "win32" && "depends on POSIX paths, modes or links",
+};
+
 let folder: string;
 beforeEach(() => {
   folder = mkdtempSync(join(tmpdir(), "state-file-"));
@@ -27,16 +31,20 @@ function stateOf(value: string) {
   return etcd.exportState();
 }
 
-test("a state is written with access for its owner only, and can be read again", async () => {
-  const path = stateFileIn(folder);
-  await saveStateFile(path, stateOf("1"), log);
-  await saveStateFile(path, stateOf("2"), log);
-  assert.equal(statSync(path).mode & 0o777, 0o600);
-  assert.deepEqual(readdirSync(folder), ["leaderlab-snapshot.db"], "no draft is left");
-  const restored = await loadStateFile(path);
-  assert.deepEqual(restored?.state.records, stateOf("2").records);
-  assert.equal(restored?.raftIndex, 9);
-});
+test(
+  "a state is written with access for its owner only, and can be read again",
+  posixOnly,
+  async () => {
+    const path = stateFileIn(folder);
+    await saveStateFile(path, stateOf("1"), log);
+    await saveStateFile(path, stateOf("2"), log);
+    assert.equal(statSync(path).mode & 0o777, 0o600);
+    assert.deepEqual(readdirSync(folder), ["leaderlab-snapshot.db"], "no draft is left");
+    const restored = await loadStateFile(path);
+    assert.deepEqual(restored?.state.records, stateOf("2").records);
+    assert.equal(restored?.raftIndex, 9);
+  },
+);
 
 test("without a file there is no state", async () => {
   assert.equal(await loadStateFile(stateFileIn(folder)), undefined);

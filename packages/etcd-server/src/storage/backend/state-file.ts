@@ -1,7 +1,8 @@
-import { type FileHandle, open, rename, rm } from "node:fs/promises";
+import { type FileHandle, open, rm } from "node:fs/promises";
 import { dirname, join } from "node:path";
 import type { EtcdState } from "@leaderlab/etcd-core";
 import { readDatabaseFile } from "@leaderlab/files";
+import { renameOver, syncData, syncFolder } from "@leaderlab/files/system";
 import { errorMessage } from "../../common/log.ts";
 import type { RestoredState } from "./decode-buckets.ts";
 import type { SnapshotPosition } from "./encode-buckets.ts";
@@ -52,11 +53,11 @@ export async function saveStateFile(
     const file = await open(tempPath, "w", 0o600);
     try {
       await writeSnapshot(file, state, position);
-      await file.sync();
+      await syncData(file.fd);
     } finally {
       await file.close();
     }
-    await rename(tempPath, path);
+    renameOver(tempPath, path);
     await syncFolder(dirname(path));
   } catch (error) {
     await rm(tempPath, { force: true }).catch(() => {});
@@ -84,14 +85,4 @@ async function writeSnapshot(
     [batch, bytes] = [[], 0];
   }
   await file.appendFile(Buffer.concat([...batch, snapshot.checksum()]));
-}
-
-/** Flushes a directory, so that a rename in it survives a power failure. */
-async function syncFolder(folder: string): Promise<void> {
-  const handle = await open(folder, "r");
-  try {
-    await handle.sync();
-  } finally {
-    await handle.close();
-  }
 }

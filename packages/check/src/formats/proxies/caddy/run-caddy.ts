@@ -17,12 +17,17 @@ const droppedDirectives = /^(tls|log|bind|basic_auth|basicauth)$/;
 
 /** Runs Caddy in the foreground, with its data in the temporary folder. */
 export const caddyEngine: ProxyEngine = {
-  program: { name: "caddy", debianPackage: "caddy" },
+  program: { name: "caddy" },
   fileName: "Caddyfile",
   onlyRead: {
     pattern: /^\s*\{\s*"/,
     reason: "is Caddy's JSON, so it is only read: check the Caddyfile",
   },
+  // Caddy has one `health_port` for all upstreams. A REST pool can do without it, but a gRPC pool cannot.
+  needsSharedPorts: (source) =>
+    caddyPools(readCaddyfile(source)).some(
+      (pool) => hasHealthPort(pool) && !checksLeaderProxy(pool) && detectProtocol(pool) === "grpc",
+    ),
   forLab(source, targets) {
     const file = readCaddyfile(source);
     const pools = caddyPools(file).map((pool) => ({
@@ -85,16 +90,25 @@ function optionChanges({ options }: Caddyfile): readonly Replacement[] {
   ];
 }
 
-function proxyChanges({ segment, check }: CaddyPool, targets: RewriteTargets): Replacement[] {
-  const checksLeaderProxy = check.kind === "http" && /^\/(leader|ready)$/.test(check.path);
+const hasHealthPort = ({ segment }: CaddyPool) =>
+  segmentOf(segment.block, "health_port") !== undefined;
+
+const checksLeaderProxy = ({ check }: CaddyPool) =>
+  check.kind === "http" && /^\/(leader|ready)$/.test(check.path);
+
+function proxyChanges(pool: CaddyPool, targets: RewriteTargets): Replacement[] {
+  const { leaderProxy, nodes, nodeCertificates } = targets;
   const values: { readonly [name: string]: string } = {
-    health_port: String(
-      checksLeaderProxy ? targets.leaderProxy.adminPort : targets.nodes[0]?.restPort,
-    ),
-    tls_trusted_ca_certs: targets.nodeCertificates,
+    health_port: String(checksLeaderProxy(pool) ? leaderProxy.adminPort : nodes[0]?.restPort),
+    tls_trusted_ca_certs: nodeCertificates,
     tls_server_name: "localhost",
   };
-  return allDirectives(segment.block ?? []).flatMap(({ name, args: [value] }) => {
+  const checksOwnPort = !checksLeaderProxy(pool) && detectProtocol(pool) === "rest";
+  // `health_port` alone turns the checks on.
+  const hasPath = ["health_uri", "health_path"].some((name) => segmentOf(pool.segment.block, name));
+  return allDirectives(pool.segment.block ?? []).flatMap(({ name, args: [value], from, to }) => {
+    if (name.text === "health_port" && checksOwnPort)
+      return [{ from, to, text: hasPath ? "" : "health_uri /" }];
     const text = values[name.text];
     return value === undefined || text === undefined ? [] : [{ ...value, text }];
   });

@@ -5,6 +5,7 @@ import type {
   RewriteTargets,
 } from "../../../harness/proxies/proxy-engine.ts";
 import type { Replacement } from "../../../model/files/replace-ranges.ts";
+import { readCheckLines } from "./haproxy-check.ts";
 import type { HaproxyPool } from "./haproxy-pool.ts";
 import { frontendsOf, haproxyPools } from "./haproxy-pools.ts";
 import type { HaproxyServer } from "./haproxy-server.ts";
@@ -33,11 +34,14 @@ const hostSpecificOptions =
 
 /** Runs HAProxy in the foreground, without privileges. */
 export const haproxyEngine: ProxyEngine = {
-  program: { name: "haproxy", debianPackage: "haproxy" },
+  program: { name: "haproxy" },
   fileName: "haproxy.cfg",
   runsPrograms: /^\s*(external-check\s+command|lua-load(-per-thread)?)\s/,
-  forLab(source, targets) {
+  needsSharedPorts: (source) => checksTwoPorts(readHaproxy(source)),
+  forLab(source, given) {
     const file = readHaproxy(source);
+    // Each node has its own ports, so the port of a `connect` rule moves to the servers if it can.
+    const targets = { ...given, movesRulePort: !checksTwoPorts(file) };
     const pools = haproxyPools(file, []).map((pool) => {
       const traffic = detectProtocol(pool, file);
       const addresses = pool.haproxyServers.map((server) => ({
@@ -79,6 +83,19 @@ export const haproxyEngine: ProxyEngine = {
   runArgs: (path) => ["-db", "-f", path],
 };
 
+interface HaproxyTargets extends RewriteTargets {
+  readonly movesRulePort: boolean;
+}
+
+const hasPort = ({ words }: HaproxyLine) => words.some(({ text }) => text === "port");
+
+/** Whether a check connects both to the server's port and to another. A server has only one check port. */
+function checksTwoPorts({ sections }: HaproxyFile): boolean {
+  return sections
+    .map((section) => readCheckLines(section).connects)
+    .some((connects) => connects.some(hasPort) && !connects.every(hasPort));
+}
+
 function createFrontend<Pool extends HaproxyPool>(pool: Pool, end: number) {
   const { mode, section } = pool;
   const head = `\nfrontend for_${section.name}\n    mode ${mode}\n    default_backend ${section.name}`;
@@ -110,23 +127,31 @@ interface ServerTarget {
   /** Undefined for a backend that does not belong to lnd. */
   readonly backend: BackendTarget | undefined;
   readonly traffic: "grpc" | "rest";
-  readonly targets: RewriteTargets;
+  readonly targets: HaproxyTargets;
 }
 
 function redirectServer(
   { address: word, count, line, name, options }: HaproxyServer,
-  { check }: HaproxyPool,
+  { check, section }: HaproxyPool,
   { address, backend, traffic, targets }: ServerTarget,
 ): readonly Replacement[] {
   if (backend === undefined) return [{ ...word, text: address }];
   const checksLeaderProxy = check.kind === "http" && /^\/(leader|ready)$/.test(check.path);
   const adminPort = checksLeaderProxy ? backend.adminPort : undefined;
-  const checkPort = adminPort ?? (options.has("port") ? backend.restPort : undefined);
-  const port = checkPort === undefined ? "" : ` port ${checkPort}`;
+  const hasRulePort = targets.movesRulePort && readCheckLines(section).connects.some(hasPort);
+  // A server without a `port` lets its checks inherit `ssl`, and one with a `port` does not.
+  const losesTls =
+    hasRulePort &&
+    options.has("ssl") &&
+    !["port", "addr", "no-check-ssl"].some((name) => options.has(name));
+  const formatCheckPort = ({ restPort }: BackendTarget) =>
+    adminPort !== undefined || hasRulePort || options.has("port")
+      ? `${losesTls ? " check-ssl" : ""} port ${adminPort ?? restPort}`
+      : "";
   if (count === 1) {
     return [
       { ...word, text: address },
-      { from: line.to, to: line.to, text: port },
+      { from: line.to, to: line.to, text: formatCheckPort(backend) },
     ];
   }
   // Expand a `server-template` to one server per simulated node.
@@ -137,14 +162,14 @@ function redirectServer(
   );
   const servers = targets.nodes.map((node, index) => {
     const at = `${node.host}:${traffic === "grpc" ? node.grpcPort : node.restPort}`;
-    return `${line.indent}server ${name}${index + 1} ${at} ${rest.join(" ")}${port}`;
+    return `${line.indent}server ${name}${index + 1} ${at} ${rest.join(" ")}${formatCheckPort(node)}`;
   });
   return [{ from: line.from - line.indent.length, to: line.to, text: servers.join("\n") }];
 }
 
 function buildChanges(
   { kind, head, lines }: HaproxySection,
-  targets: RewriteTargets,
+  targets: HaproxyTargets,
 ): readonly Replacement[] {
   const removeLine = ({ from, to }: HaproxyLine) => ({ from, to, text: "" });
   if (droppedSections.test(kind)) return [head, ...lines].map(removeLine);
@@ -159,7 +184,7 @@ function buildChanges(
 /** Substitutes the test certificates, and removes environment-specific options. */
 function optionChanges(
   { words }: HaproxyLine,
-  { nodeCertificates, certificate, nodes }: RewriteTargets,
+  { nodeCertificates, certificate, nodes, movesRulePort }: HaproxyTargets,
 ): readonly Replacement[] {
   const name = words[0]?.text ?? "";
   const isConnect = /^(http|tcp)-check$/.test(name) && words[1]?.text === "connect";
@@ -170,7 +195,8 @@ function optionChanges(
     if (index === 0 || value === undefined) return [];
     const replaceOption = (text: string) => [{ from: word.from, to: value.to, text }];
     if (hostSpecificOptions.test(word.text)) return replaceOption("");
-    if (word.text === "port" && isConnect) return replaceOption(`port ${nodes[0]?.restPort}`);
+    if (word.text === "port" && isConnect)
+      return replaceOption(movesRulePort ? "" : `port ${nodes[0]?.restPort}`);
     if (word.text === "crt" || word.text === "crt-list")
       return replaceOption(`crt ${certificate.both}`);
     if (word.text === "ca-file") return replaceOption(isBind ? "" : `ca-file ${nodeCertificates}`);

@@ -13,7 +13,7 @@ const droppedDirectives =
 
 /** Runs nginx in the foreground, without privileges. */
 export const nginxEngine: ProxyEngine = {
-  program: { name: "nginx", debianPackage: "nginx" },
+  program: { name: "nginx" },
   fileName: "nginx.conf",
   runsPrograms: /^[^#]*\b(\w+_by_lua(_\w+)?|perl(_\w+)?|js_import|js_include)\s/,
   onlyRead: {

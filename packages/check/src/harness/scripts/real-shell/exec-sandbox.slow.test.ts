@@ -6,6 +6,7 @@ import { join } from "node:path";
 import { after, test } from "node:test";
 import { createSystemRandom } from "@leaderlab/clock";
 import { createRealClock } from "@leaderlab/clock/real";
+import { findProgram } from "@leaderlab/files/system";
 import type { HeldNode } from "../../../lab.ts";
 import { shells } from "../../../model/file-kind.ts";
 import type { LncliCall, RunSettings } from "../../run/run-settings.ts";
@@ -13,7 +14,6 @@ import { type ExecVariant, runExec } from "./exec-probe.ts";
 import { ExecSandbox } from "./exec-sandbox.ts";
 import { startLncliServer } from "./lncli-server.ts";
 import { nodeShim } from "./lncli-shim.ts";
-import { findProgram } from "./tools.ts";
 
 const clock = createRealClock();
 const random = createSystemRandom();

@@ -10,11 +10,11 @@ import {
 } from "node:fs";
 import { delimiter, join } from "node:path";
 import { createRunFolder } from "@leaderlab/cluster/run-folder";
+import { findProgram } from "@leaderlab/files/system";
 import type { HeldNode, HeldPorts } from "../../lab/held-node.ts";
 import type { RunSettings } from "../../run/run-settings.ts";
 import { type LncliServer, startLncliServer } from "./lncli-server.ts";
 import { bashShim, type LncliServerAddress, nodeShim } from "./lncli-shim.ts";
-import { findProgram } from "./tools.ts";
 
 /** The working directory and environment of one run. */
 export interface SandboxedRun {

@@ -7,7 +7,8 @@ export interface LncliServerAddress {
 
 /**
  * Returns the `lncli` script for a probe's PATH. It forwards the call to the server, and relays the
- * output and exit code. It is written in bash, which starts ten times faster than Node.
+ * output and exit code. It is written in bash, which starts ten times faster than Node, and must
+ * work in macOS's bash 3.2.
  *
  * A request is the token, the number of arguments, each argument prefixed with its length in bytes,
  * and then the variables in the same form. The reply is a series of frames: `1` (stdout) or `2`
@@ -23,7 +24,7 @@ for name in "\${!LNCLI_@}"; do variables+=("$name=\${!name}"); done
 { printf '%s\\n' ${token}; send "$@"; send "\${variables[@]}"; } >&3
 while read -r kind length <&3; do
   [ "$kind" = 0 ] && exit "$length"
-  IFS= read -r -d '' -N "$length" text <&3
+  IFS= read -r -d '' -n "$length" text <&3
   if [ "$kind" = 1 ]; then printf '%s' "$text"; else printf '%s' "$text" >&2; fi
 done
 exit 1

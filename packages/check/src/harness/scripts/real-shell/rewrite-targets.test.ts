@@ -4,6 +4,8 @@ import { describeVariant, execVariants } from "./exec-probe.ts";
 import { lncliArgv } from "./lncli-argv.ts";
 import { rewriteTargets } from "./rewrite-targets.ts";
 
+const posixOnly = { skip: process.platform === "win32" && "needs a POSIX shell and its tools" };
+
 const led = (text: string, known = { rest: 8080, rpc: 10_009 }) =>
   rewriteTargets(text, {
     node: { lndDir: "/tmp/node/.lnd" },
@@ -59,20 +61,24 @@ test("lncli's flags for the user's node are replaced, and all others stay", () =
   );
 });
 
-test("a command is run in each shell, and once more for the other build of lncli", () => {
-  const variants = (...command: string[]) =>
-    execVariants(command, ["bash", "bash"], true).map(describeVariant);
-  assert.deepEqual(variants("sh", "-c", "lncli state"), [
-    "bash",
-    "bash",
-    "bash, lncli with one space",
-  ]);
-  assert.deepEqual(variants("lncli", "state"), ["", "lncli with one space"]);
-  assert.deepEqual(variants("pidof", "lnd"), [""]);
-  assert.throws(
-    () => variants("sh", "/absent.sh"),
-    /runs the script \/absent.sh, which this machine does not have/,
-  );
-  assert.throws(() => variants("/absent"), /runs \/absent, which this machine does not have/);
-  assert.throws(() => variants("sh", "-c", "docker ps"), /calls docker/);
-});
+test(
+  "a command is run in each shell, and once more for the other build of lncli",
+  posixOnly,
+  () => {
+    const variants = (...command: string[]) =>
+      execVariants(command, ["bash", "bash"], true).map(describeVariant);
+    assert.deepEqual(variants("sh", "-c", "lncli state"), [
+      "bash",
+      "bash",
+      "bash, lncli with one space",
+    ]);
+    assert.deepEqual(variants("lncli", "state"), ["", "lncli with one space"]);
+    assert.deepEqual(variants("pidof", "lnd"), [""]);
+    assert.throws(
+      () => variants("sh", "/absent.sh"),
+      /runs the script \/absent.sh, which this machine does not have/,
+    );
+    assert.throws(() => variants("/absent"), /runs \/absent, which this machine does not have/);
+    assert.throws(() => variants("sh", "-c", "docker ps"), /calls docker/);
+  },
+);

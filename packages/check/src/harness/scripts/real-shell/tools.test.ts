@@ -6,42 +6,46 @@ import { after, test } from "node:test";
 import { ProbeProblem } from "../../run/run-settings.ts";
 import { checkPrograms, localProgram } from "./tools.ts";
 
+const posixOnly = { skip: process.platform === "win32" && "needs a POSIX shell and its tools" };
+
 const folder = mkdtempSync(join(tmpdir(), "leaderlab-test-"));
 writeFileSync(join(folder, "jq"), "", { mode: 0o755 });
 after(() => rmSync(folder, { recursive: true, force: true }));
 
 const check = (script: string) => () => checkPrograms(["sh", "-c", script], folder);
 
-test("a missing program is reported with how to install it", () => {
+test("a missing program is reported with how to install it", posixOnly, () => {
   for (const script of [
     "curl -s x",
     "set -e; curl x | jq .state",
     "if ! curl x; then exit 1; fi",
     "X=1 curl x",
     'state="$(curl x)"',
-    "timeout 5 curl x",
+    "nohup curl x",
     "until curl x; do sleep 1; done",
     "true && curl x",
   ]) {
-    assert.throws(
-      check(script),
-      /needs curl, which this machine does not have: apt-get install curl/,
-    );
+    assert.throws(check(script), /needs curl, which this machine does not have: .* curl/);
   }
   assert.throws(
     () => checkPrograms(["/bin/grpc_health_probe", "-addr=:1"], folder),
-    /not packaged for Debian/,
+    /from its project's releases/,
   );
+  assert.throws(check("timeout 5 true"), /needs timeout/);
 });
 
-test("a program is found where the author's image has it, on the PATH, or in the lab", () => {
-  assert.equal(localProgram(join(folder, "jq"), ""), join(folder, "jq"));
-  assert.equal(localProgram("/opt/image/bin/jq", folder), "jq");
-  assert.equal(localProgram("/bin/lncli", ""), "lncli");
-  assert.throws(() => localProgram("/scripts/ready.sh", folder), ProbeProblem);
-});
+test(
+  "a program is found where the author's image has it, on the PATH, or in the lab",
+  posixOnly,
+  () => {
+    assert.equal(localProgram(join(folder, "jq"), ""), join(folder, "jq"));
+    assert.equal(localProgram("/opt/image/bin/jq", folder), "jq");
+    assert.equal(localProgram("/bin/lncli", ""), "lncli");
+    assert.throws(() => localProgram("/scripts/ready.sh", folder), ProbeProblem);
+  },
+);
 
-test("a word that is not in a command position is not a program", () => {
+test("a word that is not in a command position is not a program", posixOnly, () => {
   for (const script of [
     "jq .curl",
     "echo use curl",

@@ -1,21 +1,19 @@
-import { accessSync, constants, existsSync } from "node:fs";
-import { delimiter, join } from "node:path";
+import { existsSync } from "node:fs";
+import { findProgram, getInstallHint } from "@leaderlab/files/system";
 import { ProbeProblem } from "../../run/run-settings.ts";
 
-const notPackaged = "it is not packaged for Debian: put it on the PATH from its project's releases";
+/** Programs that probes commonly use, and that systems have packages for. */
+const packagedPrograms =
+  "bash busybox curl dash jq nc ncat netcat nmap openssl perl python3 telnet timeout wget xxd".split(
+    " ",
+  );
+const commonPrograms = [...packagedPrograms, "grpc_health_probe", "grpcurl"].toSorted();
 
-/** How to install each program that probes commonly use. */
-const installHints: { readonly [tool: string]: string } = {
-  ...Object.fromEntries(
-    "bash busybox curl dash jq ncat nmap openssl perl python3 telnet wget xxd"
-      .split(" ")
-      .map((name) => [name, `apt-get install ${name}`]),
-  ),
-  nc: "apt-get install netcat-openbsd",
-  netcat: "apt-get install netcat-openbsd",
-  grpc_health_probe: notPackaged,
-  grpcurl: notPackaged,
-};
+function describeSource(name: string): string {
+  return packagedPrograms.includes(name)
+    ? getInstallHint(name)
+    : "download it from its project's releases, and put it on the PATH";
+}
 
 /** A program that probes commonly use, and whether this machine has it. */
 export interface ProbeProgram {
@@ -28,38 +26,22 @@ export interface ProbeProgram {
 
 /** Looks up the programs that probes commonly use on a PATH. */
 export function probePrograms(path: string): readonly ProbeProgram[] {
-  return Object.entries(installHints)
-    .toSorted()
-    .map(([name, source]) => {
-      return { name, path: findProgram(name, path), source };
-    });
+  return commonPrograms.map((name) => ({
+    name,
+    path: findProgram(name, path),
+    source: describeSource(name),
+  }));
 }
 
 /** Programs that would act on this machine or on others instead of querying a node. */
 const forbiddenPrograms =
   /^(docker|docker-compose|podman|nerdctl|ctr|crictl|kubectl|helm|systemctl|service|supervisorctl|sudo|doas|su|ssh|reboot|shutdown|halt|poweroff|mount|umount|iptables|nft|ip|chroot|nsenter)$/;
 
-/** Returns a program's path, or undefined if it is not on this PATH. */
-export function findProgram(name: string, path: string): string | undefined {
-  return path
-    .split(delimiter)
-    .filter((folder) => folder !== "")
-    .map((folder) => join(folder, name))
-    .find((candidate) => {
-      try {
-        accessSync(candidate, constants.X_OK);
-        return true;
-      } catch {
-        return false;
-      }
-    });
-}
-
-/** Like `findProgram`, but throws a ProbeProblem that says where to get the program. */
+/** Returns a program's path. Throws a ProbeProblem that says where to get a missing one. */
 export function requireProgram(name: string, path: string): string {
   const programPath = findProgram(name, path);
   if (programPath !== undefined) return programPath;
-  const source = installHints[name] ?? "put it on the PATH";
+  const source = describeSource(name);
   throw new ProbeProblem(`the probe needs ${name}, which this machine does not have: ${source}`);
 }
 
@@ -91,7 +73,7 @@ export function checkPrograms(command: readonly string[], path: string): void {
         `the probe calls ${name}, which is not run here: check the command that runs inside lnd's container instead`,
       );
     }
-    if (Object.hasOwn(installHints, name)) requireProgram(name, path);
+    if (commonPrograms.includes(name)) requireProgram(name, path);
   }
 }
 
