@@ -11,21 +11,38 @@ inputs:
 runs:
   using: composite
   steps:
-  - uses: actions/setup-node@v6
-    with: { node-version: 24, package-manager-cache: false }
-  - name: Install leaderlab
+  # setup-node changes the Node of the whole job, so it runs only where there is none to change.
+  - id: node
+    name: Look for Node
     shell: bash
-    run: npm ci --omit=dev --ignore-scripts && node scripts/build.mjs
+    run: command -v npm > /dev/null || echo missing=true >> "$GITHUB_OUTPUT"
+  - uses: actions/setup-node@v6
+    if: steps.node.outputs.missing == 'true'
+    with: { node-version: 24, package-manager-cache: false }
+  # If the job's Node is too old, the action gets a copy of its own.
+  - id: install
+    name: Install leaderlab
+    shell: bash
     working-directory: ${{ github.action_path }}
+    run: |
+      if ! node -e 'import("./scripts/install.mjs").then((install) => install.requireNode())'; then
+        npm install --prefix "$RUNNER_TEMP/leaderlab-node" --no-audit --no-fund node@24.21.0
+        PATH="$RUNNER_TEMP/leaderlab-node/node_modules/.bin:$PATH"
+      fi
+      npm ci --omit=dev --ignore-scripts
+      node scripts/build.mjs
+      echo "node=$(command -v node)" >> "$GITHUB_OUTPUT"
   # The inputs come as variables, so that their text is never run.
   - name: Check
     shell: bash
     env:
+      NODE_PROGRAM: ${{ steps.install.outputs.node }}
       LEADERLAB: ${{ github.action_path }}/apps/cli/bin/leaderlab.js
       FILES: ${{ inputs.files }}
       FLAGS: ${{ inputs.flags }}
     run: |
-      shopt -s globstar
+      # macOS has bash 3.2, which lacks `**`. The step then fails only if the pattern is used.
+      case $FILES in *'**'*) shopt -s globstar ;; esac
       # shellcheck disable=SC2086 # words and wildcards are meant to take effect
-      node "$LEADERLAB" check --format github $FLAGS -- $FILES
+      "${NODE_PROGRAM:-node}" "$LEADERLAB" check --format github $FLAGS -- $FILES
 branding: { icon: check-circle, color: yellow }

@@ -1,12 +1,12 @@
 # An etcd, three simulated lnd nodes that compete for leadership, and a proxy to the one that serves:
 #   docker compose up
 #   curl -sk https://localhost:8080/v1/state
-#   docker compose kill lnd-1      another node takes over within 11 s
+#   docker compose kill lnd-1      another node takes over within 13.5 s
 #   docker compose start lnd-1
 name: leaderlab
 
 x-lnd: &lnd
-  image: leaderlab
+  image: leaderlab:local
   # A leader that loses its lease exits; started again, it waits for its turn.
   restart: unless-stopped
   depends_on:
@@ -35,7 +35,7 @@ volumes:
 services:
   # All nodes share one TLS certificate, so that clients keep trusting lnd after a failover.
   certificate:
-    image: alpine/openssl
+    image: alpine/openssl:3.5.4
     volumes: ["tls:/tls"]
     entrypoint:
       - sh
@@ -48,7 +48,7 @@ services:
 
   etcd:
     build: .
-    image: leaderlab
+    image: leaderlab:local
     # lnd's transactions are larger than etcd's defaults allow.
     command: >-
       etcd --listen-client-urls=http://0.0.0.0:2379 --advertise-client-urls=http://etcd:2379
@@ -64,7 +64,7 @@ services:
   lnd-3: { <<: *lnd, hostname: lnd-3 }
 
   proxy:
-    image: leaderlab
+    image: leaderlab:local
     depends_on:
       etcd: { condition: service_healthy }
     command: >-

@@ -94,3 +94,19 @@ test("the action reports what check finds, and never runs the text of its inputs
   assert.equal(both.code, 1, both.output);
   assert.match(both.output, /^::error file=bad\.sh,line=2/m);
 });
+
+test("compose.yaml pins the images that it pulls, and promises the takeover that timing calculates", async () => {
+  const { services } = read("compose.yaml") as {
+    readonly services: Readonly<Record<string, { readonly image: string }>>;
+  };
+  for (const { image } of Object.values(services)) assert.match(image, /^leaderlab:local$|:\d/);
+  const file = join(root, "compose.yaml");
+  await using timing = leaderlab(["timing", file, "--simulate=0", "--json"]);
+  await timing.ended;
+  const [{ timings }] = JSON.parse(timing.output);
+  const { maxMs } = timings.find(({ name }: { name: string }) => name === "outageAfterCrash");
+  assert.ok(
+    readFileSync(file, "utf8").includes(`takes over within ${maxMs / 1000} s`),
+    timing.output,
+  );
+});
