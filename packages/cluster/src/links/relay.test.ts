@@ -243,16 +243,20 @@ test("a toxic that needs message contents is refused on a link that cannot read 
   });
 });
 
-test("a relay counts its connections and bytes, and resets both sides when it stops", async () => {
-  await using bench = await startRelayHarness();
-  bench.inject({ kind: "slowClose", delayMs: 0 });
-  const { client, server } = await connected(bench);
-  client.socket.write("abc");
-  server.socket.write("de");
-  await Promise.all([server.bytes(3), client.bytes(2)]);
-  await bench.relay.open();
-  assert.deepEqual([bench.relay.connections, bench.relay.traffic], [1, 5]);
-  await bench.relay.stop();
-  assert.deepEqual([await client.closed, await server.closed], ["ECONNRESET", "ECONNRESET"]);
-  assert.equal(bench.relay.connections, 0);
-});
+test(
+  "a relay counts its connections and bytes, and resets both sides when it stops",
+  posixOnly,
+  async () => {
+    await using bench = await startRelayHarness();
+    bench.inject({ kind: "slowClose", delayMs: 0 });
+    const { client, server } = await connected(bench);
+    client.socket.write("abc");
+    server.socket.write("de");
+    await Promise.all([server.bytes(3), client.bytes(2)]);
+    await bench.relay.open();
+    assert.deepEqual([bench.relay.connections, bench.relay.traffic], [1, 5]);
+    await bench.relay.stop();
+    assert.deepEqual([await client.closed, await server.closed], ["ECONNRESET", "ECONNRESET"]);
+    assert.equal(bench.relay.connections, 0);
+  },
+);

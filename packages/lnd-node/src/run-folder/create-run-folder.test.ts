@@ -98,7 +98,7 @@ test(
 );
 
 test("a folder from before a reboot is removed, unless its owner's file cannot be trusted", {
-  skip: own.boot === "" && "this system has no boot id",
+  skip: posixOnly.skip || (own.boot === "" && "this system has no boot id"),
 }, () => {
   const earlier = { ...own, boot: "earlier" };
   const shared = left("leaderlab-shared", earlier);
