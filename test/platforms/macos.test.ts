@@ -54,7 +54,7 @@ test("HAProxy runs in front of nodes that all have 127.0.0.1", needs(parts.hapro
     const verdicts = await checkProxy({ ...options, proxy, subject: "haproxy.cfg" });
     console.log(verdicts.flatMap(({ demands }) => demands.map(({ holds }) => holds)).join());`;
   const { output } = await runNode(
-    ["--input-type=module", "-e", script, "--", text],
+    ["--input-type=module", "-e", script, "--", `${text}\n`],
     project.folder,
   );
   assert.match(output, /^true(,true)+$/);
