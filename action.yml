@@ -26,7 +26,7 @@ runs:
     working-directory: ${{ github.action_path }}
     run: |
       if ! node -e 'import("./scripts/install.mjs").then((install) => install.requireNode())'; then
-        npm install --prefix "$RUNNER_TEMP/leaderlab-node" --no-audit --no-fund node@24.21.0
+        npm install --prefix "$RUNNER_TEMP/leaderlab-node" --no-audit --no-fund node@24.21.0 npm@10.9.3
         PATH="$RUNNER_TEMP/leaderlab-node/node_modules/.bin:$PATH"
       fi
       npm ci --omit=dev --ignore-scripts

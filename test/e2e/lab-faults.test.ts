@@ -38,6 +38,20 @@ describe("leaderlab up", { timeout: 300_000 }, () => {
     }
   });
 
+  test("--peer leaves the payments of an existing lab as they are for later starts", async () => {
+    using folder = temporaryFolder();
+    const flags = ["up", "--json", `--dir=${folder.path}`, ...freePortFlags];
+    for (const peers of ["--peers=alice", "--peer"]) {
+      await using up = leaderlab([...flags, peers]);
+      await up.line(/"kind":"ready"/);
+      await run("down", `--dir=${folder.path}`);
+    }
+    await using up = leaderlab(flags);
+    const api = `--api=${JSON.parse(await up.line(/"kind":"ready"/)).apiUrl}`;
+    const invoice = await run("create-invoice", "1000", "--payee=lnd", api);
+    assert.match((await run("pay", invoice.output, api)).output, /no route/);
+  });
+
   test("--detach fails if every node exits", async (t) => {
     const database = createServer((socket) => socket.destroy()).listen(0, "127.0.0.1");
     t.after(() => database.close());

@@ -42,8 +42,6 @@ type OnReady = (output: LogFile) => void;
 
 interface RunDeps extends StartLabDeps {
   readonly terminal: Terminal;
-  /** Resolves when the process receives a signal, or the API a request to stop. */
-  readonly stopped: Promise<unknown>;
   readonly onReady: OnReady;
 }
 
@@ -209,6 +207,7 @@ function printBanner(
       proxy: snapshot.proxy && {
         ...snapshot.proxy,
         grpcHost: snapshot.proxy.grpcAddress && toGrpcHost(snapshot.proxy.grpcAddress),
+        restUrl: cluster.proxy?.restUrl,
       },
       peer,
       peers: peerDetails,

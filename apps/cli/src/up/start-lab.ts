@@ -1,5 +1,6 @@
 import { join } from "node:path";
 import type { Clock, Random } from "@leaderlab/clock";
+import { createRealClock } from "@leaderlab/clock/real";
 import {
   awaitEvent,
   type Cluster,
@@ -33,7 +34,7 @@ import type { UpOptions } from "./up-options.ts";
 export const electionPrefix = "cluster-leader";
 const startTimeoutMs = 30_000;
 /** Keeps the wait for a leader below the time that `--detach` allows for a start. */
-const maxExpiryMs = 240_000;
+const maxExtraWaitMs = 240_000;
 const noLeaderText =
   "no node became SERVER_ACTIVE, so no channel can be opened; start without channels to see why";
 
@@ -49,6 +50,8 @@ export interface StartLabDeps {
   readonly warn: (message: string) => void;
   /** Called when the API is asked to stop the lab. */
   readonly requestStop: () => void;
+  /** Resolves when a signal or the API stops the lab. */
+  readonly stopped: Promise<unknown>;
 }
 
 /** A running cluster with its peers. */
@@ -74,6 +77,8 @@ export async function startLab(options: UpOptions, deps: StartLabDeps): Promise<
     ...(options.requiresChannels && { requiresChannels: true }),
     activity: new Map(),
   };
+  // Peers start before the cluster, and in a lab without nodes the first one is the app's.
+  lightning.deliveries?.start(createRealClock());
   if (options.feeRate !== undefined) lightning.ledger?.fees.setRate(options.feeRate);
   // Set-up scripts dial the ports of their own compose file, which the lab cannot know.
   const ignoresPorts = stored ? stored.manifest.ignoresPeerPorts : options.isEmpty;
@@ -109,7 +114,8 @@ export async function startLab(options: UpOptions, deps: StartLabDeps): Promise<
     const started = { cluster, nodes, manager, network, lightning, stop };
     if (network !== undefined) await setUpNetwork(network, started, options, deps);
     // Nobody watches the output of a detached lab, so its exit code has to tell whether it serves.
-    else if (options.isDetached && !isHeld(cluster)) await waitForLeader(cluster, options, deps);
+    else if (options.isDetached && !isHeld(cluster))
+      await Promise.race([waitForLeader(cluster, options, deps), deps.stopped]);
     if (options.speed !== 1) cluster.time.setSpeed(options.speed);
     return started;
   } catch (error) {
@@ -192,6 +198,10 @@ async function setUpNetwork(
 /** Whether a flag keeps a node from starting on purpose. */
 const isHeld = ({ nodes }: Cluster) => nodes.some(({ overrides }) => overrides.holdIn);
 
+/** Returns how long flags delay a node's start on purpose. */
+const sumStartupDelays = ({ overrides }: Cluster["nodes"][number]) =>
+  Object.values(overrides.stateDelayMs).reduce((sum, ms) => sum + ms, overrides.migrationMs);
+
 /**
  * Waits for a node to reach SERVER_ACTIVE. Rejects with a LabFolderError if every node exits, or any
  * node of a stored lab. On timeout it warns and returns false, but rejects for a detached lab, unless
@@ -211,8 +221,9 @@ async function waitForLeader(
     return stored !== undefined || exited.add(event.node).size === nodes.length;
   };
   // On an external etcd, the keys of an earlier run may have to expire first.
-  const expiryMs = etcd.length > 0 ? Math.min(sessionTtlSeconds * 1000, maxExpiryMs) : 0;
-  const limitMs = expiryMs + startTimeoutMs;
+  const expiryMs = etcd.length > 0 ? sessionTtlSeconds * 1000 : 0;
+  const delayMs = Math.max(...nodes.map(sumStartupDelays));
+  const limitMs = Math.min(expiryMs + delayMs, maxExtraWaitMs) + startTimeoutMs;
   const event = await withDeadline(clock, limitMs, (signal) =>
     awaitEvent(timeline, isFinal, { signal }),
   ).catch(() => undefined);

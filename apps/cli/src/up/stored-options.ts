@@ -92,7 +92,10 @@ export function mergeStoredOptions(
       peers,
       channels,
       flags,
-      requiresChannels,
+      // --peer changes the payments of an existing lab for one start, and --direct-payments for good.
+      requiresChannels: stored
+        ? stored.requiresChannels === true && !givenFlags.has("direct-payments")
+        : requiresChannels,
       ...(stored === undefined && given.isEmpty && { ignoresPeerPorts: true }),
     },
   };

@@ -36,7 +36,7 @@ export async function withTransientLab<T>(
       );
     }
     const { options, paths, manifest } = stored;
-    const started = await startLab(options, { ...deps, stored });
+    const started = await startLab(options, { ...deps, stored, stopped: new Promise(() => {}) });
     const { cluster, network, manager } = started;
     try {
       // Apart from the nodes, the connection details stay those of the lab's last start.

@@ -117,6 +117,8 @@ export class ConnectPanel {
     );
     const lifetime =
       connections.dir === null ? "changes when the lab restarts" : "stays valid across restarts";
+    const [scheme] = node.restUrl.split(":");
+    const snippet = snippets[language].replace("node:https", `node:${scheme}`);
     return make(
       "div",
       { class: "connect" },
@@ -134,9 +136,9 @@ export class ConnectPanel {
       drawCredential("Macaroon", node.macaroons[scope].hex),
       drawCredential("Certificate", node.cert && textToHex(node.cert)),
       this.#drawLndconnect(node, host),
-      heading("Snippets", copyButton("Copy snippet", "Copy snippet", snippets[language])),
+      heading("Snippets", copyButton("Copy snippet", "Copy snippet", snippet)),
       segmented("Language", languages, language, this.#setter("language")),
-      codeBlock("Snippet", snippets[language]),
+      codeBlock("Snippet", snippet),
     );
   }
 

@@ -25,7 +25,7 @@ export interface LiveSnapshot {
 /** A node in a snapshot. */
 export interface LiveNode {
   readonly name: string;
-  readonly restAddress: string;
+  readonly restUrl: string;
   readonly rpcAddress: string;
   readonly tlsCertPath: string;
   readonly knobs: { readonly holdIn: string | null };
@@ -76,14 +76,14 @@ export function toSentence(text: string): string {
 
 /** Returns labelled, ready-to-paste commands for a shell on the lab's machine. */
 export function shellCommands(
-  { restAddress, rpcAddress, tlsCertPath }: LiveNode,
+  { restUrl, rpcAddress, tlsCertPath }: LiveNode,
   etcdEndpoints: readonly string[],
 ): readonly (readonly [name: string, command: string])[] {
   const folder = tlsCertPath.replace(/[/\\][^/\\]*$/, "");
   const lndDir = shellQuote(`--lnddir=${folder}`);
   const etcdctl = `etcdctl --endpoints=${etcdEndpoints.join(",")} get --prefix ""`;
   return [
-    ["REST", `curl -sk https://${restAddress}/v1/state`],
+    ["REST", `curl -sk ${restUrl}/v1/state`],
     [
       "gRPC",
       `npx --no leaderlab lncli --network=regtest ${lndDir} --rpcserver=${rpcAddress} state`,

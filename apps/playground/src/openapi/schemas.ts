@@ -80,6 +80,7 @@ export const schemas = {
     state: orNull(text),
     rpcAddress: text,
     restAddress: text,
+    restUrl: text,
     tlsCertPath: text,
     macaroonPath: text,
   }),

@@ -24,6 +24,7 @@ export interface NodeSnapshot {
   readonly leaseRemainingMs: number | null;
   readonly rpcAddress: string;
   readonly restAddress: string;
+  readonly restUrl?: string;
   readonly tlsCertPath: string;
   readonly macaroonPath: string;
   /** Whether the process is paused. */
@@ -214,6 +215,7 @@ function describeNode(node: ClusterNode, remainingMs: LeaseLookup): NodeSnapshot
     leaseRemainingMs: roundOrNull(ttlMs),
     rpcAddress: node.rpcAddress,
     restAddress: node.restAddress,
+    restUrl: node.restUrl,
     tlsCertPath: node.tlsCertPath,
     macaroonPath: node.macaroonPath,
     isPaused: node.isPaused,

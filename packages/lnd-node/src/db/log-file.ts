@@ -147,6 +147,7 @@ export class LogFile {
     } catch (error) {
       this.#compactAtLength = compactAtLength(this.#end.length);
       if (isClosed) await this.#reopen();
+      if (this.#fatalError !== undefined) return;
       this.#onNotice(boltTexts.notCompacted(goFileError("write", this.#path, error)));
     }
   }
@@ -165,7 +166,7 @@ export class LogFile {
       await this.#file.sync();
       await this.#storeLength().catch(() => {});
     } catch (error) {
-      this.#fatalError = error;
+      this.#fatalError ??= error;
     }
   }
 

@@ -219,6 +219,8 @@ test("nodes that share a host are each checked on their own port", async () => {
   const twoPorts =
     "backend lnd\n http-check connect\n http-check connect port 8080\n server a a:10009";
   assert.equal(haproxyEngine.needsSharedPorts?.({ file: "f", text: twoPorts }), true);
+  const mail = "backend mail\n  tcp-check connect\n  tcp-check connect port 143\n  server m m:25\n";
+  assert.equal(haproxyEngine.needsSharedPorts?.({ file: "f", text: mail }), false);
   assert.match(
     (await rewritten(haproxyEngine, twoPorts)).text,
     /connect port 2 server a n1:1 front/,

@@ -1,5 +1,6 @@
 import { guessProtocol } from "../../../harness/proxies/guess-protocol.ts";
 import type { ProxyEngine, RewriteTargets } from "../../../harness/proxies/proxy-engine.ts";
+import { lndPools } from "../../../model/deployment/lnd-pools.ts";
 import type { Replacement } from "../../../model/files/replace-ranges.ts";
 import { allDirectives } from "../text/read-blocks.ts";
 import { type CaddyPool, type CaddyUpstream, caddyPools } from "./caddy-pools.ts";
@@ -25,7 +26,7 @@ export const caddyEngine: ProxyEngine = {
   },
   // Caddy has one `health_port` for all upstreams. A REST pool can do without it, but a gRPC pool cannot.
   needsSharedPorts: (source) =>
-    caddyPools(readCaddyfile(source)).some(
+    lndPools(caddyPools(readCaddyfile(source))).some(
       (pool) => hasHealthPort(pool) && !checksLeaderProxy(pool) && detectProtocol(pool) === "grpc",
     ),
   forLab(source, targets) {

@@ -4,6 +4,7 @@ import type {
   ProxyEngine,
   RewriteTargets,
 } from "../../../harness/proxies/proxy-engine.ts";
+import { lndPools } from "../../../model/deployment/lnd-pools.ts";
 import type { Replacement } from "../../../model/files/replace-ranges.ts";
 import { readCheckLines } from "./haproxy-check.ts";
 import type { HaproxyPool } from "./haproxy-pool.ts";
@@ -89,9 +90,11 @@ interface HaproxyTargets extends RewriteTargets {
 
 const hasPort = ({ words }: HaproxyLine) => words.some(({ text }) => text === "port");
 
-/** Whether a check connects both to the server's port and to another. A server has only one check port. */
-function checksTwoPorts({ sections }: HaproxyFile): boolean {
-  return sections
+/** Whether a check of lnd connects both to the server's port and to another. A server has only one check port. */
+function checksTwoPorts(file: HaproxyFile): boolean {
+  const lndSections = lndPools(haproxyPools(file, [])).map(({ section }) => section);
+  return file.sections
+    .filter((section) => section.kind === "defaults" || lndSections.includes(section))
     .map((section) => readCheckLines(section).connects)
     .some((connects) => connects.some(hasPort) && !connects.every(hasPort));
 }
