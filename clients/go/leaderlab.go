@@ -27,7 +27,7 @@ const (
 	maxResponseBytes = 16 << 20
 )
 
-var httpClient = &http.Client{Timeout: time.Minute}
+var httpClient = &http.Client{Timeout: 3 * time.Minute}
 
 // Lab is an in-memory etcd whose clock and links the test controls. It stops when the test ends, as do all copies.
 type Lab struct {

@@ -56,6 +56,7 @@ type Invoice struct {
 type PayOptions struct {
 	From     string `json:"from,omitempty"`     // The default is the peer that is best placed to reach the payee.
 	Satoshis int64  `json:"satoshis,omitempty"` // Required if the invoice has no amount.
+	Wait     bool   `json:"wait,omitempty"`     // Pays as soon as your node serves.
 }
 
 // InvoiceOptions are the options of CreateInvoice. All are optional.
@@ -204,6 +205,21 @@ func (lab *LightningLab) Calls(method string) []Call {
 		query.Set("method", method)
 	}
 	return request[[]Call](lab, "calls?"+query.Encode(), nil)
+}
+
+// MissedEvent is a change that your app must act on, and that no stream, lookup or list has sent to it.
+type MissedEvent struct {
+	Kind           string // "invoice" or "payment".
+	State          string // "held", "settled", "canceled" or "failed".
+	PaymentHash    string
+	UnixMs         int64
+	Message, Cause string
+}
+
+// MissedEvents returns the changes that were never sent to your app, once it has had time to catch up.
+func (lab *LightningLab) MissedEvents() []MissedEvent {
+	lab.t.Helper()
+	return request[[]MissedEvent](lab, "missed-events", nil)
 }
 
 // maxCalls is the most calls that the lab returns.

@@ -69,6 +69,7 @@ export type {
   LabCall,
   LinkFaultName,
   MemoryClusterOptions,
+  MissedEvent,
   NodeSnapshot,
   NodeStatus,
   OverrideSettings,

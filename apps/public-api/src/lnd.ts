@@ -34,6 +34,7 @@ export type {
   LndHistory,
   LndOptions,
   MethodUsage,
+  MissedEvent,
   Network,
   NetworkOptions,
   OutgoingPayment,

@@ -76,9 +76,12 @@ class LightningLab:
         self._server.stop(signal.SIGTERM)
         self._folder.cleanup()
 
-    def pay(self, invoice: str, *, from_: str | None = None, satoshis: int | None = None) -> Any:
-        """Pay an invoice as your app's customer, and return when it is settled or held. Raise PaymentError if it fails."""
-        return self._request("invoices/pay", {"invoice": invoice, "from": from_, "satoshis": satoshis})
+    def pay(self, invoice: str, *, from_: str | None = None, satoshis: int | None = None, wait: bool = False) -> Any:
+        """Pay an invoice as your app's customer, and return when it is settled or held. Raise PaymentError if it fails.
+
+        With wait, pay as soon as your node serves.
+        """
+        return self._request("invoices/pay", {"invoice": invoice, "from": from_, "satoshis": satoshis, "wait": wait or None})
 
     def create_invoice(
         self,
@@ -141,6 +144,10 @@ class LightningLab:
         query = urllib.parse.urlencode(_without_none({"method": method, "node": node, "limit": limit}))
         return self._request(f"calls?{query}")
 
+    def missed_events(self) -> Any:
+        """Return the changes of your app's invoices and payments that were never sent to it, once it has had time to catch up."""
+        return self._request("missed-events")
+
     def rest(self, path: str, body: dict[str, Any] | None = None) -> Any:
         """Call your node's REST API as the app would: GET, or POST if there is a body. For a stream, return its last message."""
         tls = urllib.request.HTTPSHandler(context=ssl.create_default_context(cafile=self.cert_path))
@@ -157,7 +164,7 @@ class LightningLab:
         data = None if body is None else json.dumps(_without_none(body)).encode()
         request = urllib.request.Request(f"{self.control}/api/{path}", data, {"Content-Type": "application/json"})
         try:
-            with _opener.open(request, timeout=60) as response:
+            with _opener.open(request, timeout=180) as response:
                 return json.load(response)
         except urllib.error.HTTPError as error:
             reply = json.load(error)

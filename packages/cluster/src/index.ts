@@ -8,6 +8,7 @@ export {
   isLabRefusal,
   type LabCall,
   type LabNetwork,
+  type MissedEvent,
   type NetworkChannel,
   type NetworkInvoice,
   type NetworkNode,

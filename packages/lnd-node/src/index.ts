@@ -121,7 +121,11 @@ export { isDefaultMacaroon } from "./macaroon/recognize-macaroon.ts";
 export { readDefaultRootKey } from "./macaroon/root-keys.ts";
 export { MiddlewareChain } from "./middleware/middleware-chain.ts";
 export { checkOverrides, type OverrideChanges } from "./overrides/check-overrides.ts";
-export { SimulationOverrides, setupCallKey } from "./overrides/simulation-overrides.ts";
+export {
+  labClientKey,
+  SimulationOverrides,
+  setupCallKey,
+} from "./overrides/simulation-overrides.ts";
 export { deriveAccountKey } from "./seed/node-key.ts";
 export { type WalletState, walletStates } from "./state/wallet-state.ts";
 export {

@@ -9,6 +9,7 @@ export {
   keysendOffText,
   type LightningNetwork,
   type MethodUsage,
+  type MissedEvent,
   type OutgoingPayment,
   type PaymentResult,
 } from "@leaderlab/lnd-lightning";
@@ -42,6 +43,7 @@ export {
   type LndRelease,
   type Log,
   type LogLevel,
+  labClientKey,
   leaderSettingFlags,
   lndErrors,
   lndFlagRows,

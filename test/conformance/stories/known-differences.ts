@@ -18,13 +18,7 @@ export const knownDifferences: Readonly<Record<string, readonly KnownDifference[
       steps: ["offline/peers after the restart", "restarts/the peer reconnects"],
     },
   ],
-  payments: [
-    {
-      reason:
-        "lnd replaces the failure reason of a payment whose client has left. We keep the first reason.",
-      steps: ["holding/canceled by both"],
-    },
-  ],
+  payments: [],
   apps: [
     {
       reason:

@@ -14,14 +14,20 @@ interface NetworkFile {
   readonly mine: readonly string[];
   readonly fund: readonly string[];
   readonly stop?: readonly string[];
+  readonly kill?: readonly string[];
   readonly start?: readonly string[];
 }
 
 /** Connects to running nodes that a JSON file describes. */
-export function connectRealNetwork(path: string): StoryNetwork {
+export function connectRealNetwork(
+  path: string,
+): StoryNetwork & { kill(node: NodeName): Promise<void> } {
   const file = JSON.parse(readFileSync(path, "utf8")) as NetworkFile;
   const clock = createRealClock();
-  const run = async (name: "mine" | "fund" | "stop" | "start", values: Record<string, unknown>) => {
+  const run = async (
+    name: "mine" | "fund" | "stop" | "kill" | "start",
+    values: Record<string, unknown>,
+  ) => {
     const [program, ...args] = (file[name] ?? []).map((part) =>
       part.replaceAll(/\{(\w+)\}/g, (_, key: string) => String(values[key])),
     );
@@ -51,6 +57,7 @@ export function connectRealNetwork(path: string): StoryNetwork {
     mine: async (blocks) => void (await run("mine", { blocks })),
     fund: (address, satoshis) => run("fund", { address, satoshis }),
     stop: async (node) => void (await run("stop", { node })),
+    kill: async (node) => void (await run("kill", { node })),
     start: async (node) => void (await run("start", { node })),
     wait: (ms) => clock.sleep(ms),
     [Symbol.asyncDispose]: async () => {},

@@ -1,6 +1,6 @@
 import type { Invoice, Payment, PeerStatus } from "@leaderlab/cluster";
 import { parseMs } from "../command-line/duration.ts";
-import { anyString, flag } from "../command-line/flag.ts";
+import { anyString, flag, toggle } from "../command-line/flag.ts";
 import { UsageError } from "../command-line/usage-error.ts";
 import { parseAmount } from "./chain-commands.ts";
 import { LabError } from "./lab-api.ts";
@@ -27,6 +27,9 @@ const payFlags = {
     help: "The node that pays. Default: the peer that is best placed to reach the payee.",
     read: anyString,
   }),
+  wait: toggle(
+    "Waits until your node serves, and pays at once. After a failover, that is before most apps have subscribed again.",
+  ),
   amount: flag({
     placeholder: "AMOUNT",
     help: "The old spelling of AMOUNT.",
@@ -49,6 +52,7 @@ If the payment fails, it prints the actual reason and exits with 1. INVOICE may 
     const body = {
       invoice,
       from: flags.from,
+      ...(flags.wait && { wait: true }),
       satoshis: amount === undefined ? flags.amount : parseAmount(amount),
     };
     const payment = await api.post<Payment>("invoices/pay", body).catch(rethrowPaymentError);

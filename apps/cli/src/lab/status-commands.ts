@@ -19,7 +19,7 @@ function rejectArguments(args: readonly string[]): void {
 /** Implements `leaderlab status`. */
 export const statusCommand: LabCommand = {
   about:
-    "Shows whether the lab is running, its nodes and channels, where their logs are, and hints about calls of your app that failed. It exits with 1 if the lab is not running.",
+    "Shows whether the lab is running, its nodes and channels, where their logs are, what your app was never told, and hints about its calls that failed. It exits with 1 if the lab is not running.",
   flags: {},
   examples: ["--dir .lab"],
   async run({ api, args }) {
@@ -36,6 +36,7 @@ export const statusCommand: LabCommand = {
       ],
       formatNodes(nodes),
       formatChannels(channels),
+      formatDeliveries(status),
       hints.map((hint) => `hint: ${hint}`),
     ];
     return { json: { isRunning: true, apiUrl: api.url, ...status }, text: joinSections(sections) };
@@ -102,6 +103,20 @@ function formatChannels(channels: LabStatus["channels"]): string[] {
     channel.channelPoint,
   ]);
   return formatTable(["channel", "state", "capacity", "balances", "in flight", "point"], rows);
+}
+
+/** A lab of an earlier version has neither field. */
+function formatDeliveries({ missedEvents = [], eventCounts }: Partial<LabStatus>): string[] {
+  const { sent = 0, pending = 0 } = eventCounts ?? {};
+  const count = (changes: number) => `${changes} ${changes === 1 ? "change" : "changes"}`;
+  const lines = missedEvents.flatMap(({ message, cause }) => [`✗ ${message}`, `  ${cause}`]);
+  if (pending > 0) {
+    lines.push(
+      `… Your app has not been sent ${count(pending)} yet, and still has time to catch up. Run status again in a few seconds.`,
+    );
+  }
+  if (lines.length > 0 || sent === 0) return lines;
+  return [`✓ Your app was sent ${count(sent)} of its invoices and payments, and missed none.`];
 }
 
 /** Aligns the columns, and leaves out those that are empty. */

@@ -156,7 +156,7 @@ export const proxyCommandLine: CommandLine<typeof flags, ProxyOptions> = {
   name: "proxy",
   forms: [`--node ${nodeAddressForm} ... [flags]`],
   about:
-    "A TCP proxy that routes every client to the leader of an lnd cluster, passing TLS through. After a failover it immediately closes connections to the old leader. While there is no leader, it refuses new connections.",
+    "A TCP proxy that routes every client to the leader of an lnd cluster, passing TLS through. After a failover it forwards no more requests to the old leader, and closes those connections within 100 ms. While there is no leader, it refuses new connections.",
   flags,
   examples: ["--node 127.0.0.1:10009:8080 --node 127.0.0.1:10010:8081"],
   notes: "Exit code 0: stopped by a signal; 1: a port is not available; 2: bad input.",

@@ -67,6 +67,8 @@ function list(changes: Partial<NetworkStatus>) {
     channels: [channel("lnd", "bob"), channel("carol", "bob")],
     invoices: [],
     payments: [],
+    missedEvents: [],
+    eventCounts: { sent: 0, pending: 0 },
     nextFailure: null,
   };
   return listActivityRows({ ...network, ...changes }, "lnd", 2000);
@@ -168,4 +170,24 @@ test("a long memo is shortened to one line, between two characters", () => {
 test("a memo cannot reverse the text after it", () => {
   const [row] = list({ invoices: [invoice({ memo: "Order \u202e1" })] }).latest;
   assert.equal(row?.title, "Invoice “Order 1”");
+});
+
+test("a missed event marks its own row, which comes first", () => {
+  const missed = {
+    kind: "invoice",
+    paymentHash: "old",
+    state: "settled",
+    unixMs: 1,
+    message: "",
+    cause: "",
+  } as const;
+  const invoices = [
+    invoice({ paymentHash: "new", unixMs: 9 }),
+    invoice({ paymentHash: "old", unixMs: 1 }),
+  ];
+  const rows = list({ invoices, missedEvents: [missed] }).latest;
+  assert.deepEqual(
+    rows.map((row) => row.missed),
+    [missed, undefined],
+  );
 });

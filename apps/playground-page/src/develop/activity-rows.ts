@@ -1,5 +1,10 @@
 /** Turns the lab's invoices and payments into the rows of the Develop view's lists. */
-import type { NetworkInvoice, NetworkPayment, NetworkStatus } from "@leaderlab/cluster";
+import type {
+  MissedEvent,
+  NetworkInvoice,
+  NetworkPayment,
+  NetworkStatus,
+} from "@leaderlab/cluster";
 import { explainNoRoute } from "./explain-no-route.ts";
 import { describeFailure, describeFee, formatElapsed, quoteMemo } from "./format.ts";
 
@@ -30,9 +35,11 @@ export interface ActivityRow extends RowState {
   readonly invoice: string;
   readonly paymentHash: string;
   readonly memo: string;
+  /** Set if the app should know of the row's state by now, and was never sent it. */
+  readonly missed?: MissedEvent | undefined;
 }
 
-/** The rows of each tab. Those that wait to be resolved come first, then the newest. */
+/** The rows of each tab. Those that the app missed or that wait to be resolved come first, then the newest. */
 export type ActivityTabs = Readonly<
   Record<"latest" | "invoices" | "payments", readonly ActivityRow[]>
 >;
@@ -44,10 +51,17 @@ export function listActivityRows(
   nowUnixMs: number,
 ): ActivityTabs {
   const byHash = new Map(network.invoices.map((invoice) => [invoice.paymentHash, invoice]));
-  const invoices = network.invoices.map((invoice) => toInvoiceRow(invoice, appNode, nowUnixMs));
-  const payments = network.payments.map((payment) =>
-    toPaymentRow(payment, byHash.get(payment.paymentHash), network),
+  const missed = new Map(
+    network.missedEvents.map((each) => [`${each.kind} ${each.paymentHash}`, each]),
   );
+  const invoices = network.invoices.map((invoice) => ({
+    ...toInvoiceRow(invoice, appNode, nowUnixMs),
+    missed: missed.get(`invoice ${invoice.paymentHash}`),
+  }));
+  const payments = network.payments.map((payment) => ({
+    ...toPaymentRow(payment, byHash.get(payment.paymentHash), network),
+    missed: missed.get(`payment ${payment.paymentHash}`),
+  }));
   // A payment stands for the invoice that it pays, unless it failed and that can still be paid.
   const covered = new Set(
     network.payments
@@ -66,7 +80,8 @@ export function listActivityRows(
 }
 
 function sortRows(rows: readonly ActivityRow[]): readonly ActivityRow[] {
-  const rank = ({ tone }: ActivityRow) => Number(tone === "waiting");
+  const rank = ({ tone, missed }: ActivityRow) =>
+    Number(tone === "waiting" || missed !== undefined);
   return rows.toSorted((a, b) => rank(b) - rank(a) || b.unixMs - a.unixMs);
 }
 

@@ -82,6 +82,12 @@ export const counterpartyPaths: Paths = {
       ],
     },
   },
+  "/api/missed-events": {
+    get: jsonOperation(
+      "The changes of your app's invoices and payments that were never sent to it. It waits for your app to catch up.",
+      { reply: listOf(ref("MissedEvent")), errorStatuses: [409] },
+    ),
+  },
   "/api/connections": {
     get: jsonOperation("The addresses, certificates and macaroons of the nodes, peers and proxy.", {
       reply: ref("Connections"),

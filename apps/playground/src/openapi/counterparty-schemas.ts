@@ -10,6 +10,7 @@ export const counterpartySchemas = {
     {
       from: described(text, "Default: the peer that is best placed to reach the payee."),
       satoshis: described(number, "Required if the invoice has no amount."),
+      wait: described(boolean, "Waits until your node serves. Default false."),
     },
   ),
   Payment: object({

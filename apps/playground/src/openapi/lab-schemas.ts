@@ -1,4 +1,5 @@
 import { boolean, listOf, number, object, oneOf, orNull, text } from "./json-schema.ts";
+import { deliveryFields } from "./network-schemas.ts";
 
 const settings = {
   alias: { ...text, description: "Empty for the default." },
@@ -42,6 +43,7 @@ export const labSchemas = {
     nodes: listOf(nodeDetails),
     channels: listOf(channel),
     hints: listOf(text),
+    ...deliveryFields,
   }),
   NodeDetails: nodeDetails,
   NodeChanges: object({}, settings),

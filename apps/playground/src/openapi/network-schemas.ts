@@ -68,6 +68,24 @@ const payment = object({
   via: described(listOf(text), "The nodes that forwarded its latest attempt."),
 });
 
+const missedEvent = object({
+  kind: oneOf("invoice", "payment"),
+  paymentHash: text,
+  state: oneOf("held", "settled", "canceled", "failed"),
+  unixMs: described(number, "When the state changed, in real time."),
+  message: text,
+  cause: text,
+});
+
+/** The fields that say what was sent to the app, in `GET /api/network` and `GET /api/lab`. */
+export const deliveryFields = {
+  missedEvents: listOf({ $ref: "#/components/schemas/MissedEvent" }),
+  eventCounts: described(
+    object({ sent: number, pending: number }),
+    "The other changes: those sent to your app, and those that it still has time to catch up on.",
+  ),
+};
+
 /** The schemas of `GET /api/network`, by name. */
 export const networkSchemas = {
   Network: object({
@@ -84,8 +102,10 @@ export const networkSchemas = {
       listOf({ $ref: "#/components/schemas/NetworkPayment" }),
       "Newest first: the node's latest 100, and up to 500 in flight.",
     ),
+    ...deliveryFields,
     nextFailure: described(orNull(text), "The code that /api/payments/fail-next has armed."),
   }),
+  MissedEvent: missedEvent,
   NetworkNode: node,
   NetworkChannel: channel,
   NetworkInvoice: invoice,

@@ -8,7 +8,7 @@ const invoiceActions = ["lookup", "settle", "cancel", "expire"] as const;
 /**
  * Routes for the counterparty. Each one calls the method of the same name and returns its result.
  *
- *     POST /invoices/pay         { invoice, from, satoshis }; also served at /payments
+ *     POST /invoices/pay         { invoice, from, satoshis, wait }; also served at /payments
  *     POST /payments/fail-next   { reason }
  *     POST /invoices             { satoshis, memo, outcome, payee, expirySeconds }
  *     POST /invoices/ACTION      { invoice }: lookup, settle, cancel or expire
@@ -17,6 +17,7 @@ const invoiceActions = ["lookup", "settle", "cancel", "expire"] as const;
  *     POST /chain/fee-rate       { satPerVbyte }
  *     POST /peers/NAME/ACTION    stop or start
  *     GET  /calls                ?method=, ?node=, ?failed= and ?limit=
+ *     GET  /missed-events
  */
 export function counterpartyRoutes(counterparty: Counterparty): Router {
   const router = express.Router();
@@ -27,7 +28,7 @@ export function counterpartyRoutes(counterparty: Counterparty): Router {
       response.json(await handle(request));
     });
   const pay = (request: Request) => {
-    const { invoice, ...options } = readFields(request, "invoice", "from", "satoshis");
+    const { invoice, ...options } = readFields(request, "invoice", "from", "satoshis", "wait");
     return counterparty.pay(invoice, options);
   };
   post("/invoices/pay", pay);
@@ -66,6 +67,9 @@ export function counterpartyRoutes(counterparty: Counterparty): Router {
     const count = /^\d+$/.test(String(limit)) ? Number(limit) : limit;
     const failed = readFlag("failed", request.query["failed"], false);
     response.json(await counterparty.calls({ method, node, failed, limit: count }));
+  });
+  router.get("/missed-events", async (_request, response) => {
+    response.json(await counterparty.missedEvents());
   });
   return router;
 }

@@ -33,7 +33,7 @@ export interface NodeDetails {
 }
 
 /** What `GET /api/lab` returns. */
-export interface LabStatus {
+export interface LabStatus extends Pick<NetworkStatus, "missedEvents" | "eventCounts"> {
   readonly pid: number;
   /** The lab's folder, or null if the lab is discarded on exit. */
   readonly dir: string | null;

@@ -1,5 +1,5 @@
 import type { Clock } from "@leaderlab/clock";
-import { setupCallKey } from "@leaderlab/lnd-sim";
+import { labClientKey, setupCallKey } from "@leaderlab/lnd-sim";
 import * as lnd from "@leaderlab/proto/lnd";
 import { RpcError } from "@leaderlab/rpc";
 import type { RpcClient } from "@leaderlab/rpc/client";
@@ -106,7 +106,7 @@ class PeriodicInvoices implements InvoiceWorkload {
     try {
       for (const invoice of this.acknowledged) {
         const r_hash = Buffer.from(invoice.hash, "hex");
-        const metadata = { macaroon: node.adminMacaroon };
+        const metadata = { macaroon: node.adminMacaroon, [labClientKey]: "invoices" };
         if (!(await hasInvoice(client, r_hash, { metadata }))) missing.push(invoice);
       }
     } finally {
@@ -130,6 +130,7 @@ class PeriodicInvoices implements InvoiceWorkload {
       client = node.connect();
       const metadata = {
         macaroon: node.adminMacaroon,
+        [labClientKey]: "invoices",
         ...(isDryRun && { [setupCallKey]: "probe" }),
       };
       const callOptions = { metadata, signal: timeout.signal };

@@ -1,4 +1,5 @@
 import type { Clock } from "@leaderlab/clock";
+import { createRealClock } from "@leaderlab/clock/real";
 import type { Etcd } from "@leaderlab/etcd-core";
 import {
   createChainNetwork,
@@ -140,8 +141,8 @@ export async function startClusterOn(
     startedDatabase = await (openDatabase?.(timeline) ??
       openClusterDatabase(runtime, backend, timeline));
     const { database } = startedDatabase;
-    const { createLightning = options.chain ? createChainNetwork : createPrivateNetwork } = options;
-    const lightning = options.lightning ?? (await createLightning(runtime.clock));
+    const lightning = options.lightning ?? (await createNetwork(options, runtime));
+    if (options.history) lightning.deliveries?.start(getAppClock(runtime));
     const createsWallet = createWalletPolicy(timeline, backend);
     const members = etcd?.members ?? [];
     const sharedContext = { endpoints, members, timeline, lightning, createsWallet };
@@ -233,7 +234,16 @@ function createWalletPolicy(timeline: Timeline, database: string): () => boolean
   return () => !isWiped;
 }
 
-const createPrivateNetwork = async () => createLightningNetwork();
+/** An app keeps real time while the cluster's clock is paused or fast, unless it is simulated too. */
+const getAppClock = ({ time, clock }: ClusterRuntime) =>
+  time.mode === "virtual" ? clock : createRealClock();
+
+function createNetwork(
+  { createLightning, chain }: CommonClusterOptions,
+  { clock }: ClusterRuntime,
+) {
+  return createLightning?.(clock) ?? (chain ? createChainNetwork(clock) : createLightningNetwork());
+}
 
 /**
  * Returns the options for a peer, which gets a separate etcd namespace and none of the cluster's

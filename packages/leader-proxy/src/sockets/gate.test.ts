@@ -105,24 +105,20 @@ test("bytes flow both ways between a client and the leader, and the end of one s
   assert.equal(gate.counters.routed, 1);
 });
 
-test(
-  "when the leader changes, connections to the old one are reset at once",
-  posixOnly,
-  async () => {
-    const client = dial();
-    await readUntil(client, "lnd-1:");
-    const failed = once(client, "error");
-    nodes[0].restart();
-    const [error] = (await failed) as [NodeJS.ErrnoException];
-    assert.equal(error.code, "ECONNRESET");
-    assert.equal(gate.counters.cut, 1);
-    nodes[1].setState("RPC_ACTIVE");
-    await tracker.confirm(nodes[1].backend);
-    nodes[1].setState("SERVER_ACTIVE");
-    await switchedTo("lnd-2");
-    assert.equal(await readUntil(dial(), "lnd-2:"), "lnd-2:");
-  },
-);
+test("when the leader changes, connections to the old one are reset", posixOnly, async () => {
+  const client = dial();
+  await readUntil(client, "lnd-1:");
+  const failed = once(client, "error");
+  nodes[0].restart();
+  const [error] = (await failed) as [NodeJS.ErrnoException];
+  assert.equal(error.code, "ECONNRESET");
+  assert.equal(gate.counters.cut, 1);
+  nodes[1].setState("RPC_ACTIVE");
+  await tracker.confirm(nodes[1].backend);
+  nodes[1].setState("SERVER_ACTIVE");
+  await switchedTo("lnd-2");
+  assert.equal(await readUntil(dial(), "lnd-2:"), "lnd-2:");
+});
 
 test("without a leader plain HTTP gets 503 with a body like lnd's, TLS an alert, others an end", async () => {
   nodes[0].restart();
@@ -146,6 +142,20 @@ test("a client that stays silent is refused as well, after a moment", async () =
   nodes[0].restart();
   await switchedTo(undefined);
   await closed(dial());
+});
+
+test("a former leader's last bytes still reach the client, but it gets no more requests", async () => {
+  const accepted = once(echoes[0]?.server as Server, "connection");
+  const client = dial();
+  await readUntil(client, "lnd-1:");
+  const [upstream] = (await accepted) as [Socket];
+  nodes[0].restart();
+  await switchedTo(undefined);
+  client.write("request");
+  upstream.write("trailers");
+  assert.equal(await readUntil(client, "trailers"), "trailers");
+  await closed(client);
+  assert.equal(upstream.bytesRead, 0);
 });
 
 test("a client is not connected to a leader whose process does not answer", async () => {

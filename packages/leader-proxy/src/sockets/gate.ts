@@ -140,7 +140,7 @@ class LeaderGate implements Gate {
     for (const connection of [...this.#connections]) {
       if (!connection.isForwarding) continue;
       this.counters.cut += 1;
-      connection.reset();
+      connection.drain();
     }
   }
 }

@@ -35,6 +35,9 @@ export const defaultGateTimings: GateTimings = {
   keepAliveMs: 30_000,
 };
 
+/** How long a former leader's last bytes are still forwarded. */
+const drainTimeoutMs = 100;
+
 /**
  * A client connection paired with its upstream connection to the leader. Bytes are forwarded with
  * backpressure, and a half-close or reset on one side is propagated to the other.
@@ -46,6 +49,7 @@ export class RoutedConnection {
   #isRefused = false;
   #isForwarding = false;
   #timer: Timer | undefined;
+  #drainTimer: Timer | undefined;
 
   constructor(options: RoutedConnectionOptions) {
     this.#options = options;
@@ -108,11 +112,23 @@ export class RoutedConnection {
     });
   }
 
+  /**
+   * Stops forwarding requests at once, and resets the connection shortly afterwards. A node that
+   * shuts down ends its streams first, and those frames may still be on their way.
+   */
+  drain(): void {
+    const { client, clock } = this.#options;
+    this.#isForwarding = false;
+    client.removeAllListeners("data");
+    this.#drainTimer = clock.setTimer(drainTimeoutMs, () => this.reset());
+  }
+
   /** Resets both sides immediately. */
   reset(): void {
     if (this.#isClosed) return;
     this.#isClosed = true;
     this.#timer?.cancel();
+    this.#drainTimer?.cancel();
     for (const socket of [this.#options.client, this.#upstream]) {
       if (socket !== undefined) resetSocket(socket);
     }
@@ -180,6 +196,7 @@ export class RoutedConnection {
     }
     this.#isClosed = true;
     this.#timer?.cancel();
+    this.#drainTimer?.cancel();
     this.#upstream?.destroy();
     this.#options.onClose();
   }

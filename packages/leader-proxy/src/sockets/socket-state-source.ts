@@ -5,6 +5,7 @@ import {
 } from "node:http2";
 import { connect as connectTls, type TLSSocket } from "node:tls";
 import * as lnd from "@leaderlab/proto/lnd";
+import { probeMetadata } from "../tracker/rpc-state-connection.ts";
 import type { StateConnection, StateSource } from "../tracker/state-source.ts";
 import { parseBundle, verifyServer } from "./certificate-bundle.ts";
 import { frameMessage, GrpcMessageSplitter } from "./grpc-frames.ts";
@@ -100,6 +101,7 @@ class SocketStateConnection implements StateConnection {
       ":path": path,
       "content-type": "application/grpc",
       te: "trailers",
+      ...probeMetadata,
     });
     // Errors surface through the iteration.
     stream.on("error", () => {});

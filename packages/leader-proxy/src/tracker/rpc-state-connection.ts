@@ -4,7 +4,8 @@ import type { StateConnection } from "./state-source.ts";
 
 const { GetState, SubscribeState } = lnd.state.methods;
 /** Keeps the proxy's own calls out of a simulated node's history. A real lnd ignores this key. */
-const settings = { metadata: { "leaderlab-setup": "probe" } };
+export const probeMetadata = { "leaderlab-setup": "probe" };
+const settings = { metadata: probeMetadata };
 
 /**
  * Adapts a gRPC client to `StateConnection`, and takes ownership of it. The client must not be

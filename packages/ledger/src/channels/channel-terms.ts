@@ -70,6 +70,8 @@ export interface ChannelProposal
   readonly unfunded?: number;
   /** Whether the lab itself opens it, in which case `--maxpendingchannels` does not apply. */
   readonly isSetup?: boolean;
+  /** The funder's upfront shutdown script in hex, if it has one. */
+  readonly closeScript?: string | undefined;
   readonly demands: ChannelLimits;
 }
 

@@ -6,6 +6,9 @@ import { lncliTexts } from "../core/lncli-texts.ts";
 import type { RpcServer } from "../core/rpc-server.ts";
 import { dialFailure } from "./dial-failure.ts";
 
+/** Tells a lab that these calls are not those of the user's app. Real lnd ignores it. */
+const labClient = { "leaderlab-client": "lncli" };
+
 /** Creates a connection that dials on its first call. */
 export function connect(options: ConnectionOptions, clock: Clock): Connection {
   const { server, tls, metadata } = options;
@@ -14,7 +17,7 @@ export function connect(options: ConnectionOptions, clock: Clock): Connection {
   const callOptions = (signal: AbortSignal | undefined) => {
     if (signal?.aborted) throw new RpcError("CANCELLED", lncliTexts.canceled);
     if (metadataError !== undefined) throw new RpcError("INTERNAL", metadataError);
-    return { metadata, ...(signal !== undefined && { signal }) };
+    return { metadata: { ...metadata, ...labClient }, ...(signal !== undefined && { signal }) };
   };
   const translate = (error: unknown, signal: AbortSignal | undefined) =>
     translateTransportError(error, signal, () => dialFailure(options, clock));

@@ -1,5 +1,6 @@
 import type { Clock } from "@leaderlab/clock";
 import type { Ledger } from "@leaderlab/ledger";
+import { DeliveryTracker } from "../deliveries/delivery-log.ts";
 import type { IncomingPayment, PaymentOutcome } from "./incoming-payment.ts";
 import type { NodeActivity } from "./node-activity.ts";
 import { PaymentFailures } from "./payment-failures.ts";
@@ -32,6 +33,11 @@ export interface LightningNetwork {
   readonly failures?: PaymentFailures | undefined;
   /** If set, each node keeps its recent invoices and payments here, under its hex public key. */
   readonly activity?: Map<string, NodeActivity> | undefined;
+  /**
+   * Records what the nodes have sent to their apps.
+   * @internal
+   */
+  readonly deliveries?: DeliveryTracker | undefined;
   /**
    * Writes the ledger's changes to disk, if the lab is persistent. Await it before acknowledging a
    * request. Returns undefined if nothing is unsaved, and rejects if the write fails.
@@ -72,6 +78,7 @@ export function createLightningNetwork({
   return {
     ledger,
     failures: new PaymentFailures(ledger),
+    deliveries: new DeliveryTracker(),
     async join(identity, receive) {
       nodes.set(identity, receive);
       return () => {

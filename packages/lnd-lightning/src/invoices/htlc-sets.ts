@@ -205,3 +205,15 @@ function checkLegacyHtlc(
   if (invoice.paymentAddr !== "" && !isValidKeysend(payment)) return "ADDRESS_MISMATCH";
   return pendingSet(invoice).some((htlc) => htlc.totalMsat !== "0") ? "MPP_IN_PROGRESS" : undefined;
 }
+
+/** Cancels an HTLC whose set is still incomplete. */
+export function expirePart(
+  invoice: InvoiceRecord,
+  payment: IncomingPayment,
+  nowMs: number,
+): HtlcEffect {
+  const htlc = findHtlc(invoice, payment);
+  if (htlc?.state !== "ACCEPTED" || invoice.state === "ACCEPTED") return {};
+  if (invoice.state === "CANCELED") return { changed: cancelInvoice(invoice, nowMs) };
+  return { changed: cancelHtlcs(invoice, [htlc], "MPP_INVOICE_TIMEOUT", nowMs) };
+}

@@ -5,6 +5,7 @@ import {
   addHtlc,
   cancelHtlcs,
   cancelInvoice,
+  expirePart,
   findHtlc,
   type HtlcEffect,
   refuseSet,
@@ -40,6 +41,7 @@ export class InvoiceRegistry {
   readonly #serverStarted: Promise<void>;
   /** Returns the height up to which held HTLCs are too close to their expiry. */
   readonly #holdCutoff: () => number;
+  readonly #onUpdate: ((invoice: InvoiceRecord) => void) | undefined;
   readonly #events = createBroadcast<InvoiceEvent>();
   readonly #queue = new KeyedQueue();
   /** HTLCs that are waiting for the rest of their set, or for a hold invoice to be resolved. */
@@ -54,7 +56,9 @@ export class InvoiceRegistry {
     clock: Pick<Clock, "unixNow" | "setTimer">,
     serverStarted: Promise<void> = Promise.resolve(),
     holdCutoff: () => number = () => 0,
+    onUpdate?: (invoice: InvoiceRecord) => void,
   ) {
+    this.#onUpdate = onUpdate;
     this.#holdCutoff = holdCutoff;
     this.#store = store;
     this.#clock = clock;
@@ -235,9 +239,11 @@ export class InvoiceRegistry {
     const { hash } = (payment.amp && (await this.findFor(payment))) ?? payment;
     let effect: HtlcEffect = {};
     const changed = await this.#update(hash, (stored) => {
-      const nowMs = this.#clock.unixNow();
-      effect = computeEffect(applyExpiry(stored, nowMs), nowMs);
-      return effect.changed;
+      const invoice = this.#withExpiry(stored) ?? stored;
+      effect = computeEffect(invoice, this.#clock.unixNow());
+      // A hold that has ended while the node was down is stored now, which fails its HTLCs.
+      const hasHoldEnded = stored.state === "ACCEPTED" && invoice.state === "CANCELED";
+      return effect.changed ?? (hasHoldEnded ? invoice : undefined);
     });
     return { ...effect, changed };
   }
@@ -252,6 +258,7 @@ export class InvoiceRegistry {
       }),
     );
     if (invoice === undefined) return undefined;
+    this.#onUpdate?.(invoice);
     const setId = Object.keys(invoice.settledSets ?? {}).find((id) => !before?.settledSets?.[id]);
     const kind = setId !== undefined || invoice.state !== before?.state ? "state" : "htlcs";
     // Publish even if nothing changed: another node on the same database may have resolved an HTLC
@@ -380,14 +387,6 @@ async function* skipReplayed(
     const isNewlySettled = event.kind === "state" && getSettleIndex(event) > settleIndex;
     if (isNewlyAdded || isNewlySettled) yield event;
   }
-}
-
-/** Cancels an HTLC whose set is still incomplete. */
-function expirePart(invoice: InvoiceRecord, payment: IncomingPayment, nowMs: number): HtlcEffect {
-  const htlc = findHtlc(invoice, payment);
-  if (htlc?.state !== "ACCEPTED" || invoice.state === "ACCEPTED") return {};
-  if (invoice.state === "CANCELED") return { changed: cancelInvoice(invoice, nowMs) };
-  return { changed: cancelHtlcs(invoice, [htlc], "MPP_INVOICE_TIMEOUT", nowMs) };
 }
 
 /** Converts a resolved HTLC to the reply for its payer. */

@@ -53,6 +53,7 @@ export interface NodeServicesDeps {
     | "release"
     | "coinType"
     | "db"
+    | "cluster"
     | "alias"
     | "color"
     | "features"

@@ -8,6 +8,7 @@ import {
 } from "@leaderlab/lnd-node";
 import { selectPaymentsStore } from "@leaderlab/lnd-node/postgres";
 import { networkParams } from "../chain/network-params.ts";
+import type { DeliveryLog } from "../deliveries/delivery-log.ts";
 import { FinalHtlcs } from "../htlc/final-htlcs.ts";
 import type { ReceivePayment } from "../htlc/lightning-network.ts";
 import type { NodeActivity } from "../htlc/node-activity.ts";
@@ -37,6 +38,8 @@ export interface PaymentServices {
   /** `--routerrpc.usestatusinitiated` */
   readonly usesInitiatedStatus: boolean;
   readonly receive: ReceivePayment;
+  /** What the wallet's nodes have sent to the app, if a lab records that. */
+  readonly deliveries: DeliveryLog | undefined;
   /** Resumes the payments that the last process left in flight. */
   readonly resumePayments: () => Promise<void>;
   /** Fails held HTLCs that are about to expire. Called for each new block. */
@@ -47,7 +50,7 @@ export interface PaymentServices {
 export interface PaymentServicesDeps extends HtlcSenderDeps {
   readonly config: Pick<
     ResolvedLndConfig,
-    "network" | "acceptsKeysend" | "holdExpiryDelta" | "payments" | "release" | "db"
+    "network" | "acceptsKeysend" | "holdExpiryDelta" | "payments" | "release" | "db" | "cluster"
   >;
   readonly store: KeyValueStore;
   readonly clock: Clock;
@@ -78,10 +81,17 @@ function addingInTurn(invoices: InvoiceStore): InvoiceStore {
 /** Creates the payment services, which run until the signal aborts. */
 export function createPaymentServices(deps: PaymentServicesDeps): PaymentServices {
   const { identity, config, store, clock, signal, log, activity } = deps;
+  const deliveries = deps.network.deliveries?.open(identity);
   const { ledger } = deps.network;
   const holdCutoff = () => deps.blockHeight() + config.holdExpiryDelta;
   const invoiceStore = openInvoiceStore(deps);
-  const invoices = new InvoiceRegistry(invoiceStore, clock, deps.serverStarted, holdCutoff);
+  const invoices = new InvoiceRegistry(
+    invoiceStore,
+    clock,
+    deps.serverStarted,
+    holdCutoff,
+    (invoice) => deliveries?.noteInvoice(invoice, config.cluster.id),
+  );
   const paths = new Pathfinder(deps);
   const missionControl = new MissionControl(identity, clock);
   const rejectDelta = finalCltvRejectDelta(config.release);
@@ -102,6 +112,7 @@ export function createPaymentServices(deps: PaymentServicesDeps): PaymentService
     missionControl,
     keepsFailedAttempts: config.payments.keepsFailedAttempts,
     sender: new HtlcSender(deps),
+    onUpdate: (payment) => deliveries?.notePayment(payment, config.cluster.id),
     onFault: (error) => log("ERR", "CRTR", `Payment failed: ${error}`),
   });
   return {
@@ -113,6 +124,7 @@ export function createPaymentServices(deps: PaymentServicesDeps): PaymentService
     finalHtlcs: config.payments.storesFinalHtlcs ? new FinalHtlcs(store, log) : undefined,
     usesInitiatedStatus: config.payments.usesInitiatedStatus ?? false,
     payments,
+    deliveries,
     resumePayments: () =>
       activity ? resumeAndLoad(payments, invoiceStore, activity) : payments.resume(),
     receive: createPaymentReceiver(signal, {

@@ -14,7 +14,7 @@ import { readOptionalScript } from "../onchain/read-spending.ts";
 import type { ChannelAcceptors } from "./channel-acceptors.ts";
 import { bothSupport } from "./channel-type.ts";
 import { checkLimits, dustLimit, htlcCounts, withOverrides } from "./limits.ts";
-import type { UpfrontScriptSource } from "./upfront-script.ts";
+import { isValidUpfrontScript, type UpfrontScriptSource } from "./upfront-script.ts";
 
 /** The dependencies for accepting an incoming channel. */
 export interface FundeeDeps {
@@ -63,6 +63,7 @@ export async function acceptChannel(
     : proposal.wantsZeroConf;
   if (isMismatch) throw new LndError("peerInternalError");
   checkLimits(proposal.demands, capacity, settings.maxDelay);
+  if (!isValidUpfrontScript(proposal.closeScript)) throw new LndError("peerInternalError");
   return {
     demands: withOverrides(ledger.defaultLimits(capacity), toChannelLimits(settings), demands),
     confirmations: isZeroConf

@@ -34,3 +34,8 @@ export function createUpfrontScriptSource(
       ? readScript(await addresses.next("taproot", false), network)
       : configured;
 }
+
+/** Whether a node accepts its peer's script, which must be segwit. Mirrors: lnd ValidateUpfrontShutdown. */
+export function isValidUpfrontScript(script: string | undefined): boolean {
+  return script === undefined || /^(00|5[1-9a-f]|60)/.test(script);
+}

@@ -44,8 +44,17 @@ export function readRequestFields(
 export function readTrustedRequest(
   text: string,
 ): Pick<RequestFields, "descriptionHash" | "fallback" | "routeHints"> {
+  return readRequestFields(toFieldWords(text), trustedReaders);
+}
+
+/** Extracts the payment hash without validating the request. May throw if it is malformed. */
+export function peekPaymentHash(text: string): Buffer | undefined {
+  return readRequestFields(toFieldWords(text), hashReaders).paymentHash;
+}
+
+function toFieldWords(text: string) {
   const words = toValues(text.slice(text.lastIndexOf("1") + 1, -checksumWords));
-  return readRequestFields(words.slice(timestampWords, -signatureWords), trustedReaders);
+  return words.slice(timestampWords, -signatureWords);
 }
 
 type ReadField = (fields: RequestFields, words: readonly number[]) => void;
@@ -72,8 +81,10 @@ interface FieldReaders {
   readonly [kind: number]: ReadField;
 }
 
+const hashReaders: FieldReaders = { [fieldKinds.p]: firstOccurrence("paymentHash", readHash) };
+
 const allReaders: FieldReaders = {
-  [fieldKinds.p]: firstOccurrence("paymentHash", readHash),
+  ...hashReaders,
   [fieldKinds.s]: firstOccurrence("paymentAddr", readHash),
   [fieldKinds.h]: firstOccurrence("descriptionHash", readHash),
   [fieldKinds.d]: firstOccurrence("description", (words) => readText(toBytes(words))),

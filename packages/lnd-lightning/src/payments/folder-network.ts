@@ -4,6 +4,7 @@ import { join } from "node:path";
 import type { Clock } from "@leaderlab/clock";
 import { requirePosix } from "@leaderlab/files/system";
 import { makeFolder, socketNameDigits } from "@leaderlab/lnd-node";
+import { DeliveryTracker } from "../deliveries/delivery-log.ts";
 import type { LightningNetwork } from "../htlc/lightning-network.ts";
 import { PaymentFailures } from "../htlc/payment-failures.ts";
 import { dial, handlePayment, sendPayment } from "./payment-socket.ts";
@@ -23,6 +24,7 @@ export function createFolderNetwork(folder: string, clock: Clock): LightningNetw
   const socketPath = (identity: string) => join(folder, identity.slice(0, socketNameDigits));
   return {
     failures: new PaymentFailures(),
+    deliveries: new DeliveryTracker(),
     async join(identity, receive) {
       requirePosix("a Lightning network in a folder");
       createNetworkFolder(folder);

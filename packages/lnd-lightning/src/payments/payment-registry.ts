@@ -13,6 +13,7 @@ import type { HtlcSender } from "./htlc-sender.ts";
 import {
   type AttemptResult,
   changeCount,
+  hasTimedOut,
   liveAttempts,
   needsAttempt,
   withReason,
@@ -38,9 +39,17 @@ export interface PaymentRegistryDeps extends PlanDeps {
   readonly signal: AbortSignal;
   /** Called with the error when a payment cannot be continued. */
   readonly onFault: (error: unknown) => void;
+  /** Called with a payment after each change, and with each stored payment by `resume`. */
+  readonly onUpdate?: (payment: PaymentRecord) => void;
 }
 
 const finalStateTimeoutMs = 1000;
+
+/**
+ * Returns whether a payment's timeout or its client's cancellation came first, if either has come.
+ * Only the process that started the payment knows this.
+ */
+type GetInterruption = () => FailureReason | undefined;
 
 /**
  * The node's payments and their subscribers. Each attempt is stored before it is sent. Mirrors: lnd
@@ -81,7 +90,8 @@ export class PaymentRegistry {
       amountMsat: BigInt(started.valueMsat),
       request: started.paymentRequest.toLowerCase(),
     });
-    if (injected === undefined) this.#start(started, cancelSignal);
+    if (injected === undefined)
+      this.#start(started, this.#watchInterruption(started, cancelSignal));
     else await this.#fail(started, injected);
     return started;
   }
@@ -128,6 +138,7 @@ export class PaymentRegistry {
     const resetUnixMs = await store.readResetTime();
     for await (const payment of store.list({ offset: 0, isReversed: false })) {
       onRead?.(payment);
+      this.#deps.onUpdate?.(payment);
       for (const attempt of payment.attempts)
         if (attempt.endUnixMs > resetUnixMs) missionControl.reportResult(attempt);
       const isActive = this.#activeIndexes.has(payment.index);
@@ -232,9 +243,21 @@ export class PaymentRegistry {
     }
   }
 
-  #start(payment: PaymentRecord, cancelSignal?: AbortSignal): void {
+  #watchInterruption(payment: PaymentRecord, cancelSignal?: AbortSignal): GetInterruption {
+    const isLate = () => hasTimedOut(payment, this.#deps.clock.unixNow());
+    let isCanceled = cancelSignal?.aborted === true;
+    cancelSignal?.addEventListener("abort", () => {
+      isCanceled = !isLate();
+    });
+    return () => {
+      if (isCanceled) return "FAILURE_REASON_CANCELED";
+      return isLate() ? "FAILURE_REASON_TIMEOUT" : undefined;
+    };
+  }
+
+  #start(payment: PaymentRecord, getInterruption?: GetInterruption): void {
     this.#activeIndexes.add(payment.index);
-    this.#runPayment(payment, cancelSignal)
+    this.#runPayment(payment, getInterruption)
       .catch((error) => {
         if (!this.#deps.signal.aborted) this.#deps.onFault(error);
       })
@@ -242,7 +265,7 @@ export class PaymentRegistry {
   }
 
   /** Sends attempts until they add up to the payment's amount, and retries failed attempts. */
-  async #runPayment(started: PaymentRecord, cancelSignal: AbortSignal | undefined): Promise<void> {
+  async #runPayment(started: PaymentRecord, getInterruption?: GetInterruption): Promise<void> {
     const { sender, signal } = this.#deps;
     const pendingResults = new Map<number, Promise<readonly [id: number, AttemptResult]>>();
     let payment = started;
@@ -258,25 +281,37 @@ export class PaymentRegistry {
           outcome.catch(() => {});
           pendingResults.set(unsentAttempt.id, outcome);
         } else payment = await this.#resolveAttempt(payment, unsentAttempt.id, result);
-      } else if (needsAttempt(payment)) payment = await this.#addAttempt(payment, cancelSignal);
+      } else if (needsAttempt(payment))
+        payment = await this.#addAttempt(payment, getInterruption?.());
       else if (pendingResults.size > 0) {
         const [id, result] = await Promise.race(pendingResults.values());
         pendingResults.delete(id);
         payment = await this.#resolveAttempt(payment, id, result);
+        const reason = getInterruption?.();
+        if (reason !== undefined) payment = await this.#overwriteReason(payment, reason);
       } else payment = await this.#fail(payment, "FAILURE_REASON_NO_ROUTE");
     }
   }
 
-  async #addAttempt(
-    payment: PaymentRecord,
-    cancelSignal: AbortSignal | undefined,
-  ): Promise<PaymentRecord> {
+  /**
+   * lnd stores an interruption after each result, even if that result was final. Subscribers to all
+   * payments then get a second final event. Mirrors: lnd paymentLifecycle.checkContext.
+   */
+  #overwriteReason(payment: PaymentRecord, failureReason: FailureReason): Promise<PaymentRecord> {
+    return this.#change(payment, () =>
+      this.#deps.store.update(payment.hash, (current) =>
+        current.index === payment.index
+          ? { ...withReason(current, failureReason), failureReason }
+          : current,
+      ),
+    );
+  }
+
+  async #addAttempt(payment: PaymentRecord, interruption?: FailureReason): Promise<PaymentRecord> {
     const { store, clock } = this.#deps;
     const startUnixMs = clock.unixNow();
-    if (cancelSignal?.aborted) return this.#fail(payment, "FAILURE_REASON_CANCELED");
-    if (startUnixMs - payment.createdUnixMs >= (payment.limits?.timeoutMs ?? Infinity)) {
-      return this.#fail(payment, "FAILURE_REASON_TIMEOUT");
-    }
+    if (interruption !== undefined) return this.#fail(payment, interruption);
+    if (hasTimedOut(payment, startUnixMs)) return this.#fail(payment, "FAILURE_REASON_TIMEOUT");
     const planned = await planAttempt(payment, this.#deps);
     if (typeof planned === "string") return this.#fail(payment, planned);
     try {
@@ -319,6 +354,7 @@ export class PaymentRegistry {
   async #change({ hash }: NewPayment, write: () => Promise<PaymentRecord>): Promise<PaymentRecord> {
     const changed = await this.#queue.run(hash, write);
     if (changed.status !== "IN_FLIGHT") this.#onEnd(changed);
+    this.#deps.onUpdate?.(changed);
     this.#events.publish(changed);
     return changed;
   }

@@ -32,6 +32,11 @@ export function remainingMsat(payment: PaymentRecord): bigint {
   );
 }
 
+/** Returns whether a payment's `timeout_seconds` have passed. */
+export function hasTimedOut({ createdUnixMs, limits }: PaymentRecord, nowUnixMs: number): boolean {
+  return nowUnixMs - createdUnixMs >= (limits?.timeoutMs ?? Infinity);
+}
+
 /** Returns whether the node has to find another route. */
 export function needsAttempt(payment: PaymentRecord): boolean {
   const isDecided = payment.preimage !== "" || payment.failureReason !== "FAILURE_REASON_NONE";

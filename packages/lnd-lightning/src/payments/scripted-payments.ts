@@ -46,6 +46,10 @@ export class ScriptedPayments implements LightningNetwork {
     return this.#network.failures;
   }
 
+  get deliveries(): LightningNetwork["deliveries"] {
+    return this.#network.deliveries;
+  }
+
   /** Sets the function that decides all later payments. */
   decideWith(decide: DecidePayment): void {
     this.#decide = decide;

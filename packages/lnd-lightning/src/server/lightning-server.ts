@@ -28,7 +28,9 @@ import { createLndEndpoints } from "../services/lnd-services.ts";
 import type { UsageCounter } from "../versions/api-usage.ts";
 import { adaptToVersion, hasMethod } from "../versions/as-version.ts";
 import { VersionSchema } from "../versions/version-schema.ts";
+import { observeCall } from "./observe-calls.ts";
 import { sampleChannels, withPostgresReads } from "./postgres-reads.ts";
+import { StreamShutdown } from "./stream-shutdown.ts";
 
 /** Options of a node's Lightning server. */
 export interface LightningServerOptions {
@@ -60,6 +62,7 @@ export function createLightningServer(
     return store;
   };
   const usesPostgres = config.db.backend === "postgres";
+  const shutdown = new StreamShutdown();
   const getNodeInfo = () => collectNodeInfo(node, lightning, services);
   return {
     createEndpoints: (builtIn) =>
@@ -76,9 +79,10 @@ export function createLightningServer(
       })
         .filter(({ method }) => hasMethod(release, method.path))
         .map((endpoint) => (usesPostgres ? withPostgresReads(endpoint, getStore) : endpoint))
-        .map((endpoint) => adaptToVersion(release, endpoint)),
+        .map((endpoint) => shutdown.wrap(adaptToVersion(release, endpoint))),
     routerOptions: () => ({
       interceptors: [
+        (call) => services?.deliveries && observeCall(call, services.deliveries, config.cluster.id),
         ...counters.map((counter) => counter.interceptor),
         ...saveBeforeReplies(lightning),
       ],
@@ -100,7 +104,8 @@ export function createLightningServer(
         lightning: lightning ?? createLightningNetwork(),
         blockHeight: () => getNodeInfo().tip.height,
       });
-      return createHooks(node, wallet, services, lightning?.restored);
+      const hooks = createHooks(node, wallet, services, lightning?.restored);
+      return { ...hooks, onStopped: () => shutdown.stop() };
     },
   };
 }
@@ -129,6 +134,7 @@ function createHooks(
       void keepBackupFileUpdated(streams.backups.subscribe(signal), refresh, log);
     },
     onServing() {
+      services.deliveries?.noteServing(signal);
       if (config.db.backend === "postgres") {
         const { channelSampleIntervalMs = 60_000 } = config.db.postgres;
         void sampleChannels(channelSampleIntervalMs, { store, clock, log, signal });

@@ -47,8 +47,10 @@ test("a subscriber to blocks gets the tip, or what it has missed, and then each 
   assertHas(await behind.take(), [{ height: top - 1 }, { height: top }, { height: top + 1 }]);
   fresh.cancel();
   assert.equal(await fresh.finalStatus(), "OK");
-  await lab.restart(node);
+  void node.process.stop();
+  await lab.clock.advance(1000);
   assert.equal(await behind.finalStatus(), "chain notifier shutting down");
+  await lab.restart(node);
 });
 
 test("a confirmation is reported at the wanted depth, for a transaction or a script", async () => {

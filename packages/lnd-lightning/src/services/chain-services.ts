@@ -4,13 +4,11 @@ import { LndError } from "@leaderlab/lnd-node";
 import * as lnd from "@leaderlab/proto/lnd";
 import { type Implementation, implement } from "@leaderlab/rpc";
 import { emptyStreamUntil } from "../streams/empty-stream.ts";
-import { untilStopped } from "../streams/until-stopped.ts";
 import type { HandlerDeps } from "./handler-deps.ts";
 
 /** The size of a block header, and the offset of its timestamp. */
 const headerLayout = { size: 80, timestampOffset: 68 } as const;
 const maxConfirmations = 144;
-const shutdownMessage = "chain notifier shutting down";
 
 /** Hashes are displayed in reverse byte order. */
 const hashToBytes = (hash: string) => Buffer.from(hash, "hex").reverse();
@@ -60,11 +58,7 @@ export function createChainKit({ getNodeInfo, getServices }: HandlerDeps): Imple
 
 /** Creates the ChainNotifier service, which streams blocks, confirmations and spends. */
 export function createChainNotifier({ getNodeInfo, getServices }: HandlerDeps): Implementation {
-  /** Subscribes to new blocks until the call ends or the node shuts down. */
-  const subscribeBlocks = (call: AbortSignal) => {
-    const { streams, stopping } = getServices();
-    return untilStopped(streams.blocks, { call, stopping, shutdownMessage });
-  };
+  const subscribeBlocks = (signal: AbortSignal) => getServices().streams.blocks.subscribe(signal);
   return implement(lnd.chainNotifier, {
     async *RegisterBlockEpochNtfn({ hash, height }, call) {
       const { ledger } = getServices();

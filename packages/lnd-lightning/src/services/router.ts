@@ -7,7 +7,6 @@ import { sha256Hex } from "../htlc/amp.ts";
 import type { PaymentRecord } from "../htlc/payment-record.ts";
 import { describePayment } from "../payments/describe-payment.ts";
 import { readIntent } from "../payments/payment-intent.ts";
-import { untilStopped } from "../streams/until-stopped.ts";
 import type { HandlerDeps } from "./handler-deps.ts";
 import { missionControlHandlers } from "./mission-control.ts";
 import { routeHandlers } from "./route-handlers.ts";
@@ -51,12 +50,8 @@ export function createRouterService(deps: HandlerDeps): Implementation {
     TrackPayments: ({ no_inflight_updates }, call) =>
       describeAll(getServices().payments.trackAll(call.signal), no_inflight_updates),
     async *SubscribeHtlcEvents(_request, call) {
-      const { streams, stopping, invoiceDeps, payments } = getServices();
-      const events = untilStopped(streams.htlcs, {
-        call: call.signal,
-        stopping,
-        shutdownMessage: "htlc event subscription terminated",
-      });
+      const { streams, invoiceDeps, payments } = getServices();
+      const events = streams.htlcs.subscribe(call.signal);
       yield { subscribed_event: {} };
       for await (const htlc of events) {
         // Clients look up a payment as soon as its HTLC settles, and expect it to have succeeded.

@@ -61,6 +61,7 @@ export const channelErrors = {
       `received funding error from ${peer}: chan_id=${id}, err=${reason}`,
   ),
   peerCanceled: wrappingError("remote canceled funding, possibly timed out"),
+  invalidUpfrontScript: goError("invalid shutdown script"),
   peerInternalError: goError("funding failed due to internal error"),
   channelRejected: goError("channel rejected"),
   tooManyPending: goError("Number of pending channels exceed maximum"),

@@ -113,9 +113,9 @@ export async function startListeners(
   const rpcMuxes: PortMux[] = [];
   const restMuxes: PortMux[] = [];
   const stop = async () => {
-    await Promise.all(restMuxes.map((mux) => mux.stop()));
+    const restClosed = restMuxes.map((mux) => mux.stop());
     grpc.destroy();
-    await Promise.all(rpcMuxes.map((mux) => mux.stop()));
+    await Promise.all([...restClosed, ...rpcMuxes.map((mux) => mux.stop())]);
   };
   try {
     for (const listener of options.rpc) {

@@ -134,12 +134,19 @@ export class NodeLifecycle {
 
   /** Runs the node and resolves when it has exited. Never rejects. */
   async run(server: Server, closePorts: () => Promise<void>): Promise<NodeExit> {
+    let portsClosed: Promise<void> | undefined;
+    const closePortsOnce = () => {
+      portsClosed ??= this.#cleanUp("close the ports", closePorts);
+      return portsClosed;
+    };
+    // A killed process sends nothing more, so its ports close before its calls notice the kill.
+    this.#killed.signal.addEventListener("abort", closePortsOnce);
     let exit = await this.#startAndServe(server);
     // After a failed start, nothing has told the server's services to stop yet.
     this.#stopping.abort(canceledError);
     if (!this.#isKilled) await Promise.race([this.#shutDown(), waitForAbort(this.#killed.signal)]);
     if (this.#isKilled) exit = { code: killedExitCode };
-    await this.#cleanUp("close the ports", closePorts);
+    await closePortsOnce();
     await this.#disconnect();
     this.loader.close();
     this.#report({ kind: "exited", exit });
@@ -321,6 +328,7 @@ export class NodeLifecycle {
       await this.#cleanUp("stop the server", async () => this.#services?.hooks.onStopping?.());
     }
     this.#serverStopped.abort(canceledError);
+    await this.#services?.hooks.onStopped?.();
     await this.#services?.macaroons.lock();
     await this.#closeDatabase();
     const elector = this.#elector;

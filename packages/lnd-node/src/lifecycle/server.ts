@@ -71,6 +71,8 @@ export interface ServerHooks {
   onServing?(): void;
   /** Called during a graceful shutdown of a started server, while the database is still open. */
   onStopping?(): Promise<void>;
+  /** Called next, also if the server never started. The ports close only after it has resolved. */
+  onStopped?(): Promise<void>;
 }
 
 /** Creates a server that adds nothing to the built-in services. */

@@ -11,6 +11,9 @@ import type { WalletState } from "../state/wallet-state.ts";
  */
 export const setupCallKey = "leaderlab-setup";
 
+/** The metadata key of leaderlab's own clients, such as its lncli. They are recorded, but are not the app. */
+export const labClientKey = "leaderlab-client";
+
 /** Holds a node's `--sim.*` settings, and applies them during startup and to RPC calls. */
 export class SimulationOverrides {
   readonly #clock: Clock;

@@ -45,10 +45,12 @@ export class EmbeddedLab {
     this.clock = clock;
     this.lightning = lightning;
     this.#names = [...names];
+    const timeoutClock = createRealClock();
+    lightning.deliveries?.start(timeoutClock);
     this.#lab = new Lab({
       lightning,
       clock,
-      timeoutClock: createRealClock(),
+      timeoutClock,
       signal: this.#stopping.signal,
       chainHint: "pass { chain: true } to startLnd, or use startNetwork",
       network: () => this.#nodes.get(names[0] ?? "")?.node.config.network ?? "regtest",

@@ -47,6 +47,7 @@ export class LabManager implements LabControl {
   describe(): LabStatus {
     const { cluster, network, deps } = this.#nodes;
     const { events, before } = cluster.timeline;
+    const { missedEvents, eventCounts } = this.describeNetwork(undefined);
     return {
       pid: process.pid,
       dir: deps.stored?.paths.dir ?? null,
@@ -54,6 +55,8 @@ export class LabManager implements LabControl {
       nodes: this.#nodes.describe(),
       channels: events.reduce(nextState, before).channels,
       hints: deps.logs.hints,
+      missedEvents,
+      eventCounts,
     };
   }
 

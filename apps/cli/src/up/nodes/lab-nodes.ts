@@ -133,7 +133,9 @@ export class LabNodes {
     const peer = this.findPeer(name);
     if (peer === undefined) return;
     this.#peers.splice(this.#peers.indexOf(peer), 1);
-    this.deps.lightning.activity?.delete(this.#pubkeys.get(name) ?? "");
+    const { activity, deliveries } = this.deps.lightning;
+    for (const records of [activity, deliveries?.logs])
+      records?.delete(this.#pubkeys.get(name) ?? "");
     this.#pubkeys.delete(name);
     this.cluster.peers.release(peer);
     await peer.stop();

@@ -24,7 +24,7 @@ export function drawActivityTable(
   const drawRow = (row: ActivityRow) =>
     make(
       "tr",
-      { class: row.tone, "data-key": row.key },
+      { class: row.missed ? "bad" : row.tone, "data-key": row.key },
       cell("when", formatAge(nowUnixMs - row.unixMs)),
       cell(
         "what",
@@ -55,10 +55,17 @@ export function drawActivityTable(
 }
 
 /** Draws a row's state as a sentence or two. */
-export function drawState({ state, detail, code }: ActivityRow): readonly PageChild[] {
+export function drawState({ state, detail, code, missed }: ActivityRow): readonly PageChild[] {
   return [
     make("b", {}, state),
     detail !== undefined && ` ${detail} `,
     code !== undefined && make("code", {}, code),
+    missed !== undefined &&
+      make(
+        "span",
+        { class: "missed" },
+        make("b", {}, "Your app was never told."),
+        ` ${missed.cause}`,
+      ),
   ];
 }

@@ -11,6 +11,7 @@ import { oneSatPerVbyte } from "../../onchain/read-spending.ts";
 import { type Agreement, checkPeerOnline, fundChannel } from "../../opening/agreement.ts";
 import { bothSupport, negotiateChannelType } from "../../opening/channel-type.ts";
 import { checkLimits, dustLimit, withOverrides } from "../../opening/limits.ts";
+import { isValidUpfrontScript } from "../../opening/upfront-script.ts";
 import { leaseInputs } from "../lease-handlers.ts";
 import { type ChannelRequest, checkAmounts } from "./read-open-request.ts";
 
@@ -143,6 +144,7 @@ async function negotiate(services: OnChainServices, requested: ChannelRequest): 
       ...commonTerms,
       ...type,
       demands,
+      closeScript,
       unfunded: services.reservations.count(fundee),
       isSetup: requested.isSetup === true,
     })
@@ -156,6 +158,7 @@ async function negotiate(services: OnChainServices, requested: ChannelRequest): 
   if (confirmations > maxConfirmations)
     throw new LndError("depthTooLarge", confirmations, maxConfirmations);
   checkLimits(remoteTerms.demands, capacity, maxDelay);
+  if (!isValidUpfrontScript(remoteTerms.closeScript)) throw new LndError("invalidUpfrontScript");
   const sides = new Map([
     [funder, { demands, closeScript, policy }],
     [fundee, remoteTerms],

@@ -1,3 +1,4 @@
+import type { MissedEvent } from "@leaderlab/lnd-lightning";
 import type { WithDurations } from "@leaderlab/options";
 import type { LabCall } from "../call-log.ts";
 
@@ -7,6 +8,11 @@ export interface PayOptions {
   readonly from?: string | undefined;
   /** The amount to pay. Required if the invoice has none. */
   readonly satoshis?: number | undefined;
+  /**
+   * Waits until your node serves, and pays at once. After a failover, the payment then arrives
+   * before most apps have subscribed again. Default false.
+   */
+  readonly wait?: boolean | undefined;
 }
 
 /** A payment that has reached its payee. */
@@ -144,4 +150,12 @@ export interface Counterparty {
   startPeer(name: string): Promise<PeerStatus>;
   /** Returns the RPC calls that the lab's nodes received from your app, oldest first. */
   calls(filter?: CallFilter): Promise<readonly LabCall[]>;
+  /**
+   * Returns the changes of your app's invoices and payments that no stream, lookup or list has sent
+   * to it, oldest first. It waits for a leader, and gives your app at least five seconds to catch up.
+   *
+   * @example
+   * assert.deepEqual(await counterparty.missedEvents(), []);
+   */
+  missedEvents(): Promise<readonly MissedEvent[]>;
 }

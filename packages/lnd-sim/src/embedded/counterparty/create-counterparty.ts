@@ -1,4 +1,5 @@
 import { parseDuration } from "@leaderlab/clock";
+import { maxGraceMs } from "@leaderlab/lnd-lightning";
 import { checkOptions, type WithDurations } from "@leaderlab/options";
 import { dropRepeats } from "../call-failures.ts";
 import { maxLoggedCalls } from "../call-log.ts";
@@ -9,11 +10,12 @@ import { CounterpartyError } from "./errors.ts";
 import { type CounterpartyDeps, Lab, timeoutMs } from "./lab.ts";
 import { createChainOperations } from "./lab-chain.ts";
 import { LabInvoices } from "./lab-invoices.ts";
+import { findMissedEvents } from "./missed-events.ts";
 import { pay } from "./pay-invoice.ts";
 
 /** The option names of each method that has options. */
 const optionNames = {
-  pay: { from: true, satoshis: true },
+  pay: { from: true, satoshis: true, wait: true },
   createInvoice: { satoshis: true, memo: true, outcome: true, payee: true, expirySeconds: true },
   mine: { address: true },
   fund: { confirmed: true },
@@ -23,9 +25,16 @@ const optionNames = {
 /** What to check when an operation times out, if there is something more specific than `default`. */
 const timeoutHints: Readonly<Record<string, string>> = {
   pay: "the payment may still be in flight, so look up the invoice before you pay it again; if a channel was force closed, mine 6 blocks",
+  "pay with wait": "start a node, or look up the invoice if one has served meanwhile",
   settleInvoice: "the invoice has to be paid first, and every node on the route has to be running",
   default:
     "check that a node is SERVER_ACTIVE, and that none is paused or cut off from its database",
+};
+
+/** The timeouts of the operations that wait for a failover, which may take longer than lnd's TTL of 60 s. */
+const longTimeoutsMs: Readonly<Record<string, number>> = {
+  "pay with wait": 110_000,
+  missedEvents: timeoutMs + maxGraceMs,
 };
 
 /** Creates the counterparty of a lab. This is the one implementation behind every interface. */
@@ -41,8 +50,11 @@ export function createCounterparty(depsOrLab: CounterpartyDeps | Lab): Counterpa
       return work(signal);
     });
   return {
-    pay: (invoice, options = {}) =>
-      run("pay", (signal) => pay(invoice, options, lab, signal), options),
+    async pay(invoice, options = {}) {
+      checkOptions("pay", options, optionNames.pay);
+      const name = options.wait === true ? "pay with wait" : "pay";
+      return run(name, (signal) => pay(invoice, options, lab, signal));
+    },
     createInvoice: (options = {}) =>
       run("createInvoice", (signal) => invoices.create(withExpiry(options), signal), options),
     lookupInvoice: (invoice) => run("lookupInvoice", (signal) => invoices.lookup(invoice, signal)),
@@ -64,6 +76,7 @@ export function createCounterparty(depsOrLab: CounterpartyDeps | Lab): Counterpa
       checkOptions("calls", filter, optionNames.calls);
       return listCalls(filter, lab);
     },
+    missedEvents: () => run("missedEvents", (signal) => findMissedEvents(lab, signal)),
   };
 }
 
@@ -97,9 +110,10 @@ async function runOperation<T>(
   if (deps.signal.aborted) throw new CounterpartyError("conflict", `${name}: the lab was stopped`);
   const done = new AbortController();
   const result = new Promise<T>((resolve, reject) => {
-    const timer = deps.timeoutClock.setTimer(timeoutMs, () => {
+    const limitMs = longTimeoutsMs[name] ?? timeoutMs;
+    const timer = deps.timeoutClock.setTimer(limitMs, () => {
       const hint = timeoutHints[name] ?? timeoutHints["default"];
-      reject(new CounterpartyError("conflict", `no result within ${timeoutMs / 1000} s; ${hint}`));
+      reject(new CounterpartyError("conflict", `no result within ${limitMs / 1000} s; ${hint}`));
     });
     done.signal.addEventListener("abort", () => timer.cancel());
     work(AbortSignal.any([done.signal, deps.signal])).then(resolve, reject);

@@ -49,6 +49,8 @@ export interface CounterpartyDeps {
 /** How long an operation may take, in milliseconds. */
 export const timeoutMs = 30_000;
 
+const pollIntervalMs = 20;
+
 /** Finds a lab's nodes by name or by public key, and calls them. */
 export class Lab {
   readonly deps: CounterpartyDeps;
@@ -83,6 +85,20 @@ export class Lab {
     const current = this.node("node", node.name);
     if (current.isServing) return current;
     throw new CounterpartyError("conflict", describeOffline(current));
+  }
+
+  /** Polls until `predicate` returns true, or for at most `limitMs`. Rejects if the signal aborts. */
+  async waitUntil(
+    predicate: () => boolean | Promise<boolean>,
+    signal: AbortSignal,
+    limitMs = Number.POSITIVE_INFINITY,
+  ): Promise<void> {
+    for (let ms = 0; ms < limitMs && !(await predicate()); ms += pollIntervalMs) {
+      await new Promise<void>((resolve) =>
+        this.deps.timeoutClock.setTimer(pollIntervalMs, resolve),
+      );
+      signal.throwIfAborted();
+    }
   }
 
   /** Returns a node's public key, or undefined if it has not been seen serving. */

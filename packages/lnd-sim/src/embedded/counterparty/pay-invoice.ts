@@ -1,7 +1,7 @@
 import type { Ledger } from "@leaderlab/ledger";
 import { allowsDirectPayments } from "@leaderlab/lnd-lightning";
 import * as lnd from "@leaderlab/proto/lnd";
-import { maxSatoshis, requireInteger } from "./arguments.ts";
+import { invalidArgument, maxSatoshis, requireInteger } from "./arguments.ts";
 import type { Payment, PayOptions } from "./counterparty.ts";
 import { CounterpartyError, PaymentError } from "./errors.ts";
 import { checkAmount, explainInvoice, outboundMsat } from "./explain-failure.ts";
@@ -13,7 +13,7 @@ import { payeeStopped, type Settlement, sendPayment } from "./send-payment.ts";
 /** Implements `Counterparty.pay`. `signal` aborts when the operation times out or has ended. */
 export async function pay(
   text: string,
-  { from, satoshis }: PayOptions,
+  { from, satoshis, wait = false }: PayOptions,
   lab: Lab,
   signal: AbortSignal,
 ): Promise<Payment> {
@@ -23,6 +23,8 @@ export async function pay(
     satoshis === undefined
       ? undefined
       : BigInt(requireInteger("satoshis", satoshis, 1, maxSatoshis)) * 1000n;
+  if (typeof wait !== "boolean") throw invalidArgument("wait", wait, "true or false");
+  if (wait) await lab.waitUntil(() => isReady(parsed, lab, signal), signal);
   const invoice = await findInvoice(parsed, lab, signal);
   const failure = await explainInvoice(invoice, lab);
   if (failure !== undefined) throw failure;
@@ -32,7 +34,10 @@ export async function pay(
     const message = `${named.name} created this invoice; choose another node to pay it`;
     throw new CounterpartyError("invalid", message);
   }
-  const payer = named ?? (await choosePayer(invoice, amountMsat, lab, signal));
+  // The payer is looked up again, because another node of a cluster may lead by now.
+  const payer = named
+    ? lab.node("from", named.name)
+    : await choosePayer(invoice, amountMsat, lab, signal);
   const stuck = lab.deps.lightning.failures?.stuck;
   const getsStuck = stuck?.isArmed === true;
   // A held payment outlives this operation. A node keeps it in flight on its own, but a payment
@@ -58,6 +63,14 @@ export async function pay(
     from: payer?.name ?? null,
     to: payee?.name ?? null,
   };
+}
+
+/** Whether the app's node serves, and the payee too if it is in this lab. */
+async function isReady({ payeeKey }: ParsedInvoice, lab: Lab, signal: AbortSignal) {
+  if (lab.deps.nodes().some(({ isPeer, isServing }) => !isPeer && !isServing)) return false;
+  const payee = await lab.findByIdentity(payeeKey, signal);
+  // A node that is shutting down still reports SERVER_ACTIVE, but has left the network.
+  return !payee || (payee.isServing && (await lab.deps.lightning.find(payeeKey)) !== undefined);
 }
 
 /**

@@ -138,7 +138,10 @@ async function sendFromNode(
     return isUnrouted && (await canSplit(order, payer, lab, signal)) ? await send(16) : result;
   } catch (error) {
     if (!(error instanceof RpcError)) throw error;
-    if (error.code !== "UNAVAILABLE" && error.code !== "CANCELLED") {
+    if (
+      !["UNAVAILABLE", "CANCELLED"].includes(error.code) &&
+      !/shutting down/.test(error.message)
+    ) {
       return { code: null, text: `${payer.name} says "${error.message}"` };
     }
     throw new PaymentError("payer_offline", `the payer ${describeOffline(payer)}`);

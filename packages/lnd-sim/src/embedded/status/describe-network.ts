@@ -23,11 +23,14 @@ export interface DescribeNetworkOptions {
 
 /** Describes a lab's network from memory, in a time that does not grow with its invoices. */
 export function describeNetwork(options: DescribeNetworkOptions): NetworkStatus {
-  const { ledger, failures } = options.lightning;
+  const { ledger, failures, deliveries } = options.lightning;
+  const report = deliveries?.logs.get(options.chosen)?.report();
   return {
     nodes: options.nodes.map((node) => describeNode(node, options)),
     channels: ledger ? listChannels(ledger, options) : [],
     ...listActivity(options),
+    missedEvents: report?.missed ?? [],
+    eventCounts: { sent: report?.sentCount ?? 0, pending: report?.pending.size ?? 0 },
     nextFailure: failures?.stuck.isArmed ? "IN_FLIGHT" : (failures?.next ?? null),
   };
 }

@@ -1,3 +1,4 @@
+import type { MissedEvent } from "@leaderlab/lnd-lightning";
 import type { Invoice } from "../counterparty/counterparty.ts";
 
 /** A Lightning node. A cluster counts as one node, named `lnd`. */
@@ -95,6 +96,10 @@ export interface NetworkStatus {
   readonly invoices: readonly NetworkInvoice[];
   /** Newest first: the chosen node's latest 100, and those in flight. */
   readonly payments: readonly NetworkPayment[];
+  /** What the chosen node's app should know by now, and was never sent. Oldest first. */
+  readonly missedEvents: readonly MissedEvent[];
+  /** How many other changes were sent to that app, and how many it still has time to catch up on. */
+  readonly eventCounts: { readonly sent: number; readonly pending: number };
   /** The code with which the next payment will fail, or `IN_FLIGHT` if it will get stuck. */
   readonly nextFailure: string | null;
 }

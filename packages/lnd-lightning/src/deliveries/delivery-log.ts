@@ -1,0 +1,208 @@
+import type { Clock } from "@leaderlab/clock";
+import { explainMiss } from "./explain-miss.ts";
+import { GracePeriod } from "./grace-period.ts";
+import {
+  type AppStream,
+  type Change,
+  finalProgress,
+  heldProgress,
+  type ItemKind,
+  type MissedEvent,
+  type StoredInvoice,
+  type StoredPayment,
+  type TrackedItem,
+} from "./tracked-item.ts";
+
+/** How many of the app's latest invoices and payments are followed. */
+const maxItems = 10_000;
+/** How many unsent changes are kept, even if their items are older than that. */
+const maxUnsent = 1000;
+
+/** What has and has not been sent to the app of one wallet. */
+export interface DeliveryReport {
+  /** Oldest first. */
+  readonly missed: readonly MissedEvent[];
+  /** The unsent changes whose grace period is not over. */
+  readonly pending: ReadonlySet<Change>;
+  /** How many changes have been sent. */
+  readonly sentCount: number;
+}
+
+const toKey = (kind: ItemKind, hash: string) => `${kind} ${hash}`;
+
+/**
+ * Remembers which state of which invoice and payment has been sent to the app, across all nodes of
+ * a wallet and their restarts. A node may send a state before it reports the change, so the two are
+ * recorded independently.
+ */
+export class DeliveryLog {
+  readonly #clock: Pick<Clock, "unixNow">;
+  readonly #grace = new GracePeriod();
+  readonly #items = new Map<string, TrackedItem>();
+  readonly #unsent = new Map<string, TrackedItem>();
+  /** The open streams for all invoices or all payments, and the latest of each kind. */
+  readonly #openWideStreams = new Set<AppStream>();
+  readonly #latestWideStreams: Partial<Record<ItemKind, AppStream>> = {};
+  #sentCount = 0;
+
+  constructor(clock: Pick<Clock, "unixNow">) {
+    this.#clock = clock;
+  }
+
+  /** Whether an invoice of the app is held, or a payment in flight. */
+  get hasUnresolved(): boolean {
+    return [...this.#items.values()].some(({ isUnresolved }) => isUnresolved);
+  }
+
+  report(): DeliveryReport {
+    const missed: MissedEvent[] = [];
+    const pending = new Set<Change>();
+    for (const item of this.#unsent.values()) {
+      if (item.change === undefined) continue;
+      if (!this.#isOverdue(item)) pending.add(item.change);
+      else missed.push(explainMiss(item, item.change, this.#latestWideStreams[item.kind]));
+    }
+    return { missed, pending, sentCount: this.#sentCount };
+  }
+
+  /** Records that a process serves until `stopping` aborts. */
+  noteServing(stopping: AbortSignal): void {
+    if (stopping.aborted) return;
+    this.#grace.noteServing(this.#clock.unixNow());
+    stopping.addEventListener("abort", () => {
+      for (const item of this.#unsent.values()) item.isOverdue = this.#isOverdue(item);
+      this.#grace.noteStopped(this.#clock.unixNow());
+    });
+  }
+
+  /** Starts to follow an invoice that the app has created, or a payment that it is sending. */
+  claim(kind: ItemKind, hash: string): void {
+    if (this.#find(kind, hash) !== undefined) return;
+    const state = { index: 0, isUnresolved: false, sentProgress: 0, isOverdue: false };
+    const item = { kind, hash, ...state, change: undefined, ownStream: undefined };
+    setBounded(this.#items, toKey(kind, hash), item, maxItems);
+  }
+
+  /** Records an invoice as a node has stored it. */
+  noteInvoice(invoice: StoredInvoice, node: string): void {
+    const item = this.#find("invoice", invoice.hash);
+    if (item === undefined) return;
+    const { state, memo, settledSets, htlcs } = invoice;
+    item.isUnresolved = state === "ACCEPTED";
+    const settleIndex = Math.max(invoice.settleIndex, ...Object.values(settledSets ?? {}));
+    const paidMsat = htlcs
+      .filter((htlc) => htlc.state !== "CANCELED")
+      .reduce((total, { amountMsat }) => total + Number(amountMsat), 0);
+    const note = (state: Change["state"], progress: number, satoshis = paidMsat / 1000) =>
+      this.#noteChange(item, { state, progress, memo, satoshis, settleIndex }, node);
+    if (settledSets !== undefined) note("settled", heldProgress + settleIndex);
+    else if (state === "SETTLED") note("settled", finalProgress);
+    else if (state === "ACCEPTED") note("held", heldProgress);
+    else if (state === "CANCELED" && item.change?.state === "held")
+      note("canceled", finalProgress, item.change.satoshis);
+  }
+
+  /** Records a payment as a node has stored it. */
+  notePayment({ hash, index, status, valueMsat }: StoredPayment, node: string): void {
+    const item = this.#find("payment", hash);
+    if (item === undefined || index < item.index) return;
+    if (index > item.index && status === "IN_FLIGHT") {
+      // The outcome of an earlier payment with this hash no longer matters.
+      Object.assign(item, { change: undefined, sentProgress: 0 });
+      this.#unsent.delete(toKey("payment", hash));
+    }
+    item.index = index;
+    item.isUnresolved = status === "IN_FLIGHT" && item.change === undefined;
+    if (status === "IN_FLIGHT") return;
+    const state = status === "SUCCEEDED" ? "settled" : "failed";
+    const details = { memo: "", satoshis: Number(valueMsat) / 1000, settleIndex: 0 };
+    this.#noteChange(item, { state, progress: finalProgress, ...details }, node);
+  }
+
+  /** Records that a state was sent to the app. Without `progress`, it was the current one. */
+  noteSent(kind: ItemKind, hash: string, progress?: number): void {
+    const item = this.#find(kind, hash);
+    if (item === undefined) return;
+    const current = item.change?.progress ?? 0;
+    item.sentProgress = Math.max(item.sentProgress, progress ?? current);
+    if (item.sentProgress >= current && this.#unsent.delete(toKey(kind, hash))) this.#sentCount++;
+  }
+
+  /** Records a lookup or a list. */
+  noteRead(kind: ItemKind): void {
+    this.#grace.noteRead(kind, this.#clock.unixNow());
+  }
+
+  /**
+   * Records a new stream for the item with `hash`, or else for all items of its kind. Returns the
+   * function that records its end.
+   */
+  noteStream(
+    details: Omit<AppStream, "openedUnixMs" | "end">,
+    hash: string | undefined,
+  ): (code: string, message: string) => void {
+    const stream: AppStream = { ...details, openedUnixMs: this.#clock.unixNow() };
+    const { kind, method, openedUnixMs } = stream;
+    if (!method.startsWith("Send")) this.#grace.noteSubscription(kind, openedUnixMs);
+    if (hash === undefined) {
+      this.#openWideStreams.add(stream);
+      this.#latestWideStreams[kind] = stream;
+    } else {
+      const item = this.#find(kind, hash);
+      if (item !== undefined) item.ownStream = stream;
+    }
+    return (code, message) => {
+      stream.end = { unixMs: this.#clock.unixNow(), code, message };
+      this.#openWideStreams.delete(stream);
+    };
+  }
+
+  #find(kind: ItemKind, hash: string): TrackedItem | undefined {
+    const key = toKey(kind, hash);
+    return this.#items.get(key) ?? this.#unsent.get(key);
+  }
+
+  #noteChange(item: TrackedItem, change: Change, node: string): void {
+    if (change.progress <= (item.change?.progress ?? 0)) return;
+    const { kind, hash, ownStream } = item;
+    const openStream =
+      ownStream !== undefined && ownStream.end === undefined
+        ? ownStream
+        : [...this.#openWideStreams].findLast((stream) => stream.kind === kind);
+    const streams = { openStream, wideStream: this.#latestWideStreams[kind] };
+    item.change = { ...change, ...streams, unixMs: this.#clock.unixNow(), node };
+    item.isOverdue = false;
+    if (item.sentProgress >= change.progress) this.#sentCount++;
+    else setBounded(this.#unsent, toKey(kind, hash), item, maxUnsent);
+  }
+
+  #isOverdue({ kind, change, isOverdue }: TrackedItem): boolean {
+    return isOverdue || this.#grace.isOver(kind, change?.unixMs ?? 0, this.#clock.unixNow());
+  }
+}
+
+/** Adds an entry as the newest, and drops the oldest if there are too many. */
+function setBounded<T>(map: Map<string, T>, key: string, value: T, maxSize: number): void {
+  map.delete(key);
+  map.set(key, value);
+  if (map.size > maxSize) map.delete(map.keys().next().value as string);
+}
+
+/** The delivery logs of a network's wallets. It records nothing until a lab starts it. */
+export class DeliveryTracker {
+  /** By the wallet's public key in hex. */
+  readonly logs = new Map<string, DeliveryLog>();
+  #clock: Pick<Clock, "unixNow"> | undefined;
+
+  /** Starts to record. `clock` is the app's, which pausing or speeding up the lab does not affect. */
+  start(clock: Pick<Clock, "unixNow">): void {
+    this.#clock ??= clock;
+  }
+
+  /** Returns a wallet's log, or undefined if nothing is being recorded. */
+  open(identity: string): DeliveryLog | undefined {
+    if (this.#clock === undefined) return undefined;
+    if (!this.logs.has(identity)) this.logs.set(identity, new DeliveryLog(this.#clock));
+    return this.logs.get(identity);
+  }
+}

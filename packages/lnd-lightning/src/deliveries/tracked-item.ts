@@ -1,0 +1,96 @@
+/** Whether an event concerns an invoice or an outgoing payment. */
+export type ItemKind = "invoice" | "payment";
+
+/** A change that your app must act on, and that no stream, lookup or list has sent to it. */
+export interface MissedEvent {
+  readonly kind: ItemKind;
+  readonly paymentHash: string;
+  /** The state that was not sent. Only an invoice is `held` or `canceled`, and only a payment is `failed`. */
+  readonly state: "held" | "settled" | "canceled" | "failed";
+  /** When the state changed, in Unix milliseconds on your app's clock, which `time` does not move. */
+  readonly unixMs: number;
+  /** Such as `Your app was never told that invoice "Order 1043" (18,000 sat) was paid.` */
+  readonly message: string;
+  /** What the lab saw of your app's streams before and after the change. */
+  readonly cause: string;
+}
+
+/** A stream with which the app follows one invoice or payment, or all of them. */
+export interface AppStream {
+  readonly kind: ItemKind;
+  /** Such as `SubscribeInvoices`. */
+  readonly method: string;
+  readonly node: string;
+  readonly openedUnixMs: number;
+  /** The `settle_index` of a SubscribeInvoices request. */
+  readonly settleIndex: number;
+  end?: {
+    readonly unixMs: number;
+    /** `CANCELLED` means that the client canceled the call, or that its connection closed. */
+    readonly code: string;
+    readonly message: string;
+  };
+}
+
+/** The fields of an invoice record that decide what the app must be told. */
+export interface StoredInvoice {
+  readonly hash: string;
+  readonly memo: string;
+  readonly state: "OPEN" | "ACCEPTED" | "SETTLED" | "CANCELED";
+  readonly settleIndex: number;
+  readonly settledSets?: Readonly<Record<string, number>>;
+  readonly htlcs: readonly { readonly state: string; readonly amountMsat: string }[];
+}
+
+/** The same for a payment record. */
+export interface StoredPayment {
+  readonly hash: string;
+  readonly index: number;
+  readonly status: "IN_FLIGHT" | "SUCCEEDED" | "FAILED";
+  readonly valueMsat: string;
+}
+
+/** A state that the app must act on. */
+export interface Change extends Pick<MissedEvent, "state"> {
+  /** See `TrackedItem.sentProgress`. */
+  readonly progress: number;
+  readonly memo: string;
+  readonly satoshis: number;
+  /** The invoice's settle index, or 0. */
+  readonly settleIndex: number;
+}
+
+/** A change, and what the app's streams were doing when it happened. */
+export interface ObservedChange extends Change {
+  readonly unixMs: number;
+  readonly node: string;
+  /** A stream that covered the item and was open. */
+  readonly openStream: AppStream | undefined;
+  /** The latest stream for all items of this kind, open or not. */
+  readonly wideStream: AppStream | undefined;
+}
+
+/** An invoice that the app created, or a payment that it started. */
+export interface TrackedItem {
+  readonly kind: ItemKind;
+  readonly hash: string;
+  /** A payment's index. A failed payment that is sent again keeps its hash, and gets a new index. */
+  index: number;
+  /** Whether it is held or in flight, so that another change will follow. */
+  isUnresolved: boolean;
+  change: ObservedChange | undefined;
+  /**
+   * The latest state that was sent: 0 for none, 1 for held, and infinity for a final state. An AMP
+   * invoice is never final, so each of its payments counts as 1 plus its settle index.
+   */
+  sentProgress: number;
+  /** Set if `change` was overdue when a node stopped, so that a later failover does not hide it. */
+  isOverdue: boolean;
+  /** The latest stream for this item alone. */
+  ownStream: AppStream | undefined;
+}
+
+/** The progress of a held invoice. */
+export const heldProgress = 1;
+/** The progress of a final state. */
+export const finalProgress = Number.POSITIVE_INFINITY;

@@ -1,0 +1,182 @@
+/** Reads from the app's calls which invoices and payments are its own, and what it is sent. */
+import { LndError, labClientKey, setupCallKey } from "@leaderlab/lnd-node";
+import type * as lnd from "@leaderlab/proto/lnd";
+import type { Call, Interceptor } from "@leaderlab/rpc";
+import type { DeliveryLog } from "../deliveries/delivery-log.ts";
+import { finalProgress, heldProgress, type ItemKind } from "../deliveries/tracked-item.ts";
+import { sha256Hex } from "../htlc/amp.ts";
+import { peekPaymentHash } from "../payment-request/request-fields.ts";
+
+/** The fields with which the observed requests and responses name an invoice or a payment. */
+interface Message {
+  readonly hash?: Uint8Array;
+  readonly r_hash?: Uint8Array;
+  readonly preimage?: Uint8Array;
+  readonly payment_hash?: Uint8Array | string;
+  readonly payment_hash_string?: string;
+  readonly payment_request?: string;
+  readonly settle_index?: string | number;
+}
+
+interface MethodRule {
+  readonly kind: ItemKind;
+  /**
+   * `create` and `send` make an item the app's own, `read` is a lookup or a list, `follow` is a
+   * subscription, and `other` only reveals a state.
+   */
+  readonly role: "create" | "send" | "read" | "follow" | "other";
+  /** Returns the hash that a request is about. */
+  readonly getHash?: (request: Message) => string;
+  /** Records the states in a response. `hash` is that of the request. */
+  readonly onResponse: (log: DeliveryLog, response: never, hash: string) => void;
+}
+
+const toHex = (bytes: Uint8Array | string = "") =>
+  typeof bytes === "string" ? bytes : Buffer.from(bytes).toString("hex");
+
+function readPaymentHash({ payment_request, payment_hash, payment_hash_string }: Message): string {
+  if (!payment_request) return toHex(payment_hash) || (payment_hash_string ?? "").toLowerCase();
+  try {
+    return toHex(peekPaymentHash(payment_request.toLowerCase()));
+  } catch {
+    // The handler refuses this request.
+    return "";
+  }
+}
+
+function onInvoice(log: DeliveryLog, { state, r_hash, amp_invoice_state }: lnd.InvoiceInput): void {
+  if (state === "OPEN") return;
+  const sets = Object.values(amp_invoice_state ?? {}).map((set) => Number(set.settle_index ?? 0));
+  const isAmpPayment = state === "SETTLED" && sets.length > 0;
+  const progress = state === "ACCEPTED" ? heldProgress : finalProgress;
+  log.noteSent(
+    "invoice",
+    toHex(r_hash),
+    isAmpPayment ? heldProgress + Math.max(...sets) : progress,
+  );
+}
+
+function onPayment(log: DeliveryLog, { status, payment_hash }: lnd.PaymentInput): void {
+  if (status === "SUCCEEDED" || status === "FAILED")
+    log.noteSent("payment", toHex(payment_hash), finalProgress);
+}
+
+const readInvoice: MethodRule = { kind: "invoice", role: "read", onResponse: onInvoice };
+const followPayments: MethodRule = { kind: "payment", role: "follow", onResponse: onPayment };
+/** These calls respond with the outcome of their payment, but not always with its hash. */
+const sendAndWait: MethodRule = {
+  kind: "payment",
+  role: "send",
+  getHash: readPaymentHash,
+  onResponse: (log, response: Message, hash) =>
+    log.noteSent("payment", toHex(response.payment_hash) || hash),
+};
+const resolveInvoice = (getHash: (request: Message) => string): MethodRule => ({
+  kind: "invoice",
+  role: "other",
+  getHash,
+  onResponse: (log, _response, hash) => log.noteSent("invoice", hash, finalProgress),
+});
+
+/** The methods that can tell an app the state of an invoice or a payment, by name. */
+const rules: Readonly<Record<string, MethodRule>> = {
+  AddInvoice: {
+    kind: "invoice",
+    role: "create",
+    onResponse: (log, { r_hash }: Message) => log.claim("invoice", toHex(r_hash)),
+  },
+  AddHoldInvoice: {
+    kind: "invoice",
+    role: "create",
+    getHash: ({ hash }) => toHex(hash),
+    onResponse: (log, _response, hash) => log.claim("invoice", hash),
+  },
+  LookupInvoice: readInvoice,
+  LookupInvoiceV2: readInvoice,
+  ListInvoices: {
+    ...readInvoice,
+    onResponse(log, { invoices = [] }: lnd.ListInvoiceResponseInput) {
+      for (const invoice of invoices) onInvoice(log, invoice);
+    },
+  },
+  SubscribeInvoices: { ...readInvoice, role: "follow" },
+  SubscribeSingleInvoice: {
+    ...readInvoice,
+    role: "follow",
+    getHash: ({ r_hash }) => toHex(r_hash),
+  },
+  SettleInvoice: resolveInvoice(({ preimage }) => sha256Hex(toHex(preimage))),
+  CancelInvoice: resolveInvoice(({ payment_hash }) => toHex(payment_hash)),
+  SendPaymentV2: {
+    ...sendAndWait,
+    onResponse(log, payment: lnd.PaymentInput) {
+      // An AMP payment gets its hash only when it starts.
+      log.claim("payment", toHex(payment.payment_hash));
+      onPayment(log, payment);
+    },
+  },
+  SendPayment: sendAndWait,
+  SendPaymentSync: sendAndWait,
+  SendToRoute: sendAndWait,
+  SendToRouteSync: sendAndWait,
+  SendToRouteV2: sendAndWait,
+  TrackPayment: { ...sendAndWait, role: "follow" },
+  TrackPaymentV2: { ...followPayments, getHash: readPaymentHash },
+  TrackPayments: followPayments,
+  ListPayments: {
+    kind: "payment",
+    role: "read",
+    onResponse(log, { payments = [] }: lnd.ListPaymentsResponseInput) {
+      for (const payment of payments) onPayment(log, payment);
+    },
+  },
+  SubscribeHtlcEvents: {
+    kind: "payment",
+    role: "other",
+    onResponse(log, { event_type, settle_event }: lnd.routerrpc.HtlcEventInput) {
+      if (!settle_event || (event_type !== "SEND" && event_type !== "RECEIVE")) return;
+      const hash = sha256Hex(toHex(settle_event.preimage));
+      log.noteSent(event_type === "SEND" ? "payment" : "invoice", hash, finalProgress);
+    },
+  },
+};
+
+/** The errors that tell an app the final state of the item that it asked about. */
+const finalStateErrors = new Set(
+  (["alreadyPaid", "invoiceSettled", "invoiceCanceled"] as const).map(
+    (reason) => new LndError(reason).message,
+  ),
+);
+
+/** Returns the interceptor for a call to `node`, or undefined if the call tells the app nothing. */
+export function observeCall(call: Call, log: DeliveryLog, node: string): Interceptor | undefined {
+  const { name: method, kind: callKind } = call.method;
+  const rule = rules[method];
+  if (rule === undefined) return undefined;
+  if (call.metadata(setupCallKey).length + call.metadata(labClientKey).length > 0) return undefined;
+  const { kind, role, getHash, onResponse } = rule;
+  let hash: string | undefined;
+  let noteEnd: ReturnType<DeliveryLog["noteStream"]> | undefined;
+  return {
+    request(message) {
+      const request = message as Message;
+      hash = getHash?.(request);
+      if (role === "send" && hash) log.claim(kind, hash);
+      if (role === "read") log.noteRead(kind);
+      if (callKind === "serverStream" && role !== "other") {
+        const settleIndex = Number(request.settle_index ?? 0);
+        noteEnd = log.noteStream({ kind, method, node, settleIndex }, hash);
+      }
+      return "pass";
+    },
+    response(message) {
+      if (!call.signal.aborted) onResponse(log, message as never, hash ?? "");
+      return "pass";
+    },
+    end(error) {
+      if (hash && error && finalStateErrors.has(error.message))
+        log.noteSent(kind, hash, finalProgress);
+      noteEnd?.(error?.code ?? "OK", error?.message ?? "");
+    },
+  };
+}

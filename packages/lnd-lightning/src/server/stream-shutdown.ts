@@ -1,0 +1,79 @@
+import { nextTurn } from "@leaderlab/clock";
+import { LndError } from "@leaderlab/lnd-node";
+import type { Call, Endpoint } from "@leaderlab/rpc";
+
+const ok = null;
+const routerStopping = "routerrpc server shutting down";
+const notifierStopping = "chain notifier shutting down";
+
+/**
+ * How lnd ends each stream at a graceful shutdown: with status OK, or with an error. The
+ * other streams stay open until their connection closes. See test/conformance/stream-ends.
+ */
+const endings: Readonly<Record<string, string | typeof ok>> = {
+  SubscribeInvoices: ok,
+  SubscribeSingleInvoice: ok,
+  SubscribeTransactions: ok,
+  SubscribeChannelEvents: ok,
+  SubscribePeerEvents: ok,
+  SubscribeChannelGraph: ok,
+  SubscribeChannelBackups: ok,
+  OpenChannel: ok,
+  CloseChannel: ok,
+  SendPayment: routerStopping,
+  SendPaymentV2: routerStopping,
+  TrackPayment: routerStopping,
+  TrackPaymentV2: routerStopping,
+  TrackPayments: routerStopping,
+  HtlcModifier: "server shutting down",
+  SubscribeHtlcEvents: "htlc event subscription terminated",
+  RegisterBlockEpochNtfn: notifierStopping,
+  RegisterConfirmationsNtfn: notifierStopping,
+  RegisterSpendNtfn: notifierStopping,
+};
+
+type StreamHandler = (request: unknown, call: Call) => AsyncIterable<unknown>;
+
+/** Ends a node's streams when it shuts down gracefully. Mirrors: lnd rpcServer.Stop. */
+export class StreamShutdown {
+  readonly #open = new Set<AbortController>();
+  #hasStopped = false;
+
+  /** Returns an endpoint whose stream ends at `stop`, or the same one if lnd leaves it open. */
+  wrap(endpoint: Endpoint): Endpoint {
+    const { method, handler } = endpoint;
+    // The Lightning service of older versions has a SendPayment too, which was not recorded.
+    const ending =
+      method.path === "/lnrpc.Lightning/SendPayment" ? undefined : endings[method.name];
+    if (ending === undefined || !handler) return endpoint;
+    const serve: StreamHandler = (request, call) =>
+      this.#serve((inner) => (handler as StreamHandler)(request, inner), call, ending);
+    return { ...endpoint, handler: serve as Endpoint["handler"] };
+  }
+
+  /** Ends the streams, and resolves when their last frames have been written. */
+  async stop(): Promise<void> {
+    this.#hasStopped = true;
+    if (this.#open.size === 0) return;
+    for (const controller of this.#open) controller.abort();
+    // The handlers finish in the first turn, and their transports flush in the second.
+    await nextTurn();
+    await nextTurn();
+  }
+
+  async *#serve(run: (call: Call) => AsyncIterable<unknown>, call: Call, ending: string | null) {
+    const controller = new AbortController();
+    const { method, transport, peer } = call;
+    const metadata = (key: string) => call.metadata(key);
+    call.signal.addEventListener("abort", () => controller.abort(call.signal.reason));
+    if (call.signal.aborted || this.#hasStopped) controller.abort(call.signal.reason);
+    this.#open.add(controller);
+    try {
+      yield* run({ method, transport, peer, metadata, signal: controller.signal });
+    } finally {
+      this.#open.delete(controller);
+    }
+    if (this.#hasStopped && !call.signal.aborted && ending !== ok)
+      throw new LndError("refusedValue", ending);
+  }
+}

@@ -1,0 +1,28 @@
+import { baseGraceMs, type MissedEvent } from "@leaderlab/lnd-lightning";
+import { CounterpartyError } from "./errors.ts";
+import type { Lab } from "./lab.ts";
+
+/** Implements `Counterparty.missedEvents`. */
+export async function findMissedEvents(
+  lab: Lab,
+  signal: AbortSignal,
+): Promise<readonly MissedEvent[]> {
+  const nodes = lab.deps.nodes();
+  const appNode = nodes.find(({ isPeer }) => !isPeer) ?? nodes[0];
+  if (appNode === undefined) return [];
+  const identity = await lab.identify(await lab.requireServing(appNode, signal), signal);
+  const log = lab.deps.lightning.deliveries?.logs.get(identity ?? "");
+  if (log === undefined) {
+    const message = `the lab has no record of what ${appNode.name} has sent; that needs simulated nodes, without history: false`;
+    throw new CounterpartyError("conflict", message);
+  }
+  // A payment may be about to end, such as one that the new leader has yet to resume.
+  await lab.waitUntil(() => !log.hasUnresolved, signal, baseGraceMs);
+  // Later changes are not waited for, because a busy app always has some.
+  const changes = [...log.report().pending];
+  await lab.waitUntil(() => {
+    const { pending } = log.report();
+    return !changes.some((change) => pending.has(change));
+  }, signal);
+  return log.report().missed;
+}
