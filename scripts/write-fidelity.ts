@@ -65,6 +65,17 @@ Scenarios and lessons make every call. \`sim\`, \`check\` and the searches of \`
 a delay of one round trip each replaces the others. The searches do so only where the run then reproduces with every call, to within 5 ms. In \`sim\` and \`check\`, a fault that begins during
 such a delay is noticed by the next step, an RPC fault can miss the skipped reads, and several etcd members add no time for their quorum.
 
+### How streams end
+
+| after SIGTERM | streams |
+|---|---|
+| status OK | \`SubscribeInvoices\`, \`SubscribeSingleInvoice\`, \`SubscribeTransactions\`, \`OpenChannel\`, \`CloseChannel\`, and those of channels, peers, the graph and backups |
+| an error | \`SendPaymentV2\`, \`TrackPaymentV2\`, \`TrackPayments\`, \`SubscribeHtlcEvents\`, \`HtlcModifier\`, and the chain notifier's |
+| the connection closes | the others, and every stream after a kill |
+
+This follows a [recording](../test/data/README.md#lnd-stream-endsjson) of 23 streams over gRPC, REST and WebSocket. Real lnd races its own exit, and lost
+30 of 205 last frames there. Ours always sends them, so test your app with \`kill\` too.
+
 ### Payments
 
 ${renderDifferences(paymentDifferences)}

@@ -25,9 +25,11 @@ func TestLightningLab(t *testing.T) {
 	}
 
 	invoice := addInvoice()
-	payment, err := lab.Pay(invoice)
+	payment, err := lab.Pay(invoice, PayOptions{Wait: true})
 	expect("the error", err, nil)
+	expect("the missed event", lab.MissedEvents()[0].PaymentHash, payment.PaymentHash)
 	expect("the invoice at the node", lab.REST("/v1/invoice/"+payment.PaymentHash, nil)["state"], "SETTLED")
+	expect("missed events after the lookup", len(lab.MissedEvents()), 0)
 	expect("a second payment", reasonOf(lab.Pay(invoice)), "already_paid")
 	expect("an expired invoice", reasonOf(lab.Pay(lab.ExpireInvoice(addInvoice()).Invoice)), "expired")
 	expect("a canceled invoice", reasonOf(lab.Pay(lab.CancelInvoice(addInvoice()).Invoice)), "canceled")

@@ -56,5 +56,5 @@ test("status names the invoice that an app missed in a failover, and no other", 
 
   await call(app, LookupInvoice, { r_hash: order.r_hash });
   assert.deepEqual(await readMissed(), []);
-  assert.match(await run("status"), /^✓ Your app was sent 1 change .* and missed none\.$/m);
+  assert.match(await run("status"), /^✓ Your app was sent 1 update .* and missed none\.$/m);
 });

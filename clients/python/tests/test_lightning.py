@@ -8,8 +8,10 @@ from leaderlab.lightning import LightningLab, PaymentError
 
 def test_an_invoice_is_paid(lightning_lab):
     invoice = lightning_lab.rest("/v1/invoices", {"value": 2100})["payment_request"]
-    payment = lightning_lab.pay(invoice)
+    payment = lightning_lab.pay(invoice, wait=True)
+    assert [event["paymentHash"] for event in lightning_lab.missed_events()] == [payment["paymentHash"]]
     assert lightning_lab.rest(f"/v1/invoice/{payment['paymentHash']}")["state"] == "SETTLED"
+    assert lightning_lab.missed_events() == []
 
 
 @pytest.fixture(scope="module")

@@ -105,11 +105,17 @@ function formatChannels(channels: LabStatus["channels"]): string[] {
   return formatTable(["channel", "state", "capacity", "balances", "in flight", "point"], rows);
 }
 
+const maxMissesShown = 10;
+
 /** A lab of an earlier version has neither field. */
 function formatDeliveries({ missedEvents = [], eventCounts }: Partial<LabStatus>): string[] {
   const { sent = 0, pending = 0 } = eventCounts ?? {};
-  const count = (changes: number) => `${changes} ${changes === 1 ? "change" : "changes"}`;
-  const lines = missedEvents.flatMap(({ message, cause }) => [`✗ ${message}`, `  ${cause}`]);
+  const count = (changes: number) => `${changes} ${changes === 1 ? "update" : "updates"}`;
+  const lines = missedEvents
+    .slice(0, maxMissesShown)
+    .flatMap(({ message, cause }) => [`✗ ${message}`, `  ${cause}`]);
+  if (missedEvents.length > maxMissesShown)
+    lines.push(`✗ And ${missedEvents.length - maxMissesShown} more. Add --json to list them all.`);
   if (pending > 0) {
     lines.push(
       `… Your app has not been sent ${count(pending)} yet, and still has time to catch up. Run status again in a few seconds.`,

@@ -1,12 +1,13 @@
 import type { Clock } from "@leaderlab/clock";
 import { explainMiss } from "./explain-miss.ts";
-import { GracePeriod } from "./grace-period.ts";
+import { GracePeriod, minIntervalMs, PollDetector } from "./grace-period.ts";
 import {
   type AppStream,
   type Change,
   finalProgress,
   heldProgress,
   type ItemKind,
+  isRefusal,
   type MissedEvent,
   type StoredInvoice,
   type StoredPayment,
@@ -22,8 +23,8 @@ const maxUnsent = 1000;
 export interface DeliveryReport {
   /** Oldest first. */
   readonly missed: readonly MissedEvent[];
-  /** The unsent changes whose grace period is not over. */
-  readonly pending: ReadonlySet<Change>;
+  /** How many changes are unsent, but still in their grace period. */
+  readonly pendingCount: number;
   /** How many changes have been sent. */
   readonly sentCount: number;
 }
@@ -37,12 +38,12 @@ const toKey = (kind: ItemKind, hash: string) => `${kind} ${hash}`;
  */
 export class DeliveryLog {
   readonly #clock: Pick<Clock, "unixNow">;
-  readonly #grace = new GracePeriod();
+  readonly #grace = { invoice: new GracePeriod(), payment: new GracePeriod() };
   readonly #items = new Map<string, TrackedItem>();
   readonly #unsent = new Map<string, TrackedItem>();
   /** The open streams for all invoices or all payments, and the latest of each kind. */
-  readonly #openWideStreams = new Set<AppStream>();
-  readonly #latestWideStreams: Partial<Record<ItemKind, AppStream>> = {};
+  readonly #openGlobalStreams = new Set<AppStream>();
+  readonly #latestGlobalStreams: Partial<Record<ItemKind, AppStream>> = {};
   #sentCount = 0;
 
   constructor(clock: Pick<Clock, "unixNow">) {
@@ -51,27 +52,32 @@ export class DeliveryLog {
 
   /** Whether an invoice of the app is held, or a payment in flight. */
   get hasUnresolved(): boolean {
-    return [...this.#items.values()].some(({ isUnresolved }) => isUnresolved);
+    for (const { isUnresolved } of this.#items.values()) if (isUnresolved) return true;
+    return false;
+  }
+
+  /** The unsent changes whose grace period is not over. */
+  get pending(): Change[] {
+    return [...this.#unsent.values()].flatMap((item) =>
+      item.change === undefined || this.#isOverdue(item) ? [] : [item.change],
+    );
   }
 
   report(): DeliveryReport {
-    const missed: MissedEvent[] = [];
-    const pending = new Set<Change>();
-    for (const item of this.#unsent.values()) {
-      if (item.change === undefined) continue;
-      if (!this.#isOverdue(item)) pending.add(item.change);
-      else missed.push(explainMiss(item, item.change, this.#latestWideStreams[item.kind]));
-    }
-    return { missed, pending, sentCount: this.#sentCount };
+    const missed = [...this.#unsent.values()].flatMap((item) =>
+      item.change !== undefined && this.#isOverdue(item) ? [explainMiss(item, item.change)] : [],
+    );
+    return { missed, pendingCount: this.#unsent.size - missed.length, sentCount: this.#sentCount };
   }
 
   /** Records that a process serves until `stopping` aborts. */
   noteServing(stopping: AbortSignal): void {
     if (stopping.aborted) return;
-    this.#grace.noteServing(this.#clock.unixNow());
+    const periods = Object.values(this.#grace);
+    for (const grace of periods) grace.noteServing(this.#clock.unixNow());
     stopping.addEventListener("abort", () => {
       for (const item of this.#unsent.values()) item.isOverdue = this.#isOverdue(item);
-      this.#grace.noteStopped(this.#clock.unixNow());
+      for (const grace of periods) grace.noteStopped(this.#clock.unixNow());
     });
   }
 
@@ -81,6 +87,11 @@ export class DeliveryLog {
     const state = { index: 0, isUnresolved: false, sentProgress: 0, isOverdue: false };
     const item = { kind, hash, ...state, change: undefined, ownStream: undefined };
     setBounded(this.#items, toKey(kind, hash), item, maxItems);
+  }
+
+  /** Stops following a payment that was refused before it started. */
+  release(hash: string): void {
+    if (this.#find("payment", hash)?.index === 0) this.#items.delete(toKey("payment", hash));
   }
 
   /** Records an invoice as a node has stored it. */
@@ -128,9 +139,11 @@ export class DeliveryLog {
     if (item.sentProgress >= current && this.#unsent.delete(toKey(kind, hash))) this.#sentCount++;
   }
 
-  /** Records a lookup or a list. */
-  noteRead(kind: ItemKind): void {
-    this.#grace.noteRead(kind, this.#clock.unixNow());
+  /** Records a list, or a lookup of the item with `hash`. */
+  noteRead(kind: ItemKind, hash: string | undefined): void {
+    const item = hash === undefined ? undefined : this.#find(kind, hash);
+    if (item !== undefined) item.polls ??= new PollDetector();
+    this.#grace[kind].noteRead(this.#clock.unixNow(), item?.polls);
   }
 
   /**
@@ -143,18 +156,35 @@ export class DeliveryLog {
   ): (code: string, message: string) => void {
     const stream: AppStream = { ...details, openedUnixMs: this.#clock.unixNow() };
     const { kind, method, openedUnixMs } = stream;
-    if (!method.startsWith("Send")) this.#grace.noteSubscription(kind, openedUnixMs);
-    if (hash === undefined) {
-      this.#openWideStreams.add(stream);
-      this.#latestWideStreams[kind] = stream;
-    } else {
+    const grace = this.#grace[kind];
+    const isSend = method.startsWith("Send");
+    if (!isSend) grace.noteReconnected(openedUnixMs);
+    if (hash === undefined) this.#noteGlobalStream(stream);
+    else {
       const item = this.#find(kind, hash);
       if (item !== undefined) item.ownStream = stream;
     }
     return (code, message) => {
-      stream.end = { unixMs: this.#clock.unixNow(), code, message };
-      this.#openWideStreams.delete(stream);
+      const unixMs = this.#clock.unixNow();
+      stream.end = { unixMs, code, message };
+      this.#openGlobalStreams.delete(stream);
+      // lnd has no call that looks a payment up, so apps read one message of a stream instead.
+      const isBrief = unixMs - openedUnixMs < minIntervalMs && /^(OK|CANCELLED)$/.test(code);
+      if (!isBrief) grace.noteSubscription();
+      else if (hash !== undefined && !isSend) this.noteRead(kind, hash);
     };
+  }
+
+  #noteGlobalStream(stream: AppStream): void {
+    this.#grace[stream.kind].noteSubscription();
+    this.#openGlobalStreams.add(stream);
+    this.#latestGlobalStreams[stream.kind] = stream;
+    for (const { kind, change } of this.#unsent.values()) {
+      if (kind !== stream.kind || change === undefined) continue;
+      const { end } = change.nextGlobalStream ?? {};
+      if (change.nextGlobalStream === undefined || (end && isRefusal(end.code, end.message)))
+        change.nextGlobalStream = stream;
+    }
   }
 
   #find(kind: ItemKind, hash: string): TrackedItem | undefined {
@@ -168,8 +198,8 @@ export class DeliveryLog {
     const openStream =
       ownStream !== undefined && ownStream.end === undefined
         ? ownStream
-        : [...this.#openWideStreams].findLast((stream) => stream.kind === kind);
-    const streams = { openStream, wideStream: this.#latestWideStreams[kind] };
+        : [...this.#openGlobalStreams].findLast((stream) => stream.kind === kind);
+    const streams = { openStream, globalStream: this.#latestGlobalStreams[kind] };
     item.change = { ...change, ...streams, unixMs: this.#clock.unixNow(), node };
     item.isOverdue = false;
     if (item.sentProgress >= change.progress) this.#sentCount++;
@@ -177,7 +207,7 @@ export class DeliveryLog {
   }
 
   #isOverdue({ kind, change, isOverdue }: TrackedItem): boolean {
-    return isOverdue || this.#grace.isOver(kind, change?.unixMs ?? 0, this.#clock.unixNow());
+    return isOverdue || this.#grace[kind].isOver(change?.unixMs ?? 0, this.#clock.unixNow());
   }
 }
 

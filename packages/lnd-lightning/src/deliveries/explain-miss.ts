@@ -1,5 +1,12 @@
-/** Words a missed event. The cause states only what the lab has observed. */
-import type { AppStream, MissedEvent, ObservedChange, TrackedItem } from "./tracked-item.ts";
+/** Describes a missed event. The cause states only what the lab has observed. */
+import {
+  type AppStream,
+  finalProgress,
+  isRefusal,
+  type MissedEvent,
+  type ObservedChange,
+  type TrackedItem,
+} from "./tracked-item.ts";
 
 const maxMemoLength = 60;
 
@@ -15,24 +22,20 @@ const outcomes = {
 
 const formatTime = (unixMs: number) => new Date(unixMs).toTimeString().slice(0, 8);
 
-/** Describes an unsent change. `wideStream` is now the latest stream for all items of its kind. */
-export function explainMiss(
-  item: TrackedItem,
-  change: ObservedChange,
-  wideStream: AppStream | undefined,
-): MissedEvent {
+/** Describes an unsent change. */
+export function explainMiss(item: TrackedItem, change: ObservedChange): MissedEvent {
   const { kind, hash } = item;
   const { state, unixMs } = change;
   const outcome = outcomes[kind][state];
   const suffix = state === "canceled" ? " while it held a payment" : "";
-  const moment = `It ${outcome} at ${formatTime(unixMs)}, ${describeMoment(change)}.`;
+  const moment = `It ${outcome} at ${formatTime(unixMs)}, ${describeStreamsAtChange(change)}.`;
   return {
     kind,
     paymentHash: hash,
     state,
     unixMs: Math.round(unixMs),
     message: `Your app was never told that ${nameItem(item, change)} ${outcome}${suffix}.`,
-    cause: `${moment} ${describeSequel(item, change, wideStream)}`,
+    cause: `${moment} ${describeStreamsSince(item, change)}`,
   };
 }
 
@@ -44,48 +47,49 @@ function nameItem({ kind, hash }: TrackedItem, { memo, satoshis }: ObservedChang
   return `${kind} ${name} (${satoshis.toLocaleString("en-US")} sat)`;
 }
 
-/** Whether a stream reports a change that happens while it is open. */
-const reports = ({ method }: AppStream, { state }: ObservedChange) =>
-  method !== "SubscribeInvoices" || state === "settled";
-
-function describeMoment(change: ObservedChange): string {
-  const { openStream: stream, node } = change;
-  if (stream === undefined) return "while no stream was open for it";
-  if (!reports(stream, change))
-    return "while only SubscribeInvoices was open, which reports new and paid invoices";
-  if (stream.node !== node)
-    return `on ${node}, while ${stream.method} was still open on ${stream.node}`;
-  return `while ${stream.method} was open, which did not get to send it`;
+/** Says why a stream does not report a change that happens while it is open, if it does not. */
+function findOmission({ method }: AppStream, { state, progress }: ObservedChange) {
+  if (method === "SubscribeInvoices" && state !== "settled")
+    return "reports only new and paid invoices";
+  if (method === "SubscribeSingleInvoice" && state === "settled" && progress !== finalProgress)
+    return "does not report AMP payments";
+  return undefined;
 }
 
-function describeSequel(
-  { ownStream }: TrackedItem,
-  change: ObservedChange,
-  wideStream: AppStream | undefined,
-): string {
-  const wasRefused = wideStream?.end !== undefined && !/^(OK|CANCELLED)$/.test(wideStream.end.code);
-  if (wideStream !== undefined && wideStream !== change.wideStream && !wasRefused) {
-    const verb = change.wideStream === undefined ? "subscribed" : "subscribed again";
-    const time = formatTime(wideStream.openedUnixMs);
-    return `The app ${verb} at ${time}${describeReplay(wideStream, change)}.`;
+function describeStreamsAtChange(change: ObservedChange): string {
+  const { openStream: stream, node } = change;
+  if (stream === undefined) return "while no stream was open for it";
+  const omission = findOmission(stream, change);
+  if (omission !== undefined) return `while only ${stream.method} was open, which ${omission}`;
+  if (stream.node !== node)
+    return `on ${node}, while ${stream.method} was still open on ${stream.node}`;
+  return `while ${stream.method} was open, but it was not sent on that stream`;
+}
+
+function describeStreamsSince({ ownStream }: TrackedItem, change: ObservedChange): string {
+  const { globalStream, nextGlobalStream: next } = change;
+  if (next !== undefined && !(next.end && isRefusal(next.end.code, next.end.message))) {
+    const verb = globalStream === undefined ? "subscribed" : "subscribed again";
+    return `The app ${verb} at ${formatTime(next.openedUnixMs)}${describeReplay(next, change)}.`;
   }
-  const [last] = [ownStream, wideStream]
+  const [last] = [ownStream, next ?? globalStream]
     .filter((stream) => stream !== undefined)
-    .filter((stream) => reports(stream, change))
+    .filter((stream) => findOmission(stream, change) === undefined)
     .sort((a, b) => b.openedUnixMs - a.openedUnixMs);
-  if (last?.end === undefined) return "The app has not subscribed to it or looked it up since.";
+  if (last?.end === undefined) return "No lookup or list has returned it since.";
   const { unixMs, code, message } = last.end;
-  const endings: Readonly<Record<string, string>> = {
-    OK: "with status OK",
-    CANCELLED: "without a status",
-  };
-  const ending = endings[code] ?? `with the error "${message}"`;
-  return `${last.method} ended at ${formatTime(unixMs)} ${ending}, and the app has not subscribed again.`;
+  const time = formatTime(unixMs);
+  const ending =
+    code === "CANCELLED"
+      ? `was canceled or lost its connection at ${time}`
+      : `ended at ${time} with ${code === "OK" ? "status OK" : `the error "${message}"`}`;
+  return `${last.method} ${ending}, and the app has not subscribed again.`;
 }
 
 function describeReplay(stream: AppStream, change: ObservedChange): string {
   if (stream.kind === "payment") return ", but TrackPayments does not replay final payments";
-  if (!reports(stream, change)) return ", but SubscribeInvoices reports only new and paid invoices";
+  const omission = findOmission(stream, change);
+  if (omission !== undefined) return `, but ${stream.method} ${omission}`;
   if (stream.settleIndex === 0) return ", without a settle_index";
   const text = `, with settle_index ${stream.settleIndex}`;
   return stream.settleIndex < change.settleIndex

@@ -1,31 +1,39 @@
-import type { ItemKind } from "./tracked-item.ts";
-
 /** How long any app may take to catch up. */
 export const baseGraceMs = 5000;
 /** The most that a poll interval or a reconnect backoff adds to that. */
 const maxExtensionMs = 65_000;
-/** The poll interval that is assumed for an app that only looks things up, until its own is known. */
+/** The poll interval that is assumed for an app without streams, until its own is known. */
 const assumedIntervalMs = 15_000;
 /** Lookups that follow each other faster than this belong to one poll. */
-const minIntervalMs = 1000;
+export const minIntervalMs = 1000;
 
 /** The longest that an event can stay pending while a node serves. */
 export const maxGraceMs = baseGraceMs + 2 * maxExtensionMs;
 
-interface Habits {
-  hasSubscribed: boolean;
-  lastReadUnixMs?: number;
-  lastGapMs?: number;
-  /** The latest gap between polls that occurred twice in a row. */
-  intervalMs?: number;
+/** Detects the interval of a series of reads. */
+export class PollDetector {
+  #lastReadUnixMs: number | undefined;
+  #lastGapMs = 0;
+
+  /** Returns the interval if the same gap has now occurred twice in a row. */
+  noteRead(nowMs: number): number | undefined {
+    const gapMs = nowMs - (this.#lastReadUnixMs ?? nowMs);
+    this.#lastReadUnixMs = nowMs;
+    if (gapMs < minIntervalMs) return undefined;
+    const isRegular = Math.abs(gapMs - this.#lastGapMs) <= gapMs / 4;
+    this.#lastGapMs = gapMs;
+    if (!isRegular) return undefined;
+    return gapMs <= maxExtensionMs ? gapMs : 0;
+  }
 }
 
-/** Decides how long an app may take to learn of a change, from how it polls and reconnects. */
+/** Decides how long an app may take to learn of one kind of change, from how it polls and reconnects. */
 export class GracePeriod {
-  readonly #habits: Record<ItemKind, Habits> = {
-    invoice: { hasSubscribed: false },
-    payment: { hasSubscribed: false },
-  };
+  readonly #polls = new PollDetector();
+  /** The latest interval between any reads, and between the reads of one item. */
+  #intervalMs: number | undefined;
+  #itemIntervalMs = 0;
+  #usesStreams = false;
   #servingCount = 0;
   #stoppedUnixMs: number | undefined;
   /** When the app has reached the latest leader, or should have. */
@@ -42,26 +50,25 @@ export class GracePeriod {
     this.#stoppedUnixMs = nowMs;
   }
 
-  noteSubscription(kind: ItemKind, nowMs: number): void {
-    this.#habits[kind].hasSubscribed = true;
+  noteReconnected(nowMs: number): void {
     this.#reconnectedUnixMs = Math.min(this.#reconnectedUnixMs, nowMs);
   }
 
-  noteRead(kind: ItemKind, nowMs: number): void {
-    const habits = this.#habits[kind];
-    const gapMs = nowMs - (habits.lastReadUnixMs ?? nowMs);
-    habits.lastReadUnixMs = nowMs;
-    if (gapMs < minIntervalMs) return;
-    const isRegular = Math.abs(gapMs - (habits.lastGapMs ?? 0)) <= gapMs / 4;
-    if (isRegular) habits.intervalMs = gapMs <= maxExtensionMs ? gapMs : 0;
-    habits.lastGapMs = gapMs;
+  /** Records that the app waits on a stream, so that it is not assumed to poll. */
+  noteSubscription(): void {
+    this.#usesStreams = true;
+  }
+
+  /** `itemPolls` belongs to the item that was looked up, because an app may have one timer per item. */
+  noteRead(nowMs: number, itemPolls: PollDetector | undefined): void {
+    this.#intervalMs = this.#polls.noteRead(nowMs) ?? this.#intervalMs;
+    this.#itemIntervalMs = itemPolls?.noteRead(nowMs) ?? this.#itemIntervalMs;
   }
 
   /** Whether the app should know of a change by now. It never should while no node serves. */
-  isOver(kind: ItemKind, changedUnixMs: number, nowMs: number): boolean {
-    const { hasSubscribed, lastReadUnixMs, intervalMs } = this.#habits[kind];
-    const onlyPolls = lastReadUnixMs !== undefined && !hasSubscribed;
-    const graceMs = baseGraceMs + (intervalMs ?? (onlyPolls ? assumedIntervalMs : 0));
+  isOver(changedUnixMs: number, nowMs: number): boolean {
+    const intervalMs = this.#intervalMs ?? (this.#usesStreams ? 0 : assumedIntervalMs);
+    const graceMs = baseGraceMs + Math.max(intervalMs, this.#itemIntervalMs);
     const startMs = Math.max(changedUnixMs, this.#reconnectedUnixMs);
     return this.#servingCount > 0 && nowMs >= startMs + graceMs;
   }

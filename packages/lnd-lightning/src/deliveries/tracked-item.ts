@@ -1,3 +1,5 @@
+import type { PollDetector } from "./grace-period.ts";
+
 /** Whether an event concerns an invoice or an outgoing payment. */
 export type ItemKind = "invoice" | "payment";
 
@@ -67,7 +69,9 @@ export interface ObservedChange extends Change {
   /** A stream that covered the item and was open. */
   readonly openStream: AppStream | undefined;
   /** The latest stream for all items of this kind, open or not. */
-  readonly wideStream: AppStream | undefined;
+  readonly globalStream: AppStream | undefined;
+  /** The first such stream that the app opened after the change. */
+  nextGlobalStream?: AppStream;
 }
 
 /** An invoice that the app created, or a payment that it started. */
@@ -88,9 +92,15 @@ export interface TrackedItem {
   isOverdue: boolean;
   /** The latest stream for this item alone. */
   ownStream: AppStream | undefined;
+  /** Created by the item's first lookup. */
+  polls?: PollDetector;
 }
 
 /** The progress of a held invoice. */
 export const heldProgress = 1;
 /** The progress of a final state. */
 export const finalProgress = Number.POSITIVE_INFINITY;
+
+/** Whether a call failed for a reason other than a cancellation, a lost connection or a shutdown. */
+export const isRefusal = (code: string, message: string): boolean =>
+  code !== "OK" && code !== "CANCELLED" && !message.endsWith("shutting down");

@@ -289,6 +289,8 @@ export class PaymentRegistry {
         payment = await this.#resolveAttempt(payment, id, result);
         const reason = getInterruption?.();
         if (reason !== undefined) payment = await this.#overwriteReason(payment, reason);
+        // A retry of a failed payment may have started meanwhile, and has its own loop.
+        if (payment.index !== started.index) return;
       } else payment = await this.#fail(payment, "FAILURE_REASON_NO_ROUTE");
     }
   }

@@ -72,9 +72,9 @@ test("a settlement is reported after five seconds, until any lookup, list or str
     const order = await addOrder();
     await payOrder(order);
     assert.deepEqual(await readMissed(4999), []);
-    assert.equal(log.report().pending.size, 1);
+    assert.equal(log.report().pendingCount, 1);
     assert.deepEqual(await readMissed(1), [
-      `${orderPaid} SubscribeInvoices ended at T without a status, and the app has not subscribed again.`,
+      `${orderPaid} SubscribeInvoices was canceled or lost its connection at T, and the app has not subscribed again.`,
     ]);
     await read(node, order.r_hash);
     assert.deepEqual(await readMissed(60_000), []);
@@ -107,7 +107,8 @@ for (const [settle_index, text] of [
     const expected = [`${orderPaid} The app subscribed again at T, ${text}.`];
     assert.deepEqual(await readMissed(), expected);
     await restart("kill");
-    assert.deepEqual(await readMissed(0), expected, "another failover does not hide it");
+    node.stream(ln.SubscribeInvoices, { settle_index: 9 });
+    assert.deepEqual(await readMissed(0), expected, "another failover changes nothing");
   });
 }
 
@@ -121,7 +122,8 @@ test("the outcome of a payment whose stream broke is reported until it is tracke
   assert.deepEqual(await readMissed(7000), [
     `${start} SendPaymentV2 ended at T with the error "routerrpc server shutting down", and the app has not subscribed again.`,
   ]);
-  node.stream(router.TrackPayments, {});
+  await node.stream(router.TrackPayments, {}).take();
+  await restart("stop");
   assert.deepEqual(await readMissed(), [
     `${start} The app subscribed at T, but TrackPayments does not replay final payments.`,
   ]);
@@ -135,7 +137,7 @@ test("a list, or the refusal to pay twice, tells the outcome of a payment too", 
     const payment_request = await payHeld();
     await restart("kill");
     await peer.call(invoices.SettleInvoice, { preimage });
-    assert.equal((await readMissed(7000)).length, 1);
+    assert.equal((await readMissed(22_000)).length, 1);
     if (method === "ListPayments") await node.call(ln.ListPayments, {});
     else send(node, { payment_request });
     assert.deepEqual(await readMissed(60_000), []);
@@ -148,7 +150,10 @@ test("a payment that fails again after a retry is a new event", async () => {
   await peer.call(invoices.CancelInvoice, { payment_hash: hash });
   assert.deepEqual(await readMissed(), []);
   send(node, { payment_request }).cancel();
-  assert.match((await readMissed()).join(), /^Your app .* payment HASH \(5,000 sat\) failed\./);
+  assert.match(
+    (await readMissed(20_000)).join(),
+    /^Your app .* payment HASH \(5,000 sat\) failed\./,
+  );
 });
 
 test("SubscribeInvoices tells neither that an invoice is held nor that it was then canceled", async () => {
@@ -211,9 +216,68 @@ test("an app that polls stays quiet, unless its polls leave the invoice out", as
   }
 });
 
+test("an app that has yet to poll, or has one timer per invoice, stays quiet", async () => {
+  const { node, clock, readMissed, addOrder, payOrder } = await startLab();
+  const first = await addOrder();
+  await payOrder(first);
+  assert.deepEqual(await readMissed(10_000), []);
+  const orders = [first, await addOrder(), await addOrder()];
+  for (const { r_hash } of [...orders, ...orders, ...orders]) {
+    await clock.advance(10_000);
+    await node.call(ln.LookupInvoice, { r_hash });
+  }
+  await payOrder(orders[2] ?? {});
+  assert.deepEqual(await readMissed(30_000), []);
+  assert.equal((await readMissed(6000)).length, 1);
+});
+
+test("an app that polls with TrackPaymentV2 stays quiet", async () => {
+  const { node, peer, clock, readMissed } = await startLab();
+  const { payment_request } = await peer.call(invoices.AddHoldInvoice, { hash, value: 5000 });
+  let stream = send(node, { payment_request });
+  for (let poll = 0; poll < 5; poll++) {
+    await stream.take();
+    stream.cancel();
+    await settle();
+    await clock.advance(10_000);
+    stream = node.stream(router.TrackPaymentV2, { payment_hash: hash });
+  }
+  stream.cancel();
+  await peer.call(invoices.SettleInvoice, { preimage });
+  assert.deepEqual(await readMissed(10_000), []);
+  assert.equal((await readMissed(6000)).length, 1);
+});
+
+test("a refused call does not make a payment the app's own", async () => {
+  const { node, peer, log, readMissed } = await startLab();
+  const { payment_request } = await peer.call(invoices.AddHoldInvoice, { hash, value: 5000 });
+  await send(node, { payment_request, fee_limit_msat: 1, fee_limit_sat: 1 }).finalStatus();
+  const payment = { hash: hash.toString("hex"), index: 1, valueMsat: "5000000" };
+  log.notePayment({ ...payment, status: "SUCCEEDED" }, "lnd");
+  assert.deepEqual(await readMissed(60_000), []);
+});
+
+test("SubscribeSingleInvoice does not tell of a payment to an AMP invoice", async () => {
+  const { node, peer, readMissed } = await startLab();
+  const invoice = await node.call(ln.AddInvoice, { value: 10, is_amp: true });
+  node.stream(invoices.SubscribeSingleInvoice, { r_hash: invoice.r_hash });
+  await pay(peer, { payment_request: invoice.payment_request, amp: true });
+  assert.match((await readMissed(20_000)).join(), /which does not report AMP payments\./);
+});
+
+test("an invoice stream does not end the time that the app has to track its payments again", async () => {
+  const { node, peer, readMissed, restart, payHeld } = await startLab();
+  await payHeld();
+  await restart("stop", 20_000);
+  node.stream(ln.SubscribeInvoices, {});
+  await peer.call(invoices.SettleInvoice, { preimage });
+  assert.deepEqual(await readMissed(20_000), []);
+});
+
 test("an app gets as long as the outage lasted to reconnect", async () => {
-  const { readMissed, addOrder, payOrder, restart } = await startLab();
+  const { node, readMissed, addOrder, payOrder, restart } = await startLab();
   const order = await addOrder();
+  await node.stream(ln.SubscribeInvoices, {}).take();
   await restart("kill", 20_000);
   await payOrder(order);
   assert.deepEqual(await readMissed(23_000), []);
@@ -226,8 +290,8 @@ test("the log keeps 1,000 misses, and follows the latest 10,000 invoices", async
     log.noteInvoice({ hash, memo: hash, state: "SETTLED", settleIndex: 1, htlcs: [] }, "lnd");
   for (let index = 0; index <= 10_000; index++) log.claim("invoice", `i${index}`);
   noteSettled("i0");
-  assert.deepEqual(await readMissed(), []);
+  assert.deepEqual(await readMissed(20_000), []);
   for (let index = 1; index <= 1001; index++) noteSettled(`i${index}`);
-  const missed = await readMissed();
+  const missed = await readMissed(20_000);
   assert.deepEqual([missed.length, missed[0]?.includes('"i2"')], [1000, true]);
 });

@@ -3,7 +3,12 @@ import { LndError, labClientKey, setupCallKey } from "@leaderlab/lnd-node";
 import type * as lnd from "@leaderlab/proto/lnd";
 import type { Call, Interceptor } from "@leaderlab/rpc";
 import type { DeliveryLog } from "../deliveries/delivery-log.ts";
-import { finalProgress, heldProgress, type ItemKind } from "../deliveries/tracked-item.ts";
+import {
+  finalProgress,
+  heldProgress,
+  type ItemKind,
+  isRefusal,
+} from "../deliveries/tracked-item.ts";
 import { sha256Hex } from "../htlc/amp.ts";
 import { peekPaymentHash } from "../payment-request/request-fields.ts";
 
@@ -11,6 +16,7 @@ import { peekPaymentHash } from "../payment-request/request-fields.ts";
 interface Message {
   readonly hash?: Uint8Array;
   readonly r_hash?: Uint8Array;
+  readonly r_hash_str?: string;
   readonly preimage?: Uint8Array;
   readonly payment_hash?: Uint8Array | string;
   readonly payment_hash_string?: string;
@@ -91,8 +97,11 @@ const rules: Readonly<Record<string, MethodRule>> = {
     getHash: ({ hash }) => toHex(hash),
     onResponse: (log, _response, hash) => log.claim("invoice", hash),
   },
-  LookupInvoice: readInvoice,
-  LookupInvoiceV2: readInvoice,
+  LookupInvoice: {
+    ...readInvoice,
+    getHash: ({ r_hash, r_hash_str }) => r_hash_str?.toLowerCase() || toHex(r_hash),
+  },
+  LookupInvoiceV2: { ...readInvoice, getHash: ({ payment_hash }) => toHex(payment_hash) },
   ListInvoices: {
     ...readInvoice,
     onResponse(log, { invoices = [] }: lnd.ListInvoiceResponseInput) {
@@ -162,7 +171,7 @@ export function observeCall(call: Call, log: DeliveryLog, node: string): Interce
       const request = message as Message;
       hash = getHash?.(request);
       if (role === "send" && hash) log.claim(kind, hash);
-      if (role === "read") log.noteRead(kind);
+      if (role === "read") log.noteRead(kind, hash);
       if (callKind === "serverStream" && role !== "other") {
         const settleIndex = Number(request.settle_index ?? 0);
         noteEnd = log.noteStream({ kind, method, node, settleIndex }, hash);
@@ -176,6 +185,8 @@ export function observeCall(call: Call, log: DeliveryLog, node: string): Interce
     end(error) {
       if (hash && error && finalStateErrors.has(error.message))
         log.noteSent(kind, hash, finalProgress);
+      if (role === "send" && hash && error && isRefusal(error.code, error.message))
+        log.release(hash);
       noteEnd?.(error?.code ?? "OK", error?.message ?? "");
     },
   };

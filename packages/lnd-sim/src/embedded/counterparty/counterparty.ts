@@ -153,6 +153,7 @@ export interface Counterparty {
   /**
    * Returns the changes of your app's invoices and payments that no stream, lookup or list has sent
    * to it, oldest first. It waits for a leader, and gives your app at least five seconds to catch up.
+   * It checks your node (the first one of a network), and not its peers.
    *
    * @example
    * assert.deepEqual(await counterparty.missedEvents(), []);

@@ -13,16 +13,13 @@ export async function findMissedEvents(
   const identity = await lab.identify(await lab.requireServing(appNode, signal), signal);
   const log = lab.deps.lightning.deliveries?.logs.get(identity ?? "");
   if (log === undefined) {
-    const message = `the lab has no record of what ${appNode.name} has sent; that needs simulated nodes, without history: false`;
+    const message = `the lab has no record of what ${appNode.name} has sent; use simulated nodes, and remove history: false`;
     throw new CounterpartyError("conflict", message);
   }
   // A payment may be about to end, such as one that the new leader has yet to resume.
   await lab.waitUntil(() => !log.hasUnresolved, signal, baseGraceMs);
   // Later changes are not waited for, because a busy app always has some.
-  const changes = [...log.report().pending];
-  await lab.waitUntil(() => {
-    const { pending } = log.report();
-    return !changes.some((change) => pending.has(change));
-  }, signal);
+  const changes = new Set(log.pending);
+  await lab.waitUntil(() => !log.pending.some((change) => changes.has(change)), signal);
   return log.report().missed;
 }

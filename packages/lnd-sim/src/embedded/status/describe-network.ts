@@ -30,7 +30,7 @@ export function describeNetwork(options: DescribeNetworkOptions): NetworkStatus 
     channels: ledger ? listChannels(ledger, options) : [],
     ...listActivity(options),
     missedEvents: report?.missed ?? [],
-    eventCounts: { sent: report?.sentCount ?? 0, pending: report?.pending.size ?? 0 },
+    eventCounts: { sent: report?.sentCount ?? 0, pending: report?.pendingCount ?? 0 },
     nextFailure: failures?.stuck.isArmed ? "IN_FLIGHT" : (failures?.next ?? null),
   };
 }
