@@ -50,7 +50,7 @@ test("status names the invoice that an app missed in a failover, and no other", 
       ?.split("\n"),
     [
       '✗ Your app was never told that invoice "Order\\x1b 1043" (18,000 sat) was paid.',
-      "  It was paid at T, while no stream was open for it. The app has not subscribed to it or looked it up since.",
+      "  It was paid at T, while no stream was open for it. No lookup or list has returned it since.",
     ],
   );
 
