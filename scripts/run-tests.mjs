@@ -1,6 +1,8 @@
 // Runs test files from source with node:test. `--help` lists the flags.
 // Tests are not retried. A file that fails in a shared process is rerun in its own process, but
 // only to diagnose whether other files were involved. It counts as failed either way.
+import { realpathSync } from "node:fs";
+import { tmpdir } from "node:os";
 import { compileTests } from "./tests/compile-tests.mjs";
 import { failUnexpectedSkips, readExpectedSkips } from "./tests/expected-skips.mjs";
 import { defaultLimits, runJobs } from "./tests/job-queue.mjs";
@@ -22,6 +24,8 @@ if (listOnly) {
   process.exit(0);
 }
 for (const signal of ["SIGINT", "SIGTERM", "SIGHUP"]) process.once(signal, () => process.exit(1));
+// A Mac's temporary folder lies behind a link, and tests compare paths. test/platforms covers the link.
+process.env["TMPDIR"] = realpathSync(tmpdir());
 const quarantine = readQuarantine(quarantineFile);
 const expectedSkips = readExpectedSkips(expectedSkipsFile);
 const refusesSkips = process.env["LEADERLAB_REQUIRE_PARTS"] === "1";

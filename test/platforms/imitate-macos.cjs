@@ -19,7 +19,7 @@ const { listen } = Server.prototype;
 Server.prototype.listen = function (...args) {
   const host = String(args[0]?.host ?? args[1]);
   const path = String(args[0]?.path ?? args[0]);
-  const isForeignHost = host.startsWith("127.") && host !== "127.0.0.1";
+  const isForeignHost = host.startsWith("127.") && !/^127(\.0)*\.1$/.test(host);
   const isTooLong = path.startsWith("/") && Buffer.byteLength(path) > maxSocketPathBytes;
   if (!isForeignHost && !isTooLong) return listen.apply(this, args);
   const code = isForeignHost ? "EADDRNOTAVAIL" : "ENAMETOOLONG";

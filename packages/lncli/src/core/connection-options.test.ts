@@ -82,7 +82,8 @@ test(
   "--lnddir beats --tlscertpath, which counts only without it; an empty one means the system's",
   posixOnly,
   () => {
-    assert.throws(() => options([`--tlscertpath=${dir}/nope`, "-n=regtest", "--lnddir=~/.lnd"]), {
+    const home = process.platform === "darwin" ? "~/Library/Application Support/Lnd" : "~/.lnd";
+    assert.throws(() => options([`--tlscertpath=${dir}/nope`, "-n=regtest", `--lnddir=${home}`]), {
       message: `could not load global options: could not load TLS cert file: open ${dir}/nope: no such file or directory`,
     });
     assert.equal(options([...here, "--tlscertpath=/nope"]).tls?.ca?.toString(), cert);
